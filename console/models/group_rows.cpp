@@ -232,8 +232,7 @@ QList<TableRow> viewRows(const PlantState& state, const QString& name, Zone zone
 }
 
 QList<Column> requestColumns() {
-  return {{inGroupRows("Order"), QStringLiteral("order"), true, 7},
-          {inGroupRows("Kind"), QStringLiteral("kind"), false, 6},
+  return {{inGroupRows("Kind"), QStringLiteral("kind"), false, 6},
           {inGroupRows("Station"), QStringLiteral("station"), false, 12},
           {inGroupRows("Step"), QStringLiteral("step"), true, 5},
           {inGroupRows("Lots"), QStringLiteral("lots"), false, 22},
@@ -258,10 +257,10 @@ QList<TableRow> requestRows(const PlantState& state, const QString& name) {
     }
     Cell coordinator = cellOf(siteName(state, siteOfProcess(request.coordinator)));
     coordinator.tip = inGroupRows("process %1").arg(request.coordinator);
-    Cell order = cellOf(request.order);
-    order.sort = request.order.toLongLong();
+    Cell kind = cellOf(request.kind);
+    kind.tip = inGroupRows("order %1").arg(request.order);
     rows.append({request.service + QLatin1Char(' ') + request.order,
-                 {order, cellOf(request.kind), cellOf(request.station),
+                 {kind, cellOf(request.station),
                   request.step > 0 ? numberCell(request.step) : cellOf(QStringLiteral("–")),
                   cellOf(request.lots.join(QStringLiteral(", "))), coordinator,
                   cellOf(cohorts.join(QStringLiteral(", "))), numberCell(request.takeovers)}});
@@ -284,7 +283,7 @@ QList<TableRow> runningRows(const PlantState& state) {
     for (const TableRow& row : requestRows(state, service.name)) {
       const QList<Cell>& cells = row.cells;
       rows.append({row.id,
-                   {cells.at(2), cells.at(3), cells.at(4), cells.at(5), cells.at(6),
+                   {cells.at(1), cells.at(2), cells.at(3), cells.at(4), cells.at(5),
                     cellOf(service.name)}});
     }
   }

@@ -204,6 +204,14 @@ int countOpen(const QList<Incident>& incidents) {
   return int(std::count_if(incidents.cbegin(), incidents.cend(), isOpen));
 }
 
+int countUnseen(const QList<Incident>& incidents) {
+  int unseen = 0;
+  for (const Incident& one : incidents) {
+    if (one.cause.isEmpty()) unseen += one.unseen;
+  }
+  return unseen;
+}
+
 int countCauses(const QList<Incident>& incidents) {
   return int(std::count_if(incidents.cbegin(), incidents.cend(),
                            [](const Incident& one) { return one.cause.isEmpty() && isOpen(one); }));

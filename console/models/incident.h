@@ -61,6 +61,8 @@ const Incident* incidentOf(const QList<Incident>& incidents, const QString& any)
 /// What the strip names: the first one that is open, or null.
 const Incident* firstCause(const QList<Incident>& incidents);
 int countOpen(const QList<Incident>& incidents);
+/// Alarms that people have to acknowledge.
+int countUnseen(const QList<Incident>& incidents);
 /// First causes that are open.
 int countCauses(const QList<Incident>& incidents);
 

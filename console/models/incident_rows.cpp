@@ -40,6 +40,11 @@ Cell priorityCell(const Incident& incident) {
   const bool isQuiet = incident.state == IncidentState::kNoAlarm && !incident.cause.isEmpty();
   cell.frame = isQuiet ? CellFrame::kSuppressed : frameOf(incident.state);
   cell.sort = incident.urgency;
+  if (incident.urgency != incident.priority) {
+    cell.tip = inIncidentRows("Priority %1 by what followed; by itself it has priority %2")
+                   .arg(incident.urgency)
+                   .arg(incident.priority);
+  }
   cell.spoken = inIncidentRows("priority %1, %2")
                     .arg(QString::number(incident.urgency), incidentWord(incident.state));
   return cell;
@@ -150,6 +155,7 @@ QList<IncidentRow> incidentRows(const QList<Incident>& incidents, IncidentScope 
 }
 
 int countIn(const QList<Incident>& incidents, IncidentScope scope) {
+  if (scope == IncidentScope::kUnseen) return countUnseen(incidents);
   return int(std::count_if(incidents.cbegin(), incidents.cend(),
                            [scope](const Incident& one) { return isIn(one, scope); }));
 }

@@ -36,7 +36,8 @@ class IncidentTable : public ListModel<IncidentRow> {
 /// `unfolded`: ids of first causes; with `all` every one is.
 QList<IncidentRow> incidentRows(const QList<Incident>& incidents, IncidentScope scope,
                                 const QSet<QString>& unfolded, bool all);
-/// Incidents in the scope, also folded ones: so the counts of scopes add up.
+/// Incidents in the scope, also folded ones: so the counts of scopes add up. Of what is unseen:
+/// its alarms.
 int countIn(const QList<Incident>& incidents, IncidentScope scope);
 
 }  // namespace cohort::console

@@ -27,12 +27,20 @@ QString anyOf(const QStringList& stations) {
 }
 
 /// "ETC1 is down", "4 stations are down".
-QString downText(const QStringList& stations) {
-  if (stations.size() == 1) return inLotPlace("%1 is down").arg(stations.first());
+QString stationsAre(const QStringList& stations, const QString& how) {
+  if (stations.size() == 1) return inLotPlace("%1 is %2").arg(stations.first(), how);
   if (stations.size() > kStationsNamed) {
-    return inLotPlace("%1 stations are down").arg(stations.size());
+    return inLotPlace("%1 stations are %2").arg(stations.size()).arg(how);
   }
-  return inLotPlace("%1 are down").arg(stations.join(QStringLiteral(", ")));
+  return inLotPlace("%1 are %2").arg(stations.join(QStringLiteral(", ")), how);
+}
+
+/// Empty if all stations take lots.
+QString unableText(const QStringList& down, const QStringList& unused) {
+  QStringList parts;
+  if (!down.isEmpty()) parts += stationsAre(down, inLotPlace("down"));
+  if (!unused.isEmpty()) parts += stationsAre(unused, inLotPlace("out of use"));
+  return parts.join(QStringLiteral(", "));
 }
 
 bool isWaiting(const Lot& lot) {
@@ -98,9 +106,11 @@ LotPlaces::LotPlaces(const PlantState& state, Zone zone) : state_(state), zone_(
   for (const FabStation& station : state.plant.fab.stations) {
     Family& family = families_[station.family];
     const QString now = states.value(station.name);
-    const bool isDown =
-        now.contains(QStringLiteral("down")) || now == QStringLiteral("non-scheduled");
-    (isDown ? family.down : family.able).append(station.name);
+    if (now == QStringLiteral("non-scheduled")) {
+      family.unused.append(station.name);
+    } else {
+      (now.contains(QStringLiteral("down")) ? family.down : family.able).append(station.name);
+    }
   }
   for (const Lot& lot : state.lots) {
     if (!isWaiting(lot)) continue;
@@ -124,11 +134,10 @@ QString LotPlaces::waitingText(const Lot& lot) const {
   if (step == nullptr || !lot.route.isEmpty()) return inLotPlace("%1, waits").arg(lot.area);
   const auto family = families_.constFind(step->family);
   if (family == families_.cend()) return inLotPlace("%1, waits").arg(lot.area);
-  if (family->able.isEmpty()) {
-    return inLotPlace("%1, waits: %2").arg(lot.area, downText(family->down));
-  }
+  const QString unable = unableText(family->down, family->unused);
+  if (family->able.isEmpty()) return inLotPlace("%1, waits: %2").arg(lot.area, unable);
   QString text = inLotPlace("%1, waits for %2").arg(lot.area, anyOf(family->able));
-  if (!family->down.isEmpty()) text += inLotPlace(" (%1)").arg(downText(family->down));
+  if (!unable.isEmpty()) text += inLotPlace(" (%1)").arg(unable);
   const QList<qint64>& since = family->waitingSince;
   const auto longer = std::lower_bound(since.cbegin(), since.cend(), lot.sinceMs) - since.cbegin();
   if (longer == 0) return text;

@@ -30,6 +30,7 @@ class LotPlaces {
   struct Family {
     QStringList able;  ///< stations that can take lots, or will after their present job
     QStringList down;
+    QStringList unused;          ///< out of use
     QList<qint64> waitingSince;  ///< of its lots, the longest waiting first
   };
 

@@ -14,8 +14,7 @@ QString inNewsTable(const char* text) {
   return QCoreApplication::translate("NewsTable", text);
 }
 
-}  // namespace
-
+/// A field's name and value in words: plant times are marked as such.
 std::pair<QString, QString> newsField(const QString& name, const QString& value) {
   QString words = name;
   QString told = value;
@@ -26,6 +25,45 @@ std::pair<QString, QString> newsField(const QString& name, const QString& value)
     told = words.contains(QStringLiteral("cycle")) ? plantHoursText(ms) : plantTimeText(ms);
   }
   return {words.replace(QLatin1Char('_'), QLatin1Char(' ')), told};
+}
+
+bool isIdentifier(const QString& field) {
+  return field == u"order" || field == u"key" || field == u"view" || field == u"process" ||
+         field == u"unix_pid" || field == u"incarnation" || field == u"group";
+}
+
+bool namesAHost(const QString& field) {
+  return field == u"site" || field == u"peer" || field.endsWith(u"_site");
+}
+
+TableRow fieldRow(const PlantInfo& plant, const QString& name, const QString& value, qint64 atMs) {
+  auto [field, told] = newsField(name, value);
+  const bool isHost = namesAHost(name) && value.toInt() != 0;
+  if (isHost) field.replace(QStringLiteral("site"), inNewsTable("host"));
+  Cell shown = cellOf(isHost ? hostName(plant, value.toInt()) : hostWords(plant, told));
+  if (shown.text != told) shown.tip = inNewsTable("%1\nPosted as: %2").arg(shown.text, told);
+  if (name == u"plant_time_ms") shown.atMs = atMs;
+  return {name, {cellOf(field), shown}};
+}
+
+}  // namespace
+
+QList<TableRow> newsFieldRows(const PlantInfo& plant, const NewsRow& row) {
+  QList<TableRow> rows;
+  QStringList identifiers;
+  for (const auto& [name, value] : row.fields) {
+    if (isIdentifier(name)) {
+      identifiers += inNewsTable("%1: %2").arg(name, value);
+    } else {
+      rows.append(fieldRow(plant, name, value, row.atMs));
+    }
+  }
+  if (identifiers.isEmpty()) return rows;
+  Cell hint = cellOf(inNewsTable("in the tooltip"));
+  hint.tip = identifiers.join(QLatin1Char('\n'));
+  hint.spoken = hint.tip;
+  rows.append({QStringLiteral("identifiers"), {cellOf(inNewsTable("identifiers")), hint}});
+  return rows;
 }
 
 QString newsSummary(const NewsRow& row) {

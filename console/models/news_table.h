@@ -3,6 +3,7 @@
 
 #include "console/models/list_model.h"
 #include "console/models/plant_state.h"
+#include "console/models/row_table.h"
 #include "console/models/time_text.h"
 
 namespace cohort::console {
@@ -24,8 +25,9 @@ class NewsTable : public ListModel<NewsRow> {
   PlantInfo plant_;
 };
 
-/// A field's name and value in words: plant times are marked as such.
-std::pair<QString, QString> newsField(const QString& name, const QString& value);
+/// A posting's fields as rows of name and value, with hosts by name. The numbers by which programs
+/// tell orders, views and processes apart stand in the tooltip of the last row.
+QList<TableRow> newsFieldRows(const PlantInfo& plant, const NewsRow& row);
 /// One line of a posting's fields: "emulsion: order 41, lots W-007 W-009, from 1.1/4 to 2.1/4".
 QString newsSummary(const NewsRow& row);
 

@@ -32,10 +32,7 @@ QString stationsNote(const PlantState& state) {
 }
 
 QString incidentsNote(const QList<Incident>& incidents) {
-  int unseen = 0;
-  for (const Incident& one : incidents) {
-    if (one.cause.isEmpty()) unseen += one.unseen;
-  }
+  const int unseen = countUnseen(incidents);
   if (unseen > 0) return inScreenNotes("%1 not seen").arg(unseen);
   return countOpen(incidents) > 0 ? inScreenNotes("all seen") : inScreenNotes("none");
 }

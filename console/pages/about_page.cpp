@@ -32,6 +32,7 @@ AboutPage::AboutPage(QWidget* parent)
     for (int row = 0; row < facts_.rowCount(); ++row) {
       text += facts_.textsAt(row).join(QStringLiteral(": ")) + QLatin1Char('\n');
     }
+    text += tr("Site view: %1\n").arg(state().siteView);
     // These change each second: in the table they would keep a remote display busy.
     text += tr("Events seen: %1\nLast data received: %2\n")
                 .arg(state().sequence)
@@ -64,7 +65,6 @@ void AboutPage::refresh() {
   add(tr("Source"),
       s.recorded ? tr("a recording") : tr("the daemon of %1").arg(siteName(s, s.atSite)));
   add(tr("Events lost by this console"), QString::number(s.eventsLost));
-  add(tr("Site view"), QString::number(s.siteView));
   add(tr("Groups"), QString::number(s.groups.size()));
   add(tr("News kept"), QString::number(s.news.size()));
   if (stale() && s.heardMs != 0) add(tr("No data since"), dateTimeText(s.heardMs, snapshot().zone));

@@ -69,11 +69,15 @@ void AlarmStrip::presentNone(const Snapshot& snapshot) {
   priority_ = 0;
   wanted_.clear();
   const qsizetype hidden = snapshot.incidents.size();
-  text_ = !areAlarmsKnown(*snapshot.state)
-              ? tr("The alarm service does not answer: there may be alarms.")
-          : hidden > 0
-              ? tr("Nothing needs attention. Shelved, out of service or held: %1").arg(hidden)
-              : tr("Nothing needs attention.");
+  if (!areAlarmsKnown(*snapshot.state)) {
+    text_ = tr("The alarm service does not answer: there may be alarms.");
+  } else if (stale_) {
+    text_ = tr("No alarm is known, but the data are not current: there may be alarms.");
+  } else if (hidden > 0) {
+    text_ = tr("Nothing needs attention. Shelved, out of service or held: %1").arg(hidden);
+  } else {
+    text_ = tr("Nothing needs attention.");
+  }
 }
 
 void AlarmStrip::present(const Snapshot& snapshot) {

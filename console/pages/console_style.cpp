@@ -140,4 +140,14 @@ void ConsoleStyle::drawControl(ControlElement element, const QStyleOption* optio
   QProxyStyle::drawControl(element, option, painter, widget);
 }
 
+/// Fusion's slider is hardly seen in the dark theme.
+void ConsoleStyle::drawComplexControl(ComplexControl control, const QStyleOptionComplex* option,
+                                      QPainter* painter, const QWidget* widget) const {
+  QProxyStyle::drawComplexControl(control, option, painter, widget);
+  const auto* const bar = qstyleoption_cast<const QStyleOptionSlider*>(option);
+  if (control != CC_ScrollBar || bar == nullptr || bar->minimum == bar->maximum) return;
+  const QRect slider = subControlRect(control, option, SC_ScrollBarSlider, widget);
+  painter->fillRect(slider.adjusted(3, 3, -3, -3), theme().border);
+}
+
 }  // namespace cohort::console

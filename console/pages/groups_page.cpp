@@ -219,12 +219,12 @@ void GroupsPage::refreshDetail() {
   detail_->showEmpty(group().isEmpty());
   detail_->setTitle(group().isEmpty() ? tr("No group is selected") : group());
   const int members = seen != nullptr ? int(seen->members.size()) : 0;
-  QString text = tr("View %1 · members: %2").arg(seen != nullptr ? seen->view : 0).arg(members);
+  QString text = tr("Members: %1").arg(members);
   if (service != nullptr) {
     text += tr(" of %1 (minimum %2)").arg(service->sites.size()).arg(service->minimum);
   }
   facts_->setText(text);
-  facts_->setToolTip(seen != nullptr ? seen->id : QString());
+  facts_->setToolTip(seen != nullptr ? tr("%1, view %2").arg(seen->id).arg(seen->view) : QString());
   members_.assign(memberRows(state(), group(), snapshot().zone, snapshot().nowMs));
   members_.resort();
   memberTable_->setVisibleRows(std::clamp(members_.rowCount(), 3, kMembersAtOnce));

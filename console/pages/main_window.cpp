@@ -104,8 +104,8 @@ void MainWindow::makeFrame() {
   box->addWidget(strips_.alarms);
   auto* line = new QHBoxLayout;  // of a fixed height: what it says never moves a screen
   line->setSpacing(0);
-  line->addWidget(strips_.state, 3);
-  line->addWidget(strips_.command, 2);
+  line->addWidget(strips_.state);  // without fixed shares, so that each gets what its text needs
+  line->addWidget(strips_.command);
   box->addLayout(line);
   auto* row = new QHBoxLayout;
   row->setSpacing(0);

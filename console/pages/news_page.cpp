@@ -232,18 +232,9 @@ void NewsPage::refresh() {
 }
 
 void NewsPage::refreshFields() {
-  QList<TableRow> rows;
   const QModelIndex current = newsTable_->currentIndex();
-  if (current.isValid()) {
-    const NewsRow& row = news_.itemAt(current.row());
-    for (const auto& [name, value] : row.fields) {
-      const auto [field, told] = newsField(name, value);
-      Cell shown = words(told);
-      if (name == QStringLiteral("plant_time_ms")) shown.atMs = row.atMs;
-      rows.append({name, {words(field), shown}});
-    }
-  }
-  fields_.assign(rows);
+  fields_.assign(current.isValid() ? newsFieldRows(state().plant, news_.itemAt(current.row()))
+                                   : QList<TableRow>());
   fields_.resort();
 }
 

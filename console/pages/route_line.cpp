@@ -1,7 +1,8 @@
 #include "console/pages/route_line.h"
 
-#include <QPaintEvent>
+#include <QHelpEvent>
 #include <QPainter>
+#include <QToolTip>
 #include <algorithm>
 
 #include "console/pages/marks.h"
@@ -12,8 +13,7 @@ namespace cohort::console {
 namespace {
 
 constexpr int kStopWidth = 22;
-constexpr int kStationWidth = 56;
-constexpr int kTimesWidth = 172;
+constexpr int kLeastRouteWidth = 330;
 /// Of a long route so many steps before and after the present one are shown.
 constexpr qsizetype kDoneShown = 6;
 constexpr qsizetype kPlannedShown = 14;
@@ -81,12 +81,47 @@ int RouteLine::heightOf(const CourseStep& step) const {
 QSize RouteLine::sizeHint() const {
   int height = 0;
   for (const CourseStep& step : shown_) height += heightOf(step);
-  return {kStopWidth + kStationWidth + kTimesWidth + 80, std::max(height, kRowHeight)};
+  return {kLeastRouteWidth, std::max(height, kRowHeight)};
+}
+
+QList<ColumnNeed> RouteLine::needs() const {
+  const QFontMetrics words(strongFont());
+  const QFontMetrics numbers(numberFont());
+  ColumnNeed title{.shrinks = true, .weight = 1};
+  ColumnNeed station{.shrinks = true};
+  ColumnNeed times{.shrinks = true};
+  for (const CourseStep& step : shown_) {
+    const QString when = courseTimes(*state_, step, zone_);
+    title.width = std::max(title.width, words.horizontalAdvance(courseTitle(step)) + kGap);
+    station.width = std::max(station.width, words.horizontalAdvance(step.station) + kGap);
+    times.width = std::max(times.width, numbers.horizontalAdvance(when) + kGap);
+  }
+  return {title, station, times};
+}
+
+QList<int> RouteLine::widths() const {
+  return columnWidths(needs(), width() - kStopWidth - kMarkSize);
+}
+
+bool RouteLine::isCut() const {
+  return !std::ranges::equal(widths(), needs(), std::greater_equal(), {}, &ColumnNeed::width);
+}
+
+bool RouteLine::event(QEvent* event) {
+  if (event->type() != QEvent::ToolTip) return QWidget::event(event);
+  const auto* help = static_cast<QHelpEvent*>(event);
+  qsizetype at = 0;
+  for (int y = help->pos().y(); at < shown_.size() && y >= heightOf(shown_.at(at)); ++at) {
+    y -= heightOf(shown_.at(at));
+  }
+  QToolTip::showText(help->globalPos(), lines().value(at).toHtmlEscaped(), this);
+  return true;
 }
 
 void RouteLine::paintEvent(QPaintEvent* event) {
   QPainter painter(this);
   painter.setRenderHint(QPainter::Antialiasing);
+  const QList<int> columns = widths();
   int top = 0;
   for (qsizetype at = 0; at < shown_.size(); ++at) {
     const CourseStep& step = shown_.at(at);
@@ -101,7 +136,7 @@ void RouteLine::paintEvent(QPaintEvent* event) {
     if (at > 0) painter.drawLine(x, row.top(), x, middle);
     if (!last) painter.drawLine(x, middle, x, row.bottom() + 1);
     paintStop(painter, row, step);
-    paintTexts(painter, row, step);
+    paintTexts(painter, row, step, columns);
   }
 }
 
@@ -114,22 +149,17 @@ void RouteLine::paintStop(QPainter& painter, const QRect& row, const CourseStep&
   painter.drawEllipse(QPointF(kStopWidth / 2.0, row.top() + kRowHeight / 2.0), radius, radius);
 }
 
-void RouteLine::paintTexts(QPainter& painter, const QRect& row, const CourseStep& step) const {
+void RouteLine::paintTexts(QPainter& painter, const QRect& row, const CourseStep& step,
+                           const QList<int>& widths) const {
   const bool planned = step.kind == CourseStep::Kind::kPlanned;
   painter.setPen(stale_ ? theme().staleInk : planned ? theme().muted : theme().text);
   painter.setFont(step.kind == CourseStep::Kind::kNow ? strongFont() : textFont());
   QRect line(row.left() + kStopWidth, row.top(), row.width() - kStopWidth, kRowHeight);
-  QRect times = line;
-  times.setLeft(line.right() - kTimesWidth);
-  if (step.isLate) {
-    const QRect mark(times.left() - kMarkSize, line.top(), kMarkSize, kRowHeight);
-    paintMark(painter, mark, CellMark::kLate, CellFrame::kPlain, stale_);
-  }
-  QRect station = line;
-  station.setRight(times.left() - kMarkSize - 2);
-  station.setLeft(station.right() - kStationWidth);
-  QRect title = line;
-  title.setRight(station.left() - 4);
+  const QRect title(line.left(), line.top(), widths.at(0) - kGap / 2, kRowHeight);
+  const QRect station(line.left() + widths.at(0), line.top(), widths.at(1), kRowHeight);
+  const QRect mark(station.right() + 1, line.top(), kMarkSize, kRowHeight);
+  const QRect times(mark.right() + 1, line.top(), widths.at(2), kRowHeight);
+  if (step.isLate) paintMark(painter, mark, CellMark::kLate, CellFrame::kPlain, stale_);
   const auto draw = [&painter](const QRect& place, Qt::Alignment side, const QString& text) {
     painter.drawText(place, int(side | Qt::AlignVCenter),
                      painter.fontMetrics().elidedText(text, Qt::ElideRight, place.width()));

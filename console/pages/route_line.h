@@ -5,6 +5,7 @@
 #include <QWidget>
 
 #include "console/models/lot_course.h"
+#include "console/pages/column_widths.h"
 
 namespace cohort::console {
 
@@ -22,18 +23,25 @@ class RouteLine : public QWidget {
   bool isFolded() const { return shown_.size() < course_.size(); }
   /// One line a step, as the widget shows them.
   QStringList lines() const;
+  /// True if a step's title, station or times end in "…": then its tooltip has them whole.
+  bool isCut() const;
 
   QSize sizeHint() const override;
   QSize minimumSizeHint() const override { return sizeHint(); }
 
  protected:
   void paintEvent(QPaintEvent* event) override;
+  bool event(QEvent* event) override;
 
  private:
   void arrange();
   int heightOf(const CourseStep& step) const;
   void paintStop(QPainter& painter, const QRect& row, const CourseStep& step) const;
-  void paintTexts(QPainter& painter, const QRect& row, const CourseStep& step) const;
+  void paintTexts(QPainter& painter, const QRect& row, const CourseStep& step,
+                  const QList<int>& widths) const;
+  /// Of titles, stations and times.
+  QList<ColumnNeed> needs() const;
+  QList<int> widths() const;
 
   PlantStatePtr state_ = std::make_shared<const PlantState>();
   QList<CourseStep> course_;

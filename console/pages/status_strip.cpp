@@ -72,6 +72,7 @@ void StatusStrip::present(const Snapshot& snapshot, qint64 lagMs) {
                       .arg(present)
                       .arg(state.plant.sites.size())
                       .arg(throughText(state).left(kThroughShown));
+  if (isStale(shell_)) hosts = tr("last known: %1").arg(hosts);
   if (state.eventsLost > 0) hosts = tr("%1 events lost · %2").arg(state.eventsLost).arg(hosts);
   hosts_->setText(hosts);
   hosts_->setToolTip(tr("The latest events were shown after %1 ms.").arg(lagMs));

@@ -197,8 +197,8 @@ class TstConsoleAcceptance : public QObject {
     events.append(heardAt(6, RequestTable{{request}}));
     const QList<TableRow> rows = requestRows(*fold(events), request.service);
     QCOMPARE(rows.size(), 1);
-    QCOMPARE(rows.first().cells.at(5).text, QStringLiteral("beta"));
-    QCOMPARE(rows.first().cells.at(6).text, QStringLiteral("gamma, alpha"));
+    QCOMPARE(rows.first().cells.at(4).text, QStringLiteral("beta"));
+    QCOMPARE(rows.first().cells.at(5).text, QStringLiteral("gamma, alpha"));
   }
 
   void twoHundredStations_areScrolled_inRowsThatCanBeRead() {

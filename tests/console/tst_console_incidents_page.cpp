@@ -5,6 +5,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QRegularExpression>
+#include <QScrollBar>
 #include <QSignalSpy>
 #include <QTabBar>
 #include <QTest>
@@ -12,11 +13,14 @@
 #include <functional>
 
 #include "console/bridge/recorded_source.h"
+#include "console/made_plant.h"
 #include "console/models/incident_text.h"
 #include "console/models/recording.h"
+#include "console/models/screen_notes.h"
 #include "console/pages/alarm_strip.h"
 #include "console/pages/data_table.h"
 #include "console/pages/incidents_page.h"
+#include "console/pages/station_gantt.h"
 #include "console/pages/theme.h"
 #include "console/window_fixture.h"
 
@@ -82,9 +86,32 @@ QStringList textsOn(const QWidget& screen) {
   for (const auto* view : screen.findChildren<QTableView*>()) {
     if (!view->isVisible()) continue;
     for (int row = 0; row < view->model()->rowCount(); ++row) {
+      QStringList cells;
       for (int column = 0; column < view->model()->columnCount(); ++column) {
-        texts += view->model()->index(row, column).data().toString();
+        cells += view->model()->index(row, column).data().toString();
       }
+      const bool isNameAndValue = cells.size() == 2;
+      texts += isNameAndValue ? QStringList{cells.join(QLatin1Char(' '))} : cells;
+    }
+  }
+  return texts;
+}
+
+/// Also with each of the last postings selected, which shows its fields.
+QStringList textsWithDetails(const MainWindow& window) {
+  constexpr int kPostings = 300;
+  QStringList texts = textsOn(window);
+  if (window.currentScreen() != u"news") return texts;
+  const QList<DataTable*> tables = window.page(window.currentScreen())->findChildren<DataTable*>();
+  DataTable& postings = *tables.at(1);
+  QTest::keyClick(&postings, Qt::Key_Up);
+  const int rows = postings.model()->rowCount();
+  for (int row = std::max(0, rows - kPostings); row < rows; ++row) {
+    postings.setCurrentIndex(postings.model()->index(row, 0));
+    const QAbstractItemModel& fields = *tables.at(2)->model();
+    for (int field = 0; field < fields.rowCount(); ++field) {
+      texts += fields.index(field, 0).data().toString() + QLatin1Char(' ') +
+               fields.index(field, 1).data().toString();
     }
   }
   return texts;
@@ -184,6 +211,34 @@ class TstConsoleIncidentsPage : public QObject {
     QCOMPARE(places(), before);
   }
 
+  void tabAndSidebar_countTheSameUnseenAlarms() {
+    Incident cause;
+    cause.id = QStringLiteral("host 3");
+    cause.state = IncidentState::kAcknowledged;
+    cause.unseen = 1;
+    Incident followed;
+    followed.cause = cause.id;
+    followed.unseen = 1;
+    QCOMPARE(countIn({cause, followed}, IncidentScope::kUnseen), 1);
+    QCOMPARE(screenNotes({}, {cause, followed}, Zone::kUtc).value(QStringLiteral("incidents")),
+             QStringLiteral("1 not seen"));
+  }
+
+  void chartOfAnIncident_hasItsStationInSight_amongFifteenHundred() {
+    IncidentsBench bench;
+    bench.window.apply(madeEvents({20, 1'500, 30, 100}));
+    QCoreApplication::processEvents();
+    bench.list->setCurrentIndex(bench.list->model()->index(0, 0));
+    QTest::keyClick(bench.list, Qt::Key_Right);
+    bench.list->setCurrentIndex(bench.list->model()->index(20, 0));
+    const QString station = bench.list->currentId().section(QLatin1Char('.'), 1, 1);
+    const auto* const chart = bench.page->findChild<StationGantt*>();
+    const QScrollBar& bar = *chart->verticalScrollBar();
+    QVERIFY2(std::ranges::count(chart->tracks().mid(bar.value(), bar.pageStep()), station,
+                                &StationTrack::station) == 1,
+             qPrintable(bench.list->currentId()));
+  }
+
   void hostsHaveNames_onEveryScreen() {
     QFile file(QStringLiteral(DEMO_FILE));
     QVERIFY(file.open(QIODevice::ReadOnly));
@@ -194,13 +249,13 @@ class TstConsoleIncidentsPage : public QObject {
     window.resize(1920, 1080);
     window.show();
     static const QRegularExpression kOurs(
-        QStringLiteral("\\bsite \\d+\\b|\\b\\d+\\.\\d+/\\d+|\\bgroup \\d+|\\bpid \\d+"));
+        QStringLiteral("(site|group|pid|order|key|[Vv]iew) \\d+\\b|\\b\\d+\\.\\d+/\\d+"));
     QStringList found;
     for (const char* const mark : {"calm", "live", "blocked", "offline"}) {
       QVERIFY(source.playTo(QString::fromLatin1(mark)));
       for (const QString& screen : window.screens()) {
         window.goTo(screen);
-        for (const QString& text : textsOn(window)) {
+        for (const QString& text : textsWithDetails(window)) {
           if (text.contains(kOurs)) found += screen + QStringLiteral(": ") + text;
         }
       }

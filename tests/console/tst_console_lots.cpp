@@ -12,9 +12,11 @@
 #include "console/models/lot_place.h"
 #include "console/models/lot_tables.h"
 #include "console/models/recording.h"
+#include "console/models/screen_notes.h"
 #include "console/models/station_plan.h"
 #include "console/pages/data_table.h"
 #include "console/pages/lots_page.h"
+#include "console/pages/route_line.h"
 #include "console/pages/station_gantt.h"
 #include "console/pages/theme.h"
 #include "console/window_fixture.h"
@@ -107,6 +109,32 @@ class TstConsoleLots : public QObject {
     QCOMPARE(placeOf(fold(events), 0), QStringLiteral("Etch, waits for ETC2 (ETC1 is down)"));
     std::get<Figures>(events[1].body).stations[2].state = QStringLiteral("scheduled-down");
     QCOMPARE(placeOf(fold(events), 0), QStringLiteral("Etch, waits: ETC1, ETC2 are down"));
+    std::get<Figures>(events[1].body).stations[2].state = QStringLiteral("non-scheduled");
+    QCOMPARE(placeOf(fold(events), 0),
+             QStringLiteral("Etch, waits: ETC1 is down, ETC2 is out of use"));
+  }
+
+  void wayOfALot_isWhole_ifItsPaneHasRoom() {
+    CourseStep step;
+    step.step = 2;
+    step.recipe = QStringLiteral("etch-oxide");
+    step.station = QStringLiteral("DRY_ETCH_104");
+    step.beginMs = 22 * kHourMs;
+    step.endMs = 26 * kHourMs;
+    RouteLine line;
+    line.setCourse(fold(plantWith({})), {step}, Zone::kUtc);
+    QVERIFY(line.lines().first().contains(u"day 1 22:00 to ~day 2 02:00"));
+    line.resize(600, kRowHeight);
+    QVERIFY(!line.isCut());
+    line.resize(300, kRowHeight);
+    QVERIFY(line.isCut());
+  }
+
+  void stockers_areNoStationsThatCouldWork() {
+    QList<PlantEvent> events = plantWith({});
+    std::get<Figures>(events[1].body).stations[0].kind = QStringLiteral("stocker");
+    QCOMPARE(screenNotes(*fold(events), {}, Zone::kUtc).value(QStringLiteral("overview")),
+             QStringLiteral("0 of 2 work"));
   }
 
   void holdThatWaitsForTheStepsEnd_readsSo_andCanBeTakenBack() {

@@ -7,6 +7,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QScrollBar>
 #include <QShortcut>
 #include <QSignalSpy>
 #include <QTableView>
@@ -18,6 +19,7 @@
 #include "console/pages/command_dialog.h"
 #include "console/pages/command_strip.h"
 #include "console/pages/data_table.h"
+#include "console/pages/elided_label.h"
 #include "console/pages/incidents_page.h"
 #include "console/pages/log_in_dialog.h"
 #include "console/pages/marks.h"
@@ -179,6 +181,40 @@ class TstConsolePages : public QObject {
     bench.window.apply({heardAt(20'001, LinkChange{false, 1, QStringLiteral("gone")})});
     QVERIFY(banner->text().contains(QStringLiteral("NOT CONNECTED")));
     QVERIFY(banner->text().contains(QStringLiteral("UTC")));
+  }
+
+  void offlineConsole_callsNothingWell() {
+    Bench bench;
+    bench.window.apply({heardAt(20, LinkChange{false, 1, QStringLiteral("gone")})});
+    QVERIFY(bench.window.findChild<AlarmStrip*>()->spokenText().endsWith(u"there may be alarms."));
+    const auto labels = bench.window.findChild<StatusStrip*>()->findChildren<QLabel*>();
+    QVERIFY(std::ranges::any_of(labels, [](const QLabel* label) {
+      return label->text().startsWith(u"last known: 3 of 3 hosts");
+    }));
+  }
+
+  void bannerAndCommand_areWhole_ifTheirLineHasRoomForBoth() {
+    Bench bench;
+    bench.now = kStartMs + 20'000;
+    bench.window.tick();
+    auto* const banner = bench.window.findChild<StateBanner*>()->findChild<ElidedLabel*>();
+    auto* const command = bench.window.findChild<CommandStrip*>()->findChild<ElidedLabel*>();
+    for (const auto& [first, second] : {std::pair(10, 110), std::pair(110, 10)}) {
+      banner->setText(QString(first, QLatin1Char('0')));
+      command->setText(QString(second, QLatin1Char('0')));
+      QTRY_VERIFY(!banner->isCut() && !command->isCut());
+    }
+  }
+
+  void sliderOfAScrollBar_standsOut_inBothThemes() {
+    for (const bool dark : {true, false}) {
+      applyTheme(*qApp, dark);
+      QScrollBar bar(Qt::Vertical);
+      bar.setPageStep(bar.maximum());
+      bar.resize(14, 400);
+      const QImage picture = bar.grab().toImage();
+      QVERIFY(contrast(picture.pixelColor(7, 60), picture.pixelColor(7, 340)) >= 3);
+    }
   }
 
   void offlineCommands_areVisibleDisabledAndSayWhy() {
