@@ -2,14 +2,9 @@
 add_library(cohort_test_program STATIC program/main.cpp program/test_program.h)
 target_include_directories(cohort_test_program PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(cohort_test_program PRIVATE Qt6::Test cohort_options cohort_test_options)
-target_precompile_headers(cohort_test_program PRIVATE program/test_program.h)
-
-# What every test with windows reads first.
-file(CONFIGURE OUTPUT no_code.cpp CONTENT "")
-add_library(cohort_window_test_headers OBJECT ${CMAKE_CURRENT_BINARY_DIR}/no_code.cpp)
-target_link_libraries(cohort_window_test_headers PRIVATE Qt6::Widgets Qt6::Test cohort_options cohort_test_options)
-target_precompile_headers(cohort_window_test_headers PRIVATE <QAbstractItemModel> <QApplication> <QDateTime> <QDialog> <QLabel>
-  <QLineEdit> <QPushButton> <QTableView> <QTest> <chrono> <filesystem> <functional> <map> <set> <variant>)
+cohort_precompile(cohort_test_program program/test_program.h)
+cohort_add_precompiled(lone_test Qt6::Test Boost::headers cohort_test_options)
+cohort_add_precompiled(window_test Qt6::Widgets Qt6::Test cohort_test_options)
 
 # Each folder of tests has its own list. Those of the platform have its name as a second label: tests/run begins
 # with them.

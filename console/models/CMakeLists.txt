@@ -85,4 +85,4 @@ cohort_add_library(console_models
     plant_source.h
   DEPS base table_files
   EXTERNAL Qt6::Core)
-target_compile_definitions(cohort_console_models PUBLIC QT_NO_CAST_FROM_ASCII)
+target_link_libraries(cohort_console_models PUBLIC cohort_console_options)

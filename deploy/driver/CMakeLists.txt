@@ -4,7 +4,7 @@ cohort_add_library(deploy_driver LAYER deploy_driver
     run_directory.cpp run_directory.h run_record.cpp run_record.h options.cpp options.h
     station_audit.cpp station_audit.h terminal.cpp terminal.h
   DEPS base config stations stations_config
-  EXTERNAL fmt::fmt)
+  EXTERNAL CLI11::CLI11 fmt::fmt)
 
 add_custom_target(cohort-plant)
 add_custom_target(cohort-plant-first)

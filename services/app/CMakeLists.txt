@@ -6,7 +6,7 @@ endif()
 cohort_add_library(services_app LAYER services_app
   SOURCES member_main.h member_options.cpp member_options.h
   DEPS base config client client_adapters stations service_member remote_execution
-  EXTERNAL fmt::fmt)
+  EXTERNAL CLI11::CLI11 fmt::fmt)
 
 cohort_add_executable(cohort-news LAYER services_app
   SOURCES news_main.cpp

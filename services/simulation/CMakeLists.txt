@@ -25,6 +25,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND NOT COHORT_SANITIZE AND NOT COHORT
   foreach(target cohort_dispatcher cohort_simulation)
     # As a library, so that its options follow those of cohort_options.
     target_link_libraries(${target} PRIVATE "$<$<CONFIG:RelWithDebInfo>:cohort_quick_events>")
+    set_target_properties(${target} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)  # they have those checks
   endforeach()
 endif()
 

@@ -34,6 +34,7 @@ function(cohort_add_lab_program name)
   add_executable(${name} ${sources})
   target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR}/tests)
   target_link_libraries(${name} PRIVATE cohort_base fmt::fmt cohort_options)
+  cohort_use_precompiled(${name} command_line)
 endfunction()
 cohort_add_lab_program(cohort-fault-proxy proxy/fault_proxy.cpp proxy/fault_proxy.h proxy/main.cpp
   proxy/proxy_connection.cpp proxy/proxy_connection.h)
@@ -122,7 +123,8 @@ add_dependencies(tst_modbus_takeover cohortd cohort cohort-news cohort-schedulin
 if(TARGET cohort_console_bridge)
   add_library(cohort_lab_plant STATIC gateways/gateway_plant.cpp gateways/gateway_plant.h)
   target_include_directories(cohort_lab_plant PUBLIC ${PROJECT_SOURCE_DIR}/tests)
-  target_link_libraries(cohort_lab_plant PUBLIC Qt6::Core PRIVATE Qt6::Test cohort_base fmt::fmt cohort_options)
+  target_link_libraries(cohort_lab_plant PUBLIC Qt6::Core PRIVATE Qt6::Test cohort_base fmt::fmt cohort_options cohort_test_options)
+  cohort_use_precompiled(cohort_lab_plant lone_test)
   target_compile_definitions(cohort_lab_plant PRIVATE COHORT_PROGRAMS="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
   cohort_add_test(tst_console_live LABEL lab ALONE SOURCES console/tst_console_live.cpp
     DEPS base config console_bridge console_models lab_plant TIMEOUT 200)
@@ -138,7 +140,8 @@ if(TARGET cohort_console_bridge AND TARGET cohort_plant_driver)
     console/console_hand.h console/desk.h console/live_plant.cpp console/live_plant.h ../drills/own_network.cpp)
   target_include_directories(cohort_lab_desk PUBLIC ${PROJECT_SOURCE_DIR}/tests ${PROJECT_BINARY_DIR}/include/drills)
   target_link_libraries(cohort_lab_desk PUBLIC cohort_config cohort_console_bridge cohort_console_pages
-    cohort_console_models cohort_plant_driver cohort_deploy_driver PRIVATE Qt6::Test cohort_options)
+    cohort_console_models cohort_plant_driver cohort_deploy_driver PRIVATE Qt6::Test cohort_options cohort_test_options)
+  cohort_use_precompiled(cohort_lab_desk window_test)
   cohort_add_test(tst_console_acts LABEL lab GUI SOURCES console/tst_console_acts.cpp
     DEPS config console_bridge console_pages console_models plant_driver deploy_driver lab_desk TIMEOUT 400)
   add_dependencies(tst_console_acts cohort-plant)

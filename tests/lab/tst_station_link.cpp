@@ -351,13 +351,14 @@ class TstStationLink : public QObject {
     auto client = lab.client("Me");
     std::size_t answered = 0;
     std::size_t refused = 0;
-    for (std::size_t i = 0; i <= limits::kOutstandingCallsPerClient; ++i) {
+    for (std::size_t i = 0; i <= stations::limits::kOutstandingCallsPerClient; ++i) {
       client->query("1-1", [&](const Result<JobStatus>& status) {
         ++answered;
         if (!status && status.error().code == Errc::kLimit) ++refused;
       });
     }
-    QVERIFY(lab.run_until([&] { return answered == limits::kOutstandingCallsPerClient + 1; }));
+    QVERIFY(lab.run_until(
+        [&] { return answered == stations::limits::kOutstandingCallsPerClient + 1; }));
     QCOMPARE(refused, std::size_t{1});
   }
 

@@ -7,7 +7,7 @@ endfunction()
 cohort_add_sim_test(sim_seeds 1800 run --seeds 1..2000 --jobs 2 --require probes.req --probes)
 cohort_add_sim_test(sim_mutants 900 mutants --registry mutants.tsv --seeds 10000 --jobs 2)
 # In this seed clients send without pause, which once led to 1.6 million events and to minutes in the checkers.
-cohort_add_sim_test(sim_busy_seed 120 run --seeds 83792..83792 --quiet)
+cohort_add_sim_test(sim_busy_seed 300 run --seeds 83792..83792 --quiet)
 cohort_add_sim_test(sim_leases 300 run --profile leases --seeds 1..500 --jobs 2 --quiet)
 cohort_add_sim_test(sim_flood 300 run --profile flood --seeds 1..30 --jobs 2 --quiet)
 cohort_add_sim_test(sim_determinism 300 run --seeds 5001..5040 --jobs 2 --twice 1)

@@ -196,11 +196,13 @@ class TstOperators : public QObject {
       desk.now.ns += 1'000'000 * kMinute;
       const Person anna = desk.administrator();
       desk.add(anna, "otto", 2, "operator");
-      for (std::size_t i = 0; i < limits::kSerialsKept; ++i) desk.log_in("otto", 2, 110);
-      for (std::uint32_t i = 0; i < limits::kFailuresToLock; ++i) desk.log_in("otto", 3, 110);
+      for (std::size_t i = 0; i < services::operators::limits::kSerialsKept; ++i)
+        desk.log_in("otto", 2, 110);
+      for (std::uint32_t i = 0; i < services::operators::limits::kFailuresToLock; ++i)
+        desk.log_in("otto", 3, 110);
       desk.now.ns -= 1'000'000 * kMinute - kMinute;
       QVERIFY(is_refused(desk.log_in("otto", 2, 111), "locked"));
-      desk.now.ns += limits::kLockTime.count();
+      desk.now.ns += services::operators::limits::kLockTime.count();
       QCOMPARE(desk.log_in("otto", 2, 112).flag("ok"), level == 2);
       desk.now.ns += 480 * kMinute;
       const Message late = desk.say(desk.person(110), "scheduling", named("release"));
@@ -281,14 +283,15 @@ class TstOperators : public QObject {
     Desk desk;
     const Person anna = desk.administrator();
     desk.add(anna, "otto", 2, "operator");
-    for (std::uint32_t i = 1; i < limits::kFailuresToLock; ++i) {
+    for (std::uint32_t i = 1; i < services::operators::limits::kFailuresToLock; ++i) {
       QVERIFY(is_refused(desk.log_in("otto", 3, 110), "password is wrong"));
     }
     QVERIFY(is_refused(desk.log_in("otto", 3, 110), "locked"));
     QVERIFY(is_refused(desk.log_in("otto", 2, 110), "try again in 15 min"));
-    desk.now.ns += limits::kLockTime.count();
+    desk.now.ns += services::operators::limits::kLockTime.count();
     QVERIFY(desk.log_in("otto", 2, 110).flag("ok"));
-    for (std::uint32_t i = 0; i < limits::kFailuresToLock; ++i) desk.log_in("otto", 3, 111);
+    for (std::uint32_t i = 0; i < services::operators::limits::kFailuresToLock; ++i)
+      desk.log_in("otto", 3, 111);
     QVERIFY(desk.say(anna, kGroup, named("enable-user", "otto")).flag("ok"));
     QVERIFY(desk.log_in("otto", 2, 112).flag("ok"));
   }
@@ -395,12 +398,12 @@ class TstOperators : public QObject {
 
   void commands_atTheLimit_areUnderWay_andOneMoreIsRefused() {
     Desk desk;
-    for (std::size_t i = 0; i < limits::kCommandsOpen; ++i) {
+    for (std::size_t i = 0; i < services::operators::limits::kCommandsOpen; ++i) {
       QVERIFY(desk.say({}, "scheduling", named("release")).flag("ok"));
     }
     QVERIFY(is_refused(desk.say({}, "scheduling", named("release")), "under way"));
     desk.state.begin(ProcessId{8}, seal_of(98).key());
-    for (std::size_t i = 0; i < limits::kCommandsOpen; ++i) {
+    for (std::size_t i = 0; i < services::operators::limits::kCommandsOpen; ++i) {
       QVERIFY(desk.say({}, "scheduling", named("release")).flag("ok"));
     }
     OperatorsState copy;
@@ -430,13 +433,15 @@ class TstOperators : public QObject {
     Trail trail;
     Event event;
     event.event = "asked";
-    event.what = std::string(limits::kTextBytes - 1, 'x') + "ä";
-    for (std::size_t i = 0; i < limits::kRecordsKept; ++i) trail.append(event, {});
+    event.what = std::string(services::operators::limits::kTextBytes - 1, 'x') + "ä";
+    for (std::size_t i = 0; i < services::operators::limits::kRecordsKept; ++i)
+      trail.append(event, {});
     QCOMPARE(trail.records().front().fields.integer("number"), 1);
     trail.append(event, {});
     QCOMPARE(trail.records().front().fields.integer("number"), 2);
-    QCOMPARE(trail.records().size(), limits::kRecordsKept);
-    QCOMPARE(trail.records().front().fields.text("what").size(), limits::kTextBytes - 1);
+    QCOMPARE(trail.records().size(), services::operators::limits::kRecordsKept);
+    QCOMPARE(trail.records().front().fields.text("what").size(),
+             services::operators::limits::kTextBytes - 1);
   }
 
   void state_asBytes_isTheSame() {
@@ -473,11 +478,11 @@ class TstOperators : public QObject {
     QVERIFY(copy.decode(gate.encode()).has_value());
     QVERIFY(copy.pass(command(services, 5), apply) == first);
     QCOMPARE(applied, 2);
-    for (std::uint64_t i = 0; i < limits::kAnswersKept; ++i)
+    for (std::uint64_t i = 0; i < services::operators::limits::kAnswersKept; ++i)
       gate.pass(command(services, 6 + i), apply);
     const Message late = gate.pass(command(services, 5), apply);
     QVERIFY(late.flag("unknown"));
-    QCOMPARE(applied, static_cast<int>(2 + limits::kAnswersKept));
+    QCOMPARE(applied, static_cast<int>(2 + services::operators::limits::kAnswersKept));
   }
 
   void password_makesTheSameSeal_withTheSameSaltOnly() {

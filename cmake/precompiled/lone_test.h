@@ -1,0 +1,8 @@
+// What a test that is a program of its own reads first.
+#pragma once
+
+#include <QProcess>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include "sockets.h"

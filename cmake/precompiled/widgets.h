@@ -1,0 +1,14 @@
+// What the console's pages read first.
+#pragma once
+
+#include <QApplication>
+#include <QBoxLayout>
+#include <QDialog>
+#include <QKeyEvent>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPainter>
+#include <QPushButton>
+#include <QTableView>
+
+#include "models.h"

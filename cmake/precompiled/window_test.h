@@ -1,0 +1,6 @@
+// What a test with windows reads first.
+#pragma once
+
+#include <QTest>
+
+#include "widgets.h"
