@@ -45,7 +45,11 @@ QString tickText(qint64 ns, qint64 step, Zone zone) {
 }  // namespace
 
 QList<ValueTick> valueTicks(double low, double high, int count) {
-  const double step = niceStep(high - low, std::max(count, 1));
+  constexpr int kAlwaysTwo = 5;  // a round step is less than 2.5 times the exact one
+  double step = niceStep(high - low, std::max(count, 1));
+  while (std::floor(high / step) <= std::ceil(low / step) && count < kAlwaysTwo) {
+    step = niceStep(high - low, std::max(++count, 1));
+  }
   const int digits = std::max(0, int(std::ceil(-std::log10(step) - 1e-9)));
   QList<ValueTick> ticks;
   for (double at = std::ceil(low / step); at * step <= high; at += 1) {

@@ -27,7 +27,8 @@ struct ValueTick {
   double value = 0;
   QString text;
 };
-/// About `count` of them between low and high. Requires: low < high.
+/// About `count` of them between low and high, and two at least: one alone is no scale.
+/// Requires: low < high.
 QList<ValueTick> valueTicks(double low, double high, int count);
 
 struct TimeTick {

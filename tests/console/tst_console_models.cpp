@@ -241,6 +241,12 @@ class TstConsoleModels : public QObject {
     QCOMPARE(valueTicks(-10, 10, 4).at(2).text, QStringLiteral("0"));
   }
 
+  void lowPlot_hasTwoValuesOnItsAxis() {
+    for (int low = 0; low < 100; ++low) {
+      for (int span = 1; span < 100; ++span) QVERIFY(valueTicks(low, low + span, 1).size() >= 2);
+    }
+  }
+
   void times_carryTheirZone() {
     QCOMPARE(timeText(1795442531482LL, Zone::kUtc, true), QStringLiteral("14:02:11.482 UTC"));
     QVERIFY(timeText(1795442531482LL, Zone::kLocal).size() > 8);
