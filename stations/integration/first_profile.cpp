@@ -22,7 +22,7 @@ constexpr std::size_t kNameMost = 64;
 constexpr std::size_t kRemarkColumn = 60;
 
 /// TOML's basic string.
-std::string quoted(std::string_view text) {
+std::string toml_string(std::string_view text) {
   std::string out = "\"";
   for (const char letter : text) {
     if (letter == '"' || letter == '\\') out += '\\';
@@ -184,7 +184,7 @@ class ProfileWriter {
   void write_event(Meaning means, const std::vector<const Listed*>& events) {
     const Listed& event = *events.front();
     std::string line =
-        fmt::format("  {{ id = {}, means = {}", event.id, quoted(word_of(kMeanings, means)));
+        fmt::format("  {{ id = {}, means = {}", event.id, toml_string(word_of(kMeanings, means)));
     std::string missing;
     for (const std::string_view key : keys_for(means)) {
       // Its id is read after it has come: before, the variable has that of an earlier one.
@@ -261,7 +261,7 @@ class ProfileWriter {
       }
       const std::string line =
           fmt::format("  {{ variable = {}, sensor = {}, unit = {} }},", variable.id,
-                      quoted(sensor_name(variable.name, names)), quoted(variable.unit));
+                      toml_string(sensor_name(variable.name, names)), toml_string(variable.unit));
       text_ += with_remark(line, variable.name);
     }
     text_ += "]\n\n";
@@ -295,7 +295,7 @@ class ProfileWriter {
 
   void write_tables() {
     if (tool_.device != 0) text_ += fmt::format("[link]\ndevice = {}\n\n", tool_.device);
-    text_ += fmt::format("[identity]\nmodel = {}\n\n", quoted(tool_.lists.model));
+    text_ += fmt::format("[identity]\nmodel = {}\n\n", toml_string(tool_.lists.model));
     if (!tool_.goes_online) {
       text_ += "[online]\nask = false  # it did not go on-line when it was asked\n\n";
     }
@@ -343,11 +343,12 @@ class ProfileWriter {
     std::string parameters;
     for (const auto& [name, value] : command.parameters) {
       given += fmt::format(" {} = {}", name, value);
-      parameters += fmt::format("{}{} = {}", parameters.empty() ? "" : ", ", quoted(name),
-                                quoted(parameter_value(name, value)));
+      parameters += fmt::format("{}{} = {}", parameters.empty() ? "" : ", ", toml_string(name),
+                                toml_string(parameter_value(name, value)));
     }
-    const std::string line = key == nullptr ? "# heard: " + in_remark(command.name)
-                                            : fmt::format("{} = {}", key, quoted(command.name));
+    const std::string line = key == nullptr
+                                 ? "# heard: " + in_remark(command.name)
+                                 : fmt::format("{} = {}", key, toml_string(command.name));
     text_ += with_remark(line, given.empty() ? "" : "was given" + given);
     const bool is_start = key != nullptr && std::string_view(key) == "start";
     if (!is_start || parameters.empty()) return;
@@ -362,7 +363,8 @@ class ProfileWriter {
       text_ += "# Recipes that have another name in the plant file:\n# [recipes]\n# names = {\n";
       for (const std::string& recipe : recipes | std::views::take(kRemarksMost)) {
         text_ +=
-            in_remark(fmt::format("#   \"NAME IN THE PLANT FILE\" = {},", quoted(recipe))) + "\n";
+            in_remark(fmt::format("#   \"NAME IN THE PLANT FILE\" = {},", toml_string(recipe))) +
+            "\n";
       }
       text_ += "# }\n";
     }
