@@ -147,7 +147,7 @@ void ConsoleStyle::drawComplexControl(ComplexControl control, const QStyleOption
   const auto* const bar = qstyleoption_cast<const QStyleOptionSlider*>(option);
   if (control != CC_ScrollBar || bar == nullptr || bar->minimum == bar->maximum) return;
   const QRect slider = subControlRect(control, option, SC_ScrollBarSlider, widget);
-  painter->fillRect(slider.adjusted(3, 3, -3, -3), theme().border);
+  painter->fillRect(slider.adjusted(3, 3, -3, -3), theme().muted);
 }
 
 }  // namespace cohort::console

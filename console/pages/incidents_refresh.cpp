@@ -212,7 +212,13 @@ void IncidentsPage::refreshScene(const Incident* incident) {
   const QList<SensorInfo> sensors = sensorsOf(state(), subject_).mid(0, IncidentDetail::kTrends);
   detail_->setSensors(sensors, stale());
   if (first != nullptr) askTrends(sensors, *first);
-  if (scene_->isVisibleTo(this)) scene_->present(snapshot(), incidents, first, subject_.stations);
+  if (!scene_->isVisibleTo(this)) return;
+  // The chart shows the first one: that of the selected row, which may be one of many that
+  // followed.
+  QStringList stations = subject_.stations;
+  const qsizetype own = incident == nullptr ? -1 : stations.indexOf(incident->subject.name);
+  if (own > 0) stations.move(own, 0);
+  scene_->present(snapshot(), incidents, first, stations);
 }
 
 void IncidentsPage::refreshDetail() {

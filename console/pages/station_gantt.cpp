@@ -106,9 +106,8 @@ void StationGantt::setMoment(qint64 plantMs) {
 void StationGantt::setMarked(const QStringList& stations) {
   if (stations == marked_) return;
   marked_ = stations;
-  const auto first = std::find_if(tracks_.cbegin(), tracks_.cend(), [this](const auto& track) {
-    return marked_.contains(track.station);
-  });
+  const auto first =
+      std::ranges::find(std::as_const(tracks_), marked_.value(0), &StationTrack::station);
   if (first != tracks_.cend()) verticalScrollBar()->setValue(int(first - tracks_.cbegin()));
   viewport()->update();
 }

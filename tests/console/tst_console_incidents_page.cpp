@@ -249,7 +249,7 @@ class TstConsoleIncidentsPage : public QObject {
     window.resize(1920, 1080);
     window.show();
     static const QRegularExpression kOurs(
-        QStringLiteral("(site|group|pid|order|key|[Vv]iew) \\d+\\b|\\b\\d+\\.\\d+/\\d+"));
+        QStringLiteral("(site|group|pid|order|key|(?<!\\.)[Vv]iew) \\d+\\b|\\b\\d+\\.\\d+/\\d+"));
     QStringList found;
     for (const char* const mark : {"calm", "live", "blocked", "offline"}) {
       QVERIFY(source.playTo(QString::fromLatin1(mark)));

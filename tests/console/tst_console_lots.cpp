@@ -116,14 +116,17 @@ class TstConsoleLots : public QObject {
 
   void wayOfALot_isWhole_ifItsPaneHasRoom() {
     CourseStep step;
+    step.kind = CourseStep::Kind::kDone;
     step.step = 2;
     step.recipe = QStringLiteral("etch-oxide");
     step.station = QStringLiteral("DRY_ETCH_104");
     step.beginMs = 22 * kHourMs;
     step.endMs = 26 * kHourMs;
+    QList<PlantEvent> events = plantWith({});
+    std::get<PlantInfo>(events[0].body).clockFactor = 120;
     RouteLine line;
-    line.setCourse(fold(plantWith({})), {step}, Zone::kUtc);
-    QVERIFY(line.lines().first().contains(u"day 1 22:00 to ~day 2 02:00"));
+    line.setCourse(fold(events), {step}, Zone::kUtc);
+    QVERIFY(line.lines().first().contains(u"day 1 22:00 to day 2 02:00"));
     line.resize(600, kRowHeight);
     QVERIFY(!line.isCut());
     line.resize(300, kRowHeight);
