@@ -9,7 +9,7 @@ add_test(NAME release_programs COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check_program
 add_test(NAME release_plant
          COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check_plant ${programs} ${released} ${PROJECT_BINARY_DIR}/release/recorded)
 set_tests_properties(release_names release_programs release_plant PROPERTIES LABELS release TIMEOUT 900)
-set_tests_properties(release_programs PROPERTIES RESOURCE_LOCK build_folder)  # it builds there
+set_tests_properties(release_programs PROPERTIES COST 100 RESOURCE_LOCK build_folder)  # it builds there
 
 cohort_add_test(tst_release_files LABEL release SOURCES tst_release_files.cpp
   DEPS base wire console_pages console_models)

@@ -61,6 +61,7 @@ class TstTree : public QObject {
   }
   void includes_keepTheLayers() {
     for_sources([this](const std::string& file, const std::string& text) {
+      if (file.starts_with("cmake/precompiled/")) return;  // no source includes them
       add(check_includes(file, text, layers_));
     });
   }
