@@ -24,6 +24,7 @@ QString inAlarmFigures(const char* text) {
 /// A value with its target; `met` false: a person should do something about the alarms.
 TableRow figure(const char* name, const QString& value, const char* target, bool met) {
   Cell verdict = cellOf(met ? inAlarmFigures("met") : inAlarmFigures("not met"));
+  if (value == u"–") verdict.text = inAlarmFigures("not known yet");
   if (!met) verdict.mark = CellMark::kEvent;
   return {QString::fromLatin1(name),
           {cellOf(inAlarmFigures(name)), cellOf(value), cellOf(inAlarmFigures(target)), verdict}};

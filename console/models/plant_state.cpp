@@ -36,6 +36,10 @@ const PlantAlarm* findAlarm(const PlantState& state, const QString& name) {
 }
 
 const Failure* findFailure(const PlantState& state, const QString& id) {
+  // A failure that comes again has the id of the one that is over.
+  const Failure* const standing =
+      findIn(state.failures, [&](const Failure& one) { return !one.isOver && one.id == id; });
+  if (standing != nullptr) return standing;
   return findIn(state.failures, [&](const Failure& one) { return one.id == id; });
 }
 

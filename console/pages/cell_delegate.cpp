@@ -1,6 +1,8 @@
 #include "console/pages/cell_delegate.h"
 
+#include <QHeaderView>
 #include <QPainter>
+#include <QTableView>
 
 #include "console/models/cell.h"
 #include "console/pages/marks.h"
@@ -25,6 +27,37 @@ QColor backgroundFor(const QStyleOptionViewItem& option, CellMark mark, bool mar
   if (stale) return theme().staleFill;
   const bool deployed = marksOnly && mark != CellMark::kNotDeployed;
   return deployed ? theme().normalFill : theme().surface;
+}
+
+/// The cell that is seen next to the left (-1) or to the right (1); invalid if there is none.
+QModelIndex besideOf(const QTableView& table, const QModelIndex& index, int side) {
+  const QHeaderView& header = *table.horizontalHeader();
+  for (int at = header.visualIndex(index.column()) + side; at >= 0 && at < header.count();
+       at += side) {
+    const int column = header.logicalIndex(at);
+    if (!header.isSectionHidden(column)) return index.siblingAtColumn(column);
+  }
+  return {};
+}
+
+bool isEmptyCell(const QModelIndex& index) {
+  return index.isValid() && CellMark(index.data(kMarkRole).toInt()) == CellMark::kNone &&
+         index.data().toString().isEmpty();
+}
+
+/// A text goes on in an empty cell to its right, so both cells paint it, each its own part. Returns
+/// the cell whose content is seen in this one, and all of its room.
+std::pair<QModelIndex, QRect> contentAt(const QStyleOptionViewItem& option,
+                                        const QModelIndex& index) {
+  const auto* const table = qobject_cast<const QTableView*>(option.widget);
+  if (table == nullptr) return {index, option.rect};
+  const bool isEmpty = isEmptyCell(index);
+  const QModelIndex left = isEmpty ? besideOf(*table, index, -1) : index;
+  const QModelIndex right = isEmpty ? index : besideOf(*table, index, 1);
+  if (!left.isValid() || !isEmptyCell(right) || left.data(kNumericRole).toBool()) {
+    return {index, option.rect};
+  }
+  return {left, table->visualRect(left).united(table->visualRect(right))};
 }
 
 }  // namespace
@@ -56,16 +89,18 @@ void CellDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
   }
   painter->fillRect(fill, backgroundFor(option, mark, marksOnly_, stale_));
   if (stale_) paintHatch(*painter, fill);
-  QRect area = option.rect.adjusted(kPadding, 0, -kPadding, 0);
   if (marksOnly_) {
     paintMark(*painter, option.rect, mark, frame, stale_);
   } else {
-    if (mark != CellMark::kNone) {
+    const auto [content, room] = contentAt(option, index);
+    QRect area = room.adjusted(kPadding, 0, -kPadding, 0);
+    if (CellMark(content.data(kMarkRole).toInt()) != CellMark::kNone) {
       const QRect place(area.left(), area.top(), kMarkSize + 4, area.height());
-      paintMark(*painter, place, mark, frame, stale_);
+      if (content == index) paintMark(*painter, place, mark, frame, stale_);
       area.setLeft(place.right() + kPadding);
     }
-    paintText(*painter, option, index, area);
+    if (room != option.rect) painter->setClipRect(option.rect, Qt::IntersectClip);
+    paintText(*painter, option, content, area);
   }
   if (option.state.testFlag(QStyle::State_HasFocus)) {
     painter->setPen(QPen(theme().focus, 2));

@@ -124,6 +124,7 @@ void DataTable::rowsAboutToBeRemoved(const QModelIndex& parent, int first, int l
 }
 
 void DataTable::setEmptyText(const QString& text) {
+  if (text == emptyText_) return;
   emptyText_ = text;
   viewport()->update();
 }

@@ -22,6 +22,7 @@ class DataTable : public QTableView {
 
   /// Shown if the model has no rows: what it means and what to do next.
   void setEmptyText(const QString& text);
+  const QString& emptyText() const { return emptyText_; }
   void setStale(bool stale);
   /// Sorts again and fits the columns, unless the pointer is inside; call at a slow beat.
   void beat();

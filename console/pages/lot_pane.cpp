@@ -37,9 +37,10 @@ QString timesText(const PlantState& state, const Lot& lot, Zone zone) {
   if (lot.finishedMs != 0) {
     parts += LotPane::tr("ended %1").arg(planTimeText(state, lot.finishedMs, zone));
   } else if (const LotReady* const ready = readyOf(state.outlook, lot.name)) {
-    parts += LotPane::tr("ready %1 (%2 to %3)")
-                 .arg(readyText(state, lot, zone), planTimeText(state, ready->firstMs, zone),
-                      planTimeText(state, ready->lastMs, zone));
+    const QString first = planTimeText(state, ready->firstMs, zone);
+    const QString last = planTimeText(state, ready->lastMs, zone);
+    parts += LotPane::tr("ready %1").arg(readyText(state, lot, zone));
+    if (first != last) parts.last() += LotPane::tr(" (%1 to %2)").arg(first, last);
   }
   if (lot.dueMs != 0) parts += LotPane::tr("due %1").arg(planTimeText(state, lot.dueMs, zone));
   const std::optional<qint64> slack = slackOf(state, lot);

@@ -117,7 +117,11 @@ void NavRail::present(const Snapshot& snapshot) {
   notedMs_ = snapshot.nowMs;
   const QHash<QString, QString> notes =
       screenNotes(*snapshot.state, snapshot.incidents, snapshot.zone);
-  for (const Entry& entry : std::as_const(entries_)) entry.button->setNote(notes.value(entry.id));
+  for (const Entry& entry : std::as_const(entries_)) {
+    const bool isUnknown =
+        isStale(snapshot.shell) && (entry.id == u"groups" || entry.id == u"hosts");
+    entry.button->setNote(isUnknown ? tr("not known") : notes.value(entry.id));
+  }
 }
 
 void NavRail::setNarrow(bool narrow) {

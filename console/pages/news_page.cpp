@@ -38,7 +38,7 @@ QList<TableRow> subjectRows(const PlantState& state, const QHash<QString, int>& 
   QMap<QString, int> counts;
   int sum = 0;
   for (const NewsRow& row : state.news) {
-    if (row.gapTo != 0) continue;
+    if (row.gapTo != 0 || !isForPeople(row)) continue;
     ++counts[row.subject];
     ++sum;
   }
@@ -167,7 +167,8 @@ void NewsPage::countUnread() {
   const bool isAnew = newest < counted_ || counted_ == 0;  // another moment, or the first look
   for (auto row = news.crbegin(); !isAnew && row != news.crend() && row->number > counted_; ++row) {
     const bool isShown = following_ && (subject_.isEmpty() || subject_ == row->subject);
-    if (row->gapTo == 0 && (wasAway_ || !isShown)) ++unread_[row->subject];
+    const bool isListed = row->gapTo == 0 && isForPeople(*row);
+    if (isListed && (wasAway_ || !isShown)) ++unread_[row->subject];
   }
   counted_ = newest;
   wasAway_ = false;

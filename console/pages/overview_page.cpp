@@ -37,6 +37,14 @@ QList<Column> latestColumns() {
           {OverviewPage::tr("What"), QStringLiteral("what"), false, 40}};
 }
 
+/// What an empty list of things that need attention means.
+QString calmText(const Snapshot& snapshot) {
+  if (isStale(snapshot.shell)) return OverviewPage::tr("Not known: the data are not current.");
+  return countUnseen(snapshot.incidents) > 0
+             ? OverviewPage::tr("No alarm stands. Some that are over are not acknowledged.")
+             : OverviewPage::tr("Nothing needs attention.");
+}
+
 }  // namespace
 
 OverviewPage::OverviewPage(QWidget* parent)
@@ -82,7 +90,6 @@ QWidget* OverviewPage::makeRight() {
   attentionHeading_ = makeHeading(tr("Needs attention"));
   box->addWidget(attentionHeading_);
   attentionTable_ = new DataTable(&attention_, tr("Needs attention"), right);
-  attentionTable_->setEmptyText(tr("Nothing needs attention."));
   connect(attentionTable_, &DataTable::openRequested, this, &OverviewPage::openAttention);
   box->addWidget(attentionTable_);
   lower_ = new QStackedWidget(right);
@@ -302,10 +309,11 @@ void OverviewPage::refresh() {
   const QList<TableRow> attention =
       attentionRows(state(), snapshot().incidents, snapshot().zone, snapshot().nowMs);
   attentionHeading_->setText(tr("Needs attention (%1)").arg(attention.size()));
+  attentionTable_->setEmptyText(calmText(snapshot()));
   attention_.assign(attention);
   attention_.resort();
   const ServicesLine services = servicesLine(state());
-  servicesText_->setText(services.text);
+  servicesText_->setText(stale() ? tr("last known: %1").arg(services.text) : services.text);
   servicesText_->setFont(services.isComplete ? textFont() : strongFont());
   services_->present(snapshot().state, stale());
   showActs();

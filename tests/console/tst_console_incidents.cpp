@@ -120,6 +120,22 @@ class TstConsoleIncidents : public QObject {
     QVERIFY(minimum != nullptr && !minimum->cause.isEmpty());
   }
 
+  void serviceBelowItsMinimumAgain_followsItsNewCause() {
+    QList<PlantEvent> events = healthy();
+    std::get<PlantInfo>(events[0].body).services[0].minimum = 3;
+    const QString alpha = QStringLiteral("1.1/1");
+    const QString beta = QStringLiteral("2.1/2");
+    const QString gamma = QStringLiteral("3.1/1");
+    events +=
+        {heardAt(100, view(4, {alpha, gamma}, {{QStringLiteral("2.1/1"), Departure::kKilled}})),
+         heardAt(200, view(5, {alpha, gamma, beta})),
+         heardAt(60'000, view(6, {alpha, beta}, {{gamma, Departure::kSiteFailed}}))};
+    const QList<Incident> incidents = incidentsOf(*fold(events));
+    const Incident* minimum = incidentOf(incidents, QStringLiteral("service emulsion"));
+    QVERIFY(minimum != nullptr);
+    QCOMPARE(minimum->cause, QStringLiteral("host 3"));
+  }
+
   void alarmOfAFailure_isTheSameIncident() {
     const QList<PlantEvent> events = withoutGamma();
     const QString before = incidentsOf(*fold(events)).first().id;

@@ -15,6 +15,7 @@
 
 #include "console/bridge/service_command.h"
 #include "console/models/cell.h"
+#include "console/models/row_table.h"
 #include "console/pages/alarm_strip.h"
 #include "console/pages/command_dialog.h"
 #include "console/pages/command_strip.h"
@@ -187,6 +188,10 @@ class TstConsolePages : public QObject {
     Bench bench;
     bench.window.apply({heardAt(20, LinkChange{false, 1, QStringLiteral("gone")})});
     QVERIFY(bench.window.findChild<AlarmStrip*>()->spokenText().endsWith(u"there may be alarms."));
+    const auto tables = bench.window.page(QStringLiteral("overview"))->findChildren<DataTable*>();
+    QVERIFY(std::ranges::any_of(tables, [](const DataTable* table) {
+      return table->emptyText().startsWith(u"Not known");
+    }));
     const auto labels = bench.window.findChild<StatusStrip*>()->findChildren<QLabel*>();
     QVERIFY(std::ranges::any_of(labels, [](const QLabel* label) {
       return label->text().startsWith(u"last known: 3 of 3 hosts");
@@ -204,6 +209,19 @@ class TstConsolePages : public QObject {
       command->setText(QString(second, QLatin1Char('0')));
       QTRY_VERIFY(!banner->isCut() && !command->isCut());
     }
+  }
+
+  void longText_goesOnInAnEmptyCellBesideIt() {
+    RowTable rows({{QStringLiteral("What"), QStringLiteral("what"), false, 10},
+                   {QStringLiteral("Why"), QStringLiteral("why"), false, 10}});
+    const Cell text = cellOf(QString(200, QLatin1Char('W')));
+    rows.assign({{QStringLiteral("1"), {text, Cell()}}, {QStringLiteral("2"), {Cell(), Cell()}}});
+    DataTable table(&rows, QStringLiteral("Rows"), nullptr);
+    table.show();
+    const auto seenIn = [&](int row) {
+      return table.viewport()->grab(table.visualRect(rows.index(row, 1))).toImage();
+    };
+    QVERIFY(seenIn(0) != seenIn(1));
   }
 
   void sliderOfAScrollBar_standsOut_inBothThemes() {

@@ -231,6 +231,12 @@ class TstConsoleWide : public QObject {
     bench.window.tick();
     QCOMPARE(bench.cell("Subjects", "lot.released", 1), QStringLiteral("2"));
   }
+
+  void subjects_countOnlyWhatTheListShows() {
+    WideBench bench("news");
+    bench.window.apply({posted(1, "lot.finished", 20), posted(2, "lot.all", 21)});
+    QCOMPARE(bench.cell("Subjects", "*", 2), QStringLiteral("1"));
+  }
 };
 
 QTEST_MAIN(TstConsoleWide)
