@@ -51,12 +51,9 @@ std::pair<QModelIndex, QRect> contentAt(const QStyleOptionViewItem& option,
                                         const QModelIndex& index) {
   const auto* const table = qobject_cast<const QTableView*>(option.widget);
   if (table == nullptr) return {index, option.rect};
-  const bool isEmpty = isEmptyCell(index);
-  const QModelIndex left = isEmpty ? besideOf(*table, index, -1) : index;
-  const QModelIndex right = isEmpty ? index : besideOf(*table, index, 1);
-  if (!left.isValid() || !isEmptyCell(right) || left.data(kNumericRole).toBool()) {
-    return {index, option.rect};
-  }
+  const QModelIndex left = isEmptyCell(index) ? besideOf(*table, index, -1) : index;
+  const QModelIndex right = CellDelegate::overflowOf(*table, left);
+  if (!right.isValid()) return {index, option.rect};
   return {left, table->visualRect(left).united(table->visualRect(right))};
 }
 
@@ -75,6 +72,12 @@ int CellDelegate::widthOf(const QModelIndex& index) const {
   if (mark != CellMark::kNone) width += kMarkSize + 4 + kPadding;
   if (!saysOnlyItsMark(mark, text)) width += QFontMetrics(font).horizontalAdvance(text);
   return width;
+}
+
+QModelIndex CellDelegate::overflowOf(const QTableView& table, const QModelIndex& index) {
+  if (!index.isValid() || index.data(kNumericRole).toBool()) return {};
+  const QModelIndex right = besideOf(table, index, 1);
+  return isEmptyCell(right) ? right : QModelIndex();
 }
 
 void CellDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,

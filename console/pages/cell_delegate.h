@@ -3,6 +3,8 @@
 
 #include <QStyledItemDelegate>
 
+class QTableView;
+
 namespace cohort::console {
 
 class CellDelegate : public QStyledItemDelegate {
@@ -16,6 +18,8 @@ class CellDelegate : public QStyledItemDelegate {
   QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override;
   /// The width that shows the whole cell.
   int widthOf(const QModelIndex& index) const;
+  /// The empty cell to the right in which the text of `index` goes on; invalid if there is none.
+  static QModelIndex overflowOf(const QTableView& table, const QModelIndex& index);
 
   void setStale(bool stale) { stale_ = stale; }
   /// The mark stands alone in the middle of the cell, on the fill of equipment that is well.

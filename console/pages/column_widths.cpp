@@ -9,8 +9,14 @@ namespace {
 
 constexpr int kLeast = 36;
 
-/// The widest texts are cut to one common width, so that the sum of all columns fits.
+/// Takes the spare widths. Then the widest texts are cut to one common width, so that the sum of
+/// all columns fits.
 void shrink(QList<int>& widths, const QList<ColumnNeed>& needs, int tooMuch) {
+  for (int column = 0; column < widths.size(); ++column) {
+    const int given = std::min({tooMuch, needs.at(column).spare, widths.at(column) - kLeast});
+    widths[column] -= given;
+    tooMuch -= given;
+  }
   int cap = *std::max_element(widths.cbegin(), widths.cend());
   while (tooMuch > 0 && cap > kLeast) {
     --cap;

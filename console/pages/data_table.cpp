@@ -195,17 +195,22 @@ QSize DataTable::sizeHint() const {
   return QSize(width, QTableView::sizeHint().height());
 }
 
-/// Of the title and of the texts that are seen now.
-int DataTable::widthNeeded(int column) const {
+/// Of the title, of the texts that are seen now, and of those before.
+DataTable::Need DataTable::widthNeeded(int column) const {
   const Column& one = model_->columns().at(column);
   const bool sorted = horizontalHeader()->sortIndicatorSection() == column;
-  int width = QFontMetrics(textFont()).horizontalAdvance(one.title) + (sorted ? 30 : 16);
+  const int title = QFontMetrics(textFont()).horizontalAdvance(one.title) + (sorted ? 30 : 16);
+  Need need{std::max(title, needed_.at(column).whole), std::max(title, needed_.at(column).least)};
   const int first = std::max(rowAt(0), 0);
   const int last = std::min(first + viewport()->height() / kRowHeight + 1, model_->rowCount());
   for (int row = first; row < last; ++row) {
-    width = std::max(width, delegate_->widthOf(model_->index(row, column)));
+    const QModelIndex cell = model_->index(row, column);
+    const QModelIndex overflow = CellDelegate::overflowOf(*this, cell);
+    const int width = delegate_->widthOf(cell);
+    const int beside = overflow.isValid() ? needed_.at(overflow.column()).least : 0;
+    need = {std::max(need.whole, width), std::max(need.least, width - beside)};
   }
-  return width;
+  return need;
 }
 
 /// Columns only grow, so that they are steady.
@@ -215,12 +220,15 @@ void DataTable::fitColumns() {
   needed_.resize(model_->columnCount());
   QList<ColumnNeed> needs;
   QList<int> shown;
-  for (int column = 0; column < needed_.size(); ++column) {
-    if (isColumnHidden(column)) continue;
+  // From the right, because a column's need depends on the next one's.
+  for (int at = model_->columnCount() - 1; at >= 0; --at) {
+    const int column = horizontalHeader()->logicalIndex(at);
+    if (column < 0 || isColumnHidden(column)) continue;
     const Column& one = model_->columns().at(column);
-    needed_[column] = std::max(needed_.at(column), widthNeeded(column));
-    needs.append({needed_.at(column), !one.numeric, one.numeric ? 0 : one.characters});
-    shown.append(column);
+    const Need need = needed_[column] = widthNeeded(column);
+    needs.prepend(
+        {need.whole, !one.numeric, one.numeric ? 0 : one.characters, need.whole - need.least});
+    shown.prepend(column);
   }
   if (model_->totalCount() == 0) needed_.clear();  // the first rows are fitted as they come
   const QList<int> widths = columnWidths(needs, space);

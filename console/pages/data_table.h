@@ -67,12 +67,17 @@ class DataTable : public QTableView {
   };
 
   void makeHeader();
+  struct Need {
+    int whole = 0;  ///< every text stands in its own cell
+    int least = 0;  ///< texts go on in empty cells
+  };
+
   void keepTop();
   void keepPlace();
   void restorePlace();
   void announce();
   void fitColumns();
-  int widthNeeded(int column) const;
+  Need widthNeeded(int column) const;
   void copySelection() const;
 
   SortedIndexModel* model_;
@@ -80,7 +85,7 @@ class DataTable : public QTableView {
   QString emptyText_;
   Kept kept_;
   QString announced_;     ///< what currentIdChanged said last
-  QList<int> needed_;     ///< the columns' widest texts so far: columns never shrink by themselves
+  QList<Need> needed_;    ///< the columns' widest texts so far: columns never shrink by themselves
   bool fitting_ = false;  ///< widths change by our own doing
   bool widthsChosen_ = false;  ///< a person has dragged a column
   bool everSelected_ = false;

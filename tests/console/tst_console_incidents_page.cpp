@@ -155,6 +155,27 @@ class TstConsoleIncidentsPage : public QObject {
     QCOMPARE(bench.list->model()->rowCount(), 2);
   }
 
+  void meaningOfACause_isCutOnlyWhenItsRowIsFull() {
+    constexpr int kWhatColumn = 3;
+    constexpr int kMeaningColumn = 4;
+    IncidentsBench bench;
+    bench.loseGamma();
+    QTest::keyClick(bench.list, Qt::Key_Right);
+    const auto freeIn = [&bench](int column) {
+      const QModelIndex cell = bench.list->model()->index(0, column);
+      return bench.list->columnWidth(column) -
+             bench.list->itemDelegate()->sizeHint({}, cell).width();
+    };
+    int cuts = 0;
+    for (int width = 1'200; width > 500; width -= 20) {
+      bench.list->setFixedWidth(width);
+      if (freeIn(kMeaningColumn) >= 0) continue;
+      ++cuts;
+      QCOMPARE_LE(freeIn(kWhatColumn), 0);
+    }
+    QCOMPARE_GT(cuts, 0);
+  }
+
   void advisedAct_isACommandToConfirm() {
     IncidentsBench bench;
     bench.window.apply({heardAt(10, manyAlarms(1, 1))});
