@@ -1,5 +1,5 @@
-# Other people's headers are read once for each kind of source: cmake/precompiled/KIND.h. A source still includes what it
-# uses; the linter compiles without these.
+# The headers that many sources have in common are read once for each kind of source: cmake/precompiled/KIND.h. A source still
+# includes what it uses; the linter compiles without these.
 set(COHORT_PRECOMPILED ${CMAKE_CURRENT_LIST_DIR}/precompiled)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   # CMake would name the header's source too, by a path that ccache takes as it is: then no clone could use another one's objects.
@@ -14,6 +14,13 @@ function(cohort_precompile target header)
   file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/${target}.dir/cmake_pch.hxx.pch.sum CONTENT "${header}\n")
 endfunction()
 
+# `target` finds the precompiled headers, and ours that they include. It waits for none of the libraries.
+function(cohort_see_precompiled target)
+  set(layers base config log wire task client client_adapters tools stations aggregate sensors services console_models)
+  list(TRANSFORM layers PREPEND ${PROJECT_BINARY_DIR}/include/)
+  target_include_directories(${target} PRIVATE ${COHORT_PRECOMPILED}/.. ${layers})
+endfunction()
+
 # `ARGN`: the libraries whose options and definitions the sources of that kind have.
 function(cohort_add_precompiled kind)
   if(NOT CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
@@ -22,7 +29,7 @@ function(cohort_add_precompiled kind)
   set(target cohort_precompiled_${kind})
   file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/no_code.cpp CONTENT "")
   add_library(${target} OBJECT EXCLUDE_FROM_ALL ${PROJECT_BINARY_DIR}/no_code.cpp)
-  target_include_directories(${target} PRIVATE ${COHORT_PRECOMPILED}/..)
+  cohort_see_precompiled(${target})
   target_link_libraries(${target} PRIVATE fmt::fmt cohort_options ${ARGN})
   cohort_precompile(${target} precompiled/${kind}.h)
 endfunction()
@@ -41,10 +48,19 @@ function(cohort_choose_precompiled target)
     set(kind widgets)
   elseif("Qt6::Core" IN_LIST ARGN)
     set(kind models)
+  elseif("CLI11::CLI11" IN_LIST ARGN AND "services_protocols" IN_LIST ARGN)
+    set(kind program)
   elseif("CLI11::CLI11" IN_LIST ARGN)
     set(kind command_line)
   elseif("Boost::headers" IN_LIST ARGN OR "net" IN_LIST ARGN)
     set(kind sockets)
+  elseif("service_member" IN_LIST ARGN OR "dispatch" IN_LIST ARGN OR "services_app" IN_LIST ARGN)
+    set(kind services)
+  elseif("client" IN_LIST ARGN OR "client_instrumented" IN_LIST ARGN)
+    set(kind groups)
+  endif()
+  if(NOT TARGET cohort_precompiled_${kind})
+    set(kind standard)
   endif()
   cohort_use_precompiled(${target} ${kind})
 endfunction()

@@ -3,6 +3,9 @@
 # therefore have a name that no other file of the library gives to something else; the compiler says so.
 option(COHORT_UNITE "Compile several sources of a library as one (off: each by itself, as linters want it)" ON)
 set(COHORT_UNITED_SOURCES 8)
+if(COHORT_IS_PART)
+  set(COHORT_UNITED_SOURCES 24)  # nobody edits them there
+endif()
 
 # The sources that CMake is to compile for `target` in place of `ARGN`, in `result`. What is no C++ source
 # (headers, resources) stays as it is. Paths are relative, so that clones can share a compiler cache.

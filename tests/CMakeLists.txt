@@ -1,7 +1,15 @@
+# A linker takes a template's code from the first file that has it. Tests are not optimised, so the libraries come first: then a
+# test runs the code that is shipped, up to four times as fast. Only mold is content with that order.
+if(CMAKE_EXE_LINKER_FLAGS MATCHES "mold")
+  string(REPLACE "<OBJECTS>" "" CMAKE_CXX_LINK_EXECUTABLE "${CMAKE_CXX_LINK_EXECUTABLE}")
+  string(APPEND CMAKE_CXX_LINK_EXECUTABLE " <OBJECTS>")
+endif()
+
 # What the tests of a folder are linked with to be one program (cmake/Tests.cmake).
 add_library(cohort_test_program STATIC program/main.cpp program/test_program.h)
 target_include_directories(cohort_test_program PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(cohort_test_program PRIVATE Qt6::Test cohort_options cohort_test_options)
+target_link_libraries(cohort_test_program PRIVATE Qt6::Test fmt::fmt cohort_options cohort_test_options)
+cohort_see_precompiled(cohort_test_program)
 cohort_precompile(cohort_test_program program/test_program.h)
 cohort_add_precompiled(lone_test Qt6::Test Boost::headers cohort_test_options)
 cohort_add_precompiled(window_test Qt6::Widgets Qt6::Test cohort_test_options)

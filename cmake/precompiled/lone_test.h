@@ -5,4 +5,5 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include "groups.h"
 #include "sockets.h"

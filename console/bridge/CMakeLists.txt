@@ -1,5 +1,5 @@
 cohort_add_library(console_bridge
-  LAYER console_bridge
+  LAYER console_bridge UNITE 4
   SOURCES
     audit_reading.cpp
     clock_reading.cpp

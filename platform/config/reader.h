@@ -13,6 +13,9 @@
 #ifndef TOML_EXCEPTIONS
 #define TOML_EXCEPTIONS 0
 #endif
+#ifndef TOML_HEADER_ONLY
+#define TOML_HEADER_ONLY 0  // its parser is compiled once, in toml_library.cpp
+#endif
 #include <toml++/toml.h>
 
 namespace cohort::config {

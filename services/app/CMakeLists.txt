@@ -3,50 +3,50 @@ if(NOT TARGET cohort_client_adapters)
   return()
 endif()
 
-cohort_add_library(services_app LAYER services_app
+cohort_add_library(services_app LAYER services_app COLD
   SOURCES member_main.h member_options.cpp member_options.h
   DEPS base config client client_adapters stations service_member remote_execution
   EXTERNAL CLI11::CLI11 fmt::fmt)
 
-cohort_add_executable(cohort-news LAYER services_app
+cohort_add_executable(cohort-news LAYER services_app COLD
   SOURCES news_main.cpp
   DEPS services_app news_service)
 
-cohort_add_executable(cohort-alarms LAYER services_app
+cohort_add_executable(cohort-alarms LAYER services_app COLD
   SOURCES alarms_main.cpp
   DEPS services_app alarms_service)
 
 if(TARGET cohort_clock_adapters)
-  cohort_add_executable(cohort-clock LAYER services_app
+  cohort_add_executable(cohort-clock LAYER services_app COLD
     SOURCES clock_main.cpp clock_ports.h
     DEPS services_app clock_service sensors_config net clock_adapters
     EXTERNAL OpenSSL::Crypto Boost::headers)
 endif()
 
-cohort_add_library(audit_files LAYER services_app
+cohort_add_library(audit_files LAYER services_app COLD
   SOURCES audit_files.cpp audit_files.h
   DEPS base operators_service
   EXTERNAL fmt::fmt)
-cohort_add_executable(cohort-operators LAYER services_app
+cohort_add_executable(cohort-operators LAYER services_app COLD
   SOURCES operators_main.cpp
   DEPS services_app audit_files operators_service)
-cohort_add_executable(cohort-mes-gateway LAYER services_app
+cohort_add_executable(cohort-mes-gateway LAYER services_app COLD
   SOURCES mes_gateway_main.cpp
   DEPS services_app mes_gateway http_server gateways_config)
 
-cohort_add_executable(cohort-history-gateway LAYER services_app
+cohort_add_executable(cohort-history-gateway LAYER services_app COLD
   SOURCES history_gateway_main.cpp
   DEPS services_app history_gateway http_server gateways_config zone_files)
 
-cohort_add_executable(cohort-mqtt-gateway LAYER services_app
+cohort_add_executable(cohort-mqtt-gateway LAYER services_app COLD
   SOURCES mqtt_gateway_main.cpp
   DEPS services_app mqtt_gateway mosquitto_broker gateways_config)
 
-cohort_add_executable(cohort-alarm-notification LAYER services_app
+cohort_add_executable(cohort-alarm-notification LAYER services_app COLD
   SOURCES alarm_notification_main.cpp
   DEPS services_app alarm_notification world_messenger gateways_config)
 
-cohort_add_executable(cohort-history-forwarding LAYER services_app
+cohort_add_executable(cohort-history-forwarding LAYER services_app COLD
   SOURCES history_forwarding_main.cpp
   DEPS services_app history_forwarding sensors_config forwarder sinks gateways_config)
 if(TARGET cohort_recorder_service AND TARGET cohort_store_sqlite)
@@ -55,7 +55,7 @@ if(TARGET cohort_recorder_service AND TARGET cohort_store_sqlite)
     DEPS services_app recorder_service store_sqlite)
 endif()
 
-cohort_add_executable(cohort-remote-execution LAYER services_app
+cohort_add_executable(cohort-remote-execution LAYER services_app COLD
   SOURCES posix_runner.cpp posix_runner.h remote_execution_main.cpp
   DEPS services_app remote_execution)
 
@@ -66,7 +66,7 @@ if(TARGET cohort_scheduling AND TARGET cohort_store_sqlite)
 endif()
 
 if(TARGET cohort_stations_adapters)
-  cohort_add_library(station_service_main LAYER services_app
+  cohort_add_library(station_service_main LAYER services_app COLD
     SOURCES station_service_main.cpp station_service_main.h
     DEPS services_app station_service stations_config stations_adapters)
   foreach(service emulsion processing transport)
@@ -76,7 +76,7 @@ if(TARGET cohort_stations_adapters)
   endforeach()
 endif()
 
-cohort_add_executable(cohort-plan LAYER services_app
+cohort_add_executable(cohort-plan LAYER services_app COLD
   SOURCES plan_main.cpp
   DEPS planning stations_config
   EXTERNAL fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json)

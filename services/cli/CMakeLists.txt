@@ -1,11 +1,11 @@
 # The words of the command line, which need no plant to run.
-cohort_add_library(cli_words LAYER services_cli
+cohort_add_library(cli_words LAYER services_cli COLD
   SOURCES arguments.cpp arguments.h printer.cpp printer.h words.cpp words.h
   DEPS base config wire stations table_files
   EXTERNAL fmt::fmt)
 
 # Everything but main, so that tests can parse command lines.
-cohort_add_library(cli LAYER services_cli
+cohort_add_library(cli LAYER services_cli UNITE 4
   SOURCES alarm_commands.cpp clock_command.cpp command.cpp command.h commands.h context.h drain_command.cpp due_dates.cpp due_dates.h forwarding_command.cpp history_changes.cpp history_chart.cpp history_chart.h history_client.cpp history_client.h history_commands.cpp history_course.cpp history_export.cpp history_import.cpp history_members.cpp history_readings.cpp history_sensors.cpp history_withdraw.cpp invocation.cpp invocation.h live_forecast.cpp live_forecast.h estimates.h eta_command.cpp lot_commands.cpp material_commands.cpp named_archive.cpp named_archive.h news_command.cpp
           console_recording.cpp console_recording.h plant_commands.cpp plant_file_commands.cpp recipe_commands.cpp recipe_comparison.cpp recipe_comparison.h record_commands.cpp scheduling_calls.cpp scheduling_calls.h service_commands.cpp
           session.cpp show.cpp show.h stay_commands.cpp store_forecast.cpp store_forecast.h site_commands.cpp station_commands.cpp tool_check_command.cpp tool_commands.cpp tool_learn_command.cpp tool_target.cpp tool_target.h tool_trial_command.cpp transaction_commands.cpp transport_commands.cpp

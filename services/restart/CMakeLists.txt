@@ -1,3 +1,3 @@
-cohort_add_library(restart LAYER services SOURCES
+cohort_add_library(restart LAYER services COLD SOURCES
                        restart_plan.cpp restart_plan.h restart_rule.cpp restart_rule.h DEPS base
                            task client services_protocols EXTERNAL fmt::fmt)

@@ -2,7 +2,7 @@
 if(NOT TARGET cohort_plant_driver)
   return()
 endif()
-cohort_add_executable(cohort-drills LAYER drills
+cohort_add_executable(cohort-drills LAYER drills COLD
   SOURCES bench.cpp bench.h disk_drills.cpp drill.h equipment_drills.cpp large_book.h main.cpp
     network_drills.cpp own_clock.cpp own_clock.h own_disks.cpp own_disks.h own_network.cpp own_network.h plant_drills.cpp service_drills.cpp
     stored_books.cpp stored_books.h tool_drills.cpp wafer_books.cpp wafer_books.h

@@ -57,7 +57,7 @@ target_link_libraries(cohort-lab PRIVATE nlohmann_json::nlohmann_json Threads::T
 add_dependencies(cohort-lab cohortd cohort-sim cohort-fault-proxy cohort-lab-client
   cohort-false-clock)
 add_test(NAME lab_faults COMMAND cohort-lab --directory ${PROJECT_BINARY_DIR}/lab)
-set_tests_properties(lab_faults PROPERTIES LABELS "lab;plants" TIMEOUT 1200 PROCESSORS 2 RUN_SERIAL ON)
+set_tests_properties(lab_faults PROPERTIES LABELS "lab;faults" TIMEOUT 1200 PROCESSORS 2 RUN_SERIAL ON)
 cohort_add_test(tst_large_state LABEL lab ALONE SOURCES tst_large_state.cpp
   DEPS base config task wire client client_adapters tools TIMEOUT 180)
 target_compile_definitions(tst_large_state PRIVATE COHORTD="$<TARGET_FILE:cohortd>")

@@ -5,21 +5,9 @@
 #pragma once
 
 #include <QTest>
-#include <algorithm>
-#include <array>
-#include <chrono>
-#include <filesystem>
-#include <functional>
-#include <map>
-#include <memory>
-#include <optional>
-#include <set>
-#include <span>
 #include <sstream>
-#include <string>
-#include <string_view>
-#include <variant>
-#include <vector>
+
+#include "precompiled/groups.h"
 
 namespace cohort::tests {
 

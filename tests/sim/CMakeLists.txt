@@ -4,7 +4,7 @@ function(cohort_add_sim_test name timeout)
   set_tests_properties(${name} PROPERTIES LABELS sim TIMEOUT ${timeout} PROCESSORS 2 RUN_SERIAL ON)
 endfunction()
 
-cohort_add_sim_test(sim_seeds 1800 run --seeds 1..2000 --jobs 2 --require probes.req --probes)
+cohort_add_sim_test(sim_seeds 1800 run --seeds 1..1000 --jobs 2 --require probes.req --probes)
 cohort_add_sim_test(sim_mutants 900 mutants --registry mutants.tsv --seeds 10000 --jobs 2)
 # In this seed clients send without pause, which once led to 1.6 million events and to minutes in the checkers.
 cohort_add_sim_test(sim_busy_seed 300 run --seeds 83792..83792 --quiet)

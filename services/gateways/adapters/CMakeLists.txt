@@ -1,4 +1,4 @@
-cohort_add_library(http_server LAYER gateways_adapters
+cohort_add_library(http_server LAYER gateways_adapters COLD
   SOURCES account_file.cpp account_file.h http_server.cpp http_server.h http_session.h
     http_target.cpp http_target.h
   DEPS base net mes_gateway
@@ -9,11 +9,11 @@ cohort_add_library(mosquitto_broker LAYER gateways_adapters
   DEPS base net mqtt_gateway
   EXTERNAL fmt::fmt PkgConfig::mosquitto Threads::Threads)
 
-cohort_add_library(world_messenger LAYER gateways_adapters
+cohort_add_library(world_messenger LAYER gateways_adapters COLD
   SOURCES mail_command.cpp webhook.cpp world_messenger.cpp world_messenger.h
   DEPS base net task gateway_secrets alarm_notification
   EXTERNAL fmt::fmt Boost::headers CURL::libcurl Threads::Threads)
 
-cohort_add_library(zone_files LAYER gateways_adapters
+cohort_add_library(zone_files LAYER gateways_adapters COLD
   SOURCES zone_files.cpp zone_files.h
   DEPS base history_gateway)

@@ -1,4 +1,4 @@
-cohort_add_executable(twenty-2 LAYER examples SOURCES service.cpp protocol.h table.h
+cohort_add_executable(twenty-2 LAYER examples COLD SOURCES service.cpp protocol.h table.h
   DEPS client_adapters tools)
-cohort_add_executable(ask-2 LAYER examples SOURCES front_end.cpp protocol.h
+cohort_add_executable(ask-2 LAYER examples COLD SOURCES front_end.cpp protocol.h
   DEPS client_adapters tools)

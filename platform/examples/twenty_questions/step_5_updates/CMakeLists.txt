@@ -1,4 +1,4 @@
-cohort_add_executable(twenty-5 LAYER examples SOURCES service.cpp protocol.h table.h
+cohort_add_executable(twenty-5 LAYER examples COLD SOURCES service.cpp protocol.h table.h
   DEPS client_adapters tools services_protocols)
-cohort_add_executable(ask-5 LAYER examples SOURCES front_end.cpp protocol.h
+cohort_add_executable(ask-5 LAYER examples COLD SOURCES front_end.cpp protocol.h
   DEPS client_adapters tools)

@@ -1,0 +1,16 @@
+// What members of groups read first: the platform's public headers, which seldom change.
+#pragma once
+
+#include "platform/client/process.h"
+#include "platform/wire/message_fields.h"
+#include "standard.h"
+
+namespace cohort::precompiled {
+
+/// Never called (standard.h).
+inline void instantiate(wire::Message& a, wire::Message& b) {
+  a = b;
+  b = wire::Message(a);
+}
+
+}  // namespace cohort::precompiled

@@ -1,0 +1,8 @@
+// What the commands of `cohort` read first.
+#pragma once
+
+#include <future>
+
+#include "command_line.h"
+#include "platform/client/adapters/host.h"
+#include "services.h"
