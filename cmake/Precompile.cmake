@@ -6,38 +6,53 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   set(CMAKE_CXX_COMPILE_OPTIONS_USE_PCH -Xclang -include-pch -Xclang <PCH_FILE>)
 endif()
 
-# `target` compiles `header`, and others can reuse that. The header is named as in an #include <...>, because a path
-# would keep clones from sharing a compiler cache.
-function(cohort_precompile target header)
-  target_precompile_headers(${target} PRIVATE <${header}>)
-  # The result differs between clones. ccache takes this file in its place, and compares the headers that it is made of.
-  file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/${target}.dir/cmake_pch.hxx.pch.sum CONTENT "${header}\n")
-endfunction()
+# With WITH_CODE, what a header defines and instantiates is compiled once too, into an object that each program of its kind links.
+# The linker drops the functions that the program does not call, and with them their calls into libraries that it does not have.
+# Sanitizers and counters of coverage would keep them. An installed library cannot be of such a kind: its users lack the object.
+if(NOT COHORT_SANITIZE AND NOT COHORT_COVERAGE)
+  set(COHORT_PRECOMPILED_CODE ON)
+endif()
 
-# `target` finds the precompiled headers, and ours that they include. It waits for none of the libraries.
-function(cohort_see_precompiled target)
-  set(layers base config log wire task client client_adapters tools stations aggregate sensors services console_models)
-  list(TRANSFORM layers PREPEND ${PROJECT_BINARY_DIR}/include/)
-  target_include_directories(${target} PRIVATE ${COHORT_PRECOMPILED}/.. ${layers})
-endfunction()
-
-# `ARGN`: the libraries whose options and definitions the sources of that kind have.
+# cohort_add_precompiled(KIND [WITH_CODE] libraries whose options and definitions the sources of that kind have...)
 function(cohort_add_precompiled kind)
   if(NOT CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
     return()
   endif()
+  cmake_parse_arguments(ARG "WITH_CODE" "" "" ${ARGN})
   set(target cohort_precompiled_${kind})
   file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/no_code.cpp CONTENT "")
   add_library(${target} OBJECT EXCLUDE_FROM_ALL ${PROJECT_BINARY_DIR}/no_code.cpp)
-  cohort_see_precompiled(${target})
-  target_link_libraries(${target} PRIVATE fmt::fmt cohort_options ${ARGN})
-  cohort_precompile(${target} precompiled/${kind}.h)
+  # It waits for none of the libraries whose headers it reads.
+  target_include_directories(${target} PRIVATE ${COHORT_PRECOMPILED}/.. ${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/tests)
+  target_link_libraries(${target} PRIVATE fmt::fmt cohort_options ${ARG_UNPARSED_ARGUMENTS})
+  # The header is named as in an #include <...>, because a path would keep clones from sharing a compiler cache.
+  target_precompile_headers(${target} PRIVATE <precompiled/${kind}.h>)
+  set(name precompiled/${kind}.h)
+  if(ARG_WITH_CODE AND COHORT_PRECOMPILED_CODE)
+    target_compile_options(${target} PRIVATE -fpch-codegen "SHELL:-Xclang -building-pch-with-obj" -ffunction-sections -fdata-sections)
+    set_target_properties(${target} PROPERTIES COHORT_WITH_CODE ON)
+    string(APPEND name " with code")
+  endif()
+  # The result differs between clones. ccache takes this file in its place, and compares the headers that it is made of.
+  file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/${target}.dir/cmake_pch.hxx.pch.sum CONTENT "${name}\n")
 endfunction()
 
 function(cohort_use_precompiled target kind)
-  if(TARGET cohort_precompiled_${kind})
-    target_precompile_headers(${target} REUSE_FROM cohort_precompiled_${kind})
-    target_compile_options(${target} PRIVATE -fPIC)  # programs too: the header is compiled so
+  set(header cohort_precompiled_${kind})
+  if(NOT TARGET ${header})
+    return()
+  endif()
+  target_precompile_headers(${target} REUSE_FROM ${header})
+  target_compile_options(${target} PRIVATE -fPIC)  # programs too: the header is compiled so
+  get_target_property(with_code ${header} COHORT_WITH_CODE)
+  if(with_code)
+    get_target_property(type ${target} TYPE)
+    set(scope INTERFACE)
+    if(type STREQUAL "EXECUTABLE")
+      set(scope PRIVATE)
+    endif()
+    target_sources(${target} ${scope} $<TARGET_OBJECTS:${header}>)
+    target_link_options(${target} ${scope} -Wl,--gc-sections)
   endif()
 endfunction()
 
@@ -46,10 +61,14 @@ function(cohort_choose_precompiled target)
   set(kind standard)
   if("Qt6::Widgets" IN_LIST ARGN OR "console_pages" IN_LIST ARGN)
     set(kind widgets)
+  elseif("Qt6::Core" IN_LIST ARGN AND "client" IN_LIST ARGN)
+    set(kind bridge)
   elseif("Qt6::Core" IN_LIST ARGN)
     set(kind models)
   elseif("CLI11::CLI11" IN_LIST ARGN AND "services_protocols" IN_LIST ARGN)
     set(kind program)
+  elseif("CLI11::CLI11" IN_LIST ARGN AND target MATCHES "^cohort_(config|client_adapters)$")
+    set(kind installed)
   elseif("CLI11::CLI11" IN_LIST ARGN)
     set(kind command_line)
   elseif("Boost::headers" IN_LIST ARGN OR "net" IN_LIST ARGN)

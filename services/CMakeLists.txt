@@ -13,7 +13,7 @@ cohort_add_library(services_protocols LAYER services
   SOURCES restart/api.h restart/client.cpp news/api.h news/bodies.cpp news/bodies.h news/client.cpp news/standing.cpp news/standing.h emulsion/protocol.h processing/protocol.h transport/protocol.h
     remote_execution/api.h remote_execution/client.cpp remote_execution/drain.cpp remote_execution/drain.h remote_execution/placement.cpp remote_execution/placement.h station_service/protocol.h
     station_service/client.cpp scheduling/api.h scheduling/rows.h scheduling/client.cpp recipes/api.h recipes/client.cpp alarms/api.h alarms/client.cpp clock/api.h clock/client.cpp
-    operators/api.h operators/client.cpp operators/question.h operators/service_call.cpp operators/service_call.h operators/roles.cpp operators/roles.h operators/trail_reading.cpp operators/trail_reading.h recorder/api.h recorder/client.cpp sites/api.h sites/client.cpp
+    operators/api.h CUT operators/client.cpp operators/question.h operators/service_call.cpp operators/service_call.h operators/roles.cpp operators/roles.h operators/trail_reading.cpp operators/trail_reading.h recorder/api.h recorder/client.cpp sites/api.h sites/client.cpp
     gateways/forwarding/protocol.h gateways/notices.h
   DEPS base wire task client tools stations gate dispatch
   EXTERNAL fmt::fmt)

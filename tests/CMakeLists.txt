@@ -9,10 +9,10 @@ endif()
 add_library(cohort_test_program STATIC program/main.cpp program/test_program.h)
 target_include_directories(cohort_test_program PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(cohort_test_program PRIVATE Qt6::Test fmt::fmt cohort_options cohort_test_options)
-cohort_see_precompiled(cohort_test_program)
-cohort_precompile(cohort_test_program program/test_program.h)
-cohort_add_precompiled(lone_test Qt6::Test Boost::headers cohort_test_options)
-cohort_add_precompiled(window_test Qt6::Widgets Qt6::Test cohort_test_options)
+cohort_add_precompiled(sim_test Qt6::Test cohort_test_options)
+cohort_add_precompiled(test WITH_CODE Qt6::Test Boost::headers cohort_test_options)
+cohort_add_precompiled(plant_test WITH_CODE Qt6::Test Boost::headers cohort_test_options)
+cohort_add_precompiled(window_test WITH_CODE Qt6::Widgets Qt6::Test cohort_test_options)
 
 # Each folder of tests has its own list. Those of the platform have its name as a second label: tests/run begins
 # with them.

@@ -8,4 +8,16 @@
 #include <QRegularExpression>
 #include <QSet>
 
+#include "console/models/plant_event.h"
 #include "standard.h"
+#include "values.h"
+
+namespace cohort::precompiled {
+
+/// Never called (standard.h).
+inline void instantiate(console::PlantEvent& event, console::PlantState& state) {
+  instantiate_value(event);
+  instantiate_value(state);
+}
+
+}  // namespace cohort::precompiled

@@ -11,7 +11,5 @@
 #include <QPushButton>
 #include <QTableView>
 
-#include "console/models/plant_event.h"
-#include "console/models/plant_state.h"
 #include "console/models/sorted_index_model.h"
 #include "models.h"

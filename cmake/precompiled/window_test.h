@@ -1,6 +1,9 @@
-// What a test with windows reads first.
+// What the console's tests read first.
 #pragma once
 
-#include <QTest>
+#include <QtTest>
 
+#include "console/made_plant.h"
+#include "console/pages/data_table.h"
+#include "console/window_fixture.h"
 #include "widgets.h"

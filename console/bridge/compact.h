@@ -11,6 +11,7 @@
 #include <cstring>
 #include <type_traits>
 
+#include "console/models/made_list.h"
 #include "console/models/word.h"
 
 namespace cohort::console {
@@ -114,6 +115,10 @@ class Unpacker {
   const char* at() const { return at_; }
 
  private:
+  template <typename T>
+  void takeList(QList<T>& list) {
+    list = madeList<T>(takeNumber(), [this](T& item) { this->take(item); });
+  }
   template <typename List>
   void takeList(List& list) {
     const qint64 size = takeNumber();

@@ -55,18 +55,18 @@ cohort_add_library(console_models
     plant_layout.cpp
     plant_picture.cpp
     plant_plan.cpp
-    plant_state.cpp
+    CUT plant_state.cpp
     plan_time.cpp
     production_course.cpp
     question_desk.cpp
     readings_export.cpp
     readings_table.cpp
-    recording.cpp
-    review.cpp
+    CUT recording.cpp
+    CUT review.cpp
     screen_notes.cpp
     service_matrix.cpp
     services_text.cpp
-    shell_state.cpp
+    CUT shell_state.cpp
     sorted_index_model.cpp
     state_builder.cpp
     station_day.cpp

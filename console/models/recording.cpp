@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <array>
 
+#include "console/models/made_list.h"
 #include "console/models/recording_fields.h"
 
 namespace cohort::console {
@@ -140,13 +141,8 @@ void fromJson(const QJsonValue& json, LotList& lots) {
 template <typename T>
 void fromJson(const QJsonValue& json, QList<T>& list) {
   const QJsonArray items = json.toArray();
-  list.clear();
-  list.reserve(items.size());  // a list that grows takes three times its room for a moment
-  for (const QJsonValue& item : items) {
-    T value{};
-    fromJson(item, value);
-    list.append(value);
-  }
+  qsizetype next = 0;
+  list = madeList<T>(items.size(), [&](T& value) { fromJson(items.at(next++), value); });
 }
 
 struct Reader {

@@ -1,7 +1,7 @@
 # The driver behind deploy/demo, and two targets: what the shipped plant runs while lots go through it, and everything that a plant needs.
 cohort_add_library(deploy_driver LAYER deploy_driver COLD
   SOURCES child_process.cpp child_process.h interrupt.cpp interrupt.h ports.cpp ports.h
-    run_directory.cpp run_directory.h run_record.cpp run_record.h options.cpp options.h
+    run_directory.cpp run_directory.h CUT run_record.cpp run_record.h options.cpp options.h
     station_audit.cpp station_audit.h terminal.cpp terminal.h
   DEPS base config stations stations_config
   EXTERNAL CLI11::CLI11 fmt::fmt)
@@ -25,7 +25,7 @@ add_dependencies(cohort-plant cohort-plant-first)
 if(TARGET cohort_client_adapters AND TARGET cohort_tools AND TARGET cohort_services_protocols)
   # A plant as somebody's children: started, watched, hurt, judged.
   cohort_add_library(plant_driver LAYER deploy_driver COLD
-    SOURCES afterwards.cpp afterwards.h disturbances.cpp disturbances.h observer.cpp observer.h
+    SOURCES afterwards.cpp afterwards.h disturbances.cpp disturbances.h CUT observer.cpp observer.h
       plant_runner.cpp plant_runner.h startup.cpp startup.h
     DEPS deploy_driver client_adapters tools services_protocols planning
     EXTERNAL fmt::fmt)

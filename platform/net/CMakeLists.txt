@@ -5,7 +5,7 @@ cohort_add_library(net LAYER net
     client_server.cpp client_server.h
     death_watch.cpp death_watch.h
     dial.cpp dial.h
-    frame_connection.cpp frame_connection.h
+    CUT frame_connection.cpp frame_connection.h
     frame_decoder.cpp frame_decoder.h
     handshake.cpp handshake.h
     later_release.cpp later_release.h
@@ -21,7 +21,7 @@ cohort_add_library(net LAYER net
     sealed_memory.h
     secure_layer.h
     short_turns.cpp short_turns.h
-    site_links.cpp site_links.h site_links_parts.h site_links_strangers.cpp
+    site_links.cpp site_links.h site_links_parts.h CUT site_links_strangers.cpp
     tls.cpp tls.h
     unix_client_link.cpp unix_client_link.h
   DEPS base wire

@@ -38,11 +38,6 @@ cohort_add_test(tst_console_layout LABEL console GUI SOURCES tst_console_layout.
   DEPS console_pages console_models)
 cohort_add_test(tst_console_picture LABEL console GUI SOURCES tst_console_picture.cpp
   DEPS console_pages console_models)
-# It prints the console's share of a core, and the linker would prefer its unoptimised copies of inline functions.
-add_library(cohort_measuring_options INTERFACE)
-target_compile_options(cohort_measuring_options INTERFACE -O2)
-target_link_libraries(tst_console_picture PRIVATE cohort_measuring_options)
-set_target_properties(tst_console_picture PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
 cohort_add_test(tst_console_what_if LABEL console SOURCES tst_console_what_if.cpp
   DEPS console_bridge console_models mini_fab planning dispatch stations)
 cohort_add_test(tst_console_room LABEL console GUI SOURCES tst_console_room.cpp

@@ -48,8 +48,8 @@ QList<PlantEvent> plantWith(int readings) {
   return events;
 }
 
-struct Bench {
-  explicit Bench(int readings = 3'000)
+struct HistoryBench {
+  explicit HistoryBench(int readings = 3'000)
       : source(plantWith(readings)),
         window(&source, &preferences, false, [this] { return source.nowMs(); }),
         page(qobject_cast<HistoryPage*>(window.page(QStringLiteral("history")))),
@@ -98,7 +98,7 @@ class TstConsoleHistory : public QObject {
   void initTestCase() { applyTheme(*qApp, false); }
 
   void keys_actWhileTheSensorTableHasTheFocus() {
-    Bench bench;
+    HistoryBench bench;
     QVERIFY(QTest::qWaitForWindowExposed(&bench.window));
     QVERIFY(bench.table("Sensors")->hasFocus());
     const TimeSpan live = bench.review().time().span();
@@ -122,7 +122,7 @@ class TstConsoleHistory : public QObject {
   }
 
   void keptSensor_staysWhenAnotherIsSelected() {
-    Bench bench;
+    HistoryBench bench;
     QCOMPARE(bench.review().panels().size(), 1);
     bench.press(Qt::Key_Return);
     bench.press(Qt::Key_Down);
@@ -134,7 +134,7 @@ class TstConsoleHistory : public QObject {
   }
 
   void mouse_movesChoosesAndDragsCursors() {
-    Bench bench;
+    HistoryBench bench;
     Review& review = bench.review();
     const TimeAxis before = bench.trends->axis();
     const auto at = [](double x) { return QPoint(int(x), 100); };
@@ -162,7 +162,7 @@ class TstConsoleHistory : public QObject {
   }
 
   void typedMoment_isShownOrExplained() {
-    Bench bench;
+    HistoryBench bench;
     auto* field = bench.page->findChild<QLineEdit*>(QStringLiteral("moment"));
     QVERIFY(field != nullptr);
     bench.press(Qt::Key_Colon);
@@ -180,7 +180,7 @@ class TstConsoleHistory : public QObject {
   }
 
   void export_writesWhatIsAskedForOrSaysWhyNot() {
-    Bench bench;
+    HistoryBench bench;
     const QTemporaryDir folder;
     const QString all = folder.filePath(QStringLiteral("all.csv"));
     bench.page->exportTo(all, false);
@@ -199,7 +199,7 @@ class TstConsoleHistory : public QObject {
   }
 
   void millionReadings_areDrawnWithinAFrame() {
-    Bench bench(500'000);
+    HistoryBench bench(500'000);
     bench.page->toggleKept(QStringLiteral("Ma.flow"));
     bench.page->toggleKept(QStringLiteral("Ma.pressure"));
     bench.review().show({kStartNs, kStartNs + 50'000 * kNsPerSecond});

@@ -4,8 +4,8 @@ if(NOT TARGET cohort_plant_driver)
 endif()
 cohort_add_executable(cohort-drills LAYER drills COLD
   SOURCES bench.cpp bench.h disk_drills.cpp drill.h equipment_drills.cpp large_book.h main.cpp
-    network_drills.cpp own_clock.cpp own_clock.h own_disks.cpp own_disks.h own_network.cpp own_network.h plant_drills.cpp service_drills.cpp
-    stored_books.cpp stored_books.h tool_drills.cpp wafer_books.cpp wafer_books.h
+    CUT network_drills.cpp own_clock.cpp own_clock.h own_disks.cpp own_disks.h own_network.cpp own_network.h plant_drills.cpp service_drills.cpp
+    stored_books.cpp stored_books.h CUT tool_drills.cpp wafer_books.cpp wafer_books.h
   DEPS plant_driver scheduling dispatch store_sqlite stations_config
   EXTERNAL CLI11::CLI11 fmt::fmt nlohmann_json::nlohmann_json)
 add_dependencies(cohort-drills cohort-plant cohort-secs cohort-false-clock)

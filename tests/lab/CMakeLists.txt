@@ -30,7 +30,7 @@ add_dependencies(tst_simulate_command cohort cohort-plan)
 
 # Plants in network namespaces of their own, and what breaks them (docs/testing.md).
 function(cohort_add_lab_program name)
-  cohort_unite(sources ${name} ${COHORT_UNITED_SOURCES} ${ARGN})
+  cohort_unite(sources ${name} ${ARGN})
   add_executable(${name} ${sources})
   target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR}/tests)
   target_link_libraries(${name} PRIVATE cohort_base fmt::fmt cohort_options)
@@ -50,8 +50,8 @@ set_target_properties(cohort-false-clock PROPERTIES
   LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 cohort_add_lab_program(cohort-lab driver/audit.cpp driver/audit.h driver/child.cpp driver/child.h
   driver/client_status.cpp driver/client_status.h driver/control.cpp driver/control.h
-  driver/host_scenarios.cpp driver/main.cpp driver/network.cpp driver/network.h
-  driver/network_scenarios.cpp driver/plant.cpp driver/plant.h driver/process_scenarios.cpp
+  driver/host_scenarios.cpp CUT driver/main.cpp driver/network.cpp driver/network.h
+  CUT driver/network_scenarios.cpp driver/plant.cpp driver/plant.h driver/process_scenarios.cpp
   driver/proxy_scenarios.cpp driver/scenario.cpp driver/scenario.h driver/start_scenarios.cpp)
 target_link_libraries(cohort-lab PRIVATE nlohmann_json::nlohmann_json Threads::Threads)
 add_dependencies(cohort-lab cohortd cohort-sim cohort-fault-proxy cohort-lab-client
@@ -124,7 +124,7 @@ if(TARGET cohort_console_bridge)
   add_library(cohort_lab_plant STATIC gateways/gateway_plant.cpp gateways/gateway_plant.h)
   target_include_directories(cohort_lab_plant PUBLIC ${PROJECT_SOURCE_DIR}/tests)
   target_link_libraries(cohort_lab_plant PUBLIC Qt6::Core PRIVATE Qt6::Test cohort_base fmt::fmt cohort_options cohort_test_options)
-  cohort_use_precompiled(cohort_lab_plant lone_test)
+  cohort_use_precompiled(cohort_lab_plant test)
   target_compile_definitions(cohort_lab_plant PRIVATE COHORT_PROGRAMS="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
   cohort_add_test(tst_console_live LABEL lab ALONE SOURCES console/tst_console_live.cpp
     DEPS base config console_bridge console_models lab_plant TIMEOUT 200)

@@ -21,6 +21,6 @@ add_executable(influxql_peer influxql_differences.cpp influxql_differences.h inf
 target_include_directories(influxql_peer PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(influxql_peer PRIVATE cohort_history_gateway cohort_zone_files cohort_sensors_sqlite cohort_sinks
   cohort_task cohort_base Boost::headers Qt6::Network Qt6::Test cohort_options cohort_test_options)
-cohort_use_precompiled(influxql_peer lone_test)
+cohort_use_precompiled(influxql_peer test)
 add_test(NAME peers_influxql COMMAND influxql_peer --questions 200)
 set_tests_properties(peers_influxql PROPERTIES LABELS peers TIMEOUT 180)

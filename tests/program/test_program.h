@@ -1,13 +1,10 @@
 // The tests of a folder are one program: what Qt Test, the standard library and the folder's
-// libraries cost to read and to link is paid once. This header is read before every test,
-// precompiled. A test is written as for a program of its own; what Qt's macro would make a `main`
-// of is registered here by its file's name.
+// libraries cost to read and to link is paid once. This header is read before every test. A test is
+// written as for a program of its own; what Qt's macro would make a `main` of is registered here by
+// its file's name.
 #pragma once
 
 #include <QTest>
-#include <sstream>
-
-#include "precompiled/groups.h"
 
 namespace cohort::tests {
 

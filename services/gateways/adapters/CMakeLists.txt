@@ -1,6 +1,6 @@
 cohort_add_library(http_server LAYER gateways_adapters COLD
-  SOURCES account_file.cpp account_file.h http_server.cpp http_server.h http_session.h
-    http_target.cpp http_target.h
+  SOURCES account_file.cpp account_file.h http_server.cpp http_server.h http_stream.h plain_stream.cpp
+    CUT secure_stream.cpp CUT http_session.cpp http_session.h CUT http_target.cpp http_target.h
   DEPS base net mes_gateway
   EXTERNAL fmt::fmt Boost::headers OpenSSL::SSL)
 

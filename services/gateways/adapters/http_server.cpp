@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/ssl/context.hpp>
 
 #include "services/gateways/adapters/http_session.h"
 
@@ -66,14 +67,9 @@ struct HttpServer::State : std::enable_shared_from_this<HttpServer::State> {
   void serve(tcp::socket socket) {
     if (places.use_count() > static_cast<long>(kConnections)) return;
     net::close_on_exec(socket.native_handle());
-    if (secure) {
-      std::make_shared<HttpSession<SecureStream>>(SecureStream(std::move(socket), *secure), handler,
-                                                  places)
-          ->start();
-    } else {
-      std::make_shared<HttpSession<PlainStream>>(PlainStream(std::move(socket)), handler, places)
-          ->start();
-    }
+    auto stream = plain_stream(std::move(socket));
+    if (secure) stream = secure_stream(std::move(stream), *secure);
+    start_http_session(std::move(stream), handler, places);
   }
 
   net::Runtime& runtime;

@@ -1,154 +1,15 @@
 /// One connection of the HTTP server. Private to this folder.
 #pragma once
 
-#include <boost/asio/ssl/context.hpp>
-#include <boost/beast/core/flat_buffer.hpp>
-#include <boost/beast/core/tcp_stream.hpp>
-#include <boost/beast/http.hpp>
-#include <boost/beast/ssl/ssl_stream.hpp>
 #include <memory>
-#include <optional>
-#include <string>
 
 #include "services/gateways/adapters/http_server.h"
-#include "services/gateways/adapters/http_target.h"
-#include "services/gateways/mes/problem.h"
+#include "services/gateways/adapters/http_stream.h"
 
 namespace cohort::services::gateways {
 
-namespace beast = boost::beast;
-namespace http = boost::beast::http;
-
-using PlainStream = beast::tcp_stream;
-using SecureStream = beast::ssl_stream<beast::tcp_stream>;
-
-/// Keeps itself alive while it waits for anything. `place` is held as long as it is.
-template <typename Stream>
-class HttpSession : public std::enable_shared_from_this<HttpSession<Stream>> {
- public:
-  HttpSession(Stream stream, HttpServer::Handler handler, std::shared_ptr<void> place)
-      : stream_(std::move(stream)), handler_(std::move(handler)), place_(std::move(place)) {}
-
-  void start() {
-    if constexpr (std::is_same_v<Stream, SecureStream>) {
-      lowest().expires_after(HttpServer::kIdle);
-      stream_.async_handshake(boost::asio::ssl::stream_base::server,
-                              [self = this->shared_from_this()](beast::error_code error) {
-                                if (!error) self->read();
-                              });
-    } else {
-      read();
-    }
-  }
-
- private:
-  beast::tcp_stream& lowest() { return beast::get_lowest_layer(stream_); }
-
-  void read() {
-    parser_.emplace();
-    parser_->header_limit(HttpServer::kHeaderBytes);
-    parser_->body_limit(HttpServer::kBodyBytes);
-    lowest().expires_after(HttpServer::kIdle);
-    http::async_read(stream_, buffer_, *parser_,
-                     [self = this->shared_from_this()](beast::error_code error, std::size_t) {
-                       self->on_read(error);
-                     });
-  }
-
-  void on_read(beast::error_code error) {
-    if (!error) return hand_over();
-    // What no client of HTTP sends, or an end: only the first can be answered.
-    if (error == http::error::body_limit) {
-      return refuse(413, "too-large",
-                    "a body has at most " + std::to_string(HttpServer::kBodyBytes) + " bytes");
-    }
-    if (error == http::error::header_limit) {
-      return refuse(431, "too-large",
-                    "headers have at most " + std::to_string(HttpServer::kHeaderBytes) + " bytes");
-    }
-    if (error.category() == http::make_error_code(http::error::bad_method).category() &&
-        error != http::error::end_of_stream && error != http::error::partial_message) {
-      refuse(400, "malformed", "this is not an HTTP/1.1 request: " + error.message());
-    }
-  }
-
-  void refuse(int status, const char* title, const std::string& detail) {
-    keep_alive_ = false;
-    write(problem(status, title, detail));
-  }
-
-  void hand_over() {
-    const auto& message = parser_->get();
-    keep_alive_ = message.keep_alive();
-    is_head_ = message.method() == http::verb::head;
-    HttpRequest request;
-    request.method = std::string(message.method_string());
-    request.body = message.body();
-    request.key = std::string(message["Idempotency-Key"]);
-    constexpr std::string_view kBearer = "Bearer ";
-    const std::string authorization(message[http::field::authorization]);
-    if (authorization.starts_with(kBearer)) request.token = authorization.substr(kBearer.size());
-    const std::string_view target(message.target().data(), message.target().size());
-    if (!read_target(target, request)) {
-      return write(problem(400, "malformed", "the request's target is not a path"));
-    }
-    lowest().expires_never();  // the plant has its own limit
-    handler_(std::move(request), [self = this->shared_from_this()](HttpResponse response) {
-      self->write(std::move(response));
-    });
-  }
-
-  void write(HttpResponse response) {
-    response_ = {};
-    response_.version(11);
-    response_.result(static_cast<unsigned>(response.status));
-    if (!response.content_type.empty()) {
-      response_.set(http::field::content_type, response.content_type);
-    }
-    response_.set(http::field::cache_control, "no-store");
-    for (const auto& [name, value] : response.headers) response_.set(name, value);
-    response_.keep_alive(keep_alive_);
-    response_.body() = std::move(response.body);
-    response_.prepare_payload();
-    if (is_head_) response_.body().clear();  // its length stays in the header
-    lowest().expires_after(HttpServer::kIdle);
-    http::async_write(stream_, response_,
-                      [self = this->shared_from_this()](beast::error_code error, std::size_t) {
-                        if (!error && self->keep_alive_) return self->read();
-                        self->close();
-                      });
-  }
-
-  void close() {
-    if constexpr (std::is_same_v<Stream, SecureStream>) {
-      lowest().expires_after(HttpServer::kIdle);
-      stream_.async_shutdown([self = this->shared_from_this()](beast::error_code) {});
-    } else {
-      beast::error_code ignored;  // the client may have gone
-      stream_.socket().shutdown(boost::asio::ip::tcp::socket::shutdown_send, ignored);
-      lowest().expires_after(HttpServer::kFarewell);
-      drain();
-    }
-  }
-
-  /// Until the client ends too: what it still sends would make the kernel throw the answer away.
-  void drain() {
-    buffer_.clear();
-    stream_.async_read_some(
-        buffer_.prepare(HttpServer::kHeaderBytes),
-        [self = this->shared_from_this()](beast::error_code error, std::size_t) {
-          if (!error) self->drain();
-        });
-  }
-
-  Stream stream_;
-  HttpServer::Handler handler_;
-  std::shared_ptr<void> place_;
-  beast::flat_buffer buffer_;
-  std::optional<http::request_parser<http::string_body>> parser_;
-  http::response<http::string_body> response_;
-  bool keep_alive_ = false;
-  bool is_head_ = false;
-};
+/// Answers the requests of a client until either side ends. `place` is held so long.
+void start_http_session(std::unique_ptr<HttpStream> stream, HttpServer::Handler handler,
+                        std::shared_ptr<void> place);
 
 }  // namespace cohort::services::gateways

@@ -5,31 +5,15 @@
 #include <algorithm>
 #include <utility>
 
-#include "platform/task/timeout.h"
 #include "services/alarms/api.h"
+#include "services/gateways/mes/gateway_answers.h"
 #include "services/gateways/mes/metrics.h"
 #include "services/gateways/mes/problem.h"
-#include "services/gateways/mes/repeats.h"
 #include "services/scheduling/api.h"
 
 namespace cohort::services::gateways {
-namespace {
 
 using wire::Message;
-
-/// The answer in time, or an unknown outcome. No command is sent if it could not be carried out.
-template <typename Answer>
-task::Task<Result<Answer>> in_time(client::Process& process, task::Task<Result<Answer>> work) {
-  if (!process.serving()) {
-    co_return make_error(Errc::kNotServing,
-                         "this site cannot reach a majority of the plant's sites");
-  }
-  auto answer = co_await task::within(process.scheduler(), std::move(work), MesGateway::kPatience);
-  if (answer) co_return std::move(*answer);
-  co_return make_error(Errc::kOutcomeUnknown, "the plant has not answered in ten seconds");
-}
-
-}  // namespace
 
 MesGateway::MesGateway(client::Process& process, Options options)
     : process_(process),
@@ -184,36 +168,6 @@ task::Task<Message> MesGateway::service_list() {
   co_return answer;
 }
 
-namespace {
-
-HttpResponse described(const Operation& operation, int status, const Message& answer) {
-  return {status, "application/json", ApiDocument::get().shape(operation, status, answer)};
-}
-template <wire::Described Answer>
-HttpResponse described(const Operation& operation, int status, const Answer& answer) {
-  return described(operation, status, wire::to_message(answer));
-}
-
-/// What a client says is kept with its account.
-std::string signed_by(const std::string& words, const std::string& account) {
-  return fmt::format("{} ({})", words, account);
-}
-
-/// The account's name included.
-std::optional<HttpResponse> too_long(const std::string& words, std::size_t most) {
-  if (words.size() <= most) return std::nullopt;
-  return problem(400, "malformed",
-                 fmt::format("'{}' has {} bytes in UTF-8; allowed: {}", words, words.size(), most));
-}
-
-/// Scheduling refuses questions for what does not exist.
-HttpResponse unanswered(const Error& error, int refused_status) {
-  if (error.code != Errc::kRefused) return problem(error);
-  return problem(refused_status, refused_status == 404 ? "not-found" : "invalid", error.text);
-}
-
-}  // namespace
-
 task::Task<HttpResponse> MesGateway::get_document(Call) {
   co_return HttpResponse{200, "application/json", std::string(ApiDocument::get().text())};
 }
@@ -266,118 +220,6 @@ task::Task<HttpResponse> MesGateway::list_alarms(Call call) {
   const auto all = co_await in_time(process_, alarms::ask(process_));
   if (!all) co_return problem(all.error());
   co_return described(call.operation, 200, wire::to_message(*all));
-}
-
-// ---- changes
-
-task::Task<HttpResponse> MesGateway::create_lot(Call call) {
-  dispatch::ReleaseLots release;
-  release.product = call.said.text("product");
-  release.priority = dispatch::parse<dispatch::Priority>(call.said.text("priority"))
-                         .value_or(dispatch::Priority::kNormal);
-  release.lot = call.said.text("lot");
-  if (release.lot.empty() && call.key.empty()) {
-    co_return problem(400, "malformed",
-                      "name the lot or send an Idempotency-Key, so that the request can be "
-                      "repeated safely if its answer is lost");
-  }
-  if (release.lot.empty()) {
-    release.lot = lot_name_of(options_.hash(call.account + "\n" + call.key));
-  }
-  std::string lot = release.lot;
-  dispatch::Command command = std::move(release);
-  co_return co_await carry_out(std::move(call), std::move(command), std::move(lot), 201);
-}
-
-task::Task<HttpResponse> MesGateway::split_lot(Call call) {
-  std::string child = call.said.text("child");
-  if (child.empty() && call.key.empty()) {
-    co_return problem(400, "malformed", "name the child, or send an Idempotency-Key");
-  }
-  if (child.empty()) child = lot_name_of(options_.hash(call.account + "\n" + call.key));
-  const std::string reason = signed_by(call.said.text("reason"), call.account);
-  dispatch::Command command =
-      dispatch::SplitLot{call.said.text("lot"),
-                         static_cast<std::uint32_t>(call.said.integer("wafers")), child, reason};
-  co_return co_await carry_out(std::move(call), std::move(command), std::move(child), 200);
-}
-
-task::Task<HttpResponse> MesGateway::change_lot(Call call) {
-  std::string lot = call.said.text("lot");
-  const std::string reason = signed_by(call.said.text("reason"), call.account);
-  dispatch::Command command = dispatch::CancelLot{lot, reason};
-  if (call.operation.id == "holdLot") command = dispatch::HoldLot{lot, reason};
-  if (call.operation.id == "scrapLot") command = dispatch::ScrapWafers{lot, 0, reason};
-  if (call.operation.id == "mergeLot") {
-    command = dispatch::MergeLot{lot, call.said.text("into"), reason};
-  }
-  co_return co_await carry_out(std::move(call), std::move(command), std::move(lot), 200);
-}
-
-/// By its reason: numbers of holds are given anew, and a repeated request must not end another one.
-task::Task<HttpResponse> MesGateway::release_hold(Call call) {
-  std::string name = call.said.text("lot");
-  const auto lot = co_await ask_lot(name);
-  if (!lot) co_return unanswered(lot.error(), 404);
-  const std::string reason = call.said.text("reason");
-  for (const scheduling::LotDetail::Hold& hold : lot->holds) {
-    if (hold.reason != reason && hold.reason != signed_by(reason, call.account)) continue;
-    call.said.set("reason", hold.reason);
-    dispatch::Command command = dispatch::ReleaseHold{name, static_cast<std::uint32_t>(hold.hold)};
-    co_return co_await carry_out(std::move(call), std::move(command), std::move(name), 200);
-  }
-  co_return described(call.operation, 200, *lot);
-}
-
-task::Task<HttpResponse> MesGateway::carry_out(Call call, dispatch::Command command,
-                                               std::string lot, int done_status) {
-  const operators::Person person = user_.person().because(call.said.text("reason"));
-  const bool known = person.logged_in();
-  const Result<Message> done =
-      co_await in_time(process_, scheduling::command(process_, command, person));
-  if (!done && done.error().code != Errc::kRefused) co_return problem(done.error());
-  const auto now = co_await ask_lot(lot);
-  if (done && !now && now.error().code == Errc::kRefused) {
-    co_return problem(404, "not-found",
-                      fmt::format("lot {} was only planned, and is removed from the plan", lot));
-  }
-  if (done && !now) co_return problem(now.error());  // repeated, the request finds it done
-  if (done) co_return described(call.operation, done_status, *now);
-  const bool was_known = known && !user_.is_to_log_in(done.error());
-  std::optional<HttpResponse> stranger = co_await refused_as_stranger(was_known);
-  if (stranger) co_return std::move(*stranger);
-  const std::string why_not = co_await why_not_serving();
-  if (!why_not.empty()) co_return problem(503, "unavailable", why_not);
-  if (now && is_so_already(command, *now)) co_return described(call.operation, 200, *now);
-  const bool creates = std::holds_alternative<dispatch::ReleaseLots>(command) ||
-                       std::holds_alternative<dispatch::SplitLot>(command);
-  co_return now || creates ? problem(done.error()) : problem(404, "not-found", now.error().text);
-}
-
-task::Task<HttpResponse> MesGateway::acknowledge_alarm(Call call) {
-  const std::string alarm = call.said.text("alarm");
-  const std::string who = signed_by(call.said.text("who"), call.account);
-  if (auto refused = too_long(who, alarms::kWordsMost)) co_return *refused;
-  const alarms::AlarmChange change{"acknowledge", alarm, who};
-  const bool known = user_.person().logged_in();
-  const Result<Message> done =
-      co_await in_time(process_, alarms::command(process_, change, user_.person()));
-  if (!done && done.error().code != Errc::kRefused) co_return problem(done.error());
-  std::optional<HttpResponse> stranger;
-  const bool was_known = known && (done || !user_.is_to_log_in(done.error()));
-  if (!done) stranger = co_await refused_as_stranger(was_known);
-  if (stranger) co_return std::move(*stranger);
-  bool is_there = done.has_value();
-  if (!done) {
-    const auto all = co_await in_time(process_, alarms::ask(process_));
-    if (!all) co_return problem(all.error());
-    is_there = std::ranges::find(all->alarms, alarm, &alarms::AlarmRow::alarm) != all->alarms.end();
-  }
-  if (!is_there) co_return problem(404, "not-found", done.error().text);
-  // Refused though it exists: it had been acknowledged before.
-  Message answer;
-  answer.set("alarm", alarm);
-  co_return described(call.operation, 200, answer);
 }
 
 }  // namespace cohort::services::gateways

@@ -68,8 +68,9 @@ class TstLotDecisions : public QObject {
         Plant plant;
         if (level > kFirstLevel) plant.apply(UseLevel{level});
         plant.release();
-        const bool fits = level > kFirstLevel ? count <= limits::kReasonCharacters
-                                              : reason.size() <= limits::kReasonBytes;
+        const bool fits = level > kFirstLevel
+                              ? count <= services::dispatch::limits::kReasonCharacters
+                              : reason.size() <= services::dispatch::limits::kReasonBytes;
         const std::string refused = refusal(plant.apply(HoldLot{"L", reason}));
         QVERIFY2(refused.empty() == fits, refused.c_str());
         if (fits) QCOMPARE(plant.lot().holds.front().reason, reason);
@@ -93,7 +94,7 @@ class TstLotDecisions : public QObject {
       QVERIFY2(release(plant, name), name);
       QVERIFY2(!release(plant, name), "it is there already");
     }
-    const std::string long_name(limits::kNameBytes - 2, 'x');
+    const std::string long_name(services::dispatch::limits::kNameBytes - 2, 'x');
     QVERIFY(release(plant, "a/" + long_name) && !release(plant, "ab/" + long_name));
     for (const char* const name : {".", "..", "/", "a/", "/a", "a//b", "a./b", "a b", "a+", "ä"}) {
       QVERIFY2(!release(plant, name), name);
@@ -134,7 +135,7 @@ class TstLotDecisions : public QObject {
   void holds_atTheLimit_areRefused_automaticOnesAreNot() {
     Plant plant;
     plant.release();
-    for (std::size_t i = 0; i < limits::kHoldsPerLot; ++i) {
+    for (std::size_t i = 0; i < services::dispatch::limits::kHoldsPerLot; ++i) {
       QVERIFY(!plant.apply(HoldLot{"L", "reason " + std::to_string(i)}).refused);
     }
     QCOMPARE(plant.apply(HoldLot{"L", "one more"}).refused->code, Errc::kLimit);
@@ -156,27 +157,27 @@ class TstLotDecisions : public QObject {
     QVERIFY(!plant.apply(ResolveLot{"L", false, "it stands there"}).refused);
     QVERIFY((plant.lot().undone == std::vector{undone}));
     plant.apply(Tick{});
-    plant.book.apply(Tick{}, plant.book.book().now_ms + limits::kRetryPause);
+    plant.book.apply(Tick{}, plant.book.book().now_ms + services::dispatch::limits::kRetryPause);
     const std::uint64_t elsewhere = lose();
     QVERIFY(!plant.apply(ResolveLot{"L", false, "found", "Etch"}).refused);
     QVERIFY((plant.lot().undone == std::vector{undone, elsewhere}));
-    plant.book.apply(Tick{}, plant.book.book().now_ms + limits::kRetryPause);
+    plant.book.apply(Tick{}, plant.book.book().now_ms + services::dispatch::limits::kRetryPause);
     lose();
     QVERIFY(!plant.apply(ResolveLot{"L", false, "it is there", "Coat"}).refused);
     QVERIFY((plant.lot().undone == std::vector{undone, elsewhere}));
     const auto copy = PlantBook::decode(plant.book.encode());
     QVERIFY(copy.has_value());
     QVERIFY(copy->book().lot("L")->undone == plant.lot().undone);
-    while (plant.lot().undone.size() < limits::kUndonePerLot) {
-      plant.book.apply(Tick{}, plant.book.book().now_ms + limits::kRetryPause);
+    while (plant.lot().undone.size() < services::dispatch::limits::kUndonePerLot) {
+      plant.book.apply(Tick{}, plant.book.book().now_ms + services::dispatch::limits::kRetryPause);
       lose();
       QVERIFY(!plant.apply(ResolveLot{"L", false, "no"}).refused);
     }
     QCOMPARE(plant.lot().undone.front(), undone);
-    plant.book.apply(Tick{}, plant.book.book().now_ms + limits::kRetryPause);
+    plant.book.apply(Tick{}, plant.book.book().now_ms + services::dispatch::limits::kRetryPause);
     lose();
     QVERIFY(!plant.apply(ResolveLot{"L", false, "no"}).refused);
-    QCOMPARE(plant.lot().undone.size(), limits::kUndonePerLot);
+    QCOMPARE(plant.lot().undone.size(), services::dispatch::limits::kUndonePerLot);
     QCOMPARE(plant.lot().undone.front(), elsewhere);
     QVERIFY(PlantBook::decode(plant.book.encode()).has_value());
   }
@@ -294,7 +295,8 @@ class TstLotDecisions : public QObject {
     QVERIFY(!plant.apply(ExpediteLot{"L", std::nullopt, stations::kPlantHour}).refused);
     QCOMPARE(plant.lot().priority, Priority::kHot);
     QCOMPARE(plant.lot().due_ms, plant.book.book().now_ms + stations::kPlantHour);
-    QVERIFY(plant.apply(ExpediteLot{"L", std::nullopt, limits::kPlanAhead + 1}).refused);
+    QVERIFY(plant.apply(ExpediteLot{"L", std::nullopt, services::dispatch::limits::kPlanAhead + 1})
+                .refused);
   }
 
   void decisions_asBytes_areTheSameAgain() {

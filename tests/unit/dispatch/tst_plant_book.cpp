@@ -106,7 +106,7 @@ class TstPlantBook : public QObject {
     const Applied failed = book.apply(OrderFailed{1, true, "no link"}, 10);
     QVERIFY(failed.orders.empty());
     QCOMPARE(lot_of(book, "Pa-001").state, LotState::kAwaitingMove);
-    QCOMPARE(book.next_tick().value(), 10 + limits::kRetryPause);
+    QCOMPARE(book.next_tick().value(), 10 + services::dispatch::limits::kRetryPause);
     const Applied retried = book.apply(Tick{}, *book.next_tick());
     QCOMPARE(retried.orders.size(), std::size_t{1});
     QCOMPARE(retried.orders[0].id, 2u);
@@ -121,7 +121,7 @@ class TstPlantBook : public QObject {
     QCOMPARE(lot_of(book, "Pa-001").state, LotState::kHeld);
     QVERIFY(hold_text(lot_of(book, "Pa-001")).find("station lost") != std::string::npos);
     QCOMPARE(book.apply(ReleaseHold{"Pa-001"}, 3).refused->code, Errc::kRefused);
-    const PlantTime later = limits::kRetryPause + 3;
+    const PlantTime later = services::dispatch::limits::kRetryPause + 3;
     QVERIFY(!book.apply(ResolveLot{"Pa-001", false, "A. Meier: no resist on it"}, later).refused);
     QCOMPARE(lot_of(book, "Pa-001").state, LotState::kReserved);
     QVERIFY(book.apply(ResolveLot{"Pa-001", false, "again"}, later).refused.has_value());
@@ -245,13 +245,14 @@ class TstPlantBook : public QObject {
     };
     QCOMPARE(code(ReleaseLots{"Px", 1, ""}), Errc::kInvalidArgument);
     QCOMPARE(code(ReleaseLots{"Pa", 0, ""}), Errc::kInvalidArgument);
-    QCOMPARE(code(ReleaseLots{"Pa", limits::kLotsPerReleaseAtFirst + 1, ""}),
+    QCOMPARE(code(ReleaseLots{"Pa", services::dispatch::limits::kLotsPerReleaseAtFirst + 1, ""}),
              Errc::kInvalidArgument);
     QCOMPARE(code(ReleaseLots{"Pa", 2, "name"}), Errc::kInvalidArgument);
     QCOMPARE(code(ReleaseLots{"Pa", 1, "bad name"}), Errc::kInvalidArgument);
     QCOMPARE(code(ReleaseLots{"Pa", 1, "L1"}), Errc::kAlreadyExists);
     QCOMPARE(code(ReleasePlan{"month", 0, 0, 0}), Errc::kInvalidArgument);
-    QCOMPARE(code(ReleasePlan{"week", 0, limits::kPlanAhead + 1, 0}), Errc::kLimit);
+    QCOMPARE(code(ReleasePlan{"week", 0, services::dispatch::limits::kPlanAhead + 1, 0}),
+             Errc::kLimit);
     QCOMPARE(code(HoldLot{"nobody", "why"}), Errc::kInvalidArgument);
     QCOMPARE(code(HoldLot{"L1", ""}), Errc::kInvalidArgument);
     QCOMPARE(code(ReleaseHold{"L1"}), Errc::kRefused);
@@ -259,7 +260,8 @@ class TstPlantBook : public QObject {
     QCOMPARE(code(SetPolicy{"random"}), Errc::kInvalidArgument);
     QCOMPARE(code(HoldLot{"L1", "why"}), Errc::kOk);
     QCOMPARE(code(HoldLot{"L1", "why"}), Errc::kRefused);
-    QCOMPARE(code(ReleaseLots{"Pa", limits::kLotsPerReleaseAtFirst, ""}), Errc::kOk);
+    QCOMPARE(code(ReleaseLots{"Pa", services::dispatch::limits::kLotsPerReleaseAtFirst, ""}),
+             Errc::kOk);
     work_off(book, 1);
     QCOMPARE(code(ReleaseHold{"Pa-001"}), Errc::kRefused);  // finished
     QCOMPARE(code(CancelLot{"L1", "enough"}), Errc::kOk);
@@ -269,11 +271,14 @@ class TstPlantBook : public QObject {
 
   void lots_atTheLimit_areTakenAndOneMoreIsRefused() {
     PlantBook book = empty_book();
-    for (std::size_t lots = 0; lots < limits::kLotsActive; lots += limits::kLotsPerReleaseAtFirst) {
-      QVERIFY(!book.apply(ReleaseLots{"Pa", limits::kLotsPerReleaseAtFirst, ""}, 0).refused);
+    for (std::size_t lots = 0; lots < services::dispatch::limits::kLotsActive;
+         lots += services::dispatch::limits::kLotsPerReleaseAtFirst) {
+      QVERIFY(
+          !book.apply(ReleaseLots{"Pa", services::dispatch::limits::kLotsPerReleaseAtFirst, ""}, 0)
+               .refused);
     }
     const auto before = book.book().active;
-    QCOMPARE(before.size(), limits::kLotsActive);
+    QCOMPARE(before.size(), services::dispatch::limits::kLotsActive);
     const Applied one_more = book.apply(ReleaseLots{"Pa", 1, ""}, 0);
     QCOMPARE(one_more.refused->code, Errc::kLimit);
     QCOMPARE(book.apply(ReleasePlan{}, 0).refused->code, Errc::kLimit);

@@ -36,7 +36,7 @@ struct Floor {
 };
 
 ApproveBody approval(const char* tool, char digit) {
-  const std::string digest(limits::kDigestDigits, digit);
+  const std::string digest(services::dispatch::limits::kDigestDigits, digit);
   return {"coat-12", tool, stations::BodyFormat::kBinary, 1, digest, "qualified", "anna"};
 }
 
@@ -145,10 +145,13 @@ class TstRecipeStates : public QObject {
     QVERIFY(is_refused([](ApproveBody& x) { x.reason = ""; }));
     QVERIFY(is_refused([](ApproveBody& x) { x.sha256 = "abc"; }));
     QVERIFY(is_refused([](ApproveBody& x) { x.sha256.back() = 'x'; }));
-    QVERIFY(is_refused([](ApproveBody& x) { x.size = limits::kBodyBytes + 1; }));
+    QVERIFY(
+        is_refused([](ApproveBody& x) { x.size = services::dispatch::limits::kBodyBytes + 1; }));
     ApproveBody longest = approval("", 'a');
-    longest.size = limits::kBodyBytes;
-    for (std::size_t i = 0; i < limits::kBodiesBytes / limits::kBodyBytes; ++i) {
+    longest.size = services::dispatch::limits::kBodyBytes;
+    for (std::size_t i = 0;
+         i < services::dispatch::limits::kBodiesBytes / services::dispatch::limits::kBodyBytes;
+         ++i) {
       longest.tool = "tool-" + std::to_string(i);
       QVERIFY(!floor.say(longest).refused);
     }

@@ -159,7 +159,7 @@ class TstStoredBook : public QObject {
                                             : without_stocker(test::bay()),
                               seed);
       plant.book.apply(UseLevel{kNewestLevel}, 0);
-      plant.book.apply(KeepArchive{{20, 4, limits::kYear}}, 0);
+      plant.book.apply(KeepArchive{{20, 4, services::dispatch::limits::kYear}}, 0);
       const SetPolicy kept{policy.toStdString()};
       if (!policy.isEmpty()) plant.book.apply(kept, 0);
       for (int i = 0; i < 1500; ++i) {

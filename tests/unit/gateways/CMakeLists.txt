@@ -5,7 +5,7 @@ cohort_add_test(tst_http_server LABEL unit
   SOURCES tst_http_server.cpp
   DEPS http_server net base
   EXTERNAL Boost::headers OpenSSL::SSL)
-cohort_add_test(tst_gateway_file LABEL unit
+cohort_add_test(tst_gateway_file LABEL unit CUT
   SOURCES tst_gateway_file.cpp
   DEPS gateways_config config base)
 cohort_add_test(tst_mqtt_gateway LABEL unit

@@ -3,6 +3,7 @@ add_library(cohort_mini_fab STATIC mini_fab.cpp mini_fab.h)
 target_include_directories(cohort_mini_fab PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_compile_definitions(cohort_mini_fab PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 target_link_libraries(cohort_mini_fab PUBLIC cohort_stations_config PRIVATE cohort_options)
+cohort_use_precompiled(cohort_mini_fab standard)
 
 cohort_add_test(tst_fab_file LABEL unit ALONE SOURCES tst_fab_file.cpp DEPS mini_fab stations_config stations base)
 target_compile_definitions(tst_fab_file PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")

@@ -89,7 +89,7 @@ class TstEventCount : public QObject {
       notes.add(JobNote{std::to_string(i), JobState::kStopped, std::string(1'000, 'x')});
     }
     for (std::size_t i = 0; i <= ToolNotes::kEventsMost; ++i) notes.add(CountedEvent{i, 0});
-    notes.add(JobNote{std::string(limits::kNameBytes + 1, 'k'), JobState::kStopped});
+    notes.add(JobNote{std::string(stations::limits::kNameBytes + 1, 'k'), JobState::kStopped});
     QCOMPARE(notes.jobs().size(), ToolNotes::kJobsMost);
     QCOMPARE(notes.jobs().front().key, "1");
     QCOMPARE(notes.jobs().front().reason.size(), ToolNotes::kReasonBytes);

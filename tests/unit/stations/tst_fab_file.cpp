@@ -185,14 +185,14 @@ class TstFabFile : public QObject {
 
   void models_atTheirLimits_areSoundAndNotBeyond() {
     PlantModel most = model();
-    while (most.products.size() < limits::kProducts) {
+    while (most.products.size() < stations::limits::kProducts) {
       most.products.push_back({"P" + std::to_string(most.products.size()), 0, 0, false});
     }
     QVERIFY(check_model(most).has_value());
     most.products.push_back({"one-more", 0, 0, false});
     QCOMPARE(check_model(most).error().code, Errc::kInvalidArgument);
     most = model();
-    most.routes.front().steps.resize(limits::kStepsPerRoute, 0);
+    most.routes.front().steps.resize(stations::limits::kStepsPerRoute, 0);
     QVERIFY(check_model(most).has_value());
     most.routes.front().steps.push_back(0);
     QVERIFY(!check_model(most).has_value());

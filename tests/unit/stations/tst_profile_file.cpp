@@ -383,7 +383,7 @@ class TstProfileFile : public QObject {
 
   void listsAndFiles_atTheirLimits_areReadAndNotBeyond() {
     std::string text;
-    for (std::size_t i = 0; i < limits::kProfileRules; ++i) {
+    for (std::size_t i = 0; i < stations::limits::kProfileRules; ++i) {
       text += "[[alarms]]\nid = " + std::to_string(i) + "\n";
     }
     QVERIFY(parse(text).has_value());
@@ -391,7 +391,7 @@ class TstProfileFile : public QObject {
 
     QTemporaryDir folder;
     const std::string path = folder.filePath("long.toml").toStdString();
-    std::ofstream(path) << std::string(limits::kProfileBytes, '\n');
+    std::ofstream(path) << std::string(stations::limits::kProfileBytes, '\n');
     QVERIFY(read_profile_file(path).has_value());
     std::ofstream(path, std::ios::app) << '\n';
     QCOMPARE(read_profile_file(path).error().code, Errc::kLimit);

@@ -76,7 +76,7 @@ class TstRecipeText : public QObject {
 
   void parameters_areAsManyAsTheyMay_andNotOneMore() {
     Recipe recipe = coat();
-    recipe.parameters.assign(limits::kRecipeParameters, {"spin", 3000});
+    recipe.parameters.assign(stations::limits::kRecipeParameters, {"spin", 3000});
     QVERIFY(parse_recipe_text(recipe_text(track(), recipe)));
     recipe.parameters.push_back({"spin", 3000});
     QCOMPARE(parse_recipe_text(recipe_text(track(), recipe)).error().code, Errc::kLimit);

@@ -15,7 +15,7 @@ Job move() {
   Job job;
   job.key = "7-2";
   job.station = "T1";
-  job.step = limits::kStepsPerRoute + 1;
+  job.step = stations::limits::kStepsPerRoute + 1;
   job.lots = {"L0001", "L0002"};
   job.product = "Pa";
   job.recipe = "move";
@@ -37,15 +37,15 @@ class TstStationWords : public QObject {
 
   void jobThatCannotBeRemembered_isRefused() {
     gem::JobRequest request = to_request(move());
-    request.id = std::string(limits::kNameBytes + 1, 'x');
+    request.id = std::string(stations::limits::kNameBytes + 1, 'x');
     QCOMPARE(job_of(request, "T1").error().code, Errc::kInvalidArgument);
-    request.id = std::string(limits::kNameBytes, 'x');
-    request.materials.assign(limits::kLotsPerJob, "L1");
+    request.id = std::string(stations::limits::kNameBytes, 'x');
+    request.materials.assign(stations::limits::kLotsPerJob, "L1");
     QVERIFY(job_of(request, "T1"));
     request.materials.emplace_back("L1");
     QVERIFY(!job_of(request, "T1"));
     request = to_request(move());
-    request.parameters["Step"] = secs::Item::u2(limits::kStepsPerRoute + 2);
+    request.parameters["Step"] = secs::Item::u2(stations::limits::kStepsPerRoute + 2);
     QVERIFY(!job_of(request, "T1"));
     request = to_request(move());
     request.id.clear();
@@ -79,9 +79,9 @@ class TstStationWords : public QObject {
     status.state = JobState::kCompleted;
     status.baked = {6'000, {{0, 1, {110, 110.5}}, {1, 25, {109.25}}}};
     QVERIFY(*status_of("7-2", to_attributes(status)) == status);
-    status.baked.wafers[0].degrees.assign(limits::kBakeSamples + 1, 110);
+    status.baked.wafers[0].degrees.assign(stations::limits::kBakeSamples + 1, 110);
     QCOMPARE(status_of("7-2", to_attributes(status))->baked.wafers[0].degrees.size(),
-             limits::kBakeSamples);
+             stations::limits::kBakeSamples);
     status.baked = {};
     for (const JobState end : {JobState::kWithdrawn, JobState::kStopped, JobState::kAborted}) {
       status.state = end;

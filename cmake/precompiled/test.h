@@ -1,0 +1,25 @@
+// What tests read first, with the fixtures that many of them share.
+#pragma once
+
+#include <QtTest>
+#include <sstream>
+
+#include "groups.h"
+#include "platform/net/runtime.h"
+#include "sockets.h"
+#include "unit/core/plant.h"
+#include "unit/tools/tool_house.h"
+
+namespace cohort::precompiled {
+
+/// Never called (standard.h).
+inline void instantiate(boost::asio::io_context& context, const std::string& text) {
+  boost::asio::ip::tcp::socket socket(context);
+  boost::asio::ip::tcp::acceptor acceptor(context);
+  boost::asio::steady_timer timer(context);
+  QCOMPARE(text, text);
+  QCOMPARE(text.size(), text.size());
+  QCOMPARE(QString::fromStdString(text).split(' '), QStringList{QString()});
+}
+
+}  // namespace cohort::precompiled

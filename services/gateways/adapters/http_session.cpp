@@ -1,0 +1,124 @@
+#include "services/gateways/adapters/http_session.h"
+
+#include <boost/beast/core/flat_buffer.hpp>
+#include <boost/beast/http/parser.hpp>
+#include <boost/beast/http/read.hpp>
+#include <boost/beast/http/string_body.hpp>
+#include <boost/beast/http/write.hpp>
+#include <optional>
+#include <string>
+
+#include "services/gateways/adapters/http_target.h"
+#include "services/gateways/mes/problem.h"
+
+namespace cohort::services::gateways {
+namespace {
+
+namespace beast = boost::beast;
+namespace http = boost::beast::http;
+
+/// Keeps itself alive while it waits for anything.
+class HttpSession : public std::enable_shared_from_this<HttpSession> {
+ public:
+  HttpSession(std::unique_ptr<HttpStream> stream, HttpServer::Handler handler,
+              std::shared_ptr<void> place)
+      : stream_(std::move(stream)), handler_(std::move(handler)), place_(std::move(place)) {}
+
+  void start() {
+    stream_->open([self = shared_from_this()] { self->read(); });
+  }
+
+ private:
+  void read() {
+    parser_.emplace();
+    parser_->header_limit(HttpServer::kHeaderBytes);
+    parser_->body_limit(HttpServer::kBodyBytes);
+    stream_->expires_after(HttpServer::kIdle);
+    http::async_read(*stream_, buffer_, *parser_,
+                     [self = shared_from_this()](beast::error_code error, std::size_t) {
+                       self->on_read(error);
+                     });
+  }
+
+  void on_read(beast::error_code error) {
+    if (!error) return hand_over();
+    // What no client of HTTP sends, or an end: only the first can be answered.
+    if (error == http::error::body_limit) {
+      return refuse(413, "too-large",
+                    "a body has at most " + std::to_string(HttpServer::kBodyBytes) + " bytes");
+    }
+    if (error == http::error::header_limit) {
+      return refuse(431, "too-large",
+                    "headers have at most " + std::to_string(HttpServer::kHeaderBytes) + " bytes");
+    }
+    if (error.category() == http::make_error_code(http::error::bad_method).category() &&
+        error != http::error::end_of_stream && error != http::error::partial_message) {
+      refuse(400, "malformed", "this is not an HTTP/1.1 request: " + error.message());
+    }
+  }
+
+  void refuse(int status, const char* title, const std::string& detail) {
+    keep_alive_ = false;
+    write(problem(status, title, detail));
+  }
+
+  void hand_over() {
+    const auto& message = parser_->get();
+    keep_alive_ = message.keep_alive();
+    is_head_ = message.method() == http::verb::head;
+    HttpRequest request;
+    request.method = std::string(message.method_string());
+    request.body = message.body();
+    request.key = std::string(message["Idempotency-Key"]);
+    constexpr std::string_view kBearer = "Bearer ";
+    const std::string authorization(message[http::field::authorization]);
+    if (authorization.starts_with(kBearer)) request.token = authorization.substr(kBearer.size());
+    const std::string_view target(message.target().data(), message.target().size());
+    if (!read_target(target, request)) {
+      return write(problem(400, "malformed", "the request's target is not a path"));
+    }
+    stream_->expires_never();  // the plant has its own limit
+    handler_(std::move(request), [self = shared_from_this()](HttpResponse response) {
+      self->write(std::move(response));
+    });
+  }
+
+  void write(HttpResponse response) {
+    response_ = {};
+    response_.version(11);
+    response_.result(static_cast<unsigned>(response.status));
+    if (!response.content_type.empty()) {
+      response_.set(http::field::content_type, response.content_type);
+    }
+    response_.set(http::field::cache_control, "no-store");
+    for (const auto& [name, value] : response.headers) response_.set(name, value);
+    response_.keep_alive(keep_alive_);
+    response_.body() = std::move(response.body);
+    response_.prepare_payload();
+    if (is_head_) response_.body().clear();  // its length stays in the header
+    stream_->expires_after(HttpServer::kIdle);
+    http::async_write(*stream_, response_,
+                      [self = shared_from_this()](beast::error_code error, std::size_t) {
+                        if (!error && self->keep_alive_) return self->read();
+                        self->stream_->close([self] {});
+                      });
+  }
+
+  std::unique_ptr<HttpStream> stream_;
+  HttpServer::Handler handler_;
+  std::shared_ptr<void> place_;
+  beast::flat_buffer buffer_;
+  std::optional<http::request_parser<http::string_body>> parser_;
+  http::response<http::string_body> response_;
+  bool keep_alive_ = false;
+  bool is_head_ = false;
+};
+
+}  // namespace
+
+void start_http_session(std::unique_ptr<HttpStream> stream, HttpServer::Handler handler,
+                        std::shared_ptr<void> place) {
+  std::make_shared<HttpSession>(std::move(stream), std::move(handler), std::move(place))->start();
+}
+
+}  // namespace cohort::services::gateways
