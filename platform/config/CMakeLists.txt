@@ -1,6 +1,5 @@
 cohort_add_library(config LAYER config
-  # toml_library.cpp is the first, because united sources read a header once.
-  SOURCES toml_library.cpp plant_file.cpp plant_file.h plant_paths.cpp plant_checks.cpp plant_checks.h reader.cpp reader.h program_flags.cpp
+  SOURCES parse_toml.cpp CUT plant_file.cpp plant_file.h plant_paths.cpp plant_checks.cpp plant_checks.h reader.cpp reader.h program_flags.cpp
     program_flags.h version.cpp version.h
   DEPS base
   EXTERNAL fmt::fmt CLI11::CLI11)

@@ -396,7 +396,7 @@ const Station* PlantFile::station(std::string_view name) const {
 
 Result<PlantFile> parse_plant_file(std::string_view text, const std::filesystem::path& path,
                                    const OtherTables& other) {
-  const toml::parse_result parsed = toml::parse(text, path.native());
+  const toml::parse_result parsed = parse_toml(text, path.native());
   if (!parsed) {
     const toml::parse_error& error = parsed.error();
     if (error.description().find("utf-8") != std::string_view::npos) {

@@ -13,12 +13,12 @@
 #ifndef TOML_EXCEPTIONS
 #define TOML_EXCEPTIONS 0
 #endif
-#ifndef TOML_HEADER_ONLY
-#define TOML_HEADER_ONLY 0  // its parser is compiled once, in toml_library.cpp
-#endif
 #include <toml++/toml.h>
 
 namespace cohort::config {
+
+/// toml::parse, compiled once for all readers. `file` is the name that its errors have.
+toml::parse_result parse_toml(std::string_view text, std::string_view file);
 
 /// The faults of one file, each with its line.
 class Faults {

@@ -46,7 +46,7 @@ std::uint32_t ProfileFile::line_of(std::string_view key) const {
 }
 
 Result<ProfileFile> parse_profile_file(std::string_view text, const std::filesystem::path& path) {
-  const toml::parse_result parsed = toml::parse(text, path.native());
+  const toml::parse_result parsed = config::parse_toml(text, path.native());
   if (!parsed) {
     return make_error(
         Errc::kInvalidArgument,

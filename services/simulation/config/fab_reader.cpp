@@ -340,7 +340,7 @@ Result<std::string> text_of(const std::filesystem::path& path) {
 
 Result<std::optional<NamedFab>> parse_fab(std::string_view text,
                                           const std::filesystem::path& path) {
-  const toml::parse_result parsed = toml::parse(text, path.native());
+  const toml::parse_result parsed = config::parse_toml(text, path.native());
   if (!parsed || !parsed.table().contains("simulation")) return std::nullopt;
   config::Faults faults(path.native(), config::Faults::Places::kLinesAndColumns);
   TableReader root(parsed.table(), "", faults);
