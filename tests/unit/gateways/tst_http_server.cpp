@@ -154,7 +154,8 @@ class TstHttpServer : public QObject {
       boost::system::error_code error;
       stream.lowest_layer().connect({boost::asio::ip::make_address("127.0.0.1"), port}, error);
       stream.handshake(boost::asio::ssl::stream_base::client, error);
-      const std::string request = "GET / HTTP/1.1\r\nConnection: close\r\n\r\n";
+      // The second one takes several records of TLS.
+      const std::string request = "GET / HTTP/1.1\r\n\r\n" + post(HttpServer::kBodyBytes);
       boost::asio::write(stream, boost::asio::buffer(request), error);
       boost::asio::read(stream, boost::asio::dynamic_buffer(answer), error);
       done = true;
@@ -165,6 +166,8 @@ class TstHttpServer : public QObject {
     }
     client.join();
     QVERIFY2(answer.starts_with("HTTP/1.1 200"), answer.c_str());
+    QCOMPARE(requests_.size(), std::size_t{2});
+    QCOMPARE(requests_.back().body.size(), HttpServer::kBodyBytes);
     options.key = "/nowhere.pem";
     options.address = "127.0.0.1";
     QCOMPARE(HttpServer::open(runtime_, options, {}).error().code, Errc::kIo);

@@ -4,6 +4,7 @@
 // a proxy that cuts connections or goes silent.
 #include <QtTest>
 
+#include "lab/free_port.h"
 #include "unit/net/drive.h"
 #include "unit/net/links_end.h"
 #include "unit/net/proxy.h"
@@ -49,15 +50,14 @@ class TstPaths : public QObject {
 };
 
 void TstPaths::init() {
+  cleanup();  // Qt Test leaves it out after an init that has failed
   runtime_ = std::make_unique<Runtime>();
   // Free ports that the other end is told before it listens.
   std::vector<wire::Endpoint> of_low;
   std::vector<wire::Endpoint> of_high;
   for (const char* address : kAddresses) {
-    for (auto* endpoints : {&of_low, &of_high}) {
-      Proxy::Tcp::acceptor free(runtime_->context(), {boost::asio::ip::make_address(address), 0});
-      endpoints->push_back({address, free.local_endpoint().port()});
-    }
+    of_low.push_back({address, test::free_port()});
+    of_high.push_back({address, test::free_port()});
   }
   std::vector<wire::Endpoint> proxied;
   for (std::size_t path = 0; path < 2; ++path) {
