@@ -9,8 +9,8 @@ namespace cohort::console {
 template <typename T, typename Fill>
 QList<T> madeList(qsizetype size, const Fill& fill) {
   QList<T> list(size, T{});
-  // Nobody shares the list yet. Its writing members would compile the growth of a list for each T,
-  // which is half of the build of the sources that read all of a plant's types.
+  // The cast is safe because the list is not shared yet. data() and append() would instantiate
+  // QList's code for growing, which is slow to compile for each of a plant's types.
   auto* const items = const_cast<T*>(list.constData());
   for (qsizetype at = 0; at < size; ++at) fill(items[at]);
   return list;
