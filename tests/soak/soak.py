@@ -257,7 +257,9 @@ class Proofs:
             return
         build("release", "header_check")
         began = time.monotonic()
-        found = re.findall(r"^\S+:\d+(?=:)", run("tests/lint/run"), flags=re.MULTILINE)
+        text = run("tests/lint/run")
+        print(text, end="", file=sys.stderr)
+        found = re.findall(r"^\S+:\d+(?=:(?!\d+: note:| note:))", text, flags=re.MULTILINE)
         self.put("lint", "new lines", 1, found, time.monotonic() - began, f"{len(found)} mistakes")
 
     def clock(self):

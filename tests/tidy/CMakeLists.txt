@@ -38,7 +38,7 @@ function(cohort_compile_headers target)
   target_compile_options(${target} PRIVATE -O0 -g0)
 endfunction()
 cohort_compile_headers(public_header_check platform/base platform/task platform/client platform/tools)
-cohort_compile_headers(header_check platform services stations sensors console deploy tests)
+cohort_compile_headers(header_check platform services stations sensors console deploy tests cmake)
 add_test(NAME headers_stand_alone
          COMMAND ${CMAKE_COMMAND} --build ${PROJECT_BINARY_DIR} --target public_header_check --parallel 1)
 set_tests_properties(headers_stand_alone PROPERTIES LABELS tidy TIMEOUT 1200 RESOURCE_LOCK build_folder)

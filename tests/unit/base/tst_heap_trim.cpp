@@ -16,6 +16,11 @@ using namespace cohort;
 
 namespace {
 
+/// These sanitizers bring an allocator of their own, on which the C library's settings have no
+/// effect.
+constexpr bool kHeapIsSanitized =
+    __has_feature(address_sanitizer) || __has_feature(thread_sanitizer);
+
 /// Turns of ten inputs, evenly over so many seconds.
 class Turns {
  public:
@@ -131,6 +136,7 @@ class TstHeapTrim : public QObject {
 
   void memoryOfALargeMessage_staysUntilItIsGivenBack() {
     // The second time no page of it is fetched anew. Method: the kernel's count of page faults.
+    if (kHeapIsSanitized) QSKIP("the heap is the sanitizer's");
     keep_freed_memory();
     const std::size_t before = resident_kilobytes();
     QCOMPARE(use_large_messages(), std::uint8_t{1});
@@ -144,6 +150,7 @@ class TstHeapTrim : public QObject {
   }
 
   void largeMessages_lieInLargePages_alsoAfterATrim() {
+    if (kHeapIsSanitized) QSKIP("the heap is the sanitizer's");
     if (!has_large_pages()) QSKIP("this kernel gives no large pages");
     keep_freed_memory();
     for (int turn = 0; turn < 2; ++turn) {

@@ -1,0 +1,5 @@
+# The linter loses no mistake by looking at several sources as one.
+if(NOT COHORT_SANITIZE AND NOT COHORT_COVERAGE)
+  add_test(NAME lint_units COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/tst_units)
+  set_tests_properties(lint_units PROPERTIES LABELS tidy TIMEOUT 120)
+endif()
