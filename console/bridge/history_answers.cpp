@@ -126,7 +126,7 @@ task::Task<Result<PastPlant>> about(Past past, MomentQuestion question) {
 }
 
 task::Task<Result<AuditPart>> about(Past past, AuditQuestion question) {
-  if (past.plant != nullptr) co_return co_await readAudit(*past.plant, std::move(question));
+  if (past.plant != nullptr) co_return co_await readAudit(*past.plant, question);
   co_return make_error(Errc::kRefused, "A recording has the commands, but not their trail.");
 }
 

@@ -208,6 +208,7 @@ void ProfileReader::settle_report(Reader& reader, EventRule& event) {
   const auto report = std::ranges::find(profile_.reports, event.report, &ReportRule::id);
   if (report == profile_.reports.end()) {
     std::vector<std::uint64_t> ids;
+    ids.reserve(profile_.reports.size());
     for (const ReportRule& each : profile_.reports) ids.push_back(each.id);
     return reader.fault("report", fmt::format("{} is unknown", event.report),
                         "an id of [[reports]]: " + joined(ids));

@@ -257,9 +257,13 @@ class Proofs:
             return
         build("release", "header_check")
         began = time.monotonic()
-        text = run("tests/lint/run")
-        print(text, end="", file=sys.stderr)
-        found = re.findall(r"^\S+:\d+(?=:(?!\d+: note:| note:))", text, flags=re.MULTILINE)
+        found = []
+        with subprocess.Popen(["tests/lint/run"], cwd=ROOT, stdout=subprocess.PIPE, text=True) as linter:
+            for line in linter.stdout:
+                print(line, end="", file=sys.stderr)
+                found += re.findall(r"^\S+?:\d+(?=:)", line) if " note: " not in line else []
+        if linter.returncode != (1 if found else 0):
+            raise Unusable(f"tests/lint/run ended with {linter.returncode}")
         self.put("lint", "new lines", 1, found, time.monotonic() - began, f"{len(found)} mistakes")
 
     def clock(self):
