@@ -320,12 +320,12 @@ void Smt2020Reader::read_setups() {
   const Table table(files_, "setup.txt", {"CURSETUP", "NEWSETUP", "STIME", "STUNITS"}, faults_);
   for (const Row& row : table.rows()) {
     const Ms length = row.length("STIME", "STUNITS").value_or(0);
-    for (std::uint16_t to = 1; to < fab_.setups.size(); ++to) {
+    for (std::size_t to = 1; to < fab_.setups.size(); ++to) {
       if (fab_.setups[to].name != row.text("NEWSETUP")) continue;
       const auto from = setups_.find({fab_.setups[to].group, std::string(row.text("CURSETUP"))});
       if (row.has("CURSETUP") && from == setups_.end()) continue;  // no step needs it
       fab_.changeovers.push_back({.from = row.has("CURSETUP") ? from->second : std::uint16_t{0},
-                                  .to = to,
+                                  .to = static_cast<std::uint16_t>(to),
                                   .length = length});
     }
   }

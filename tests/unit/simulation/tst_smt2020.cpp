@@ -145,6 +145,20 @@ class TestSmt2020 : public QObject {
     QVERIFY(faults_of(files).contains("part.txt: this file is missing"));
   }
 
+  void setups_moreThanTheirNumbersCanCount_areRefused() {
+    std::string route = "ROUTE STEP STNFAM PDIST PTIME PTIME2 PTUNITS PTPER SETUP\n";
+    for (int step = 1; step <= 70'000; ++step) {
+      const std::string number = std::to_string(step);
+      route += "r " + number + " Etch uniform 2 0.1 min per_piece S" + number + "\n";
+    }
+    Files files = small_folder();
+    files["route.txt"] = table(route);
+    files["setup.txt"] = table("CURSETUP NEWSETUP STIME STUNITS\n- S1 5 min");
+    const QString faults = faults_of(files);
+    QVERIFY2(faults.contains("at most 60000 tools, 200000 steps and 60000 setups"),
+             qPrintable(faults));
+  }
+
   void title_aboveTheHeadings_isPassedOver() {
     Files files = small_folder();
     files["part.txt"] = "Parts of the year\r\n\r\n" + files["part.txt"];
