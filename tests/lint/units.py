@@ -16,6 +16,12 @@ SOURCES_OF_A_UNIT = 32
 PLACE = re.compile(r"^(/[^:\n]+):(\d+):(?=\d+: (?:fatal error|error|warning|note):)", re.MULTILINE)
 # clang takes less time with this allocator, as in cmake/compile.
 ALLOCATOR = {"LD_PRELOAD": " ".join(glob.glob("/usr/lib/*/libjemalloc.so.2")[:1]), "MALLOC_CONF": "thp:always,metadata_thp:always"}
+# Without this the analyser assumes that a test goes on after a QVERIFY that has failed.
+QVERIFY = """
+#ifdef QVERIFY
+bool QTest::qVerify(bool statement, const char*, const char*, const char*, int) { return statement; }
+#endif
+"""
 
 
 class TimeIsOver(Exception):
@@ -86,7 +92,7 @@ def join(sources):
 def tidy_once(sources, options, deadline):
     lines, offsets = join(sources)
     with tempfile.NamedTemporaryFile("w", suffix=".cpp", encoding="utf-8") as unit:
-        unit.write("\n".join(lines))
+        unit.write("\n".join(lines) + QVERIFY)
         unit.flush()
         try:
             done = subprocess.run(["clang-tidy-19", f"--config-file={SETTINGS}", "--quiet", unit.name, "--", *options, "-w", "-ferror-limit=0"],

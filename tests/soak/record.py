@@ -13,6 +13,7 @@ REAL = ("platform", ":!platform/sim")  # real processes: the simulator only judg
 FAB = REAL + ("services", "stations", "deploy/driver", "tests/drills")
 
 CLOCK = ("sensors/clock", "sensors/reconcile")
+ALL = (".", ":!docs/soak.tsv")  # else writing a step down would outdate it
 
 
 @dataclasses.dataclass

@@ -9,7 +9,7 @@ import time
 
 sys.dont_write_bytecode = True  # nothing is left behind in the sources
 
-from record import CLOCK, FAB, REAL, ROOT, SIMULATED, Step, append, code, steps
+from record import ALL, CLOCK, FAB, REAL, ROOT, SIMULATED, Step, append, code, steps
 
 #: Small plants of which every order is tried: its name, and the words for cohort-sim explore.
 SCOPES = {
@@ -73,7 +73,7 @@ class Proofs:
     def __init__(self, options):
         self.options = options
         proved = {"tsan": REAL, "fuzz": REAL, "lab": REAL, "load": REAL, "drills": FAB, "upgrade": FAB, "limits": FAB, "clock": CLOCK,
-                  "lint": (".",), "sanitizers": (".",)}
+                  "lint": ALL, "sanitizers": ALL}
         self.code = {proof: code(proved.get(proof, SIMULATED)) for proof in PROOFS}
         self.failed = 0
 
