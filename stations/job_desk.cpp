@@ -122,7 +122,7 @@ void JobDesk::begin_next(MonotonicTime now) {
   const auto next = gem300_.control_jobs.next_job();
   const auto found = std::ranges::find(waiting_, next.value_or(""), &Job::key);
   if (found == waiting_.end() || machine_.running() != nullptr || machine_.outage()) return;
-  const Job job = *found;
+  const Job job = std::move(*found);
   waiting_.erase(found);
   const bool starts_itself = gem300_.jobs.find(job.key)->request.starts_itself;
   gem::Outcome outcome = look_at_recipe(job);

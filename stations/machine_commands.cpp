@@ -27,6 +27,7 @@ JobRecord* Machine::changeable(const std::string& key) {
 
 std::vector<std::string> Machine::open_jobs() const {
   std::vector<std::string> keys;
+  keys.reserve(open_.size());
   for (const std::size_t each : open_) keys.push_back(records_[each].job.key);
   return keys;
 }

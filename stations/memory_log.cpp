@@ -223,7 +223,7 @@ std::string beginning(const Machine& machine, WallTime since, const PlantClock& 
 }
 
 Result<Restored> restore(std::string_view text, Machine& machine, Restored before) {
-  Restored restored = std::move(before);
+  Restored restored = before;
   restored.kept = 0;
   std::size_t line_number = 0;
   while (true) {

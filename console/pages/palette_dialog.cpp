@@ -76,6 +76,7 @@ void PaletteDialog::choose(const QString& id) {
   const auto entry = std::find_if(entries_.cbegin(), entries_.cend(),
                                   [&id](const PaletteEntry& one) { return one.id() == id; });
   if (entry == entries_.cend() || !entry->refused.isEmpty()) return;
+  // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): accept() may change the entries
   const PaletteEntry chosenOne = *entry;
   accept();
   emit chosen(chosenOne);

@@ -111,6 +111,7 @@ std::vector<ForecastRow> forecast_rows(const RunRecord& record) {
     }
   }
   std::vector<ForecastRow> found;
+  found.reserve(rows.size());
   for (const auto& [product, row] : rows) found.push_back(row);
   if (all.lots > 0) found.push_back(all);
   for (ForecastRow& row : found) {

@@ -60,6 +60,7 @@ void FragmentSender::drop(const LargeSend& send) {
 void FragmentSender::pump(const SitesOf& sites_of) {
   if (under_way_.empty()) return;
   std::vector<wire::SiteSet> sites;
+  sites.reserve(under_way_.size());
   for (const Transfer& transfer : under_way_) {
     sites.push_back(sites_of(transfer.send->request.destinations));
   }

@@ -69,6 +69,7 @@ void Intake::pack(auto& io, auto& x) {
 
 Bytes Intake::encode_state() const {
   std::vector<PackedMember> members;
+  members.reserve(members_.size());
   for (const ProcessId member : members_) members.push_back({member, whole_.contains(member)});
   wire::Encoder out;
   wire::Packer io(out);

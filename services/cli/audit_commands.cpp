@@ -67,7 +67,7 @@ task::Task<Exit> export_records(Context context) {
   AuditOptions all;
   all.count = std::numeric_limits<std::int64_t>::max();
   context.json = true;
-  return list_records(std::move(context), std::move(all));
+  return list_records(std::move(context), all);
 }
 
 Exit verdict(Printer& printer, bool json, const operators::ChainCheck& check,

@@ -22,6 +22,7 @@ double mean_of(const std::vector<double>& values) {
 /// What a single seed shows may be chance.
 bool may_be_equal(const std::vector<double>& left, const std::vector<double>& right) {
   std::vector<double> differences;
+  differences.reserve(left.size());
   for (std::size_t at = 0; at < left.size(); ++at) differences.push_back(left[at] - right[at]);
   const Estimate difference = estimate_of(differences);
   return !difference.ci95 || std::abs(*difference.mean) <= *difference.ci95;
@@ -50,6 +51,7 @@ std::string late_text(const JudgedCase& fewest, const JudgedCase& most) {
 std::string soonest_of(const std::vector<JudgedCase>& cases,
                        const std::vector<std::size_t>& equal) {
   std::vector<std::vector<double>> cycles;
+  cycles.reserve(equal.size());
   for (const std::size_t place : equal) cycles.push_back(cases[place].cycles);
   std::vector<std::size_t> soonest;
   for (const std::size_t place : least_of(cycles)) soonest.push_back(equal[place]);
@@ -77,6 +79,7 @@ std::vector<std::size_t> least_of(const std::vector<std::vector<double>>& cases)
 
 std::vector<std::size_t> best_of(const std::vector<JudgedCase>& cases) {
   std::vector<std::vector<double>> late;
+  late.reserve(cases.size());
   for (const JudgedCase& judged : cases) late.push_back(judged.late);
   return least_of(late);
 }

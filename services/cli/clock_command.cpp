@@ -33,6 +33,7 @@ task::Task<Exit> show_clock(Context context) {
   const auto sources = [&](const SiteClock& site) {
     if (site.sources.empty() && site.defines) return std::string("its own clock");
     std::vector<std::string> names;
+    names.reserve(site.sources.size());
     for (const std::uint16_t source : site.sources) names.push_back(name(source));
     return text_of(names);
   };

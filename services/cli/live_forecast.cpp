@@ -26,6 +26,7 @@ void on_all_processors(std::uint32_t count, const std::function<void(std::uint32
   std::atomic<std::uint32_t> next = 0;
   std::vector<std::jthread> threads;
   const unsigned processors = std::max(1U, std::thread::hardware_concurrency());
+  threads.reserve(std::min(processors, count));
   for (unsigned at = 0; at < std::min(processors, count); ++at) {
     threads.emplace_back([&] {
       for (std::uint32_t place = next++; place < count; place = next++) work(place);

@@ -22,6 +22,7 @@ struct GoOnOptions {
 
 std::string names_of(const std::vector<SiteId>& sites, const config::PlantFile& plant) {
   std::vector<std::string> names;
+  names.reserve(sites.size());
   for (const SiteId site : sites) names.push_back(site_text(site, plant));
   return text_of(names);
 }

@@ -55,6 +55,7 @@ task::Task<Exit> list_recipes(Context context) {
   Table table("RECIPE|FAMILY|VERSION|>TIME|STATE|APPROVED FOR|WHY");
   for (const Recipes::Row& recipe : approved->recipes) {
     std::vector<std::string> tools;
+    tools.reserve(recipe.bodies.size());
     for (const Recipes::Body& body : recipe.bodies) tools.push_back(body.tool);
     table.row({recipe.recipe, recipe.family, recipe.version, length_text(recipe.time_ms),
                recipe.state, cell(tools), cell(recipe.reason)});

@@ -67,6 +67,7 @@ Message::List rows_of(const Moment::Rows& rows, bool (*is_shown)(const Message&)
 
 std::string sites_of(const Context& context, const std::vector<ProcessId>& members) {
   std::vector<std::string> names;
+  names.reserve(members.size());
   for (const ProcessId member : members) names.push_back(site_text(member.site(), context.plant()));
   return names.empty() ? "none" : text_of(names);
 }

@@ -64,7 +64,7 @@ CLI::Option* add_word(CLI::App* app, const std::string& name, Value& value, cons
           throw CLI::ValidationError(
               name, "'" + word + "' is unknown; allowed: " + services::dispatch::all_words<Enum>());
         }
-        value = *known;
+        value = *known;  // NOLINT(bugprone-optional-value-conversion): not each Value is optional
       },
       about);
 }

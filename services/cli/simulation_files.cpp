@@ -27,6 +27,7 @@ void add_estimate(std::vector<table::Cell>& row, const Estimate& estimate) {
 std::vector<table::Column> columns_of(std::vector<std::string> texts,
                                       const std::vector<std::string>& estimates) {
   std::vector<table::Column> columns;
+  columns.reserve(texts.size());
   for (std::string& name : texts) columns.push_back({std::move(name), table::Type::kText});
   for (const std::string& name : estimates) {
     columns.push_back({name, table::Type::kReal});

@@ -69,6 +69,7 @@ std::size_t TimeServers::source_of(std::size_t server, std::int64_t local_ns) co
 /// So often at least more than half of the servers are asked.
 Duration TimeServers::period_of_most() const {
   std::vector<Duration> periods;
+  periods.reserve(servers_.size());
   for (const Server& server : servers_) periods.push_back(server.period);
   const auto most = periods.begin() + static_cast<std::ptrdiff_t>(periods.size() / 2);
   std::ranges::nth_element(periods, most);

@@ -30,6 +30,7 @@ std::vector<LearnedWait> assumed_waits(const Book& book) {
     }
   }
   std::vector<LearnedWait> waits;
+  waits.reserve(work.size());
   for (std::size_t at = 0; at < work.size(); ++at) {
     waits.push_back(LearnedWait::assumed(work[at] / std::max<PlantTime>(1, steps[at])));
   }
@@ -38,6 +39,7 @@ std::vector<LearnedWait> assumed_waits(const Book& book) {
 
 std::vector<PlantTime> means_of(const std::vector<LearnedWait>& waits) {
   std::vector<PlantTime> means;
+  means.reserve(waits.size());
   for (const LearnedWait& wait : waits) means.push_back(wait.mean_ms());
   return means;
 }

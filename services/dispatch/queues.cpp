@@ -130,8 +130,9 @@ void Queues::look_at_model(const Book& book) {
   }
   for (const stations::Product& product : model.products) {
     const stations::Route& route = model.route_of(product);
-    for (std::uint16_t step = 1; step <= route.steps.size(); ++step) {
-      const std::size_t recipe = route.steps[step - 1u];
+    std::uint16_t step = 0;
+    for (const std::size_t recipe : route.steps) {
+      ++step;
       const std::size_t family = model.recipes[recipe].family;
       const bool mixes = model.recipes[recipe].mixes_products;
       if (model.families[family].lots_most < 2 || (!mixes && product.is_test_wafers)) continue;

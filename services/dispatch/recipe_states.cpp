@@ -150,8 +150,11 @@ Result<void> carry_out(Change& change, const ApproveBody& approve) {
                       approve.who.substr(0, limits::kNameBytes),
                       book.now_ms,
                       approve.reason};
-    if (has_one) *place = std::move(body);
-    if (!has_one) bodies.insert(place, std::move(body));
+    if (has_one) {
+      *place = std::move(body);
+    } else {
+      bodies.insert(place, std::move(body));
+    }
   }
   if (bodies.empty()) book.bodies.erase(approve.recipe);
   if (!bodies.empty()) book.bodies[approve.recipe] = std::move(bodies);

@@ -78,6 +78,7 @@ std::vector<FutureLot> lots_of(const dispatch::Book& book, PlantTime begin, Plan
     }
   }
   std::vector<FutureLot> all;
+  all.reserve(lots.size());
   for (auto& [id, lot] : lots) all.push_back(std::move(lot));
   return all;
 }

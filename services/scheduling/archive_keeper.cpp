@@ -129,7 +129,7 @@ std::optional<client::Message> ArchiveKeeper::answer(const client::Delivery& que
   Page page;
   page.whole = is_whole();
   if (archive_ != nullptr) page.last = archive_->place().number;
-  if (!asked || !page.whole) return wire::to_message(page);
+  if (!asked || archive_ == nullptr || !page.whole) return wire::to_message(page);
   const Result<ArchivePlace> there = archive_->place_at(asked->number);
   // An entry that is forgotten here cannot be compared.
   page.same = there && (*there == ArchivePlace{asked->number, asked->digest} ||
@@ -160,6 +160,7 @@ task::Task<Result<ArchiveKeeper::Page>> ArchiveKeeper::ask(ProcessId member, Arc
 bool ArchiveKeeper::add(const Page& page, ArchivePlace behind) {
   Result<void> done = archive_->place() == behind ? Result<void>() : archive_->cut(behind.number);
   std::vector<dispatch::ArchiveEntry> entries;
+  entries.reserve(page.entries.size());
   for (const PageEntry& entry : page.entries) {
     entries.push_back({entry.number, entry.digest, entry.content});
   }

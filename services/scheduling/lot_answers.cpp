@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <variant>
 
+#include "platform/base/assert.h"
 #include "services/dispatch/wafers.h"
 #include "services/scheduling/answers.h"
 
@@ -63,6 +64,7 @@ Result<std::vector<Place>> page_of(const std::vector<const Lot*>& lots, const Lo
 Result<LotRow> row_at(const LotSources& sources, const Place& place) {
   const Book& book = sources.state.book().book();
   if (const auto* const lot = std::get_if<const Lot*>(&place)) return row_of(book, **lot);
+  COHORT_ASSERT(sources.archive != nullptr, "a lot that has left is listed by the archive");
   const auto past = sources.archive->lot(std::get<std::uint64_t>(place));
   if (!past) return std::unexpected(past.error());
   if (!*past) return make_error(Errc::kCorrupt, "the archive lists a lot that it does not have");

@@ -38,6 +38,7 @@ void add_lot(Values& values, const Book& book, const std::string& id, const std:
   const Lot* const lot = book.lot(id);
   if (lot == nullptr) return;
   std::vector<int> slots;
+  slots.reserve(lot->wafers.size());
   for (const dispatch::Wafer& wafer : lot->wafers) slots.push_back(wafer.slot);
   values.set(whose + "state", std::string(to_string(lot->state)));
   values.set(whose + "step", std::to_string(lot->step));

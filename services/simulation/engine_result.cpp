@@ -9,7 +9,7 @@ namespace cohort::services::simulation {
 
 void Engine::begin_measuring() {
   for (Tool& tool : tools_) tool.busy_from = tool.up_time(now_);
-  for (std::uint16_t at = 0; at < result_.groups.size(); ++at) {
+  for (std::uint16_t at = 0; at < fab_->group_count(); ++at) {
     result_.groups[at].busy = 0;
     waits_before_[at] = dispatcher_.waits(at);
   }
@@ -17,7 +17,7 @@ void Engine::begin_measuring() {
 
 Result<RunResult> Engine::result() {
   std::uint64_t queued = 0;
-  for (std::uint16_t at = 0; at < fab_->groups.size(); ++at) queued += dispatcher_.waiting(at);
+  for (std::uint16_t at = 0; at < fab_->group_count(); ++at) queued += dispatcher_.waiting(at);
   const Result<Ms> lot_time = lots_.audit(queued, options_.seed, now_);
   if (!lot_time) return std::unexpected(lot_time.error());
   RunResult result = result_;
@@ -30,7 +30,7 @@ Result<RunResult> Engine::result() {
   for (const Tool& tool : tools_) {
     if (tool.inside > 0) result.groups[tool.group].busy += tool.up_time(now_) - tool.busy_from;
   }
-  for (std::uint16_t at = 0; at < result.groups.size(); ++at) {
+  for (std::uint16_t at = 0; at < fab_->group_count(); ++at) {
     const Dispatcher::Waits& waits = dispatcher_.waits(at);
     result.groups[at].starts = waits.lots - waits_before_[at].lots;
     result.groups[at].waited = waits.waited - waits_before_[at].waited;
@@ -45,7 +45,7 @@ Result<RunResult> Engine::result() {
 
 Error Engine::crowded() const {
   std::uint16_t worst = 0;
-  for (std::uint16_t at = 0; at < fab_->groups.size(); ++at) {
+  for (std::uint16_t at = 0; at < fab_->group_count(); ++at) {
     if (dispatcher_.waiting(at) > dispatcher_.waiting(worst)) worst = at;
   }
   if (admission_ && admission_->held() > dispatcher_.waiting(worst)) {

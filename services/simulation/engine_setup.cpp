@@ -57,7 +57,7 @@ void Engine::plan_tools() {
   const std::uint64_t breakdowns = root.fork("breakdowns").next();
   const std::uint64_t upkeep = root.fork("maintenance").next();
   const std::uint64_t batches = root.fork("batches").next();
-  for (std::uint16_t number = 0; number < fab_->groups.size(); ++number) {
+  for (std::uint16_t number = 0; number < fab_->group_count(); ++number) {
     const ToolGroup& group = fab_->groups[number];
     batch_rngs_.emplace_back(mix64(batches + number));
     for (std::uint16_t place = 0; place < group.tools; ++place) {

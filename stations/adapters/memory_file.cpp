@@ -83,7 +83,7 @@ Result<MemoryFile> MemoryFile::open(const std::filesystem::path& path, Machine& 
   if (!earlier) return std::unexpected(earlier.error());
   const auto text = read_all(descriptor, path);
   if (!text) return std::unexpected(text.error());
-  const auto restored = memory_log::restore(*text, machine, std::move(*earlier));
+  const auto restored = memory_log::restore(*text, machine, *earlier);
   if (!restored) {
     return make_error(restored.error().code,
                       fmt::format("{}: {}", path.string(), restored.error().text));

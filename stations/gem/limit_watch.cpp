@@ -133,7 +133,7 @@ Answer LimitWatch::s2f47(const Item* item) const {
     if (!id) return error(kIllegalData);
     const Variable* const known = variables_.variable(*id);
     const auto found = known == nullptr ? all_.end() : all_.find(known->id);
-    if (found == all_.end()) {
+    if (known == nullptr || found == all_.end()) {
       rows.push_back(Item::list({each, Item::list({})}));
       continue;
     }

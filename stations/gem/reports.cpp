@@ -173,7 +173,8 @@ Item Reports::report_of(std::uint64_t event, std::uint32_t data_id) const {
 }
 
 Answer Reports::s6f15(const Item* item, bool is_annotated) const {
-  const auto id = item == nullptr ? std::nullopt : item->identifier();
+  if (item == nullptr) return error(kIllegalData);
+  const auto id = item->identifier();
   if (!id) return error(kIllegalData);
   const Event* const known = variables_.event(*id);
   if (known != nullptr) return answer(content_of(known->id, 0, is_annotated));

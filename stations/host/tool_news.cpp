@@ -89,7 +89,8 @@ std::optional<ToolEvent> event_in(const ToolProfile& profile, const Message& mes
   const bool is_event =
       message.stream == 6 && (message.function == 11 || message.function == 13) && message.item;
   const Item::List* const all = is_event ? gem::list_of(&*message.item, 3) : nullptr;
-  const auto id = all == nullptr ? std::nullopt : (*all)[1].unsigned_integer();
+  if (all == nullptr) return std::nullopt;
+  const auto id = (*all)[1].unsigned_integer();
   if (!id) return std::nullopt;
   ToolEvent event;
   const auto rule = std::ranges::find(profile.events, *id, &EventRule::id);

@@ -15,7 +15,6 @@ using namespace cohort::console;
 using namespace cohort::console::fixture;
 using cohort::client::Message;
 using List = Message::List;
-namespace news = cohort::services::news;
 
 namespace {
 

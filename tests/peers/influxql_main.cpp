@@ -115,6 +115,7 @@ void fill(lab::InfluxServer& influx, const std::vector<peers::SensorHistory>& ab
   const auto sink = sensors::make_sink(settings, "");
   for (const peers::SensorHistory& each : about) {
     std::vector<sensors::ForwardedReading> all;
+    all.reserve(each.readings.size());
     for (const sensors::Reading& reading : each.readings) all.push_back({&each.sensor, reading});
     const auto refused = sink->deliver(all);
     if (!refused || *refused > 0) qFatal("InfluxDB does not take the readings");

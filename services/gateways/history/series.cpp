@@ -117,6 +117,7 @@ std::vector<SeriesRow> shaped(std::vector<SeriesRow> rows, const influxql::State
   }
   for (SeriesRow& row : rows) {
     std::vector<std::optional<double>> columns;
+    columns.reserve(statement.columns.size());
     for (const influxql::Column& column : statement.columns) {
       columns.push_back(column_of(column, row));
     }

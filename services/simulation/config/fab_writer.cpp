@@ -152,9 +152,7 @@ class FabWriter {
     write_rows("crews", fab_.crews, [](auto& io, Crew& crew) { crew_fields(io, crew); });
     write_rows("in_process", fab_.initial,
                [](auto& io, InitialLot& lot) { initial_fields(io, lot); });
-    for (std::size_t at = 0; at < fab_.groups.size(); ++at) {
-      write_group(static_cast<std::uint16_t>(at));
-    }
+    for (std::uint16_t at = 0; at < fab_.group_count(); ++at) write_group(at);
     for (const Route& route : fab_.routes) write_route(route);
     for (LotType& type : fab_.lots) {
       PartWriter part(fab_, "\n");

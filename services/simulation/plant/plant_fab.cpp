@@ -191,6 +191,7 @@ void FabMaker::add_move(const Product& product, std::uint16_t number, std::size_
 }
 
 const Product& FabMaker::partner_of(const Product& product, std::uint16_t number) const {
+  // NOLINTNEXTLINE(bugprone-return-const-ref-from-parameter): products belong to the model
   if (!product.is_test_wafers) return product;
   const Product* partner = &product;
   const std::size_t recipe = model_.route_of(product).steps[number - 1u];

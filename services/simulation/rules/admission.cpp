@@ -11,7 +11,7 @@ namespace {
 std::uint16_t most_loaded_group(const Fab& fab) {
   const std::vector<GroupLoad> loads = loads_of(fab);
   std::uint16_t found = kNoGroup;
-  for (std::uint16_t at = 0; at < loads.size(); ++at) {
+  for (std::uint16_t at = 0; at < fab.group_count(); ++at) {
     if (fab.groups[at].kind == GroupKind::kWait || at == fab.vehicles) continue;
     if (found == kNoGroup || loads[at].busy > loads[found].busy) found = at;
   }

@@ -184,6 +184,9 @@ struct Fab {
   /// priority lots whose queue time runs go first, by its end; and none begins a queue time that
   /// could not be kept.
   std::uint16_t vehicles = kNoGroup;
+
+  /// Requires: the fab has passed check().
+  std::uint16_t group_count() const { return static_cast<std::uint16_t>(groups.size()); }
 };
 
 /// Mean time of a lot in the tool, load and unload included.

@@ -62,7 +62,7 @@ std::vector<GroupLoad> loads_of(const Fab& fab) {
 std::vector<GroupRemark> remarks_on(const Fab& fab) {
   std::vector<GroupRemark> remarks;
   const std::vector<GroupLoad> loads = loads_of(fab);
-  for (std::uint16_t at = 0; at < loads.size(); ++at) {
+  for (std::uint16_t at = 0; at < fab.group_count(); ++at) {
     if (loads[at].starts_a_day == 0) {
       remarks.push_back({at, "no released lot goes there"});
     } else if (loads[at].busy > 1 && fab.groups[at].kind != GroupKind::kWait) {

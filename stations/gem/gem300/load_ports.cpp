@@ -72,6 +72,7 @@ PortState LoadPorts::state(PortNumber port) const {
 
 std::vector<PortNumber> LoadPorts::all() const {
   std::vector<PortNumber> ports;
+  ports.reserve(all_.size());
   for (const auto& [number, port] : all_) ports.push_back(number);
   return ports;
 }
@@ -85,6 +86,7 @@ const LoadPort* LoadPorts::find(const std::string& id) const {
 
 std::vector<std::string> LoadPorts::ids() const {
   std::vector<std::string> ids;
+  ids.reserve(all_.size());
   for (const auto& [number, port] : all_) ids.push_back(std::to_string(number));
   return ids;
 }

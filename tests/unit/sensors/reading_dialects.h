@@ -46,6 +46,7 @@ class Dialect {
     if (random_.chance(0.2)) text += row(std::vector<std::string>(columns_.size(), "-"));
     for (const FiledReading& reading : readings) {
       std::vector<std::string> cells;
+      cells.reserve(columns_.size());
       for (const std::string& column : columns_) cells.push_back(cell(column, reading));
       text += row(cells);
       if (random_.chance(0.05)) text += row(std::vector<std::string>(columns_.size()));

@@ -40,6 +40,7 @@ std::size_t import_into(std::vector<Reading>& store, const std::vector<FiledRead
 
 std::vector<double> values(const std::vector<Reading>& readings) {
   std::vector<double> found;
+  found.reserve(readings.size());
   for (const Reading& reading : readings) found.push_back(reading.value);
   return found;
 }
