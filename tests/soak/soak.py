@@ -110,7 +110,7 @@ class Proofs:
 
     def sanitizers(self):
         """Unit tests and the fuzzers' corpus under the same sanitizers; seeds have the same digests as without them."""
-        if self.mine("sanitizers"):
+        if self._in_a_row("sanitizers"):
             return
         build("release", "cohort-sim")
         began = time.monotonic()
@@ -253,8 +253,6 @@ class Proofs:
 
     def lint(self):
         """clang-tidy, flake8 and mypy on all lines written since the release; each header compiles alone."""
-        if self.mine("lint"):
-            return
         build("release", "header_check")
         began = time.monotonic()
         found = []
