@@ -21,7 +21,13 @@ function(cohort_add_test name)
   if(NOT ARG_TIMEOUT)
     set(ARG_TIMEOUT 120)
   endif()
+  if(COHORT_SANITIZE)  # instrumented code runs up to ten times slower
+    math(EXPR ARG_TIMEOUT "10 * ${ARG_TIMEOUT}")
+  endif()
   add_test(NAME ${name} COMMAND ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/${name})
+  if(ARG_LABEL MATCHES "^(unit|console)$")
+    add_dependencies(unit-tests ${name})
+  endif()
   if(COHORT_PLATFORM_TESTS AND ARG_LABEL STREQUAL "unit")
     list(APPEND ARG_LABEL platform)
     add_dependencies(platform-tests ${name})
@@ -29,6 +35,9 @@ function(cohort_add_test name)
   set_tests_properties(${name} PROPERTIES LABELS "${ARG_LABEL}" TIMEOUT ${ARG_TIMEOUT}
     ENVIRONMENT "QT_QPA_PLATFORM=offscreen;XDG_RUNTIME_DIR=${PROJECT_BINARY_DIR}/xdg")
 endfunction()
+
+# The tests with the label unit or console, which tests/sanitizers/run builds.
+add_custom_target(unit-tests)
 
 # The sources that include their own moc file get it. moc needs none of their headers for it, and would take
 # longer to read these than the compiler to compile the test.

@@ -2,5 +2,5 @@
 # it has none.
 if(NOT COHORT_SANITIZE AND NOT COHORT_COVERAGE)
   add_test(NAME plant_hosts COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run)
-  set_tests_properties(plant_hosts PROPERTIES LABELS "lab;hosts" TIMEOUT 1200 RUN_SERIAL ON SKIP_RETURN_CODE 77)
+  set_tests_properties(plant_hosts PROPERTIES LABELS "hosts;extended" TIMEOUT 1200 RUN_SERIAL ON SKIP_RETURN_CODE 77)
 endif()

@@ -1,5 +1,6 @@
 # The linter loses no mistake by looking at several sources as one.
 if(NOT COHORT_SANITIZE AND NOT COHORT_COVERAGE)
   add_test(NAME lint_units COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/tst_units)
-  set_tests_properties(lint_units PROPERTIES LABELS tidy TIMEOUT 120)
+  add_test(NAME ci_steps COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/tst_ci_steps)
+  set_tests_properties(lint_units ci_steps PROPERTIES LABELS tidy TIMEOUT 120)
 endif()

@@ -107,7 +107,8 @@ def tidy_once(sources, options, deadline):
         index = max(bisect.bisect_left(offsets, int(place[2])) - 1, 0)
         return f"{sources[index]}:{int(place[2]) - offsets[index]}:"
 
-    if done.returncode != 0 and not done.stdout.strip():
+    # After a crash the findings printed so far are incomplete.
+    if done.returncode not in (0, 1) or (done.returncode == 1 and not done.stdout.strip()):
         return [Finding(f"{sources[0]}: clang-tidy ended with {done.returncode}: {done.stderr.strip()}", ())]
     quoted = re.sub(r"^ *\d* \|", "    ", done.stdout, flags=re.MULTILINE)  # without the unit's line numbers
     texts = re.split(r"\n(?=/[^:\n]+:\d+:\d+: (?:error|warning):)", PLACE.sub(original, quoted).strip())

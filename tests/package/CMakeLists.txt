@@ -1,10 +1,10 @@
 # What is installed can be used. The sanitizers' builds would need their flags in the other project too.
 if(NOT COHORT_SANITIZE AND NOT COHORT_COVERAGE)
   add_test(NAME package COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run ${PROJECT_BINARY_DIR})
-  set_tests_properties(package PROPERTIES LABELS package TIMEOUT 900 COST 300)  # the longest begins first
+  set_tests_properties(package PROPERTIES LABELS "package;extended" TIMEOUT 900 COST 300)  # the longest begins first
   # The Debian packages, but for apt and systemd.
   add_test(NAME installed COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/installed ${PROJECT_BINARY_DIR})
-  set_tests_properties(installed PROPERTIES LABELS package TIMEOUT 900)
+  set_tests_properties(installed PROPERTIES LABELS "package;extended" TIMEOUT 900)
 endif()
 
 # The manual's pages are right for who has no checkout too.
