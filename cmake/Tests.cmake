@@ -73,7 +73,7 @@ endfunction()
 
 # A test's own code runs once, and optimising it takes a third of its build. What it tests is optimised.
 add_library(cohort_test_options INTERFACE)
-if(NOT COHORT_SANITIZE)
+if(NOT COHORT_FUZZ)
   target_compile_options(cohort_test_options INTERFACE -O0)
 endif()
 
