@@ -109,8 +109,8 @@ cohort_add_test(tst_simulation_hosts LABEL lab ALONE SOURCES gateways/gateway_pl
 target_compile_definitions(tst_simulation_hosts PRIVATE
   COHORT_PROGRAMS="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 add_dependencies(tst_simulation_hosts cohortd cohort cohort-remote-execution)
-# Other hosts compute only on processors that are idle. It runs first, because the linter of .ci/run begins after it.
-set_tests_properties(tst_simulation_hosts PROPERTIES RUN_SERIAL ON COST 1000)
+# Other hosts compute at the lowest priority, so the test is slow beside others.
+set_tests_properties(tst_simulation_hosts PROPERTIES RUN_SERIAL ON)
 
 # A device that several processes could read.
 cohort_add_test(tst_modbus_takeover LABEL lab ALONE SOURCES gateways/gateway_plant.cpp gateways/gateway_plant.h

@@ -42,6 +42,9 @@ class GatewayPlant {
   /// One member of a service, younger than those that were started before. kill() is SIGKILL.
   void start(const std::string& service, int site);
   void kill(const std::string& service, int site);
+  qint64 pid_of(const std::string& service, int site) const {
+    return processes_.at({service, site})->processId();
+  }
   /// The program of one station; it is at no site.
   void start_station(const std::string& name, const QStringList& options = {});
   void kill_station(const std::string& name) { kill(name, 0); }

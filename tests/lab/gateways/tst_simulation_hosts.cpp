@@ -2,6 +2,7 @@
 // nothing in its result. Method: a plant of real processes; the same runs on this host alone, and
 // with a site that is killed once it computes.
 #include <QtTest>
+#include <csignal>
 #include <fstream>
 
 #include "lab/gateways/gateway_plant.h"
@@ -33,6 +34,12 @@ minutes = 0.7
 due_hours = 24
 )";
 
+bool hasChildren(qint64 pid) {
+  QProcess pgrep;
+  pgrep.start("pgrep", {"-P", QString::number(pid)});
+  return pgrep.waitForFinished() && pgrep.exitCode() == 0;
+}
+
 }  // namespace
 
 class TstSimulationHosts : public QObject {
@@ -57,12 +64,17 @@ class TstSimulationHosts : public QObject {
     QProcess together;
     together.start(COHORT_PROGRAMS "/cohort", words + QStringList{"--plant"});
     const auto computes = [&plant](int site) {
-      return QFile::exists(QString::fromStdString(plant.path("data/site-")) +
-                           QString("%1/log/simulation.out").arg(site));
+      return hasChildren(plant.pid_of("remote-execution", site));
     };
     QVERIFY(until([&] { return computes(2) && computes(3); }));
+    // Hosts compute at the lowest priority. On a busy machine the command would finish all runs
+    // by itself, so it is suspended until site 2 has a result.
+    const auto command = static_cast<pid_t>(together.processId());
+    QCOMPARE(::kill(command, SIGSTOP), 0);
     plant.kill("d", 3);
     plant.kill("remote-execution", 3);
+    QTRY_VERIFY_WITH_TIMEOUT(!computes(2), 240'000);
+    QCOMPARE(::kill(command, SIGCONT), 0);
     QVERIFY(together.waitForFinished(120'000));
     const QByteArray said = together.readAllStandardError();
     QVERIFY2(together.exitCode() == 0 && said.contains("made at s2"), said.constData());
