@@ -11,6 +11,7 @@ sys.dont_write_bytecode = True  # nothing is left behind in the sources
 
 from record import ALL, CLOCK, FAB, REAL, ROOT, SIMULATED, Step, append, code, steps
 
+RELEASES = ("0.1", "0.2")
 #: Small plants of which every order is tried: its name, and the words for cohort-sim explore.
 SCOPES = {
     "1 multicast": "--multicasts 1 --no-crash",
@@ -72,8 +73,8 @@ def _one_line(text):
 class Proofs:
     def __init__(self, options):
         self.options = options
-        proved = {"tsan": REAL, "fuzz": REAL, "lab": REAL, "load": REAL, "drills": FAB, "upgrade": FAB, "limits": FAB, "clock": CLOCK,
-                  "lint": ALL, "sanitizers": ALL}
+        proved = {"tsan": REAL, "fuzz": FAB + ("sensors", "tests/fuzz"), "lab": REAL, "load": REAL, "drills": FAB, "upgrade": FAB, "limits": FAB, "clock": CLOCK,
+                  "lint": ALL, "sanitizers": ALL, "tests": ALL}
         self.code = {proof: code(proved.get(proof, SIMULATED)) for proof in PROOFS}
         self.failed = 0
 
@@ -146,16 +147,28 @@ class Proofs:
                      "--directory", "build/drills")
 
     def upgrade(self):
-        """A running plant of the last release goes to the present one host by host, and back."""
-        if self.mine("upgrade"):
+        """A running plant of each release goes to the present version host by host, and back."""
+        passed = {step.part for step in self.mine("upgrade") if not step.failed}
+        chosen = self.options.release or (RELEASES[-1] if self.options.old else None)
+        for release in [chosen] if chosen else RELEASES:
+            part = f"from {release}: forward; back; forward"
+            if part in passed:
+                continue
+            binaries = build("release", "host-programs")
+            began = time.monotonic()
+            old = ["--old", self.options.old] if self.options.old else []
+            result = run_json("tests/upgrade/run", "--json", "--release", release, "--new", binaries, *old)
+            figures = ", ".join(f"{value} {name.replace('_', ' ')}" for name, value in result.items() if name != "failure")
+            failures = [_one_line(result["failure"])] if result["failure"] else []
+            self.put("upgrade", part, 1, failures, time.monotonic() - began, figures)
+
+    def tests(self):
+        """All tests, with the extended ones that continuous integration leaves out."""
+        if self._in_a_row("tests"):
             return
-        binaries = build("release", "host-programs")
         began = time.monotonic()
-        old = ["--old", self.options.old] if self.options.old else []
-        result = run_json("tests/upgrade/run", "--json", "--new", binaries, *old)
-        figures = ", ".join(f"{value} {name.replace('_', ' ')}" for name, value in result.items() if name != "failure")
-        failures = [_one_line(result["failure"])] if result["failure"] else []
-        self.put("upgrade", "forward; back; forward", 1, failures, time.monotonic() - began, figures)
+        status = subprocess.run(["tests/run", "--all"], cwd=ROOT, stdout=sys.stderr).returncode
+        self.put("tests", "tests/run --all", 1, ["tests/run"] if status else [], time.monotonic() - began, f"exit status {status}")
 
     def limits(self):
         """Every kind of a site's files reaches its limit five times, and the audit trail stays."""
@@ -193,7 +206,7 @@ class Proofs:
 
     def tsan(self):
         """Data races in all that has threads."""
-        if self.mine("tsan"):
+        if self._in_a_row("tsan"):
             return
         began = time.monotonic()
         text = run("tests/sanitizers/run", "--preset", "tsan")
@@ -208,7 +221,7 @@ class Proofs:
         binaries = build("fuzz", "cohort-fuzz", "cohort-fuzz-replay")
         targets = run(os.path.join(binaries, "cohort-fuzz-replay"), "--list").split()
         seconds = self.options.seconds
-        done = {step.part for step in self.mine("fuzz") if step.seconds >= seconds}
+        done = {step.part for step in self.mine("fuzz") if step.seconds >= seconds and not step.failed}
         for target in targets:
             if target in done:
                 continue
@@ -305,7 +318,7 @@ class Proofs:
 
 
 PROOFS = ("seeds", "asan", "sanitizers", "tsan", "fuzz", "explore", "campaign", "lab", "load", "drills", "upgrade", "limits",
-          "clock", "lint")
+          "clock", "lint", "tests")
 
 
 def parse():
@@ -317,6 +330,7 @@ def parse():
     parser.add_argument("--times", type=int, default=10)
     parser.add_argument("--seconds", type=int, default=60)
     parser.add_argument("--jobs", type=int, default=2)
+    parser.add_argument("--release", choices=RELEASES)
     parser.add_argument("--old", metavar="FOLDER")
     options = parser.parse_args()
     for name in options.proofs:

@@ -23,7 +23,7 @@ class Failure(Exception):
 class Plant:
     """Starts, stops and asks its sites. On leaving the context everything that it has started ends."""
 
-    def __init__(self, project, folder, old, new, out):
+    def __init__(self, text, folder, old, new, out):
         self.old, self.new = old, new
         self.out = out
         self.folder = os.path.join(folder, "plant")
@@ -34,10 +34,7 @@ class Plant:
         self.figures = {}
         shutil.rmtree(self.folder, ignore_errors=True)
         os.makedirs(os.path.join(self.folder, "log"))
-        with open(os.path.join(project, "deploy", "config", "bay.toml"), encoding="utf-8") as file:
-            text = file.read()
         text = re.sub(r"(?m)^port = (\d+)", lambda port: f"port = {int(port[1]) + PORT_OFFSET}", text)
-        text = re.sub(r"(?m)^policy = .*\n", "", text)  # the last release refuses the key
         text = text.replace('"bay-data"', '"data"').replace("clock_factor = 600 ", "clock_factor = 2000 ")
         with open(self.path, "w", encoding="utf-8") as file:
             file.write(text)
@@ -104,7 +101,7 @@ class Plant:
             self.launch(f"services-{site}", os.path.join(self.old, "cohort-remote-execution"), "--site", str(site))
         for site in self.sites:
             self.until_whole(site)
-        self.say("a plant of the last release runs")
+        self.say("a plant of the old release runs")
 
     # ---- questions
 

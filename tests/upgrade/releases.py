@@ -1,27 +1,27 @@
-"""The programs of the last release: its package, built from its commit, and unpacked."""
+"""The programs of a release: its package, built from its commit, and unpacked."""
 import glob
 import os
 import subprocess
 import sys
 
-#: Release 0.1.0.
-COMMIT = "27fe7dc"
+#: The commit of each release, oldest first.
+RELEASES = {"0.1": "27fe7dc", "0.2": "0a4dde65"}
 
 
 class Unbuilt(Exception):
     """They cannot be had."""
 
 
-def old_programs(project: str, folder: str) -> str:
+def old_programs(project: str, folder: str, release: str) -> str:
     """Their folder. Checks the commit out below `folder` and builds its package there, unless that was done before."""
-    source = os.path.join(folder, "release-0.1.0")
-    unpacked = os.path.join(folder, "package-0.1.0")
+    source = os.path.join(folder, f"release-{release}")
+    unpacked = os.path.join(folder, f"package-{release}")
     programs = os.path.join(unpacked, "usr", "bin")
     if os.path.isdir(programs):
         return programs
     if not os.path.isdir(source):
         _run(project, "git", "worktree", "prune")
-        _run(project, "git", "worktree", "add", "--quiet", "--detach", source, COMMIT)
+        _run(project, "git", "worktree", "add", "--quiet", "--detach", source, RELEASES[release])
     _run(source, "deploy/package")
     packages = glob.glob(os.path.join(glob.escape(source), "build", "release", "package", "cohort_*.deb"))
     if len(packages) != 1:
@@ -30,6 +30,11 @@ def old_programs(project: str, folder: str) -> str:
     _run(source, "dpkg-deb", "--extract", packages[0], unpacked + ".part")
     os.rename(unpacked + ".part", unpacked)
     return programs
+
+
+def released_bay(project: str, release: str) -> str:
+    """Returns the text of the bay's plant file as the release shipped it."""
+    return subprocess.check_output(["git", "show", f"{RELEASES[release]}:deploy/config/bay.toml"], cwd=project, text=True)
 
 
 def _run(where: str, *words: str) -> None:
