@@ -11,7 +11,9 @@ from plant import KEEPERS, Plant, fresh, read, until
 PASSWORD = "a long password\n"
 OTHERS = {"clock": [1, 2], "mes-gateway": [1], "history-gateway": [1], "mqtt-gateway": [1], "alarm-notification": [1, 2],
           "history-forwarding": [1, 2]}
-LOTS = ["A-001", "B-hot", "A-held", "B-whole", "B-part", "B-out"]
+LOTS = ["A-001", "B-hot", "A-held", "B-whole", "B-part", "B-out", "A-long", "A-rerouted", "A-old-route", "2026/07.1", "A-at-port"]
+POLICIES = ["fifo", "least-setup", "last-step-first", "first-step-first", "earliest-due", "critical-ratio", "shortest-remaining", "slack",
+            "first-released", "shortest-step", "operation-due", "planned-clock"]
 SENSOR = "FUR1.temperature"
 STATIONS = ["TRK1", "SCN1", "FUR1", "MET1", "VEH1"]
 #: Subjects of news that come whenever lots are processed.
@@ -32,6 +34,13 @@ def questions(moments):
                 ["history", "aggregate", SENSOR, "--function", "average,minimum,maximum,count", "--step", "10s", *span],
                 ["history", "interval", SENSOR, *span], ["history", "lot", "A-001", *span], ["history", "step", "1", *span],
                 ["history", "members"], ["history", "limits"], ["history", "sensors"], ["history", "forwarding"])
+    yield from (["history", "imports"], ["history", "at", "2026-12-01T08:00:10Z", "LOG.kept"], ["audit", "export"],
+                ["lots", "list", "--state", "finished"], ["lots", "list", "--last", "3"], ["simulate", "--rules"])
+
+
+#: Questions of whose answers only the fields and their types are compared. They are asked while the plant works.
+SHAPE_QUESTIONS = ["lots eta", "simulate --live --days 1 --seeds 2", "simulate --days 20 --seeds 2",
+                   "simulate --days 20 --seeds 2 --compare fifo,slack", "recipes compare MET1", "plant check"]
 
 
 ROUTES = ["/v1/health", "/v1/services", "/v1/lots", "/v1/lots/A-001", "/v1/stations", "/v1/alarms"]
@@ -63,11 +72,13 @@ def parsed(line):
         return line
 
 
-def ask_everything(plant, moments):
+def ask_everything(plant, moments, is_wanted):
     answers = {}
     for words in questions(moments):
-        code, said, _ = plant.run("--json", *words)
         name = " ".join(["cohort", *words])
+        if not is_wanted(name):
+            continue
+        code, said, _ = plant.run("--json", *words)
         answers[name] = [parsed(line) for line in said.splitlines()] if code == 0 else {"exit status": code}
     plant.do("record", "export", plant.path("exported.jsonl"), "--from", moments["begun"], "--to", moments["ended"])
     answers["a console's recording"] = [json.loads(line) for line in read(plant.path("exported.jsonl")).splitlines()]
@@ -102,6 +113,7 @@ def ask_at_work(plant):
         plant.start(f"remote-execution-{site}", "cohort-remote-execution", "--site", str(site))
     until("a lot that was under way is finished", lambda: finished(plant) - before)
     services = until("remote execution answers", lambda: plant.ask("services", "list"))
+    until("news of every kind is posted", lambda: set(TOLD) <= {item["subject"] for item in plant.ask("news", "--last", "1000") or []})
     told = {}
     for item in plant.ask("news", "--last", "1000"):
         body = shape(item["body"])
@@ -110,8 +122,14 @@ def ask_at_work(plant):
             "at work: cohort stations": shape(plant.ask("stations")), "at work: news": {each: told[each] for each in sorted(told) if each in TOLD}}
 
 
-def open_and_ask(programs, released, folder):
+def ask_shapes(plant, is_wanted):
+    names = {"at work: cohort " + question: question.split() for question in SHAPE_QUESTIONS}
+    return {name: shape(until(name, lambda: plant.ask(*words))) for name, words in names.items() if is_wanted(name)}
+
+
+def open_and_ask(programs, released, folder, is_wanted=lambda question: True):
+    """Returns the answers by question. `is_wanted` selects the commands that the release had."""
     moments = unpack(released, folder)
     with Plant(programs, folder, [1, 2, 3]) as plant:
         start_keepers(plant)
-        return {**ask_everything(plant, moments), **ask_at_work(plant)}
+        return {**ask_everything(plant, moments, is_wanted), **ask_at_work(plant), **ask_shapes(plant, is_wanted)}

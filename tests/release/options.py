@@ -6,8 +6,9 @@ import subprocess
 PROGRAMS = ["cohortd", "cohort", "cohort-station", "cohort-secs", "cohort-plan", "cohort-sensors", "cohort-news", "cohort-alarms",
             "cohort-clock", "cohort-operators", "cohort-mes-gateway", "cohort-history-gateway", "cohort-mqtt-gateway",
             "cohort-alarm-notification", "cohort-history-forwarding", "cohort-recorder", "cohort-remote-execution",
-            "cohort-scheduling", "cohort-emulsion", "cohort-processing", "cohort-transport", "cohort-console", "cohort-demo"]
-SCRIPTS = ["deploy/demo", "deploy/setup", "deploy/accounts", "deploy/certificates", "deploy/hosts", "deploy/package"]
+            "cohort-scheduling", "cohort-emulsion", "cohort-processing", "cohort-transport", "cohort-console", "cohort-demo",
+            "cohort-check"]
+SCRIPTS = ["deploy/demo", "deploy/setup", "deploy/accounts", "deploy/certificates", "deploy/hosts", "deploy/package", "deploy/build"]
 
 
 def help_of(command, environment=None):

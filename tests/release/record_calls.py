@@ -11,7 +11,7 @@ from clang import cindex
 from clang.cindex import AccessSpecifier, CursorKind, TypeKind
 
 FOLDERS = ["client", "client/adapters", "tools", "task", "base"]
-ALONE = ["platform/daemon/embedded_site.h"]
+ALONE = ["platform/daemon/embedded_site.h", "platform/sim/test_plant.h"]
 #: Of layers below, what public functions take and return.
 BELOW = ["platform/wire/", "platform/config/plant_file.h", "platform/log/log_file.h", "platform/daemon/site_daemon.h"]
 SHORT = [("std::basic_string<char>", "std::string"), ("std::basic_string_view<char>", "std::string_view"),

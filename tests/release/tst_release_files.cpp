@@ -5,6 +5,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QSettings>
 #include <QTemporaryDir>
 #include <QtTest>
 
@@ -38,24 +39,35 @@ QJsonValue said(const QJsonValue& value) {
   return object;
 }
 
+QString releasedFile(const char* name) {
+  QFETCH_GLOBAL(QString, commit);
+  return COHORT_RELEASES "/" + commit + "/" + name;
+}
+
 }  // namespace
 
 class TstReleaseFiles : public QObject {
   Q_OBJECT
 
  private slots:
+  void initTestCase_data() {
+    QTest::addColumn<QString>("commit");
+    QTest::newRow("0.1") << "27fe7dc";
+    QTest::newRow("0.2") << "0a4dde65";
+  }
+
   void settingsOfARelease_areTheUsersStill() {
     const QTemporaryDir home;
     QVERIFY(QDir(home.path()).mkpath("cohort"));
-    QVERIFY(QFile::copy(COHORT_RELEASED "/console.ini", home.filePath("cohort/console.ini")));
-    qputenv("XDG_CONFIG_HOME", home.path().toUtf8());
+    QVERIFY(QFile::copy(releasedFile("console.ini"), home.filePath("cohort/console.ini")));
+    QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, home.path());
     const Preferences kept(true);
     QVERIFY(kept.dark());
     QCOMPARE(kept.zone(), Zone::kLocal);
   }
 
   void recordingOfARelease_saysWhatItSaid() {
-    QFile file(COHORT_RELEASED "/console.jsonl");
+    QFile file(releasedFile("console.jsonl"));
     QVERIFY(file.open(QIODevice::ReadOnly));
     int events = 0;
     while (!file.atEnd()) {
@@ -74,7 +86,7 @@ class TstReleaseFiles : public QObject {
   }
 
   void historyOfARelease_isReadAndWrittenAsItWas() {
-    QFile file(COHORT_RELEASED "/histories.txt");
+    QFile file(releasedFile("histories.txt"));
     QVERIFY(file.open(QIODevice::ReadOnly));
     int records = 0;
     for (; !file.atEnd(); ++records) {

@@ -142,7 +142,7 @@ class TstTree : public QObject {
     QProcess git;
     git.setWorkingDirectory(COHORT_SOURCE_DIR);
     git.start("git", {"diff", "-U0", "-M", "-C", "27fe7dc5", "--", "*.h", "*.cpp",
-                      ":!tests/release/27fe7dc"});
+                      ":!tests/release/27fe7dc", ":!tests/release/0a4dde65"});
     if (!git.waitForFinished() || git.exitCode() != 0) {
       QSKIP("this tree has no history back to the release");
     }

@@ -1,0 +1,59 @@
+/// Generates the commands of a scheduling log for the release guard.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "platform/base/rng.h"
+#include "services/dispatch/plant_book.h"
+#include "unit/dispatch/random_plant.h"
+
+namespace cohort::test {
+
+/// A busy plant with random disturbances. Unlike in a RandomPlant, operators clear most
+/// disturbances soon, so queues stay filled and lots finish. Times are whole minutes, which makes
+/// ties between lots frequent.
+class Workload {
+ public:
+  using Command = services::dispatch::Command;
+
+  /// If `policy` is empty, the dispatch rule changes at random.
+  Workload(const stations::PlantModel& model, std::string policy, std::uint64_t seed);
+
+  /// Advances the time and returns a command that the book's level supports. It may be refused.
+  Command next();
+  /// Applies the command and returns true, unless the resulting book could not be read back.
+  bool apply(const Command& command);
+
+  const services::dispatch::PlantBook& book() const { return plant_.book; }
+  stations::PlantTime now() const { return now_; }
+
+ private:
+  std::optional<Command> propose();
+  std::optional<Command> start_lots();
+  std::optional<Command> advance_order();
+  std::optional<Command> disturb_order();
+  std::optional<Command> change_lot();
+  std::optional<Command> change_settings();
+  std::optional<Command> add_load_ports();
+  std::optional<Command> clear_disturbance();
+  Command edit_model();
+
+  const services::dispatch::Book& state() const { return plant_.book.book(); }
+  std::uint32_t below(std::size_t bound) {
+    return static_cast<std::uint32_t>(random_.below(bound));
+  }
+  /// Returns a random element. Requires: `range` is not empty.
+  const auto& pick(const auto& range) { return *std::next(range.begin(), below(range.size())); }
+
+  const stations::PlantModel first_model_;
+  const std::string policy_;
+  const std::size_t target_wip_;
+  const bool uses_load_ports_;
+  RandomPlant plant_;
+  Rng random_;
+  stations::PlantTime now_ = 0;
+};
+
+}  // namespace cohort::test
