@@ -4,12 +4,9 @@
 
 #include <algorithm>
 #include <array>
-#include <cerrno>
-#include <cstring>
-#include <fstream>
-#include <iterator>
 
 #include "platform/base/limits.h"
+#include "platform/config/files.h"
 #include "platform/config/plant_checks.h"
 #include "platform/config/reader.h"
 
@@ -415,16 +412,9 @@ Result<PlantFile> parse_plant_file(std::string_view text, const std::filesystem:
 }
 
 Result<PlantFile> read_plant_file(const std::filesystem::path& path, const OtherTables& other) {
-  std::ifstream stream(path, std::ios::binary);
-  if (!stream) {
-    return make_error(Errc::kIo, fmt::format("{}: cannot be read: {}; check the plant file's name",
-                                             path.native(), std::strerror(errno)));
-  }
-  const std::string text{std::istreambuf_iterator<char>(stream), std::istreambuf_iterator<char>()};
-  if (stream.bad()) {
-    return make_error(Errc::kIo, fmt::format("{}: reading failed", path.native()));
-  }
-  return parse_plant_file(text, path, other);
+  const auto text = read_text_file(path);
+  if (!text) return std::unexpected(text.error());
+  return parse_plant_file(*text, path, other);
 }
 
 std::uint64_t settings_hash(const PlantFile& plant) {

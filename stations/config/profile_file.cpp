@@ -2,11 +2,9 @@
 
 #include <fmt/format.h>
 
-#include <cerrno>
-#include <cstring>
-#include <fstream>
 #include <string>
 
+#include "platform/config/files.h"
 #include "platform/config/reader.h"
 #include "stations/config/profile_reader.h"
 #include "stations/model/limits.h"
@@ -65,22 +63,10 @@ Result<ProfileFile> parse_profile_file(std::string_view text, const std::filesys
 }
 
 Result<ProfileFile> read_profile_file(const std::filesystem::path& path) {
-  std::ifstream stream(path, std::ios::binary);
-  std::string text(limits::kProfileBytes + 1, '\0');
-  if (!stream || !std::filesystem::is_regular_file(path)) {
-    return make_error(Errc::kIo,
-                      fmt::format("{}: cannot be read: {}; check the profile's name", path.native(),
-                                  stream ? "it is no file" : std::strerror(errno)));
-  }
-  stream.read(text.data(), static_cast<std::streamsize>(text.size()));
-  text.resize(static_cast<std::size_t>(stream.gcount()));
-  if (stream.bad()) return make_error(Errc::kIo, path.native() + ": reading failed");
-  if (text.size() > limits::kProfileBytes) {
-    return make_error(Errc::kLimit,
-                      fmt::format("{}: is longer than {} bytes, which a profile may have",
-                                  path.native(), limits::kProfileBytes));
-  }
-  return parse_profile_file(text, path);
+  const auto text =
+      config::read_text_file(path, {.max_bytes = limits::kProfileBytes, .allow_empty = true});
+  if (!text) return std::unexpected(text.error());
+  return parse_profile_file(*text, path);
 }
 
 Result<std::uint16_t> readings_port_of(const config::Station& station) {

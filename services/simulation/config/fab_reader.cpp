@@ -4,12 +4,11 @@
 
 #include <algorithm>
 #include <cmath>
-#include <fstream>
-#include <iterator>
 #include <limits>
 #include <map>
 #include <utility>
 
+#include "platform/config/files.h"
 #include "services/simulation/config/fab_fields.h"
 #include "services/simulation/config/only_simulated.h"
 #include "services/simulation/rules/fab_faults.h"
@@ -329,13 +328,6 @@ std::string policy_in(TableReader& table) {
   return std::string(stations::kPolicyNames[place]);
 }
 
-Result<std::string> text_of(const std::filesystem::path& path) {
-  std::ifstream stream(path, std::ios::binary);
-  std::string text{std::istreambuf_iterator<char>(stream), std::istreambuf_iterator<char>()};
-  if (stream.bad()) return make_error(Errc::kIo, path.string() + ": reading failed");
-  return text;
-}
-
 }  // namespace
 
 Result<std::optional<NamedFab>> parse_fab(std::string_view text,
@@ -361,7 +353,7 @@ Result<std::optional<NamedFab>> parse_fab(std::string_view text,
 }
 
 Result<std::optional<NamedFab>> read_fab(const std::filesystem::path& path) {
-  const auto text = text_of(path);
+  const auto text = config::read_text_file(path);
   if (!text) return std::unexpected(text.error());
   return parse_fab(*text, path);
 }

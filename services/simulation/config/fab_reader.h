@@ -21,8 +21,8 @@ struct NamedFab {
 };
 
 /// Empty: the file has no such table, or cannot be read as TOML.
-/// Errors: kInvalidArgument: every fault, a line each: "FILE:LINE:COLUMN: key ...". Blocks: for the
-/// file.
+/// Errors: kInvalidArgument: every fault, a line each: "FILE:LINE:COLUMN: key ..."; those of
+/// config::read_text_file. Blocks: for the file.
 Result<std::optional<NamedFab>> read_fab(const std::filesystem::path& path);
 Result<std::optional<NamedFab>> parse_fab(std::string_view text, const std::filesystem::path& path);
 

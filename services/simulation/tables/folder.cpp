@@ -1,5 +1,6 @@
 #include <fmt/format.h>
 
+#include <cerrno>
 #include <fstream>
 #include <iterator>
 
@@ -25,6 +26,11 @@ Result<Files> read_folder(const std::filesystem::path& folder) {
                                                   folder.string(), kFolderMost >> 20));
     }
     std::ifstream file(at->path(), std::ios::binary);
+    if (!file) {
+      error.assign(errno, std::generic_category());
+      return make_error(Errc::kIo,
+                        fmt::format("{}: cannot read: {}", at->path().string(), error.message()));
+    }
     files[at->path().filename().string()] =
         std::string(std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>());
     if (file.bad()) {

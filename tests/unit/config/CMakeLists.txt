@@ -4,3 +4,4 @@ cohort_add_test(tst_config LABEL unit ALONE
 target_compile_definitions(tst_config PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 cohort_add_test(tst_version LABEL unit SOURCES tst_version.cpp DEPS config)
 cohort_add_test(tst_program_flags LABEL unit SOURCES tst_program_flags.cpp DEPS config)
+cohort_add_test(tst_files LABEL unit SOURCES tst_files.cpp DEPS config)

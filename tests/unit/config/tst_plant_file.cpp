@@ -244,7 +244,7 @@ void TstPlantFile::missing_file_is_an_io_error() {
   const auto file = read_plant_file("/nowhere/plant.toml");
   QVERIFY(!file);
   QVERIFY(file.error().code == Errc::kIo);
-  QVERIFY(QString::fromStdString(file.error().text).contains("check the plant file's name"));
+  QVERIFY(QString::fromStdString(file.error().text).contains("check the path"));
 }
 
 void TstPlantFile::settings_hash_changes_with_id_not_with_hosts() {
