@@ -17,7 +17,7 @@ int main(int argc, char** argv) {
   cohort::config::add_program_flags(app, "cohort-check");
   std::vector<std::string> files;
   bool as_json = false;
-  app.add_option("files", files, "all files are one history")->required();
+  app.add_option("files", files, "all files are one history")->type_name("FILE")->required();
   app.add_flag("--json", as_json, "one JSON object");
   CLI11_PARSE(app, argc, argv);
   return cohort::sim::app::judge(files, as_json);

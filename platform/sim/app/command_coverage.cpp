@@ -1,11 +1,12 @@
 #include <fmt/format.h>
 
-#include <fstream>
 #include <set>
 #include <string>
 #include <vector>
 
+#include "platform/config/files.h"
 #include "platform/sim/app/commands.h"
+#include "platform/sim/app/file_error.h"
 #include "platform/sim/app/mutant_trial.h"
 #include "platform/sim/app/outcome.h"
 #include "platform/sim/app/requirements.h"
@@ -116,11 +117,12 @@ std::string Table::text(const Totals& totals) {
   return text;
 }
 
-std::string mutant_table(const CoverageCommand& command, std::size_t& survived) {
+std::string mutant_table(const CoverageCommand& command, const std::vector<Mutant>& registry,
+                         std::size_t& survived) {
   std::string text =
       "| bug | must violate | profile | seeds tried | killed by seed | violated |\n"
       "|---|---|---|---:|---:|---|\n";
-  for (const Mutant& mutant : read_registry(command.registry)) {
+  for (const Mutant& mutant : registry) {
     // If the seed that is known to find the bug lies beyond that number, it is tried first.
     const bool rare = mutant.hint > command.mutant_seeds;
     const MutantVerdict verdict = try_mutant(mutant, command.mutant_seeds, command.jobs, rare);
@@ -177,18 +179,18 @@ int coverage(const CoverageCommand& command) {
     fmt::print(stderr, "{}\n", required.error().text);
     return 2;
   }
+  Result<std::vector<Mutant>> registry;
+  if (command.mutant_seeds != 0) registry = read_registry(command.registry);
+  if (!registry) return report_file_error(registry.error());
   const Seen seen = run_all(command);
   std::size_t survived = 0;
-  const std::string mutants = command.mutant_seeds == 0 ? "" : mutant_table(command, survived);
+  const std::string mutants =
+      command.mutant_seeds == 0 ? "" : mutant_table(command, *registry, survived);
   Table faults{"fault", "fault", Phases::names(), false, 0};
   const int missed = check_requirements(*required, seen.totals, true);
-  std::ofstream out(command.out);
-  out << page(command, seen.totals, *required, faults, mutants);
-  out.flush();
-  if (!out) {
-    fmt::print(stderr, "{}: cannot be written\n", command.out);
-    return 2;
-  }
+  const auto written =
+      config::write_file(command.out, page(command, seen.totals, *required, faults, mutants));
+  if (!written) return report_file_error(written.error());
   fmt::print(
       "{} seeds failed, {} cells of faults are empty, {} requirements missed, {} bugs "
       "survived\n",

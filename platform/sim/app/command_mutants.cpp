@@ -1,20 +1,22 @@
 #include <fmt/format.h>
 
 #include "platform/sim/app/commands.h"
+#include "platform/sim/app/file_error.h"
 #include "platform/sim/app/mutant_trial.h"
 
 namespace cohort::sim::app {
 
 int mutants(const MutantsCommand& command) {
-  const std::vector<Mutant> all = read_registry(command.registry);
-  if (all.empty()) {
-    fmt::print(stderr, "{}: no mutant in it, or it cannot be read\n", command.registry);
+  const auto all = read_registry(command.registry);
+  if (!all) return report_file_error(all.error());
+  if (all->empty()) {
+    fmt::print(stderr, "{}: the file lists no mutants\n", command.registry);
     return 2;
   }
   int survived = 0;
   fmt::print("{:<24} {:<14} {:>5} {:>6}  {}\n", "mutant", "must be caught", "tried", "seed",
              "violated");
-  for (const Mutant& mutant : all) {
+  for (const Mutant& mutant : *all) {
     if (!command.only.empty() && mutant.name != command.only) continue;
     const MutantVerdict verdict =
         try_mutant(mutant, command.seeds, command.jobs, !command.all_seeds);

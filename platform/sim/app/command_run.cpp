@@ -1,9 +1,10 @@
 #include <fmt/format.h>
 
 #include <chrono>
-#include <fstream>
 
+#include "platform/config/files.h"
 #include "platform/sim/app/commands.h"
+#include "platform/sim/app/file_error.h"
 #include "platform/sim/app/outcome.h"
 #include "platform/sim/app/requirements.h"
 
@@ -21,6 +22,9 @@ double seconds_since(Clock::time_point start) {
 }  // namespace
 
 int run(const RunCommand& command) {
+  Result<Requirements> required;
+  if (!command.require.empty()) required = read_requirements(command.require);
+  if (!required) return report_file_error(required.error());
   const Clock::time_point start = Clock::now();
   Totals totals;
   std::uint64_t done = 0;
@@ -46,11 +50,6 @@ int run(const RunCommand& command) {
   }
   if (!totals.failures().empty()) return 1;
   if (command.require.empty()) return 0;
-  const auto required = read_requirements(command.require);
-  if (!required) {
-    fmt::print(stderr, "{}\n", required.error().text);
-    return 2;
-  }
   return check_requirements(*required, totals, false) == 0 ? 0 : 1;
 }
 
@@ -68,8 +67,10 @@ int replay(const ReplayCommand& command) {
   }
   const RunResult result = run_seed(settings);
   if (!command.history.empty()) {
-    std::ofstream out(command.history);
-    for (const wire::HistoryRecord& record : result.history) out << wire::to_line(record) << '\n';
+    std::string lines;
+    for (const wire::HistoryRecord& record : result.history) lines += wire::to_line(record) + '\n';
+    const auto written = config::write_file(command.history, lines);
+    if (!written) return report_file_error(written.error());
   }
   Totals totals;
   const json outcome = to_json(result);

@@ -1,10 +1,11 @@
 #include <fmt/format.h>
 
 #include <fstream>
-#include <sstream>
 
+#include "platform/config/files.h"
 #include "platform/sim/app/apart.h"
 #include "platform/sim/app/commands.h"
+#include "platform/sim/app/file_error.h"
 #include "platform/sim/app/outcome.h"
 #include "platform/sim/scenario/player.h"
 
@@ -13,14 +14,6 @@ namespace cohort::sim::app {
 namespace {
 
 using nlohmann::json;
-
-std::string read_file(const std::string& file, bool& well) {
-  std::ifstream in(file);
-  well = in.is_open();
-  std::ostringstream text;
-  text << in.rdbuf();
-  return text.str();
-}
 
 json play_here(const Scenario& scenario, const ScenarioCommand& command) {
   std::function<void(const std::string&)> trace;
@@ -77,15 +70,16 @@ void report(const std::string& file, const json& outcome, bool verbose) {
 }  // namespace
 
 int scenario(const ScenarioCommand& command) {
+  if (!command.history.empty()) {
+    // A child process writes the history, so check the path here.
+    const auto history = config::open_output_file(command.history, std::ios::app);
+    if (!history) return report_file_error(history.error());
+  }
   int failed = 0;
   for (const std::string& file : command.files) {
-    bool well = false;
-    const std::string text = read_file(file, well);
-    if (!well) {
-      fmt::print(stderr, "{}: cannot be read\n", file);
-      return 2;
-    }
-    const auto parsed = parse_scenario(file, text);
+    const auto text = config::read_text_file(file);
+    if (!text) return report_file_error(text.error());
+    const auto parsed = parse_scenario(file, *text);
     if (!parsed) {
       fmt::print(stderr, "{}\n", parsed.error().text);
       ++failed;

@@ -6,8 +6,10 @@
 #include <fstream>
 #include <sstream>
 
+#include "platform/config/files.h"
 #include "platform/sim/app/apart.h"
 #include "platform/sim/app/commands.h"
+#include "platform/sim/app/file_error.h"
 #include "platform/sim/app/outcome.h"
 #include "platform/sim/scenario/freeze.h"
 #include "platform/sim/scenario/player.h"
@@ -83,13 +85,10 @@ Scenario frozen(const ShrinkCommand& command, std::string& property) {
   return freeze(options, journal, command.mutant, property);
 }
 
-Scenario read_scenario(const ShrinkCommand& command) {
-  std::ifstream in(command.file);
-  std::ostringstream text;
-  text << in.rdbuf();
-  const auto parsed = parse_scenario(command.file, text.str());
-  if (!parsed) fmt::print(stderr, "{}\n", parsed.error().text);
-  return parsed ? *parsed : Scenario{};
+Result<Scenario> read_scenario(const std::string& file) {
+  const auto text = config::read_text_file(file);
+  if (!text) return std::unexpected(text.error());
+  return parse_scenario(file, *text);
 }
 
 void describe(const ShrinkCommand& command, const std::string& property, const ShrinkReport& report,
@@ -106,7 +105,10 @@ void describe(const ShrinkCommand& command, const std::string& property, const S
 
 int shrink(const ShrinkCommand& command) {
   std::string property = command.property;
-  Scenario scenario = command.file.empty() ? frozen(command, property) : read_scenario(command);
+  const Result<Scenario> loaded =
+      command.file.empty() ? frozen(command, property) : read_scenario(command.file);
+  if (!loaded) return report_file_error(loaded.error());
+  const Scenario& scenario = *loaded;
   if (scenario.steps.empty()) {
     fmt::print(stderr, "there is nothing to shrink\n");
     return 2;
@@ -131,8 +133,9 @@ int shrink(const ShrinkCommand& command) {
   fmt::print("{}", text);
   fmt::print(stderr, "{} lines became {} in {} tries; {} is violated\n", report.steps_before,
              smallest.steps.size(), report.tries, property);
-  if (!command.out.empty()) std::ofstream(command.out) << text;
-  return 0;
+  if (command.out.empty()) return 0;
+  const auto written = config::write_file(command.out, text);
+  return written ? 0 : report_file_error(written.error());
 }
 
 }  // namespace cohort::sim::app

@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include <fstream>
-
+#include "platform/config/files.h"
+#include "platform/sim/app/file_error.h"
 #include "platform/wire/history_notes.h"
 
 namespace cohort::sim::app {
@@ -26,15 +26,12 @@ json to_json(const std::vector<checkers::Violation>& violations) {
 int judge(const std::vector<std::string>& files, bool as_json) {
   checkers::Suite suite;
   for (const std::string& file : files) {
-    std::ifstream in(file);
-    if (!in) {
-      fmt::print(stderr, "{}: cannot be read\n", file);
-      return 2;
-    }
+    auto in = config::open_input_file(file);
+    if (!in) return report_file_error(in.error());
     std::string line;
-    for (std::uint64_t number = 1; std::getline(in, line); ++number) {
+    for (std::uint64_t number = 1; std::getline(*in, line); ++number) {
       // A process that was killed may have left an incomplete last line.
-      if (line.empty() || (in.eof() && !line.empty())) continue;
+      if (line.empty() || (in->eof() && !line.empty())) continue;
       auto record = wire::parse_history_line(line);
       if (!record) {
         fmt::print(stderr, "{}:{}: {}\n", file, number, record.error().text);
@@ -52,9 +49,11 @@ int judge(const std::vector<std::string>& files, bool as_json) {
   }
   const std::size_t records = suite.size();
   if (records == 0) {
-    fmt::print(stderr,
-               "no records: nothing is judged. Processes record their histories if the plant file "
-               "has `histories = true` under [plant]\n");
+    fmt::print(
+        stderr,
+        "{}: no records: nothing is judged. Processes record their histories if the plant file "
+        "has `histories = true` under [plant]\n",
+        fmt::join(files, ", "));
     return 2;
   }
   const std::vector<checkers::Violation> violations = suite.finish();

@@ -42,7 +42,7 @@ void add_run_options(CLI::App& sub, RunCommand& command) {
                              "quorum", "flow", "crowd", "disks", "leases", "flood"}));
   sub.add_option("--mutant", command.batch.mutant, "a bug to switch on");
   sub.add_option("--twice", command.batch.twice, "share of seeds run twice (determinism)");
-  sub.add_option("--require", command.require, "file of probes and least hits");
+  sub.add_option("--require", command.require, "file of probes and least hits")->type_name("FILE");
   sub.add_flag("--json", command.json, "one JSON object");
   sub.add_flag("--keep-going", command.keep_going, "past the first failed seed");
   sub.add_flag("--quiet", command.quiet, "no progress");
@@ -76,10 +76,10 @@ void add_coverage_options(CLI::App& sub, CoverageCommand& command) {
   sub.add_option("--first", command.first, "the first seed");
   sub.add_option("--seeds", command.seeds, "of all profiles together");
   sub.add_option("--jobs", command.jobs)->check(CLI::Range(1, 64));
-  sub.add_option("--require", command.require, "probes that must be reached");
-  sub.add_option("--registry", command.registry, "the deliberate bugs");
+  sub.add_option("--require", command.require, "probes that must be reached")->type_name("FILE");
+  sub.add_option("--registry", command.registry, "the deliberate bugs")->type_name("FILE");
   sub.add_option("--mutant-seeds", command.mutant_seeds, "most seeds for one bug; 0: none");
-  sub.add_option("--out", command.out, "the page");
+  sub.add_option("--out", command.out, "the page")->type_name("FILE");
 }
 
 void add_replay_options(CLI::App& sub, ReplayCommand& command) {
@@ -87,11 +87,11 @@ void add_replay_options(CLI::App& sub, ReplayCommand& command) {
   sub.add_flag("--trace", command.trace, "print every protocol event");
   sub.add_option("--profile", command.profile);
   sub.add_option("--mutant", command.mutant);
-  sub.add_option("--history", command.history, "write the records to this file");
+  sub.add_option("--history", command.history, "write the records to this file")->type_name("FILE");
 }
 
 void add_mutants_options(CLI::App& sub, MutantsCommand& command) {
-  sub.add_option("--registry", command.registry)->required();
+  sub.add_option("--registry", command.registry)->type_name("FILE")->required();
   sub.add_option("--seeds", command.seeds, "most seeds for one bug");
   sub.add_option("--jobs", command.jobs)->check(CLI::Range(1, 64));
   sub.add_flag("--all-seeds", command.all_seeds,
@@ -100,19 +100,19 @@ void add_mutants_options(CLI::App& sub, MutantsCommand& command) {
 }
 
 void add_scenario_options(CLI::App& sub, ScenarioCommand& command) {
-  sub.add_option("files", command.files, "docs/formats/scenario.md")->required();
+  sub.add_option("files", command.files, "docs/formats/scenario.md")->type_name("FILE")->required();
   sub.add_flag("--trace", command.trace, "print every protocol event");
   sub.add_flag("--verbose", command.verbose, "what was meant to be violated, too");
-  sub.add_option("--history", command.history, "write the records to this file");
+  sub.add_option("--history", command.history, "write the records to this file")->type_name("FILE");
 }
 
 void add_shrink_options(CLI::App& sub, ShrinkCommand& command) {
   sub.add_option("seed", command.seed, "the failing seed");
-  sub.add_option("--scenario", command.file, "a failing scenario instead");
+  sub.add_option("--scenario", command.file, "a failing scenario instead")->type_name("FILE");
   sub.add_option("--profile", command.profile);
   sub.add_option("--mutant", command.mutant);
   sub.add_option("--property", command.property, "else the first that is violated");
-  sub.add_option("--out", command.out, "write it to this file, too");
+  sub.add_option("--out", command.out, "write it to this file, too")->type_name("FILE");
   sub.add_option("--tries", command.tries, "replays at most");
   sub.add_flag("--quiet", command.quiet, "no progress");
 }
@@ -122,6 +122,7 @@ void add_shrink_options(CLI::App& sub, ShrinkCommand& command) {
 int main(int argc, char** argv) {
   CLI::App app{"Tries the platform under virtual time and judges histories.", "cohort-sim"};
   cohort::config::add_program_flags(app, "cohort-sim");
+  app.footer("Exit codes: 0 passed; 1 a check failed; 2 invalid option or file.");
   app.require_subcommand(1);
 
   RunCommand run_command;
@@ -141,7 +142,7 @@ int main(int argc, char** argv) {
   std::vector<std::string> files;
   bool check_json = false;
   CLI::App* check_sub = app.add_subcommand("check", "judge histories of real runs");
-  check_sub->add_option("files", files, "all files are one history")->required();
+  check_sub->add_option("files", files, "all files are one history")->type_name("FILE")->required();
   check_sub->add_flag("--json", check_json, "one JSON object");
 
   MutantsCommand mutants_command;

@@ -1,8 +1,8 @@
 #include "platform/sim/app/mutant_trial.h"
 
-#include <fstream>
 #include <sstream>
 
+#include "platform/config/files.h"
 #include "platform/sim/app/batch.h"
 #include "platform/sim/app/outcome.h"
 
@@ -10,9 +10,11 @@ namespace cohort::sim::app {
 
 using nlohmann::json;
 
-std::vector<Mutant> read_registry(const std::string& file) {
+Result<std::vector<Mutant>> read_registry(const std::string& file) {
+  const auto text = config::read_text_file(file);
+  if (!text) return std::unexpected(text.error());
   std::vector<Mutant> mutants;
-  std::ifstream in(file);
+  std::istringstream in(*text);
   std::string line;
   while (std::getline(in, line)) {
     if (line.empty() || line.front() == '#') continue;

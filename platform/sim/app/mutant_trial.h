@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "platform/base/result.h"
+
 namespace cohort::sim::app {
 
 /// A line of the registry: the bug, the properties that may reveal it, and the profile.
@@ -17,8 +19,8 @@ struct Mutant {
   /// For a Markdown table, where '|' has to be escaped.
   std::string properties_text() const;
 };
-/// Empty if the file cannot be read.
-std::vector<Mutant> read_registry(const std::string& file);
+/// Reads the list of deliberate bugs. Errors: those of config::read_text_file.
+Result<std::vector<Mutant>> read_registry(const std::string& file);
 
 struct MutantVerdict {
   bool caught = false;

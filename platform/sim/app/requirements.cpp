@@ -2,14 +2,16 @@
 
 #include <fmt/format.h>
 
-#include <fstream>
 #include <sstream>
+
+#include "platform/config/files.h"
 
 namespace cohort::sim::app {
 
 Result<Requirements> read_requirements(const std::string& file) {
-  std::ifstream in(file);
-  if (!in) return make_error(Errc::kIo, file + ": cannot be read");
+  const auto text = config::read_text_file(file);
+  if (!text) return std::unexpected(text.error());
+  std::istringstream in(*text);
   Requirements required;
   std::string line;
   for (std::size_t number = 1; std::getline(in, line); ++number) {
