@@ -3,9 +3,9 @@
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
-#include <fstream>
 #include <iterator>
 
+#include "platform/config/files.h"
 #include "services/operators/api.h"
 
 namespace cohort::services::app {
@@ -14,10 +14,15 @@ namespace {
 
 /// The plant's services show this to each other when they join; empty if there is no such file. A
 /// program that can read it can join their groups (docs/security.md).
-Bytes members_secret(const config::PlantFile& plant) {
-  if (plant.plant.tls_directory.empty()) return {};
-  std::ifstream file(plant.plant.tls_directory / "members.secret", std::ios::binary);
-  return {std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
+Bytes members_secret(client::Host& host) {
+  const std::filesystem::path& folder = host.plant().plant.tls_directory;
+  const std::filesystem::path path = folder / "members.secret";
+  std::error_code error;
+  if (folder.empty() || (!std::filesystem::exists(path, error) && !error)) return {};
+  auto file = config::open_input_file(path);
+  if (file) return {std::istreambuf_iterator<char>(*file), std::istreambuf_iterator<char>()};
+  host.log(client::LogLevel::kWarning, "running without the members' secret: " + file.error().text);
+  return {};
 }
 
 }  // namespace
@@ -30,7 +35,7 @@ MemberOptions member_options(client::Host& host, const std::string& service) {
   if (configured != nullptr) options.sites = configured->sites;
   options.unix_pid = static_cast<std::uint64_t>(getpid());
   options.wall_now = client::Loop::wall_now;
-  options.credentials = members_secret(host.plant());
+  options.credentials = members_secret(host);
   options.closed = host.plant().service(operators::kGroup) != nullptr;
   options.log = [&host](std::string_view text) { host.log(client::LogLevel::kInfo, text); };
   return options;

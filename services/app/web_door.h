@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "platform/client/adapters/host.h"
+#include "platform/config/files.h"
 #include "services/gateways/adapters/account_file.h"
 #include "services/gateways/adapters/http_server.h"
 #include "services/gateways/config/gateway_file.h"
@@ -33,6 +34,13 @@ class WebDoor {
 
   /// From here on requests are answered. `path`: where, for people. Errors: HttpServer::open's.
   Result<void> open(const Answer& answer, std::string_view path) {
+    // OpenSSL does not report why it cannot read a file.
+    for (const std::filesystem::path& file : {settings_.certificate, settings_.key}) {
+      if (file.empty()) continue;
+      if (const auto text = config::read_text_file(file); !text)
+        return std::unexpected(text.error());
+    }
+    accounts_.current();  // Logs a problem with the file now, not at the first request.
     gateways::HttpServerOptions options;
     options.address = settings_.address.empty() ? host_.site().address : settings_.address;
     options.port = settings_.port;

@@ -4,6 +4,7 @@
 #include <openssl/evp.h>
 
 #include <array>
+#include <cerrno>
 #include <fstream>
 #include <iterator>
 
@@ -40,9 +41,12 @@ const Accounts& AccountFile::current() {
 
 void AccountFile::read() {
   std::ifstream file(path_, std::ios::binary);
+  file.peek();  // A folder can be opened; only reading it fails.
   if (!file) {
+    const std::string cause = std::generic_category().message(errno);
     accounts_ = {};
-    return log_(fmt::format("{} cannot be read, so there are no accounts", path_.string()));
+    return log_(
+        fmt::format("{} cannot be read, so there are no accounts: {}", path_.string(), cause));
   }
   const std::string text{std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
   auto accounts = Accounts::parse(text, path_.string());
