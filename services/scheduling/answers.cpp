@@ -15,6 +15,7 @@
 #include "services/dispatch/wafers.h"
 #include "services/scheduling/lot_answers.h"
 #include "services/scheduling/requests.h"
+#include "services/scheduling/station_owner.h"
 #include "stations/model/recipe_text.h"
 
 namespace cohort::services::scheduling {

@@ -9,6 +9,7 @@
 #include "services/emulsion/protocol.h"
 #include "services/processing/protocol.h"
 #include "services/scheduling/requests.h"
+#include "services/scheduling/station_owner.h"
 #include "services/station_service/protocol.h"
 
 namespace cohort::services::scheduling {

@@ -11,6 +11,7 @@
 #include "services/dispatch/obstacles.h"
 #include "services/scheduling/api.h"
 #include "services/scheduling/requests.h"
+#include "services/scheduling/station_owner.h"
 #include "services/station_service/protocol.h"
 
 namespace cohort::services::scheduling {

@@ -10,9 +10,6 @@
 #include "services/dispatch/recipe_states.h"
 #include "services/dispatch/stockers.h"
 #include "services/dispatch/wafers.h"
-#include "services/emulsion/protocol.h"
-#include "services/processing/protocol.h"
-#include "services/transport/protocol.h"
 #include "stations/model/recipe_text.h"
 
 namespace cohort::services::scheduling {
@@ -66,13 +63,6 @@ std::string reason_for(const dispatch::Book& book, const dispatch::Lot& lot,
 }
 
 }  // namespace
-
-std::string owner_of(stations::EquipmentKind kind) {
-  using enum stations::EquipmentKind;
-  if (kind == kTrack || kind == kScanner) return emulsion::kGroup;
-  const bool has_carriers = stations::moves_carriers(kind) || kind == kStocker;
-  return has_carriers ? transport::kGroup : processing::kGroup;
-}
 
 /// Empty if the plant has changed, and has no such recipe any more.
 std::string approved_text(const dispatch::Book& book, std::string_view recipe) {

@@ -14,9 +14,6 @@
 
 namespace cohort::services::scheduling {
 
-/// The group that owns stations of a kind.
-std::string owner_of(stations::EquipmentKind kind);
-
 /// What a station has to hold before it works by the recipe.
 std::string approved_text(const dispatch::Book& book, std::string_view recipe);
 
