@@ -2,6 +2,7 @@
 #include <QApplication>
 #include <QDateTime>
 #include <QFile>
+#include <QFileInfo>
 #include <QTimer>
 #include <cstdio>
 #include <limits>
@@ -19,6 +20,7 @@
 #include "console/pages/main_window.h"
 #include "console/pages/preferences.h"
 #include "console/pages/theme.h"
+#include "platform/config/files.h"
 #include "platform/config/plant_file.h"
 
 namespace {
@@ -65,11 +67,14 @@ void openLink(MainWindow& window, const QString& link) {
 int runRecording(QApplication& application, const Options& options, Preferences& preferences) {
   auto recording = std::make_unique<RecordingFile>(pathOf(options.demo));
   if (!recording->fault().isEmpty()) return fail(recording->fault());
+  if (const QFileInfo file(pathOf(options.demo)); file.isFile() && file.size() == 0) {
+    return fail(QApplication::translate("Main", "%1: the recording is empty").arg(options.demo));
+  }
   RecordedSource source({});
   // Pictures need all of it, a person the beginning.
   source.read(std::move(recording),
               options.tour.isEmpty() ? kEventsFirst : std::numeric_limits<qsizetype>::max());
-  if (!source.fault().isEmpty()) return fail(source.fault());
+  if (!source.fault().isEmpty()) return fail(options.demo + QStringLiteral(": ") + source.fault());
   MainWindow window(&source, &preferences, true, [&source] { return source.nowMs(); });
   if (!options.tour.isEmpty()) {
     return report(tourRecording(window, source, preferences, options.tour), options.tour);
@@ -136,6 +141,10 @@ int main(int argc, char** argv) {
     return fail(QStringLiteral(
         "there is no display: set QT_QPA_PLATFORM=vnc and look with a VNC viewer at port 5900, or "
         "have pictures written with --tour FOLDER"));
+  }
+  if (!options.tour.isEmpty()) {
+    const auto created = cohort::config::create_folder(options.tour.toStdString());
+    if (!created) return fail(QString::fromStdString(created.error().text));
   }
   QApplication application(argc, argv);
   QApplication::setApplicationName(QStringLiteral("cohort-console"));

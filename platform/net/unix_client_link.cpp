@@ -162,9 +162,21 @@ Result<std::unique_ptr<UnixClientLink>> UnixClientLink::connect(Runtime& runtime
                                                                 const std::filesystem::path& path,
                                                                 Transport transport) {
   using boost::asio::local::stream_protocol;
+  constexpr std::size_t kMaxPathBytes = sizeof(sockaddr_un::sun_path) - 1;
+  if (path.native().size() > kMaxPathBytes) {
+    return make_error(Errc::kIo,
+                      fmt::format("cannot reach the daemon on {}: the path is longer than {} bytes",
+                                  path.native(), kMaxPathBytes));
+  }
   stream_protocol::socket socket(runtime.context());
   error_code error;
   socket.connect(stream_protocol::endpoint(path.native()), error);
+  if (std::error_code ignored; error && std::filesystem::exists(path, ignored) &&
+                               !std::filesystem::is_socket(path, ignored)) {
+    return make_error(
+        Errc::kClosed,
+        fmt::format("cannot reach the daemon: {} is not a socket; check the path", path.native()));
+  }
   if (error == boost::system::errc::connection_refused ||
       error == boost::system::errc::no_such_file_or_directory) {
     return make_error(

@@ -1,9 +1,9 @@
 /// audit: list, export, verify.
 #include <fmt/format.h>
 
-#include <fstream>
 #include <limits>
 
+#include "platform/config/files.h"
 #include "services/cli/audit_rows.h"
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
@@ -107,12 +107,13 @@ task::Task<Exit> verify_plant(Context context) {
 Exit verify_files(const std::vector<std::string>& files, bool json, Printer& printer) {
   operators::ChainCheck check;
   for (const std::string& name : files) {
-    std::ifstream file(name);
+    auto file = config::open_input_file(name);
     if (!file) {
-      printer.problem(name + " cannot be read");
+      printer.problem(file.error().text);
       return Exit::kUsage;
     }
-    for (std::string line; std::getline(file, line);) {
+    if (file->peek() == EOF) printer.problem(name + ": warning: the file is empty");
+    for (std::string line; std::getline(*file, line);) {
       const Result<void> sound = check.next(line);
       if (!sound)
         return verdict(printer, json, check,

@@ -1,7 +1,7 @@
 /// history export: readings, or aggregates of them, as a file for other programs.
 #include <CLI/CLI.hpp>
-#include <fstream>
 
+#include "platform/config/files.h"
 #include "sensors/export/table_writer.h"
 #include "services/cli/arguments.h"
 #include "services/cli/commands.h"
@@ -105,12 +105,16 @@ task::Task<Exit> export_history(Context context, HistoryOptionsPointer options) 
   if (!question) co_return failed(context, question.error(), false);
   const auto sensors = co_await sensors_of(context, options);
   if (!sensors) co_return failed(context, sensors.error(), false);
-  std::ofstream file(options->file, std::ios::binary);
+  auto file = config::open_output_file(options->file);
+  if (!file) {
+    context.printer->problem(file.error().text);
+    co_return Exit::kRefused;
+  }
   // Without the mark Excel takes the text for one of an old code page, and shows "Â°C".
-  if (options->is_for_excel && *format == table::Format::kCsv) file << "\xef\xbb\xbf";
+  if (options->is_for_excel && *format == table::Format::kCsv) *file << "\xef\xbb\xbf";
   const bool is_raw = question->functions.empty();
   const auto writer =
-      table::open_writer(*format, file, is_raw ? table::reading_columns() : columns_of(*question));
+      table::open_writer(*format, *file, is_raw ? table::reading_columns() : columns_of(*question));
   std::int64_t rows = 0;
   for (const std::string& sensor : *sensors) {
     AggregateQuestion one = *question;
@@ -127,9 +131,10 @@ task::Task<Exit> export_history(Context context, HistoryOptionsPointer options) 
     }
   }
   writer->finish();
-  if (!file) {
-    const Error error{Errc::kIo, "cannot write " + options->file};
-    co_return failed(context, error, false);
+  const Result<void> closed = config::close_output_file(*file, options->file);
+  if (!closed) {
+    context.printer->problem(closed.error().text);
+    co_return Exit::kRefused;
   }
   wire::Message done;
   done.set("file", options->file).set("rows", rows);

@@ -4,10 +4,10 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
 #include <map>
 
 #include "platform/base/dated.h"
+#include "platform/config/files.h"
 #include "sensors/import/import_plan.h"
 #include "services/cli/commands.h"
 #include "services/cli/history_client.h"
@@ -51,14 +51,15 @@ std::string place(const ImportOptions& options, std::int64_t line) {
   return fmt::format("{}:{}: ", options.file, line);
 }
 
-/// Reports the errors. Errors: kRefused: a line is wrong; kIo.
+/// Reports the errors. Errors: kRefused: the file cannot be read, or a line is wrong.
 Result<ReadFile> read_file(const Context& context, const ImportOptions& options,
                            const std::map<std::string, sensors::SensorInfo>& known) {
-  std::ifstream in(options.file, std::ios::binary);
-  if (!in) return make_error(Errc::kIo, options.file + " cannot be read");
+  auto in = config::open_input_file(options.file);
+  if (!in) return make_error(Errc::kRefused, in.error().text);
+  if (in->peek() == EOF) return make_error(Errc::kRefused, options.file + ": the file is empty");
   sensors::ReadingTable::Options how{.missing = options.missing, .columns = options.columns};
   if (!options.zone.empty()) how.zone_minutes = table::zone_of(options.zone).value_or(0);
-  sensors::ReadingTable readings(in, std::move(how));
+  sensors::ReadingTable readings(*in, std::move(how));
   if (auto ok = readings.find_columns(); !ok) {
     return make_error(Errc::kRefused, place(options, readings.line()) + ok.error().text);
   }
@@ -73,7 +74,7 @@ Result<ReadFile> read_file(const Context& context, const ImportOptions& options,
     if (++file.wrong > kProblemsShown) continue;
     context.printer->problem(place(options, readings.line()) + added.error().text);
   }
-  if (in.bad()) return make_error(Errc::kIo, options.file + " cannot be read completely");
+  if (in->bad()) return make_error(Errc::kRefused, options.file + " cannot be read completely");
   file.remarks = readings.remarks();
   if (file.wrong > 0 && !options.skips_wrong) {
     return make_error(Errc::kRefused,

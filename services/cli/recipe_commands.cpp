@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <fstream>
 
+#include "platform/config/files.h"
 #include "services/cli/commands.h"
 #include "services/cli/recipe_comparison.h"
 #include "services/cli/scheduling_calls.h"
@@ -153,10 +153,9 @@ std::string body_in(const Message& held) {
 Result<void> write_body(const std::string& path, const Message& held) {
   const auto content = stations::content_of(body_in(held));
   if (!content) return std::unexpected(content.error());
-  std::ofstream file(path, std::ios::binary | std::ios::trunc);
-  std::ranges::copy(content->bytes, std::ostreambuf_iterator<char>(file));
-  file.close();
-  return file ? Result<void>() : make_error(Errc::kIo, path + ": cannot be written");
+  const std::string body(content->bytes.begin(), content->bytes.end());
+  const Result<void> written = config::write_file(path, body);
+  return written ? written : make_error(Errc::kRefused, written.error().text);
 }
 
 /// Null: there is none of that name for the station.

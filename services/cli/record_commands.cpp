@@ -1,8 +1,8 @@
 /// record: list, at, check, export.
 #include <algorithm>
-#include <fstream>
 #include <map>
 
+#include "platform/config/files.h"
 #include "services/cli/arguments.h"
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
@@ -238,11 +238,15 @@ task::Task<Exit> export_record(Context context, RecordOptions options) {
   const auto entries =
       co_await recorder::read_entries(context.process(), options.question, recorder::kMostEntries);
   if (!entries) co_return failed(context, entries.error(), false);
-  std::ofstream file(options.file);
+  auto file = config::open_output_file(options.file);
+  if (!file) {
+    context.printer->problem(file.error().text);
+    co_return Exit::kRefused;
+  }
   const std::int64_t span_ns =
       entries->empty() ? 0 : entries->back().at.ns - entries->front().at.ns;
   ConsoleRecording recording(
-      context.plant(), [&file](std::string_view line) { file << line << '\n'; },
+      context.plant(), [&file](std::string_view line) { *file << line << '\n'; },
       std::max<Duration>(seconds(1), Duration(span_ns / kTablesMost)));
   bool has_begun = false;
   for (const Entry& entry : *entries) {
@@ -252,9 +256,10 @@ task::Task<Exit> export_record(Context context, RecordOptions options) {
   }
   if (!has_begun) recording.begin(*begin, begin->at());
   recording.end();
-  if (!file.flush()) {
-    const Error error{Errc::kIo, "cannot write " + options.file};
-    co_return failed(context, error, false);
+  const Result<void> closed = config::close_output_file(*file, options.file);
+  if (!closed) {
+    context.printer->problem(closed.error().text);
+    co_return Exit::kRefused;
   }
   context.line(count_text(std::ssize(*entries), "entry", "entries") +
                " written; to view them: " + "cohort-console --demo " + options.file);

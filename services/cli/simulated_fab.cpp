@@ -95,7 +95,10 @@ Result<SimulatedFab> read_testbed(const std::filesystem::path& folder) {
   const auto files = services::simulation::read_folder(folder);
   if (!files) return std::unexpected(files.error());
   auto fab = services::simulation::read_smt2020(*files);
-  if (!fab) return std::unexpected(fab.error());
+  if (!fab) {
+    return make_error(fab.error().code, fmt::format("{}: missing or invalid SMT2020 tables:\n{}",
+                                                    folder.string(), fab.error().text));
+  }
   return with_remarks(name_of(folder), std::move(*fab));
 }
 

@@ -2,9 +2,10 @@
 
 #include <fmt/format.h>
 
-#include <fstream>
 #include <functional>
+#include <sstream>
 
+#include "platform/config/files.h"
 #include "sensors/export/table_writer.h"
 #include "services/simulation/config/fab_writer.h"
 
@@ -71,11 +72,10 @@ void write_groups(const std::vector<Outcome>& outcomes, std::ostream& out) {
 /// Errors: kRefused, with the file's name.
 Result<void> write_file(const std::filesystem::path& path,
                         const std::function<void(std::ostream&)>& write) {
-  std::ofstream file(path, std::ios::binary);
-  if (file) write(file);
-  file.close();
-  if (file) return {};
-  return make_error(Errc::kRefused, fmt::format("{} cannot be written", path.string()));
+  std::ostringstream content;
+  write(content);
+  const Result<void> written = config::write_file(path, content.view());
+  return written ? written : make_error(Errc::kRefused, written.error().text);
 }
 
 }  // namespace

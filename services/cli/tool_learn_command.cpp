@@ -1,7 +1,7 @@
 /// tool learn: writes a first profile.
-#include <fstream>
 #include <memory>
 
+#include "platform/config/files.h"
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
 #include "services/cli/tool_target.h"
@@ -34,12 +34,12 @@ std::map<std::uint64_t, secs::Item> ask_values(stations::ToolTalk& talk,
 Exit learn(const LearnOptions& options, const Invocation& asked, Printer& printer) {
   stations::KnownOfTool known;
   if (!options.messages.empty()) {
-    std::ifstream text(options.messages);
+    auto text = config::open_input_file(options.messages);
     if (!text) {
-      printer.problem(options.messages + " cannot be read");
+      printer.problem(text.error().text);
       return kNoTool;
     }
-    known.recording.read(text);
+    known.recording.read(*text);
     if (known.recording.messages == 0) {
       printer.problem(options.messages + " has no messages in SML, as '< S6F11 W <L ...>.'");
       return kNoTool;

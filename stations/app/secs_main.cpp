@@ -7,6 +7,7 @@
 #include <memory>
 #include <string>
 
+#include "platform/config/files.h"
 #include "platform/config/program_flags.h"
 #include "platform/net/runtime.h"
 #include "stations/app/example_coater.h"
@@ -119,6 +120,17 @@ int ask(const CommandLine& line) {
   return Host(line).run(std::move(messages));
 }
 
+int run_coater(const CommandLine& line) {
+  // SQLite does not report why it cannot open a file.
+  if (std::error_code ignored; std::filesystem::exists(line.kept, ignored)) {
+    if (const auto file = cohort::config::open_input_file(line.kept); !file) {
+      fmt::print(stderr, "cohort-secs: {}\n", file.error().text);
+      return kExitUsage;
+    }
+  }
+  return cohort::stations::run_example_coater(line.link, line.kept, say);
+}
+
 void add_link_options(CLI::App& command, hsms::LinkOptions& link) {
   command.add_option("--address", link.address, "IPv4 or IPv6 address")->capture_default_str();
   command.add_option("--port", link.port, "TCP port")->capture_default_str();
@@ -149,14 +161,16 @@ int main(int argc, char** argv) {
   CLI::App* const equipment = app.add_subcommand(
       "coater", "Act as a small coater that a host can connect to, until Ctrl-C");
   add_link_options(*equipment, line.link);
-  equipment->add_option("--kept", line.kept, "file for what the host sets")->capture_default_str();
+  equipment->add_option("--kept", line.kept, "file for what the host sets")
+      ->type_name("FILE")
+      ->capture_default_str();
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& error) {
     const int code = app.exit(error);
     return code == 0 ? kExitOk : kExitUsage;
   }
-  if (equipment->parsed()) return cohort::stations::run_example_coater(line.link, line.kept, say);
+  if (equipment->parsed()) return run_coater(line);
   line.link.session.is_active = true;
   return ask(line);
 }
