@@ -11,6 +11,7 @@ cohort_add_library(cli LAYER services_cli
           session.cpp show.cpp show.h CUT stay_commands.cpp store_forecast.cpp store_forecast.h site_commands.cpp CUT station_commands.cpp tool_check_command.cpp tool_commands.cpp CUT tool_learn_command.cpp tool_target.cpp tool_target.h tool_trial_command.cpp transaction_commands.cpp transport_commands.cpp
           audit_commands.cpp CUT audit_rows.cpp audit_rows.h best_cases.cpp best_cases.h people_commands.cpp
           disk_command.cpp log_commands.cpp plant_help.cpp plant_help.h CUT replications.cpp replications.h run_question.cpp run_question.h CUT simulate_command.cpp simulated_fab.cpp simulated_fab.h CUT what_if.cpp what_if.h CUT outcome_text.cpp outcome_text.h simulation_files.cpp simulation_files.h
+          CUT plant_new_command.cpp plant_new_command.h plant_warnings.cpp plant_warnings.h
   DEPS base config wire task client client_adapters tools aggregate table_files readings_import sensors sensors_client cli_words
        services_protocols operators_service gate dispatch secs stations stations_config integration integration_adapters sensors_config gateways_config postgres_archive record
        simulation simulation_report fab_tables plant_fab planning simulation_config fab_sheets

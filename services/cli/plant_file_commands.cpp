@@ -7,6 +7,8 @@
 #include "sensors/config/time_server_file.h"
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
+#include "services/cli/plant_new_command.h"
+#include "services/cli/plant_warnings.h"
 #include "services/cli/show.h"
 #include "services/cli/simulated_fab.h"
 #include "services/gateways/config/gateway_file.h"
@@ -48,10 +50,11 @@ std::string faults_of_profiles(const config::PlantFile& plant) {
 
 Exit check(const std::filesystem::path& path, bool json, Printer& printer) {
   std::string faults;
+  services::gateways::Gateways gateways;
   const auto fab = stations::read_fab_file(
-      path, [&faults](config::TableReader& root, const config::PlantFile& plant) {
+      path, [&faults, &gateways](config::TableReader& root, const config::PlantFile& plant) {
+        gateways = services::gateways::read_gateways(root, plant);
         // For their faults.
-        static_cast<void>(services::gateways::read_gateways(root, plant));
         static_cast<void>(sensors::modbus::read_devices(root, plant));
         static_cast<void>(sensors::read_time_servers(root));
         services::simulation::refuse_for_live_plants(root);
@@ -62,8 +65,14 @@ Exit check(const std::filesystem::path& path, bool json, Printer& printer) {
     printer.problem(faults);
     return Exit::kUsage;
   }
-  const Message contents = contents_of(*fab);
-  printer.line(json ? contents.to_json()
+  const Message::List warnings = find_plant_warnings(*fab, gateways);
+  if (!json) {
+    for (const Message& warning : warnings) {
+      printer.problem(fmt::format("{}: warning: {}", path.string(), warning.text("message")));
+    }
+  }
+  Message contents = contents_of(*fab);
+  printer.line(json ? contents.set("warnings", warnings).to_json()
                     : fmt::format("{}: no errors; {}", path.string(), text_of(contents)));
   return Exit::kOk;
 }
@@ -108,8 +117,9 @@ task::Task<Exit> apply(Context context) {
 }  // namespace
 
 void add_plant_file_commands(CLI::App& app, Invocation& invocation) {
-  CLI::App* const plant = app.add_subcommand("plant", "Check and apply the plant file");
+  CLI::App* const plant = app.add_subcommand("plant", "Create, check and apply the plant file");
   plant->require_subcommand(1);
+  add_plant_new_command(*plant, invocation);
 
   const auto file = std::make_shared<std::filesystem::path>();
   const auto is_for_simulation = std::make_shared<bool>(false);

@@ -109,6 +109,7 @@ void add_tool(CLI::App& command, std::string& profile, ToolAddress& tool) {
   command
       .add_option("PROFILE", profile,
                   "a profile's file; without --port: a station of the plant file")
+      ->type_name("FILE")
       ->required();
   add_tool_address(command, tool);
 }
