@@ -74,6 +74,7 @@ std::string as_json(const CLI::Option& option) {
   Object json;
   json.add("names", names);
   if (!is_flag) json.add("value", names.empty() ? option.get_name(true) : type);
+  if (!is_flag) json.add("type", type);
   json.add("choices", choices_of(type));
   json.add("about", option.get_description());
   json.add("required", option.get_required());

@@ -19,6 +19,8 @@ void add_program_flags(CLI::App& app, std::string_view program);
 /// "commands", which are objects of the same kind. An option has "names" (none: it is known by its
 /// place), "value" (none: a flag), "choices", "about", "required", "default", "environment",
 /// "repeats". What is empty or false is left out, and what --help does not show.
+/// An option with a value also has "type", the type name that --help shows. Give every path the
+/// type name FILE or FOLDER, so that the test file_arguments covers it.
 std::string options_as_json(const CLI::App& app);
 
 }  // namespace cohort::config

@@ -60,7 +60,7 @@ struct Options {
 std::optional<int> parse(int argc, char** argv, Options& options) {
   CLI::App app("The daemon of one site of a Cohort plant.", "cohortd");
   config::add_program_flags(app, "cohortd");
-  app.add_option("--config", options.plant_path, "the plant file")->required();
+  app.add_option("--config", options.plant_path, "the plant file")->type_name("FILE")->required();
   app.add_option("--site", options.site, "the number of this site")->required();
   app.add_flag("--join", options.joins,
                "join a running plant that has added this site; never form a first view. The plant "

@@ -155,7 +155,10 @@ int main(int argc, char** argv) {
                      " (default: fab.policy of the plant file, else fifo)");
   app.add_option("--seed", options.seed,
                  "0: releases evenly spread; other: each at random around its moment");
-  app.add_option("--config", line.config, "the plant file")->envname("COHORT_CONFIG")->required();
+  app.add_option("--config", line.config, "the plant file")
+      ->type_name("FILE")
+      ->envname("COHORT_CONFIG")
+      ->required();
   app.add_flag("--json", line.json, "print JSON");
   try {
     app.parse(argc, argv);

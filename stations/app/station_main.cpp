@@ -143,7 +143,7 @@ int main(int argc, char** argv) {
       "cohort-station");
   config::add_program_flags(app, "cohort-station");
   CommandLine line;
-  app.add_option("--config", line.config, "the plant file")->required();
+  app.add_option("--config", line.config, "the plant file")->type_name("FILE")->required();
   app.add_option("--station", line.station, "the station's name in the plant file")->required();
   app.add_option("--seed", line.seed, "of the sensors' noise");
   app.add_flag("--without-recipes", line.without_recipes,

@@ -40,7 +40,7 @@ int run_application(int argc, char** argv, const Application& application,
   std::string plant_path;
   std::uint16_t site = 0;
   bool verbose = false;
-  options.add_option("--config", plant_path, "the plant file")->required();
+  options.add_option("--config", plant_path, "the plant file")->type_name("FILE")->required();
   options.add_option("--site", site, "the number of the site that this process belongs to")
       ->required();
   options.add_flag("--verbose", verbose, "log single steps, and information on stderr too");

@@ -48,6 +48,7 @@ class TstProgramFlags : public QObject {
     const QJsonObject where = option_of(program, "--file");
     QCOMPARE(where["names"], (QJsonArray{"-f", "--file"}));
     QCOMPARE(where["value"], "TEXT");
+    QCOMPARE(where["type"], "TEXT");
     QCOMPARE(where["about"], "where to");
     QCOMPARE(where["environment"], "HELLO_FILE");
     QVERIFY(where["required"].toBool());
