@@ -1,0 +1,8 @@
+# First use and common mistakes, tested on the real programs.
+if(COHORT_SANITIZE OR NOT TARGET cohort-console)
+  return()
+endif()
+foreach(test file_arguments starter_plant)
+  add_test(NAME ${test} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_${test}.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+  set_tests_properties(${test} PROPERTIES LABELS lab TIMEOUT 600)
+endforeach()

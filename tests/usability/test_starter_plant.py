@@ -1,0 +1,77 @@
+#!/usr/bin/env python3
+"""Goal: `cohort plant new` writes a short plant that runs unchanged, and `plant check` warns about missing services.
+Method: runs the real programs in a temporary folder. Usage: test_starter_plant.py PROGRAM_FOLDER [TEST...]"""
+import json
+import re
+import shlex
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "release"))
+from plant import enter_own_network  # noqa: E402
+
+
+class StarterPlantTest(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.file = self.folder / "my-plant.toml"
+        self.run_command("cohort plant new")
+
+    def run_command(self, line, status=0):
+        program, *arguments = shlex.split(line, comments=True)
+        result = subprocess.run([PROGRAMS / program, *arguments], cwd=self.folder, capture_output=True, text=True, timeout=300)
+        self.assertEqual(result.returncode, status, result.stdout + result.stderr)
+        return result
+
+    def missing_services(self):
+        report = json.loads(self.run_command("cohort --json plant check my-plant.toml").stdout)
+        return [warning["service"] for warning in report["warnings"]]
+
+    def test_file_is_short_and_has_no_warnings(self):
+        lines = [line for line in self.file.read_text().splitlines() if line and not line.lstrip().startswith("#")]
+        self.assertLessEqual(len(lines), 55)
+        self.assertEqual(self.run_command("cohort plant check my-plant.toml").stderr, "")
+        self.assertEqual(self.missing_services(), [])
+
+    def test_lots_finish_in_a_running_plant(self):
+        result = self.run_command("cohort-demo --plant my-plant.toml --directory run --lots 3 --no-console --no-tour --json")
+        self.assertEqual(json.loads(result.stdout)["finished"], 3)
+
+    def test_suggested_commands_work_with_any_file_name(self):
+        for name in ("etch-bay.toml", "Ann's 1st plant.toml"):
+            commands = re.findall(r"^  (cohort .*)", self.run_command("cohort plant new " + shlex.quote(name)).stdout, re.MULTILINE)
+            self.assertEqual([command.split()[1] for command in commands], ["plant", "simulate"])
+            for command in commands:
+                self.run_command(command)
+
+    def test_plant_is_named_after_its_file(self):
+        self.assertEqual(json.loads(self.run_command("cohort plant new bay.toml --json").stdout), {"file": "bay.toml", "plant": "bay"})
+        self.assertIn('data_directory = "bay-data"', (self.folder / "bay.toml").read_text())
+
+    def test_existing_file_is_not_overwritten(self):
+        self.file.write_text("edited")
+        self.assertIn("already exists", self.run_command("cohort plant new", status=1).stderr)
+        self.assertEqual(self.file.read_text(), "edited")
+
+    def test_missing_service_is_reported_with_its_stations(self):
+        text = self.file.read_text()
+        for service, stations in {"emulsion": "Track1", "processing": "Etcher1, Furnace1", "transport": "Vehicle1"}.items():
+            self.file.write_text(text.replace(f'{{ name = "{service}", sites = [1] }},', ""))
+            self.assertIn(f"warning: service '{service}' is missing, so {stations} will", self.run_command("cohort plant check my-plant.toml").stderr)
+            self.assertEqual(self.missing_services(), [service])
+
+    def test_plant_without_services_is_valid_and_only_needed_services_are_reported(self):
+        text = self.file.read_text().replace('kind = "track"', 'kind = "etcher"')
+        self.file.write_text(text[text.index("[plant]"):])
+        self.assertEqual(self.missing_services(), ["processing", "scheduling", "transport"])
+        self.file.write_text(text[text.index("[plant]"):text.index("[[stations]]")])
+        self.assertEqual(self.missing_services(), [])
+
+
+if __name__ == "__main__":
+    enter_own_network()
+    PROGRAMS = Path(sys.argv.pop(1)).resolve()
+    unittest.main()
