@@ -1,12 +1,12 @@
 """Command lines that reach each file argument, and the expected response to each kind of bad path.
 
 Placeholders: {path} is the bad path, {plant} the file of a running plant, {edited} a copy of that file with Case.edit applied,
-{tests} the tests folder of the source tree, and {port} an unused port."""
+{tests} the tests folder of the source tree, {tool_port} the port of a mock tool, and {port} an unused port."""
 import dataclasses
 
 #: The path is a valid output: the program must write to it.
 WRITTEN = "written"
-#: The path is a valid input: the program must get as far as connecting to a tool, which is absent.
+#: The path is a valid input: the program must get as far as connecting to the tool.
 CONNECTS = "connects"
 
 # Each table maps a kind of path to one of the outcomes above, or to a pattern for the cause in the error message.
@@ -47,10 +47,10 @@ ARGUMENT_CASES = {
                         Case("cohort --config {plant} --socket {path} sites", {"missing": "longer than 107"}, 3, "x" * 102)],
     "cohort plant new FILE": [Case("cohort plant new {path}", dict.fromkeys(INPUT, "already exists") | only(INPUT, "missing"), 1)],
     "cohort plant check FILE": [Case("cohort plant check {path}"), Case("cohort plant check --simulation {path}")],
-    "cohort tool learn --messages": [Case("cohort tool learn --port {port} --messages {path}",
+    "cohort tool learn --messages": [Case("cohort tool learn --port {tool_port} --messages {path}",
                                           INPUT | dict.fromkeys(("empty", "binary"), "no messages"))],
-    "cohort tool check PROFILE": [Case("cohort --timeout 0.1 tool check --port {port} {path}", PROFILE)],
-    "cohort tool trial PROFILE": [Case("cohort --timeout 0.1 tool trial --yes --port {port} --carrier C --recipe R {path}", PROFILE)],
+    "cohort tool check PROFILE": [Case("cohort tool check --port {tool_port} {path}", PROFILE)],
+    "cohort tool trial PROFILE": [Case("cohort tool trial --yes --port {tool_port} --carrier C --recipe R {path}", PROFILE)],
     "cohort audit verify FILES": [Case("cohort audit verify {path}", UNOPENABLE),
                                   Case("cohort audit verify {path}", only(INPUT, "empty"), 0),
                                   Case("cohort audit verify {path}", {"binary": "trail is broken"}, 1)],

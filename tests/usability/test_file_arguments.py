@@ -4,6 +4,7 @@ Method: gives every file argument in --help-json, and files that a plant file na
 Usage: test_file_arguments.py PROGRAM_FOLDER [PATTERN]   (PATTERN selects cases by their command line)"""
 import os
 import re
+import select
 import socket
 import subprocess
 import sys
@@ -49,11 +50,12 @@ def unused_port():
         return probe.getsockname()[1]
 
 
-def run_case(plant, case, kind):
-    """Returns a description of the failure, or None if the case passes."""
+def run_case(plant, tool, case, kind):
+    """Returns a description of the failure, or None if the case passes. `tool` is a listening socket that stands in for a tool."""
     folder = Path(tempfile.mkdtemp(dir=plant.folder))
     path = create_bad_path(folder, case.file_name, kind)
-    values = {"path": path, "plant": plant.path("plant.toml"), "edited": "edited.toml", "tests": TESTS, "port": unused_port()}
+    values = {"path": path, "plant": plant.path("plant.toml"), "edited": "edited.toml", "tests": TESTS, "port": unused_port(),
+              "tool_port": tool.getsockname()[1]}
     plant_text = read(values["plant"]).replace('"data"', '"../data"')
     (folder / "edited.toml").write_text(plant_text.replace(case.edit[0], case.edit[1].format(**values)))
     program, *arguments = (word.format(**values) for word in case.line.split())
@@ -64,10 +66,10 @@ def run_case(plant, case, kind):
         if expected == WRITTEN:
             return was_written(folder / path)
         if expected == CONNECTS:
-            return str(values["port"]) in read(log)
+            return bool(select.select([tool], [], [], 0)[0])
         return any(str(path) in line and re.search(expected, line, re.IGNORECASE) for line in read(log).split("\n"))
 
-    must_exit = case.status is not None and expected != WRITTEN
+    must_exit = case.status is not None and expected not in (WRITTEN, CONNECTS)
     with log.open("wb") as output, subprocess.Popen([*UNPRIVILEGED, Path(plant.programs, program), *arguments], cwd=folder, env=plant.environment,
                                                     stdin=subprocess.DEVNULL, stdout=output, stderr=output) as process:
         try:
@@ -128,7 +130,9 @@ def main(programs, pattern=""):
     with tempfile.TemporaryDirectory() as folder, Plant(programs, folder, [1]) as plant:
         start_plant(plant)
         for case, kind in runs:
-            if failure := run_case(plant, case, kind):
+            with socket.create_server(("127.0.0.1", 0)) as tool:
+                failure = run_case(plant, tool, case, kind)
+            if failure:
                 print(f"FAIL {case.line} [{case.file_name}: {kind}]: {failure}", flush=True)
                 failures.append(failure)
     print(f"{len(runs)} cases, {len(failures)} failures")
