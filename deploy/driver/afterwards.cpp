@@ -6,6 +6,7 @@
 #include <fstream>
 
 #include "deploy/driver/interrupt.h"
+#include "deploy/driver/startup.h"
 #include "platform/client/adapters/host.h"
 
 namespace cohort::deploy {
@@ -78,7 +79,8 @@ void collect_daemons(const PlantRunner& runner, RunRecord& record) {
     options.log_to_file = false;
     options.handle_signals = false;
     const Result<std::unique_ptr<client::Host>> host = client::Host::open(std::move(options));
-    const bool asked = host && (*host)->run(connect_and_ask(**host, daemon)) == client::kExitOk;
+    const bool asked =
+        host && run_interruptibly(**host, connect_and_ask(**host, daemon)) == client::kExitOk;
     if (!asked) {
       record.problems.push_back(
           fmt::format("the daemon of site {} does not tell its view", site.number.value));
@@ -106,6 +108,7 @@ void check_histories(const fs::path& programs, const config::PlantFile& plant,
   }
   constexpr int kStep_ms = 20;
   for (int waited = 0; children.runs(*checkers) && waited < kCheckersLimit_ms; waited += kStep_ms) {
+    if (interrupted()) break;
     sleep_ms(kStep_ms);
     children.reap();
   }

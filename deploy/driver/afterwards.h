@@ -18,7 +18,8 @@ void collect_daemons(const PlantRunner& runner, RunRecord& record);
 
 /// Gives all histories of the plant to the program `cohort-check`, which reads them with the
 /// simulator's checkers; its summary goes into the record, an objection becomes a problem.
-/// Requires: the plant has been stopped, so that the histories are complete. Blocks: until it ends.
+/// Requires: the plant has been stopped, so that the histories are complete. Blocks: until it ends
+/// or the run is interrupted.
 void check_histories(const std::filesystem::path& programs, const config::PlantFile& plant,
                      ChildProcesses& children, RunRecord& record);
 

@@ -26,6 +26,10 @@ bool interrupted() {
   return interrupt_seen != 0;
 }
 
+void clear_interrupt() {
+  interrupt_seen = 0;
+}
+
 void sleep_ms(int duration_ms) {
   const timespec time{duration_ms / 1000, (duration_ms % 1000) * 1'000'000L};
   nanosleep(&time, nullptr);

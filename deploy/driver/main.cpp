@@ -58,6 +58,7 @@ class Run {
     if (interrupted()) return stop_early();
     record_.clock_factor = plant_.plant.clock_factor;
     collect_daemons(runner_, record_);
+    if (interrupted()) return stop_early();
     for (std::string& objection : judge_lots(record_)) {
       record_.problems.push_back(std::move(objection));
     }
@@ -68,7 +69,9 @@ class Run {
     if (stays_up()) stay_up();
     terminal_.progress("stopping the plant");
     children_.stop_all(kStopGrace_ms);
+    if (stays_up()) clear_interrupt();  // The first Ctrl-C only stops the plant.
     check_histories(options_.programs, plant_, children_, record_);
+    if (interrupted()) return stop_early();
     terminal_.report(options_.json ? to_json(record_) : to_text(record_));
     if (options_.tour && !console_) {
       terminal_.say("Pictures of the console: " + (options_.directory / "tour").string());
@@ -100,7 +103,7 @@ class Run {
                 [] { return interrupted(); }};
     Script script(options_, std::move(tools));
     script.on_ready = [this] { announce_commands(); };
-    const int code = (*host)->run(connect_and_run(**host, script));
+    const int code = run_interruptibly(**host, connect_and_run(**host, script));
     if (code != client::kExitOk && record_.problems.empty()) {
       record_.problems.push_back("the session with the plant ended before the lots did");
     }

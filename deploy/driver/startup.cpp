@@ -24,6 +24,16 @@ Result<void> wait_for(PlantRunner& runner, const char* what, const std::function
   return {};
 }
 
+task::Task<void> stop_on_interrupt(client::Host& host) {
+  constexpr Duration kPollInterval = millis(100);
+  while (!interrupted()) co_await host.scheduler().sleep_for(kPollInterval);
+  // Destroy the suspended tasks while the objects that they refer to still exist.
+  host.post([&host] {
+    host.scheduler().drop_tasks();
+    host.loop().stop(client::kExitFailed);
+  });
+}
+
 }  // namespace
 
 Result<void> start_plant(PlantRunner& runner, std::vector<SiteId> order) {
@@ -55,6 +65,11 @@ Result<std::unique_ptr<client::Host>> open_session(const config::PlantFile& plan
   options.site = site;
   options.handle_signals = false;
   return client::Host::open(std::move(options));
+}
+
+int run_interruptibly(client::Host& host, task::Task<int> main) {
+  host.scheduler().spawn(stop_on_interrupt(host));
+  return host.run(std::move(main));
 }
 
 }  // namespace cohort::deploy

@@ -18,4 +18,8 @@ Result<void> start_plant(PlantRunner& runner, std::vector<SiteId> order = {});
 /// The driver's own session at a site. Errors: those of Host::open.
 Result<std::unique_ptr<client::Host>> open_session(const config::PlantFile& plant, SiteId site);
 
+/// Runs `main` like Host::run, but returns kExitFailed as soon as interrupted() is true, even if
+/// `main` is waiting for a reply that never arrives.
+int run_interruptibly(client::Host& host, task::Task<int> main);
+
 }  // namespace cohort::deploy
