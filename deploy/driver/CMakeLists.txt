@@ -30,7 +30,7 @@ if(TARGET cohort_client_adapters AND TARGET cohort_tools AND TARGET cohort_servi
     DEPS deploy_driver client_adapters tools services_protocols planning
     EXTERNAL fmt::fmt)
   cohort_add_executable(cohort-demo LAYER deploy_driver COLD
-    SOURCES main.cpp script.cpp script.h
+    SOURCES main.cpp preflight.cpp preflight.h script.cpp script.h
     DEPS plant_driver)
   add_dependencies(cohort-plant-first cohort-demo)
 endif()

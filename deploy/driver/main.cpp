@@ -10,6 +10,7 @@
 #include "deploy/driver/options.h"
 #include "deploy/driver/plant_runner.h"
 #include "deploy/driver/ports.h"
+#include "deploy/driver/preflight.h"
 #include "deploy/driver/run_directory.h"
 #include "deploy/driver/run_record.h"
 #include "deploy/driver/script.h"
@@ -197,6 +198,9 @@ int run(int argc, char** argv) {
   int exit_code = client::kExitOk;
   std::optional<Options> options = parse_options(argc, argv, exit_code);
   if (!options) return exit_code;
+  if (const Result<void> valid = validate_inputs(*options); !valid) {
+    return refuse(valid.error().text);
+  }
   catch_interrupts();
   if (is_in_use(options->directory)) {
     return refuse(

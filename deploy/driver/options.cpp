@@ -14,9 +14,8 @@ constexpr const char* kAbout =
     "through it and reports what became of every lot. In the Mini-Fab it kills a service process\n"
     "and a whole site under way; in a plant that --plant names only with a --kill option.\n"
     "Exit status: 0 every lot went through every step once and no checker objects; 1 not so;\n"
-    "2 wrong option or plant file, or a port or the folder is taken (nothing was started); 130 "
-    "stopped by "
-    "Ctrl-C.";
+    "2 invalid option, file or folder, or a port or the folder is in use (nothing was started);\n"
+    "130 stopped by Ctrl-C or SIGTERM.";
 
 namespace fs = std::filesystem;
 
@@ -127,7 +126,8 @@ std::optional<Options> parse_options(int argc, char** argv, int& exit_code) {
   options.kills = !no_kill && (app.count("--plant") == 0 || asks_for_kills);
   options.finds_ports = app.count("--port-offset") == 0;
   // The packages have the console apart: most hosts need none.
-  const bool has_console = fs::exists(options.programs / "cohort-console");
+  std::error_code ignored;
+  const bool has_console = fs::exists(options.programs / "cohort-console", ignored);
   options.console = !no_console && has_console;
   options.tour = !no_tour && (has_console || is_building(options));
   return options;

@@ -180,6 +180,8 @@ Result<config::PlantFile> prepare_directory(const Options& options) {
     return make_error(Errc::kRefused, fmt::format("there is no earlier run in {} to go on with; "
                                                   "start without --continue",
                                                   options.directory.string()));
+  } else if (const auto stored = config::read_plant_file(path); !stored) {
+    return std::unexpected(stored.error());
   } else if (const Result<void> written = write_plant(path, path, 0, 0, {}); !written) {
     return std::unexpected(written.error());  // an earlier release may have begun the run
   }
