@@ -24,6 +24,7 @@ task::Task<int> ask_daemon(client::Host& host, DaemonRecord& daemon) {
     const std::int64_t site = member.integer("site");
     const std::int64_t incarnation = member.integer("incarnation");
     if (site == daemon.site) daemon.incarnation = incarnation;
+    ++daemon.member_count;
     daemon.members += fmt::format("{}{}.{}", daemon.members.empty() ? "" : " ", site, incarnation);
   }
   co_return client::kExitOk;
@@ -70,6 +71,7 @@ void collect_daemons(const PlantRunner& runner, RunRecord& record) {
   for (const config::Site& site : runner.plant().sites) {
     DaemonRecord daemon;
     daemon.site = site.number.value;
+    daemon.host = site.name;
     daemon.pid = runner.daemon_pid(site.number);
     client::HostOptions options;
     options.program = "demo";

@@ -134,6 +134,7 @@ task::Task<Result<void>> Disturbances::kill_and_restart_site() {
   const MonotonicTime at = tools_.host.scheduler().now();
   tools_.runner.kill_site(site);
   note(fmt::format("site {}, all of it", site.value), daemon, at);
+  tools_.record.kills.back().host = tools_.runner.plant().site(site)->name;
   tools_.show(doing);
   if (Result<void> alive = co_await pause(tools_, kSiteDown); !alive) co_return alive;
   doing = fmt::format("restarting site {}", site.value);

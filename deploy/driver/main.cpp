@@ -17,6 +17,7 @@
 #include "deploy/driver/startup.h"
 #include "deploy/driver/station_audit.h"
 #include "deploy/driver/terminal.h"
+#include "deploy/driver/text_report.h"
 #include "stations/config/fab_file.h"
 
 namespace cohort::deploy {

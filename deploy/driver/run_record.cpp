@@ -42,61 +42,8 @@ std::string judge_lot(const LotRecord& lot) {
   return {};
 }
 
-std::string kills_text(const RunRecord& record) {
-  if (record.kills.empty()) return "  none\n";
-  std::string text;
-  for (const Kill& kill : record.kills) {
-    text += fmt::format("  {} (process {}) by SIGKILL, {:.1f} s after the release; ", kill.what,
-                        kill.pid, kill.after_s);
-    if (kill.taken_over_s >= 0) {
-      text += fmt::format("taken over {:.2f} s later; ", kill.taken_over_s);
-    }
-    text += kill.whole_again_s < 0
-                ? std::string("never whole again\n")
-                : fmt::format("all members back {:.1f} s later\n", kill.whole_again_s);
-  }
-  return text;
-}
+}  // namespace
 
-std::string takeovers_text(const RunRecord& record) {
-  if (record.takeovers.empty()) return "  none\n";
-  std::string text;
-  for (const Takeover& takeover : record.takeovers) {
-    text += fmt::format("  {:<11} {} {:<3} of {} in view {}: from site {} to site {}\n",
-                        takeover.service, takeover.kind, takeover.step, takeover.lots,
-                        takeover.view, takeover.from_site, takeover.to_site);
-  }
-  return text;
-}
-
-std::string stations_text(const RunRecord& record) {
-  std::string text;
-  for (const StationRecord& station : record.stations) {
-    text += fmt::format("  {:<4} {:>5} jobs   {:>5.1f} % busy\n", station.name, station.jobs,
-                        station.utilisation * 100);
-  }
-  return text;
-}
-
-std::string daemons_text(const RunRecord& record) {
-  std::string text;
-  for (const DaemonRecord& daemon : record.daemons) {
-    text += fmt::format("  site {}  process {:>7}  incarnation {}  view {}: {}\n", daemon.site,
-                        daemon.pid, daemon.incarnation, daemon.view, daemon.members);
-  }
-  return text;
-}
-
-/// Of the lots that were in the forecast and have finished.
-struct ForecastRow {
-  std::string product;
-  std::int64_t lots = 0;
-  double forecast_h = 0;  ///< mean cycle time
-  double happened_h = 0;
-  double difference() const { return happened_h / forecast_h - 1; }
-};
-
-/// One for each product, and one for all lots; empty: there was no forecast.
 std::vector<ForecastRow> forecast_rows(const RunRecord& record) {
   std::map<std::string, ForecastRow> rows;
   ForecastRow all{.product = "all"};
@@ -121,17 +68,7 @@ std::vector<ForecastRow> forecast_rows(const RunRecord& record) {
   return found;
 }
 
-std::string forecast_text(const RunRecord& record) {
-  const std::vector<ForecastRow> rows = forecast_rows(record);
-  if (rows.empty()) return {};
-  std::string text =
-      "Mean cycle times in plant hours, as forecast at the release and as they were\n";
-  for (const ForecastRow& row : rows) {
-    text += fmt::format("  {:<4} {:>4} lots   {:>6.1f}   {:>6.1f}   {:+.1f} %\n", row.product,
-                        row.lots, row.forecast_h, row.happened_h, 100 * row.difference());
-  }
-  return text;
-}
+namespace {
 
 nlohmann::json lists_to_json(const RunRecord& record) {
   nlohmann::json lists;
@@ -187,34 +124,6 @@ std::vector<std::string> judge_lots(const RunRecord& record) {
         fmt::format("{} lots were planned and {} are known", record.planned, present));
   }
   return objections;
-}
-
-std::string to_text(const RunRecord& record) {
-  std::string text = "\nReport\n";
-  text += "Daemons\n" + daemons_text(record);
-  text += fmt::format(
-      "Lots\n  planned {}, released {}, finished {}; short batches {}; queue "
-      "times exceeded {}\n",
-      record.planned, record.released, record.finished, record.short_batches,
-      record.queue_limits_exceeded);
-  text += fmt::format(
-      "  mean cycle time {:.1f} plant hours; {:.1f} plant hours in {:.0f} s "
-      "(clock factor {:.0f})\n",
-      record.mean_cycle_time_h, record.plant_time_h, record.wall_s, record.clock_factor);
-  text += "Stations\n" + stations_text(record);
-  text += "Kills\n" + kills_text(record);
-  text += "Takeovers\n" + takeovers_text(record);
-  text += "Restarts\n";
-  for (const std::string& restart : record.restarts) text += "  " + restart + "\n";
-  if (record.restarts.empty()) text += "  none\n";
-  text += fmt::format("Duplicate starts refused by stations  {}\n", record.duplicates_refused);
-  text += fmt::format("News posted  {}\n", record.news);
-  text += forecast_text(record);
-  text += "Checkers over the recorded histories\n  " + record.checkers + "\n";
-  for (const std::string& problem : record.problems) text += "PROBLEM: " + problem + "\n";
-  text += record.problems.empty() ? "Passed: every lot went through every step exactly once.\n"
-                                  : fmt::format("Failed: {} problems.\n", record.problems.size());
-  return text;
 }
 
 std::string to_json(const RunRecord& record) {

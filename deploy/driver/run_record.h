@@ -48,6 +48,7 @@ struct Kill {
   double after_s = 0;        ///< since the lots' release
   double taken_over_s = -1;  ///< until another member took over its work; -1: it had none
   double whole_again_s = -1;  ///< until all services had all members again; -1: never
+  std::string host;           ///< Host name if a whole host was killed, otherwise empty.
 };
 
 struct DaemonRecord {
@@ -56,6 +57,8 @@ struct DaemonRecord {
   std::int64_t incarnation = 0;
   std::int64_t view = 0;
   std::string members;  ///< "1.1 2.1 3.2", oldest first
+  std::string host;
+  std::int64_t member_count = 0;  ///< Number of sites in the view; zero if there was no reply.
 };
 
 struct RunRecord {
@@ -85,8 +88,18 @@ struct RunRecord {
 /// out of order. Empty: all is well.
 std::vector<std::string> judge_lots(const RunRecord& record);
 
-/// For people.
-std::string to_text(const RunRecord& record);
+/// Forecast and actual mean cycle time of the finished lots that were in the forecast.
+struct ForecastRow {
+  std::string product;
+  std::int64_t lots = 0;
+  double forecast_h = 0;
+  double happened_h = 0;
+  double difference() const { return happened_h / forecast_h - 1; }
+};
+
+/// Returns a row per product and a total, or no rows if there was no forecast.
+std::vector<ForecastRow> forecast_rows(const RunRecord& record);
+
 /// One JSON object.
 std::string to_json(const RunRecord& record);
 

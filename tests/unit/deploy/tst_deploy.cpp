@@ -23,6 +23,7 @@
 #include "deploy/driver/run_directory.h"
 #include "deploy/driver/run_record.h"
 #include "deploy/driver/station_audit.h"
+#include "deploy/driver/text_report.h"
 
 using namespace cohort;
 using namespace cohort::deploy;
@@ -115,12 +116,27 @@ class TstDeploy : public QObject {
     LotRecord lot = finished_lot("L1");
     lot.cycle_time_h = 30;
     RunRecord record = record_of({lot});
-    QVERIFY(to_text(record).find("forecast") == std::string::npos);
+    QVERIFY(to_text(record).find("Forecast") == std::string::npos);
     record.forecast_h["L1"] = 24;
     const std::string text = to_text(record);
-    QVERIFY2(text.find("all     1 lots     24.0     30.0   +25.0 %") != std::string::npos,
-             text.c_str());
+    QVERIFY2(text.contains("all         1               24.0 h  30.0 h     +25.0 %"), text.c_str());
     QVERIFY(to_json(record).find("\"forecast_cycle_time_h\": 24.0") != std::string::npos);
+  }
+  void report_startsWithTheVerdict_andHasColumnHeadings() {
+    RunRecord record = record_of({finished_lot("L1"), finished_lot("L2")});
+    record.finished = 2;
+    record.daemons = {{3, 77, 2, 3, "3.2", "gamma", 1}};
+    record.kills = {{"site 3, all of it", 70, 50, 0.25, 5.5, "gamma"}};
+    const std::string text = to_text(record);
+    QVERIFY2(text.starts_with("\nPassed: 2 of 2 lots completed"), text.c_str());
+    QVERIFY(
+        text.contains("Killed        At  Failover  Restored\n"
+                      "host gamma  50 s    0.25 s     5.5 s\n"));
+    QVERIFY(
+        text.contains("Host   Site  Restarts  Hosts connected\n"
+                      "gamma     3         1           1 of 1\n"));
+    record.problems.emplace_back("lot L1 missed S3");
+    QVERIFY(to_text(record).starts_with("\nFailed: 1 problem.\nPROBLEM: lot L1 missed S3\n"));
   }
   void report_ofProblems_saysFailedInBothForms() {
     RunRecord record = record_of({});
