@@ -2,7 +2,8 @@
 cohort_add_library(deploy_driver LAYER deploy_driver COLD
   SOURCES child_process.cpp child_process.h interrupt.cpp interrupt.h ports.cpp ports.h
     run_directory.cpp run_directory.h CUT run_record.cpp run_record.h options.cpp options.h
-    station_audit.cpp station_audit.h terminal.cpp terminal.h CUT text_report.cpp text_report.h
+    station_audit.cpp station_audit.h terminal.cpp terminal.h
+    CUT build_progress.cpp build_progress.h text_report.cpp text_report.h
   DEPS base config stations stations_config
   EXTERNAL CLI11::CLI11 fmt::fmt)
 

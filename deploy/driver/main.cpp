@@ -55,7 +55,6 @@ class Run {
         site_(watching_site(plant, options.kill_site)) {}
 
   int operator()() {
-    open_console();
     run_lots();
     if (interrupted()) return stop_early();
     record_.clock_factor = plant_.plant.clock_factor;
@@ -75,7 +74,7 @@ class Run {
     check_histories(options_.programs, plant_, children_, record_);
     if (interrupted()) return stop_early();
     terminal_.report(options_.json ? to_json(record_) : to_text(record_));
-    if (options_.tour && !console_) {
+    if (options_.tour && has_console(options_) && !console_) {
       terminal_.say("Pictures of the console: " + (options_.directory / "tour").string());
     }
     return record_.problems.empty() ? client::kExitOk : client::kExitFailed;
@@ -86,7 +85,7 @@ class Run {
 
   void run_lots() {
     terminal_.say(fmt::format("Plant file {}", plant_.path.string()));
-    if (stays_up() || wants_console_) {
+    if (stays_up() || wants_console()) {
       runner_.on_mended = [this](const std::string& what) { terminal_.say(what); };
     }
     Result<void> started = start_plant(runner_);
@@ -103,7 +102,8 @@ class Run {
     Tools tools{**host, runner_, record_,
                 [this](const std::string& line) { terminal_.progress(line); },
                 [] { return interrupted(); }};
-    Script script(options_, std::move(tools));
+    Script script(options_, std::move(tools), terminal_);
+    script.on_console_due = [this] { open_console(); };
     script.on_ready = [this] { announce_commands(); };
     const int code = run_interruptibly(**host, connect_and_run(**host, script));
     if (code != client::kExitOk && record_.problems.empty()) {
@@ -111,24 +111,28 @@ class Run {
     }
   }
 
-  void open_console() { wants_console_ = options_.console && has_display(); }
+  bool wants_console() const { return options_.console && has_display(); }
 
-  /// The console needs a daemon to talk to: it is started once they answer.
+  /// Prints when the console will open, or how to open it.
   void announce_console() {
-    const std::string program = (options_.programs / "cohort-console").string();
-    if (!std::filesystem::exists(program)) {
-      terminal_.say(is_building(options_)
-                        ? "The command line, the console and the checkers are still being built."
-                        : "No console is installed: it is the package cohort-console.");
-      return;
+    if (is_building(options_)) {
+      terminal_.say("Lots start now. The command line and the console are still being built.");
+    } else if (!has_console(options_)) {
+      terminal_.say("No console is installed: it is the package cohort-console.");
+    } else if (!wants_console()) {
+      terminal_.say(fmt::format(
+          "No display. To look at the plant: QT_QPA_PLATFORM=vnc {} --config "
+          "{} --site {}, then a VNC viewer on port 5900",
+          (options_.programs / "cohort-console").string(), plant_.path.string(), site_.value));
     }
-    if (!wants_console_) {
+    if (wants_console() && options_.has_scripted_kills()) {
       terminal_.say(
-          fmt::format("No display. To look at the plant: QT_QPA_PLATFORM=vnc {} --config "
-                      "{} --site {}, then a VNC viewer on port 5900",
-                      program, plant_.path.string(), site_.value));
-      return;
+          "The console opens after the host failure, when a third of the week's lots are out.");
     }
+  }
+
+  void open_console() {
+    if (!wants_console() || !has_console(options_)) return;
     const Result<pid_t> console = runner_.start_console(site_);
     if (console) {
       console_ = *console;
@@ -174,7 +178,6 @@ class Run {
   Terminal terminal_;
   RunRecord record_;
   SiteId site_;  ///< the site of the driver and the console
-  bool wants_console_ = false;
   std::optional<pid_t> console_;
 };
 

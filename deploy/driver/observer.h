@@ -25,6 +25,8 @@ struct Progress {
   std::int64_t finished = 0;
   std::int64_t cancelled = 0;
   std::int64_t plant_time_ms = 0;
+
+  std::int64_t wip() const { return released - finished - cancelled; }
 };
 
 class Observer {

@@ -66,8 +66,8 @@ void add_picture_options(CLI::App& app, Options& options, bool& no_console, bool
   app.add_flag("--no-console", no_console, "Open no console");
   app.add_flag("--no-tour", no_tour, "Write no pictures of the console");
   app.add_option("--builder", options.builder,
-                 "Process that still builds the console and the checkers: the lots begin without "
-                 "them, and the end waits for them");
+                 "ID of a process that is still building the console and the checkers; lots start "
+                 "without waiting for it");
 }
 
 void add_kill_options(CLI::App& app, Options& options, bool& no_kill) {
@@ -93,6 +93,11 @@ const std::map<std::string, std::string> kShippedProfiles = {{"Mb", "profiles/te
 
 bool is_building(const Options& options) {
   return options.builder > 0 && ::kill(options.builder, 0) == 0;
+}
+
+bool has_console(const Options& options) {
+  std::error_code ignored;
+  return fs::exists(options.programs / "cohort-console", ignored);
 }
 
 std::optional<Options> parse_options(int argc, char** argv, int& exit_code) {
@@ -126,10 +131,11 @@ std::optional<Options> parse_options(int argc, char** argv, int& exit_code) {
   options.kills = !no_kill && (app.count("--plant") == 0 || asks_for_kills);
   options.finds_ports = app.count("--port-offset") == 0;
   // The packages have the console apart: most hosts need none.
-  std::error_code ignored;
-  const bool has_console = fs::exists(options.programs / "cohort-console", ignored);
-  options.console = !no_console && has_console;
-  options.tour = !no_tour && (has_console || is_building(options));
+  const bool expects_console = has_console(options) || is_building(options);
+  options.console = !no_console && expects_console;
+  options.tour = !no_tour && expects_console;
+  options.warm_up = is_building(options) && (options.console || options.tour) && !go_on &&
+                    app.count("--lots") == 0;
   return options;
 }
 

@@ -40,15 +40,23 @@ struct Options {
   bool json = false;
   /// A process that still builds the command line, the console and the checkers; 0: all are there.
   pid_t builder = 0;
+  /// Whether extra lots keep the plant busy until `builder` exits, ahead of the week's lots.
+  bool warm_up = false;
   /// Stations that are programs of other makers, each with its command. It is given --port, and
   /// --book for the file in which it notes what it has processed.
   std::map<std::string, std::vector<std::string>> tools;
   /// Stations that play tools of other makers, each with its profile beside the plant file.
   std::map<std::string, std::string> profiles;
+
+  /// Returns true if the run kills one coordinator and then one host.
+  bool has_scripted_kills() const { return kills && kill_every_s == 0; }
 };
 
 /// True while `builder` runs.
 bool is_building(const Options& options);
+
+/// Returns true if the console is installed or has been built.
+bool has_console(const Options& options);
 
 /// Parses the command line. Empty: the program ends with `exit_code` (help, or a wrong option that
 /// has been named on stderr).

@@ -1,5 +1,6 @@
 #include "deploy/driver/terminal.h"
 
+#include <sys/ioctl.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -14,6 +15,13 @@ long seconds_now() {
   return now.tv_sec;
 }
 
+/// Truncates a line to the terminal's width, because a wrapped line cannot be rewritten in place.
+std::string fit_to_width(std::FILE* terminal, const std::string& line) {
+  winsize size{};
+  if (ioctl(fileno(terminal), TIOCGWINSZ, &size) != 0 || size.ws_col == 0) return line;
+  return line.substr(0, size.ws_col - 1U);
+}
+
 }  // namespace
 
 Terminal::Terminal(bool report_only)
@@ -21,13 +29,24 @@ Terminal::Terminal(bool report_only)
 
 void Terminal::progress(const std::string& line) {
   if (rewrites_) {
-    std::fprintf(out_, "\r\x1b[K%s", line.c_str());
+    std::fprintf(out_, "\r\x1b[K%s", fit_to_width(out_, line).c_str());
     on_progress_line_ = true;
-  } else if (last_progress_s_ < 0 || seconds_now() - last_progress_s_ >= kLinePeriod_s) {
+  } else if (line != last_logged_line_ &&
+             (last_progress_s_ < 0 || seconds_now() - last_progress_s_ >= kLinePeriod_s)) {
+    last_logged_line_ = line;
     last_progress_s_ = seconds_now();
     std::fprintf(out_, "%s\n", line.c_str());
   }
   std::fflush(out_);
+}
+
+void Terminal::progress(const std::string& line, int milestone) {
+  if (rewrites_) {
+    progress(line);
+  } else if (last_milestone_ != milestone) {
+    last_milestone_ = milestone;
+    say(line);
+  }
 }
 
 void Terminal::say(const std::string& line) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdio>
+#include <optional>
 #include <string>
 
 namespace cohort::deploy {
@@ -13,6 +14,8 @@ class Terminal {
   explicit Terminal(bool report_only);
 
   void progress(const std::string& line);
+  /// Shows the progress of a long phase. A log gets a line only when `milestone` changes.
+  void progress(const std::string& line, int milestone);
   void say(const std::string& line);
   void report(const std::string& text);
 
@@ -23,6 +26,8 @@ class Terminal {
   bool rewrites_;
   bool on_progress_line_ = false;
   long last_progress_s_ = -1;
+  std::string last_logged_line_;
+  std::optional<int> last_milestone_;
 };
 
 }  // namespace cohort::deploy

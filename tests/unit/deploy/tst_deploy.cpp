@@ -15,6 +15,7 @@
 #include <fstream>
 #include <sstream>
 
+#include "deploy/driver/build_progress.h"
 #include "deploy/driver/child_process.h"
 #include "deploy/driver/interrupt.h"
 #include "deploy/driver/options.h"
@@ -144,6 +145,36 @@ class TstDeploy : public QObject {
     record.problems.emplace_back("lot L1 missed S3");
     QVERIFY(to_text(record).find("PROBLEM: lot L1 missed S3") != std::string::npos);
     QVERIFY(to_json(record).find("\"passed\": false") != std::string::npos);
+  }
+
+  void buildLog_givesStepsDoneAndTimeLeft() {
+    const auto status = [](const char* text) {
+      std::istringstream log(text);
+      return format_build_progress(parse_build_log(log));
+    };
+    QCOMPARE(status(""), "Building the console");
+    QCOMPARE(status("[0/2 0.0] a\n[7/0 1.0] b\n[x\n"), "Building the console");
+    QCOMPARE(status("[1/90 0.1] a\n"), "Building the console: 1/90 steps");
+    QCOMPARE(status("[1/90 0.1] a\n[30/90 120.5] b\nwarning\n[31/90 1"),
+             "Building the console: 30/90 steps, about 4 min left");
+    QCOMPARE(status("[89/90 400.0] a\n"), "Building the console: 89/90 steps, under 1 min left");
+  }
+
+  void warmUp_needsARunningBuild_andNeverChangesARequestedLotCount() {
+    const auto warms_up = [](std::vector<const char*> words) {
+      words.insert(words.begin(), "cohort-demo");
+      int exit_code = 0;
+      return parse_options(static_cast<int>(words.size()), const_cast<char**>(words.data()),
+                           exit_code)
+          .value()
+          .warm_up;
+    };
+    const std::string builder = fmt::format("--builder={}", getpid());
+    QVERIFY(warms_up({builder.c_str()}));
+    QVERIFY(!warms_up({}));
+    QVERIFY(!warms_up({builder.c_str(), "--lots=5"}));
+    QVERIFY(!warms_up({builder.c_str(), "--continue"}));
+    QVERIFY(!warms_up({builder.c_str(), "--no-console", "--no-tour"}));
   }
 
   void workBegunTwice_byTheStationsOwnWord_isAnObjection() {
