@@ -22,6 +22,14 @@ cohort_add_executable(cohort-dispatch-bench LAYER bench SOURCES dispatch_bench.c
   DEPS base stations dispatch
   EXTERNAL fmt::fmt CLI11::CLI11)
 
+# Built like the console's tests, because it shares their fixtures.
+add_executable(cohort-console-bench console_bench.cpp)
+target_include_directories(cohort-console-bench PRIVATE ${PROJECT_SOURCE_DIR}/tests)
+target_link_libraries(cohort-console-bench PRIVATE cohort_console_bridge cohort_console_pages cohort_console_models
+  Qt6::Widgets Qt6::Test cohort_options cohort_test_options)
+target_compile_definitions(cohort-console-bench PRIVATE DEMO_FILE="${PROJECT_SOURCE_DIR}/console/demo/three-sites.jsonl")
+cohort_use_precompiled(cohort-console-bench window_test)
+
 find_library(COHORT_CPG_LIBRARY cpg)
 find_path(COHORT_CPG_INCLUDE corosync/cpg.h)
 if(COHORT_CPG_LIBRARY AND COHORT_CPG_INCLUDE)

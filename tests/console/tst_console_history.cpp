@@ -1,4 +1,4 @@
-// Goal: the history screen does by keys and by mouse what its guide says, and is quick with a
+// Goal: the history screen does by keys and by mouse what its guide says, also with a
 // million readings.
 // Method: the real window offscreen over a recorded plant; press, drag, read the widgets and files.
 #include "console/pages/history_page.h"
@@ -9,7 +9,6 @@
 #include <QTemporaryDir>
 #include <QTest>
 #include <algorithm>
-#include <ctime>
 
 #include "console/bridge/recorded_source.h"
 #include "console/pages/data_table.h"
@@ -18,39 +17,16 @@
 #include "console/pages/theme.h"
 #include "console/pages/trend_view.h"
 #include "console/plant_fixture.h"
+#include "console/workloads.h"
 
 using namespace cohort::console;
 using namespace cohort::console::fixture;
 
 namespace {
 
-constexpr qint64 kStartNs = kStartMs * kNsPerMs;
-
-SensorInfo sensor(const char* name) {
-  SensorInfo info;
-  info.name = QString::fromLatin1(name);
-  info.station = QStringLiteral("Ma");
-  info.unit = QStringLiteral("bar");
-  return info;
-}
-
-QList<PlantEvent> plantWith(int readings) {
-  QList<PlantEvent> events = healthy();
-  events += heardAt(6, SensorCatalogue{{sensor("Ma.flow"), sensor("Ma.pressure")}});
-  for (const char* name : {"Ma.flow", "Ma.pressure"}) {
-    SampleBlock block{QString::fromLatin1(name), {}};
-    for (int at = 0; at < readings; ++at) {
-      const qint64 ns = kStartNs + at * 100 * kNsPerMs;
-      block.samples.append({ns, double(at % 13), 0.1, kNsPerMs, Quality::kGood});
-    }
-    events += heardAt(readings * 100LL, block);
-  }
-  return events;
-}
-
 struct HistoryBench {
   explicit HistoryBench(int readings = 3'000)
-      : source(plantWith(readings)),
+      : source(plantWithReadings(readings)),
         window(&source, &preferences, false, [this] { return source.nowMs(); }),
         page(qobject_cast<HistoryPage*>(window.page(QStringLiteral("history")))),
         trends(page->findChild<TrendView*>()) {
@@ -198,21 +174,20 @@ class TstConsoleHistory : public QObject {
     }));
   }
 
-  void millionReadings_areDrawnWithinAFrame() {
+  void millionReadings_areReducedToScreenResolution() {
     HistoryBench bench(500'000);
     bench.page->toggleKept(QStringLiteral("Ma.flow"));
     bench.page->toggleKept(QStringLiteral("Ma.pressure"));
     bench.review().show({kStartNs, kStartNs + 50'000 * kNsPerSecond});
     bench.settle();
-    // The processor's time: this machine may have other things to do.
-    double best_ms = 1e9;
-    for (int times = 0; times < 20; ++times) {
-      const std::clock_t begin = std::clock();
-      bench.trends->grab();
-      best_ms = std::min(best_ms, 1e3 * double(std::clock() - begin) / CLOCKS_PER_SEC);
+    QCOMPARE(bench.review().panels().size(), 2);
+    for (const auto& panel : bench.review().panels()) {
+      int readings = 0;
+      for (const TrendPoint& point : panel.run.trend.points) readings += point.count;
+      QCOMPARE(readings, 500'000);
+      QVERIFY(panel.run.trend.points.size() <= kTrendPoints);
     }
-    qInfo("two trends over 10^6 readings: %.1f ms a picture", best_ms);
-    QVERIFY(best_ms < 40);
+    QVERIFY(!bench.trends->grab().isNull());
   }
 };
 

@@ -5,7 +5,6 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QTest>
-#include <ctime>
 
 #include "console/bridge/host_absences.h"
 #include "console/models/audit_rows.h"
@@ -21,6 +20,7 @@
 #include "console/pages/palette_dialog.h"
 #include "console/pages/theme.h"
 #include "console/window_fixture.h"
+#include "console/workloads.h"
 #include "services/news/api.h"
 
 using namespace cohort::console;
@@ -104,10 +104,6 @@ struct HostsBench : Bench {
   CommandDialog* dialog() const { return window.findChild<CommandDialog*>(); }
 };
 
-double cpuMs() {
-  return 1'000.0 * double(std::clock()) / CLOCKS_PER_SEC;
-}
-
 }  // namespace
 
 class TstConsoleHosts : public QObject {
@@ -128,7 +124,7 @@ class TstConsoleHosts : public QObject {
   }
 
   void hostRow_hasItsMeasurements() {
-    const QList<TableRow> rows = hostRows(*plantWith({}), Zone::kUtc, kStartMs + 1'000);
+    const QList<TableRow> rows = hostRows(*plantWith(HostAbsence{}), Zone::kUtc, kStartMs + 1'000);
     QCOMPARE(rows.size(), 3);
     QStringList texts;
     for (const Cell& cell : rows.last().cells) texts += cell.text;
@@ -292,7 +288,7 @@ class TstConsoleHosts : public QObject {
   }
 
   void box_saysWhyAnActIsNotPossible() {
-    PaletteView view = viewOf(plantWith({}));
+    PaletteView view = viewOf(plantWith(HostAbsence{}));
     view.shell = ShellState::kOffline;
     int refused = 0;
     for (const PaletteEntry& entry : findInPlant(view, QStringLiteral("gamma"))) {
@@ -303,24 +299,11 @@ class TstConsoleHosts : public QObject {
   }
 
   void box_answersEachKey_amongAHundredThousandLots() {
-    LotList lots;
-    for (int number = 0; number < 100'000; ++number) {
-      Lot lot;
-      lot.name = QStringLiteral("A-%1").arg(number, 6, 10, QLatin1Char('0'));
-      lots.append(lot);
-    }
-    QList<PlantEvent> events = healthy();
-    events.append(heardAt(7, LotTable{lots, {}}));
-    const PaletteView view = viewOf(fold(events));
+    const PaletteView view = viewOf(fold(plantWithHundredThousandLots()));
     const QString typed = QStringLiteral("a-099999 hold");
-    double worst = 0;
     for (int length = 1; length <= typed.size(); ++length) {
-      const double begin = cpuMs();
-      const QList<PaletteEntry> found = findInPlant(view, typed.left(length));
-      worst = std::max(worst, cpuMs() - begin);
-      QVERIFY(!found.isEmpty());
+      QVERIFY(!findInPlant(view, typed.left(length)).isEmpty());
     }
-    qInfo("worst key: %.1f ms of CPU", worst);
   }
 
   void returnInTheBox_opensTheCommandsDialog() {

@@ -9,8 +9,6 @@
 #include <QSignalSpy>
 #include <QTabBar>
 #include <QTest>
-#include <ctime>
-#include <functional>
 
 #include "console/bridge/recorded_source.h"
 #include "console/made_plant.h"
@@ -23,29 +21,12 @@
 #include "console/pages/station_gantt.h"
 #include "console/pages/theme.h"
 #include "console/window_fixture.h"
+#include "console/workloads.h"
 
 using namespace cohort::console;
 using namespace cohort::console::fixture;
 
 namespace {
-
-AlarmTable manyAlarms(int count, int round) {
-  AlarmTable table;
-  table.known = true;
-  for (int at = 0; at < count; ++at) {
-    PlantAlarm alarm;
-    alarm.source = QStringLiteral("ST%1").arg(at);
-    alarm.name = QStringLiteral("station.%1.4").arg(alarm.source);
-    const bool changes = at % 6 == round % 6;
-    alarm.text =
-        changes ? QStringLiteral("is hot, %1 degrees").arg(round) : QStringLiteral("is hot");
-    alarm.priority = 1 + at % 3;
-    alarm.raisedMs = kStartMs + at;
-    alarm.sight = alarm.name;
-    table.alarms.append(alarm);
-  }
-  return table;
-}
 
 struct IncidentsBench : Bench {
   IncidentsBench() {
@@ -291,25 +272,11 @@ class TstConsoleIncidentsPage : public QObject {
     auto* filter = bench.page->findChild<QLineEdit*>();
     QTest::keyClicks(filter, QStringLiteral("hot "));  // a flood is folded, but searched
     QVERIFY(bench.list->selectId(QStringLiteral("station.ST1234.4")));
-    double worstKey = 0;
-    double worstTable = 0;
-    // Of the processor's time: other programs run beside the test.
-    const auto spent = [](const std::function<void()>& act) {
-      const std::clock_t begin = std::clock();
-      act();
-      return 1'000.0 * double(std::clock() - begin) / CLOCKS_PER_SEC;
-    };
     const QString typed = QStringLiteral("ST1234");
     for (int at = 0; at < typed.size(); ++at) {
-      const auto change = [&] { bench.window.apply({heardAt(100 * at, manyAlarms(3'000, at))}); };
-      const auto type = [&] {
-        QTest::keyClick(filter, typed.at(at).toLatin1());
-        bench.list->viewport()->repaint();
-      };
-      worstTable = std::max(worstTable, spent(change));
-      worstKey = std::max(worstKey, spent(type));
+      bench.window.apply({heardAt(100 * at, manyAlarms(3'000, at))});
+      QTest::keyClick(filter, typed.at(at).toLatin1());
     }
-    qInfo("a key: at most %.0f ms; a table of 3000 alarms: %.0f ms", worstKey, worstTable);
     QCOMPARE(bench.list->model()->rowCount(), 1);
     QCOMPARE(bench.list->currentId(), QStringLiteral("station.ST1234.4"));
   }

@@ -1,8 +1,6 @@
 // Goal: a lot says when it will be ready, whether that is late, and what keeps it.
 // Method: the tables of a small plant; the real window over it; a plant's book run forward.
 #include <QTest>
-#include <ctime>
-#include <functional>
 
 #include "console/bridge/forecaster.h"
 #include "console/lots_fixture.h"
@@ -20,6 +18,7 @@
 #include "console/pages/station_gantt.h"
 #include "console/pages/theme.h"
 #include "console/window_fixture.h"
+#include "console/workloads.h"
 #include "unit/stations/mini_fab.h"
 
 using namespace cohort::console;
@@ -244,15 +243,8 @@ class TstConsoleLots : public QObject {
     QVERIFY(!outlookOf(cut, 1, {}, stopped.get_token()));
   }
 
-  void tenThousandLots_areShownQuickly() {
-    QList<Lot> lots;
-    for (int at = 0; at < 10'000; ++at) {
-      lots.append(
-          lot(qPrintable(QStringLiteral("A-%1").arg(at, 5, 10, QLatin1Char('0'))), at % 50));
-      if (at % 5 == 0) continue;  // as many as a plant has at most are in it
-      lots.last().stage = LotStage::kFinished;
-      lots.last().finishedMs = kPlantNowMs - at * 1'000;
-    }
+  void tenThousandLots_areListedAndFiltered() {
+    QList<Lot> lots = tenThousandLots();
     Bench bench;
     bench.window.goTo(QStringLiteral("lots"));
     const QList<PlantEvent> before = plantWith(lots);
@@ -263,18 +255,11 @@ class TstConsoleLots : public QObject {
       if (one->accessibleName() == QStringLiteral("Finished lots")) table = one;
     }
     QVERIFY(table != nullptr);
-    // Processor time: the machine may be busy with other tests.
-    const auto cost = [](const std::function<void()>& work) {
-      const std::clock_t before = std::clock();
-      work();
-      return int((std::clock() - before) * 1'000 / CLOCKS_PER_SEC);
-    };
-    const int first = cost([&] { bench.window.apply(before); });
-    const int again = cost([&] { bench.window.apply(after); });
+    bench.window.apply(before);
+    bench.window.apply(after);
     QCOMPARE(table->rows()->totalCount(), 8'000);
-    const int filtered = cost([&] { table->rows()->setFilter(QStringLiteral("a-012")); });
-    qInfo("10,000 lots: shown in %d ms, changed in %d ms, filtered in %d ms", first, again,
-          filtered);
+    table->rows()->setFilter(QStringLiteral("a-012"));
+    QCOMPARE(table->model()->rowCount(), 80);
   }
 
   void gantt_picksTheLotUnderThePointer() {

@@ -10,7 +10,6 @@
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
-#include <ctime>
 
 #include "console/made_plant.h"
 #include "console/models/plant_layout.h"
@@ -21,6 +20,7 @@
 #include "console/pages/station_pane.h"
 #include "console/pages/theme.h"
 #include "console/window_fixture.h"
+#include "console/workloads.h"
 
 using namespace cohort::console;
 using namespace cohort::console::fixture;
@@ -73,10 +73,6 @@ QString faultOf(const PlantLayout& layout, const QSize& room) {
     if (!fault.isEmpty()) return QStringLiteral("area %1: %2").arg(boxes.size()).arg(fault);
   }
   return faultOf(boxes, QRect(QPoint(0, 0), room));
-}
-
-double processorSeconds() {
-  return double(std::clock()) / CLOCKS_PER_SEC;
 }
 
 }  // namespace
@@ -261,20 +257,11 @@ class TstConsolePicture : public QObject {
     Figures figures = madeFigures(madeFab(made), made.seed);
     constexpr int kSeconds = 10;
     constexpr int kBatches = 10;
-    constexpr int kChanges = 100;
-    const double before = processorSeconds();
-    int at = 0;
     for (int batch = 0; batch < kSeconds * kBatches; ++batch) {
-      for (int change = 0; change < kChanges; ++change) {
-        StationState& station = figures.stations[at++ % figures.stations.size()];
-        const bool works = station.state == QStringLiteral("productive");
-        station.state = works ? QStringLiteral("standby") : QStringLiteral("productive");
-      }
+      toggleHundredStations(figures, batch);
       bench.window.apply({heardAt(1'000 + 100 * batch, figures)});
       QApplication::processEvents();
     }
-    const double share = (processorSeconds() - before) / kSeconds;
-    qInfo("1,500 stations, 1,000 changes a second: %.1f %% of a core", share * 100);
     PlantPicture latest;
     latest.setState(bench.window.snapshot().state);
     const auto* shown = qobject_cast<const PlantPicture*>(bench.plant()->model());

@@ -3,7 +3,6 @@
 // Method: the real window with real mouse and key events; the test answers as the plant's record.
 #include "console/pages/time_bar.h"
 
-#include <QElapsedTimer>
 #include <QFile>
 #include <QMouseEvent>
 #include <QPushButton>
@@ -11,10 +10,8 @@
 #include <QSet>
 #include <QtTest/QTest>
 
-#include "console/bridge/large_blocks.h"
 #include "console/bridge/recorded_source.h"
 #include "console/long_recording.h"
-#include "console/made_plant.h"
 #include "console/models/recording.h"
 #include "console/models/sorted_index_model.h"
 #include "console/pages/data_table.h"
@@ -52,42 +49,6 @@ void showActive(QWidget& window) {
   window.show();
   window.activateWindow();
   QVERIFY(QTest::qWaitForWindowActive(&window));
-}
-
-QString mostMemory() {
-  QFile file(QStringLiteral("/proc/self/status"));
-  if (!file.open(QIODevice::ReadOnly)) return {};
-  return QString::fromLatin1(file.readAll())
-      .section(QStringLiteral("VmHWM:"), 1)
-      .section(QLatin1Char('\n'), 0, 0)
-      .trimmed();
-}
-
-/// As many lots have gone on as a large fab has under way.
-LotTable later(const LotTable& first, int number) {
-  constexpr int kUnderWay = 2'500;
-  LotTable table;
-  for (Lot lot : first.lots) {
-    if (table.lots.size() < kUnderWay) lot.sinceMs = number;
-    table.lots.append(lot);
-  }
-  return table;
-}
-
-/// With `lots`: of a plant with so many of them, and 1,500 stations.
-std::unique_ptr<LongRecording> longRecording(QList<PlantEvent> once, qsizetype count, int lots) {
-  if (lots == 0) return std::make_unique<LongRecording>(once, count);
-  const FabInfo fab = madeFab({20, 1'500, 30, lots, 1});
-  const Figures figures = madeFigures(fab, 1);
-  once.removeIf([](const PlantEvent& one) { return std::holds_alternative<LotTable>(one.body); });
-  for (PlantEvent& event : once) {
-    if (auto* info = std::get_if<PlantInfo>(&event.body)) info->fab = fab;
-    if (auto* known = std::get_if<Figures>(&event.body)) known->stations = figures.stations;
-  }
-  auto recording = std::make_unique<LongRecording>(once, count);
-  recording->addLots(std::max(qEnvironmentVariableIntValue("COHORT_LOT_TABLES"), 1),
-                     [first = madeLots(fab, lots, 1)](int number) { return later(first, number); });
-  return recording;
 }
 
 QWidget* focus(QWidget& window) {
@@ -295,31 +256,22 @@ class TstConsoleTime : public QObject {
   }
 
   void longRecording_canBeUsedAtOnce_andEachMomentIsAJumpAway() {
-    returnLargeBlocks();
-    const int wanted = qEnvironmentVariableIntValue("COHORT_EVENTS");
-    const qsizetype count = wanted > 0 ? wanted : 10'000;
     QFile file(QStringLiteral(DEMO_FILE));
     QVERIFY(file.open(QIODevice::ReadOnly));
     QString wrong;
-    auto recording = longRecording(parseRecording(file.readAll(), wrong), count,
-                                   qEnvironmentVariableIntValue("COHORT_LOTS"));
-    QElapsedTimer watch;
-    watch.start();
+    auto recording = std::make_unique<LongRecording>(parseRecording(file.readAll(), wrong), 10'000);
     RecordedSource source({});
     source.read(std::move(recording), 1'000);
     Preferences preferences{false};
     MainWindow window(&source, &preferences, true, [&source] { return source.nowMs(); });
     window.show();
     window.repaint();
-    qInfo("it can be used after %lld ms", watch.elapsed());
     QVERIFY(source.readMs() < source.endMs());
     const TimeTrack& track = *window.time()->bar()->track();
     QVERIFY(track.picture().unread.startsWith(QStringLiteral("reading the recording")));
     source.seek(source.endMs());  // it is not there yet
     constexpr int kReadMs = 300'000;
     QTRY_COMPARE_WITH_TIMEOUT(source.readMs(), source.endMs(), kReadMs);
-    qInfo("%lld events are read after %lld ms; memory at most: %s", qlonglong(count),
-          watch.elapsed(), qPrintable(mostMemory()));
     QCOMPARE(source.nowMs(), source.endMs());
     window.tick();
     QCOMPARE(track.picture().unreadMs, qint64{0});
@@ -358,24 +310,17 @@ class TstConsoleTime : public QObject {
  private:
   static void jumpAbout(RecordedSource& source, MainWindow& window) {
     constexpr int kJumps = 50;
-    QElapsedTimer watch;
-    qint64 longest = 0;
     for (int jump = 0; jump < kJumps; ++jump) {
       const qint64 atMs =
           source.beginMs() + (source.endMs() - source.beginMs()) * (jump * 37 % kJumps) / kJumps;
-      watch.start();
       source.seek(atMs);
       window.repaint();
-      longest = std::max(longest, watch.elapsed());
       QVERIFY(window.snapshot().state->heardMs <= atMs);
     }
-    qInfo("the longest of %d jumps took %lld ms; memory at most: %s", kJumps, longest,
-          qPrintable(mostMemory()));
     for (const char* screen : {"incidents", "groups", "news", "lots", "history", "hosts"}) {
       window.goTo(QString::fromLatin1(screen));
       source.seek(source.nowMs() - (source.nowMs() - source.beginMs()) / 5);
       window.repaint();
-      qInfo("after a jump on the screen %s: %s", screen, qPrintable(mostMemory()));
     }
   }
 };
