@@ -1,6 +1,6 @@
 // Goal: a member joins with a large state while others go on: it has the whole state, and nobody
 // waits long meanwhile. Method: three real daemons, two members with a state of
-// COHORT_LAB_STATE_MIB (64) MiB and a steady stream of ABCASTs; the longest gap is measured.
+// COHORT_LAB_STATE_MIB (64) MiB and a steady stream of ABCASTs; deliveries are counted.
 #include <QProcess>
 #include <QTemporaryDir>
 #include <QtTest>
@@ -32,8 +32,9 @@ struct Member {
   std::shared_ptr<const Bytes> state;  ///< null: to be received
   std::atomic<bool>* over = nullptr;
   std::atomic<bool> up = false;
-  Duration joining{0};
-  std::atomic<std::int64_t> longest_gap_ms = 0;  ///< between two ticks that were delivered here
+  std::atomic<int> ticks = 0;  ///< Number of ticks delivered to this member.
+  /// Ticks delivered between this member's latest snapshot and the last block read from it.
+  std::atomic<int> ticks_while_sending = 0;
   int code = -1;
 };
 
@@ -42,7 +43,10 @@ tools::Domain domain_of(Member* member) {
   domain.name = "large";
   domain.snapshot = [member] {
     const std::shared_ptr<const Bytes> state = member->state;
-    return tools::Snapshot{state->size(), [state](std::uint64_t at, std::size_t length) {
+    const int ticks = member->ticks;
+    return tools::Snapshot{state->size(),
+                           [state, member, ticks](std::uint64_t at, std::size_t length) {
+                             member->ticks_while_sending = member->ticks - ticks;
                              const auto from = state->begin() + static_cast<std::ptrdiff_t>(at);
                              return Bytes(from, from + static_cast<std::ptrdiff_t>(length));
                            }};
@@ -56,13 +60,8 @@ tools::Domain domain_of(Member* member) {
 
 /// Joins, then ticks every 5 ms until the test is over.
 task::Task<int> live(client::Host& host, Member* member) {
-  MonotonicTime last{};
-  host.process().bind_update(kTickEntry, {}, [&host, member, &last](const client::Delivery&) {
-    const MonotonicTime now = host.scheduler().now();
-    if (last != MonotonicTime{} && to_millis(now - last) > member->longest_gap_ms) {
-      member->longest_gap_ms = to_millis(now - last);
-    }
-    last = now;
+  host.process().bind_update(kTickEntry, {}, [member](const client::Delivery&) {
+    ++member->ticks;
     return std::optional<client::Message>();
   });
   tools::StateTransfer transfer(host.process(), {domain_of(member)});
@@ -71,7 +70,6 @@ task::Task<int> live(client::Host& host, Member* member) {
   const MonotonicTime begin = host.scheduler().now();
   const auto view = co_await transfer.join("large", true);
   if (!view) co_return host.fail(view.error());
-  member->joining = host.scheduler().now() - begin;
   member->up = true;
   const client::Destinations everybody{{view->group}, {}};
   const MonotonicTime deadline = begin + kPatience;
@@ -164,23 +162,19 @@ void TstLargeState::joiner_withALargeState_hasItAndOthersGoOn() {
     run_member(number, members[number]);
     QTRY_VERIFY_WITH_TIMEOUT(members[number].up, 60'000);
   }
-  QTest::qWait(500);
-  for (int number : {1, 2}) members[number].longest_gap_ms = 0;
+  QTRY_VERIFY_WITH_TIMEOUT(members[1].ticks > 0 && members[2].ticks > 0, 60'000);
+  for (int number : {1, 2}) members[number].ticks_while_sending = 0;
   run_member(3, members[3]);
   QTRY_VERIFY_WITH_TIMEOUT(members[3].up, static_cast<int>(to_millis(kPatience)));
-  QTest::qWait(200);
+  QTRY_VERIFY_WITH_TIMEOUT(members[3].ticks > 0, 60'000);
   over = true;
   for (std::thread& thread : threads_) thread.join();
   threads_.clear();
   for (auto& [number, member] : members) QCOMPARE(member.code, 0);
   QCOMPARE(members[3].state->size(), bytes);
   QVERIFY(*members[3].state == *state);
-  const std::int64_t gap_ms =
-      std::max<std::int64_t>(members[1].longest_gap_ms, members[2].longest_gap_ms);
-  qInfo("joined with %zu MiB in %lld ms; longest gap of the others %lld ms", bytes / 1024 / 1024,
-        static_cast<long long>(to_millis(members[3].joining)), static_cast<long long>(gap_ms));
-  // Generous for a loaded machine; the bench measures the figure on a quiet one.
-  QVERIFY(gap_ms < 1500);
+  // tests/bench/run measures the longest pause in the deliveries.
+  QVERIFY(members[1].ticks_while_sending + members[2].ticks_while_sending > 0);
 }
 
 QTEST_GUILESS_MAIN(TstLargeState)

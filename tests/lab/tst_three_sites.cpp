@@ -192,11 +192,8 @@ void TstThreeSites::members_hearAbcastsInOneOrder() {
 }
 
 void TstThreeSites::killed_isRemoved() {
-  QElapsedTimer timer;
-  timer.start();
   daemons_[1]->kill();
   const Seen seen = watch_from(2, 2);
-  qInfo("removed and served again within %lld ms", static_cast<long long>(timer.elapsed()));
   QCOMPARE(seen.sites.members.size(), std::size_t{2});
   QVERIFY(seen.serving);
   QVERIFY(seen.sites.members[0].site == SiteId{2});

@@ -6,6 +6,7 @@
 #include <QTcpServer>
 #include <QTcpSocket>
 #include <QtTest>
+#include <algorithm>
 #include <fstream>
 #include <nlohmann/json.hpp>
 
@@ -34,6 +35,7 @@ class Program {
     process_.kill();
     process_.waitForFinished();
   }
+  bool has_exited() const { return process_.state() == QProcess::NotRunning; }
   QList<QByteArray> lines() {
     text_ += process_.readAllStandardOutput();
     return text_.left(text_.lastIndexOf('\n') + 1).split('\n');
@@ -145,9 +147,8 @@ class TstGateways : public QObject {
     plant.start("mqtt-gateway", 2);
     Program reader;
     QVERIFY(until([&] {
-      reader.kill();
-      reader.start("mosquitto_sub", everything);
-      QTest::qWait(200);
+      // The subscriber exits if the broker is not listening yet.
+      if (reader.has_exited()) reader.start("mosquitto_sub", everything);
       return reader.lines().size() > 1;
     }));
     const auto has = [](Program& who, const QByteArray& part) {
@@ -184,9 +185,9 @@ class TstGateways : public QObject {
     start_broker(*broker);
     Program late;
     QVERIFY(until([&] {
-      late.kill();
-      late.start("mosquitto_sub", everything);
-      QTest::qWait(500);
+      // With --retained-only, the subscriber exits at the first live message and is started again.
+      if (late.has_exited())
+        late.start("mosquitto_sub", everything + QStringList{"--retained-only"});
       return has(late, "1 cohort/lab/lots/L3") && has(late, "1 cohort/lab/lots/L2");
     }));
     QVERIFY(!has(late, "lots/L1"));
@@ -227,14 +228,23 @@ class TstGateways : public QObject {
     };
     QVERIFY(until([&] { return keys() >= 3; }));  // it is repeated
     plant.command({"alarms", "acknowledge", "lot.L1.held", "--by", "A. Meier"});
-    QTest::qWait(3'000);
-    const std::size_t last = receiver.letters.size();
-    QTest::qWait(5'000);
-    QCOMPARE(receiver.letters.size(), last);
     std::ifstream text(letter);
     const std::string all{std::istreambuf_iterator<char>(text), {}};
     QVERIFY2(all.find("L1 is held: dust") != std::string::npos, all.c_str());
     QCOMPARE(all.find("needs attention"), all.rfind("needs attention"));  // told once
+
+    // A rule sends its notices in order. While a later alarm is sent three times, the acknowledged
+    // one would be due again.
+    plant.command({"lots", "release", "A", "--lot", "L2"});
+    plant.command({"lots", "hold", "L2", "--reason", "scratch"});
+    const auto names_lot = [](const char* lot) {
+      return [alarm = std::string("lot.") + lot + ".held"](const auto& notice) {
+        return notice.second.dump().contains(alarm);
+      };
+    };
+    QVERIFY(until([&] { return std::ranges::count_if(receiver.letters, names_lot("L2")) >= 3; }));
+    const auto later = std::ranges::find_if(receiver.letters, names_lot("L2"));
+    QVERIFY(std::none_of(later, receiver.letters.end(), names_lot("L1")));
   }
 };
 
