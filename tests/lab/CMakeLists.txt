@@ -171,3 +171,9 @@ target_compile_definitions(tst_transfer_plant PRIVATE
   COHORT_PROGRAMS="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 add_dependencies(tst_transfer_plant cohortd cohort cohort-news cohort-scheduling cohort-alarms
   cohort-processing cohort-transport cohort-station cohort-secs)
+
+# deploy/demo and cohort-demo, run as a user runs them.
+add_test(NAME demo_arguments COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/demo/tst_arguments)
+add_test(NAME demo_run COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/demo/tst_run)
+set_tests_properties(demo_arguments demo_run PROPERTIES LABELS lab TIMEOUT 400
+  ENVIRONMENT COHORT_PROGRAMS=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
