@@ -11,7 +11,8 @@ BuildProgress parse_build_log(std::istream& log) {
   BuildProgress last;
   // A line without a newline is still being written.
   for (std::string line; std::getline(log, line) && !log.eof();) {
-    BuildProgress next;
+    BuildProgress next = last;
+    if (line.contains("] Linking ")) ++next.link_steps;
     const int fields = std::sscanf(line.c_str(), "[%6d/%6d %6d", &next.done_steps,
                                    &next.total_steps, &next.elapsed_s);
     if (fields == 3 && next.done_steps > 0 && next.done_steps <= next.total_steps) last = next;
@@ -24,8 +25,10 @@ std::string format_build_progress(const BuildProgress& progress) {
   std::string text = "Building the console";
   if (progress.total_steps == 0) return text;
   text += fmt::format(": {}/{} steps", progress.done_steps, progress.total_steps);
-  if (progress.done_steps < kMinStepsForEstimate) return text;
-  const double minutes_per_step = progress.elapsed_s / 60.0 / progress.done_steps;
+  // Link steps take almost no time and mostly come early, so they would halve the estimate.
+  const int compile_steps = progress.done_steps - progress.link_steps;
+  if (compile_steps < kMinStepsForEstimate) return text;
+  const double minutes_per_step = progress.elapsed_s / 60.0 / compile_steps;
   const double minutes_left = minutes_per_step * (progress.total_steps - progress.done_steps);
   if (minutes_left < 1) return text + ", under 1 min left";
   return text + fmt::format(", about {} min left", std::lround(minutes_left));

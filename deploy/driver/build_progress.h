@@ -10,6 +10,7 @@ struct BuildProgress {
   int done_steps = 0;
   int total_steps = 0;  ///< Zero until the first step is done.
   int elapsed_s = 0;
+  int link_steps = 0;  ///< Number of completed steps that linked a library or a program.
 
   /// Returns the number of completed fifths of the build, or -1 before the first step.
   int milestone() const { return total_steps == 0 ? -1 : 5 * done_steps / total_steps; }

@@ -157,6 +157,8 @@ class TstDeploy : public QObject {
     QCOMPARE(status("[1/90 0.1] a\n"), "Building the console: 1/90 steps");
     QCOMPARE(status("[1/90 0.1] a\n[30/90 120.5] b\nwarning\n[31/90 1"),
              "Building the console: 30/90 steps, about 4 min left");
+    QCOMPARE(status("[6/66 60.0] Linking a\n"),
+             "Building the console: 6/66 steps, about 12 min left");
     QCOMPARE(status("[89/90 400.0] a\n"), "Building the console: 89/90 steps, under 1 min left");
   }
 
