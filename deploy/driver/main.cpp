@@ -68,7 +68,7 @@ class Run {
       record_.problems.push_back(std::move(objection));
     }
     if (stays_up()) stay_up();
-    terminal_.progress("stopping the plant");
+    terminal_.say("Stopping the plant and checking its histories for consistency.");
     children_.stop_all(kStopGrace_ms);
     if (stays_up()) clear_interrupt();  // The first Ctrl-C only stops the plant.
     check_histories(options_.programs, plant_, children_, record_);
