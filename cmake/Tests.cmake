@@ -69,6 +69,10 @@ function(_cohort_choose_test_precompiled program)
     set(kind plant_test)
   endif()
   cohort_use_precompiled(${program} ${kind})
+  # The fixtures in the precompiled header refer to the core. Only with WITH_CODE does the linker drop them if they are unused.
+  if(NOT COHORT_PRECOMPILED_CODE AND NOT kind STREQUAL "sim_test")
+    target_link_libraries(${program} PRIVATE $<LINK_ONLY:cohort_core>)
+  endif()
 endfunction()
 
 # A test's own code runs once, and optimising it takes a third of its build. What it tests is optimised.
