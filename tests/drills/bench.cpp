@@ -19,6 +19,7 @@ namespace scheduling = services::scheduling;
 
 constexpr Duration kStep = millis(50);
 constexpr Duration kLimit = seconds(120);
+constexpr int kPollsPerHoldCheck = 20;
 
 std::unexpected<Error> never(const std::string& what) {
   return make_error(Errc::kTimedOut, fmt::format("within two minutes {}", what));
@@ -70,9 +71,11 @@ task::Task<Result<void>> Bench::pause(Duration duration) {
 task::Task<Result<void>> Bench::until_finished(std::int64_t lots) {
   const MonotonicTime begin = tools_.host.scheduler().now();
   std::int64_t finished = 0;
+  int polls = 0;
   while (finished < lots) {
     const Result<deploy::Progress> progress = co_await observer.progress();
     if (progress) finished = progress->finished;
+    if (++polls % kPollsPerHoldCheck == 0) co_await release_queue_time_holds();
     tools_.show(fmt::format("{} of {} lots are finished", finished, lots));
     if (tools_.since(begin) > kLimit) {
       co_return never(fmt::format("only {} of {} lots were finished", finished, lots));
@@ -80,6 +83,24 @@ task::Task<Result<void>> Bench::until_finished(std::int64_t lots) {
     if (Result<void> alive = co_await pause(kStep); !alive) co_return alive;
   }
   co_return Result<void>();
+}
+
+task::Task<void> Bench::release_queue_time_holds() {
+  scheduling::Lots::Question question;
+  question.state = "held";
+  const auto held =
+      co_await scheduling::ask<scheduling::Lots>(tools_.host.process(), std::move(question));
+  if (!held) co_return;
+  for (const scheduling::LotRow& row : held->lots) {
+    const Result<scheduling::LotDetail> lot = co_await ask_lot(row.lot);
+    if (!lot) continue;
+    for (const scheduling::LotDetail::Hold& hold : lot->holds) {
+      if (!hold.reason.starts_with("queue time")) continue;
+      std::vector<std::string> words{"lots", "release-hold", row.lot, "--hold",
+                                     std::to_string(hold.hold)};
+      static_cast<void>(co_await run_command(std::move(words)));  // The next call retries.
+    }
+  }
 }
 
 task::Task<Result<RunningJob>> Bench::until_a_job_runs(std::string at) {

@@ -38,6 +38,7 @@ class Bench {
   task::Task<Result<void>> end();
 
   task::Task<Result<void>> pause(Duration duration);
+  /// Waits until so many lots are finished, and releases queue-time holds meanwhile.
   task::Task<Result<void>> until_finished(std::int64_t lots);
   /// With what was done to it.
   task::Task<Result<services::scheduling::LotDetail>> ask_lot(std::string name);
@@ -73,6 +74,9 @@ class Bench {
   task::Task<Result<void>> put_another_in_place_of(std::string station, Duration duration);
 
  private:
+  /// Releases the holds for an exceeded queue time, and no others. At a drill's clock factor the
+  /// limits are about a second of real time, which a busy machine does not always meet.
+  task::Task<void> release_queue_time_holds();
   /// Errors: its exit code was not 0. `output`: where it writes to; empty: with all the others.
   task::Task<Result<void>> run_program(std::string program, std::vector<std::string> words,
                                        std::filesystem::path output = {});

@@ -110,9 +110,6 @@ task::Task<Result<void>> bake_plate_is_off(Bench* bench) {
   if (done) done = co_await bench->run_command(std::move(back));
   std::vector<std::string> on{"lots", "release-hold", kLot, "--hold", "1"};
   if (done) done = co_await bench->run_command(std::move(on));
-  // On a slow machine the lot's queue time has run out meanwhile, which is a hold of its own.
-  std::vector<std::string> late{"lots", "release-hold", kLot, "--hold", "2"};
-  if (done) static_cast<void>(co_await bench->run_command(std::move(late)));
   co_return done;
 }
 
