@@ -20,6 +20,7 @@ namespace fs = std::filesystem;
 
 constexpr const char* kPlantFile = "plant.toml";
 constexpr const char* kDataDirectory = "data";
+constexpr const char* kHistoriesLine = "histories = true  # for the checkers\n";
 
 bool sets(std::string_view line, std::string_view key) {
   if (!line.starts_with(key)) return false;
@@ -47,10 +48,27 @@ Result<std::string> read_text(const fs::path& path) {
   return text.str();
 }
 
+/// Returns true if the folder is absent or empty, or was written by an earlier run.
+bool is_disposable(const fs::path& directory) {
+  std::error_code error;
+  if (!fs::exists(directory, error) || fs::is_empty(directory, error)) return true;
+  const Result<std::string> plant = read_text(directory / kPlantFile);
+  // Release 0.1 did not write the line.
+  return plant && (plant->contains(kHistoriesLine) ||
+                   fs::is_directory(directory / kDataDirectory / "log", error));
+}
+
 Result<void> set_aside(const fs::path& directory) {
   std::error_code error;
   if (!fs::exists(directory, error)) return {};
   const fs::path previous = directory.string() + ".previous";
+  for (const fs::path& folder : {directory, previous}) {
+    if (is_disposable(folder)) continue;
+    return make_error(Errc::kInvalidArgument,
+                      fmt::format("{}: a new run would replace this folder, but its files are not "
+                                  "from an earlier run; choose another --directory",
+                                  folder.string()));
+  }
   fs::remove_all(previous, error);
   if (!error) fs::rename(directory, previous, error);
   if (!error) return {};
@@ -107,7 +125,7 @@ std::string adapted_plant_text(std::string_view text, double clock_factor,
       }
     }
     adapted += line + "\n";
-    if (line.starts_with("[plant]")) adapted += "histories = true  # for the checkers\n";
+    if (line.starts_with("[plant]")) adapted += kHistoriesLine;
   }
   return adapted;
 }
