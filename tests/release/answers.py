@@ -72,11 +72,11 @@ def parsed(line):
         return line
 
 
-def ask_everything(plant, moments, is_wanted):
+def ask_everything(plant, moments, recorded):
     answers = {}
     for words in questions(moments):
         name = " ".join(["cohort", *words])
-        if not is_wanted(name):
+        if recorded and name not in recorded:
             continue
         code, said, _ = plant.run("--json", *words)
         answers[name] = [parsed(line) for line in said.splitlines()] if code == 0 else {"exit status": code}
@@ -91,6 +91,9 @@ def ask_everything(plant, moments, is_wanted):
     status, said = peers.get(peers.HISTORY, QUERY, token)
     answers["HTTP /query"] = {"status": status, "body": json.loads(said)}
     topics = until("the broker has the plant's lots", lambda: (found := peers.retained(plant)) and any("/lots/" in each for each in found) and found)
+    if recorded and not recorded["MQTT"].keys() <= topics.keys():
+        topics = until(f"the broker has the topics {sorted(recorded['MQTT'].keys() - topics.keys())}",
+                       lambda: recorded["MQTT"].keys() <= (found := peers.retained(plant)).keys() and found)
     answers["MQTT"] = topics
     until("readings are handed on", peers.columns)
     answers["InfluxDB"] = peers.columns()
@@ -122,14 +125,14 @@ def ask_at_work(plant):
             "at work: cohort stations": shape(plant.ask("stations")), "at work: news": {each: told[each] for each in sorted(told) if each in TOLD}}
 
 
-def ask_shapes(plant, is_wanted):
+def ask_shapes(plant, recorded):
     names = {"at work: cohort " + question: question.split() for question in SHAPE_QUESTIONS}
-    return {name: shape(until(name, lambda: plant.ask(*words))) for name, words in names.items() if is_wanted(name)}
+    return {name: shape(until(name, lambda: plant.ask(*words))) for name, words in names.items() if not recorded or name in recorded}
 
 
-def open_and_ask(programs, released, folder, is_wanted=lambda question: True):
-    """Returns the answers by question. `is_wanted` selects the commands that the release had."""
+def open_and_ask(programs, released, folder, recorded=None):
+    """Returns the answers by question. If a release's `recorded` answers are given, runs only the commands that it had."""
     moments = unpack(released, folder)
     with Plant(programs, folder, [1, 2, 3]) as plant:
         start_keepers(plant)
-        return {**ask_everything(plant, moments, is_wanted), **ask_at_work(plant), **ask_shapes(plant, is_wanted)}
+        return {**ask_everything(plant, moments, recorded), **ask_at_work(plant), **ask_shapes(plant, recorded)}
