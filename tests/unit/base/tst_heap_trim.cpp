@@ -162,6 +162,7 @@ class TstHeapTrim : public QObject {
   }
 
   void freeMemory_goesBackToTheHost() {
+    if (kHeapIsSanitized) QSKIP("the heap is the sanitizer's");
     std::vector<std::unique_ptr<char[]>> blocks;
     for (int i = 0; i < 20000; ++i) {
       blocks.push_back(std::make_unique<char[]>(2000));
