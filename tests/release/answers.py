@@ -27,7 +27,7 @@ def questions(moments):
                 ["tools", "scheduling"], ["news", "--last", "1000"], ["news", "subjects"])
     yield from (["record", "list", *span, "--last", "100000"], ["record", "at", moments["middle"]], ["record", "check"])
     yield from (["alarms"], ["lots", "list"], ["materials"], ["whoami"], ["users", "list"], ["audit", "list", "--last", "100"],
-                ["audit", "verify"], ["stations"], ["stations", "times"], ["report"], ["recipes", "list"], ["clock"])
+                ["audit", "verify"], ["recipes", "list"], ["clock"])
     for lot in LOTS:
         yield from (["lots", "show", lot], ["lots", "why", lot])
     yield from (["history", "list"], ["history", "at", moments["middle"], SENSOR], ["history", "events", *span],
@@ -43,7 +43,7 @@ SHAPE_QUESTIONS = ["lots eta", "simulate --live --days 1 --seeds 2", "simulate -
                    "simulate --days 20 --seeds 2 --compare fifo,slack", "recipes compare MET1", "plant check"]
 
 
-ROUTES = ["/v1/health", "/v1/services", "/v1/lots", "/v1/lots/A-001", "/v1/stations", "/v1/alarms"]
+ROUTES = ["/v1/health", "/v1/services", "/v1/lots", "/v1/lots/A-001", "/v1/alarms"]
 QUERY = "/query?epoch=ns&q=" + "SELECT%20mean(value)%20FROM%20readings%20WHERE%20sensor%3D'FUR1.temperature'%20AND%20time%3E0"
 
 
@@ -55,11 +55,11 @@ def unpack(released, folder):
 
 
 def start_keepers(plant):
-    """All but those that move lots: so the plant stands as it was."""
+    """All but sensors and those that move lots: so the plant stands as it was."""
     peers.take_readings()
     peers.start_broker(plant)
     plant.start_daemons()
-    plant.start_services(KEEPERS, [1, 2])
+    plant.start_services([service for service in KEEPERS if service != "sensors"], [1, 2])
     for service, sites in OTHERS.items():
         plant.start_services([service], sites)
     plant.do("login", "anna", given=PASSWORD)
@@ -72,29 +72,45 @@ def parsed(line):
         return line
 
 
-def ask_everything(plant, moments, recorded):
+def ask_commands(plant, commands, recorded):
     answers = {}
-    for words in questions(moments):
+    for words in commands:
         name = " ".join(["cohort", *words])
-        if recorded and name not in recorded:
-            continue
-        code, said, _ = plant.run("--json", *words)
-        answers[name] = [parsed(line) for line in said.splitlines()] if code == 0 else {"exit status": code}
+        if not recorded or name in recorded:
+            code, said, _ = plant.run("--json", *words)
+            answers[name] = [parsed(line) for line in said.splitlines()] if code == 0 else {"exit status": code}
+    return answers
+
+
+def ask_route(plant, route):
+    status, said = peers.get(peers.MES, route, read(plant.path("token")).strip())
+    return {"status": status, "body": json.loads(said)}
+
+
+def ask_broker(plant, recorded):
+    """Returns the retained topics once the gateway has published them."""
+    topics = until("the broker has the plant's lots", lambda: (found := peers.retained(plant)) and any("/lots/" in each for each in found) and found)
+    if not recorded or recorded["MQTT"].keys() <= topics.keys():
+        return topics
+    return until(f"the broker has the topics {sorted(recorded['MQTT'].keys() - topics.keys())}",
+                 lambda: recorded["MQTT"].keys() <= (found := peers.retained(plant)).keys() and found)
+
+
+def ask_everything(plant, moments, recorded):
+    # The stations do not run, and sensors would soon report them as down. So it starts after the questions about their states.
+    answers = {"MQTT": ask_broker(plant, recorded), "HTTP /v1/stations": ask_route(plant, "/v1/stations")}
+    answers |= ask_commands(plant, [["stations"], ["stations", "times"], ["report"]], recorded)
+    plant.start_services(["sensors"], [1, 2])
+    answers |= ask_commands(plant, questions(moments), recorded)
     plant.do("record", "export", plant.path("exported.jsonl"), "--from", moments["begun"], "--to", moments["ended"])
     answers["a console's recording"] = [json.loads(line) for line in read(plant.path("exported.jsonl")).splitlines()]
     token = read(plant.path("token")).strip()
     for route in ROUTES:
-        status, said = peers.get(peers.MES, route, token)
-        answers["HTTP " + route] = {"status": status, "body": json.loads(said)}
+        answers["HTTP " + route] = ask_route(plant, route)
     status, said = peers.get(peers.MES, "/metrics", token)
     answers["metrics"] = peers.metrics(said)
     status, said = peers.get(peers.HISTORY, QUERY, token)
     answers["HTTP /query"] = {"status": status, "body": json.loads(said)}
-    topics = until("the broker has the plant's lots", lambda: (found := peers.retained(plant)) and any("/lots/" in each for each in found) and found)
-    if recorded and not recorded["MQTT"].keys() <= topics.keys():
-        topics = until(f"the broker has the topics {sorted(recorded['MQTT'].keys() - topics.keys())}",
-                       lambda: recorded["MQTT"].keys() <= (found := peers.retained(plant)).keys() and found)
-    answers["MQTT"] = topics
     until("readings are handed on", peers.columns)
     answers["InfluxDB"] = peers.columns()
     return answers
