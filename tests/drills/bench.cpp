@@ -86,6 +86,9 @@ task::Task<Result<void>> Bench::until_finished(std::int64_t lots) {
 }
 
 task::Task<void> Bench::release_queue_time_holds() {
+  // One drill has thousands of other held lots, which are expensive to list.
+  const auto report = co_await scheduling::ask<scheduling::Report>(tools_.host.process());
+  if (!report || report->queue_limits_exceeded == 0) co_return;
   scheduling::Lots::Question question;
   question.state = "held";
   const auto held =
