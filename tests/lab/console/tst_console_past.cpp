@@ -61,7 +61,10 @@ bool serves(const QString& plant, int site) {
 
 QJsonObject recordAt(const QString& plant, qint64 ms) {
   QProcess cohort;
-  const QString time = QDateTime::fromMSecsSinceEpoch(ms, Qt::UTC).toString(Qt::ISODate);
+  // The console includes the events of the whole millisecond.
+  const QString time =
+      QDateTime::fromMSecsSinceEpoch(ms, Qt::UTC).toString(Qt::ISODateWithMs).chopped(1) +
+      QStringLiteral("999999Z");
   cohort.start(program("cohort"), {QStringLiteral("--config"), plant, QStringLiteral("--json"),
                                    QStringLiteral("record"), QStringLiteral("at"), time});
   cohort.waitForFinished(30'000);
@@ -122,7 +125,11 @@ class TstConsolePast : public QObject {
       window.time()->show(atMs);
       QTRY_VERIFY_WITH_TIMEOUT(window.snapshot().past && window.snapshot().past->atMs == atMs,
                                kStartMs);
-      compare(state(), recordAt(demo.plantFile(), atMs));
+      const QJsonObject moment = recordAt(demo.plantFile(), atMs);
+      QCOMPARE(moment[QStringLiteral("at_ns")].toInteger(), (atMs + 1) * 1'000'000 - 1);
+      QCOMPARE(moment[QStringLiteral("number")].toInteger(),
+               qint64(window.snapshot().past->number));
+      compare(state(), moment);
     }
   }
 
