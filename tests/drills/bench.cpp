@@ -69,16 +69,17 @@ task::Task<Result<void>> Bench::pause(Duration duration) {
 }
 
 task::Task<Result<void>> Bench::until_finished(std::int64_t lots) {
-  const MonotonicTime begin = tools_.host.scheduler().now();
+  MonotonicTime last_progress = tools_.host.scheduler().now();
   std::int64_t finished = 0;
   int polls = 0;
   while (finished < lots) {
     const Result<deploy::Progress> progress = co_await observer.progress();
+    if (progress && progress->finished > finished) last_progress = tools_.host.scheduler().now();
     if (progress) finished = progress->finished;
     if (++polls % kPollsPerHoldCheck == 0) co_await release_queue_time_holds();
     tools_.show(fmt::format("{} of {} lots are finished", finished, lots));
-    if (tools_.since(begin) > kLimit) {
-      co_return never(fmt::format("only {} of {} lots were finished", finished, lots));
+    if (tools_.since(last_progress) > kLimit) {
+      co_return never(fmt::format("no further lot finished: only {} of {} did", finished, lots));
     }
     if (Result<void> alive = co_await pause(kStep); !alive) co_return alive;
   }

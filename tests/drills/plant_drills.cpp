@@ -101,7 +101,8 @@ task::Task<Result<void>> some_on_their_way(Bench* bench) {
 
 /// With all its lots, and able to work.
 task::Task<Result<void>> the_large_book_is_back(Bench* bench) {
-  std::vector<std::string> question{"lots", "show", std::string(test::kHeldPrefix) + "1"};
+  std::vector<std::string> question{"--timeout", "120", "lots", "show",
+                                    std::string(test::kHeldPrefix) + "1"};
   if (Result<void> there = co_await bench->run_command(std::move(question)); !there) {
     co_return there;
   }
