@@ -19,6 +19,11 @@ using aggregate::Sample;
 constexpr std::int64_t kNearNs = 60'000'000'000;
 constexpr std::int64_t kFarther = 8;
 
+/// Returns the width of the next search. It stops growing before it would overflow.
+std::int64_t widen(std::int64_t width_ns) {
+  return std::min(width_ns, INT64_MAX / kFarther) * kFarther;
+}
+
 Sample sample_of(const Reading& reading) {
   return {reading.time, reading.value, reading.quality};
 }
@@ -63,7 +68,7 @@ class Feed {
       if (!visited) return visited;
       before_.insert(before_.begin(), found.begin(), found.end());
       time = from;
-      width_ns *= kFarther;
+      width_ns = widen(width_ns);
     }
     return {};
   }
@@ -73,10 +78,10 @@ class Feed {
     const auto newest = store_.state(sensor_).newest;
     std::int64_t width_ns = kNearNs;
     while (newest && from <= newest->time && !aggregator_.is_done()) {
-      const WallTime to{std::min(from.ns + width_ns, newest->time.ns)};
+      const WallTime to{from.ns + std::min(width_ns, newest->time.ns - from.ns)};
       if (auto ok = visit(from, to); !ok) return ok;
       from.ns = to.ns + 1;
-      width_ns *= kFarther;
+      width_ns = widen(width_ns);
     }
     return {};
   }

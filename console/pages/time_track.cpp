@@ -46,7 +46,10 @@ void TimeTrack::setPicture(Picture picture) {
 
 int TimeTrack::placeOf(qint64 ms) const {
   const qint64 span = std::max<qint64>(picture_.toMs - picture_.fromMs, 1);
-  return int(double(ms - picture_.fromMs) / double(span) * (width() - 1));
+  // A time far outside the bar must still fit an int, and stay off the screen.
+  constexpr double kMaxOffsetPx = 1e6;
+  const double x = (double(ms) - double(picture_.fromMs)) / double(span) * (width() - 1);
+  return int(std::clamp(x, -kMaxOffsetPx, kMaxOffsetPx));
 }
 
 qint64 TimeTrack::momentAt(int x) const {

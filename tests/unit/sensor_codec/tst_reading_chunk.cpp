@@ -27,7 +27,8 @@ bool comes_back(const std::vector<Value>& values, const Put& put, const Get& get
   BitReader in(bytes);
   const auto again = get(in, values.size());
   return again && again->size() == values.size() &&
-         std::memcmp(again->data(), values.data(), values.size() * sizeof(Value)) == 0;
+         (values.empty() ||
+          std::memcmp(again->data(), values.data(), values.size() * sizeof(Value)) == 0);
 }
 bool integers(const std::vector<std::int64_t>& values) {
   return comes_back(values, put_integers, get_integers);
