@@ -14,6 +14,7 @@ PATIENCE_S = 180
 PASSWORD = "correct horse battery"
 #: Of two such machines; its lots go to the other one.
 BROKEN = "MET2"
+SENSORS = ("MET1.temperature", "VEH1.battery")
 
 
 class Failure(Exception):
@@ -155,8 +156,14 @@ class Plant:
                         'S2F41 W <L <A "FAIL"> <L>>.'], capture_output=True, check=True)
         self.until(f"{BROKEN} has an alarm", lambda: self.alarms(site))
         self.ask(site, "alarms", "acknowledge", self.alarms(site)[0][0], "--by", "anna")
-        time.sleep(3)  # readings of some seconds, all of them stored
-        self.window = [time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() - ago)) for ago in (4, 1)]
+        start = int(time.time())
+        end = start + 3
+        self.window = [time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(moment)) for moment in (start, end)]
+        self.until("three seconds of readings are stored", lambda: all(self.has_readings_after(site, end) for site in self.sites))
+
+    def has_readings_after(self, site, time_s):
+        newest = {line["sensor"]: line.get("newest", {}).get("time_ns", 0) for line in self.ask(site, "history", "list")}
+        return all(newest.get(sensor, 0) > time_s * 10**9 for sensor in SENSORS)
 
     def port_of(self, station):
         with open(self.path, encoding="utf-8") as file:
@@ -170,7 +177,7 @@ class Plant:
         known = {}
         for site in self.sites:
             readings = [(line["sensor"], line["count"]["value"], line["start"]["value"])
-                        for line in self.ask(site, "history", "aggregate", "MET1.temperature", "VEH1.battery", "--function", "count,start",
+                        for line in self.ask(site, "history", "aggregate", *SENSORS, "--function", "count,start",
                                              "--from", self.window[0], "--to", self.window[1])]
             known[site] = {"users": [(user["user"], user["roles"]) for user in self.ask(site, "users")[0]["users"]],
                            "who is logged in": self.ask(site, "whoami")[0]["user"], "alarms": self.alarms(site), "readings": readings}
