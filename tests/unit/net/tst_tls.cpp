@@ -4,11 +4,11 @@
 // deploy/certificates makes.
 #include "platform/net/tls.h"
 
-#include <QProcess>
 #include <QTemporaryDir>
 #include <QtTest>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/ssl/stream.hpp>
+#include <cstdlib>
 
 #include "unit/net/certificates.h"
 #include "unit/net/drive.h"
@@ -16,6 +16,16 @@
 
 using namespace cohort;
 using namespace cohort::net;
+
+namespace {
+
+/// Runs a command. QProcess is avoided because ThreadSanitizer crashes in its clone() call.
+bool succeeds(QStringList words) {
+  words.replaceInStrings("'", "'\\''");
+  return std::system(qPrintable("'" + words.join("' '") + "'")) == 0;
+}
+
+}  // namespace
 
 class TstTls : public QObject {
   Q_OBJECT
@@ -195,9 +205,7 @@ void TstTls::certificates_renewed_areUsedWithoutARestart() {
 
 void TstTls::revokedSite_losesItsConnections() {
   const auto certificates = [](const QStringList& arguments) {
-    QProcess tool;
-    tool.start(QStringLiteral(COHORT_SOURCE_DIR "/deploy/certificates"), arguments);
-    return tool.waitForFinished() && tool.exitCode() == 0;
+    return succeeds(QStringList{COHORT_SOURCE_DIR "/deploy/certificates"} + arguments);
   };
   const QString made = first_->path() + "/made";
   QVERIFY(certificates({"plant", made, "minifab", "1", "2"}));
@@ -239,10 +247,7 @@ void TstTls::ownFiles_wrong_areNamed() {
   QVERIFY(QDir(both.path()).mkdir("a") && QDir(both.path()).mkdir("b"));
   authority_->write(own, 1, "cohort:minifab/site/1");
   authority_->write(others, 2, "cohort:minifab/site/2");
-  QProcess shell;
-  shell.setWorkingDirectory(QString::fromStdString(own));
-  shell.start("sh", {"-c", fault});
-  QVERIFY(shell.waitForFinished() && shell.exitCode() == 0);
+  QVERIFY(succeeds({"env", "-C", QString::fromStdString(own), "sh", "-c", fault}));
   const auto tls = Tls::open(own, "minifab", SiteId{1});
   QVERIFY(!tls);
   QVERIFY2(QString::fromStdString(tls.error().text).contains(text), tls.error().text.c_str());
