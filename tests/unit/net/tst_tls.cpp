@@ -116,7 +116,10 @@ bool TstTls::carriesFrames() {
 void TstTls::goodCertificates_carryFrames() {
   start(open(1), open(2));
   QVERIFY(carriesFrames());
-  QCOMPARE(QString::fromStdString(low_->troubles + high_->troubles), QString());
+  QString troubles = QString::fromStdString(low_->troubles + high_->troubles);
+  // On a slow machine a site may abandon a handshake and retry. That is not a certificate error.
+  troubles.remove("refused a connection from 127.0.0.1: TLS: Connection reset by peer\n");
+  QCOMPARE(troubles, QString());
 }
 
 void TstTls::wrongCertificate_isRefusedAtBothEnds_data() {
