@@ -1,6 +1,5 @@
-// Every function, field and enumerator of the public headers can be used as it could be: with these
-// arguments, or without those that had defaults, for such results. Nothing of it runs. What does
-// not compile here has gone or is used in another way, so programs of others do not compile either.
+// Checks at compile time that every public declaration of release 0.2 can still be used with the
+// same arguments and result types. An error here means that users' programs break too.
 #include <type_traits>
 #include <utility>
 
