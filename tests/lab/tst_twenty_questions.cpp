@@ -43,6 +43,16 @@ QString whole(const QString& line) {
   return words.size() == 1 ? words.first() : words.isEmpty() ? line : QString("sometimes");
 }
 
+QStringList sorted(QStringList list) {
+  list.sort();
+  return list;
+}
+
+/// Returns the sorted sites of the members that answer for a part of the table.
+QStringList working_sites(Player& player) {
+  return sorted(parse(player.ask("*object=car")).sites);
+}
+
 /// Step 1, with the same table or a changed one.
 class Oracle {
  public:
@@ -188,7 +198,8 @@ void TstTwentyQuestions::step4_memberStopped_standbyAnswers() {
   ExamplePlant plant("step_4_standbys");
   start(plant, 4);
   Player player(plant, 3);
-  QVERIFY(!plant.command({"services", "stop", "twenty@site2", "--yes"}).isEmpty());
+  const QString worker = "twenty@site" + plant.member_sites().value(1);
+  QVERIFY(!plant.command({"services", "stop", worker, "--yes"}).isEmpty());
   QVERIFY(plant.has_members(3));
   VERIFY_ANSWERS(player, oracle_);
   plant.kill_member(1);
@@ -245,19 +256,23 @@ void TstTwentyQuestions::step6_allKilled_updateIsStillThere() {
   end(plant);
 }
 
+/// The members start with their sites and join in any order, so the roles are taken from the view.
 void TstTwentyQuestions::step7_busyMember_isSpared() {
   ExamplePlant plant("step_7_balance");
   start(plant, 4);
+  const QStringList sites = plant.member_sites();
+  QCOMPARE(sites.size(), 4);
+  const QString& oldest = sites.first();
   Player player(plant, 2);
   VERIFY_ANSWERS(player, oracle_);
-  QVERIFY(parse(player.ask("*object=car")).sites.contains("1"));
-  QCOMPARE(player.ask("busy 1"), QString("noted"));
-  QVERIFY(!parse(player.ask("*object=car")).sites.contains("1"));
+  QCOMPARE(working_sites(player), sorted(sites.first(3)));
+  QCOMPARE(player.ask("busy " + oldest), QString("noted"));
+  QCOMPARE(working_sites(player), sorted(sites.last(3)));
   VERIFY_ANSWERS(player, oracle_);
-  QVERIFY(!plant.command({"services", "kill", "twenty@site3", "--yes"}).isEmpty());
+  QVERIFY(!plant.command({"services", "kill", "twenty@site" + sites[2], "--yes"}).isEmpty());
   VERIFY_ANSWERS(player, oracle_);
-  QCOMPARE(player.ask("ready 1"), QString("noted"));
-  QVERIFY(parse(player.ask("*object=car")).sites.contains("1"));
+  QCOMPARE(player.ask("ready " + oldest), QString("noted"));
+  QVERIFY(working_sites(player).contains(oldest));
   end(plant);
 }
 

@@ -5,6 +5,9 @@
 
 #include <QDir>
 #include <QFile>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <QRegularExpression>
 #include <QTest>
 
@@ -131,9 +134,17 @@ QString ExamplePlant::command(const QStringList& words) const {
   return QString::fromUtf8(cohort.readAllStandardOutput());
 }
 
+QStringList ExamplePlant::member_sites() const {
+  const auto view = QJsonDocument::fromJson(command({"--json", "members", "twenty"}).toUtf8());
+  const QJsonArray members = view["members"].toArray();
+  QStringList sites;
+  for (const auto& member : members) sites << QString::number(member.toObject()["site"].toInt());
+  return sites;
+}
+
 bool ExamplePlant::has_members(int count) const {
   for (int attempt = 0; attempt < 300; ++attempt) {
-    if (command({"--json", "members", "twenty"}).count("\"rank\"") == count) return true;
+    if (member_sites().size() == count) return true;
     QTest::qWait(100);
   }
   return false;

@@ -39,6 +39,8 @@ class ExamplePlant {
 
   /// What `cohort WORDS` prints; the empty text where it fails.
   QString command(const QStringList& words) const;
+  /// Returns the site numbers of the service's members, oldest member first.
+  QStringList member_sites() const;
   /// Waits until the service has so many members.
   bool has_members(int count) const;
   /// The checkers' objections to all histories of this plant, after its end; empty: none.
