@@ -30,6 +30,14 @@ target_link_libraries(cohort-console-bench PRIVATE cohort_console_bridge cohort_
 target_compile_definitions(cohort-console-bench PRIVATE DEMO_FILE="${PROJECT_SOURCE_DIR}/console/demo/three-sites.jsonl")
 cohort_use_precompiled(cohort-console-bench window_test)
 
+# Runs the example's plant with the fixture of tst_twenty_questions.
+add_executable(cohort-twenty-bench twenty_bench.cpp ../lab/examples/example_plant.cpp ../lab/examples/rate.cpp ../lab/examples/rate.h)
+target_include_directories(cohort-twenty-bench PRIVATE ${PROJECT_SOURCE_DIR}/tests ${PROJECT_BINARY_DIR}/include/examples)
+target_link_libraries(cohort-twenty-bench PRIVATE cohort_client_adapters cohort_tools Qt6::Test cohort_options)
+target_compile_definitions(cohort-twenty-bench PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
+  COHORT_PROGRAMS="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+add_dependencies(cohort-twenty-bench twenty-5 cohortd cohort cohort-remote-execution)
+
 find_library(COHORT_CPG_LIBRARY cpg)
 find_path(COHORT_CPG_INCLUDE corosync/cpg.h)
 if(COHORT_CPG_LIBRARY AND COHORT_CPG_INCLUDE)

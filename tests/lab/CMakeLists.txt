@@ -67,7 +67,7 @@ cohort_add_test(tst_embedded_site LABEL lab SOURCES tst_embedded_site.cpp
 
 # The examples, each step on a plant of its own.
 cohort_add_test(tst_twenty_questions LABEL examples ALONE SOURCES tst_twenty_questions.cpp
-  examples/example_plant.cpp examples/example_plant.h examples/rate.cpp examples/rate.h
+  examples/example_plant.cpp examples/example_plant.h
   DEPS base config task client client_adapters tools TIMEOUT 400)
 target_include_directories(tst_twenty_questions PRIVATE ${PROJECT_BINARY_DIR}/include/examples)
 target_compile_definitions(tst_twenty_questions PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}"

@@ -5,8 +5,6 @@
 #include <fstream>
 
 #include "lab/examples/example_plant.h"
-#include "lab/examples/rate.h"
-#include "platform/examples/twenty_questions/step_7_balance/protocol.h"
 #include "platform/examples/twenty_questions/step_7_balance/table.h"
 
 using cohort::test::ExamplePlant;
@@ -107,7 +105,6 @@ class TstTwentyQuestions : public QObject {
   void step5_queries_neverMixOldRowsWithNewOnes();
   void step6_allKilled_updateIsStillThere();
   void step7_busyMember_isSpared();
-  void rates_areAboveThePapers();
 
  private:
   void start(ExamplePlant& plant, int members);
@@ -274,26 +271,6 @@ void TstTwentyQuestions::step7_busyMember_isSpared() {
   QCOMPARE(player.ask("ready " + oldest), QString("noted"));
   QVERIFY(working_sites(player).contains(oldest));
   end(plant);
-}
-
-/// With four members and a client at each of their sites, and the multicasts of the paper: CBCAST
-/// for queries, GBCAST for updates.
-void TstTwentyQuestions::rates_areAboveThePapers() {
-  ExamplePlant plant("step_5_updates");
-  start(plant, 4);
-  cohort::test::Calls calls;
-  calls.group = twenty::kGroup;
-  calls.entry = twenty::kQueryEntry;
-  calls.question.set("query", "price>9000");
-  const double queries = cohort::test::calls_per_second(plant.file(), {1, 2, 3, 4}, calls);
-  calls.entry = twenty::kUpdateEntry;
-  calls.order = cohort::client::Order::kGlobal;
-  calls.question.set("change", "model=944:price=25000");
-  const double updates = cohort::test::calls_per_second(plant.file(), {1, 2, 3, 4}, calls);
-  qInfo("four members: %.0f queries or %.0f updates a second (the paper: 30 or 5)", queries,
-        updates);
-  QVERIFY(queries > 30);
-  QVERIFY(updates > 5);
 }
 
 QTEST_GUILESS_MAIN(TstTwentyQuestions)
