@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <signal.h>
 
+#include <algorithm>
 #include <fstream>
 #include <system_error>
 
@@ -139,6 +140,12 @@ task::Task<Result<RunningJob>> Bench::until_a_move_runs() {
     }
   }
   co_return never("no vehicle was under way");
+}
+
+task::Task<Result<bool>> Bench::is_order_open(std::int64_t order) {
+  const auto answer = co_await scheduling::ask<scheduling::Orders>(tools_.host.process());
+  if (!answer) co_return std::unexpected(answer.error());
+  co_return std::ranges::count(answer->orders, order, &scheduling::Orders::Row::order) > 0;
 }
 
 task::Task<Result<SiteId>> Bench::coordinator_at(std::string station) {

@@ -46,6 +46,8 @@ class Bench {
   task::Task<Result<RunningJob>> until_a_job_runs(std::string at = "");
   /// The first move that a vehicle remembers to have begun.
   task::Task<Result<RunningJob>> until_a_move_runs();
+  /// Returns whether scheduling still lists the order.
+  task::Task<Result<bool>> is_order_open(std::int64_t order);
   /// The site whose member coordinates the coat at that station.
   task::Task<Result<SiteId>> coordinator_at(std::string station);
   /// Until others have taken over what a member at that site coordinated.

@@ -73,19 +73,33 @@ task::Task<Result<void>> station_forgets(Bench* bench) {
   co_return Result<void>();
 }
 
+/// Returns the withdrawn move, and leaves its vehicle frozen. A move lasts less than a second, so
+/// it can end before the signal arrives. In that case the next move is used.
+task::Task<Result<RunningJob>> freeze_vehicle_and_withdraw_move(Bench* bench) {
+  while (true) {
+    const Result<RunningJob> move = co_await bench->until_a_move_runs();
+    if (!move) co_return move;
+    const pid_t vehicle = bench->runner().station_pid(move->station);
+    kill(vehicle, SIGSTOP);
+    std::vector<std::string> words{"transport", "withdraw", std::to_string(move->order),
+                                   "--force",   "--reason", "drill: it stands still"};
+    const Result<void> withdrawn = co_await bench->run_command(std::move(words));
+    if (withdrawn) co_return move;
+    const Result<bool> open = co_await bench->is_order_open(move->order);
+    kill(vehicle, SIGCONT);
+    if (!open || *open) co_return std::unexpected(withdrawn.error());
+  }
+}
+
 /// A vehicle stands still with its carriers: an operator ends its move by force, finds that the
 /// lots are where they were, and another vehicle brings them.
 task::Task<Result<void>> vehicle_is_lost(Bench* bench) {
   if (Result<void> released = co_await bench->observer.release_now("A", kLots); !released) {
     co_return released;
   }
-  const Result<RunningJob> move = co_await bench->until_a_move_runs();
+  const Result<RunningJob> move = co_await freeze_vehicle_and_withdraw_move(bench);
   if (!move) co_return std::unexpected(move.error());
-  const pid_t vehicle = bench->runner().station_pid(move->station);
-  kill(vehicle, SIGSTOP);
-  std::vector<std::string> end{"transport", "withdraw", std::to_string(move->order),
-                               "--force",   "--reason", "drill: it stands still"};
-  Result<void> done = co_await bench->run_command(std::move(end));
+  Result<void> done;
   for (const std::string& lot : move->lots) {
     if (!done) break;
     std::vector<std::string> words{"lots",       "resolve",  lot,
@@ -93,7 +107,7 @@ task::Task<Result<void>> vehicle_is_lost(Bench* bench) {
     done = co_await bench->run_command(std::move(words));
   }
   if (done) done = co_await bench->until_finished(kLots);
-  kill(vehicle, SIGCONT);
+  kill(bench->runner().station_pid(move->station), SIGCONT);
   co_return done;
 }
 

@@ -58,9 +58,10 @@ task::Task<Result<void>> carrier_comes(Bench* bench) {
 task::Task<Result<void>> carrier_is_announced(Bench* bench) {
   Result<void> done = co_await bench->observer.release_now("A", 1);
   if (done) done = co_await bench->disturbances.kill_service(services::processing::kGroup);
-  const SiteId oldest{1};
-  if (done) done = co_await bench->disturbances.kill_member(oldest, services::scheduling::kGroup);
-  co_return done;
+  if (!done) co_return done;
+  const auto oldest = co_await bench->observer.oldest_member(services::scheduling::kGroup);
+  if (!oldest) co_return std::unexpected(oldest.error());
+  co_return co_await bench->disturbances.kill_member(*oldest, services::scheduling::kGroup);
 }
 
 /// A wafer is scrap, the ones behind it are as they were: people decide what becomes of the lot.

@@ -17,6 +17,7 @@ function(cohort_guard_release version commit)
 endfunction()
 cohort_guard_release(0.1 27fe7dc)
 cohort_guard_release(0.2 0a4dde65)
+set_tests_properties(release_programs_0.1 PROPERTIES RUN_SERIAL ON)  # a recorded program has a 50 ms timeout
 
 add_subdirectory(scheduling)
 add_test(NAME release_scheduling_0.2 COMMAND ${here}/check_scheduling ${programs} ${here}/0a4dde65)

@@ -3,6 +3,7 @@
 // Method: a small plant of real processes, and the real window with clicks and keys. After each
 // step all lists are compared with `cohort --json` until both agree, and the commands are in the
 // trail.
+#include <QJsonArray>
 #include <QTest>
 
 #include "console/models/group_rows.h"
@@ -53,8 +54,8 @@ class TstConsoleActs : public QObject {
     hand().type(text("5"));
     hand().giveByKeys(text("for the trial"));
     QVERIFY(until([this] { return desk_->state().lots.size() == 5; }));
+    QVERIFY(waitUntilDone("release", text("product A"), text("for the trial")));
     agree();
-    QVERIFY(lab::isInTrail(desk_->plant, "release", text("product A"), text("for the trial")));
   }
 
   void lot_isHeld_hurried_andReleased() {
@@ -64,18 +65,18 @@ class TstConsoleActs : public QObject {
     hand().clickRow("Lots in the plant", lot);
     hand().click("Hold…");
     hand().giveByMouse(text("scratched"));
+    QVERIFY(waitUntilDone("hold", target, text("scratched")));
     agree();
-    QVERIFY(lab::isInTrail(desk_->plant, "hold", target, text("scratched")));
     hand().type(text("gl"));
     hand().click("Priority…");
     hand().giveByKeys(text("the customer waits"));
+    QVERIFY(waitUntilDone("expedite", target, text("the customer waits")));
     agree();
-    QVERIFY(lab::isInTrail(desk_->plant, "expedite", target, text("the customer waits")));
     hand().type(text("gl"));
     hand().click("Resume…");
     hand().giveByKeys(text("it can be used"));
+    QVERIFY(waitUntilDone("release-hold", target, text("it can be used")));
     agree();
-    QVERIFY(lab::isInTrail(desk_->plant, "release-hold", target, text("it can be used")));
     const Lot& now = desk_->state().lots.last();
     QCOMPARE(now.priority, text("hot"));
     QCOMPARE(now.holdReason, QString());
@@ -88,13 +89,13 @@ class TstConsoleActs : public QObject {
     hand().click("Stop…");
     hand().giveByMouse({});
     QVERIFY(until([this] { return desk_->members("processing") == 2; }));
+    QVERIFY(waitUntilDone("stop", text("site 2"), {}));
     agree();
-    QVERIFY(lab::isInTrail(desk_->plant, "stop", text("site 2"), {}));
     hand().click("Start…");
     hand().giveByKeys(text("looked at"));
     QVERIFY(until([this] { return desk_->isWhole(); }));
+    QVERIFY(waitUntilDone("start", text("site 2"), text("looked at")));
     agree();
-    QVERIFY(lab::isInTrail(desk_->plant, "start", text("site 2"), text("looked at")));
   }
 
   void host_isTakenOut_andBroughtBack() {
@@ -104,14 +105,14 @@ class TstConsoleActs : public QObject {
     hand().giveByKeys(text("new disk"));
     QVERIFY(until([this] { return stateOfGamma().startsWith(text("out, ")); }));
     QVERIFY2(stateOfGamma().contains(text("new disk")), qPrintable(stateOfGamma()));
+    QVERIFY(waitUntilDone("stop", text("site 3"), text("new disk")));
     agree();
-    QVERIFY(lab::isInTrail(desk_->plant, "stop", text("site 3"), text("new disk")));
     hand().type(text("gd"));
     hand().click("Bring back…");
     hand().giveByMouse({});
     QVERIFY(until([this] { return stateOfGamma() == text("in service"); }));
+    QVERIFY(waitUntilDone("start", text("site 3"), {}));
     agree();
-    QVERIFY(lab::isInTrail(desk_->plant, "start", text("site 3"), {}));
   }
 
   void killedService_isSeenToComeBack() {
@@ -132,8 +133,8 @@ class TstConsoleActs : public QObject {
     hand().clickRow("Incidents", incidentOf(desk_->window.snapshot().incidents, alarm)->id);
     hand().press(Qt::Key_A);
     QVERIFY(until([&] { return !findAlarm(desk_->state(), alarm)->acknowledgedBy.isEmpty(); }));
+    QVERIFY(waitUntilDone("acknowledge", text("alarm ") + alarm, {}));
     agree();
-    QVERIFY(lab::isInTrail(desk_->plant, "acknowledge", text("alarm ") + alarm, {}));
     desk_->plant.startHost(3);
     QVERIFY(until([this] { return desk_->isWhole(); }));
     agree();
@@ -142,10 +143,17 @@ class TstConsoleActs : public QObject {
   /// The console's own: its daemon runs, and knows that it may not serve.
   void hostThatIsCutOff_isSaidToBe_andBack() {
     if (!lab::ownNetwork().isEmpty()) QSKIP(qPrintable(lab::ownNetwork()));
+    const quint64 before = viewOf(desk_->state(), text("scheduling"));
     desk_->plant.cutOff(1);
     QVERIFY(until([this] { return desk_->window.snapshot().shell != ShellState::kLive; }));
+    QVERIFY(until([this] { return sitesInView() == 2; }));
     desk_->plant.heal();
-    QVERIFY(QTest::qWaitFor([this] { return desk_->isWhole(); }, kNewLifeMs));
+    // The views from before the cut are whole too, so wait for a newer one.
+    const auto recovered = [&] {
+      return desk_->window.snapshot().shell == ShellState::kLive &&
+             viewOf(desk_->state(), text("scheduling")) > before && desk_->isWhole();
+    };
+    QVERIFY(QTest::qWaitFor(recovered, kNewLifeMs));
     agree();
   }
 
@@ -169,6 +177,17 @@ class TstConsoleActs : public QObject {
 
  private:
   const ConsoleHand& hand() const { return desk_->hand; }
+
+  /// Waits until the audit trail shows the command as done. agree() cannot replace this: console
+  /// and plant also agree while the command is still pending.
+  bool waitUntilDone(const char* command, const QString& target, const QString& reason) const {
+    return until([&] { return lab::isInTrail(desk_->plant, command, target, reason); });
+  }
+
+  /// Returns the number of sites in the view, as site 2 sees it.
+  qsizetype sitesInView() const {
+    return desk_->plant.ask("--site 2 sites").value(0).value(text("members")).toArray().size();
+  }
 
   void agree() {
     QStringList shown;

@@ -97,7 +97,8 @@ void fsync_error(Plant& plant) {
     tracer = std::move(*child);
     return {};
   });
-  plant.pause(milliseconds(500));
+  plant.until("strace has attached (see strace.stderr)",
+              [&] { return text_of(plant.file("strace.stderr")).contains("attached"); });
   plant.require(!tracer || tracer->running(), "strace did not stay; see strace.stderr");
   plant.kill_site(5);
   plant.until_view({1, 2, 3}, 3);
