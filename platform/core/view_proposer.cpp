@@ -72,7 +72,7 @@ void ViewProposer::start(BallotPlan plan) {
   sender_.send(context_.self.site, wedge);
 }
 
-void ViewProposer::give_up(const std::string& reason) {
+void ViewProposer::abandon(const std::string& reason) {
   // A ballot that fails again for the same reason is not news.
   if (failure_ != reason) {
     context_.trace("event=ballot.abandoned site=" + to_string(context_.self) + " reason=\"" +
@@ -80,6 +80,11 @@ void ViewProposer::give_up(const std::string& reason) {
   }
   failure_ = reason;
   stage_ = Stage::kIdle;
+}
+
+/// Abandons the ballot, discards the accusations and delays the next ballot.
+void ViewProposer::give_up(const std::string& reason) {
+  abandon(reason);
   accusations_.begin_anew();
   if (COHORT_MUTANT("hidden_random")) {
     static std::uint64_t calls = 0;
@@ -159,6 +164,10 @@ void ViewProposer::drop_suspected() {
   if (plan_.voters.size() == before) return;
   if (plan_.survivors.empty()) return stop_or_wait_for_heirs();
   COHORT_PROBE("view.voter_lost_in_ballot");
+  if (stage_ == Stage::kWedging && excludes_a_member_needlessly()) {
+    COHORT_PROBE("view.replanned");
+    return abandon("lost a voter, so its accuser can stay");
+  }
   if (!has_quorum()) {
     COHORT_PROBE("view.quorum_lost_in_ballot");
     return give_up("lost its quorum");
@@ -166,6 +175,14 @@ void ViewProposer::drop_suspected() {
   if (!fetches_from_a_lost_voter() || COHORT_MUTANT("waits_for_a_lost_holder")) return;
   COHORT_PROBE("view.holder_lost_in_ballot");
   give_up("lost a site that holds messages of its cut");
+}
+
+/// A member that reports an older member's failure before this site notices it looks like the
+/// younger end of a broken link. Once the older member is suspected here, the reporter can stay.
+bool ViewProposer::excludes_a_member_needlessly() const {
+  return std::ranges::any_of(next_.plan().survivors, [this](SiteId site) {
+    return std::ranges::count(plan_.survivors, site) == 0;
+  });
 }
 
 /// Such messages may be gone with that site. The next ballot forms a cut without them.

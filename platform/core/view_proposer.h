@@ -73,9 +73,11 @@ class ViewProposer {
   bool is_current(std::uint64_t view, const wire::Ballot& ballot) const;
   bool is_of_voter(SiteLife from, const wire::WedgeAnswer& answer) const;
   bool has_quorum() const;
+  void abandon(const std::string& reason);
   void give_up(const std::string& reason);
   void stop_or_wait_for_heirs();
   void drop_suspected();
+  bool excludes_a_member_needlessly() const;
   bool fetches_from_a_lost_voter() const;
   void name_longer_lease();
   MonotonicTime settled_before() const;

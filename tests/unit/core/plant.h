@@ -113,22 +113,31 @@ class Plant {
   /// The process exits: the others' links close and its host refuses new ones.
   /// The first to notice does so at once, each other one `apart` later than the one before.
   void kill(std::uint16_t number, Duration apart = {}) {
+    kill_unnoticed(number);
+    Duration after{};
+    for (auto& [other, peer] : sites_) {
+      if (!peer.running) continue;
+      notice_exit(other.value, number, after);
+      after += apart;
+    }
+  }
+  /// Ends the process without telling any site; see notice_exit().
+  void kill_unnoticed(std::uint16_t number) {
     Site& site = sites_[SiteId{number}];
     site.running = false;
     site.core.reset();
     site.clients.clear();
-    Duration after{};
-    for (auto& [other, peer] : sites_) {
-      if (!peer.running) continue;
-      for (Channel channel : {Channel::kControl, Channel::kData, Channel::kTransfer}) {
-        const LinkDown down{SiteId{number}, channel, true};
-        if (after == Duration{}) {
-          give(other, down);
-        } else {
-          flights_.push_back({now_ + after, other, peer.life, down});
-        }
+  }
+  /// Tells `observer`, after the delay, that the process of `victim` has exited.
+  void notice_exit(std::uint16_t observer, std::uint16_t victim, Duration delay = {}) {
+    const SiteId id{observer};
+    for (Channel channel : {Channel::kControl, Channel::kData, Channel::kTransfer}) {
+      const LinkDown down{SiteId{victim}, channel, true};
+      if (delay == Duration{}) {
+        give(id, down);
+      } else {
+        flights_.push_back({now_ + delay, id, sites_[id].life, down});
       }
-      after += apart;
     }
   }
 
