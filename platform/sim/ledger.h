@@ -40,6 +40,8 @@ class Ledger {
   /// The number of updates of this copy, and a digest of them in order.
   std::uint64_t applied() const { return applied_; }
   std::uint64_t digest() const { return digest_; }
+  /// Counts the requests whose results this copy has not applied yet.
+  std::size_t pending_requests() const { return cohort_.pending(); }
   tools::ReplicatedData& data() { return data_; }
 
  private:

@@ -99,11 +99,13 @@ class LoadClient {
   void write_status() {
     const client::Process& process = host_.process();
     const client::GroupView* view = joined_ ? process.view_of(ledger_.group()) : nullptr;
+    // A request outlives its caller, and still changes the state when another member takes it over.
+    const std::size_t under_way = under_way_ + ledger_.pending_requests();
     fmt::print(
         "process={} view={} sites={} members={} serving={} joined={} rate={} under_way={} done={} "
         "failed={} noise={} applied={} digest={:x} wall={}\n",
         to_string(process.id()), process.sites().number, process.sites().members.size(),
-        view ? view->members.size() : 0, int{process.serving()}, int{joined_}, rate_, under_way_,
+        view ? view->members.size() : 0, int{process.serving()}, int{joined_}, rate_, under_way,
         done_, failed_, noise_, ledger_.applied(), ledger_.digest(),
         client::Loop::wall_now().ns / 1'000'000'000);
     std::fflush(stdout);

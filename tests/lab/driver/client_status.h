@@ -15,7 +15,7 @@ struct ClientStatus {
   bool serving = false;
   bool joined = false;
   std::uint64_t rate = 0;       ///< operations a second that it begins
-  std::uint64_t under_way = 0;  ///< operations that have not ended
+  std::uint64_t under_way = 0;  ///< its unfinished operations, plus the group's pending requests
   std::uint64_t done = 0;
   std::uint64_t failed = 0;
   std::uint64_t noise = 0;    ///< plain multicasts delivered
