@@ -35,8 +35,9 @@ Duration ClientPort::next_arrival(Duration& last, std::uint64_t number, std::uin
 
 void ClientPort::send(Bytes record) {
   if (!open_) return;
-  if (auto request = wire::decode_client_request(record)) {
-    tap_.request(*request, world_.queue().now());
+  if (!world_.options().long_run) {
+    const auto request = wire::decode_client_request(record);
+    if (request) tap_.request(*request, world_.queue().now());
   }
   const Duration arrival = next_arrival(to_daemon_, ++sent_, 0);
   world_.queue().at(arrival, [self = shared_from_this(), record = std::move(record)] {
@@ -81,13 +82,17 @@ void ClientPort::from_daemon(Bytes record) {
 }
 
 void ClientPort::hand_up(Bytes record) {
+  if (!world_.options().long_run) add_to_history(record);
+  if (on_record) on_record(record);
+}
+
+void ClientPort::add_to_history(ByteView record) {
   world_.digest().add(record);
   auto event = wire::decode_client_event(record);
   COHORT_ASSERT(event.has_value(), "the daemon sends only records that decode");
   auto whole = assembler_.add(std::move(*event), record.size());
   COHORT_ASSERT(whole.has_value(), "the parts of a delivery come one after another");
   if (*whole) tap_.event((*whole)->event, world_.queue().now());
-  if (on_record) on_record(record);
 }
 
 void ClientPort::misbehave(const Action& action) {

@@ -63,6 +63,7 @@ class ClientPort final : public wire::ClientLink, public std::enable_shared_from
   Duration next_arrival(Duration& last, std::uint64_t number, std::uint64_t direction);
   void report_end();
   void hand_up(Bytes record);
+  void add_to_history(ByteView record);
   void session_over();
 
   World& world_;

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "platform/base/ids.h"
+#include "platform/base/levels.h"
 #include "platform/base/time.h"
 #include "platform/core/flow_limits.h"
 
@@ -82,6 +83,10 @@ struct Options {
   NetworkOptions network;
   bool buggify = false;  ///< takes slow and rare paths on purpose (base/instrument.h)
   FaultOptions faults;
+  std::uint32_t old_level = kFirstLevel;  ///< with `first_release`: the level before the upgrade
+  /// The run lasts minutes and is judged above the platform. It skips the bookkeeping whose cost
+  /// grows with the length of a run: histories, the durable watch and redundant turns.
+  bool long_run = false;
 };
 
 inline bool is_witness(const Options& options, SiteId site) {

@@ -75,7 +75,7 @@ bool installs(const core::Effects& effects) {
 Site::Site(World& world, SiteId id)
     : world_(world),
       id_(id),
-      newest_level_(world.options().first_release ? kFirstLevel : kNewestLevel) {}
+      newest_level_(world.options().first_release ? world.options().old_level : kNewestLevel) {}
 
 MonotonicTime Site::local_now() const {
   return clock_.local(world_.queue().now());

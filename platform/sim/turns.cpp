@@ -24,8 +24,12 @@ void Turns::drive_link() {
 }
 
 void Turns::plan(Duration at) {
-  world_.queue().at(at, [weak = weak_from_this()] {
-    if (const auto self = weak.lock()) self->take();
+  if (world_.options().long_run && !planned_.insert(at).second) return;
+  world_.queue().at(at, [weak = weak_from_this(), at] {
+    const auto self = weak.lock();
+    if (!self) return;
+    self->planned_.erase(at);
+    self->take();
   });
 }
 

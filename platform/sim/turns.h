@@ -4,6 +4,7 @@
 
 #include <functional>
 #include <memory>
+#include <set>
 
 #include "platform/sim/client_port.h"
 #include "platform/sim/world.h"
@@ -33,6 +34,7 @@ class Turns final : public std::enable_shared_from_this<Turns> {
   World& world_;
   std::shared_ptr<ClientPort> port_;
   task::Scheduler& scheduler_;
+  std::set<Duration> planned_;  ///< times of the scheduled turns, in long runs only
 };
 
 }  // namespace cohort::sim

@@ -63,6 +63,7 @@ void World::on_trigger_fired(SiteId) {
 }
 
 void World::on_durable(const wire::MessageId& id) {
+  if (options_.long_run) return;
   // A site that an operator has declared lost works on: what it stores is given up (guarantee D2).
   if (view_forced_ && std::ranges::count(lease_watch_.members(), id.origin) == 0) return;
   std::vector<SiteId> view;
