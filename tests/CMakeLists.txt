@@ -26,6 +26,6 @@ foreach(folder secs hsms gem deploy dispatch simulation services gateways statio
         sensor_codec sensors cli)
   add_subdirectory(unit/${folder})
 endforeach()
-foreach(folder soak console sim scenarios tidy lab drills deploy fuzz bench peers package release guides setup lint usability)
+foreach(folder soak console sim plant_sim scenarios tidy lab drills deploy fuzz bench peers package release guides setup lint usability)
   add_subdirectory(${folder})
 endforeach()

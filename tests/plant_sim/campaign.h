@@ -1,0 +1,22 @@
+/// Runs scenarios in child processes, so that a member that aborts fails only its own run.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+
+#include "tests/plant_sim/run.h"
+
+namespace cohort::plant_sim {
+
+/// Like run_scenario(), but reports a crash or an endless loop as the checker `abort`.
+RunResult run_isolated(const Scenario& scenario, const RunOptions& options);
+
+/// Runs the seeds `first` to `last`, `jobs` at a time, and reports them in order. Stops early if
+/// `on_result` returns false. Every 25th seed runs twice, for the checker `determinism`.
+void run_seeds(std::uint64_t first, std::uint64_t last, unsigned jobs, const RunOptions& options,
+               const std::function<bool(std::uint64_t seed, const RunResult&)>& on_result);
+
+/// Removes events, features and hosts for as long as `fails` remains true.
+Scenario shrink(Scenario scenario, const std::function<bool(const Scenario&)>& fails);
+
+}  // namespace cohort::plant_sim

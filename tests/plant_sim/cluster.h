@@ -1,0 +1,113 @@
+/// The hosts of a simulated plant and the processes on them. The class plays the operating system
+/// and systemd; the real remote execution starts and restarts the real services.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "platform/client/process.h"
+#include "platform/sim/turns.h"
+#include "services/member/service_member.h"
+#include "services/remote_execution/program_runner.h"
+#include "services/scheduling/state.h"
+#include "tests/plant_sim/floor.h"
+#include "tests/plant_sim/host_files.h"
+#include "tests/plant_sim/models.h"
+
+namespace cohort::services::gateways {
+class MesGateway;
+}
+
+namespace cohort::plant_sim {
+
+namespace scheduling = services::scheduling;
+
+/// The program from which people send commands. Each host runs one.
+inline constexpr const char* kTerminal = "terminal";
+inline constexpr const char* kMesToken = "token";
+
+/// A process on a host. Destroying it is like SIGKILL.
+struct Program {
+  Program(sim::World& world, SiteId its_site, std::string its_name, std::uint64_t its_pid);
+  ~Program();
+
+  /// Keeps an object alive until the process ends.
+  template <typename T>
+  T& keep(std::shared_ptr<T> part) {
+    parts.push_back(part);
+    return *part;
+  }
+  bool is_responsive() const { return is_ready && port->open() && !port->hung(); }
+
+  SiteId site;
+  std::string name;
+  std::uint64_t pid;
+  std::shared_ptr<sim::ClientPort> port;
+  task::Scheduler scheduler;
+  std::shared_ptr<sim::Turns> turns;
+  std::unique_ptr<client::Process> process;
+  std::vector<std::shared_ptr<void>> parts;
+  bool is_ready = false;
+  bool must_exit = false;
+  const scheduling::SchedulingState* state = nullptr;  ///< scheduling only
+  services::gateways::MesGateway* gateway = nullptr;   ///< the MES gateway only
+};
+
+class Cluster {
+ public:
+  Cluster(Context& context, Floor& floor, PlantFile file);
+
+  /// Reaps the processes that have ended and starts those that systemd would.
+  void poll();
+  /// Requires: not called from a task of that process or of its children.
+  void kill(std::uint64_t pid);
+  /// Calls nest: a host runs once every power_off() has had its power_on().
+  void power_off(SiteId site);
+  void power_on(SiteId site);
+
+  /// Returns the hosts that run services, which excludes the witness.
+  const std::vector<SiteId>& hosts() const { return hosts_; }
+  const std::vector<std::string>& services() const { return services_; }
+  HostFiles& files(SiteId site) { return files_[site]; }
+  /// Returns the responsive processes of that name, oldest first.
+  std::vector<Program*> find(std::string_view name) const;
+  /// Returns null if the process has ended.
+  Program* find(std::uint64_t pid) const;
+  /// Returns true if every service has a responsive member on every host.
+  bool is_complete() const;
+
+  /// Returns the most advanced state among the serving members of scheduling, or null.
+  const scheduling::SchedulingState* live_state() const;
+  /// Returns live_state(), or else the last one that existed.
+  const scheduling::SchedulingState& state() const;
+  const dispatch::Book& book() const { return state().book().book(); }
+
+ private:
+  class Runner;
+
+  std::uint64_t launch(SiteId site, const std::string& name);
+  void start_service(Program& program);
+  void start_remote_execution(Program& program);
+  void start_scheduling(Program& program);
+  void start_station_service(Program& program);
+  void start_mes_gateway(Program& program);
+  services::MemberOptions member_options(const Program& program);
+  stations::Equipment& connect(Program& program, const std::string& station);
+
+  Context& context_;
+  Floor& floor_;
+  PlantFile file_;
+  std::vector<SiteId> hosts_;
+  std::vector<std::string> services_;
+  std::map<SiteId, HostFiles> files_;
+  std::map<SiteId, int> power_cuts_;
+  std::map<SiteId, std::vector<services::remote_execution::Ended>> ended_;
+  scheduling::SchedulingState last_state_;
+  std::uint64_t last_pid_ = 0;
+  std::map<std::uint64_t, std::unique_ptr<Program>> programs_;  ///< by pid
+};
+
+}  // namespace cohort::plant_sim

@@ -1,0 +1,190 @@
+#include "tests/plant_sim/command_judge.h"
+
+#include "services/scheduling/api.h"
+
+namespace cohort::plant_sim {
+
+namespace {
+
+/// A member may lag behind the one that answered, but not over this many checks.
+constexpr int kMaxFailedChecks = 3;
+/// How long a command without an answer may still take effect.
+constexpr Duration kUncertainTime = seconds(60);
+
+/// Adds to subjects_of() the parts that a model edit removes or rebuilds.
+std::vector<std::string> affected_subjects(const dispatch::Command& command,
+                                           const dispatch::Book& book) {
+  std::vector<std::string> subjects = subjects_of(command);
+  const auto* const edit = std::get_if<dispatch::ChangeModel>(&command);
+  if (edit == nullptr) return subjects;
+  for (const stations::Station& station : book.model.stations) {
+    if (contains(edit->model.stations, station)) continue;
+    subjects.insert(subjects.end(), {"station " + station.name, "vehicle " + station.name});
+  }
+  for (const stations::Recipe& recipe : book.model.recipes) {
+    if (std::ranges::count(edit->model.recipes, recipe.name, &stations::Recipe::name) > 0) continue;
+    subjects.push_back("recipe " + recipe.name);
+  }
+  if (edit->model.stations != book.model.stations || edit->model.resists != book.model.resists) {
+    for (const auto& [name, bottle] : book.bottles) subjects.push_back("bottle " + name);
+  }
+  return subjects;
+}
+
+/// Returns true if the error says that the command had no effect.
+bool is_refusal(const Error& error) {
+  return error.code == Errc::kRefused || error.code == Errc::kNotServing ||
+         error.code == Errc::kUnknownGroup || error.code == Errc::kInvalidArgument;
+}
+
+}  // namespace
+
+std::string format_command(const dispatch::Command& command) {
+  if (std::holds_alternative<dispatch::ChangeModel>(command))
+    return dispatch::ChangeModel::kCommand;
+  return services::scheduling::message_of(command).to_json();
+}
+
+bool CommandJudge::is_pending(const std::string& subject) const {
+  return std::ranges::any_of(
+      pending_, [&](const auto& entry) { return contains(entry.second.subjects, subject); });
+}
+
+bool CommandJudge::conflicts(const dispatch::Command& command, const dispatch::Book& book) const {
+  return std::ranges::any_of(affected_subjects(command, book),
+                             [this](const std::string& subject) { return is_pending(subject); });
+}
+
+std::uint64_t CommandJudge::on_command(const dispatch::Command& command,
+                                       const dispatch::Book& book) {
+  end_holds(command, book);
+  Pending pending{command, book, affected_subjects(command, book)};
+  for (const std::string& subject : pending.subjects) {
+    if (uncertain_until_[subject] > context_.now()) pending.is_certain = false;
+  }
+  pending_.emplace(++last_id_, std::move(pending));
+  return last_id_;
+}
+
+void CommandJudge::end_holds(const dispatch::Command& command, const dispatch::Book& book) {
+  const auto* const release = std::get_if<dispatch::ReleaseHold>(&command);
+  const auto* const reroute = std::get_if<dispatch::ChangeRoute>(&command);
+  const dispatch::Lot* const lot = book.lot(release ? release->lot : reroute ? reroute->lot : "");
+  if (lot == nullptr) return;
+  for (Hold& hold : holds_) {
+    const auto is_released = [&](const dispatch::Hold& shown) {
+      return (release->hold == 0 || release->hold == shown.number) &&
+             shown.reason.contains(hold.reason) && shown.at_step == hold.at_step;
+    };
+    // A future hold names a step of the old route.
+    if (release ? std::ranges::none_of(lot->holds, is_released) : hold.at_step == 0) continue;
+    for (const std::string& wafer : wafer_names(book, *lot)) hold.wafers.erase(wafer);
+  }
+}
+
+void CommandJudge::on_answer(std::uint64_t id, const Result<wire::Message>& answer) {
+  const auto node = pending_.extract(id);
+  if (node.empty()) return;
+  const Pending& pending = node.mapped();
+  context_.trace("command {}: {}", id, answer ? "confirmed" : answer.error().text);
+  if (!answer && is_refusal(answer.error())) return check_refusal(pending, answer.error());
+  promises_.remove_if(
+      [&](const auto& entry) { return contains(pending.subjects, entry.first.subject); });
+  if (answer && pending.is_certain) return confirm(pending, *answer);
+  if (answer) return;
+  for (const auto& subject : pending.subjects) {
+    uncertain_until_[subject] = context_.now() + kUncertainTime;
+  }
+}
+
+void CommandJudge::check_refusal(const Pending& pending, const Error& error) {
+  const auto* const reticle = std::get_if<dispatch::DecideReticle>(&pending.command);
+  const auto* const bottle = std::get_if<dispatch::PlaceBottle>(&pending.command);
+  const bool takes_out = (reticle && !reticle->is_fit) || (bottle && bottle->station.empty());
+  if (takes_out && error.text.contains("in use")) {
+    context_.fail("start", "a bad material cannot be taken out: {}", error.text);
+  }
+}
+
+void CommandJudge::confirm(const Pending& pending, const wire::Message& answer) {
+  Confirmation confirmation{format_command(pending.command), context_.now(), {}};
+  for (const wire::Message& order : answer.list("may_start")) {
+    confirmation.may_start.insert(static_cast<std::uint64_t>(order.integer("order")));
+  }
+  for (Promise& promise : promises_of(pending.command, pending.before, answer, context_.now())) {
+    promises_.emplace_back(std::move(promise), confirmation);
+  }
+  const auto* const hold = std::get_if<dispatch::HoldLot>(&pending.command);
+  if (hold == nullptr || !pending.before.active.contains(hold->lot)) return;
+  const auto wafers = wafer_names(pending.before, pending.before.active.at(hold->lot));
+  holds_.push_back({confirmation, hold->reason, hold->at_step, {wafers.begin(), wafers.end()}});
+}
+
+void CommandJudge::check_start(const Confirmation& confirmation, const PhysicalJob& job) {
+  const bool is_retry = job.previously_sent_at > confirmation.at;
+  if (confirmation.may_start.contains(job.order) && !is_retry) return;
+  context_.fail("start", "{} starts job {} after {} was confirmed at {} ms", job.job.station,
+                job.job.key, confirmation.command, to_millis(confirmation.at));
+}
+
+void CommandJudge::on_start(const PhysicalJob& job) {
+  for (const auto& [promise, confirmation] : promises_) {
+    if (promise.forbids && promise.forbids(job) && !is_pending(promise.subject)) {
+      check_start(confirmation, job);
+    }
+  }
+  for (const Hold& hold : holds_) {
+    for (const Carrier& carrier : job.carriers) {
+      const bool is_held = std::ranges::any_of(
+          carrier.wafers, [&](const std::string& wafer) { return hold.wafers.contains(wafer); });
+      if (is_held && job.job.step >= hold.at_step) check_start(hold.confirmation, job);
+    }
+  }
+}
+
+void CommandJudge::check(const dispatch::Book& book) {
+  for (auto& [promise, confirmation] : promises_) {
+    if (!promise.is_kept || is_pending(promise.subject) || promise.is_kept(book)) {
+      confirmation.failed_checks = 0;
+    } else if (++confirmation.failed_checks == kMaxFailedChecks) {
+      context_.fail("confirmed", "{} was confirmed at {} ms, but is not in effect",
+                    confirmation.command, to_millis(confirmation.at));
+    }
+  }
+  check_holds(book);
+}
+
+void CommandJudge::check_holds(const dispatch::Book& book) {
+  holds_.remove_if([](const Hold& hold) { return hold.wafers.empty(); });
+  if (holds_.empty()) return;
+  std::map<std::string, const dispatch::Lot*> lots;  // by wafer
+  for (const dispatch::LotTable* const table : {&book.active, &book.past}) {
+    for (const auto& [id, lot] : *table) {
+      if (is_over(lot.state) && lot.state != dispatch::LotState::kFinished) continue;
+      for (const std::string& wafer : wafer_names(book, lot)) lots[wafer] = &lot;
+    }
+  }
+  for (Hold& hold : holds_) {
+    const auto lost = std::ranges::find_if(hold.wafers, [&](const std::string& wafer) {
+      if (!lots.contains(wafer)) return false;
+      return is_over(lots[wafer]->state) ||
+             std::ranges::none_of(lots[wafer]->holds, [&](const dispatch::Hold& shown) {
+               return shown.reason.contains(hold.reason) && shown.at_step == hold.at_step;
+             });
+    });
+    if (lost == hold.wafers.end()) {
+      hold.confirmation.failed_checks = 0;
+    } else if (++hold.confirmation.failed_checks == kMaxFailedChecks) {
+      context_.fail("hold", "wafer {} is {} in lot {}, although {} was never released", *lost,
+                    to_string(lots[*lost]->state), lots[*lost]->id, hold.confirmation.command);
+    }
+  }
+}
+
+void CommandJudge::on_data_loss() {
+  promises_.clear();
+  holds_.clear();
+  for (auto& [id, pending] : pending_) pending.is_certain = false;
+}
+
+}  // namespace cohort::plant_sim

@@ -1,0 +1,74 @@
+/// Holds the plant to its answers. Implements the checkers `confirmed`, `hold` and `start`
+/// (docs/plant-simulator.md).
+///
+/// At most one command per subject is under way, so the judge knows their order without asking the
+/// plant. After a command with an unknown outcome, it expects nothing of that subject for a while.
+#pragma once
+
+#include <list>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "tests/plant_sim/promises.h"
+
+namespace cohort::plant_sim {
+
+class CommandJudge {
+ public:
+  explicit CommandJudge(Context& context) : context_(context) {}
+
+  /// Returns true if a command about one of the same subjects is under way.
+  bool conflicts(const dispatch::Command& command, const dispatch::Book& book) const;
+  /// Notes a command before it is sent, and returns an id for on_answer().
+  std::uint64_t on_command(const dispatch::Command& command, const dispatch::Book& book);
+  /// Notes the outcome. Only the first call for an id counts.
+  void on_answer(std::uint64_t id, const Result<wire::Message>& answer);
+  bool is_idle() const { return pending_.empty(); }
+
+  void on_start(const PhysicalJob& job);
+  /// Checks all promises. Requires: the book has advanced since the last call.
+  void check(const dispatch::Book& book);
+  /// Forgets all promises, after a restore or an operator's override.
+  void on_data_loss();
+
+ private:
+  struct Pending {
+    dispatch::Command command;
+    dispatch::Book before;
+    std::vector<std::string> subjects;
+    bool is_certain = true;  ///< no earlier command about its subjects can still take effect
+  };
+  struct Confirmation {
+    std::string command;
+    Duration at{0};
+    std::set<std::uint64_t> may_start;  ///< the orders whose start the answer announced
+    int failed_checks = 0;
+  };
+  struct Hold {
+    Confirmation confirmation;
+    std::string reason;
+    std::uint16_t at_step = 0;
+    std::set<std::string> wafers;
+  };
+
+  bool is_pending(const std::string& subject) const;
+  void end_holds(const dispatch::Command& command, const dispatch::Book& book);
+  void confirm(const Pending& pending, const wire::Message& answer);
+  void check_refusal(const Pending& pending, const Error& error);
+  void check_start(const Confirmation& confirmation, const PhysicalJob& job);
+  void check_holds(const dispatch::Book& book);
+
+  Context& context_;
+  std::uint64_t last_id_ = 0;
+  std::map<std::uint64_t, Pending> pending_;
+  std::map<std::string, Duration> uncertain_until_;  ///< by subject
+  std::list<std::pair<Promise, Confirmation>> promises_;
+  std::list<Hold> holds_;
+};
+
+/// Formats a command for the trace.
+std::string format_command(const dispatch::Command& command);
+
+}  // namespace cohort::plant_sim

@@ -1,0 +1,250 @@
+#include "tests/plant_sim/commands.h"
+
+#include <limits>
+
+#include "services/dispatch/limits.h"
+#include "tests/plant_sim/models.h"
+
+namespace cohort::plant_sim {
+
+namespace {
+
+using dispatch::Lot;
+
+/// Calls `visit` with a default value of each command that has a name.
+void for_each_command(const auto& visit) {
+  const auto visit_named = [&]<typename Command>(Command command) {
+    if constexpr (requires { Command::kCommand; }) visit(std::move(command));
+  };
+  [&]<typename... Commands>(std::type_identity<std::variant<Commands...>>) {
+    (visit_named(Commands()), ...);
+  }(std::type_identity<dispatch::Command>());
+}
+
+class CommandGenerator {
+ public:
+  CommandGenerator(const dispatch::Book& book, Random random) : book_(book), random_(random) {}
+
+  const std::string& edit() const { return edit_; }
+
+  void fill(dispatch::ReleaseLots& command) {
+    command.product = name_in(book_.model.products);
+    command.priority = random_.chance(0.2) ? word<dispatch::Priority>() : command.priority;
+    if (random_.chance(0.4)) {
+      command.lot = new_lot_name();
+    } else {
+      command.count = rarely() ? random_.pick({0U, 1001U}) : random_.between<std::uint32_t>(1, 3);
+    }
+  }
+  void fill(dispatch::ReleasePlan& command) {
+    // Lots of a sparse plan would be days apart.
+    if (rarely() || book_.model.weekly_lots() < 200) command.plan = "month";
+    command.lots_most = random_.between<std::uint32_t>(1, 2);
+  }
+  void fill(dispatch::HoldLot& command) {
+    const Lot& target = lot([](const Lot&) { return true; });
+    command = {target.id, reason()};
+    if (random_.chance(0.4)) command.at_step = target.step + random_.between<std::uint16_t>(0, 3);
+  }
+  void fill(dispatch::ReleaseHold& command) {
+    const Lot& target = lot([](const Lot& each) { return !each.holds.empty(); });
+    command.lot = target.id;
+    if (!target.holds.empty() && random_.chance(0.7))
+      command.hold = random_.pick(target.holds).number;
+  }
+  void fill(dispatch::CancelLot& command) {
+    command = {resting_lot().id, reason()};
+    if (!book_.plan.empty() && random_.chance(0.3)) command.lot = random_.pick(book_.plan).lot;
+  }
+  /// The sender fills in what really happened.
+  void fill(dispatch::ResolveLot& command) {
+    command = {lot([](const Lot& each) { return each.question.order != 0; }).id, false, reason()};
+  }
+  void fill(dispatch::SplitLot& command) {
+    choose_wafers(command);
+    if (random_.chance(0.5)) command.child = new_lot_name();
+  }
+  void fill(dispatch::ScrapWafers& command) { choose_wafers(command); }
+  void fill(dispatch::MergeLot& command) {
+    const auto fit = [](const Lot& a, const Lot& b) {
+      return a.id != b.id && a.product == b.product && a.step == b.step && a.area == b.area &&
+             a.order + b.order == 0 &&
+             a.wafers.size() + b.wafers.size() <= dispatch::limits::kWafersPerLot;
+    };
+    const Lot& from = lot([&](const Lot& each) {
+      return std::ranges::any_of(book_.active.all(),
+                                 [&](const auto& other) { return fit(each, other.second); });
+    });
+    command = {from.id, lot([&](const Lot& each) { return fit(from, each); }).id, reason()};
+  }
+  void fill(dispatch::ReworkLot& command) {
+    const Lot& target = lot([](const Lot& each) { return each.order == 0 && each.step > 1; });
+    command = {target.id, random_.between<std::uint16_t>(rarely() ? 0 : 1, target.step), reason()};
+  }
+  void fill(dispatch::ExpediteLot& command) {
+    command.lot = resting_lot().id;
+    if (random_.chance(0.7)) command.priority = word<dispatch::Priority>();
+    command.due_in_ms = time_span();
+  }
+  void fill(dispatch::ChangeRoute& command) {
+    command = {lot([](const Lot& each) { return each.order == 0 && each.route != 0; }).id,
+               random_.between<std::uint16_t>(0, 4), reason()};
+  }
+  void fill(dispatch::SetPolicy& command) {
+    command.policy = rarely() ? "" : to_string(word<dispatch::Policy>());
+  }
+  void fill(dispatch::ChangeModel& command) {
+    command.model = book_.model;
+    edit_ = edit_model(command.model, random_);
+    if (command.model == book_.model) edit_.clear();
+  }
+  void fill(dispatch::SetStation& command) {
+    command = {name_in(book_.model.stations), word<dispatch::EquipmentState>(), reason()};
+    if (const auto* const order = pending_order()) command.station = order->station;
+    for (const dispatch::BookStation& station : book_.stations) {
+      if (!station.decided || !random_.chance(0.4)) continue;
+      command = {station.name, dispatch::EquipmentState::kStandby, reason()};
+    }
+  }
+  void fill(dispatch::DecideReticle& command) {
+    command = {name_in(book_.reticles), random_.chance(0.5), reason()};
+  }
+  void fill(dispatch::AddBottle& command) {
+    command = {new_name("B"), name_in(book_.model.resists),
+               random_.pick<std::int64_t>({0, 1, 60'000, 500'000, 1'000'000'000'000}), time_span()};
+  }
+  void fill(dispatch::PlaceBottle& command) {
+    if (!book_.bottles.empty()) command.bottle = random_.pick(book_.bottles).first;
+    if (random_.chance(0.7)) command.station = book_.stations[random_.index(3)].name;
+  }
+  void fill(dispatch::WithdrawMove& command) {
+    command = {0, random_.chance(0.4), reason()};
+    for (const auto& [id, order] : book_.orders) {
+      const bool is_move = order.kind == dispatch::OrderKind::kMove;
+      if (command.order == 0 || (is_move && random_.chance(0.7))) command.order = id;
+    }
+  }
+  void fill(dispatch::SetVehicleLevel& command) {
+    std::vector<stations::Station> vehicles = book_.model.stations;
+    std::erase_if(vehicles, [&](const stations::Station& station) {
+      return !moves_carriers(book_.model.family_of(station).kind) && !rarely();
+    });
+    command.vehicle = name_in(vehicles);
+    command.level = random_.chance(0.5) ? "utilized" : to_string(word<dispatch::VehicleLevel>());
+  }
+  void fill(dispatch::SetRecipe& command) {
+    command = {name_in(book_.model.recipes), word<dispatch::RecipeState>(), reason()};
+    if (const auto* const order = pending_order()) command.recipe = order->recipe;
+    if (book_.recipes.empty() || random_.chance(0.4)) return;
+    command = {random_.pick(book_.recipes).first, dispatch::RecipeState::kReleased, reason()};
+  }
+  void fill(dispatch::ApproveBody& command) {
+    command.recipe = name_in(book_.model.recipes);
+    command.tool = new_name("model");
+    command.size = random_.pick<std::uint64_t>({0, 12, dispatch::limits::kBodyBytes + 1});
+    command.sha256.assign(rarely() ? 0 : dispatch::limits::kDigestDigits, 'a');
+    command.reason = reason();
+  }
+
+ private:
+  bool rarely() { return random_.chance(0.06); }
+
+  template <typename Enum>
+  Enum word() {
+    return static_cast<Enum>(random_.index(words(Enum()).size()));
+  }
+
+  std::string name_in(const auto& parts) {
+    return parts.empty() || rarely() ? random_.pick({"", "unknown"}) : random_.pick(parts).name;
+  }
+
+  std::string new_name(const char* prefix) {
+    std::string name = fmt::format("{}{}", prefix, random_.between(10'000, 99'999));
+    if (random_.chance(0.15)) name.resize(dispatch::limits::kNameBytes + random_.index(2), '_');
+    return name;
+  }
+
+  std::string new_lot_name() {
+    const dispatch::LotTable& used = random_.chance(0.5) ? book_.past : book_.active;
+    return !used.empty() && random_.chance(0.2) ? random_.pick(used).first : new_name("L");
+  }
+
+  /// Returns one of few reasons, so that different holds often have the same one.
+  std::string reason() {
+    if (rarely()) return "";
+    if (!rarely()) return random_.pick({"<particles>", "<particles>", "<customer>", "<audit>"});
+    std::string longest = "<";
+    for (std::size_t i = 1; i < dispatch::limits::kReasonCharacters; ++i) longest += "𠮷";
+    return longest;
+  }
+
+  PlantTime time_span() {
+    if (rarely()) return random_.pick<PlantTime>({-1, 1, std::numeric_limits<PlantTime>::max()});
+    return random_.pick({0, 30, 60, 120}) * stations::kPlantMinute;
+  }
+
+  /// Picks a lot that usually satisfies `is_suitable`.
+  const Lot& lot(const std::function<bool(const Lot&)>& is_suitable) {
+    std::vector<const Lot*> suitable;
+    for (const auto& [name, each] : book_.active) {
+      if (is_suitable(each)) suitable.push_back(&each);
+    }
+    if (!suitable.empty() && !rarely()) return *random_.pick(suitable);
+    const dispatch::LotTable& lots = random_.chance(0.2) ? book_.past : book_.active;
+    return lots.empty() ? no_lot_ : random_.pick(lots).second;
+  }
+
+  const Lot& resting_lot() {
+    return lot([](const Lot& each) { return each.order == 0; });
+  }
+
+  /// Often returns a step that was ordered but has not started, where a command races with it.
+  const dispatch::Order* pending_order() {
+    for (const auto& [id, order] : book_.orders) {
+      const bool is_pending = order.kind == dispatch::OrderKind::kStep && !order.started;
+      if (is_pending && random_.chance(0.7)) return &order;
+    }
+    return nullptr;
+  }
+
+  void choose_wafers(auto& command) {
+    const Lot& target = resting_lot();
+    command.lot = target.id;
+    command.reason = reason();
+    if (target.wafers.empty() || random_.chance(0.6)) {
+      command.wafers = random_.pick({0U, 1U, 2U, 5U, 5U, 12U, 24U, 25U, 26U});
+      return;
+    }
+    for (int count = random_.between(1, 3); count > 0; --count) {
+      command.from_slots.push_back(rarely() ? 0 : random_.pick(target.wafers).slot);
+    }
+  }
+
+  const dispatch::Book& book_;
+  Random random_;
+  Lot no_lot_;
+  std::string edit_;
+};
+
+}  // namespace
+
+std::vector<std::string> command_names() {
+  std::vector<std::string> names;
+  for_each_command(
+      [&]<typename Command>(const Command&) { names.emplace_back(Command::kCommand); });
+  return names;
+}
+
+GeneratedCommand generate_command(std::string_view name, const dispatch::Book& book,
+                                  Random random) {
+  CommandGenerator generator(book, random);
+  GeneratedCommand generated;
+  for_each_command([&]<typename Command>(Command command) {
+    if (name != Command::kCommand) return;
+    generator.fill(command);
+    generated = {std::move(command), generator.edit()};
+  });
+  return generated;
+}
+
+}  // namespace cohort::plant_sim

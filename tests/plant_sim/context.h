@@ -1,0 +1,57 @@
+/// The state that all parts of one run share: true time, the trace and the result.
+#pragma once
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <functional>
+#include <string>
+
+#include "platform/sim/world.h"
+#include "services/dispatch/book.h"
+#include "tests/plant_sim/random.h"
+#include "tests/plant_sim/run.h"
+
+namespace cohort::plant_sim {
+
+namespace dispatch = services::dispatch;
+using stations::PlantTime;
+
+/// Plant seconds per simulated second, so that jobs take about as long as failovers.
+inline constexpr int kClockFactor = 300;
+
+inline Duration true_duration(PlantTime plant_ms) {
+  return Duration(plant_ms * 1'000'000 / kClockFactor);
+}
+
+struct Context {
+  const Scenario& scenario;
+  const RunOptions& options;
+  sim::World world;
+  RunResult result = {};
+
+  Duration now() { return world.queue().now(); }
+  WallTime wall_now() { return WallTime{1'800'000'000'000'000'000 + now().count()}; }
+  void after(Duration delay, std::function<void()> action) {
+    world.queue().after(delay, std::move(action));
+  }
+  void count(const std::string& name) { ++result.counts[name]; }
+
+  template <typename... Args>
+  void trace(fmt::format_string<Args...> text, Args&&... args) {
+    if (!options.trace) return;
+    options.trace(fmt::format("{:8.3f} {}", std::chrono::duration<double>(now()).count(),
+                              fmt::format(text, std::forward<Args>(args)...)));
+  }
+
+  /// Records a broken promise. The run ends at the first one.
+  template <typename... Args>
+  void fail(const char* checker, fmt::format_string<Args...> text, Args&&... args) {
+    if (!result.passed()) return;
+    result.checker = checker;
+    result.violation = fmt::format(text, std::forward<Args>(args)...);
+    trace("VIOLATION {}: {}", checker, result.violation);
+  }
+};
+
+}  // namespace cohort::plant_sim

@@ -1,0 +1,83 @@
+/// Injects the faults of a scenario. Each fault schedules its own end, except for hung members,
+/// which the plant must replace, and dead tools, which wait for an alarm to ask for their repair.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "platform/sim/faults.h"
+#include "tests/plant_sim/judge.h"
+
+namespace cohort::plant_sim {
+
+class Faults {
+ public:
+  Faults(Context& context, Floor& floor, Cluster& cluster, Judge& judge)
+      : context_(context), floor_(floor), cluster_(cluster), judge_(judge), links_(context.world) {}
+
+  static std::vector<std::string> names();
+  /// Does nothing if the fault is impossible now. Requires: the event's name is in names().
+  void inject(const Event& event);
+  bool are_over() const { return pending_actions_ == 0; }
+  /// Returns true between a loss of data and the plant's return, when people stay away from it.
+  bool is_recovering() const { return is_recovering_; }
+
+ private:
+  /// Returns false if the fault is impossible now.
+  using Injector = bool (Faults::*)(Random&);
+  enum class Scope : std::uint8_t {
+    kTool,
+    kHost,
+    /// Destroys stored data. Runs without other host faults, so that the judge knows what is lost.
+    kData,
+  };
+  static const std::map<std::string, std::pair<Scope, Injector>>& injectors();
+
+  bool kill_member(Random& random);
+  bool kill_service(Random& random);
+  bool hang_member(Random& random);
+  bool kill_daemon(Random& random);
+  bool lose_host(Random& random);
+  bool isolate_host(Random& random);
+  bool cut_power(Random& random);
+  bool fill_disk(Random& random);
+  bool slow_disks(Random& random);
+
+  bool replace_disk(Random& random);
+  bool damage_archive(Random& random);
+  bool restore_backup(Random& random);
+  bool force_view(Random& random);
+
+  bool disconnect_tool(Random& random);
+  bool break_tool(Random& random);
+  bool kill_tool(Random& random);
+  bool abort_job(Random& random);
+  bool erase_tool_memory(Random& random);
+  bool lose_replies(Random& random);
+  bool drift_tool(Random& random);
+
+  void later(Duration delay, std::function<void()> action);
+  /// Like later(), for the last action of a host fault.
+  void end_host_fault(Duration delay, std::function<void()> action);
+  /// Evaluates `condition` every second, and calls `action` once it holds.
+  void when(const std::function<bool()>& condition, const std::function<void()>& action);
+  void end_data_fault();
+  void override_lost_logs();
+  void expect_restore_alarm(const dispatch::Book& backup, Duration since);
+  Program* pick_member(Random& random);
+  std::string pick_tool(Random& random);
+
+  Context& context_;
+  Floor& floor_;
+  Cluster& cluster_;
+  Judge& judge_;
+  sim::Faults links_;
+  int pending_actions_ = 0;
+  Duration host_faults_until_{0};
+  bool has_data_fault_ = false;
+  bool is_recovering_ = false;
+};
+
+}  // namespace cohort::plant_sim

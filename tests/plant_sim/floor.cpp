@@ -1,0 +1,191 @@
+#include "tests/plant_sim/floor.h"
+
+#include "services/dispatch/wafers.h"
+
+namespace cohort::plant_sim {
+
+using stations::JobState;
+using stations::Machine;
+
+std::vector<std::string> wafer_names(const dispatch::Book& book, const dispatch::Lot& lot) {
+  std::vector<std::string> names;
+  names.reserve(lot.wafers.size());
+  for (const dispatch::Wafer& wafer : lot.wafers) names.push_back(wafer_name(book, wafer));
+  return names;
+}
+
+std::span<Machine> Tool::machines() {
+  if (fleet) return fleet->vehicles();
+  return machine ? std::span(&*machine, 1) : std::span<Machine>();
+}
+
+stations::JobStatus Tool::query(const std::string& key) const {
+  return fleet ? fleet->query(key) : machine.value().query(key);
+}
+
+Floor::Floor(Context& context, const stations::PlantModel& model) : context_(context) {
+  install(model);
+}
+
+PlantTime Floor::clock() const {
+  return stations::kPlantWeek + context_.now().count() * kClockFactor / 1'000'000;
+}
+
+void Floor::install(const stations::PlantModel& model) {
+  if (model == model_) return;
+  poll();
+  model_ = model;
+  for (const stations::Station& station : model.stations) {
+    const auto [entry, is_new] = tools_.try_emplace(station.name);
+    Tool& tool = entry->second;
+    stations::StationModel next = station_model(model, station);
+    // Vehicles that the plant no longer uses stay in the fleet, with their memories.
+    if (tool.fleet)
+      next.family.vehicles = std::max(next.family.vehicles, tool.model.family.vehicles);
+    const bool same_kind = next.family.kind == tool.model.family.kind;
+    const bool processes = !next.moves() && !next.stores();
+    const bool processed = !tool.model.moves() && !tool.model.stores();
+    tool.is_third_party = processes && context_.scenario.has("third-party-tools") &&
+                          Random(context_.scenario.seed, station.name).chance(0.5);
+    tool.model = std::move(next);
+    rebuild(tool, !is_new && (same_kind || (processes && processed)));
+  }
+}
+
+void Floor::rebuild(Tool& tool, bool keep_memory) {
+  const std::vector<Machine> before(tool.machines().begin(), tool.machines().end());
+  tool.fleet.reset();
+  tool.machine.reset();
+  if (tool.model.family.kind == stations::EquipmentKind::kTransferController) {
+    tool.fleet.emplace(tool.model);
+  } else {
+    tool.machine.emplace(tool.model);
+  }
+  if (!keep_memory) tool.memory_since_ns = context_.wall_now().ns;
+  for (std::size_t i = 0; keep_memory && i < before.size(); ++i) {
+    Machine& machine = tool.machines()[i];
+    for (const stations::JobRecord& record : before[i].records()) {
+      const Result<void> restored = machine.restore(record);
+      if (!restored) context_.fail("storage", "a station's memory: {}", restored.error().text);
+    }
+    machine.restore_summary(before[i].summary());
+    if (const auto& outage = before[i].outage()) machine.fail(*outage);
+  }
+  set_failed(tool.model.name, tool.is_failed);
+}
+
+Tool& Floor::tool(const std::string& name) {
+  Tool& tool = tools_.at(name);
+  for (Machine& machine : tool.machines()) machine.advance(clock());
+  return tool;
+}
+
+void Floor::poll() {
+  for (PhysicalJob* const job : std::vector(running_)) {
+    const stations::JobStatus status = tool(job->job.station).query(job->job.key);
+    if (status.state == JobState::kUnknown) {
+      end(*job, JobState::kAborted, context_.now());
+    } else if (status.state != JobState::kRunning) {
+      end(*job, status.state, context_.now() - true_duration(clock() - status.completed_ms));
+    }
+  }
+}
+
+void Floor::end(PhysicalJob& job, JobState state, Duration at) {
+  std::erase(running_, &job);
+  job.state = state;
+  job.ended_at = at;
+  context_.trace("floor: {} {} {}", job.job.station, to_string(state), job.job.key);
+  on_end(job);
+}
+
+PhysicalJob Floor::prepare(const stations::Job& job, const dispatch::Book& book,
+                           std::uint64_t order) {
+  install(book.model);
+  PhysicalJob physical;
+  physical.job = job;
+  physical.order = order;
+  physical.sent_at = context_.now();
+  physical.previously_sent_at = std::exchange(last_sent_[job.key], physical.sent_at);
+  if (order != 0) {
+    physical.supplies = book.orders.at(order).supplies;
+    physical.vehicle_area = book.orders.at(order).move.at;
+  }
+  for (const std::string& name : job.lots) {
+    Carrier& carrier = physical.carriers.emplace_back();
+    carrier.lot = name;
+    const dispatch::Lot* const lot = book.lot(name);
+    if (lot == nullptr) continue;
+    carrier.wafers = wafer_names(book, *lot);
+    carrier.area = lot->area;
+    carrier.pass = lot->pass;
+    if (!is_over(lot->state)) carrier.route = book.route_of(*lot);
+  }
+  return physical;
+}
+
+stations::StartReply Floor::start(const PhysicalJob& physical) {
+  poll();
+  const stations::Job& job = physical.job;
+  Tool& station = tool(job.station);
+  if (keys_without_carrier_.contains(job.key)) {
+    return {stations::StartOutcome::kRefusedInvalid, "no carrier", station.query(job.key)};
+  }
+  Machine& first = station.machines().front();
+  const std::string position = first.position();
+  auto reply = station.fleet ? station.fleet->start(job, clock()) : first.start(job, clock());
+  context_.trace("floor: {} {} {}: {} step {} {} {}", job.station, to_string(reply.outcome),
+                 job.key, fmt::join(job.lots, ","), job.step, job.recipe, reply.reason);
+  if (reply.outcome != stations::StartOutcome::kStarted || station.model.stores()) return reply;
+  if (!physical.vehicle_area.empty() && physical.vehicle_area != position) {
+    context_.fail("location", "{} departs from {}, but the book has it in {}", job.station,
+                  position, physical.vehicle_area);
+  }
+  running_.push_back(&jobs_.emplace_back(physical));
+  on_start(jobs_.back());
+  return reply;
+}
+
+void Floor::set_failed(const std::string& name, bool failed) {
+  Tool& station = tool(name);
+  station.is_failed = failed;
+  for (Machine& machine : station.machines()) {
+    if (failed) machine.fail(clock());
+    if (!failed) machine.repair(clock());
+  }
+}
+
+void Floor::repair(const std::string& name) {
+  context_.trace("floor: {} is repaired", name);
+  set_failed(name, false);
+  tool(name).is_reachable = true;
+  tool(name).awaits_technician = false;
+}
+
+bool Floor::abort_job(const std::string& name) {
+  Tool& station = tool(name);
+  Machine& machine = station.machines().front();
+  if (station.model.moves() || station.model.stores() || machine.running() == nullptr) return false;
+  machine.end_early(machine.running()->job.key, JobState::kAborted, 0, clock());
+  return true;
+}
+
+void Floor::erase_memory(const std::string& name) {
+  poll();
+  rebuild(tool(name), false);
+  poll();
+}
+
+bool Floor::take_out(const std::string& lot, const std::string& key) {
+  poll();
+  for (PhysicalJob* const job : std::vector(running_)) {
+    if (!contains(job->job.lots, lot)) continue;
+    if (!tool(job->job.station).is_failed) return false;
+    abort_job(job->job.station);
+    end(*job, JobState::kAborted, context_.now());
+  }
+  keys_without_carrier_.insert(key);
+  return true;
+}
+
+}  // namespace cohort::plant_sim

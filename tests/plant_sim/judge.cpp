@@ -1,0 +1,133 @@
+#include "tests/plant_sim/judge.h"
+
+#include "services/dispatch/stockers.h"
+
+namespace cohort::plant_sim {
+
+namespace {
+constexpr Duration kMaxStockerLag = seconds(60);
+}
+
+Judge::Judge(Context& context, Floor& floor, Cluster& cluster)
+    : context_(context), floor_(floor), cluster_(cluster), wafers_(context), commands_(context) {
+  floor.on_start = [this](const PhysicalJob& job) {
+    wafers_.on_start(job, cluster_.book());
+    commands_.on_start(job);
+  };
+  floor.on_end = [this](const PhysicalJob& job) { wafers_.on_end(job); };
+}
+
+std::uint64_t Judge::on_command(const dispatch::Command& command) {
+  const dispatch::Book& book = cluster_.book();
+  check_questions(book);
+  if (const auto* set = std::get_if<dispatch::SetStation>(&command)) excuse(set->station);
+  if (const auto* set = std::get_if<dispatch::SetVehicleLevel>(&command)) excuse(set->vehicle);
+  const auto* const withdraw = std::get_if<dispatch::WithdrawMove>(&command);
+  if (withdraw != nullptr && withdraw->by_force && book.orders.contains(withdraw->order)) {
+    excuse(book.orders.at(withdraw->order).station);
+  }
+  wafers_.on_command(command, book);
+  return commands_.on_command(command, book);
+}
+
+void Judge::on_data_loss(Duration since) {
+  has_lost_data_ = true;
+  expected_alarms_.clear();
+  shelved_.clear();
+  commands_.on_data_loss();
+  wafers_.observe(cluster_.book());
+  // Third-party tools have no records that the plant could read.
+  wafers_.on_data_loss(context_.scenario.has("third-party-tools") ? Duration(0) : since);
+}
+
+void Judge::on_alarms(const services::alarms::Alarms& alarms, Duration asked_at) {
+  for (const services::alarms::AlarmRow& row : alarms.alarms) {
+    expected_alarms_.erase(row.alarm);
+    const auto shelved = shelved_.find(row.alarm);
+    if (shelved == shelved_.end() || asked_at < shelved->second + seconds(1)) continue;
+    if (row.active && !row.shelved_until)
+      context_.fail("alarm", "{} is no longer shelved", row.alarm);
+  }
+}
+
+void Judge::check(bool is_calm) {
+  const scheduling::SchedulingState* const state = cluster_.live_state();
+  if (state == nullptr ||
+      std::exchange(checked_position_, state->position()) == state->position()) {
+    return;
+  }
+  const dispatch::Book& book = state->book().book();
+  check_storage();
+  check_questions(book);
+  wafers_.observe(book);
+  commands_.check(book);
+  if (!is_calm) return;
+  const std::set<std::string> differences = stocker_differences(book);
+  std::erase_if(differing_since_,
+                [&](const auto& entry) { return !differences.contains(entry.first); });
+  for (const std::string& difference : differences) {
+    const Duration since = differing_since_.try_emplace(difference, context_.now()).first->second;
+    if (context_.now() - since > kMaxStockerLag) context_.fail("stocker", "{}", difference);
+  }
+}
+
+void Judge::check_storage() {
+  const scheduling::SchedulingState* const state = cluster_.live_state();
+  if (state == nullptr) return;
+  const auto copy = dispatch::PlantBook::decode(state->book().encode());
+  if (!copy) return context_.fail("storage", "the book cannot be read back: {}", copy.error().text);
+  if (copy->book() != state->book().book()) {
+    return context_.fail("storage", "the book changes when it is stored and read back");
+  }
+  for (const Program* const member : cluster_.find(scheduling::kGroup)) {
+    if (member->state->position() != state->position() || !member->process->may_act()) continue;
+    if (member->state->book().book() == copy->book()) continue;
+    context_.fail("storage", "the member on host {} has a different book", member->site.value);
+  }
+}
+
+void Judge::check_questions(const dispatch::Book& book) {
+  if (has_lost_data_) return;
+  for (const auto& [id, lot] : book.active) {
+    const std::string& station = lot.question.station;
+    if (lot.question.order == 0 || excused_.contains(station)) continue;
+    if (floor_.tool(station).is_third_party) continue;
+    context_.fail("needless-hold", "lot {} needs a person, although {} knows all its jobs: {}", id,
+                  station, hold_text(lot));
+  }
+}
+
+std::set<std::string> Judge::stocker_differences(const dispatch::Book& book) {
+  floor_.install(book.model);
+  std::set<std::string> differences;
+  for (const dispatch::BookStation& station : book.stations) {
+    Tool& stocker = floor_.tool(station.name);
+    if (!stocker.model.stores() || stocker.is_failed || station.decided) continue;
+    const std::vector<std::string>& real = stocker.machines().front().carriers();
+    const std::vector<std::string> booked = lots_in(book, station);
+    for (const auto* const lots : {&real, &booked}) {
+      for (const std::string& lot : *lots) {
+        const bool in_transit = book.active.contains(lot) && book.active.at(lot).order != 0;
+        if (in_transit || contains(real, lot) == contains(booked, lot)) continue;
+        differences.insert(fmt::format("lot {} is {}in {}, contrary to the book", lot,
+                                       lots == &real ? "" : "not ", station.name));
+      }
+    }
+  }
+  return differences;
+}
+
+std::optional<std::pair<const char*, std::string>> Judge::unsettled() {
+  if (!cluster_.is_complete()) return {{"liveness", "a service is missing a member"}};
+  if (!expected_alarms_.empty())
+    return {{"alarm", *expected_alarms_.begin() + " was never raised"}};
+  const std::set<std::string> differences = stocker_differences(cluster_.book());
+  if (!differences.empty()) return {{"stocker", *differences.begin()}};
+  for (const SiteId site : cluster_.hosts()) {
+    if (cluster_.files(site).archive == cluster_.files(cluster_.hosts().front()).archive) continue;
+    return {{"storage", fmt::format("the archives of hosts 1 and {} differ", site.value)}};
+  }
+  return std::nullopt;
+}
+
+}  // namespace cohort::plant_sim

@@ -1,0 +1,61 @@
+/// All checkers of a run. This class implements those about the plant as a whole: `storage`,
+/// `stocker`, `alarm` and `needless-hold` (docs/plant-simulator.md).
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+
+#include "services/alarms/api.h"
+#include "tests/plant_sim/cluster.h"
+#include "tests/plant_sim/command_judge.h"
+#include "tests/plant_sim/wafer_judge.h"
+
+namespace cohort::plant_sim {
+
+class Judge {
+ public:
+  Judge(Context& context, Floor& floor, Cluster& cluster);
+
+  WaferJudge& wafers() { return wafers_; }
+  CommandJudge& commands() { return commands_; }
+
+  /// Notes a command before it is sent, and returns an id for CommandJudge::on_answer().
+  std::uint64_t on_command(const dispatch::Command& command);
+  /// Notes that the station may be unable to say what became of its jobs.
+  void excuse(const std::string& station) { excused_.insert(station); }
+  /// Notes that the plant may have lost what it was told after `since`.
+  void on_data_loss(Duration since);
+  /// Requires this alarm to appear before the run ends.
+  void expect_alarm(const std::string& alarm) { expected_alarms_.insert(alarm); }
+  void on_shelved(const std::string& alarm) { shelved_[alarm] = context_.now(); }
+  void on_unshelve(const std::string& alarm) { shelved_.erase(alarm); }
+  void on_alarms(const services::alarms::Alarms& alarms, Duration asked_at);
+
+  /// Runs the periodic checks. `is_calm` is true once all faults have ended.
+  void check(bool is_calm);
+  /// Checks that the book can be read back, and that members agree.
+  void check_storage();
+  /// Describes the first thing that must still happen before the run may end; empty if none.
+  /// The first of the pair is the checker that fails if it never happens.
+  std::optional<std::pair<const char*, std::string>> unsettled();
+
+ private:
+  void check_questions(const dispatch::Book& book);
+  /// Lists the lots that are only in a stocker or only in the book's list for that stocker.
+  std::set<std::string> stocker_differences(const dispatch::Book& book);
+
+  Context& context_;
+  Floor& floor_;
+  Cluster& cluster_;
+  WaferJudge wafers_;
+  CommandJudge commands_;
+  scheduling::LogPosition checked_position_;
+  std::set<std::string> excused_;
+  bool has_lost_data_ = false;
+  std::set<std::string> expected_alarms_;
+  std::map<std::string, Duration> shelved_;          ///< by alarm, since when
+  std::map<std::string, Duration> differing_since_;  ///< by entry of stocker_differences()
+};
+
+}  // namespace cohort::plant_sim

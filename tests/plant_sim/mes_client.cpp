@@ -1,0 +1,44 @@
+#include "tests/plant_sim/mes_client.h"
+
+#include <nlohmann/json.hpp>
+
+#include "services/scheduling/api.h"
+#include "tests/plant_sim/cluster.h"
+
+namespace cohort::plant_sim {
+
+std::optional<services::gateways::HttpRequest> mes_request(const dispatch::Command& command,
+                                                           const std::string& key) {
+  const wire::Message message = scheduling::message_of(command);
+  const std::string name = message.text("command");
+  nlohmann::json body = nlohmann::json::parse(message.to_json());
+  body.erase("command");
+  std::vector<std::string> path = {"v1", "lots"};
+  if (name == "release" && message.has("lot")) {
+    body.erase("count");
+  } else {
+    const bool has_route = name == "cancel" || name == "merge" || name == "split" ||
+                           name == "hold" || (name == "scrap" && !message.has("wafers"));
+    if (!has_route || message.has("step") || message.has("slots")) return std::nullopt;
+    path.insert(path.end(), {message.text("lot"), name});
+    body.erase("lot");
+  }
+  return {{"POST", std::move(path), {}, kMesToken, key, body.dump()}};
+}
+
+Result<wire::Message> mes_answer(const services::gateways::HttpResponse& response) {
+  if (response.status >= 300) {
+    const Errc code = response.status < 500    ? Errc::kRefused
+                      : response.status == 503 ? Errc::kNotServing
+                                               : Errc::kOutcomeUnknown;
+    return make_error(code, response.body);
+  }
+  const nlohmann::json body = nlohmann::json::parse(response.body);
+  wire::Message::List may_start;
+  for (const nlohmann::json& order : body.value("may_start", nlohmann::json::array())) {
+    may_start.emplace_back().set("order", order.at("order").get<std::int64_t>());
+  }
+  return wire::Message().set("may_start", std::move(may_start));
+}
+
+}  // namespace cohort::plant_sim

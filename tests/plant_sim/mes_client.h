@@ -1,0 +1,20 @@
+/// A MES that sends commands through the real gateway.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "platform/wire/message.h"
+#include "services/dispatch/command.h"
+#include "services/gateways/mes/http_message.h"
+
+namespace cohort::plant_sim {
+
+/// Returns no value if the gateway has no route for the command. `key` is the Idempotency-Key.
+std::optional<services::gateways::HttpRequest> mes_request(
+    const services::dispatch::Command& command, const std::string& key);
+
+/// Converts a response to the form in which scheduling answers.
+Result<wire::Message> mes_answer(const services::gateways::HttpResponse& response);
+
+}  // namespace cohort::plant_sim

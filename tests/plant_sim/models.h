@@ -1,0 +1,29 @@
+/// Generates plant models, and the edits that engineers make with `cohort plant apply`.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "services/dispatch/book.h"
+#include "tests/plant_sim/random.h"
+#include "tests/plant_sim/scenario.h"
+
+namespace cohort::plant_sim {
+
+/// The contents of the plant file and the tool profiles, which are the same on all hosts.
+struct PlantFile {
+  stations::PlantModel model;
+  services::dispatch::Policy policy = services::dispatch::Policy::kFifo;
+  std::map<std::string, std::uint8_t> load_ports;  ///< by tool
+};
+
+/// Ensures: the model passes stations::check_model().
+PlantFile generate_plant(const Scenario& scenario);
+
+std::vector<std::string> edit_names();
+/// Applies one random edit and returns its name. The result may be invalid or unchanged.
+std::string edit_model(stations::PlantModel& model, Random& random);
+
+}  // namespace cohort::plant_sim

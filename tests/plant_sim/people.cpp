@@ -1,0 +1,182 @@
+#include "tests/plant_sim/people.h"
+
+#include "services/gateways/mes/gateway.h"
+#include "tests/plant_sim/mes_client.h"
+
+namespace cohort::plant_sim {
+
+namespace {
+
+namespace alarms = services::alarms;
+using services::gateways::HttpResponse;
+
+constexpr Duration kAnswerTimeout = seconds(20);
+/// Bounds the length of a run.
+constexpr std::size_t kMaxWip = 14;
+
+}  // namespace
+
+std::vector<std::string> People::event_names() {
+  std::vector<std::string> names = command_names();
+  names.insert(names.end(), {"repeat", "experiment", "acknowledge", "shelve", "unshelve"});
+  return names;
+}
+
+Program* People::terminal(Random& random) const {
+  const std::vector<Program*> terminals = cluster_.find(kTerminal);
+  return terminals.empty() ? nullptr : random.pick(terminals);
+}
+
+void People::act(const Event& event) {
+  const Random random(event.choice, event.name);
+  const dispatch::Book& book = cluster_.book();
+  const bool adds_lots = event.name == "release" || event.name == "release-plan" ||
+                         event.name == "split" || event.name == "experiment";
+  if (adds_lots && book.active.size() + book.plan.size() >= kMaxWip) return;
+  if (contains(command_names(), event.name)) {
+    last_command_ = generate_command(event.name, book, random);
+    send(*last_command_, random);
+  } else if (event.name == "repeat") {
+    if (!last_command_) return;
+    context_.count("command repeat");
+    send(*std::exchange(last_command_, std::nullopt), random);
+  } else if (event.name == "experiment") {
+    run_experiment(random);
+  } else {
+    change_alarm(event.name, random);
+  }
+}
+
+/// Splits a lot, treats the parts differently and merges them at a future hold. Independent
+/// commands would rarely bring two parts to rest at the same place.
+void People::run_experiment(Random random) {
+  if (cluster_.book().active.empty()) return;
+  const dispatch::Lot& lot = random.pick(cluster_.book().active).second;
+  const std::string child = fmt::format("X{}", random.between(10'000, 99'999));
+  const auto merge_step = static_cast<std::uint16_t>(lot.step + random.between(1, 2));
+  const auto later_step = static_cast<std::uint16_t>(merge_step + 1);
+  const std::vector<dispatch::Command> commands = {
+      dispatch::HoldLot{lot.id, "<merge>", merge_step},
+      dispatch::SplitLot{lot.id, 0, child, "<experiment>", {lot.wafers.back().slot}},
+      dispatch::ExpediteLot{child, dispatch::Priority::kHot, stations::kPlantMinute},
+      dispatch::HoldLot{child, "<review>", later_step},
+      dispatch::HoldLot{lot.id, "<review>", static_cast<std::uint16_t>(later_step + 1)}};
+  Duration delay{0};
+  for (const dispatch::Command& command : commands) {
+    context_.after(delay += millis(40), [=, this] { send({command}, random); });
+  }
+  const dispatch::MergeLot merge{child, lot.id, "<experiment>"};
+  context_.after(random.duration_ms(3'000, 15'000), [=, this] { send({merge}, random); });
+  context_.count("command experiment");
+}
+
+bool People::inspect(dispatch::ResolveLot& resolve) {
+  const dispatch::Book& book = cluster_.book();
+  const dispatch::Lot* const lot = book.lot(resolve.lot);
+  if (lot == nullptr || lot->question.order == 0 || cluster_.live_state() == nullptr) return false;
+  if (!floor_.take_out(lot->id, cluster_.state().key_of(lot->question.order))) return false;
+  resolve = {resolve.lot, false, resolve.reason};
+  if (!lot->question.to.empty()) {
+    resolve.at = judge_.wafers().area_of(book, *lot);
+    return true;
+  }
+  for (const PhysicalJob& job : floor_.jobs()) {
+    if (job.is_move() || job.state != stations::JobState::kCompleted) continue;
+    for (std::size_t i = 0; i < job.carriers.size(); ++i) {
+      resolve.done |= job.job.lots[i] == lot->id && job.job.step == lot->step &&
+                      job.carriers[i].pass == lot->pass;
+    }
+  }
+  return true;
+}
+
+void People::send(GeneratedCommand generated, Random random) {
+  dispatch::Command& command = generated.command;
+  Program* const program = terminal(random);
+  if (program == nullptr || judge_.commands().conflicts(command, cluster_.book())) return;
+  auto* const resolve = std::get_if<dispatch::ResolveLot>(&command);
+  if (resolve != nullptr && !inspect(*resolve)) return;
+
+  const std::uint64_t id = judge_.on_command(command);
+  const std::string name = scheduling::message_of(command).text("command");
+  const OnAnswer on_answer = [this, id, name, edit = generated.edit](const auto& answer) {
+    judge_.commands().on_answer(id, answer);
+    if (!answer) return;
+    judge_.check_storage();
+    context_.count("command " + name);
+    if (!edit.empty()) context_.count("edit " + edit);
+  };
+  context_.after(kAnswerTimeout, [=] { on_answer(make_error(Errc::kTimedOut, "no answer")); });
+  const bool uses_mes = context_.scenario.has("mes") && random.chance(0.5);
+  const auto request =
+      uses_mes ? mes_request(command, fmt::format("request-{}", id)) : std::nullopt;
+  context_.trace("command {}{}: {} {}", id, request ? " (MES)" : "", format_command(command),
+                 generated.edit);
+  if (!request) {
+    auto answer = scheduling::command(*program->process, command);
+    return program->scheduler.spawn(when_done(std::move(answer), on_answer));
+  }
+  if (random.chance(0.6)) return send_to_mes(*request, random, on_answer);
+  // The MES repeats the request, as it does when a response is lost.
+  send_to_mes(*request, random, [=, this](const Result<wire::Message>& first) {
+    send_to_mes(*request, {id, "repeat"}, [=, this](const Result<wire::Message>& second) {
+      if (first && !second && second.error().code == Errc::kRefused) {
+        context_.fail("confirmed", "the repeat of command {} is refused: {}", id,
+                      second.error().text);
+      }
+      const bool first_had_no_effect = !first && first.error().code != Errc::kOutcomeUnknown;
+      on_answer(second || first_had_no_effect ? second : first);
+    });
+  });
+}
+
+void People::send_to_mes(const services::gateways::HttpRequest& request, Random random,
+                         const OnAnswer& on_answer) {
+  const std::vector<Program*> gateways = cluster_.find(services::gateways::kMesGroup);
+  if (gateways.empty()) return on_answer(make_error(Errc::kNotServing, "connection refused"));
+  Program& program = *random.pick(gateways);
+  program.scheduler.spawn(
+      when_done(program.gateway->answer(request), [=, this](const HttpResponse& response) {
+        if (response.status < 300) context_.count("MES requests");
+        on_answer(mes_answer(response));
+      }));
+}
+
+void People::change_alarm(const std::string& change, Random random) {
+  Program* const program = terminal(random);
+  if (program == nullptr || alarms_.empty()) return;
+  const std::string alarm = random.pick(alarms_).alarm;
+  alarms::AlarmChange request{change, alarm, "operator", "known"};
+  request.at = context_.wall_now();
+  if (change == "shelve") request.until = {request.at.ns + Duration(std::chrono::hours(8)).count()};
+  if (change == "unshelve") {
+    unshelved_.insert(alarm);
+    judge_.on_unshelve(alarm);
+  }
+  program->scheduler.spawn(when_done(
+      alarms::command(*program->process, request), [=, this](const Result<wire::Message>& answer) {
+        context_.trace("{} {}: {}", change, alarm, answer ? "confirmed" : answer.error().text);
+        if (answer) context_.count("command " + change);
+        if (answer && change == "shelve" && !unshelved_.contains(alarm)) judge_.on_shelved(alarm);
+      }));
+}
+
+void People::read_alarms() {
+  const Duration now = context_.now();
+  Random random(static_cast<std::uint64_t>(now.count()), "alarms");
+  Program* const program = terminal(random);
+  if (program == nullptr) return;
+  program->scheduler.spawn(
+      when_done(alarms::ask(*program->process), [this, now](Result<alarms::Alarms> answer) {
+        if (!answer) return;
+        judge_.on_alarms(*answer, now);
+        std::erase_if(answer->alarms, [](const alarms::AlarmRow& row) { return !row.active; });
+        for (const alarms::AlarmRow& row : answer->alarms) {
+          if (std::ranges::count(alarms_, row.alarm, &alarms::AlarmRow::alarm) > 0) continue;
+          context_.trace("alarm {}: {}", row.alarm, row.text);
+        }
+        alarms_ = std::move(answer->alarms);
+      }));
+}
+
+}  // namespace cohort::plant_sim

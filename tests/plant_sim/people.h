@@ -1,0 +1,59 @@
+/// The people and the MES of a simulated plant. They use the services' real clients.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "services/alarms/api.h"
+#include "services/gateways/mes/http_message.h"
+#include "tests/plant_sim/commands.h"
+#include "tests/plant_sim/judge.h"
+
+namespace cohort::plant_sim {
+
+/// Passes the result of `work` to `done`, unless the process dies first.
+template <typename T>
+task::Task<void> when_done(task::Task<T> work, std::type_identity_t<std::function<void(T)>> done) {
+  T result = co_await std::move(work);
+  done(std::move(result));
+}
+
+class People {
+ public:
+  People(Context& context, Floor& floor, Cluster& cluster, Judge& judge)
+      : context_(context), floor_(floor), cluster_(cluster), judge_(judge) {}
+
+  static std::vector<std::string> event_names();
+  /// Requires: the event's name is in event_names().
+  void act(const Event& event);
+
+  /// Sends a command, unless another one about the same subject is under way. The sender of a
+  /// ResolveLot first inspects the lot and reports what really happened.
+  void send(GeneratedCommand generated, Random random);
+  /// Refreshes alarms().
+  void read_alarms();
+  /// Returns the active alarms as last read.
+  const std::vector<services::alarms::AlarmRow>& alarms() const { return alarms_; }
+  /// Returns a terminal on a running host, or null.
+  Program* terminal(Random& random) const;
+
+ private:
+  using OnAnswer = std::function<void(const Result<wire::Message>&)>;
+
+  bool inspect(dispatch::ResolveLot& resolve);
+  void send_to_mes(const services::gateways::HttpRequest& request, Random random,
+                   const OnAnswer& on_answer);
+  void change_alarm(const std::string& change, Random random);
+  void run_experiment(Random random);
+
+  Context& context_;
+  Floor& floor_;
+  Cluster& cluster_;
+  Judge& judge_;
+  std::optional<GeneratedCommand> last_command_;
+  std::vector<services::alarms::AlarmRow> alarms_;
+  std::set<std::string> unshelved_;
+};
+
+}  // namespace cohort::plant_sim

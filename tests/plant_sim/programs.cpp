@@ -1,0 +1,181 @@
+// The simulator's counterparts of the programs in services/app.
+#include "services/alarms/service.h"
+#include "services/gateways/mes/gateway.h"
+#include "services/news/service/service.h"
+#include "services/operators/service/service.h"
+#include "services/remote_execution/service.h"
+#include "services/scheduling/service.h"
+#include "services/scheduling/station_owner.h"
+#include "services/station_service/service.h"
+#include "tests/plant_sim/cluster.h"
+#include "tests/plant_sim/tool_link.h"
+
+namespace cohort::plant_sim {
+
+namespace {
+
+namespace remote_execution = services::remote_execution;
+using StartService = std::function<task::Task<Result<void>>()>;
+
+task::Task<void> run_main(Context* context, Program* program, StartService start) {
+  Result<void> started = co_await program->process->connect();
+  if (started && start) started = co_await start();
+  program->is_ready = started.has_value();
+  if (started) co_return;
+  program->must_exit = true;
+  context->trace("{}@{}: exits: {}", program->name, program->site.value, started.error().text);
+}
+
+template <typename Service, typename... Args>
+Service& run_service(Context& context, Program& program, Args&&... args) {
+  Service& service =
+      program.keep(std::make_shared<Service>(*program.process, std::forward<Args>(args)...));
+  program.scheduler.spawn(run_main(&context, &program, [&service] { return service.start(); }));
+  return service;
+}
+
+/// Returns 64 hexadecimal digits, like SHA-256. The gateway only needs them to be distinct.
+std::string token_hash(std::string_view text) {
+  return fmt::format("{0:016x}{0:016x}{0:016x}{0:016x}", Rng(0).fork(text).next());
+}
+
+}  // namespace
+
+class Cluster::Runner final : public remote_execution::ProgramRunner {
+ public:
+  Runner(Cluster& cluster, SiteId site) : cluster_(cluster), site_(site) {}
+
+  Result<std::uint64_t> start(const remote_execution::Registered& program) override {
+    if (!cluster_.context_.world.site(site_).up()) return make_error(Errc::kIo, "no daemon");
+    return cluster_.launch(site_, program.service);
+  }
+  Result<void> signal(std::uint64_t pid, const std::string& name) override {
+    COHORT_ASSERT(name == "KILL" || name == "TERM", "no other signal is simulated");
+    cluster_.kill(pid);
+    return {};
+  }
+  std::vector<remote_execution::Ended> collect_ended() override {
+    return std::exchange(cluster_.ended_[site_], {});
+  }
+  Result<std::string> output(const remote_execution::Registered&, std::size_t) override {
+    return make_error(Errc::kIo, "the output of simulated programs is in the trace");
+  }
+  double load() override { return 0; }
+
+ private:
+  Cluster& cluster_;
+  SiteId site_;
+};
+
+services::MemberOptions Cluster::member_options(const Program& program) {
+  services::MemberOptions options;
+  options.service = program.name;
+  options.site = program.site;
+  options.sites = hosts_;
+  options.unix_pid = program.pid;
+  options.wall_now = [this] { return context_.wall_now(); };
+  options.log = [this, &program](std::string_view text) {
+    context_.trace("{}@{}: {}", program.name, program.site.value, text);
+  };
+  options.closed = context_.scenario.has("operators");
+  return options;
+}
+
+void Cluster::start_service(Program& program) {
+  if (program.name == kTerminal) {
+    program.scheduler.spawn(run_main(&context_, &program, nullptr));
+  } else if (program.name == remote_execution::kGroup) {
+    start_remote_execution(program);
+  } else if (program.name == "news") {
+    run_service<services::news::NewsService>(context_, program, member_options(program));
+  } else if (program.name == services::alarms::kGroup) {
+    services::alarms::Minimums minimums;
+    for (const std::string& service : services_) minimums[service] = 2;
+    run_service<services::alarms::AlarmService>(context_, program, member_options(program),
+                                                minimums);
+  } else if (program.name == services::operators::kGroup) {
+    using services::operators::OperatorsService;
+    run_service<OperatorsService>(context_, program,
+                                  OperatorsService::Options{.member = member_options(program)});
+  } else if (program.name == scheduling::kGroup) {
+    start_scheduling(program);
+  } else if (program.name == services::gateways::kMesGroup) {
+    start_mes_gateway(program);
+  } else {
+    start_station_service(program);
+  }
+}
+
+void Cluster::start_remote_execution(Program& program) {
+  std::vector<remote_execution::Registered> registered;
+  for (const std::string& service : services_) {
+    if (service == program.name) continue;
+    registered.push_back(
+        {.service = service, .program = service, .arguments = {}, .is_service = true});
+  }
+  services::MemberOptions member = member_options(program);
+  member.sites.clear();
+  Runner& runner = program.keep(std::make_shared<Runner>(*this, program.site));
+  run_service<remote_execution::RemoteExecution>(context_, program, member, registered, runner);
+}
+
+void Cluster::start_scheduling(Program& program) {
+  scheduling::SchedulingService::Options options;
+  options.member = member_options(program);
+  options.model = file_.model;
+  options.policy = file_.policy;
+  options.load_ports = file_.load_ports;
+  options.clock_factor = kClockFactor;
+  if (context_.scenario.has("small-book")) {
+    options.archive.lots = 1;
+    options.archive.steps = 2;
+  }
+  options.on_failure = [&program](const Error&) { program.must_exit = true; };
+  auto& journal = program.keep(open_journal(files_[program.site], program.scheduler));
+  auto& archive = program.keep(open_archive(files_[program.site], program.scheduler));
+  program.state =
+      &run_service<scheduling::SchedulingService>(context_, program, options, journal, &archive)
+           .state();
+}
+
+stations::Equipment& Cluster::connect(Program& program, const std::string& station) {
+  const auto prepare = [this](const stations::Job& job) {
+    const scheduling::SchedulingState& known = state();
+    std::uint64_t order = 0;
+    for (const auto& [id, unused] : known.book().book().orders) {
+      if (known.key_of(id) == job.key) order = id;
+    }
+    return floor_.prepare(job, known.book().book(), order);
+  };
+  return program.keep(connect_to_tool(context_, floor_, program.scheduler, station, prepare));
+}
+
+void Cluster::start_station_service(Program& program) {
+  using services::station_service::StationService;
+  StationService::Options options;
+  options.member = member_options(program);
+  options.shares_blocks = program.name == services::transport::kGroup;
+  for (const stations::Station& station : file_.model.stations) {
+    const stations::EquipmentKind kind = file_.model.family_of(station).kind;
+    if (kind == stations::EquipmentKind::kStocker) {
+      options.stockers[station.name] = &connect(program, station.name);
+    } else if (scheduling::owner_of(kind) == program.name) {
+      options.stations[station.name] = &connect(program, station.name);
+    }
+  }
+  run_service<StationService>(context_, program, options);
+}
+
+void Cluster::start_mes_gateway(Program& program) {
+  using services::gateways::Accounts;
+  using services::gateways::MesGateway;
+  const Accounts& accounts = program.keep(std::make_shared<Accounts>(
+      Accounts::parse("mes operator " + token_hash(kMesToken), "accounts").value()));
+  MesGateway::Options options;
+  options.member = member_options(program);
+  options.accounts = [&accounts]() -> const Accounts& { return accounts; };
+  options.hash = token_hash;
+  program.gateway = &run_service<MesGateway>(context_, program, options);
+}
+
+}  // namespace cohort::plant_sim

@@ -1,0 +1,197 @@
+#include "tests/plant_sim/promises.h"
+
+#include "services/dispatch/limits.h"
+#include "tests/plant_sim/wafer_judge.h"
+
+namespace cohort::plant_sim {
+
+namespace {
+
+using dispatch::Book;
+using dispatch::Lot;
+
+bool knows_lot(const Book& book, const std::string& name) {
+  return book.lot(name) != nullptr || was_lot(book, name);
+}
+
+struct PromiseBuilder {
+  const Book& before;
+  const wire::Message& answer;
+  Duration now;
+  std::string subject;
+  std::vector<Promise> promises = {};
+
+  /// Promises a property of a lot for as long as the lot is in the plant.
+  void expect_lot(const std::string& name, const std::function<bool(const Lot&)>& property) {
+    promises.push_back({"lot " + name, [=](const Book& book) {
+                          return book.active.contains(name) ? property(book.active.at(name))
+                                                            : knows_lot(book, name);
+                        }});
+  }
+  void expect_ended(const std::string& name) {
+    promises.push_back({"", [=](const Book& book) { return !book.active.contains(name); },
+                        [=](const PhysicalJob& job) { return contains(job.job.lots, name); }});
+  }
+  void expect_new(const std::string& name) {
+    const bool is_new = !knows_lot(before, name);
+    promises.push_back({"", [=](const Book& book) { return is_new && knows_lot(book, name); }});
+  }
+  /// Promises that the lot has lost the wafers that the command names, and returns their number.
+  std::size_t expect_removed(const auto& command) {
+    const std::size_t total = before.active.at(command.lot).wafers.size();
+    const std::size_t count = std::max<std::size_t>(command.wafers, command.from_slots.size());
+    if (count == 0 || count == total) expect_ended(command.lot);
+    expect_lot(command.lot, [=](const Lot& lot) {
+      return lot.wafers.size() == total - count &&
+             std::ranges::none_of(lot.wafers, [&](const dispatch::Wafer& wafer) {
+               return contains(command.from_slots, wafer.slot);
+             });
+    });
+    return count;
+  }
+
+  void operator()(const dispatch::ReleaseLots& command) {
+    if (!command.lot.empty()) expect_new(command.lot);
+    for (const wire::Message& lot : answer.list("lots")) expect_new(lot.text("name"));
+  }
+  void operator()(const dispatch::CancelLot& command) {
+    if (before.active.contains(command.lot)) expect_ended(command.lot);
+  }
+  void operator()(const dispatch::ScrapWafers& command) {
+    if (before.active.contains(command.lot)) expect_removed(command);
+  }
+  void operator()(const dispatch::SplitLot& command) {
+    if (!before.active.contains(command.lot)) return;
+    const std::size_t count = expect_removed(command);
+    if (command.child.empty()) return;
+    expect_new(command.child);
+    expect_lot(command.child, [=](const Lot& lot) { return lot.wafers.size() == count; });
+  }
+  void operator()(const dispatch::MergeLot& command) {
+    if (!before.active.contains(command.lot) || !before.active.contains(command.into)) return;
+    const Lot& a = before.active.at(command.lot);
+    const Lot& b = before.active.at(command.into);
+    expect_ended(a.id);
+    expect_lot(b.id, [a, b](const Lot& lot) {
+      const bool keeps_slots = std::ranges::all_of(a.wafers, [&](const dispatch::Wafer& wafer) {
+        return contains(lot.wafers, wafer) ||
+               std::ranges::count(b.wafers, wafer.slot, &dispatch::Wafer::slot) > 0;
+      });
+      return keeps_slots && lot.wafers.size() == a.wafers.size() + b.wafers.size() &&
+             lot.priority == std::max(a.priority, b.priority) &&
+             lot.due_ms == std::min(a.due_ms, b.due_ms);
+    });
+  }
+  void expect_new_pass(const std::string& name) {
+    if (!before.active.contains(name)) return;
+    expect_lot(name,
+               [pass = before.active.at(name).pass](const Lot& lot) { return lot.pass > pass; });
+  }
+  void operator()(const dispatch::ReworkLot& command) { expect_new_pass(command.lot); }
+  void operator()(const dispatch::ChangeRoute& command) { expect_new_pass(command.lot); }
+  void operator()(const dispatch::ExpediteLot& command) {
+    if (!command.priority) return;
+    expect_lot(command.lot, [=](const Lot& lot) { return lot.priority == command.priority; });
+  }
+  void operator()(const dispatch::ResolveLot& command) {
+    const std::uint64_t order = before.active.at(command.lot).question.order;
+    expect_lot(command.lot, [=](const Lot& lot) { return lot.question.order != order; });
+  }
+  void operator()(const dispatch::SetPolicy& command) {
+    promises.push_back(
+        {subject, [=](const Book& book) { return to_string(book.policy) == command.policy; }});
+  }
+  void operator()(const dispatch::ChangeModel& command) {
+    promises.push_back({subject, [=](const Book& book) { return book.model == command.model; }});
+  }
+  void operator()(const dispatch::SetStation& command) {
+    constexpr auto kStandby = dispatch::EquipmentState::kStandby;
+    promises.push_back({subject,
+                        [=](const Book& book) {
+                          const auto* const station = book.station(command.station);
+                          return !station || station->decided.value_or(kStandby) == command.state;
+                        },
+                        [=](const PhysicalJob& job) {
+                          return command.state != kStandby && job.job.station == command.station;
+                        }});
+  }
+  void operator()(const dispatch::SetVehicleLevel& command) {
+    promises.push_back({subject, [=](const Book& book) {
+                          const auto* const station = book.station(command.vehicle);
+                          return !station || to_string(station->level) == command.level;
+                        }});
+  }
+  void operator()(const dispatch::SetRecipe& command) {
+    const bool is_released = command.state == dispatch::RecipeState::kReleased;
+    promises.push_back(
+        {subject,
+         [=](const Book& book) { return book.recipes.contains(command.recipe) != is_released; },
+         [=](const PhysicalJob& job) { return !is_released && job.job.recipe == command.recipe; }});
+  }
+  void operator()(const dispatch::DecideReticle& command) {
+    const auto is_kept = [=](const Book& book) {
+      return std::ranges::all_of(book.reticles, [&](const dispatch::BookReticle& reticle) {
+        const bool is_fit = reticle.state != dispatch::ReticleState::kQuarantined;
+        return reticle.name != command.reticle || is_fit == command.is_fit;
+      });
+    };
+    promises.push_back({subject, is_kept, [=](const PhysicalJob& job) {
+                          return !command.is_fit && job.supplies.reticle == command.reticle;
+                        }});
+  }
+  void operator()(const dispatch::AddBottle& command) {
+    promises.push_back(
+        {subject, [=](const Book& book) { return book.bottles.contains(command.bottle); }});
+    if (command.expires_in_ms <= 0 || command.expires_in_ms > dispatch::limits::kYear) return;
+    const Duration expiry = now + true_duration(command.expires_in_ms) + kClockTolerance;
+    promises.push_back({"", nullptr, [=](const PhysicalJob& job) {
+                          return job.supplies.bottle == command.bottle && job.sent_at > expiry;
+                        }});
+  }
+  void operator()(const dispatch::PlaceBottle& command) {
+    const auto is_kept = [=](const Book& book) {
+      const auto bottle = book.bottles.find(command.bottle);
+      if (bottle == book.bottles.end()) return command.station.empty();
+      return !command.station.empty() && bottle->second.station == command.station;
+    };
+    promises.push_back({subject, is_kept, [=](const PhysicalJob& job) {
+                          return job.supplies.bottle == command.bottle &&
+                                 job.job.station != command.station;
+                        }});
+  }
+  void operator()(const auto&) {}
+};
+
+}  // namespace
+
+std::vector<std::string> subjects_of(const dispatch::Command& command) {
+  std::vector<std::string> subjects;
+  const auto add = [&](const char* kind, const std::string& name) {
+    if (!name.empty()) subjects.push_back(fmt::format("{} {}", kind, name));
+  };
+  std::visit(
+      [&]<typename Command>(const Command& each) {
+        if constexpr (requires { each.lot; }) add("lot", each.lot);
+        if constexpr (requires { each.into; }) add("lot", each.into);
+        if constexpr (requires { each.child; }) add("lot", each.child);
+        if constexpr (requires { each.vehicle; }) add("vehicle", each.vehicle);
+        if constexpr (requires { each.reticle; }) add("reticle", each.reticle);
+        if constexpr (requires { each.bottle; }) add("bottle", each.bottle);
+        if constexpr (requires { each.policy; }) add("plant", "policy");
+        if constexpr (requires { each.model; }) add("plant", "model");
+        if constexpr (std::same_as<Command, dispatch::SetStation>) add("station", each.station);
+        if constexpr (std::same_as<Command, dispatch::SetRecipe>) add("recipe", each.recipe);
+      },
+      command);
+  return subjects;
+}
+
+std::vector<Promise> promises_of(const dispatch::Command& command, const Book& before,
+                                 const wire::Message& answer, Duration now) {
+  const std::vector<std::string> subjects = subjects_of(command);
+  PromiseBuilder builder{before, answer, now, subjects.empty() ? "" : subjects.front()};
+  std::visit(builder, command);
+  return builder.promises;
+}
+
+}  // namespace cohort::plant_sim

@@ -1,0 +1,80 @@
+#include "tests/plant_sim/responder.h"
+
+#include <sstream>
+
+#include "services/remote_execution/api.h"
+
+namespace cohort::plant_sim {
+
+namespace {
+/// Time for an alarm to clear before its advice is followed again.
+constexpr Duration kResponseInterval = seconds(12);
+constexpr const char* kAdvised = "<advised by an alarm>";
+}  // namespace
+
+void Responder::respond_to_alarms() {
+  for (const services::alarms::AlarmRow& alarm : people_.alarms()) {
+    if (alarm.alarm.ends_with(".held")) {
+      release(alarm.source);
+      continue;
+    }
+    Duration& next = next_response_[alarm.text];
+    if (context_.now() < next) continue;
+    next = context_.now() + kResponseInterval;
+    if (alarm.alarm.contains(".restart-")) restart_member(alarm);
+    follow_advice(alarm.text);
+  }
+}
+
+void Responder::send(dispatch::Command command) {
+  context_.count("responses to alarms");
+  people_.send({std::move(command)}, {++commands_sent_, "response"});
+}
+
+void Responder::release(const std::string& name) {
+  const dispatch::Lot* const lot = cluster_.book().lot(name);
+  if (lot == nullptr || lot->state != dispatch::LotState::kHeld) return;
+  if (lot->question.order != 0) return send(dispatch::ResolveLot{name, false, kAdvised});
+  for (const dispatch::Hold& hold : lot->holds) {
+    if (hold.at_step <= lot->step) return send(dispatch::ReleaseHold{name, hold.number});
+  }
+}
+
+void Responder::restart_member(const services::alarms::AlarmRow& alarm) {
+  Random random(++commands_sent_, "restart");
+  Program* const program = people_.terminal(random);
+  if (program == nullptr) return;
+  const SiteId site{static_cast<std::uint16_t>(alarm.alarm.back() - '0')};
+  program->scheduler.spawn(
+      when_done(services::remote_execution::start(*program->process, site, alarm.source),
+                [](const auto&) {}));
+}
+
+void Responder::follow_advice(const std::string& text) {
+  const std::size_t start = text.find("cohort ");
+  if (start == std::string::npos) return;
+  std::istringstream advice(text.substr(start, text.find_first_of(",;)`", start) - start));
+  std::array<std::string, 6> words;
+  for (std::string& word : words) advice >> word;
+  const auto& [program, noun, verb, target, value, option] = words;
+  const std::string command = noun + " " + verb;
+  if (command == "stations set") {
+    const auto state = dispatch::parse<dispatch::EquipmentState>(value);
+    if (!state || cluster_.book().station(target) == nullptr) return;
+    if (state == dispatch::EquipmentState::kStandby) floor_.repair(target);
+    send(dispatch::SetStation{target, *state, kAdvised});
+  } else if (command == "recipes set") {
+    const auto state = dispatch::parse<dispatch::RecipeState>(value);
+    if (state) send(dispatch::SetRecipe{target, *state, kAdvised});
+  } else if (command == "transport level") {
+    send(dispatch::SetVehicleLevel{target, value});
+  } else if (command == "materials pass-reticle") {
+    send(dispatch::DecideReticle{target, true, kAdvised});
+  } else if (command == "materials add-bottle") {
+    send(dispatch::AddBottle{fmt::format("NEW{}", commands_sent_), option, 4'000'000});
+  } else if (command == "materials place-bottle") {
+    send(dispatch::PlaceBottle{target, value});
+  }
+}
+
+}  // namespace cohort::plant_sim

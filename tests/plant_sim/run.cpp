@@ -1,0 +1,247 @@
+#include "tests/plant_sim/run.h"
+
+#include "platform/tools/news.h"
+#include "sensors/api.h"
+#include "services/dispatch/report.h"
+#include "stations/model/limits.h"
+#include "tests/plant_sim/faults.h"
+#include "tests/plant_sim/responder.h"
+
+namespace cohort::plant_sim {
+
+namespace {
+
+constexpr Duration kPollInterval = millis(100);
+constexpr int kPollsPerCheck = 10;
+/// Time within which the plant must start, or settle after its last lot.
+constexpr Duration kSettleTimeout = seconds(120);
+/// Maximum time without a job. It exceeds the longest wait for a batch, 24 plant hours.
+constexpr Duration kStallTimeout = seconds(500);
+constexpr Duration kDrainTimeout = seconds(10'000);
+/// Time after which the sensor service reports a station as silent.
+constexpr Duration kSilenceTimeout = seconds(10);
+
+sim::Options world_options(const Scenario& scenario, const RunOptions& run) {
+  sim::Options options;
+  options.seed = scenario.seed;
+  options.witness = scenario.has("witness");
+  options.sites = scenario.hosts + (options.witness ? 1U : 0U);
+  options.network.base = options.network.jitter =
+      std::chrono::microseconds(Random(scenario.seed, "network").pick({100, 100, 1000}));
+  options.client_delay = std::chrono::microseconds(50);
+  options.first_release = scenario.has("upgrade") || run.level < kNewestLevel;
+  options.old_level = std::min(run.level, kNewestLevel - 1);
+  options.long_run = true;
+  return options;
+}
+
+std::vector<std::string> feature_pairs(const auto& features) {
+  std::vector<std::string> pairs;
+  for (const auto& first : features) {
+    for (const auto& second : features) {
+      if (first < second) pairs.push_back(fmt::format("features {} + {}", first, second));
+    }
+  }
+  return pairs;
+}
+
+using LotDetails = std::vector<scheduling::LotDetail>;
+
+task::Task<Result<LotDetails>> read_all_lots(client::Process* process) {
+  const scheduling::Lots::Question all;
+  const auto lots = co_await scheduling::ask_all_lots(*process, all);
+  if (!lots) co_return std::unexpected(lots.error());
+  LotDetails details;
+  for (const scheduling::LotRow& row : lots->lots) {
+    const scheduling::LotDetail::Question question{row.lot};
+    auto detail = co_await scheduling::ask<scheduling::LotDetail>(*process, question);
+    if (!detail) co_return std::unexpected(detail.error());
+    details.push_back(std::move(*detail));
+  }
+  co_return details;
+}
+
+class Run {
+ public:
+  Run(const Scenario& scenario, const RunOptions& options)
+      : context_{scenario, options, sim::World(world_options(scenario, options))} {}
+
+  RunResult execute() {
+    for (const auto phase : {&Run::start, &Run::play, &Run::drain, &Run::audit}) {
+      if (context_.result.passed()) (this->*phase)();
+    }
+    for (const std::string& pair : feature_pairs(context_.scenario.features)) context_.count(pair);
+    context_.count(fmt::format("policy {}", to_string(file_.policy)));
+    context_.result.counts["simulated seconds"] = polls_ / kPollsPerCheck;
+    context_.result.digest = context_.world.digest().value();
+    return context_.result;
+  }
+
+ private:
+  /// Returns false after a timeout or a violation.
+  bool run_until(const std::function<bool()>& condition, Duration timeout) {
+    const Duration deadline = context_.now() + timeout;
+    while (context_.result.passed() && context_.now() < deadline) {
+      if (condition()) return true;
+      bool is_due = false;
+      context_.after(kPollInterval, [&is_due] { is_due = true; });
+      while (!is_due) context_.world.step();
+      poll();
+    }
+    return false;
+  }
+
+  void run_for(Duration time) {
+    run_until([] { return false; }, time);
+  }
+
+  void poll() {
+    cluster_.poll();
+    floor_.poll();
+    if (++polls_ % kPollsPerCheck != 0) return;
+    floor_.install(cluster_.book().model);
+    report_conditions();
+    judge_.check(is_calm_);
+    if (is_calm_) responder_.respond_to_alarms();
+    people_.read_alarms();
+  }
+
+  /// Posts the conditions of Cohort's own stations as the sensor service does: when one changes,
+  /// and all of them when another host takes over.
+  void report_conditions() {
+    const std::vector<Program*> terminals = cluster_.find(kTerminal);
+    if (terminals.empty()) return;
+    Program& poster = *terminals.front();
+    if (std::exchange(condition_poster_, poster.pid) != poster.pid) conditions_.clear();
+    for (const stations::Station& station : cluster_.book().model.stations) {
+      const Tool& tool = floor_.tool(station.name);
+      if (tool.is_reachable) reached_at_[station.name] = context_.now();
+      const bool is_silent = context_.now() - reached_at_[station.name] > kSilenceTimeout;
+      if (tool.is_third_party || (!tool.is_reachable && !is_silent)) continue;
+      const std::string condition = is_silent ? "silent" : tool.is_failed ? "failed" : "up";
+      if (std::exchange(conditions_[station.name], condition) == condition) continue;
+      wire::Message body;
+      body.set("station", station.name).set("condition", condition);
+      context_.trace("condition of {}: {}", station.name, condition);
+      static_cast<void>(tools::post_news(*poster.process, sensors::protocol::kStationCondition,
+                                         body, context_.wall_now()));
+    }
+  }
+
+  void await_level(std::uint32_t level) {
+    const auto is_ready = [&] { return cluster_.is_complete() && cluster_.book().level >= level; };
+    if (run_until(is_ready, kSettleTimeout)) return run_for(seconds(2));
+    context_.fail("liveness", "the plant does not start at level {}", level);
+  }
+
+  void start_lots(std::size_t product, std::uint32_t count) {
+    people_.send({dispatch::ReleaseLots{file_.model.products[product].name, count, ""}}, {0, ""});
+  }
+
+  void start() {
+    if (context_.scenario.has("upgrade") && context_.options.level == kNewestLevel) {
+      await_level(kNewestLevel - 1);
+      for (const auto& [id, site] : context_.world.sites()) {
+        start_lots(1, 1);
+        run_for(seconds(1));
+        context_.trace("host {}: upgrade", id.value);
+        site->upgrade();
+        run_for(seconds(2));
+        await_level(kNewestLevel - 1);
+      }
+      // The previous release does not count outages towards queue times.
+      judge_.wafers().forget_timers();
+    }
+    await_level(context_.options.level);
+    if (context_.scenario.has("max-batches")) start_lots(0, stations::limits::kLotsPerJob);
+  }
+
+  void play() {
+    const std::vector<Event>& events = context_.scenario.events;
+    for (const Event& event : events) {
+      context_.after(event.at, [this, &event] {
+        if (contains(Faults::names(), event.name)) return faults_.inject(event);
+        if (!faults_.is_recovering()) people_.act(event);
+      });
+    }
+    run_for(seconds(1) + (events.empty() ? Duration(0) : events.back().at));
+    if (run_until([this] { return faults_.are_over(); }, 2 * kSettleTimeout)) return;
+    context_.fail("liveness", "the services do not return after a loss of data");
+  }
+
+  void drain() {
+    context_.trace("the faults are over");
+    is_calm_ = true;
+    const Duration deadline = context_.now() + kDrainTimeout;
+    const auto is_empty = [this] {
+      return cluster_.live_state() && cluster_.state().book().empty() &&
+             judge_.commands().is_idle();
+    };
+    while (!is_empty()) {
+      const std::size_t jobs = floor_.jobs().size();
+      const auto progresses = [&] { return is_empty() || floor_.jobs().size() > jobs; };
+      if (context_.now() > deadline || !run_until(progresses, kStallTimeout)) return report_stall();
+    }
+  }
+
+  void report_stall() {
+    if (!cluster_.live_state()) return context_.fail("liveness", "scheduling does not serve");
+    const dispatch::Book& book = cluster_.book();
+    std::string first = "planned lots do not start";
+    for (const auto& [id, lot] : std::views::reverse(book.active.all())) {
+      first = fmt::format("lot {} does not finish: {}", id, why(book, lot));
+      context_.trace("{}", first);
+    }
+    for (const auto& alarm : people_.alarms())
+      context_.trace("active: {} {}", alarm.alarm, alarm.text);
+    context_.fail("liveness", "{}", first);
+  }
+
+  void audit() {
+    run_for(seconds(4));  // lets the periodic checks see the final book
+    run_until([this] { return !judge_.unsettled(); }, kSettleTimeout);
+    if (const auto open = judge_.unsettled()) return context_.fail(open->first, "{}", open->second);
+    Program& terminal = *cluster_.find(kTerminal).at(0);
+    terminal.scheduler.spawn(
+        when_done(read_all_lots(terminal.process.get()), [this](const Result<LotDetails>& lots) {
+          is_audited_ = true;
+          if (!lots) return context_.fail("history", "cannot read the lots: {}", lots.error().text);
+          judge_.wafers().check_histories(*lots);
+        }));
+    if (run_until([this] { return is_audited_; }, kSettleTimeout)) return;
+    context_.fail("history", "cannot read the lots: no answer");
+  }
+
+  Context context_;
+  PlantFile file_ = generate_plant(context_.scenario);
+  Floor floor_{context_, file_.model};
+  Cluster cluster_{context_, floor_, file_};
+  Judge judge_{context_, floor_, cluster_};
+  People people_{context_, floor_, cluster_, judge_};
+  Responder responder_{context_, floor_, cluster_, people_};
+  Faults faults_{context_, floor_, cluster_, judge_};
+  std::uint64_t polls_ = 0;
+  bool is_calm_ = false;
+  bool is_audited_ = false;
+  std::uint64_t condition_poster_ = 0;             ///< its pid
+  std::map<std::string, std::string> conditions_;  ///< as last posted, by station
+  std::map<std::string, Duration> reached_at_;     ///< by station
+};
+
+}  // namespace
+
+RunResult run_scenario(const Scenario& scenario, const RunOptions& options) {
+  return Run(scenario, options).execute();
+}
+
+std::vector<std::string> required_counts() {
+  std::vector<std::string> names = feature_pairs(kFeatures);
+  names.insert(names.end(), {"lot steps", "wafers checked", "MES requests", "responses to alarms"});
+  for (const std::string& name : People::event_names()) names.push_back("command " + name);
+  for (const std::string& name : edit_names()) names.push_back("edit " + name);
+  for (const std::string& name : Faults::names()) names.push_back("fault " + name);
+  for (const auto name : stations::kPolicyNames) names.push_back(fmt::format("policy {}", name));
+  return names;
+}
+
+}  // namespace cohort::plant_sim

@@ -1,0 +1,132 @@
+#include "tests/plant_sim/scenario.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <sstream>
+
+#include "tests/plant_sim/faults.h"
+#include "tests/plant_sim/people.h"
+#include "tests/plant_sim/random.h"
+
+namespace cohort::plant_sim {
+
+namespace {
+
+constexpr int kMinHosts = 2;
+constexpr int kMaxHosts = 5;
+constexpr std::int64_t kMaxEventTimeMs = 3'600'000;
+constexpr std::size_t kMaxEvents = 10'000;
+
+/// Adds events of a few kinds only, because rare combinations need many events of the same kinds.
+void add_events(Random random, std::vector<std::string> names, int count, int length_ms,
+                Scenario& scenario) {
+  const double share = random.pick({0.15, 0.3, 0.6});
+  std::erase_if(names, [&](const std::string&) { return !random.chance(share); });
+  for (int i = 0; i < count && !names.empty(); ++i) {
+    Duration at = millis(random.between(0, length_ms));
+    // Races need events that closely follow each other.
+    if (random.chance(0.3)) {
+      at = random.pick(scenario.events).at;
+      at += millis(random.pick({1, 3, 6, 15, 60, 1000}));
+    }
+    scenario.events.push_back({at, random.pick(names), random.between<std::uint64_t>(0, 999'999)});
+  }
+}
+
+/// Returns what the line should contain, or an empty text if it is valid.
+std::string parse_line(const std::string& keyword, std::istream& in, Scenario& scenario) {
+  if (keyword == "seed") return in >> scenario.seed ? "" : "a number";
+  if (keyword == "hosts") {
+    const bool valid =
+        in >> scenario.hosts && scenario.hosts >= kMinHosts && scenario.hosts <= kMaxHosts;
+    return valid ? "" : fmt::format("{} to {} hosts", kMinHosts, kMaxHosts);
+  }
+  if (keyword == "features") {
+    for (std::string feature; in >> feature; scenario.features.insert(feature)) {
+      if (!contains(kFeatures, feature)) return fmt::format("{}", fmt::join(kFeatures, ", "));
+    }
+    return "";
+  }
+  if (keyword != "at") return "seed, hosts, features or at";
+  Event event;
+  std::int64_t at_ms = 0;
+  if (!(in >> at_ms >> event.name >> event.choice) || at_ms < 0 || at_ms > kMaxEventTimeMs) {
+    return fmt::format("at MILLISECONDS EVENT CHOICE, within {} ms", kMaxEventTimeMs);
+  }
+  if (!contains(People::event_names(), event.name) && !contains(Faults::names(), event.name)) {
+    return fmt::format("one of {}, {}", fmt::join(People::event_names(), ", "),
+                       fmt::join(Faults::names(), ", "));
+  }
+  if (scenario.events.size() == kMaxEvents) return fmt::format("at most {} events", kMaxEvents);
+  event.at = millis(at_ms);
+  scenario.events.push_back(std::move(event));
+  return "";
+}
+
+void sort_events(std::vector<Event>& events) {
+  std::ranges::sort(events, {}, [](const Event& e) { return std::tie(e.at, e.name, e.choice); });
+}
+
+}  // namespace
+
+bool Scenario::has(std::string_view feature) const {
+  COHORT_ASSERT(contains(kFeatures, feature), "the feature exists");
+  return features.contains(feature);
+}
+
+Scenario generate_scenario(std::uint64_t seed) {
+  Random random(seed, "scenario");
+  Scenario scenario;
+  scenario.seed = seed;
+  scenario.hosts = random.pick<std::uint16_t>({2, 2, 2, 3, 3, 3, 3, 3, 4, 5});
+  for (const std::string_view feature : kFeatures) {
+    const bool is_slow = feature == "max-batches" || feature == "upgrade";
+    if (random.chance(is_slow ? 0.15 : 0.4)) scenario.features.emplace(feature);
+  }
+  const int length_ms = random.between(20'000, 70'000);
+  for (int i = 0; i < 5; ++i) {
+    scenario.events.push_back({millis(i < 2 ? i : random.between(0, length_ms)), "release",
+                               random.between<std::uint64_t>(0, 999'999)});
+  }
+  add_events({seed, "commands"}, People::event_names(), random.between(10, 120), length_ms,
+             scenario);
+  add_events({seed, "faults"}, Faults::names(), random.between(0, 10), length_ms, scenario);
+  sort_events(scenario.events);
+  return scenario;
+}
+
+std::string format_scenario(const Scenario& scenario) {
+  std::string text = fmt::format("seed {}\nhosts {}\n", scenario.seed, scenario.hosts);
+  if (!scenario.features.empty()) {
+    text += fmt::format("features {}\n", fmt::join(scenario.features, " "));
+  }
+  for (const Event& event : scenario.events) {
+    text += fmt::format("at {} {} {}\n", to_millis(event.at), event.name, event.choice);
+  }
+  return text;
+}
+
+Result<Scenario> parse_scenario(std::string_view text) {
+  Scenario scenario;
+  bool has_seed = false;
+  std::istringstream lines{std::string(text)};
+  int number = 0;
+  for (std::string line; std::getline(lines, line);) {
+    ++number;
+    std::istringstream words(line.substr(0, line.find('#')));
+    std::string word;
+    if (!(words >> word)) continue;
+    has_seed = has_seed || word == "seed";
+    std::string expected = parse_line(word, words, scenario);
+    if (expected.empty() && words >> word) expected = "the end of the line";
+    if (expected.empty()) continue;
+    return make_error(Errc::kMalformed, fmt::format("line {}: expected {}", number, expected));
+  }
+  if (!has_seed) return make_error(Errc::kMalformed, "the line 'seed NUMBER' is missing");
+  sort_events(scenario.events);
+  return scenario;
+}
+
+}  // namespace cohort::plant_sim

@@ -1,0 +1,49 @@
+/// The complete description of one run of the plant simulator (docs/plant-simulator.md).
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "platform/base/result.h"
+#include "platform/base/time.h"
+
+namespace cohort::plant_sim {
+
+/// Optional parts of a plant. Each seed has a random subset.
+inline constexpr auto kFeatures = std::to_array<std::string_view>(
+    {"batches", "max-batches", "test-wafers", "load-ports", "stockers", "transfer-controller",
+     "blocks", "reticles", "resist", "queue-times", "metrology", "long-names", "third-party-tools",
+     "small-book", "operators", "mes", "witness", "upgrade"});
+
+/// A command or a fault. `choice` seeds the selection of its target and values from the plant's
+/// state, so an event remains valid when other events are removed.
+struct Event {
+  Duration at{0};  ///< time since the plant became ready
+  std::string name;
+  std::uint64_t choice = 0;
+  bool operator==(const Event&) const = default;
+};
+
+struct Scenario {
+  std::uint64_t seed = 1;   ///< determines the model and all delays
+  std::uint16_t hosts = 3;  ///< excluding the witness
+  std::set<std::string, std::less<>> features;
+  std::vector<Event> events;  ///< sorted by time
+  bool operator==(const Scenario&) const = default;
+
+  /// Requires: `feature` is in kFeatures.
+  bool has(std::string_view feature) const;
+};
+
+Scenario generate_scenario(std::uint64_t seed);
+
+/// Formats a scenario file. Ensures: parse_scenario() returns an equal scenario.
+std::string format_scenario(const Scenario& scenario);
+/// Errors: kMalformed, with the line number and what is allowed there.
+Result<Scenario> parse_scenario(std::string_view text);
+
+}  // namespace cohort::plant_sim

@@ -1,0 +1,76 @@
+// The plant simulator's generators, scenario files and shrinker.
+#include <QTest>
+
+#include "services/scheduling/api.h"
+#include "tests/plant_sim/campaign.h"
+#include "tests/plant_sim/models.h"
+
+using namespace cohort;
+using namespace cohort::plant_sim;
+
+class PlantScenarioTest : public QObject {
+  Q_OBJECT
+
+ private slots:
+  void generatedPlants_areValid() {
+    for (std::uint64_t seed = 1; seed <= 500; ++seed) {
+      const Result<void> valid = check_model(generate_plant(generate_scenario(seed)).model);
+      QCOMPARE(valid ? QString() : QString::fromStdString(valid.error().text), QString());
+    }
+  }
+
+  void everyCommandOfScheduling_isGenerated() {
+    std::set<std::string> generated;
+    for (std::uint64_t seed = 1; seed <= 50; ++seed) {
+      for (const Event& event : generate_scenario(seed).events) generated.insert(event.name);
+    }
+    // Scheduling lists its commands when it refuses an unknown one.
+    const auto refusal = QString::fromStdString(services::scheduling::command_of({}).error().text);
+    for (const QString& command : refusal.section("allowed: ", 1).split(", ")) {
+      QVERIFY2(generated.contains(command.toStdString()), qPrintable(command));
+    }
+  }
+
+  void scenarioFile_isReadBack() {
+    for (std::uint64_t seed = 1; seed <= 50; ++seed) {
+      const Scenario scenario = generate_scenario(seed);
+      QVERIFY(parse_scenario(format_scenario(scenario)).value() == scenario);
+    }
+  }
+
+  void invalidLine_isNamed() {
+    for (const char* line : {"hosts 1", "hosts 3 4", "features lasers", "at -1 hold 0", "at 5 hold",
+                             "at 5 dance 0", "seed x", "wait 3"}) {
+      const auto parsed = parse_scenario(std::string("seed 1 # first\r\n") + line);
+      QVERIFY2(!parsed && parsed.error().text.starts_with("line 2: expected "), line);
+    }
+    QVERIFY(!parse_scenario(""));
+  }
+
+  void mutatedFile_isRefusedOrReadBack() {
+    Random random(1, "mutations");
+    const std::string valid =
+        "seed 7\nhosts 3\nfeatures mes resist\nat 10 hold 5\nat 9 restore 1\n";
+    for (int round = 0; round < 5'000; ++round) {
+      std::string text = valid;
+      text.replace(random.index(text.size()), random.index(3), random.index(24),
+                   static_cast<char>(random.index(256)));
+      const auto parsed = parse_scenario(text);
+      QVERIFY(!parsed || parse_scenario(format_scenario(*parsed)).value() == *parsed);
+    }
+  }
+
+  void shrink_keepsOnlyWhatTheFailureNeeds() {
+    Scenario scenario = generate_scenario(3);
+    scenario.features.insert("resist");
+    const Scenario needed{3, 2, {"resist"}, {scenario.events[1], scenario.events.back()}};
+    const auto fails = [&](const Scenario& candidate) {
+      return candidate.has("resist") && contains(candidate.events, needed.events[0]) &&
+             contains(candidate.events, needed.events[1]);
+    };
+    QVERIFY(shrink(scenario, fails) == needed);
+  }
+};
+
+QTEST_GUILESS_MAIN(PlantScenarioTest)
+#include "tst_plant_scenario.moc"

@@ -1,0 +1,196 @@
+#include "tests/plant_sim/wafer_judge.h"
+
+namespace cohort::plant_sim {
+
+using services::scheduling::LotDetail;
+
+WaferJudge::Wafer& WaferJudge::wafer(const std::string& name) {
+  const auto [entry, is_new] = wafers_.try_emplace(name);
+  if (is_new) entry->second.changed_at = context_.now();
+  return entry->second;
+}
+
+void WaferJudge::on_start(const PhysicalJob& job, const dispatch::Book& book) {
+  if (job.is_move()) check_port(job, book);
+  for (const Carrier& carrier : job.carriers) {
+    for (const std::string& name : carrier.wafers) {
+      Wafer& each = wafer(name);
+      if (!each.is_followed) continue;
+      if (each.running != nullptr) {
+        context_.fail("location", "{} starts with wafer {}, which is still in {}", job.job.station,
+                      name, each.running->job.station);
+      }
+      if (!each.area.empty() && each.area != carrier.area) {
+        context_.fail("location", "wafer {} is in {}, but the book has it in {}", name, each.area,
+                      carrier.area);
+      }
+      each.running = &job;
+      each.route_length = carrier.route.steps.size();
+      check_held(name);
+      if (!job.is_move()) start_step(name, job);
+    }
+  }
+}
+
+void WaferJudge::check_port(const PhysicalJob& move, const dispatch::Book& book) {
+  for (const std::string& lot : move.job.lots) ports_.erase(lot);
+  for (const auto& [lot, port] : ports_) {
+    if (port != move.job.to_port || !book.active.contains(lot)) continue;
+    context_.fail("location", "lot {} is sent to port {}, where lot {} stands",
+                  move.job.lots.front(), port, lot);
+  }
+}
+
+void WaferJudge::start_step(const std::string& name, const PhysicalJob& job) {
+  Wafer& each = wafer(name);
+  const std::uint16_t step = job.job.step;
+  if (each.next_step != step && !each.requested_steps.contains(step)) {
+    context_.fail("route", "{} starts step {} of wafer {}, which needs step {}", job.job.station,
+                  step, name, each.next_step);
+  }
+  if (each.next_step != step) each.timers.clear();
+  for (const QueueTimer& timer : each.timers) {
+    const bool is_late = context_.now() > timer.deadline + kClockTolerance;
+    if (timer.to_step == step && is_late) each.exceeded = timer;
+  }
+  std::erase_if(each.timers, [&](const QueueTimer& timer) { return timer.to_step == step; });
+}
+
+void WaferJudge::check_held(const std::string& name) {
+  const auto exceeded = std::exchange(wafer(name).exceeded, std::nullopt);
+  if (!exceeded || wafer(name).held_at >= exceeded->started_at) return;
+  context_.fail("queue-time", "wafer {} started step {} after its deadline ({} ms) without a hold",
+                name, exceeded->to_step, to_millis(exceeded->deadline));
+}
+
+void WaferJudge::on_end(const PhysicalJob& job) {
+  const bool completed = job.state == stations::JobState::kCompleted;
+  if (completed && !job.job.to_port.empty()) ports_[job.job.lots.front()] = job.job.to_port;
+  for (const Carrier& carrier : job.carriers) {
+    if (completed && !job.is_move()) context_.count("lot steps");
+    for (const std::string& name : carrier.wafers) {
+      Wafer& each = wafer(name);
+      const bool was_running = each.running == &job;
+      if (was_running) each.running = nullptr;
+      if (job.is_move() && was_running) each.area = completed ? job.job.to : job.job.from;
+      if (job.is_move() || !completed) continue;
+      each.steps.push_back(&job);
+      each.next_step = job.job.step + 1;
+      for (const stations::QueueLimit& limit : carrier.route.queue_limits) {
+        if (limit.from_step != job.job.step) continue;
+        each.timers.push_back(
+            {limit.to_step, job.ended_at, job.ended_at + true_duration(limit.limit_ms)});
+      }
+    }
+  }
+}
+
+void WaferJudge::on_command(const dispatch::Command& command, const dispatch::Book& book) {
+  observe(book);
+  const auto change = [&](const std::string& lot, std::uint16_t next_step = 0) {
+    if (!book.active.contains(lot)) return;
+    for (const std::string& name : wafer_names(book, book.active.at(lot))) {
+      Wafer& each = wafer(name);
+      each.changed_at = context_.now();
+      each.may_be_scrapped |= std::holds_alternative<dispatch::ScrapWafers>(command);
+      if (next_step == 0) continue;
+      each.requested_steps.insert(next_step);
+      each.timers.clear();
+    }
+  };
+  if (const auto* split = std::get_if<dispatch::SplitLot>(&command)) change(split->lot);
+  if (const auto* scrap = std::get_if<dispatch::ScrapWafers>(&command)) change(scrap->lot);
+  if (const auto* to = std::get_if<dispatch::ReworkLot>(&command)) change(to->lot, to->to_step);
+  if (const auto* to = std::get_if<dispatch::ChangeRoute>(&command)) change(to->lot, to->next_step);
+  if (const auto* resolve = std::get_if<dispatch::ResolveLot>(&command)) ports_.erase(resolve->lot);
+  if (const auto* merge = std::get_if<dispatch::MergeLot>(&command)) {
+    change(merge->lot);
+    change(merge->into);
+  }
+  if (const auto* edit = std::get_if<dispatch::ChangeModel>(&command)) {
+    // People take carriers off the ports of stations that they rebuild.
+    if (edit->model.stations != book.model.stations ||
+        edit->model.families != book.model.families) {
+      ports_.clear();
+    }
+  }
+}
+
+void WaferJudge::observe(const dispatch::Book& book) {
+  for (const auto& [id, lot] : book.active) {
+    // The reasons that the generator gives start with '<'.
+    const bool is_held = std::ranges::any_of(
+        lot.holds, [](const dispatch::Hold& hold) { return !hold.reason.starts_with('<'); });
+    if (!observed_lots_.insert(id).second && !is_held) continue;
+    for (const std::string& name : wafer_names(book, lot)) {
+      Wafer& each = wafer(name);
+      if (is_held) each.held_at = context_.now();
+    }
+  }
+}
+
+void WaferJudge::on_data_loss(Duration since) {
+  ports_.clear();
+  for (auto& [name, each] : wafers_) {
+    if (each.changed_at >= since) each.is_followed = false;
+    // The plant does not read the vehicles' records: people return carriers to their booked places.
+    each.area.clear();
+    if (each.running != nullptr && each.running->is_move()) each.running = nullptr;
+  }
+}
+
+void WaferJudge::forget_timers() {
+  for (auto& [name, each] : wafers_) {
+    each.timers.clear();
+    each.exceeded.reset();
+  }
+}
+
+std::string WaferJudge::area_of(const dispatch::Book& book, const dispatch::Lot& lot) {
+  return wafer(wafer_names(book, lot).front()).area;
+}
+
+void WaferJudge::check_wafer(const std::string& name, const LotDetail& lot) {
+  const Wafer& each = wafer(name);
+  if (!each.is_followed) return;
+  std::vector<std::string> real;
+  std::vector<std::string> shown;
+  real.reserve(each.steps.size());
+  shown.reserve(lot.history.size());
+  for (const PhysicalJob* const job : each.steps) {
+    real.push_back(fmt::format("{}@{}", job->job.step, job->job.station));
+  }
+  for (const LotDetail::Step& step : lot.history) {
+    shown.push_back(fmt::format("{}@{}", step.step, step.station));
+  }
+  if (real != shown) {
+    context_.fail("history", "wafer {} had the steps [{}], but lot {} shows [{}]", name,
+                  fmt::join(real, " "), lot.lot, fmt::join(shown, " "));
+  }
+  context_.count("wafers checked");
+  if (lot.state != "finished") return;
+  check_held(name);
+  const auto step_out = static_cast<std::uint16_t>(each.route_length + 1);
+  if (each.next_step != step_out && !each.requested_steps.contains(step_out)) {
+    context_.fail("route", "lot {} is finished, but wafer {} needs step {}", lot.lot, name,
+                  each.next_step);
+  }
+}
+
+void WaferJudge::check_histories(const std::vector<LotDetail>& lots) {
+  std::set<std::string> listed;
+  for (const LotDetail& lot : lots) {
+    for (const LotDetail::Slot& slot : lot.wafer_slots) {
+      if (!listed.insert(slot.wafer).second) {
+        context_.fail("history", "wafer {} is in two lots", slot.wafer);
+      }
+      check_wafer(slot.wafer, lot);
+    }
+  }
+  for (const auto& [name, each] : wafers_) {
+    if (each.steps.empty() || !each.is_followed || each.may_be_scrapped) continue;
+    if (!listed.contains(name)) context_.fail("history", "wafer {} is in no lot", name);
+  }
+}
+
+}  // namespace cohort::plant_sim

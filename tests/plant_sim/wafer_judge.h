@@ -1,0 +1,73 @@
+/// Follows each wafer through the tools' jobs in true time. Implements the checkers `route`,
+/// `history`, `queue-time` and `location` (docs/plant-simulator.md).
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "services/dispatch/command.h"
+#include "services/scheduling/api.h"
+#include "tests/plant_sim/floor.h"
+
+namespace cohort::plant_sim {
+
+/// Allowed error of the plant's clock, which advances once a second.
+inline constexpr Duration kClockTolerance = seconds(2);
+
+class WaferJudge {
+ public:
+  explicit WaferJudge(Context& context) : context_(context) {}
+
+  void on_start(const PhysicalJob& job, const dispatch::Book& book);
+  void on_end(const PhysicalJob& job);
+  /// Notes a command before it is sent.
+  void on_command(const dispatch::Command& command, const dispatch::Book& book);
+  /// Notes new wafers, and the holds that the plant has placed by itself.
+  void observe(const dispatch::Book& book);
+  /// Stops following the wafers that people started, regrouped or rerouted after `since`, because
+  /// the plant may have lost those commands and no tool has a record of them.
+  void on_data_loss(Duration since);
+  void forget_timers();
+
+  /// Compares the plant's final answers about all lots with the tools' records.
+  void check_histories(const std::vector<services::scheduling::LotDetail>& lots);
+
+  /// Returns the area that the lot is really in; empty if no vehicle has moved it.
+  std::string area_of(const dispatch::Book& book, const dispatch::Lot& lot);
+
+ private:
+  struct QueueTimer {
+    std::uint16_t to_step = 0;
+    Duration started_at{0};
+    Duration deadline{0};
+  };
+  struct Wafer {
+    std::vector<const PhysicalJob*> steps;  ///< completed ones
+    const PhysicalJob* running = nullptr;
+    std::uint16_t next_step = 1;
+    std::set<std::uint16_t> requested_steps;  ///< targets of reworks and route changes
+    std::size_t route_length = 0;
+    std::string area;
+    std::vector<QueueTimer> timers;
+    std::optional<QueueTimer> exceeded;  ///< requires a hold before the wafer goes on
+    Duration held_at{0};                 ///< when it last had a hold of the plant's own
+    Duration changed_at{0};              ///< when people last started, regrouped or rerouted it
+    bool may_be_scrapped = false;
+    bool is_followed = true;
+  };
+
+  Wafer& wafer(const std::string& name);
+  void start_step(const std::string& name, const PhysicalJob& job);
+  void check_held(const std::string& name);
+  void check_port(const PhysicalJob& move, const dispatch::Book& book);
+  void check_wafer(const std::string& name, const services::scheduling::LotDetail& lot);
+
+  Context& context_;
+  std::map<std::string, Wafer> wafers_;
+  std::map<std::string, std::string> ports_;  ///< the load port of each lot that stands on one
+  std::set<std::string> observed_lots_;
+};
+
+}  // namespace cohort::plant_sim
