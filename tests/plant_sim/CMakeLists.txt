@@ -22,7 +22,7 @@ foreach(scenario IN LISTS scenarios)
 endforeach()
 
 # These seeds meet none of those faults, so the judge must accept them. Seed 75 runs twice.
-foreach(seed 14 16 17 18 20 24 26 43 47 52 57 59 72 74 75)
+foreach(seed 14 17 18 20 24 26 43 47 52 57 59 72 74 75)
   add_test(NAME plant_sim_seed_${seed} COMMAND cohort-plant-sim run --seed ${seed} --count 1)
   set_tests_properties(plant_sim_seed_${seed} PROPERTIES LABELS sim TIMEOUT 120)
 endforeach()

@@ -264,7 +264,9 @@ bool Faults::force_view(Random& random) {
     for (const auto& [site, unused] : context_.world.sites()) {
       if (site != survivor) cluster_.power_off(site);
     }
-    if (was_down) cluster_.power_on(survivor);
+    // A daemon refuses force-form while it is still in its old view.
+    if (!was_down) cluster_.power_off(survivor);
+    cluster_.power_on(survivor);
   });
   const auto is_serving = [this] {
     override_lost_logs();

@@ -127,7 +127,7 @@ void Cluster::start_scheduling(Program& program) {
   options.load_ports = file_.load_ports;
   options.clock_factor = kClockFactor;
   if (context_.scenario.has("small-book")) {
-    options.archive.lots = 1;
+    options.archive.lots = 2;
     options.archive.steps = 2;
   }
   options.on_failure = [&program](const Error&) { program.must_exit = true; };

@@ -73,6 +73,7 @@ class Run {
     for (const std::string& pair : feature_pairs(context_.scenario.features)) context_.count(pair);
     context_.count(fmt::format("policy {}", to_string(file_.policy)));
     context_.result.counts["simulated seconds"] = polls_ / kPollsPerCheck;
+    context_.result.counts["archive entries"] = cluster_.book().archive.entries;
     context_.result.digest = context_.world.digest().value();
     return context_.result;
   }
@@ -236,7 +237,8 @@ RunResult run_scenario(const Scenario& scenario, const RunOptions& options) {
 
 std::vector<std::string> required_counts() {
   std::vector<std::string> names = feature_pairs(kFeatures);
-  names.insert(names.end(), {"lot steps", "wafers checked", "MES requests", "responses to alarms"});
+  names.insert(names.end(), {"lot steps", "archive entries", "wafers checked", "MES requests",
+                             "responses to alarms"});
   for (const std::string& name : People::event_names()) names.push_back("command " + name);
   for (const std::string& name : edit_names()) names.push_back("edit " + name);
   for (const std::string& name : Faults::names()) names.push_back("fault " + name);
