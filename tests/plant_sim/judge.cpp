@@ -92,8 +92,9 @@ void Judge::check_questions(const dispatch::Book& book) {
     const std::string& station = lot.question.station;
     if (lot.question.order == 0 || excused_.contains(station)) continue;
     if (floor_.tool(station).is_third_party) continue;
-    context_.fail("needless-hold", "lot {} needs a person, although {} knows all its jobs: {}", id,
-                  station, hold_text(lot));
+    context_.fail("needless-hold",
+                  "lot {} awaits `lots resolve`, but {} has complete job records: {}", id, station,
+                  hold_text(lot));
   }
 }
 

@@ -36,8 +36,7 @@ class Judge {
   void check(bool is_calm);
   /// Checks that the book can be read back, and that members agree.
   void check_storage();
-  /// Describes the first thing that must still happen before the run may end; empty if none.
-  /// The first of the pair is the checker that fails if it never happens.
+  /// Returns the checker and description of the first unmet end-of-run condition, if any.
   std::optional<std::pair<const char*, std::string>> unsettled();
 
  private:

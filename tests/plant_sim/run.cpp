@@ -15,7 +15,7 @@ constexpr Duration kPollInterval = millis(100);
 constexpr int kPollsPerCheck = 10;
 /// Time within which the plant must start, or settle after its last lot.
 constexpr Duration kSettleTimeout = seconds(120);
-/// Maximum time without a job. It exceeds the longest wait for a batch, 24 plant hours.
+/// Maximum time without a job start, about 42 plant hours.
 constexpr Duration kStallTimeout = seconds(500);
 constexpr Duration kDrainTimeout = seconds(10'000);
 /// Time after which the sensor service reports a station as silent.
@@ -167,7 +167,7 @@ class Run {
     }
     run_for(seconds(1) + (events.empty() ? Duration(0) : events.back().at));
     if (run_until([this] { return faults_.are_over(); }, 2 * kSettleTimeout)) return;
-    context_.fail("liveness", "the services do not return after a loss of data");
+    context_.fail("liveness", "the services did not recover after data loss");
   }
 
   void drain() {
