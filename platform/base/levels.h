@@ -11,6 +11,6 @@ namespace cohort {
 /// Everything that the first release (commit 27fe7dc) does.
 inline constexpr std::uint32_t kFirstLevel = 1;
 /// What this version can do in addition.
-inline constexpr std::uint32_t kNewestLevel = 3;
+inline constexpr std::uint32_t kNewestLevel = 4;
 
 }  // namespace cohort
