@@ -60,6 +60,12 @@ Cause refused_file(const wire::Message& body) {
           body.flag("set")};
 }
 
+Cause plant_alarm(const wire::Message& body) {
+  const auto priority = std::clamp<std::int64_t>(body.integer("priority", 2), 1, 4);
+  return {body.text("alarm"), body.text("source"), body.text("text"),
+          static_cast<std::uint8_t>(priority), body.flag("set")};
+}
+
 Cause queue_time(const wire::Message& body) {
   const std::string lot = body.text("lot");
   const std::int64_t from = body.integer("from_step");
@@ -191,6 +197,7 @@ std::vector<Cause> whole_causes_of(std::string_view subject, const wire::Message
   if (subject == news::kLotQueueTime) return {queue_time(body)};
   if (subject == news::kPlantCrowded) return {crowded_plant(body)};
   if (subject == news::kPlantFileRefused) return {refused_file(body)};
+  if (subject == news::PlantAlarm::kSubject) return {plant_alarm(body)};
   if (subject == news::kLotHeld) return {held_lot(body, true)};
   if (subject == news::kLotHoldReleased || subject == news::kLotCancelled) {
     return {held_lot(body, false)};

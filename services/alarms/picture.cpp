@@ -40,6 +40,7 @@ std::optional<Watcher> watcher_at(std::uint16_t site, std::string_view what) {
     return Watcher{remote_execution::kGroup, site};
   }
   if (what.starts_with("clock")) return Watcher{clock::kGroup, site};
+  if (what == "archive") return Watcher{scheduling::kGroup, site};
   if (what == "audit") return Watcher{operators::kGroup, site};
   if (what == "sensors") return Watcher{sensors::protocol::kGroup, site};
   return std::nullopt;

@@ -85,6 +85,22 @@ inline constexpr const char* kPlantCrowded = "plant.crowded";
 /// {reason (where set), set}
 inline constexpr const char* kPlantFileRefused = "plant.file-refused";
 
+/// An alarm that its service words itself. The name decides which service must keep listing it as
+/// standing (alarms::watcher_of). Posted from level 4 on.
+struct PlantAlarm {
+  static constexpr const char* kSubject = "plant.alarm";
+  std::string alarm = {};   ///< "plant.resist.PR-1"
+  std::string source = {};  ///< the lot, station, material or service concerned
+  std::string text = {};    ///< the cause and the command that helps; at most 256 bytes
+  int priority = 2;         ///< 1 (urgent) to 4
+  bool set = true;          ///< false if the alarm is cleared
+  bool operator==(const PlantAlarm&) const = default;
+  static void fields(auto& io, auto& x) {
+    io("alarm", x.alarm), io("source", x.source), io("text", x.text), io("priority", x.priority);
+    io("set", x.set);
+  }
+};
+
 /// An alarm was raised, is over, or was acknowledged or shelved: {alarms: rows of the alarm
 /// service's answer "alarms"..}; with the state "gone" it is forgotten.
 inline constexpr const char* kAlarmChanged = "alarm.changed";
