@@ -1,6 +1,7 @@
 /// lots: how they are released, and what people decide about them.
 #include <unistd.h>
 
+#include <algorithm>
 #include "services/cli/commands.h"
 #include "services/cli/scheduling_calls.h"
 #include "services/cli/what_if.h"
@@ -52,6 +53,7 @@ void add_releases(CLI::App& lots, Invocation& invocation) {
   now.app
       ->add_option("--lot", now.given->lot,
                    "name of the lot, if it is only one (default: chosen automatically)")
+      ->check(require_text)
       ->type_name("NAME");
   add_word<dispatch::Priority>(now.app, "--priority", now.given->priority,
                                "normal, hot or super-hot")
@@ -87,6 +89,7 @@ void add_holds(CLI::App& lots, Invocation& invocation) {
   release.app
       ->add_option("--hold", release.given->hold,
                    "number of the hold, if the lot has several (see cohort lots show)")
+      ->check(require_positive)
       ->type_name("N");
   auto resolve = add<dispatch::ResolveLot>(
       lots, invocation,
@@ -96,6 +99,7 @@ void add_holds(CLI::App& lots, Invocation& invocation) {
   const std::string nothing_done = "the station did nothing; the step is ordered again";
   word->add_flag("--not-done", nothing_done);
   word->add_option("--at", resolve.given->at, "the lot was being moved and is in this area")
+      ->check(require_text)
       ->type_name("AREA");
   word->require_option(1);
   resolve.add_reason("who checked, and how");
@@ -177,6 +181,33 @@ void add_slots(CLI::App* app, std::vector<std::uint8_t>& slots) {
       ->check(CLI::Range(1, static_cast<int>(dispatch::limits::kWafersPerLot)));
 }
 
+/// Merges the lots, and names the wafers that had to change their slot.
+task::Task<Exit> merge_lots(Context context, dispatch::MergeLot merge) {
+  const std::string done = done_with(merge);
+  const dispatch::Command command = merge;
+  if (context.json || context.dry_run) co_return co_await change_book(context, command, done);
+  scheduling::LotDetail::Question question;
+  question.lot = merge.lot;
+  const auto before = co_await scheduling::ask<scheduling::LotDetail>(context.process(), question);
+  const Exit exit = co_await change_book(context, command, done);
+  if (exit != Exit::kOk) co_return exit;
+  question.lot = merge.into;
+  const auto after = co_await scheduling::ask<scheduling::LotDetail>(context.process(), question);
+  if (!before || !after) {
+    context.printer->problem("cannot read the new slots; see cohort --json lots show " +
+                             merge.into);
+    co_return exit;
+  }
+  for (const auto& [slot, wafer] : after->wafer_slots) {
+    const auto old =
+        std::ranges::find(before->wafer_slots, wafer, &scheduling::LotDetail::Slot::wafer);
+    if (old == before->wafer_slots.end() || old->slot == slot) continue;
+    context.line(
+        harmless("wafer " + wafer + ": slot " + cell(slot) + " (was " + cell(old->slot) + ")"));
+  }
+  co_return exit;
+}
+
 /// Where wafers go.
 void add_genealogy(CLI::App& lots, Invocation& invocation) {
   auto split =
@@ -192,15 +223,21 @@ void add_genealogy(CLI::App& lots, Invocation& invocation) {
   split.app
       ->add_option("--child", split.given->child,
                    "name of the new lot (default: chosen automatically)")
+      ->check(require_text)
       ->type_name("NAME");
   auto merge = add<dispatch::MergeLot>(
       lots, invocation, "Move a lot's wafers into another lot that waits for the same step");
   merge.add_reason();
   merge.app->add_option("--into", merge.given->into, "the other lot")->type_name("LOT")->required();
+  merge.app->callback([&invocation, given = merge.given] {
+    invocation.changes = invocation.foresees = true;
+    invocation.run = [given](Context context) { return merge_lots(std::move(context), *given); };
+  });
   auto scrap =
       add<dispatch::ScrapWafers>(lots, invocation, "Remove wafers from the plant for good");
   scrap.add_reason();
   scrap.app->add_option("--wafers", scrap.given->wafers, "number of wafers (default: all)")
+      ->check(require_positive)
       ->type_name("N");
   add_slots(scrap.app, scrap.given->from_slots);
 }

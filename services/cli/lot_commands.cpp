@@ -57,6 +57,18 @@ task::Task<Exit> list_lots(Context context, ListOptions options) {
   co_return Exit::kOk;
 }
 
+void print_lot_steps(const Context& context,
+                     const std::vector<scheduling::LotDetail::Step>& steps) {
+  Table table("STEP|>PASS|STATION|>ORDER|>STARTED|>COMPLETED|SHORT BATCH|>MEASURED");
+  for (const auto& step : steps) {
+    table.row({step_cell(step.step), cell(step.pass), step.station, cell(step.order),
+               plant_cell(step.started_ms), plant_cell(step.completed_ms),
+               step.short_batch ? "yes" : "no",
+               step.measured ? number_text(*step.measured) : std::string(kNothing)});
+  }
+  if (!table.empty()) context.printer->table(table);
+}
+
 void print_lot(const Context& context, const scheduling::LotDetail& lot) {
   context.line(harmless("lot " + lot.lot + ", " + count_text(lot.wafers, "wafer", "wafers") +
                         (lot.parent.empty() ? "" : " split from " + lot.parent) + ", product " +
@@ -78,14 +90,18 @@ void print_lot(const Context& context, const scheduling::LotDetail& lot) {
   for (const auto& undone : lot.undone) {
     context.line("order " + cell(undone.order) + " was reported as not done");
   }
-  Table table("STEP|>PASS|STATION|>ORDER|>STARTED|>COMPLETED|SHORT BATCH|>MEASURED");
-  for (const auto& step : lot.history) {
-    table.row({step_cell(step.step), cell(step.pass), step.station, cell(step.order),
-               plant_cell(step.started_ms), plant_cell(step.completed_ms),
-               step.short_batch ? "yes" : "no",
-               step.measured ? number_text(*step.measured) : std::string(kNothing)});
+  for (const auto& scrap : lot.scraps) {
+    context.line(harmless("scrapped: wafer " + scrap.wafer + " (slot " + cell(scrap.slot) +
+                          ") before step " + step_cell(scrap.step) + ", at " +
+                          plant_cell(scrap.at_ms) + ": " + scrap.reason));
   }
-  if (!table.empty()) context.printer->table(table);
+  print_lot_steps(context, lot.history);
+  for (const auto& group : lot.wafer_groups) {
+    context.line("");
+    context.line(harmless("merged from " + cell(group.lots) + ": " + cell(group.wafers)));
+    if (group.incomplete) context.line("earlier steps are not available");
+    if (group.history != lot.history) print_lot_steps(context, group.history);
+  }
 }
 
 void print_why(const Context& context, const scheduling::Why& answer) {

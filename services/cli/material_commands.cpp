@@ -56,13 +56,16 @@ void add_bottles(CLI::App& materials, Invocation& invocation) {
       ->type_name("N")
       ->required();
   add_hours(fresh.app, "--expires-in", fresh.given->expires_in_ms,
-            "it expires in this many plant hours");
+            "it expires in this many plant hours")
+      ->check(require_positive);
 
   const BookChange<dispatch::PlaceBottle> place(
       materials, invocation, "place-bottle", "Record that a bottle stands at a track",
       [](const auto& x) { return "place-bottle done: " + x.bottle; });
   place.app->add_option("BOTTLE", place.given->bottle, "the bottle")->required();
-  place.app->add_option("STATION", place.given->station, "the track")->required();
+  place.app->add_option("STATION", place.given->station, "the track")
+      ->required()
+      ->check(require_text);
 
   const BookChange<dispatch::PlaceBottle> drop(
       materials, invocation, "drop-bottle", "Record that a bottle was thrown away",

@@ -3,6 +3,7 @@
 #include <cmath>
 #include <utility>
 
+#include <cstdlib>
 #include "services/cli/due_dates.h"
 
 namespace cohort::cli {
@@ -28,6 +29,15 @@ task::Task<Exit> change_book(Context context, services::dispatch::Command comman
   if (answer->has("lots")) done += " " + field_text(*answer, "lots");
   context.line(context.json ? answer->to_json() : harmless(done));
   co_return Exit::kOk;
+}
+
+std::string require_text(const std::string& value) {
+  return value.empty() ? "the value is empty" : "";
+}
+
+std::string require_positive(const std::string& value) {
+  const bool is_positive = std::strtod(value.c_str(), nullptr) > 0;
+  return is_positive ? "" : "'" + value + "' is not a number above zero";
 }
 
 CLI::Option* add_hours(CLI::App* app, const std::string& name, std::int64_t& ms,

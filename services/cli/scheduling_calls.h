@@ -69,6 +69,11 @@ CLI::Option* add_word(CLI::App* app, const std::string& name, Value& value, cons
       about);
 }
 
+// Validators for arguments whose empty or zero value would mean "not given" in the command, as when
+// a script passes an unset variable. Each returns the error text, or an empty string.
+std::string require_text(const std::string& value);
+std::string require_positive(const std::string& value);
+
 /// An option in plant hours for a time in milliseconds.
 CLI::Option* add_hours(CLI::App* app, const std::string& name, std::int64_t& ms, const char* about);
 

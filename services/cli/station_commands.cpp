@@ -88,11 +88,15 @@ void print_takeovers(const Context& context, const Message::List& takeovers) {
 void print_figures(const Context& context, const scheduling::Report& report) {
   Table table("LOTS|>");
   table.row({"planned", cell(report.planned)});
-  table.row({"released", cell(report.released)});
+  table.row({"released", cell(report.released - report.split)});
+  table.row({"split off", cell(report.split)});
   table.row({"finished", cell(report.finished)});
   table.row({"in progress", cell(report.in_progress)});
   table.row({"held", cell(report.held)});
-  table.row({"cancelled", cell(report.cancelled)});
+  table.row({"cancelled", cell(report.cancelled - report.merged - report.scrapped)});
+  table.row({"merged", cell(report.merged)});
+  table.row({"scrapped", cell(report.scrapped)});
+  table.row({"wafers scrapped", cell(report.wafers_scrapped)});
   table.row({"short batches", cell(report.short_batches)});
   table.row({"mean cycle time",
              report.finished > 0 ? length_text(report.mean_cycle_ms) : std::string(kNothing)});

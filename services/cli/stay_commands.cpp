@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <span>
 
+#include <set>
 #include "sensors/limits.h"
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
@@ -10,6 +11,7 @@
 #include "services/news/api.h"
 #include "services/recorder/api.h"
 #include "services/recorder/stays.h"
+#include "services/scheduling/api.h"
 
 namespace cohort::cli {
 
@@ -83,7 +85,49 @@ task::Task<Result<std::vector<recorder::Entry>>> recent_entries(Context context,
   co_return entries;
 }
 
-task::Task<Result<std::vector<Stay>>> find_stays(Context context, StayOptions options) {
+/// The other lots that a lot's wafers have been in, and the orders that processed these wafers.
+struct Lineage {
+  std::vector<std::string> lots;
+  std::set<std::int64_t> orders;
+
+  void add_lot(const std::string& name) {
+    if (!name.empty() && std::ranges::find(lots, name) == lots.end()) lots.push_back(name);
+  }
+};
+
+task::Task<Lineage> find_lineage(Context context, std::string name) {
+  using services::scheduling::LotDetail;
+  Lineage lineage;
+  LotDetail::Question question;
+  question.lot = name;
+  auto lot = co_await services::scheduling::ask<LotDetail>(context.process(), question);
+  if (lot) {
+    lineage.add_lot(lot->parent);
+    for (const LotDetail::Step& step : lot->history) lineage.orders.insert(step.order);
+    for (const LotDetail::WaferGroup& group : lot->wafer_groups) {
+      for (const std::string& merged : group.lots) lineage.add_lot(merged);
+      for (const LotDetail::Step& step : group.history) lineage.orders.insert(step.order);
+    }
+  }
+  // The record may know lots that scheduling refuses as unknown.
+  bool is_answered = lot || lot.error().code == Errc::kRefused;
+  for (std::size_t next = 0; is_answered && next < lineage.lots.size(); ++next) {
+    question.lot = lineage.lots[next];
+    lot = co_await services::scheduling::ask<LotDetail>(context.process(), question);
+    if (lot) lineage.add_lot(lot->parent);
+    is_answered = lot || lot.error().code == Errc::kRefused;
+  }
+  if (!is_answered) {
+    context.printer->problem(
+        "scheduling does not answer: steps before a split or merge may be missing");
+  }
+  std::erase(lineage.lots, name);
+  co_return lineage;
+}
+
+/// Reads the stays recorded under one name; with `orders`, only the stays of those orders.
+task::Task<Result<std::vector<Stay>>> read_stays(Context context, StayOptions options,
+                                                 const std::set<std::int64_t>* orders) {
   const auto question = question_of(options);
   if (!question) co_return std::unexpected(question.error());
   auto entries =
@@ -92,8 +136,36 @@ task::Task<Result<std::vector<Stay>>> find_stays(Context context, StayOptions op
     entries = co_await recent_entries(context, *question);
   }
   if (!entries) co_return std::unexpected(entries.error());
+  std::erase_if(*entries, [orders](const recorder::Entry& entry) {
+    return orders != nullptr && !orders->contains(entry.body.integer("order"));
+  });
   std::vector<Stay> stays = recorder::stays_of(*entries);
   std::erase_if(stays, [&options](const Stay& stay) { return !is_asked_for(stay, options); });
+  co_return stays;
+}
+
+/// Inserts the stay in time order, unless it is a batch already found under another lot's name.
+void insert_stay(std::vector<Stay>& stays, const Stay& stay) {
+  const auto key = [](const Stay& each) {
+    return std::pair(each.from.value_or(each.to.value_or(WallTime())).ns, each.station);
+  };
+  if (std::ranges::find(stays, key(stay), key) != stays.end()) return;
+  const auto is_later = [&](const Stay& each) { return key(each) > key(stay); };
+  stays.insert(std::ranges::find_if(stays, is_later), stay);
+}
+
+task::Task<Result<std::vector<Stay>>> find_stays(Context context, StayOptions options) {
+  auto own = co_await read_stays(context, options, nullptr);
+  if (!own) co_return own;
+  std::vector<Stay> stays = std::move(*own);
+  Lineage lineage;
+  if (!options.lot.empty()) lineage = co_await find_lineage(context, options.lot);
+  for (const std::string& lot : lineage.lots) {
+    options.lot = lot;
+    auto inherited = co_await read_stays(context, options, &lineage.orders);
+    if (!inherited) co_return inherited;
+    for (const Stay& stay : *inherited) insert_stay(stays, stay);
+  }
   const std::size_t many = stays.size() - std::min(stays.size(), options.last);
   stays.erase(stays.begin(), stays.begin() + static_cast<std::ptrdiff_t>(many));
   co_return stays;

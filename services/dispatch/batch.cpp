@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "platform/base/instrument.h"
 #include "services/dispatch/load_ports.h"
 #include "services/dispatch/queue_time.h"
 #include "services/dispatch/recipe_states.h"
@@ -51,6 +52,11 @@ std::set<BatchKind> kinds_of(const Book& book, const Queues& queues, Alike lots)
                    return kind.step != step || kind.recipe != recipe;
                  }));
   }
+  // Test wafers run alone at a step that no other product has.
+  if (kinds.empty() && book.level >= kLevelOfBoundedWaits &&
+      !COHORT_MUTANT("test_wafers_need_product")) {
+    kinds.insert({step, recipe, {}});
+  }
   return kinds;
 }
 
@@ -74,7 +80,7 @@ void add_waiting(const Book& book, const Queues& queues, const BookStation& stat
     }
   } else if (!is_main(kind, product)) {
     queue.other_mains = true;
-  } else if (may_enter(book, queues, lot) && recipe_obstacle(book, *lot.lot).empty()) {
+  } else if (passes_gate(book, queues, lot) && recipe_obstacle(book, *lot.lot).empty()) {
     queue.main.push_back(&lot);
   } else {
     ++queue.main_expected;
@@ -133,6 +139,8 @@ struct Candidate {
 bool waits_for_partners(const Book& book, const Queues& queues, const BookStation& station,
                         const Candidate& candidate, Queue& queue) {
   const bool hurries = std::ranges::any_of(candidate.lots, [&book](const RankedLot& each) {
+    if (book.now_ms >= each.lot->wait_limit_ms && !COHORT_MUTANT("batch_waits_forever"))
+      return true;
     return each.lot->deadline_ms != WaitingLot::kNoDeadline || waits_for_nobody(book, *each.lot);
   });
   if (hurries || !may_get_more(book, station)) return false;

@@ -264,6 +264,15 @@ inline constexpr std::uint32_t kLevelOfMovedCarriers = 3;
 /// lets the lot go on.
 inline constexpr std::uint32_t kLevelOfPauseReasons = 3;
 
+/// Generated names fit the name limit; model edits, times and amounts are fully validated.
+inline constexpr std::uint32_t kLevelOfValidation = 4;
+/// Merges keep what was asked for either lot; splits, merges and scraps are recorded.
+inline constexpr std::uint32_t kLevelOfGenealogy = 4;
+/// Reticles and bottles can be taken out while in use; bottles are opened in order of expiry.
+inline constexpr std::uint32_t kLevelOfMaterialRemoval = 4;
+/// Every wait of a lot without an order has a bound or an alarm (stalls.h).
+inline constexpr std::uint32_t kLevelOfBoundedWaits = 4;
+
 /// A version of a route that the plant file no longer has, while lots are on it.
 struct EarlierRoute {
   stations::Route route;   ///< of recipes of the present model
@@ -303,6 +312,15 @@ struct Warning {
   auto operator<=>(const Warning&) const = default;
 };
 
+/// Totals since the plant reached kLevelOfGenealogy.
+struct GenealogyCounters {
+  std::uint64_t lots_split = 0;
+  std::uint64_t lots_merged = 0;
+  std::uint64_t lots_scrapped = 0;
+  std::uint64_t wafers_scrapped = 0;
+  bool operator==(const GenealogyCounters&) const = default;
+};
+
 struct Counters {
   std::uint64_t orders_created = 0;  ///< also the last order's id
   std::uint64_t orders_done = 0;
@@ -315,6 +333,7 @@ struct Counters {
   std::uint32_t carriers = 0;                        ///< that the plant has, from number 1
   std::map<std::string, std::uint32_t> last_number;  ///< of automatic names, by product
   std::set<std::string> bottles_seen;                ///< also those that are empty and gone
+  GenealogyCounters genealogy;
   bool operator==(const Counters&) const = default;
 };
 

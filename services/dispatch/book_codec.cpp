@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <limits>
 #include "platform/wire/byte_fields.h"
 #include "services/dispatch/book_fields.h"
 #include "services/dispatch/limits.h"
@@ -15,6 +16,12 @@ constexpr std::uint8_t kFirstBookVersion = 6;
 /// Begins with the level, and has behind it what that brings: written from level 2 on.
 constexpr std::uint8_t kBookVersion = 7;
 constexpr std::uint8_t kContentVersion = 1;  ///< of an archive's entries
+
+/// Names are limited when a command is validated, not when stored data is read: books below
+/// kLevelOfValidation can contain longer ones.
+wire::ByteReader stored_data_reader(wire::Decoder& in) {
+  return wire::ByteReader(in, std::numeric_limits<std::uint32_t>::max());
+}
 
 /// What a lot has besides since level 2.
 template <typename Io, typename AnyLot>
@@ -71,7 +78,7 @@ PortRecords port_records(const Book& book) {
 /// The invariants say whether they fit each other.
 void take_port_records(wire::Decoder& in, Book& book) {
   PortRecords all;
-  wire::ByteReader{in}(all);
+  stored_data_reader(in)(all);
   for (auto& [name, ports] : all.tools) {
     const auto tool = std::ranges::find(book.stations, name, &BookStation::name);
     if (tool == book.stations.end()) return in.fail("a tool with load ports is missing");
@@ -87,6 +94,13 @@ void take_port_records(wire::Decoder& in, Book& book) {
   }
 }
 
+template <typename Io, typename AnyBook>
+void genealogy_fields(Io& io, AnyBook& book) {
+  io(book.counters.genealogy);
+  for (auto& [id, lot] : book.active) io(lot.genealogy);
+  for (auto& [id, lot] : book.past) io(lot.genealogy);
+}
+
 /// Of the lots that have some, by their names.
 using Earlier = std::map<std::string, EarlierSteps>;
 constexpr std::size_t kLotsMost = 2 * limits::kLotsInBook;
@@ -95,7 +109,7 @@ void write_archives(wire::ByteWriter io, const Book& book) {
   Earlier earlier;
   for (const auto* lots : {&book.active, &book.past}) {
     for (const auto& [name, lot] : *lots) {
-      if (lot.earlier.steps > 0) earlier.emplace(name, lot.earlier);
+      if (lot.earlier != EarlierSteps()) earlier.emplace(name, lot.earlier);
     }
   }
   io(book.archive, at_most(kLotsMost, earlier));
@@ -103,7 +117,7 @@ void write_archives(wire::ByteWriter io, const Book& book) {
 
 void read_archives(wire::Decoder& in, Book& book) {
   Earlier earlier;
-  wire::ByteReader{in}(book.archive, at_most(kLotsMost, earlier));
+  stored_data_reader(in)(book.archive, at_most(kLotsMost, earlier));
   for (auto& [name, steps] : earlier) {
     auto& lots = book.active.contains(name) ? book.active : book.past;
     const auto lot = lots.find(name);
@@ -141,6 +155,7 @@ Bytes encode_book(const Book& book) {
     later_book_fields(io, book);
     if (book.level >= kLevelOfLoadPorts) io(port_records(book));
     write_archives(io, book);
+    if (book.level >= kLevelOfGenealogy) genealogy_fields(io, book);
     const bool has_usual_waits = !book.waits.usual_ms.empty();
     if (!book.bodies.empty() || has_usual_waits) approved_bodies(io, book);
     if (has_usual_waits) io(at_most(stations::limits::kFamilies, book.waits.usual_ms));
@@ -159,13 +174,14 @@ Result<Book> decode_book(ByteView bytes) {
                                   kFirstBookVersion, kBookVersion));
   }
   Book book;
-  wire::ByteReader io(in);
+  wire::ByteReader io = stored_data_reader(in);
   if (version > kFirstBookVersion) io(book.level);
   io(book);
   if (version > kFirstBookVersion) {
     later_book_fields(io, book);
     if (book.level >= kLevelOfLoadPorts) take_port_records(in, book);
     read_archives(in, book);
+    if (book.level >= kLevelOfGenealogy) genealogy_fields(io, book);
     if (in.left() > 0) approved_bodies(io, book);
     if (in.left() > 0) io(at_most(stations::limits::kFamilies, book.waits.usual_ms));
   }
@@ -179,6 +195,8 @@ Bytes encode_content(const ArchiveContent& content) {
   out.u8(static_cast<std::uint8_t>(content.index()));
   wire::ByteWriter io(out);
   std::visit([&io](const auto& part) { io(part); }, content);
+  const auto* const past = std::get_if<PastLot>(&content);
+  if (past != nullptr && !past->lot.genealogy.empty()) io(past->lot.genealogy);
   return out.take();
 }
 
@@ -194,7 +212,10 @@ Result<ArchiveContent> decode_content(ByteView bytes) {
   const std::uint8_t kind = in.u8();
   if (kind >= kKinds) in.fail("an unknown entry of an archive");
   ArchiveContent content;
-  take_content(wire::ByteReader(in), kind, content, std::make_index_sequence<kKinds>{});
+  wire::ByteReader io = stored_data_reader(in);
+  take_content(io, kind, content, std::make_index_sequence<kKinds>{});
+  auto* const past = std::get_if<PastLot>(&content);
+  if (past != nullptr && in.left() > 0) io(past->lot.genealogy);
   if (auto finished = in.finish(); !finished) return std::unexpected(finished.error());
   return content;
 }

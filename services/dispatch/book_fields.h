@@ -209,11 +209,24 @@ void fields(auto& io, Of<EarlierRoute> auto& x) {
   io(x.route, x.until_ms);
 }
 
+void fields(auto& io, Of<WaferMerge> auto& x) {
+  io(x.wafer, x.source, x.source_serial, x.history_size);
+}
+void fields(auto& io, Of<WaferScrap> auto& x) {
+  io(x.wafer, step(x.step), x.history_size, x.at_ms, reason(x.reason));
+}
+void fields(auto& io, Of<Genealogy> auto& x) {
+  io(at_most(limits::kMaxTrackedWafers, x.merges), at_most(limits::kMaxTrackedWafers, x.scraps));
+}
+void fields(auto& io, Of<GenealogyCounters> auto& x) {
+  io(x.lots_split, x.lots_merged, x.lots_scrapped, x.wafers_scrapped);
+}
+
 // ---- what books with archives have besides
 
 void fields(auto& io, Of<EarlierSteps> auto& x) {
   io(at_most(limits::kStepsDone, x.steps), step(x.last_step));
-  io(at_most(limits::kPassesPerLot, x.last_pass), at_most(stations::limits::kStations, x.stations));
+  io(at_most(limits::kPassesPerLot, x.last_pass), at_most(limits::kStepsDone, x.stations));
 }
 void fields(auto& io, Of<ArchiveRules> auto& x) {
   io(x.lots, x.steps, x.kept_ms);

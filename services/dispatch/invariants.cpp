@@ -91,7 +91,7 @@ Result<void> check_stations(const Book& book) {
   const auto same = [](const BookStation& entry, const BookStation& wanted) {
     return entry.name == wanted.name && entry.family == wanted.family;
   };
-  if (!std::ranges::equal(book.stations, stations_for(book.model, {}), same)) {
+  if (!std::ranges::equal(book.stations, stations_for(book.model, book.stations), same)) {
     return corrupt("its stations are not the model's");
   }
   for (const BookStation& station : book.stations) {

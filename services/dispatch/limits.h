@@ -66,6 +66,17 @@ inline constexpr stations::PlantTime kRetryPause = 10 * stations::kPlantMinute;
 
 inline constexpr stations::PlantTime kYear = 365 * 24 * stations::kPlantHour;
 
+/// Maximum number of wafers that a lot holds or has scrapped. Only merges can exceed a carrier.
+inline constexpr std::size_t kMaxTrackedWafers = 4 * kWafersPerLot;
+
+/// Longest wait for batch partners, and at a queue-time gate in a plant that stands still.
+inline constexpr stations::PlantTime kMaxWait = 24 * stations::kPlantHour;
+inline constexpr stations::PlantTime kMaxHotLotWait = 4 * stations::kPlantHour;
+
+/// Largest duration and amount in a command or model, so that sums cannot overflow.
+inline constexpr stations::PlantTime kMaxDuration = 100 * kYear;
+inline constexpr std::int64_t kMaxMicrolitres = 1'000'000'000'000;
+
 /// A plan begins no later than this from now.
 inline constexpr stations::PlantTime kPlanAhead = 52 * stations::kPlantWeek;
 

@@ -75,6 +75,9 @@ struct Wafer {
   std::uint8_t number = 0;  ///< there, from 1
   std::uint8_t slot = 0;    ///< from 1
   bool operator==(const Wafer&) const = default;
+
+  /// Compares identity, ignoring the slot.
+  bool is_same(const Wafer& other) const { return lot == other.lot && number == other.number; }
 };
 
 /// The lot has to begin with a step in time (stations::QueueLimit).
@@ -126,6 +129,33 @@ struct EarlierSteps {
   bool operator==(const EarlierSteps&) const = default;
 };
 
+/// The most recent merge of a wafer. Its steps before the merge are those it had in the source lot.
+struct WaferMerge {
+  Wafer wafer;  ///< with its slot in the source lot
+  std::string source;
+  std::uint64_t source_serial = 0;
+  std::uint32_t history_size = 0;  ///< steps that the receiving lot had completed by then
+  bool operator==(const WaferMerge&) const = default;
+};
+
+struct WaferScrap {
+  Wafer wafer;
+  std::uint16_t step = 0;          ///< the lot's next step
+  std::uint32_t history_size = 0;  ///< steps that the lot had completed by then
+  PlantTime at_ms = 0;
+  std::string reason;
+  bool operator==(const WaferScrap&) const = default;
+};
+
+/// The wafers whose history differs from their lot's.
+struct Genealogy {
+  std::vector<WaferMerge> merges;  ///< at most one per wafer; a split moves it with the wafer
+  std::vector<WaferScrap> scraps;
+  bool operator==(const Genealogy&) const = default;
+
+  bool empty() const { return merges.empty() && scraps.empty(); }
+};
+
 struct Lot {
   std::string id;
   std::uint64_t serial = 0;  ///< order of release: ties are broken by it
@@ -151,6 +181,7 @@ struct Lot {
   PlantTime since_ms = 0;   ///< when it entered its state
   PlantTime released_ms = 0;
   PlantTime finished_ms = 0;  ///< or cancelled
+  Genealogy genealogy;
   EarlierSteps earlier;
   /// Steps 1, 2, 3...: each once on a pass, in order. They count in the version of the route that
   /// the lot was on.

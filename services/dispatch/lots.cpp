@@ -6,6 +6,7 @@
 #include <ranges>
 
 #include "platform/base/assert.h"
+#include "platform/base/instrument.h"
 #include "services/dispatch/limits.h"
 #include "services/dispatch/load_ports.h"
 #include "services/dispatch/release_plan.h"
@@ -135,11 +136,19 @@ Result<void> check_room(const Book& book, std::size_t more_lots) {
   return {};
 }
 
+std::string generated_name(const Book& book, std::string_view stem, std::string_view suffix) {
+  if (book.level >= kLevelOfValidation && !COHORT_MUTANT("long_automatic_name")) {
+    stem = stem.substr(0, limits::kNameBytes - suffix.size());
+  }
+  return fmt::format("{}{}", stem, suffix);
+}
+
 std::string next_name(Book& book, const std::string& product) {
   std::uint32_t& number = book.counters.last_number[product];
-  std::string name = lot_name(product, ++number);
-  while (is_name_used(book, name)) name = lot_name(product, ++number);
-  return name;
+  while (true) {
+    std::string name = generated_name(book, product, lot_name("", ++number));
+    if (!is_name_used(book, name)) return name;
+  }
 }
 
 void release_lot(Change& change, const std::string& id, const std::string& product,

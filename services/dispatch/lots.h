@@ -22,6 +22,8 @@ Result<void> check_new_lot(const Book& book, const std::string& id);
 /// Errors: kLimit.
 Result<void> check_room(const Book& book, std::size_t more_lots);
 bool is_name_used(const Book& book, const std::string& id);
+/// Joins the parts of a generated lot name, shortening `stem` if the name would be too long.
+std::string generated_name(const Book& book, std::string_view stem, std::string_view suffix);
 /// The product's next free one.
 std::string next_name(Book& book, const std::string& product);
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "platform/base/instrument.h"
 #include "services/dispatch/change.h"
 #include "services/dispatch/limits.h"
 #include "services/dispatch/report.h"
@@ -64,20 +65,38 @@ std::string objection(const Book& book, const BookBottle& bottle, std::int64_t m
   return {};
 }
 
+std::int64_t required_microlitres(const BookBottle& bottle, const BookStation& station,
+                                  const stations::Resist& resist, std::size_t wafers) {
+  const std::int64_t dummies = bottle.name == station.bottle ? 0 : kDummyDispenses;
+  return (static_cast<std::int64_t>(wafers) + dummies) * resist.microlitres_per_wafer;
+}
+
+/// Prefers the open bottle, then the one that expires first.
+bool is_preferred(const Book& book, const BookStation& station, const BookBottle& bottle,
+                  const BookBottle& other) {
+  if (bottle.name == station.bottle) return true;
+  if (book.level < kLevelOfMaterialRemoval || COHORT_MUTANT("bottle_opened_by_name")) return false;
+  if (other.name == station.bottle || bottle.expires_ms == 0) return false;
+  return other.expires_ms == 0 || bottle.expires_ms < other.expires_ms;
+}
+
+bool locks_materials_in_use(const Book& book) {
+  return book.level < kLevelOfMaterialRemoval || COHORT_MUTANT("material_in_use_refused");
+}
+
 Result<Supplies> resist_for(const Book& book, const BookStation& station,
                             const stations::Resist& resist, std::size_t wafers) {
   std::vector<std::string> objections;
   const BookBottle* chosen = nullptr;
   const auto need = [&](const BookBottle& bottle) {
-    const std::int64_t dummies = bottle.name == station.bottle ? 0 : kDummyDispenses;
-    return (static_cast<std::int64_t>(wafers) + dummies) * resist.microlitres_per_wafer;
+    return required_microlitres(bottle, station, resist, wafers);
   };
   for (const auto& [name, bottle] : book.bottles) {
     if (bottle.station != station.name || bottle.resist != resist.name) continue;
     if (auto why = objection(book, bottle, need(bottle)); !why.empty()) {
       objections.push_back(std::move(why));
-    } else if (chosen == nullptr || bottle.name == station.bottle) {
-      chosen = &bottle;  // an open one is emptied first
+    } else if (chosen == nullptr || is_preferred(book, station, bottle, *chosen)) {
+      chosen = &bottle;
     }
   }
   if (chosen != nullptr) return Supplies{{}, chosen->name, need(*chosen)};
@@ -134,20 +153,77 @@ void take_materials(Book& book, const stations::PlantModel& model) {
   }
 }
 
+Result<void> validate_materials(const Book& book, const stations::PlantModel& model) {
+  std::size_t bottle_names = book.counters.bottles_seen.size();
+  for (const stations::Resist& resist : model.resists) {
+    std::int64_t largest = resist.microlitres_per_wafer;
+    for (const stations::Bottle& bottle : resist.bottles) {
+      largest = std::max(largest, bottle.microlitres);
+      if (!book.counters.bottles_seen.contains(bottle.name)) ++bottle_names;
+    }
+    if (resist.microlitres_per_wafer < 0 || largest > limits::kMaxMicrolitres ||
+        resist.warm_up_ms < 0 || resist.warm_up_ms > limits::kMaxDuration) {
+      return invalid(
+          "resist {}: amount or warm-up time out of range; allowed: 0 to {} ml, 0 to {} years",
+          resist.name, limits::kMaxMicrolitres / 1000, limits::kMaxDuration / limits::kYear);
+    }
+  }
+  if (bottle_names <= limits::kBottlesSeen) return {};
+  return too_much(
+      "the plant would have {} bottles, more than {}; drop some first (cohort materials "
+      "drop-bottle)",
+      bottle_names, limits::kBottlesSeen);
+}
+
+void return_stranded_materials(Book& book) {
+  const auto exists = [&book](const std::string& name, stations::EquipmentKind kind) {
+    const stations::Station* const station = book.model.station(name);
+    return station != nullptr && book.model.family_of(*station).kind == kind;
+  };
+  for (auto& [name, bottle] : book.bottles) {
+    if (!exists(bottle.station, stations::EquipmentKind::kTrack)) bottle.station.clear();
+  }
+  for (BookReticle& reticle : book.reticles) {
+    if (exists(reticle.station, stations::EquipmentKind::kScanner)) continue;
+    reticle.station.clear();
+    if (reticle.state == ReticleState::kOnStation) reticle.state = ReticleState::kStored;
+  }
+}
+
+std::optional<PlantTime> next_warm_up(const Book& book) {
+  if (book.level < kLevelOfBoundedWaits) return std::nullopt;
+  std::optional<PlantTime> next;
+  for (const auto& [name, bottle] : book.bottles) {
+    if (bottle.station.empty() || bottle.warm_ms <= book.now_ms) continue;
+    next = std::min(bottle.warm_ms, next.value_or(bottle.warm_ms));
+  }
+  return next;
+}
+
+bool will_be_usable(const Book& book, const BookBottle& bottle, const BookStation& station,
+                    const stations::Resist& resist, std::size_t wafers) {
+  const bool expires_first =
+      bottle.expires_ms != 0 && bottle.expires_ms <= std::max(book.now_ms, bottle.warm_ms);
+  return bottle.resist == resist.name && !expires_first &&
+         bottle.left_microlitres >= required_microlitres(bottle, station, resist, wafers);
+}
+
 Result<void> carry_out(Change& change, const DecideReticle& decide) {
   Book& book = change.book;
   if (auto reason = check_reason(book, decide.reason); !reason) return reason;
   const auto reticle = std::ranges::find(book.reticles, decide.reticle, &BookReticle::name);
   if (reticle == book.reticles.end()) return invalid("reticle '{}' is unknown", decide.reticle);
   const Order* const user = user_of(book, reticle->station, &Supplies::reticle, reticle->name);
-  if (user != nullptr) {
+  if (user != nullptr && locks_materials_in_use(book)) {
     return refused("reticle {} is in use at {} by order {}", reticle->name, user->station,
                    user->id);
   }
-  reticle->state = decide.is_fit ? ReticleState::kStored : ReticleState::kQuarantined;
+  // A reticle in use stays at its scanner until the order ends.
+  const ReticleState fit = user == nullptr ? ReticleState::kStored : ReticleState::kOnStation;
+  reticle->state = decide.is_fit ? fit : ReticleState::kQuarantined;
   reticle->reason = decide.is_fit ? std::string() : decide.reason;
   if (decide.is_fit) reticle->lots = 0;
-  reticle->station.clear();
+  if (user == nullptr) reticle->station.clear();
   return {};
 }
 
@@ -159,6 +235,13 @@ Result<void> carry_out(Change& change, const AddBottle& add) {
     return invalid(
         "a bottle needs a name of 1 to {} letters, digits, '-' or '_', and a content above zero",
         limits::kNameBytes);
+  }
+  const bool is_too_large =
+      add.microlitres > limits::kMaxMicrolitres || add.expires_in_ms > limits::kMaxDuration;
+  if (is_too_large && book.level >= kLevelOfValidation) {
+    return invalid("bottle {}: content or expiry out of range; allowed: up to {} ml and {} years",
+                   add.bottle, limits::kMaxMicrolitres / 1000,
+                   limits::kMaxDuration / limits::kYear);
   }
   if (book.counters.bottles_seen.contains(add.bottle) || was_bottle(book, add.bottle)) {
     return make_error(Errc::kAlreadyExists,
@@ -179,7 +262,8 @@ Result<void> carry_out(Change& change, const PlaceBottle& place) {
   const auto found = book.bottles.find(place.bottle);
   if (found == book.bottles.end()) return invalid("bottle '{}' is unknown", place.bottle);
   BookBottle& bottle = found->second;
-  if (const auto* user = user_of(book, bottle.station, &Supplies::bottle, bottle.name)) {
+  const Order* const user = user_of(book, bottle.station, &Supplies::bottle, bottle.name);
+  if (user != nullptr && locks_materials_in_use(book)) {
     return refused("bottle {} is in use at {} by order {}", bottle.name, user->station, user->id);
   }
   if (place.station.empty()) {
@@ -219,7 +303,11 @@ void use_reticle(Book& book, const Supplies& supplies) {
   if (reticle == book.reticles.end()) return;
   const auto place = static_cast<std::size_t>(reticle - book.reticles.begin());
   const std::uint32_t most = book.model.reticles[place].lots_between_inspections;
-  if (++reticle->lots >= most && most > 0) reticle->state = ReticleState::kInspectionDue;
+  ++reticle->lots;
+  const bool keeps_quarantine =
+      book.level >= kLevelOfMaterialRemoval && !COHORT_MUTANT("quarantine_ends_with_job");
+  if (reticle->state == ReticleState::kQuarantined && keeps_quarantine) return;
+  if (reticle->lots >= most && most > 0) reticle->state = ReticleState::kInspectionDue;
 }
 
 }  // namespace cohort::services::dispatch

@@ -27,6 +27,18 @@ Result<void> carry_out(Change& change, const PlaceBottle& place);
 /// The model's reticles and bottles, each with what is known of it already.
 void take_materials(Book& book, const stations::PlantModel& model);
 
+/// Checks the amounts, times and names of a new model's materials. Errors: kInvalidArgument,
+/// kLimit.
+Result<void> validate_materials(const Book& book, const stations::PlantModel& model);
+/// Returns bottles to the stock, and reticles to storage, if a model edit has removed their
+/// station.
+void return_stranded_materials(Book& book);
+/// Returns the next time at which a cold bottle at a track becomes usable.
+std::optional<PlantTime> next_warm_up(const Book& book);
+/// Returns true if the bottle, once warm, could coat this many wafers at the station.
+bool will_be_usable(const Book& book, const BookBottle& bottle, const BookStation& station,
+                    const stations::Resist& resist, std::size_t wafers);
+
 /// An order takes its supplies, and gives them back if it never started.
 void take_supplies(Book& book, BookStation& station, const Supplies& supplies);
 void return_supplies(Book& book, const Supplies& supplies);

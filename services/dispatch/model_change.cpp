@@ -2,10 +2,12 @@
 
 #include <algorithm>
 
+#include "platform/base/instrument.h"
 #include "services/dispatch/limits.h"
 #include "services/dispatch/load_ports.h"
 #include "services/dispatch/materials.h"
 #include "services/dispatch/routes.h"
+#include "services/dispatch/station_states.h"
 
 namespace cohort::services::dispatch {
 namespace {
@@ -102,6 +104,75 @@ Result<void> may_change_to(const Book& book, const stations::PlantModel& model,
   return {};
 }
 
+/// Refuses to change the kind or area of a station that has an order.
+Result<void> validate_busy_stations(const Book& book, const stations::PlantModel& model) {
+  for (const BookStation& station : book.stations) {
+    if (station.order == 0) continue;
+    const stations::Family& before = book.family_of(station);
+    const stations::Family& after = model.family_of(*model.station(station.name));
+    const bool is_moved = !stations::moves_carriers(before.kind) &&
+                          book.model.layout.areas[before.area] != model.layout.areas[after.area];
+    if (before.kind == after.kind && !is_moved) continue;
+    return refused(
+        "cannot change the kind or area of station {0} while it has order {1}; take it out of use "
+        "(cohort stations set {0} non-scheduled) and apply the change when the order has ended",
+        station.name, station.order);
+  }
+  return {};
+}
+
+Result<void> validate_edit(const Book& book, const stations::PlantModel& model) {
+  for (const stations::Product& product : model.products) {
+    if (product.cycle_ms >= 0 && product.cycle_ms <= limits::kMaxDuration) continue;
+    return invalid("product {}: the cycle time is out of range; allowed: 0 to {} years",
+                   product.name, limits::kMaxDuration / limits::kYear);
+  }
+  if (auto valid = validate_materials(book, model); !valid) return valid;
+  return validate_busy_stations(book, model);
+}
+
+bool can_have_ports(const stations::Family& family) {
+  return !stations::moves_carriers(family.kind) && family.kind != stations::EquipmentKind::kStocker;
+}
+
+void clear_invalid_ports(Book& book) {
+  for (BookStation& station : book.stations) {
+    const bool has_family = station.family < book.model.families.size();
+    if (station.ports == LoadPorts() || !has_family || can_have_ports(book.family_of(station))) {
+      continue;
+    }
+    station.ports = {};
+    for (auto& [id, lot] : book.active) {
+      if (lot.ports.at == station.name) lot.ports.at.clear();
+      if (lot.ports.ahead == station.name) lot.ports.ahead.clear();
+    }
+  }
+}
+
+/// Puts a former vehicle back into use, because no command changes the level of a tool.
+void reset_levels_of_tools(Book& book) {
+  for (BookStation& station : book.stations) {
+    if (!stations::moves_carriers(book.family_of(station).kind))
+      station.level = VehicleLevel::kUtilized;
+  }
+}
+
+/// Gives vehicles that were added to a controller its state, so that one that is down stays down.
+void share_controller_states(Book& book) {
+  for (std::size_t index = 1; index < book.stations.size(); ++index) {
+    const BookStation& previous = book.stations[index - 1];
+    BookStation& entry = book.stations[index];
+    if (entry.name != previous.name || entry.order != 0) continue;
+    entry.level = previous.level;
+    entry.told_ms = previous.told_ms;
+    if (entry.condition == previous.condition && entry.decided == previous.decided) continue;
+    entry.condition = previous.condition;
+    entry.decided = previous.decided;
+    entry.decided_reason = previous.decided_reason;
+    settle(entry, book.now_ms, false);
+  }
+}
+
 }  // namespace
 
 std::vector<BookStation> stations_for(const stations::PlantModel& model,
@@ -118,8 +189,42 @@ std::vector<BookStation> stations_for(const stations::PlantModel& model,
       entry.family = station.family;
       entries.push_back(std::move(entry));
     }
+    for (; before != known.end() && before->name == station.name; ++before) {
+      if (before->order == 0 || COHORT_MUTANT("model_drops_busy_vehicle")) continue;
+      entries.emplace_back(*before).family = station.family;
+    }
   }
   return entries;
+}
+
+bool has_surplus_entries(const Book& book) {
+  std::size_t count = 0;
+  for (const stations::Station& station : book.model.stations) {
+    count += book.model.family_of(station).jobs_at_once();
+  }
+  return book.stations.size() > count;
+}
+
+bool drop_surplus_entries(Book& book) {
+  const std::size_t before = book.stations.size();
+  book.stations = stations_for(book.model, book.stations);
+  return book.stations.size() != before;
+}
+
+void repair_stations(Book& book) {
+  if (book.level >= kLevelOfValidation) return;
+  clear_invalid_ports(book);
+  std::vector<BookStation>& entries = book.stations;
+  for (const auto& [id, order] : book.orders) {
+    const bool has_entry = std::ranges::find(entries, id, &BookStation::order) != entries.end();
+    if (has_entry || order.kind != OrderKind::kMove) continue;
+    const auto last =
+        std::ranges::find(entries.rbegin(), entries.rend(), order.station, &BookStation::name);
+    if (last == entries.rend()) continue;
+    BookStation entry = *last;
+    entry.order = id;
+    entries.insert(last.base(), std::move(entry));
+  }
 }
 
 Result<void> carry_out(Change& change, const ChangeModel& to) {
@@ -127,6 +232,9 @@ Result<void> carry_out(Change& change, const ChangeModel& to) {
   if (auto sound = stations::check_model(to.model); !sound) return sound;
   RoutesAfter versions = versions_for(book, to.model);
   if (auto allowed = may_change_to(book, to.model, versions); !allowed) return allowed;
+  if (book.level >= kLevelOfValidation) {
+    if (auto valid = validate_edit(book, to.model); !valid) return valid;
+  }
   book.stations = stations_for(to.model, book.stations);
   take_materials(book, to.model);
   book.model = to.model;
@@ -144,6 +252,12 @@ Result<void> carry_out(Change& change, const ChangeModel& to) {
     lot.route = versions.of_lots.at(id);
     drop_timers(book.route_of(lot), lot);
   }
+  if (book.level >= kLevelOfValidation) {
+    reset_levels_of_tools(book);
+    share_controller_states(book);
+    return_stranded_materials(book);
+  }
+  if (!COHORT_MUTANT("model_keeps_load_ports")) clear_invalid_ports(book);
   compare_ports(book);
   return {};
 }

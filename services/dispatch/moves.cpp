@@ -8,7 +8,9 @@
 #include <vector>
 
 #include "platform/base/assert.h"
+#include "platform/base/text.h"
 #include "services/dispatch/holds.h"
+#include "services/dispatch/limits.h"
 #include "services/dispatch/load_ports.h"
 #include "services/dispatch/orders.h"
 #include "services/dispatch/report.h"
@@ -75,6 +77,8 @@ std::optional<Order> choose_move(const Book& book, const Queues& queues,
   move.from = lot.area;
   move.to = next_area(book, *first.lot);
   move.recipe = fmt::format("move-{}-{}", move.from, move.to);
+  // A vehicle cannot read a longer name back from its memory file.
+  if (book.level >= kLevelOfValidation) move.recipe = cut_text(move.recipe, limits::kNameBytes);
   const auto tool_for = [&](const Lot& each) {
     return has_ports ? goal_of(book, each).tool : nullptr;
   };
@@ -86,6 +90,8 @@ std::optional<Order> choose_move(const Book& book, const Queues& queues,
     for (const WaitingLot& other : queues.awaiting_move()) {
       if (&other == first.lot || other.step != lot.step || other.lot->area != lot.area) continue;
       if (next_area(book, other) != move.to || tool_for(*other.lot) != tool) continue;
+      // A lot with nowhere to go would displace the one that has to leave its load port.
+      if (book.level >= kLevelOfBoundedWaits && room(other) == 0) continue;
       together.push_back({rank_for_move(book, queues, vehicle, other), &other});
     }
     keep_first(together, most);

@@ -5,6 +5,7 @@
 #include <type_traits>
 
 #include "platform/base/assert.h"
+#include "platform/base/instrument.h"
 #include "services/dispatch/book_codec.h"
 #include "services/dispatch/holds.h"
 #include "services/dispatch/limits.h"
@@ -20,6 +21,7 @@
 #include "services/dispatch/recipe_states.h"
 #include "services/dispatch/release_plan.h"
 #include "services/dispatch/routes.h"
+#include "services/dispatch/stalls.h"
 #include "services/dispatch/station_states.h"
 #include "services/dispatch/wafers.h"
 
@@ -63,12 +65,33 @@ std::optional<PlantTime> tick_of(const Book& book, const Queues& queues) {
   std::optional<PlantTime> next = queues.next_moment(book.now_ms);
   const auto consider = [&next](PlantTime at) { next = std::min(at, next.value_or(at)); };
   if (!book.plan.empty()) consider(book.plan.front().at_ms);
+  if (const auto warm_ms = next_warm_up(book)) consider(*warm_ms);
   const StationLooks& looks = queues.looks();
   for (auto place = looks.next_paused(0); place; place = looks.next_paused(*place + 1)) {
     const PlantTime paused_until_ms = book.stations[*place].paused_until_ms;
     if (paused_until_ms > book.now_ms) consider(paused_until_ms);
   }
   return next;
+}
+
+/// Lots at a queue-time gate can occupy the stocker places or load ports that the lots ahead of
+/// them need. If nothing else can happen in the plant, lets one of them through (see
+/// passes_gate()).
+void break_gridlock(Change& change) {
+  const Book& book = change.book;
+  if (!book.orders.empty() || book.level < kLevelOfBoundedWaits) return;
+  const bool will_retry = std::ranges::any_of(book.stations, [&book](const BookStation& station) {
+    return station.paused_until_ms > book.now_ms;
+  });
+  if (will_retry || COHORT_MUTANT("gridlock_stays")) return;
+  StallFinder stalls(book);
+  for (const Lot* const lot : change.queues.expired_waits(book.now_ms)) {
+    if (stalls.find(*lot)) continue;
+    change.queues.exempt_from_gate(lot);
+    give_orders(change);
+    change.queues.exempt_from_gate(nullptr);
+    if (!book.orders.empty()) return;
+  }
 }
 
 /// Orders and the time change only what the queues follow; what people and stations say may matter
@@ -95,6 +118,7 @@ PlantBook::PlantBook(stations::PlantModel model, Policy policy) {
 
 PlantBook::PlantBook(Book book) : book_(std::move(book)) {
   book_.families_with_ports = families_with_ports(book_);
+  has_surplus_entries_ = has_surplus_entries(book_);
 }
 
 Applied PlantBook::apply(const Command& command, PlantTime at_ms) {
@@ -112,8 +136,14 @@ Applied PlantBook::apply(const Command& command, PlantTime at_ms) {
   if (may_change_anything(command)) queues_.looks().all_has_changed();
   fade_waits(book_);  // the command may have changed the policy, the level or the families
   release_due(change);
+  // Must follow everything that can end an order.
+  if (has_surplus_entries_ || std::holds_alternative<ChangeModel>(command)) {
+    if (drop_surplus_entries(book_)) queues_ = Queues();  // they refer to entries by index
+    has_surplus_entries_ = has_surplus_entries(book_);
+  }
   look_after_ports(change);
   give_orders(change);
+  break_gridlock(change);
   drop_obstacles(book_);
   drop_routes_without_lots(book_);
   queues_.follow(book_);
@@ -132,6 +162,7 @@ Bytes PlantBook::encode() const {
 Result<PlantBook> PlantBook::decode(ByteView bytes) {
   auto book = decode_book(bytes);
   if (!book) return std::unexpected(book.error());
+  repair_stations(*book);
   if (auto sound = check_invariants(*book); !sound) return std::unexpected(sound.error());
   return PlantBook(std::move(*book));
 }

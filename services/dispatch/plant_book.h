@@ -46,7 +46,8 @@ class PlantBook {
 
  private:
   Book book_;
-  Queues queues_;  ///< follow the book after each command
+  Queues queues_;                     ///< follow the book after each command
+  bool has_surplus_entries_ = false;  ///< cached result of has_surplus_entries()
 };
 
 /// The invariants of book.h. Errors: kCorrupt; the text says which.

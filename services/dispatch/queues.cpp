@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "services/dispatch/limits.h"
 #include "services/dispatch/planned_clock.h"
 #include "services/dispatch/queue_time.h"
 #include "stations/model/passage.h"
@@ -81,6 +82,11 @@ void Queues::follow(Book& book) {
     const auto lot = lots.find(name);
     if (lot != lots.end()) add(book, lot->second);
   }
+  const auto limit = known_.wait_limits.lower_bound({known_.followed_ms + 1, 0});
+  if (limit != known_.wait_limits.end() && limit->first.first <= book.now_ms) {
+    known_.looks.partners_have_changed();
+  }
+  known_.followed_ms = book.now_ms;
   look_at_plan(book);
   look_at_waits(book);
 }
@@ -214,6 +220,13 @@ void Queues::add_waiting(const Book& book, const Lot& lot, const Stream& stream,
       if (known_.passages.contains(&limit)) continue;
       known_.passages.emplace(&limit, stations::passage_time(book.model, *stream.route, limit));
     }
+    const bool may_be_delayed =
+        waiting.begins_limit || book.model.families[entry.queue].lots_most > 1;
+    if (may_be_delayed && book.level >= kLevelOfBoundedWaits) {
+      const bool is_hot = lot.priority != Priority::kNormal;
+      waiting.wait_limit_ms = lot.since_ms + (is_hot ? limits::kMaxHotLotWait : limits::kMaxWait);
+      known_.wait_limits.emplace(std::pair(waiting.wait_limit_ms, lot.serial), &lot);
+    }
   }
   Queue& queue = known_.waiting[entry.queue];
   entry.place = queue.lots.size();
@@ -246,6 +259,7 @@ void Queues::forget(const Book& book, const std::string& name) {
 
 void Queues::leave_queue(const Entry& entry) {
   Queue& queue = known_.waiting[entry.queue];
+  known_.wait_limits.erase(std::pair(queue.lots[entry.place].wait_limit_ms, entry.serial));
   queue.lots[entry.place] = queue.lots.back();
   queue.entries[entry.place] = queue.entries.back();
   queue.entries[entry.place]->place = entry.place;
@@ -289,7 +303,16 @@ std::optional<PlantTime> Queues::next_moment(PlantTime now) const {
   const auto end = known_.ends.lower_bound({now, 0});
   if (end != known_.ends.end())
     next = std::min(end->first.first + 1, next.value_or(end->first.first + 1));
+  const auto limit = known_.wait_limits.lower_bound({now + 1, 0});
+  if (limit != known_.wait_limits.end()) {
+    next = std::min(limit->first.first, next.value_or(limit->first.first));
+  }
   return next;
+}
+
+void Queues::exempt_from_gate(const Lot* lot) {
+  known_.gate_exemption = lot;
+  known_.looks.all_has_changed();
 }
 
 bool Queues::may_enter_stretch(const Book& book, const Lot& lot) const {

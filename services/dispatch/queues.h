@@ -52,6 +52,7 @@ struct WaitingLot {
   const Stream* stream = nullptr;
   std::size_t recipe = 0;               ///< of its next step; of a lot that waits for a vehicle: 0
   PlantTime deadline_ms = kNoDeadline;  ///< of the first queue time that runs
+  PlantTime wait_limit_ms = kNoDeadline;  ///< end of its wait for partners or at a gate
   PlantTime due_ms = 0;
   PlantTime since_ms = 0;
   PlantTime released_ms = 0;
@@ -92,11 +93,20 @@ class Queues {
   /// Lots that people have to be warned of by now, or that had to be at a step before.
   std::vector<const Lot*> warned(PlantTime now) const { return until(known_.warnings, now); }
   std::vector<const Lot*> overdue(PlantTime now) const { return until(known_.ends, now - 1); }
-  /// The next moment at which one of the two gets another lot.
+  /// Returns the next time at which warned(), overdue() or expired_waits() gains a lot.
   std::optional<PlantTime> next_moment(PlantTime now) const;
   /// False: the policy keeps the lot out of the queue time that its step begins. Requires: it
   /// waits.
   bool may_enter_stretch(const Book& book, const Lot& lot) const;
+
+  // ---- bounded waits
+  /// Returns the lots that have reached their WaitingLot::wait_limit_ms, earliest first.
+  std::vector<const Lot*> expired_waits(PlantTime now) const {
+    return until(known_.wait_limits, now);
+  }
+  /// Lets one lot ignore the queue-time gate; null ends the exemption.
+  void exempt_from_gate(const Lot* lot);
+  bool is_exempt_from_gate(const Lot& lot) const { return known_.gate_exemption == &lot; }
 
   // ---- stations, by their places in Book::stations
   StationLooks& looks() { return known_.looks; }
@@ -151,6 +161,9 @@ class Queues {
     std::vector<Queue> waiting;  ///< for each family; the last one for a vehicle
     Moments warnings;
     Moments ends;
+    Moments wait_limits;
+    PlantTime followed_ms = 0;  ///< the book's time at the last follow()
+    const Lot* gate_exemption = nullptr;
     std::set<std::string> long_histories;
     Streams streams;
     std::vector<std::size_t> planned;

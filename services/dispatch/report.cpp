@@ -30,6 +30,13 @@ void count_lots(const Book& book, PlantReport& report) {
   if (report.finished > 0) {
     report.mean_cycle_ms = cycles / static_cast<PlantTime>(report.finished);
   }
+  const GenealogyCounters& counters = book.counters.genealogy;
+  report.split = counters.lots_split;
+  report.merged = counters.lots_merged;
+  report.scrapped = counters.lots_scrapped;
+  report.wafers_scrapped = counters.wafers_scrapped;
+  report.started = report.released - report.split;
+  report.cancelled_only = report.cancelled - report.merged - report.scrapped;
   report.in_progress = book.active.size();
   report.held = static_cast<std::uint64_t>(
       std::count_if(book.active.begin(), book.active.end(),

@@ -40,9 +40,15 @@ struct PlantReport {
   PlantTime from_ms = 0;  ///< the window: from the first release ...
   PlantTime to_ms = 0;    ///< ... to now, or to the last completion if the plant is empty
   std::uint64_t planned = 0;
-  std::uint64_t released = 0;
+  std::uint64_t released = 0;  ///< started + split
   std::uint64_t finished = 0;
-  std::uint64_t cancelled = 0;
+  std::uint64_t cancelled = 0;  ///< cancelled_only + scrapped + merged
+  std::uint64_t started = 0;
+  std::uint64_t split = 0;
+  std::uint64_t cancelled_only = 0;
+  std::uint64_t scrapped = 0;
+  std::uint64_t merged = 0;
+  std::uint64_t wafers_scrapped = 0;
   std::uint64_t held = 0;
   std::uint64_t in_progress = 0;  ///< released and not over; held ones included
   std::uint64_t short_batches = 0;
@@ -58,6 +64,8 @@ struct PlantReport {
   static void fields(auto& io, auto& x) {
     io("planned", x.planned), io("released", x.released), io("finished", x.finished);
     io("cancelled", x.cancelled), io("held", x.held), io("in_progress", x.in_progress);
+    io("started", x.started), io("split", x.split), io("cancelled_only", x.cancelled_only);
+    io("scrapped", x.scrapped), io("merged", x.merged), io("wafers_scrapped", x.wafers_scrapped);
     io("short_batches", x.short_batches), io("queue_limits_exceeded", x.queue_limits_exceeded);
     io("mean_cycle_time_ms", x.mean_cycle_ms), io("longest_cycle_time_ms", x.longest_cycle_ms);
     io("duplicates_refused", x.duplicates_refused), io("results_repeated", x.results_repeated);

@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "platform/base/instrument.h"
 #include "services/dispatch/load_ports.h"
 #include "services/dispatch/materials.h"
 #include "services/dispatch/moves.h"
@@ -77,7 +78,18 @@ class Changeovers {
     if (lot.priority != Priority::kNormal || lot.deadline_ms != WaitingLot::kNoDeadline)
       return true;
     if (setup_of(book_, station_, lot) == 0) return true;
-    const auto [known, is_new] = known_.try_emplace({lot.recipe, lot.stream->product});
+    std::size_t wafers = 0;
+    if (book_.level >= kLevelOfBoundedWaits) {
+      // No other station can take a lot from this station's load port.
+      if (!lot.lot->ports.at.empty() && !COHORT_MUTANT("changeover_ignores_ports")) return true;
+      // A cached answer must hold for every lot that shares it: members list lots in different
+      // orders.
+      if (lot.stream->product->is_test_wafers) {
+        return simulation::are_enough_for_changeover(lots_for(lot), stations_for(lot));
+      }
+      wafers = lot.lot->wafers.size();
+    }
+    const auto [known, is_new] = known_.try_emplace({lot.recipe, lot.stream->product, wafers});
     if (is_new) {
       known->second = simulation::are_enough_for_changeover(lots_for(lot), stations_for(lot));
     }
@@ -93,7 +105,7 @@ class Changeovers {
   const Book& book_;
   const Queues& queues_;
   const BookStation& station_;
-  std::map<std::pair<std::size_t, const stations::Product*>, bool> known_;
+  std::map<std::tuple<std::size_t, const stations::Product*, std::size_t>, bool> known_;
 };
 
 std::size_t Changeovers::stations_for(const WaitingLot& lot) const {
@@ -129,7 +141,7 @@ std::optional<Order> choose_single(const Book& book, const Queues& queues,
     const Rank rank = rank_of(book, queues, station, lot);
     if (best != nullptr && best_rank < rank) continue;
     if (!may_visit(book, station, lot) || !can_reach(book, station, lot)) continue;
-    if (!may_enter(book, queues, lot)) continue;
+    if (!passes_gate(book, queues, lot)) continue;
     if (!recipe_obstacle(book, *lot.lot).empty() || !changeovers.are_worth_it(lot)) continue;
     const stations::Recipe& recipe = book.model.recipes[lot.recipe];
     auto taken = supplies_for(book, station, recipe, lot.lot->wafers.size());
@@ -162,9 +174,21 @@ std::optional<Order> choose_job(const Book& book, const Queues& queues,
 
 bool may_visit(const Book& book, const BookStation& station, const Lot& lot) {
   if (!book.product_of(lot).is_test_wafers || book.stations_of(station.family) == 1) return true;
-  if (lot.earlier.stations.contains(station.name)) return false;
-  return std::none_of(lot.history.begin(), lot.history.end(),
-                      [&](const StepRecord& record) { return record.station == station.name; });
+  const auto has_visited = [&lot](const BookStation& each) {
+    return lot.earlier.stations.contains(each.name) ||
+           std::ranges::find(lot.history, each.name, &StepRecord::station) != lot.history.end();
+  };
+  if (!has_visited(station)) return true;
+  if (book.level < kLevelOfBoundedWaits || COHORT_MUTANT("test_wafers_run_out_of_stations")) {
+    return false;
+  }
+  return std::ranges::all_of(book.stations, [&](const BookStation& other) {
+    return other.family != station.family || has_visited(other);
+  });
+}
+
+bool passes_gate(const Book& book, const Queues& queues, const WaitingLot& lot) {
+  return may_enter(book, queues, lot) || queues.is_exempt_from_gate(*lot.lot);
 }
 
 bool may_visit(const Book& book, const BookStation& station, const WaitingLot& lot) {

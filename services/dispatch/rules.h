@@ -13,14 +13,19 @@ namespace cohort::services::dispatch {
 
 /// The best job for the station by the book's policy; empty: it has no job (yet). The order has its
 /// lots and supplies, and neither a number nor the terms of a move. `queues`: of this book.
-/// Ensures: full batches, smaller ones only if no partner can come any more or a lot's queue time
-/// runs out; one product in a batch if the recipe does not mix them, a test wafer lot may ride
-/// along; never two test wafer lots; a test wafer lot never visits a station twice unless it is the
-/// only one of its family; no lot begins a queue time that could not be kept.
+/// Ensures: full batches, smaller ones only if no partner can come any more, a lot has waited too
+/// long or its queue time runs out; one product in a batch if the recipe does not mix them, a test
+/// wafer lot may ride along; never two test wafer lots; a test wafer lot never visits a station
+/// twice unless it has visited all of its family; no lot begins a queue time that could not be
+/// kept.
 std::optional<Order> choose_job(const Book& book, const Queues& queues, const BookStation& station);
 
+/// Returns false if the lot must wait because it could not keep the queue time that its step
+/// starts.
+bool passes_gate(const Book& book, const Queues& queues, const WaitingLot& lot);
+
 /// True if the lot may run its present step at this station: false only for a test wafer lot that
-/// has been there while there is another station of the family.
+/// has been there while the family has a station that it has not visited.
 bool may_visit(const Book& book, const BookStation& station, const Lot& lot);
 bool may_visit(const Book& book, const BookStation& station, const WaitingLot& lot);
 

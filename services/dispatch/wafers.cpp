@@ -5,11 +5,13 @@
 #include <utility>
 
 #include "platform/base/assert.h"
+#include "platform/base/instrument.h"
 #include "services/dispatch/holds.h"
 #include "services/dispatch/limits.h"
 #include "services/dispatch/load_ports.h"
 #include "services/dispatch/lots.h"
 #include "services/dispatch/routes.h"
+#include "services/dispatch/stockers.h"
 
 namespace cohort::services::dispatch {
 namespace {
@@ -42,10 +44,16 @@ Result<std::vector<Wafer>> take_wafers(Lot& lot, std::uint32_t count,
   return taken;
 }
 
-/// Into free slots. Requires: there is room.
-void put_wafers(Lot& lot, std::vector<Wafer> wafers) {
+/// Puts each wafer into its own slot if that is free, else into the lowest free one. Requires:
+/// there is room.
+void put_wafers(const Book& book, Lot& lot, std::vector<Wafer> wafers) {
   std::set<std::uint8_t> full;
   for (const Wafer& wafer : lot.wafers) full.insert(wafer.slot);
+  if (book.level >= kLevelOfGenealogy && !COHORT_MUTANT("merge_moves_slots")) {
+    for (const Wafer& wafer : std::exchange(wafers, {})) {
+      (full.insert(wafer.slot).second ? lot.wafers : wafers).push_back(wafer);
+    }
+  }
   for (Wafer& wafer : wafers) {
     for (wafer.slot = 1; full.contains(wafer.slot);) ++wafer.slot;
     COHORT_ASSERT(wafer.slot <= limits::kWafersPerLot, "a carrier has room for what is put in it");
@@ -58,7 +66,7 @@ void put_wafers(Lot& lot, std::vector<Wafer> wafers) {
 /// The first free name of "LOT-1", "LOT-2" ...
 std::string child_name(const Book& book, const std::string& parent) {
   for (std::uint32_t number = 1;; ++number) {
-    std::string name = fmt::format("{}-{}", parent, number);
+    std::string name = generated_name(book, parent, fmt::format("-{}", number));
     if (!is_name_used(book, name)) return name;
   }
 }
@@ -75,6 +83,78 @@ void take_timers(Lot& into, const Lot& from) {
       same->until_ms = std::min(same->until_ms, timer.until_ms);
       same->warn_ms = std::min(same->warn_ms, timer.warn_ms);
     }
+  }
+}
+
+std::uint32_t history_size(const Lot& lot) {
+  return lot.earlier.steps + static_cast<std::uint32_t>(lot.history.size());
+}
+
+bool has_equal_hold(const Book& book, const Lot& lot, const Hold& hold) {
+  const bool ignores_step = book.level < kLevelOfGenealogy || COHORT_MUTANT("merge_drops_hold");
+  return std::ranges::any_of(lot.holds, [&](const Hold& own) {
+    return own.reason == hold.reason && (ignores_step || own.at_step == hold.at_step);
+  });
+}
+
+Result<void> check_merge_limits(const Book& book, const Lot& into, const Lot& from) {
+  std::size_t holds = into.holds.size();
+  for (const Hold& hold : from.holds) {
+    if (!has_equal_hold(book, into, hold)) ++holds;
+  }
+  if (holds > limits::kHoldsPerLot) {
+    return too_much(
+        "cannot merge lot {} into {}: it would have {} holds, more than {}; release some first",
+        from.id, into.id, holds, limits::kHoldsPerLot);
+  }
+  const std::size_t wafers = into.wafers.size() + from.wafers.size() + into.genealogy.scraps.size();
+  if (wafers <= limits::kMaxTrackedWafers) return {};
+  return too_much(
+      "cannot merge lot {0} into {1}: with its scrapped wafers it would have {2}, more than {3}; "
+      "merge {1} into {0} instead",
+      from.id, into.id, wafers, limits::kMaxTrackedWafers);
+}
+
+/// Carries the urgency and the past of `from` over. Requires: its wafers have not been moved yet.
+void record_merge(Book& book, Lot& into, const Lot& from) {
+  ++book.counters.genealogy.lots_merged;
+  if (!COHORT_MUTANT("merge_drops_priority")) {
+    into.priority = std::max(into.priority, from.priority);
+    into.due_ms = std::min(into.due_ms, from.due_ms);
+  }
+  if (book.product_of(into).is_test_wafers) {
+    into.earlier.stations.insert(from.earlier.stations.begin(), from.earlier.stations.end());
+    for (const StepRecord& done : from.history) into.earlier.stations.insert(done.station);
+  }
+  if (COHORT_MUTANT("merge_forgets_history")) return;
+  for (const Wafer& wafer : from.wafers) {
+    into.genealogy.merges.push_back({wafer, from.id, from.serial, history_size(into)});
+  }
+}
+
+void record_split(Book& book, Lot& parent, Lot& child) {
+  ++book.counters.genealogy.lots_split;
+  child.genealogy = {};
+  for (WaferMerge& merge : std::exchange(parent.genealogy.merges, {})) {
+    const bool leaves = std::ranges::any_of(
+        child.wafers, [&merge](const Wafer& wafer) { return wafer.is_same(merge.wafer); });
+    (leaves ? child : parent).genealogy.merges.push_back(std::move(merge));
+  }
+}
+
+/// Leaves the new carrier of a split outside a full stocker. Requires: `child` is not in the book.
+void wait_for_stocker_place(const Book& book, Lot& child) {
+  if (room_at(book, child.area) != 0u || COHORT_MUTANT("split_overfills_stocker")) return;
+  (child.state == LotState::kHeld ? child.held_in : child.state) = LotState::kAwaitingMove;
+}
+
+void record_scrap(Book& book, Lot& lot, const std::vector<Wafer>& wafers,
+                  const std::string& reason) {
+  book.counters.genealogy.wafers_scrapped += wafers.size();
+  if (lot.wafers.empty()) ++book.counters.genealogy.lots_scrapped;
+  if (COHORT_MUTANT("scrap_not_recorded")) return;
+  for (const Wafer& wafer : wafers) {
+    lot.genealogy.scraps.push_back({wafer, lot.step, history_size(lot), book.now_ms, reason});
   }
 }
 
@@ -128,6 +208,10 @@ Result<void> carry_out(Change& change, const SplitLot& split) {
   child.carrier = take_carrier(book);
   child.ports = {};
   rest_at_place(book, child);
+  if (book.level >= kLevelOfGenealogy) {
+    record_split(book, lot, child);
+    wait_for_stocker_place(book, child);
+  }
   if (child.state == LotState::kHeld) change.applied.held.push_back(name);
   share_steps(change, child, lot);
   book.active.emplace(name, std::move(child));
@@ -163,11 +247,14 @@ Result<void> carry_out(Change& change, const MergeLot& merge) {
   if (wafers > limits::kWafersPerLot) {
     return too_much("a lot has at most {} wafers, not {}", limits::kWafersPerLot, wafers);
   }
-  put_wafers(whole, std::exchange(gone.wafers, {}));
+  if (change.book.level >= kLevelOfGenealogy) {
+    if (auto fits = check_merge_limits(change.book, whole, gone); !fits) return fits;
+    record_merge(change.book, whole, gone);
+  }
+  put_wafers(change.book, whole, std::exchange(gone.wafers, {}));
   take_timers(whole, gone);
   for (const Hold& hold : gone.holds) {
-    const bool is_there =
-        std::ranges::find(whole.holds, hold.reason, &Hold::reason) != whole.holds.end();
+    const bool is_there = has_equal_hold(change.book, whole, hold);
     if (!is_there) add_hold(change.book, whole, hold.reason, hold.at_step);
   }
   gone.into = whole.id;
@@ -179,9 +266,9 @@ Result<void> carry_out(Change& change, const ScrapWafers& scrap) {
   const auto found = find_resting(change.book, scrap.lot, scrap.reason);
   if (!found) return std::unexpected(found.error());
   Lot& lot = **found;
-  if (auto broken = take_wafers(lot, scrap.wafers, scrap.from_slots); !broken) {
-    return std::unexpected(broken.error());
-  }
+  const auto broken = take_wafers(lot, scrap.wafers, scrap.from_slots);
+  if (!broken) return std::unexpected(broken.error());
+  if (change.book.level >= kLevelOfGenealogy) record_scrap(change.book, lot, *broken, scrap.reason);
   if (lot.wafers.empty()) end_lot(change.book, lot, LotEvent::kScrap, scrap.reason);
   return {};
 }

@@ -3,6 +3,7 @@ cohort_add_library(scheduling LAYER services
     log_comparison.cpp log_comparison.h lot_answers.cpp lot_answers.h lot_archive.h news.cpp news.h
     obstacle_watch.cpp obstacle_watch.h past_cuts.cpp past_cuts.h CUT requests.cpp requests.h
     service.cpp service.h CUT state.cpp state.h steady_time.cpp steady_time.h values.cpp values.h vehicle_notices.cpp vehicle_notices.h station_owner.h
+    stall_watch.cpp stall_watch.h wafer_history.cpp wafer_history.h
   DEPS base wire task store client tools stations sensors dispatch services_protocols service_member
     station_service
   EXTERNAL fmt::fmt)

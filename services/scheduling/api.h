@@ -120,6 +120,7 @@ struct LotDetail : LotRow {
     bool short_batch = false;
     std::optional<std::int64_t> pass;  ///< on which the step was done, if the lot was sent back
     std::optional<double> measured;
+    bool operator==(const Step&) const = default;
     static void fields(auto& io, auto& x) {
       io("step", x.step), io("station", x.station), io("order", x.order), io("key", x.key);
       io("started_ms", x.started_ms), io("completed_ms", x.completed_ms);
@@ -133,16 +134,45 @@ struct LotDetail : LotRow {
     bool operator==(const Undone&) const = default;
     static void fields(auto& io, auto& x) { io("order", x.order), io("key", x.key); }
   };
+  /// Wafers that came by the same merges. All other wafers had the steps of the lot's `history`.
+  struct WaferGroup {
+    std::vector<std::string> wafers;
+    std::vector<std::string> lots;  ///< the merged lots that they were in, oldest first
+    std::vector<Step> history;      ///< every step that they had, in any lot
+    bool incomplete = false;        ///< the earliest steps are no longer available
+    bool operator==(const WaferGroup&) const = default;
+    static void fields(auto& io, auto& x) {
+      io.each("wafers", "name", x.wafers), io.each("lots", "name", x.lots);
+      io("history", x.history), io.unless_default("incomplete", x.incomplete);
+    }
+  };
+  /// A wafer that was scrapped while it was in this lot.
+  struct Scrap {
+    std::string wafer;
+    std::int64_t slot = 0;
+    std::int64_t step = 0;          ///< the lot's next step at that time
+    std::int64_t history_size = 0;  ///< entries of the lot's `history` at that time
+    std::int64_t at_ms = 0;
+    std::string reason;
+    bool operator==(const Scrap&) const = default;
+    static void fields(auto& io, auto& x) {
+      io("wafer", x.wafer), io("slot", x.slot), io("step", x.step);
+      io("history_size", x.history_size), io("at_ms", x.at_ms), io("reason", x.reason);
+    }
+  };
   std::string why;
   std::vector<Hold> holds;
   std::vector<Slot> wafer_slots;  ///< Qt has taken the name `slots`
   std::vector<Step> history;
   std::vector<Undone> undone;
+  std::vector<WaferGroup> wafer_groups;
+  std::vector<Scrap> scraps;
   std::int64_t plant_time_ms = 0;
 
   static void fields(auto& io, auto& x) {
     io("lot", x.lot), io("why", x.why), LotRow::fields(io, x), io.unless_default("holds", x.holds);
     io("slots", x.wafer_slots), io("history", x.history), io.unless_default("undone", x.undone);
+    io.unless_default("wafer_groups", x.wafer_groups), io.unless_default("scraps", x.scraps);
     io("plant_time_ms", x.plant_time_ms);
   }
 };

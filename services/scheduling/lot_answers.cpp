@@ -8,6 +8,7 @@
 #include "platform/base/assert.h"
 #include "services/dispatch/wafers.h"
 #include "services/scheduling/answers.h"
+#include "services/scheduling/wafer_history.h"
 
 namespace cohort::services::scheduling {
 
@@ -99,13 +100,32 @@ std::string name_of(const LotSources& sources, const Lot& lot, const dispatch::W
 }
 
 void add_steps(const SchedulingState& state, const std::vector<dispatch::StepRecord>& steps,
-               LotDetail& answer) {
+               std::vector<LotDetail::Step>& history) {
   for (const dispatch::StepRecord& done : steps) {
     const auto pass = done.pass > 0 ? std::optional<std::int64_t>(done.pass) : std::nullopt;
-    answer.history.push_back({done.step, done.station, static_cast<std::int64_t>(done.order),
-                              state.key_of(done.order), done.started_ms, done.completed_ms,
-                              done.short_batch, pass, done.measured});
+    history.push_back({done.step, done.station, static_cast<std::int64_t>(done.order),
+                       state.key_of(done.order), done.started_ms, done.completed_ms,
+                       done.short_batch, pass, done.measured});
   }
+}
+
+Result<void> add_genealogy(const LotSources& sources, const Lot& lot, LotDetail& answer) {
+  const auto histories = merged_wafer_histories(sources.state.book().book(), sources.archive, lot);
+  if (!histories) return std::unexpected(histories.error());
+  for (const WaferHistory& history : *histories) {
+    LotDetail::WaferGroup& group = answer.wafer_groups.emplace_back();
+    for (const dispatch::Wafer& wafer : history.wafers) {
+      group.wafers.push_back(name_of(sources, lot, wafer));
+    }
+    group.lots = history.lots;
+    group.incomplete = history.incomplete;
+    add_steps(sources.state, history.steps, group.history);
+  }
+  for (const dispatch::WaferScrap& scrap : lot.genealogy.scraps) {
+    answer.scraps.push_back({name_of(sources, lot, scrap.wafer), scrap.wafer.slot, scrap.step,
+                             scrap.history_size, scrap.at_ms, scrap.reason});
+  }
+  return {};
 }
 
 }  // namespace
@@ -165,12 +185,11 @@ Result<LotDetail> show_lot(const LotSources& sources, const std::string& name) {
   for (const dispatch::Wafer& wafer : lot.wafers) {
     answer.wafer_slots.push_back({wafer.slot, name_of(sources, lot, wafer)});
   }
-  if (sources.archive != nullptr) {
-    const auto earlier = sources.archive->earlier_steps(lot.serial);
-    if (!earlier) return std::unexpected(earlier.error());
-    add_steps(state, *earlier, answer);
-  }
-  add_steps(state, lot.history, answer);
+  const auto steps = full_history(sources.archive, lot);
+  if (!steps) return std::unexpected(steps.error());
+  add_steps(state, *steps, answer.history);
+  if (auto added = add_genealogy(sources, lot, answer); !added)
+    return std::unexpected(added.error());
   for (const std::uint64_t order : lot.undone) {
     answer.undone.push_back({static_cast<std::int64_t>(order), state.key_of(order)});
   }
@@ -184,7 +203,8 @@ bool needs_archive(const SchedulingState& state, const wire::Message& question) 
   if (what == Lots::kQuestion) return !question.flag("in_plant") && !question.flag("recent");
   if (what != LotDetail::kQuestion && what != Why::kQuestion) return false;
   const Lot* const lot = book.lot(question.text("lot"));
-  return lot == nullptr || (what == LotDetail::kQuestion && lot->earlier.steps > 0);
+  if (lot == nullptr) return true;
+  return what == LotDetail::kQuestion && (lot->earlier.steps > 0 || !lot->genealogy.empty());
 }
 
 }  // namespace cohort::services::scheduling

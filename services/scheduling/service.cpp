@@ -144,6 +144,7 @@ task::Task<void> SchedulingService::watch_obstacles() {
     const bool is_open = state_.is_open();
     auto items = is_open ? obstacles_.look(state_.book().book(), process.scheduler().now())
                          : std::vector<NewsItem>();
+    if (is_open) stalls_.update(state_.book().book(), process.scheduler().now(), items);
     for (NewsItem& item : items) {
       if (member_.oldest()) member_.post(std::move(item.subject), std::move(item.body));
     }
@@ -250,6 +251,7 @@ std::optional<std::vector<news::Standing>> SchedulingService::standing() const {
   if (!member_.oldest()) return std::vector<news::Standing>();
   std::vector<news::Standing> all = standing_of(state_.book().book());
   std::ranges::move(obstacles_.standing(), std::back_inserter(all));
+  std::ranges::move(stalls_.standing(), std::back_inserter(all));
   if (!file_refusal_.empty()) {
     NewsItem item = about_file(file_refusal_);
     all.push_back({std::move(item.subject), std::move(item.body)});

@@ -25,6 +25,7 @@
 #include "services/scheduling/news.h"
 #include "services/scheduling/obstacle_watch.h"
 #include "services/scheduling/past_cuts.h"
+#include "services/scheduling/stall_watch.h"
 #include "services/scheduling/state.h"
 
 namespace cohort::services::scheduling {
@@ -104,6 +105,7 @@ class SchedulingService {
   Driver driver_;
   NewsFollower conditions_;  ///< that the stations report
   ObstacleWatch obstacles_;
+  StallWatch stalls_;
   PostedRows posted_;
   PastCuts past_cuts_;
   bool file_waits_ = false;   ///< the changed plant file is taken once all hosts are new

@@ -64,6 +64,10 @@ void check_materials(const PlantModel& model, std::vector<ModelFault>& faults) {
       faults.push_back({"resists", place, "recipes", "do not dispense it",
                         "recipes of tracks that take one lot at a time, each with one resist"});
     }
+    if (resist.bottles.size() > limits::kBottles) {
+      faults.push_back({"resists", place, "bottles", fmt::format("are {}", resist.bottles.size()),
+                        fmt::format("at most {}", limits::kBottles)});
+    }
     check_bottles(model, place, bottles, faults);
   }
 }

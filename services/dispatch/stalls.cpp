@@ -1,0 +1,231 @@
+#include "services/dispatch/stalls.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "services/dispatch/materials.h"
+#include "services/dispatch/recipe_states.h"
+#include "services/dispatch/rules.h"
+#include "services/dispatch/stockers.h"
+
+namespace cohort::services::dispatch {
+namespace {
+
+bool lists_recipe(const auto& material, std::size_t recipe) {
+  return std::ranges::find(material.recipes, recipe) != material.recipes.end();
+}
+
+/// Returns true during maintenance that has not yet taken twice its planned time.
+bool is_in_planned_maintenance(const Book& book, const BookStation& station) {
+  if (station.condition != Condition::kMaintenance) return false;
+  PlantTime planned_ms = 0;
+  for (const stations::Maintenance& plan : book.family_of(station).maintenance) {
+    planned_ms += plan.length_ms;
+  }
+  return book.now_ms < station.log.since_ms + 2 * planned_ms;
+}
+
+std::optional<Stall> station_stall(const Book& book, const BookStation& station) {
+  if (!station.decided && (station.is_up() || is_in_planned_maintenance(book, station))) {
+    return std::nullopt;
+  }
+  const bool is_vehicle = stations::moves_carriers(book.family_of(station).kind);
+  return Stall{
+      is_vehicle ? "vehicle" : "station", station.name,
+      fmt::format("{} is {} and there is no alternative{}", station.name,
+                  to_string(station.decided.value_or(station.log.state)),
+                  station.condition == Condition::kUp ? "" : "; check the equipment first"),
+      fmt::format("cohort stations set {} standby --reason TEXT", station.name)};
+}
+
+std::optional<Stall> vehicle_stall(const Book& book, const BookStation& vehicle) {
+  const auto advise = [&vehicle](std::string_view state, VehicleLevel level) {
+    return Stall{"vehicle", vehicle.name,
+                 fmt::format("{} is {} and there is no alternative", vehicle.name, state),
+                 fmt::format("cohort transport level {} {}", vehicle.name, to_string(level))};
+  };
+  if (vehicle.level != VehicleLevel::kUtilized) {
+    return advise(fmt::format("at level {}", to_string(vehicle.level)), VehicleLevel::kUtilized);
+  }
+  if (vehicle.order != 0 && book.orders.at(vehicle.order).lots.empty()) {
+    return advise("stuck in a withdrawn transfer", VehicleLevel::kNoticed);
+  }
+  return station_stall(book, vehicle);
+}
+
+std::optional<Stall> transport_stall(const Book& book) {
+  std::optional<Stall> found;
+  for (const BookStation& station : book.stations) {
+    if (!stations::moves_carriers(book.family_of(station).kind)) continue;
+    std::optional<Stall> stall = vehicle_stall(book, station);
+    if (!stall) return std::nullopt;
+    if (!found || station.condition == Condition::kUp) found = std::move(stall);
+  }
+  return found;
+}
+
+/// Returns the command that gets one of the lots moving, if all of them are held.
+std::optional<std::string> release_command(const Book& book, const std::vector<std::string>& lots) {
+  const auto is_held = [&book](const std::string& id) {
+    return book.active.at(id).state == LotState::kHeld;
+  };
+  if (lots.empty() || !std::ranges::all_of(lots, is_held)) return std::nullopt;
+  const Lot& lot = book.active.at(lots.front());
+  if (lot.question.order != 0) return fmt::format("cohort lots resolve {} --help", lot.id);
+  const auto hold = std::ranges::min_element(lot.holds, {}, &Hold::at_step);
+  return fmt::format("cohort lots release-hold {} --hold {}", lot.id, hold->number);
+}
+
+std::optional<Stall> ports_stall(const Book& book, const BookStation& tool) {
+  if (!book.families_with_ports.contains(tool.family) || tool.ports.free() > 0) return std::nullopt;
+  std::vector<std::string> lots;
+  for (const auto& [port, lot] : tool.ports.taken) {
+    if (port <= tool.ports.count) lots.push_back(lot);
+  }
+  const auto command = release_command(book, lots);
+  if (!command) return std::nullopt;
+  return Stall{"ports", tool.name, "held lots occupy all load ports of " + tool.name, *command};
+}
+
+std::optional<Stall> stocker_stall(const Book& book, const BookStation& stocker) {
+  std::vector<std::string> held = lots_in(book, stocker);
+  std::erase_if(
+      held, [&book](const std::string& id) { return book.active.at(id).state != LotState::kHeld; });
+  const auto command = release_command(book, held);
+  if (!command || held.size() < book.family_of(stocker).places) return std::nullopt;
+  return Stall{"full-stocker", stocker.name, "held lots fill stocker " + stocker.name, *command};
+}
+
+std::optional<Stall> recipe_stall(const Book& book, const stations::Recipe& recipe) {
+  const RecipeDecision* const decision = decision_on(book, recipe);
+  if (decision == nullptr) return std::nullopt;
+  const bool can_release = may_become(decision->state, RecipeState::kReleased);
+  return Stall{"recipe", recipe.name,
+               fmt::format("recipe {} is {}", recipe.name, to_string(decision->state)),
+               fmt::format("cohort recipes set {} {} --reason TEXT", recipe.name,
+                           can_release ? "released" : "draft")};
+}
+
+std::optional<Stall> reticle_stall(const Book& book, std::size_t recipe) {
+  const BookReticle* unfit = nullptr;
+  for (std::size_t index = 0; index < book.reticles.size(); ++index) {
+    if (!lists_recipe(book.model.reticles[index], recipe)) continue;
+    const BookReticle& reticle = book.reticles[index];
+    const bool is_due = reticle.state == ReticleState::kInspectionDue;
+    if (!is_due && reticle.state != ReticleState::kQuarantined) return std::nullopt;
+    if (unfit == nullptr || is_due) unfit = &reticle;
+  }
+  if (unfit == nullptr) return std::nullopt;
+  return Stall{
+      "reticle", unfit->name,
+      fmt::format("reticle {} is {}; inspect it first", unfit->name, to_string(unfit->state)),
+      fmt::format("cohort materials pass-reticle {} --reason TEXT", unfit->name)};
+}
+
+std::optional<Stall> resist_stall(const Book& book, const BookStation& track, std::size_t recipe,
+                                  std::size_t wafers) {
+  const auto resist = std::ranges::find_if(
+      book.model.resists, [recipe](const auto& each) { return lists_recipe(each, recipe); });
+  if (resist == book.model.resists.end()) return std::nullopt;
+  const BookBottle* spare = nullptr;
+  for (const auto& [name, bottle] : book.bottles) {
+    if (!will_be_usable(book, bottle, track, *resist, wafers)) continue;
+    if (bottle.station == track.name) return std::nullopt;
+    if (bottle.station.empty() && spare == nullptr) spare = &bottle;
+  }
+  return Stall{
+      "resist", resist->name,
+      fmt::format("{} has no usable bottle of {}", track.name, resist->name),
+      spare != nullptr
+          ? fmt::format("cohort materials place-bottle {} {}", spare->name, track.name)
+          : fmt::format("cohort materials add-bottle NAME --resist {} --ml N", resist->name)};
+}
+
+/// Returns a stall if no permitted tool can run the recipe. `only_tool`: empty means any tool.
+std::optional<Stall> tools_stall(const Book& book, const Lot& lot, std::size_t recipe,
+                                 const std::string& only_tool) {
+  std::optional<Stall> found;
+  std::pair<bool, bool> found_rank;
+  for (const BookStation& tool : book.stations) {
+    if (tool.family != book.model.recipes[recipe].family) continue;
+    if (only_tool.empty() ? !may_visit(book, tool, lot) : tool.name != only_tool) continue;
+    std::optional<Stall> stall = station_stall(book, tool);
+    // Name the tool that is closest to working: one in use, else one that needs no repair.
+    const std::pair rank(!stall, tool.condition == Condition::kUp);
+    if (!stall && only_tool.empty()) stall = ports_stall(book, tool);
+    if (!stall) stall = resist_stall(book, tool, recipe, lot.wafers.size());
+    if (!stall) return std::nullopt;
+    if (found && rank <= found_rank) continue;
+    found = std::move(stall);
+    found_rank = rank;
+  }
+  return found;
+}
+
+}  // namespace
+
+StallFinder::StallFinder(const Book& book) : book_(book), vehicles_(transport_stall(book)) {
+  for (const BookStation& station : book.stations) {
+    const stations::Family& family = book.family_of(station);
+    if (family.kind != stations::EquipmentKind::kStocker) continue;
+    const std::string& area = book.model.layout.areas[family.area];
+    if (room_at(book, area) != 0u) continue;
+    if (auto stall = stocker_stall(book, station)) stockers_.emplace(area, std::move(*stall));
+  }
+}
+
+std::optional<Stall> StallFinder::find(const Lot& lot) {
+  if (lot.state == LotState::kAwaitingMove) {
+    if (auto stall = find_on_way(lot, lot.step)) return stall;
+    return book_.is_done(lot) ? std::nullopt : find_at_step(lot, lot.step);
+  }
+  if (lot.state != LotState::kWaiting) return std::nullopt;
+  const stations::Route& route = book_.route_of(lot);
+  std::uint16_t last = lot.step;
+  for (std::uint16_t step = lot.step; step <= last; ++step) {
+    std::optional<Stall> stall = find_at_step(lot, step);
+    if (!stall && step > lot.step) stall = find_on_way(lot, step);
+    if (stall) return stall;
+    for (const stations::QueueLimit& limit : route.queue_limits) {
+      if (limit.from_step == step) last = std::max(last, limit.to_step);
+    }
+  }
+  return std::nullopt;
+}
+
+std::optional<Stall> StallFinder::find_on_way(const Lot& lot, std::uint16_t step) const {
+  const auto stocker = stockers_.find(book_.model.area_at(book_.route_of(lot), step));
+  return stocker == stockers_.end() ? vehicles_ : stocker->second;
+}
+
+std::optional<Stall> StallFinder::find_at_step(const Lot& lot, std::uint16_t step) {
+  const std::size_t recipe = book_.route_of(lot).steps[step - 1u];
+  const bool has_arrived = step == lot.step && lot.state == LotState::kWaiting;
+  const std::string tool = has_arrived ? lot.ports.at : std::string();
+  const std::uint64_t serial = book_.product_of(lot).is_test_wafers ? lot.serial : 0;
+  const auto [entry, is_new] = steps_.try_emplace({recipe, lot.wafers.size(), tool, serial});
+  std::optional<Stall>& stall = entry->second;
+  if (!is_new) return stall;
+  stall = recipe_stall(book_, book_.model.recipes[recipe]);
+  if (!stall) stall = reticle_stall(book_, recipe);
+  if (!stall) stall = tools_stall(book_, lot, recipe, tool);
+  return stall;
+}
+
+std::vector<Stall> find_stalls(const Book& book) {
+  StallFinder finder(book);
+  std::vector<Stall> stalls;
+  for (const auto& [id, lot] : book.active) {
+    const std::optional<Stall> stall = finder.find(lot);
+    if (!stall) continue;
+    const auto known = std::ranges::find_if(stalls, [&stall](const Stall& each) {
+      return each.kind == stall->kind && each.source == stall->source;
+    });
+    (known == stalls.end() ? stalls.emplace_back(*stall) : *known).lots.push_back(id);
+  }
+  return stalls;
+}
+
+}  // namespace cohort::services::dispatch

@@ -1,0 +1,169 @@
+// Goal: every accepted state can be stored and read back; a member that has just read the book
+// decides like one that has not; a refused command has no effect; every lot finishes if people
+// follow the alarms. Method: seeded runs with boundary values and model edits. COHORT_BOOK_SEEDS
+// sets their number.
+#include <QtTest>
+
+#include "random_edits.h"
+#include "random_plant.h"
+#include "services/dispatch/limits.h"
+#include "services/dispatch/report.h"
+#include "services/dispatch/stalls.h"
+#include "unit/stations/mini_fab.h"
+
+using namespace cohort;
+using namespace cohort::services::dispatch;
+
+namespace {
+
+class Workload {
+ public:
+  explicit Workload(std::uint64_t seed)
+      : plant(seed % 2 == 0 ? test::bay() : test::mini_fab(), seed),
+        edits_(mix64(seed)),
+        random_(~seed) {
+    apply(UseLevel{kNewestLevel});
+    apply(KeepArchive{{4, 2, services::dispatch::limits::kYear}});
+    for (int i = 0; i < 25; ++i) apply(ChangeModel{edits_.edit(book().model)});
+    if (seed % 3 == 0) return;
+    for (const stations::Station& station : book().model.stations) {
+      apply(SetLoadPorts{station.name, edits_.one_of<std::uint8_t>({1, 2, 4})});
+    }
+  }
+
+  const Book& book() const { return plant.book.book(); }
+  Applied apply(const Command& command) { return plant.book.apply(command, plant.at); }
+
+  Command next() {
+    const stations::PlantModel& model = book().model;
+    const std::string product = edits_.pick(model.products).name;
+    if (book().active.size() < 5) return ReleaseLots{product, 3, ""};
+    const auto index = static_cast<std::ptrdiff_t>(edits_.index_in(book().active));
+    const Lot& lot = std::next(book().active.begin(), index)->second;
+    const std::string text(edits_.one_of({0U, 1U, 2U, 256U, 257U}), 'r');
+    const auto number = edits_.one_of<std::uint16_t>({0, 1, 2, 3, 7, 25, 26, 1001});
+    const std::string resist = model.resists.empty() ? "" : edits_.pick(model.resists).name;
+    const std::vector<Command> boundaries{
+        ReleaseLots{product, 1, edits_.new_name()},
+        SplitLot{lot.id, number, "", text},
+        MergeLot{lot.id, lot.parent, text},
+        ScrapWafers{lot.id, number, text},
+        HoldLot{lot.id, text, number},
+        ReleaseHold{lot.id, 0},
+        ChangeRoute{lot.id, number, text},
+        ResolveLot{lot.id, false, text, edits_.pick(model.layout.areas)},
+        ExpediteLot{lot.id, Priority::kNormal, edits_.boundary_number()},
+        ReleasePlan{"week", 1, edits_.boundary_number(), 0},
+        AddBottle{edits_.new_name(), resist, edits_.boundary_number(), edits_.boundary_number()},
+        SetPolicy{"planned-clock"},
+        SetLoadPorts{edits_.pick(model.stations).name, edits_.one_of<std::uint8_t>({0, 1, 2, 255})},
+        OrderWaits{lot.order, text},
+        CarriersRefused{lot.order, lot.ports.ahead, text},
+        ApproveBody{edits_.pick(model.recipes).name, edits_.new_name(), stations::BodyFormat::kText,
+                    number, std::string(64, 'a'), text, text}};
+    if (random_.chance(0.2)) return edits_.pick(boundaries);
+    return random_.chance(0.12) ? ChangeModel{edits_.edit(model)} : plant.next();
+  }
+
+  /// Translates the command line that a stall advises.
+  Command advised(const Stall& stall) {
+    std::vector<std::string> word;
+    for (const QString& each : QString::fromStdString(stall.command).split(' ')) {
+      word.push_back(each.toStdString());
+    }
+    if (word[1] == "stations") return SetStation{word[3], *parse<EquipmentState>(word[4]), "ok"};
+    if (word[1] == "recipes") return SetRecipe{word[3], *parse<RecipeState>(word[4]), "ok"};
+    if (word[1] == "transport") return SetVehicleLevel{word[3], word[4]};
+    if (word[2] == "pass-reticle") return DecideReticle{word[3], true, "ok"};
+    if (word[2] == "add-bottle") return AddBottle{edits_.new_name(), word[5], 9'000'000, 0};
+    if (word[2] == "place-bottle") return PlaceBottle{word[3], word[4]};
+    if (word[2] == "resolve") return ResolveLot{word[3], false, "ok"};
+    return ReleaseHold{word[3], static_cast<std::uint32_t>(std::stoul(word.at(5)))};
+  }
+
+  /// Returns what healthy stations, the clock or a person who follows the alarms would do next.
+  std::optional<Command> next_recovery_step() {
+    if (!book().orders.empty()) return OrderDone{book().orders.begin()->first, plant.at, plant.at};
+    for (const BookStation& station : book().stations) {
+      if (station.condition != Condition::kMaintenance) continue;
+      return StationCondition{station.name, Condition::kUp, plant.at};
+    }
+    if (const auto tick = plant.book.next_tick()) {
+      plant.at = *tick;
+      return Tick{};
+    }
+    if (const auto stalls = find_stalls(book()); !stalls.empty()) return advised(stalls.front());
+    for (const auto& [id, lot] : book().active) {
+      if (lot.state != LotState::kHeld) return std::nullopt;
+    }
+    const Lot& held = book().active.begin()->second;
+    if (held.question.order != 0) return ResolveLot{held.id, true, "ok"};
+    return ReleaseHold{held.id, held.holds.front().number};
+  }
+
+  std::string describe_lots() const {
+    std::string text;
+    for (const auto& [id, lot] : book().active) {
+      if (lot.state != LotState::kHeld) text += "\n" + why(book(), lot);
+    }
+    return text;
+  }
+
+  test::RandomPlant plant;
+
+ private:
+  test::RandomEdits edits_;
+  Rng random_;
+};
+
+void add_seeds(int factor) {
+  QTest::addColumn<quint64>("seed");
+  const int count = factor * std::max(12, qEnvironmentVariableIntValue("COHORT_BOOK_SEEDS"));
+  for (int seed = 1; seed <= count; ++seed) QTest::addRow("%d", seed) << quint64(seed);
+}
+
+}  // namespace
+
+class TstBookProperties : public QObject {
+  Q_OBJECT
+ private slots:
+  void everyState_isReadBack_data() { add_seeds(1); }
+  void everyState_isReadBack() {
+    QFETCH(quint64, seed);
+    Workload run(seed);
+    for (int i = 0; i < 400; ++i) {
+      const Command command = run.next();
+      auto copy = PlantBook::decode(run.plant.book.encode());
+      QVERIFY2(copy, copy ? "" : copy.error().text.c_str());
+      QVERIFY(copy->book() == run.book());
+      const auto logged = decode_command(encode_command(command));
+      QVERIFY(logged.has_value());
+      const Applied applied = run.apply(command);
+      copy->apply(applied.refused ? Tick{} : *logged, run.plant.at);
+      QVERIFY2(copy->book() == run.book(),
+               qPrintable(QString("command %1, kind %2").arg(i).arg(command.index())));
+      QVERIFY(copy->next_tick() == run.plant.book.next_tick());
+      for (const Order& order : applied.orders) {
+        QVERIFY(order.recipe.size() <= stations::limits::kNameBytes);
+        QVERIFY(order.lots.front().size() <= stations::limits::kNameBytes);
+      }
+      for (const ArchiveEntry& entry : applied.archived) QVERIFY(decode_content(entry.content));
+    }
+  }
+
+  void everyLot_finishesIfAlarmsAreFollowed_data() { add_seeds(4); }
+  void everyLot_finishesIfAlarmsAreFollowed() {
+    QFETCH(quint64, seed);
+    Workload run(seed);
+    for (int i = 0; i < 200; ++i) run.apply(run.next());
+    for (int i = 0; !run.plant.book.empty(); ++i) {
+      const auto command = run.next_recovery_step();
+      if (!command || i == 10'000) QFAIL(run.describe_lots().c_str());
+      const Applied applied = run.apply(*command);
+      QVERIFY2(!applied.refused, applied.refused ? applied.refused->text.c_str() : "");
+    }
+  }
+};
+
+QTEST_GUILESS_MAIN(TstBookProperties)
+#include "tst_book_properties.moc"

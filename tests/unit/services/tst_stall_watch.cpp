@@ -1,0 +1,50 @@
+// Goal: a cause that blocks lots raises one alarm after a delay, with advice that follows the
+// remedy. Method: the bay without resist, on given times.
+#include <QtTest>
+
+#include "services/scheduling/stall_watch.h"
+#include "unit/stations/mini_fab.h"
+
+using namespace cohort;
+namespace dispatch = services::dispatch;
+namespace scheduling = services::scheduling;
+
+class TstStallWatch : public QObject {
+  Q_OBJECT
+ private slots:
+  void missingResist_isRaisedUpdatedAndCleared() {
+    stations::PlantModel model = test::bay();
+    const std::string resist(64, 'r');
+    model.resists.at(0).name = resist;
+    model.resists.at(0).bottles.clear();
+    dispatch::PlantBook book(model, dispatch::Policy::kFifo);
+    book.apply(dispatch::ReleaseLots{"A", 20, ""}, 0);
+    scheduling::StallWatch watch;
+    const auto update = [&](int at_s) {
+      std::vector<scheduling::NewsItem> items;
+      watch.update(book.book(), MonotonicTime() + seconds(at_s), items);
+      return items;
+    };
+    QVERIFY(update(0).empty() && update(60).empty());
+    book.apply(dispatch::UseLevel{4}, 0);
+    QVERIFY(update(100).empty() && update(128).empty());
+    QVERIFY(watch.standing().at(0).is_open);
+
+    const auto raised = update(130);
+    QCOMPARE(raised.size(), 1U);
+    QCOMPARE(raised[0].body.text("alarm"), "plant.resist." + resist);
+    QVERIFY(
+        raised[0].body.text("text").ends_with("add-bottle NAME --resist " + resist + " --ml N"));
+    QVERIFY(!watch.standing().at(0).is_open);
+    QVERIFY(update(140).empty());
+
+    book.apply(dispatch::AddBottle{"new", resist, 900'000, 0}, 0);
+    QVERIFY(update(150).at(0).body.text("text").ends_with("place-bottle new TRK1"));
+    book.apply(dispatch::PlaceBottle{"new", "TRK1"}, 0);
+    QVERIFY(!update(160).at(0).body.flag("set"));
+    QVERIFY(watch.standing().empty());
+  }
+};
+
+QTEST_GUILESS_MAIN(TstStallWatch)
+#include "tst_stall_watch.moc"

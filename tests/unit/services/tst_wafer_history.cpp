@@ -1,0 +1,112 @@
+// Goal: a lot's answer gives each wafer exactly the steps that it had, through splits, merges,
+// rework, scrap and the archive. Method: seeded runs that note the orders of each wafer
+// independently.
+#include <QtTest>
+
+#include "platform/base/rng.h"
+#include "services/dispatch/limits.h"
+#include "services/dispatch/wafers.h"
+#include "services/scheduling/adapters/lot_archive_file.h"
+#include "services/scheduling/lot_answers.h"
+#include "unit/stations/mini_fab.h"
+
+using namespace cohort;
+namespace dispatch = services::dispatch;
+namespace scheduling = services::scheduling;
+
+namespace {
+
+using OrdersByWafer = std::map<std::string, std::vector<std::int64_t>>;
+
+struct TracedPlant {
+  const dispatch::Book& book() const { return state.book().book(); }
+  void apply(const dispatch::Command& command) { state.apply(command, 0); }
+
+  void finish_orders() {
+    while (!book().orders.empty()) {
+      const dispatch::Order& order = book().orders.begin()->second;
+      for (const std::string& id : order.lots) {
+        if (order.kind != dispatch::OrderKind::kStep) continue;
+        for (const dispatch::Wafer& wafer : book().active.at(id).wafers) {
+          truth[dispatch::wafer_name(book(), wafer)].push_back(static_cast<std::int64_t>(order.id));
+        }
+      }
+      apply(dispatch::OrderDone{order.id, 0, 0});
+    }
+  }
+
+  /// Changes the lots at random. They rest before step 3, and reworked ones return there.
+  void shuffle(Rng& random) {
+    const auto pick = [&] {
+      const auto index = static_cast<std::ptrdiff_t>(random.below(book().active.size()));
+      return std::next(book().active.begin(), index)->first;
+    };
+    apply(dispatch::SplitLot{pick(), static_cast<std::uint32_t>(1 + random.below(6)), "", "test"});
+    if (random.chance(0.2)) apply(dispatch::ScrapWafers{pick(), 1, "broken"});
+    apply(dispatch::ReworkLot{pick(), 1, "test"});
+    finish_orders();
+    apply(dispatch::MergeLot{pick(), pick(), "test"});
+  }
+
+  scheduling::SchedulingState state{dispatch::PlantBook(test::bay(), dispatch::Policy::kFifo)};
+  OrdersByWafer truth;
+};
+
+void add_wafers(const scheduling::LotDetail& lot, OrdersByWafer& shown) {
+  const auto add = [&](const std::string& wafer, std::size_t history_size) {
+    auto steps = lot.history;
+    steps.resize(history_size);
+    for (const auto& group : lot.wafer_groups) {
+      if (std::ranges::find(group.wafers, wafer) != group.wafers.end()) steps = group.history;
+    }
+    for (const auto& step : steps) shown[wafer].push_back(step.order);
+  };
+  for (const auto& slot : lot.wafer_slots) add(slot.wafer, lot.history.size());
+  for (const auto& scrap : lot.scraps)
+    add(scrap.wafer, static_cast<std::size_t>(scrap.history_size));
+}
+
+}  // namespace
+
+class TstWaferHistory : public QObject {
+  Q_OBJECT
+ private slots:
+  void everyWafer_showsItsOwnSteps_data() {
+    QTest::addColumn<quint32>("level");
+    QTest::addColumn<quint64>("seed");
+    QTest::newRow("level 3") << 3U << quint64(1);
+    for (int seed = 1; seed <= 5; ++seed) QTest::addRow("seed %d", seed) << 4U << quint64(seed);
+  }
+  void everyWafer_showsItsOwnSteps() {
+    QFETCH(quint32, level);
+    QFETCH(quint64, seed);
+    TracedPlant plant;
+    plant.apply(dispatch::UseLevel{level});
+    plant.apply(dispatch::KeepArchive{{2, 2, dispatch::limits::kYear}});
+    for (const char* name : {"K", "L"}) {
+      plant.apply(dispatch::ReleaseLots{"A", 1, name});
+      plant.apply(dispatch::HoldLot{name, "test", 3});
+    }
+    plant.finish_orders();
+    Rng random(seed);
+    for (int i = 0; i < 40; ++i) plant.shuffle(random);
+    QVERIFY(plant.book().archive.past.cancelled > 5);
+
+    const QTemporaryDir folder;
+    const auto archive = scheduling::LotArchiveFile::open(folder.filePath("lots.db").toStdString());
+    QVERIFY(archive && (*archive)->add(plant.state.take_archived()));
+    const scheduling::LotSources sources{plant.state, archive->get()};
+    const auto lots = scheduling::list_lots(sources, {});
+    QVERIFY(lots);
+    OrdersByWafer shown;
+    for (const scheduling::LotRow& row : lots->lots) {
+      const auto lot = scheduling::show_lot(sources, row.lot);
+      QVERIFY(lot);
+      add_wafers(*lot, shown);
+    }
+    QCOMPARE(shown == plant.truth, level == 4);
+  }
+};
+
+QTEST_GUILESS_MAIN(TstWaferHistory)
+#include "tst_wafer_history.moc"
