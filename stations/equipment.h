@@ -195,6 +195,27 @@ struct StationHandlers {
   std::function<void(const std::string& text)> on_remark = nullptr;
 };
 
+/// One lot's part in a job that a tool has started.
+struct RecordedStep {
+  std::uint64_t number = 0;  ///< position of the job among all jobs of the tool, from 1
+  std::string key;
+  std::string lot;
+  std::string product;
+  std::uint16_t step = 0;
+  std::uint16_t pass = 0;
+  bool operator==(const RecordedStep&) const = default;
+};
+inline constexpr std::size_t kMaxRecordedSteps = 2'000;
+
+/// A station's own account of its work and contents.
+struct StationRecords {
+  std::int64_t memory_since_ns = 0;  ///< as in JobStatus
+  std::uint64_t jobs_started = 0;
+  std::vector<RecordedStep> steps = {};       ///< a tool's last kMaxRecordedSteps, oldest first
+  std::vector<std::string> stored_lots = {};  ///< the inventory of a stocker
+  bool operator==(const StationRecords&) const = default;
+};
+
 class Equipment {
  public:
   virtual ~Equipment() = default;
@@ -227,6 +248,10 @@ class Equipment {
   virtual std::uint64_t await_completion(const std::string& key,
                                          std::function<void(JobStatus)> done) = 0;
   virtual void stop_waiting(std::uint64_t id) = 0;
+
+  /// Reads the station's records. Returns false, and never calls back, if the station is known to
+  /// keep none. Errors: kRefused (it turned out to keep none), and those of query().
+  virtual bool read_records(std::function<void(Result<StationRecords>)> /*done*/) { return false; }
 
   // ---- equipment with a standing link (ToolProfile::link.stays)
 

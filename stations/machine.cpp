@@ -112,6 +112,21 @@ JobStatus Machine::query(const std::string& key) const {
   return status;
 }
 
+StationRecords Machine::export_records() const {
+  StationRecords result{.jobs_started = jobs_started(), .stored_lots = carriers()};
+  if (carries()) return result;
+  for (std::size_t i = records_.size(); i > 0 && result.steps.size() < kMaxRecordedSteps; --i) {
+    const Job& job = records_[i - 1].job;
+    for (std::size_t lot = 0; job.step != 0 && lot < job.lots.size(); ++lot) {
+      result.steps.push_back(
+          {forgotten_ + i, job.key, job.lots[lot], job.product, job.step, job.pass_of(lot)});
+    }
+  }
+  result.steps.resize(std::min(result.steps.size(), kMaxRecordedSteps));
+  std::ranges::reverse(result.steps);
+  return result;
+}
+
 BakeTrace Machine::baked(const JobRecord& record) const {
   if (station_.family.kind != EquipmentKind::kTrack) return {};
   const PlantTime process_ms = record.plan.process;

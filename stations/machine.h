@@ -83,6 +83,8 @@ class Machine {
   /// Never fails: refusals are outcomes.
   StartReply start(const Job& job, PlantTime now);
   JobStatus query(const std::string& key) const;
+  /// Returns the answer to Equipment::read_records(). The caller sets `memory_since_ns`.
+  StationRecords export_records() const;
 
   /// From now on it fails and is maintained as its family is.
   void begin_upkeep(PlantTime now, std::uint64_t seed);

@@ -309,6 +309,49 @@ std::optional<WaySoFar> way_so_far(const Item& item) {
   return way;
 }
 
+Item to_item(const StationRecords& records) {
+  Item::List steps;
+  for (const RecordedStep& each : records.steps) {
+    steps.push_back(
+        Item::list({Item::u8(each.number), Item::ascii(each.key), Item::ascii(each.lot),
+                    Item::ascii(each.product), Item::u2(each.step), Item::u2(each.pass)}));
+  }
+  Item::List lots;
+  for (const std::string& lot : records.stored_lots) lots.push_back(Item::ascii(lot));
+  return Item::list(
+      {Item::u8(records.jobs_started), Item::list(std::move(steps)), Item::list(std::move(lots))});
+}
+
+std::optional<StationRecords> parse_records(const Item& item) {
+  const Item::List* const all = gem::list_of(&item, 3);
+  if (all == nullptr || !(*all)[1].is_list() || !(*all)[2].is_list()) return std::nullopt;
+  bool is_valid =
+      (*all)[1].size() <= kMaxRecordedSteps && (*all)[2].size() <= limits::kPlacesPerStocker;
+  const auto read_name = [&is_valid](const Item& value) {
+    is_valid = is_valid && value.text() && value.text()->size() <= limits::kNameBytes;
+    return std::string(value.text().value_or(""));
+  };
+  const auto read_number = [&is_valid]<typename T>(const Item& value, T& target) {
+    target = static_cast<T>(value.unsigned_integer().value_or(0));
+    is_valid = is_valid && value.unsigned_integer() == target;
+  };
+  StationRecords records;
+  read_number((*all)[0], records.jobs_started);
+  for (const Item& row : (*all)[1].items()) {
+    const Item::List* const cells = gem::list_of(&row, 6);
+    if (cells == nullptr) return std::nullopt;
+    RecordedStep& step = records.steps.emplace_back();
+    read_number((*cells)[0], step.number);
+    step.key = read_name((*cells)[1]);
+    step.lot = read_name((*cells)[2]);
+    step.product = read_name((*cells)[3]);
+    read_number((*cells)[4], step.step);
+    read_number((*cells)[5], step.pass);
+  }
+  for (const Item& lot : (*all)[2].items()) records.stored_lots.push_back(read_name(lot));
+  return is_valid ? std::optional(std::move(records)) : std::nullopt;
+}
+
 gem::ObjectError to_error(StartOutcome outcome) {
   switch (outcome) {
     case StartOutcome::kStarted:

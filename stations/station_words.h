@@ -38,6 +38,8 @@ inline constexpr std::uint64_t kRecipeAtWork = 14;  ///< PPExecName
 /// What kMemorySinceNs and kRecipesSum say, for every host: a text, and a number of four bytes.
 inline constexpr std::uint64_t kMemorySince = 15;
 inline constexpr std::uint64_t kRecipesChecksum = 16;
+/// The StationRecords, without the identity of the memory. Not listed by S1F11.
+inline constexpr std::uint64_t kRecordsVariable = 17;
 /// From here on those of gem/standard_variables.h.
 inline constexpr std::uint64_t kFirstStandard = 20;
 /// Of each sensor its value, named as the sensor, and the next one: its error.
@@ -85,6 +87,10 @@ struct WaySoFar {
 secs::Item to_item(const WaySoFar& way);
 /// Empty: the item is none.
 std::optional<WaySoFar> way_so_far(const secs::Item& item);
+
+secs::Item to_item(const StationRecords& records);
+/// Parses kRecordsVariable. Returns no value if the item has another form or exceeds a limit.
+std::optional<StationRecords> parse_records(const secs::Item& item);
 
 gem::ObjectError to_error(StartOutcome outcome);
 StartOutcome outcome_of(gem::ObjectError error);

@@ -28,6 +28,12 @@ task::Task<Exit> change_book(Context context, services::dispatch::Command comman
   if (!answer) co_return failed_at(context, scheduling::kGroup, answer.error(), true);
   if (answer->has("lots")) done += " " + field_text(*answer, "lots");
   context.line(context.json ? answer->to_json() : harmless(done));
+  if (context.json) co_return Exit::kOk;
+  for (const client::Message& order : answer->list("may_start")) {
+    context.line(harmless("warning: order " + field_text(order, "order") + " (" +
+                          field_text(order, "lots") + ") was already sent to " +
+                          order.text("station") + " and may still start"));
+  }
   co_return Exit::kOk;
 }
 

@@ -233,7 +233,7 @@ void add_station_commands(CLI::App& app, Invocation& invocation) {
     };
   });
   BookChange<dispatch::SetStation> set(
-      *stations, invocation, "set", "Set a station's state; takes effect when its current job ends",
+      *stations, invocation, "set", "Set a station's state after its job; unscheduled-down at once",
       [](const auto& x) {
         return x.station + " is " + std::string(to_string(x.state)) + " as soon as it is free";
       });

@@ -17,6 +17,7 @@
 #include "services/dispatch/equipment_state.h"
 #include "services/dispatch/lot.h"
 #include "services/dispatch/lot_table.h"
+#include "services/dispatch/start_state.h"
 #include "services/simulation/rules/learned_wait.h"
 #include "stations/equipment.h"
 #include "stations/host/recipe_format.h"
@@ -87,6 +88,7 @@ struct Order : stations::Job {
   PlantTime created_ms = 0;
   MoveTerms move;  ///< moves only
   Supplies supplies;
+  OrderStart start = {};
   bool operator==(const Order&) const = default;
 };
 
@@ -367,6 +369,7 @@ struct Book {
   std::map<std::string, std::string> remarks;  ///< about stations, for people
   std::map<std::string, Obstacle> obstacles;   ///< by station
   std::set<Warning> warnings;                  ///< that were posted
+  Recovery recovery;
   FamilyWaits waits;
   Counters counters;
   ArchiveState archive;

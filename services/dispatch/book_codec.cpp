@@ -152,6 +152,7 @@ Bytes encode_book(const Book& book) {
       book.level > kFirstLevel || book.archive != ArchiveState() || !book.bodies.empty();
   if (has_more) {
     io(kBookVersion, book.level, book);
+    start_fields(io, book);
     later_book_fields(io, book);
     if (book.level >= kLevelOfLoadPorts) io(port_records(book));
     write_archives(io, book);
@@ -178,6 +179,7 @@ Result<Book> decode_book(ByteView bytes) {
   if (version > kFirstBookVersion) io(book.level);
   io(book);
   if (version > kFirstBookVersion) {
+    start_fields(io, book);
     later_book_fields(io, book);
     if (book.level >= kLevelOfLoadPorts) take_port_records(in, book);
     read_archives(in, book);

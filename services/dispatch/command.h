@@ -236,7 +236,8 @@ struct StationCondition {
 
   static void fields(auto& io, auto& x) { io.own(x.station, x.condition, x.at_ms); }
 };
-/// A person sets a station's state; if it works, from the end of its job on.
+/// A person sets a station's state; if it works, from the end of its job on. The state
+/// unscheduled-down takes the lots back at once (permits.h).
 struct SetStation {
   std::string station;
   EquipmentState state = EquipmentState::kStandby;
@@ -355,13 +356,62 @@ struct CarriersRefused {
   static void fields(auto& io, auto& x) { io.own(x.move, x.station), io.own_text(x.reason); }
 };
 
+// ---- start permits and recovery (permits.h, recovery.h)
+
+/// A request to start a job that its station does not know. The book permits or ends the order.
+struct PermitStart {
+  std::uint64_t order = 0;
+  std::int64_t memory_since_ns = 0;  ///< identity of the station's memory; zero if unknown
+  PlantTime valid_ms = 0;            ///< maximum delay until the start reaches the station
+
+  static constexpr std::uint32_t kLevel = kLevelOfPermits;
+  static void fields(auto& io, auto& x) { io.own(x.order, x.memory_since_ns, x.valid_ms); }
+};
+/// A report that the permitted start definitely did not happen.
+struct ReturnPermit {
+  std::uint64_t order = 0;
+
+  static constexpr std::uint32_t kLevel = kLevelOfPermits;
+  static void fields(auto& io, auto& x) { io.own(x.order); }
+};
+/// A refusal that needs a person's attention: the order fails unstarted, and its lots are held.
+struct OrderRejected {
+  std::uint64_t order = 0;
+  std::string reason;
+
+  static constexpr std::uint32_t kLevel = kLevelOfPermits;
+  static void fields(auto& io, auto& x) { io.own(x.order), io.own_text(x.reason); }
+};
+/// A report of a total restart, after which every tool's records must be read.
+struct BeginRecovery {
+  std::uint64_t life = 0;
+
+  static constexpr std::uint32_t kLevel = kLevelOfPermits;
+  static void fields(auto& io, auto& x) { io.own(x.life); }
+};
+/// The result of comparing one tool's records with the book.
+struct ReconcileTool {
+  std::string station;
+  bool is_complete = true;           ///< false if records that the tool should have are missing
+  std::int64_t memory_since_ns = 0;  ///< zero if no records were read
+  std::uint64_t jobs_started = 0;
+  std::vector<LostStep> lost_steps = {};
+
+  static constexpr std::uint32_t kLevel = kLevelOfPermits;
+  static void fields(auto& io, auto& x) {
+    auto steps = wire::at_most(kMaxLostSteps, x.lost_steps);
+    io.own(x.station, x.is_complete, x.memory_since_ns, x.jobs_started, steps);
+  }
+};
+
 /// The place of an alternative is its number in the bytes.
 using Command =
     std::variant<ReleaseLots, ReleasePlan, HoldLot, ReleaseHold, CancelLot, SetPolicy, OrderStarted,
                  OrderDone, OrderFailed, Tick, ChangeModel, ResolveLot, SplitLot, MergeLot,
                  ScrapWafers, ReworkLot, ExpediteLot, StationCondition, SetStation, DecideReticle,
                  AddBottle, PlaceBottle, WithdrawMove, SetVehicleLevel, SetRecipe, UseLevel,
-                 ChangeRoute, KeepArchive, OrderWaits, ApproveBody, SetLoadPorts, CarriersRefused>;
+                 ChangeRoute, KeepArchive, OrderWaits, ApproveBody, SetLoadPorts, CarriersRefused,
+                 PermitStart, ReturnPermit, OrderRejected, BeginRecovery, ReconcileTool>;
 
 /// The level that a plant needs for the command: members of the first release do not know what says
 /// `kLevel = 2`.
@@ -374,6 +424,7 @@ Result<Command> decode_command(ByteView bytes);
 /// The result of a command, to be carried out and posted as news.
 struct Applied {
   std::vector<Order> orders;           ///< newly created: to be carried out
+  std::vector<Order> may_start;        ///< orders whose start the command came too late to prevent
   std::vector<std::string> released;   ///< lots that entered the plant
   std::vector<std::string> finished;   ///< lots that left it
   std::vector<std::string> held;       ///< lots that came to a hold

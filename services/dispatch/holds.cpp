@@ -5,12 +5,14 @@
 #include <algorithm>
 #include <utility>
 
+#include "platform/base/instrument.h"
 #include "platform/base/text.h"
 #include "services/dispatch/limits.h"
 #include "services/dispatch/load_ports.h"
 #include "services/dispatch/lots.h"
 #include "services/dispatch/obstacles.h"
 #include "services/dispatch/queue_time.h"
+#include "services/dispatch/recovery.h"
 
 namespace cohort::services::dispatch {
 namespace {
@@ -53,17 +55,38 @@ void remember_undone(Lot& lot, std::uint64_t order) {
 }
 
 /// The lot stays held, and goes on from the place to which the order would have brought it.
-void count_as_done(Book& book, Lot& lot, const OpenQuestion& question) {
+void count_as_done(Book& book, Lot& lot, const OpenQuestion& question,
+                   const QuestionDetails& details) {
   if (!question.to.empty()) {
     lot.area = question.to;
     lot.held_in = is_in_place(book, lot) ? LotState::kWaiting : LotState::kAwaitingMove;
     return;
   }
-  lot.history.push_back(
-      {lot.step, question.order, question.station, book.now_ms, book.now_ms, false, lot.pass});
-  run_timers(book, lot, book.now_ms, book.now_ms);
+  if (details.is_from_recovery && lot.area != book.next_area(lot)) {  // the move was lost too
+    leave_ports(book, lot);
+    lot.area = book.next_area(lot);
+  }
+  lot.history.push_back({lot.step, question.order, question.station, details.earliest_ms,
+                         book.now_ms, false, lot.pass});
+  // The job's times are unknown, so queue times assume the latest start and the earliest end.
+  run_timers(book, lot, book.now_ms,
+             COHORT_MUTANT("resolve_restarts_queue_time") ? book.now_ms : details.earliest_ms);
   ++lot.step;
   lot.held_in = LotState::kAwaitingMove;
+}
+
+/// Removes and returns the details. A question opened below kLevelOfPermits has none.
+QuestionDetails take_details(Book& book, const Lot& lot) {
+  const auto node = book.recovery.questions.extract(lot.id);
+  return node.empty() ? QuestionDetails{book.now_ms} : node.mapped();
+}
+
+/// Finishes a lot that was held at the exit. `lot` is no longer valid afterwards.
+void finish_at_exit(Change& change, Lot& lot) {
+  lot.state = LotState::kFinished;
+  lot.finished_ms = change.book.now_ms;
+  change.applied.finished.push_back(lot.id);
+  retire(change.book, change.applied.finished.back());
 }
 
 }  // namespace
@@ -94,7 +117,10 @@ std::uint32_t add_hold(const Book& book, Lot& lot, const std::string& reason,
                        std::uint16_t at_step) {
   // People do not read more of them: the last one takes the further reasons.
   if (lot.holds.size() == limits::kHoldsPerLot) {
-    Hold& last = lot.holds.back();
+    // The hold of an open question ends with `lots resolve`, so it takes no other reasons.
+    const bool skips_last =
+        book.level >= kLevelOfLastingHolds && lot.holds.back().number == lot.question.hold;
+    Hold& last = lot.holds[lot.holds.size() - (skips_last ? 2 : 1)];
     last.reason = cut_reason(book, reason + "; " + last.reason);
     last.at_step = std::min(last.at_step, at_step);
     return last.number;
@@ -111,9 +137,26 @@ void hold_if_asked(Change& change, Lot& lot) {
   change.applied.held.push_back(lot.id);
 }
 
+bool is_kept_at_exit(const Book& book, const Lot& lot) {
+  return book.level >= kLevelOfLastingHolds && must_hold(lot);
+}
+
+void open_question(Book& book, Lot& lot, OpenQuestion question, const std::string& reason,
+                   QuestionDetails details) {
+  details.shares_hold = lot.holds.size() == limits::kHoldsPerLot;
+  question.hold = add_hold(book, lot, reason);
+  lot.question = std::move(question);
+  if (book.level < kLevelOfPermits) return;
+  auto& questions = book.recovery.questions;
+  questions[lot.id] = details;
+  if (questions.size() <= limits::kLotsActive) return;
+  std::erase_if(questions, [&book](const auto& each) { return !book.active.contains(each.first); });
+}
+
 void ask_for_outcome(Change& change, Lot& lot, const Order& order, const std::string& reason) {
   lot.held_in = lot.state == LotState::kMoving ? LotState::kAwaitingMove : LotState::kWaiting;
-  lot.question = {order.id, order.station, order.to, add_hold(change.book, lot, reason)};
+  open_question(change.book, lot, {order.id, order.station, order.to}, reason,
+                {.earliest_ms = std::max(order.created_ms, order.start.earliest_ms)});
   enter(change.book, lot, LotEvent::kOutcomeUnknown, change.book.now_ms);
   change.applied.held.push_back(lot.id);
 }
@@ -163,6 +206,9 @@ Result<void> carry_out(Change& change, const ReleaseHold& release) {
   }
   let_go(change.book, lot);
   if (lot.state != LotState::kHeld) try_again(change.book, lot.id);
+  const bool is_at_exit = lot.state == LotState::kAwaitingMove && book.is_done(lot) &&
+                          lot.area == book.next_area(lot) && lot.ports.at.empty();
+  if (is_at_exit && book.level >= kLevelOfLastingHolds) finish_at_exit(change, lot);
   return {};
 }
 
@@ -191,15 +237,20 @@ Result<void> carry_out(Change& change, const ResolveLot& resolve) {
   if (was_found && !was_done && resolve.at != lot.area) leave_ports(book, lot);
   if (was_found) question.to = resolve.at;
   const bool done = resolve.done || was_found;
-  std::erase_if(lot.holds, [&](const Hold& hold) { return hold.number == question.hold; });
-  if (done) count_as_done(book, lot, question);
-  if (done && lot.held_in == LotState::kWaiting && book.is_done(lot)) {
-    lot.state = LotState::kFinished;
-    lot.finished_ms = book.now_ms;
-    change.applied.finished.push_back(resolve.lot);
-    retire(book, resolve.lot);
-    return {};
+  const QuestionDetails details = take_details(book, lot);
+  if (!details.shares_hold) {
+    std::erase_if(lot.holds, [&](const Hold& hold) { return hold.number == question.hold; });
   }
+  if (done) count_as_done(book, lot, question, details);
+  if (!done && details.is_from_recovery) mark_verified(book, lot.id);
+  if (done && lot.held_in == LotState::kWaiting && book.is_done(lot)) {
+    if (!is_kept_at_exit(book, lot) || COHORT_MUTANT("hold_lost_on_resolve")) {
+      finish_at_exit(change, lot);
+      return {};
+    }
+    lot.held_in = LotState::kAwaitingMove;
+  }
+  hold_if_in_doubt(change, lot);
   let_go(book, lot);
   return {};
 }

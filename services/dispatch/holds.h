@@ -21,6 +21,11 @@ std::uint32_t add_hold(const Book& book, Lot& lot, const std::string& reason,
 void rest_for_next_step(const Book& book, Lot& lot);
 /// Holds a lot without an order if one of its holds has begun.
 void hold_if_asked(Change& change, Lot& lot);
+/// Returns true if a hold keeps a lot that has reached the exit from finishing.
+bool is_kept_at_exit(const Book& book, const Lot& lot);
+/// Adds the question and its hold to the lot, without changing the lot's state.
+void open_question(Book& book, Lot& lot, OpenQuestion question, const std::string& reason,
+                   QuestionDetails details);
 /// The outcome of the lot's order is unknown: it is held until a person reports it.
 void ask_for_outcome(Change& change, Lot& lot, const Order& order, const std::string& reason);
 

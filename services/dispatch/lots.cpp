@@ -9,6 +9,7 @@
 #include "platform/base/instrument.h"
 #include "services/dispatch/limits.h"
 #include "services/dispatch/load_ports.h"
+#include "services/dispatch/recovery.h"
 #include "services/dispatch/release_plan.h"
 #include "services/dispatch/rules.h"
 #include "services/dispatch/wafers.h"
@@ -147,7 +148,7 @@ std::string next_name(Book& book, const std::string& product) {
   std::uint32_t& number = book.counters.last_number[product];
   while (true) {
     std::string name = generated_name(book, product, lot_name("", ++number));
-    if (!is_name_used(book, name)) return name;
+    if (!is_name_used(book, name) && !has_lost_steps(book, name)) return name;
   }
 }
 

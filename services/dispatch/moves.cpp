@@ -36,7 +36,8 @@ const std::string& next_area(const Book& book, const WaitingLot& lot) {
   return book.model.area_at(*lot.stream->route, lot.step);
 }
 
-/// Its lots are held until a person reports their place.
+}  // namespace
+
 void strand(Change& change, Order& order) {
   for (const std::string& id : order.lots) {
     Lot& lot = change.book.active.at(id);
@@ -47,8 +48,6 @@ void strand(Change& change, Order& order) {
   }
   order.move.stranded = std::exchange(order.lots, {});
 }
-
-}  // namespace
 
 /// One carrier takes the lots that go the same way to the same step, as many as it holds.
 std::optional<Order> choose_move(const Book& book, const Queues& queues,

@@ -34,6 +34,9 @@ struct Change;
 struct WithdrawMove;
 struct SetVehicleLevel;
 
+/// Takes the lots out of a withdrawn move and holds them until a person reports their place.
+void strand(Change& change, Order& order);
+
 Result<void> carry_out(Change& change, const WithdrawMove& withdraw);
 Result<void> carry_out(Change& change, const SetVehicleLevel& set);
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "platform/base/assert.h"
+#include "platform/base/instrument.h"
 #include "services/dispatch/holds.h"
 #include "services/dispatch/limits.h"
 #include "services/dispatch/load_ports.h"
@@ -12,6 +13,7 @@
 #include "services/dispatch/obstacles.h"
 #include "services/dispatch/planned_clock.h"
 #include "services/dispatch/queue_time.h"
+#include "services/dispatch/recovery.h"
 #include "services/dispatch/rules.h"
 #include "services/dispatch/station_states.h"
 
@@ -41,6 +43,7 @@ void give(Change& change, std::size_t place, Order order) {
   order.id = ++book.counters.orders_created;
   order.station = station.name;
   order.created_ms = book.now_ms;
+  if (book.level >= kLevelOfPermits) order.start.state = StartState::kNotSent;
   if (!is_step) order.move = move_terms(book, station, order);
   take_supplies(book, station, order.supplies);
   if (!is_step) take_ports(book, order);
@@ -65,6 +68,33 @@ void give(Change& change, std::size_t place, Order order) {
   book.orders.emplace(order.id, std::move(order));
 }
 
+/// Returns the latest time at which a completed job can have started. Limits are checked with it.
+PlantTime latest_start(const Book& book, const Order& order, const OrderDone& done) {
+  if (order.start.state != StartState::kPermitted) return done.started_ms;
+  const PlantTime by_result = book.now_ms - (done.completed_ms - done.started_ms);
+  return std::max(done.started_ms, std::min(order.start.latest_ms, by_result));
+}
+
+void hold_if_resist_expired(const Book& book, Lot& lot, const Order& order, PlantTime started_ms) {
+  if (book.level < kLevelOfPermits) return;
+  const auto bottle = book.bottles.find(order.supplies.bottle);
+  if (bottle == book.bottles.end()) return;
+  if (bottle->second.expires_ms == 0 || started_ms < bottle->second.expires_ms) return;
+  add_hold(
+      book, lot,
+      fmt::format("bottle {} may have expired before step {} started", bottle->first, order.step));
+}
+
+/// Lets a lot wait again after an order that never started.
+void requeue_lot(Change& change, Lot& lot, const Order& order) {
+  if (order.move.is_diverted) lot.ports.lost = lot.ports.ahead;
+  give_up_port_ahead(change.book, lot);
+  enter(change.book, lot, LotEvent::kNeverStarted, change.book.now_ms);
+  rest_at_place(change.book, lot);
+  hold_if_in_doubt(change, lot);
+  hold_if_asked(change, lot);
+}
+
 void complete_step(Book& book, Lot& lot, const Order& order, const OrderDone& done) {
   COHORT_ASSERT(lot.step == order.step && check_history(lot),
                 "a step of a lot is done once on a pass, and in order");
@@ -76,7 +106,9 @@ void complete_step(Book& book, Lot& lot, const Order& order, const OrderDone& do
              fmt::format("{} {:.6g} {} is not within {:.6g} to {:.6g}", measures->name,
                          *done.measured, measures->unit, measures->low, measures->high));
   }
-  run_timers(book, lot, done.started_ms, done.completed_ms);
+  const PlantTime started_ms = latest_start(book, order, done);
+  hold_if_resist_expired(book, lot, order, started_ms);
+  run_timers(book, lot, started_ms, done.completed_ms);
   ++lot.step;
   enter(book, lot, LotEvent::kStepDone, done.completed_ms);
 }
@@ -85,6 +117,10 @@ void complete_move(Change& change, Lot& lot, const Order& order, PlantTime at_ms
   lot.area = order.to;
   arrive(change.book, lot);
   const bool out = change.book.is_done(lot);
+  if (out && is_kept_at_exit(change.book, lot) && !COHORT_MUTANT("hold_lost_on_last_move")) {
+    lot.state = LotState::kAwaitingMove;  // the caller holds the lot
+    return;
+  }
   enter(change.book, lot, out ? LotEvent::kMovedOut : LotEvent::kMoved, at_ms);
   rest_at_place(change.book, lot);
   if (!out) return;
@@ -132,6 +168,9 @@ Result<void> carry_out(Change& change, const OrderStarted& started) {
     return {};
   }
   order.started = true;
+  if (order.start.state == StartState::kPermitted) {
+    order.start.latest_ms = std::min(order.start.latest_ms, book.now_ms);
+  }
   settle(station_of(change, order.id), book.now_ms, true);
   change.queues.look_at_station(book, change.queues.looks().station_with(order.id));
   clear_obstacle(book, order.station);
@@ -195,11 +234,7 @@ Result<void> carry_out(Change& change, const OrderFailed& failed) {
   for (const std::string& id : order.lots) {
     Lot& lot = book.active.at(id);
     if (never_started) {
-      if (order.move.is_diverted) lot.ports.lost = lot.ports.ahead;
-      give_up_port_ahead(book, lot);
-      enter(book, lot, LotEvent::kNeverStarted, book.now_ms);
-      rest_at_place(book, lot);
-      hold_if_asked(change, lot);
+      requeue_lot(change, lot, order);
     } else {
       ask_for_outcome(change, lot, order,
                       fmt::format("order {} at {}: {}", order.id, order.station, failed.reason));
@@ -220,6 +255,35 @@ Result<void> carry_out(Change& change, const OrderFailed& failed) {
   settle(station, book.now_ms, false);
   close_order(change, order.id);
   return {};
+}
+
+Result<void> carry_out(Change& change, const OrderRejected& rejected) {
+  Book& book = change.book;
+  if (const auto order = book.orders.find(rejected.order); order != book.orders.end()) {
+    for (const std::string& id : order->second.lots) {
+      add_hold(book, book.active.at(id), rejected.reason);
+    }
+  }
+  return carry_out(change, OrderFailed{rejected.order, true, rejected.reason});
+}
+
+void recall_order(Change& change, const Order& order) {
+  for (const std::string& id : order.lots) requeue_lot(change, change.book.active.at(id), order);
+  return_supplies(change.book, order.supplies);
+  settle(station_of(change, order.id), change.book.now_ms, false);
+  close_order(change, order.id);
+}
+
+void abandon_order(Change& change, const Order& order, std::string_view cause) {
+  for (const std::string& id : order.lots) {
+    ask_for_outcome(
+        change, change.book.active.at(id), order,
+        fmt::format("order {} at {}: {}; check the wafers, then run: cohort lots resolve {}",
+                    order.id, order.station, cause, id));
+  }
+  ++change.book.counters.orders_failed;
+  settle(station_of(change, order.id), change.book.now_ms, false);
+  close_order(change, order.id);
 }
 
 }  // namespace cohort::services::dispatch

@@ -9,6 +9,12 @@ namespace cohort::services::dispatch {
 Result<void> carry_out(Change& change, const OrderStarted& started);
 Result<void> carry_out(Change& change, const OrderDone& done);
 Result<void> carry_out(Change& change, const OrderFailed& failed);
+Result<void> carry_out(Change& change, const OrderRejected& rejected);
+
+/// Closes an order whose start was never sent. Its lots wait again, or are held.
+void recall_order(Change& change, const Order& order);
+/// Closes an order that may have started, and holds its lots for `lots resolve`.
+void abandon_order(Change& change, const Order& order, std::string_view cause);
 
 /// Gives every free station its next job, as far as there is one. Nothing else in the book decides
 /// what runs where; the rules are in rules.h.

@@ -16,9 +16,11 @@
 #include "services/dispatch/moves.h"
 #include "services/dispatch/obstacles.h"
 #include "services/dispatch/orders.h"
+#include "services/dispatch/permits.h"
 #include "services/dispatch/planned_clock.h"
 #include "services/dispatch/queue_time.h"
 #include "services/dispatch/recipe_states.h"
+#include "services/dispatch/recovery.h"
 #include "services/dispatch/release_plan.h"
 #include "services/dispatch/routes.h"
 #include "services/dispatch/stalls.h"
@@ -101,6 +103,7 @@ bool may_change_anything(const Command& command) {
       []<typename Part>(const Part&) {
         return !std::is_same_v<Part, Tick> && !std::is_same_v<Part, OrderStarted> &&
                !std::is_same_v<Part, OrderDone> && !std::is_same_v<Part, OrderFailed> &&
+               !std::is_same_v<Part, PermitStart> && !std::is_same_v<Part, ReturnPermit> &&
                !std::is_same_v<Part, OrderWaits> && !std::is_same_v<Part, CarriersRefused>;
       },
       command);
@@ -136,6 +139,7 @@ Applied PlantBook::apply(const Command& command, PlantTime at_ms) {
   if (may_change_anything(command)) queues_.looks().all_has_changed();
   fade_waits(book_);  // the command may have changed the policy, the level or the families
   release_due(change);
+  review_orders(change, command, may_change_anything(command));
   // Must follow everything that can end an order.
   if (has_surplus_entries_ || std::holds_alternative<ChangeModel>(command)) {
     if (drop_surplus_entries(book_)) queues_ = Queues();  // they refer to entries by index

@@ -207,7 +207,13 @@ Result<bool> OfflinePlant::start(const dispatch::Order& order) {
 }
 
 Result<void> OfflinePlant::let_depart() {
-  for (const std::uint64_t waiting : std::exchange(departing_, {})) {
+  std::vector<std::uint64_t> ready = std::exchange(departing_, {});
+  for (std::size_t i = 0; i < ready.size(); ++i) {
+    const std::uint64_t waiting = ready[i];
+    if (!book_.book().orders.contains(waiting)) {  // recalled while it waited
+      for (const std::uint64_t freed : way_.leave(waiting)) ready.push_back(freed);
+      continue;
+    }
     if (runs(waiting)) continue;  // it was under way already when this plant began
     const auto started = start(book_.book().orders.at(waiting));
     if (!started) return std::unexpected(started.error());

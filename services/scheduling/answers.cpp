@@ -324,6 +324,14 @@ Message accepted(const dispatch::Applied& applied) {
   } else if (!applied.released.empty()) {
     wire::FieldWriter(answer).each("lots", "name", applied.released);
   }
+  Message::List may_start;
+  for (const dispatch::Order& order : applied.may_start) {
+    Message& row = may_start.emplace_back();
+    row.set("order", order.id).set("station", order.station);
+    wire::FieldWriter(row).each("lots", "name",
+                                order.lots.empty() ? order.move.stranded : order.lots);
+  }
+  if (!may_start.empty()) answer.set("may_start", std::move(may_start));
   return answer;
 }
 

@@ -9,9 +9,11 @@
 #include "platform/tools/coordinator_cohort.h"
 #include "services/dispatch/limits.h"
 #include "services/dispatch/obstacles.h"
+#include "services/dispatch/permits.h"
 #include "services/scheduling/api.h"
 #include "services/scheduling/requests.h"
 #include "services/scheduling/station_owner.h"
+#include "services/scheduling/tool_reconciler.h"
 #include "services/station_service/protocol.h"
 
 namespace cohort::services::scheduling {
@@ -22,6 +24,7 @@ constexpr Duration kRetryPause = millis(200);
 constexpr Duration kTickPeriod = millis(20);
 /// The book's time is never older than this, so that commands of operators get a fair time.
 constexpr Duration kTickAtLeast = seconds(1);
+constexpr Duration kOrderWatchInterval = seconds(2);
 constexpr Duration kLevelPeriod = millis(500);
 /// No job of the plant lasts longer; an answer that takes longer was lost: the order is sent again.
 constexpr dispatch::PlantTime kLongestJob = 8 * stations::kPlantHour;
@@ -43,10 +46,21 @@ Driver::Driver(ServiceMember& member, SchedulingState& state, Journal& journal,
       journal_(journal),
       changes_(changes),
       notices_(member, state, [this] { return drives(); }),
-      carrier_notices_(member, state, [this] { return drives(); }) {}
+      carrier_notices_(member, state, [this] { return drives(); }),
+      context_(std::make_shared<DriverContext>(
+          DriverContext{member.process(), state, [this] { return drives(); },
+                        [this](dispatch::Command command) { return hand_in(std::move(command)); },
+                        [this] { return make_durable(); }})),
+      permits_(std::make_shared<PermitServer>(context_)),
+      stockers_(std::make_shared<StockerSync>(context_)) {
+  member.process().bind_task(
+      station_service::kPermitEntry, client::EntryRule(),
+      [server = permits_](client::Delivery request) { return server->serve(std::move(request)); });
+}
 
 Driver::~Driver() {
   shared_->stopped = true;
+  context_->stopped = true;
 }
 
 bool Driver::drives() const {
@@ -62,6 +76,8 @@ dispatch::PlantTime Driver::plant_now() const {
 void Driver::start() {
   member_.process().scheduler().spawn(tick(shared_));
   member_.process().scheduler().spawn(follow_level(shared_));
+  member_.process().scheduler().spawn(watch_orders(shared_));
+  member_.process().scheduler().spawn(reconcile_tools(context_));
   notices_.start();
   carrier_notices_.start();
 }
@@ -170,22 +186,29 @@ task::Task<void> Driver::carry_out(std::shared_ptr<Shared> shared, std::uint64_t
 /// and held by all members.
 task::Task<bool> Driver::attempt(std::uint64_t number) {
   client::Process& process = member_.process();
-  const Result<void> flushed = co_await process.flush();  // the disk works meanwhile
-  if (!flushed) co_return false;
-  const bool durable = co_await journal_.durable();
+  const bool durable = co_await make_durable();
   if (!durable) co_return false;
   const auto found = state_.book().book().orders.find(number);
   if (found == state_.book().book().orders.end()) co_return true;
-  const dispatch::Order order = found->second;
+  dispatch::Order order = found->second;
+  // While this task waits, the order may get its permit or be recalled.
+  const auto refresh = [this, &order] {
+    const auto& orders = state_.book().book().orders;
+    const auto current = orders.find(order.id);
+    if (current != orders.end()) order = current->second;
+    return current != orders.end();
+  };
   const dispatch::BookStation* const station = state_.book().book().station(order.station);
   COHORT_ASSERT(station != nullptr, "an order names a station of the book");
   const std::string owner = owner_of(state_.book().book().family_of(*station).kind);
   const Result<client::GroupView> view = co_await process.look_up(owner);
   if (!view) co_return false;
+  if (!refresh()) co_return true;
   client::Message request =
       station_service::to_message(request_of(state_.book().book(), order, state_.key_of(number)));
   request.set("watchers", member_.group());
-  if (!shared_->sent.insert(number).second) request.set("again", true);
+  const bool is_repeated = !shared_->sent.insert(number).second;
+  if (is_repeated && dispatch::may_have_begun(order)) request.set("again", true);
   const auto longest = static_cast<std::int64_t>(static_cast<double>(kLongestJob) /
                                                  std::max(1e-6, state_.clock().factor()));
   const Duration timeout = kAnswerMargin + millis(longest);
@@ -203,32 +226,30 @@ task::Task<bool> Driver::attempt(std::uint64_t number) {
     const bool held = co_await hand_in(std::move(command));
     if (!held) co_return false;  // the order is answered again, in the same way
   }
-  dispatch::Command outcome = outcome_of(order, *result);
+  if (!refresh()) co_return true;
+  dispatch::Command outcome = outcome_of(state_.book().book(), order, *result, plant_now());
   const bool handed_in = co_await hand_in(std::move(outcome));
   co_return handed_in;
 }
 
-/// The station's clock gives the length of the job, the plant's own clock its end: the two clocks
-/// have no common start.
-dispatch::Command Driver::outcome_of(const dispatch::Order& order,
-                                     const client::Message& result) const {
-  if (result.text("outcome") != "completed") {
-    dispatch::OrderFailed failed;
-    failed.order = order.id;
-    failed.never_started = result.text("outcome") == "refused" && !result.flag("done_before");
-    failed.reason = result.text("reason").substr(0, dispatch::limits::kReasonBytes);
-    failed.position = result.text("position");
-    return failed;
+task::Task<bool> Driver::make_durable() {
+  const Result<void> flushed = co_await member_.process().flush();  // the disk works meanwhile
+  if (!flushed) co_return false;
+  co_return co_await journal_.durable();
+}
+
+task::Task<void> Driver::watch_orders(std::shared_ptr<Shared> shared) {
+  task::Scheduler& scheduler = member_.process().scheduler();
+  while (!shared->stopped && !member_.process().closed()) {
+    if (context_->is_active()) {
+      stockers_->update();
+      for (const news::PlantAlarm& alarm : alarms_.update(
+               context_->book(), stockers_->faults(), state_.clock().factor(), scheduler.now())) {
+        member_.post(news::PlantAlarm::kSubject, wire::to_message(alarm));
+      }
+    }
+    co_await scheduler.sleep_for(kOrderWatchInterval);
   }
-  const dispatch::PlantTime took = std::max<dispatch::PlantTime>(
-      0, result.integer("completed_ms") - result.integer("started_ms"));
-  dispatch::OrderDone done;
-  done.order = order.id;
-  done.completed_ms = std::max(plant_now(), state_.book().book().now_ms);
-  done.started_ms = std::max(order.created_ms, done.completed_ms - took);
-  done.duplicates_refused = static_cast<std::uint32_t>(result.integer("duplicates_refused"));
-  if (result.has("measured")) done.measured = result.real("measured");
-  return done;
 }
 
 task::Task<bool> Driver::hand_in(dispatch::Command command) {

@@ -15,8 +15,11 @@
 #include "services/member/service_member.h"
 #include "services/scheduling/carrier_notices.h"
 #include "services/scheduling/journal.h"
+#include "services/scheduling/order_alarms.h"
+#include "services/scheduling/permit_server.h"
 #include "services/scheduling/state.h"
 #include "services/scheduling/steady_time.h"
+#include "services/scheduling/stocker_sync.h"
 #include "services/scheduling/vehicle_notices.h"
 
 namespace cohort::services::scheduling {
@@ -46,6 +49,9 @@ class Driver {
   dispatch::PlantTime plant_now() const;
   dispatch::PlantTime plant_at(WallTime wall) const { return time_.at(state_.clock(), wall); }
 
+  /// Returns the alarms about orders, stockers and restores.
+  std::vector<news::Standing> standing() const { return alarms_.standing(); }
+
  private:
   struct Shared {
     bool stopped = false;
@@ -63,7 +69,9 @@ class Driver {
   /// Of what people only want to know: it may get lost.
   void tell_all(const dispatch::Command& command);
   task::Task<bool> hand_in(dispatch::Command command);
-  dispatch::Command outcome_of(const dispatch::Order& order, const client::Message& result) const;
+  /// Waits until everything applied here is held by all members and is on disk.
+  task::Task<bool> make_durable();
+  task::Task<void> watch_orders(std::shared_ptr<Shared> shared);
 
   ServiceMember& member_;
   SchedulingState& state_;
@@ -71,6 +79,10 @@ class Driver {
   tools::ReplicatedData& changes_;
   VehicleNotices notices_;
   CarrierNotices carrier_notices_;
+  std::shared_ptr<DriverContext> context_;
+  std::shared_ptr<PermitServer> permits_;
+  std::shared_ptr<StockerSync> stockers_;
+  OrderAlarms alarms_;
   mutable SteadyTime time_;  ///< each look is remembered
   std::shared_ptr<Shared> shared_ = std::make_shared<Shared>();
 };

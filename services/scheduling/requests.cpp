@@ -4,9 +4,11 @@
 
 #include <algorithm>
 
+#include "platform/base/instrument.h"
 #include "platform/base/text.h"
 #include "services/dispatch/limits.h"
 #include "services/dispatch/load_ports.h"
+#include "services/dispatch/permits.h"
 #include "services/dispatch/recipe_states.h"
 #include "services/dispatch/stockers.h"
 #include "services/dispatch/wafers.h"
@@ -62,7 +64,60 @@ std::string reason_for(const dispatch::Book& book, const dispatch::Lot& lot,
   return unnamed == 0 ? reason : reason + fmt::format(" and {} more", unnamed);
 }
 
+/// Dates a job. The station's clock has no common origin with the plant's, so it gives only the
+/// duration. Counting that from the permit keeps a late result from extending a queue time.
+void set_job_times(const dispatch::Book& book, const dispatch::Order& order,
+                   const wire::Message& result, dispatch::PlantTime now_ms,
+                   dispatch::OrderDone& done) {
+  const dispatch::PlantTime took = std::max<dispatch::PlantTime>(
+      0, result.integer("completed_ms") - result.integer("started_ms"));
+  done.completed_ms = now_ms;
+  if (order.start.state == dispatch::StartState::kUntracked ||
+      COHORT_MUTANT("job_dated_when_heard")) {
+    done.started_ms = std::max(order.created_ms, now_ms - took);
+    return;
+  }
+  done.started_ms = std::max(order.created_ms, order.start.earliest_ms);
+  const dispatch::PlantTime elapsed = now_ms - done.started_ms;
+  if (result.integer("completed_ms") != 0) {
+    done.completed_ms = done.started_ms + std::min(elapsed, took);
+  } else if (result.flag("end_unseen") && order.kind == dispatch::OrderKind::kStep) {
+    const stations::Recipe& recipe = book.recipe_of(book.active.at(order.lots.front()));
+    done.completed_ms = done.started_ms + std::min(elapsed, recipe.process_ms);
+  }
+}
+
 }  // namespace
+
+const dispatch::BookStation* stocker_for(const dispatch::Book& book, const dispatch::Order& order) {
+  const std::size_t own_area = book.family_of(*book.station(order.station)).area;
+  const dispatch::BookStation* const stocker = dispatch::stocker_at(
+      book,
+      order.kind == dispatch::OrderKind::kStep ? book.model.layout.areas[own_area] : order.to);
+  return stocker == nullptr || dispatch::is_given_up(book, *stocker) ? nullptr : stocker;
+}
+
+dispatch::Command outcome_of(const dispatch::Book& book, const dispatch::Order& order,
+                             const wire::Message& result, dispatch::PlantTime now_ms) {
+  if (result.text("outcome") != "completed") {
+    dispatch::OrderFailed failed;
+    failed.order = order.id;
+    failed.never_started = result.text("outcome") == "refused" && !result.flag("done_before");
+    failed.reason = cut_text(result.text("reason"), dispatch::limits::kReasonBytes);
+    failed.position = result.text("position");
+    // A separate hold would recall the order before the book learns of the refusal.
+    if (result.flag("hold") && order.start.state != dispatch::StartState::kUntracked) {
+      return dispatch::OrderRejected{order.id, failed.reason};
+    }
+    return failed;
+  }
+  dispatch::OrderDone done;
+  done.order = order.id;
+  set_job_times(book, order, result, std::max(now_ms, book.now_ms), done);
+  done.duplicates_refused = static_cast<std::uint32_t>(result.integer("duplicates_refused"));
+  if (result.has("measured")) done.measured = result.real("measured");
+  return done;
+}
 
 /// Empty if the plant has changed, and has no such recipe any more.
 std::string approved_text(const dispatch::Book& book, std::string_view recipe) {
@@ -81,9 +136,7 @@ station_service::Order request_of(const dispatch::Book& book, const dispatch::Or
   request.number = order.id;
   request.kind = dispatch::to_string(order.kind);
   const dispatch::BookStation& station = *book.station(order.station);
-  const std::string& area =
-      is_step ? book.model.layout.areas[book.family_of(station).area] : order.to;
-  const dispatch::BookStation* const stocker = dispatch::stocker_at(book, area);
+  const dispatch::BookStation* const stocker = stocker_for(book, order);
   if (stocker != nullptr) request.stocker = stocker->name;
   request.at = order.move.at;
   request.way = order.move.way;
@@ -101,6 +154,7 @@ station_service::Order request_of(const dispatch::Book& book, const dispatch::Or
   }
   request.leads_out = dispatch::leads_out(book, order);
   request.tell_start = is_step;
+  request.needs_permit = order.start.state != dispatch::StartState::kUntracked;
   return request;
 }
 
@@ -136,6 +190,7 @@ std::vector<dispatch::HoldLot> holds_for_suspects(const dispatch::Book& book,
 std::vector<dispatch::HoldLot> holds_after(const dispatch::Book& book, const dispatch::Order& order,
                                            const wire::Message& result) {
   std::vector<dispatch::HoldLot> holds = holds_for_suspects(book, order, result);
+  if (order.start.state != dispatch::StartState::kUntracked) return holds;
   if (!result.flag("hold") || !book.orders.contains(order.id)) return holds;
   const std::string reason = cut_text(result.text("reason"), dispatch::limits::kReasonBytes);
   for (const std::string& lot : order.lots) holds.push_back({lot, reason});

@@ -21,6 +21,13 @@ std::string approved_text(const dispatch::Book& book, std::string_view recipe);
 station_service::Order request_of(const dispatch::Book& book, const dispatch::Order& order,
                                   std::string key);
 
+/// Returns the stocker that the order's lots enter or leave, or null if there is none to wait for.
+const dispatch::BookStation* stocker_for(const dispatch::Book& book, const dispatch::Order& order);
+
+/// Converts a station service's result, received at `now_ms`, to the command that ends the order.
+dispatch::Command outcome_of(const dispatch::Book& book, const dispatch::Order& order,
+                             const wire::Message& result, dispatch::PlantTime now_ms);
+
 /// The carriers that are on load ports of the tool, or on their way there.
 std::vector<station_service::ExpectedCarrier> carriers_for(const dispatch::Book& book,
                                                            const dispatch::BookStation& tool);
@@ -33,7 +40,8 @@ std::vector<dispatch::HoldLot> holds_for_suspects(const dispatch::Book& book,
                                                   const wire::Message& result);
 
 /// All holds that follow from the result, given before the order's end: those, and one for each lot
-/// if a person has to see to the reason why the order was refused.
+/// if a person has to see to the reason why the order was refused and outcome_of() does not hold
+/// the lots itself.
 std::vector<dispatch::HoldLot> holds_after(const dispatch::Book& book, const dispatch::Order& order,
                                            const wire::Message& result);
 

@@ -250,6 +250,7 @@ std::optional<std::vector<news::Standing>> SchedulingService::standing() const {
   if (!state_.is_open()) return std::nullopt;
   if (!member_.oldest()) return std::vector<news::Standing>();
   std::vector<news::Standing> all = standing_of(state_.book().book());
+  std::ranges::move(driver_.standing(), std::back_inserter(all));
   std::ranges::move(obstacles_.standing(), std::back_inserter(all));
   std::ranges::move(stalls_.standing(), std::back_inserter(all));
   if (!file_refusal_.empty()) {

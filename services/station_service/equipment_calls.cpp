@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "platform/task/one_shot.h"
+#include "services/station_service/protocol.h"
 #include "stations/host/tool_profile.h"
 
 namespace cohort::services::station_service {
@@ -27,14 +28,6 @@ task::Task<Result<stations::StartReply>> start(task::Scheduler& scheduler,
   task::OneShot<Result<stations::StartReply>> answer(scheduler);
   station.start(
       job, [answer](Result<stations::StartReply> reply) mutable { answer.set(std::move(reply)); });
-  co_return co_await answer.wait();
-}
-
-task::Task<stations::JobStatus> completion(task::Scheduler& scheduler, stations::Equipment& station,
-                                           std::string key) {
-  task::OneShot<stations::JobStatus> answer(scheduler);
-  station.await_completion(
-      key, [answer](stations::JobStatus status) mutable { answer.set(std::move(status)); });
   co_return co_await answer.wait();
 }
 
@@ -62,9 +55,19 @@ Attempt judge(const stations::StartReply& reply, std::string remark) {
   return {Result<Started>(make_error(code, reply.reason))};
 }
 
+task::Task<Attempt> send_start(client::Process& process, stations::Equipment& station,
+                               stations::Job job, std::string remark, MonotonicTime deadline) {
+  // The questions may have taken their time.
+  if (!process.may_act()) co_return later("this site has no quorum");
+  if (process.scheduler().now() > deadline) co_return later("the start permit has expired");
+  const Result<stations::StartReply> reply = co_await start(process.scheduler(), station, job);
+  if (reply) co_return judge(*reply, std::move(remark));
+  co_return later(reply.error().text, reply.error().code == Errc::kOutcomeUnknown);
+}
+
 task::Task<Attempt> try_start(client::Process& process, stations::Equipment& station,
-                              stations::Job job, RecipeWanted recipe) {
-  task::Scheduler& scheduler = process.scheduler();
+                              stations::Job job, const StartTerms* terms) {
+  RecipeWanted recipe = terms->recipe;
   RecipeHeld held;
   if (!recipe.recipe.empty()) {
     Result<RecipeHeld> looked = co_await hold_recipe(process, station, std::move(recipe));
@@ -78,11 +81,14 @@ task::Task<Attempt> try_start(client::Process& process, stations::Equipment& sta
     held = std::move(*looked);
     job.recipe_version = held.version;
   }
-  // The questions may have taken their time.
-  if (!process.may_act()) co_return later("this site has no quorum");
-  const Result<stations::StartReply> reply = co_await start(scheduler, station, job);
-  if (reply) co_return judge(*reply, std::move(held.remark));
-  co_return later(reply.error().text, reply.error().code == Errc::kOutcomeUnknown);
+  const MonotonicTime deadline = process.scheduler().now() + kPermitLifetime;
+  if (terms->acquire_permit) {
+    const Result<void> permit = co_await terms->acquire_permit(terms->memory_since_ns);
+    if (!permit) co_return later(permit.error().text);
+  }
+  Attempt attempt = co_await send_start(process, station, job, held.remark, deadline);
+  if (terms->return_permit && !attempt.over && !attempt.was_sent) co_await terms->return_permit();
+  co_return attempt;
 }
 
 /// A station that forgets jobs is not asked for one that no member can have started.
@@ -165,7 +171,7 @@ task::Task<Result<Started>> ensure_started(client::Process& process, stations::E
       if (terms.announce_memory) co_await terms.announce_memory(known->memory_since_ns);
     }
     if (known) {
-      Attempt attempt = co_await try_start(process, station, job, terms.recipe);
+      Attempt attempt = co_await try_start(process, station, job, &terms);
       if (attempt.over) co_return std::move(*attempt.over);
       terms.may_have_begun = attempt.was_sent;
       tell(terms.hindered, attempt.hindrance);

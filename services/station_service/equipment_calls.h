@@ -23,8 +23,6 @@ task::Task<Result<stations::JobStatus>> query(task::Scheduler& scheduler,
                                               stations::Equipment& station, std::string key);
 task::Task<Result<stations::StartReply>> start(task::Scheduler& scheduler,
                                                stations::Equipment& station, stations::Job job);
-task::Task<stations::JobStatus> completion(task::Scheduler& scheduler, stations::Equipment& station,
-                                           std::string key);
 
 using InterestNow = std::function<Interest()>;
 /// Of jobs that cannot be withdrawn.
@@ -52,6 +50,10 @@ struct StartTerms {
   bool may_have_begun = false;
   InterestNow interest = always_wanted;
   Hindered hindered = nullptr;  ///< may be empty
+  /// Called just before each start; see PermitClient. Both are empty if the job needs no permit.
+  std::function<task::Task<Result<void>>(std::int64_t memory_since_ns)> acquire_permit = nullptr;
+  /// Called if a permitted start definitely did not happen and will be tried again.
+  std::function<task::Task<void>()> return_permit = nullptr;
 };
 
 /// Returns once the station runs the job or has ended it, also if another member started it.

@@ -20,7 +20,7 @@ task::Task<std::optional<client::Message>> Moves::clear_way(Order order,
                                                             stations::Equipment* vehicle) {
   task::Scheduler& scheduler = parts_.member.process().scheduler();
   while (!parts_.member.process().closed() &&
-         parts_.table.interest_in(order) == Interest::kWanted) {
+         parts_.permits.interest_in(order) == Interest::kWanted) {
     const Result<stations::JobStatus> known = co_await query(scheduler, *vehicle, order.key);
     if (!known) parts_.reports.hindered(order.key, known.error().text);
     if (known && known->state != stations::JobState::kUnknown) co_return std::nullopt;
@@ -36,7 +36,7 @@ task::Task<std::optional<client::Message>> Moves::clear_way(Order order,
     co_await scheduler.sleep_for(kAskPause);
   }
   std::function<bool()> is_wanted = [this, order] {
-    return parts_.table.interest_in(order) == Interest::kWanted;
+    return parts_.permits.interest_in(order) == Interest::kWanted;
   };
   // If it does not hold any more, the start of the vehicle finds that too.
   std::vector<std::string> blocks = stations::blocks_of(order.way);
@@ -89,7 +89,7 @@ task::Task<void> Moves::watch(Order order, stations::Equipment* vehicle,
   client::Process& process = parts_.member.process();
   bool told = false;
   while (!process.closed() && !end.is_set()) {
-    const Interest interest = parts_.table.interest_in(order);
+    const Interest interest = parts_.permits.interest_in(order);
     if (interest == Interest::kGivenUp) {
       stations::JobStatus unknown;
       unknown.key = order.key;

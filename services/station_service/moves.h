@@ -13,6 +13,7 @@
 #include "services/member/service_member.h"
 #include "services/station_service/obstacle_reports.h"
 #include "services/station_service/order_table.h"
+#include "services/station_service/permit_client.h"
 #include "services/transport/blocks.h"
 #include "stations/equipment.h"
 
@@ -23,6 +24,7 @@ class Moves {
   struct Parts {
     ServiceMember& member;
     const OrderTable& table;
+    const PermitClient& permits;
     transport::Blocks& blocks;
     ObstacleReports& reports;
     task::Event& changed;  ///< pulsed when the table or the view has changed

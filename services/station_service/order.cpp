@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <bit>
 
+#include "platform/base/instrument.h"
 #include "platform/base/limits.h"
 #include "services/dispatch/limits.h"
 #include "services/station_service/protocol.h"
@@ -16,6 +17,13 @@ namespace {
 
 constexpr std::int64_t kStepMost = stations::limits::kStepsPerRoute + 1;
 constexpr std::size_t kPortBytes = limits::kNameBytes + 4;  ///< "T1:2"
+
+/// Orders without permits may reach members of release 0.2, which must decide alike.
+std::size_t max_lots_of(const Order& order) {
+  constexpr std::size_t kMaxLotsBelowLevel4 = 16;
+  return order.needs_permit && !COHORT_MUTANT("order_takes_16_lots") ? kLotsPerOrder
+                                                                     : kMaxLotsBelowLevel4;
+}
 
 Result<Order> wrong(std::string_view field, std::string_view allowed) {
   return make_error(Errc::kInvalidArgument,
@@ -130,8 +138,9 @@ Result<Order> order_of(const wire::Message& message) {
   order.step = static_cast<std::uint16_t>(step);
   order.product = message.text("product");
   order.lots = lots_of(message);
-  if (order.lots.empty() || order.lots.size() > kLotsPerOrder) {
-    return wrong("lots", fmt::format("1 to {}", kLotsPerOrder));
+  order.needs_permit = message.flag("permit");
+  if (order.lots.empty() || order.lots.size() > max_lots_of(order)) {
+    return wrong("lots", fmt::format("1 to {}", max_lots_of(order)));
   }
   for (const std::string& lot : order.lots) {
     if (!is_name(lot)) return wrong("lots", names_text());
@@ -185,6 +194,7 @@ wire::Message to_message(const Order& order) {
   if (!order.stocker.empty()) message.set("stocker", order.stocker);
   message.set("tell_start", order.tell_start);
   if (order.watchers.valid()) message.set("watchers", order.watchers);
+  if (order.needs_permit) message.set("permit", true);
   if (order.was_sent) message.set("again", true);
   if (!order.recipe_text.empty()) message.set("recipe_text", order.recipe_text);
   if (!order.bodies.empty()) message.set("bodies", to_rows(order.bodies));

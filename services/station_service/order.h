@@ -11,6 +11,7 @@
 #include "platform/wire/message.h"
 #include "services/dispatch/book.h"
 #include "stations/equipment.h"
+#include "stations/model/limits.h"
 #include "stations/model/way.h"
 
 namespace cohort::services::station_service {
@@ -34,11 +35,12 @@ struct Order : stations::Job {
   bool tell_start = false;       ///< the caller is to be sent the start
   GroupId watchers;              ///< that hear why the job does not begin; invalid: none
   bool was_sent = false;         ///< perhaps to members that have gone since: it may have begun
+  bool needs_permit = false;     ///< scheduling must permit each start
   bool operator==(const Order&) const = default;
 };
 
 /// Lots of one order; more are refused.
-inline constexpr std::size_t kLotsPerOrder = 16;
+inline constexpr std::size_t kLotsPerOrder = stations::limits::kLotsPerJob;
 inline constexpr std::size_t kStretchesPerOrder = 128;
 
 /// Errors: kInvalidArgument, naming the field.
@@ -54,7 +56,7 @@ wire::Message::List to_rows(const std::vector<ToolBody>& bodies);
 void describe(const Order& order, wire::Message& body);
 
 /// As bytes (platform/wire/byte_fields.h): without the recipe's text and bodies, the carriers,
-/// the load ports, the watchers and whether it was sent before. Only the acting member needs them,
+/// the load ports, the watchers, `was_sent` and `needs_permit`. Only the acting member needs them,
 /// and has the request itself.
 void fields(auto& io, wire::Of<Order> auto& x) {
   io(x.number, x.key, x.kind, x.station, x.step, x.product, wire::at_most(kLotsPerOrder, x.lots));

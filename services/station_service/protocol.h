@@ -16,7 +16,7 @@
 /// gives its recipes to), bodies (approved ones of the recipe: list of {tool, format, size,
 /// sha256}, each for one kind of tool), out (true: the move leads out of the plant), tell_start,
 /// watchers (a group; absent: none), again (true: it may have been sent before, and the members
-/// that had it may have gone)}.
+/// that had it may have gone), permit (true: each start needs a permit, see permit_client.h)}.
 ///
 /// Result: {order, key, outcome: "completed" | "refused" | "aborted" (the station began, and ended
 /// it early: aborted, stopped or removed there) | "unknown" (it may have been done, which the
@@ -26,7 +26,8 @@
 /// withdrawn: where it stands), started_ms, completed_ms (the
 /// station's plant clock), measured (a number, if the recipe measures), suspects (list of {lot,
 /// slot, degrees}: wafers that were baked at another temperature than the recipe's), takeovers,
-/// duplicates_refused, coordinator, coordinator_site}.
+/// duplicates_refused, coordinator, coordinator_site, end_unseen (true: the job may have ended long
+/// before the result)}.
 #pragma once
 
 #include <cstdint>
@@ -78,6 +79,8 @@ inline constexpr std::uint8_t kStartedEntry = 20;
 /// again every ten seconds, so that a new member of the group hears it too. With `tool`: that
 /// station does not take the carriers that the order, a move, brings to it.
 inline constexpr std::uint8_t kWaitsEntry = 22;
+/// Prefix of the reason if the order waits for its stocker.
+inline constexpr const char* kStockerObstacle = "its stocker: ";
 
 /// ABCAST from a person about a recipe at a station: {station, recipe, brief (true: without the
 /// body itself)} -> {held (false: the station has no such recipe), text (its body, if that is one),
@@ -92,6 +95,20 @@ inline constexpr std::uint8_t kWaitsEntry = 22;
 /// {command: "decide-carrier", station, carrier, accept (true: it is taken as it is; else it goes)}
 /// -> {station, carrier}.
 inline constexpr std::uint8_t kRecipeEntry = 21;
+
+/// CBCAST to scheduling, answered by its oldest member (permit_client.h):
+/// {request: "permit", order, key, memory_since_ns} -> {granted}, {closed} or {reason} for waiting
+/// {request: "return", order, key} -> {}
+/// {request: "check", orders: list of {order, key, stocker}} -> {orders: list of {key, closed,
+///   bypass_stocker}}, which omits the orders that are unchanged.
+inline constexpr std::uint8_t kPermitEntry = 23;
+/// Maximum time from the request for a permit until the start is sent.
+inline constexpr Duration kPermitLifetime = seconds(5);
+
+/// ABCAST from scheduling, answered by the member that has the station's link (record_server.h):
+/// {station} -> {records (absent if the station keeps none)}
+/// {station, key, lot, store} -> {}: a stocker stores or retrieves the lot.
+inline constexpr std::uint8_t kRecordsEntry = 27;
 
 /// The phases of an order at its coordinator, at which a drill can stop it.
 inline constexpr std::string_view kBeforeAct = "before-act";

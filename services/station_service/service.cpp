@@ -49,15 +49,19 @@ StationService::StationService(client::Process& process, Options options)
                   : nullptr),
       member_(process, options_.member, domains()),
       reports_(member_),
-      links_(member_,
-             {.stations = options_.stations,
-              .table = table_,
-              .on_obstacle =
-                  [this](const std::string& station, const stations::Obstacle& obstacle) {
-                    reports_.say(station, obstacle);
-                  },
-              .on_new_link =
-                  [this](const std::string& station) { carrier_words_.link_is_new(station); }}),
+      permits_(process, table_, [this] { orders_changed(); }),
+      records_(process, table_, options_.stations, options_.stockers),
+      links_(member_, {.stations = options_.stations,
+                       .table = table_,
+                       .on_obstacle =
+                           [this](const std::string& station, const stations::Obstacle& obstacle) {
+                             reports_.say(station, obstacle);
+                           },
+                       .on_new_link =
+                           [this](const std::string& station) {
+                             linked_at_[station] = member_.process().scheduler().now();
+                             carrier_words_.link_is_new(station);
+                           }}),
       carrier_words_(
           {.member = member_, .stations = options_.stations, .table = table_, .changes = changes_}),
       notes_({.member = member_,
@@ -69,7 +73,7 @@ StationService::StationService(client::Process& process, Options options)
   if (options_.member.closed) {
     gate_.guard(operators::Seal::hashed(options_.member.credentials).key());
   }
-  if (blocks_) moves_.emplace(Moves::Parts{member_, table_, *blocks_, reports_, moved_});
+  if (blocks_) moves_.emplace(Moves::Parts{member_, table_, permits_, *blocks_, reports_, moved_});
   member_.on_view = [this](const client::ViewChange& change) {
     for (const auto& [gone, why] : change.departed) table_.member_gone(gone);
     orders_changed();
@@ -106,6 +110,7 @@ task::Task<Result<void>> StationService::start() {
   orders_.attach(*joined);
   changes_.attach(*joined);
   links_.start();
+  permits_.start();
   carrier_words_.start();
   profiles_.start();
   co_return Result<void>{};
@@ -117,7 +122,9 @@ task::Task<client::Message> StationService::act(tools::Computation computation) 
   const OrderRow* const row = table_.find(order->key);
   if (row != nullptr && row->done) co_return row->result;
   reports_.begin(*order);
+  permits_.track(*order);
   client::Message outcome = co_await run(*order, computation.request.sender, computation.takeovers);
+  permits_.untrack(*order);
   reports_.over(order->key);
   co_return result_of(*order, std::move(outcome), computation.takeovers);
 }
@@ -148,6 +155,7 @@ task::Task<client::Message> StationService::run(Order order, ProcessId caller,
   if (!started) co_return not_started_result(started.error());
   if (takeovers > 0) tell_takeover(order, stations::to_string(started->status.state));
   reports_.started(order.key);
+  const MonotonicTime started_at = member_.process().scheduler().now();
   tell_start(order, caller, *started);
   co_await pause_at(kAfterStart, order);
   stations::JobStatus status;
@@ -156,9 +164,21 @@ task::Task<client::Message> StationService::run(Order order, ProcessId caller,
     if (status.state == stations::JobState::kWithdrawn) co_return withdrawn_result(order);
     if (status.state == stations::JobState::kCompleted) co_await tell_stocker(order);
   } else {
-    status = co_await completion(member_.process().scheduler(), *station->second, order.key);
+    status = co_await permits_.await_end(order.key, station->second);
   }
-  co_return co_await end_of(order, station->second, std::move(status));
+  const bool is_unseen = order.needs_permit && is_end_unseen(order, *started, started_at);
+  client::Message outcome = co_await end_of(order, station->second, std::move(status));
+  if (is_unseen) outcome.set("end_unseen", true);
+  co_return outcome;
+}
+
+bool StationService::is_end_unseen(const Order& order, const Started& started,
+                                   MonotonicTime started_at) {
+  constexpr Duration kMaxSpoolDelay = seconds(10);
+  if (started.status.state != stations::JobState::kRunning) return true;
+  const auto link = linked_at_.find(order.station);
+  return link != linked_at_.end() && link->second > started_at &&
+         member_.process().scheduler().now() - link->second < kMaxSpoolDelay;
 }
 
 /// Only what is complete at the station is done. The station has its acknowledgements before the
@@ -204,15 +224,17 @@ task::Task<std::optional<client::Message>> StationService::take_turn(Order order
 }
 
 bool StationService::is_worth_asking(const Order& order) const {
-  const Interest interest = table_.interest_in(order);
+  const Interest interest = permits_.interest_in(order);
   if (interest == Interest::kGivenUp) return false;
   const OrderRow* const row = table_.find(order.key);
+  if (order.needs_permit && order.was_sent) return true;
   return interest == Interest::kWanted || (row != nullptr && row->memory_since_ns.has_value());
 }
 
 client::Message StationService::not_asked(const Order& order) const {
   const OrderRow* const row = table_.find(order.key);
   if (row != nullptr && row->memory_since_ns) return unknown_result("its vehicle was taken out");
+  if (order.needs_permit && order.was_sent) return unknown_result("the station was given up");
   return refused_result("withdrawn before its vehicle had heard of it");
 }
 
@@ -244,7 +266,13 @@ StartTerms StationService::terms_of(const Order& order) {
   terms.announce_memory = [this, order](std::int64_t memory_since_ns) {
     return announce_memory(order, memory_since_ns);
   };
-  terms.interest = [this, order] { return table_.interest_in(order); };
+  terms.interest = [this, order] { return permits_.interest_in(order); };
+  if (order.needs_permit) {
+    terms.acquire_permit = [this, order](std::int64_t memory_since_ns) {
+      return permits_.acquire(order, memory_since_ns);
+    };
+    terms.return_permit = [this, order] { return permits_.give_back(order); };
+  }
   terms.hindered = hindrances_of(order);
   return terms;
 }
@@ -291,7 +319,7 @@ bool StationService::announce(const Order& order, std::int64_t memory_since_ns) 
 }
 
 /// Steps begin once the stocker has let the carriers go, moves are over once it has them. Its
-/// objections are only logged: the lots are where they are.
+/// refusals are only logged here: scheduling's StockerSync corrects them or raises an alarm.
 task::Task<void> StationService::tell_stocker(Order order) {
   const auto stocker = options_.stockers.find(order.stocker);
   if (stocker == options_.stockers.end()) co_return;
@@ -305,8 +333,11 @@ task::Task<void> StationService::tell_stocker(Order order) {
   job.product = order.product;
   job.recipe = comes ? stations::kStoreCarriers : stations::kRetrieveCarriers;
   StartTerms terms;
+  terms.interest = [this, key = order.key] {
+    return permits_.bypasses_stocker(key) ? Interest::kGivenUp : Interest::kWanted;
+  };
   terms.hindered = [this, key = order.key](const std::string& why) {
-    reports_.hindered(key, "its stocker: " + why);
+    reports_.hindered(key, kStockerObstacle + why);
   };
   const Result<Started> told = co_await ensure_started(member_.process(), *stocker->second,
                                                        std::move(job), std::move(terms));

@@ -19,8 +19,10 @@
 #include "services/station_service/moves.h"
 #include "services/station_service/obstacle_reports.h"
 #include "services/station_service/order_table.h"
+#include "services/station_service/permit_client.h"
 #include "services/station_service/profile_comparison.h"
 #include "services/station_service/recipe_desk.h"
+#include "services/station_service/record_server.h"
 #include "services/station_service/shared_notes.h"
 #include "services/station_service/standing_links.h"
 #include "services/transport/blocks.h"
@@ -66,6 +68,8 @@ class StationService {
   Hindered hindrances_of(const Order& order);
   task::Task<client::Message> end_of(Order order, stations::Equipment* station,
                                      stations::JobStatus status);
+  /// Returns true if the job that has just been reported complete may have ended much earlier.
+  bool is_end_unseen(const Order& order, const Started& started, MonotonicTime started_at);
   task::Task<void> pause_at(std::string_view phase, Order order);
   /// Once the station has reported on an order that another member had.
   void tell_takeover(const Order& order, std::string_view station_says);
@@ -101,6 +105,9 @@ class StationService {
   std::unique_ptr<transport::Blocks> blocks_;  ///< null: its stations share none
   ServiceMember member_;
   ObstacleReports reports_;
+  PermitClient permits_;
+  RecordServer records_;
+  std::map<std::string, MonotonicTime> linked_at_;  ///< time of each station's newest link
   StandingLinks links_;
   CarrierWords carrier_words_;
   SharedNotes notes_;

@@ -60,6 +60,13 @@ Errc for_start(Errc code) {
   return code == Errc::kRefused ? Errc::kClosed : is_unsent ? code : Errc::kOutcomeUnknown;
 }
 
+/// Only Cohort's own stations have kRecordsVariable; on other tools its number means something
+/// else.
+bool keeps_records(const ToolProfile& profile) {
+  return profile.job.never_forgets && profile.job.memory == kMemorySinceNs &&
+         profile.identity.name_variable == kStationName;
+}
+
 }  // namespace
 
 struct StationClient::State {
@@ -406,6 +413,26 @@ void StationClient::stop_waiting(std::uint64_t id) {
   state_->unloads.stop_waiting(id);
   state_->followers.erase(id);
   state_->link.look();
+}
+
+bool StationClient::read_records(std::function<void(Result<StationRecords>)> done) {
+  if (profile() != nullptr && !keeps_records(*profile())) return false;
+  ToolLink* const link = &state_->link;
+  link->when_up([link, done = std::move(done)](const Result<void>& up) {
+    if (!up) return done(std::unexpected(up.error()));
+    const auto unsupported = make_error(Errc::kRefused, "the station keeps no job records");
+    if (!keeps_records(*link->profile())) return done(unsupported);
+    const Message question{1, 3, true, Item::list({Item::identifier(kRecordsVariable)})};
+    link->ask(question, [link, done, unsupported](const Reply& reply) {
+      if (!reply) return done(make_error(for_query(reply.error().code), reply.error().text));
+      const Item* const value = reply->item ? reply->item->at(0) : nullptr;
+      auto records = value == nullptr ? std::nullopt : parse_records(*value);
+      if (!records) return done(unsupported);
+      records->memory_since_ns = link->memory().since_ns;
+      done(std::move(*records));
+    });
+  });
+  return true;
 }
 
 void StationClient::keep_link(bool is_kept) {

@@ -50,6 +50,7 @@ class StationClient final : public Equipment, public NoteSource {
   std::uint64_t await_completion(const std::string& key,
                                  std::function<void(JobStatus)> done) override;
   void stop_waiting(std::uint64_t id) override;
+  bool read_records(std::function<void(Result<StationRecords>)> done) override;
   void keep_link(bool is_kept) override;
   void listen(StationHandlers handlers) override;
   const ToolProfile* profile() const override;

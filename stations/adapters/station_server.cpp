@@ -97,6 +97,7 @@ void StationServer::add_variables(gem::Equipment& equipment) {
     equipment.variables.add(gem::Variable{id, name, "", std::move(read), true, {}, is_listed});
   };
   add(kRecipesSum, "RecipesSum", [&equipment] { return Item::u8(equipment.recipes.sum()); }, false);
+  add(kRecordsVariable, "Records", [this] { return to_item(machine_->export_records()); }, false);
   add(kRecipesChecksum, "RecipesChecksum", [&equipment] {
     const std::uint64_t sum = equipment.recipes.sum();
     return Item::u4(static_cast<std::uint32_t>(sum ^ sum >> 32));

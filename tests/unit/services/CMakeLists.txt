@@ -4,6 +4,10 @@ cohort_add_test(tst_heard_queue LABEL unit SOURCES tst_heard_queue.cpp
   DEPS station_service sensors wire base)
 cohort_add_test(tst_order_results LABEL unit SOURCES tst_order_results.cpp
   DEPS station_service stations wire base)
+cohort_add_test(tst_job_starts LABEL unit SOURCES tst_job_starts.cpp
+  DEPS mini_fab scheduling dispatch station_service stations secs wire base)
+cohort_add_test(tst_dead_stations LABEL unit SOURCES tst_dead_stations.cpp service_plant.h
+  DEPS mini_fab scheduling dispatch station_service store core client tools stations wire task base)
 cohort_add_test(tst_station_service LABEL unit
   SOURCES tst_station_service.cpp service_plant.h
   DEPS mini_fab station_service core client tools stations wire task base)

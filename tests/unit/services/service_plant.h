@@ -135,6 +135,16 @@ class MachineLink : public stations::Equipment {
     return ++next_id_;
   }
   void stop_waiting(std::uint64_t) override {}
+  bool read_records(std::function<void(Result<stations::StationRecords>)> done) override {
+    if (machines_.forgets) return false;
+    later([this, done] {
+      if (!machines_.trouble.empty()) return done(make_error(Errc::kClosed, machines_.trouble));
+      stations::StationRecords records = machines_.at(name_).export_records();
+      records.memory_since_ns = machines_.memory_of(name_);
+      done(records);
+    });
+    return true;
+  }
   const stations::ToolProfile* profile() const override { return &machines_.profile; }
   void look_at_materials(const stations::Job&,
                          std::function<void(Result<stations::Materials>)> done) override {

@@ -1,0 +1,159 @@
+#include "services/station_service/permit_client.h"
+
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "platform/task/one_shot.h"
+#include "platform/tools/group_rpc.h"
+#include "services/scheduling/api.h"
+#include "services/station_service/protocol.h"
+
+namespace cohort::services::station_service {
+namespace {
+
+constexpr Duration kClosedPollInterval = seconds(1);
+
+task::Task<Result<client::Message>> call_scheduling(client::Process& process,
+                                                    client::Message request) {
+  const Result<client::GroupView> view = co_await process.look_up(scheduling::kGroup);
+  if (!view) co_return std::unexpected(view.error());
+  client::Destinations to;
+  to.groups.push_back(view->group);
+  tools::CallOptions options;
+  options.timeout = kPermitLifetime;
+  auto replies =
+      co_await tools::call(process, std::move(to), kPermitEntry, std::move(request), options);
+  if (!replies) co_return std::unexpected(replies.error());
+  co_return std::move(replies->front().message);
+}
+
+}  // namespace
+
+struct PermitClient::State {
+  struct Tracked {
+    std::uint64_t number = 0;
+    std::string stocker;
+    MonotonicTime poll_from = kNever;
+    std::size_t computations = 0;
+    bool is_closed = false;
+    bool bypasses_stocker = false;
+    std::optional<task::OneShot<stations::JobStatus>> end;
+  };
+
+  void apply_answer(const std::string& key, const client::Message& answer);
+  static task::Task<void> poll(std::shared_ptr<State> state);
+
+  client::Process& process;
+  std::function<void()> on_closed;
+  std::map<std::string, Tracked> orders = {};
+  bool stopped = false;
+  bool has_seen_permits = false;  ///< scheduling is known to have kPermitEntry
+};
+
+void PermitClient::State::apply_answer(const std::string& key, const client::Message& answer) {
+  const auto found = orders.find(key);
+  if (stopped || found == orders.end()) return;
+  Tracked& order = found->second;
+  if (answer.flag("bypass_stocker")) order.bypasses_stocker = true;
+  if (!answer.flag("closed")) return;
+  order.is_closed = order.bypasses_stocker = true;
+  if (order.end && !order.end->is_set()) order.end->set({.key = key});
+  on_closed();
+}
+
+task::Task<void> PermitClient::State::poll(std::shared_ptr<State> state) {
+  task::Scheduler& scheduler = state->process.scheduler();
+  while (!state->stopped && !state->process.closed()) {
+    client::Message::List rows;
+    for (const auto& [key, order] : state->orders) {
+      if (order.is_closed || scheduler.now() < order.poll_from) continue;
+      rows.emplace_back().set("order", order.number).set("key", key).set("stocker", order.stocker);
+    }
+    if (state->has_seen_permits && !rows.empty()) {
+      client::Message request;
+      request.set("request", "check").set("orders", std::move(rows));
+      const auto answer = co_await call_scheduling(state->process, std::move(request));
+      const client::Message::List changed =
+          answer ? answer->list("orders") : client::Message::List();
+      for (const client::Message& row : changed) state->apply_answer(row.text("key"), row);
+    }
+    co_await scheduler.sleep_for(kClosedPollInterval);
+  }
+}
+
+PermitClient::PermitClient(client::Process& process, const OrderTable& table,
+                           std::function<void()> on_closed)
+    : table_(table), state_(std::make_shared<State>(State{process, std::move(on_closed)})) {}
+
+PermitClient::~PermitClient() {
+  state_->stopped = true;
+}
+
+void PermitClient::start() {
+  state_->process.scheduler().spawn(State::poll(state_));
+}
+
+void PermitClient::track(const Order& order) {
+  if (order.needs_permit) state_->has_seen_permits = true;
+  State::Tracked& tracked = state_->orders[order.key];
+  if (tracked.computations++ > 0) return;
+  tracked.number = order.number;
+  tracked.stocker = order.stocker;
+  // An order without watchers does not come from scheduling.
+  if (!order.watchers.valid()) return;
+  tracked.poll_from = state_->process.scheduler().now() + kClosedPollInterval;
+}
+
+void PermitClient::untrack(const Order& order) {
+  if (--state_->orders.at(order.key).computations == 0) state_->orders.erase(order.key);
+}
+
+task::Task<Result<void>> PermitClient::acquire(Order order, std::int64_t memory_since_ns) {
+  client::Message request;
+  request.set("request", "permit").set("order", order.number).set("key", order.key);
+  request.set("memory_since_ns", memory_since_ns);
+  const auto answer = co_await call_scheduling(state_->process, std::move(request));
+  if (!answer) {
+    co_return make_error(answer.error().code,
+                         "no start permit from scheduling: " + answer.error().text);
+  }
+  state_->apply_answer(order.key, *answer);
+  if (!answer->flag("granted")) co_return make_error(Errc::kRefused, answer->text("reason"));
+  co_return Result<void>();
+}
+
+task::Task<void> PermitClient::give_back(Order order) {
+  client::Message request;
+  request.set("request", "return").set("order", order.number).set("key", order.key);
+  // If the request is lost, the book keeps assuming that the job may have started, which is safe.
+  const auto answer = co_await call_scheduling(state_->process, std::move(request));
+  if (answer) state_->apply_answer(order.key, *answer);
+}
+
+Interest PermitClient::interest_in(const Order& order) const {
+  const auto found = state_->orders.find(order.key);
+  const bool is_closed = found != state_->orders.end() && found->second.is_closed;
+  return is_closed ? Interest::kGivenUp : table_.interest_in(order);
+}
+
+bool PermitClient::bypasses_stocker(const std::string& key) const {
+  return state_->orders.at(key).bypasses_stocker;
+}
+
+task::Task<stations::JobStatus> PermitClient::await_end(std::string key,
+                                                        stations::Equipment* station) {
+  task::OneShot<stations::JobStatus> end(state_->process.scheduler());
+  State::Tracked& order = state_->orders.at(key);
+  order.end = end;
+  if (order.is_closed) end.set({.key = key});
+  const std::uint64_t waiting =
+      station->await_completion(key, [end](stations::JobStatus status) mutable {
+        if (!end.is_set()) end.set(std::move(status));
+      });
+  stations::JobStatus status = co_await end.wait();
+  if (order.is_closed) station->stop_waiting(waiting);
+  co_return status;
+}
+
+}  // namespace cohort::services::station_service
