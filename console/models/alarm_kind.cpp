@@ -34,10 +34,12 @@ AlarmSubject hostSubject(const QString& alarm) {
         {"sensors", AlarmKind::kHostReadings},
         {"audit", AlarmKind::kHostAudit},
         {"clock", AlarmKind::kHostClock},
+        {"archive", AlarmKind::kWithAdvice},
         {"news", AlarmKind::kHostNews}};
     for (const auto& [word, kind] : kKinds) {
       if (rest == QLatin1String(word)) subject.kind = kind;
     }
+    if (rest.startsWith(QStringLiteral("hung-"))) subject.kind = AlarmKind::kWithAdvice;
   }
   return subject;
 }
@@ -87,6 +89,8 @@ AlarmSubject subjectOf(const QString& alarm) {
   if (first == QStringLiteral("notification")) return {AlarmKind::kNotification, rest};
   if (alarm == QStringLiteral("plant.lots")) return {AlarmKind::kPlantLots, {}};
   if (alarm == QStringLiteral("plant.file")) return {AlarmKind::kPlantFile, {}};
+  if (first == QStringLiteral("plant"))
+    return {AlarmKind::kWithAdvice, rest.section(QLatin1Char('.'), 1)};
   if (alarm == QStringLiteral("alarms.full")) return {AlarmKind::kAlarmsFull, {}};
   if (alarm == QStringLiteral("alarms.news")) return {AlarmKind::kAlarmsNews, {}};
   return {};

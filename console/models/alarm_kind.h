@@ -31,6 +31,7 @@ enum class AlarmKind {
   kNotification,
   kAlarmsFull,
   kAlarmsNews,
+  kWithAdvice,    ///< Posted as plant.alarm: its text names the cause and the remedy.
   kMemberFailed,  ///< as the console sees it: it is restarted, and no alarm
   kNoQuorum       ///< likewise: the alarm service cannot serve here
 };

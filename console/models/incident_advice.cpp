@@ -230,6 +230,10 @@ Advice aboutOthers(const AlarmSubject& subject) {
               {inAdvice("Look at the plant's state once: an alarm may be missing."),
                inAdvice("Then acknowledge this one; it is over already.")},
               {show("overview", inAdvice("the plant"), {})}};
+    case AlarmKind::kWithAdvice:
+      return {true,
+              {inAdvice("Follow the alarm's text: it names the cause and the command to run.")},
+              {}};
     case AlarmKind::kAlarmsFull:
       return {true,
               {inAdvice("Begin with the most urgent ones: the others appear as there is room.")},

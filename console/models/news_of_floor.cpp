@@ -119,6 +119,10 @@ QString crowded(const NewsTeller& n) {
   if (!n.is("set")) return inNewsText("The plant has room for many lots again");
   return inNewsText("The plant is nearly full: %1 of %2 lots").arg(n.name("lots"), n.name("most"));
 }
+QString plantAlarm(const NewsTeller& n) {
+  if (!n.is("set")) return inNewsText("Alarm cleared: %1").arg(n.text("source"));
+  return inNewsText("Alarm: %1 %2").arg(n.text("source"), n.text("text"));
+}
 QString fileRefused(const NewsTeller& n) {
   if (!n.is("set")) return inNewsText("The plant works by its present plant file");
   return inNewsText("The plant does not take its changed plant file%1").arg(n.because());
@@ -146,6 +150,7 @@ NewsSentences sentencesOfTheFloor() {
           {"station.duplicate-refused", duplicate},
           {"sensor.limit", limit},
           {"device.silent", deviceSilent},
+          {"plant.alarm", plantAlarm},
           {"plant.crowded", crowded},
           {"plant.file-refused", fileRefused}};
 }

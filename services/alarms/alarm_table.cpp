@@ -6,6 +6,7 @@
 #include <array>
 
 #include "platform/base/dated.h"
+#include "platform/base/instrument.h"
 #include "platform/base/text.h"
 #include "platform/wire/codec.h"
 #include "platform/wire/history.h"
@@ -87,12 +88,20 @@ Result<void> AlarmTable::apply(const Cause& cause, WallTime at, Rules rules) {
   alarm = {cause.source, cause.text, cause.priority, true, first, times, at, {}, {}, {}, {}};
   alarm.shelved_until = shelved_until;
   alarm.shelved_by = std::move(shelved_by);
+  if (auto shelf = shelves_.extract(cause.alarm)) {
+    alarm.shelved_until = shelf.mapped().until;
+    alarm.shelved_by = std::move(shelf.mapped().by);
+  }
   raises_.push_back(at);
   if (raises_.size() > kFloodRaises + 1) raises_.pop_front();
   return {};
 }
 
 void AlarmTable::look_at_shelved(WallTime at) {
+  std::erase_if(shelves_, [at](const auto& entry) {
+    const WallTime until = entry.second.until;
+    return until <= at || until.ns - at.ns > kShelvedMost.count();
+  });
   for (auto& [name, alarm] : alarms_) {
     const bool is_ahead = at < alarm.shelved_until && !alarm.is_shelved(at);
     if (!is_ahead) continue;
@@ -154,13 +163,20 @@ void AlarmTable::make_room() {
   }
   if (oldest == alarms_.end()) return;
   dropped_.push_back(oldest->first);
-  alarms_.erase(oldest);
+  remove(oldest);
+}
+
+void AlarmTable::remove(std::map<std::string, Alarm>::iterator alarm) {
+  const bool keeps_shelf = keeps_shelves_ && !alarm->second.shelved_by.empty() &&
+                           shelves_.size() < kAlarms && !COHORT_MUTANT("shelf_forgotten");
+  if (keeps_shelf) shelves_[alarm->first] = {alarm->second.shelved_until, alarm->second.shelved_by};
+  alarms_.erase(alarm);
 }
 
 /// Over and seen: it is normal again.
 void AlarmTable::forget_if_over(const std::string& alarm) {
   const Alarm& known = alarms_.at(alarm);
-  if (!known.active && !known.acknowledged_by.empty()) alarms_.erase(alarm);
+  if (!known.active && !known.acknowledged_by.empty()) remove(alarms_.find(alarm));
 }
 
 bool AlarmTable::knows_news(GroupId group, std::uint64_t number) const {
@@ -199,6 +215,15 @@ Bytes AlarmTable::encode() const {
   for (const WallTime at : raises_) out.zigzag(at.ns);
   out.group(news_group_);
   out.varint(last_news_);
+  if (keeps_shelves_) {
+    out.u8(static_cast<std::uint8_t>(Rules::kKeptShelves));
+    out.varint(shelves_.size());
+    for (const auto& [name, shelf] : shelves_) {
+      out.text(name);
+      out.zigzag(shelf.until.ns);
+      out.text(shelf.by);
+    }
+  }
   return out.take();
 }
 
@@ -226,6 +251,16 @@ Result<void> AlarmTable::decode(ByteView bytes) {
   for (std::size_t i = 0; i < raises; ++i) next.raises_.push_back(WallTime{in.zigzag()});
   next.news_group_ = in.group();
   next.last_news_ = in.varint();
+  next.keeps_shelves_ = in.left() > 0;
+  if (next.keeps_shelves_) {
+    if (in.u8() != static_cast<std::uint8_t>(Rules::kKeptShelves)) in.fail("unknown alarm rules");
+    for (std::size_t left = in.count(kAlarms); left > 0 && !in.failed(); --left) {
+      std::string name = in.text(kWords);
+      Shelf shelf{WallTime{in.zigzag()}, in.text(2 * kWords + 2)};
+      if (!next.shelves_.emplace(std::move(name), std::move(shelf)).second)
+        in.fail("duplicate shelf");
+    }
+  }
   const Result<void> finished = in.finish();
   if (finished) *this = std::move(next);
   return finished;

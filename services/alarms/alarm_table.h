@@ -65,7 +65,7 @@ AlarmState state_of(const Alarm& alarm, WallTime now);
 
 /// By which a cause changes the table: those of the first release, while a host of the plant may
 /// have it, because all members have to do the same.
-enum class Rules : std::uint8_t { kFirstRelease = 1, kPresent = 2 };
+enum class Rules : std::uint8_t { kFirstRelease = 1, kPresent = 2, kKeptShelves = 3 };
 
 class AlarmTable {
  public:
@@ -91,6 +91,10 @@ class AlarmTable {
                       WallTime until, WallTime at);
   Result<void> unshelve(const std::string& alarm, const std::string& who, WallTime at);
 
+  /// From now on, an alarm that leaves the table while shelved is still shelved when it returns.
+  void keep_shelves() { keeps_shelves_ = true; }
+  bool keeps_shelves() const { return keeps_shelves_; }
+
   /// Alarms that a clock which was ahead has shelved for too long come back for good.
   void look_at_shelved(WallTime at);
 
@@ -110,9 +114,17 @@ class AlarmTable {
   Result<Alarm*> find(const std::string& alarm, const std::string& who);
   void forget_if_over(const std::string& alarm);
   void make_room();
+  void remove(std::map<std::string, Alarm>::iterator alarm);
+
+  struct Shelf {
+    WallTime until;
+    std::string by;
+  };
 
   std::map<std::string, Alarm> alarms_;
-  std::deque<WallTime> raises_;  ///< the last ones
+  bool keeps_shelves_ = false;
+  std::map<std::string, Shelf> shelves_;  ///< Shelves of removed alarms; at most kAlarms.
+  std::deque<WallTime> raises_;           ///< the last ones
   std::vector<std::string> dropped_;
   GroupId news_group_;
   std::uint64_t last_news_ = 0;

@@ -191,7 +191,7 @@ task::Task<bool> AlarmService::hand_in_states(std::vector<Cause> causes) {
 }
 
 task::Task<bool> AlarmService::hand_in(CausesChange change) {
-  change.rules = states_.is_everywhere() ? static_cast<int>(Rules::kPresent) : 0;
+  change.rules = states_.rules() == Rules::kFirstRelease ? 0 : static_cast<int>(states_.rules());
   // A log is read again long after the sender has gone: the seal says that it was one of us.
   const client::Message ours = operators::passed_on(wire::to_message(change), ProcessId{}, 0);
   const Result<client::Message> applied = co_await changes_.update(seal_.close(ours));
@@ -300,6 +300,7 @@ Result<void> AlarmService::take_causes(const client::Message& message) {
   const bool are_news = change->change == kFromNews;
   if (are_news && !table_.take_news(change->group, change->number)) return {};
   const Rules rules = change->rules == 0 ? Rules::kFirstRelease : Rules::kPresent;
+  if (change->rules >= static_cast<int>(Rules::kKeptShelves)) table_.keep_shelves();
   if (rules >= Rules::kPresent) table_.look_at_shelved(change->at);
   for (const Cause& cause : change->causes) {
     const Result<void> applied = table_.apply(cause, change->at, rules);

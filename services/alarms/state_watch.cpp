@@ -27,6 +27,7 @@ constexpr Duration kPause = millis(250);
 constexpr Duration kLevelPause = seconds(1);
 /// Of one update.
 constexpr std::size_t kCauses = 100;
+constexpr std::uint32_t kLevelOfKeptShelves = 4;
 
 std::set<std::string> all_watchers() {
   return {std::string(kSites),        std::string(kServices),
@@ -125,6 +126,7 @@ task::Task<void> StateWatch::Parts::look(std::shared_ptr<Parts> parts) {
 task::Task<void> StateWatch::Parts::look_at_sites(std::shared_ptr<Parts> parts) {
   const Result<client::Message> plant = co_await parts->member.process().inspect("sites");
   if (parts->is_over || !plant || !plant->flag("serving")) co_return;
+  parts->level = std::max(parts->level, static_cast<std::uint32_t>(plant->integer("level")));
   std::set<std::int64_t> there;
   for (const client::Message& member : plant->list("members")) there.insert(member.integer("site"));
   std::set<std::uint16_t> sites;
@@ -195,7 +197,14 @@ task::Task<void> StateWatch::Parts::ask(std::shared_ptr<Parts> parts, std::strin
 }
 
 task::Task<void> StateWatch::Parts::compare(std::shared_ptr<Parts> parts) {
-  const std::vector<Cause> all = parts->picture.differences(*parts->options.table);
+  const AlarmTable& table = *parts->options.table;
+  if (parts->level >= kLevelOfKeptShelves && !table.keeps_shelves() && !table.alarms().empty()) {
+    // Alarms from before the upgrade get the new rules with an update that has no causes.
+    std::vector<Cause> none;
+    const bool taken = co_await parts->options.hand_in(std::move(none));
+    if (parts->is_over || !taken) co_return;
+  }
+  const std::vector<Cause> all = parts->picture.differences(table);
   for (std::size_t from = 0; from < all.size(); from += kCauses) {
     const auto first = all.begin() + static_cast<std::ptrdiff_t>(from);
     const auto last =
@@ -225,12 +234,15 @@ bool StateWatch::has_looked() const {
 }
 
 bool StateWatch::decides(const std::string& alarm) const {
+  // A hung watcher cannot report itself, so its children post this alarm.
+  if (alarm.ends_with(std::string(".hung-") + remote_execution::kGroup)) return false;
   const auto watcher = watcher_of(alarm);
   return parts_->picture.covers(alarm) && !(watcher && watcher->service == kServices);
 }
 
-bool StateWatch::is_everywhere() const {
-  return parts_->level > kFirstLevel;
+Rules StateWatch::rules() const {
+  if (parts_->level >= kLevelOfKeptShelves) return Rules::kKeptShelves;
+  return parts_->level > kFirstLevel ? Rules::kPresent : Rules::kFirstRelease;
 }
 
 }  // namespace cohort::services::alarms

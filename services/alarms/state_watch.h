@@ -43,8 +43,8 @@ class StateWatch {
   /// True if the picture says whether it is active, so that news are only a reason to look. A
   /// service that has lost a member has its alarm at once, by the news of it.
   bool decides(const std::string& alarm) const;
-  /// Every host of the plant has the present release.
-  bool is_everywhere() const;
+  /// Returns the newest rules that every host of the plant knows.
+  Rules rules() const;
 
  private:
   struct Parts;

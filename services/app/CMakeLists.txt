@@ -5,6 +5,7 @@ endif()
 
 cohort_add_library(services_app LAYER services_app COLD
   SOURCES member_main.h member_options.cpp member_options.h
+    process_activity.cpp process_activity.h
   DEPS base config client client_adapters stations service_member remote_execution
   EXTERNAL CLI11::CLI11 fmt::fmt)
 

@@ -3,9 +3,11 @@
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
+#include <csignal>
 #include <iterator>
 
 #include "platform/config/files.h"
+#include "services/app/process_activity.h"
 #include "services/operators/api.h"
 
 namespace cohort::services::app {
@@ -38,6 +40,11 @@ MemberOptions member_options(client::Host& host, const std::string& service) {
   options.credentials = members_secret(host);
   options.closed = host.plant().service(operators::kGroup) != nullptr;
   options.log = [&host](std::string_view text) { host.log(client::LogLevel::kInfo, text); };
+  options.activity_of = process_activity;
+  options.kill_supervisor = [](std::uint64_t unix_pid) {
+    const pid_t parent = getppid();
+    if (parent > 0 && unix_pid == static_cast<std::uint64_t>(parent)) kill(parent, SIGKILL);
+  };
   return options;
 }
 

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "platform/store/space_page.h"
+#include "services/app/process_activity.h"
 #include "services/remote_execution/service.h"
 
 namespace cohort::services::app {
@@ -26,6 +27,7 @@ class PosixRunner : public remote_execution::ProgramRunner {
   Result<std::string> output(const remote_execution::Registered& program,
                              std::size_t most) override;
   double load() override;
+  Activity activity(std::uint64_t unix_pid) override { return process_activity(unix_pid); }
   std::optional<store::Outlook> outlook() override { return space_.read(); }
   std::optional<store::Room> memory() override;
   std::string version() override;

@@ -1,8 +1,12 @@
 #include "services/app/station_service_main.h"
 
 #include <algorithm>
+#include <chrono>
+#include <filesystem>
+#include <map>
 #include <memory>
 #include <optional>
+#include <tuple>
 
 #include "services/app/member_main.h"
 #include "services/station_service/service.h"
@@ -15,7 +19,6 @@ namespace cohort::services::app {
 namespace {
 
 using station_service::StationService;
-using Connections = std::vector<std::unique_ptr<stations::StationClient>>;
 
 /// Empty: the plant file names none, and the station is asked for its model.
 Result<std::optional<stations::ProfileFile>> profile_of(const config::Station& station) {
@@ -26,14 +29,14 @@ Result<std::optional<stations::ProfileFile>> profile_of(const config::Station& s
 }
 
 std::unique_ptr<stations::StationClient> connect_to(
-    client::Host& host, const config::Station& station, stations::EquipmentKind kind,
+    client::Host& host, const config::Station& station, bool is_controller,
     const std::optional<stations::ProfileFile>& file) {
   stations::ClientOptions options;
   if (file) options.profile = file->profile;
   options.station = station.name;
   options.address = station.address;
   options.port = station.port;
-  options.is_controller = kind == stations::EquipmentKind::kTransferController;
+  options.is_controller = is_controller;
   auto connection =
       std::make_unique<stations::StationClient>(host.loop().runtime(), std::move(options));
   connection->on_link([&host, name = station.name](bool up, const std::string& reason) {
@@ -44,20 +47,90 @@ std::unique_ptr<stations::StationClient> connect_to(
   return connection;
 }
 
+WallTime modification_time(const std::filesystem::path& path) {
+  std::error_code error;
+  const auto time = std::filesystem::last_write_time(path, error);
+  if (error) return {};
+  return WallTime{Duration(std::chrono::file_clock::to_sys(time).time_since_epoch()).count()};
+}
+
+/// Owns this member's clients: one per station and profile that it has used since it started.
+class StationClients {
+ public:
+  explicit StationClients(client::Host& host)
+      : host_(host), file_modified_(modification_time(host.plant().path)) {
+    for (const config::Station& station : host.plant().stations) local_[station.name] = station;
+  }
+
+  stations::StationClient* add(const config::Station& station, bool is_controller,
+                               const std::optional<stations::ProfileFile>& file) {
+    auto& client = clients_[{station.name, station.profile, is_controller}];
+    client = connect_to(host_, station, is_controller, file);
+    return client.get();
+  }
+
+  Result<station_service::StationLink> connect(const station_service::StationConnection& applied) {
+    const config::Station station = settings_for(applied);
+    if (station.address.empty()) {
+      return make_error(Errc::kInvalidArgument, "its address is unknown; run cohort plant apply");
+    }
+    const auto known = clients_.find({station.name, station.profile, applied.is_controller});
+    if (known != clients_.end()) {
+      known->second->set_address(station.address, station.port);
+      return station_service::StationLink{known->second.get(), known->second.get()};
+    }
+    const auto file = profile_of(station);
+    if (!file) return std::unexpected(file.error());
+    stations::StationClient* const client = add(station, applied.is_controller, *file);
+    return station_service::StationLink{client, client};
+  }
+
+ private:
+  /// Chooses the newer of the applied settings and those in this host's plant file.
+  config::Station settings_for(const station_service::StationConnection& applied) const {
+    const auto local = local_.find(applied.name);
+    const bool is_listed = local != local_.end();
+    if (is_listed && (applied.address.empty() || file_modified_ > applied.applied)) {
+      return local->second;
+    }
+    config::Station station{applied.name, {}, applied.address, applied.port};
+    if (applied.profile.empty()) return station;
+    station.profile = (host_.plant().path.parent_path() / applied.profile).lexically_normal();
+    // A host may keep its copy of the profile in another folder.
+    if (is_listed && local->second.profile.filename() == station.profile.filename()) {
+      station.profile = local->second.profile;
+    }
+    return station;
+  }
+
+  client::Host& host_;
+  WallTime file_modified_;
+  std::map<std::string, config::Station> local_;
+  /// The key is the name, the profile, and whether the station is a transfer controller.
+  std::map<std::tuple<std::string, std::filesystem::path, bool>,
+           std::unique_ptr<stations::StationClient>>
+      clients_;
+};
+
 Result<Member<StationService>> make(client::Host& host, const StationProgram& program,
                                     StationService::Options options) {
   const auto model = stations::read_plant_model(host.plant().path);
   if (!model) return std::unexpected(model.error());
-  const auto connections = std::make_shared<Connections>();
+  const auto connections = std::make_shared<StationClients>(host);
+  options.connect = [clients =
+                         connections.get()](const station_service::StationConnection& station) {
+    return clients->connect(station);
+  };
   for (const config::Station& station : host.plant().stations) {
     const auto kind = model->family_of(*model->station(station.name)).kind;
     const bool stores = kind == stations::EquipmentKind::kStocker;
     if (!stores && std::ranges::find(program.kinds, kind) == program.kinds.end()) continue;
     const auto file = profile_of(station);
     if (!file) return std::unexpected(file.error());
-    connections->push_back(connect_to(host, station, kind, *file));
-    (stores ? options.stockers : options.stations)[station.name] = connections->back().get();
-    if (!stores) options.note_sources[station.name] = connections->back().get();
+    stations::StationClient* const link =
+        connections->add(station, kind == stations::EquipmentKind::kTransferController, *file);
+    (stores ? options.stockers : options.stations)[station.name] = link;
+    if (!stores) options.note_sources[station.name] = link;
     // Every station service has the stockers, and one of them raises their alarms.
     if (stores && !program.shares_blocks) continue;
     options.profiles.profiles[station.name] = {station.profile.filename().string(),

@@ -3,6 +3,7 @@
 
 #include <set>
 
+#include "platform/tools/plant_level.h"
 #include "sensors/config/modbus_file.h"
 #include "sensors/config/time_server_file.h"
 #include "services/cli/command.h"
@@ -12,8 +13,10 @@
 #include "services/cli/show.h"
 #include "services/cli/simulated_fab.h"
 #include "services/gateways/config/gateway_file.h"
+#include "services/operators/service_call.h"
 #include "services/scheduling/api.h"
 #include "services/simulation/config/fab_reader.h"
+#include "services/station_service/connections.h"
 #include "stations/config/fab_file.h"
 #include "stations/config/profile_file.h"
 
@@ -96,6 +99,26 @@ Exit check_for_simulation(const std::filesystem::path& path, bool json, Printer&
   return Exit::kOk;
 }
 
+/// Encodes the stations' addresses and profile paths. A profile that cannot be read here may still
+/// exist on the hosts; its tool then has no load ports until scheduling restarts.
+Bytes encode_connections(const config::PlantFile& plant, const stations::PlantModel& model) {
+  services::station_service::StationConnections connections;
+  const auto folder = std::filesystem::absolute(plant.path).lexically_normal().parent_path();
+  for (const config::Station& station : plant.stations) {
+    connections.stations.push_back({station.name, station.address, station.port});
+    const stations::Station* const modelled = model.station(station.name);
+    if (station.profile.empty() || modelled == nullptr) continue;
+    auto& connection = connections.stations.back();
+    const std::string relative = station.profile.lexically_relative(folder).string();
+    connection.profile = relative.starts_with("..") ? station.profile.string() : relative;
+    const stations::EquipmentKind kind = model.family_of(*modelled).kind;
+    if (stations::moves_carriers(kind) || kind == stations::EquipmentKind::kStocker) continue;
+    const auto file = stations::read_profile_file(station.profile);
+    if (file) connection.load_ports = file->profile.carriers.ports;
+  }
+  return wire::to_message(connections).encode();
+}
+
 /// What it would lead to is asked first: while hosts with an older release are in the plant nobody
 /// else refuses what would send lots the wrong way.
 task::Task<Exit> apply(Context context) {
@@ -109,9 +132,18 @@ task::Task<Exit> apply(Context context) {
       co_await scheduling::ask<scheduling::Foresight>(context.process(), std::move(question));
   if (!foresight) co_return failed_at(context, scheduling::kGroup, foresight.error(), false);
   if (context.dry_run) co_return foreseen(context, foresight->consequence, foresight->seen);
-  const auto answer =
-      co_await scheduling::command(context.process(), std::move(change), context.person());
-  co_return changed(context, answer, "the plant file is applied; " + foresight->consequence);
+  Message message = scheduling::message_of(change);
+  std::string result = "the plant file is applied; " + foresight->consequence;
+  const std::uint32_t level = co_await tools::plant_level(context.process());
+  if (level >= services::dispatch::kLevelOfAttachments) {
+    message.set(services::dispatch::kConnectionsField, encode_connections(context.plant(), *model));
+  } else {
+    result += "\nUntil all hosts are upgraded, new stations need a restart of their services.";
+  }
+  const auto answer = co_await services::operators::command_service(
+      context.process(), scheduling::kGroup, scheduling::kUpdateEntry, std::move(message),
+      context.person());
+  co_return changed(context, answer, result);
 }
 
 }  // namespace
@@ -146,7 +178,7 @@ void add_plant_file_commands(CLI::App& app, Invocation& invocation) {
     invocation.consequence =
         "Lots in the plant keep the steps that they began with, new ones get those of the file; "
         "changed recipes are used from the next job on (--dry-run says more). Running stations "
-        "read the file at their next start.";
+        "and the sensors service read the file at their next start.";
     invocation.run = apply;
   });
 }

@@ -17,6 +17,8 @@ constexpr std::int64_t kSecond = 1'000'000'000;
 constexpr std::int64_t kFrom1900To1970 = 2'208'988'800;
 /// No server is of use that does not know the time better.
 constexpr std::int64_t kWorst = 16 * kSecond;
+constexpr std::int64_t kUtcDay = 86'400 * kSecond;
+constexpr std::int64_t kLeapMargin = 2 * kSecond;
 
 std::uint64_t number_at(ByteView bytes, std::size_t at, std::size_t length) {
   std::uint64_t number = 0;
@@ -74,8 +76,14 @@ Result<NtpAnswer> decode_ntp_answer(ByteView bytes) {
   if (leap == 3 || answer.stratum > kStrata || error > kWorst) {
     return make_error(Errc::kRefused, "the time server is not synchronised");
   }
-  if (leap != 0) return make_error(Errc::kRefused, "the time server announces a leap second");
+  if (number_at(bytes, kTransmitAt, 8) == 0) {
+    return make_error(Errc::kMalformed, "the time server's reply has no transmit time");
+  }
   const std::int64_t moment = moment_at(bytes, kTransmitAt);
+  // Servers announce a leap second up to a month ahead. Only the time around it is ambiguous.
+  if (leap != 0 && (moment + kLeapMargin) % kUtcDay < 2 * kLeapMargin) {
+    return make_error(Errc::kRefused, "the time server is applying a leap second");
+  }
   answer.time = {moment - error, moment + error};
   return answer;
 }

@@ -6,5 +6,6 @@ cohort_add_library(dispatch LAYER services
     routes.cpp routes.h rules.cpp rules.h station_looks.cpp station_looks.h station_states.cpp station_states.h stockers.cpp stockers.h stretch_gate.cpp stretch_gate.h wafers.cpp wafers.h why.cpp words.h
     stalls.cpp stalls.h
     CUT permits.cpp permits.h recovery.cpp recovery.h start_state.h
+    attachments.cpp attachments.h
   DEPS base wire stations dispatch_rules plant_fab
   EXTERNAL fmt::fmt)

@@ -14,6 +14,7 @@
 
 #include "platform/base/levels.h"
 #include "services/dispatch/archive.h"
+#include "services/dispatch/attachments.h"
 #include "services/dispatch/equipment_state.h"
 #include "services/dispatch/lot.h"
 #include "services/dispatch/lot_table.h"
@@ -373,6 +374,7 @@ struct Book {
   FamilyWaits waits;
   Counters counters;
   ArchiveState archive;
+  Attachments attachments;
   bool operator==(const Book&) const = default;
 
   /// Null: there is none of this name.

@@ -126,6 +126,11 @@ void read_archives(wire::Decoder& in, Book& book) {
   }
 }
 
+void attachment_fields(auto& io, Of<Attachments> auto& x) {
+  io(at_most(Attachments::kMaxRequestIds, x.request_ids));
+  io(at_most(Attachments::kMaxConnectionsBytes, x.connections), x.applied_ns);
+}
+
 /// Behind all else, and only if there is one: books without them are as they were.
 template <typename Io, typename AnyBook>
 void approved_bodies(Io& io, AnyBook& book) {
@@ -153,6 +158,7 @@ Bytes encode_book(const Book& book) {
   if (has_more) {
     io(kBookVersion, book.level, book);
     start_fields(io, book);
+    if (book.level >= kLevelOfAttachments) attachment_fields(io, book.attachments);
     later_book_fields(io, book);
     if (book.level >= kLevelOfLoadPorts) io(port_records(book));
     write_archives(io, book);
@@ -180,6 +186,7 @@ Result<Book> decode_book(ByteView bytes) {
   io(book);
   if (version > kFirstBookVersion) {
     start_fields(io, book);
+    if (book.level >= kLevelOfAttachments) attachment_fields(io, book.attachments);
     later_book_fields(io, book);
     if (book.level >= kLevelOfLoadPorts) take_port_records(in, book);
     read_archives(in, book);

@@ -411,7 +411,8 @@ using Command =
                  ScrapWafers, ReworkLot, ExpediteLot, StationCondition, SetStation, DecideReticle,
                  AddBottle, PlaceBottle, WithdrawMove, SetVehicleLevel, SetRecipe, UseLevel,
                  ChangeRoute, KeepArchive, OrderWaits, ApproveBody, SetLoadPorts, CarriersRefused,
-                 PermitStart, ReturnPermit, OrderRejected, BeginRecovery, ReconcileTool>;
+                 PermitStart, ReturnPermit, OrderRejected, BeginRecovery, ReconcileTool,
+                 SetConnections, RecordRequest>;
 
 /// The level that a plant needs for the command: members of the first release do not know what says
 /// `kLevel = 2`.

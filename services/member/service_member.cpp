@@ -6,8 +6,10 @@
 
 #include "platform/tools/group_rpc.h"
 #include "platform/tools/news.h"
+#include "services/member/heartbeat.h"
 #include "services/news/api.h"
 #include "services/news/bodies.h"
+#include "services/restart/api.h"
 #include "services/restart/restart_rule.h"
 
 namespace cohort::services {
@@ -43,6 +45,7 @@ struct ServiceMember::Parts {
   std::optional<tools::StateTransfer> transfer;  ///< or:
   tools::LoggedGroup* logged = nullptr;
   std::optional<RestartRule> restart;
+  std::shared_ptr<void> heartbeats;
   GroupId group;
   client::GroupView view;
   client::Process::Subscription views;
@@ -74,6 +77,9 @@ ServiceMember::~ServiceMember() = default;
 
 task::Task<Result<GroupId>> ServiceMember::join() {
   Parts& parts = *parts_;
+  if (!parts.heartbeats && parts.options.service != restart::kGroup) {
+    parts.heartbeats = start_heartbeats(*this);
+  }
   Result<client::GroupView> joined = make_error(Errc::kTimedOut, "not tried");
   for (int attempt = 0; attempt < kJoinAttempts; ++attempt) {
     joined = co_await parts.join_once();

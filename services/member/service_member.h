@@ -15,6 +15,7 @@
 #include "platform/tools/state_transfer.h"
 #include "platform/wire/message_fields.h"
 #include "services/news/standing.h"
+#include "services/restart/hang_detector.h"
 
 namespace cohort::services {
 
@@ -28,6 +29,10 @@ struct MemberOptions {
   std::function<void(std::string_view)> log;  ///< one line for people
   Bytes credentials = {};  ///< the credentials that the group demands of a new member
   bool closed = false;     ///< the plant has operators: people's commands come through them alone
+  /// Returns the state of another process on this host. Optional.
+  std::function<Activity(std::uint64_t unix_pid)> activity_of = nullptr;
+  /// Kills the hung remote execution that started this member. Optional.
+  std::function<void(std::uint64_t unix_pid)> kill_supervisor = nullptr;
 };
 
 class ServiceMember {

@@ -9,6 +9,7 @@
 #include "platform/base/bytes.h"
 #include "platform/base/result.h"
 #include "platform/store/space_watch.h"
+#include "services/restart/hang_detector.h"
 
 namespace cohort::services::remote_execution {
 
@@ -43,6 +44,8 @@ class ProgramRunner {
   virtual Result<std::string> output(const Registered& program, std::size_t most) = 0;
   /// How busy the host is; 1: as many are ready to run as it has processors.
   virtual double load() = 0;
+  /// Returns the state of a running program.
+  virtual Activity activity(std::uint64_t /*unix_pid*/) { return Activity::kIdle; }
   /// What the site's daemon says of the room on its disk. Empty: nothing.
   virtual std::optional<store::Outlook> outlook() { return std::nullopt; }
   /// The host's memory. Empty: it is not known.

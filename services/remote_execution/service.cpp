@@ -63,6 +63,7 @@ task::Task<Result<void>> RemoteExecution::start() {
   member_.process().scheduler().spawn(watch_paths());
   member_.process().scheduler().spawn(watch_disk());
   member_.process().scheduler().spawn(watch_orphans());
+  member_.process().scheduler().spawn(watchdog_.run());
   co_return Result<void>{};
 }
 
@@ -97,7 +98,7 @@ task::Task<void> RemoteExecution::watch_disk() {
 
 std::optional<std::vector<news::Standing>> RemoteExecution::standing() const {
   if (!has_seen_disk_) return std::nullopt;
-  std::vector<news::Standing> all;
+  std::vector<news::Standing> all = watchdog_.standing();
   if (auto disk = disk_.standing()) {
     disk->set("site", int{member_.options().site.value});
     all.push_back({news::kDisk, std::move(*disk)});
@@ -143,6 +144,7 @@ task::Task<void> RemoteExecution::watch() {
 void RemoteExecution::collect() {
   for (const Ended& ended : runner_.collect_ended()) {
     if (computing_.has_ended(ended)) continue;
+    watchdog_.remove(ended.unix_pid);
     for (auto& [service, program] : programs_) {
       if (program.unix_pid != ended.unix_pid) continue;
       program.unix_pid = 0;
@@ -177,6 +179,7 @@ Result<Started> RemoteExecution::start_program(Program& program) {
     const Result<std::uint64_t> pid = runner_.start(program.registered);
     if (!pid) return std::unexpected(pid.error());
     program.unix_pid = *pid;
+    if (program.registered.is_service) watchdog_.add(*pid, service);
     program.starts += 1;
     program.stopped = false;
     program.started = member_.options().wall_now();

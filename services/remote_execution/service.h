@@ -19,6 +19,7 @@
 #include "services/remote_execution/disk_watch.h"
 #include "services/remote_execution/path_watch.h"
 #include "services/remote_execution/program_runner.h"
+#include "services/remote_execution/watchdog.h"
 #include "services/restart/restart_plan.h"
 
 namespace cohort::services::remote_execution {
@@ -83,6 +84,7 @@ class RemoteExecution {
   std::vector<std::string> order_;  ///< of the first start
   ProgramRunner& runner_;
   Computing computing_;
+  Watchdog watchdog_{member_, runner_};
   PathWatch paths_;
   DiskWatch disk_;
   bool has_seen_disk_ = false;

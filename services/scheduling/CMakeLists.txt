@@ -5,6 +5,7 @@ cohort_add_library(scheduling LAYER services
     service.cpp service.h CUT state.cpp state.h steady_time.cpp steady_time.h values.cpp values.h vehicle_notices.cpp vehicle_notices.h station_owner.h
     stall_watch.cpp stall_watch.h wafer_history.cpp wafer_history.h
     CUT driver_context.h order_alarms.cpp order_alarms.h permit_server.cpp permit_server.h stocker_sync.cpp stocker_sync.h tool_reconciler.cpp tool_reconciler.h
+    attachments.cpp attachments.h
   DEPS base wire task store client tools stations sensors dispatch services_protocols service_member
     station_service
   EXTERNAL fmt::fmt)

@@ -5,7 +5,9 @@
 #include <algorithm>
 #include <iterator>
 
+#include "platform/base/instrument.h"
 #include "platform/tools/group_rpc.h"
+#include "services/news/api.h"
 #include "services/scheduling/api.h"
 #include "services/scheduling/driver.h"
 
@@ -18,6 +20,22 @@ constexpr Duration kPeriod = seconds(1);
 constexpr std::size_t kPageBytes = 256 * 1024;
 /// The first level at which all hosts can read a book that has let go of its past.
 constexpr std::uint32_t kLevel = 2;
+constexpr std::uint32_t kLevelOfArchiveAlarm = 4;
+/// The alarm outlasts a repair by this many periods, so that the alarm service sees a quick one.
+constexpr int kIncidentChecks = 30;
+/// A damaged archive that is not durable for this many periods is discarded: the log waits for it.
+constexpr int kMaxUndurableChecks = 60;
+constexpr const char* kDiscardedText =
+    "had a damaged lot archive. It is kept as lots.db.damaged, and the other sites supply a new "
+    "copy. Check the disk, and that they are up: cohort services";
+constexpr const char* kGapText =
+    "has a gap in its lot archive that no other site can fill. Only a backup has the missing lot "
+    "history. To see what is left: cohort lots";
+
+news::PlantAlarm archive_alarm(SiteId site, std::string text) {
+  return {fmt::format("site.{}.archive", site.value), fmt::format("site {}", site.value),
+          std::move(text)};
+}
 
 struct PageQuestion {
   std::uint64_t number = 0;  ///< the asker's place
@@ -56,6 +74,58 @@ ArchiveKeeper::ArchiveKeeper(ServiceMember& member, const SchedulingState& state
     : member_(member), state_(state), changes_(changes), archive_(archive), rules_(rules) {
   member.process().bind_update(
       kArchiveEntry, {}, [this](const client::Delivery& question) { return answer(question); });
+  if (archive_ != nullptr && archive_->was_damaged_at_open()) report_incident(kDiscardedText);
+}
+
+// ---- damage
+
+bool ArchiveKeeper::is_damaged() const {
+  return archive_ != nullptr && archive_->damage() && !COHORT_MUTANT("damaged_archive_kept");
+}
+
+bool ArchiveKeeper::replace_if_damaged() {
+  if (!is_damaged() || member_.view().members.size() < 2) return false;
+  discard();
+  return true;
+}
+
+void ArchiveKeeper::discard() {
+  const std::optional<Error> damage = archive_->damage();
+  const Result<void> done = archive_->discard();
+  if (done && damage) member_.log("damaged lot archive set aside: " + damage->text);
+  note(done);
+  has_hole_ = false;
+  ++discard_count_;
+  report_incident(kDiscardedText);
+}
+
+void ArchiveKeeper::report_incident(std::string text) {
+  incident_ = std::move(text);
+  incident_checks_ = 0;
+}
+
+void ArchiveKeeper::update_alarm() {
+  if (state_.book().book().level < kLevelOfArchiveAlarm) return;
+  if (!incident_.empty() && is_whole() && ++incident_checks_ > kIncidentChecks) incident_.clear();
+  std::string text = incident_;
+  if (has_failed_) {
+    text = "cannot write its lot archive. Check the free space: cohort sites disk. " + write_error_;
+  } else if (is_damaged()) {
+    text =
+        "has a damaged lot archive and no other site to repair it from. Restore a backup, or start "
+        "another member of scheduling: cohort services";
+  }
+  if (text == alarm_text_) return;
+  news::PlantAlarm alarm = archive_alarm(member_.options().site, text.empty() ? alarm_text_ : text);
+  alarm.set = !text.empty();
+  member_.post(alarm);
+  alarm_text_ = std::move(text);
+}
+
+std::vector<news::Standing> ArchiveKeeper::standing() const {
+  if (alarm_text_.empty()) return {};
+  const news::PlantAlarm alarm = archive_alarm(member_.options().site, alarm_text_);
+  return {news::Standing{news::PlantAlarm::kSubject, wire::to_message(alarm)}};
 }
 
 // ---- from the book
@@ -88,10 +158,20 @@ void ArchiveKeeper::note(const Result<void>& done) {
   }
   if (done && has_failed_) member_.log("the archive of lots is written again");
   has_failed_ = !done.has_value();
+  if (!done) write_error_ = done.error().text;
 }
 
 bool ArchiveKeeper::write() {
   if (archive_ == nullptr) return true;
+  if (replace_if_damaged() && has_failed_) return false;
+  const bool is_written = write_waiting();
+  // The only copy stays in use for as long as it accepts new entries.
+  if (!is_damaged() || (is_written && !has_failed_)) return is_written;
+  discard();
+  return !has_failed_ && write_waiting();
+}
+
+bool ArchiveKeeper::write_waiting() {
   drop_known();
   if (waiting_.empty()) return true;
   if (!follows(waiting_.front()) && !has_hole_) return false;
@@ -131,9 +211,10 @@ std::optional<client::Message> ArchiveKeeper::answer(const client::Delivery& que
   if (archive_ != nullptr) page.last = archive_->place().number;
   if (!asked || archive_ == nullptr || !page.whole) return wire::to_message(page);
   const Result<ArchivePlace> there = archive_->place_at(asked->number);
+  if (!there) return tools::refuse(member_.process(), question, there.error().text);
   // An entry that is forgotten here cannot be compared.
-  page.same = there && (*there == ArchivePlace{asked->number, asked->digest} ||
-                        (there->number < asked->number && asked->number < page.last));
+  page.same = *there == ArchivePlace{asked->number, asked->digest} ||
+              (there->number < asked->number && asked->number < page.last);
   if (!page.same) return wire::to_message(page);
   const auto entries = archive_->entries_behind(asked->number, kPageBytes);
   if (!entries) return tools::refuse(member_.process(), question, entries.error().text);
@@ -174,6 +255,7 @@ bool ArchiveKeeper::add(const Page& page, ArchivePlace behind) {
 task::Task<void> ArchiveKeeper::fetch() {
   const std::vector<ProcessId> members = member_.view().members;
   const ProcessId self = member_.process().id();
+  const std::uint64_t discard_count = discard_count_;
   bool is_fullest = true;
   bool is_older = false;  // than the member that is asked
   for (const ProcessId other : members) {
@@ -182,6 +264,7 @@ task::Task<void> ArchiveKeeper::fetch() {
     ArchivePlace behind = archive_->place();
     for (std::uint64_t back = 1; !is_whole(); back *= 2) {
       const Result<Page> page = co_await ask(other, behind);
+      if (discard_count != discard_count_) co_return;  // `behind` refers to the discarded file
       if (!page) is_fullest = false;
       if (!page || !page->whole) {
         const std::uint64_t own = archive_->place().number;
@@ -200,9 +283,10 @@ task::Task<void> ArchiveKeeper::fetch() {
       behind = *earlier;
     }
   }
-  if (is_whole() || !is_fullest || has_failed_) co_return;
+  if (is_whole() || !is_fullest || has_failed_ || discard_count != discard_count_) co_return;
   member_.log("the archive of lots has a hole: no member has what is missing");
   has_hole_ = true;
+  report_incident(kGapText);
 }
 
 task::Task<void> ArchiveKeeper::begin() {
@@ -221,7 +305,10 @@ task::Task<void> ArchiveKeeper::keep() {
       co_await begin();
       const bool whole = is_whole();
       if (!whole) co_await fetch();
-      static_cast<void>(archive_->is_durable());  // so that its journal stays short
+      const bool is_durable = archive_->is_durable();  // so that its journal stays short
+      undurable_checks_ = is_damaged() && !is_durable ? undurable_checks_ + 1 : 0;
+      if (undurable_checks_ > kMaxUndurableChecks) discard();
+      update_alarm();
     }
     co_await process.scheduler().sleep_for(kPeriod);
   }

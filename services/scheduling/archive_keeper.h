@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <deque>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "platform/tools/replicated_data.h"
@@ -37,10 +38,20 @@ class ArchiveKeeper {
   /// True if the archive has all that has left the book. Blocks: for the disk.
   bool is_whole();
   const LotArchive* archive() const { return archive_; }
+  /// Discards a damaged archive if another member can supply the entries. Returns true if so;
+  /// whatever was just read from the archive is then unreliable.
+  bool replace_if_damaged();
+  /// Lists the alarm `site.N.archive` while it is active.
+  std::vector<news::Standing> standing() const;
 
  private:
   struct Page;
   std::optional<client::Message> answer(const client::Delivery& question);
+  bool write_waiting();
+  bool is_damaged() const;
+  void discard();
+  void report_incident(std::string text);
+  void update_alarm();
   void drop_known();
   bool follows(const dispatch::ArchiveEntry& entry) const;
   void note(const Result<void>& done);
@@ -58,6 +69,12 @@ class ArchiveKeeper {
   bool has_failed_ = false;  ///< the disk, at the last try
   /// No member has what is missing: this archive is the fullest, and goes on with a hole.
   bool has_hole_ = false;
+  std::uint64_t discard_count_ = 0;
+  int undurable_checks_ = 0;  ///< Consecutive checks at which a damaged archive was not durable.
+  std::string write_error_;
+  std::string incident_;     ///< Alarm text about a recent discard or gap; empty if none.
+  int incident_checks_ = 0;  ///< Checks since the incident at which the archive was complete.
+  std::string alarm_text_;   ///< Empty if the alarm is not active.
 };
 
 }  // namespace cohort::services::scheduling

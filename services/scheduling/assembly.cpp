@@ -6,6 +6,7 @@
 
 #include "services/dispatch/routes.h"
 #include "services/scheduling/api.h"
+#include "services/scheduling/attachments.h"
 #include "services/scheduling/service.h"
 
 namespace cohort::services::scheduling {
@@ -186,7 +187,8 @@ void SchedulingService::compare_plant_file() {
 task::Task<void> SchedulingService::keep_load_ports() {
   client::Process& process = member_.process();
   while (!process.closed()) {
-    for (const auto& [station, ports] : options_.load_ports) {
+    const auto load_ports = with_applied_ports(state_.book().book(), options_.load_ports);
+    for (const auto& [station, ports] : load_ports) {
       const dispatch::Book& book = state_.book().book();
       const bool may_set =
           state_.is_open() && member_.oldest() && book.level >= dispatch::SetLoadPorts::kLevel;

@@ -40,6 +40,14 @@ class LotArchive {
   virtual Result<std::vector<dispatch::ArchiveEntry>> entries_behind(std::uint64_t number,
                                                                      std::size_t bytes) const = 0;
 
+  // ---- damage
+  /// Returns the first corruption that any call has found since the last successful discard().
+  virtual std::optional<Error> damage() const { return std::nullopt; }
+  /// Sets a damaged archive aside and starts an empty one. May be repeated after an error.
+  virtual Result<void> discard() { return cut(0); }
+  /// Returns true if opening the archive has already discarded a damaged one.
+  virtual bool was_damaged_at_open() const { return false; }
+
   // ---- lots, known by their serials
   using State = std::optional<dispatch::LotState>;  ///< none: all lots
   virtual std::int64_t count(State state) const = 0;

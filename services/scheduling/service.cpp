@@ -11,6 +11,7 @@
 #include "services/news/bodies.h"
 #include "services/operators/gate/seal.h"
 #include "services/scheduling/answers.h"
+#include "services/scheduling/attachments.h"
 #include "services/scheduling/lot_answers.h"
 #include "services/scheduling/values.h"
 #include "services/station_service/protocol.h"
@@ -182,6 +183,7 @@ client::Message SchedulingService::apply_outside_command(const client::Message& 
     post_all();
     return accepted({});
   }
+  if (auto early = check_attachments(state_.book().book(), change)) return std::move(*early);
   const auto stale = changed_since(state_.book().book(), change);
   const auto command = command_of(change);
   const wire::Values before = command ? values_of(state_.book().book(), *command) : wire::Values();
@@ -189,6 +191,9 @@ client::Message SchedulingService::apply_outside_command(const client::Message& 
       stale ? refusal(*stale + "; nothing was done") : apply_command(change, false);
   if (command && answer.flag("ok")) {
     answer.set("changes", changes_of(before, state_.book().book(), *command, answer));
+    for (const dispatch::Command& attachment : attachment_commands(state_, change)) {
+      apply_command(internal_change(attachment, 0), true);
+    }
   }
   if (member_.oldest()) {
     member_.post(news::kCommandDone, news::command_done(kGroup, change, answer));
@@ -248,9 +253,10 @@ void SchedulingService::post_changes(const dispatch::Command& command,
 
 std::optional<std::vector<news::Standing>> SchedulingService::standing() const {
   if (!state_.is_open()) return std::nullopt;
-  if (!member_.oldest()) return std::vector<news::Standing>();
+  if (!member_.oldest()) return archive_.standing();
   std::vector<news::Standing> all = standing_of(state_.book().book());
   std::ranges::move(driver_.standing(), std::back_inserter(all));
+  std::ranges::move(archive_.standing(), std::back_inserter(all));
   std::ranges::move(obstacles_.standing(), std::back_inserter(all));
   std::ranges::move(stalls_.standing(), std::back_inserter(all));
   if (!file_refusal_.empty()) {
@@ -279,12 +285,17 @@ std::optional<client::Message> SchedulingService::take_question(const client::De
   if (needs_archive(state_, delivery.message) && !archive_.is_whole()) {
     return tools::decline(member_.process(), delivery);
   }
-  return answer(delivery.message);
+  client::Message result = answer(delivery.message);
+  if (result.has("error") && archive_.replace_if_damaged()) {
+    return tools::decline(member_.process(), delivery);
+  }
+  return result;
 }
 
 client::Message SchedulingService::answer(const client::Message& question) const {
   const std::string what = question.text("question");
   if (!state_.is_open() && what != State::kQuestion) return not_yet();
+  if (auto known = answer_connections(state_.book().book(), question)) return std::move(*known);
   if (what == PastCut::kQuestion) {
     const auto asked = wire::from_message<PastCut::Question>(question);
     return wire::to_message(

@@ -68,6 +68,8 @@ StationService::StationService(client::Process& process, Options options)
               .sources = options_.note_sources,
               .table = table_,
               .changes = changes_}),
+      directory_({member_, options_.connect, options_.stations, options_.stockers, table_, links_,
+                  notes_}),
       profiles_(member_, options_.profiles),
       moved_(process.scheduler()) {
   if (options_.member.closed) {
@@ -111,6 +113,7 @@ task::Task<Result<void>> StationService::start() {
   changes_.attach(*joined);
   links_.start();
   permits_.start();
+  directory_.start();
   carrier_words_.start();
   profiles_.start();
   co_return Result<void>{};
@@ -131,6 +134,12 @@ task::Task<client::Message> StationService::act(tools::Computation computation) 
 
 task::Task<client::Message> StationService::run(Order order, ProcessId caller,
                                                 std::uint32_t takeovers) {
+  Result<void> connected = co_await directory_.resolve(order.station);
+  if (connected) connected = co_await directory_.resolve(order.stocker);
+  if (!connected) {
+    const std::string& reason = connected.error().text;
+    co_return takeovers > 0 || order.was_sent ? unknown_result(reason) : refused_result(reason);
+  }
   const auto station = options_.stations.find(order.station);
   if (station == options_.stations.end()) {
     co_return refused_result(

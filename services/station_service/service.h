@@ -25,6 +25,7 @@
 #include "services/station_service/record_server.h"
 #include "services/station_service/shared_notes.h"
 #include "services/station_service/standing_links.h"
+#include "services/station_service/station_directory.h"
 #include "services/transport/blocks.h"
 #include "stations/equipment.h"
 
@@ -40,6 +41,7 @@ class StationService {
     bool shares_blocks = false;  ///< its stations are vehicles, one at a time in each block
     std::map<std::string, stations::NoteSource*> note_sources;  ///< the links of its stations
     ProfileComparison::Options profiles;
+    ConnectStation connect = nullptr;  ///< Optional; for stations that are added or changed later.
   };
   /// Requires: before process.connect(); `process` outlives the service.
   StationService(client::Process& process, Options options);
@@ -111,6 +113,7 @@ class StationService {
   StandingLinks links_;
   CarrierWords carrier_words_;
   SharedNotes notes_;
+  StationDirectory directory_;
   ProfileComparison profiles_;
   task::Event moved_;             ///< pulsed when the table or the view has changed
   std::optional<Moves> moves_;    ///< of a service whose vehicles share blocks

@@ -7,6 +7,7 @@
 #include "services/station_service/note_fields.h"
 #include "services/station_service/protocol.h"
 #include "services/station_service/service.h"
+#include "stations/model/limits.h"
 
 namespace cohort::services::station_service {
 
@@ -72,7 +73,7 @@ void StationService::tell_takeover(const Order& order, std::string_view station_
 /// Known by every member that gets it: a plant has load ports once all its hosts know them.
 void StationService::apply_carriers(const client::Message& change) {
   const std::string station = change.text("station");
-  if (!options_.stations.contains(station)) return;
+  if (!directory_.accepts(station)) return;
   if (change.text("change") == "carriers") {
     table_.carriers().expect(station, expected_of(change), change.group("watchers"));
   } else {
@@ -105,7 +106,8 @@ client::Message StationService::apply_change(const client::Delivery& delivery) {
   } else if (change == "vehicles-out") {
     std::set<std::string> out;
     for (const client::Message& row : delivery.message.list("stations")) {
-      if (options_.stations.contains(row.text("name"))) out.insert(row.text("name"));
+      if (out.size() == stations::limits::kStations) break;
+      if (directory_.accepts(row.text("name"))) out.insert(row.text("name"));
     }
     table_.set_out(std::move(out));
     orders_changed();
@@ -113,7 +115,7 @@ client::Message StationService::apply_change(const client::Delivery& delivery) {
     apply_carriers(delivery.message);
   } else if (change == "heard") {
     const std::string station = delivery.message.text("station");
-    if (options_.stations.contains(station)) table_.heard(station, notes_in(delivery.message));
+    if (directory_.accepts(station)) table_.heard(station, notes_in(delivery.message));
   } else if (change == "claim") {
     answer.set("granted", table_.claim(delivery.message.text("phase")));
   } else if (change == "drill") {

@@ -106,19 +106,21 @@ task::Task<bool> SharedNotes::Shared::replicate(std::string station) {
 
 /// A station may outlive this object, and go on talking.
 SharedNotes::SharedNotes(Parts parts) : shared_(std::make_shared<Shared>(parts)) {
+  for (const auto& [station, source] : parts.sources) add(station, *source);
+}
+
+void SharedNotes::add(const std::string& station, stations::NoteSource& source) {
   const std::weak_ptr<Shared> weak = shared_;
-  for (const auto& [station, source] : parts.sources) {
-    stations::NoteHandlers handlers;
-    handlers.keep = [weak, station](const stations::ToolNotes& notes, std::function<void()> done) {
-      const auto shared = weak.lock();
-      if (shared && !shared->is_over) Shared::keep(shared, station, notes, std::move(done));
-    };
-    handlers.recall = [weak, station] {
-      const auto shared = weak.lock();
-      return shared && !shared->is_over ? shared->recall(station) : stations::ToolNotes();
-    };
-    source->give_notes_to(std::move(handlers));
-  }
+  stations::NoteHandlers handlers;
+  handlers.keep = [weak, station](const stations::ToolNotes& notes, std::function<void()> done) {
+    const auto shared = weak.lock();
+    if (shared && !shared->is_over) Shared::keep(shared, station, notes, std::move(done));
+  };
+  handlers.recall = [weak, station] {
+    const auto shared = weak.lock();
+    return shared && !shared->is_over ? shared->recall(station) : stations::ToolNotes();
+  };
+  source.give_notes_to(std::move(handlers));
 }
 
 SharedNotes::~SharedNotes() {

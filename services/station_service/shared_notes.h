@@ -33,6 +33,8 @@ class SharedNotes {
   SharedNotes(const SharedNotes&) = delete;
   SharedNotes& operator=(const SharedNotes&) = delete;
 
+  /// Shares the notes of one more link.
+  void add(const std::string& station, stations::NoteSource& source);
   /// Returns once all members have what was heard of the station so far, and that is acknowledged.
   task::Task<void> until_kept(std::string station);
 

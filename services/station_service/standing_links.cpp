@@ -106,10 +106,13 @@ struct StandingLinks::Parts : std::enable_shared_from_this<StandingLinks::Parts>
 
 /// The station may outlive this object, and go on talking.
 void StandingLinks::Parts::listen_to(const std::string& name) {
-  const auto guard = [weak = weak_from_this()](auto handle) {
-    return [weak, handle](const auto&... said) {
+  const auto guard = [weak = weak_from_this(), name,
+                      station = links.at(name).station](auto handle) {
+    return [weak, name, station, handle](const auto&... said) {
       const auto parts = weak.lock();
-      if (parts && !parts->is_over) handle(*parts, said...);
+      if (!parts || parts->is_over) return;
+      const auto link = parts->links.find(name);
+      if (link != parts->links.end() && link->second.station == station) handle(*parts, said...);
     };
   };
   stations::StationHandlers handlers;
@@ -280,6 +283,14 @@ StandingLinks::~StandingLinks() {
 void StandingLinks::start() {
   parts_->has_started = true;
   parts_->member.process().scheduler().spawn(Parts::run(parts_));
+}
+
+void StandingLinks::set_station(const std::string& name, stations::Equipment* station) {
+  if (const auto old = parts_->links.extract(name)) old.mapped().station->keep_link(false);
+  if (station == nullptr) return;
+  parts_->links[name].station = station;
+  parts_->listen_to(name);
+  parts_->look();
 }
 
 void StandingLinks::look() {

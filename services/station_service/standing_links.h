@@ -38,6 +38,8 @@ class StandingLinks {
 
   /// Begins to keep links. Requires: this member has joined.
   void start();
+  /// Adds a station, replaces its equipment, or removes it if `station` is null.
+  void set_station(const std::string& name, stations::Equipment* station);
   /// The table or the view has changed.
   void look();
   /// Whether any member may ask the station at any time: its link is made for each order. False

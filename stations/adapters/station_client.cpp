@@ -435,6 +435,13 @@ bool StationClient::read_records(std::function<void(Result<StationRecords>)> don
   return true;
 }
 
+void StationClient::set_address(const std::string& address, std::uint16_t port) {
+  if (address == state_->options.address && port == state_->options.port) return;
+  state_->options.address = address;
+  state_->options.port = port;
+  state_->link.set_address(address, port);
+}
+
 void StationClient::keep_link(bool is_kept) {
   state_->link.keep(is_kept);
 }

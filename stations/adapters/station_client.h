@@ -70,6 +70,8 @@ class StationClient final : public Equipment, public NoteSource {
   /// to ask (false, with the reason; once for each change).
   void on_link(std::function<void(bool up, const std::string& reason)> handler);
   bool is_up() const;
+  /// Reconnects if the address differs. Pending calls are treated as after a lost link.
+  void set_address(const std::string& address, std::uint16_t port);
 
  private:
   struct State;

@@ -88,6 +88,13 @@ void ToolLink::keep(bool is_kept) {
   if (is_kept_by_another()) drop(kOtherHasIt);
 }
 
+void ToolLink::set_address(const std::string& address, std::uint16_t port) {
+  options_.address = address;
+  options_.port = port;
+  drop("the station's address has changed");
+  want();
+}
+
 void ToolLink::want() {
   const bool is_call = !waiting_.empty();
   if (link_ && is_patient_ && is_call && stage_ == Stage::kDown) link_.reset();

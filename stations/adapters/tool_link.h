@@ -50,6 +50,8 @@ class ToolLink {
 
   /// As Equipment::keep_link().
   void keep(bool is_kept);
+  /// Drops the link, and uses this address from now on.
+  void set_address(const std::string& address, std::uint16_t port);
   /// Makes the link if there is work for it.
   void want();
   /// Some work may be over.

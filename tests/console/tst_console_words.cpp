@@ -84,6 +84,8 @@ QList<Posting> floorSamples() {
        "FUR1.temperature is at 901, above 900"},
       {"device.silent", Message().set("device", "pump").set("set", false),
        "The device pump answers again"},
+      {"plant.alarm", Message().set("source", "PR-1").set("text", "is used up").set("set", true),
+       "Alarm: PR-1 is used up"},
       {"plant.crowded", Message().set("lots", 950).set("most", 1'000).set("set", true),
        "The plant is nearly full: 950 of 1000 lots"},
       {"plant.file-refused", Message().set("reason", "no route").set("set", true),

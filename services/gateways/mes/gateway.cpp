@@ -5,10 +5,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "platform/tools/plant_level.h"
 #include "services/alarms/api.h"
 #include "services/gateways/mes/gateway_answers.h"
 #include "services/gateways/mes/metrics.h"
 #include "services/gateways/mes/problem.h"
+#include "services/gateways/mes/repeats.h"
 #include "services/scheduling/api.h"
 
 namespace cohort::services::gateways {
@@ -76,6 +78,12 @@ task::Task<HttpResponse> MesGateway::route(HttpRequest request) {
   Result<Message> said = document.read(*operation, request);
   if (!said) co_return problem(400, "malformed", said.error().text);
   Call call{*operation, std::move(*said), account->name, request.key};
+  if (!call.key.empty()) {
+    const std::uint32_t level = co_await tools::plant_level(process_);
+    if (level >= dispatch::kLevelOfAttachments) {
+      call.request_id = request_id_of(call.account, call.key, operation->id, call.said);
+    }
+  }
   const Serve serve = operations().at(operation->id);
   co_return co_await (this->*serve)(std::move(call));
 }

@@ -51,6 +51,7 @@ class MesGateway {
     wire::Message said;  ///< path, query and body
     std::string account;
     std::string key;
+    std::optional<std::int64_t> request_id = {};  ///< Set if scheduling is to record the request.
   };
   using Serve = task::Task<HttpResponse> (MesGateway::*)(Call);
 

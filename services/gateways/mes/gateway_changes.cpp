@@ -8,6 +8,7 @@
 #include "services/gateways/mes/gateway.h"
 #include "services/gateways/mes/gateway_answers.h"
 #include "services/gateways/mes/repeats.h"
+#include "services/operators/service_call.h"
 #include "services/scheduling/api.h"
 
 namespace cohort::services::gateways {
@@ -25,6 +26,17 @@ std::optional<HttpResponse> too_long(const std::string& words, std::size_t most)
   if (words.size() <= most) return std::nullopt;
   return problem(400, "malformed",
                  fmt::format("'{}' has {} bytes in UTF-8; allowed: {}", words, words.size(), most));
+}
+
+task::Task<Result<Message>> send_command(client::Process& process, dispatch::Command command,
+                                         std::optional<std::int64_t> request_id,
+                                         operators::Person person) {
+  if (auto valid = scheduling::check_reason(command); !valid)
+    co_return std::unexpected(valid.error());
+  Message message = scheduling::message_of(command);
+  if (request_id) message.set(dispatch::kRequestIdField, *request_id);
+  co_return co_await operators::command_service(
+      process, scheduling::kGroup, scheduling::kUpdateEntry, std::move(message), std::move(person));
 }
 
 }  // namespace
@@ -93,7 +105,7 @@ task::Task<HttpResponse> MesGateway::carry_out(Call call, dispatch::Command comm
   const operators::Person person = user_.person().because(call.said.text("reason"));
   const bool known = person.logged_in();
   const Result<Message> done =
-      co_await in_time(process_, scheduling::command(process_, command, person));
+      co_await in_time(process_, send_command(process_, command, call.request_id, person));
   if (!done && done.error().code != Errc::kRefused) co_return problem(done.error());
   const auto now = co_await ask_lot(lot);
   if (done && !now && now.error().code == Errc::kRefused) {
@@ -101,13 +113,19 @@ task::Task<HttpResponse> MesGateway::carry_out(Call call, dispatch::Command comm
                       fmt::format("lot {} was only planned, and is removed from the plan", lot));
   }
   if (done && !now) co_return problem(now.error());  // repeated, the request finds it done
+  if (done && done->flag(dispatch::kAlreadyDoneField)) done_status = 200;
   if (done) co_return described(call.operation, done_status, *now);
   const bool was_known = known && !user_.is_to_log_in(done.error());
   std::optional<HttpResponse> stranger = co_await refused_as_stranger(was_known);
   if (stranger) co_return std::move(*stranger);
   const std::string why_not = co_await why_not_serving();
   if (!why_not.empty()) co_return problem(503, "unavailable", why_not);
-  if (now && is_so_already(command, *now)) co_return described(call.operation, 200, *now);
+  // Without the lot, a repeat cannot be told from a conflict.
+  if (!now && now.error().code != Errc::kRefused) co_return problem(now.error());
+  NameOwner owner = call.request_id ? NameOwner::kOtherRequest : NameOwner::kUnknown;
+  if (lot == lot_name_of(options_.hash(call.account + "\n" + call.key)))
+    owner = NameOwner::kSameKey;
+  if (now && is_so_already(command, *now, owner)) co_return described(call.operation, 200, *now);
   const bool creates = std::holds_alternative<dispatch::ReleaseLots>(command) ||
                        std::holds_alternative<dispatch::SplitLot>(command);
   co_return now || creates ? problem(done.error()) : problem(404, "not-found", now.error().text);

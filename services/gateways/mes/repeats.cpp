@@ -2,6 +2,9 @@
 
 #include <algorithm>
 
+#include "platform/base/instrument.h"
+#include "platform/wire/history.h"
+
 namespace cohort::services::gateways {
 
 std::string lot_name_of(const std::string& hash) {
@@ -9,20 +12,37 @@ std::string lot_name_of(const std::string& hash) {
   return "mes-" + hash.substr(0, kDigits);
 }
 
+std::int64_t request_id_of(const std::string& account, const std::string& key,
+                           const std::string& operation, const wire::Message& content) {
+  wire::Message request;
+  request.set("account", account)
+      .set("key", key)
+      .set("operation", operation)
+      .set("content", content);
+  return static_cast<std::int64_t>(wire::history_digest(request.encode()));
+}
+
 namespace {
 
 struct IsSoAlready {
   const scheduling::LotDetail& lot;
+  NameOwner owner;
+
+  bool may_be_own_lot() const {
+    if (COHORT_MUTANT("mes_repeat_by_name")) return true;
+    return owner == NameOwner::kSameKey || (owner == NameOwner::kUnknown && !lot.finished_ms);
+  }
 
   bool operator()(const dispatch::ReleaseLots& release) const {
     // A lot may have been made hot since; that it was asked for as hot, and is not, is news.
     const bool is_as_hot = release.priority == dispatch::Priority::kNormal ||
                            lot.priority == dispatch::to_string(release.priority);
-    return lot.parent.empty() && lot.product == release.product && is_as_hot;
+    return may_be_own_lot() && lot.parent.empty() && lot.product == release.product && is_as_hot;
   }
   bool operator()(const dispatch::HoldLot& hold) const {
-    return std::ranges::find(lot.holds, hold.reason, &scheduling::LotDetail::Hold::reason) !=
-           lot.holds.end();
+    return !lot.finished_ms && std::ranges::any_of(lot.holds, [&](const auto& known) {
+      return known.reason == hold.reason && known.step <= lot.step;
+    });
   }
   bool operator()(const dispatch::ReleaseHold& release) const {
     return std::ranges::find(lot.holds, std::int64_t{release.hold},
@@ -33,14 +53,18 @@ struct IsSoAlready {
   bool operator()(const dispatch::MergeLot& merge) const {
     return lot.state == "merged" && lot.into == merge.into;
   }
-  bool operator()(const dispatch::SplitLot& split) const { return lot.parent == split.lot; }
+  bool operator()(const dispatch::SplitLot& split) const {
+    const bool has_same_size = lot.wafers == split.wafers || COHORT_MUTANT("mes_repeat_by_name");
+    return may_be_own_lot() && lot.parent == split.lot && has_same_size;
+  }
   bool operator()(const auto&) const { return false; }
 };
 
 }  // namespace
 
-bool is_so_already(const dispatch::Command& command, const scheduling::LotDetail& lot) {
-  return std::visit(IsSoAlready{lot}, command);
+bool is_so_already(const dispatch::Command& command, const scheduling::LotDetail& lot,
+                   NameOwner owner) {
+  return std::visit(IsSoAlready{lot, owner}, command);
 }
 
 }  // namespace cohort::services::gateways

@@ -13,8 +13,20 @@ namespace cohort::services::gateways {
 /// key.
 std::string lot_name_of(const std::string& hash);
 
-/// True if the lot is already as the command, which was refused, would have made it. `lot`: the one
-/// that the answer would be about.
-bool is_so_already(const dispatch::Command& command, const scheduling::LotDetail& lot);
+/// Identifies a request by its account, its Idempotency-Key and its whole content.
+std::int64_t request_id_of(const std::string& account, const std::string& key,
+                           const std::string& operation, const wire::Message& content);
+
+/// What the gateway knows about the request that took a lot's name.
+enum class NameOwner : std::uint8_t {
+  kUnknown,
+  kSameKey,       ///< The name is derived from this request's key.
+  kOtherRequest,  ///< Scheduling records request ids, and does not have this one.
+};
+
+/// Returns true if the lot is already as the refused command would have left it. `lot` is the lot
+/// that the answer describes. `owner` matters only for commands that create a lot.
+bool is_so_already(const dispatch::Command& command, const scheduling::LotDetail& lot,
+                   NameOwner owner);
 
 }  // namespace cohort::services::gateways

@@ -19,6 +19,7 @@ constexpr std::int64_t kApplicationId = 0x43484c41;  // "CHLA": a file of ours
 constexpr std::int64_t kVersion = 1;
 constexpr int kBusyTimeoutMs = 5000;
 constexpr int kOthersKept = 4;  // archives that were set aside
+constexpr const char* kDamaged = "damaged";
 /// Of lots alone: name, state and time. `lot` is a serial; `parent` has steps that are the lot's
 /// too.
 constexpr const char* kTables =
@@ -35,6 +36,19 @@ std::int64_t stored(std::uint64_t value) {
 }
 std::uint64_t read(std::int64_t value) {
   return static_cast<std::uint64_t>(value);
+}
+
+/// Renames a closed database together with its WAL, which holds the latest commits.
+std::error_code rename_database(const std::string& from, const std::string& to) {
+  std::error_code error;
+  std::filesystem::rename(from, to, error);
+  if (error) return error;
+  std::error_code ignored;  // these files need not exist
+  for (const std::string& stale : {to + "-wal", to + "-shm", from + "-shm"}) {
+    std::filesystem::remove(stale, ignored);
+  }
+  std::filesystem::rename(from + "-wal", to + "-wal", ignored);
+  return {};
 }
 
 }  // namespace
@@ -96,9 +110,26 @@ class LotArchiveFile::Statement {
 
 std::unexpected<Error> LotArchiveFile::failure() const {
   const int code = sqlite3_errcode(handle_.get());
-  const bool is_damaged = code == SQLITE_CORRUPT || code == SQLITE_NOTADB;
-  return make_error(is_damaged ? Errc::kCorrupt : Errc::kIo,
-                    fmt::format("{}: {}", path_.native(), sqlite3_errmsg(handle_.get())));
+  const int detail = sqlite3_extended_errcode(handle_.get());
+  const std::string reason = sqlite3_errmsg(handle_.get());
+  const bool is_unreadable = detail == SQLITE_IOERR_READ || detail == SQLITE_IOERR_CORRUPTFS;
+  if (code == SQLITE_CORRUPT || code == SQLITE_NOTADB || is_unreadable) return mark_damaged(reason);
+  return make_error(Errc::kIo, fmt::format("{}: {}", path_.native(), reason));
+}
+
+std::unexpected<Error> LotArchiveFile::mark_damaged(std::string_view reason) const {
+  const Error error{Errc::kCorrupt, fmt::format("{}: {}", path_.native(), reason)};
+  if (!damage_) damage_ = error;
+  // Closing would otherwise write into the damaged file and delete its WAL.
+  sqlite3_db_config(handle_.get(), SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, nullptr);
+  return std::unexpected(error);
+}
+
+/// add() stores only entries that it can decode, so a failure here means damage.
+Result<ArchiveContent> LotArchiveFile::decode_stored(ByteView content) const {
+  Result<ArchiveContent> decoded = dispatch::decode_content(content);
+  if (!decoded) return mark_damaged("invalid entry: " + decoded.error().text);
+  return decoded;
 }
 
 Result<void> LotArchiveFile::run(const std::string& sql) const {
@@ -114,24 +145,30 @@ Result<std::int64_t> LotArchiveFile::number(const std::string& sql) const {
 }
 
 /// Copies the journal into the file, and returns once both are on the disk. Runs beside the owner's
-/// thread. False: the disk refuses it, or more was written meanwhile.
-bool LotArchiveFile::write_out(const std::filesystem::path& path) {
+/// thread. kFailed: the disk refuses it, or more was written meanwhile.
+LotArchiveFile::WriteOut LotArchiveFile::write_out(const std::filesystem::path& path) {
   sqlite3* opened = nullptr;
-  const int code = sqlite3_open_v2(path.c_str(), &opened, SQLITE_OPEN_READWRITE, nullptr);
+  int code = sqlite3_open_v2(path.c_str(), &opened, SQLITE_OPEN_READWRITE, nullptr);
   const std::unique_ptr<sqlite3, Close> handle(opened);
-  if (code != SQLITE_OK) return false;
-  sqlite3_exec(opened, "PRAGMA synchronous=FULL", nullptr, nullptr, nullptr);
+  // The PRAGMA also opens the WAL. Without one, a checkpoint succeeds and sets both counts to -1.
+  if (code == SQLITE_OK) {
+    code = sqlite3_exec(opened, "PRAGMA synchronous=FULL", nullptr, nullptr, nullptr);
+  }
   int pages = 0;
   int copied = 0;
-  return sqlite3_wal_checkpoint_v2(opened, nullptr, SQLITE_CHECKPOINT_PASSIVE, &pages, &copied) ==
-             SQLITE_OK &&
-         pages == copied;
+  if (code == SQLITE_OK) {
+    code = sqlite3_wal_checkpoint_v2(opened, nullptr, SQLITE_CHECKPOINT_PASSIVE, &pages, &copied);
+  }
+  if (code == SQLITE_CORRUPT || code == SQLITE_NOTADB) return WriteOut::kDamaged;
+  return code == SQLITE_OK && pages >= 0 && pages == copied ? WriteOut::kDone : WriteOut::kFailed;
 }
 
 bool LotArchiveFile::is_durable() {
   const bool has_written =
       writer_.valid() && writer_.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
-  if (has_written && writer_.get()) durable_ = being_written_;
+  const WriteOut outcome = has_written ? writer_.get() : WriteOut::kFailed;
+  if (outcome == WriteOut::kDone) durable_ = being_written_;
+  if (outcome == WriteOut::kDamaged) mark_damaged("the header or the schema is corrupt");
   if (durable_ == changes_) return true;
   if (!writer_.valid()) {
     being_written_ = changes_;
@@ -141,18 +178,11 @@ bool LotArchiveFile::is_durable() {
 }
 
 Result<std::unique_ptr<LotArchiveFile>> LotArchiveFile::open(const std::filesystem::path& path) {
-  auto opened = try_open(path);
-  if (opened || opened.error().code != Errc::kCorrupt) return opened;
-  std::error_code ignored;  // then it cannot be opened anew either
-  std::filesystem::rename(path, path.native() + ".damaged", ignored);
-  for (const char* part : {"-wal", "-shm"}) std::filesystem::remove(path.native() + part, ignored);
-  return try_open(path);
-}
-
-Result<std::unique_ptr<LotArchiveFile>> LotArchiveFile::try_open(
-    const std::filesystem::path& path) {
   std::unique_ptr<LotArchiveFile> file(new LotArchiveFile(path));
-  if (auto usable = file->begin_use(); !usable) return std::unexpected(usable.error());
+  Result<void> usable = file->begin_use();
+  file->was_damaged_at_open_ = file->damage_.has_value();
+  if (file->damage_) usable = file->discard();
+  if (!usable) return std::unexpected(usable.error());
   return file;
 }
 
@@ -167,7 +197,8 @@ Result<void> LotArchiveFile::begin_use() {
   if (!tables) return std::unexpected(tables.error());
   // What commits write is not waited for: write_out() brings it to the disk.
   const char* const modes =
-      "PRAGMA journal_mode=WAL; PRAGMA synchronous=NORMAL; PRAGMA wal_autocheckpoint=0";
+      "PRAGMA journal_mode=WAL; PRAGMA synchronous=NORMAL; PRAGMA wal_autocheckpoint=0;"
+      "PRAGMA cell_size_check=ON";
   if (auto done = run(modes); !done) return done;
   if (*tables == 0) {
     const auto made = run(
@@ -177,9 +208,7 @@ Result<void> LotArchiveFile::begin_use() {
   }
   const auto id = number("PRAGMA application_id");
   if (!id) return std::unexpected(id.error());
-  if (*id != kApplicationId) {
-    return make_error(Errc::kCorrupt, fmt::format("{}: is no archive of lots", path_.native()));
-  }
+  if (*id != kApplicationId) return mark_damaged("not a lot archive");
   const auto version = number("PRAGMA user_version");
   if (!version) return std::unexpected(version.error());
   if (*version != kVersion) {
@@ -276,25 +305,38 @@ Result<void> LotArchiveFile::forget(dispatch::PlantTime before_ms, std::uint64_t
       before_ms, number));
 }
 
-/// What is no part of this plant's past may be all that is left of another one's. The newest ones
-/// are kept.
-Result<void> LotArchiveFile::set_aside() {
-  if (writer_.valid()) writer_.wait();
+Result<void> LotArchiveFile::move_aside(const std::string& kind) {
+  if (writer_.valid()) writer_.get();
   handle_.reset();
-  const auto other = [this](int number) {
-    return std::filesystem::path(fmt::format("{}.other-{}", path_.native(), number));
+  const auto copy = [&](int number) {
+    const std::string name = fmt::format("{}.{}", path_.native(), kind);
+    return kind == kDamaged && number == 1 ? name : fmt::format("{}-{}", name, number);
   };
-  std::error_code failed;
-  std::filesystem::remove(other(kOthersKept), failed);
   for (int number = kOthersKept; number > 1; --number) {
-    std::filesystem::rename(other(number - 1), other(number), failed);
+    rename_database(copy(number - 1), copy(number));  // may not exist
   }
-  std::filesystem::rename(path_, other(1), failed);
+  const std::error_code error = rename_database(path_.native(), copy(1));
+  if (!error || error == std::errc::no_such_file_or_directory) return {};
+  return make_error(Errc::kIo,
+                    fmt::format("{}: cannot be renamed: {}", path_.native(), error.message()));
+}
+
+/// What is no part of this plant's past may be all that is left of another one's.
+Result<void> LotArchiveFile::set_aside() {
+  const Result<void> moved = move_aside("other");
   const Result<void> usable = begin_use();
-  if (usable && failed) {
-    return make_error(Errc::kIo,
-                      fmt::format("{}: cannot be renamed: {}", path_.native(), failed.message()));
+  return usable ? moved : usable;
+}
+
+Result<void> LotArchiveFile::discard() {
+  last_ = {};
+  lots_.fill(0);
+  if (!is_moved_aside_) {
+    if (auto moved = move_aside(kDamaged); !moved) return moved;
   }
+  const Result<void> usable = begin_use();
+  is_moved_aside_ = !usable && usable.error().code != Errc::kCorrupt;
+  if (usable) damage_.reset();
   return usable;
 }
 
@@ -324,6 +366,10 @@ Result<std::vector<ArchiveEntry>> LotArchiveFile::entries_behind(std::uint64_t n
   std::size_t taken = 0;
   while (taken < bytes && rows.step()) {
     entries.push_back({read(rows.integer(0)), read(rows.integer(1)), rows.bytes(2)});
+    // Other members must not receive a damaged entry.
+    if (auto valid = decode_stored(entries.back().content); !valid) {
+      return std::unexpected(valid.error());
+    }
     taken += entries.back().content.size();
   }
   if (auto done = rows.finish(); !done) return std::unexpected(done.error());
@@ -369,13 +415,19 @@ Result<std::optional<dispatch::Lot>> LotArchiveFile::lot(std::uint64_t serial) c
   const bool is_there = row.step();
   const Bytes bytes = is_there ? row.bytes(0) : Bytes();
   if (auto done = row.finish(); !done) return std::unexpected(done.error());
-  if (!is_there) return std::nullopt;
-  Result<ArchiveContent> content = dispatch::decode_content(bytes);
+  if (!is_there) {
+    const auto listed = number(fmt::format(
+        "SELECT count(*) FROM entries INDEXED BY lots WHERE state IS NOT NULL AND lot = {}",
+        stored(serial)));
+    if (!listed) return std::unexpected(listed.error());
+    if (*listed > 0) return mark_damaged(fmt::format("the indexes disagree on lot {}", serial));
+    return std::nullopt;
+  }
+  Result<ArchiveContent> content = decode_stored(bytes);
   if (!content) return std::unexpected(content.error());
   auto* const past = std::get_if<dispatch::PastLot>(&*content);
-  if (past == nullptr) {
-    return make_error(Errc::kCorrupt, fmt::format("{}: lot {} is none", path_.native(), serial));
-  }
+  if (past == nullptr)
+    return mark_damaged(fmt::format("the entry of lot {} has the wrong kind", serial));
   return std::move(past->lot);
 }
 
@@ -397,7 +449,7 @@ Result<void> LotArchiveFile::add_steps(std::uint64_t serial, std::uint64_t befor
   rows.bind(stored(serial)).bind(stored(before));
   while (rows.step()) {
     const std::uint64_t number = read(rows.integer(0));
-    Result<ArchiveContent> content = dispatch::decode_content(rows.bytes(1));
+    Result<ArchiveContent> content = decode_stored(rows.bytes(1));
     if (!content) return std::unexpected(content.error());
     if (const auto* const shared = std::get_if<dispatch::SharedSteps>(&*content)) {
       if (auto done = add_steps(shared->parent, number, steps); !done) return done;

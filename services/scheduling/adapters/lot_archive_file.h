@@ -27,6 +27,9 @@ class LotArchiveFile final : public scheduling::LotArchive {
   Result<scheduling::ArchivePlace> place_at(std::uint64_t number) const override;
   Result<std::vector<dispatch::ArchiveEntry>> entries_behind(std::uint64_t number,
                                                              std::size_t bytes) const override;
+  std::optional<Error> damage() const override { return damage_; }
+  Result<void> discard() override;
+  bool was_damaged_at_open() const override { return was_damaged_at_open_; }
   std::int64_t count(State state) const override;
   Result<std::vector<std::uint64_t>> serials(State state, std::int64_t offset,
                                              std::int64_t limit) const override;
@@ -41,10 +44,14 @@ class LotArchiveFile final : public scheduling::LotArchive {
   };
 
   explicit LotArchiveFile(std::filesystem::path path) : path_(std::move(path)) {}
-  static Result<std::unique_ptr<LotArchiveFile>> try_open(const std::filesystem::path& path);
-  static bool write_out(const std::filesystem::path& path);
+  enum class WriteOut : std::uint8_t { kDone, kFailed, kDamaged };
+  static WriteOut write_out(const std::filesystem::path& path);
   Result<void> begin_use();
+  /// Closes the file and renames it with its WAL. Older copies move up by one number.
+  Result<void> move_aside(const std::string& kind);
   Result<void> set_aside();
+  std::unexpected<Error> mark_damaged(std::string_view reason) const;
+  Result<dispatch::ArchiveContent> decode_stored(ByteView content) const;
   Result<void> run(const std::string& sql) const;
   Result<std::int64_t> number(const std::string& sql) const;
   std::unexpected<Error> failure() const;
@@ -68,11 +75,14 @@ class LotArchiveFile final : public scheduling::LotArchive {
   scheduling::ArchivePlace last_;
   std::array<std::int64_t, dispatch::kLotStates> lots_{};  ///< by state
   mutable Bookmark page_;
+  mutable std::optional<Error> damage_;
+  bool is_moved_aside_ = false;  ///< The damaged file is renamed, but no new one is ready yet.
+  bool was_damaged_at_open_ = false;
   /// By the number of changes so far.
   std::uint64_t changes_ = 0;
   std::uint64_t durable_ = 0;
   std::uint64_t being_written_ = 0;
-  std::future<bool> writer_;  ///< ends before the file is closed
+  std::future<WriteOut> writer_;  ///< ends before the file is closed
 };
 
 }  // namespace cohort::services::scheduling

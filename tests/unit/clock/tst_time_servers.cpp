@@ -220,13 +220,30 @@ class TstTimeServers : public QObject {
       return decode_ntp_answer(bytes);
     };
     QCOMPARE(with(0, 0xe4).error().code, Errc::kRefused);  // not synchronised
-    QCOMPARE(with(0, 0x64).error().code, Errc::kRefused);  // a leap second is near
     QCOMPARE(with(1, 0).error().code, Errc::kRefused);     // asked too often
     QCOMPARE(with(1, 16).error().code, Errc::kRefused);
     QVERIFY(with(9, 15));
     QCOMPARE(with(9, 16).error().code, Errc::kRefused);      // off by 16 s
     QCOMPARE(with(0, 0x23).error().code, Errc::kMalformed);  // a client
     QVERIFY(!decode_ntp_answer(ByteView(good).first(kNtpBytes - 1)));
+  }
+
+  void zeroTransmitTime_isDiscarded() {
+    Bytes reply = answer({}, encode_ntp_question(7), kStart);
+    std::fill(reply.begin() + 40, reply.end(), 0);
+    QVERIFY(!decode_ntp_answer(reply));
+  }
+
+  void announcedLeapSecond_isRefusedOnlyAroundMidnight() {
+    constexpr std::int64_t kNewYear2017 = 1'483'228'800;
+    for (const std::int64_t offset_s : {-43'200, -3, -1, 0, 1, 3}) {
+      Bytes reply = answer({}, encode_ntp_question(7), (kNewYear2017 + offset_s) * kSecond);
+      QVERIFY(decode_ntp_answer(reply));
+      for (const std::uint8_t header : Bytes{0x64, 0xa4}) {
+        reply[0] = header;
+        QCOMPARE(decode_ntp_answer(reply).has_value(), std::abs(offset_s) > 2);
+      }
+    }
   }
 
   void time_goesOn_in2036() {

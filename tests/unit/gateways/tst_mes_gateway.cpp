@@ -193,7 +193,79 @@ class TstMesGateway : public QObject {
     return expect(0, request("POST", {"v1", "lots", lot, what}, body.dump()), status);
   }
 
+  json post(std::size_t gateway, const std::string& key, const std::vector<std::string>& path,
+            const json& body, int status) {
+    HttpRequest keyed = request("POST", {"v1", "lots"}, body.dump());
+    keyed.path.insert(keyed.path.end(), path.begin(), path.end());
+    keyed.key = key;
+    return expect(gateway, keyed, status);
+  }
+
+  /// Starts a plant at the newest level in which new lots stay where they are.
+  void set_up_with_busy_vehicle() {
+    set_up();
+    const auto& book = schedulers_.front()->service->state().book().book();
+    QVERIFY(plant_->run_until([&book] { return book.level == kNewestLevel; }, seconds(60)));
+    post(0, "", {}, {{"product", "Pa"}, {"lot", "on-vehicle"}}, 201);
+  }
+
  private slots:
+  void newRequest_forATakenName_isAConflict() {
+    set_up_with_busy_vehicle();
+    const json lot = {{"product", "Pa"}, {"lot", "L1"}};
+    post(0, "a", {}, lot, 201);
+    post(1, "b", {}, lot, 409);
+    json split = {{"wafers", 2}, {"child", "L1.1"}, {"reason", "test"}};
+    post(0, "c", {"L1", "split"}, split, 200);
+    post(1, "d", {"L1", "split"}, split, 409);
+    split["wafers"] = 9;
+    for (const char* key : {"c", "e", ""}) post(1, key, {"L1", "split"}, split, 409);
+    post(0, "f", {"L1", "split"}, {{"wafers", 2}, {"reason", "test"}}, 200);
+    post(1, "f", {"L1", "split"}, {{"wafers", 9}, {"reason", "test"}}, 409);
+    change("L1", "hold", {{"reason", "dust"}}, 200);
+    change("L1", "cancel", {{"reason", "too early"}}, 200);
+    change("L1", "hold", {{"reason", "dust"}}, 409);
+    for (const char* key : {"g", ""}) post(1, key, {}, lot, 409);
+  }
+
+  void lateRepeat_changesNothing_afterAllMembersWereReplaced() {
+    set_up_with_busy_vehicle();
+    const auto send_all = [this](std::size_t gateway, int created) {
+      post(gateway, "a", {}, {{"product", "Pa"}, {"lot", "L1"}}, created);
+      post(gateway, "b", {"L1", "split"}, {{"wafers", 2}, {"child", "L2"}, {"reason", "x"}}, 200);
+      post(gateway, "c", {"L2", "merge"}, {{"into", "L1"}, {"reason", "x"}}, 200);
+      post(gateway, "d", {"L1", "hold"}, {{"reason", "dust"}}, 200);
+      post(gateway, "e", {"L1", "release-hold"}, {{"reason", "dust"}}, 200);
+      return post(gateway, "f", {"L1", "hold"}, {{"reason", "scratch"}}, 200);
+    };
+    send_all(0, 201);
+    change("L1", "release-hold", {{"reason", "scratch"}}, 200);
+    const json before = change("L1", "hold", {{"reason", "dust"}}, 200);
+    for (const auto& gateway : gateways_) plant_->kill(*gateway->app);
+    add_gateway(3, 1000);
+    for (std::uint16_t site = 1; site <= 3; ++site) {
+      plant_->kill(*schedulers_[site - 1U]->app);
+      add_scheduler(site);
+      QVERIFY(plant_->run_until([this] { return schedulers_.back()->up(); }));
+    }
+    const json after = send_all(2, 200);
+    QVERIFY(after.at("holds") == before.at("holds"));
+    QVERIFY(after.at("wafers") == 25);
+  }
+
+  void zeroAndEmptyValues_areMalformed() {
+    set_up_with_busy_vehicle();
+    post(0, "a", {}, {{"product", "Pa"}, {"lot", ""}}, 400);
+    post(0, "a", {}, {{"product", "Pa"}, {"priority", ""}}, 400);
+    post(0, "a", {}, {{"product", "Pa"}, {"lot", "L1"}}, 201);
+    post(0, "b", {"L1", "split"}, {{"wafers", 0}, {"reason", "x"}}, 400);
+    post(0, "b", {"L1", "split"}, {{"wafers", nullptr}, {"reason", "x"}}, 400);
+    post(0, "b", {"L1", "split"}, {{"wafers", 1}, {"child", ""}, {"reason", "x"}}, 400);
+    change("L1", "scrap", {{"wafers", 0}, {"reason", "x"}}, 400);
+    change("L1", "merge", {{"into", ""}, {"reason", "x"}}, 400);
+    change("L1", "release-hold", {{"reason", ""}}, 400);
+  }
+
   void document_andOperations_nameEachOther() {
     set_up(false);
     for (const auto& [path, item] : ApiDocument::get().content().at("paths").items()) {

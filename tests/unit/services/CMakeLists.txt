@@ -53,6 +53,12 @@ cohort_add_test(tst_news_bodies LABEL unit
 cohort_add_test(tst_remote_execution LABEL unit
   SOURCES tst_remote_execution.cpp service_plant.h
   DEPS remote_execution services_protocols core client tools stations wire task base)
+cohort_add_test(tst_hung_members LABEL unit
+  SOURCES tst_hung_members.cpp service_plant.h
+  DEPS remote_execution alarms_service news_service core client tools stations wire task base)
+cohort_add_test(tst_added_stations LABEL unit
+  SOURCES tst_added_stations.cpp service_plant.h
+  DEPS mini_fab scheduling station_service store core client tools stations wire task base)
 cohort_add_test(tst_path_watch LABEL unit
   SOURCES tst_path_watch.cpp
   DEPS remote_execution wire base)

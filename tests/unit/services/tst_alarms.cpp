@@ -107,6 +107,37 @@ class AlarmPlant {
 class TstAlarms : public QObject {
   Q_OBJECT
  private slots:
+  void shelf_outlivesAnAcknowledgedAndClearedAlarm() {
+    for (const bool has_level_4 : {false, true}) {
+      for (const bool clears_first : {false, true}) {
+        AlarmTable table;
+        if (has_level_4) table.keep_shelves();
+        QVERIFY(table.apply(raise("a"), at(1)));
+        QVERIFY(table.shelve("a", "ines", "chatters", at(60), at(1)));
+        if (clears_first) QVERIFY(table.apply(clear("a"), at(2)));
+        QVERIFY(table.acknowledge("a", "ines"));
+        QVERIFY(table.apply(clear("a"), at(2)));
+        QVERIFY(table.alarms().empty());
+        for (const std::int64_t minute : {59, 60}) {
+          AlarmTable copy;
+          QVERIFY(copy.decode(table.encode()));
+          copy.look_at_shelved(at(minute));
+          QVERIFY(copy.apply(raise("a"), at(minute)));
+          QCOMPARE(copy.alarms().at("a").is_shelved(at(minute)), has_level_4 && minute < 60);
+        }
+      }
+    }
+  }
+
+  void plantAlarm_isRaisedAndClearedAsPosted() {
+    using services::news::PlantAlarm;
+    for (const bool set : {true, false}) {
+      const PlantAlarm alarm{"plant.resist.PR-1", "PR-1", "is used up", 9, set};
+      const std::vector<Cause> expected{{"plant.resist.PR-1", "PR-1", "is used up", 4, set}};
+      QVERIFY(causes_of(PlantAlarm::kSubject, wire::to_message(alarm), {}) == expected);
+    }
+  }
+
   void alarm_isGone_onceItIsOverAndSeen_inEitherOrder() {
     AlarmTable table;
     QVERIFY(table.apply(raise("a"), at(1)).has_value());

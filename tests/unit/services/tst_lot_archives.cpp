@@ -4,6 +4,10 @@
 // members, disks and the whole plant are lost.
 #include <QtTest>
 
+#include <sys/resource.h>
+
+#include <csignal>
+
 #include "platform/store/memory_store.h"
 #include "service_plant.h"
 #include "services/scheduling/adapters/lot_archive_file.h"
@@ -41,6 +45,36 @@ task::Task<void> list(std::shared_ptr<Person> person, scheduling::Lots::Question
   person->answer =
       lots ? Result<client::Message>(wire::to_message(*lots)) : std::unexpected(lots.error());
   person->is_idle = true;
+}
+
+/// Answers with the field `text` of the alarm site.1.archive, if scheduling lists it.
+task::Task<void> find_archive_alarm(std::shared_ptr<Person> person) {
+  std::map<ProcessId, services::news::Statement> known;
+  const auto said =
+      co_await services::news::ask_standing(person->app->process(), "scheduling", known);
+  if (said) known = *said;
+  person->answer = client::Message();
+  for (const auto& [member, statement] : known) {
+    for (const services::news::Standing& standing : statement.standing) {
+      if (standing.body.text("alarm") == "site.1.archive") person->answer = standing.body;
+    }
+  }
+  person->is_idle = true;
+}
+
+/// Runs SQL on a second connection. Returns the last number that it yields, or -1 after an error.
+qint64 run_sql(const std::string& path, const std::string& sql) {
+  sqlite3* handle = nullptr;
+  sqlite3_open(path.c_str(), &handle);
+  sqlite3_busy_timeout(handle, 10'000);
+  qint64 result = 0;
+  const auto keep = [](void* to, int, char** values, char**) {
+    *static_cast<qint64*>(to) = QByteArray(values[0]).toLongLong();
+    return 0;
+  };
+  if (sqlite3_exec(handle, sql.c_str(), keep, &result, nullptr) != SQLITE_OK) result = -1;
+  sqlite3_close(handle);
+  return result;
 }
 
 }  // namespace
@@ -155,7 +189,118 @@ class TstLotArchives : public QObject {
     }
   }
 
+  std::string archive_alarm() {
+    return say(find_archive_alarm(person_)).value_or(client::Message()).text("text");
+  }
+  void start_with_archived_lots() {
+    start();
+    take_out_the_vehicle();
+    plant_->run(seconds(3));
+    make_lots(12);
+    check_lots();
+  }
+  void stop_member(std::uint16_t site) {
+    plant_->kill(*members_.at(site)->app);
+    members_.erase(site);
+    archives_.erase(site);
+  }
+
  private slots:
+  void zeroedSector_isRepairedFromTheOthers_data() {
+    QTest::addColumn<QString>("tree");
+    for (const char* tree :
+         {"entries", "entries_of_lots", "lots", "lots_by_state", "lots_by_name"}) {
+      QTest::newRow(tree) << tree;
+    }
+  }
+  void zeroedSector_isRepairedFromTheOthers() {
+    QFETCH(QString, tree);
+    start_with_archived_lots();
+    stop_member(1);
+    const qint64 offset = run_sql(
+        path_of(1),
+        "SELECT (rootpage - 1) * page_size FROM sqlite_schema, pragma_page_size WHERE name = '" +
+            tree.toStdString() + "'");
+    QFile file(QString::fromStdString(path_of(1)));
+    QVERIFY(offset > 0 && file.open(QIODevice::ReadWrite) && file.seek(offset));
+    file.write(QByteArray(512, '\0'));
+    file.close();
+    add_member(1);
+    QVERIFY(plant_->run_until([this] { return all_open(); }, seconds(60)));
+    check_lots();
+    make_lots(6);
+    check_lots();
+    plant_->run(seconds(2));
+    QVERIFY(archive_alarm().contains("lots.db.damaged"));
+    QVERIFY(std::filesystem::exists(path_of(1) + ".damaged"));
+  }
+
+  void damageFoundByAQuestion_isAnsweredByAnotherMember() {
+    start_with_archived_lots();
+    for (const std::uint16_t site : {std::uint16_t{2}, std::uint16_t{1}}) {
+      QCOMPARE(run_sql(path_of(site), "UPDATE entries SET content = zeroblob(9)"), 0);
+      const scheduling::Lots::Question every;
+      QVERIFY(say(list(person_, every)).has_value());
+      check_lots();
+      QVERIFY(std::filesystem::exists(path_of(site) + ".damaged-wal"));
+      QVERIFY(run_sql(path_of(site) + ".damaged",
+                      "SELECT count(*) FROM entries WHERE content = zeroblob(9)") > 0);
+    }
+    plant_->run(seconds(2));
+    QVERIFY(!archive_alarm().empty());
+    plant_->run(seconds(32));
+    QCOMPARE(archive_alarm(), std::string());
+  }
+
+  void onlyCopy_staysInUseUntilAnotherMemberReturns() {
+    start_with_archived_lots();
+    stop_member(3);
+    stop_member(2);
+    plant_->run(seconds(1));
+    QCOMPARE(run_sql(path_of(1), "UPDATE entries SET content = zeroblob(9) WHERE name = 'L1'"), 0);
+    const scheduling::Lots::Question every;
+    QVERIFY(!say(list(person_, every)).has_value());
+    plant_->run(seconds(2));
+    QVERIFY(archive_alarm().contains("no other site"));
+    QVERIFY(!std::filesystem::exists(path_of(1) + ".damaged"));
+    add_member(2);
+    QVERIFY(plant_->run_until([this] { return all_open(); }, seconds(60)));
+    check_lots();
+  }
+
+  void fullDisk_raisesTheAlarm_andKeepsTheFile() {
+    start_with_archived_lots();
+    rlimit normal{};
+    QCOMPARE(getrlimit(RLIMIT_FSIZE, &normal), 0);
+    const rlimit full{0, normal.rlim_max};
+    QVERIFY(std::signal(SIGXFSZ, SIG_IGN) != SIG_ERR);
+    QCOMPARE(setrlimit(RLIMIT_FSIZE, &full), 0);
+    make_lots(6);
+    plant_->run(seconds(2));
+    const std::string alarm = archive_alarm();
+    QCOMPARE(setrlimit(RLIMIT_FSIZE, &normal), 0);
+    QVERIFY2(alarm.contains("cohort sites disk"), alarm.c_str());
+    check_lots();
+    plant_->run(seconds(2));
+    QCOMPARE(archive_alarm(), std::string());
+    QVERIFY(!std::filesystem::exists(path_of(1) + ".damaged"));
+  }
+
+  void checkpointWithoutAWal_isNotDurable() {
+    folder_ = std::make_unique<QTemporaryDir>();
+    const auto archive = LotArchiveFile::open(path_of(1));
+    QVERIFY(archive.has_value());
+    // The writer opens the path anew, and now finds a file that is not a database.
+    QFile file(QString::fromStdString(path_of(1)));
+    QVERIFY(file.remove() && QFile::remove(file.fileName() + "-wal") &&
+            QFile::remove(file.fileName() + "-shm"));
+    QVERIFY(file.open(QIODevice::WriteOnly));
+    file.write(QByteArray(5000, 'x'));
+    file.close();
+    QTRY_VERIFY_WITH_TIMEOUT((*archive)->is_durable() || (*archive)->damage(), 60'000);
+    QVERIFY(!(*archive)->is_durable());
+  }
+
   void archives_ofAllMembers_areEqual_andHaveEveryLot() {
     start();
     take_out_the_vehicle();

@@ -1,0 +1,46 @@
+/// Kills the hung members at one site and raises their alarms. The usual restart rules then replace
+/// them (docs/protocol/restart.md, "Hung members").
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "services/member/service_member.h"
+#include "services/remote_execution/program_runner.h"
+
+namespace cohort::services::remote_execution {
+
+class Watchdog {
+ public:
+  /// How long the alarm stays active after a kill. The alarm service itself may have to restart
+  /// before it can see the alarm.
+  static constexpr Duration kAlarmDuration = seconds(60);
+
+  /// Requires: before process.connect(); both arguments outlive the watchdog.
+  Watchdog(ServiceMember& member, ProgramRunner& runner);
+
+  void add(std::uint64_t unix_pid, const std::string& service) { children_[unix_pid] = {service}; }
+  void remove(std::uint64_t unix_pid) { children_.erase(unix_pid); }
+  /// Checks the members until the session ends.
+  task::Task<void> run();
+  /// Lists the active alarms.
+  std::vector<news::Standing> standing() const;
+
+ private:
+  struct Child {
+    std::string service;
+    HangDetector detector = {};
+  };
+  /// Returns the services whose member was killed.
+  std::vector<std::string> kill_hung_members();
+  void clear_expired_alarms();
+
+  ServiceMember& member_;
+  ProgramRunner& runner_;
+  std::map<std::uint64_t, Child> children_;          ///< by Unix pid
+  std::map<std::string, MonotonicTime> alarm_ends_;  ///< by service
+};
+
+}  // namespace cohort::services::remote_execution

@@ -1,0 +1,42 @@
+/// How the plant's stations are reached. `cohort plant apply` gives this to scheduling, and the
+/// station services read it there (docs/protocol/station-changes.md).
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "platform/wire/message_fields.h"
+
+namespace cohort::services::station_service {
+
+struct StationConnection {
+  std::string name = {};
+  std::string address = {};  ///< Empty if no applied file has listed the station.
+  std::uint16_t port = 0;
+  std::string profile = {};  ///< Path, absolute or relative to the plant file; empty if none.
+  std::uint8_t load_ports = 0;
+  // Scheduling fills in the remaining fields.
+  std::string service = {};  ///< The service that controls the station.
+  bool is_stocker = false;
+  bool is_controller = false;  ///< True for a transfer controller.
+  WallTime applied = {};       ///< When the file was applied.
+
+  static void fields(auto& io, auto& x) {
+    io("name", x.name), io("address", x.address), io("port", x.port);
+    io.unless_default("profile", x.profile), io.unless_default("load_ports", x.load_ports);
+    io.unless_default("service", x.service), io.unless_default("stocker", x.is_stocker);
+    io.unless_default("controller", x.is_controller), io.unless_default("applied_ns", x.applied);
+  }
+};
+
+struct StationConnections {
+  /// The question to scheduling. If it has the current `digest`, the answer omits the stations.
+  static constexpr const char* kQuestion = "connections";
+  std::vector<StationConnection> stations = {};
+  std::int64_t digest = 0;
+
+  static void fields(auto& io, auto& x) { io("stations", x.stations), io("digest", x.digest); }
+};
+
+}  // namespace cohort::services::station_service
