@@ -45,7 +45,7 @@ Result<Delivery> delivery_of(const wire::GroupLogRecord& update, const GroupView
 // ---- the state
 
 std::vector<Domain> LoggedGroup::Parts::domains() {
-  options.logged.insert(options.logged.begin(), own_domain());
+  if (!options.manual) options.logged.insert(options.logged.begin(), own_domain());
   std::vector<Domain> all = options.logged;
   all.insert(all.end(), options.others.begin(), options.others.end());
   return all;
@@ -135,7 +135,7 @@ void LoggedGroup::Parts::note_update(std::size_t bytes) {
 
 void LoggedGroup::Parts::say(RestartStep::Kind kind, std::string why,
                              std::vector<SiteId> missing) const {
-  if (report) report({kind, std::move(why), std::move(missing)});
+  if (report) report({kind, std::move(why), std::move(missing), by_operator});
 }
 
 void LoggedGroup::Parts::record_override(const wire::RestartPlan& plan) {
@@ -231,12 +231,18 @@ task::Task<Result<GroupView>> LoggedGroup::join(std::string group, Bytes credent
   return Parts::join(parts_, std::move(group), std::move(credentials));
 }
 
+task::Task<Result<void>> LoggedGroup::checkpoint() {
+  COHORT_ASSERT(parts_->options.manual, "only a manual log is checkpointed by its program");
+  return Parts::checkpoint(parts_);
+}
+
 void LoggedGroup::go_on_without(std::string who_and_why) {
   who_and_why.resize(std::min(who_and_why.size(), limits::kTextBytes));
   parts_->operators_word = std::move(who_and_why);
 }
 
 task::Task<Result<LoggedVersion>> LoggedGroup::as_of(std::uint64_t version) const {
+  COHORT_ASSERT(!parts_->options.manual, "a manual log has no versions");
   return Parts::as_of(parts_, version);
 }
 

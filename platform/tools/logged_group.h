@@ -40,6 +40,8 @@ struct RestartStep {
   Kind kind = Kind::kRejoins;
   std::string why;              ///< a sentence
   std::vector<SiteId> missing;  ///< kWaits, kOverride: the sites whose logs are missing
+  /// True if an operator has given up missing logs, by go_on_without() or `cohort logs go-on`.
+  bool by_operator = false;
 };
 
 /// An operator's decision to restart a group without some of its logs. It stays in the group's
@@ -72,6 +74,11 @@ class LoggedGroup {
     /// A member writes a new checkpoint, which replaces the older log, after this many bytes of
     /// updates. If its last checkpoint was longer, it waits for as many bytes as that had.
     std::size_t checkpoint_after_bytes = limits::kLogBytes;
+    /// For a group that was released without a log. Members that use a plain StateTransfer with the
+    /// same domains can share the group. This process logs nothing before its first checkpoint(),
+    /// and writes no checkpoint by itself. A restart replays only `entries`. Not available:
+    /// version(), overrides(), as_of(), and the description for `cohort tools`.
+    bool manual = false;
   };
   /// Requires: before connect(). One for each group; all processes create them in the same order.
   LoggedGroup(client::Process& process, Options options);
@@ -87,6 +94,10 @@ class LoggedGroup {
   /// Costs: a join (1 GBCAST and the state), 1 GBCAST for the log. A restart reads one whole log,
   /// and the markers of all.
   task::Task<Result<client::GroupView>> join(std::string group, Bytes credentials = {});
+
+  /// Writes a checkpoint, which replaces the older log, and makes this process a logging member.
+  /// Requires: Options::manual; after join(); one call at a time. Errors: those of keep_log().
+  task::Task<Result<void>> checkpoint();
 
   /// An operator's decision: restart with the logs that are available now, and lose updates that
   /// only the missing ones hold. Applies to the current join; stays in the group's state for ever.

@@ -21,8 +21,9 @@ struct LoggedGroup::Parts : std::enable_shared_from_this<LoggedGroup::Parts> {
         tooling(owner),
         logs(owner),
         options(std::move(opts)),
-        transfer(owner, domains()),
-        described(owner, "log", [this] { return describe(); }) {}
+        transfer(owner, domains()) {
+    if (!options.manual) described.emplace(owner, "log", [this] { return describe(); });
+  }
 
   client::Process& process;
   client::Tooling tooling;
@@ -36,12 +37,13 @@ struct LoggedGroup::Parts : std::enable_shared_from_this<LoggedGroup::Parts> {
   std::optional<std::string> operators_word;  ///< for the current join
   std::size_t bytes_since = 0;                ///< bytes of updates since the last checkpoint
   std::size_t checkpoint_bytes = 0;
+  bool by_operator = false;  ///< the last restart plan follows an operator's decision
   bool logs_already = false;
   bool checkpointing = false;
   bool counts = false;  ///< the filter that counts updates is installed
   std::function<void(const RestartStep&)> report;
   StateTransfer transfer;
-  Described described;
+  std::optional<Described> described;
 
   std::vector<Domain> domains();
   Domain own_domain();

@@ -18,13 +18,23 @@ namespace {
 /// How often a process that waits for logs checks them.
 constexpr Duration kLook = millis(500);
 
+/// Returns true if the plan rests on a marker that `cohort logs go-on` wrote (lost_logs.cpp).
+bool follows_operator(const RestartPlan& plan, const std::vector<wire::GroupLogSummary>& present) {
+  return plan.ready && std::ranges::any_of(present, [&plan](const wire::GroupLogSummary& log) {
+           if (plan.from)
+             return std::ranges::count(log.markers, plan.last, &wire::GroupLogMarker::place) > 1;
+           return std::ranges::any_of(log.markers,
+                                      [](const auto& marker) { return marker.sites.empty(); });
+         });
+}
+
 }  // namespace
 
 task::Task<Result<GroupView>> LoggedGroup::Parts::join(Pointer parts, std::string group,
                                                        Bytes shown) {
   parts->name = std::move(group);
   parts->credentials = std::move(shown);
-  parts->begin_to_count();
+  if (!parts->options.manual) parts->begin_to_count();
   parts->logs_already = false;
   auto view = co_await enter(parts);
   while (!view && view.error().code == Errc::kTotalFailure) {
@@ -33,6 +43,8 @@ task::Task<Result<GroupView>> LoggedGroup::Parts::join(Pointer parts, std::strin
   }
   parts->operators_word.reset();
   if (!view) co_return view;
+  parts->group = view->group;
+  if (parts->options.manual) co_return view;
   const auto logged = co_await checkpoint(parts);
   parts->logs_already = logged.has_value();
   if (logged) co_return view;
@@ -108,6 +120,7 @@ task::Task<Result<RestartPlan>> LoggedGroup::Parts::examine_logs(Pointer parts, 
   if (!told) co_return std::unexpected(told.error());
   if (!plan.ready && parts->operators_word) plan = wire::plan_restart_anyway(present);
   if (COHORT_MUTANT("restart_from_any_log")) plan = wire::plan_restart_anyway(present);
+  parts->by_operator = plan.forced || follows_operator(plan, present);
   co_return plan;
 }
 
@@ -183,6 +196,8 @@ task::Task<Result<void>> LoggedGroup::Parts::restore(Pointer parts, GroupView vi
   if (!decoded) co_return std::unexpected(decoded.error());
   for (const wire::GroupLogRecord& update : replayed->updates) {
     if (update.entry == client::kLogEntry || COHORT_MUTANT("restart_without_updates")) continue;
+    if (parts->options.manual && !parts->is_logged(update.entry)) continue;
+    if (parts->options.manual) ++parts->version;  // for the report; no filter counts updates
     const auto delivery = delivery_of(update, view);
     if (!delivery) co_return std::unexpected(delivery.error());
     if (!parts->tooling.replay(*delivery)) {

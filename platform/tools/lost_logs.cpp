@@ -60,6 +60,9 @@ task::Task<Result<void>> go_on_without(client::Process& process, std::string gro
                 static_cast<std::uint64_t>(now->integer("epoch"))};
   if (lost.from) word.sites.push_back(*lost.from);
   const GroupLogs logs(process);
+  // No other marker appears twice in a log, so a restart can tell that an operator wrote this one.
+  const auto first = co_await logs.rely(group, word);
+  if (!first) co_return first;
   const auto done = co_await logs.rely(std::move(group), std::move(word));
   co_return done;
 }

@@ -1,5 +1,7 @@
 // cohort-scheduling: the member of scheduling at one site.
+#include <chrono>
 #include <filesystem>
+#include <random>
 #include <system_error>
 
 #include "platform/store/sqlite/sqlite_store.h"
@@ -55,6 +57,14 @@ std::map<std::string, std::uint8_t> load_ports_of(client::Host& host,
   return all;
 }
 
+/// Returns zero if the time cannot be read, so that the file counts as old.
+WallTime modification_time(const std::filesystem::path& path) {
+  std::error_code error;
+  const auto modified = std::filesystem::last_write_time(path, error);
+  if (error) return {};
+  return WallTime{Duration(std::chrono::file_clock::to_sys(modified).time_since_epoch()).count()};
+}
+
 Result<Member<SchedulingService>> make(client::Host& host, services::MemberOptions member) {
   auto file = stations::read_whole_fab_file(host.plant().path);
   if (!file) return std::unexpected(file.error());
@@ -74,6 +84,9 @@ Result<Member<SchedulingService>> make(client::Host& host, services::MemberOptio
   options.policy = services::dispatch::parse<services::dispatch::Policy>(file->policy)
                        .value_or(services::dispatch::Policy::kFifo);
   options.clock_factor = host.plant().plant.clock_factor;
+  options.file_modified = modification_time(host.plant().path);
+  std::random_device random;
+  options.random_seed = std::uniform_int_distribution<std::uint64_t>()(random);
   options.archive.kept_ms = host.plant().plant.lots_kept_years * services::dispatch::limits::kYear;
   options.on_failure = services::app::stop_on_failure(host);
   auto archive = open_archive(directory / "lots.db");

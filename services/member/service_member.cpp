@@ -4,6 +4,7 @@
 
 #include <optional>
 
+#include "platform/client/tooling.h"
 #include "platform/tools/group_rpc.h"
 #include "platform/tools/news.h"
 #include "services/member/heartbeat.h"
@@ -81,6 +82,12 @@ task::Task<Result<GroupId>> ServiceMember::join() {
     parts.heartbeats = start_heartbeats(*this);
   }
   Result<client::GroupView> joined = make_error(Errc::kTimedOut, "not tried");
+  // Others can join while the first member reads the logs. Their views arrive before join returns.
+  const auto early = std::make_shared<std::vector<client::ViewChange>>();
+  const auto collecting =
+      client::Tooling(parts.process).on_any_view([early](const client::ViewChange& change) {
+        early->push_back(change);
+      });
   for (int attempt = 0; attempt < kJoinAttempts; ++attempt) {
     joined = co_await parts.join_once();
     if (joined) break;
@@ -99,6 +106,10 @@ task::Task<Result<GroupId>> ServiceMember::join() {
     if (parts_->restart) parts_->restart->on_view(change.view);
     if (on_view) on_view(change);
   });
+  for (const client::ViewChange& change : *early) {
+    if (change.view.group != parts.group || change.view.number >= parts.view.number) continue;
+    if (oldest()) post(describe(parts.options.service, change));
+  }
   client::ViewChange first;
   first.view = parts.view;
   first.joined.push_back(parts.process.id());

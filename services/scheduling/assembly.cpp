@@ -1,9 +1,10 @@
-// After a start of the whole group: the members compare what their logs hold, the one with the
-// longest offers its book, the oldest opens the group.
+// After a start of the whole group: the members report, and the oldest opens the group. If there is
+// no group log yet, the member with the longest legacy journal offers its book first.
 #include <fmt/format.h>
 
 #include <algorithm>
 
+#include "platform/tools/plant_level.h"
 #include "services/dispatch/routes.h"
 #include "services/scheduling/api.h"
 #include "services/scheduling/attachments.h"
@@ -17,6 +18,8 @@ constexpr Duration kAssemblePeriod = millis(100);
 /// A majority of the logs is enough; the others are waited for this long.
 constexpr Duration kWaitForAll = seconds(5);
 constexpr Duration kLoadPortsPeriod = seconds(1);
+/// If host clocks differ by more than this, the length of an outage is unknown.
+constexpr Duration kMaxClockSkew = seconds(10);
 
 }  // namespace
 
@@ -25,13 +28,15 @@ task::Task<void> SchedulingService::assemble() {
   co_await report_log();
   MonotonicTime since_majority = kNever;
   while (!state_.is_open() && !process.closed()) {
-    const std::size_t wanted = std::max<std::size_t>(1, options_.member.sites.size());
-    const std::size_t reported = state_.comparison().reports().size();
-    if (reported <= wanted / 2) since_majority = kNever;
-    if (reported > wanted / 2 && since_majority == kNever) {
+    if (!has_enough_reports()) {
+      since_majority = kNever;
+    } else if (since_majority == kNever) {
       since_majority = process.scheduler().now();
     }
-    if (member_.oldest() && since_majority != kNever) assemble_once(since_majority);
+    if (member_.oldest() && since_majority != kNever) {
+      const std::uint32_t level = co_await tools::plant_level(process);
+      assemble_once(since_majority, std::clamp(level, state_.book().book().level, kNewestLevel));
+    }
     co_await process.scheduler().sleep_for(kAssemblePeriod);
   }
   stored_.reset();
@@ -45,6 +50,7 @@ task::Task<void> SchedulingService::report_log() {
     if (state_.comparison().reports().contains(process.id())) co_return;
     client::Message report;
     report.set("command", "report").set("life", stored.life).set("position", stored.position);
+    report.set("wall_ns", options_.member.wall_now().ns);
     const Result<client::Message> reported = co_await changes_.update(std::move(report));
     if (reported) co_return;
     member_.log(fmt::format("log position not reported: {}", reported.error().text));
@@ -52,21 +58,35 @@ task::Task<void> SchedulingService::report_log() {
   }
 }
 
-void SchedulingService::assemble_once(MonotonicTime since_majority) {
-  const std::size_t wanted = std::max<std::size_t>(1, options_.member.sites.size());
+bool SchedulingService::has_enough_reports() const {
+  if (state_.log_tail().is_active) return true;  // the logged group has chosen the log
+  return state_.comparison().reports().size() > options_.member.sites.size() / 2;
+}
+
+void SchedulingService::assemble_once(MonotonicTime since_majority, std::uint32_t level) {
+  // A restored group only waits for the clocks and lot archives of the sites that are up.
+  const bool is_restored = state_.log_tail().is_active;
+  const std::vector<SiteLife>& up = member_.process().sites().members;
+  const auto wanted = std::ranges::count_if(options_.member.sites, [&](SiteId site) {
+    return !is_restored || std::ranges::find(up, site, &SiteLife::site) != up.end();
+  });
   const LogComparison& comparison = state_.comparison();
   const auto& reports = comparison.reports();
   for (const ProcessId member : member_.view().members) {
     if (!reports.contains(member)) return;
   }
-  const bool all = reports.size() >= wanted;
+  if (!has_enough_reports()) return;
+  const bool all = std::ssize(reports) >= wanted;
   if (!all && member_.process().scheduler().now() - since_majority < kWaitForAll) return;
   if (comparison.donor().valid()) return;
   const auto longest = std::max_element(
       reports.begin(), reports.end(),
       [](const auto& left, const auto& right) { return left.second < right.second; });
   client::Message change;
-  if (comparison.adopted() || longest->second == LogPosition{}) {
+  const bool has_book = comparison.adopted() || longest->second == LogPosition{};
+  if (is_restored || (has_book && level >= kLevelOfGroupLog)) {
+    change = make_resume(std::max(level, kLevelOfGroupLog));
+  } else if (has_book) {
     change.set("command", "open").set("wall_ns", options_.member.wall_now().ns);
     change.set("clock_factor", options_.clock_factor);
   } else {
@@ -123,6 +143,8 @@ client::Message SchedulingService::apply_assembly(const client::Delivery& delive
     stored.life = static_cast<std::uint64_t>(change.integer("life"));
     stored.position = static_cast<std::uint64_t>(change.integer("position"));
     comparison.report(delivery.sender, stored);
+    const Duration lag(change.integer("wall_ns") - options_.member.wall_now().ns);
+    if (lag > kMaxClockSkew) is_clock_behind_ = true;
   } else if (command == "elect") {
     // The oldest may ask twice before its first word comes back: the first counts.
     if (!comparison.donor().valid() && !comparison.adopted()) {
@@ -137,8 +159,10 @@ client::Message SchedulingService::apply_assembly(const client::Delivery& delive
                      static_cast<std::uint64_t>(change.integer("parts")), bytes);
     if (!taken) member_.log(fmt::format("part of a log refused: {}", taken.error().text));
   } else if (change.real("clock_factor") > 0) {
-    state_.open(WallTime{change.integer("wall_ns")}, change.real("clock_factor"));
-    journal_.checkpoint(state_);
+    state_.open(WallTime{change.integer("wall_ns")}, change.real("clock_factor"),
+                change.integer("plant_time_ms"));
+    if (change.integer("level") >= kLevelOfRestartInfo) resume(change);
+    journal_.checkpoint_legacy();
     member_.log(fmt::format("scheduling serves: life {}, {} commands, {} lots in the plant",
                             state_.position().life, state_.position().position,
                             state_.book().book().active.size()));
@@ -167,6 +191,15 @@ void SchedulingService::note_file(std::string refusal) {
 
 void SchedulingService::compare_plant_file() {
   if (state_.book().book().model == options_.model) return;
+  const std::optional<RestartInfo>& info = state_.restart_info();
+  if (info && info->is_outdated(options_.file_modified)) {
+    note_file(
+        fmt::format("the file at site {} is older than the applied model. Copy the right file to "
+                    "all hosts, then run: cohort plant apply",
+                    options_.member.site.value));
+    member_.log("plant file ignored: " + file_refusal_);
+    return;
+  }
   if (!member_.oldest()) {
     member_.log("the plant file of this site is not what the plant works by");
     return;

@@ -1,6 +1,6 @@
-/// After a start of the whole group: how far each member's log goes, and the longest one on its way
-/// to all of them (docs/protocol/scheduling.md). Pure; changed by the same calls in the same order
-/// at all members.
+/// After a start of a group that has no group log yet: how far each member's log goes, and the
+/// longest one on its way to all of them (docs/protocol/scheduling.md). Pure; changed by the same
+/// calls in the same order at all members.
 #pragma once
 
 #include <algorithm>

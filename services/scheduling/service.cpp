@@ -51,12 +51,12 @@ SchedulingService::SchedulingService(client::Process& process, Options options, 
     : options_(std::move(options)),
       stored_(dispatch::PlantBook(options_.model, options_.policy)),
       state_(dispatch::PlantBook(options_.model, options_.policy)),
-      journal_(store, process.scheduler()),
+      journal_(process, state_, store, journal_options()),
       changes_(process,
                {.update_entry = kUpdateEntry,
                 .mode = tools::UpdateMode::kOrdered,
                 .apply = [this](const client::Delivery& change) { return apply_change(change); }}),
-      member_(process, options_.member, domains()),
+      member_(process, options_.member, journal_.group()),
       archive_(member_, state_, changes_, archive, options_.archive),
       bodies_(member_, state_, bodies),
       driver_(member_, state_, journal_, changes_),
@@ -70,18 +70,18 @@ SchedulingService::SchedulingService(client::Process& process, Options options, 
     gate_.guard(operators::Seal::hashed(options_.member.credentials).key());
   }
   const client::EntryRule any;
-  process.bind_update(kReadEntry, any,
-                      [this](const client::Delivery& question) { return take_question(question); });
+  process.bind_update(kReadEntry, any, [this](const client::Delivery& question) {
+    std::optional<client::Message> result = take_question(question);
+    // The MES gateway confirms a repeated request if the lot already shows its effect.
+    const bool may_confirm = question.message.text("question") == LotDetail::kQuestion;
+    if (!result || !may_confirm || !journal_.has_pending_answers()) return result;
+    return journal_.answer_when_durable(question, std::move(*result));
+  });
   process.bind_task(station_service::kStartedEntry, any, [this](client::Delivery delivery) {
     return take_start(&driver_, std::move(delivery));
   });
   process.bind_task(station_service::kWaitsEntry, any, [this](client::Delivery delivery) {
     return take_obstacle(&driver_, std::move(delivery));
-  });
-  journal_.set_before_snapshot([this] { return archive_.is_safe(); });
-  journal_.set_failure_handler([this](const Error& error) {
-    member_.log(fmt::format("the log on disk failed: {}", error.text));
-    if (options_.on_failure) options_.on_failure(error);
   });
   member_.stand_by([this] { return standing(); });
   member_.on_view = [this](const client::ViewChange& change) {
@@ -92,24 +92,25 @@ SchedulingService::SchedulingService(client::Process& process, Options options, 
   };
 }
 
-std::vector<tools::Domain> SchedulingService::domains() {
-  tools::Domain domain;
-  domain.name = "plant book";
-  domain.encode = [this] { return state_.encode(); };
-  domain.decode = [this](ByteView bytes) {
-    const Result<void> taken = state_.decode(bytes);
-    if (taken && state_.is_open()) journal_.checkpoint(state_);
-    return taken;
-  };
+Journal::Options SchedulingService::journal_options() {
   tools::Domain gate;
   gate.name = "gate";
   gate.encode = [this] { return gate_.encode(); };
   gate.decode = [this](ByteView bytes) { return gate_.decode(bytes); };
-  return {std::move(domain), std::move(gate)};
+  Journal::Options options;
+  options.unlogged.push_back(std::move(gate));
+  options.min_checkpoint_records = options_.min_checkpoint_records;
+  options.sync_archive = [this] { return archive_.is_safe(); };
+  options.log = [this](std::string_view text) { member_.log(text); };
+  options.on_failure = [this](const Error& error) {
+    member_.log(fmt::format("the log on disk failed: {}", error.text));
+    if (options_.on_failure) options_.on_failure(error);
+  };
+  return options;
 }
 
 task::Task<Result<void>> SchedulingService::start() {
-  const Result<bool> loaded = journal_.load(*stored_);
+  const Result<bool> loaded = journal_.load_legacy(*stored_);
   if (!loaded) co_return std::unexpected(loaded.error());
   archive_.take(stored_->take_archived());
   while (!archive_.write() && archive_.has_failed()) {  // the log may be all that has them
@@ -118,6 +119,8 @@ task::Task<Result<void>> SchedulingService::start() {
   const Result<GroupId> joined = co_await member_.join();
   if (!joined) co_return std::unexpected(joined.error());
   changes_.attach(*joined);
+  journal_.start(*joined);
+  member_.process().scheduler().spawn(maintain_restart_info());
   driver_.start();
   if (state_.is_open()) {
     stored_.reset();
@@ -164,7 +167,7 @@ task::Task<bool> SchedulingService::take_condition(tools::NewsItem item) {
   co_return answer.has_value();
 }
 
-client::Message SchedulingService::apply_change(const client::Delivery& delivery) {
+std::optional<client::Message> SchedulingService::apply_change(const client::Delivery& delivery) {
   const std::string command = delivery.message.text("command");
   const auto& members = delivery.view.members;
   const bool from_member = std::ranges::find(members, delivery.sender) != members.end();
@@ -172,10 +175,17 @@ client::Message SchedulingService::apply_change(const client::Delivery& delivery
       command == "report" || command == "elect" || command == "offer" || command == "open";
   if (assembly && from_member) return apply_assembly(delivery);
   if (!state_.is_open()) return not_yet();
+  if (from_member && command == "stamp") return apply_stamp(delivery.message);
   if (from_member) return apply_command(delivery.message, true);
-  return gate_.pass(delivery.message, [this](const client::Message& change) {
+  if (journal_.is_backlogged()) {
+    return refusal("scheduling cannot write its log; check the disks with cohort sites disk")
+        .set("not_yet", true);
+  }
+  client::Message result = gate_.pass(delivery.message, [this](const client::Message& change) {
     return apply_outside_command(change);
   });
+  // Refusals wait too: a client that repeats a command takes "already done" as a confirmation.
+  return journal_.answer_when_durable(delivery, std::move(result));
 }
 
 client::Message SchedulingService::apply_outside_command(const client::Message& change) {
@@ -223,15 +233,20 @@ client::Message SchedulingService::apply_command(const client::Message& change, 
   const dispatch::PlantTime given =
       from_member ? change.integer("plant_time_ms") : dispatch::PlantTime{0};
   const dispatch::PlantTime at_ms = std::max(given, state_.book().book().now_ms);
-  const std::optional<dispatch::Order> before = order_named(state_.book().book(), *command);
-  const dispatch::Applied applied = state_.apply(*command, at_ms);
+  return execute(*command, at_ms, from_member);
+}
+
+client::Message SchedulingService::execute(const dispatch::Command& command,
+                                           dispatch::PlantTime at_ms, bool from_member) {
+  const std::optional<dispatch::Order> before = order_named(state_.book().book(), command);
+  const dispatch::Applied applied = state_.apply(command, at_ms);
   archive_.take(state_.take_archived());
-  journal_.append(state_, *command, at_ms);
+  journal_.append(command, at_ms);
   past_cuts_.look(state_.book().book());
-  post_changes(*command, before ? &*before : nullptr, applied);
+  post_changes(command, before ? &*before : nullptr, applied);
   driver_.look();
-  if (file_waits_ && std::holds_alternative<dispatch::UseLevel>(*command)) compare_plant_file();
-  if (std::holds_alternative<dispatch::ChangeModel>(*command)) {
+  if (file_waits_ && std::holds_alternative<dispatch::UseLevel>(command)) compare_plant_file();
+  if (std::holds_alternative<dispatch::ChangeModel>(command)) {
     const std::string refused = applied.refused ? applied.refused->text : std::string();
     if (!refused.empty()) member_.log("the changed plant is refused: " + refused);
     // Whoever gave it by a command has read why.
@@ -262,6 +277,9 @@ std::optional<std::vector<news::Standing>> SchedulingService::standing() const {
   if (!file_refusal_.empty()) {
     NewsItem item = about_file(file_refusal_);
     all.push_back({std::move(item.subject), std::move(item.body)});
+  }
+  for (const news::PlantAlarm& alarm : restart_alarms()) {
+    all.push_back({news::PlantAlarm::kSubject, wire::to_message(alarm)});
   }
   return all;
 }
@@ -326,7 +344,8 @@ State SchedulingService::describe_state() const {
     row.life = reported->second.life;
     row.position = reported->second.position;
   }
-  answer.digest = state_.book().digest();
+  // The digest encodes the whole book, and clients poll this answer during a start.
+  if (answer.open) answer.digest = state_.book().digest();
   return answer;
 }
 

@@ -26,6 +26,12 @@ cohort_add_test(tst_right_of_way LABEL unit
 cohort_add_test(tst_scheduling LABEL unit
   SOURCES tst_scheduling.cpp service_plant.h
   DEPS mini_fab scheduling dispatch station_service news_service store core client tools stations wire task base)
+cohort_add_test(tst_scheduling_restart LABEL unit
+  SOURCES tst_scheduling_restart.cpp scheduling_hosts.h service_plant.h
+  DEPS mini_fab scheduling dispatch station_service news_service store core client tools stations wire task base)
+cohort_add_test(tst_scheduling_log LABEL unit
+  SOURCES tst_scheduling_log.cpp scheduling_hosts.h service_plant.h
+  DEPS mini_fab scheduling dispatch station_service news_service store core client tools stations wire task base)
 cohort_add_test(tst_lot_archive LABEL unit
   SOURCES tst_lot_archive.cpp
   DEPS mini_fab lot_archive_file scheduling dispatch stations wire base)

@@ -18,6 +18,13 @@
 
 namespace cohort::test {
 
+/// Kills the daemons of a plant of three sites with all their clients, and starts them again.
+inline void restart_daemons(Plant& plant) {
+  for (std::uint16_t site = 1; site <= 3; ++site) plant.kill_site(site);
+  for (std::uint16_t site = 1; site <= 3; ++site) plant.start(site);
+  plant.run(seconds(2));
+}
+
 /// The world's machines on the plant clock; nothing that happens to a site touches them.
 class Machines {
  public:
@@ -40,15 +47,8 @@ class Machines {
   }
   std::int64_t memory_of(const std::string& name) { return 1 + memories_[name]; }
   stations::PlantTime plant_now() const {
-    return before_ + clock_.at(WallTime{plant_->now().time_since_epoch().count()});
+    return clock_.at(WallTime{plant_->now().time_since_epoch().count()});
   }
-  /// The plant is started anew around the machines, which go on.
-  void move_to(Plant& plant) {
-    before_ = moved_at_;
-    plant_ = &plant;
-  }
-  /// The old plant is about to go.
-  void leave() { moved_at_ = plant_now(); }
   const std::map<std::string, stations::Machine>& all() const { return machines_; }
 
   /// What each station holds under a recipe's name; it takes no text with "bad" in it.
@@ -73,8 +73,6 @@ class Machines {
  private:
   Plant* plant_;
   stations::PlantClock clock_;
-  stations::PlantTime before_ = 0;
-  stations::PlantTime moved_at_ = 0;
   std::map<std::string, stations::Machine> machines_;
   std::map<std::string, std::int64_t> memories_;
 };

@@ -9,11 +9,11 @@
 #include "drills/large_book.h"
 #include "platform/base/rng.h"
 #include "platform/store/memory_store.h"
-#include "services/scheduling/journal.h"
+#include "services/scheduling/legacy_journal.h"
 #include "unit/stations/mini_fab.h"
 
 using namespace cohort;
-using services::scheduling::Journal;
+using services::scheduling::LegacyJournal;
 using services::scheduling::LogComparison;
 using services::scheduling::SchedulingState;
 namespace dispatch = services::dispatch;
@@ -66,7 +66,7 @@ struct Log {
   std::shared_ptr<Disk> disk;
   task::Scheduler scheduler;
   store::MemoryStore store;
-  Journal journal;
+  LegacyJournal journal;
 };
 
 SchedulingState state_of(dispatch::PlantBook book) {

@@ -99,13 +99,14 @@ class TstLotArchives : public QObject {
     person_.reset();
     members_.clear();
     archives_.clear();
-    plant_.reset();
     if (anew) {
+      plant_ = std::make_unique<Plant>(std::uint16_t{3}, level);
       folder_ = std::make_unique<QTemporaryDir>();
       disks_.clear();
       lots_ = 0;
+    } else {
+      test::restart_daemons(*plant_);
     }
-    plant_ = std::make_unique<Plant>(std::uint16_t{3}, level);
     for (std::uint16_t site = 1; site <= 3; ++site) add_member(site);
     person_ = std::make_shared<Person>();
     person_->app = &plant_->open(2, "person");
@@ -129,6 +130,7 @@ class TstLotArchives : public QObject {
     options.member.sites = {SiteId{1}, SiteId{2}, SiteId{3}};
     options.model = test::mini_fab();
     options.clock_factor = 1;
+    options.min_checkpoint_records = 8;
     options.archive = {4, 4, dispatch::limits::kYear};
     member->service = app->keep(std::make_shared<SchedulingService>(
         app->process(), std::move(options), *log, archives_[site].get()));
@@ -359,12 +361,13 @@ class TstLotArchives : public QObject {
     plant_->run(seconds(3));
     make_lots(12);
     plant_->run(seconds(2));
-    std::map<std::uint16_t, std::shared_ptr<Disk>> before;
-    for (const auto& [site, disk] : disks_) before[site] = std::make_shared<Disk>(*disk);
+    std::map<std::uint16_t, wire::KeptLog> before;
+    for (const auto& [site, disk] : disks_)
+      before[site] = plant_->group_log(site, scheduling::kGroup);
     const int known = lots_;
     make_lots(9);
     plant_->run(seconds(2));
-    disks_ = before;
+    for (const auto& [site, log] : before) plant_->group_log(site, scheduling::kGroup) = log;
     lots_ = known;
     start(false);
     check_lots();

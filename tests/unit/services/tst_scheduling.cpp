@@ -79,13 +79,12 @@ class TstScheduling : public QObject {
     person_.reset();
     if (new_disks) disks_.clear();
     if (new_disks) model_ = test::mini_fab();
-    if (!new_disks) machines_->leave();
-    plant_ = std::make_unique<Plant>(std::uint16_t{3});
     if (new_disks) {
+      plant_ = std::make_unique<Plant>(std::uint16_t{3});
       machines_ = std::make_unique<Machines>(*plant_, kFactor);
       for (const auto& station : test::mini_fab().stations) machines_->add(station.name);
     } else {
-      machines_->move_to(*plant_);
+      test::restart_daemons(*plant_);
     }
     person_ = std::make_shared<Operator>();
     person_->app = &plant_->open(2, "operator");
@@ -99,7 +98,7 @@ class TstScheduling : public QObject {
     state.open(WallTime{}, kFactor);
     task::Scheduler scheduler;
     store::MemoryStore log(disk, [](const std::function<void()>& function) { function(); });
-    scheduling::Journal(log, scheduler).checkpoint(state);
+    scheduling::LegacyJournal(log, scheduler).checkpoint(state);
   }
   /// The member whose log the others are being given; null: none.
   std::shared_ptr<SchedulingMember> donor() const {
@@ -365,6 +364,9 @@ class TstScheduling : public QObject {
       QCOMPARE(member->service->state().book().book().active.size(), book.book().active.size());
       QVERIFY(!disks_.at(member->app->process().id().site().value)->broken);
     }
+    QVERIFY(plant_->run_until([this] { return disks_.at(2)->records.empty(); }));
+    set_up(false);  // now from the group log
+    QCOMPARE(this->book().active.size(), book.book().active.size());
   }
 
   void donorOfTheLog_killedOnTheWay_isFollowedByOneWithTheSameLog() {

@@ -97,7 +97,7 @@ class Plant {
     settings.log = site.log;
     settings.markers = wire::newest_markers(site.group_logs);
     settings.operators = {0};
-    settings.newest_level = newest_level_;
+    settings.newest_level = site.newest_level = newest_level_;
     site.core = std::make_unique<core::ProtocolsProcess>(std::move(settings));
     site.running = true;
     give(SiteId{number}, core::Start{});
@@ -105,11 +105,15 @@ class Plant {
       if (other == SiteId{number} || !peer.running) continue;
       for (const auto channel :
            {core::Channel::kControl, core::Channel::kData, core::Channel::kTransfer}) {
-        give(SiteId{number}, core::LinkUp{other, channel});
-        give(other, core::LinkUp{SiteId{number}, channel});
+        const std::uint32_t level = std::min(site.newest_level, peer.newest_level);
+        give(SiteId{number}, core::LinkUp{other, channel, level});
+        give(other, core::LinkUp{SiteId{number}, channel, level});
       }
     }
   }
+
+  /// Sets the newest level of the daemons that start from now on, as an upgrade does.
+  void set_newest_level(std::uint32_t level) { newest_level_ = level; }
 
   /// The daemon is killed, and its clients with it.
   void kill_site(std::uint16_t number) {
@@ -212,6 +216,7 @@ class Plant {
   struct Site {
     std::unique_ptr<core::ProtocolsProcess> core;
     std::uint16_t incarnation = 0;
+    std::uint32_t newest_level = kNewestLevel;
     MonotonicTime lease{};
     bool running = false;
     std::vector<Bytes> log;

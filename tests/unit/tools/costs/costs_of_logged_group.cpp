@@ -10,8 +10,10 @@ constexpr std::uint8_t kEntry = 20;
 
 /// Keeps the last number, durably.
 struct Member {
-  explicit Member(test::App& owner)
-      : app(owner), data(owner.process(), data_options()), logged(owner.process(), options()) {}
+  Member(test::App& owner, bool manual)
+      : app(owner),
+        data(owner.process(), data_options()),
+        logged(owner.process(), options(manual)) {}
 
   tools::ReplicatedData::Options data_options() {
     tools::ReplicatedData::Options options;
@@ -20,7 +22,7 @@ struct Member {
     options.apply = [](const client::Delivery&) { return test::number(1); };
     return options;
   }
-  tools::LoggedGroup::Options options() {
+  tools::LoggedGroup::Options options(bool manual) {
     tools::Domain state;
     state.name = "number";
     state.encode = [] { return Bytes{1}; };
@@ -29,6 +31,7 @@ struct Member {
     tools::LoggedGroup::Options options;
     options.logged.push_back(std::move(state));
     options.entries.push_back(kEntry);
+    options.manual = manual;
     return options;
   }
   test::App& app;
@@ -41,9 +44,9 @@ class House {
   explicit House(std::uint16_t sites) : plant(sites) {
     for (std::uint16_t site = 1; site <= sites; ++site) join(connect(site));
   }
-  std::shared_ptr<Member> connect(std::uint16_t site) {
+  std::shared_ptr<Member> connect(std::uint16_t site, bool manual = false) {
     test::App& app = plant.open(site);
-    member = app.keep(std::make_shared<Member>(app));
+    member = app.keep(std::make_shared<Member>(app, manual));
     const auto connected = await(app.process().connect());
     COHORT_ASSERT(connected.has_value(), "the daemon welcomes it");
     return member;
@@ -81,6 +84,13 @@ void measure(test::CostBook& book) {
   const auto joiner = house.connect(1);
   meter.measure("LoggedGroup::go_on_without", [&] { joiner->logged.go_on_without("a trial"); });
   meter.measure("LoggedGroup::join", [&] { house.join(joiner); });
+  const auto manual = house.connect(1, true);
+  const auto view = house.await(manual->logged.join("manual numbers"));
+  COHORT_ASSERT(view.has_value(), "the group is created");
+  meter.measure("LoggedGroup::checkpoint", [&] {
+    const auto written = house.await(manual->logged.checkpoint());
+    COHORT_ASSERT(written.has_value(), "the checkpoint is written");
+  });
 }
 
 const test::CostsOf registered{"logged groups", measure};

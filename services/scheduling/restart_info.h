@@ -1,0 +1,52 @@
+/// What scheduling stores beside the book to resume correctly after a total restart
+/// (docs/protocol/scheduling.md). Pure.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "platform/base/time.h"
+#include "platform/wire/byte_fields.h"
+#include "stations/model/plant_time.h"
+
+namespace cohort::services::scheduling {
+
+inline constexpr std::uint32_t kLevelOfRestartInfo = 4;
+
+struct RestartInfo {
+  /// Prefix of new order keys; see make_key_tag().
+  std::uint64_t key_tag = 0;
+  /// Simultaneous readings of the oldest member's host clock and the plant clock.
+  WallTime wall;
+  stations::PlantTime plant_ms = 0;
+  double clock_factor = 1;
+  /// Modification time of the oldest member's plant file.
+  WallTime file_modified;
+  /// Time of the last accepted model change. Zero if there was none.
+  WallTime model_changed;
+  /// Plant time at which the alarm plant.clock clears.
+  stations::PlantTime clock_alarm_until_ms = 0;
+  /// Plant time at which the alarm plant.log clears.
+  stations::PlantTime log_alarm_until_ms = 0;
+  /// Number of site views that operators have forced.
+  std::uint64_t forced_views = 0;
+
+  /// Converts a plant time to the host's time.
+  WallTime wall_at(stations::PlantTime at_ms) const;
+  /// Returns the real time since the plant time `last_ms`, or no value if `now` is implausible.
+  std::optional<Duration> outage(stations::PlantTime last_ms, WallTime now) const;
+  /// Returns true if a plant file with this modification time must not replace the model.
+  bool is_outdated(WallTime file) const;
+};
+void fields(auto& io, wire::Of<RestartInfo> auto& x) {
+  io(x.key_tag, x.wall.ns, x.plant_ms, x.clock_factor, x.file_modified.ns, x.model_changed.ns);
+  io(x.clock_alarm_until_ms, x.log_alarm_until_ms, x.forced_views);
+}
+
+/// Derives a 40-bit tag from a random seed, and marks it so that it differs from every life number.
+std::uint64_t make_key_tag(std::uint64_t seed);
+/// Formats a tag as eight letters and digits, and a life number (below level 4) in decimal.
+std::string format_key_prefix(std::uint64_t tag_or_life);
+
+}  // namespace cohort::services::scheduling

@@ -1,0 +1,140 @@
+// Goal: a total restart reuses no order key, counts the outage, and keeps the applied model.
+// Method: scheduling on three hosts in memory. Level 3 shows the behaviour of release 0.2.
+#include <QtTest>
+
+#include "scheduling_hosts.h"
+
+using namespace cohort;
+using namespace std::chrono_literals;
+namespace dispatch = services::dispatch;
+using test::SchedulingHosts;
+
+namespace {
+
+/// Runs three lots through their first step, which starts a queue-time limit of 100 hours. Then
+/// restarts the plant in real time, without station services.
+bool start_queue_timers(SchedulingHosts& hosts) {
+  constexpr double kFastClock = 10'000;
+  hosts.options.model.routes.front().queue_limits = {{1, 3, 100 * stations::kPlantHour}};
+  hosts.options.clock_factor = kFastClock;
+  test::Machines machines(hosts.plant, kFastClock);
+  for (const auto& station : hosts.options.model.stations) machines.add(station.name);
+  test::add_station_member(hosts.plant, machines, 1, "processing", {"Ma", "Mb", "Mc", "Md"});
+  test::add_station_member(hosts.plant, machines, 1, "transport", {"T1"});
+  const bool has_timer =
+      hosts.serve() && hosts.start_lot("L1") && hosts.start_lot("L2") && hosts.start_lot("L3") &&
+      hosts.plant.run_until([&] { return !hosts.book().active.at("L1").timers.empty(); }) &&
+      hosts.start_lot("no-timer");
+  hosts.options.clock_factor = 1;
+  return hosts.restart() && has_timer;
+}
+
+}  // namespace
+
+class TstSchedulingRestart : public QObject {
+  Q_OBJECT
+
+ private slots:
+  void orderKeys_afterARestoreWithTheClockSetBack_areNew() {
+    for (const std::uint32_t level : {3U, 4U}) {
+      SchedulingHosts hosts(level);
+      QVERIFY(hosts.serve() && hosts.start_lot("L1"));
+      const std::uint64_t last = hosts.book().counters.orders_created;
+      QVERIFY(last > 0);
+      const std::string outstanding = hosts.state().key_of(last);
+      const auto backup = hosts.back_up();
+      std::set<std::string> keys;
+      for (std::uint64_t round = 1; round <= 2; ++round) {
+        SchedulingHosts restored(level);
+        restored.restore(backup);
+        restored.options.random_seed = 100 * round;
+        QVERIFY(restored.serve());
+        QCOMPARE(restored.state().key_of(last), outstanding);
+        keys.insert(restored.state().key_of(last + 1));
+      }
+      QCOMPARE(keys.size(), level == 3 ? 1U : 2U);
+    }
+  }
+
+  void orderKeys_onEmptyDisks_areNew() {
+    SchedulingHosts first;
+    SchedulingHosts second;
+    second.options.random_seed = 100;
+    QVERIFY(first.serve() && second.serve());
+    QVERIFY(first.state().key_of(1) != second.state().key_of(1));
+    QCOMPARE(first.state().key_of(1).size(), 10U);
+  }
+
+  void plantClock_countsTheOutage() {
+    for (const std::uint32_t level : {3U, 4U}) {
+      SchedulingHosts hosts(level);
+      QVERIFY(hosts.serve() && hosts.restart(2h));
+      QCOMPARE(hosts.book().now_ms / stations::kPlantMinute, level == 3 ? 0 : 120);
+      QVERIFY(!hosts.has_alarm("plant.clock"));
+    }
+  }
+
+  void fastClock_countsTheOutageInRealTime() {
+    SchedulingHosts hosts;
+    hosts.options.clock_factor = 600;
+    QVERIFY(hosts.serve() && hosts.restart(12h));
+    QCOMPARE(hosts.book().now_ms / stations::kPlantHour, 12);
+  }
+
+  void clockSetBack_whileRunning_doesNotShortenALaterOutage() {
+    SchedulingHosts hosts;
+    QVERIFY(hosts.serve());
+    hosts.shift_clocks(-5h);
+    hosts.plant.run(1s);
+    QVERIFY(hosts.restart(2h));
+    QCOMPARE(hosts.book().now_ms / stations::kPlantMinute, 120);
+  }
+
+  void lotWithAQueueTimer_isHeld_data() {
+    QTest::addColumn<int>("outage_hours");
+    QTest::addColumn<int>("skew_hours");
+    QTest::addColumn<bool>("is_unknown");
+    QTest::newRow("limit exceeded") << 101 << 0 << false;
+    QTest::newRow("clocks set back") << -1 << 0 << true;
+    QTest::newRow("clocks decades ahead") << 300'000 << 0 << true;
+    QTest::newRow("clocks disagree") << 1 << 1 << true;
+  }
+  void lotWithAQueueTimer_isHeld() {
+    QFETCH(int, outage_hours);
+    QFETCH(int, skew_hours);
+    QFETCH(bool, is_unknown);
+    SchedulingHosts hosts;
+    QVERIFY(start_queue_timers(hosts));
+    QVERIFY(hosts.book().active.at("L1").holds.empty());
+    hosts.clock_offsets[3] = std::chrono::hours(skew_hours);
+    QVERIFY(hosts.restart(std::chrono::hours(outage_hours)));
+    const auto& holds = hosts.book().active.at("L1").holds;
+    QCOMPARE(holds.size(), 1U);
+    QVERIFY(holds.front().reason.contains("queue time"));
+    QVERIFY(hosts.book().active.at("no-timer").holds.empty());
+    QCOMPARE(hosts.has_alarm("plant.clock"), is_unknown);
+  }
+
+  void appliedModel_survivesARestart_untilTheFileIsEdited() {
+    for (const std::uint32_t level : {3U, 4U}) {
+      SchedulingHosts hosts(level);
+      hosts.options.file_modified = hosts.wall(1);
+      QVERIFY(hosts.serve());
+      hosts.shift_clocks(-1h);
+      hosts.plant.run(1s);
+      dispatch::ChangeModel edit{hosts.options.model};
+      edit.model.routes.front().steps.pop_back();
+      QVERIFY(hosts.command(edit) && hosts.restart(2h));
+      QCOMPARE(hosts.book().model == edit.model, level == 4);
+      QCOMPARE(hosts.has_alarm(services::news::kPlantFileRefused), level == 4);
+
+      hosts.options.file_modified = hosts.wall(1);
+      QVERIFY(hosts.restart());
+      QVERIFY(hosts.book().model == hosts.options.model);
+      QVERIFY(!hosts.has_alarm(services::news::kPlantFileRefused));
+    }
+  }
+};
+
+QTEST_GUILESS_MAIN(TstSchedulingRestart)
+#include "tst_scheduling_restart.moc"
