@@ -50,6 +50,7 @@ struct Program {
   std::shared_ptr<sim::Turns> turns;
   std::unique_ptr<client::Process> process;
   std::vector<std::shared_ptr<void>> parts;
+  std::map<std::string, std::shared_ptr<stations::Equipment>> links;  ///< by station
   bool is_ready = false;
   bool must_exit = false;
   const scheduling::SchedulingState* state = nullptr;  ///< scheduling only

@@ -52,6 +52,8 @@ class SimulatedArchive final : public services::scheduling::LotArchive {
     return {};
   }
 
+  std::optional<Error> damage() const override { return damage_; }
+
   bool is_durable() override {
     if (files_.archive_synced == files_.archive.size()) return true;
     scheduler_.call_at(scheduler_.now() + kArchiveSyncTime,
@@ -64,6 +66,7 @@ class SimulatedArchive final : public services::scheduling::LotArchive {
     std::erase_if(files_.archive, [&](const ArchiveEntry& entry) { return entry.number > number; });
     files_.archive_synced = std::min(files_.archive_synced, files_.archive.size());
     files_.archive_damaged = false;
+    damage_.reset();
     return {};
   }
 
@@ -129,7 +132,7 @@ class SimulatedArchive final : public services::scheduling::LotArchive {
   static constexpr std::uint64_t kEnd = std::numeric_limits<std::uint64_t>::max();
 
   std::unexpected<Error> corrupt() const {
-    return make_error(Errc::kCorrupt, "a page of the archive is damaged");
+    return std::unexpected(damage_.emplace(Errc::kCorrupt, "a page of the archive is damaged"));
   }
 
   ArchivePlace last_up_to(std::uint64_t number) const {
@@ -155,6 +158,7 @@ class SimulatedArchive final : public services::scheduling::LotArchive {
 
   HostFiles& files_;
   task::Scheduler& scheduler_;
+  mutable std::optional<Error> damage_;
   mutable std::map<std::uint64_t, dispatch::ArchiveContent> decoded_;  ///< by digest
 };
 

@@ -61,6 +61,11 @@ class Cluster::Runner final : public remote_execution::ProgramRunner {
     return make_error(Errc::kIo, "the output of simulated programs is in the trace");
   }
   double load() override { return 0; }
+  services::Activity activity(std::uint64_t pid) override {
+    const Program* const program = cluster_.find(pid);
+    return program && program->port->hung() ? services::Activity::kStopped
+                                            : services::Activity::kIdle;
+  }
 
  private:
   Cluster& cluster_;
@@ -76,6 +81,9 @@ services::MemberOptions Cluster::member_options(const Program& program) {
   options.wall_now = [this] { return context_.wall_now(); };
   options.log = [this, &program](std::string_view text) {
     context_.trace("{}@{}: {}", program.name, program.site.value, text);
+  };
+  options.kill_supervisor = [this](std::uint64_t pid) {
+    if (Program* const supervisor = find(pid)) supervisor->must_exit = true;
   };
   options.closed = context_.scenario.has("operators");
   return options;
@@ -125,10 +133,13 @@ void Cluster::start_scheduling(Program& program) {
   options.model = file_.model;
   options.policy = file_.policy;
   options.load_ports = file_.load_ports;
-  options.clock_factor = kClockFactor;
+  options.clock_factor = options.max_outage_factor = kClockFactor;
+  options.random_seed = mix64(program.pid);
+  options.file_modified = {context_.wall_now().ns - context_.now().count()};
   if (context_.scenario.has("small-book")) {
     options.archive.lots = 2;
     options.archive.steps = 2;
+    options.min_checkpoint_records = 40;
   }
   options.on_failure = [&program](const Error&) { program.must_exit = true; };
   auto& journal = program.keep(open_journal(files_[program.site], program.scheduler));
@@ -147,7 +158,9 @@ stations::Equipment& Cluster::connect(Program& program, const std::string& stati
     }
     return floor_.prepare(job, known.book().book(), order);
   };
-  return program.keep(connect_to_tool(context_, floor_, program.scheduler, station, prepare));
+  auto& link = program.links[station];
+  if (!link) link = connect_to_tool(context_, floor_, program.scheduler, station, prepare);
+  return *link;
 }
 
 void Cluster::start_station_service(Program& program) {
@@ -163,6 +176,10 @@ void Cluster::start_station_service(Program& program) {
       options.stations[station.name] = &connect(program, station.name);
     }
   }
+  options.connect = [this, &program](const auto& station) {
+    floor_.install(book().model);
+    return services::station_service::StationLink{&connect(program, station.name)};
+  };
   run_service<StationService>(context_, program, options);
 }
 

@@ -62,6 +62,16 @@ class ToolLink final : public stations::Equipment, public std::enable_shared_fro
          [&floor = floor_, key](Tool& tool) { return reported_status(tool, key, floor.clock()); });
   }
 
+  bool read_records(Done<stations::StationRecords> done) override {
+    if (floor_.tool(name_).is_third_party) return false;
+    call(std::move(done), [](Tool& tool) {
+      stations::StationRecords records = tool.machines().front().export_records();
+      records.memory_since_ns = tool.memory_since_ns;
+      return records;
+    });
+    return true;
+  }
+
   void hold_recipe(const std::string& name, const std::string& body, Done<void> done) override {
     call(std::move(done), [name, body](Tool& tool) {
       tool.recipes[name] = body;

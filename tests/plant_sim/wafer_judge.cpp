@@ -160,7 +160,10 @@ void WaferJudge::check_wafer(const std::string& name, const LotDetail& lot) {
   for (const PhysicalJob* const job : each.steps) {
     real.push_back(fmt::format("{}@{}", job->job.step, job->job.station));
   }
-  for (const LotDetail::Step& step : lot.history) {
+  const auto group = std::ranges::find_if(
+      lot.wafer_groups, [&](const auto& candidate) { return contains(candidate.wafers, name); });
+  for (const LotDetail::Step& step :
+       group == lot.wafer_groups.end() ? lot.history : group->history) {
     shown.push_back(fmt::format("{}@{}", step.step, step.station));
   }
   if (real != shown) {
