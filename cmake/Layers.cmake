@@ -61,7 +61,7 @@ function(cohort_add_library name)
   add_library(${target} STATIC ${sources})
   add_library(cohort::${name} ALIAS ${target})
   set_target_properties(${target} PROPERTIES COHORT_LAYER ${ARG_LAYER} COHORT_SOURCES "${ARG_SOURCES}"
-    EXCLUDE_FROM_ALL ${COHORT_IS_PART})
+    COHORT_EXTERNAL "${ARG_EXTERNAL}" EXCLUDE_FROM_ALL ${COHORT_IS_PART})
   target_compile_features(${target} PUBLIC cxx_std_23)
   target_include_directories(${target} PUBLIC $<BUILD_INTERFACE:${PROJECT_BINARY_DIR}/include/${ARG_LAYER}>)
   _cohort_link(${target} ${ARG_LAYER} ${ARG_DEPS})

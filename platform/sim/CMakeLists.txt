@@ -1,6 +1,6 @@
 # Builds a second version of a library from the same sources, with its probes and mutants. Only the
 # simulator links it. A build with a sanitizer is used for tests only, so there one version serves both
-# purposes, which saves a third of the build.
+# purposes, which saves a third of the build. Further arguments go to cohort_add_library().
 function(cohort_add_instrumented name)
   if(COHORT_SANITIZE)
     target_compile_definitions(cohort_${name} PUBLIC COHORT_INSTRUMENTED=1)
@@ -11,7 +11,8 @@ function(cohort_add_instrumented name)
   get_target_property(folder cohort_${name} SOURCE_DIR)
   get_target_property(layer cohort_${name} COHORT_LAYER)
   get_target_property(links cohort_${name} INTERFACE_LINK_LIBRARIES)
-  list(TRANSFORM sources PREPEND ${folder}/ REGEX "\\.")
+  get_target_property(external cohort_${name} COHORT_EXTERNAL)
+  list(TRANSFORM sources PREPEND ${folder}/ REGEX "^[^/].*\\.")
   set(deps)
   foreach(link IN LISTS links)
     if(link MATCHES "^cohort_(.*)$")
@@ -24,7 +25,7 @@ function(cohort_add_instrumented name)
       endif()
     endif()
   endforeach()
-  cohort_add_library(${name}_instrumented LAYER ${layer} SOURCES ${sources} DEPS ${deps})
+  cohort_add_library(${name}_instrumented LAYER ${layer} ${ARGN} SOURCES ${sources} DEPS ${deps} EXTERNAL ${external})
   target_compile_definitions(cohort_${name}_instrumented PUBLIC COHORT_INSTRUMENTED=1)
 endfunction()
 

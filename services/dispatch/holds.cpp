@@ -81,6 +81,15 @@ QuestionDetails take_details(Book& book, const Lot& lot) {
   return node.empty() ? QuestionDetails{book.now_ms} : node.mapped();
 }
 
+/// A tool refuses a step that it has started on the same pass, even if that job was aborted.
+void allow_repeated_step(Book& book, Lot& lot, const QuestionDetails& details) {
+  if (book.level < kLevelOfPermits) return;
+  const bool tool_may_know = !details.is_from_recovery || has_lost_steps(book, lot.id);
+  if (details.is_from_recovery) mark_verified(book, lot.id);
+  if (COHORT_MUTANT("aborted_step_not_repeatable")) return;
+  if (tool_may_know && lot.pass < limits::kPassesPerLot) ++lot.pass;
+}
+
 /// Finishes a lot that was held at the exit. `lot` is no longer valid afterwards.
 void finish_at_exit(Change& change, Lot& lot) {
   lot.state = LotState::kFinished;
@@ -242,7 +251,7 @@ Result<void> carry_out(Change& change, const ResolveLot& resolve) {
     std::erase_if(lot.holds, [&](const Hold& hold) { return hold.number == question.hold; });
   }
   if (done) count_as_done(book, lot, question, details);
-  if (!done && details.is_from_recovery) mark_verified(book, lot.id);
+  if (!done && !was_moved) allow_repeated_step(book, lot, details);
   if (done && lot.held_in == LotState::kWaiting && book.is_done(lot)) {
     if (!is_kept_at_exit(book, lot) || COHORT_MUTANT("hold_lost_on_resolve")) {
       finish_at_exit(change, lot);

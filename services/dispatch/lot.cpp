@@ -69,7 +69,7 @@ Result<void> check_history(const Lot& lot) {
   };
   const auto follows = [&](std::uint16_t step, std::uint16_t on_pass) {
     if (on_pass == pass) return step == next;
-    return on_pass > pass && step >= 1 && (step < next || is_rerouted(on_pass));
+    return on_pass > pass && step >= 1 && (step <= next || is_rerouted(on_pass));
   };
   for (const StepRecord& record : lot.history) {
     if (!follows(record.step, record.pass)) {

@@ -55,6 +55,12 @@ Result<void> carry_out(Change& change, const CancelLot& cancel) {
     return refused("lot {} is {} and cannot be cancelled now; hold it, then cancel", cancel.lot,
                    to_string((*lot)->state));
   }
+  const OpenQuestion& question = (*lot)->question;
+  const bool history_is_open = question.order != 0 && question.to.empty();
+  if (history_is_open && book.level >= kLevelOfGenealogy && !COHORT_MUTANT("cancel_drops_step")) {
+    return refused("the outcome of step {} of lot {} is unknown; first run: cohort lots resolve {}",
+                   (*lot)->step, cancel.lot, cancel.lot);
+  }
   end_lot(book, **lot, LotEvent::kCancel, cancel.reason);
   return {};
 }

@@ -10,12 +10,14 @@ namespace cohort::services::dispatch {
 
 namespace {
 
-/// It is at the station's area for the step, or on its way to the station's load port, and no other
-/// station has taken it.
+/// Returns true if the lot needs this station and no other station has taken it.
 bool waits_for(const Book& book, const std::string& station, const std::string& id) {
   const auto lot = book.active.find(id);
   if (lot == book.active.end()) return false;
-  if (lot->second.state == LotState::kWaiting || lot->second.ports.ahead == station) return true;
+  const bool is_vehicle = stations::moves_carriers(book.family_of(*book.station(station)).kind);
+  const LotState queued = is_vehicle && book.level >= kLevelOfBoundedWaits ? LotState::kAwaitingMove
+                                                                           : LotState::kWaiting;
+  if (lot->second.state == queued || lot->second.ports.ahead == station) return true;
   const auto order = book.orders.find(lot->second.order);
   return order != book.orders.end() && order->second.station == station;
 }

@@ -85,12 +85,29 @@ void hold_if_resist_expired(const Book& book, Lot& lot, const Order& order, Plan
       fmt::format("bottle {} may have expired before step {} started", bottle->first, order.step));
 }
 
+/// Below kLevelOfValidation, a long product name could give a lot a name that no station accepts.
+void hold_if_name_too_long(const Book& book, Lot& lot) {
+  if (book.level < kLevelOfValidation || lot.id.size() <= limits::kNameBytes) return;
+  add_hold(book, lot,
+           fmt::format("stations refuse names of more than {} bytes; start a new lot and run: "
+                       "cohort lots cancel {}",
+                       limits::kNameBytes, lot.id));
+}
+
+/// Returns true if a refusal is a fault of the station. Moves also fail for routine reasons.
+bool is_station_fault(const Book& book, const Order& order, const OrderFailed& failed) {
+  if (order.kind == OrderKind::kStep) return true;
+  return book.level >= kLevelOfBoundedWaits && order.move.withdrawal.empty() &&
+         failed.position.empty();
+}
+
 /// Lets a lot wait again after an order that never started.
 void requeue_lot(Change& change, Lot& lot, const Order& order) {
   if (order.move.is_diverted) lot.ports.lost = lot.ports.ahead;
   give_up_port_ahead(change.book, lot);
   enter(change.book, lot, LotEvent::kNeverStarted, change.book.now_ms);
   rest_at_place(change.book, lot);
+  hold_if_name_too_long(change.book, lot);
   hold_if_in_doubt(change, lot);
   hold_if_asked(change, lot);
 }
@@ -242,8 +259,7 @@ Result<void> carry_out(Change& change, const OrderFailed& failed) {
   }
   if (never_started) {
     return_supplies(book, order.supplies);
-    // A move is given to another vehicle.
-    if (order.kind == OrderKind::kStep) note_obstacle(book, order, failed.reason);
+    if (is_station_fault(book, order, failed)) note_obstacle(book, order, failed.reason);
   }
   ++book.counters.orders_failed;
   BookStation& station = station_of(change, order.id);

@@ -155,6 +155,9 @@ station_service::Order request_of(const dispatch::Book& book, const dispatch::Or
   request.leads_out = dispatch::leads_out(book, order);
   request.tell_start = is_step;
   request.needs_permit = order.start.state != dispatch::StartState::kUntracked;
+  if (!COHORT_MUTANT("restart_forgets_tool_memory")) {
+    request.permit_memory_ns = order.start.memory_since_ns;
+  }
   return request;
 }
 

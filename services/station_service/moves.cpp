@@ -14,6 +14,15 @@ namespace {
 
 constexpr Duration kAskPause = millis(100);
 
+bool may_have_forgotten(const stations::JobStatus& status, const Order& order,
+                        const OrderTable& table) {
+  const OrderRow* const row = table.find(order.key);
+  if (row == nullptr) return false;
+  const std::int64_t memory_since_ns = row->memory_since_ns.value_or(0);
+  if (memory_since_ns != 0 && memory_since_ns != status.memory_since_ns) return true;
+  return status.forgets && (row->may_have_begun || order.was_sent);
+}
+
 }  // namespace
 
 task::Task<std::optional<client::Message>> Moves::clear_way(Order order,
@@ -24,6 +33,8 @@ task::Task<std::optional<client::Message>> Moves::clear_way(Order order,
     const Result<stations::JobStatus> known = co_await query(scheduler, *vehicle, order.key);
     if (!known) parts_.reports.hindered(order.key, known.error().text);
     if (known && known->state != stations::JobState::kUnknown) co_return std::nullopt;
+    // A refusal would claim that the move never began. ensure_started() reports it as unknown.
+    if (known && may_have_forgotten(*known, order, parts_.table)) co_return std::nullopt;
     if (known && order.at.empty()) break;  // its controller knows where its vehicles are
     const Result<std::string> area = co_await locate(scheduler, *vehicle);
     if (known && area && *area != order.at) {  // the blocks are those of another way

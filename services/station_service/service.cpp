@@ -218,8 +218,8 @@ task::Task<client::Message> StationService::end_of(Order order, stations::Equipm
 /// member keeps comes with the announcement: so the station's memory needs another one.
 task::Task<std::optional<client::Message>> StationService::take_turn(Order order,
                                                                      stations::Equipment* station) {
-  std::optional<std::int64_t> since = 0;
-  if (StandingLinks::is_open_to_all(*station)) {
+  std::optional<std::int64_t> since = order.permit_memory_ns;
+  if (since == 0 && StandingLinks::is_open_to_all(*station)) {
     std::function<bool()> goes_on = [this, order] { return is_worth_asking(order); };
     since = co_await memory_since(member_.process(), *station, order.key, std::move(goes_on),
                                   hindrances_of(order));

@@ -1,11 +1,17 @@
 # The whole-plant simulator (docs/plant-simulator.md).
+# In dependency order, so that each library links the instrumented versions of the earlier ones.
+set(services dispatch service_member station_service scheduling alarms_service remote_execution mes_gateway)
+foreach(name IN LISTS services)
+  cohort_add_instrumented(${name} COLD)
+endforeach()
+list(TRANSFORM services APPEND _instrumented)
 cohort_add_library(plant_sim LAYER plant_sim COLD
   SOURCES cluster.cpp cluster.h context.h floor.cpp floor.h host_files.cpp host_files.h programs.cpp tool_link.cpp tool_link.h
     CUT commands.cpp commands.h models.cpp models.h random.h scenario.cpp scenario.h
     CUT command_judge.cpp command_judge.h judge.cpp judge.h promises.cpp promises.h wafer_judge.cpp wafer_judge.h
     CUT faults.cpp faults.h people.cpp people.h responder.cpp responder.h run.cpp run.h
     CUT campaign.cpp campaign.h mes_client.cpp mes_client.h
-  DEPS sim store stations sensors dispatch scheduling station_service alarms_service remote_execution mes_gateway news_service operators_service
+  DEPS sim ${services} store stations sensors news_service operators_service
   EXTERNAL fmt::fmt nlohmann_json::nlohmann_json)
 cohort_add_executable(cohort-plant-sim LAYER plant_sim COLD SOURCES main.cpp DEPS config plant_sim EXTERNAL CLI11::CLI11)
 
@@ -21,8 +27,24 @@ foreach(scenario IN LISTS scenarios)
   set_tests_properties(plant_sim_finds_${name} PROPERTIES LABELS sim TIMEOUT 120 PASS_REGULAR_EXPRESSION "failed: ${checker}")
 endforeach()
 
-# These seeds meet none of those faults, so the judge must accept them. Seed 75 runs twice.
-foreach(seed 14 17 18 20 24 26 43 47 52 57 59 72 74 75)
-  add_test(NAME plant_sim_seed_${seed} COMMAND cohort-plant-sim run --seed ${seed} --count 1)
-  set_tests_properties(plant_sim_seed_${seed} PROPERTIES LABELS sim TIMEOUT 120)
+add_test(NAME plant_sim_seeds COMMAND cohort-plant-sim run --count 200 --keep-going --coverage)
+set_tests_properties(plant_sim_seeds PROPERTIES LABELS sim TIMEOUT 1200 PROCESSORS 2)
+
+# A mutant's seed must pass without the mutant, and fail with it.
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS mutants.tsv)
+file(STRINGS mutants.tsv rows REGEX "^[a-z]")
+set(mutant_names "")
+foreach(row IN LISTS rows)
+  string(REGEX MATCH "^([^\t]+)\t([^\t]+)\t([^\t]+)" row "${row}")
+  set(mutant ${CMAKE_MATCH_1})
+  set(seed ${CMAKE_MATCH_2})
+  set(checker ${CMAKE_MATCH_3})
+  string(APPEND mutant_names "\"${mutant}\",")
+  if(NOT seed STREQUAL "-")
+    add_test(NAME plant_sim_mutant_${mutant}
+      COMMAND sh -c "\"$0\" replay --seed ${seed} && \"$0\" replay --seed ${seed} --mutant ${mutant}" $<TARGET_FILE:cohort-plant-sim>)
+    set_tests_properties(plant_sim_mutant_${mutant} PROPERTIES LABELS sim TIMEOUT 300
+      PASS_REGULAR_EXPRESSION "^passed: .*failed: ${checker}:")
+  endif()
 endforeach()
+target_compile_definitions(cohort-plant-sim PRIVATE "COHORT_PLANT_MUTANTS=${mutant_names}")

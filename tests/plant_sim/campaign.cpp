@@ -8,6 +8,7 @@
 #include <csignal>
 #include <cstdio>
 #include <cstring>
+#include <deque>
 #include <memory>
 
 #include <nlohmann/json.hpp>
@@ -74,14 +75,16 @@ RunResult run_isolated(const Scenario& scenario, const RunOptions& options) {
   return child.result(status);
 }
 
-void run_seeds(std::uint64_t first, std::uint64_t last, unsigned jobs, const RunOptions& options,
+void run_seeds(const std::function<std::uint64_t()>& next_seed, std::uint64_t count, unsigned jobs,
+               const RunOptions& options,
                const std::function<bool(std::uint64_t, const RunResult&)>& on_result) {
   std::map<pid_t, std::pair<std::uint64_t, Child>> running;
   std::map<std::uint64_t, RunResult> finished;
-  std::uint64_t next = first;
-  for (std::uint64_t seed = first; seed <= last; ++seed) {
-    while (!finished.contains(seed)) {
-      for (; running.size() < jobs && next <= last; ++next) {
+  std::deque<std::uint64_t> unreported;
+  for (; count > 0 || !unreported.empty(); unreported.pop_front()) {
+    while (unreported.empty() || !finished.contains(unreported.front())) {
+      for (; running.size() < jobs && count > 0; --count) {
+        const std::uint64_t next = unreported.emplace_back(next_seed());
         Child child([&] { return run_seed(next, options); });
         const pid_t pid = child.pid();
         running.try_emplace(pid, next, std::move(child));
@@ -90,6 +93,7 @@ void run_seeds(std::uint64_t first, std::uint64_t last, unsigned jobs, const Run
       const auto ended = running.extract(wait(&status));
       if (ended) finished[ended.mapped().first] = ended.mapped().second.result(status);
     }
+    const std::uint64_t seed = unreported.front();
     if (!on_result(seed, finished.extract(seed).mapped())) break;
   }
   for (const auto& [pid, run] : running) {

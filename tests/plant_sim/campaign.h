@@ -11,9 +11,10 @@ namespace cohort::plant_sim {
 /// Like run_scenario(), but reports a crash or an endless loop as the checker `abort`.
 RunResult run_isolated(const Scenario& scenario, const RunOptions& options);
 
-/// Runs the seeds `first` to `last`, `jobs` at a time, and reports them in order. Stops early if
-/// `on_result` returns false. Every 25th seed runs twice, for the checker `determinism`.
-void run_seeds(std::uint64_t first, std::uint64_t last, unsigned jobs, const RunOptions& options,
+/// Runs `count` seeds from `next_seed`, `jobs` at a time, and reports them in order. Stops early if
+/// `on_result` returns false. Multiples of 25 run twice, for the checker `determinism`.
+void run_seeds(const std::function<std::uint64_t()>& next_seed, std::uint64_t count, unsigned jobs,
+               const RunOptions& options,
                const std::function<bool(std::uint64_t seed, const RunResult&)>& on_result);
 
 /// Removes events, features and hosts for as long as `fails` remains true.

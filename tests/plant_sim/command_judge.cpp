@@ -31,13 +31,12 @@ std::vector<std::string> affected_subjects(const dispatch::Command& command,
   return subjects;
 }
 
-/// Returns true if the error says that the command had no effect.
+}  // namespace
+
 bool is_refusal(const Error& error) {
   return error.code == Errc::kRefused || error.code == Errc::kNotServing ||
          error.code == Errc::kUnknownGroup || error.code == Errc::kInvalidArgument;
 }
-
-}  // namespace
 
 std::string format_command(const dispatch::Command& command) {
   if (std::holds_alternative<dispatch::ChangeModel>(command))

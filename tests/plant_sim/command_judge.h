@@ -68,6 +68,8 @@ class CommandJudge {
   std::list<Hold> holds_;
 };
 
+/// Returns true if the error says that the command had no effect.
+bool is_refusal(const Error& error);
 /// Formats a command for the trace.
 std::string format_command(const dispatch::Command& command);
 

@@ -118,7 +118,6 @@ PhysicalJob Floor::prepare(const stations::Job& job, const dispatch::Book& book,
     if (lot == nullptr) continue;
     carrier.wafers = wafer_names(book, *lot);
     carrier.area = lot->area;
-    carrier.pass = lot->pass;
     if (!is_over(lot->state)) carrier.route = book.route_of(*lot);
   }
   return physical;

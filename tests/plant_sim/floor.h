@@ -22,7 +22,6 @@ struct Carrier {
   std::vector<std::string> wafers;
   std::string area;
   stations::Route route;
-  std::uint16_t pass = 0;
 };
 
 struct PhysicalJob {

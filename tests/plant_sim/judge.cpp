@@ -26,8 +26,14 @@ std::uint64_t Judge::on_command(const dispatch::Command& command) {
   if (withdraw != nullptr && withdraw->by_force && book.orders.contains(withdraw->order)) {
     excuse(book.orders.at(withdraw->order).station);
   }
-  wafers_.on_command(command, book);
-  return commands_.on_command(command, book);
+  const std::uint64_t id = commands_.on_command(command, book);
+  wafers_.on_command(id, command, book);
+  return id;
+}
+
+void Judge::on_answer(std::uint64_t id, const Result<wire::Message>& answer) {
+  if (!answer && is_refusal(answer.error())) wafers_.on_refusal(id);
+  commands_.on_answer(id, answer);
 }
 
 void Judge::on_data_loss(Duration since) {

@@ -20,8 +20,9 @@ class Judge {
   WaferJudge& wafers() { return wafers_; }
   CommandJudge& commands() { return commands_; }
 
-  /// Notes a command before it is sent, and returns an id for CommandJudge::on_answer().
+  /// Notes a command before it is sent, and returns an id for on_answer().
   std::uint64_t on_command(const dispatch::Command& command);
+  void on_answer(std::uint64_t id, const Result<wire::Message>& answer);
   /// Notes that the station may be unable to say what became of its jobs.
   void excuse(const std::string& station) { excused_.insert(station); }
   /// Notes that the plant may have lost what it was told after `since`.

@@ -18,6 +18,7 @@ using namespace cohort::plant_sim;
 
 constexpr int kFailed = 1;
 constexpr int kUsageError = 2;
+constexpr int kMaxIngredients = 5;
 
 struct Arguments {
   RunOptions run;
@@ -26,6 +27,7 @@ struct Arguments {
   unsigned jobs = 2;
   unsigned seconds = 0;
   std::string file;
+  std::vector<std::string> ingredients;
   bool keep_going = false;
   bool require_coverage = false;
   bool json = false;
@@ -50,8 +52,11 @@ int run_campaign(const Arguments& arguments) {
         arguments.seconds == 0 || Clock::now() - start < seconds(arguments.seconds);
     return has_time && (result.passed() || arguments.keep_going);
   };
-  run_seeds(arguments.seed, arguments.seed + arguments.count - 1, arguments.jobs, arguments.run,
-            on_result);
+  const auto next_seed = [&, next = arguments.seed]() mutable {
+    next = find_seed(next, arguments.ingredients);
+    return next++;
+  };
+  run_seeds(next_seed, arguments.count, arguments.jobs, arguments.run, on_result);
   const auto missing = std::ranges::count(counts, 0U, &Counts::value_type::second);
   if (arguments.json) {
     const nlohmann::json report = {{"seeds", seeds}, {"failures", failures}, {"counts", counts}};
@@ -125,10 +130,16 @@ int main(int argc, char** argv) {
     seed->check(CLI::Range(std::uint64_t{0}, std::uint64_t{1} << 62));
     command->add_option("--level", arguments.run.level, "keep the plant at an older level")
         ->check(CLI::Range(kFirstLevel, kNewestLevel));
+    command->add_option("--mutant", arguments.run.mutant, "take a fix out again (mutants.tsv)")
+        ->check(CLI::IsMember({COHORT_PLANT_MUTANTS}).description("NAME"));
     if (command == run) continue;
     command->add_option("FILE", arguments.file, "a scenario")->type_name("FILE")->excludes(seed);
   }
   run->add_option("--count", arguments.count, "number of seeds")->check(CLI::Range(1, 100'000'000));
+  run->add_option("--with", arguments.ingredients,
+                  "only seeds with these features, commands or faults")
+      ->expected(1, kMaxIngredients)
+      ->check(CLI::IsMember(ingredient_names()).description("NAME"));
   run->add_option("--seconds", arguments.seconds, "stop after this time");
   run->add_option("--jobs", arguments.jobs, "parallel processes")->check(CLI::Range(1, 64));
   run->add_flag("--keep-going", arguments.keep_going, "continue after a failed seed");

@@ -26,7 +26,8 @@ std::optional<services::gateways::HttpRequest> mes_request(const dispatch::Comma
   return {{"POST", std::move(path), {}, kMesToken, key, body.dump()}};
 }
 
-Result<wire::Message> mes_answer(const services::gateways::HttpResponse& response) {
+Result<wire::Message> mes_answer(const services::gateways::HttpResponse& response,
+                                 const dispatch::Book& book) {
   if (response.status >= 300) {
     const Errc code = response.status < 500    ? Errc::kRefused
                       : response.status == 503 ? Errc::kNotServing
@@ -35,9 +36,8 @@ Result<wire::Message> mes_answer(const services::gateways::HttpResponse& respons
   }
   const nlohmann::json body = nlohmann::json::parse(response.body);
   wire::Message::List may_start;
-  for (const nlohmann::json& order : body.value("may_start", nlohmann::json::array())) {
-    may_start.emplace_back().set("order", order.at("order").get<std::int64_t>());
-  }
+  const dispatch::Lot* const lot = book.lot(body.value("lot", ""));
+  if (lot && body.contains("may_start_at")) may_start.emplace_back().set("order", lot->order);
   return wire::Message().set("may_start", std::move(may_start));
 }
 

@@ -15,6 +15,7 @@ std::optional<services::gateways::HttpRequest> mes_request(
     const services::dispatch::Command& command, const std::string& key);
 
 /// Converts a response to the form in which scheduling answers.
-Result<wire::Message> mes_answer(const services::gateways::HttpResponse& response);
+Result<wire::Message> mes_answer(const services::gateways::HttpResponse& response,
+                                 const services::dispatch::Book& book);
 
 }  // namespace cohort::plant_sim

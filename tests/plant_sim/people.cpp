@@ -82,9 +82,9 @@ bool People::inspect(dispatch::ResolveLot& resolve) {
   }
   for (const PhysicalJob& job : floor_.jobs()) {
     if (job.is_move() || job.state != stations::JobState::kCompleted) continue;
-    for (std::size_t i = 0; i < job.carriers.size(); ++i) {
+    for (std::size_t i = 0; i < job.job.lots.size(); ++i) {
       resolve.done |= job.job.lots[i] == lot->id && job.job.step == lot->step &&
-                      job.carriers[i].pass == lot->pass;
+                      job.job.pass_of(i) == lot->pass;
     }
   }
   return true;
@@ -100,7 +100,7 @@ void People::send(GeneratedCommand generated, Random random) {
   const std::uint64_t id = judge_.on_command(command);
   const std::string name = scheduling::message_of(command).text("command");
   const OnAnswer on_answer = [this, id, name, edit = generated.edit](const auto& answer) {
-    judge_.commands().on_answer(id, answer);
+    judge_.on_answer(id, answer);
     if (!answer) return;
     judge_.check_storage();
     context_.count("command " + name);
@@ -138,7 +138,7 @@ void People::send_to_mes(const services::gateways::HttpRequest& request, Random 
   program.scheduler.spawn(
       when_done(program.gateway->answer(request), [=, this](const HttpResponse& response) {
         if (response.status < 300) context_.count("MES requests");
-        on_answer(mes_answer(response));
+        on_answer(mes_answer(response, cluster_.book()));
       }));
 }
 

@@ -1,5 +1,6 @@
 #include "tests/plant_sim/run.h"
 
+#include "platform/base/instrument.h"
 #include "platform/tools/news.h"
 #include "sensors/api.h"
 #include "services/dispatch/report.h"
@@ -232,6 +233,7 @@ class Run {
 }  // namespace
 
 RunResult run_scenario(const Scenario& scenario, const RunOptions& options) {
+  instrument::active_mutant() = options.mutant;
   return Run(scenario, options).execute();
 }
 

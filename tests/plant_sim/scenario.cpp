@@ -97,6 +97,24 @@ Scenario generate_scenario(std::uint64_t seed) {
   return scenario;
 }
 
+std::vector<std::string> ingredient_names() {
+  std::vector<std::string> names(kFeatures.begin(), kFeatures.end());
+  std::ranges::copy(People::event_names(), std::back_inserter(names));
+  std::ranges::copy(Faults::names(), std::back_inserter(names));
+  return names;
+}
+
+std::uint64_t find_seed(std::uint64_t first, const std::vector<std::string>& ingredients) {
+  for (std::uint64_t seed = first;; ++seed) {
+    const Scenario scenario = generate_scenario(seed);
+    const auto occurs = [&](const std::string& name) {
+      return scenario.features.contains(name) ||
+             std::ranges::count(scenario.events, name, &Event::name) > 0;
+    };
+    if (std::ranges::all_of(ingredients, occurs)) return seed;
+  }
+}
+
 std::string format_scenario(const Scenario& scenario) {
   std::string text = fmt::format("seed {}\nhosts {}\n", scenario.seed, scenario.hosts);
   if (!scenario.features.empty()) {

@@ -41,6 +41,12 @@ struct Scenario {
 
 Scenario generate_scenario(std::uint64_t seed);
 
+/// Lists all features, commands and faults.
+std::vector<std::string> ingredient_names();
+/// Returns the first seed from `first` on whose scenario has all these ingredients.
+/// Requires: they are in ingredient_names(), and few enough to occur together.
+std::uint64_t find_seed(std::uint64_t first, const std::vector<std::string>& ingredients);
+
 /// Formats a scenario file. Ensures: parse_scenario() returns an equal scenario.
 std::string format_scenario(const Scenario& scenario);
 /// Errors: kMalformed, with the line number and what is allowed there.

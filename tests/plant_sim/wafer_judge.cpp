@@ -4,6 +4,17 @@ namespace cohort::plant_sim {
 
 using services::scheduling::LotDetail;
 
+bool WaferJudge::Wafer::go_to(std::uint16_t step) {
+  if (step == next_step) return true;
+  const auto request =
+      std::ranges::find_if(requested_steps, [&](const auto& each) { return each.second == step; });
+  if (request == requested_steps.end()) return false;
+  requested_steps.erase(request);
+  next_step = step;
+  timers.clear();
+  return true;
+}
+
 WaferJudge::Wafer& WaferJudge::wafer(const std::string& name) {
   const auto [entry, is_new] = wafers_.try_emplace(name);
   if (is_new) entry->second.changed_at = context_.now();
@@ -27,7 +38,7 @@ void WaferJudge::on_start(const PhysicalJob& job, const dispatch::Book& book) {
       each.running = &job;
       each.route_length = carrier.route.steps.size();
       check_held(name);
-      if (!job.is_move()) start_step(name, job);
+      if (!job.is_move()) start_step(name, job, carrier.route);
     }
   }
 }
@@ -41,26 +52,27 @@ void WaferJudge::check_port(const PhysicalJob& move, const dispatch::Book& book)
   }
 }
 
-void WaferJudge::start_step(const std::string& name, const PhysicalJob& job) {
+void WaferJudge::start_step(const std::string& name, const PhysicalJob& job,
+                            const stations::Route& route) {
   Wafer& each = wafer(name);
   const std::uint16_t step = job.job.step;
-  if (each.next_step != step && !each.requested_steps.contains(step)) {
+  if (!each.go_to(step)) {
     context_.fail("route", "{} starts step {} of wafer {}, which needs step {}", job.job.station,
                   step, name, each.next_step);
   }
-  if (each.next_step != step) each.timers.clear();
   for (const QueueTimer& timer : each.timers) {
     const bool is_late = context_.now() > timer.deadline + kClockTolerance;
-    if (timer.to_step == step && is_late) each.exceeded = timer;
+    const bool applies = timer.limit.to_step == step && contains(route.queue_limits, timer.limit);
+    if (applies && is_late) each.exceeded = timer;
   }
-  std::erase_if(each.timers, [&](const QueueTimer& timer) { return timer.to_step == step; });
+  std::erase_if(each.timers, [&](const QueueTimer& timer) { return timer.limit.to_step == step; });
 }
 
 void WaferJudge::check_held(const std::string& name) {
   const auto exceeded = std::exchange(wafer(name).exceeded, std::nullopt);
   if (!exceeded || wafer(name).held_at >= exceeded->started_at) return;
   context_.fail("queue-time", "wafer {} started step {} after its deadline ({} ms) without a hold",
-                name, exceeded->to_step, to_millis(exceeded->deadline));
+                name, exceeded->limit.to_step, to_millis(exceeded->deadline));
 }
 
 void WaferJudge::on_end(const PhysicalJob& job) {
@@ -78,31 +90,35 @@ void WaferJudge::on_end(const PhysicalJob& job) {
       each.next_step = job.job.step + 1;
       for (const stations::QueueLimit& limit : carrier.route.queue_limits) {
         if (limit.from_step != job.job.step) continue;
-        each.timers.push_back(
-            {limit.to_step, job.ended_at, job.ended_at + true_duration(limit.limit_ms)});
+        each.timers.push_back({limit, job.ended_at, job.ended_at + true_duration(limit.limit_ms)});
       }
     }
   }
 }
 
-void WaferJudge::on_command(const dispatch::Command& command, const dispatch::Book& book) {
+void WaferJudge::on_command(std::uint64_t id, const dispatch::Command& command,
+                            const dispatch::Book& book) {
   observe(book);
   const auto change = [&](const std::string& lot, std::uint16_t next_step = 0) {
     if (!book.active.contains(lot)) return;
     for (const std::string& name : wafer_names(book, book.active.at(lot))) {
       Wafer& each = wafer(name);
       each.changed_at = context_.now();
-      each.may_be_scrapped |= std::holds_alternative<dispatch::ScrapWafers>(command);
+      each.may_be_scrapped |= book.level < dispatch::kLevelOfGenealogy &&
+                              std::holds_alternative<dispatch::ScrapWafers>(command);
       if (next_step == 0) continue;
-      each.requested_steps.insert(next_step);
-      each.timers.clear();
+      each.requested_steps.emplace(id, next_step);
+      if (std::holds_alternative<dispatch::ChangeRoute>(command)) each.timers.clear();
     }
   };
   if (const auto* split = std::get_if<dispatch::SplitLot>(&command)) change(split->lot);
   if (const auto* scrap = std::get_if<dispatch::ScrapWafers>(&command)) change(scrap->lot);
   if (const auto* to = std::get_if<dispatch::ReworkLot>(&command)) change(to->lot, to->to_step);
   if (const auto* to = std::get_if<dispatch::ChangeRoute>(&command)) change(to->lot, to->next_step);
-  if (const auto* resolve = std::get_if<dispatch::ResolveLot>(&command)) ports_.erase(resolve->lot);
+  if (const auto* resolve = std::get_if<dispatch::ResolveLot>(&command)) {
+    ports_.erase(resolve->lot);
+    if (!resolve->done) change(resolve->lot);  // begins a new pass, like a rework
+  }
   if (const auto* merge = std::get_if<dispatch::MergeLot>(&command)) {
     change(merge->lot);
     change(merge->into);
@@ -114,6 +130,10 @@ void WaferJudge::on_command(const dispatch::Command& command, const dispatch::Bo
       ports_.clear();
     }
   }
+}
+
+void WaferJudge::on_refusal(std::uint64_t id) {
+  for (auto& [name, each] : wafers_) each.requested_steps.erase(id);
 }
 
 void WaferJudge::observe(const dispatch::Book& book) {
@@ -150,7 +170,8 @@ std::string WaferJudge::area_of(const dispatch::Book& book, const dispatch::Lot&
   return wafer(wafer_names(book, lot).front()).area;
 }
 
-void WaferJudge::check_wafer(const std::string& name, const LotDetail& lot) {
+void WaferJudge::check_steps(const std::string& name, const LotDetail& lot,
+                             std::int64_t step_count) {
   const Wafer& each = wafer(name);
   if (!each.is_followed) return;
   std::vector<std::string> real;
@@ -166,16 +187,21 @@ void WaferJudge::check_wafer(const std::string& name, const LotDetail& lot) {
        group == lot.wafer_groups.end() ? lot.history : group->history) {
     shown.push_back(fmt::format("{}@{}", step.step, step.station));
   }
+  if (group == lot.wafer_groups.end()) shown.resize(static_cast<std::size_t>(step_count));
   if (real != shown) {
     context_.fail("history", "wafer {} had the steps [{}], but lot {} shows [{}]", name,
                   fmt::join(real, " "), lot.lot, fmt::join(shown, " "));
   }
   context_.count("wafers checked");
-  if (lot.state != "finished") return;
+}
+
+void WaferJudge::check_finished(const std::string& name, const std::string& lot) {
+  Wafer& each = wafer(name);
+  if (!each.is_followed) return;
   check_held(name);
   const auto step_out = static_cast<std::uint16_t>(each.route_length + 1);
-  if (each.next_step != step_out && !each.requested_steps.contains(step_out)) {
-    context_.fail("route", "lot {} is finished, but wafer {} needs step {}", lot.lot, name,
+  if (!each.go_to(step_out)) {
+    context_.fail("route", "lot {} is finished, but wafer {} needs step {}", lot, name,
                   each.next_step);
   }
 }
@@ -183,11 +209,14 @@ void WaferJudge::check_wafer(const std::string& name, const LotDetail& lot) {
 void WaferJudge::check_histories(const std::vector<LotDetail>& lots) {
   std::set<std::string> listed;
   for (const LotDetail& lot : lots) {
+    const auto check = [&](const std::string& name, std::int64_t step_count) {
+      if (!listed.insert(name).second) context_.fail("history", "wafer {} is in two lots", name);
+      check_steps(name, lot, step_count);
+    };
+    for (const LotDetail::Scrap& scrap : lot.scraps) check(scrap.wafer, scrap.history_size);
     for (const LotDetail::Slot& slot : lot.wafer_slots) {
-      if (!listed.insert(slot.wafer).second) {
-        context_.fail("history", "wafer {} is in two lots", slot.wafer);
-      }
-      check_wafer(slot.wafer, lot);
+      check(slot.wafer, std::ssize(lot.history));
+      if (lot.state == "finished") check_finished(slot.wafer, lot.lot);
     }
   }
   for (const auto& [name, each] : wafers_) {

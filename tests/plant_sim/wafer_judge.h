@@ -23,7 +23,8 @@ class WaferJudge {
   void on_start(const PhysicalJob& job, const dispatch::Book& book);
   void on_end(const PhysicalJob& job);
   /// Notes a command before it is sent.
-  void on_command(const dispatch::Command& command, const dispatch::Book& book);
+  void on_command(std::uint64_t id, const dispatch::Command& command, const dispatch::Book& book);
+  void on_refusal(std::uint64_t id);
   /// Notes new wafers, and the holds that the plant has placed by itself.
   void observe(const dispatch::Book& book);
   /// Stops following the wafers that people started, regrouped or rerouted after `since`, because
@@ -39,7 +40,7 @@ class WaferJudge {
 
  private:
   struct QueueTimer {
-    std::uint16_t to_step = 0;
+    stations::QueueLimit limit;
     Duration started_at{0};
     Duration deadline{0};
   };
@@ -47,22 +48,29 @@ class WaferJudge {
     std::vector<const PhysicalJob*> steps;  ///< completed ones
     const PhysicalJob* running = nullptr;
     std::uint16_t next_step = 1;
-    std::set<std::uint16_t> requested_steps;  ///< targets of reworks and route changes
+    /// Targets of reworks and route changes, by command. Each permits one jump.
+    std::map<std::uint64_t, std::uint16_t> requested_steps;
     std::size_t route_length = 0;
     std::string area;
     std::vector<QueueTimer> timers;
     std::optional<QueueTimer> exceeded;  ///< requires a hold before the wafer goes on
     Duration held_at{0};                 ///< when it last had a hold of the plant's own
     Duration changed_at{0};              ///< when people last started, regrouped or rerouted it
-    bool may_be_scrapped = false;
+    bool may_be_scrapped = false;        ///< at a level that keeps no record of scraps
     bool is_followed = true;
+
+    /// Makes `step` the next step. Returns false if that is a jump that nobody requested.
+    bool go_to(std::uint16_t step);
   };
 
   Wafer& wafer(const std::string& name);
-  void start_step(const std::string& name, const PhysicalJob& job);
+  void start_step(const std::string& name, const PhysicalJob& job, const stations::Route& route);
   void check_held(const std::string& name);
   void check_port(const PhysicalJob& move, const dispatch::Book& book);
-  void check_wafer(const std::string& name, const services::scheduling::LotDetail& lot);
+  /// `step_count` is the number of the lot's own steps that the wafer took part in.
+  void check_steps(const std::string& name, const services::scheduling::LotDetail& lot,
+                   std::int64_t step_count);
+  void check_finished(const std::string& name, const std::string& lot);
 
   Context& context_;
   std::map<std::string, Wafer> wafers_;

@@ -35,11 +35,11 @@ std::map<std::string, std::size_t> first_words(std::string_view text) {
 }  // namespace
 
 Findings check_register(const std::string& file, std::string_view text, std::string_view macro,
-                        const std::map<std::string, std::string>& tree) {
+                        const std::map<std::string, std::string>& tree, std::string_view folder) {
   std::set<std::string> in_code;
   for (const auto& [path, source] : tree) {
     const bool is_source = path.ends_with(".cpp") || path.ends_with(".h");
-    if (is_source && path.starts_with("platform/")) collect(source, macro, in_code);
+    if (is_source && path.starts_with(folder)) collect(source, macro, in_code);
   }
   Findings findings;
   const std::map<std::string, std::size_t> listed = first_words(text);

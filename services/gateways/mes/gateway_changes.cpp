@@ -39,6 +39,17 @@ task::Task<Result<Message>> send_command(client::Process& process, dispatch::Com
       process, scheduling::kGroup, scheduling::kUpdateEntry, std::move(message), std::move(person));
 }
 
+/// Describes a lot after a command. A hold recalls every order that it can still stop, so a
+/// remaining order may start.
+Message describe_lot(const scheduling::LotDetail& lot, const dispatch::Command& command) {
+  Message answer = wire::to_message(lot);
+  const bool has_order = lot.state == "reserved" || lot.state == "moving";
+  if (has_order && std::holds_alternative<dispatch::HoldLot>(command)) {
+    answer.set("may_start_at", lot.station);
+  }
+  return answer;
+}
+
 }  // namespace
 
 task::Task<HttpResponse> MesGateway::create_lot(Call call) {
@@ -114,7 +125,7 @@ task::Task<HttpResponse> MesGateway::carry_out(Call call, dispatch::Command comm
   }
   if (done && !now) co_return problem(now.error());  // repeated, the request finds it done
   if (done && done->flag(dispatch::kAlreadyDoneField)) done_status = 200;
-  if (done) co_return described(call.operation, done_status, *now);
+  if (done) co_return described(call.operation, done_status, describe_lot(*now, command));
   const bool was_known = known && !user_.is_to_log_in(done.error());
   std::optional<HttpResponse> stranger = co_await refused_as_stranger(was_known);
   if (stranger) co_return std::move(*stranger);
@@ -125,7 +136,9 @@ task::Task<HttpResponse> MesGateway::carry_out(Call call, dispatch::Command comm
   NameOwner owner = call.request_id ? NameOwner::kOtherRequest : NameOwner::kUnknown;
   if (lot == lot_name_of(options_.hash(call.account + "\n" + call.key)))
     owner = NameOwner::kSameKey;
-  if (now && is_so_already(command, *now, owner)) co_return described(call.operation, 200, *now);
+  if (now && is_so_already(command, *now, owner)) {
+    co_return described(call.operation, 200, describe_lot(*now, command));
+  }
   const bool creates = std::holds_alternative<dispatch::ReleaseLots>(command) ||
                        std::holds_alternative<dispatch::SplitLot>(command);
   co_return now || creates ? problem(done.error()) : problem(404, "not-found", now.error().text);
