@@ -29,9 +29,13 @@ qint64 wallMs() {
 
 /// What a service answered in words for the command's row.
 QString answerText(const client::Message& answer) {
-  QStringList lots;
-  for (const client::Message& lot : answer.list("lots")) lots += textFrom(lot.text("name"));
-  return lots.join(QStringLiteral(", "));
+  QStringList parts;
+  for (const client::Message& lot : answer.list("lots")) parts += textFrom(lot.text("name"));
+  for (const client::Message& order : answer.list("may_start")) {
+    parts += QObject::tr("a job already sent to %1 may still start")
+                 .arg(textFrom(order.text("station")));
+  }
+  return parts.join(QStringLiteral(", "));
 }
 
 bool unknownOutcome(Errc code) {

@@ -51,6 +51,7 @@ bool is_lost_job(const Book& book, const stations::RecordedStep& job, const KeyO
 /// Returns true if a split or merge that the book lacks could have put the lot's wafers in the job.
 bool may_share_wafers(const Book& book, const Lot& lot, const stations::RecordedStep& job) {
   if (job.step != lot.step || job.lot == lot.id) return false;
+  if (lot.id.size() > limits::kNameBytes) return false;  // no vehicle has ever accepted this lot
   if (job.product != lot.product && job.product != stations::kMixedProduct) return false;
   const Lot* const other = book.lot(job.lot);
   return other == nullptr || other->wafers.size() + lot.wafers.size() <= limits::kWafersPerLot;

@@ -42,8 +42,7 @@ task::Task<void> reconcile_tool(std::shared_ptr<DriverContext> context, std::str
       if (records && *records) {
         command = dispatch::compare_records(context->book(), name, **records, key_of);
       }
-      const bool is_applied = co_await context->submit(std::move(command));
-      if (is_applied) co_return;
+      static_cast<void>(co_await context->submit(std::move(command)));  // the next round checks it
     }
     co_await context->process.scheduler().sleep_for(delay);
   }

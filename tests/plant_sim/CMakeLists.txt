@@ -27,7 +27,7 @@ foreach(scenario IN LISTS scenarios)
   set_tests_properties(plant_sim_finds_${name} PROPERTIES LABELS sim TIMEOUT 120 PASS_REGULAR_EXPRESSION "failed: ${checker}")
 endforeach()
 
-add_test(NAME plant_sim_seeds COMMAND cohort-plant-sim run --count 200 --keep-going --coverage)
+add_test(NAME plant_sim_seeds COMMAND cohort-plant-sim run --count 150 --keep-going --coverage)
 set_tests_properties(plant_sim_seeds PROPERTIES LABELS sim TIMEOUT 1200 PROCESSORS 2)
 
 # A mutant's seed must pass without the mutant, and fail with it.

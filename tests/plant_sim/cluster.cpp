@@ -42,7 +42,10 @@ Cluster::Cluster(Context& context, Floor& floor, PlantFile file)
 void Cluster::poll() {
   std::vector<std::uint64_t> ended;
   for (const auto& [pid, program] : programs_) {
-    if (program->must_exit || !program->port->open()) ended.push_back(pid);
+    // systemd stops remote execution with the daemon (BindsTo), even if it hangs.
+    const bool is_stopped =
+        program->name == kSupervisor && !context_.world.site(program->site).up();
+    if (is_stopped || program->must_exit || !program->port->open()) ended.push_back(pid);
   }
   for (const std::uint64_t pid : ended) kill(pid);
   for (const auto& [site, cuts] : power_cuts_) {

@@ -7,6 +7,9 @@ namespace cohort::plant_sim {
 using stations::JobState;
 using stations::Machine;
 
+/// Longest time from the last query of a station to the start: a late reply and a permit.
+constexpr Duration kMaxStartDelay = seconds(8);
+
 std::vector<std::string> wafer_names(const dispatch::Book& book, const dispatch::Lot& lot) {
   std::vector<std::string> names;
   names.reserve(lot.wafers.size());
@@ -136,7 +139,10 @@ stations::StartReply Floor::start(const PhysicalJob& physical) {
   context_.trace("floor: {} {} {}: {} step {} {} {}", job.station, to_string(reply.outcome),
                  job.key, fmt::join(job.lots, ","), job.step, job.recipe, reply.reason);
   if (reply.outcome != stations::StartOutcome::kStarted || station.model.stores()) return reply;
-  if (!physical.vehicle_area.empty() && physical.vehicle_area != position) {
+  // A vehicle that forgets is back at its home area, possibly after the plant has located it.
+  const bool was_just_reset =
+      Duration(context_.wall_now().ns - station.memory_since_ns) < kMaxStartDelay;
+  if (!was_just_reset && !physical.vehicle_area.empty() && physical.vehicle_area != position) {
     context_.fail("location", "{} departs from {}, but the book has it in {}", job.station,
                   position, physical.vehicle_area);
   }

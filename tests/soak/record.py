@@ -11,6 +11,7 @@ SIMULATED = ("platform", ":!platform/sim/app", ":!platform/config", ":!platform/
              ":!platform/daemon", ":!platform/client/adapters", ":!platform/store/sqlite", ":!platform/examples")
 REAL = ("platform", ":!platform/sim")  # real processes: the simulator only judges what they wrote down
 FAB = REAL + ("services", "stations", "deploy/driver", "tests/drills")
+PLANT = SIMULATED + ("services", "stations", "tests/plant_sim", ":!tests/plant_sim/mutants.tsv")
 
 CLOCK = ("sensors/clock", "sensors/reconcile")
 ALL = (".", ":!docs/soak.tsv")  # else writing a step down would outdate it

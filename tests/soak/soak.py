@@ -1,5 +1,6 @@
 """Runs the long proofs step by step. Started by tests/soak/run."""
 import argparse
+import collections
 import json
 import os
 import re
@@ -9,9 +10,11 @@ import time
 
 sys.dont_write_bytecode = True  # nothing is left behind in the sources
 
-from record import ALL, CLOCK, FAB, REAL, ROOT, SIMULATED, Step, append, code, steps
+from record import ALL, CLOCK, FAB, PLANT, REAL, ROOT, SIMULATED, Step, append, code, steps
 
 RELEASES = ("0.1", "0.2")
+#: The plant simulator's lower seeds are for tests and debugging.
+FIRST_PLANT_SEED = 1_000_001
 #: Small plants of which every order is tried: its name, and the words for cohort-sim explore.
 SCOPES = {
     "1 multicast": "--multicasts 1 --no-crash",
@@ -74,7 +77,7 @@ class Proofs:
     def __init__(self, options):
         self.options = options
         proved = {"tsan": REAL, "fuzz": FAB + ("sensors", "tests/fuzz"), "lab": REAL, "load": REAL, "drills": FAB, "upgrade": FAB, "limits": FAB, "clock": CLOCK,
-                  "lint": ALL, "sanitizers": ALL, "tests": ALL}
+                  "lint": ALL, "sanitizers": ALL, "tests": ALL, "plant": PLANT, "plant_asan": PLANT}
         self.code = {proof: code(proved.get(proof, SIMULATED)) for proof in PROOFS}
         self.failed = 0
 
@@ -133,6 +136,32 @@ class Proofs:
                    f"{sums['partitions']} partitions, {len(result['probes'])} probes")
         failures = [f"{failure['seed']} ({failure['violations'][0]['property']})" for failure in result["failures"]]
         self.put(proof, f"{profile} {first}..{last}", result["seeds"], failures, result["seconds"], figures)
+
+    def plant(self) -> None:
+        """Fresh seeds of the plant simulator; each step must cover every command, fault and pair of features."""
+        self._plant_seeds("plant", "release", 500, must_cover=True)
+
+    def plant_asan(self) -> None:
+        """Fresh seeds of the plant simulator under the sanitizers."""
+        self._plant_seeds("plant_asan", "asan", 30, must_cover=False)
+
+    def _plant_seeds(self, proof: str, preset: str, count: int, must_cover: bool) -> None:
+        program = os.path.join(build(preset, "cohort-plant-sim"), "cohort-plant-sim")
+        totals: collections.Counter[str] = collections.Counter()
+        while sum(step.seconds for step in self.mine(proof)) < 60 * self.options.minutes:
+            first = max((int(step.part.split("..")[1]) + 1 for step in steps() if step.proof.startswith("plant")),
+                        default=FIRST_PLANT_SEED)
+            began = time.monotonic()
+            result = run_json(program, "run", "--seed", str(first), "--count", str(count), "--jobs", str(self.options.jobs),
+                              "--keep-going", "--json")
+            counts = result["counts"]
+            totals.update(counts, seeds=result["seeds"])
+            missing = [f"no {name}" for name, times in counts.items() if times == 0]
+            failures = [f"{failure['seed']} ({failure['checker']})" for failure in result["failures"]]
+            self.put(proof, f"{first}..{first + count - 1}", result["seeds"], failures + (missing if must_cover else []),
+                     time.monotonic() - began, f"{counts['lot steps']} lot steps, {len(missing)} of {len(counts)} counts are zero")
+        for name, times in sorted(totals.items()):
+            print(f"{times:>9}  {name}")
 
     def lab(self):
         """All scenarios of the lab, so many times in a row; a skipped one counts as failed."""
@@ -318,7 +347,7 @@ class Proofs:
 
 
 PROOFS = ("seeds", "asan", "sanitizers", "tsan", "fuzz", "explore", "campaign", "lab", "load", "drills", "upgrade", "limits",
-          "clock", "lint", "tests")
+          "plant", "plant_asan", "clock", "lint", "tests")
 
 
 def parse():
