@@ -220,7 +220,15 @@ bool Faults::restore_backup(Random& random) {
     site->back_up_disk();
     backup[id] = cluster_.files(id);
   }
-  const Duration age = random.duration_ms(500, 20'000);
+  Duration age = random.duration_ms(500, 20'000);
+  // After a backup of a stopped plant, the plant starts twice from the same state.
+  if (random.chance(0.4)) {
+    age += kRecoveryTime;
+    for (const auto& [id, files] : backup) {
+      cluster_.power_off(id);
+      later(millis(500), [this, id] { cluster_.power_on(id); });
+    }
+  }
   later(age, [=, this, book = cluster_.book()]() mutable {
     context_.trace("restoring the backup");
     is_recovering_ = true;

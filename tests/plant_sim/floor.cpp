@@ -142,7 +142,8 @@ stations::StartReply Floor::start(const PhysicalJob& physical) {
   // A vehicle that forgets is back at its home area, possibly after the plant has located it.
   const bool was_just_reset =
       Duration(context_.wall_now().ns - station.memory_since_ns) < kMaxStartDelay;
-  if (!was_just_reset && !physical.vehicle_area.empty() && physical.vehicle_area != position) {
+  if (!was_just_reset && model_.layout.has(physical.vehicle_area) &&
+      physical.vehicle_area != position) {
     context_.fail("location", "{} departs from {}, but the book has it in {}", job.station,
                   position, physical.vehicle_area);
   }

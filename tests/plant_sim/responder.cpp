@@ -35,7 +35,8 @@ void Responder::release(const std::string& name) {
   const dispatch::Lot* const lot = cluster_.book().lot(name);
   if (lot == nullptr || lot->state != dispatch::LotState::kHeld) return;
   if (lot->question.order != 0) return send(dispatch::ResolveLot{name, false, kAdvised});
-  if (hold_text(*lot).contains("cohort lots cancel"))
+  // Only the previous release may leave a lot that cannot be processed.
+  if (context_.scenario.has("upgrade") && hold_text(*lot).contains("cohort lots cancel"))
     return send(dispatch::CancelLot{name, kAdvised});
   for (const dispatch::Hold& hold : lot->holds) {
     if (hold.at_step <= lot->step) return send(dispatch::ReleaseHold{name, hold.number});
