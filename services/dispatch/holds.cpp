@@ -66,8 +66,9 @@ void count_as_done(Book& book, Lot& lot, const OpenQuestion& question,
     leave_ports(book, lot);
     lot.area = book.next_area(lot);
   }
-  lot.history.push_back({lot.step, question.order, question.station, details.earliest_ms,
-                         book.now_ms, false, lot.pass});
+  const std::string tool = details.is_from_recovery ? recorded_tool(book, lot) : question.station;
+  lot.history.push_back(
+      {lot.step, question.order, tool, details.earliest_ms, book.now_ms, false, lot.pass});
   // The job's times are unknown, so queue times assume the latest start and the earliest end.
   run_timers(book, lot, book.now_ms,
              COHORT_MUTANT("resolve_restarts_queue_time") ? book.now_ms : details.earliest_ms);

@@ -61,6 +61,7 @@ Result<void> carry_out(Change& change, const CancelLot& cancel) {
     return refused("the outcome of step {} of lot {} is unknown; first run: cohort lots resolve {}",
                    (*lot)->step, cancel.lot, cancel.lot);
   }
+  if (auto verified = check_verified(book, **lot); !verified) return verified;
   end_lot(book, **lot, LotEvent::kCancel, cancel.reason);
   return {};
 }
@@ -105,6 +106,9 @@ Result<Lot*> find_resting(Book& book, const std::string& id, const std::string& 
   if (auto sound = check_reason(book, reason); !sound) return std::unexpected(sound.error());
   const auto lot = find_active(book, id);
   if (!lot) return lot;
+  if (auto verified = check_verified(book, **lot); !verified) {
+    return std::unexpected(verified.error());
+  }
   const bool is_working = is_ordered((*lot)->state);
   if (!is_working && (*lot)->question.order == 0) return lot;
   return refused("lot {} is {}: its wafers cannot be moved now", id,

@@ -160,19 +160,26 @@ bool is_in_doubt(const Book& book, const Lot& lot) {
          !find_tool_for(book, lot, ToolCheck::kRecordsMissing).empty();
 }
 
+std::string recorded_tool(const Book& book, const Lot& lot) {
+  const LostStep* const lost = next_lost_step(book, lot);
+  return lost != nullptr && is_next_step(*lost, lot) ? lost->station : kUnknownStation;
+}
+
+Result<void> check_verified(const Book& book, const Lot& lot) {
+  const std::string tool = find_tool_for(book, lot, ToolCheck::kPending);
+  if (tool.empty() || COHORT_MUTANT("unverified_lot_changed")) return {};
+  return refused(
+      "lot {0} cannot be changed until the job records of {1} are read after the restart; try "
+      "again, or run: cohort stations set {1} unscheduled-down",
+      lot.id, tool);
+}
+
 void hold_if_in_doubt(Change& change, Lot& lot) {
   Book& book = change.book;
-  if (!is_in_doubt(book, lot)) return;
+  if (lot.question.order != 0 || !is_in_doubt(book, lot)) return;
   const LostStep* const lost = next_lost_step(book, lot);
-  std::string station = find_tool_for(book, lot, ToolCheck::kRecordsMissing);
-  if (lost != nullptr) station = is_next_step(*lost, lot) ? lost->station : kUnknownStation;
-  if (lot.question.order != 0) {  // a tool that answers later may have the better evidence
-    const auto details = book.recovery.questions.find(lot.id);
-    if (details != book.recovery.questions.end() && details->second.is_from_recovery) {
-      lot.question.station = station;
-    }
-    return;
-  }
+  const std::string station =
+      lost != nullptr ? lost->station : find_tool_for(book, lot, ToolCheck::kRecordsMissing);
   std::string reason = fmt::format("the job records of {} are missing after a restart", station);
   if (lost != nullptr) {
     reason = fmt::format("{} started step {} after the restored backup", lost->station, lost->step);

@@ -37,4 +37,10 @@ void note_permit(Book& book, const Order& order);
 /// Follows an accepted command that splits or merges lots, or removes tools.
 void update_recovery(Change& change, const Command& command);
 
+/// Returns the tool whose records show the lot's next step, or "unknown".
+std::string recorded_tool(const Book& book, const Lot& lot);
+
+/// Refuses to end, regroup or reroute a lot while unread records may show further steps for it.
+Result<void> check_verified(const Book& book, const Lot& lot);
+
 }  // namespace cohort::services::dispatch

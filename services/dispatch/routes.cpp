@@ -12,6 +12,7 @@
 #include "services/dispatch/holds.h"
 #include "services/dispatch/limits.h"
 #include "services/dispatch/lots.h"
+#include "services/dispatch/recovery.h"
 #include "services/dispatch/report.h"
 
 namespace cohort::services::dispatch {
@@ -259,6 +260,7 @@ Result<void> carry_out(Change& change, const ChangeRoute& to) {
         "lot {} is {}: hold it, and change its route once it is held", lot.id,
         is_ordered(lot.state) ? to_string(lot.state) : "waiting for a report on its last order");
   }
+  if (auto verified = check_verified(book, lot); !verified) return verified;
   const Route& is = book.model.route_of(book.product_of(lot));
   if (to.next_step < 1 || to.next_step > stations::step_out(is)) {
     return invalid("step {} is not one of route {}; allowed: 1 to {}, and {} for the way out",

@@ -7,9 +7,14 @@
 #include "platform/tools/group_rpc.h"
 #include "services/dispatch/permits.h"
 #include "services/dispatch/recovery.h"
+#include "services/scheduling/api.h"
 #include "services/station_service/protocol.h"
+#include "services/station_service/scheduling_address.h"
 
 namespace cohort::services::scheduling {
+static_assert(std::string_view(kGroup) == station_service::kSchedulingGroup);
+static_assert(kReadEntry == station_service::kSchedulingReadEntry);
+
 namespace {
 
 /// After a restart, lots wait this long for all tools, and then only for those of their next step.

@@ -6,8 +6,8 @@
 
 #include "platform/task/one_shot.h"
 #include "platform/tools/group_rpc.h"
-#include "services/scheduling/api.h"
 #include "services/station_service/protocol.h"
+#include "services/station_service/scheduling_address.h"
 
 namespace cohort::services::station_service {
 namespace {
@@ -16,7 +16,7 @@ constexpr Duration kClosedPollInterval = seconds(1);
 
 task::Task<Result<client::Message>> call_scheduling(client::Process& process,
                                                     client::Message request) {
-  const Result<client::GroupView> view = co_await process.look_up(scheduling::kGroup);
+  const Result<client::GroupView> view = co_await process.look_up(kSchedulingGroup);
   if (!view) co_return std::unexpected(view.error());
   client::Destinations to;
   to.groups.push_back(view->group);

@@ -7,7 +7,8 @@
 
 #include "platform/base/instrument.h"
 #include "platform/base/limits.h"
-#include "services/scheduling/api.h"
+#include "services/operators/question.h"
+#include "services/station_service/scheduling_address.h"
 
 namespace cohort::services::station_service {
 
@@ -81,7 +82,8 @@ task::Task<bool> StationDirectory::State::try_refresh(std::shared_ptr<State> sta
   const std::int64_t digest = state->latest.digest;
   client::Message question;
   question.set("question", StationConnections::kQuestion).set("digest", digest);
-  const Result<client::Message> reply = co_await scheduling::read(process, std::move(question));
+  const Result<client::Message> reply = co_await operators::read_service(
+      process, kSchedulingGroup, kSchedulingReadEntry, std::move(question));
   if (state->is_destroyed || (!reply && reply.error().code != Errc::kRefused)) co_return false;
   state->is_current = true;
   if (!reply) co_return true;  // scheduling refuses the question below level 4

@@ -248,10 +248,7 @@ bool Faults::restore_backup(Random& random) {
 }
 
 void Faults::expect_restore_alarm(const dispatch::Book& backup, Duration since) {
-  // Evidence may vanish with a tool before the plant has read it.
-  for (const Event& event : context_.scenario.events) {
-    if (contains(std::array{"tool-forgets", "tool-dies", "change-plant"}, event.name)) return;
-  }
+  if (context_.scenario.may_lose_tool_records()) return;
   for (const PhysicalJob& job : floor_.jobs()) {
     if (job.is_move() || floor_.tool(job.job.station).is_third_party) continue;
     const bool is_recent = job.sent_at > since;

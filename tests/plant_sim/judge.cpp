@@ -130,6 +130,8 @@ std::optional<std::pair<const char*, std::string>> Judge::unsettled() {
     return {{"alarm", *expected_alarms_.begin() + " was never raised"}};
   const std::set<std::string> differences = stocker_differences(cluster_.book());
   if (!differences.empty()) return {{"stocker", *differences.begin()}};
+  // Members ignore their archives until the book's first entry replaces what is in them.
+  if (cluster_.book().archive.entries == 0) return std::nullopt;
   for (const SiteId site : cluster_.hosts()) {
     if (cluster_.files(site).archive == cluster_.files(cluster_.hosts().front()).archive) continue;
     return {{"storage", fmt::format("the archives of hosts 1 and {} differ", site.value)}};

@@ -76,6 +76,13 @@ bool Scenario::has(std::string_view feature) const {
   return features.contains(feature);
 }
 
+bool Scenario::may_lose_tool_records() const {
+  return std::ranges::any_of(events, [](const Event& event) {
+    return contains(std::array{"tool-forgets", "tool-dies", "tool-offline", "change-plant"},
+                    event.name);
+  });
+}
+
 Scenario generate_scenario(std::uint64_t seed) {
   Random random(seed, "scenario");
   Scenario scenario;

@@ -37,6 +37,8 @@ struct Scenario {
 
   /// Requires: `feature` is in kFeatures.
   bool has(std::string_view feature) const;
+  /// Returns true if a tool may forget, be unreachable or be removed when its records are needed.
+  bool may_lose_tool_records() const;
 };
 
 Scenario generate_scenario(std::uint64_t seed);

@@ -150,6 +150,7 @@ void WaferJudge::observe(const dispatch::Book& book) {
 }
 
 void WaferJudge::on_data_loss(Duration since) {
+  may_lack_records_ = context_.scenario.may_lose_tool_records();
   ports_.clear();
   for (auto& [name, each] : wafers_) {
     if (each.changed_at >= since) each.is_followed = false;
@@ -185,7 +186,10 @@ void WaferJudge::check_steps(const std::string& name, const LotDetail& lot,
       lot.wafer_groups, [&](const auto& candidate) { return contains(candidate.wafers, name); });
   for (const LotDetail::Step& step :
        group == lot.wafer_groups.end() ? lot.history : group->history) {
-    shown.push_back(fmt::format("{}@{}", step.step, step.station));
+    const bool is_excused =
+        may_lack_records_ && step.station == "unknown" && shown.size() < real.size();
+    const std::string& tool = is_excused ? each.steps[shown.size()]->job.station : step.station;
+    shown.push_back(fmt::format("{}@{}", step.step, tool));
   }
   if (group == lot.wafer_groups.end()) shown.resize(static_cast<std::size_t>(step_count));
   if (real != shown) {

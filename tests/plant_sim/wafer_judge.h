@@ -76,6 +76,7 @@ class WaferJudge {
   std::map<std::string, Wafer> wafers_;
   std::map<std::string, std::string> ports_;  ///< the load port of each lot that stands on one
   std::set<std::string> observed_lots_;
+  bool may_lack_records_ = false;  ///< both the plant and a tool may have lost the record of a step
 };
 
 }  // namespace cohort::plant_sim

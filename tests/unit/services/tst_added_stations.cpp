@@ -38,7 +38,7 @@ struct Fixture {
     plant.run(seconds(8));
   }
 
-  /// Starts a member whose plant file has only T1.
+  /// Starts a member whose plant file has only "T1".
   void restart_transport() {
     if (transport) plant.kill(*transport->app);
     links.clear();
@@ -77,7 +77,7 @@ struct Fixture {
   static constexpr double kClockFactor = 1000;
   test::Plant plant;
   test::Machines machines{plant, kClockFactor};
-  stations::PlantModel model = test::mini_fab();  ///< Has the vehicle T2 instead of T1.
+  stations::PlantModel model = test::mini_fab();  ///< Has the vehicle "T2" instead of "T1".
   std::shared_ptr<test::Member<SchedulingService>> scheduler =
       std::make_shared<test::Member<SchedulingService>>();
   std::shared_ptr<test::StationMember> transport;

@@ -268,7 +268,7 @@ class TstOperatorsService : public QObject {
     QVERIFY(foreseen->text("consequence").find("stops") != std::string::npos);
     const Person looked = Person().seeing(foreseen->text("seen"));
     QVERIFY(tell_scheduling(hold, looked).has_value());
-    const auto late = tell_scheduling(hold, Person().seeing("held at S1"));
+    const auto late = tell_scheduling(hold, looked);
     QVERIFY(late.error().text.find("has changed since you looked") != std::string::npos);
   }
 

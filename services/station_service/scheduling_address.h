@@ -1,0 +1,12 @@
+/// Where station services reach scheduling. Scheduling depends on them, so they cannot include its
+/// api.h; it asserts that these values match.
+#pragma once
+
+#include <cstdint>
+
+namespace cohort::services::station_service {
+
+inline constexpr const char* kSchedulingGroup = "scheduling";
+inline constexpr std::uint8_t kSchedulingReadEntry = 17;
+
+}  // namespace cohort::services::station_service
