@@ -169,7 +169,7 @@ struct Lot {
   std::vector<Hold> holds;  ///< a lot with an order is held when the order is over
   std::string end_reason;   ///< of a cancelled, scrapped or merged lot
   std::uint16_t step = 1;   ///< the next one; after the last, the one that leads out
-  std::uint16_t pass = 0;   ///< how often it was sent back, or to another version of its route
+  std::uint16_t pass = 0;   ///< number of reworks, route changes and repeated steps
   /// The version of its product's route that it is on (Book::earlier_routes); 0: the present one.
   std::uint32_t route = 0;
   std::vector<std::uint16_t> rerouted;  ///< the passes that began on another version of the route

@@ -97,8 +97,8 @@ struct Recovery {
 };
 void fields(auto& io, wire::Of<Recovery> auto& x) {
   io(x.life, wire::at_most(stations::limits::kStations, x.tools));
-  io(wire::at_most(limits::kLotsActive, x.unverified), wire::at_most(kMaxLostSteps, x.lost_steps));
-  io(wire::at_most(limits::kLotsActive, x.questions), x.restored_ms, x.example);
+  io(wire::at_most(limits::kLotsInBook, x.unverified), wire::at_most(kMaxLostSteps, x.lost_steps));
+  io(wire::at_most(limits::kLotsInBook, x.questions), x.restored_ms, x.example);
 }
 
 /// Reads or writes this header's part of a book whose orders are already known.
