@@ -1,9 +1,9 @@
 // Goal: the rules for names, model edits, merges, materials and waits that differ between levels 3
-// and
-// 4. Method: each example runs at both levels in a small plant.
+// and 4. Method: each example runs at both levels in a small plant.
 #include <QtTest>
 
 #include "services/dispatch/book_codec.h"
+#include "services/dispatch/obstacles.h"
 #include "services/dispatch/plant_book.h"
 #include "services/dispatch/report.h"
 #include "services/dispatch/stalls.h"
@@ -275,6 +275,27 @@ class TstLotRules : public QObject {
     QVERIFY(fab.accepts(ReleaseHold{"L", 0}));  // its queue time is over
     fab.run();
     QCOMPARE(fab.lot("L").state == LotState::kFinished, fab.is_new);
+  }
+
+  void unknownStep_isResolvedBeforeACancel_andRepeatedOnANewPass() {
+    Cell plant(cell({kEtcher}));
+    plant.accepts(ReleaseLots{"A", 1, "L"});
+    plant.finish_order();
+    plant.accepts(OrderFailed{plant.lot("L").order, false, "aborted"});
+    QCOMPARE(Cell(plant).accepts(CancelLot{"L", "test"}), !plant.is_new);
+    QVERIFY(plant.accepts(ResolveLot{"L", false, "untouched"}));
+    plant.run();
+    QCOMPARE(plant.lot("L").history.at(0).pass, plant.is_new ? 1 : 0);
+  }
+
+  void refusedTransfer_isAnObstacleThatKeepsItsLotWaiting() {
+    Cell plant(cell({kEtcher}));
+    plant.accepts(ReleaseLots{"A", 1, "L"});
+    while (plant.lot("L").order != 0) {
+      plant.accepts(OrderFailed{plant.lot("L").order, true, "unknown port"});
+    }
+    const Obstacle* const obstacle = obstacle_at(plant.book(), "TSC");
+    QCOMPARE(obstacle && keeps_lots_waiting(plant.book(), "TSC", *obstacle), plant.is_new);
   }
 };
 
