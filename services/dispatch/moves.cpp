@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "platform/base/assert.h"
+#include "platform/base/instrument.h"
 #include "platform/base/text.h"
 #include "services/dispatch/holds.h"
 #include "services/dispatch/limits.h"
@@ -143,6 +144,14 @@ MoveTerms move_terms(const Book& book, const BookStation& vehicle, const Order& 
 
 bool is_late(const Book& book, const Order& order) {
   return order.move.deadline_ms && book.now_ms > *order.move.deadline_ms;
+}
+
+bool is_stranded(const Book& book, const BookStation& vehicle) {
+  if (vehicle.order == 0 || !book.orders.at(vehicle.order).lots.empty()) return false;
+  return COHORT_MUTANT("advice_is_refused") ||
+         std::ranges::all_of(book.orders, [&](const auto& entry) {
+           return entry.second.station != vehicle.name || entry.second.lots.empty();
+         });
 }
 
 Result<void> carry_out(Change& change, const WithdrawMove& withdraw) {

@@ -27,6 +27,9 @@ MoveTerms move_terms(const Book& book, const BookStation& vehicle, const Order& 
 
 /// The order should be over and is not.
 bool is_late(const Book& book, const Order& order);
+/// Returns true if the vehicle's move was withdrawn by force and its transfer controller, if any,
+/// has no other lots. Only then can a person take it out of the plant.
+bool is_stranded(const Book& book, const BookStation& vehicle);
 
 // ---- private to this folder
 

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "services/dispatch/materials.h"
+#include "services/dispatch/moves.h"
 #include "services/dispatch/recipe_states.h"
 #include "services/dispatch/rules.h"
 #include "services/dispatch/stockers.h"
@@ -49,7 +50,7 @@ std::optional<Stall> vehicle_stall(const Book& book, const BookStation& vehicle)
   if (vehicle.level != VehicleLevel::kUtilized) {
     return advise(fmt::format("at level {}", to_string(vehicle.level)), VehicleLevel::kUtilized);
   }
-  if (vehicle.order != 0 && book.orders.at(vehicle.order).lots.empty()) {
+  if (is_stranded(book, vehicle)) {
     return advise("stuck in a withdrawn transfer", VehicleLevel::kNoticed);
   }
   return station_stall(book, vehicle);

@@ -72,7 +72,7 @@ std::optional<news::PlantAlarm> alarm_for_order(const dispatch::Book& book,
   } else if (!is_order_overdue(book, station, order)) {
     return std::nullopt;
   }
-  if (order.lots.empty()) {
+  if (dispatch::is_stranded(book, station)) {
     advice =
         fmt::format("; clear the track, then run: cohort transport level {} ignored", station.name);
   }
