@@ -137,6 +137,7 @@ std::vector<news::PlantAlarm> OrderAlarms::update(
 
 std::vector<news::Standing> OrderAlarms::standing() const {
   std::vector<news::Standing> all;
+  all.reserve(causes_.size());
   for (const auto& [name, cause] : causes_) {
     all.push_back({news::PlantAlarm::kSubject, wire::to_message(cause.alarm), !cause.is_raised});
   }

@@ -85,7 +85,8 @@ Book large_book(Rng& random) {
   book.level = kNewestLevel;
   book.model = large_plant(random);
   book.stations = stations_for(book.model, {});
-  book.archive.rules = {limits::kLotsOverKept, limits::kStepsKept, limits::kYear};
+  book.archive.rules = {services::dispatch::limits::kLotsOverKept,
+                        services::dispatch::limits::kStepsKept, services::dispatch::limits::kYear};
   for (std::size_t at = 0; at < kLots; ++at) {
     Lot lot;
     lot.id = fmt::format("lot-{:04}", at);

@@ -76,11 +76,12 @@ bool Scenario::has(std::string_view feature) const {
   return features.contains(feature);
 }
 
+bool Scenario::has_event(std::string_view name) const {
+  return std::ranges::count(events, name, &Event::name) > 0;
+}
+
 bool Scenario::may_lose_tool_records() const {
-  return std::ranges::any_of(events, [](const Event& event) {
-    return contains(std::array{"tool-forgets", "tool-dies", "tool-offline", "change-plant"},
-                    event.name);
-  });
+  return has_event("tool-forgets") || has_event("tool-dies") || has_event("change-plant");
 }
 
 Scenario generate_scenario(std::uint64_t seed) {
@@ -115,8 +116,7 @@ std::uint64_t find_seed(std::uint64_t first, const std::vector<std::string>& ing
   for (std::uint64_t seed = first;; ++seed) {
     const Scenario scenario = generate_scenario(seed);
     const auto occurs = [&](const std::string& name) {
-      return scenario.features.contains(name) ||
-             std::ranges::count(scenario.events, name, &Event::name) > 0;
+      return scenario.features.contains(name) || scenario.has_event(name);
     };
     if (std::ranges::all_of(ingredients, occurs)) return seed;
   }

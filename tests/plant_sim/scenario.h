@@ -37,7 +37,8 @@ struct Scenario {
 
   /// Requires: `feature` is in kFeatures.
   bool has(std::string_view feature) const;
-  /// Returns true if a tool may forget, be unreachable or be removed when its records are needed.
+  bool has_event(std::string_view name) const;
+  /// Returns true if a tool may forget, die or be removed before the plant has read its records.
   bool may_lose_tool_records() const;
 };
 

@@ -150,7 +150,9 @@ void WaferJudge::observe(const dispatch::Book& book) {
 }
 
 void WaferJudge::on_data_loss(Duration since) {
-  may_lack_records_ = context_.scenario.may_lose_tool_records();
+  // People may also resolve a step before its tool is back on line.
+  may_lack_records_ =
+      context_.scenario.may_lose_tool_records() || context_.scenario.has_event("tool-offline");
   ports_.clear();
   for (auto& [name, each] : wafers_) {
     if (each.changed_at >= since) each.is_followed = false;

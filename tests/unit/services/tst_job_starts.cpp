@@ -215,8 +215,8 @@ class TstJobStarts : public QObject {
     bay.reconcile("SCN1", {{1, "b", "L", "A", 2}});
     bay.reconcile("TRK2", {{1, "a", "L", "A", 1}});
     QCOMPARE(bay.alarms().at(0).alarm, "plant.restored");
-    QCOMPARE(bay.lot().question.station, "TRK2");
     bay.apply(ResolveLot{"L", true, "seen"});
+    QCOMPARE(bay.lot().history.at(0).station, "TRK2");
     QCOMPARE(bay.lot().question.station, "SCN1");
     bay.apply(ResolveLot{"L", false, "aborted untouched"});
     bay.apply(BeginRecovery{3});
