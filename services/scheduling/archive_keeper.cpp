@@ -29,8 +29,8 @@ constexpr const char* kDiscardedText =
     "had a damaged lot archive. It is kept as lots.db.damaged, and the other sites supply a new "
     "copy. Check the disk, and that they are up: cohort services";
 constexpr const char* kGapText =
-    "has a gap in its lot archive that no other site can fill. Only a backup has the missing lot "
-    "history. To see what is left: cohort lots";
+    "has a gap in its lot archive that no running site can fill. Start the other sites, or restore "
+    "a backup. To see what is left: cohort lots";
 
 news::PlantAlarm archive_alarm(SiteId site, std::string text) {
   return {fmt::format("site.{}.archive", site.value), fmt::format("site {}", site.value),
@@ -95,6 +95,7 @@ void ArchiveKeeper::discard() {
   if (done && damage) member_.log("damaged lot archive set aside: " + damage->text);
   note(done);
   has_hole_ = false;
+  compared_.clear();
   ++discard_count_;
   report_incident(kDiscardedText);
 }
@@ -289,6 +290,37 @@ task::Task<void> ArchiveKeeper::fetch() {
   report_incident(kGapText);
 }
 
+/// An archive that was restarted while the other sites were away lacks its oldest entries. Replaces
+/// it with the copy of a member that has them.
+task::Task<void> ArchiveKeeper::recover_oldest_entries() {
+  const std::vector<ProcessId> members = member_.view().members;
+  if (members == compared_ || COHORT_MUTANT("archive_gap_stays")) co_return;
+  const auto oldest = archive_->entries_behind(0, 0);
+  if (!oldest || state_.book().book().archive.entries == 0) co_return;
+  const std::uint64_t first = oldest->empty() ? UINT64_MAX : oldest->front().number;
+  const std::uint64_t discard_count = discard_count_;
+  bool all_answered = true;
+  for (const ProcessId other : members) {
+    if (first == 1 || other == member_.process().id()) continue;
+    const std::uint64_t last = archive_->place().number;
+    ArchivePlace behind;
+    Result<Page> page = co_await ask(other, behind);
+    // A member that lags may only have expired entries that this one has already dropped.
+    const bool is_current = page && page->whole && page->last >= last;
+    all_answered = all_answered && is_current;
+    if (!is_current || page->entries.empty() || page->entries.front().number >= first) continue;
+    member_.log(fmt::format("copying the fuller lot archive of site {}", other.site().value));
+    has_hole_ = false;
+    while (page && !page->entries.empty() && discard_count == discard_count_ &&
+           add(*page, behind) && !is_whole()) {
+      behind = archive_->place();
+      page = co_await ask(other, behind);
+    }
+    co_return;
+  }
+  if (all_answered && discard_count == discard_count_) compared_ = members;
+}
+
 task::Task<void> ArchiveKeeper::begin() {
   const dispatch::Book& book = state_.book().book();
   if (!member_.oldest() || book.level < kLevel || book.archive.rules == rules_) co_return;
@@ -305,6 +337,7 @@ task::Task<void> ArchiveKeeper::keep() {
       co_await begin();
       const bool whole = is_whole();
       if (!whole) co_await fetch();
+      if (whole) co_await recover_oldest_entries();
       const bool is_durable = archive_->is_durable();  // so that its journal stays short
       undurable_checks_ = is_damaged() && !is_durable ? undurable_checks_ + 1 : 0;
       if (undurable_checks_ > kMaxUndurableChecks) discard();

@@ -57,6 +57,7 @@ class ArchiveKeeper {
   void note(const Result<void>& done);
   task::Task<void> begin();
   task::Task<void> fetch();
+  task::Task<void> recover_oldest_entries();
   task::Task<Result<Page>> ask(ProcessId member, ArchivePlace behind);
   bool add(const Page& page, ArchivePlace behind);
 
@@ -70,6 +71,7 @@ class ArchiveKeeper {
   /// No member has what is missing: this archive is the fullest, and goes on with a hole.
   bool has_hole_ = false;
   std::uint64_t discard_count_ = 0;
+  std::vector<ProcessId> compared_;  ///< Members known to have no older entries than this one.
   int undurable_checks_ = 0;  ///< Consecutive checks at which a damaged archive was not durable.
   std::string write_error_;
   std::string incident_;     ///< Alarm text about a recent discard or gap; empty if none.

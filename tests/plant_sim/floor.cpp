@@ -110,7 +110,7 @@ PhysicalJob Floor::prepare(const stations::Job& job, const dispatch::Book& book,
   physical.order = order;
   physical.sent_at = context_.now();
   physical.previously_sent_at = std::exchange(last_sent_[job.key], physical.sent_at);
-  if (order != 0) {
+  if (book.orders.contains(order)) {
     physical.supplies = book.orders.at(order).supplies;
     physical.vehicle_area = book.orders.at(order).move.at;
   }

@@ -26,7 +26,7 @@ struct Carrier {
 
 struct PhysicalJob {
   stations::Job job;
-  std::uint64_t order = 0;  ///< zero if the book no longer had the order
+  std::uint64_t order = 0;  ///< zero for a stocker's job
   dispatch::Supplies supplies;
   std::string vehicle_area;  ///< the vehicle's position in the book; empty if it has none
   std::vector<Carrier> carriers;

@@ -152,11 +152,9 @@ void Cluster::start_scheduling(Program& program) {
 stations::Equipment& Cluster::connect(Program& program, const std::string& station) {
   const auto prepare = [this](const stations::Job& job) {
     const scheduling::SchedulingState& known = state();
-    std::uint64_t order = 0;
-    for (const auto& [id, unused] : known.book().book().orders) {
-      if (known.key_of(id) == job.key) order = id;
-    }
-    return floor_.prepare(job, known.book().book(), order);
+    // Keys are TAG-NUMBER. The book may have closed the order since its permit.
+    const std::uint64_t order = std::stoull(job.key.substr(job.key.rfind('-') + 1));
+    return floor_.prepare(job, known.book().book(), known.key_of(order) == job.key ? order : 0);
   };
   auto& link = program.links[station];
   if (!link) link = connect_to_tool(context_, floor_, program.scheduler, station, prepare);
