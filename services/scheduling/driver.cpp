@@ -227,7 +227,8 @@ task::Task<bool> Driver::attempt(std::uint64_t number) {
     if (!held) co_return false;  // the order is answered again, in the same way
   }
   if (!refresh()) co_return true;
-  dispatch::Command outcome = outcome_of(state_.book().book(), order, *result, plant_now());
+  dispatch::Command outcome =
+      outcome_of(state_.book().book(), order, *result, plant_now(), state_.clock().factor());
   const bool handed_in = co_await hand_in(std::move(outcome));
   co_return handed_in;
 }

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 
 #include "platform/base/instrument.h"
 #include "platform/base/text.h"
@@ -67,7 +68,7 @@ std::string reason_for(const dispatch::Book& book, const dispatch::Lot& lot,
 /// Dates a job. The station's clock has no common origin with the plant's, so it gives only the
 /// duration. Counting that from the permit keeps a late result from extending a queue time.
 void set_job_times(const dispatch::Book& book, const dispatch::Order& order,
-                   const wire::Message& result, dispatch::PlantTime now_ms,
+                   const wire::Message& result, dispatch::PlantTime now_ms, double clock_factor,
                    dispatch::OrderDone& done) {
   const dispatch::PlantTime took = std::max<dispatch::PlantTime>(
       0, result.integer("completed_ms") - result.integer("started_ms"));
@@ -81,10 +82,18 @@ void set_job_times(const dispatch::Book& book, const dispatch::Order& order,
   const dispatch::PlantTime elapsed = now_ms - done.started_ms;
   if (result.integer("completed_ms") != 0) {
     done.completed_ms = done.started_ms + std::min(elapsed, took);
-  } else if (result.flag("end_unseen") && order.kind == dispatch::OrderKind::kStep) {
-    const stations::Recipe& recipe = book.recipe_of(book.active.at(order.lots.front()));
-    done.completed_ms = done.started_ms + std::min(elapsed, recipe.process_ms);
+    return;
   }
+  if (order.kind != dispatch::OrderKind::kStep) return;
+  const bool is_timed = result.has("observed_ns") && !COHORT_MUTANT("untimed_job_dated_when_heard");
+  if (!is_timed && !result.flag("end_unseen")) return;
+  dispatch::PlantTime duration_ms =
+      std::llround(static_cast<double>(result.integer("observed_ns")) * clock_factor / 1e6);
+  if (result.flag("start_unseen") || result.flag("end_unseen")) {
+    const stations::Recipe& recipe = book.recipe_of(book.active.at(order.lots.front()));
+    duration_ms = std::max(duration_ms, recipe.process_ms);
+  }
+  done.completed_ms = done.started_ms + std::min(elapsed, duration_ms);
 }
 
 }  // namespace
@@ -98,7 +107,8 @@ const dispatch::BookStation* stocker_for(const dispatch::Book& book, const dispa
 }
 
 dispatch::Command outcome_of(const dispatch::Book& book, const dispatch::Order& order,
-                             const wire::Message& result, dispatch::PlantTime now_ms) {
+                             const wire::Message& result, dispatch::PlantTime now_ms,
+                             double clock_factor) {
   if (result.text("outcome") != "completed") {
     dispatch::OrderFailed failed;
     failed.order = order.id;
@@ -113,7 +123,7 @@ dispatch::Command outcome_of(const dispatch::Book& book, const dispatch::Order& 
   }
   dispatch::OrderDone done;
   done.order = order.id;
-  set_job_times(book, order, result, std::max(now_ms, book.now_ms), done);
+  set_job_times(book, order, result, std::max(now_ms, book.now_ms), clock_factor, done);
   done.duplicates_refused = static_cast<std::uint32_t>(result.integer("duplicates_refused"));
   if (result.has("measured")) done.measured = result.real("measured");
   return done;

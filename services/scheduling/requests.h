@@ -26,7 +26,8 @@ const dispatch::BookStation* stocker_for(const dispatch::Book& book, const dispa
 
 /// Converts a station service's result, received at `now_ms`, to the command that ends the order.
 dispatch::Command outcome_of(const dispatch::Book& book, const dispatch::Order& order,
-                             const wire::Message& result, dispatch::PlantTime now_ms);
+                             const wire::Message& result, dispatch::PlantTime now_ms,
+                             double clock_factor = 1);
 
 /// The carriers that are on load ports of the tool, or on their way there.
 std::vector<station_service::ExpectedCarrier> carriers_for(const dispatch::Book& book,

@@ -98,6 +98,9 @@ void SchedulingService::resume(const client::Message& change) {
   const auto level = static_cast<std::uint32_t>(change.integer("level"));
   std::vector<dispatch::Command> commands;
   if (book.level < level) commands.emplace_back(dispatch::UseLevel{level});
+  // Precedes people's commands, so that exactly the stored lots count as unverified.
+  const std::uint64_t life = state_.position().life;
+  if (book.recovery.life != life) commands.emplace_back(dispatch::BeginRecovery{life});
   for (const auto& [name, lot] : book.active) {
     if (!is_unknown || lot.timers.empty()) continue;
     commands.emplace_back(dispatch::HoldLot{name, kUnknownQueueTime});

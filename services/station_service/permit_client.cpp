@@ -35,6 +35,7 @@ struct PermitClient::State {
     std::uint64_t number = 0;
     std::string stocker;
     MonotonicTime poll_from = kNever;
+    std::optional<MonotonicTime> permitted_at;
     std::size_t computations = 0;
     bool is_closed = false;
     bool bypasses_stocker = false;
@@ -120,6 +121,7 @@ task::Task<Result<void>> PermitClient::acquire(Order order, std::int64_t memory_
   }
   state_->apply_answer(order.key, *answer);
   if (!answer->flag("granted")) co_return make_error(Errc::kRefused, answer->text("reason"));
+  state_->orders.at(order.key).permitted_at = state_->process.scheduler().now();
   co_return Result<void>();
 }
 
@@ -135,6 +137,10 @@ Interest PermitClient::interest_in(const Order& order) const {
   const auto found = state_->orders.find(order.key);
   const bool is_closed = found != state_->orders.end() && found->second.is_closed;
   return is_closed ? Interest::kGivenUp : table_.interest_in(order);
+}
+
+std::optional<MonotonicTime> PermitClient::permit_time(const std::string& key) const {
+  return state_->orders.at(key).permitted_at;
 }
 
 bool PermitClient::bypasses_stocker(const std::string& key) const {

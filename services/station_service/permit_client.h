@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "platform/client/process.h"
@@ -36,6 +37,8 @@ class PermitClient {
   Interest interest_in(const Order& order) const;
   /// Returns true if the order no longer waits for its stocker.
   bool bypasses_stocker(const std::string& key) const;
+  /// Returns when this member last received a permit for the order, if ever.
+  std::optional<MonotonicTime> permit_time(const std::string& key) const;
   /// Waits for the end of a tracked job. The state is unknown if the order is closed first.
   task::Task<stations::JobStatus> await_end(std::string key, stations::Equipment* station);
 
