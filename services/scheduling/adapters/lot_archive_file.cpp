@@ -364,7 +364,7 @@ Result<std::vector<ArchiveEntry>> LotArchiveFile::entries_behind(std::uint64_t n
   rows.bind(stored(number));
   std::vector<ArchiveEntry> entries;
   std::size_t taken = 0;
-  while (taken < bytes && rows.step()) {
+  while ((entries.empty() || taken < bytes) && rows.step()) {
     entries.push_back({read(rows.integer(0)), read(rows.integer(1)), rows.bytes(2)});
     // Other members must not receive a damaged entry.
     if (auto valid = decode_stored(entries.back().content); !valid) {

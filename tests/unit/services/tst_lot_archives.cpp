@@ -237,6 +237,20 @@ class TstLotArchives : public QObject {
     QVERIFY(std::filesystem::exists(path_of(1) + ".damaged"));
   }
 
+  void gap_isFilledWhenAMemberWithTheOlderEntriesReturns() {
+    start_with_archived_lots();
+    stop_member(2);
+    stop_member(3);
+    QCOMPARE(run_sql(path_of(1), "DELETE FROM entries WHERE number < 3"), 0);
+    make_lots(3);
+    add_member(2);
+    QVERIFY(plant_->run_until([this] { return all_open(); }, seconds(60)));
+    check_lots();
+    plant_->run(seconds(3));
+    QVERIFY(std::filesystem::exists(path_of(1) + ".other"));
+    QVERIFY(!std::filesystem::exists(path_of(2) + ".other"));
+  }
+
   void damageFoundByAQuestion_isAnsweredByAnotherMember() {
     start_with_archived_lots();
     for (const std::uint16_t site : {std::uint16_t{2}, std::uint16_t{1}}) {
