@@ -247,8 +247,8 @@ class TstLotArchives : public QObject {
     QVERIFY(plant_->run_until([this] { return all_open(); }, seconds(60)));
     check_lots();
     plant_->run(seconds(3));
-    QVERIFY(std::filesystem::exists(path_of(1) + ".other"));
-    QVERIFY(!std::filesystem::exists(path_of(2) + ".other"));
+    QVERIFY(std::filesystem::exists(path_of(1) + ".other-1"));
+    QVERIFY(!std::filesystem::exists(path_of(2) + ".other-1"));
   }
 
   void damageFoundByAQuestion_isAnsweredByAnotherMember() {
