@@ -51,7 +51,6 @@ bool is_lost_job(const Book& book, const stations::RecordedStep& job, const KeyO
 /// Returns true if a split or merge that the book lacks could have put the lot's wafers in the job.
 bool may_share_wafers(const Book& book, const Lot& lot, const stations::RecordedStep& job) {
   if (job.step != lot.step || job.lot == lot.id) return false;
-  if (lot.id.size() > limits::kNameBytes) return false;  // no vehicle has ever accepted this lot
   if (job.product != lot.product && job.product != stations::kMixedProduct) return false;
   const Lot* const other = book.lot(job.lot);
   return other == nullptr || other->wafers.size() + lot.wafers.size() <= limits::kWafersPerLot;
@@ -120,7 +119,10 @@ Result<void> carry_out(Change& change, const BeginRecovery& begin) {
   recovery.life = begin.life;
   if (COHORT_MUTANT("restore_not_reconciled")) return {};
   recovery.unverified.clear();
-  for (const auto& [id, lot] : book.active) recovery.unverified.insert(id);
+  for (const auto& [id, lot] : book.active) {
+    // Stations refuse longer names, so no tool can have processed such a lot.
+    if (id.size() <= limits::kNameBytes) recovery.unverified.insert(id);
+  }
   for (const BookStation& station : book.stations) {
     const stations::EquipmentKind kind = book.family_of(station).kind;
     if (stations::moves_carriers(kind) || kind == stations::EquipmentKind::kStocker) continue;
