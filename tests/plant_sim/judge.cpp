@@ -101,7 +101,8 @@ void Judge::check_questions(const dispatch::Book& book) {
   for (const auto& [id, lot] : book.active) {
     const std::string& station = lot.question.station;
     if (lot.question.order == 0 || excused_.contains(station)) continue;
-    const std::string evidence = floor_.tool(station).is_third_party
+    if (floor_.tool(station).is_third_party) third_party_orders_.insert(lot.question.order);
+    const std::string evidence = third_party_orders_.contains(lot.question.order)
                                      ? evidence_.evidence_for(lot.question.order)
                                      : "has complete job records";
     if (evidence.empty()) continue;

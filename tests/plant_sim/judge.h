@@ -56,6 +56,8 @@ class Judge {
   EvidenceJudge evidence_{context_, floor_, cluster_};
   scheduling::LogPosition checked_position_;
   std::set<std::string> excused_;
+  /// Unresolved orders at third-party tools, which a model edit may later replace.
+  std::set<std::uint64_t> third_party_orders_;
   bool has_lost_data_ = false;
   std::set<std::string> expected_alarms_;
   std::map<std::string, Duration> shelved_;  ///< Time at which each alarm was shelved.

@@ -77,7 +77,8 @@ void WaferJudge::check_held(const std::string& name) {
 
 void WaferJudge::on_end(const PhysicalJob& job) {
   const bool completed = job.state == stations::JobState::kCompleted;
-  if (completed && !job.job.to_port.empty()) ports_[job.job.lots.front()] = job.job.to_port;
+  if (completed && !job.job.to_port.empty() && job.sent_at > data_lost_at_)
+    ports_[job.job.lots.front()] = job.job.to_port;
   for (const Carrier& carrier : job.carriers) {
     if (completed && !job.is_move()) context_.count("lot steps");
     for (const std::string& name : carrier.wafers) {
@@ -156,6 +157,7 @@ void WaferJudge::on_data_loss(Duration since) {
   may_lack_records_ =
       context_.scenario.may_lose_tool_records() || context_.scenario.has_event("tool-offline");
   ports_.clear();
+  data_lost_at_ = context_.now();
   for (auto& [name, each] : wafers_) {
     if (each.changed_at >= since) each.is_followed = false;
     // The plant does not read the vehicles' job histories, so operators return carriers to their

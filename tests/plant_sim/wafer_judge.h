@@ -82,6 +82,7 @@ class WaferJudge {
   std::map<std::string, Wafer> wafers_;
   std::map<std::string, std::string> ports_;  ///< Current load port of each lot that is on a port.
   std::set<std::string> observed_lots_;
+  Duration data_lost_at_{0};  ///< Time of the last restore or forced view.
   /// True if both the plant and a tool may have lost the record of a step.
   bool may_lack_records_ = false;
 };
