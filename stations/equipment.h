@@ -122,6 +122,9 @@ struct JobStatus {
   std::vector<WaferValue> wafer_values = {};
   /// Set whenever the profile describes measurements, even if this recipe measures nothing.
   std::vector<MissingValues> missing_values = {};
+  /// Time since the earliest moment at which the job can have ended. Set only by
+  /// Equipment::await_completion(), for a station that reports no times.
+  Duration max_end_age = {};
   bool operator==(const JobStatus&) const = default;
 };
 

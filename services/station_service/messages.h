@@ -108,8 +108,8 @@ struct PermitRequest {
       io("order", x.order), io("key", x.key), io("stocker", x.stocker);
     }
   };
-  /// Request type: "permit", "return" (return an unused permit) or "check" (poll for closed
-  /// orders).
+  /// Request type: "permit", "return" (return an unused permit), "status" (ask whether a permit
+  /// was granted) or "check" (poll for closed orders).
   std::string request;
   std::uint64_t order = 0;
   std::string key = {};

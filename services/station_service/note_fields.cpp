@@ -9,7 +9,7 @@ namespace {
 
 stations::JobState parse_job_end(std::string_view word) {
   using enum stations::JobState;
-  for (const stations::JobState end : {kCompleted, kWithdrawn, kStopped, kAborted}) {
+  for (const stations::JobState end : {kCompleted, kWithdrawn, kStopped, kAborted, kUnknown}) {
     if (stations::to_string(end) == word) return end;
   }
   return kRunning;

@@ -189,7 +189,9 @@ task::Task<client::Message> StationService::run(Order order, ProcessId caller,
   // Scheduling may get the result much later, so a job without times is timed here.
   const bool is_timed = order.needs_permit && status.completed_ms == 0 && !is_unseen;
   const std::optional<MonotonicTime> permitted_at = permits_.permit_time(order.key);
-  const Duration observed = member_.process().scheduler().now() - permitted_at.value_or(started_at);
+  const Duration end_age = COHORT_MUTANT("job_dated_when_found") ? Duration(0) : status.max_end_age;
+  const Duration observed =
+      member_.process().scheduler().now() - permitted_at.value_or(started_at) - end_age;
   client::Message outcome = co_await end_of(order, station->second, std::move(status));
   if (is_unseen) outcome.set("end_unseen", true);
   if (is_timed) outcome.set("observed_ns", observed.count()).set("start_unseen", !permitted_at);

@@ -16,6 +16,8 @@ namespace {
 
 constexpr std::size_t kMaxExpectedCarriers = 200;
 constexpr Duration kCarrierPollInterval = seconds(5);
+/// Time that a tool may need to update a carrier's state after ProceedWithCarrier.
+constexpr Duration kProceedLag = seconds(3);
 
 /// A tool without process jobs may not answer S14F1 at all.
 bool has_carrier_objects(const ToolProfile& profile) {
@@ -132,7 +134,13 @@ void CarrierWatch::poll() {
               [this, id, decisions = expected.decisions](const ToolLink::Reply& reply) {
                 const auto current = expected_.find(id);
                 if (current != expected_.end() && current->second.decisions != decisions) return;
-                if (const auto snapshot = parse_carrier_reply(id, reply)) on_snapshot(*snapshot);
+                const auto snapshot = parse_carrier_reply(id, reply);
+                if (!snapshot) return;
+                // A second acceptance of the ID could be taken for that of the slot map.
+                const bool is_stale = current != expected_.end() &&
+                                      snapshot->slot_status != gem::Verification::kWaitingForHost &&
+                                      link_.io().now() < current->second.id_stale_until;
+                if (!is_stale) on_snapshot(*snapshot);
               });
   }
   if (link_.profile()->carriers.ports > 0) timer_.set_in(kCarrierPollInterval);
@@ -161,6 +169,7 @@ bool CarrierWatch::on_snapshot(const CarrierSnapshot& snapshot) {
     set_obstacle(found->second, fault + ": operator decision required");
     return false;
   }
+  found->second.id_stale_until = link_.io().now() + kProceedLag;
   send_decision(snapshot.id, true, [this, id = snapshot.id](const ConversationResult& result) {
     const auto expected = expected_.find(id);
     if (expected == expected_.end() || result.is_done()) return;

@@ -63,6 +63,8 @@ class CarrierWatch {
     std::string obstacle = {};
     /// Incremented with each decision, so that a state read before the decision is ignored.
     std::uint32_t decisions = 0;
+    /// Time until which a poll may still show the ID as waiting, although it has been accepted.
+    MonotonicTime id_stale_until = {};
   };
   struct MaterialQuery;
 

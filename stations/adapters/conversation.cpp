@@ -130,9 +130,7 @@ class Conversations::Run : public std::enable_shared_from_this<Run> {
         (step().once && std::ranges::count(owner_.completed_once_, once_key()) > 0);
     if (is_skipped) return;
     if (step().outcome) return conclude(*step().outcome);
-    if (owner_.before_step_ && !owner_.before_step_(step(), describe())) {
-      return fail(Status::kRefused, "cancelled by the user");
-    }
+    if (owner_.before_step_) owner_.before_step_(describe());
     step_began_at_ = owner_.io_.now();
     if (!step().send.empty() || !step().read.empty()) return send();
     await_event(first_event_);

@@ -58,8 +58,8 @@ struct ConversationRequest {
 class Conversations {
  public:
   using Done = std::function<void(ConversationResult)>;
-  /// Called before each step with its description. Returning false ends the conversation.
-  using BeforeStep = std::function<bool(const ConversationStep& step, const std::string& text)>;
+  /// Called before each step with its description.
+  using BeforeStep = std::function<void(const std::string& text)>;
 
   /// Requires: `io` outlives this object. `before_step` may be empty.
   Conversations(hsms::Io& io, AskEquipment ask, BeforeStep before_step);

@@ -277,6 +277,10 @@ void JobWatch::on_status(const std::string& key, const Result<JobSnapshot>& snap
     return schedule_poll(key, link_.io().now() + kMinPollInterval);
   }
   if (snapshot->status.state != JobState::kRunning) return on_end(snapshot->status);
+  if (!snapshot->is_tool_idle) {
+    polls_.at(key).last_seen_running = link_.io().now();
+    polls_.at(key).end_event_at.reset();
+  }
   schedule_poll(key, next_poll_time(polls_.at(key)));
   if (snapshot->is_queued) return on_queued(*snapshot);
   if (snapshot->is_tool_idle) schedule_poll(key, link_.io().now() + kMinPollInterval);
@@ -390,7 +394,12 @@ void JobWatch::run_end_steps(const std::string& key, std::string_view name,
   link_.run(name, ledger_.job(key), ledger_.placeholders(key), std::move(then));
 }
 
-void JobWatch::report_end(const JobStatus& status) {
+void JobWatch::report_end(JobStatus status) {
+  const PollSchedule& schedule = polls_.at(status.key);
+  if (status.completed_ms == 0) {
+    status.max_end_age =
+        link_.io().now() - schedule.end_event_at.value_or(schedule.last_seen_running);
+  }
   std::vector<Waiter> finished;
   std::erase_if(waiters_, [&](auto& each) {
     const bool has_ended = each.second.key == status.key;
@@ -411,10 +420,15 @@ void JobWatch::on_event(const ToolEvent& event) {
   const bool is_job_change = event.means == Meaning::kJobStarted ||
                              event.means == Meaning::kJobComplete || event.end() || !event.id;
   if (event.end()) cached_.reset();
-  if (is_job_change && !key.empty()) return poll_job(key);
   // If the profile lists no events, any event may signal the end of a job.
   const bool may_matter = is_job_change || link_.profile()->events.empty();
   const MonotonicTime now = link_.io().now();
+  const bool may_be_end = may_matter && event.means != Meaning::kJobStarted && is_spool_drained_;
+  for (auto& [awaited, schedule] : polls_) {
+    const bool is_first = !schedule.end_event_at && !schedule.end;
+    if (may_be_end && is_first && (key.empty() || key == awaited)) schedule.end_event_at = now;
+  }
+  if (is_job_change && !key.empty()) return poll_job(key);
   for (const auto& [awaited, schedule] : polls_) {
     if (may_matter) schedule_poll(awaited, now + kEventPollDelay);
     // An unnamed value is foreign if the job is still queued, so find that out at once. One query

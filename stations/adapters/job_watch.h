@@ -79,6 +79,9 @@ class JobWatch {
     MonotonicTime since;
     MonotonicTime next = kNever;
     std::optional<MonotonicTime> queued_since = {};
+    MonotonicTime last_seen_running = since;
+    /// Arrival of the first event since `last_seen_running` that may signal the job's end.
+    std::optional<MonotonicTime> end_event_at = {};
     /// The final status, while the job's measurements are collected and `finish` runs.
     std::optional<JobStatus> end = {};
     MonotonicTime values_due = {};
@@ -108,7 +111,7 @@ class JobWatch {
   void conclude(const std::string& key);
   /// Runs a conversation for a job that has ended, and sets `flag` unless the link breaks.
   void run_end_steps(const std::string& key, std::string_view name, bool PollSchedule::* flag);
-  void report_end(const JobStatus& status);
+  void report_end(JobStatus status);
   /// Schedules a poll at `at`, unless an earlier poll is already scheduled.
   void schedule_poll(const std::string& key, MonotonicTime at);
   /// Returns the time of the next poll, or kNever if the profile disables polling.

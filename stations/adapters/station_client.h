@@ -34,9 +34,8 @@ struct ClientOptions {
   std::optional<ToolProfile> profile = {};
   /// Receives every message that is sent or received, for logging. May be empty.
   std::function<void(bool is_outgoing, const secs::Message& message)> on_traffic = nullptr;
-  /// Called before each step with its description. Returning false cancels the step's conversation.
-  /// May be empty.
-  std::function<bool(const ConversationStep& step, const std::string& text)> before_step = nullptr;
+  /// Called before each step with its description. May be empty.
+  std::function<void(const std::string& text)> before_step = nullptr;
   /// Called when a conversation other than `connect` begins, and when it ends. May be empty.
   std::function<void(bool has_begun)> on_conversation = nullptr;
 };

@@ -14,8 +14,8 @@ namespace {
 
 constexpr std::size_t kMaxLedgerEntries = 1'000;
 constexpr std::size_t kMaxUnclaimedEvents = 1'000;
-/// Limit on the values that are replicated for a job that may turn out not to be the plant's.
-constexpr std::size_t kMaxUnclaimedValues = 100;
+/// Limit on the values that are replicated for all jobs that may not be the plant's.
+constexpr std::size_t kMaxUnclaimedValues = 4 * limits::kMaxValuesPerJob;
 /// Maximum delay between the end of a job and the arrival of the job-end event.
 constexpr Duration kEndEventDelay = seconds(3);
 /// Maximum time from when a member takes over a tool's link until it receives the tool's current
@@ -198,14 +198,25 @@ std::string JobLedger::on_event(const ToolEvent& event, MonotonicTime now) {
   // The ID of a process job is never reused, so its data is valid whenever the job arrives.
   if (!is_remote() && event.jobs.size() == 1 && !is_run_start(event)) {
     Entry& job = entry(event.jobs.front());
-    const bool fits = job.details.values.size() + event.values.size() <= kMaxUnclaimedValues;
-    if (fits) apply_values(job, event, {Match::kNamed, all_lots(job.job)});
+    apply_values(job, event, {Match::kNamed, all_lots(job.job)});
+    trim_unclaimed_values();
     if (const auto end = event.end()) set_end(job.job.key, *end, event.reason);
   }
   if (unclaimed_.size() == kMaxUnclaimedEvents) unclaimed_.pop_front();
   unclaimed_.push_back({event, now});
   unclaimed_.back().event.variables.clear();
   return {};
+}
+
+void JobLedger::trim_unclaimed_values() {
+  std::size_t count = 0;
+  for (Entry& each : entries_) {
+    if (!each.job.lots.empty() || each.details.values.empty()) continue;
+    count += each.details.values.size();
+    if (count <= kMaxUnclaimedValues) continue;
+    each.details.values = {};
+    save(each);
+  }
 }
 
 void JobLedger::discard_unnamed_values(Entry& entry) {
@@ -243,7 +254,11 @@ void JobLedger::apply(Entry& entry, const ToolEvent& event, const Attribution& a
   if (is_run_start(event)) apply_start(entry, event, attribution.match);
   if (event.lacks_values || event.is_incomplete) entry.may_have_lost_events = true;
   const bool is_named = attribution.match == Match::kNamed;
-  if (is_named && event.end()) confirm_values(entry, false);
+  if (is_named && event.end()) {
+    entry.ended_while_queued |=
+        entry.was_queued && std::ranges::count(event.jobs, entry.job.key) == 0;
+    confirm_values(entry, false);
+  }
   if (is_named || !entry.was_queued) {
     apply_values(entry, event, attribution);
   } else if (entry.tentative_values.size() == kMaxUnclaimedEvents) {
@@ -257,10 +272,21 @@ void JobLedger::apply(Entry& entry, const ToolEvent& event, const Attribution& a
 void JobLedger::apply_start(Entry& entry, const ToolEvent& event, Match match) {
   const bool is_first = entry.starts.emplace(event.id, event.port).second;
   if (match == Match::kUnnamed && !(is_first && entry.expects_start)) entry.is_watched = false;
-  if (match == Match::kNamed) entry.was_queued = false;
+  if (match == Match::kNamed) {
+    entry.was_queued = false;
+    check_second_run(entry);
+  }
   if (!is_remote()) return;
   entry.was_busy = true;
   if (match == Match::kNamed && !std::exchange(entry.details.has_started, true)) save(entry);
+}
+
+/// After a restore, the tool may still have a job for the same lots that the plant has lost.
+void JobLedger::check_second_run(Entry& entry) {
+  if (!entry.ended_while_queued || entry.end != JobState::kCompleted) return;
+  if (COHORT_MUTANT("second_run_unnoticed")) return;
+  set_end(entry.job.key, JobState::kUnknown,
+          "the tool also ran these lots in another job, so they may have been processed twice");
 }
 
 void JobLedger::apply_end(Entry& entry, JobState end, const ToolEvent& event,
@@ -335,6 +361,7 @@ void JobLedger::update_process_job(JobSnapshot& snapshot, bool is_current, Monot
   job.was_queued = snapshot.is_queued;
   if (snapshot.is_queued) {
     // Everything that was attributed to a job that has not begun came from another run.
+    check_second_run(job);
     job.unconfirmed_end.reset();
     job.starts.clear();
     job.values_before_end.reset();

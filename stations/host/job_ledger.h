@@ -91,6 +91,8 @@ class JobLedger {
     bool is_watched = false;
     bool may_have_lost_events = true;
     bool was_queued = false;  ///< True until the process job is known to have begun.
+    /// True if the job's lots were reported as complete while the job was last known to be queued.
+    bool ended_while_queued = false;
     /// Unnamed measurements and ends, kept until the next status shows whether the job has begun.
     std::vector<ToolEvent> tentative_values;
     bool was_busy = false;
@@ -120,6 +122,11 @@ class JobLedger {
   void discard_unnamed_values(Entry& entry);
   /// Applies the tentative values that can only be the job's own.
   void confirm_values(Entry& entry, bool is_running);
+  /// Discards the oldest values of jobs that nobody has taken over, if there are too many.
+  void trim_unclaimed_values();
+  /// Marks the outcome as unknown if another job has already run the lots. Call this when the job
+  /// turns out to be queued or to begin.
+  void check_second_run(Entry& entry);
   void resume_watching(Entry& entry, MonotonicTime now);
   void apply(Entry& entry, const ToolEvent& event, const Attribution& attribution);
   void apply_start(Entry& entry, const ToolEvent& event, Match match);

@@ -60,7 +60,9 @@ ToolNotes ToolNotes::without_details() const {
   notes.events_ = events_;
   for (const JobNote& each : jobs_) {
     if (each.end == JobState::kRunning && each.values == 0) continue;
-    notes.jobs_.push_back({each.key, each.end, each.reason, each.mean, each.values});
+    // Release 0.2 has no unknown end, but it holds the lots of a stopped job too.
+    const JobState end = each.end == JobState::kUnknown ? JobState::kStopped : each.end;
+    notes.jobs_.push_back({each.key, end, each.reason, each.mean, each.values});
   }
   return notes;
 }

@@ -37,7 +37,8 @@ Result<wire::Message> mes_answer(const services::gateways::HttpResponse& respons
   const nlohmann::json body = nlohmann::json::parse(response.body);
   wire::Message::List may_start;
   const dispatch::Lot* const lot = book.lot(body.value("lot", ""));
-  if (lot && body.contains("may_start_at")) may_start.emplace_back().set("order", lot->order);
+  if (lot && body.contains("may_start_at"))
+    may_start.emplace_back().set("order", lot->order != 0 ? lot->order : lot->question.order);
   return wire::Message().set("may_start", std::move(may_start));
 }
 

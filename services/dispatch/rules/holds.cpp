@@ -10,6 +10,7 @@
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/lots.h"
 #include "services/dispatch/rules/obstacles.h"
+#include "services/dispatch/rules/permits.h"
 #include "services/dispatch/rules/queue_time.h"
 #include "services/dispatch/rules/recovery.h"
 #include "services/dispatch/types/limits.h"
@@ -166,7 +167,8 @@ void open_question(Book& book, Lot& lot, OpenQuestion question, const std::strin
 void hold_for_resolve(Change& change, Lot& lot, const Order& order, const std::string& reason) {
   lot.held_in = lot.state == LotState::kMoving ? LotState::kAwaitingMove : LotState::kWaiting;
   open_question(change.book, lot, {order.id, order.station, order.to}, reason,
-                {.earliest_ms = std::max(order.created_ms, order.start.earliest_ms)});
+                {.earliest_ms = std::max(order.created_ms, order.start.earliest_ms),
+                 .may_still_start = may_have_begun(order) && !order.started});
   enter(change.book, lot, LotEvent::kOutcomeUnknown, change.book.now_ms);
   change.applied.held.push_back(lot.id);
 }

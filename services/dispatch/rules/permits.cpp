@@ -1,6 +1,7 @@
 #include "services/dispatch/rules/permits.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -85,6 +86,28 @@ bool forbids_start(const Command& command, const Order& order) {
          place->station != order.station;
 }
 
+/// Adds the jobs that were given up while their start commands may still have been in transit.
+void warn_of_abandoned_starts(Change& change, const Command& command) {
+  if (COHORT_MUTANT("abandoned_start_not_reported")) return;
+  const Book& book = change.book;
+  std::map<std::uint64_t, Order> orders;
+  for (const auto& [id, details] : book.recovery.questions) {
+    if (!details.may_still_start || !book.active.contains(id)) continue;
+    const Lot& lot = book.active.at(id);
+    if (lot.question.order == 0) continue;
+    Order& order = orders[lot.question.order];
+    order.id = lot.question.order;
+    order.station = lot.question.station;
+    order.lots.push_back(id);
+    if (lot.question.to.empty()) order.recipe = book.recipe_of(lot).name;
+  }
+  for (const auto& [id, order] : orders) {
+    const auto open = book.orders.find(id);
+    const bool is_listed = open != book.orders.end() && forbids_start(command, open->second);
+    if (!is_listed && forbids_start(command, order)) change.applied.may_start.push_back(order);
+  }
+}
+
 /// The order stays assigned to the vehicle and its track blocks stay reserved, because the vehicle
 /// may still be on the track.
 void reclaim_lots(Change& change, Order& order) {
@@ -146,6 +169,7 @@ void review_orders(Change& change, const Command& command, bool check_all) {
   }
   if (check_all && is_accepted) {
     for (const auto& [id, order] : book.orders) ids.insert(id);
+    warn_of_abandoned_starts(change, command);
   }
   const auto* const set = std::get_if<SetStation>(&command);
   for (const std::uint64_t id : ids) {

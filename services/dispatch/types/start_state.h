@@ -53,10 +53,12 @@ struct QuestionDetails {
   bool is_from_recovery = false;
   /// True if the OpenQuestion reuses an existing hold because the lot had reached its hold limit.
   bool shares_hold = false;
+  /// True if the start command may have been sent, but no start was reported.
+  bool may_still_start = false;
   bool operator==(const QuestionDetails&) const = default;
 };
 void fields(auto& io, wire::Of<QuestionDetails> auto& x) {
-  io(x.earliest_ms, x.is_from_recovery, x.shares_hold);
+  io(x.earliest_ms, x.is_from_recovery, x.shares_hold, x.may_still_start);
 }
 
 /// A step that is in a tool's records but not in the book.

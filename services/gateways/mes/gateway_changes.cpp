@@ -130,7 +130,12 @@ task::Task<HttpResponse> MesGateway::carry_out(Call call, dispatch::Command comm
   // success response.
   if (done && !now) co_return problem(now.error());
   if (done && done->flag(dispatch::kAlreadyDoneField)) done_status = 200;
-  if (done) co_return described(call.operation, done_status, describe_lot(*now, command));
+  if (done) {
+    Message body = describe_lot(*now, command);
+    for (const Message& job : done->list("may_start"))
+      body.set("may_start_at", job.text("station"));
+    co_return described(call.operation, done_status, body);
+  }
   const bool was_known = known && !user_.is_to_log_in(done.error());
   std::optional<HttpResponse> stranger = co_await refused_as_stranger(was_known);
   if (stranger) co_return std::move(*stranger);

@@ -63,10 +63,7 @@ ToolTrial::ToolTrial(net::Runtime& runtime, ClientOptions options, const Profile
   options.on_conversation = [this](bool has_begun) {
     running_conversations_ += has_begun ? 1 : -1;
   };
-  options.before_step = [this](const ConversationStep&, const std::string& text) {
-    prompts_.report_step(text);
-    return true;
-  };
+  options.before_step = prompts_.report_step;
   client_ = std::make_unique<StationClient>(make_session_io(runtime), std::move(options));
   client_->listen(station_handlers());
 }

@@ -97,6 +97,16 @@ class TstJobStarts : public QObject {
     }
   }
 
+  void decision_reportsAJobThatWasGivenUpInTransit() {
+    Bay bay;
+    bay.run_to(1);
+    bay.permit();
+    bay.apply(SetStation{"TRK1", EquipmentState::kUnscheduledDown, "test"});
+    QCOMPARE(bay.lot().state, LotState::kHeld);
+    QCOMPARE(bay.apply(HoldLot{"L", "stop"}).may_start.size(), 1U);
+    QCOMPARE(bay.apply(SetRecipe{"coat-12", RecipeState::kWithdrawn, "x"}).may_start.size(), 1U);
+  }
+
   void orderFromBeforeTheUpgrade_isNeverRecalled() {
     Bay bay(3);
     bay.run_to(1);

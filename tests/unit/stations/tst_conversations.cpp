@@ -207,6 +207,15 @@ class TstConversations : public QObject {
     QVERIFY(bench.last["ProceedWithCarrier"].items().at(3) == sml_item("<U1>"));
   }
 
+  void carrierStateThatLags_isNotAcceptedTwice() {
+    ToolBench bench("events = [{ id = 1, means = 'carrier-id-read' }]");
+    bench.replies["ProcessJob"] = {object_reply("J1", "PRJobState", 0)};
+    bench.replies["Carrier"] = {object_reply("C1", "CarrierIDStatus", 1)};
+    bench.start();
+    bench.emit_event(1);
+    QCOMPARE(QString::fromStdString(bench.commands).count("ProceedWithCarrier"), 1);
+  }
+
   void connection_usesGreetingAndIdFormats() {
     ToolBench bench(R"(ids.format = "I2"
 events = [{ id = 7, job = "LOT" }]

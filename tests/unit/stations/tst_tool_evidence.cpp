@@ -312,6 +312,39 @@ class TstToolEvidence : public QObject {
     }
   }
 
+  void manyValuesBeforeTakeover_displaceOnlyThoseOfOlderJobs() {
+    ToolBench bench(
+        "events = [{ id = 5, means = 'measured', job = 12, value = { variable = 15, path = '*' } "
+        "}]");
+    bench.replies["ProcessJob"] = {object_reply("J1", "PRJobState", 4)};
+    bench.connect();
+    std::string values = "<F4";
+    for (std::size_t i = 0; i < limits::kMaxValuesPerJob; ++i) values += " 10";
+    values += ">";
+    for (const std::string job : {"E1", "E2", "E3", "E4", "E5", "J1"})
+      bench.emit_event(5, {{12, "<A '" + job + "'>"}, {15, values}});
+    std::uint64_t replicated = 0;
+    for (const JobNote& each : bench.notes.jobs()) replicated += each.values;
+    QCOMPARE(replicated, 4 * limits::kMaxValuesPerJob);
+    bench.fail_over();
+    QCOMPARE(bench.state(), "completed");
+    QCOMPARE(bench.end.value_or(JobStatus()).measured.value_or(0), 10.0);
+  }
+
+  void runOfSameLotWhileQueued_makesOutcomeUnknown() {
+    ToolBench bench(kNamedEvents);
+    bench.replies["ProcessJob"] = {object_reply("J1", "PRJobState", 0)};
+    bench.start();
+    bench.emit_event(1, {{12, "<A 'L1'>"}});
+    bench.replies["ProcessJob"] = {object_reply("J1", "PRJobState", 3)};
+    bench.emit_event(2);
+    bench.emit_event(1);
+    bench.fail_over();
+    bench.replies["ProcessJob"] = {object_reply("J1", "PRJobState", 4)};
+    QCOMPARE(bench.state(), "unknown");
+    QVERIFY(bench.end.value_or(JobStatus()).reason.contains("twice"));
+  }
+
   void unknownReports_areReplacedOnlyBeforeNextJob() {
     RemoteBench bench(kNamedEvents);
     bench.start();
