@@ -6,6 +6,9 @@
 #include <cerrno>
 #include <system_error>
 
+#include "platform/config/file_error.h"
+#include "platform/config/output_file.h"
+
 namespace cohort::config {
 
 namespace {
@@ -31,13 +34,13 @@ std::string describe_errno(int error) {
   }
 }
 
+}  // namespace
+
 std::unexpected<Error> file_error(const std::filesystem::path& path, std::string_view action,
                                   int error) {
   return make_error(Errc::kIo,
                     fmt::format("{}: cannot {}: {}", path.native(), action, describe_errno(error)));
 }
-
-}  // namespace
 
 Result<std::ifstream> open_input_file(const std::filesystem::path& path) {
   std::error_code ignored;  // Any error is reported when the file is opened below.
@@ -90,10 +93,11 @@ Result<void> close_output_file(std::ofstream& file, const std::filesystem::path&
 
 Result<void> write_file(const std::filesystem::path& path, std::string_view content,
                         std::ios::openmode mode) {
-  auto file = open_output_file(path, mode);
+  auto file = OutputFile::create(path);
   if (!file) return std::unexpected(file.error());
-  if (!file->write(content.data(), std::ssize(content))) return file_error(path, "write", errno);
-  return close_output_file(*file, path);
+  if (!file->stream().write(content.data(), std::ssize(content)))
+    return file_error(path, "write", errno);
+  return file->commit(mode);
 }
 
 Result<void> create_folder(const std::filesystem::path& path) {

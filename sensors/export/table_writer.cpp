@@ -5,6 +5,8 @@
 #include <chrono>
 #include <cmath>
 
+#include "sensors/export/formula_guard.h"
+
 namespace cohort::table {
 
 namespace {
@@ -16,10 +18,13 @@ std::string real_text(double value) {
   return fmt::format("{}", value);
 }
 
-std::string csv_text(const std::string& text) {
-  // Readers take spaces around a plain field for the file's, not the text's.
-  const bool has_space_at_an_end = text.starts_with(' ') || text.ends_with(' ');
-  if (!has_space_at_an_end && text.find_first_of(",\"\r\n") == std::string::npos) return text;
+std::string csv_text(const std::string& cell, CsvOptions options) {
+  std::string text = options.raw ? cell : guard_formula(cell);
+  // Readers trim the spaces around an unquoted field.
+  const bool needs_quotes = options.quote_all_text || text.starts_with(' ') ||
+                            text.ends_with(' ') ||
+                            text.find_first_of(",\"\r\n") != std::string::npos;
+  if (!needs_quotes) return text;
   std::string quoted = "\"";
   for (const char letter : text) quoted += letter == '"' ? "\"\"" : std::string(1, letter);
   return quoted + "\"";
@@ -37,12 +42,13 @@ std::string json_text(const std::string& text) {
 
 class CsvWriter final : public Writer {
  public:
-  CsvWriter(std::ostream& out, std::vector<Column> columns)
-      : out_(out), columns_(std::move(columns)) {
+  CsvWriter(std::ostream& out, std::vector<Column> columns, CsvOptions options)
+      : out_(out), columns_(std::move(columns)), options_(options) {
+    if (options_.byte_order_mark) out_ << "\xef\xbb\xbf";
     std::string line;
     for (const Column& column : columns_) {
-      line += (line.empty() ? "" : ",") + csv_text(column.name);
-      if (column.type == Type::kTime) line += "," + csv_text(column.name + "_ns");
+      line += (line.empty() ? "" : ",") + csv_text(column.name, options_);
+      if (column.type == Type::kTime) line += "," + csv_text(column.name + "_ns", options_);
     }
     out_ << line << "\r\n";
   }
@@ -58,8 +64,8 @@ class CsvWriter final : public Writer {
   void finish() override { out_.flush(); }
 
  private:
-  static std::string text_of(const Cell& cell, Type type) {
-    if (const auto* text = std::get_if<std::string>(&cell)) return csv_text(*text);
+  std::string text_of(const Cell& cell, Type type) const {
+    if (const auto* text = std::get_if<std::string>(&cell)) return csv_text(*text, options_);
     if (const auto* real = std::get_if<double>(&cell)) return real_text(*real);
     const auto* whole = std::get_if<std::int64_t>(&cell);
     if (whole == nullptr) return type == Type::kTime ? "," : "";
@@ -69,6 +75,7 @@ class CsvWriter final : public Writer {
 
   std::ostream& out_;
   std::vector<Column> columns_;
+  CsvOptions options_;
 };
 
 class JsonWriter final : public Writer {
@@ -136,8 +143,9 @@ Result<Format> format_of(std::string_view file) {
                         " from its name; use the extension .csv, .jsonl or .parquet");
 }
 
-std::unique_ptr<Writer> open_writer(Format format, std::ostream& out, std::vector<Column> columns) {
-  if (format == Format::kCsv) return std::make_unique<CsvWriter>(out, std::move(columns));
+std::unique_ptr<Writer> open_writer(Format format, std::ostream& out, std::vector<Column> columns,
+                                    CsvOptions csv) {
+  if (format == Format::kCsv) return std::make_unique<CsvWriter>(out, std::move(columns), csv);
   if (format == Format::kJsonLines) return std::make_unique<JsonWriter>(out, std::move(columns));
   return open_parquet(out, columns);
 }

@@ -31,6 +31,13 @@ enum class Format : std::uint8_t { kCsv, kJsonLines, kParquet };
 /// By the end of the file's name: .csv, .jsonl, .parquet. Errors: kInvalidArgument.
 Result<Format> format_of(std::string_view file);
 
+/// Options that apply only to CSV output.
+struct CsvOptions {
+  bool raw = false;              ///< Disables guard_formula() for headings and text cells.
+  bool byte_order_mark = false;  ///< Makes Excel read the file as UTF-8.
+  bool quote_all_text = false;   ///< Quotes text even where CSV does not require it.
+};
+
 class Writer {
  public:
   virtual ~Writer() = default;
@@ -42,7 +49,8 @@ class Writer {
 
 /// A moment has two columns: NAME, in text in ISO 8601 with its offset, and NAME_ns, a whole
 /// number. Requires: the stream outlives the writer, and is binary.
-std::unique_ptr<Writer> open_writer(Format format, std::ostream& out, std::vector<Column> columns);
+std::unique_ptr<Writer> open_writer(Format format, std::ostream& out, std::vector<Column> columns,
+                                    CsvOptions csv = {});
 
 /// "2026-11-23T10:46:13.25+00:00", exact to the nanosecond.
 std::string iso_text(WallTime time);

@@ -3,6 +3,8 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <memory>
+#include <set>
+#include <utility>
 
 #include "platform/config/program_flags.h"
 #include "services/cli/commands.h"
@@ -45,6 +47,8 @@ std::unique_ptr<CLI::App> make_app(Invocation& invocation) {
       ->type_name("SECONDS")
       ->check(CLI::Range(0.1, 3600.0));
   app->add_flag("--json", invocation.json, "print JSON, one object per line");
+  app->add_flag("--strict", invocation.strict,
+                "treat warnings, such as an ignored option or column, as errors");
   app->add_flag("--dry-run", invocation.dry_run,
                 "preview a change to lots, alarms or services without making it");
   app->add_option("--expect,--seen", invocation.seen,
@@ -139,6 +143,17 @@ void append_reference(std::string& page, const CLI::App& command) {
   for (const CLI::App* inner : command.get_subcommands(is_named)) append_reference(page, *inner);
 }
 
+/// Adds one warning for each option that has no effect. Discards the rules, which refer to the
+/// parser.
+void apply_option_rules(Invocation& invocation) {
+  std::set<std::string> reported;
+  for (const OptionRule& rule : std::exchange(invocation.option_rules, {})) {
+    if (rule.applies() && reported.insert(rule.option).second) {
+      invocation.warnings.push_back(rule.option + " has no effect " + rule.reason);
+    }
+  }
+}
+
 }  // namespace
 
 std::variant<Invocation, Answered> parse_command_line(std::vector<std::string> arguments) {
@@ -171,6 +186,7 @@ std::variant<Invocation, Answered> parse_command_line(std::vector<std::string> a
   if (invocation.dry_run && !invocation.foresees) {
     return Answered{Exit::kUsage, "this command does not support --dry-run\n"};
   }
+  apply_option_rules(invocation);
   return invocation;
 }
 

@@ -13,6 +13,13 @@
 
 namespace cohort::cli {
 
+/// A condition under which an option has no effect; see option_rules.h.
+struct OptionRule {
+  std::string option;
+  std::string reason;
+  std::function<bool()> applies;
+};
+
 struct Invocation {
   std::filesystem::path config;
   std::string site;              ///< whose daemon to ask; empty: the first that answers
@@ -29,6 +36,11 @@ struct Invocation {
   std::optional<SiteId> about;  ///< asks about this site: the others know more of it
   std::shared_ptr<const sensors::StoreView> archive;  ///< as Context's
   std::string consequence;  ///< asked on a terminal before anything is done; empty: not asked
+
+  bool strict = false;                   ///< True if warnings are errors.
+  std::vector<OptionRule> option_rules;  ///< Rules of all commands; cleared after parsing.
+  /// Warnings to print before the command starts. `prepare` may add more.
+  std::vector<std::string> warnings;
 
   /// Checks and completes the arguments by the plant file, before any site is asked. May be empty.
   std::function<Result<void>(Invocation&, const config::PlantFile&)> prepare;

@@ -104,6 +104,17 @@ void Printer::problem(std::string_view text) {
   std::fflush(problems_);
 }
 
+void Printer::warning(std::string_view text) {
+  has_warned_ = true;
+  problem(std::string("warning: ").append(text));
+}
+
+Result<void> Printer::check_strict() const {
+  if (!strict_ || !has_warned_) return {};
+  return make_error(Errc::kInvalidArgument,
+                    "--strict treats warnings as errors; fix the warnings above, or omit --strict");
+}
+
 Exit exit_of(Errc code, bool changes) {
   switch (code) {
     case Errc::kOk:

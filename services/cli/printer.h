@@ -52,9 +52,18 @@ class Printer {
   /// "cohort: " and the text.
   void problem(std::string_view text);
 
+  /// Reports input that the command ignores or may have misread. Call check_strict() after the last
+  /// warning and before changing anything.
+  void warning(std::string_view text);
+  /// Errors: kInvalidArgument if --strict is set and a warning has been printed.
+  Result<void> check_strict() const;
+  void set_strict(bool strict) { strict_ = strict; }
+
  private:
   std::FILE* out_;
   std::FILE* problems_;
+  bool strict_ = false;
+  bool has_warned_ = false;
 };
 
 enum class Exit : std::uint8_t {

@@ -128,6 +128,14 @@ Result<std::vector<SiteId>> candidates(const Invocation& invocation,
   return sites;
 }
 
+/// Prints and clears the pending warnings. Returns false if --strict forbids continuing.
+bool report_warnings(Invocation& invocation, Printer& printer) {
+  for (const std::string& text : std::exchange(invocation.warnings, {})) printer.warning(text);
+  const Result<void> allowed = printer.check_strict();
+  if (!allowed) printer.problem(allowed.error().text);
+  return allowed.has_value();
+}
+
 }  // namespace
 
 task::Task<Result<client::GroupView>> find_group(Context context, std::string name) {
@@ -146,6 +154,8 @@ services::operators::Person Context::person() const {
 }
 
 Exit run(Invocation invocation, Printer& printer) {
+  if (invocation.strict) printer.set_strict(true);
+  if (!report_warnings(invocation, printer)) return Exit::kUsage;
   if (invocation.offline) return invocation.offline(invocation, printer);
   const auto plant = config::read_plant_file(invocation.config);
   if (!plant) {
@@ -157,6 +167,7 @@ Exit run(Invocation invocation, Printer& printer) {
       printer.problem(ready.error().text);
       return Exit::kUsage;
     }
+    if (!report_warnings(invocation, printer)) return Exit::kUsage;
   }
   const auto sites = candidates(invocation, *plant);
   if (!sites) {
