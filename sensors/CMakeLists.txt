@@ -6,11 +6,11 @@ add_subdirectory(export)
 cohort_add_library(sensors LAYER sensors
   SOURCES query/aggregates.cpp query/answers.cpp api.h protocol/changes.h store/digest.cpp store/digest.h store/event.cpp store/event.h store/limits.h protocol/members.h protocol/measurements.h
           store/memory_store.cpp store/memory_store.h modbus/device.cpp modbus/device.h query/questions.h store/reading.cpp store/reading.h
-          store/store.cpp store/store.h store/taken.h query/window.cpp store/withdrawal.h
+          store/removal.h store/store.cpp store/store.h store/taken.h query/window.cpp store/withdrawal.h
   DEPS base wire task aggregate)
 # The way to the plant's store, for programs that are its clients.
 cohort_add_library(sensors_client LAYER sensors
-  SOURCES client.cpp
+  SOURCES client.cpp unit_support.h
   DEPS base wire task client tools sensors)
 cohort_add_library(sensors_catalogue LAYER sensors_catalogue
   SOURCES catalogue/change.cpp catalogue/change.h catalogue/derivation.cpp catalogue/derivation.h
@@ -20,7 +20,7 @@ cohort_add_library(sensors_catalogue LAYER sensors_catalogue
   DEPS base wire reconcile sensors
   EXTERNAL fmt::fmt)
 cohort_add_library(sensors_intake LAYER sensors_intake
-  SOURCES intake/catalogue_book.cpp intake/catalogue_book.h intake/intake.cpp intake/intake.h intake/intake_clock.cpp intake/intake_state.cpp
+  SOURCES intake/catalogue_book.cpp intake/catalogue_book.h intake/intake.cpp intake/intake.h intake/intake_clock.cpp intake/intake_removal.cpp intake/intake_state.cpp
           intake/outbox.cpp intake/outbox.h intake/measurement_intake.cpp intake/measurement_intake.h
   DEPS base wire sensors sensors_catalogue
   EXTERNAL fmt::fmt)

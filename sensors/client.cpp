@@ -5,6 +5,7 @@
 #include "platform/tools/plant_level.h"
 #include "platform/wire/replicated_text.h"
 #include "sensors/api.h"
+#include "sensors/unit_support.h"
 
 namespace cohort::sensors {
 
@@ -94,7 +95,31 @@ task::Task<Result<wire::Message>> send_with_level(client::Process& process, Clie
   co_return co_await options.send_change(protocol::kChange, std::move(change));
 }
 
+task::Task<Result<void>> send_import(client::Process& process, std::vector<SensorInfo> sensors,
+                                     Bytes batch) {
+  const Result<void> supported = co_await check_units_supported(process, std::move(sensors));
+  if (!supported) co_return supported;
+  wire::Message message;
+  message.set("batch", std::move(batch));
+  tools::CallOptions options;
+  options.order = client::Order::kTotal;
+  co_return co_await accepted(
+      first_of(call(process, protocol::kImport, std::move(message), options)));
+}
+
 }  // namespace
+
+task::Task<Result<void>> check_units_supported(client::Process& process,
+                                               std::vector<SensorInfo> sensors) {
+  const auto unitless = std::ranges::find(sensors, std::string(), &SensorInfo::unit);
+  if (unitless == sensors.end()) co_return Result<void>{};
+  const std::uint32_t level = co_await tools::plant_level(process);
+  if (level >= kLevelOfOptionalUnits) co_return Result<void>{};
+  co_return make_error(
+      Errc::kRefused,
+      "sensor '" + unitless->name +
+          "' has no unit, which older releases cannot store; specify a unit or upgrade all hosts");
+}
 
 task::Task<Result<std::vector<MemberDigest>>> ask_digests(client::Process& process, GroupId group,
                                                           std::int64_t after) {
@@ -149,11 +174,7 @@ task::Task<Result<std::vector<MemberDigest>>> Client::members() const {
 }
 
 task::Task<Result<void>> Client::import(const Batch& batch) const {
-  wire::Message message;
-  message.set("batch", wire::pack(batch));
-  tools::CallOptions options;
-  options.order = client::Order::kTotal;
-  return accepted(first_of(call(*process_, protocol::kImport, std::move(message), options)));
+  return send_import(*process_, batch.sensors, wire::pack(batch));
 }
 
 task::Task<Result<void>> Client::until_stored() const {

@@ -1,10 +1,12 @@
 #include "console/app/options.h"
 
 #include <CLI/CLI.hpp>
+#include <cstdio>
 #include <cstdlib>
 #include <string>
 
 #include "console/models/shell/console_link.h"
+#include "platform/config/output_file.h"
 #include "platform/config/program_flags.h"
 
 namespace cohort::console {
@@ -35,6 +37,13 @@ std::optional<int> parseOptions(int argc, char** argv, Options& options) {
     if (config.empty() == demo.empty()) {
       throw CLI::ValidationError("cohort-console",
                                  "specify either --config FILE or --demo SCENARIO");
+    }
+    if (const auto distinct = config::check_not_an_input(record, {config}); !distinct) {
+      throw CLI::ValidationError("--record", distinct.error().text);
+    }
+    for (const char* const option : {"--site", "--record"}) {
+      if (demo.empty() || app.count(option) == 0) continue;
+      std::fprintf(stderr, "cohort-console: warning: %s has no effect with --demo\n", option);
     }
     if (!link.empty() && !parseLink(QString::fromStdString(link))) {
       throw CLI::ValidationError("LINK", "not a valid cohort:// link");

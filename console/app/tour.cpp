@@ -6,6 +6,7 @@
 #include <QLineEdit>
 #include <QPainter>
 #include <QPixmap>
+#include <QSaveFile>
 #include <algorithm>
 
 #include "console/bridge/recording/recorded_source.h"
@@ -252,7 +253,8 @@ class Tour {
 
   void save(const QPixmap& picture, const QString& file) {
     if (!result_.fault.isEmpty()) return;
-    if (picture.save(QDir(folder_).filePath(file), "PNG")) {
+    QSaveFile output(QDir(folder_).filePath(file));
+    if (output.open(QIODevice::WriteOnly) && picture.save(&output, "PNG") && output.commit()) {
       ++result_.pictures;
     } else {
       result_.fault = tr("cannot write %1 in %2").arg(file, folder_);

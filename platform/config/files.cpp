@@ -78,19 +78,6 @@ Result<std::string> read_text_file(const std::filesystem::path& path, TextFileOp
   return text;
 }
 
-Result<std::ofstream> open_output_file(const std::filesystem::path& path, std::ios::openmode mode) {
-  std::ofstream file(path, mode | std::ios::binary);
-  if (!file) return file_error(path, "write", errno);
-  return file;
-}
-
-Result<void> close_output_file(std::ofstream& file, const std::filesystem::path& path) {
-  errno = 0;  // Clear errno, which may have been overwritten since an earlier write failed.
-  file.close();
-  if (!file) return file_error(path, "write", errno);
-  return {};
-}
-
 Result<void> write_file(const std::filesystem::path& path, std::string_view content,
                         std::ios::openmode mode) {
   auto file = OutputFile::create(path);

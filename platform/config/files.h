@@ -30,15 +30,8 @@ Result<std::ifstream> open_input_file(const std::filesystem::path& path);
 /// Errors: kIo; kLimit if it is too large; kInvalidArgument if it is empty or contains a NUL byte.
 Result<std::string> read_text_file(const std::filesystem::path& path, TextFileOptions options = {});
 
-/// Opens a file for writing, in binary mode. Pass std::ios::noreplace to protect an existing file.
+/// Writes a file atomically (see OutputFile). Pass std::ios::noreplace to protect an existing file.
 /// Errors: kIo.
-Result<std::ofstream> open_output_file(const std::filesystem::path& path,
-                                       std::ios::openmode mode = std::ios::trunc);
-
-/// Flushes and closes `file`. Errors: kIo if this or any earlier write failed.
-Result<void> close_output_file(std::ofstream& file, const std::filesystem::path& path);
-
-/// Opens, writes and closes a file. Errors: kIo.
 Result<void> write_file(const std::filesystem::path& path, std::string_view content,
                         std::ios::openmode mode = std::ios::trunc);
 

@@ -18,6 +18,7 @@
 #include "sensors/codec/chunk.h"
 #include "sensors/store/limits.h"
 #include "sensors/store/reading.h"
+#include "sensors/store/removal.h"
 
 namespace cohort::sensors {
 
@@ -295,10 +296,10 @@ Result<SensorId> SqliteStore::declare(const SensorInfo& info) {
   if (auto ok = check_info(info); !ok) return std::unexpected(ok.error());
   auto found = parts_->names.find(info.name);
   if (found == parts_->names.end()) {
-    if (parts_->names.size() >= limits::kSensors) {
+    if (parts_->names.size() >= kMaxStoredSensors) {
       return make_error(Errc::kLimit, "cannot store sensor '" + info.name +
                                           "': the store has reached its limit of " +
-                                          std::to_string(limits::kSensors) + " sensors");
+                                          std::to_string(kMaxStoredSensors) + " sensors");
     }
     const SensorId id{static_cast<std::uint32_t>(parts_->names.size() + 1)};
     found = parts_->names.emplace(info.name, id).first;

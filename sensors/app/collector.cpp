@@ -14,9 +14,6 @@ namespace cohort::sensors {
 
 namespace {
 
-/// One in this many refused readings is logged, because a broken station sends many.
-constexpr std::uint64_t kRefusedPerLog = 1000;
-
 /// The station's unit as people write it.
 std::string unit_of(const stations::Reading& reading) {
   return reading.unit == "degC" ? "°C" : reading.unit;
@@ -101,8 +98,13 @@ void Collector::hear(const ForwardedReadings& heard) {
     if (own_.contains(reading.station)) take(station_reading_of(reading));
   }
   for (const LostReadings& lost : heard.lost) {
-    const bool is_own = own_.contains(lost.station);
-    if (is_own) outbox_.missed(lost.station + "." + lost.sensor, lost.from, lost.to);
+    if (!own_.contains(lost.station)) continue;
+    const std::string sensor = lost.station + "." + lost.sensor;
+    outbox_.missed(sensor, lost.from, lost.to);
+    if (!outbox_.on_drop) continue;
+    outbox_.on_drop(lost.station, sensor +
+                                      " could not be forwarded by the station service; run cohort "
+                                      "plant check and see that service's log");
   }
   if (!heard_at_.empty()) forgetting_.set_in(seconds(1));
 }
@@ -210,13 +212,8 @@ void Collector::take(const stations::Reading& reading) {
 }
 
 void Collector::take(const SensorInfo& sensor, const Reading& reading) {
-  const auto taken = outbox_.add(sensor, reading, client::Loop::wall_now());
-  if (taken) return;
-  const auto& counters = outbox_.counters();
-  if ((counters.refused + counters.dropped) % kRefusedPerLog != 1) return;
-  host_.log(client::LogLevel::kWarning,
-            fmt::format("{} (total so far: {} rejected, {} dropped)", taken.error().text,
-                        counters.refused, counters.dropped));
+  // The outbox reports errors through on_drop.
+  static_cast<void>(outbox_.add(sensor, reading, client::Loop::wall_now()));
 }
 
 }  // namespace cohort::sensors

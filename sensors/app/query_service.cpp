@@ -8,7 +8,9 @@ namespace cohort::sensors {
 
 std::map<std::string, SensorId> CalledStore::sensors() const {
   std::map<std::string, SensorId> called;
-  for (const auto& [stored_as, id] : store_.sensors()) called[names().name_of(stored_as)] = id;
+  for (const auto& [stored_as, id] : store_.sensors()) {
+    if (!intake_.is_removed(stored_as)) called[names().name_of(stored_as)] = id;
+  }
   return called;
 }
 

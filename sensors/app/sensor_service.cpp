@@ -2,12 +2,12 @@
 
 #include <utility>
 
-#include "platform/base/levels.h"
 #include "platform/tools/group_rpc.h"
 #include "platform/tools/plant_level.h"
 #include "platform/wire/replicated_text.h"
 #include "sensors/api.h"
 #include "sensors/intake/measurement_intake.h"
+#include "sensors/unit_support.h"
 
 namespace cohort::sensors {
 
@@ -53,6 +53,7 @@ SensorService::SensorService(client::Process& process, Options options, Store& s
                          .mode = tools::UpdateMode::kDurable,
                          .apply =
                              [this](const client::Delivery& delivery) {
+                               ++position_.writes;
                                return gate_.pass(
                                    delivery.message,
                                    [this](const client::Message& c) { return book_.change(c); });
@@ -70,8 +71,9 @@ SensorService::SensorService(client::Process& process, Options options, Store& s
   intake_.on_crossing = [this](const Crossing& crossing) {
     if (member_.oldest()) post(crossing);
   };
-  for (const std::uint8_t entry :
-       {protocol::kBatch, protocol::kStations, protocol::kWhole, protocol::kMeasurements}) {
+  outbox_.on_drop = std::bind_front(&SensorService::report_drop, this);
+  for (const std::uint8_t entry : {protocol::kBatch, protocol::kStations, protocol::kWhole,
+                                   protocol::kMeasurements, SensorRemoval::kEntry}) {
     process.bind_update(entry, {client::Order::kTotal}, [this](const client::Delivery& delivery) {
       take(delivery);
       return std::optional<client::Message>();
@@ -141,6 +143,7 @@ void SensorService::check(const Result<void>& done) {
 
 void SensorService::on_view(const client::ViewChange& change) {
   if (is_broken_) return;
+  position_ = {.view = change.view.number};
   check(intake_.take_view(change.view.members));
   look_at_shares();
   if (!has_told_) post_all();
@@ -153,11 +156,14 @@ void SensorService::take(const client::Delivery& delivery) {
     if (known) intake_.add_stations(known->names);
     return look_at_shares();
   }
+  if (delivery.entry == SensorRemoval::kEntry) return apply_removal(delivery.message);
   if (delivery.entry == protocol::kMeasurements) {
+    ++position_.writes;
     const auto values = wire::from_message<Measurements>(delivery.message).value_or(Measurements());
     const Result<void> stored = store_measurements(intake_, store_, values);
     if (stored || is_broken(stored)) return check(stored);
-    return member_.log("measurements of " + values.station + " rejected: " + stored.error().text);
+    if (member_.oldest()) report_drop(values.station, "measurements: " + stored.error().text);
+    return;
   }
   if (delivery.entry == protocol::kWhole) {
     intake_.set_whole(delivery.sender);
@@ -168,7 +174,14 @@ void SensorService::take(const client::Delivery& delivery) {
   if (!batch) return member_.log("batch rejected: " + batch.error().text);
   intake_.follow_clocks(delivery.message.flag("follow_clocks"));
   if (delivery.message.flag("revised_texts")) intake_.use_revised_texts();
+  const std::uint64_t dropped = intake_.counters().dropped;
   check(intake_.take(delivery.sender, *batch));
+  if (delivery.sender == process_.id()) report_rejected_sensors(*batch);
+  if (intake_.counters().dropped == dropped || !trouble_.empty()) return;
+  const std::string site = std::to_string(process_.id().site().value);
+  for (const Watermark& mark : batch->marks) {
+    report_drop(mark.station, "the disk of site " + site + " is too slow");
+  }
 }
 
 void SensorService::look_at_shares() {
@@ -200,6 +213,7 @@ Result<void> SensorService::decode_catalogue(ByteView bytes) {
 }
 
 std::optional<client::Message> SensorService::import(const client::Delivery& delivery) {
+  ++position_.writes;
   client::Message answer;
   const Result<Batch> batch = wire::unpack<Batch>(delivery.message.bytes("batch"));
   const Result<void> taken =
@@ -267,6 +281,9 @@ std::vector<services::news::Standing> SensorService::standing() const {
   if (!trouble_.empty()) {
     all.push_back({protocol::kStoreDisk, describe_trouble(process_.id(), trouble_)});
   }
+  for (client::Message& alarm : drop_alarms_.active()) {
+    all.push_back({protocol::kStationAlarm, std::move(alarm)});
+  }
   if (!member_.oldest()) return all;
   add_limits(all);
   for (const auto& [name, device] : silence_.devices()) {
@@ -280,11 +297,10 @@ std::vector<services::news::Standing> SensorService::standing() const {
 // ---- messages of this member
 
 task::Task<void> SensorService::send() {
-  std::uint32_t level = kFirstLevel;
   MonotonicTime look_at{};
   while (!process_.closed()) {
-    if (level < wire::kLevelOfRevisedTexts && process_.scheduler().now() >= look_at) {
-      level = co_await tools::plant_level(process_);
+    if (level_ < wire::kLevelOfRevisedTexts && process_.scheduler().now() >= look_at) {
+      level_ = co_await tools::plant_level(process_);
       look_at = process_.scheduler().now() + kLevelPeriod;
     }
     if (outbox_.waiting() < limits::kBatchReadings) {
@@ -292,11 +308,18 @@ task::Task<void> SensorService::send() {
     }
     look_at_store();
     look_at_devices();
+    for (client::Message& alarm : drop_alarms_.take_cleared(process_.scheduler().now())) {
+      member_.post(protocol::kStationAlarm, std::move(alarm));
+    }
     if (outbox_.empty()) continue;
+    Batch batch = outbox_.take(options_.member.wall_now());
+    if (level_ < kLevelOfOptionalUnits) {
+      std::erase_if(batch.sensors, [](const SensorInfo& info) { return info.unit.empty(); });
+    }
     client::Message message;
-    message.set("batch", wire::pack(outbox_.take(options_.member.wall_now())));
-    if (level > kFirstLevel) message.set("follow_clocks", true);
-    if (level >= wire::kLevelOfRevisedTexts) message.set("revised_texts", true);
+    message.set("batch", wire::pack(batch));
+    if (level_ > kFirstLevel) message.set("follow_clocks", true);
+    if (level_ >= wire::kLevelOfRevisedTexts) message.set("revised_texts", true);
     while (!process_.closed()) {
       // A batch that is sent twice is stored once.
       const auto sent = co_await process_.multicast_numbered(
@@ -346,8 +369,10 @@ task::Task<void> SensorService::answer_digest(client::Delivery request) {
   digest.member = process_.id();
   digest.is_whole = is_whole_;
   digest.stations = {own_.begin(), own_.end()};
+  const SensorRemoval position = position_;
   const Result<StoreDigest> all = co_await digest_of(process_, store_);
   if (!all) co_return answer(process_, request, std::unexpected(all.error()));
+  co_await remove_unused_sensors(position);
   digest.kept_from = all->kept_from;
   if (options_.room) digest.room = options_.room();
   for (auto at = all->hours.upper_bound(asked->after); at != all->hours.end(); ++at) {

@@ -8,15 +8,18 @@
 #include <string>
 #include <vector>
 
+#include "platform/base/levels.h"
 #include "platform/client/process.h"
 #include "platform/tools/logged_group.h"
 #include "platform/tools/replicated_data.h"
 #include "sensors/app/catch_up.h"
+#include "sensors/app/drop_alarms.h"
 #include "sensors/app/query_service.h"
 #include "sensors/app/silence_watch.h"
 #include "sensors/intake/catalogue_book.h"
 #include "sensors/intake/outbox.h"
 #include "sensors/protocol/members.h"
+#include "sensors/store/removal.h"
 #include "services/gate/gate.h"
 #include "services/gate/seal.h"
 #include "services/member/service_member.h"
@@ -78,6 +81,12 @@ class SensorService {
   std::vector<services::news::Standing> standing() const;
   void add_limits(std::vector<services::news::Standing>& all) const;
 
+  // ---- sensor_capacity.cpp
+  void report_drop(const std::string& station, const std::string& cause);
+  void report_rejected_sensors(const Batch& batch);
+  task::Task<void> remove_unused_sensors(SensorRemoval removal);
+  void apply_removal(const client::Message& message);
+
   client::Process& process_;
   Options options_;
   Store& store_;
@@ -95,7 +104,10 @@ class SensorService {
   GroupId group_;
   std::set<std::string> own_;
   SilenceWatch silence_;
-  std::string trouble_;  ///< of the store, as last reported
+  DropAlarms drop_alarms_;
+  SensorRemoval position_;  ///< The current view and write count; identical on all members.
+  std::uint32_t level_ = kFirstLevel;  ///< The plant's level when it was last polled.
+  std::string trouble_;                ///< of the store, as last reported
   bool is_whole_ = false;
   bool has_told_ = false;  ///< the limits that are passed, as the oldest member
   bool is_broken_ = false;

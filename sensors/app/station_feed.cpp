@@ -168,8 +168,10 @@ void StationFeed::State::on_message(const Message& message) {
 void StationFeed::State::on_sample(const Message& message) {
   auto sample = stations::parse_sample(profile, name, message);
   if (!sample) return fail("a trace sample has unexpected variables");
-  if (sample->readings.size() != profile.readings.size())
-    return fail("a trace sample is not a number");
+  for (const std::uint64_t variable : kClockVariables) {
+    if (stations::find_sampled_value(profile, message, variable)->real()) continue;
+    return fail("a trace sample's timestamp is not a number");
+  }
   silence_timer.set_in(kSilenceTimeout);
   absence_timer.set_in(missed_after);
   const std::uint8_t condition = sample->condition.value_or(stations::kConditionUp);

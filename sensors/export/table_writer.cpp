@@ -45,12 +45,12 @@ class CsvWriter final : public Writer {
   CsvWriter(std::ostream& out, std::vector<Column> columns, CsvOptions options)
       : out_(out), columns_(std::move(columns)), options_(options) {
     if (options_.byte_order_mark) out_ << "\xef\xbb\xbf";
-    std::string line;
+    std::vector<std::string> headings;
     for (const Column& column : columns_) {
-      line += (line.empty() ? "" : ",") + csv_text(column.name, options_);
-      if (column.type == Type::kTime) line += "," + csv_text(column.name + "_ns", options_);
+      headings.push_back(column.name);
+      if (column.type == Type::kTime) headings.push_back(column.name + "_ns");
     }
-    out_ << line << "\r\n";
+    out_ << csv_line(headings, options_);
   }
 
   void row(std::span<const Cell> cells) override {
@@ -115,6 +115,15 @@ class JsonWriter final : public Writer {
 };
 
 }  // namespace
+
+std::string csv_line(std::span<const std::string> cells, CsvOptions options) {
+  std::string line;
+  for (std::size_t i = 0; i < cells.size(); ++i) {
+    if (i > 0) line += ',';
+    line += csv_text(cells[i], options);
+  }
+  return line + "\r\n";
+}
 
 std::string iso_text(WallTime time) {
   using namespace std::chrono;

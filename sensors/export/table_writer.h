@@ -38,6 +38,9 @@ struct CsvOptions {
   bool quote_all_text = false;   ///< Quotes text even where CSV does not require it.
 };
 
+/// Formats one CSV line of text cells, including the line ending.
+std::string csv_line(std::span<const std::string> cells, CsvOptions options);
+
 class Writer {
  public:
   virtual ~Writer() = default;

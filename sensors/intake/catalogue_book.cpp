@@ -4,6 +4,8 @@
 
 #include "sensors/catalogue/replicated_texts.h"
 #include "sensors/catalogue/values.h"
+#include "sensors/store/removal.h"
+#include "sensors/unit_support.h"
 
 namespace cohort::sensors {
 
@@ -34,6 +36,16 @@ Result<std::string> changed(const Change& change, SensorRegister& next) {
   if (is_retired) return std::string("retired");
   if (change.kind != Kind::kRename) return format_text<wording::kRestored>(change.level);
   return format_text<wording::kRenamed>(change.level, sensor.name, change.name);
+}
+
+/// Rejects a sensor without a unit wherever releases 0.1 and 0.2 did, so that their members and
+/// logs reach the same state. Requires: the sensor is not registered.
+Result<void> check_legacy_unit(const Change& change, bool is_known) {
+  const bool registers =
+      change.is_logged() && change.kind != Kind::kLimits && change.kind != Kind::kWithdraw;
+  if (change.level >= kLevelOfOptionalUnits || (is_known && !registers)) return {};
+  if (!change.described.unit.empty() || !check_info(change.described)) return {};
+  return make_error(Errc::kInvalidArgument, "the sensor's unit must not be empty");
 }
 
 }  // namespace
@@ -84,6 +96,8 @@ Result<void> CatalogueBook::find_sensor(Change& change) {
     if (registered->scales.size() == 1 && !unit.empty()) described.unit = unit;
   } else if (described.name.empty() && !intake_.knows(event.sensor)) {
     return make_error(Errc::kInvalidArgument, "there is no sensor '" + name + "'");
+  } else if (auto ok = check_legacy_unit(change, intake_.knows(event.sensor)); !ok) {
+    return ok;
   }
   if (!intake_.knows(event.sensor)) {
     SensorInfo info = described;
@@ -133,6 +147,7 @@ Result<void> CatalogueBook::withdraw(Change& change) {
     event.text = format_text<wording::kImportWithdrawn>(
         change.level, clipped_reason((*import)->text), event.text);
     withdrawal = withdrawals_.withdraw_import(change.import, change.at);
+    if (change.level >= kLevelOfSensorRemoval) removes_unused_sensors_ = true;
     // It is an event of the readings' time, as the import is.
     event.from = std::ranges::min(withdrawal.stretches, {}, &ReadingRange::from).from;
     event.to = std::ranges::max(withdrawal.stretches, {}, &ReadingRange::to).to;
@@ -280,6 +295,7 @@ void CatalogueBook::encode(wire::Encoder& out) const {
   pack(io, limits_, intake_.sensor_register(), importers_);
   // The first release reads no further. There are none before the plant's level is above it.
   if (!withdrawals_.empty()) io(withdrawals_);
+  if (removes_unused_sensors_) io(removes_unused_sensors_);
 }
 
 Result<void> CatalogueBook::decode(wire::Decoder& in) {
@@ -290,7 +306,10 @@ Result<void> CatalogueBook::decode(wire::Decoder& in) {
   pack(io, limits, sensors, importers);
   Withdrawals withdrawals;
   if (in.left() > 0) io(withdrawals);
+  bool removes_unused_sensors = false;
+  if (in.left() > 0) io(removes_unused_sensors);
   if (auto ok = in.finish(); !ok) return ok;
+  removes_unused_sensors_ = removes_unused_sensors;
   limits_ = std::move(limits);
   importers_ = std::move(importers);
   withdrawals_ = std::move(withdrawals);

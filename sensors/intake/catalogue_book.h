@@ -31,6 +31,9 @@ class CatalogueBook {
 
   /// The number of the last withdrawal of readings.
   std::int64_t withdrawn() const { return withdrawals_.newest(); }
+  /// Returns true once an import has been withdrawn at kLevelOfSensorRemoval or higher. Until then,
+  /// unused sensors are kept, so that an upgrade alone does not change the sensor list.
+  bool removes_unused_sensors() const { return removes_unused_sensors_; }
 
   void encode(wire::Encoder& out) const;
   /// Errors: kMalformed; then the book is as it was.
@@ -56,6 +59,7 @@ class CatalogueBook {
   std::map<std::string, Limits> limits_;  ///< by the store's names
   std::vector<ProcessId> importers_;      ///< the newest last
   Withdrawals withdrawals_;
+  bool removes_unused_sensors_ = false;
 };
 
 }  // namespace cohort::sensors

@@ -17,11 +17,15 @@ Event view_change(WallTime from, std::string text) {
 
 }  // namespace
 
-Intake::Intake(Store& store) : store_(store) {
-  for (const auto& [name, id] : store_.sensors()) {
-    const SensorState state = store_.state(id);
-    ids_[name] = id;
-    Stream& stream = streams_[name];
+Intake::Intake(Store& store) : store_(store), ids_(store.sensors()) {
+  std::vector<SensorState> states;
+  states.reserve(ids_.size());
+  for (const auto& [name, id] : ids_) states.push_back(store_.state(id));
+  // The store also lists removed sensors, which must not displace sensors that have readings.
+  std::ranges::partition(states, [](const SensorState& state) { return state.readings > 0; });
+  states.resize(std::min(states.size(), limits::kSensors));
+  for (const SensorState& state : states) {
+    Stream& stream = streams_[state.info.name];
     stream.info = state.info;
     if (state.newest) stream.newest = state.newest->time;
     stream.interrupted = format_text<wording::kStoreDown>(level_);

@@ -74,6 +74,13 @@ class Intake {
   /// Readings that are taken back are no sensor's newest any more.
   void forget(const Withdrawal& withdrawal);
 
+  /// Returns the sensors that have no settings, and no readings or events in this member's store.
+  std::vector<std::string> find_unused_sensors() const;
+  /// Frees the slots of these sensors, unless they have settings or collected readings.
+  void remove_sensors(const std::vector<std::string>& sensors);
+  /// Returns true if only the sensor's name remains in the store.
+  bool is_removed(const std::string& sensor) const;
+
   /// When the newest batch was sent; 0: none has come.
   WallTime newest_batch() const { return newest_batch_; }
   const Shares& shares() const { return shares_; }
@@ -127,6 +134,7 @@ class Intake {
   Result<void> put_gap(Stream& stream, SensorId sensor, WallTime until, const Source& source);
   Result<void> derive_from(const std::string& sensor, const Reading& reading, WallTime sent);
   Result<void> store_progress();
+  bool is_in_use(const std::string& sensor) const;
 
   // ---- clocks that are set (intake_clock.cpp)
   void follow_clock(ProcessId from, WallTime sent);

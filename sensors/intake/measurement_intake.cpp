@@ -12,7 +12,7 @@ constexpr std::int64_t kValueSpacingNs = 1'000;
 
 SensorInfo measurement_sensor(const Measurements& measurements) {
   constexpr std::size_t kMaxBytes = cohort::limits::kNameBytes;
-  // Every sensor needs a unit, and "1" is the unit of a dimensionless quantity.
+  // "1" is the unit of a dimensionless quantity.
   return {cut_text(measurements.station + ".measured_" + measurements.quantity, kMaxBytes),
           measurements.station, measurements.quantity,
           measurements.unit.empty() ? "1" : cut_text(measurements.unit, limits::kUnitBytes)};

@@ -40,6 +40,7 @@ Result<void> Outbox::add(const SensorInfo& info, const Reading& reading, WallTim
   const auto good = checked(info, reading);
   if (!good) {
     ++counters_.refused;
+    if (on_drop) on_drop(info.station, info.name + ": " + good.error().text);
     return std::unexpected(good.error());
   }
   if (!*good) return {};
@@ -63,6 +64,8 @@ void Outbox::drop_oldest() {
       queue_, [](const auto& each) { return std::holds_alternative<Taken>(each); });
   const auto& [sensor, reading] = std::get<Taken>(*oldest);
   missed(sensor, reading.time, reading.time);
+  if (on_drop)
+    on_drop(sensors_.at(sensor).info.station, "they arrive faster than they can be sent");
   queue_.erase(oldest);
   --readings_;
   ++counters_.dropped;
@@ -76,6 +79,13 @@ void Outbox::missed(const std::string& sensor, WallTime from, WallTime to) {
   Event& gap = lost_.try_emplace(sensor, std::move(alone)).first->second;
   gap.from = std::min(gap.from, from);
   gap.to = std::max(gap.to, to);
+}
+
+const SensorInfo* Outbox::resend_description(const std::string& sensor) {
+  const auto known = sensors_.find(sensor);
+  if (known == sensors_.end()) return nullptr;
+  known->second.told.reset();
+  return &known->second.info;
 }
 
 Batch Outbox::take(WallTime now) {

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -30,6 +31,13 @@ class Outbox {
 
   /// Readings of the sensor in this time were lost on their way to this member: a gap.
   void missed(const std::string& sensor, WallTime from, WallTime to);
+
+  /// Callback for each reading that is rejected or dropped. May be empty.
+  std::function<void(const std::string& station, const std::string& cause)> on_drop;
+
+  /// Sends the sensor's description again with its next reading. Returns the description, or null
+  /// if the sensor is unknown.
+  const SensorInfo* resend_description(const std::string& sensor);
 
   std::size_t waiting() const { return readings_; }
   bool empty() const { return queue_.empty() && lost_.empty(); }

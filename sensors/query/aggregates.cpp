@@ -37,8 +37,13 @@ class Feed {
   Result<void> run(WallTime from, WallTime to) {
     if (auto ok = find_before(from); !ok) return ok;
     const WallTime begin = before_.empty() ? from : before_.front().time;
-    auto gaps = store_.gaps(sensor_, begin, to, limits::kGapsPerAggregate);
+    auto gaps = store_.gaps(sensor_, begin, to, limits::kGapsPerAggregate + 1);
     if (!gaps) return std::unexpected(gaps.error());
+    if (gaps->size() > limits::kGapsPerAggregate) {
+      return make_error(Errc::kLimit, "the query covers more than " +
+                                          std::to_string(limits::kGapsPerAggregate) +
+                                          " gaps; use a shorter time range");
+    }
     gaps_ = std::move(*gaps);
     for (const Sample& sample : before_) take(sample);
     if (auto ok = visit(from, {to.ns - 1}); !ok) return ok;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "platform/base/assert.h"
+#include "sensors/store/removal.h"
 
 namespace cohort::sensors {
 
@@ -10,10 +11,10 @@ Result<SensorId> MemoryStore::declare(const SensorInfo& info) {
   if (auto ok = check_info(info); !ok) return std::unexpected(ok.error());
   auto found = names_.find(info.name);
   if (found == names_.end()) {
-    if (names_.size() >= limits::kSensors) {
+    if (names_.size() >= kMaxStoredSensors) {
       return make_error(Errc::kLimit, "cannot add sensor '" + info.name +
                                           "': the plant has reached its limit of " +
-                                          std::to_string(limits::kSensors) + " sensors");
+                                          std::to_string(kMaxStoredSensors) + " sensors");
     }
     const SensorId id{static_cast<std::uint32_t>(names_.size() + 1)};
     found = names_.emplace(info.name, id).first;

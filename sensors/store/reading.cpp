@@ -27,6 +27,7 @@ Result<void> check_info(const SensorInfo& info) {
   if (auto ok = check_text("name", info.name, cohort::limits::kNameBytes); !ok) return ok;
   if (auto ok = check_text("station", info.station, cohort::limits::kNameBytes); !ok) return ok;
   if (auto ok = check_text("quantity", info.quantity, cohort::limits::kNameBytes); !ok) return ok;
+  if (info.unit.empty()) return {};
   return check_text("unit", info.unit, limits::kUnitBytes);
 }
 

@@ -8,6 +8,7 @@
 
 #include "platform/config/program_flags.h"
 #include "services/cli/commands.h"
+#include "services/cli/shared_option_rules.h"
 
 namespace cohort::cli {
 
@@ -82,10 +83,12 @@ std::unique_ptr<CLI::App> make_app(Invocation& invocation) {
   return app;
 }
 
-/// The deepest command that was named before the mistake, for its help.
+/// Returns the innermost command on the command line.
 const CLI::App& chosen(const CLI::App& app) {
-  const auto inner = app.get_subcommands();
-  return inner.empty() ? app : chosen(*inner.front());
+  for (const CLI::App* inner : app.get_subcommands()) {
+    if (!inner->get_name().empty()) return chosen(*inner);  // Option groups have no name.
+  }
+  return app;
 }
 
 /// The place of the first word that is neither an option of the program nor the value of one.
@@ -186,6 +189,7 @@ std::variant<Invocation, Answered> parse_command_line(std::vector<std::string> a
   if (invocation.dry_run && !invocation.foresees) {
     return Answered{Exit::kUsage, "this command does not support --dry-run\n"};
   }
+  add_shared_option_rules(chosen(*app), path_of(chosen(*app)), invocation);
   apply_option_rules(invocation);
   return invocation;
 }

@@ -3,6 +3,7 @@
 #include "platform/tools/news.h"
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
+#include "services/cli/option_rules.h"
 #include "services/cli/show.h"
 #include "services/news/api.h"
 
@@ -75,8 +76,9 @@ void add_news_command(CLI::App& app, Invocation& invocation) {
       ->type_name("PATTERN");
   command->add_flag("--follow", options->follow, "keep printing new items until Ctrl-C");
   command->require_subcommand(0, 1);
-  add_command(*command, invocation, "subjects", "List the subjects of the stored news",
-              show_subjects);
+  const CLI::App* const subjects = add_command(
+      *command, invocation, "subjects", "List the subjects of the stored news", show_subjects);
+  OptionRules(*subjects, invocation).ignored("--last").ignored("--subject").ignored("--follow");
   command->callback([&invocation, options] {
     if (invocation.run) return;  // another word followed
     invocation.follows = options->follow;

@@ -2,11 +2,12 @@
 #include <algorithm>
 #include <map>
 
-#include "platform/config/files.h"
 #include "services/cli/arguments.h"
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
 #include "services/cli/console_recording.h"
+#include "services/cli/option_rules.h"
+#include "services/cli/output_path.h"
 #include "services/cli/show.h"
 #include "services/recorder/api.h"
 
@@ -28,7 +29,7 @@ struct RecordOptions {
   recorder::ListingQuery question = {};
   std::int64_t last = 50;
   std::string file = {};
-  Result<void> complete(Invocation&, const config::PlantFile&) {
+  Result<void> complete(Invocation&, const config::PlantFile& plant) {
     const WallTime now = client::Loop::wall_now();
     const auto begin = parse_past(from, now);
     if (!begin) return std::unexpected(begin.error());
@@ -36,14 +37,21 @@ struct RecordOptions {
     if (!end) return std::unexpected(end.error());
     question.from = begin->value_or(question.from);
     question.to = end->value_or(question.to);
-    return {};
+    return check_output_path(file, plant);
   }
 };
+
+void report_entry_limit(const Context& context, const std::vector<Entry>& entries) {
+  if (std::ssize(entries) < recorder::kMaxEntries) return;
+  context.printer->problem("only the last " + text_of(recorder::kMaxEntries) +
+                           " events were read; use a shorter time range");
+}
 
 task::Task<Exit> list_entries(Context context, RecordOptions options) {
   const std::int64_t most = options.from.empty() ? options.last : recorder::kMaxEntries;
   const auto entries = co_await recorder::read_entries(context.process(), options.question, most);
   if (!entries) co_return failed(context, entries.error(), false);
+  report_entry_limit(context, *entries);
   for (const Entry& entry : *entries) {
     if (context.json) {
       context.line(json_of(entry));
@@ -238,7 +246,8 @@ task::Task<Exit> export_record(Context context, RecordOptions options) {
   const auto entries =
       co_await recorder::read_entries(context.process(), options.question, recorder::kMaxEntries);
   if (!entries) co_return failed(context, entries.error(), false);
-  auto file = config::open_output_file(options.file);
+  report_entry_limit(context, *entries);
+  auto file = config::OutputFile::create(options.file);
   if (!file) {
     context.printer->problem(file.error().text);
     co_return Exit::kRefused;
@@ -246,7 +255,7 @@ task::Task<Exit> export_record(Context context, RecordOptions options) {
   const std::int64_t span_ns =
       entries->empty() ? 0 : entries->back().at.ns - entries->front().at.ns;
   ConsoleRecording recording(
-      context.plant(), [&file](std::string_view line) { *file << line << '\n'; },
+      context.plant(), [&file](std::string_view line) { file->stream() << line << '\n'; },
       std::max<Duration>(seconds(1), Duration(span_ns / kTablesMost)));
   bool has_begun = false;
   for (const Entry& entry : *entries) {
@@ -256,7 +265,7 @@ task::Task<Exit> export_record(Context context, RecordOptions options) {
   }
   if (!has_begun) recording.begin(*begin, begin->at());
   recording.end();
-  const Result<void> closed = config::close_output_file(*file, options.file);
+  const Result<void> closed = file->commit();
   if (!closed) {
     context.printer->problem(closed.error().text);
     co_return Exit::kRefused;
@@ -292,6 +301,7 @@ void add_record_commands(CLI::App& app, Invocation& invocation) {
   list->add_option("--last", list.options.last, "without --from: number of events (default 50)")
       ->type_name("N")
       ->check(CLI::Range(std::int64_t{1}, recorder::kMaxEntries));
+  OptionRules(*list.app, invocation).ignored_with("--last", "--from");
 
   const auto at = add_command(
       *parent, invocation, "at",
@@ -305,6 +315,7 @@ void add_record_commands(CLI::App& app, Invocation& invocation) {
                   "Export a recording for playback with cohort-console --demo FILE", export_record);
   exported->add_option("FILE", exported.options.file, "the file to write")->required();
   add_times(exported);
+  OptionRules(*exported.app, invocation).ignored("--json");
   add_command(*parent, invocation, "check",
               "Compare the replicas of the record; exits with 1 if they differ", check_members);
 }

@@ -14,7 +14,14 @@ sensors::LostReadings gap_for(const sensors::StationReading& reading) {
 }  // namespace
 
 void PendingReadings::add(std::vector<sensors::StationReading> all) {
-  std::ranges::move(all, std::back_inserter(waiting_));
+  for (sensors::StationReading& reading : all) {
+    // An overlong unit would make the whole batch undecodable.
+    if (reading.unit.size() > sensors::limits::kUnitBytes) {
+      record_gap(gap_for(reading));
+    } else {
+      waiting_.push_back(std::move(reading));
+    }
+  }
   for (; waiting_.size() > kMaxReadings; waiting_.pop_front()) {
     ++lost_count_;
     record_gap(gap_for(waiting_.front()));

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 #include "stations/gem/answer.h"
@@ -17,6 +18,8 @@ namespace {
 
 constexpr std::uint32_t kMaxTraceSamples = 0x7fffffff;
 constexpr int kTraceId = 1;
+/// Placeholder for a non-numeric value. The sensor store records it as a bad reading.
+constexpr double kNoValue = std::numeric_limits<double>::quiet_NaN();
 
 /// Returns the distinct IDs of the monitored variables, in profile order.
 std::vector<ToolId> monitored_variables(const ToolProfile& profile) {
@@ -111,13 +114,12 @@ std::optional<Sample> parse_sample(const ToolProfile& profile, const std::string
   for (const ReadingRule& rule : profile.readings) {
     const auto number = value(rule.variable).real();
     const auto error = rule.error_variable ? value(*rule.error_variable).real() : rule.error;
-    if (!number || !error) continue;
     Reading& reading = sample.readings.emplace_back();
     reading.station = station;
     reading.sensor = rule.sensor;
     reading.unit = rule.unit;
-    reading.value = *number;
-    reading.error = *error;
+    reading.value = number.value_or(kNoValue);
+    reading.error = error.value_or(kNoValue);
   }
   return sample;
 }

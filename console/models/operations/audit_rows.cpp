@@ -9,6 +9,7 @@
 #include "console/models/operations/command_text.h"
 #include "console/models/state/host_names.h"
 #include "platform/base/time_text.h"
+#include "sensors/export/table_writer.h"
 
 namespace cohort::console {
 
@@ -227,14 +228,9 @@ TimedFilter timedFilter(const QString& text, qint64 nowMs, Zone zone) {
 }
 
 QByteArray csvLine(const QStringList& cells) {
-  QStringList written;
-  for (QString cell : cells) {
-    const bool isFormula = !cell.isEmpty() && QStringLiteral("=+-@\t\r").contains(cell.at(0));
-    if (isFormula) cell.prepend(QLatin1Char('\''));
-    cell.replace(QLatin1Char('"'), QStringLiteral("\"\""));
-    written += QLatin1Char('"') + cell + QLatin1Char('"');
-  }
-  return written.join(QLatin1Char(',')).toUtf8() + "\r\n";
+  std::vector<std::string> texts;
+  for (const QString& cell : cells) texts.push_back(cell.toStdString());
+  return QByteArray::fromStdString(table::csv_line(texts, {.quote_all_text = true}));
 }
 
 QByteArray auditCsv(const PlantState& state, const QList<AuditRow>& rows) {

@@ -1,8 +1,7 @@
 #include <fmt/format.h>
 
-#include <fstream>
-
 #include "platform/config/files.h"
+#include "platform/config/output_file.h"
 #include "platform/sim/app/apart.h"
 #include "platform/sim/app/commands.h"
 #include "platform/sim/app/file_error.h"
@@ -23,12 +22,13 @@ json play_here(const Scenario& scenario, const ScenarioCommand& command) {
       std::fflush(stdout);  // an assertion may end the process
     };
   }
-  const PlayResult result = play(scenario, trace, !command.history.empty());
+  PlayResult result = play(scenario, trace, !command.history.empty());
   if (!command.history.empty()) {
-    std::ofstream out(command.history);
-    for (const wire::HistoryRecord& record : result.run.history) {
-      out << wire::to_line(record) << '\n';
-    }
+    std::string lines;
+    for (const wire::HistoryRecord& record : result.run.history)
+      lines += wire::to_line(record) + '\n';
+    const auto written = config::write_file(command.history, lines);
+    if (!written) result.failures.push_back(written.error().text);
   }
   json outcome = to_json(result.run);
   outcome["ok"] = result.ok(scenario);
@@ -72,7 +72,10 @@ void report(const std::string& file, const json& outcome, bool verbose) {
 int scenario(const ScenarioCommand& command) {
   if (!command.history.empty()) {
     // A child process writes the history, so check the path here.
-    const auto history = config::open_output_file(command.history, std::ios::app);
+    const auto distinct =
+        config::check_not_an_input(command.history, {command.files.begin(), command.files.end()});
+    if (!distinct) return report_file_error(distinct.error());
+    const auto history = config::OutputFile::create(command.history);
     if (!history) return report_file_error(history.error());
   }
   int failed = 0;

@@ -8,6 +8,7 @@
 #include "services/cli/commands.h"
 #include "services/cli/equipment/recipe_comparison.h"
 #include "services/cli/lots/scheduling_calls.h"
+#include "services/cli/output_path.h"
 #include "services/recipes/api.h"
 #include "services/station_service/api.h"
 #include "stations/model/recipe_text.h"
@@ -208,6 +209,12 @@ task::Task<Exit> upload(Context context, RecipeOptions options) {
     const Result<void> written = write_body(options.file, *held);
     if (!written) co_return failed(context, written.error(), false);
     held->erase("body");
+  } else if (!options.file.empty()) {
+    context.printer->warning("--file has no effect, because the station does not have the recipe");
+  }
+  if (const auto allowed = context.printer->check_strict(); !allowed) {
+    context.printer->problem(allowed.error().text);
+    co_return Exit::kUsage;
   }
   if (context.json) {
     context.line(held->set("approved", text).to_json());
@@ -313,6 +320,9 @@ void add_upload(CLI::App& parent, Invocation& invocation) {
   command->add_option("--file", options->file, "write the recipe's body to this file")
       ->type_name("FILE");
   command->callback([&invocation, options] {
+    invocation.prepare = [options](Invocation&, const config::PlantFile& plant) {
+      return check_output_path(options->file, plant);
+    };
     invocation.run = [options](Context context) { return upload(context, *options); };
   });
 }

@@ -5,6 +5,7 @@
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
 #include "services/cli/equipment/tool_target.h"
+#include "services/cli/option_rules.h"
 #include "stations/integration/draft_profile.h"
 
 namespace cohort::cli {
@@ -99,6 +100,7 @@ void add_tool_learn(CLI::App& tool, Invocation& invocation) {
       ->type_name("FILE");
   command->add_flag("--listen", options->listen,
                     "listen on --port for a tool that connects from --address");
+  OptionRules(*command, invocation).ignored("--json");
   command->callback([&invocation, options] {
     invocation.offline = [options](const Invocation& parsed, Printer& printer) {
       return learn(*options, parsed, printer);

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "services/cli/commands.h"
+#include "services/cli/option_rules.h"
 #include "stations/config/fab_file.h"
 
 namespace cohort::cli {
@@ -57,6 +58,9 @@ void add_tool_integration(CLI::App& app, Invocation& invocation) {
   add_tool_learn(*tool, invocation);
   add_tool_check(*tool, invocation);
   add_tool_trial(*tool, invocation);
+  for (const CLI::App* command : tool->get_subcommands({})) {
+    OptionRules(*command, invocation).needs("--address", "--port").needs("--device", "--port");
+  }
 }
 
 void add_tool_address(CLI::App& command, ToolAddress& tool) {

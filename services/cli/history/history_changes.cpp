@@ -4,6 +4,7 @@
 #include "services/cli/arguments.h"
 #include "services/cli/commands.h"
 #include "services/cli/history/history_client.h"
+#include "services/cli/option_rules.h"
 #include "services/cli/words.h"
 
 namespace cohort::cli {
@@ -142,6 +143,11 @@ void add_limits(CLI::App& parent, Invocation& invocation) {
       ->type_name("TEXT")
       ->needs(sensor);
   add_who(*command, change->who);
+  OptionRules rules(*command, invocation);
+  rules.needs("--by", "SENSOR");
+  for (const char* option : {"--low", "--high", "--hysteresis", "--priority"}) {
+    rules.ignored_with(option, "--none");
+  }
   command->callback([&invocation, change, none] {
     invocation.changes = !change->sensor.empty();
     change->change = *none ? "remove-limits" : "set-limits";

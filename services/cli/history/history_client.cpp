@@ -5,6 +5,7 @@
 #include <cstdlib>
 
 #include "services/cli/arguments.h"
+#include "services/cli/option_rules.h"
 #include "services/cli/words.h"
 #include "services/gate/service_call.h"
 
@@ -115,7 +116,7 @@ void print_events(const Context& context, const std::vector<sensors::Event>& eve
   }
 }
 
-void add_time_options(CLI::App& command, TimeOptions& options) {
+void add_time_options(CLI::App& command, Invocation& invocation, TimeOptions& options) {
   command
       .add_option("--from", options.from,
                   "a time such as 2026-11-23T10:46:13Z, or 5m for five minutes ago")
@@ -127,6 +128,22 @@ void add_time_options(CLI::App& command, TimeOptions& options) {
                   std::string("without --from: length of the time range ending at --to (default ") +
                       kUsualSpan + ")")
       ->type_name("LENGTH");
+  OptionRules(command, invocation).ignored_with("--span", "--from");
+}
+
+void add_stepped_option(CLI::App& command, Invocation& invocation,
+                        const HistoryOptionsPointer& options) {
+  command.add_flag("--stepped", options->stepped,
+                   "treat each value as constant until the next reading");
+  const auto is_unused = [options] {
+    const auto functions = functions_of(options->functions);
+    return functions && std::ranges::none_of(*functions, [](aggregate::Function function) {
+             return aggregate::bounds_of(function).has_value();
+           });
+  };
+  OptionRules(command, invocation)
+      .ignored_if("--stepped", is_unused,
+                  "without a --function that interpolates, such as time-average");
 }
 
 Result<TimeRange> range_of(const TimeOptions& options) {

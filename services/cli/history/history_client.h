@@ -20,6 +20,18 @@ namespace cohort::cli {
 /// The plant's store; for questions about the past, the archive that the person named.
 sensors::Client store_of(const Context& context);
 
+/// Runs a query. The overloads split queries that have too many sensors, or report on standard
+/// error that a result was truncated.
+template <typename Query>
+task::Task<Result<typename Query::Answer>> query_store(Context context, Query query) {
+  return store_of(context).ask(std::move(query));
+}
+task::Task<Result<sensors::AggregateAnswer>> query_store(Context context,
+                                                         sensors::AggregateQuery query);
+task::Task<Result<sensors::IntervalAnswer>> query_store(Context context,
+                                                        sensors::IntervalQuery query);
+task::Task<Result<sensors::EventsAnswer>> query_store(Context context, sensors::EventsQuery query);
+
 std::string_view quality_text(sensors::Quality quality);
 /// "21.5 ± 0.1 °C".
 std::string value_text(const sensors::Reading& reading, const std::string& unit);
@@ -45,7 +57,7 @@ struct TimeRange {
   WallTime from;
   WallTime to;
 };
-void add_time_options(CLI::App& command, TimeOptions& options);
+void add_time_options(CLI::App& command, Invocation& invocation, TimeOptions& options);
 /// Errors: kInvalidArgument.
 Result<TimeRange> range_of(const TimeOptions& options);
 /// A malformed time is a wrong use, found before anything is asked.
@@ -63,6 +75,7 @@ struct HistoryOptions {
   std::string step;
   bool stepped = false;
   bool is_for_excel = false;
+  bool raw = false;
   bool any_quality = false;
   std::size_t limit = 200;
   std::size_t last = 0;  ///< of a list of events: only these; 0: all
@@ -71,6 +84,10 @@ struct HistoryOptions {
   std::vector<std::string> kinds;
 };
 using HistoryOptionsPointer = std::shared_ptr<HistoryOptions>;
+
+/// Adds --stepped to a command that has --function.
+void add_stepped_option(CLI::App& command, Invocation& invocation,
+                        const HistoryOptionsPointer& options);
 
 /// SENSOR, or several.
 enum class Sensors : bool { kOne, kSeveral };
@@ -100,7 +117,7 @@ using Show = void (*)(const Context& context, const Question& question,
 template <typename Question>
 task::Task<Exit> ask_and_show(Context context, Result<Question> question, Show<Question> show) {
   if (!question) co_return failed(context, question.error(), false);
-  const auto answer = co_await store_of(context).ask(*question);
+  const auto answer = co_await query_store(context, *question);
   if (!answer) co_return failed(context, answer.error(), false);
   show(context, *question, *answer);
   if constexpr (requires { question->sensors; }) {

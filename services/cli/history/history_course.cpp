@@ -4,6 +4,7 @@
 
 #include "services/cli/commands.h"
 #include "services/cli/history/history_client.h"
+#include "services/cli/option_rules.h"
 #include "services/cli/words.h"
 
 namespace cohort::cli {
@@ -65,16 +66,21 @@ task::Task<Exit> show_plot(Context context, HistoryOptionsPointer options) {
     answer = co_await store_of(context).ask(*question);
   }
   if (!answer) co_return failed(context, answer.error(), false);
+  if (answer->gaps.size() == std::min(sensors::limits::kGapsPerWindow, question->points / 2)) {
+    context.printer->problem("only the first " + std::to_string(answer->gaps.size()) +
+                             " gaps are plotted; see cohort history events --kind gap");
+  }
   if (context.json) {
     context.line(row_of(*answer).to_json());
     co_return Exit::kOk;
   }
   EventsQuery about{answer->from, answer->to};
   about.filter.station = answer->sensor.station;
-  const auto events = co_await store_of(context).ask(about);
+  const auto events = co_await query_store(context, about);
   if (!events) co_return failed(context, events.error(), false);
-  context.line(harmless(answer->sensor.name + " in " + answer->sensor.unit + ", " +
-                        moment_text(answer->from) + " to " + moment_text(answer->to)));
+  const std::string unit = answer->sensor.unit.empty() ? "" : " in " + answer->sensor.unit;
+  context.line(harmless(answer->sensor.name + unit + ", " + moment_text(answer->from) + " to " +
+                        moment_text(answer->to)));
   const auto lines = chart(*answer, events->events, options->chart);
   for (const std::string& line : lines) context.line(line);
   if (lines.empty()) context.line("no usable readings in this interval");
@@ -102,25 +108,21 @@ Result<EventsQuery> events_question(const HistoryOptions& options) {
 task::Task<Result<EventsAnswer>> ask_events(Context context, HistoryOptionsPointer options,
                                             EventsQuery question) {
   constexpr std::int64_t kFurther = 24;
-  Result<EventsAnswer> answer = co_await store_of(context).ask(question);
+  Result<EventsAnswer> answer = co_await query_store(context, question);
   const std::size_t wanted = options->times.is_open() ? options->last : 0;
   while (answer && answer->events.size() < wanted && question.from.ns > 0) {
     const std::int64_t span = question.to.ns - question.from.ns;
     const bool is_all = span > question.to.ns / kFurther;
     question.from = is_all ? WallTime{} : WallTime{question.to.ns - kFurther * span};
     Result<EventsAnswer> more = co_await store_of(context).ask(question);
-    if (more && more->events.size() == question.limit) break;  // the newest are not among them
+    if (more && more->events.size() == question.limit) {
+      // A truncated result lacks the newest events, so keep the previous result.
+      context.printer->problem("too many older events to search; use --from and --to to see them");
+      break;
+    }
     answer = std::move(more);
   }
   co_return answer;
-}
-
-void show_events(const Context& context, const EventsQuery& question, const EventsAnswer& answer) {
-  print_events(context, answer.events);
-  if (answer.events.empty() && !context.json) context.line("no events");
-  if (answer.events.size() == question.limit) {
-    context.printer->problem("there may be more events: choose a shorter interval");
-  }
 }
 
 task::Task<Exit> list_events(Context context, HistoryOptionsPointer options) {
@@ -132,7 +134,8 @@ task::Task<Exit> list_events(Context context, HistoryOptionsPointer options) {
   if (options->last > 0 && events.size() > options->last) {
     events.erase(events.begin(), events.end() - static_cast<std::ptrdiff_t>(options->last));
   }
-  show_events(context, *question, *answer);
+  print_events(context, events);
+  if (events.empty() && !context.json) context.line("no events");
   co_return Exit::kOk;
 }
 
@@ -144,13 +147,14 @@ void add_plot(CLI::App& parent, Invocation& invocation) {
   CLI::App* const command = add_history_command(
       parent, invocation, "plot", "Plot a sensor's readings, with its station's events", plot);
   add_sensors(*command, *options, Sensors::kOne);
-  add_time_options(*command, options->times);
+  add_time_options(*command, invocation, options->times);
   command->add_option("--width", options->chart.width, "chart width in columns (default 72)")
       ->type_name("N")
       ->check(CLI::Range(std::size_t{10}, std::size_t{1'000}));
   command->add_option("--height", options->chart.height, "chart height in lines (default 12)")
       ->type_name("N")
       ->check(CLI::Range(std::size_t{2}, std::size_t{100}));
+  OptionRules(*command, invocation).ignored_with("--height", "--json");
 }
 
 void add_events(CLI::App& parent, Invocation& invocation) {
@@ -163,7 +167,7 @@ void add_events(CLI::App& parent, Invocation& invocation) {
   events.run = [options](Context context) { return list_events(std::move(context), options); };
   CLI::App* const command = add_history_command(
       parent, invocation, "events", "List alarms, gaps, annotations and other events", events);
-  add_time_options(*command, options->times);
+  add_time_options(*command, invocation, options->times);
   command
       ->add_option("--last", options->last,
                    "only the last N events; searches all history unless --from or --span is given")

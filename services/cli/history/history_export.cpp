@@ -1,11 +1,12 @@
 /// history export: readings, or aggregates of them, as a file for other programs.
 #include <CLI/CLI.hpp>
 
-#include "platform/config/files.h"
 #include "sensors/export/table_writer.h"
 #include "services/cli/arguments.h"
 #include "services/cli/commands.h"
 #include "services/cli/history/history_client.h"
+#include "services/cli/option_rules.h"
+#include "services/cli/output_path.h"
 #include "services/cli/words.h"
 
 namespace cohort::cli {
@@ -103,26 +104,30 @@ task::Task<Exit> export_history(Context context, HistoryOptionsPointer options) 
   if (!format) co_return failed(context, format.error(), false);
   const auto question = question_of(*options);
   if (!question) co_return failed(context, question.error(), false);
+  if (const auto distinct = check_output_path(options->file, context.plant()); !distinct) {
+    context.printer->problem(distinct.error().text);
+    co_return Exit::kUsage;
+  }
   const auto sensors = co_await sensors_of(context, options);
   if (!sensors) co_return failed(context, sensors.error(), false);
-  auto file = config::open_output_file(options->file);
+  auto file = config::OutputFile::create(options->file);
   if (!file) {
     context.printer->problem(file.error().text);
     co_return Exit::kRefused;
   }
-  // Without the mark Excel takes the text for one of an old code page, and shows "Â°C".
-  if (options->is_for_excel && *format == table::Format::kCsv) *file << "\xef\xbb\xbf";
-  const bool is_raw = question->functions.empty();
+  const table::CsvOptions csv{.raw = options->raw, .byte_order_mark = options->is_for_excel};
+  const bool exports_readings = question->functions.empty();
   const auto writer =
-      table::open_writer(*format, *file, is_raw ? table::reading_columns() : columns_of(*question));
+      table::open_writer(*format, file->stream(),
+                         exports_readings ? table::reading_columns() : columns_of(*question), csv);
   std::int64_t rows = 0;
   for (const std::string& sensor : *sensors) {
     AggregateQuery one = *question;
     one.sensors = {sensor};
     const TimeRange range{question->from, question->to};
     Result<std::int64_t> written = 0;
-    if (is_raw) written = co_await write_readings(context, sensor, range, writer.get());
-    if (!is_raw) written = co_await write_aggregates(context, one, writer.get());
+    if (exports_readings) written = co_await write_readings(context, sensor, range, writer.get());
+    if (!exports_readings) written = co_await write_aggregates(context, one, writer.get());
     if (!written) co_return failed(context, written.error(), false);
     rows += *written;
     // One that takes long shows how far it is.
@@ -131,7 +136,7 @@ task::Task<Exit> export_history(Context context, HistoryOptionsPointer options) 
     }
   }
   writer->finish();
-  const Result<void> closed = config::close_output_file(*file, options->file);
+  const Result<void> closed = file->commit();
   if (!closed) {
     context.printer->problem(closed.error().text);
     co_return Exit::kRefused;
@@ -172,7 +177,7 @@ void add_export_command(CLI::App& history, Invocation& invocation) {
       ->required();
   added->add_option("SENSOR", options->sensors,
                     "sensors to export, for example Ma.temperature (default: all)");
-  add_time_options(*added, options->times);
+  add_time_options(*added, invocation, options->times);
   added
       ->add_option("--function", options->functions,
                    "write these aggregates instead of readings (see cohort history aggregate)")
@@ -181,10 +186,19 @@ void add_export_command(CLI::App& history, Invocation& invocation) {
   added
       ->add_option("--step", options->step, "with --function: length of each interval (default 1h)")
       ->type_name("LENGTH");
-  added->add_flag("--stepped", options->stepped,
-                  "treat each value as constant until the next reading");
+  add_stepped_option(*added, invocation, options);
   added->add_flag("--excel", options->is_for_excel,
                   "add a byte order mark to CSV output, so that Excel displays °C correctly");
+  added->add_flag("--raw", options->raw,
+                  "in CSV output, do not add an apostrophe to text that a spreadsheet would treat "
+                  "as a formula");
+  const auto is_not_csv = [options] {
+    return table::format_of(options->file) != table::Format::kCsv;
+  };
+  OptionRules(*added, invocation)
+      .needs("--step", "--function")
+      .ignored_if("--excel", is_not_csv, "except on CSV files")
+      .ignored_if("--raw", is_not_csv, "except on CSV files");
 }
 
 }  // namespace cohort::cli

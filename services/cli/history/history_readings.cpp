@@ -123,7 +123,7 @@ void add_interval(CLI::App& parent, Invocation& invocation) {
       "List the readings that are definitely or possibly in an interval, and report gaps",
       interval_question, show_interval);
   add_sensors(*command, *options, Sensors::kSeveral);
-  add_time_options(*command, options->times);
+  add_time_options(*command, invocation, options->times);
   command->add_option("--limit", options->limit, "maximum number of readings (default 200)")
       ->type_name("N")
       ->check(CLI::Range(std::size_t{1}, sensors::limits::kIntervalSamples));
@@ -305,9 +305,8 @@ void add_aggregate(CLI::App& parent, Invocation& invocation) {
   command
       ->add_option("--step", options->step, "length of each interval (default: the entire range)")
       ->type_name("LENGTH");
-  add_time_options(*command, options->times);
-  command->add_flag("--stepped", options->stepped,
-                    "treat each value as constant until the next reading");
+  add_time_options(*command, invocation, options->times);
+  add_stepped_option(*command, invocation, options);
   command->add_flag("--any-quality", options->any_quality, "treat uncertain readings as good");
 }
 

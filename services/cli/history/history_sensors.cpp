@@ -6,6 +6,7 @@
 
 #include "services/cli/commands.h"
 #include "services/cli/history/history_client.h"
+#include "services/cli/option_rules.h"
 #include "services/cli/words.h"
 
 namespace cohort::cli {
@@ -173,6 +174,12 @@ void add_derive(CLI::App& parent, Invocation& invocation) {
       ->delimiter(',');
   command->add_option("--unit", change->described.unit,
                       "unit of the result (default: the unit of the first input)");
+  OptionRules(*command, invocation)
+      .ignored_if(
+          "--factors", [change] { return change->function != "sum"; }, "except on a sum")
+      .ignored_if(
+          "--factors", [command] { return command->count("--factors") > command->count("PART"); },
+          "beyond the last input; specify one factor per input");
 }
 
 void add_scale(CLI::App& parent, Invocation& invocation) {
@@ -211,7 +218,7 @@ void add_history_sensors(CLI::App& history, Invocation& invocation) {
       ->required();
   adds->add_option("--quantity", described.quantity, "measured quantity, for example temperature")
       ->required();
-  adds->add_option("--unit", described.unit, "unit, for example °C")->required();
+  adds->add_option("--unit", described.unit, "unit, for example °C (default: none)");
   const auto renamed = std::make_shared<ChangeRequest>();
   add_command(*parent, invocation, renamed, "rename", "Rename a sensor; its history is kept",
               rename)

@@ -3,6 +3,7 @@
 
 #include <CLI/CLI.hpp>
 
+#include "platform/task/timeout.h"
 #include "services/cli/arguments.h"
 #include "services/cli/commands.h"
 #include "services/cli/history/history_client.h"
@@ -13,6 +14,9 @@ namespace cohort::cli {
 namespace {
 
 using sensors::ChangeRequest;
+
+/// Time to wait for the stores after a withdrawal; well below the default --timeout.
+constexpr Duration kMaxDeletionWait = seconds(5);
 
 struct WithdrawOptions {
   ChangeRequest change;
@@ -80,7 +84,18 @@ task::Task<Exit> withdraw_readings(Context context, ChangeRequest change) {
   const auto done = co_await withdrawn_text(context, change);
   if (!done) co_return failed(context, done.error(), false);
   if (context.dry_run) co_return foreseen(context, *done + " would be withdrawn", {});
-  co_return co_await change_history(context, std::move(change), *done + " withdrawn");
+  const bool is_import = change.import > 0;
+  const Exit exit = co_await change_history(context, std::move(change), *done + " withdrawn");
+  if (exit != Exit::kOk || !is_import) co_return exit;
+  // The import's sensors are freed as soon as the stores have deleted its readings.
+  auto waiting =
+      task::within(context.host->scheduler(), store_of(context).until_stored(), kMaxDeletionWait);
+  const auto stored = co_await waiting;
+  if (!stored || !*stored) {
+    context.printer->problem(
+        "the stores are still deleting the readings; see cohort history members");
+  }
+  co_return exit;
 }
 
 void show_imports(const Context& context, const sensors::ImportsQuery& /*question*/,

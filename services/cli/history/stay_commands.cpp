@@ -3,10 +3,10 @@
 #include <span>
 
 #include <set>
-#include "sensors/store/limits.h"
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
 #include "services/cli/history/history_client.h"
+#include "services/cli/option_rules.h"
 #include "services/cli/show.h"
 #include "services/news/api.h"
 #include "services/recorder/api.h"
@@ -135,6 +135,10 @@ task::Task<Result<std::vector<Stay>>> read_stays(Context context, StayOptions op
     entries = co_await recent_entries(context, *question);
   }
   if (!entries) co_return std::unexpected(entries.error());
+  if (std::ssize(*entries) == recorder::kMaxEntries) {
+    context.printer->problem("only the last " + text_of(recorder::kMaxEntries) +
+                             " recorded events were searched; use a shorter time range");
+  }
   std::erase_if(*entries, [orders](const recorder::Entry& entry) {
     return orders != nullptr && !orders->contains(entry.body.integer("order"));
   });
@@ -166,6 +170,10 @@ task::Task<Result<std::vector<Stay>>> find_stays(Context context, StayOptions op
     for (const Stay& stay : *inherited) insert_stay(stays, stay);
   }
   const std::size_t many = stays.size() - std::min(stays.size(), options.last);
+  if (many > 0) {
+    context.printer->problem("showing the last " + text_of(options.last) + " of " +
+                             text_of(stays.size()) + " steps; raise --last to see more");
+  }
   stays.erase(stays.begin(), stays.begin() + static_cast<std::ptrdiff_t>(many));
   co_return stays;
 }
@@ -183,7 +191,6 @@ std::vector<std::string> sensors_at(const std::vector<ListedSensor>& all, const 
     if (is_former(sensor)) continue;
     if (sensor.info.station == stay.station && is_wanted) names.push_back(sensor.info.name);
   }
-  names.resize(std::min(names.size(), sensors::limits::kSensorsPerInterval));
   return names;
 }
 
@@ -197,7 +204,7 @@ task::Task<Result<Review>> review_of(Context context, Stay stay, std::vector<std
   about.from = *review.stay.from;
   about.to = to;
   about.filter.station = review.stay.station;
-  auto events = co_await store_of(context).ask(about);
+  auto events = co_await query_store(context, about);
   if (!events) co_return std::unexpected(events.error());
   review.events = std::move(events->events);
   if (sensors.empty()) co_return review;
@@ -207,7 +214,7 @@ task::Task<Result<Review>> review_of(Context context, Stay stay, std::vector<std
   question.from = *review.stay.from;
   question.to = to;
   question.step_ns = to.ns - question.from.ns;
-  auto readings = co_await store_of(context).ask(question);
+  auto readings = co_await query_store(context, question);
   if (!readings) co_return std::unexpected(readings.error());
   review.readings = std::move(*readings);
   co_return review;
@@ -313,13 +320,14 @@ void add_stay_commands(CLI::App& history, Invocation& invocation) {
   const auto lot =
       add(history, invocation, "lot", "Show the stations' readings during each step of a lot");
   lot->add_option("LOT", lot.options.lot, "lot name, for example Pa-1")->required();
-  add_time_options(*lot.app, lot.options.times);
+  add_time_options(*lot.app, invocation, lot.options.times);
+  OptionRules(*lot.app, invocation).needs("--span", "--to");
 
   const auto carrier =
       add(history, invocation, "carrier", "Show the stations' readings for all lots in a carrier");
   carrier->add_option("CARRIER", carrier.options.carrier, "carrier ID, as shown by cohort lots")
       ->required();
-  add_time_options(*carrier.app, carrier.options.times);
+  add_time_options(*carrier.app, invocation, carrier.options.times);
 
   const auto step =
       add(history, invocation, "step", "Show the stations' readings for all lots at a step");
@@ -327,7 +335,7 @@ void add_stay_commands(CLI::App& history, Invocation& invocation) {
       ->required()
       ->check(CLI::Range(1, 1'000));
   step->add_option("--station", step.options.station, "only steps run at this station");
-  add_time_options(*step.app, step.options.times);
+  add_time_options(*step.app, invocation, step.options.times);
 }
 
 }  // namespace cohort::cli

@@ -7,6 +7,7 @@
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
 #include "services/cli/lots/scheduling_calls.h"
+#include "services/cli/option_rules.h"
 #include "services/cli/simulate/live_forecast.h"
 
 namespace cohort::cli {
@@ -112,6 +113,7 @@ void add_eta_command(CLI::App& lots, Invocation& invocation) {
                   "number of runs, each with its own random seed (default 10)")
       ->type_name("NUMBER")
       ->check(CLI::Range(1U, 1'000U));
+  OptionRules(*eta.app, invocation).ignored_with("--planned", "LOT");
 }
 
 }  // namespace cohort::cli

@@ -3,6 +3,7 @@
 
 #include "services/cli/commands.h"
 #include "services/cli/lots/scheduling_calls.h"
+#include "services/cli/option_rules.h"
 
 namespace cohort::cli {
 
@@ -152,6 +153,7 @@ void add_lot_commands(CLI::App& app, Invocation& invocation) {
   list->add_option("--last", options->last, "only the N most recently started lots")
       ->type_name("N")
       ->check(CLI::PositiveNumber);
+  OptionRules(*list, invocation).ignored_with("--all", "--state");
   list->callback([&invocation, options] {
     invocation.run = [options](Context context) { return list_lots(context, *options); };
   });

@@ -10,6 +10,7 @@
 #include "services/cli/commands.h"
 #include "services/cli/plant_file/plant_new_command.h"
 #include "services/cli/plant_file/plant_warnings.h"
+#include "services/cli/plant_file/sensor_checks.h"
 #include "services/cli/show.h"
 #include "services/cli/simulate/simulated_fab.h"
 #include "services/gate/service_call.h"
@@ -51,17 +52,23 @@ std::string faults_of_profiles(const config::PlantFile& plant) {
   return faults;
 }
 
-Exit check(const std::filesystem::path& path, bool json, Printer& printer) {
+Exit check(const std::filesystem::path& path, bool json, bool strict, Printer& printer) {
   std::string faults;
   services::gateways::Gateways gateways;
   const auto fab = stations::read_fab_file(
       path, [&faults, &gateways](config::TableReader& root, const config::PlantFile& plant) {
         gateways = services::gateways::read_gateways(root, plant);
+        std::size_t modbus_sensors = 0;
+        for (const auto& device : sensors::modbus::read_devices(root, plant)) {
+          modbus_sensors += device.registers.size();
+        }
         // For their faults.
-        static_cast<void>(sensors::modbus::read_devices(root, plant));
         static_cast<void>(sensors::read_time_servers(root));
         services::simulation::refuse_for_live_plants(root);
         faults = faults_of_profiles(plant);
+        for (const std::string& error : find_sensor_errors(plant, modbus_sensors)) {
+          faults += (faults.empty() ? "" : "\n") + error;
+        }
       });
   if (!fab) faults = fab.error().text + (faults.empty() ? "" : "\n") + faults;
   if (!faults.empty()) {
@@ -69,10 +76,14 @@ Exit check(const std::filesystem::path& path, bool json, Printer& printer) {
     return Exit::kUsage;
   }
   const Message::List warnings = find_plant_warnings(*fab, gateways);
-  if (!json) {
+  if (!json || strict) {
     for (const Message& warning : warnings) {
       printer.problem(fmt::format("{}: warning: {}", path.string(), warning.text("message")));
     }
+  }
+  if (strict && !warnings.empty()) {
+    printer.problem("--strict treats warnings as errors");
+    return Exit::kUsage;
   }
   Message contents = contents_of(*fab);
   printer.line(json ? contents.set("warnings", warnings).to_json()
@@ -164,10 +175,12 @@ void add_plant_file_commands(CLI::App& app, Invocation& invocation) {
   command->callback([&invocation, file, is_for_simulation] {
     invocation.offline = [file, is_for_simulation](const Invocation& asked, Printer& printer) {
       const std::filesystem::path& path = file->empty() ? asked.config : *file;
-      const auto judge = *is_for_simulation ? check_for_simulation : check;
-      if (!path.empty()) return judge(path, asked.json, printer);
-      printer.problem("no plant file specified; use cohort plant check FILE");
-      return Exit::kUsage;
+      if (path.empty()) {
+        printer.problem("no plant file specified; use cohort plant check FILE");
+        return Exit::kUsage;
+      }
+      return *is_for_simulation ? check_for_simulation(path, asked.json, printer)
+                                : check(path, asked.json, asked.strict, printer);
     };
   });
 

@@ -6,6 +6,7 @@
 #include "services/cli/arguments.h"
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
+#include "services/cli/option_rules.h"
 #include "services/cli/show.h"
 
 namespace cohort::cli {
@@ -133,6 +134,13 @@ task::Task<Exit> check_disk(Context context, DiskOptions options) {
     const Exit decided = co_await resolve_lost_disk(context, options, *sites);
     co_return decided;
   }
+  if (options.is_new) {
+    context.printer->warning("--new has no effect, because the plant is not waiting for a disk");
+  }
+  if (const auto allowed = context.printer->check_strict(); !allowed) {
+    context.printer->problem(allowed.error().text);
+    co_return Exit::kUsage;
+  }
   const std::string name = site_text(options.site, context.plant());
   if (!in_view(*sites, options.site)) {
     const std::vector<std::string> absent{"not in the view"};
@@ -158,6 +166,7 @@ void add_disk_command(CLI::App& sites, Invocation& invocation) {
   disk->add_flag("--new", disk.options.is_new,
                  "if the plant is waiting for the old disk, accept its loss and continue")
       ->needs(reason);
+  OptionRules(*disk.app, invocation).needs("--reason", "--new");
 }
 
 }  // namespace cohort::cli

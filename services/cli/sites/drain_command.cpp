@@ -25,6 +25,9 @@ struct DrainOptions : SiteOption {
   remote_execution::Absence absence;
   Result<void> complete(Invocation& invocation, const config::PlantFile& plant) {
     invocation.timeout_s = std::max(invocation.timeout_s, 120.0);
+    if (invocation.json && !invocation.dry_run) {
+      invocation.warnings.emplace_back("--json has no effect on this command without --dry-run");
+    }
     absence = {reason, {}, user_name()};
     if (!length.empty()) {
       const Result<Duration> away = parse_length(length);

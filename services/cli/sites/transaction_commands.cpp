@@ -6,6 +6,7 @@
 #include "platform/tools/transactions.h"
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
+#include "services/cli/option_rules.h"
 
 namespace cohort::cli {
 
@@ -85,6 +86,7 @@ void add_transaction_commands(CLI::App& app, Invocation& invocation) {
       ->check(CLI::IsMember({"commit", "abort"}));
   end->add_option("--reason", end.options.reason, "reason, recorded in the group's log")
       ->required();
+  OptionRules(*end.app, invocation).ignored("--json");
 }
 
 }  // namespace cohort::cli

@@ -113,7 +113,11 @@ Exit verify_files(const std::vector<std::string>& files, bool json, Printer& pri
       printer.problem(file.error().text);
       return Exit::kUsage;
     }
-    if (file->peek() == EOF) printer.problem(name + ": warning: the file is empty");
+    if (file->peek() == EOF) printer.warning(name + ": the file is empty");
+    if (const auto allowed = printer.check_strict(); !allowed) {
+      printer.problem(allowed.error().text);
+      return Exit::kUsage;
+    }
     for (std::string line; std::getline(*file, line);) {
       const Result<void> sound = check.next(line);
       if (!sound)

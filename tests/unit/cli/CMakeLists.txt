@@ -1,5 +1,6 @@
 cohort_add_test(tst_cli_words LABEL unit SOURCES tst_cli_words.cpp DEPS base config wire cli_words)
 cohort_add_test(tst_audit_rows LABEL unit SOURCES tst_audit_rows.cpp DEPS base wire cli)
+cohort_add_test(tst_option_rules LABEL unit SOURCES tst_option_rules.cpp DEPS base cli)
 cohort_add_test(tst_cli_show LABEL unit SOURCES tst_cli_show.cpp DEPS base config wire task cli)
 cohort_add_test(tst_history_chart LABEL unit SOURCES tst_history_chart.cpp DEPS base sensors cli)
 cohort_add_test(tst_cli_command_line LABEL unit ALONE

@@ -9,6 +9,8 @@
 #include <QTest>
 #include <array>
 
+#include "platform/config/output_file.h"
+
 using namespace cohort;
 
 class TstFiles : public QObject {
@@ -24,10 +26,30 @@ class TstFiles : public QObject {
     QVERIFY(!too_large && too_large.error().code == Errc::kLimit);
   }
 
-  void pipe_isReadLikeAFile() {
+  void outputFile_replacesTheTargetOnlyOnCommit_keepingLinksAndPermissions() {
+    namespace fs = std::filesystem;
+    const QTemporaryDir temporary;
+    const fs::path folder = temporary.path().toStdString();
+    const auto permissions = fs::perms::owner_read | fs::perms::owner_write | fs::perms::group_read;
+    fs::create_symlink("target", folder / "link");
+    QVERIFY(config::write_file(folder / "link", "old"));
+    fs::permissions(folder / "target", permissions);
+    QVERIFY(!config::write_file(folder / "target", "new", std::ios::noreplace));
+    for (const bool commits : {false, true}) {
+      auto file = config::OutputFile::create(folder / "link").value();
+      file.stream() << "new" << std::flush;
+      QCOMPARE(config::read_text_file(folder / "target").value(), "old");
+      if (commits) QVERIFY(file.commit());
+    }
+    QCOMPARE(config::read_text_file(folder / "target").value(), "new");
+    QVERIFY(fs::status(folder / "target").permissions() == permissions);
+    QCOMPARE(std::ranges::distance(fs::directory_iterator(folder)), 2);
+  }
+
+  void pipe_isWrittenAndReadLikeAFile() {
     std::array<int, 2> ends{};
     QCOMPARE(::pipe(ends.data()), 0);
-    QCOMPARE(::write(ends[1], "text", 4), 4);
+    QVERIFY(config::write_file("/dev/fd/" + std::to_string(ends[1]), "text"));
     ::close(ends[1]);
     const auto text = config::read_text_file("/dev/fd/" + std::to_string(ends[0]));
     ::close(ends[0]);

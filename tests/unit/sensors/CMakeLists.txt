@@ -50,3 +50,6 @@ cohort_add_test(tst_import_plan LABEL unit SOURCES tst_import_plan.cpp DEPS base
 cohort_add_test(tst_clocks_set LABEL unit
   SOURCES tst_clocks_set.cpp
   DEPS base wire sensors sensors_catalogue sensors_intake sensors_sqlite)
+cohort_add_test(tst_sensor_capacity LABEL unit
+  SOURCES stored_plant.h tst_sensor_capacity.cpp
+  DEPS sensors_service sensors service_member station_service mini_fab core client tools wire task base TIMEOUT 120)

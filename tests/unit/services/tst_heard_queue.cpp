@@ -35,6 +35,18 @@ ForwardedReadings taken(PendingReadings& queue) {
 class TstPendingReadings : public QObject {
   Q_OBJECT
  private slots:
+  void overlongUnit_isReportedAsLost_andTheRestIsDecodable() {
+    std::vector<StationReading> all = readings("flow", 1, 3);
+    all[0].unit.assign(sensors::limits::kUnitBytes, 'u');
+    all[1].unit.assign(sensors::limits::kUnitBytes + 1, 'u');
+    PendingReadings queue;
+    queue.add(all);
+    const auto batch = wire::from_message<ForwardedReadings>(wire::to_message(taken(queue)));
+    QVERIFY(batch.has_value());
+    QVERIFY(batch->readings == (std::vector{all[0], all[2]}));
+    QCOMPARE(batch->lost.at(0).from.ns, 2);
+  }
+
   void readings_areBatchedInOrder() {
     PendingReadings queue;
     queue.add(readings("flow", 1, sensors::limits::kBatchReadings + 5));

@@ -114,7 +114,7 @@ class TstToolNews : public QObject {
     QCOMPARE(*sample->condition, kConditionUp);
     const auto polled = parse_sample(profile, "X1", parse_sml("S1F4 <L <U1 7> <A 'none'>>."));
     QCOMPARE(*polled->condition, kConditionMaintenance);
-    QVERIFY(polled->readings.empty());
+    QVERIFY(qIsNaN(polled->readings.at(0).value));
     QCOMPARE(*parse_sample(profile, "X1", parse_sml("S1F4 <L <U1 9> <U1 1>>."))->condition,
              kConditionFailed);
     QVERIFY(!parse_sample(profile, "X1", parse_sml("S1F4 <L <U1 7>>.")));

@@ -1,0 +1,36 @@
+// Removal of sensors that have no data (docs/protocol/sensors.md#removing-unused-sensors).
+#include "sensors/intake/intake.h"
+
+namespace cohort::sensors {
+
+/// Depends only on replicated state, so all members get the same result.
+bool Intake::is_in_use(const std::string& sensor) const {
+  const auto stream = streams_.find(sensor);
+  if (stream != streams_.end() && stream->second.newest) return true;
+  return register_.find(register_.name_of(sensor)) != nullptr || register_.is_over(sensor) ||
+         !register_.derived_from(sensor).empty() || limits_.watched().contains(sensor);
+}
+
+std::vector<std::string> Intake::find_unused_sensors() const {
+  std::vector<std::string> unused;
+  for (const auto& [name, id] : ids_) {
+    if (!knows(name) || is_in_use(name) || store_.state(id).readings > 0) continue;
+    const auto events = store_.events({0}, {limits::kTimeNs}, {.sensor = name}, 1);
+    if (events && events->empty()) unused.push_back(name);
+  }
+  return unused;
+}
+
+void Intake::remove_sensors(const std::vector<std::string>& sensors) {
+  for (const std::string& sensor : sensors) {
+    if (!is_in_use(sensor)) streams_.erase(sensor);
+  }
+}
+
+bool Intake::is_removed(const std::string& sensor) const {
+  if (knows(sensor) || is_in_use(sensor)) return false;
+  const auto id = ids_.find(sensor);
+  return id != ids_.end() && store_.state(id->second).readings == 0;
+}
+
+}  // namespace cohort::sensors
