@@ -80,6 +80,9 @@ Result<std::string> read_text_file(const std::filesystem::path& path, TextFileOp
 
 Result<void> write_file(const std::filesystem::path& path, std::string_view content,
                         std::ios::openmode mode) {
+  std::error_code ignored;  // Any error is reported when the file is created below.
+  const bool exists = std::filesystem::exists(std::filesystem::symlink_status(path, ignored));
+  if (exists && (mode & std::ios::noreplace) != 0) return file_error(path, "write", EEXIST);
   auto file = OutputFile::create(path);
   if (!file) return std::unexpected(file.error());
   if (!file->stream().write(content.data(), std::ssize(content)))

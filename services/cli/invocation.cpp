@@ -28,6 +28,15 @@ constexpr const char* kFooter =
 
 constexpr std::size_t kHelpColumn = 34;
 
+/// Allows the global options to follow a command at any depth.
+void allow_trailing_options(CLI::App& parent) {
+  for (CLI::App* command : parent.get_subcommands({})) {
+    if (command->get_name().empty()) continue;  // Skip option groups.
+    command->fallthrough();
+    allow_trailing_options(*command);
+  }
+}
+
 std::unique_ptr<CLI::App> make_app(Invocation& invocation) {
   auto app = std::make_unique<CLI::App>(kDescription, "cohort");
   app->get_formatter()->column_width(kHelpColumn);
@@ -75,11 +84,7 @@ std::unique_ptr<CLI::App> make_app(Invocation& invocation) {
   add_history_commands(*app, invocation);
   add_clock_command(*app, invocation);
   add_simulate_command(*app, invocation);
-  // Options of the program may also follow the command.
-  for (CLI::App* command : app->get_subcommands({})) {
-    command->fallthrough();
-    for (CLI::App* inner : command->get_subcommands({})) inner->fallthrough();
-  }
+  allow_trailing_options(*app);
   return app;
 }
 

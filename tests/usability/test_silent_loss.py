@@ -22,7 +22,7 @@ class SilentLossTest(unittest.TestCase):
         cls.plant.do("plant", "new", str(cls.file))
         cls.file.write_text(cls.file.read_text().replace('"plant-data"', '"data"'))
         cls.plant.start_daemons()
-        cls.plant.start_services(["news", "alarms", "sensors"], [1])
+        cls.plant.start_services(["news", "operators", "alarms", "sensors"], [1])
         until("the sensor store responds", lambda: cls.plant.run("history", "list")[0] == 0)
 
     def cohort(self, line: str, status: int = 0) -> str:
@@ -43,7 +43,7 @@ class SilentLossTest(unittest.TestCase):
 
     def test_strict_refuses_before_changing_the_plant(self) -> None:
         line = "history sensors add Lab.pH --station Lab --quantity pH --reason new --expect x"
-        self.cohort(line + " --strict", 2)
+        self.assertIn("treats warnings as errors", self.cohort(line + " --strict", 2))
         self.assertNotIn("Lab.pH", self.cohort("history list"))
         self.assertIn("warning: --expect has no effect", self.cohort(line))
         self.assertIn("Lab.pH", self.cohort("history list"))
