@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include "platform/config/files.h"
+#include "platform/config/output_file.h"
 #include "platform/sim/app/apart.h"
 #include "platform/sim/app/commands.h"
 #include "platform/sim/app/file_error.h"
@@ -104,6 +105,8 @@ void describe(const ShrinkCommand& command, const std::string& property, const S
 }  // namespace
 
 int shrink(const ShrinkCommand& command) {
+  const auto distinct = config::check_not_an_input(command.out, {command.file});
+  if (!distinct) return report_file_error(distinct.error());
   std::string property = command.property;
   const Result<Scenario> loaded =
       command.file.empty() ? frozen(command, property) : read_scenario(command.file);
