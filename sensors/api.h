@@ -46,6 +46,7 @@ inline constexpr std::uint8_t kImport = 207;
 inline constexpr std::uint8_t kForwardedReadings = 208;
 /// ABCAST: Measurements (protocol/measurements.h) from scheduling, from plant level 4.
 inline constexpr std::uint8_t kMeasurements = 209;
+// Entry 210 is SensorRemoval::kEntry (store/removal.h).
 
 /// Posted when a station alarm changes, and for all alarms when a station connects: {station, alarm
 /// (number), text, set}. Alarms that concern a station's data are identified by `name` instead of a

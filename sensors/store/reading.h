@@ -82,7 +82,7 @@ struct Gap {
   static void pack(auto& io, auto& x) { io(x.from, x.to), io.text(limits::kReasonBytes, x.reason); }
 };
 
-/// Errors: kInvalidArgument: an empty or overlong name, station, quantity or unit.
+/// Errors: kInvalidArgument: a field is too long, or a field other than the unit is empty.
 Result<void> check_info(const SensorInfo& info);
 
 /// No name and no unit that people give has them: they drive terminals, and end lines where other

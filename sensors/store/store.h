@@ -104,7 +104,7 @@ Error too_many_readings();
 class Store : public StoreView {
  public:
   /// Finds the sensor or adds it. A known name keeps its number, whatever its unit was before: the
-  /// newest description is shown. Errors: kLimit (limits::kSensors), kIo.
+  /// newest description is shown. Errors: kLimit (kMaxStoredSensors), kIo.
   virtual Result<SensorId> declare(const SensorInfo& info) = 0;
 
   /// Adds a reading. Of two with the same sensor and time the first is kept, the second counted.
