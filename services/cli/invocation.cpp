@@ -3,9 +3,12 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <memory>
+#include <set>
+#include <utility>
 
 #include "platform/config/program_flags.h"
 #include "services/cli/commands.h"
+#include "services/cli/shared_option_rules.h"
 
 namespace cohort::cli {
 
@@ -24,6 +27,15 @@ constexpr const char* kFooter =
     "  4  a change was sent but not confirmed; check the result before retrying";
 
 constexpr std::size_t kHelpColumn = 34;
+
+/// Allows the global options to follow a command at any depth.
+void allow_trailing_options(CLI::App& parent) {
+  for (CLI::App* command : parent.get_subcommands({})) {
+    if (command->get_name().empty()) continue;  // Skip option groups.
+    command->fallthrough();
+    allow_trailing_options(*command);
+  }
+}
 
 std::unique_ptr<CLI::App> make_app(Invocation& invocation) {
   auto app = std::make_unique<CLI::App>(kDescription, "cohort");
@@ -45,6 +57,8 @@ std::unique_ptr<CLI::App> make_app(Invocation& invocation) {
       ->type_name("SECONDS")
       ->check(CLI::Range(0.1, 3600.0));
   app->add_flag("--json", invocation.json, "print JSON, one object per line");
+  app->add_flag("--strict", invocation.strict,
+                "treat warnings, such as an ignored option or column, as errors");
   app->add_flag("--dry-run", invocation.dry_run,
                 "preview a change to lots, alarms or services without making it");
   app->add_option("--expect,--seen", invocation.seen,
@@ -70,18 +84,16 @@ std::unique_ptr<CLI::App> make_app(Invocation& invocation) {
   add_history_commands(*app, invocation);
   add_clock_command(*app, invocation);
   add_simulate_command(*app, invocation);
-  // Options of the program may also follow the command.
-  for (CLI::App* command : app->get_subcommands({})) {
-    command->fallthrough();
-    for (CLI::App* inner : command->get_subcommands({})) inner->fallthrough();
-  }
+  allow_trailing_options(*app);
   return app;
 }
 
-/// The deepest command that was named before the mistake, for its help.
+/// Returns the innermost command on the command line.
 const CLI::App& chosen(const CLI::App& app) {
-  const auto inner = app.get_subcommands();
-  return inner.empty() ? app : chosen(*inner.front());
+  for (const CLI::App* inner : app.get_subcommands()) {
+    if (!inner->get_name().empty()) return chosen(*inner);  // Option groups have no name.
+  }
+  return app;
 }
 
 /// The place of the first word that is neither an option of the program nor the value of one.
@@ -139,6 +151,17 @@ void append_reference(std::string& page, const CLI::App& command) {
   for (const CLI::App* inner : command.get_subcommands(is_named)) append_reference(page, *inner);
 }
 
+/// Adds one warning for each option that has no effect. Discards the rules, which refer to the
+/// parser.
+void apply_option_rules(Invocation& invocation) {
+  std::set<std::string> reported;
+  for (const OptionRule& rule : std::exchange(invocation.option_rules, {})) {
+    if (rule.applies() && reported.insert(rule.option).second) {
+      invocation.warnings.push_back(rule.option + " has no effect " + rule.reason);
+    }
+  }
+}
+
 }  // namespace
 
 std::variant<Invocation, Answered> parse_command_line(std::vector<std::string> arguments) {
@@ -171,6 +194,8 @@ std::variant<Invocation, Answered> parse_command_line(std::vector<std::string> a
   if (invocation.dry_run && !invocation.foresees) {
     return Answered{Exit::kUsage, "this command does not support --dry-run\n"};
   }
+  add_shared_option_rules(chosen(*app), path_of(chosen(*app)), invocation);
+  apply_option_rules(invocation);
   return invocation;
 }
 
