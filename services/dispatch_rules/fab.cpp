@@ -69,6 +69,17 @@ void check_group(const ToolGroup& group, const PartFaults& faults) {
   }
 }
 
+void check_shifts(const ToolGroup& group, const PartFaults& faults) {
+  const Shifts& shifts = group.shifts;
+  if (shifts.per_day < kMinute || shifts.per_day > kDay) {
+    faults.add("hours_per_day", "invalid working time", "1 minute to 24 hours");
+  } else if (shifts.days_per_week < 1 || shifts.days_per_week > 7) {
+    faults.add("days_per_week", "invalid number of working days", "1 to 7");
+  } else if (group.kind == GroupKind::kWait && !shifts.is_continuous()) {
+    faults.add("kind", "a delay cannot have shifts", "another kind of tool");
+  }
+}
+
 void check_batch(const ToolGroup& group, const Step& step, const PartFaults& faults) {
   if (group.kind != GroupKind::kBatch) return;
   if (step.min_batch_wafers == 0 || step.min_batch_wafers > step.max_batch_wafers) {
@@ -121,21 +132,39 @@ void check_step_references(const Fab& fab, std::uint32_t at, const PartFaults& f
   }
 }
 
-void check_step(const Fab& fab, std::uint32_t at, const PartFaults& faults) {
+int largest_lot_size(const Fab& fab) {
+  std::uint16_t max = 1;
+  for (const InitialLot& lot : fab.initial) max = std::max(max, lot.wafers);
+  for (const LotType& type : fab.lots) {
+    max = std::max(max, type.wafers);
+    for (const ListedLot& lot : type.listed) max = std::max(max, lot.wafers);
+  }
+  return max;
+}
+
+void check_step(const Fab& fab, std::uint32_t at, int max_lot_size, const PartFaults& faults) {
   const Step& step = fab.steps[at];
   if (step.group >= fab.groups.size())
     return faults.add("group", "the step has no tool group", "a defined group");
   const ToolGroup& group = fab.groups[step.group];
-  if (!is_valid(step.process))
+  if (!is_valid(process_time(step, 1)))
     faults.add("minutes", "the process time could be negative", kSpreadAllowed);
-  if (step.process.mean + step.process.half + group.load + group.unload > kMaxStepTime ||
-      step.interval > kMaxStepTime) {
+  const int wafers = std::max<int>(max_lot_size, step.max_batch_wafers);
+  const Distribution longest = process_time(step, wafers);
+  if (longest.mean + longest.half + group.load + group.unload > kMaxStepTime ||
+      interval_ms(step, wafers) > kMaxStepTime) {
     faults.add("minutes", "the process time is too long",
                fmt::format("up to {} days", kMaxStepTime / kDay));
   }
   if (step.setup >= fab.setups.size() ||
       (step.setup != 0 && fab.setups[step.setup].group != step.group)) {
     faults.add("setup", "the setup belongs to another group", "a setup of the step's group");
+  }
+  if (step.per_wafer.half < 0 || !is_valid(step.per_wafer)) {
+    faults.add("minutes_per_wafer", "the time per wafer could be negative", kSpreadAllowed);
+  }
+  if (step.setup_always && step.setup == 0) {
+    faults.add("setup_always", "the step has no setup", "a step with a setup");
   }
   if (step.share > kWhole) faults.add("percent", "the sampling rate is too high", "up to 100 %");
   check_batch(group, step, faults);
@@ -168,6 +197,11 @@ void check_route(const Fab& fab, const Route& route, const PartFaults& faults) {
 void check_lots(const Fab& fab, const LotType& type, const PartFaults& faults) {
   if (type.route >= fab.routes.size()) {
     faults.add("route", "the lot type has no route", "a defined route");
+  } else if (!type.listed.empty()) {
+    if (!std::ranges::is_sorted(type.listed, {}, &ListedLot::start) ||
+        type.listed.front().start < 0) {
+      faults.add("starts", "the lots are not in order of start time", "ascending times from 0");
+    }
   } else if (type.max_lots > 1 && (type.between.mean <= 0 || !is_valid(type.between))) {
     faults.add("minutes", "the interval between starts must be positive",
                fmt::format("a positive time and {}", kSpreadAllowed));
@@ -185,6 +219,16 @@ void check_lots(const Fab& fab, const LotType& type, const PartFaults& faults) {
 void check_fab_wide_limits(const Fab& fab, const PartFaults& faults) {
   if (fab.crews.size() > kMaxCrews) {
     faults.add("crews", "too many crews", std::to_string(kMaxCrews));
+  }
+  if (fab.lots.size() > kMaxLotTypes || fab.routes.size() > kMaxLotTypes) {
+    faults.add("lots", "too many lot types or routes", fmt::format("up to {}", kMaxLotTypes));
+  }
+  for (const Changeover& changeover : fab.changeovers) {
+    if (is_valid({changeover.length, changeover.half_width})) continue;
+    faults.add(
+        "groups",
+        fmt::format("the time for setup {} could be negative", fab.setups[changeover.to].name),
+        kSpreadAllowed);
   }
   for (const Crew& crew : fab.crews) {
     if (crew.break_every == 0 || crew.break_length < crew.break_every) continue;
@@ -223,9 +267,31 @@ std::string fab_part_name(const Fab& fab, const FabFault& fault) {
 
 }  // namespace
 
-Ms expected_ms(const Fab& fab, const Step& step) {
+Ms Shifts::worked_until(Ms time) const {
+  const Ms weekday = time / kDay % 7;
+  const Ms full_days = time / (7 * kDay) * days_per_week + std::min<Ms>(weekday, days_per_week);
+  return full_days * per_day + (weekday < days_per_week ? std::min(time % kDay, per_day) : 0);
+}
+
+Ms Shifts::after(Ms from, Ms work) const {
+  const Ms worked = worked_until(from) + work;
+  const Ms days = worked / per_day;
+  return (days / days_per_week * 7 + days % days_per_week) * kDay + worked % per_day;
+}
+
+Distribution process_time(const Step& step, int wafers) {
+  const bool is_exponential = step.process.half == Distribution::kExponential;
+  return {.mean = step.process.mean + wafers * step.per_wafer.mean,
+          .half = step.process.half + (is_exponential ? 0 : wafers * step.per_wafer.half)};
+}
+
+Ms interval_ms(const Step& step, int wafers) {
+  return step.interval + wafers * step.interval_per_wafer;
+}
+
+Ms expected_ms(const Fab& fab, const Step& step, int wafers) {
   const ToolGroup& group = fab.groups[step.group];
-  return step.process.mean + group.load + group.unload;
+  return process_time(step, wafers).mean + group.load + group.unload;
 }
 
 Ms expected_transport_ms(const Fab& fab, std::uint32_t step) {
@@ -251,10 +317,12 @@ std::vector<FabFault> find_fab_faults(const Fab& fab) {
   check_fab_wide_limits(fab, {all, Part::kFab, 0});
   for (std::size_t at = 0; at < fab.groups.size(); ++at) {
     check_group(fab.groups[at], {all, Part::kGroup, at});
+    check_shifts(fab.groups[at], {all, Part::kGroup, at});
     check_crews(fab, fab.groups[at], {all, Part::kGroup, at});
   }
+  const int max_lot_size = largest_lot_size(fab);
   for (std::uint32_t at = 0; at < fab.steps.size(); ++at) {
-    check_step(fab, at, {all, Part::kStep, at});
+    check_step(fab, at, max_lot_size, {all, Part::kStep, at});
   }
   for (std::size_t at = 0; at < fab.routes.size(); ++at) {
     check_route(fab, fab.routes[at], {all, Part::kRoute, at});

@@ -25,6 +25,7 @@ inline constexpr std::uint32_t kNoStep = std::numeric_limits<std::uint32_t>::max
 inline constexpr std::size_t kMaxTools = 60'000;   ///< Maximum number of tools per fab.
 inline constexpr std::size_t kMaxSteps = 200'000;  ///< Maximum total number of steps in all routes.
 inline constexpr std::size_t kMaxSetups = 60'000;
+inline constexpr std::size_t kMaxLotTypes = 60'000;
 /// Maximum number of simultaneous tool dedications per lot.
 inline constexpr std::size_t kMaxDedications = 16;
 inline constexpr std::uint8_t kMaxPriority = 254;
@@ -72,6 +73,21 @@ struct Maintenance {
   Distribution length;
 };
 
+/// The working hours of a tool group: the first `per_day` of each of the first `days_per_week` days
+/// of the week. Jobs, repairs, PM and the time to the next failure all pause outside these hours.
+struct Shifts {
+  Ms per_day = kDay;
+  std::uint8_t days_per_week = 7;
+
+  bool is_continuous() const { return per_day == kDay && days_per_week == 7; }
+  /// Returns the working time as a fraction of total time.
+  double share() const { return static_cast<double>(per_day * days_per_week) / (7 * kDay); }
+  /// Returns the working time between time 0 and `time`.
+  Ms worked_until(Ms time) const;
+  /// Returns the time at which work continues after `work` of working time has passed since `from`.
+  Ms after(Ms from, Ms work) const;
+};
+
 enum class GroupKind : std::uint8_t {
   kSingle,  ///< The tool processes one lot at a time.
   /// The next lot can enter before the previous one leaves, but the tool holds at most two lots.
@@ -99,6 +115,12 @@ struct ToolGroup {
   CrewSet repairers = 0;  ///< Crews that do repairs and PM.
   Breakdowns breakdowns;
   std::vector<Maintenance> maintenance;
+  Shifts shifts;
+  /// Number of wafer slots that every lot occupies in a batch; 0 to use the lot's wafer count.
+  std::uint16_t slots_per_lot = 0;
+  /// Number of `tools` added by a what-if scenario, or negative if tools were removed. The other
+  /// tools keep their random streams, so runs with the same seed stay comparable.
+  std::int32_t added_tools = 0;
 };
 
 /// A setup state of a group's tools. Index 0 in Fab::setups means no particular setup.
@@ -112,6 +134,7 @@ struct Changeover {
   std::uint16_t from = 0;  ///< Previous setup; 0 matches any setup without its own entry.
   std::uint16_t to = 0;
   Ms length = 0;
+  Ms half_width = 0;  ///< Half-width of the uniform distribution around `length`.
 };
 
 /// Action taken when a lot exceeds a queue-time limit.
@@ -146,6 +169,13 @@ struct Step {
   std::uint32_t rework_to = kNoStep;
   std::uint32_t same_tool_at = kNoStep;  ///< Later step that must use the same tool.
   QueueTime queue_time;
+  /// Process time added for each wafer in the job. Sampled once per job, and never exponential.
+  Distribution per_wafer;
+  Ms interval_per_wafer = 0;  ///< Time added to `interval` for each wafer in the lot.
+  /// If true, every lot incurs the setup time, even if the tool already has this setup.
+  bool setup_always = false;
+  /// Fraction of lots that survive this step; the others are scrapped. Applied after rework.
+  std::uint32_t yield = kWhole;
 };
 
 struct Route {
@@ -157,7 +187,14 @@ struct Route {
   std::uint16_t like = 0;
 };
 
-/// A stream of identical lots, started one at a time.
+/// A lot with its own start time.
+struct ListedLot {
+  Ms start = 0;
+  Ms due_after = 0;  ///< Time from start to due date.
+  std::uint16_t wafers = kWafersPerLot;
+};
+
+/// A stream of lots with the same route and priority. See lot_starts.h for its rate and lot size.
 struct LotType {
   std::string name;
   std::uint16_t route = 0;
@@ -168,6 +205,10 @@ struct LotType {
   Ms max_delay = 0;      ///< Exclusive upper bound on each start's random delay.
   std::uint64_t max_lots = std::numeric_limits<std::uint64_t>::max();
   Ms due_after = 0;  ///< Time from start to due date.
+  /// Individual lots, sorted by start time. If not empty, they replace the fields from `wafers` to
+  /// `due_after`.
+  std::vector<ListedLot> listed;
+  std::uint32_t yield = kWhole;  ///< Fraction of lots that are not scrapped after the last step.
 };
 
 /// An initial WIP lot that is queued at a step.
@@ -199,8 +240,19 @@ struct Fab {
   std::uint16_t group_count() const { return static_cast<std::uint16_t>(groups.size()); }
 };
 
+/// Returns the process time of a job with the given number of wafers.
+Distribution process_time(const Step& step, int wafers);
+
+/// Returns the time after which the next lot may follow a lot of this size into a cascading tool.
+Ms interval_ms(const Step& step, int wafers);
+
+/// Returns the number of wafer slots that a lot of this size occupies in a batch.
+inline std::uint16_t batch_slots(const ToolGroup& group, std::uint16_t wafers) {
+  return group.slots_per_lot > 0 ? group.slots_per_lot : wafers;
+}
+
 /// Returns a lot's mean time in the tool, including load and unload.
-Ms expected_ms(const Fab& fab, const Step& step);
+Ms expected_ms(const Fab& fab, const Step& step, int wafers = kWafersPerLot);
 
 /// Returns the mean transfer time from the previous step.
 Ms expected_transport_ms(const Fab& fab, std::uint32_t step);

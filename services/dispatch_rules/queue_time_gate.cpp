@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "services/dispatch_rules/lot_starts.h"
+
 namespace cohort::services::simulation {
 namespace {
 
@@ -11,17 +13,10 @@ namespace {
 constexpr Ms kSlackNumerator = 2;
 constexpr Ms kSlackDenominator = 5;
 
-std::vector<std::uint16_t> wafers_at_steps(const Fab& fab) {
-  std::vector<std::uint16_t> wafers(fab.steps.size(), 1);
-  for (const LotType& type : fab.lots) {
-    const Route& route = fab.routes[type.route];
-    std::fill_n(wafers.begin() + route.first, route.steps, type.wafers);
-  }
-  return wafers;
-}
-
-std::uint32_t lots_for(std::uint16_t wafers, std::uint16_t wafers_per_lot) {
-  return std::max<std::uint32_t>(1, (wafers + wafers_per_lot - 1U) / wafers_per_lot);
+/// Returns the number of lots of this size in the step's smallest batch.
+std::uint32_t min_batch_lots(const Fab& fab, const Step& step, std::uint16_t wafers) {
+  const std::uint16_t slots = batch_slots(fab.groups[step.group], wafers);
+  return std::max<std::uint32_t>(1, (step.min_batch_wafers + slots - 1U) / slots);
 }
 
 }  // namespace
@@ -38,16 +33,17 @@ QueueTimeGate::QueueTimeGate(const Fab& fab)
   const std::vector<std::uint16_t> wafers = wafers_at_steps(fab);
   for (std::uint32_t at = 0; at < fab.steps.size(); ++at) {
     const Step& step = fab.steps[at];
-    const Ms whole = expected_ms(fab, step);
-    const bool cascades = fab.groups[step.group].kind == GroupKind::kCascading && step.interval > 0;
-    tool_time_[at] = cascades ? step.interval : whole / lots_for(step.min_batch_wafers, wafers[at]);
+    const Ms whole = expected_ms(fab, step, wafers[at]);
+    const Ms interval = interval_ms(step, wafers[at]);
+    const bool cascades = fab.groups[step.group].kind == GroupKind::kCascading && interval > 0;
+    tool_time_[at] = cascades ? interval : whole / min_batch_lots(fab, step, wafers[at]);
   }
   for (std::uint32_t at = 0; at < fab.steps.size(); ++at) {
     if (fab.steps[at].queue_time.until != kNoStep && inside_[at] == kNone) add_zone(at);
   }
   for (QueueTimeZone& zone : zones_) {
     if (zone.batch == kNoStep) continue;
-    zone.batch_lots = lots_for(fab.steps[zone.batch].min_batch_wafers, wafers[zone.batch]);
+    zone.batch_lots = min_batch_lots(fab, fab.steps[zone.batch], wafers[zone.batch]);
   }
 }
 

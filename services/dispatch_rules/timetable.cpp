@@ -2,11 +2,14 @@
 
 #include <algorithm>
 
+#include "services/dispatch_rules/lot_starts.h"
+
 namespace cohort::services::simulation {
 
 Timetable::Timetable(const Fab& fab)
     : fab_(&fab),
       waits_(fab.groups.size()),
+      wafers_(wafers_at_steps(fab)),
       first_(fab.steps.size()),
       work_left_(fab.steps.size()),
       step_work_(fab.steps.size()),
@@ -19,7 +22,7 @@ Timetable::Timetable(const Fab& fab)
     const Step& step = fab.steps[at];
     first_[at] = first;
     if (step.last) first = at + 1;
-    work[step.group] += expected_ms(fab, step);
+    work[step.group] += expected_ms(fab, step, wafers_[at]);
     ++steps[step.group];
   }
   for (std::size_t group = 0; group < waits_.size(); ++group) {
@@ -29,7 +32,7 @@ Timetable::Timetable(const Fab& fab)
   for (std::size_t at = fab.steps.size(); at-- > 0;) {
     const Step& step = fab.steps[at];
     if (step.group != fab.vehicles) {
-      step_work_[at] = expected_ms(fab, step);
+      step_work_[at] = expected_ms(fab, step, wafers_[at]);
       work_after_[at] = step.last ? 0 : work_left_[at + 1];
     } else if (!step.last) {
       step_work_[at] = step_work_[at + 1];
@@ -55,7 +58,7 @@ void Timetable::add_up() {
     const bool is_transport_step = step.group == fab_->vehicles;
     const Ms work = is_transport_step
                         ? 0
-                        : expected_ms(*fab_, step) +
+                        : expected_ms(*fab_, step, wafers_[at]) +
                               expected_transport_ms(*fab_, static_cast<std::uint32_t>(at));
     const auto scale_by_share = [&step](Ms length) { return length * step.share / kWhole; };
     work_left_[at] = scale_by_share(work) + (step.last ? 0 : work_left_[at + 1]);

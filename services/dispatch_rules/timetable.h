@@ -48,8 +48,9 @@ class Timetable {
   void add_up();
 
   const Fab* fab_;
-  std::vector<LearnedWait> waits_;    ///< Learned queue time of each tool group.
-  std::vector<std::uint32_t> first_;  ///< Step -> first step of its route.
+  std::vector<LearnedWait> waits_;     ///< Learned queue time of each tool group.
+  std::vector<std::uint16_t> wafers_;  ///< Assumed lot size at each step.
+  std::vector<std::uint32_t> first_;   ///< Step -> first step of its route.
   std::vector<Ms> work_left_;
   std::vector<Ms> step_work_;
   std::vector<Ms> work_after_;

@@ -70,6 +70,11 @@ void Engine::handle(const Event& event) {
     case kDeferredPm:
       if (deferred_pm_[id] > 0) maintenance_due(id, std::exchange(deferred_pm_[id], 0));
       return;
+    case kShiftEnd:
+      // Requeue the event, so that jobs that end exactly with the shift complete first.
+      return events_.push(now_, kOffShift, id);
+    case kOffShift:
+      return end_shift(static_cast<std::uint16_t>(id));
     default:
       break;
   }
@@ -123,7 +128,7 @@ void Engine::go_to(std::uint32_t id, std::uint32_t step, bool transport) {
   if (plan.is_wait) {
     if (lot.until == step) stop_queue_timer(lot);
     ++result_.lot_steps;
-    return events_.push(now_ + time_in_tool(lot.rng, plan), kWaited, id);
+    return events_.push(now_ + draw_times(lot.rng, step, lot.wafers).in_tool, kWaited, id);
   }
   // In a live plant, all lots in a completed job become available for transport at the same time.
   if (is_live_) return enqueue(id);
@@ -138,6 +143,7 @@ void Engine::finish_step(std::uint32_t id) {
   if (done.rework > 0 && happens(lot.rng, done.rework)) {
     return go_to(id, done.rework_to, done.transport);
   }
+  if (done.yield < kWhole && !happens(lot.rng, done.yield)) return scrap_for_yield(id);
   if (done.has_queue_time) {
     const QueueTime& limit = fab_->steps[lot.step].queue_time;
     lot.until = limit.until;
@@ -146,8 +152,10 @@ void Engine::finish_step(std::uint32_t id) {
     if (done.queue_over != QueueTimes::kCount) events_.push(lot.deadline + 1, kQueueTimeout, id);
   }
   const std::uint32_t next = done.last ? kNoStep : next_performed(id, lot.step + 1);
-  if (next == kNoStep) return finish_lot(id);
-  go_to(id, next, done.transport);
+  if (next != kNoStep) return go_to(id, next, done.transport);
+  const std::uint32_t yield = lot.type < fab_->lots.size() ? fab_->lots[lot.type].yield : kWhole;
+  if (yield < kWhole && !happens(lot.rng, yield)) return scrap_for_yield(id);
+  finish_lot(id);
 }
 
 void Engine::finish_lot(std::uint32_t id) {
@@ -192,6 +200,11 @@ void Engine::scrap_or_rework(std::uint32_t id) {
   go_to(id, lots_.limit_from(id), true);
 }
 
+void Engine::scrap_for_yield(std::uint32_t id) {
+  if (TypeResult* const type = result_of(lots_[id])) ++type->scrapped;
+  free_lot(id);
+}
+
 // ---- lots at tools
 
 void Engine::enqueue(std::uint32_t id) {
@@ -199,10 +212,11 @@ void Engine::enqueue(std::uint32_t id) {
   if (lot.place >= Place::kRework) return scrap_or_rework(id);
   lot.place = Place::kQueue;
   const std::uint8_t slot = steps_[lot.step].needs;
+  const std::uint16_t slots_per_lot = steps_[lot.step].slots_per_lot;
   const Arrival arrival{.lot = id,
                         .step = lot.step,
                         .tool = slot == kNoSlot ? kAnyTool : lots_.dedicated_tool(id, slot),
-                        .wafers = lot.wafers,
+                        .wafers = slots_per_lot > 0 ? slots_per_lot : lot.wafers,
                         .priority = lot.priority,
                         .released = lot.entered,
                         .due = lot.due,
@@ -240,10 +254,10 @@ void Engine::begins(const Start& start) {
   result_.lot_steps += start.lots.size();
   if (tool.inside++ == 0) tool.busy_from = tool.up_time(now_);
   Rng& rng = start.lots.size() == 1 ? first.rng : batch_rngs_[step.group];
-  const Ms process = time_in_tool(rng, step);
+  const JobTimes times = draw_times(rng, first.step, wafers);
   tool.lots = next;
   first.is_unloaded = false;
-  first.completes = completion(start.tool, step, start.changeover, process);
+  first.completes = completion(start.tool, step, start.changeover, times);
   events_.push(first.completes + tool.lost, kBatchCompletion, next);
   if (activity_log_.is_open(now_)) {
     activity_log_.begins({.tool = start.tool,
@@ -260,8 +274,20 @@ void Engine::begins(const Start& start) {
   if (tool.wafers >= tool.wafers_due) count_wafers(start.tool);
 }
 
+Engine::JobTimes Engine::draw_times(Rng& rng, std::uint32_t step, std::uint32_t wafers) const {
+  const StepPlan& plan = steps_[step];
+  if (!plan.is_per_wafer) return {time_in_tool(rng, plan), plan.interval};
+  const Step& given = fab_->steps[step];
+  const ToolGroup& group = fab_->groups[plan.group];
+  const auto count = static_cast<int>(wafers);
+  return {group.load + draw(rng, process_time(given, count)) + group.unload,
+          interval_ms(given, count)};
+}
+
 /// Computes the job's completion time, expressed in accumulated tool uptime.
-Ms Engine::completion(std::uint32_t id, const StepPlan& step, Ms changeover, Ms process) {
+Ms Engine::completion(std::uint32_t id, const StepPlan& step, Ms changeover,
+                      const JobTimes& times) {
+  const auto [process, interval] = times;
   Tool& tool = tools_[id];
   const Ms up = tool.up_time(now_);
   if (step.needs_operator) {
@@ -272,9 +298,9 @@ Ms Engine::completion(std::uint32_t id, const StepPlan& step, Ms changeover, Ms 
   }
   if (tool.capacity == 1) return up + changeover + process;
   // If a lot enters while the tool is being set up for the previous lot, it waits inside the tool.
-  if (changeover > 0) tool.ready_at = up + step.load + changeover;
+  if (changeover > 0) tool.ready_at = std::max(up + step.load, tool.ready_at) + changeover;
   const Ms completes = std::max(up + step.load, tool.ready_at) + process - step.load;
-  tool.enter_at = step.interval > 0 ? up + step.interval : completes;
+  tool.enter_at = interval > 0 ? up + interval : completes;
   events_.push(tool.enter_at + tool.lost, kMayEnter, id);
   return completes;
 }

@@ -60,6 +60,8 @@ class Engine {
     kLotStart,         ///< A lot of type `id` starts.
     kQueueTimeout,     ///< Lot `id` exceeds its queue-time limit.
     kDeferredPm,       ///< The deferred PM of tool `id` is retried.
+    kShiftEnd,         ///< The working hours of group `id` end.
+    kOffShift,         ///< The tools of group `id` pause until the next shift.
     kMaintenance,  ///< PM is due on tool `id`. The event code is kMaintenance plus the PM index.
   };
 
@@ -107,11 +109,17 @@ class Engine {
   }
   void on_queue_timeout(std::uint32_t id);
   void scrap_or_rework(std::uint32_t id);
+  void scrap_for_yield(std::uint32_t id);
 
   void enqueue(std::uint32_t id);
   void execute(const Start* start);
   void begins(const Start& start);
-  Ms completion(std::uint32_t tool, const StepPlan& step, Ms changeover, Ms process);
+  struct JobTimes {
+    Ms in_tool = 0;   ///< Process time, including load and unload.
+    Ms interval = 0;  ///< Time until the next lot may enter a cascading tool.
+  };
+  JobTimes draw_times(Rng& rng, std::uint32_t step, std::uint32_t wafers) const;
+  Ms completion(std::uint32_t tool, const StepPlan& step, Ms changeover, const JobTimes& times);
   void stop_queue_timer(Lot& lot);
   void count_wafers(std::uint32_t tool);
   void completes(std::uint32_t id);
@@ -119,6 +127,8 @@ class Engine {
   void offer(std::uint32_t tool);
 
   void begin_downtime(std::uint32_t tool, Ms length, Ms GroupResult::* cause);
+  void pause(std::uint32_t tool, Ms length);
+  void end_shift(std::uint16_t group);
   void break_down(std::uint32_t tool);
   void lose_lots(std::uint32_t tool);
   void maintenance_due(std::uint32_t tool, Ms length);

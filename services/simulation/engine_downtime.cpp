@@ -13,13 +13,31 @@ void Engine::begin_downtime(std::uint32_t id, Ms length, Ms GroupResult::* cause
   const Ms from = std::max(now_, tool.down_until);
   const CrewSet repairers = fab_->groups[tool.group].repairers;
   if (repairers != 0) length += crews_.begin(repairers, from, length) - from;
+  result_.groups[tool.group].*cause += result_.measured(from, from + length);
+  pause(id, length);
+  execute(dispatcher_.next_start(now_));
+}
+
+/// Stops the tool and its jobs for `length`, in addition to any remaining downtime.
+void Engine::pause(std::uint32_t id, Ms length) {
+  Tool& tool = tools_[id];
+  const Ms from = std::max(now_, tool.down_until);
   tool.down_until = from + length;
   tool.lost += length;
-  result_.groups[tool.group].*cause += result_.measured(from, tool.down_until);
   if (activity_log_.is_open(now_)) activity_log_.begin_downtime(id, from, tool.down_until);
   events_.push(tool.down_until, kUp, id);
   dispatcher_.on_tool_closed(id);
   dispatcher_.set_tool_up(id, false);
+}
+
+void Engine::end_shift(std::uint16_t number) {
+  const ToolGroup& group = fab_->groups[number];
+  const Ms next_shift = group.shifts.after(now_, 0);
+  events_.push(next_shift + group.shifts.per_day, kShiftEnd, number);
+  if (next_shift == now_) return;  // The group works through this night.
+  for (std::uint32_t place = 0; place < group.tools; ++place) {
+    pause(dispatcher_.first_tool(number) + place, next_shift - now_);
+  }
   execute(dispatcher_.next_start(now_));
 }
 
@@ -32,7 +50,8 @@ void Engine::break_down(std::uint32_t id) {
                  &GroupResult::repairs);
   if (has_lots && tool.inside == 0 && tool.maintenance > 0) begin_maintenance(id);
   const Ms next = draw(tool.breakdowns, {breakdowns.between, breakdowns.between_half_width});
-  events_.push(tool.down_until + next, kToolBreakdown, id);
+  const Shifts& shifts = fab_->groups[tool.group].shifts;
+  events_.push(shifts.after(now_, tool.down_until - now_ + next), kToolBreakdown, id);
 }
 
 /// Scraps the lots in the tool, so that the tool is empty after the repair.

@@ -57,22 +57,28 @@ void Engine::plan_tools() {
   const std::uint64_t breakdowns = root.fork("breakdowns").next();
   const std::uint64_t upkeep = root.fork("maintenance").next();
   const std::uint64_t batches = root.fork("batches").next();
+  std::uint64_t first_stream = 0;
   for (std::uint16_t number = 0; number < fab_->group_count(); ++number) {
     const ToolGroup& group = fab_->groups[number];
     batch_rngs_.emplace_back(mix64(batches + number));
+    if (!group.shifts.is_continuous()) events_.push(group.shifts.per_day, kShiftEnd, number);
+    const auto original_tools = static_cast<std::uint64_t>(group.tools - group.added_tools);
     for (std::uint16_t place = 0; place < group.tools; ++place) {
       const auto id = static_cast<std::uint32_t>(tools_.size());
       Tool& tool = tools_.emplace_back();
       tool.group = number;
       tool.capacity = group.kind == GroupKind::kCascading ? 2 : 1;
-      tool.breakdowns = Rng(mix64(breakdowns + id));
-      tool.upkeep = Rng(mix64(upkeep + id));
+      const std::uint64_t stream =
+          place + (place < original_tools ? first_stream : (number + 1U) * kMaxTools);
+      tool.breakdowns = Rng(mix64(breakdowns + stream));
+      tool.upkeep = Rng(mix64(upkeep + stream));
       if (group.breakdowns.first > 0) {
         const Distribution first{group.breakdowns.first, group.breakdowns.between_half_width};
-        events_.push(draw(tool.breakdowns, first), kToolBreakdown, id);
+        events_.push(group.shifts.after(0, draw(tool.breakdowns, first)), kToolBreakdown, id);
       }
       plan_maintenance(id, place);
     }
+    first_stream += original_tools;
   }
 }
 

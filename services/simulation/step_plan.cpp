@@ -25,6 +25,9 @@ StepPlan plan_of(const Fab& fab, const Step& step) {
   plan.is_wait = group.kind == GroupKind::kWait;
   plan.transport = group.transport;
   plan.has_queue_time = step.queue_time.until != kNoStep;
+  plan.is_per_wafer = step.per_wafer.mean > 0 || step.interval_per_wafer > 0;
+  plan.slots_per_lot = group.slots_per_lot;
+  plan.yield = step.yield;
   return plan;
 }
 

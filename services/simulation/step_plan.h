@@ -31,6 +31,10 @@ struct StepPlan {
   bool has_queue_time = false;
   QueueTimes queue_over = QueueTimes::kCount;
   bool needs_operator = false;  ///< True if loading, unloading and setup require an operator.
+  /// True if the times depend on the number of wafers. If so, the engine takes them from the Step.
+  bool is_per_wafer = false;
+  std::uint16_t slots_per_lot = 0;
+  std::uint32_t yield = kWhole;
 };
 
 struct StepPlans {

@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "platform/config/reader.h"
-#include "services/dispatch_rules/loads.h"
 #include "services/dispatch_rules/plant_fab.h"
 #include "services/simulation/config/fab_reader.h"
 #include "services/simulation/sheets/planner_sheets.h"
@@ -19,7 +18,6 @@ namespace cohort::cli {
 namespace {
 
 using services::simulation::Fab;
-using services::simulation::GroupRemark;
 
 /// Returns the folder's name, even for paths such as "fab/" and ".".
 std::string folder_name(const std::filesystem::path& folder) {
@@ -46,11 +44,6 @@ SimulatedFab with_remarks(std::string name, Fab fab) {
   SimulatedFab simulated;
   simulated.name = std::move(name);
   simulated.fab = std::move(fab);
-  for (const GroupRemark& remark : find_group_remarks(simulated.fab)) {
-    const services::simulation::ToolGroup& group = simulated.fab.groups[remark.group];
-    simulated.remarks.push_back(
-        fmt::format("{}: group {}: {}", group.place, group.name, remark.text));
-  }
   return simulated;
 }
 
@@ -66,6 +59,7 @@ Result<SimulatedFab> read_plant(const std::filesystem::path& path) {
     services::simulation::NamedFab& read = **only_simulated;
     SimulatedFab simulated = with_remarks(std::move(read.name), std::move(read.fab));
     simulated.given_rule = parse_order_rule(read.policy);
+    simulated.inputs = {path};
     return simulated;
   }
   Lines lines;
@@ -81,13 +75,11 @@ Result<SimulatedFab> read_plant(const std::filesystem::path& path) {
   simulated.fab = std::move(made->fab);
   simulated.given_rule = parse_order_rule(file->policy);
   for (const std::string& line : made->left_out) simulated.remarks.push_back(line);
-  for (const GroupRemark& remark : find_group_remarks(simulated.fab)) {
-    const std::string& family = simulated.fab.groups[remark.group].name;
-    const auto line = lines.find(family);
-    const std::string place =
-        line == lines.end() ? "" : fmt::format("{}:{}: ", path.string(), line->second);
-    simulated.remarks.push_back(fmt::format("{}family {}: {}", place, family, remark.text));
+  for (services::simulation::ToolGroup& group : simulated.fab.groups) {
+    const auto line = lines.find(group.name);
+    if (line != lines.end()) group.place = fmt::format("{}:{}", path.string(), line->second);
   }
+  simulated.inputs = {path};
   return simulated;
 }
 

@@ -75,6 +75,9 @@ void group_fields(auto& io, ToolGroup& x) {
   io.flag("same_setup_first", x.same_setup_first, false);
   io.minutes("load_minutes", x.load, 0);
   io.minutes("unload_minutes", x.unload, 0);
+  io.integer("slots_per_lot", x.slots_per_lot, 0, 1, kMaxWafers);
+  io.hours("hours_per_day", x.shifts.per_day, kDay);
+  io.integer("days_per_week", x.shifts.days_per_week, 7, 1, 7);
   io.crews("loaded_by", x.loaders);
   io.crews("repaired_by", x.repairers);
   io.part("breakdowns", x.breakdowns, x.breakdowns.first > 0,
@@ -86,9 +89,13 @@ void group_fields(auto& io, ToolGroup& x) {
 void step_fields(auto& io, Step& x) {
   io.group("group", x.group);
   distribution_fields(io, x.process);
+  io.minutes("minutes_per_wafer", x.per_wafer.mean, 0);
+  io.minutes("spread_minutes_per_wafer", x.per_wafer.half, 0);
   io.minutes("interval_minutes", x.interval, 0);
+  io.minutes("interval_minutes_per_wafer", x.interval_per_wafer, 0);
   io.setup("setup", x.setup, x.group);
   io.minutes("setup_minutes", x.setup_ms, -1);
+  io.flag("setup_always", x.setup_always, false);
   io.alias("min_batch", "batch_least");
   io.alias("max_batch", "batch_most");
   io.integer("min_batch", x.min_batch_wafers, 0, 1, kMaxWafers);
@@ -97,6 +104,7 @@ void step_fields(auto& io, Step& x) {
   io.share("percent", x.share, kWhole);
   io.share("rework_percent", x.rework, 0);
   io.step("rework_to", x.rework_to);
+  io.share("yield_percent", x.yield, kWhole);
   io.step("same_tool_at", x.same_tool_at);
   io.step("queue_until", x.queue_time.until);
   io.minutes("queue_minutes", x.queue_time.limit, 0);
@@ -104,10 +112,20 @@ void step_fields(auto& io, Step& x) {
   io.word("queue_over", x.queue_time.over, kQueueTimeEnds);
 }
 
+void listed_lot_fields(auto& io, ListedLot& x) {
+  io.hours("start_hours", x.start, 0);
+  io.integer("wafers", x.wafers, kWafersPerLot, 1, kMaxWafers);
+  io.hours("due_hours", x.due_after, 0);
+}
+
 void type_fields(auto& io, LotType& x) {
   io.name(x.name);
   io.route("route", x.route);
   io.integer("priority", x.priority, 0, 0, kMaxPriority);
+  io.share("yield_percent", x.yield, kWhole);
+  io.list("starts", x.listed, [](auto& inner, ListedLot& each) { listed_lot_fields(inner, each); });
+  // Leaving the remaining keys unread makes the reader reject them next to a list.
+  if (!x.listed.empty()) return;
   io.integer("wafers", x.wafers, 25, 1, kMaxWafers);
   io.minutes("first_minutes", x.first_release, 0);
   distribution_fields(io, x.between);

@@ -294,6 +294,7 @@ void SimulationReader::read_setups(TableReader& row, std::uint16_t group) {
     io.setup("from", changeover.from, group);
     io.setup("to", changeover.to, group);
     io.minutes("minutes", changeover.length, 0);
+    io.minutes("spread_minutes", changeover.half_width, 0);
     if (changeover.to == 0 && !reader.has_fault("to")) {
       reader.fault("to", "is missing", "a name from the group's setups");
     }

@@ -16,6 +16,10 @@ namespace {
 std::string in_quotes(std::string_view text) {
   std::string made = "\"";
   for (const char letter : text) {
+    if (static_cast<unsigned char>(letter) < ' ' || letter == '\x7f') {
+      made += fmt::format("\\u{:04x}", int{letter});
+      continue;
+    }
     if (letter == '"' || letter == '\\') made += '\\';
     made += letter;
   }
@@ -81,8 +85,8 @@ class PartWriter {
   void list(std::string_view key, std::vector<Part>& parts, const auto& fields) {
     if (parts.empty()) return;
     std::string rows;
-    for (Part& part : parts) rows += (rows.empty() ? "" : ", ") + inline_table(part, fields);
-    add(key, "[" + rows + "]");
+    for (Part& part : parts) rows += "  " + inline_table(part, fields) + ",\n";
+    add(key, "[\n" + rows + "]");
   }
 
   // ---- references
@@ -209,9 +213,13 @@ void FabWriter::write_group(std::uint16_t number) {
         changeover.from == 0
             ? ""
             : fmt::format("from = {}, ", in_quotes(fab_.setups[changeover.from].name));
-    changeovers += fmt::format("  {{ {}to = {}, minutes = {} }},\n", from,
+    const std::string spread =
+        changeover.half_width == 0
+            ? ""
+            : ", spread_minutes = " + time_text(changeover.half_width, kMinute, 5);
+    changeovers += fmt::format("  {{ {}to = {}, minutes = {}{} }},\n", from,
                                in_quotes(fab_.setups[changeover.to].name),
-                               time_text(changeover.length, kMinute, 5));
+                               time_text(changeover.length, kMinute, 5), spread);
   }
   if (!changeovers.empty()) text_ += "changeovers = [\n" + changeovers + "]\n";
 }

@@ -31,11 +31,15 @@ std::vector<std::string> only_simulated(const Fab& fab) {
   add_group("PM by wafer count", [](const ToolGroup& group) {
     return std::ranges::any_of(group.maintenance, &Maintenance::by_wafers);
   });
+  add_group("shifts", [](const ToolGroup& group) { return !group.shifts.is_continuous(); });
   if (!fab.crews.empty()) {
     parts.push_back(fmt::format("operators and technicians (crew {})", fab.crews.front().name));
   }
   add_step("lot sampling", [](const Step& step) { return step.share < kWhole; });
   add_step("random rework", [](const Step& step) { return step.rework > 0; });
+  add_step("yield loss", [](const Step& step) { return step.yield < kWhole; });
+  add_step("time per wafer", [](const Step& step) { return step.per_wafer.mean > 0; });
+  add_step("a setup for every lot", [](const Step& step) { return step.setup_always; });
   add_step("tool dedication", [](const Step& step) { return step.same_tool_at != kNoStep; });
   add_step("scrap or rework on a queue-time violation",
            [](const Step& step) { return step.queue_time.over != QueueTimes::kCount; });

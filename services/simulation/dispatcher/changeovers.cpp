@@ -10,16 +10,16 @@ Changeovers::Changeovers(const Fab& fab)
   for (const Changeover& changeover : fab.changeovers) known_[changeover.to].push_back(changeover);
 }
 
-Ms Changeovers::length(std::uint16_t from, std::uint32_t step) const {
+Distribution Changeovers::time(std::uint16_t from, std::uint32_t step) const {
   const std::uint16_t to = fab_->steps[step].setup;
-  if (to == 0 || to == from) return 0;
-  if (const Ms own = fab_->steps[step].setup_ms; own >= 0) return own;
-  Ms from_any = 0;
+  if (to == 0 || (to == from && !fab_->steps[step].setup_always)) return {};
+  if (const Ms own = fab_->steps[step].setup_ms; own >= 0) return {own, 0};
+  Distribution from_any;
   for (const Changeover& known : known_[to]) {
     if (known.from == 0) {
-      from_any = known.length;
+      from_any = {known.length, known.half_width};
     } else if (known.from == from) {
-      return known.length;
+      return {known.length, known.half_width};
     }
   }
   return from_any;

@@ -16,7 +16,9 @@ class Changeovers {
 
   /// Returns the setup time for `step` on a tool whose current setup is `from`, or 0 if no setup
   /// change is needed.
-  Ms length(std::uint16_t from, std::uint32_t step) const;
+  Distribution time(std::uint16_t from, std::uint32_t step) const;
+  /// Returns the mean of time().
+  Ms length(std::uint16_t from, std::uint32_t step) const { return time(from, step).mean; }
 
   void on_lot_queued(std::uint16_t setup) { ++demand_[setup].lots; }
   void on_lot_dequeued(std::uint16_t setup) { --demand_[setup].lots; }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "platform/base/assert.h"
+#include "services/simulation/draws.h"
 
 namespace cohort::services::simulation {
 namespace {
@@ -153,7 +154,11 @@ const Start* Dispatcher::next_in_order(Ms now) {
 // ---- matching lots to tools
 
 bool Dispatcher::may_change(const Tool& tool, const Waiting& lot) const {
-  if (!tool.is_empty || tool.lots_to_run > 0) return false;
+  if (tool.lots_to_run > 0) return false;
+  // Deferring a setup that every lot needs saves nothing. A busy cascading tool is never empty, so
+  // waiting for it to drain would starve the lot.
+  if (fab_->steps[lot.step].setup_always) return true;
+  if (!tool.is_empty) return false;
   if (rules_.order != Rule::kPlannedClock || tool.setup == 0 || has_deadline(lot)) return true;
   if (lot.priority_rank() != 0xff - normal_priority_) return true;
   return changeovers_.needs_another_tool(lot.setup);
@@ -246,8 +251,10 @@ void Dispatcher::record_track_in(Group& group, const Waiting& lot, Ms now) {
 const Start* Dispatcher::begin(Group& group, std::uint32_t tool, const Waiting& lot, Ms now) {
   Tool& taken = tools_[tool];
   close(group, taken);
-  start_.changeover = lot.setup == 0 ? 0 : changeovers_.length(taken.setup, lot.step);
+  start_.changeover = 0;
   if (lot.setup != 0) {
+    const Distribution time = changeovers_.time(taken.setup, lot.step);
+    start_.changeover = time.half == 0 ? time.mean : draw(group.rng, time);
     if (lot.setup != taken.setup) {
       changeovers_.remove_tool(taken.setup);
       changeovers_.add_tool(lot.setup);

@@ -57,7 +57,8 @@ class Dispatcher {
   /// null if no job starts.
   const Start* on_lot_queued(const Arrival& lot, Ms now);
 
-  /// Marks the tool as available. The tool's setup can change only if `is_empty` is true.
+  /// Marks the tool as available. The tool's setup can change only if `is_empty` is true,
+  /// except for steps with Step::setup_always.
   const Start* on_tool_free(std::uint32_t tool, bool is_empty, Ms now);
 
   /// Marks the tool as unavailable until the next on_tool_free().
