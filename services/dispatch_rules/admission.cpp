@@ -9,13 +9,11 @@ namespace cohort::services::simulation {
 namespace {
 
 std::uint16_t find_bottleneck(const Fab& fab) {
-  const std::vector<GroupLoad> loads = loads_of(fab);
-  std::uint16_t found = kNoGroup;
-  for (std::uint16_t at = 0; at < fab.group_count(); ++at) {
-    if (fab.groups[at].kind == GroupKind::kWait || at == fab.vehicles) continue;
-    if (found == kNoGroup || loads[at].busy > loads[found].busy) found = at;
+  const Capacity capacity = analyze_capacity(fab);
+  for (const ResourceLoad& load : capacity.resources) {
+    if (!load.is_crew && load.index != fab.vehicles) return load.index;
   }
-  return found;
+  return kNoGroup;
 }
 
 /// Returns the expected time from arrival at a step to arrival at the next, without queueing.

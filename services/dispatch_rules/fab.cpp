@@ -306,6 +306,11 @@ std::uint8_t normal_priority_of(const Fab& fab) {
   return lowest;
 }
 
+bool has_queue_time_limits(const Fab& fab) {
+  return std::ranges::any_of(fab.steps,
+                             [](const Step& step) { return step.queue_time.until != kNoStep; });
+}
+
 bool enforces_queue_times(const Fab& fab) {
   return std::ranges::any_of(
       fab.steps, [](const Step& step) { return step.queue_time.over != QueueTimes::kCount; });

@@ -260,6 +260,9 @@ Ms expected_transport_ms(const Fab& fab, std::uint32_t step);
 /// Returns the lowest priority of any lot type. Lots with a higher priority are hot lots.
 std::uint8_t normal_priority_of(const Fab& fab);
 
+/// Returns true if any step starts a queue-time limit.
+bool has_queue_time_limits(const Fab& fab);
+
 /// Returns true if any step scraps or reworks lots that exceed a queue-time limit.
 bool enforces_queue_times(const Fab& fab);
 

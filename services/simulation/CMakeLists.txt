@@ -4,7 +4,7 @@ cohort_add_library(dispatcher LAYER services
   DEPS base dispatch_rules)
 
 cohort_add_library(simulation LAYER services
-  SOURCES crews.h draws.h engine.cpp engine.h engine_downtime.cpp engine_result.cpp engine_setup.cpp event_queue.h fab_lots.cpp fab_lots.h lot_ledger.h release_streams.h result.h step_plan.cpp step_plan.h summary.cpp summary.h tool_activity.h
+  SOURCES crews.h cycle_time_histogram.cpp cycle_time_histogram.h draws.h engine.cpp engine.h engine_downtime.cpp engine_result.cpp engine_setup.cpp event_queue.h fab_lots.cpp fab_lots.h lot_ledger.h release_streams.h result.h step_plan.cpp step_plan.h summary.cpp summary.h tool_activity.h
   DEPS base dispatch_rules dispatcher
   EXTERNAL fmt::fmt)
 
@@ -28,10 +28,18 @@ cohort_add_library(fab_tables LAYER services
   DEPS base dispatch_rules
   EXTERNAL fmt::fmt)
 
-# HTML report.
-cohort_add_library(simulation_report LAYER services
-  SOURCES report/chart.cpp report/chart.h report/page.cpp report/page.h
-  DEPS base simulation
+# What-if scenarios, and the interpretation of their runs.
+cohort_add_library(simulation_study LAYER services COLD
+  SOURCES study/next_tool.cpp study/next_tool.h study/operating_curve.cpp study/operating_curve.h study/outcome.cpp study/outcome.h
+    study/scenario.cpp study/scenario.h study/wip_trend.cpp study/wip_trend.h
+  DEPS base dispatch_rules simulation
+  EXTERNAL fmt::fmt)
+
+# Tables and conclusions for the terminal, and the HTML report.
+cohort_add_library(simulation_report LAYER services COLD
+  SOURCES report/chart.cpp report/chart.h report/conclusions.cpp report/conclusions.h report/figures.cpp report/figures.h
+    report/page.cpp report/page.h report/result_tables.cpp report/result_tables.h
+  DEPS base dispatch_rules simulation simulation_study
   EXTERNAL fmt::fmt)
 
 add_subdirectory(config)

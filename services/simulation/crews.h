@@ -3,6 +3,7 @@
 #pragma once
 
 #include <algorithm>
+#include <bit>
 #include <cstdint>
 #include <vector>
 
@@ -12,7 +13,8 @@ namespace cohort::services::simulation {
 
 class Crews {
  public:
-  explicit Crews(const Fab& fab) {
+  /// Creates the crews. Their working time is counted in the period [from, to).
+  Crews(const Fab& fab, Ms from, Ms to) : from_(from), to_(to), work_(fab.crews.size()) {
     for (std::size_t at = 0; at < fab.crews.size(); ++at) {
       const Crew& crew = fab.crews[at];
       people_.insert(people_.end(), crew.people,
@@ -29,12 +31,17 @@ class Crews {
     Person& person = first_free(crews, now);
     const Ms begins = std::max(now, person.free);
     person.free = begins + length;
+    work_[static_cast<std::size_t>(std::countr_zero(person.crew))] +=
+        std::max<Ms>(0, std::min(person.free, to_) - std::max(begins, from_));
     return begins;
   }
 
   /// Returns the start time that begin() would return, without reserving a worker.
   /// Requires: same as begin().
   Ms next_free(CrewSet crews, Ms now) { return std::max(now, first_free(crews, now).free); }
+
+  /// Returns each crew's working time.
+  const std::vector<Ms>& work() const { return work_; }
 
  private:
   struct Person {
@@ -66,6 +73,9 @@ class Crews {
     return people_[first];
   }
 
+  Ms from_;
+  Ms to_;
+  std::vector<Ms> work_;
   std::vector<Person> people_;
 };
 

@@ -11,6 +11,7 @@ namespace cohort::services::simulation {
 Result<void> Engine::run_until(std::uint32_t day) {
   Event event;
   for (const std::uint32_t last = std::min(day, options_.days); day_ < last; ++day_) {
+    if (day_ == options_.warm_up) end_warm_up();
     if (day_ == options_.measured_from) begin_measuring();
     if (day_ > 0) dispatcher_.new_day();
     const std::uint64_t finished_before = finished_;
@@ -159,16 +160,7 @@ void Engine::finish_step(std::uint32_t id) {
 }
 
 void Engine::finish_lot(std::uint32_t id) {
-  const Lot& lot = lots_[id];
-  ++finished_;
-  if (TypeResult* const type = result_of(lot)) {
-    ++type->finished;
-    type->cycle_time += now_ - lot.entered;
-    const auto hours = static_cast<std::size_t>((now_ - lot.entered) / kHour);
-    if (hours >= type->by_hours.size()) type->by_hours.resize(hours + 1);
-    ++type->by_hours[hours];
-    if (now_ <= lot.due) ++type->on_time;
-  }
+  record_completion(lots_[id]);
   free_lot(id);
 }
 

@@ -134,6 +134,8 @@ class Engine {
   void maintenance_due(std::uint32_t tool, Ms length);
   void begin_maintenance(std::uint32_t tool);
 
+  void end_warm_up();
+  void record_completion(const Lot& lot);
   void begin_measuring();
   Error wip_limit_error() const;
 
@@ -160,6 +162,7 @@ class Engine {
   ToolActivityLog activity_log_;
   /// Each group's queue statistics at the start of the measurement period.
   std::vector<Dispatcher::Waits> waits_before_;
+  LotFlow warm_up_flow_;
   std::uint64_t finished_ = 0;
 };
 

@@ -30,7 +30,7 @@ Engine::Engine(const Fab& fab, const RunOptions& options)
                         .respects_queue_times = options.queue_times != QueueTimes::kCount ||
                                                 enforces_queue_times(fab)}),
       events_(tools_of(fab)),
-      crews_(fab),
+      crews_(fab, options.measured_from * kDay, end_),
       steps_(plan_steps(fab, options.queue_times)),
       releases_(fab, options.seed),
       lots_(steps_.slot_count),

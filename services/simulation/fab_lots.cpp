@@ -34,8 +34,8 @@ void FabLots::remove(std::uint32_t id, Ms now) {
   free_ = id;
 }
 
-Result<Ms> FabLots::audit(std::uint64_t queued, std::uint64_t seed, Ms now) {
-  const Ms lot_time = ledger_.lot_time(now);
+Result<void> FabLots::audit(std::uint64_t queued, std::uint64_t seed, Ms now) {
+  const Ms lot_time = ledger_.flow(now).lot_time;
   LotLedger::Found found;
   std::uint64_t waiting = 0;
   for (const Lot& lot : lots_) {
@@ -45,7 +45,7 @@ Result<Ms> FabLots::audit(std::uint64_t queued, std::uint64_t seed, Ms now) {
     found.time += now - std::max<Ms>(0, lot.entered);
     waiting += lot.place == Place::kQueue ? 1 : 0;
   }
-  if (ledger_.is_balanced(found) && queued == waiting) return lot_time;
+  if (ledger_.is_balanced(found) && queued == waiting) return {};
   return make_error(
       Errc::kCorrupt,
       fmt::format("internal error: inconsistent simulation counts (seed {}, lots {}, wafers {}, "

@@ -59,13 +59,13 @@ class FabLots {
   std::uint32_t& limit_from(std::uint32_t id) { return limits_from_[id]; }
 
   std::uint64_t count() const { return ledger_.lots(); }
+  LotFlow flow(Ms now) { return ledger_.flow(now); }
   /// Returns all entries, including unused ones (Place::kNone).
   std::span<const Lot> all() const { return lots_; }
 
-  /// Verifies the counts and returns WIP integrated over time. `queued` is the number of lots in
-  /// the dispatcher's queues.
+  /// Verifies the counts. `queued` is the number of lots in the dispatcher's queues.
   /// Errors: kCorrupt if the lot or wafer counts are inconsistent or Little's law is violated.
-  Result<Ms> audit(std::uint64_t queued, std::uint64_t seed, Ms now);
+  Result<void> audit(std::uint64_t queued, std::uint64_t seed, Ms now);
 
  private:
   std::uint32_t slots_;

@@ -7,6 +7,8 @@
 #include <vector>
 
 #include "services/dispatch_rules/fab.h"
+#include "services/simulation/cycle_time_histogram.h"
+#include "services/simulation/lot_ledger.h"
 #include "services/simulation/tool_activity.h"
 
 namespace cohort::services::simulation {
@@ -16,10 +18,13 @@ struct TypeResult {
   std::uint64_t released = 0;  ///< Number of lots started, including during warm-up.
   std::uint64_t finished = 0;
   std::uint64_t on_time = 0;
+  std::uint64_t late = 0;  ///< Number of lots completed after their due date.
   std::uint64_t scrapped = 0;
   std::uint64_t overdue = 0;  ///< Number of overdue lots still in WIP at the end of the run.
   Ms cycle_time = 0;          ///< Total cycle time of the completed lots.
-  std::vector<std::uint32_t> by_hours;  ///< Cycle time histogram, in one-hour bins.
+  CycleTimeHistogram cycle_times;
+  std::uint64_t outs = 0;  ///< Number of lots completed after the warm-up, whenever they started.
+  std::uint64_t wafer_outs = 0;
   bool operator==(const TypeResult&) const = default;
 };
 
@@ -31,6 +36,7 @@ struct GroupResult {
   Ms maintenance = 0;
   std::uint64_t starts = 0;  ///< Number of track-ins.
   Ms waited = 0;             ///< Total queue time of the lots counted in `starts`.
+  std::uint64_t queued_at_end = 0;
   bool operator==(const GroupResult&) const = default;
 };
 
@@ -48,10 +54,13 @@ struct RunResult {
   Ms measured_from = 0;
   std::vector<TypeResult> types;
   std::vector<GroupResult> groups;
+  std::vector<Ms> crew_work;           ///< Working time of each crew, counted from `measured_from`.
   std::uint64_t lot_steps = 0;         ///< Total number of steps started by all lots.
-  std::uint64_t queue_times_over = 0;  ///< Queue-time limit violations.
+  std::uint64_t queue_times_over = 0;  ///< Queue-time limit violations after the warm-up.
   std::uint64_t lots_at_end = 0;
-  Ms lot_time = 0;  ///< WIP integrated over time. Divide by `length` for mean WIP.
+  LotFlow flow;            ///< Totals after the warm-up.
+  std::uint64_t outs = 0;  ///< Number of lots completed after the warm-up, including initial WIP.
+  std::uint64_t wafer_outs = 0;
   std::vector<DayResult> days;
   /// Tool activity on the last day, if RunOptions::records_last_day is set.
   std::vector<ToolActivity> last_day;

@@ -12,6 +12,7 @@
 #include "services/cli/plant_file/plant_warnings.h"
 #include "services/cli/show.h"
 #include "services/cli/simulate/simulated_fab.h"
+#include "services/dispatch_rules/loads.h"
 #include "services/gate/service_call.h"
 #include "services/gateways/config/gateway_file.h"
 #include "services/scheduling/api.h"
@@ -88,6 +89,8 @@ Exit check_for_simulation(const std::filesystem::path& path, bool json, Printer&
   }
   for (const std::string& remark : simulated->remarks) printer.problem(remark);
   const services::simulation::Fab& fab = simulated->fab;
+  const auto capacity = analyze_capacity(fab, {.rule = simulated->given_rule});
+  for (const std::string& remark : load_warnings(fab, capacity)) printer.problem(remark);
   std::int64_t tools = 0;
   for (const auto& group : fab.groups) tools += group.tools;
   Message contents;

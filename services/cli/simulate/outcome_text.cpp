@@ -3,116 +3,69 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cctype>
 #include <nlohmann/json.hpp>
 #include <utility>
 
 #include "services/cli/simulate/best_cases.h"
-#include "services/cli/simulate/estimates.h"
-#include "services/cli/words.h"
 #include "services/dispatch/book/book.h"
 #include "services/dispatch_rules/rule.h"
+#include "services/simulation/report/conclusions.h"
+#include "services/simulation/report/result_tables.h"
 
 namespace cohort::cli {
 
 namespace {
 
 using nlohmann::ordered_json;
-using services::simulation::GroupSummary;
 using services::simulation::Outcome;
+using services::simulation::ResultTable;
 using services::simulation::RunResult;
-using services::simulation::Summary;
-using services::simulation::text_of;
+using services::simulation::Study;
 using services::simulation::TypeResult;
-using services::simulation::TypeSummary;
 
 constexpr std::size_t kMaxListedGroups = 10;
 
-// ---- JSON output
-
-ordered_json lots_json(const Outcome& outcome) {
-  ordered_json lots = ordered_json::array();
-  for (std::size_t at = 0; at < outcome.summary.lots.size(); ++at) {
-    const TypeSummary& type = outcome.summary.lots[at];
-    ordered_json& json = lots.emplace_back();
-    json["lot_type"] = type.lot_type;
-    json["cycle_time_days"] = json_of(type.cycle_time_days);
-    json["finished_a_day"] = json_of(type.finished_a_day);
-    json["on_time"] = json_of(type.on_time);
-    if (!outcome.changes.empty()) json["cycle_time_change"] = json_of(outcome.changes[at]);
-  }
-  return lots;
+void print_lines(const std::vector<std::string>& lines, Printer& printer) {
+  for (const std::string& line : lines) printer.line(harmless(line));
 }
 
-ordered_json groups_json(const Summary& summary) {
-  ordered_json groups = ordered_json::array();
-  for (const GroupSummary& group : summary.groups) {
-    groups.push_back({{"group", group.group},
-                      {"tools", group.tools},
-                      {"busy", json_of(group.busy)},
-                      {"set_up", json_of(group.set_up)},
-                      {"down", json_of(group.down)},
-                      {"queue_hours", json_of(group.queue_hours)}});
+/// Prints a blank line and the table, unless it has no rows.
+void print_table(ResultTable result, Printer& printer) {
+  if (result.rows.empty()) return;
+  std::vector<Table::Column> columns;
+  for (std::string& heading : result.headings) {
+    for (char& letter : heading) letter = static_cast<char>(std::toupper(letter));
+    columns.push_back({std::move(heading), columns.empty() ? Align::kLeft : Align::kRight});
   }
-  return groups;
-}
-
-void add_outcome(ordered_json& json, const Outcome& outcome, const OutcomeView& view) {
-  json["lots"] = lots_json(outcome);
-  json["groups"] = groups_json(outcome.summary);
-  if (view.queue_times) {
-    json["queue_times_over_a_day"] = json_of(outcome.summary.queue_times_over_a_day);
-  }
-  if (view.scrap) json["scrapped_a_day"] = json_of(outcome.summary.scrapped_a_day);
-}
-
-// ---- Text output
-
-void print_lots(const Outcome& outcome, Printer& printer) {
-  std::vector<Table::Column> columns = {{"LOT TYPE"},
-                                        {"CYCLE TIME (DAYS)", Align::kRight},
-                                        {"OUTS PER DAY", Align::kRight},
-                                        {"ON TIME", Align::kRight}};
-  if (!outcome.changes.empty()) columns.push_back({"CYCLE TIME CHANGE", Align::kRight});
-  Table table(columns);
-  for (std::size_t at = 0; at < outcome.summary.lots.size(); ++at) {
-    const TypeSummary& type = outcome.summary.lots[at];
-    std::vector<std::string> cells = {type.lot_type, text_of(type.cycle_time_days),
-                                      text_of(type.finished_a_day), text_of(type.on_time, 100)};
-    if (!outcome.changes.empty()) cells.push_back(text_of(outcome.changes[at], 100));
-    table.row(std::move(cells));
-  }
+  Table table(std::move(columns));
+  for (auto& row : result.rows) table.row(std::move(row));
+  printer.line("");
   printer.table(table);
 }
 
-void print_groups(const Summary& summary, bool all, Printer& printer) {
-  std::vector<GroupSummary> groups = busiest_first(summary);
-  if (!all && groups.size() > kMaxListedGroups) groups.resize(kMaxListedGroups);
-  Table table({{"BUSIEST GROUPS"},
-               {"TOOLS", Align::kRight},
-               {"UTILIZATION (% UPTIME)", Align::kRight},
-               {"SETUP", Align::kRight},
-               {"DOWN", Align::kRight},
-               {"QUEUE TIME (H)", Align::kRight}});
-  for (const GroupSummary& group : groups) {
-    table.row({group.group, std::to_string(group.tools), text_of(group.busy, 100),
-               text_of(group.set_up, 100), text_of(group.down, 100), text_of(group.queue_hours)});
+void print_resources(const Outcome& outcome, bool all_groups, Printer& printer) {
+  ResultTable groups = groups_table(outcome);
+  const std::size_t count = groups.rows.size();
+  const std::size_t listed = all_groups ? count : std::min(count, kMaxListedGroups);
+  groups.rows.resize(listed);
+  print_table(std::move(groups), printer);
+  if (listed < count) {
+    printer.line(
+        fmt::format("{} of {} groups shown; use --all-groups for the rest", listed, count));
   }
-  printer.table(table);
-  if (groups.size() < summary.groups.size()) {
-    printer.line(fmt::format("{} more groups not shown; use --all-groups",
-                             summary.groups.size() - groups.size()));
-  }
+  print_table(crews_table(outcome), printer);
 }
 
 /// Collects a rule's results per seed. Scrapped lots and overdue WIP count as late.
 CaseSamples collect_samples(const Outcome& outcome) {
-  CaseSamples samples{.name = "with " + outcome.rule, .late = {}, .cycles = {}};
+  CaseSamples samples{.name = "with " + outcome.scenario.name, .late = {}, .cycles = {}};
   for (const RunResult& run : outcome.runs) {
     std::uint64_t late = 0;
     std::uint64_t finished = 0;
     double cycles = 0;
     for (const TypeResult& type : run.types) {
-      late += type.finished - type.on_time + type.scrapped + type.overdue;
+      late += type.late + type.scrapped + type.overdue;
       finished += type.finished;
       cycles += static_cast<double>(type.cycle_time);
     }
@@ -135,44 +88,36 @@ std::string format_rule_verdict(const std::vector<Outcome>& outcomes) {
 
 }  // namespace
 
-std::string json_text(const std::vector<Outcome>& outcomes, const OutcomeView& view) {
-  const Summary& first = outcomes.front().summary;
-  ordered_json json = {{"days", first.days}, {"seeds", first.seeds}};
-  if (first.warm_up > 0) json["warm_up_days"] = first.warm_up;
-  if (!view.compares) {
-    add_outcome(json, outcomes.front(), view);
-    return json.dump();
+void print_study(std::string_view title, const Study& study, bool all_groups, Printer& printer) {
+  printer.line(harmless(fmt::format("{}: {}", title, describe_runs(study))));
+  const bool is_single = study.kind == Study::Kind::kSingle;
+  if (study.kind != Study::Kind::kCurve && study.kind != Study::Kind::kNextTool) {
+    for (const Outcome& outcome : study.outcomes) {
+      if (!is_single) print_lines({"", "== " + outcome.scenario.name}, printer);
+      print_lines(describe_totals(outcome.summary), printer);
+      print_table(output_table(outcome), printer);
+      print_table(cycle_time_table(outcome), printer);
+      if (is_single || all_groups) print_resources(outcome, all_groups, printer);
+    }
   }
-  for (const Outcome& outcome : outcomes) {
-    ordered_json& rule = json["rules"].emplace_back();
-    rule["rule"] = outcome.rule;
-    rule["seeds"] = outcome.summary.seeds;
-    add_outcome(rule, outcome, view);
+  if (!is_single) print_table(study_table(study), printer);
+  printer.line("");
+  if (study.kind == Study::Kind::kRules) {
+    const std::string verdict = format_rule_verdict(study.outcomes);
+    if (!verdict.empty()) printer.line(verdict);
   }
-  return json.dump();
+  print_lines(study_conclusions(study), printer);
+  print_lines(run_warnings(study), printer);
 }
 
-void print(const std::vector<Outcome>& outcomes, const OutcomeView& view, Printer& printer) {
-  for (const Outcome& outcome : outcomes) {
-    const Summary& summary = outcome.summary;
-    printer.line(fmt::format("{} days, {}, rule {}; WIP: {}", summary.days,
-                             count_text(summary.seeds, "seed", "seeds"), outcome.rule,
-                             text_of(summary.lots_in_fab)));
-    print_lots(outcome, printer);
-    if (view.queue_times) {
-      printer.line("queue-time violations per day: " + text_of(summary.queue_times_over_a_day));
-    }
-    if (view.scrap) printer.line("lots scrapped per day: " + text_of(summary.scrapped_a_day));
-    printer.line("");
-    if (!view.compares) print_groups(summary, view.all_groups, printer);
-  }
-  if (const Summary& first = outcomes.front().summary; first.warm_up > 0) {
-    printer.line(format_warm_up(first));
-  }
-  if (const std::string verdict = format_rule_verdict(outcomes); !verdict.empty()) {
-    printer.line(verdict);
-  }
-  printer.line(bottleneck_of(outcomes.front().summary));
+void print_capacity(std::string_view title, const services::simulation::Scenario& scenario,
+                    Printer& printer) {
+  const services::simulation::Capacity capacity = scenario.capacity();
+  printer.line(harmless(fmt::format("{}: static capacity, rule {}", title, scenario.rule.text)));
+  print_table(capacity_table(capacity), printer);
+  print_table(starts_table(scenario, capacity), printer);
+  printer.line("");
+  print_lines(capacity_conclusions(capacity), printer);
 }
 
 void list_rules(bool as_json, Printer& printer) {

@@ -1,27 +1,20 @@
-/// Prints simulation results as text or JSON.
+/// Prints simulation results for the terminal.
 #pragma once
 
-#include <string>
-#include <vector>
+#include <string_view>
 
 #include "services/cli/printer.h"
-#include "services/simulation/report/page.h"
+#include "services/simulation/study/outcome.h"
 
 namespace cohort::cli {
 
-struct OutcomeView {
-  bool compares = false;     ///< True if several rules are compared.
-  bool scrap = false;        ///< True if lots can be scrapped.
-  bool queue_times = false;  ///< True if the fab has queue-time limits.
-  bool all_groups = false;   ///< True to list all tool groups, not just the busiest.
-};
+/// Prints a study. Unless `all_groups` is set, lists only the most loaded tool groups.
+/// Requires: at least one outcome.
+void print_study(std::string_view title, const services::simulation::Study& study, bool all_groups,
+                 Printer& printer);
 
-/// Formats the results as JSON. This function and print() both require at least one outcome.
-std::string json_text(const std::vector<services::simulation::Outcome>& outcomes,
-                      const OutcomeView& view);
-
-void print(const std::vector<services::simulation::Outcome>& outcomes, const OutcomeView& view,
-           Printer& printer);
+void print_capacity(std::string_view title, const services::simulation::Scenario& scenario,
+                    Printer& printer);
 
 /// Prints every dispatch rule with its parameters and description.
 void list_rules(bool as_json, Printer& printer);

@@ -20,8 +20,8 @@ constexpr Duration kRemotePollInterval = millis(50);
 
 }  // namespace
 
-RemoteRunner::RemoteRunner(std::filesystem::path plant, std::string fab, RemoteRunQueue& queue)
-    : plant_(std::move(plant)), fab_(std::move(fab)), queue_(queue), thread_([this] { run(); }) {}
+RemoteRunner::RemoteRunner(std::filesystem::path plant, RemoteRunQueue& queue)
+    : plant_(std::move(plant)), queue_(queue), thread_([this] { run(); }) {}
 
 RemoteRunner::~RemoteRunner() {
   finish();
@@ -95,7 +95,7 @@ task::Task<void> RemoteRunner::run_worker(client::Process* process, SiteId site)
       co_await process->scheduler().sleep_for(kRemotePollInterval);
       continue;
     }
-    Bytes request = encode_run_request(fab_, run->options);
+    Bytes request = encode_run_request(*run->fab, run->options);
     const Result<Bytes> answer =
         co_await remote_execution::compute(*process, site, "simulation", std::move(request));
     auto result = answer ? decode_run_result(*answer) : std::unexpected(answer.error());

@@ -19,9 +19,9 @@ namespace cohort::cli {
 
 class RemoteRunner {
  public:
-  /// Starts a background thread. `plant` is the plant file and `fab` is the output of write_fab().
+  /// Starts a background thread. `plant` is the plant file.
   /// Requires: `queue` outlives this object.
-  RemoteRunner(std::filesystem::path plant, std::string fab, RemoteRunQueue& queue);
+  RemoteRunner(std::filesystem::path plant, RemoteRunQueue& queue);
   ~RemoteRunner();
   RemoteRunner(const RemoteRunner&) = delete;
   RemoteRunner& operator=(const RemoteRunner&) = delete;
@@ -37,7 +37,6 @@ class RemoteRunner {
   task::Task<void> run_worker(client::Process* process, SiteId site);
 
   std::filesystem::path plant_;
-  std::string fab_;
   RemoteRunQueue& queue_;
   std::atomic<bool> stopping_ = false;
   std::map<SiteId, std::string> names_;

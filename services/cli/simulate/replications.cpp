@@ -9,9 +9,9 @@
 namespace cohort::cli {
 
 using services::simulation::Engine;
-using services::simulation::Fab;
 using services::simulation::RunOptions;
 using services::simulation::RunResult;
+using services::simulation::Scenario;
 
 namespace {
 
@@ -22,8 +22,12 @@ constexpr std::chrono::milliseconds kProgressInterval{200};
 /// State shared by the local threads and the remote workers.
 class ReplicationWork {
  public:
-  ReplicationWork(const Fab& fab, const Replications& request, const std::atomic<bool>& stop)
-      : fab_(fab), request_(request), stop_(stop), runs_(request.seeds) {
+  ReplicationWork(std::span<const Scenario> scenarios, const Replications& request,
+                  const std::atomic<bool>& stop)
+      : scenarios_(scenarios),
+        request_(request),
+        stop_(stop),
+        runs_(scenarios.size() * request.seeds) {
     if (request_.queue == nullptr) return;
     const std::lock_guard lock(request_.queue->mutex_);
     number_ = ++request_.queue->number_;
@@ -51,12 +55,12 @@ class ReplicationWork {
 
   std::optional<RemoteRun> claim_remote() {
     const std::lock_guard lock(mutex_);
-    const auto free = std::ranges::find_if(
-        runs_, [](const Run& run) { return !run.is_remote && !run.is_local && !run.result; });
-    if (free == runs_.end()) return std::nullopt;
-    free->is_remote = true;
-    const auto index = static_cast<std::uint32_t>(free - runs_.begin());
-    return RemoteRun{.work = number_, .index = index, .options = options_of(index)};
+    if (next_ == runs_.size()) return std::nullopt;
+    const std::uint32_t index = next_++;
+    return RemoteRun{.work = number_,
+                     .index = index,
+                     .options = options_of(index),
+                     .fab = scenario_of(index).fab};
   }
   void complete_remote(const RemoteRun& run, RunResult result) {
     if (run.work == number_) store_result(run.index, std::optional(std::move(result)));
@@ -72,31 +76,36 @@ class ReplicationWork {
     const std::lock_guard lock(mutex_);
     std::uint64_t days = 0;
     for (const Run& run : runs_) days += run.result ? request_.run.days : run.days;
-    return static_cast<double>(days) / request_.run.days / request_.seeds;
+    return static_cast<double>(days) / request_.run.days / static_cast<double>(runs_.size());
   }
 
   /// Moves out the completed results. Requires: every thread has finished.
-  Result<std::vector<RunResult>> take() {
+  Result<ScenarioRuns> take() {
     const std::lock_guard lock(mutex_);
     if (error_) return std::unexpected(*error_);
-    std::vector<RunResult> complete;
-    for (Run& run : runs_) {
-      if (run.result) complete.push_back(std::move(*run.result));
+    ScenarioRuns complete(scenarios_.size());
+    for (std::size_t at = 0; at < runs_.size(); ++at) {
+      if (runs_[at].result) complete[at / request_.seeds].push_back(std::move(*runs_[at].result));
     }
     return complete;
   }
 
  private:
   struct Run {
-    bool is_remote = false;
     bool is_local = false;
     std::uint32_t days = 0;  ///< Days simulated locally so far.
     std::optional<RunResult> result;
   };
 
+  const Scenario& scenario_of(std::uint32_t index) const {
+    return scenarios_[index / request_.seeds];
+  }
+
   RunOptions options_of(std::uint32_t index) const {
     RunOptions options = request_.run;
-    options.seed += index;
+    options.seed += index % request_.seeds;
+    options.rule = scenario_of(index).rule;
+    options.records_last_day &= index % request_.seeds == 0;
     return options;
   }
 
@@ -104,13 +113,9 @@ class ReplicationWork {
   /// remote host, in case that host has failed.
   std::optional<std::uint32_t> claim_local() {
     const std::lock_guard lock(mutex_);
-    const auto next = [this](bool is_remote) {
-      return std::ranges::find_if(runs_, [is_remote](const Run& run) {
-        return run.is_remote == is_remote && !run.is_local && !run.result;
-      });
-    };
-    auto found = next(false);
-    if (found == runs_.end()) found = next(true);
+    const auto is_remote = [](const Run& run) { return !run.is_local && !run.result; };
+    const auto found =
+        next_ < runs_.size() ? runs_.begin() + next_++ : std::ranges::find_if(runs_, is_remote);
     if (found == runs_.end()) return std::nullopt;
     found->is_local = true;
     return static_cast<std::uint32_t>(found - runs_.begin());
@@ -126,7 +131,7 @@ class ReplicationWork {
   /// Simulates one run. Returns nullopt if it was stopped early.
   Result<std::optional<RunResult>> run_one(std::uint32_t index) {
     const RunOptions options = options_of(index);
-    Engine engine(fab_, options);
+    Engine engine(*scenario_of(index).fab, options);
     for (std::uint32_t day = 1; day <= options.days; ++day) {
       if (stop_ || failed_ || !update_progress(index, day - 1)) return std::optional<RunResult>();
       if (auto ran = engine.run_until(day); !ran) return std::unexpected(ran.error());
@@ -138,13 +143,14 @@ class ReplicationWork {
     const std::lock_guard lock(mutex_);
     if (!result) {
       failed_ = true;
+      if (scenarios_.size() > 1) result.error().text.insert(0, scenario_of(index).name + ": ");
       if (!error_) error_ = std::move(result.error());
     } else if (!runs_[index].result) {
       runs_[index].result = std::move(*result);
     }
   }
 
-  const Fab& fab_;
+  std::span<const Scenario> scenarios_;
   const Replications& request_;
   const std::atomic<bool>& stop_;
   std::atomic<bool> failed_ = false;
@@ -152,6 +158,7 @@ class ReplicationWork {
 
   std::mutex mutex_;
   std::condition_variable changed_;
+  std::uint32_t next_ = 0;  ///< Index of the first unclaimed run.
   unsigned ended_ = 0;
   std::optional<Error> error_;
   std::vector<Run> runs_;
@@ -167,13 +174,13 @@ void RemoteRunQueue::submit(const RemoteRun& run, RunResult result) {
   if (work_ != nullptr) work_->complete_remote(run, std::move(result));
 }
 
-Result<std::vector<RunResult>> run_replications(const Fab& fab, const Replications& request,
-                                                const std::atomic<bool>& stop,
-                                                const Progress& progress) {
-  ReplicationWork work(fab, request, stop);
+Result<ScenarioRuns> run_replications(std::span<const Scenario> scenarios,
+                                      const Replications& request, const std::atomic<bool>& stop,
+                                      const Progress& progress) {
+  ReplicationWork work(scenarios, request, stop);
   const unsigned processors = std::max(1U, std::thread::hardware_concurrency());
-  const unsigned count =
-      std::min(request.threads > 0 ? request.threads : processors, request.seeds);
+  const unsigned count = std::min(request.threads > 0 ? request.threads : processors,
+                                  static_cast<unsigned>(scenarios.size()) * request.seeds);
   {
     std::vector<std::jthread> threads;
     threads.reserve(count);

@@ -1,4 +1,4 @@
-/// Runs a simulation with several random seeds on all local processors, and optionally on other
+/// Runs scenarios with several random seeds on all local processors, and optionally on other
 /// hosts. A run gives the same result wherever it executes.
 #pragma once
 
@@ -11,6 +11,7 @@
 
 #include "platform/base/result.h"
 #include "services/simulation/engine.h"
+#include "services/simulation/study/scenario.h"
 
 namespace cohort::cli {
 
@@ -21,6 +22,7 @@ struct RemoteRun {
   std::uint64_t work = 0;   ///< Identifies the run_replications() call.
   std::uint32_t index = 0;  ///< Index of the run within the run_replications() call.
   services::simulation::RunOptions options;
+  std::shared_ptr<const services::simulation::Fab> fab;
 };
 
 /// Queue of runs for remote workers. If a worker never returns a result, the run is eventually
@@ -39,7 +41,8 @@ class RemoteRunQueue {
 };
 
 struct Replications {
-  /// Options of the first run; later runs increment the seed.
+  /// Options of each scenario's first run, except for the rule. Later runs increment the seed and
+  /// record no tool activity.
   services::simulation::RunOptions run;
   std::uint32_t seeds = 20;
   unsigned threads = 0;             ///< Number of threads; zero means one per processor.
@@ -50,11 +53,13 @@ struct Replications {
 /// the caller's thread.
 using Progress = std::function<void(double fraction)>;
 
-/// Runs the replications and returns the completed results in seed order. Blocks until all are done
-/// or `stop` is set. The results do not depend on the number of threads.
-/// Errors: any error from the simulation engine.
-Result<std::vector<services::simulation::RunResult>> run_replications(
-    const services::simulation::Fab& fab, const Replications& request,
-    const std::atomic<bool>& stop, const Progress& progress);
+/// The completed runs of each scenario, in seed order.
+using ScenarioRuns = std::vector<std::vector<services::simulation::RunResult>>;
+
+/// Runs every scenario with every seed. Blocks until all runs are done or `stop` is set. The
+/// results do not depend on the number of threads. Errors: any error from the simulation engine.
+Result<ScenarioRuns> run_replications(std::span<const services::simulation::Scenario> scenarios,
+                                      const Replications& request, const std::atomic<bool>& stop,
+                                      const Progress& progress);
 
 }  // namespace cohort::cli

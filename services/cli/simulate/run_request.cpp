@@ -7,6 +7,7 @@
 #include "platform/config/version.h"
 #include "platform/wire/byte_fields.h"
 #include "services/simulation/config/fab_reader.h"
+#include "services/simulation/config/fab_writer.h"
 
 namespace cohort::services::simulation {
 
@@ -23,7 +24,6 @@ constexpr ToolActivity::What last_of(ToolActivity::What) {
 namespace {
 
 constexpr std::uint64_t kMaxEncodedTypes = 100'000;
-constexpr std::uint64_t kMaxEncodedHours = std::uint64_t{24} * kMaxDays;
 constexpr std::uint64_t kMaxEncodedStays = 10'000'000;
 
 }  // namespace
@@ -32,12 +32,18 @@ constexpr std::uint64_t kMaxEncodedStays = 10'000'000;
 void fields(auto& io, Of<RunOptions> auto& x) {
   io(x.days, x.warm_up, x.seed, x.queue_times, x.measured_from, x.records_last_day);
 }
+void fields(auto& io, Of<CycleTimeHistogram> auto& x) {
+  io(x.first_bin, at_most(CycleTimeHistogram::kMaxBins, x.counts), x.max);
+}
+void fields(auto& io, Of<LotFlow> auto& x) {
+  io(x.lots_in, x.wafers_in, x.lots_out, x.lot_time, x.wafer_seconds);
+}
 void fields(auto& io, Of<TypeResult> auto& x) {
   io(x.released, x.finished, x.on_time, x.scrapped, x.overdue, x.cycle_time);
-  io(at_most(kMaxEncodedHours + 1, x.by_hours));
+  io(x.late, x.cycle_times, x.outs, x.wafer_outs);
 }
 void fields(auto& io, Of<GroupResult> auto& x) {
-  io(x.busy, x.changeovers, x.repairs, x.maintenance, x.starts, x.waited);
+  io(x.busy, x.changeovers, x.repairs, x.maintenance, x.starts, x.waited, x.queued_at_end);
 }
 void fields(auto& io, Of<DayResult> auto& x) {
   io(x.lots_in_fab, x.finished);
@@ -48,7 +54,8 @@ void fields(auto& io, Of<ToolActivity> auto& x) {
 void fields(auto& io, Of<RunResult> auto& x) {
   io(x.seed, x.length, x.warm_up, x.measured_from, at_most(kMaxEncodedTypes, x.types),
      at_most(kMaxTools, x.groups));
-  io(x.lot_steps, x.queue_times_over, x.lots_at_end, x.lot_time, at_most(kMaxDays, x.days));
+  io(x.lot_steps, x.queue_times_over, x.lots_at_end, x.flow, at_most(kMaxDays, x.days));
+  io(at_most(kMaxCrews, x.crew_work), x.outs, x.wafer_outs);
   io(at_most(kMaxEncodedStays, x.last_day));
 }
 
@@ -68,12 +75,14 @@ std::string version() {
 
 }  // namespace
 
-Bytes encode_run_request(std::string_view fab, const RunOptions& options) {
+Bytes encode_run_request(const services::simulation::Fab& fab, const RunOptions& options) {
   wire::Encoder out;
   out.text(version());
-  out.text(fab);
+  out.text(write_fab(fab, "request"));
   out.text(options.rule.text);
   wire::ByteWriter{out}(options);
+  // Plant files do not record which tools a scenario added, but the random streams depend on it.
+  for (const auto& group : fab.groups) wire::ByteWriter{out}(std::int64_t{group.added_tools});
   return out.take();
 }
 
@@ -88,15 +97,24 @@ Result<Bytes> execute_run_request(ByteView request) {
   const auto rules = services::simulation::parse_rule(in.text(limits::kTextBytes));
   RunOptions options;
   wire::ByteReader{in}(options);
+  auto fab = services::simulation::parse_fab(text, "request");
+  if (!fab) return std::unexpected(fab.error());
+  if (!*fab) return make_error(Errc::kMalformed, "the request contains no fab model");
+  for (auto& group : (*fab)->fab.groups) {
+    std::int64_t added = 0;
+    wire::ByteReader{in}(added);
+    constexpr std::int64_t kMaxRemoved = services::simulation::kMaxTools;
+    if (added < -kMaxRemoved || added >= group.tools) {
+      return make_error(Errc::kMalformed, "the request has an invalid number of added tools");
+    }
+    group.added_tools = static_cast<std::int32_t>(added);
+  }
   if (auto finished = in.finish(); !finished) return std::unexpected(finished.error());
   if (!rules) return std::unexpected(rules.error());
   options.rule = *rules;
   if (options.days > services::simulation::kMaxDays) {
     return make_error(Errc::kMalformed, "the requested run exceeds the maximum length");
   }
-  const auto fab = services::simulation::parse_fab(text, "request");
-  if (!fab) return std::unexpected(fab.error());
-  if (!*fab) return make_error(Errc::kMalformed, "the request contains no fab model");
   services::simulation::Engine engine((*fab)->fab, options);
   if (auto ran = engine.run_until(options.days); !ran) return std::unexpected(ran.error());
   const auto result = engine.result();

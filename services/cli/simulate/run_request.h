@@ -2,9 +2,6 @@
 /// of `cohort`, so that remote and local results are identical.
 #pragma once
 
-#include <string>
-#include <string_view>
-
 #include "platform/base/bytes.h"
 #include "platform/base/result.h"
 #include "services/cli/printer.h"
@@ -12,8 +9,8 @@
 
 namespace cohort::cli {
 
-/// Encodes a request. `fab` is the output of write_fab().
-Bytes encode_run_request(std::string_view fab, const services::simulation::RunOptions& options);
+Bytes encode_run_request(const services::simulation::Fab& fab,
+                         const services::simulation::RunOptions& options);
 
 /// Runs the requested simulation and returns the encoded result. Blocks until it is done.
 /// Errors: kRefused if the builds differ; any error from parse_fab() or the simulation engine.

@@ -1,215 +1,21 @@
-/// `cohort simulate`: simulates a fab over months or years.
-#include <fmt/format.h>
-#include <unistd.h>
-
+/// The command line of `cohort simulate`.
 #include <CLI/CLI.hpp>
-#include <algorithm>
-#include <atomic>
-#include <chrono>
-#include <csignal>
-#include <functional>
 #include <memory>
-#include <optional>
 
 #include "services/cli/commands.h"
+#include "services/cli/option_rules.h"
+#include "services/cli/simulate/model_study.h"
 #include "services/cli/simulate/outcome_text.h"
-#include "services/cli/simulate/remote_runner.h"
 #include "services/cli/simulate/run_request.h"
-#include "services/cli/simulate/simulated_fab.h"
-#include "services/cli/simulate/simulation_files.h"
 #include "services/cli/simulate/what_if.h"
-#include "services/simulation/config/fab_writer.h"
-#include "services/simulation/report/page.h"
 
 namespace cohort::cli {
 
 namespace {
 
-using services::simulation::Fab;
-using services::simulation::Outcome;
-using services::simulation::QueueTimes;
-using services::simulation::Rule;
-using services::simulation::RuleSet;
-
-struct SimulateOptions {
-  FabSource source;
-  std::optional<std::uint32_t> days;
-  std::optional<std::uint32_t> weeks;
-  std::optional<std::uint32_t> seeds;
-  Replications runs;
-  std::string rule = std::string(to_string(Rule::kAsGiven));
-  std::vector<std::string> compared;
-  OutcomeView view;
-  SimulationFiles files;
-  std::filesystem::path written_plant;
-  bool scraps = false;
-  bool lists_rules = false;
-  bool live = false;
-  std::vector<std::string> with;
-  bool distributes = false;  ///< True to also use the hosts of a running plant.
-  bool is_worker = false;    ///< True to execute a single run on behalf of another host.
-};
-
-constexpr std::uint32_t kDaysInWeek = 7;
-
-/// Returns the requested simulation length in days, or nullopt for the default.
-std::optional<std::uint32_t> length_of(const SimulateOptions& options) {
-  return options.weeks ? kDaysInWeek * *options.weeks : options.days;
-}
-
-// ---- Interruption and progress
-
-std::atomic<bool> interrupted = false;
-
-void interrupt(int /*signal*/) {
-  interrupted = true;
-}
-
-/// Progress display: updated in place on a terminal, otherwise printed every ten seconds.
-class ProgressLine {
- public:
-  void show(double share) {
-    const auto now = std::chrono::steady_clock::now();
-    const double seconds = std::chrono::duration<double>(now - started_).count();
-    if (!on_terminal_ && now - shown_ < std::chrono::seconds(10)) return;
-    shown_ = now;
-    const double left = share > 0 ? seconds / share * (1 - share) : 0;
-    const std::string left_text = share > 0 ? fmt::format(", {:.0f} s left", left) : "";
-    fmt::print(stderr, "{}simulated: {:.0f} %{}{}", on_terminal_ ? "\r\x1b[K" : "", 100 * share,
-               left_text, on_terminal_ ? "" : "\n");
-    std::fflush(stderr);
-  }
-  void clear() const {
-    if (on_terminal_) fmt::print(stderr, "\r\x1b[K");
-  }
-
- private:
-  bool on_terminal_ = isatty(STDERR_FILENO) != 0;
-  std::chrono::steady_clock::time_point started_ = std::chrono::steady_clock::now();
-  std::chrono::steady_clock::time_point shown_ = started_;
-};
-
-// ---- The command
-
-Result<std::vector<RuleSet>> parse_rules(const SimulateOptions& options) {
-  std::vector<std::string> names = options.compared;
-  if (names.empty()) names.push_back(options.rule);
-  std::vector<RuleSet> rules;
-  for (const std::string& name : names) {
-    auto rule = services::simulation::parse_rule(name);
-    if (!rule) return std::unexpected(rule.error());
-    rules.push_back(std::move(*rule));
-  }
-  return rules;
-}
-
-/// Simulates each dispatch rule. Returns results for the rules that have at least one completed
-/// run.
-Result<std::vector<Outcome>> run_rules(const Fab& fab, const SimulateOptions& options,
-                                       const std::vector<RuleSet>& rules, RemoteRunQueue* queue) {
-  std::signal(SIGINT, interrupt);
-  std::signal(SIGTERM, interrupt);
-  std::vector<Outcome> outcomes;
-  ProgressLine line;
-  for (std::size_t at = 0; at < rules.size() && !interrupted; ++at) {
-    Replications request = options.runs;
-    request.queue = queue;
-    request.run.rule = rules[at];
-    request.run.measured_from = request.run.days / 2;
-    request.run.records_last_day = !options.files.page.empty() && at == 0;
-    request.run.queue_times = options.scraps ? QueueTimes::kScrap : QueueTimes::kCount;
-    auto runs = run_replications(fab, request, interrupted, [&](double share) {
-      line.show((static_cast<double>(at) + share) / static_cast<double>(rules.size()));
-    });
-    line.clear();
-    if (!runs) return std::unexpected(runs.error());
-    if (runs->empty()) break;
-    Outcome& outcome = outcomes.emplace_back();
-    outcome.rule = rules[at].text;
-    outcome.summary = summarise(fab, *runs);
-    outcome.runs = std::move(*runs);
-    if (at > 0) outcome.changes = cycle_time_changes(outcomes.front().runs, outcome.runs);
-  }
-  return outcomes;
-}
-
-/// Prints the results and writes the requested files. Errors: those of write_files().
-Result<void> show(const SimulatedFab& simulated, const std::vector<Outcome>& outcomes,
-                  const SimulateOptions& options, bool as_json, Printer& printer) {
-  OutcomeView view = options.view;
-  view.compares = !options.compared.empty();
-  view.scrap = options.scraps;
-  for (const services::simulation::Step& step : simulated.fab.steps) {
-    view.queue_times |= step.queue_time.until != services::simulation::kNoStep;
-    view.scrap |= step.queue_time.over == QueueTimes::kScrap ||
-                  simulated.fab.groups[step.group].breakdowns.scraps;
-  }
-  if (as_json) {
-    printer.line(json_text(outcomes, view));
-  } else {
-    print(outcomes, view, printer);
-  }
-  return write_files(simulated.fab, simulated.name, outcomes, options.files);
-}
-
-Exit simulate(const SimulateOptions& options, const Invocation& parsed, Printer& printer) {
-  auto rules = parse_rules(options);
-  if (!rules) {
-    printer.problem(rules.error().text);
-    return Exit::kUsage;
-  }
-  if (options.runs.run.warm_up >= options.runs.run.days) {
-    printer.problem("--warm-up must be shorter than the run");
-    return Exit::kUsage;
-  }
-  FabSource source = options.source;
-  if (source.empty()) source.plant = parsed.config;
-  if (source.empty()) {
-    printer.problem("no fab specified; use cohort simulate PLANT.toml, or --smt2020 FOLDER");
-    return Exit::kUsage;
-  }
-  const auto simulated = read_simulated_fab(source);
-  if (!simulated) {
-    printer.problem("this fab cannot be simulated:\n" + simulated.error().text);
-    return Exit::kUsage;
-  }
-  for (const std::string& remark : simulated->remarks) printer.problem(remark);
-  if (!options.written_plant.empty()) {
-    const auto written = write_plant(*simulated, options.written_plant);
-    if (!written) printer.problem(written.error().text);
-    return written ? Exit::kOk : Exit::kRefused;
-  }
-  for (RuleSet& rule : *rules) rule = with_given_order(rule, simulated->given_rule);
-  RemoteRunQueue queue;
-  std::optional<RemoteRunner> remote;
-  if (options.distributes) {
-    remote.emplace(parsed.config.empty() ? source.plant : parsed.config,
-                   write_fab(simulated->fab, simulated->name), queue);
-  }
-  const auto outcomes =
-      run_rules(simulated->fab, options, *rules, options.distributes ? &queue : nullptr);
-  if (remote) {
-    for (const std::string& line : remote->finish()) printer.problem(line);
-  }
-  if (!outcomes) {
-    printer.problem(outcomes.error().text);
-    return Exit::kRefused;
-  }
-  if (!outcomes->empty()) {
-    if (auto shown = show(*simulated, *outcomes, options, parsed.json, printer); !shown) {
-      printer.problem(shown.error().text);
-      return Exit::kRefused;
-    }
-  }
-  if (!interrupted) return Exit::kOk;
-  printer.problem(outcomes->empty() ? "interrupted before a run was complete: no results"
-                                    : "interrupted: the results cover only the completed runs");
-  return Exit::kRefused;
-}
-
 WhatIf what_if(const SimulateOptions& options) {
   WhatIf parsed;
-  parsed.days = length_of(options).value_or(parsed.days);
+  parsed.days = options.length().value_or(parsed.days);
   parsed.seeds = options.seeds.value_or(parsed.seeds);
   parsed.with = options.with;
   parsed.policies = options.compared;
@@ -228,7 +34,8 @@ void validate_fab_source(const CLI::App& command) {
   if (chosen != "--live") return;
   for (const char* const other :
        {"--rule", "--rules", "--scrap", "--all-groups", "--report", "--tables", "--threads",
-        "--first-seed", "--warm-up", "--write-plant", "--distribute"}) {
+        "--first-seed", "--warm-up", "--write-plant", "--distribute", "--capacity", "--curve",
+        "--next-tool"}) {
     if (command.count(other) > 0) throw CLI::ExcludesError(chosen, other);
   }
 }
@@ -241,19 +48,90 @@ void add_sources(CLI::App* command, const std::shared_ptr<SimulateOptions>& opti
                    "read the fab from a folder of SMT2020 testbed data")
       ->type_name("FOLDER");
   command
-      ->add_option("--sheets", options->source.sheets,
-                   "read the fab from a folder with tools.csv, routes.csv and lots.csv")
+      ->add_option(
+          "--sheets", options->source.sheets,
+          "read the fab from a workbook, or from a folder with tools.csv, routes.csv and lots.csv")
       ->type_name("FOLDER");
-  CLI::Option* const live = command->add_flag(
-      "--live", options->live,
-      "start from the running plant's current state (default: 14 days, 10 seeds)");
+  command
+      ->add_option_function<std::string>(
+          "--decimal",
+          [options](const std::string& mark) {
+            options->source.decimal_mark = mark == "comma" ? ',' : '.';
+          },
+          "decimal mark in --sheets (default: detected)")
+      ->type_name("MARK")
+      ->check(CLI::IsMember({"point", "comma"}));
+  command->add_flag("--live", options->live,
+                    "start from the running plant's current state (default: 14 days, 10 seeds)");
+}
+
+void add_questions(CLI::App* command, const std::shared_ptr<SimulateOptions>& options) {
+  command->add_flag(
+      "--capacity", options->capacity,
+      "calculate each tool group's and crew's load and the highest start rate, without simulating");
+  command->add_flag(
+      "--next-tool", options->next_tool,
+      "rank tool groups and crews by the simulated gain from one more tool or person");
+  command
+      ->add_option("--candidates", options->candidates,
+                   "number of candidates for --next-tool (default 8)")
+      ->type_name("NUMBER")
+      ->check(CLI::Range(1U, 500U));
+  command->add_flag("--curve", options->curve,
+                    "simulate the operating curve: cycle time and X-factor against start rate");
+  command
+      ->add_option("--rates", options->rates,
+                   "start rates for --curve, such as 80%,100%,120% of the plan or 30/week,40/week "
+                   "(default: 50 % to 98 % of capacity)")
+      ->type_name("RATE,RATE...")
+      ->allow_extra_args(false)
+      ->delimiter(',');
   command
       ->add_option("--with", options->with,
-                   "with --live: compare with 'station NAME down 8h', 'rule NAME' or 'start NUMBER "
-                   "PRODUCT'; may be repeated")
+                   "what-if change: 'starts +10%', 'starts PRODUCT 30/week', 'tools GROUP +1', "
+                   "'crew NAME +1' or 'rule NAME'; with --live: 'station NAME down 8h', 'start "
+                   "NUMBER PRODUCT' or 'rule NAME'; repeat to combine changes")
       ->type_name("CHANGE")
-      ->allow_extra_args(false)
-      ->needs(live);
+      ->allow_extra_args(false);
+}
+
+/// Checks that --capacity, --next-tool and --curve are not combined with another kind of request.
+void validate_question(const CLI::App& command) {
+  for (const std::string question : {"--capacity", "--next-tool", "--curve"}) {
+    if (command.count(question) == 0) continue;
+    for (const char* const other :
+         {"--next-tool", "--curve", "--compare", "--write-plant", "--rules"}) {
+      if (other != question && command.count(other) > 0) throw CLI::ExcludesError(question, other);
+    }
+  }
+}
+
+void add_option_rules(const CLI::App& command, Invocation& invocation) {
+  OptionRules rules(command, invocation);
+  for (const char* const option : {"PLANT", "--smt2020", "--sheets", "--with", "--write-plant"}) {
+    rules.ignored_with(option, "--rules");
+  }
+  for (const char* const option :
+       {"--days", "--weeks", "--rule", "--compare", "--report", "--tables"}) {
+    rules.ignored_with(option, "--rules").ignored_with(option, "--write-plant");
+  }
+  for (const char* const option : {"--warm-up", "--seeds", "--first-seed", "--scrap", "--threads",
+                                   "--distribute", "--all-groups"}) {
+    for (const char* const mode : {"--rules", "--write-plant", "--capacity"}) {
+      rules.ignored_with(option, mode);
+    }
+  }
+  for (const char* const option : {"--site", "--socket", "--timeout"})
+    rules.needs(option, "--live");
+  rules.ignored_with("--rule", "--compare")
+      .ignored_with("--json", "--write-plant")
+      .ignored_with("--all-groups", "--json")
+      .ignored_with("--all-groups", "--curve")
+      .ignored_with("--all-groups", "--next-tool")
+      .needs("--rates", "--curve")
+      .needs("--candidates", "--next-tool")
+      .needs("--raw", "--tables")
+      .needs("--decimal", "--sheets");
 }
 
 void add_length(CLI::App* command, const std::shared_ptr<SimulateOptions>& options) {
@@ -262,11 +140,12 @@ void add_length(CLI::App* command, const std::shared_ptr<SimulateOptions>& optio
       ->check(CLI::Range(1U, services::simulation::kMaxDays));
   command->add_option("--weeks", options->weeks, "run length in weeks")
       ->type_name("WEEKS")
-      ->check(CLI::Range(1U, services::simulation::kMaxDays / kDaysInWeek))
+      ->check(CLI::Range(1U, services::simulation::kMaxDays / SimulateOptions::kDaysInWeek))
       ->excludes("--days");
   command
-      ->add_option("--warm-up", options->runs.run.warm_up,
-                   "exclude lots started in the first DAYS days (default 0)")
+      ->add_option("--warm-up", options->warm_up,
+                   "exclude the first DAYS days (default 0; a quarter of the run for --with, "
+                   "--curve and --next-tool)")
       ->type_name("DAYS")
       ->check(CLI::Range(0U, services::simulation::kMaxDays - 1));
   command
@@ -274,7 +153,7 @@ void add_length(CLI::App* command, const std::shared_ptr<SimulateOptions>& optio
                    "number of runs, each with its own random seed (default 20)")
       ->type_name("NUMBER")
       ->check(CLI::Range(1U, 10'000U));
-  command->add_option("--first-seed", options->runs.run.seed, "the first run's seed (default 1)")
+  command->add_option("--first-seed", options->first_seed, "the first run's seed (default 1)")
       ->type_name("SEED");
 }
 
@@ -302,18 +181,22 @@ void add_simulate_command(CLI::App& app, Invocation& invocation) {
       "simulate",
       "Simulate a fab over months or years, or simulate ahead from the running plant's state");
   add_sources(command, options);
+  add_questions(command, options);
   add_length(command, options);
   add_rules(command, options);
-  command->add_flag("--all-groups", options->view.all_groups, "list every tool group");
+  command->add_flag("--all-groups", options->all_groups, "list every tool group");
   command
       ->add_option("--report", options->files.page, "write an HTML report with charts to this file")
       ->type_name("FILE.html");
   command
       ->add_option("--tables", options->files.tables,
-                   "write lots.csv and groups.csv into this folder, for spreadsheets")
+                   "write the results as CSV files into this folder")
       ->type_name("FOLDER");
+  command->add_flag("--raw", options->files.raw,
+                    "in CSV output, do not add an apostrophe to text that a spreadsheet would "
+                    "treat as a formula");
   command
-      ->add_option("--write-plant", options->written_plant,
+      ->add_option("--write-plant", options->files.plant,
                    "convert the fab to a plant file for simulation, without running it")
       ->type_name("FILE.toml");
   command->add_flag(
@@ -322,12 +205,14 @@ void add_simulate_command(CLI::App& app, Invocation& invocation) {
   // Hidden flag that is used by the remote execution service.
   command->add_flag("--answer", options->is_worker)->group("");
   command
-      ->add_option("--threads", options->runs.threads,
+      ->add_option("--threads", options->threads,
                    "number of parallel runs (default: one per processor)")
       ->type_name("NUMBER")
       ->check(CLI::Range(1U, 1024U));
+  add_option_rules(*command, invocation);
   command->callback([&invocation, options, command] {
     validate_fab_source(*command);
+    validate_question(*command);
     if (options->live) {
       invocation.prepare = [options](Invocation&, const config::PlantFile&) -> Result<void> {
         const auto cases = build_cases(what_if(*options));
@@ -338,14 +223,13 @@ void add_simulate_command(CLI::App& app, Invocation& invocation) {
       };
       return;
     }
-    options->runs.run.days = length_of(*options).value_or(options->runs.run.days);
-    options->runs.seeds = options->seeds.value_or(options->runs.seeds);
     invocation.offline = [options](const Invocation& parsed, Printer& printer) {
       if (options->lists_rules) {
         list_rules(parsed.json, printer);
         return Exit::kOk;
       }
-      return options->is_worker ? serve_run_request() : simulate(*options, parsed, printer);
+      return options->is_worker ? serve_run_request()
+                                : simulate_model(*options, parsed.config, parsed.json, printer);
     };
   });
 }

@@ -1,28 +1,43 @@
-/// Writes simulation results as an HTML report and CSV tables.
+/// Writes the output files of `cohort simulate`. All functions block on file I/O, and return kIo
+/// with the file's name if it cannot be written.
 #pragma once
 
 #include <filesystem>
-#include <string_view>
+#include <string>
 #include <vector>
 
 #include "platform/base/result.h"
 #include "services/cli/simulate/simulated_fab.h"
-#include "services/simulation/report/page.h"
+#include "services/simulation/study/outcome.h"
 
 namespace cohort::cli {
 
+/// The requested outputs. Empty paths are skipped.
 struct SimulationFiles {
-  std::filesystem::path page;    ///< Path of the HTML report; empty to skip it.
-  std::filesystem::path tables;  ///< Folder for lots.csv and groups.csv; empty to skip them.
+  std::filesystem::path page;    ///< The HTML report.
+  std::filesystem::path tables;  ///< The folder for CSV files.
+  std::filesystem::path plant;   ///< The converted model. If set, it is the only output.
+  bool raw = false;              ///< True to leave text that looks like a formula unguarded.
 };
 
-/// Writes the requested files. `source` is a short name for the simulated fab. Blocks on file I/O.
-/// Errors: kRefused, naming the file that cannot be written.
-Result<void> write_files(const services::simulation::Fab& fab, std::string_view source,
-                         const std::vector<services::simulation::Outcome>& outcomes,
+struct ReportHeader {
+  std::string title;                  ///< Short name of the fab.
+  std::vector<std::string> warnings;  ///< Warnings about the model.
+};
+
+/// Creates the folder for the tables and checks that every output is writable, so that a long run
+/// is not wasted. Errors: kInvalidArgument if an output would replace one of the `inputs`.
+Result<void> prepare_outputs(const SimulationFiles& files, bool is_capacity,
+                             const std::vector<std::filesystem::path>& inputs);
+
+/// Requires: prepare_outputs() has succeeded, as for write_capacity().
+Result<void> write_study(const ReportHeader& header, const services::simulation::Study& study,
                          const SimulationFiles& files);
 
-/// Writes the simulated fab as a plant file. Returns the same errors as write_files().
+Result<void> write_capacity(const ReportHeader& header,
+                            const services::simulation::Scenario& scenario,
+                            const SimulationFiles& files);
+
 Result<void> write_plant(const SimulatedFab& simulated, const std::filesystem::path& path);
 
 }  // namespace cohort::cli

@@ -17,7 +17,7 @@
 #include "services/cli/words.h"
 #include "services/dispatch_rules/rule.h"
 #include "services/scheduling/api.h"
-#include "services/simulation/report/page.h"
+#include "services/simulation/report/figures.h"
 
 namespace cohort::cli {
 
@@ -63,6 +63,12 @@ Result<void> parse_scenario(const std::string& text, planning::ForecastOptions& 
     if (auto known = check_policy(words[1]); !known) return known;
     options.commands.emplace_back(dispatch::SetPolicy{words[1]});
     return {};
+  }
+  if (keyword == "starts" || keyword == "tools" || keyword == "crew") {
+    return make_error(
+        Errc::kInvalidArgument,
+        fmt::format("--with '{}' changes the fab model; omit --live to apply it to the plant file",
+                    text));
   }
   const bool has_number = words.size() == 3 && words[1].size() < 5 &&
                           words[1].find_first_not_of("0123456789") == std::string::npos;
@@ -191,7 +197,6 @@ std::string json_text(const std::vector<CaseMetrics>& cases, const WhatIf& reque
 
 void print(const std::vector<CaseMetrics>& cases, const WhatIf& request,
            const planning::PlantCut& cut, Printer& printer) {
-  using services::simulation::text_of;
   printer.line(fmt::format(
       "{} days from plant time {}, {}; starts continue as planned in the plant file", request.days,
       plant_text(cut.now_ms), count_text(request.seeds, "seed", "seeds")));
@@ -203,10 +208,11 @@ void print(const std::vector<CaseMetrics>& cases, const WhatIf& request,
   Table table("CASE|>OUTS|>CYCLE TIME (H)|>ON TIME|>LATE LOTS|>CYCLE TIME CHANGE");
   for (const CaseMetrics& metrics : cases) {
     const bool is_first = &metrics == &cases.front();
-    table.row({case_label(metrics.name), text_of(metrics.finished), text_of(metrics.cycle_hours),
-               text_of(metrics.on_time, 100), text_of(metrics.late),
+    table.row({case_label(metrics.name), format_amount(metrics.finished),
+               format_amount(metrics.cycle_hours), format_percent(metrics.on_time),
+               format_amount(metrics.late),
                is_first ? std::string(kNothing)
-                        : text_of(cycle_time_change(cases.front(), metrics), 100)});
+                        : format_change(cycle_time_change(cases.front(), metrics))});
   }
   printer.table(table);
   for (const CaseMetrics& metrics : cases) {

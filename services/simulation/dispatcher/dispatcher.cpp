@@ -256,8 +256,11 @@ const Start* Dispatcher::begin(Group& group, std::uint32_t tool, const Waiting& 
     const Distribution time = changeovers_.time(taken.setup, lot.step);
     start_.changeover = time.half == 0 ? time.mean : draw(group.rng, time);
     if (lot.setup != taken.setup) {
-      changeovers_.remove_tool(taken.setup);
-      changeovers_.add_tool(lot.setup);
+      // A job can start in the millisecond in which downtime ends, before set_tool_up() is called.
+      if (taken.is_up) {
+        changeovers_.remove_tool(taken.setup);
+        changeovers_.add_tool(lot.setup);
+      }
       taken.setup = lot.setup;
       taken.lots_to_run = fab_->setups[lot.setup].min_lots;
     }

@@ -11,15 +11,20 @@ namespace cohort::services::simulation {
 /// Escapes text for HTML and SVG content or attributes.
 std::string escaped(std::string_view text);
 
+enum class Marker : bool { kHollow, kFilled };
+
 struct Curve {
   std::string name;
-  std::vector<double> x;
-  std::vector<double> y;  ///< The y values, one per element of `x`.
+  std::vector<double> x = {};
+  std::vector<double> y = {};        ///< The y values, one per element of `x`.
+  std::vector<Marker> markers = {};  ///< One marker per point, or none.
 };
 
 struct Axes {
   std::string x;  ///< Axis label, such as "days".
   std::string y;
+  double min_x = 0;    ///< Start of the x axis; must not exceed any x value.
+  double limit_x = 0;  ///< Position of a dashed vertical line; 0 for none.
 };
 
 /// Maximum number of curves in a line chart. line_chart() requires non-empty curves and starts the

@@ -3,10 +3,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <functional>
+#include <cmath>
 #include <utility>
 
 #include "services/simulation/report/chart.h"
+#include "services/simulation/report/conclusions.h"
+#include "services/simulation/report/figures.h"
+#include "services/simulation/report/result_tables.h"
 
 namespace cohort::services::simulation {
 namespace {
@@ -23,16 +26,46 @@ constexpr std::string_view kStyle = R"(
 body { font: 15px/1.45 system-ui, sans-serif; color: var(--ink); background: var(--paper);
   max-width: 940px; margin: 24px auto; padding: 0 16px }
 h1 { font-size: 24px } h2 { font-size: 18px; margin-top: 32px }
-table { border-collapse: collapse; font-variant-numeric: tabular-nums }
+table { border-collapse: collapse; font-variant-numeric: tabular-nums; margin: 14px 0;
+  display: block; overflow-x: auto }
+td + td { white-space: nowrap } p { margin: 6px 0 } dt { font-weight: 600 } dd { margin: 0 0 6px }
+.conclusion { font-weight: 600 } .warning { border-left: 4px solid var(--1); padding: 4px 10px }
 th, td { padding: 3px 14px 3px 0; text-align: right; border-bottom: 1px solid var(--grid) }
 th:first-child, td:first-child { text-align: left }
 svg { width: 100%; height: auto } svg text { font-size: 12px; fill: var(--ink) }
 .grid { stroke: var(--grid) } .edge { stroke: var(--paper); stroke-width: .5 }
-polyline { fill: none; stroke-width: 2 }
+polyline { fill: none; stroke-width: 2 } circle { stroke-width: 2 }
+.hollow { fill: var(--paper) } .limit { stroke: var(--7); stroke-dasharray: 5 4 }
 .c0 { fill: var(--0) } .c1 { fill: var(--1) } .c2 { fill: var(--2) } .c3 { fill: var(--3) }
 .c4 { fill: var(--4) } .c5 { fill: var(--5) } .c6 { fill: var(--6) } .c7 { fill: var(--7) }
 .l0 { stroke: var(--0) } .l1 { stroke: var(--1) } .l2 { stroke: var(--2) } .l3 { stroke: var(--3) }
 .l4 { stroke: var(--4) } .l5 { stroke: var(--5) } .l6 { stroke: var(--6) } .l7 { stroke: var(--7) }
+)";
+
+constexpr std::string_view kCapacityDefinitions = R"(<dl>
+<dt>Load<dd>The share of a tool group's or crew's capacity that the planned starts need. It is
+calculated without simulation, assuming full batches and lots that arrive in random order.
+<dt>Productive, setup, unavailable, down<dd>Shares of total time. Down is repairs and PM; unavailable
+adds breaks and off-shift hours. The load omits setups marked "up to" where the rule can avoid them.
+<dt>Bottleneck<dd>The tool group or crew that limits output.
+<dt>Highest start rate<dd>The weekly starts at which the bottleneck's load is 100 %. Cycle time rises
+steeply near this rate.
+<dt>Raw process time<dd>Process, load, unload and transfer time, without waiting, setups or rework.
+</dl>
+)";
+
+constexpr std::string_view kRunDefinitions = R"(<dl>
+<dt>Outs<dd>All lots completed after the warm-up, whenever they started.
+<dt>WIP<dd>The time-averaged number of lots in the fab after the warm-up.
+<dt>Cycle time<dd>The time from start to completion, for completed lots that started after the
+warm-up. P95 is the time within which 95 % of these lots completed.
+<dt>X-factor<dd>Mean cycle time divided by raw process time.
+<dt>On time<dd>Lots completed by their due date, as a share of all lots that are completed or overdue.
+Warm-up lots, scrapped lots and lots without a due date are excluded.
+<dt>Utilization<dd>The share of uptime in which a tool is occupied, even by a partial batch. It is
+measured in the second half of the run.
+<dt>±<dd>The 95 % confidence interval across runs. Changes compare runs with the same random seed.
+</dl>
 )";
 
 std::string cells(std::string_view tag, const std::vector<std::string>& texts) {
@@ -41,30 +74,25 @@ std::string cells(std::string_view tag, const std::vector<std::string>& texts) {
   return row + "</tr>\n";
 }
 
-std::string lots_table(const Outcome& outcome) {
-  std::vector<std::string> headings = {"Lot type", "Cycle time (days)", "Outs per day",
-                                       "On-time delivery"};
-  if (!outcome.changes.empty()) headings.emplace_back("Cycle time change");
-  std::string table = "<table>\n" + cells("th", headings);
-  for (std::size_t at = 0; at < outcome.summary.lots.size(); ++at) {
-    const TypeSummary& type = outcome.summary.lots[at];
-    std::vector<std::string> row = {type.lot_type, text_of(type.cycle_time_days),
-                                    text_of(type.finished_a_day), text_of(type.on_time, 100)};
-    if (!outcome.changes.empty()) row.push_back(text_of(outcome.changes[at], 100));
-    table += cells("td", row);
-  }
-  return table + "</table>\n";
+std::string html_table(const ResultTable& table) {
+  if (table.rows.empty()) return {};
+  std::string html = "<table>\n" + cells("th", table.headings);
+  for (const auto& row : table.rows) html += cells("td", row);
+  return html + "</table>\n";
 }
 
-std::string groups_table(const Summary& summary) {
-  std::string table = "<table>\n" + cells("th", {"Tool group", "Tools", "Utilization (of uptime)",
-                                                 "Setup", "Down", "Queue time (hours)"});
-  for (const GroupSummary& group : busiest_first(summary)) {
-    table += cells(
-        "td", {group.group, std::to_string(group.tools), text_of(group.busy, 100),
-               text_of(group.set_up, 100), text_of(group.down, 100), text_of(group.queue_hours)});
+std::string paragraphs(std::span<const std::string> lines, std::string_view style) {
+  std::string html;
+  for (const std::string& line : lines) {
+    html += fmt::format("<p class=\"{}\">{}</p>\n", style, escaped(line));
   }
-  return table + "</table>\n";
+  return html;
+}
+
+/// Returns a note if a chart shows only the first `limit` of `count` items.
+std::string limit_note(std::size_t count, std::size_t limit, std::string_view items) {
+  if (count <= limit) return {};
+  return fmt::format("<p>The chart shows the first {} of {} {}.</p>\n", limit, count, items);
 }
 
 // ---- the charts
@@ -74,65 +102,88 @@ std::string work_in_process(std::span<const Outcome> outcomes) {
   std::vector<Curve> curves;
   for (const Outcome& outcome : outcomes.first(std::min(outcomes.size(), kMaxCurves))) {
     Curve& curve = curves.emplace_back();
-    curve.name = outcome.rule;
-    for (std::size_t day = 0; day < outcome.runs.front().days.size(); ++day) {
-      double lots = 0;
-      for (const RunResult& run : outcome.runs) lots += run.days[day].lots_in_fab;
-      curve.x.push_back(static_cast<double>(day + 1));
-      curve.y.push_back(lots / static_cast<double>(outcome.runs.size()));
-    }
+    curve.name = outcome.scenario.name;
+    curve.y = mean_daily_wip(outcome.runs);
+    for (std::uint32_t day = 1; day <= outcome.summary.days; ++day) curve.x.push_back(day);
   }
-  return line_chart(curves, {.x = "day", .y = "WIP (lots)"});
+  return line_chart(curves, {.x = "day", .y = "WIP (lots)"}) +
+         limit_note(outcomes.size(), kMaxCurves, "cases");
 }
 
-/// Returns the cumulative distribution of a lot type's cycle time.
-Curve finished_within(const Outcome& outcome, std::size_t type) {
-  std::vector<double> by_hours;
-  double all = 0;
-  for (const RunResult& run : outcome.runs) {
-    const auto& hours = run.types[type].by_hours;
-    by_hours.resize(std::max(by_hours.size(), hours.size()));
-    for (std::size_t at = 0; at < hours.size(); ++at) by_hours[at] += hours[at];
-    all += static_cast<double>(run.types[type].finished);
-  }
-  Curve curve{.name = outcome.summary.lots[type].lot_type, .x = {0}, .y = {0}};
-  const std::size_t step = std::max<std::size_t>(1, by_hours.size() / 300);
-  double finished = 0;
-  for (std::size_t at = 0; at < by_hours.size(); ++at) {
-    finished += by_hours[at];
-    if ((at + 1) % step != 0 && at + 1 < by_hours.size()) continue;
-    curve.x.push_back(static_cast<double>(at + 1) / 24);
-    curve.y.push_back(100 * finished / all);
-  }
-  return curve;
-}
-
+/// Plots the cumulative distribution of each lot type's cycle time.
 std::string cycle_times(const Outcome& outcome) {
   std::vector<Curve> curves;
-  for (std::size_t type = 0; type < outcome.summary.lots.size(); ++type) {
-    if (curves.size() == kMaxCurves) break;
-    if (outcome.summary.lots[type].cycle_time_days.mean) {
-      curves.push_back(finished_within(outcome, type));
+  std::size_t types = 0;
+  for (const TypeSummary& type : outcome.summary.lots) {
+    if (!type.cycle_time_days.mean || ++types > kMaxCurves) continue;
+    Curve& curve = curves.emplace_back();
+    curve.name = type.lot_type;
+    for (int percent = 0; percent <= 100; ++percent) {
+      curve.x.push_back(type.percentile_days(percent).value_or(0));
+      curve.y.push_back(percent);
     }
   }
   if (curves.empty()) return "<p>No lots completed.</p>\n";
-  return line_chart(curves, {.x = "days since lot start", .y = "% of lots completed"});
+  return line_chart(curves, {.x = "days since lot start", .y = "% of lots completed"}) +
+         limit_note(types, kMaxCurves, "lot types");
+}
+
+std::string operating_curve(std::span<const Outcome> points) {
+  Curve mean{.name = "mean"};
+  Curve p95{.name = "95th percentile"};
+  Curve raw{.name = "raw process time"};
+  Curve x_factor{.name = "X-factor"};
+  for (const Outcome& point : points) {
+    const auto add = [&](Curve& curve, std::optional<double> value) {
+      if (!value) return;
+      curve.x.push_back(point.capacity.wafers_per_week);
+      curve.y.push_back(*value);
+      curve.markers.push_back(point.trend.is_settled() ? Marker::kFilled : Marker::kHollow);
+    };
+    const TypeSummary& total = point.summary.total;
+    add(mean, total.cycle_time_days.mean);
+    add(p95, total.percentile_days(95));
+    add(raw, total.raw_process_days);
+    add(x_factor, total.x_factor.mean);
+  }
+  raw.markers.clear();
+  const Capacity& capacity = points.back().capacity;
+  Axes axes{.x = "wafer starts per week",
+            .y = "cycle time (days)",
+            .min_x = 0.9 * points.front().capacity.wafers_per_week,
+            .limit_x = capacity.max_factor().value_or(0) * capacity.wafers_per_week};
+  const std::string html = line_chart({mean, p95, raw}, axes);
+  axes.y = "cycle time / raw process time";
+  return html + line_chart({x_factor}, axes) +
+         "<p>The dashed line is the highest start rate. Hollow points have not settled.</p>\n";
+}
+
+std::string load_chart(const Capacity& capacity) {
+  std::vector<Bar> bars;
+  for (const ResourceLoad& load : capacity.resources) {
+    if (bars.size() == kGroupsInCharts) break;
+    bars.push_back({.name = load.name,
+                    .parts = {std::isinf(load.load) ? 1 : load.load},
+                    .text = format_percent(load.load)});
+  }
+  return bar_chart(bars, {"load"}, 1) +
+         limit_note(capacity.resources.size(), kGroupsInCharts, "tool groups and crews");
 }
 
 std::string utilisation(const std::vector<GroupSummary>& groups) {
   std::vector<Bar> bars;
   for (const GroupSummary& group : groups) {
-    const double down = group.down.mean.value_or(0);
+    const double down = group.down.mean.value_or(0) + group.off_shift;
     const double set_up = group.set_up.mean.value_or(0);
     const double busy = group.busy.mean.value_or(0) * (1 - down);
     bars.push_back({.name = group.group,
                     .parts = {std::max(0.0, busy - set_up), set_up, down},
                     .text = fmt::format("{:.0f} %", 100 * (busy + down))});
   }
-  return bar_chart(bars, {"productive", "setup", "down"}, 1);
+  return bar_chart(bars, {"productive", "setup", "down or off shift"}, 1);
 }
 
-std::string queue_times(std::vector<GroupSummary> groups) {
+std::string queue_times(const std::vector<GroupSummary>& groups) {
   std::vector<Bar> bars;
   for (const GroupSummary& group : groups) {
     const double hours = group.queue_hours.mean.value_or(0);
@@ -142,7 +193,7 @@ std::string queue_times(std::vector<GroupSummary> groups) {
 }
 
 /// Plots tool activity on the last day of the first run. Shows as many tools as fit, starting with
-/// the busiest groups.
+/// the most loaded groups.
 std::string last_day(const Fab& fab, const Outcome& outcome,
                      const std::vector<GroupSummary>& groups) {
   const RunResult& run = outcome.runs.front();
@@ -174,77 +225,87 @@ std::string last_day(const Fab& fab, const Outcome& outcome,
                         works ? 0 : (activity.what == ToolActivity::What::kDown) + 1),
                     .text = works ? fab.steps[activity.step].name + lots : "no lot"});
   }
-  return gantt_chart(rows, bars, {"productive", "setup", "down"}, 24);
+  return gantt_chart(rows, bars, {"productive", "setup", "down or off shift"}, 24);
 }
 
 std::string section(std::string_view heading, std::string_view content) {
-  return fmt::format("<h2>{}</h2>\n{}", heading, content);
+  return fmt::format("<h2>{}</h2>\n{}", escaped(heading), content);
 }
 
-}  // namespace
-
-std::vector<GroupSummary> busiest_first(const Summary& summary) {
-  std::vector<GroupSummary> groups = summary.groups;
-  std::ranges::sort(groups, std::greater(), [](const GroupSummary& group) {
-    return std::pair(group.busy.mean.value_or(0), group.group);
-  });
-  return groups;
-}
-
-std::string text_of(const Estimate& estimate, double times) {
-  if (!estimate.mean) return "–";
-  const int digits = times == 1 ? 2 : 1;
-  std::string text = fmt::format("{:.{}f}", *estimate.mean * times, digits);
-  if (estimate.ci95) text += fmt::format(" ± {:.{}f}", *estimate.ci95 * times, digits);
-  return times == 1 ? text : text + " %";
-}
-
-std::string bottleneck_of(const Summary& summary) {
-  const std::vector<GroupSummary> groups = busiest_first(summary);
-  if (groups.empty() || !groups.front().busy.mean) return "All tools were idle.";
-  const GroupSummary& worst = groups.front();
+std::string page_head(std::string_view title) {
   return fmt::format(
-      "The bottleneck is {} ({}): utilization {:.0f} % of uptime, mean queue time {:.1f} hours.",
-      worst.group, worst.tools == 1 ? "1 tool" : fmt::format("{} tools", worst.tools),
-      100 * *worst.busy.mean, worst.queue_hours.mean.value_or(0));
-}
-
-std::string format_warm_up(const Summary& summary) {
-  return fmt::format("Lots started in the first {} days (warm-up) are excluded.", summary.warm_up);
-}
-
-std::string report_page(const Fab& fab, std::string_view source,
-                        std::span<const Outcome> outcomes) {
-  const Outcome& first = outcomes.front();
-  std::vector<GroupSummary> busiest = busiest_first(first.summary);
-  busiest.resize(std::min(busiest.size(), kGroupsInCharts));
-  std::string page = fmt::format(
       "<!doctype html>\n"
       "<html lang=\"en\">\n"
       "<meta charset=\"utf-8\">\n"
       "<meta name=\"viewport\" content=\"width=device-width\">\n"
-      "<title>Simulation of {0}</title>\n"
+      "<title>{0}</title>\n"
       "<style>{1}</style>\n"
-      "<h1>Simulation of {0}</h1>\n"
-      "<p>{2} days, {3} runs with different random seeds. ± gives the 95 % confidence "
-      "interval.{4}</p>\n"
-      "<p>{5}</p>\n",
-      escaped(source), kStyle, first.summary.days, first.summary.seeds,
-      first.summary.warm_up > 0 ? " " + format_warm_up(first.summary) : "",
-      escaped(bottleneck_of(first.summary)));
-  for (const Outcome& outcome : outcomes) {
-    page += section("Lot results for rule " + escaped(outcome.rule), lots_table(outcome));
+      "<h1>{0}</h1>\n",
+      escaped(title), kStyle);
+}
+
+std::string lot_results(const Outcome& outcome) {
+  return paragraphs(describe_totals(outcome.summary), "total") + html_table(output_table(outcome)) +
+         html_table(cycle_time_table(outcome));
+}
+
+/// Renders the sections about one outcome. `suffix` is appended to each heading.
+std::string detail_sections(const Outcome& outcome, const std::string& suffix) {
+  std::vector<GroupSummary> groups = groups_by_load(outcome);
+  groups.resize(std::min(groups.size(), kGroupsInCharts));
+  std::string html = section("Cycle time distribution" + suffix, cycle_times(outcome));
+  html += section("Load" + suffix, load_chart(outcome.capacity));
+  html += section("Tool states at the most loaded groups" + suffix, utilisation(groups));
+  html += section("Queue time at the most loaded groups" + suffix, queue_times(groups));
+  if (!outcome.runs.front().last_day.empty()) {
+    html += section("Tool activity on the last day of the first run" + suffix,
+                    last_day(*outcome.scenario.fab, outcome, groups));
   }
-  page += section("WIP", work_in_process(outcomes));
-  page += section("Cycle times for rule " + escaped(first.rule), cycle_times(first));
-  page += section("Utilization of the busiest tool groups", utilisation(busiest));
-  page += section("Queue time at the busiest tool groups", queue_times(busiest));
-  if (!first.runs.front().last_day.empty()) {
-    page +=
-        section("Tool activity on the last day of the first run", last_day(fab, first, busiest));
+  return html + section("All tool groups and crews" + suffix,
+                        html_table(groups_table(outcome)) + html_table(crews_table(outcome)));
+}
+
+}  // namespace
+
+std::string report_page(std::string_view source, std::span<const std::string> warnings,
+                        const Study& study) {
+  const bool is_single = study.kind == Study::Kind::kSingle;
+  const bool is_curve = study.kind == Study::Kind::kCurve;
+  const auto suffix = [&](const Outcome& outcome) {
+    return is_single ? "" : ": " + outcome.scenario.name;
+  };
+  std::string page = page_head(fmt::format("Simulation of {}", source));
+  page += fmt::format("<p>{}</p>\n", escaped(describe_runs(study)));
+  page += paragraphs(study_conclusions(study), "conclusion");
+  page += paragraphs(run_warnings(study), "warning") + paragraphs(warnings, "warning");
+  if (is_curve) {
+    page += section("Operating curve",
+                    operating_curve(study.outcomes) + html_table(study_table(study)));
+  } else if (!is_single) {
+    page += section(study.kind == Study::Kind::kNextTool ? "Candidates, best first" : "Comparison",
+                    html_table(study_table(study)));
   }
-  page += section("All tool groups, busiest first", groups_table(first.summary));
+  if (!is_single) page += section("WIP", work_in_process(study.outcomes));
+  for (const Outcome& outcome : study.outcomes) {
+    page += section("Output and cycle time" + suffix(outcome), lot_results(outcome));
+  }
+  if (is_single) page += section("WIP", work_in_process(study.outcomes));
+  const Outcome& detailed =
+      study.kind == Study::Kind::kWhatIf ? study.outcomes.back() : study.outcomes.front();
+  if (!is_curve) page += detail_sections(detailed, suffix(detailed));
+  page += section("Definitions", fmt::format("{}{}", kRunDefinitions, kCapacityDefinitions));
   return page + "</html>\n";
+}
+
+std::string capacity_page(std::string_view source, std::span<const std::string> warnings,
+                          const Scenario& scenario) {
+  const Capacity capacity = scenario.capacity();
+  return page_head(fmt::format("Capacity of {}", source)) +
+         paragraphs(capacity_conclusions(capacity), "conclusion") +
+         paragraphs(warnings, "warning") +
+         section("Starts", html_table(starts_table(scenario, capacity))) +
+         section("Load", load_chart(capacity) + html_table(capacity_table(capacity))) +
+         section("Definitions", kCapacityDefinitions) + "</html>\n";
 }
 
 }  // namespace cohort::services::simulation

@@ -1,0 +1,43 @@
+/// The parsed options of `cohort simulate`.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "services/cli/simulate/simulated_fab.h"
+#include "services/cli/simulate/simulation_files.h"
+
+namespace cohort::cli {
+
+struct SimulateOptions {
+  static constexpr std::uint32_t kDaysInWeek = 7;
+
+  FabSource source;
+  std::optional<std::uint32_t> days;
+  std::optional<std::uint32_t> weeks;
+  std::optional<std::uint32_t> warm_up;
+  std::optional<std::uint32_t> seeds;
+  std::uint64_t first_seed = 1;
+  unsigned threads = 0;
+  std::string rule = "as-given";
+  std::vector<std::string> compared;
+  std::vector<std::string> with;
+  std::vector<std::string> rates;
+  std::uint32_t candidates = 8;
+  SimulationFiles files;
+  bool capacity = false;
+  bool curve = false;
+  bool next_tool = false;
+  bool all_groups = false;
+  bool scraps = false;
+  bool lists_rules = false;
+  bool live = false;
+  bool distributes = false;  ///< True to also use the hosts of a running plant.
+  bool is_worker = false;    ///< True to execute a single run on behalf of another host.
+
+  /// Returns the requested run length in days, or nullopt for the default.
+  std::optional<std::uint32_t> length() const { return weeks ? kDaysInWeek * *weeks : days; }
+};
+
+}  // namespace cohort::cli
