@@ -12,6 +12,7 @@ namespace {
 
 constexpr const char* kMiniFab = COHORT_SOURCE_DIR "/deploy/config/minifab.toml";
 constexpr const char* kWithOperators = COHORT_SOURCE_DIR "/deploy/config/simulated/minifab.toml";
+constexpr const char* kSheets = COHORT_SOURCE_DIR "/deploy/config/simulated/sheets";
 
 struct ProcessResult {
   int status = -1;
@@ -135,6 +136,74 @@ class TstSimulateCommand : public QObject {
     QVERIFY(!html.contains("src=") && !html.contains("href="));
     QCOMPARE(text_of(tables + "/lots.csv").count('\n'), 4);
     QVERIFY(text_of(tables + "/groups.csv").contains("lithography"));
+  }
+
+  void planningQuestions_takeOneCommandEach() {
+    const auto ask = [](const QStringList& words) {
+      return simulate(QStringList{"--sheets", kSheets} + words).json();
+    };
+    // Three tools that are up for 60 of every 64 hours, with 25,600 minutes of work per 155 lots.
+    const double max_lots = 155 * 3 * 10'080 * 60.0 / 64 / 25'600;
+    QVERIFY(qAbs(ask({"--capacity"})["max_lots_per_week"].toDouble() - max_lots) < 0.001);
+    QCOMPARE(ask({"--capacity", "--with", "tools Litho +1"})["bottleneck"]["name"], "Etch");
+    const QJsonValue ranked = ask({"--next-tool", "--with", "starts +15%"})["cases"];
+    QCOMPARE(ranked[0]["settled"], false);
+    QCOMPARE(ranked[1]["case"], "tools Litho +1");
+    const QJsonValue curve = ask({"--curve", "--rates", "170/week,80%"})["cases"];
+    QCOMPARE(curve[0]["case"], "starts 80%");
+    QVERIFY(mean_of(curve[0]["total"]["x_factor"]) < mean_of(curve[1]["total"]["x_factor"]));
+    const QJsonValue mix =
+        ask({"--with", "starts Logic 70/week", "--with", "starts Power 0"})["cases"][1];
+    QVERIFY(qAbs(mean_of(mix["total"]["wafer_outs_change"]) - (70.0 / 155 - 1)) < 0.01);
+    const QJsonValue logic = ask({})["lots"][0];
+    QVERIFY(logic["p95_days"].toDouble() > mean_of(logic["cycle_time_days"]));
+  }
+
+  void staffedMiniFab_settles() {
+    // In one of these runs, a job starts in the same millisecond in which its tool's PM ends.
+    const QJsonValue rules = run("cohort", {"--json", "simulate", kWithOperators, "--seeds", "6",
+                                            "--compare", "as-given,planned-clock"})
+                                 .json()["rules"];
+    for (const QJsonValue& rule : {rules[0], rules[1]}) {
+      QCOMPARE(rule["settled"], true);
+      QVERIFY(mean_of(rule["total"]["wip_lots"]) < 20);
+    }
+  }
+
+  void outputs_neverReplaceTheModel_andGuardFormulas() {
+    write("tools.csv", "group,tools\n=2+5,1\n");
+    write("routes.csv", "route,group,minutes\nA,=2+5,30\n");
+    const QString lots = write("lots.csv", "product,weekly lots\nA,84\n");
+    const QString plant = mini_fab_with("");
+    const QByteArray before = text_of(lots) + text_of(plant);
+    const QString sheets = folder_.path();
+    for (const QStringList& words : {QStringList{"--sheets", sheets, "--tables", sheets + "/."},
+                                     {"--sheets", sheets, "--capacity", "--report", lots},
+                                     {plant, "--write-plant", plant}}) {
+      const ProcessResult ran = simulate(words);
+      QVERIFY2(ran.status == 2 && ran.out.isEmpty(), ran.errors.constData());
+      QCOMPARE(text_of(lots) + text_of(plant), before);
+    }
+    const QString out = folder_.filePath("guarded");
+    QCOMPARE(simulate({"--sheets", sheets, "--tables", out}).status, 0);
+    QVERIFY(text_of(out + "/groups.csv").contains(",'=2+5,"));
+    QCOMPARE(simulate({"--sheets", sheets, "--tables", out, "--raw"}).status, 0);
+    QVERIFY(text_of(out + "/groups.csv").contains(",=2+5,"));
+  }
+
+  void optionsWithoutEffect_warn_andFailWithStrict() {
+    const QStringList strict{"--strict", "simulate", "--sheets", kSheets, "--days", "9"};
+    QCOMPARE(run("cohort", strict).status, 0);
+    for (const QStringList& words : {QStringList{"--raw"},
+                                     {"--scrap"},
+                                     {"--rates", "90%"},
+                                     {"--threads", "1", "--capacity"},
+                                     {"--rule", "fifo", "--compare", "slack"}}) {
+      const ProcessResult ran = simulate(QStringList{"--sheets", kSheets} + words);
+      QVERIFY2(ran.status == 0 && ran.errors.contains(words[0].toUtf8() + " has no effect"),
+               ran.errors.constData());
+      QCOMPARE(run("cohort", strict + words).status, 2);
+    }
   }
 
   void fab_of4000StationsAnd100000Lots_runs() {

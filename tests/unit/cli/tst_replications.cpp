@@ -8,8 +8,7 @@
 
 #include "services/cli/simulate/run_request.h"
 #include "services/dispatch_rules/plant_fab.h"
-#include "services/simulation/config/fab_writer.h"
-#include "unit/simulation/small_fab.h"
+#include "unit/simulation/small_study.h"
 #include "unit/stations/mini_fab.h"
 
 using namespace cohort;
@@ -20,14 +19,16 @@ namespace {
 const std::atomic<bool> kNeverStops = false;
 constexpr std::uint32_t kSeeds = 6;
 
-Result<std::vector<RunResult>> replicate(const Fab& fab, cli::RemoteRunQueue* queue) {
+Result<cli::ScenarioRuns> replicate(const Fab& fab, cli::RemoteRunQueue* queue) {
   cli::Replications request;
   request.run.days = 60;
   request.run.records_last_day = true;
   request.seeds = kSeeds;
   request.threads = 1;
   request.queue = queue;
-  return cli::run_replications(fab, request, kNeverStops, [](double) {});
+  const std::array scenarios = {changed(scenario_of(fab), "tools " + fab.groups[0].name + " +1"),
+                                scenario_of(fab)};
+  return cli::run_replications(scenarios, request, kNeverStops, [](double) {});
 }
 
 }  // namespace
@@ -37,9 +38,9 @@ class TstReplications : public QObject {
 
  private slots:
   void remoteRuns_giveTheSameResults() {
-    const auto plant = fab_of(test::mini_fab());
+    auto plant = fab_of(test::mini_fab());
     QVERIFY(plant);
-    const std::string text = write_fab(plant->fab, "fab");
+    plant->fab.groups[1].breakdowns = {.first = kDay, .between = kDay, .repair = kHour};
     cli::RemoteRunQueue queue;
     std::atomic<std::uint32_t> completed = 0;
     std::atomic<bool> stopping = false;
@@ -47,7 +48,8 @@ class TstReplications : public QObject {
       while (!stopping) {
         const auto run = queue.take();
         if (!run) continue;
-        const auto answer = cli::execute_run_request(cli::encode_run_request(text, run->options));
+        const auto answer =
+            cli::execute_run_request(cli::encode_run_request(*run->fab, run->options));
         if (!answer) qFatal("%s", answer.error().text.c_str());
         queue.submit(*run, *cli::decode_run_result(*answer));
         ++completed;
@@ -71,12 +73,12 @@ class TstReplications : public QObject {
     });
     const auto results = replicate(small.fab, &queue);
     worker.join();
-    QCOMPARE(results->size(), std::size_t{kSeeds});
+    QCOMPARE(results->front().size(), std::size_t{kSeeds});
     QVERIFY(*results == *replicate(small.fab, nullptr));
   }
 
   void requestFromAnotherBuild_isRefused() {
-    Bytes request = cli::encode_run_request("", {});
+    Bytes request = cli::encode_run_request({}, {});
     ++request.at(3);
     const auto answer = cli::execute_run_request(request);
     QVERIFY(!answer && answer.error().text.starts_with("the request is from a different build"));

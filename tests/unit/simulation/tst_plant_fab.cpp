@@ -78,9 +78,9 @@ class TestPlantFab : public QObject {
     model.stations.push_back({.name = "Mz", .family = model.families.size() - 1});
     const auto made = fab_of(model);
     QVERIFY2(made, made ? "" : made.error().text.c_str());
-    const std::vector<GroupRemark> remarks = find_group_remarks(made->fab);
+    const auto remarks = load_warnings(made->fab, analyze_capacity(made->fab));
     QCOMPARE(remarks.size(), 1U);
-    QCOMPARE(made->fab.groups[remarks[0].group].name, std::string("spare"));
+    QCOMPARE(remarks[0], "group spare: not used by any started lot");
   }
 
   void plantWithoutReleases_isRefused() {

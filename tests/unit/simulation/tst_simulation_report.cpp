@@ -3,8 +3,9 @@
 #include <numeric>
 
 #include "services/simulation/report/chart.h"
+#include "services/simulation/report/figures.h"
 #include "services/simulation/report/page.h"
-#include "unit/simulation/small_fab.h"
+#include "unit/simulation/small_study.h"
 
 using namespace cohort::services::simulation;
 
@@ -29,10 +30,18 @@ RunResult result_of(const Fab& fab) {
   return std::move(*result);
 }
 
-Outcome outcome_of(const Fab& fab, std::vector<RunResult> runs) {
-  Outcome outcome{.rule = "fifo", .runs = std::move(runs), .summary = {}, .changes = {}};
-  outcome.summary = summarise(fab, outcome.runs);
-  return outcome;
+/// Returns the concatenated pages for all kinds of study.
+std::string page_of(const Fab& fab, const std::string& name) {
+  Scenario scenario = scenario_of(fab);
+  scenario.name = name;
+  const Outcome baseline = evaluate(scenario, {result_of(fab)});
+  const std::vector outcomes = {baseline, evaluate(scenario, baseline.runs, &baseline)};
+  std::string pages = capacity_page(name, std::array{name}, scenario);
+  using enum Study::Kind;
+  for (const Study::Kind kind : {kSingle, kRules, kWhatIf, kCurve, kNextTool}) {
+    pages += report_page(name, std::array{name}, {kind, outcomes});
+  }
+  return pages;
 }
 
 }  // namespace
@@ -40,15 +49,15 @@ Outcome outcome_of(const Fab& fab, std::vector<RunResult> runs) {
 class TestSimulationReport : public QObject {
   Q_OBJECT
  private slots:
-  void lots_areCountedTheSameByDayAndByHours() {
+  void lots_areCountedTheSameByDayAndByCycleTime() {
     const SmallFab small = busy_fab();
     const RunResult result = result_of(small.fab);
     std::uint64_t by_day = 0;
     for (const DayResult& day : result.days) by_day += day.finished;
-    const auto& hours = result.types.front().by_hours;
+    const auto& bins = result.types.front().cycle_times.counts;
     QVERIFY(result.types.front().finished > 100);
     QCOMPARE(by_day, result.types.front().finished);
-    QCOMPARE(std::accumulate(hours.begin(), hours.end(), std::uint64_t{0}), by_day);
+    QCOMPARE(std::accumulate(bins.begin(), bins.end(), std::uint64_t{0}), by_day);
     QCOMPARE(std::uint64_t{result.days.back().lots_in_fab}, result.lots_at_end);
   }
 
@@ -69,8 +78,7 @@ class TestSimulationReport : public QObject {
 
   void names_areEscaped() {
     const SmallFab small = busy_fab();
-    const std::string page = report_page(
-        small.fab, "<b>mine</b>", std::vector{outcome_of(small.fab, {result_of(small.fab)})});
+    const std::string page = page_of(small.fab, "<b>mine</b>");
     QVERIFY(page.find("<b>") == std::string::npos);
     QVERIFY(page.find("Litho <") == std::string::npos);
     QVERIFY(page.find("Litho &lt;1&gt; &amp; &quot;2&quot;") != std::string::npos);
@@ -78,24 +86,36 @@ class TestSimulationReport : public QObject {
 
   void page_needsNoOtherFile() {
     const SmallFab small = busy_fab();
-    const std::string page =
-        report_page(small.fab, "fab", std::vector{outcome_of(small.fab, {result_of(small.fab)})});
+    const std::string page = page_of(small.fab, "fab");
     for (const char* const reference : {"http:", "https:", "src=", "url(", "<link", "<script"}) {
       QVERIFY2(page.find(reference) == std::string::npos, reference);
     }
   }
 
-  void busiestGroup_isNamedAsTheBottleneck() {
-    const SmallFab small = busy_fab();
-    const Outcome outcome = outcome_of(small.fab, {result_of(small.fab)});
-    QVERIFY(bottleneck_of(outcome.summary).starts_with("The bottleneck is Litho"));
+  void overloadedFab_hasAWarningAndItsBottleneck() {
+    SmallFab small = busy_fab();
+    QVERIFY(!page_of(small.fab, "fab").contains("Not settled"));
+    small.fab.lots[0].between = {50 * kMinute};
+    const std::string page = page_of(small.fab, "fab");
+    QVERIFY(page.contains("Not settled") && page.contains("The bottleneck is Litho"));
+  }
+
+  void intervals_stayWithinPossibleValues() {
+    QCOMPARE(format_percent(Estimate{0.885, 0.012}), "88.5 ± 1.2 %");
+    QCOMPARE(format_percent(Estimate{0.885, 1.466}), "88.5 % (0.0 to 100.0)");
+    QCOMPARE(format_amount(Estimate{3, 6.1}), "3.00 (0.00 to 9.10)");
+    QCOMPARE(format_change(Estimate{-0.5, 0.7}), "-50.0 % (-100.0 to +20.0)");
+  }
+
+  void longNames_keepBothEndsInCharts() {
+    const Bar bar{.name = "Ätzanlage für die Rückseite, Halle 2", .parts = {1}, .text = ""};
+    QVERIFY(bar_chart({bar}, {"load"}, 1).contains(">Ätzanlage für d… Halle 2<"));
   }
 
   void fabWithoutLots_hasAPageToo() {
     SmallFab small;
     small.route({step_at(small.group(1), kHour)});
-    const std::string page =
-        report_page(small.fab, "empty", std::vector{outcome_of(small.fab, {result_of(small.fab)})});
+    const std::string page = page_of(small.fab, "empty");
     QVERIFY(page.find("No lots completed.") != std::string::npos);
     QVERIFY(page.find("nan") == std::string::npos);
   }

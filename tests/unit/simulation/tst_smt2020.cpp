@@ -173,12 +173,11 @@ class TestSmt2020 : public QObject {
     files["tool.txt.1l"] += "Spare\t1\trank_FIFO\t1\tmin\t1\tmin\tDry\tFab";
     const auto fab = read_smt2020(files);
     QVERIFY(fab);
-    const std::vector<GroupRemark> remarks = find_group_remarks(*fab);
+    const auto remarks = load_warnings(*fab, analyze_capacity(*fab));
     QCOMPARE(remarks.size(), 2U);
-    QCOMPARE(fab->groups[remarks[0].group].name, std::string("Etch"));
-    QVERIFY(remarks[0].text.starts_with("overloaded: the planned starts need 108.3 %"));
-    QCOMPARE(fab->groups[remarks[1].group].name, std::string("Spare"));
-    QVERIFY(remarks[1].text.starts_with("not used by any started lot"));
+    QVERIFY2(remarks[0].contains("Etch: overloaded: the planned starts need 108.3 %"),
+             remarks[0].c_str());
+    QVERIFY(remarks[1].ends_with("Spare: not used by any started lot"));
   }
 
   void testbed_ofBothKinds_hasTheKnownLoad() {
@@ -189,7 +188,12 @@ class TestSmt2020 : public QObject {
       const auto fab = read_testbed(name);
       QVERIFY2(fab, fab ? "" : fab.error().text.c_str());
       double a_day = 0;
-      for (const GroupLoad& load : loads_of(*fab)) a_day += load.starts_a_day;
+      // The known figures include delay steps and exclude rework.
+      Fab plain = *fab;
+      for (Step& step : plain.steps) step.rework = 0;
+      for (ToolGroup& group : plain.groups) group.kind = GroupKind::kSingle;
+      const Capacity capacity = analyze_capacity(plain);
+      for (const ResourceLoad& load : capacity.resources) a_day += load.lots_per_day;
       QVERIFY2(std::abs(a_day - expected) < 0.01, qPrintable(QString::number(a_day, 'f', 4)));
     }
   }
@@ -207,6 +211,8 @@ class TestSmt2020 : public QObject {
       runs.push_back(*result);
     }
     const Summary summary = summarise(*fab, runs);
+    const Capacity capacity = analyze_capacity(*fab);
+    QCOMPARE_LT(std::abs(*capacity.max_factor() * capacity.wafers_per_week / 10'200 - 1), 0.02);
     const std::vector<double> days = {51.21, 28.38, 31.73, 18.46};
     for (std::size_t at = 0; at < days.size(); ++at) {
       const double difference = *summary.lots[at].cycle_time_days.mean / days[at] - 1;
