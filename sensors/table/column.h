@@ -1,0 +1,60 @@
+/// A table column's heading, content and format.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "sensors/table/dates.h"
+#include "sensors/table/numbers.h"
+
+namespace cohort::table {
+
+struct Heading {
+  std::string name;
+  std::string unit;
+};
+/// Splits "Power [W]", "Process time (min/lot)" or "Temp, °C (LGR S/N: 5)" into name and unit.
+/// An index, as in "TC(2)", is part of the name.
+Heading split_heading(std::string_view text);
+
+/// The number of cells of some kind in a column, and the first of them.
+struct CellCount {
+  std::int64_t count = 0;
+  std::int64_t first_line = 0;
+  std::string first_text;
+
+  void add(std::int64_t line, std::string_view text) {
+    if (count++ > 0) return;
+    first_line = line;
+    first_text = text;
+  }
+};
+
+struct Column {
+  std::string heading;  ///< Heading as written; may be empty.
+  std::string name;     ///< Heading without its unit.
+  std::string unit;     ///< Unit from the unit row, or else from the heading.
+
+  CellCount numbers;
+  CellCount dates;       ///< Dates, with or without a time.
+  CellCount times;       ///< Times of day, with or without a date.
+  CellCount texts;       ///< All other cells, except missing values.
+  CellCount cell_units;  ///< Units that follow numbers, as in "45 min".
+
+  /// Decimal mark; unset if no cell has one or the file does not determine it.
+  std::optional<DecimalMark> decimal_mark;
+  /// True if `decimal_mark` is only the more likely reading of `ambiguous_numbers`.
+  bool is_decimal_mark_assumed = false;
+  CellCount ambiguous_numbers;  ///< Numbers such as 1,200.
+
+  /// Date order; unset if no cell needs one or the file does not determine it.
+  std::optional<DateOrder> date_order;
+  CellCount ambiguous_dates;  ///< Dates such as 03/04/2026.
+
+  /// Returns true if every cell is empty or a missing-value marker.
+  bool is_empty() const { return numbers.count + dates.count + times.count + texts.count == 0; }
+};
+
+}  // namespace cohort::table

@@ -1,0 +1,107 @@
+/// Reads a table as people, spreadsheets and loggers save it; see docs/formats/tables.md.
+///
+/// open() finds the header and scans every row to determine each column's format. next() then
+/// returns the rows one at a time, so memory use does not depend on their number.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "platform/base/result.h"
+#include "sensors/table/cell.h"
+#include "sensors/table/column.h"
+#include "sensors/table/table_file.h"
+
+namespace cohort::table {
+
+class RowSource;
+
+struct TableOptions {
+  /// Workbook sheet to read, ignoring case. If empty, the first sheet with a header is read.
+  std::string sheet = {};
+  /// Field separator of a text file, or 0 to detect it.
+  char separator = 0;
+  /// Formats chosen by the user (--decimal, --date-order) or fixed by a file format. If unset, they
+  /// are determined for each column.
+  std::optional<DecimalMark> decimal_mark = {};
+  std::optional<DateOrder> date_order = {};
+  /// Test for the header row; the rows above it are titles. `next` is the row below, which has no
+  /// cells at the end of the table. The default accepts the first row with two non-empty cells.
+  std::function<bool(const Row& row, const Row& next)> is_header = {};
+  /// Test for rows directly below the header that describe the columns. The first such row supplies
+  /// Column::unit. By default there are none.
+  std::function<bool(const Row& row)> is_unit_row = {};
+  /// Callback that receives the current line number at intervals during the scan.
+  std::function<void(std::int64_t line)> on_progress = {};
+};
+
+/// Where the parts of a table were found.
+struct TableLayout {
+  std::string format;  ///< Description for users, such as "UTF-16, tab-separated".
+  std::string sheet;   ///< Sheet name; empty for a text file.
+  char separator = 0;  ///< Field separator; 0 for a workbook.
+  std::vector<Row> title_rows;
+  Row header;
+  std::vector<Row> unit_rows;
+  std::int64_t data_rows = 0;
+  std::int64_t repeated_headers = 0;  ///< Number of skipped copies of the rows above the data.
+};
+
+class Table {
+ public:
+  /// Errors, each starting with the file's name: kNotFound if no row is a header; kInvalidArgument
+  /// for an unknown sheet; kMalformed; kLimit; kIo.
+  static Result<Table> open(const TableFile& file, const TableOptions& options = {});
+
+  Table(Table&&) noexcept;
+  Table& operator=(Table&&) noexcept;
+  ~Table();
+
+  /// Returns "tools.csv", or "fab.xlsx[Tools]" for a sheet.
+  const std::string& name() const { return name_; }
+  const TableLayout& layout() const { return layout_; }
+  /// Returns the columns, including any that have cells but no heading.
+  const std::vector<Column>& columns() const { return columns_; }
+
+  /// Reads the next data row into `row`, skipping blank rows. Returns false at the end.
+  /// Errors, without a location: kMalformed for an unreadable row, in which case `row.line` is set
+  /// and the next call continues below it; any other error ends the table.
+  Result<bool> next(Row& row);
+  /// Restarts at the first data row.
+  void rewind();
+
+  // These functions parse a cell in its column's format. Callers must check Quantity::unit.
+  // Errors: kInvalidArgument. The message quotes the cell but omits its location. If the file does
+  // not determine the format, the message asks for --decimal or --date-order.
+  Result<Quantity> quantity(const Row& row, std::size_t column) const;
+  Result<ParsedInteger> integer(const Row& row, std::size_t column) const;
+  Result<DateTime> date_time(const Row& row, std::size_t column) const;
+
+  /// Returns a cell's location, such as "tools.csv:3:C".
+  std::string location(std::int64_t line, std::size_t column) const;
+
+ private:
+  Table(std::string name, std::unique_ptr<RowSource> source);
+
+  static Result<Table> open_text(const TableFile& file, const TableOptions& options);
+  static Result<Table> open_sheet(const TableFile& file, const TableOptions& options);
+  Result<void> find_header(const TableOptions& options);
+  Result<void> scan(const TableOptions& options);
+  Result<bool> next_non_blank(Row& row);
+  bool repeats_header(const Row& row) const;
+  Result<DecimalMark> decimal_mark(const Row& row, std::size_t column) const;
+  Error locate(const Error& error, std::int64_t line) const;
+
+  std::string name_;
+  std::unique_ptr<RowSource> source_;
+  TableLayout layout_;
+  std::vector<Column> columns_;
+  std::int64_t repeated_headers_ = 0;  ///< Count since the last rewind().
+  bool has_failed_ = false;
+};
+
+}  // namespace cohort::table
