@@ -8,7 +8,7 @@
 
 namespace cohort::table {
 
-struct Cell {
+struct InputCell {
   /// UTF-8 text without surrounding whitespace. A workbook's dates and times are in ISO 8601 form,
   /// and its percentages end in '%'.
   std::string text;
@@ -18,7 +18,7 @@ struct Cell {
 
 struct Row {
   std::int64_t line = 0;  ///< 1-based line on which the row starts, or its row number in a sheet.
-  std::vector<Cell> cells;
+  std::vector<InputCell> cells;
 
   /// Returns a cell's text, or an empty string if the row has no such column.
   std::string_view text(std::size_t column) const {

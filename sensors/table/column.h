@@ -32,7 +32,7 @@ struct CellCount {
   }
 };
 
-struct Column {
+struct InputColumn {
   std::string heading;  ///< Heading as written; may be empty.
   std::string name;     ///< Heading without its unit.
   std::string unit;     ///< Unit from the unit row, or else from the heading.

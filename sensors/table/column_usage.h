@@ -37,7 +37,7 @@ class ColumnUsage {
     std::string text;
     std::string unit = {};
   };
-  Entry entry(std::size_t index, const Column& column) const;
+  Entry entry(std::size_t index, const InputColumn& column) const;
 
   std::map<std::size_t, Entry> entries_;
 };

@@ -33,7 +33,7 @@ struct TableOptions {
   /// cells at the end of the table. The default accepts the first row with two non-empty cells.
   std::function<bool(const Row& row, const Row& next)> is_header = {};
   /// Test for rows directly below the header that describe the columns. The first such row supplies
-  /// Column::unit. By default there are none.
+  /// InputColumn::unit. By default there are none.
   std::function<bool(const Row& row)> is_unit_row = {};
   /// Callback that receives the current line number at intervals during the scan.
   std::function<void(std::int64_t line)> on_progress = {};
@@ -53,7 +53,7 @@ struct TableLayout {
 
 class Table {
  public:
-  /// Errors, each starting with the file's name: kNotFound if no row is a header; kInvalidArgument
+  /// Errors, each starting with the file's name: kRefused if no row is a header; kInvalidArgument
   /// for an unknown sheet; kMalformed; kLimit; kIo.
   static Result<Table> open(const TableFile& file, const TableOptions& options = {});
 
@@ -65,7 +65,7 @@ class Table {
   const std::string& name() const { return name_; }
   const TableLayout& layout() const { return layout_; }
   /// Returns the columns, including any that have cells but no heading.
-  const std::vector<Column>& columns() const { return columns_; }
+  const std::vector<InputColumn>& columns() const { return columns_; }
 
   /// Reads the next data row into `row`, skipping blank rows. Returns false at the end.
   /// Errors, without a location: kMalformed for an unreadable row, in which case `row.line` is set
@@ -99,7 +99,7 @@ class Table {
   std::string name_;
   std::unique_ptr<RowSource> source_;
   TableLayout layout_;
-  std::vector<Column> columns_;
+  std::vector<InputColumn> columns_;
   std::int64_t repeated_headers_ = 0;  ///< Count since the last rewind().
   bool has_failed_ = false;
 };
