@@ -79,6 +79,8 @@ pkg_check_modules(re2 REQUIRED IMPORTED_TARGET re2)
 # It asks for -pthread, which means nothing with this C library, and no precompiled header fits such a source.
 set_target_properties(PkgConfig::re2 PROPERTIES INTERFACE_COMPILE_OPTIONS "")
 pkg_check_modules(pqxx REQUIRED IMPORTED_TARGET libpqxx)
+pkg_check_modules(zip REQUIRED IMPORTED_TARGET libzip)
+pkg_check_modules(expat REQUIRED IMPORTED_TARGET expat)
 find_package(Qt6 6.4 REQUIRED COMPONENTS Core Gui Widgets Network Test)
 # Qt would tell every test the folders of its sources and its build: then no clone of the repository
 # could use what another one has compiled.

@@ -1,7 +1,9 @@
 /// Cells and rows, and the rules for cell text that apply to every table.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
+#include <initializer_list>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -24,10 +26,18 @@ struct Row {
   std::string_view text(std::size_t column) const {
     return column < cells.size() ? std::string_view(cells[column].text) : std::string_view();
   }
+  /// Counts the cells that are not empty.
+  std::ptrdiff_t filled_cells() const {
+    return std::ranges::count_if(cells, [](const InputCell& cell) { return !cell.text.empty(); });
+  }
 };
 
 constexpr bool is_digit(char letter) {
   return letter >= '0' && letter <= '9';
+}
+
+inline bool is_one_of(std::string_view text, std::initializer_list<std::string_view> words) {
+  return std::ranges::find(words, text) != words.end();
 }
 
 /// Strips leading and trailing whitespace, including non-breaking spaces and NUL padding.

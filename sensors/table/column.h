@@ -16,8 +16,9 @@ struct Heading {
   std::string unit;
 };
 /// Splits "Power [W]", "Process time (min/lot)" or "Temp, °C (LGR S/N: 5)" into name and unit.
-/// An index, as in "TC(2)", is part of the name.
-Heading split_heading(std::string_view text);
+/// An index, as in "TC(2)", is part of the name. `unit_cell`, from the unit row, takes precedence
+/// unless only the heading has a recognizable unit.
+Heading split_heading(std::string_view text, std::string_view unit_cell = {});
 
 /// The number of cells of some kind in a column, and the first of them.
 struct CellCount {
@@ -42,6 +43,7 @@ struct InputColumn {
   CellCount times;       ///< Times of day, with or without a date.
   CellCount texts;       ///< All other cells, except missing values.
   CellCount cell_units;  ///< Units that follow numbers, as in "45 min".
+  bool varies = false;   ///< True if the non-empty cells are not all the same.
 
   /// Decimal mark; unset if no cell has one or the file does not determine it.
   std::optional<DecimalMark> decimal_mark;
@@ -51,8 +53,10 @@ struct InputColumn {
 
   /// Date order; unset if no cell needs one or the file does not determine it.
   std::optional<DateOrder> date_order;
-  CellCount ambiguous_dates;  ///< Dates such as 03/04/2026.
 
+  bool is_numeric() const {
+    return numbers.count > 0 && numbers.count >= texts.count + dates.count;
+  }
   /// Returns true if every cell is empty or a missing-value marker.
   bool is_empty() const { return numbers.count + dates.count + times.count + texts.count == 0; }
 };

@@ -13,6 +13,8 @@ namespace cohort::table {
 struct ReadReport {
   std::vector<std::string> lines;     ///< One line per table, then indented lines for its columns.
   std::vector<std::string> warnings;  ///< Warnings with their locations; errors under --strict.
+  /// The rows and columns that `lines` marks as not used, as separate messages for JSON output.
+  std::vector<std::string> omissions = {};
 
   void append(const ReadReport& other);
 };

@@ -21,7 +21,7 @@ struct Quantity {
 
 /// Parses "-21.5", "+2.356E+01", "1,200.5" or "45 min". Thousands may be grouped with spaces,
 /// apostrophes, or whichever of point and comma is not the decimal mark.
-/// Errors: kInvalidArgument. The message does not repeat the text.
+/// Errors: kInvalidArgument. The message is meant to follow the quoted text: "is too large".
 Result<Quantity> parse_quantity(std::string_view text, DecimalMark mark);
 
 struct ParsedInteger {

@@ -44,6 +44,7 @@ struct TableLayout {
   std::string format;  ///< Description for users, such as "UTF-16, tab-separated".
   std::string sheet;   ///< Sheet name; empty for a text file.
   char separator = 0;  ///< Field separator; 0 for a workbook.
+  std::vector<std::string> other_sheets;  ///< Sheets left unread because none was specified.
   std::vector<Row> title_rows;
   Row header;
   std::vector<Row> unit_rows;
@@ -54,7 +55,7 @@ struct TableLayout {
 class Table {
  public:
   /// Errors, each starting with the file's name: kRefused if no row is a header; kInvalidArgument
-  /// for an unknown sheet; kMalformed; kLimit; kIo.
+  /// for an unknown sheet; kMalformed; kCorrupt; kLimit; kIo.
   static Result<Table> open(const TableFile& file, const TableOptions& options = {});
 
   Table(Table&&) noexcept;

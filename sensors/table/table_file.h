@@ -1,6 +1,7 @@
 /// A file that contains tables: delimited text, or an Excel workbook with one table per sheet.
 #pragma once
 
+#include <cstdint>
 #include <istream>
 #include <memory>
 #include <string>
@@ -18,7 +19,7 @@ class TableFile {
  public:
   /// Identifies the format from the content. `name` is used in messages.
   /// Errors, each starting with `name`: kInvalidArgument for an empty file or an unsupported
-  /// format; kMalformed for a corrupt workbook; kLimit; kIo.
+  /// format; kCorrupt for a damaged workbook; kLimit; kIo.
   static Result<TableFile> open(std::unique_ptr<std::istream> in, std::string name);
   /// Opens a file that is already in memory. Errors: as for open().
   static Result<TableFile> from_bytes(std::string bytes, std::string name);
@@ -34,6 +35,7 @@ class TableFile {
 
   std::string name_;
   std::shared_ptr<std::istream> in_;
+  std::uint64_t size_ = 0;  ///< Size when opened. Anything a logger appends later is not read.
   std::shared_ptr<Workbook> workbook_;
 };
 

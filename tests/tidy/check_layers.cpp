@@ -37,8 +37,11 @@ struct Library {
 constexpr Library kLibraries[] = {
     {"boost/",
      {"platform/net/", "platform/daemon/", "/adapters/", "/app/", "services/cli/",
-      "console/bridge/", "deploy/driver/", "sensors/reconcile/", "sensors/codec/",
-      "sensors/export/", "tests/"}},
+      "console/bridge/", "deploy/driver/", "sensors/reconcile/", "sensors/codec/", "sensors/table/",
+      "tests/"}},
+    {"absl/", {"sensors/zone/"}},
+    {"expat.h", {"sensors/table/xlsx/"}},
+    {"zip.h", {"sensors/table/xlsx/", "tests/"}},
     {"openssl/", {"platform/net/", "/adapters/", "/app/", "services/gate/", "tests/"}},
     {"argon2.h", {"services/gate/"}},
     {"spdlog/",

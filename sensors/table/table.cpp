@@ -1,0 +1,237 @@
+#include "sensors/table/table.h"
+
+#include <fmt/format.h>
+
+#include "sensors/table/csv_source.h"
+#include "sensors/table/format_detector.h"
+#include "sensors/table/limits.h"
+#include "sensors/table/xlsx/workbook.h"
+
+namespace cohort::table {
+
+namespace {
+
+constexpr std::int64_t kRowsPerProgressCall = 4'096;
+
+std::unexpected<Error> cell_error(std::string_view text, std::string_view problem) {
+  return make_error(Errc::kInvalidArgument, fmt::format("'{}' {}", excerpt(text), problem));
+}
+
+bool is_fatal(const Result<bool>& read) {
+  return !read && read.error().code != Errc::kMalformed;
+}
+
+}  // namespace
+
+Table::Table(std::string name, std::unique_ptr<RowSource> source)
+    : name_(std::move(name)), source_(std::move(source)) {}
+Table::Table(Table&&) noexcept = default;
+Table& Table::operator=(Table&&) noexcept = default;
+Table::~Table() = default;
+
+// ---- opening
+
+Result<Table> Table::open(const TableFile& file, const TableOptions& options) {
+  auto table = file.is_workbook() ? open_sheet(file, options) : open_text(file, options);
+  if (!table) return table;
+  if (auto ok = table->scan(options); !ok) return std::unexpected(ok.error());
+  return table;
+}
+
+Result<Table> Table::open_text(const TableFile& file, const TableOptions& options) {
+  const LineReader lines(file.in_, file.size_);
+  const std::string separators =
+      options.separator != 0 ? std::string{options.separator} : rank_separators(lines.sample());
+  Error first_error;
+  for (const char separator : separators) {
+    Table table(file.name(), std::make_unique<CsvSource>(lines, separator));
+    table.layout_.separator = separator;
+    const auto found = table.find_header(options);
+    if (found) return table;
+    if (separator == separators.front()) first_error = found.error();
+  }
+  return std::unexpected(first_error);
+}
+
+Result<Table> Table::open_sheet(const TableFile& file, const TableOptions& options) {
+  const std::string wanted = lowercase(trimmed(options.sheet));
+  for (const Workbook::Sheet& sheet : file.workbook_->sheets()) {
+    if (wanted.empty() ? sheet.is_hidden : lowercase(trimmed(sheet.name)) != wanted) continue;
+    Table table(fmt::format("{}[{}]", file.name(), excerpt(sheet.name)),
+                open_sheet_source(file.workbook_, sheet));
+    const auto found = table.find_header(options);
+    if (!found && wanted.empty() && found.error().code == Errc::kRefused) continue;
+    if (!found) return std::unexpected(found.error());
+    table.layout_.sheet = sheet.name;
+    if (wanted.empty()) table.layout_.other_sheets = file.sheets();
+    std::erase(table.layout_.other_sheets, sheet.name);
+    return table;
+  }
+  if (wanted.empty())
+    return make_error(Errc::kRefused, file.name() + ": no header found in any sheet");
+  return make_error(Errc::kInvalidArgument,
+                    fmt::format("{}: there is no sheet '{}'; the sheets are: {}", file.name(),
+                                options.sheet, fmt::join(file.sheets(), ", ")));
+}
+
+Result<void> Table::find_header(const TableOptions& options) {
+  Error error{Errc::kRefused, name_ + ": no header found"};
+  Row row;
+  for (int count = 0; count <= kMaxTitleRows + 1; ++count) {
+    Row below;
+    const auto read = next_non_blank(below);
+    if (is_fatal(read)) return std::unexpected(locate(read.error(), below.line));
+    // An unreadable line may be a free-form title. It only matters if no header turns up.
+    if (!read && error.code == Errc::kRefused) error = locate(read.error(), below.line);
+    if (!read || !*read) below.cells.clear();
+    if (!row.cells.empty() &&
+        (options.is_header ? options.is_header(row, below) : row.filled_cells() > 1)) {
+      layout_.header = std::move(row);
+      return {};
+    }
+    if (read && !*read) break;
+    if (count > 0) layout_.title_rows.push_back(std::move(row));
+    row = std::move(below);
+  }
+  return std::unexpected(error);
+}
+
+Result<void> Table::scan(const TableOptions& options) {
+  FormatDetector detector;
+  rewind();
+  for (Row row;;) {
+    const auto read = next(row);
+    if (is_fatal(read)) return std::unexpected(locate(read.error(), row.line));
+    if (read && !*read) break;
+    const bool may_be_units =
+        read && layout_.data_rows == 0 && std::ssize(layout_.unit_rows) < kMaxTitleRows;
+    if (may_be_units && options.is_unit_row && options.is_unit_row(row)) {
+      layout_.unit_rows.push_back(row);
+      continue;
+    }
+    if (read) detector.add(row);
+    if (++layout_.data_rows % kRowsPerProgressCall == 0 && options.on_progress)
+      options.on_progress(row.line);
+  }
+  layout_.format = source_->format();
+  layout_.repeated_headers = repeated_headers_;
+  columns_ = detector.finish(layout_.separator);
+  columns_.resize(std::max(columns_.size(), layout_.header.cells.size()));
+  // A row of dashes may separate the header from the units.
+  const auto units = std::ranges::find_if(layout_.unit_rows, [](const Row& row) {
+    return !std::ranges::all_of(row.cells, is_missing_value, &InputCell::text);
+  });
+  for (std::size_t i = 0; i < columns_.size(); ++i) {
+    InputColumn& column = columns_[i];
+    column.heading = layout_.header.text(i);
+    Heading heading =
+        split_heading(column.heading, units == layout_.unit_rows.end() ? "" : units->text(i));
+    column.name = std::move(heading.name);
+    column.unit = std::move(heading.unit);
+    // An option applies only to the columns that it can affect, so callers can tell if it had none.
+    if (options.decimal_mark && detector.has_marks(i)) {
+      column.decimal_mark = options.decimal_mark;
+      column.is_decimal_mark_assumed = false;
+    }
+    if (options.date_order && detector.has_ordered_dates(i)) column.date_order = options.date_order;
+  }
+  rewind();
+  return {};
+}
+
+// ---- rows
+
+void Table::rewind() {
+  source_->rewind();
+  repeated_headers_ = 0;
+  has_failed_ = false;
+}
+
+Result<bool> Table::next_non_blank(Row& row) {
+  while (true) {
+    auto read = source_->next(row);
+    if (!read || !*read || row.filled_cells() > 0) return read;
+  }
+}
+
+Result<bool> Table::next(Row& row) {
+  const Row& last_above_data =
+      layout_.unit_rows.empty() ? layout_.header : layout_.unit_rows.back();
+  while (!has_failed_) {
+    auto read = next_non_blank(row);
+    has_failed_ = is_fatal(read);
+    if (has_failed_ || (read && !*read)) return read;
+    if (row.line <= last_above_data.line) continue;
+    if (!read || !repeats_header(row)) return read;
+    ++repeated_headers_;
+  }
+  return false;
+}
+
+/// Loggers write their header again after a restart, and concatenated files contain several.
+bool Table::repeats_header(const Row& row) const {
+  const auto is_same = [&row](const Row& other) {
+    return std::ranges::equal(row.cells, other.cells, {}, &InputCell::text, &InputCell::text);
+  };
+  return is_same(layout_.header) || std::ranges::any_of(layout_.unit_rows, is_same) ||
+         std::ranges::any_of(layout_.title_rows, is_same);
+}
+
+// ---- cells
+
+Result<DecimalMark> Table::decimal_mark(const Row& row, std::size_t column) const {
+  if (column >= std::min(row.cells.size(), columns_.size()) || row.cells[column].is_number)
+    return DecimalMark::kPoint;
+  if (const auto mark = columns_[column].decimal_mark) return *mark;
+  const std::string_view text = row.text(column);
+  if (std::ranges::all_of(text, is_digit)) return DecimalMark::kPoint;
+  const NumberShape shape = classify_number(text).shape;
+  if (shape == NumberShape::kAmbiguousPoint || shape == NumberShape::kAmbiguousComma) {
+    return cell_error(text, fmt::format("is ambiguous: the {} may be a decimal mark or a thousands "
+                                        "separator; specify --decimal point or --decimal comma",
+                                        shape == NumberShape::kAmbiguousPoint ? "point" : "comma"));
+  }
+  return shape == NumberShape::kDecimalComma ? DecimalMark::kComma : DecimalMark::kPoint;
+}
+
+Result<Quantity> Table::quantity(const Row& row, std::size_t column) const {
+  const auto mark = decimal_mark(row, column);
+  if (!mark) return std::unexpected(mark.error());
+  const auto parsed = parse_quantity(row.text(column), *mark);
+  return parsed ? parsed : cell_error(row.text(column), parsed.error().text);
+}
+
+Result<ParsedInteger> Table::integer(const Row& row, std::size_t column) const {
+  const auto mark = decimal_mark(row, column);
+  if (!mark) return std::unexpected(mark.error());
+  const auto parsed = parse_integer(row.text(column), *mark);
+  return parsed ? parsed : cell_error(row.text(column), parsed.error().text);
+}
+
+Result<DateTime> Table::date_time(const Row& row, std::size_t column) const {
+  const std::string_view text = row.text(column);
+  const auto order = column < columns_.size() ? columns_[column].date_order : std::nullopt;
+  const auto parsed = parse_date_time(text, order.value_or(DateOrder::kDayFirst));
+  if (parsed && (order || !parsed->depends_on_order)) return *parsed;
+  const auto month_first = parse_date_time(text, DateOrder::kMonthFirst);
+  if (parsed && month_first && parsed->days == month_first->days) return *parsed;
+  if (!month_first && !parse_date_time(text, DateOrder::kDayFirst) &&
+      !parse_date_time(text, DateOrder::kYearFirst)) {
+    return cell_error(text,
+                      "is not a valid date or time; use a format such as 2026-11-23 10:46:13");
+  }
+  return cell_error(
+      text, order ? "does not match the column's date order; check the date and --date-order"
+                  : "is ambiguous: the file does not determine the order of day, month and year; "
+                    "specify --date-order dmy, mdy or ymd");
+}
+
+std::string Table::location(std::int64_t line, std::size_t column) const {
+  return fmt::format("{}:{}:{}", name_, line, column_letters(column));
+}
+
+Error Table::locate(const Error& error, std::int64_t line) const {
+  return {error.code, fmt::format("{}:{}: {}", name_, std::max<std::int64_t>(line, 1), error.text)};
+}
+
+}  // namespace cohort::table

@@ -1,0 +1,26 @@
+/// Interprets Excel number formats, which are all that distinguishes a date from a number. Private.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "sensors/table/cell.h"
+
+namespace cohort::table {
+
+struct CellFormat {
+  enum class Kind : std::uint8_t { kNumber, kPercent, kDate, kDateTime, kDuration };
+  Kind kind = Kind::kNumber;
+  std::string unit = {};  ///< Literal text displayed after a number, as in `0.0 "min"`.
+};
+
+/// Returns a format that workbooks refer to by ID without defining it.
+CellFormat builtin_format(int id);
+CellFormat parse_format_code(std::string_view code);
+
+/// Converts a stored number to cell text. Numbers keep their full precision, and times are rounded
+/// to milliseconds.
+InputCell format_cell(std::string_view stored, const CellFormat& format, bool uses_1904_dates);
+
+}  // namespace cohort::table
