@@ -69,6 +69,7 @@ include(Tests)
 find_package(Eigen3 3.4 REQUIRED NO_MODULE)
 find_package(nlohmann_json REQUIRED)
 find_library(COHORT_ARGON2 argon2 REQUIRED)  # Debian's package has no file for CMake
+find_package(absl REQUIRED)
 find_package(CURL REQUIRED)
 find_package(Protobuf REQUIRED)
 find_package(PkgConfig REQUIRED)

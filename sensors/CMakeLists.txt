@@ -4,6 +4,7 @@ add_subdirectory(clock/adapters)
 add_subdirectory(aggregate)
 add_subdirectory(export)
 add_subdirectory(table)
+add_subdirectory(zone)
 cohort_add_library(sensors LAYER sensors
   SOURCES query/aggregates.cpp query/answers.cpp api.h protocol/changes.h store/digest.cpp store/digest.h store/event.cpp store/event.h store/limits.h protocol/members.h protocol/measurements.h
           store/memory_store.cpp store/memory_store.h modbus/device.cpp modbus/device.h query/questions.h store/reading.cpp store/reading.h

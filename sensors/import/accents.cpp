@@ -33,6 +33,7 @@ constexpr std::array<Mark, 13> kMarks{
 }  // namespace
 
 std::string compose_accents(std::string text) {
+  if (!text.contains('\xcc')) return text;  // All of the marks start with this byte.
   for (const auto& [mark, letters, marked] : kMarks) {
     for (auto at = text.find(mark); at != std::string::npos; at = text.find(mark, at + 1)) {
       const std::size_t letter = at == 0 ? std::string_view::npos : letters.find(text[at - 1]);

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <optional>
 #include <unordered_map>
@@ -23,29 +22,23 @@ bool is_same(const Reading& one, const Reading& other) {
   return std::abs(one.value - other.value) <= kTolerance * std::abs(one.value);
 }
 
-}  // namespace
-
-std::string normalize_unit(std::string unit) {
-  constexpr std::array<std::pair<std::string_view, std::string_view>, 11> kEquivalents{
-      {{"\u2103", "\u00b0C"},  // degree Celsius sign
-       {"\u2109", "\u00b0F"},
-       {"\u00ba", "\u00b0"},  // ordinal indicator, typed as a degree sign on Spanish keyboards
-       {"\u03bc", "\u00b5"},  // Greek mu to micro sign
-       {"\u2126", "\u03a9"},  // ohm sign to Greek omega
-       {"\u00a0", " "},
-       {"Deg C", "\u00b0C"},
-       {"deg C", "\u00b0C"},
-       {"degC", "\u00b0C"},
-       {"degF", "\u00b0F"},
-       {"\u202f", " "}}};
-  for (const auto& [odd, usual] : kEquivalents) {
-    for (auto at = unit.find(odd); at != std::string::npos;
-         at = unit.find(odd, at + usual.size())) {
-      unit.replace(at, odd.size(), usual);
-    }
+/// Returns true if one value is the other with fewer decimals.
+bool is_rounded_copy(const Reading& one, const Reading& other) {
+  constexpr int kMaxDecimals = 12;
+  double scale = 1;
+  for (int decimals = 0; decimals <= kMaxDecimals; ++decimals, scale *= 10) {
+    if (std::round(one.value * scale) / scale == other.value ||
+        std::round(other.value * scale) / scale == one.value)
+      return one.usable() && other.usable();
   }
-  return unit;
+  return false;
 }
+
+std::string describe_unit(const std::string& unit) {
+  return unit.empty() ? "without a unit" : "in " + unit;
+}
+
+}  // namespace
 
 // ---- one sensor
 
@@ -56,15 +49,20 @@ class SensorImport::TimeIndex {
 
   struct Found {
     const Reading* reading = nullptr;  ///< Null if no reading has this timestamp.
-    std::int64_t line = 0;  ///< Line number in the file, or 0 for a reading from the store.
+    std::int64_t line = 0;  ///< Line in the current file, or 0 for a reading from elsewhere.
   };
   Found at(WallTime time, const std::vector<Reading>& added) const {
     const auto own = lines_.find(time.ns);
-    if (own != lines_.end()) return {&added[own->second.place], own->second.line};
+    if (own != lines_.end()) {
+      const auto [place, line] = own->second;
+      return {&added[place], place >= file_start_ ? line : 0};
+    }
     const auto held = std::ranges::lower_bound(stored_, time, {}, &Reading::time);
     const bool is_held = held != stored_.end() && held->time == time;
     return is_held ? Found{&*held, 0} : Found{};
   }
+  /// Marks the first `count` added readings as coming from earlier files.
+  void begin_file(std::size_t count) { file_start_ = count; }
   void take(WallTime time, std::size_t place, std::int64_t line) {
     lines_[time.ns] = {place, line};
   }
@@ -76,36 +74,77 @@ class SensorImport::TimeIndex {
   };
   const std::vector<Reading>& stored_;
   std::unordered_map<std::int64_t, Place> lines_;
+  std::size_t file_start_ = 0;
 };
 
-void SensorImport::add(const ImportedReading& imported) {
-  rows_.push_back({imported.reading, imported.line, imported.unit_ns});
+void SensorImport::add(const ImportedReading& imported, const std::string& file) {
+  if (files_.empty() || files_.back().name != file) files_.push_back({file, {}});
+  files_.back().rows.push_back({imported.reading, imported.line, imported.unit_ns});
 }
 
 std::pair<WallTime, WallTime> SensorImport::span() const {
-  const auto [first, last] =
-      std::ranges::minmax(rows_, {}, [](const Row& row) { return row.reading.time; });
-  return {first.reading.time, {std::min(last.reading.time.ns + last.unit_ns, limits::kTimeNs)}};
+  std::int64_t from = limits::kTimeNs;
+  std::int64_t to = 0;
+  for (const FileRows& file : files_) {
+    for (const Row& row : file.rows) {
+      from = std::min(from, row.reading.time.ns);
+      to = std::max(to, row.reading.time.ns + row.unit_ns);
+    }
+  }
+  return {{from}, {std::min(to, limits::kTimeNs)}};
 }
 
 Result<void> SensorImport::reconcile(const std::vector<Reading>& stored, Remarks& remarks) {
   TimeIndex times(stored);
-  for (auto first = rows_.cbegin(); first != rows_.cend();) {
-    const auto last = std::find_if(first, rows_.cend(), [first](const Row& row) {
+  for (const FileRows& file : std::exchange(files_, {})) {
+    remarks.set_file(file.name);
+    times.begin_file(added_.size());
+    const auto ok = reconcile_file(file.rows, times, remarks);
+    if (!ok) return import_error((file.name.empty() ? "" : file.name + ": ") + ok.error().text);
+  }
+  std::ranges::sort(added_, {}, &Reading::time);
+  find_ranges(stored);
+  return {};
+}
+
+Result<void> SensorImport::reconcile_file(const Rows& rows, TimeIndex& times, Remarks& remarks) {
+  const bool is_overlap = overlaps(rows, times);
+  for (auto first = rows.begin(); first != rows.end();) {
+    const auto last = std::find_if(first, rows.end(), [first](const Row& row) {
       return row.reading.time != first->reading.time || row.unit_ns == 1;
     });
     if (first->unit_ns == 1) {
       if (auto ok = reconcile_exact(*first, times, remarks); !ok) return ok;
       ++first;
     } else {
-      reconcile_coarse(first, last, times, remarks);
+      reconcile_coarse(first, last, is_overlap, times, remarks);
       first = last;
     }
   }
-  rows_ = {};
-  std::ranges::sort(added_, {}, &Reading::time);
-  find_ranges(stored);
   return {};
+}
+
+/// Returns true if the rows cover a period that is already present. Sharing only the first or last
+/// timestamp is not an overlap, because a log may be split in the middle of a second.
+bool SensorImport::overlaps(const Rows& rows, const TimeIndex& times) const {
+  const auto is_present = [&](WallTime time) { return times.at(time, added_).reading != nullptr; };
+  const WallTime first = rows.front().reading.time;
+  const WallTime last = rows.back().reading.time;
+  bool has_interior = false;
+  for (const Row& row : rows) {
+    if (row.reading.time == first || row.reading.time == last) continue;
+    if (is_present(row.reading.time)) return true;
+    has_interior = true;
+  }
+  return !has_interior && first != last && is_present(first) && is_present(last);
+}
+
+void SensorImport::report_conflict(const Row& row, const Reading& kept, Remarks& remarks) const {
+  if (is_same(kept, row.reading)) return;
+  remarks.warn(
+      fmt::format("differs from the stored value, which is kept: {} = {}", info_.name, kept.value),
+      "readings differ from the stored values, which are kept", row.line,
+      fmt::format("{}", row.reading.value));
 }
 
 Result<void> SensorImport::reconcile_exact(const Row& row, TimeIndex& times, Remarks& remarks) {
@@ -122,10 +161,7 @@ Result<void> SensorImport::reconcile_exact(const Row& row, TimeIndex& times, Rem
         fmt::format("lines {} and {} have different values ({} and {}) for {} at the same time",
                     found.line, row.line, found.reading->value, row.reading.value, info_.name));
   }
-  remarks.add(fmt::format("differs from the stored value, which is kept: {} = {}", info_.name,
-                          found.reading->value),
-              "lines differ from the stored values, which are kept", row.line,
-              fmt::format("{}", row.reading.value));
+  report_conflict(row, *found.reading, remarks);
   return {};
 }
 
@@ -133,7 +169,7 @@ Result<void> SensorImport::reconcile_exact(const Row& row, TimeIndex& times, Rem
 /// exist for that time, duplicate rows are skipped and the remaining rows are placed after the
 /// existing readings.
 void SensorImport::reconcile_coarse(Rows::const_iterator first, Rows::const_iterator last,
-                                    TimeIndex& times, Remarks& remarks) {
+                                    bool is_overlap, TimeIndex& times, Remarks& remarks) {
   const WallTime begin = first->reading.time;
   std::vector<Reading> existing;
   for (auto found = times.at(begin, added_); found.reading != nullptr;
@@ -151,6 +187,14 @@ void SensorImport::reconcile_coarse(Rows::const_iterator first, Rows::const_iter
                    [](const Row& row, const Reading& held) { return is_same(row.reading, held); });
     if (is_repeated) repeated = both;
   }
+  // Another version of the same log must not double the readings.
+  const bool has_conflict = repeated == 0 && !existing.empty() && times.at(begin, added_).line == 0;
+  if (has_conflict &&
+      (is_overlap || std::ranges::equal(existing, std::ranges::subrange(first, last),
+                                        is_rounded_copy, {}, &Row::reading))) {
+    for (auto row = first; row != last && repeated < existing.size(); ++row)
+      report_conflict(*row, existing[repeated++], remarks);
+  }
   known_ += repeated;
   const bool is_shared = existing.size() + count - repeated > 1;
   for (auto row = first + static_cast<std::ptrdiff_t>(repeated); row != last; ++row) {
@@ -158,9 +202,9 @@ void SensorImport::reconcile_coarse(Rows::const_iterator first, Rows::const_iter
     reading.time.ns = begin.ns + std::ssize(existing);
     if (is_shared) reading.time_error_ns = std::max(reading.time_error_ns, row->unit_ns);
     if (!existing.empty()) {
-      remarks.add("has the same time as the previous reading and is stored 1 ns later",
-                  "readings have the same time as the previous one and are stored 1 ns later",
-                  row->line);
+      remarks.warn("has the same time as the previous reading and is stored 1 ns later",
+                   "readings have the same time as the previous one and are stored 1 ns later",
+                   row->line);
     }
     times.take(reading.time, added_.size(), row->line);
     existing.push_back(reading);
@@ -183,19 +227,21 @@ void SensorImport::find_ranges(const std::vector<Reading>& stored) {
 
 // ---- all sensors
 
-ImportPlan::ImportPlan(const std::map<std::string, SensorInfo>& known) {
+ImportPlan::ImportPlan(const std::map<std::string, SensorInfo>& known, std::string default_station)
+    : stored_sensors_(known.size()), default_station_(std::move(default_station)) {
   for (const auto& [name, info] : known) known_[compose_accents(name)] = info;
 }
 
 Result<void> ImportPlan::add(const ImportedReading& imported) {
   if (readings_ == limits::kReadingsKept) {
-    return make_error(Errc::kLimit,
-                      fmt::format("the file exceeds the store's capacity of {} readings; split it",
-                                  limits::kReadingsKept));
+    return make_error(
+        Errc::kLimit,
+        fmt::format("the import exceeds the store's capacity of {} readings; split it",
+                    limits::kReadingsKept));
   }
   const auto place = find(imported.sensor, imported.line);
   if (!place) return std::unexpected(place.error());
-  sensors_[*place].add(imported);
+  sensors_[*place].add(imported, file_);
   ++readings_;
   first_ = std::min(first_, imported.reading.time);
   last_ = std::max(last_, imported.reading.time);
@@ -203,7 +249,7 @@ Result<void> ImportPlan::add(const ImportedReading& imported) {
 }
 
 Result<std::size_t> ImportPlan::find(const SensorInfo& imported, std::int64_t line) {
-  const auto known_place = places_.find({imported.name, imported.station, imported.unit});
+  const auto known_place = places_.find(std::tie(imported.name, imported.station, imported.unit));
   if (known_place != places_.end()) return known_place->second;
   const std::string unit = normalize_unit(imported.unit);
   auto known = known_.find(imported.name);
@@ -214,8 +260,8 @@ Result<std::size_t> ImportPlan::find(const SensorInfo& imported, std::int64_t li
     // Readings taken before a unit change are stored under a separate sensor name.
     known = known_.find(fmt::format("{} [{}]", imported.name, unit));
     if (known == known_.end()) {
-      return import_error(fmt::format("'{}' is stored in {}, but this line uses {}", imported.name,
-                                      known_.at(imported.name).unit, imported.unit));
+      return import_error(fmt::format("'{}' is stored {}, but this line uses {}", imported.name,
+                                      describe_unit(known_.at(imported.name).unit), imported.unit));
     }
   }
   const bool has_other_station =
@@ -226,29 +272,58 @@ Result<std::size_t> ImportPlan::find(const SensorInfo& imported, std::int64_t li
   }
   SensorInfo info =
       is_new ? SensorInfo{imported.name, imported.station, imported.quantity, unit} : known->second;
-  for (std::size_t i = 0; i < sensors_.size(); ++i) {
-    const SensorInfo& other = sensors_[i].info();
-    if (other.name != info.name) continue;
-    const bool has_two_units = is_new && !unit.empty() && unit != other.unit;
-    const bool has_two_stations = is_new && !info.station.empty() && info.station != other.station;
-    if (!has_two_units && !has_two_stations) {
-      return places_[{imported.name, imported.station, imported.unit}] = i;
-    }
+  std::size_t place = 0;
+  while (place < sensors_.size() && sensors_[place].info().name != info.name) ++place;
+  const auto ok = place < sensors_.size() ? merge(sensors_[place], info)
+                                          : add_sensor(std::move(info), is_new, line);
+  if (!ok) return std::unexpected(ok.error());
+  return places_[{imported.name, imported.station, imported.unit}] = place;
+}
+
+/// Checks a further description of a sensor against the first, which may have omitted the unit.
+Result<void> ImportPlan::merge(SensorImport& sensor, const SensorInfo& info) const {
+  const SensorInfo& other = sensor.info();
+  const bool has_two_units = !info.unit.empty() && !other.unit.empty() && info.unit != other.unit;
+  if (has_two_units || (!info.station.empty() && info.station != other.station)) {
+    const auto describe = [has_two_units](const SensorInfo& each) {
+      return has_two_units ? "in " + each.unit : "at " + each.station;
+    };
     return import_error(fmt::format(
-        "sensor '{}' is {} {} on this line, but on line {} it is {} {}", imported.name,
-        has_two_units ? "in" : "at", has_two_units ? unit : info.station, sensors_[i].line(),
-        has_two_units ? "in" : "at", has_two_units ? other.unit : other.station));
+        "sensor '{}' is {} on this line, but on line {}{} it is {}", info.name, describe(info),
+        sensor.line(), sensor.file() == file_ ? "" : " of " + sensor.file(), describe(other)));
+  }
+  if (!other.unit.empty()) return {};
+  auto ok = check_info({other.name, other.station, other.quantity, info.unit});
+  if (ok) sensor.set_unit(info.unit);
+  return ok;
+}
+
+Result<void> ImportPlan::add_sensor(SensorInfo info, bool is_new, std::int64_t line) {
+  if (!default_station_.empty() && (info.station.empty() || info.quantity.empty())) {
+    uses_default_station_ = true;
+    if (info.station.empty()) info.station = default_station_;
+    if (info.quantity.empty()) info.quantity = info.name;
+  }
+  if (info.station.empty() || info.quantity.empty()) {
+    return import_error(
+        fmt::format("there is no sensor '{}'; to create it, specify --station, or add station, "
+                    "quantity and unit columns to the file",
+                    table::excerpt(info.name)));
   }
   if (auto ok = check_info(info); !ok) {
-    const bool is_described = !info.station.empty() && !info.quantity.empty() && !info.unit.empty();
-    return import_error(fmt::format("there is no sensor '{}': {}", info.name,
-                                    is_described
-                                        ? ok.error().text
-                                        : "add it with 'cohort history sensors add', or add "
-                                          "station, quantity and unit columns to the file"));
+    return import_error(
+        fmt::format("cannot create sensor '{}': {}", table::excerpt(info.name), ok.error().text));
   }
+  if (is_new && stored_sensors_ + new_sensors_ >= limits::kSensors) {
+    return make_error(
+        Errc::kLimit,
+        fmt::format("too many new sensors: the plant has {} of at most {}, so there is no room for "
+                    "'{}'; select fewer with --columns, or withdraw an earlier import",
+                    stored_sensors_, limits::kSensors, info.name));
+  }
+  if (is_new) ++new_sensors_;
   sensors_.emplace_back(std::move(info), is_new, line);
-  return places_[{imported.name, imported.station, imported.unit}] = sensors_.size() - 1;
+  return {};
 }
 
 }  // namespace cohort::sensors

@@ -3,66 +3,34 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
+#include <set>
 
-#include "sensors/export/cell_parser.h"
+#include "sensors/import/reading_header.h"
 
 namespace cohort::sensors {
 
 namespace {
 
-constexpr std::array<std::string_view, kColumns> kNames{
-    "sensor",  "time",     "time_ns", "value",   "time_error_ns", "value_error",
-    "quality", "plant_ms", "unit",    "station", "quantity"};
-/// Names that data loggers use for the time column.
-constexpr std::array<std::string_view, 5> kTimeNames{"timestamp", "datetime", "date_time",
-                                                     "date/time", "date_/_time"};
+using table::InputColumn;
+
+struct KnownColumn {
+  std::string_view key;
+  std::string_view meaning;
+};
+/// Indexed by Column.
+constexpr std::array<KnownColumn, kColumns> kKnownColumns{{{"sensor", "sensor name"},
+                                                           {"value", "value"},
+                                                           {"time_error_ns", "time uncertainty"},
+                                                           {"value_error", "value uncertainty"},
+                                                           {"quality", "quality"},
+                                                           {"plant_ms", "plant time"},
+                                                           {"unit", "unit"},
+                                                           {"station", "station"},
+                                                           {"quantity", "quantity"}}};
 
 std::unexpected<Error> column_error(std::string text) {
   return make_error(Errc::kInvalidArgument, std::move(text));
-}
-
-/// A parsed heading. "Value Error [mbar]" has the name "value_error" and the unit "mbar".
-struct Heading {
-  std::string text;  ///< Heading text without the unit.
-  std::string name;
-  std::string unit;
-};
-Heading heading_of(std::string_view text) {
-  text = table::trimmed(text);
-  Heading heading;
-  const std::size_t open = text.find_last_of("[(");
-  const bool has_unit =
-      open != std::string_view::npos && open > 0 && (text.ends_with(']') || text.ends_with(')'));
-  if (has_unit) {
-    heading.unit = table::trimmed(text.substr(open + 1, text.size() - open - 2));
-    text = table::trimmed(text.substr(0, open));
-  }
-  heading.text = text;
-  for (const char letter : text) {
-    const bool is_capital = letter >= 'A' && letter <= 'Z';
-    const bool is_between = letter == ' ' || letter == '-';
-    heading.name += is_between ? '_' : static_cast<char>(is_capital ? letter - 'A' + 'a' : letter);
-  }
-  return heading;
-}
-
-std::optional<Column> column_named(std::string_view name) {
-  const auto* const found = std::ranges::find(kNames, name);
-  if (found == kNames.end()) return std::nullopt;
-  return static_cast<Column>(found - kNames.begin());
-}
-
-std::map<Column, std::size_t> find_column_indexes(const ReadingColumns::Row& row) {
-  std::map<Column, std::size_t> found;
-  std::optional<std::size_t> time;
-  for (std::size_t i = 0; i < row.size(); ++i) {
-    const std::string name = heading_of(row[i]).name;
-    if (const auto column = column_named(name)) found.emplace(*column, i);
-    if (!time && std::ranges::find(kTimeNames, name) != kTimeNames.end()) time = i;
-  }
-  const bool has_time = found.contains(Column::kTime) || found.contains(Column::kTimeNs);
-  if (time && !has_time) found.emplace(Column::kTime, *time);
-  return found;
 }
 
 /// Returns true if the names differ by at most one inserted, deleted or changed character.
@@ -76,166 +44,242 @@ bool is_near_match(std::string_view one, std::string_view other) {
   return rest == others.substr(1) || (!rest.empty() && rest.substr(1) == others.substr(1));
 }
 
-bool has_digit(std::string_view text) {
-  return text.find_first_of("0123456789") != std::string_view::npos;
+/// Returns true if the column says which probe or tool a row belongs to.
+bool identifies_source(const InputColumn& column, std::string_view key) {
+  if (column.is_empty()) return false;
+  bool may_be_number = table::is_one_of(key, {"sensor", "station", "channel", "probe"});
+  for (const std::string_view suffix : {"_id", "id", "_name", "name", "_no", "_number"}) {
+    if (key.size() <= suffix.size() || !key.ends_with(suffix)) continue;
+    key.remove_suffix(suffix.size());
+    may_be_number = true;
+  }
+  const bool is_measurement =
+      column.is_numeric() && (!may_be_number || !column.unit.empty() ||
+                              column.numbers.first_text.contains('.') || column.decimal_mark);
+  return !is_measurement &&
+         table::is_one_of(key, {"sensor", "station", "channel", "probe", "quantity", "parameter",
+                                "variable", "tag", "tool", "equipment", "machine", "chamber",
+                                "device", "entity", "location", "name"});
 }
+
+bool is_row_number(const InputColumn& column, std::size_t index, std::string_view key) {
+  return column.is_numeric() && column.unit.empty() &&
+         ((index == 0 && key.empty()) ||
+          table::is_one_of(key, {"#", "no.", "nr.", "row", "unnamed:_0"}));
+}
+
+class ColumnMapper {
+ public:
+  ColumnMapper(const table::Table& table, const TimeColumns& times, const ReadingOptions& options,
+               table::ColumnUsage& usage)
+      : columns_(table.columns()), options_(options), usage_(usage) {
+    for (std::size_t i = 0; i < columns_.size(); ++i) {
+      if (!times.contains(i)) unmapped_[i] = heading_key(columns_[i].heading);
+    }
+  }
+
+  Result<ReadingColumns> map(Remarks& remarks) {
+    // "Sensor [V]" holds values, not names.
+    const bool has_sensor_names = std::ranges::any_of(unmapped_, [this](const auto& each) {
+      const InputColumn& column = columns_[each.first];
+      return each.second == "sensor" &&
+             (options_.station.empty() || !column.is_numeric() || column.unit.empty());
+    });
+    result_.is_wide = !has_sensor_names || std::ranges::none_of(unmapped_, [](const auto& each) {
+      return each.second == "value";
+    });
+    if (auto ok = map_known(); !ok) return std::unexpected(ok.error());
+    if (auto ok = result_.is_wide ? map_wide(remarks) : map_long(); !ok)
+      return std::unexpected(ok.error());
+    return result_;
+  }
+
+ private:
+  Result<void> map_known() {
+    for (const auto& [index, key] : unmapped_) {
+      const auto* const known = std::ranges::find(kKnownColumns, key, &KnownColumn::key);
+      if (known == kKnownColumns.end()) continue;
+      const bool has_wide_meaning =
+          table::is_one_of(key, {"sensor", "value", "station", "quantity", "unit"}) ||
+          (key == "quality" && columns_[index].is_numeric());
+      if (result_.is_wide && has_wide_meaning) continue;
+      auto& slot = result_.known[static_cast<std::size_t>(known - kKnownColumns.begin())];
+      if (slot) return column_error(fmt::format("duplicate column {}", key));
+      slot = index;
+      usage_.use(index, std::string(known->meaning));
+    }
+    for (const auto& index : result_.known) {
+      if (index) unmapped_.erase(*index);
+    }
+    return {};
+  }
+
+  Result<void> map_long() {
+    ValueColumn value = value_column(*result_.find(Column::kValue));
+    if (const auto error = result_.find(Column::kValueError)) {
+      const std::string unit = table::split_heading(columns_[*error].heading).unit;
+      if (value.unit.empty()) value.unit = unit;
+      if (!unit.empty() && unit != value.unit) {
+        return column_error(
+            fmt::format("value and value_error have different units, {} and {}", value.unit, unit));
+      }
+    }
+    usage_.use(value.index, "value", describe_unit(value));
+    result_.values = {value};
+    result_.keys = {*result_.find(Column::kSensor)};
+    for (const auto& [index, key] : unmapped_) {
+      for (std::size_t known = 0; known < kColumns; ++known) {
+        if (result_.known[known] || !is_near_match(key, kKnownColumns[known].key)) continue;
+        return column_error(fmt::format("column '{}' looks like {}; rename or remove it",
+                                        columns_[index].heading, kKnownColumns[known].key));
+      }
+      if (is_row_number(columns_[index], index, key)) {
+        usage_.ignore(index, "row numbers");
+      } else if (columns_[index].varies && identifies_source(columns_[index], key)) {
+        usage_.warn(index, "if it distinguishes sensors, add it to their names");
+      } else {
+        check_unused(index, key);
+      }
+    }
+    return {};
+  }
+
+  Result<void> map_wide(Remarks& remarks) {
+    for (const std::string& name : options_.columns) {
+      const bool exists = std::ranges::any_of(
+          unmapped_, [&](const auto& each) { return has_name(each.first, name); });
+      if (!exists)
+        return column_error(fmt::format("there is no column '{}'; check --columns", name));
+    }
+    for (const auto& [index, key] : unmapped_) map_wide_column(index, key);
+    if (result_.values.empty()) return column_error("no column contains numbers");
+    map_unit_column();
+    make_names_unique(remarks);
+    for (const ValueColumn& value : result_.values) {
+      const std::string unit = describe_unit(value);
+      usage_.use(value.index,
+                 fmt::format("sensor {}{}.{}{}", options_.station, result_.keys.empty() ? "" : ".*",
+                             table::excerpt(value.name),
+                             unit.empty() && !result_.find(Column::kUnit) ? ", no unit" : ""),
+                 unit);
+    }
+    return {};
+  }
+
+  void map_wide_column(std::size_t index, const std::string& key) {
+    const InputColumn& column = columns_[index];
+    const bool is_selected = std::ranges::any_of(
+        options_.columns, [&](const std::string& name) { return has_name(index, name); });
+    // A unit marks a sensor even if the sensor delivered few values or none.
+    const bool has_values =
+        column.is_numeric() ||
+        (!column.unit.empty() && (column.numbers.count > 0 || column.is_empty()));
+    if (is_selected) {
+      result_.values.push_back(value_column(index));
+    } else if (identifies_source(column, key)) {
+      map_source_column(index);
+    } else if (!options_.columns.empty()) {
+      usage_.ignore(index, "not in --columns");
+    } else if (is_row_number(column, index, key)) {
+      usage_.ignore(index, "row numbers");
+    } else if (has_values && !key.empty()) {
+      result_.values.push_back(value_column(index));
+    } else if (column.texts.count > 0 && (column.numbers.count > 0 || !column.unit.empty())) {
+      usage_.warn(
+          index,
+          fmt::format(
+              "'{}' on line {} is not a number; use --columns to include or exclude the column",
+              table::excerpt(column.texts.first_text), column.texts.first_line));
+    } else {
+      check_unused(index, key);
+    }
+  }
+
+  void map_source_column(std::size_t index) {
+    const InputColumn& column = columns_[index];
+    if (column.varies) {
+      result_.keys.push_back(index);
+      usage_.use(index, "part of the sensor names");
+    } else if (column.texts.first_text == options_.station || !options_.columns.empty()) {
+      usage_.ignore(index, "the same in every row");
+    } else {
+      usage_.warn(
+          index,
+          "it is the same in every row, so use a different --station for each probe or tool");
+    }
+  }
+
+  /// Uses a "unit" column if there is only one value column that it can refer to.
+  void map_unit_column() {
+    const auto is_unit = [this](const auto& each) {
+      return table::is_one_of(each.second, {"unit", "units"}) && !columns_[each.first].is_numeric();
+    };
+    if (result_.values.size() > 1 || !result_.values.front().unit.empty() ||
+        std::ranges::count_if(unmapped_, is_unit) != 1)
+      return;
+    const std::size_t index = std::ranges::find_if(unmapped_, is_unit)->first;
+    result_.known[static_cast<std::size_t>(Column::kUnit)] = index;
+    usage_.use(index, "unit");
+  }
+
+  void make_names_unique(Remarks& remarks) {
+    std::map<std::string, std::set<std::string>> units_by_name;
+    for (const ValueColumn& value : result_.values) units_by_name[value.name].insert(value.unit);
+    std::set<std::string> taken;
+    for (ValueColumn& value : result_.values) {
+      if (units_by_name[value.name].size() > 1 && !value.unit.empty())
+        value.name += " (" + value.unit + ")";
+      const std::string name = value.name;
+      while (!taken.insert(value.name).second)
+        value.name += " " + table::column_letters(value.index);
+      if (value.name == name) continue;
+      remarks.warn(fmt::format("several columns are named '{}', so column {} is imported as '{}'",
+                               name, table::column_letters(value.index), value.name));
+    }
+  }
+
+  /// Warns about a column that would change the meaning of the readings.
+  void check_unused(std::size_t index, std::string_view key) {
+    if (columns_[index].is_empty()) return;
+    if (table::is_one_of(key, {"unit", "units", "uom"}))
+      usage_.warn(index, "put each unit in its heading, as in 'Power [W]'");
+    if (table::is_one_of(key, {"timezone", "time_zone", "tz", "utc_offset"}))
+      usage_.warn(index, "the time zone comes from the timestamps or --zone");
+    if (columns_[index].varies && table::is_one_of(key, {"status", "flag", "valid"})) {
+      usage_.warn(index,
+                  "to mark bad readings, use a column 'quality' with good, uncertain or bad");
+    }
+  }
+
+  bool has_name(std::size_t index, const std::string& name) const {
+    const InputColumn& column = columns_[index];
+    return name == column.name || name == column.heading;
+  }
+
+  ValueColumn value_column(std::size_t index) const {
+    const InputColumn& column = columns_[index];
+    return {index, compose_accents(column.name), column.unit,
+            2 * column.cell_units.count > column.numbers.count};
+  }
+
+  std::string describe_unit(const ValueColumn& value) const {
+    if (!value.unit.empty() || !value.has_cell_units) return value.unit;
+    return fmt::format("each cell's unit, such as {}", columns_[value.index].cell_units.first_text);
+  }
+
+  const std::vector<InputColumn>& columns_;
+  const ReadingOptions& options_;
+  table::ColumnUsage& usage_;
+  std::map<std::size_t, std::string> unmapped_;  ///< Heading keys by column index.
+  ReadingColumns result_;
+};
 
 }  // namespace
 
-std::string_view name_of(Column column) {
-  return kNames.at(static_cast<std::size_t>(column));
-}
-
-// ---- header row
-
-Result<bool> ReadingColumns::take(const Row& row, std::int64_t line, Remarks& remarks) {
-  const auto found = find_column_indexes(row);
-  const bool has_time = found.contains(Column::kTime) || found.contains(Column::kTimeNs);
-  const bool has_values = found.contains(Column::kSensor) && found.contains(Column::kValue);
-  const auto named = std::ranges::count_if(
-      row, [](const Row::value_type& text) { return !table::trimmed(text).empty(); });
-  const bool is_wide = !has_values && has_time && named > 1 && !options_.station.empty();
-  if (!has_time || (!has_values && !is_wide)) {
-    const bool has_column_names = found.size() > 1 || (has_time && named > 1);
-    if (!has_column_names || found.size() <= best_match_) return false;
-    best_match_ = found.size();
-    missing_ = fmt::format("the header on line {} has no column named {}", line,
-                           !found.contains(Column::kSensor)  ? "sensor"
-                           : !found.contains(Column::kValue) ? "value"
-                                                             : "time or time_ns");
-    if (has_time && !found.contains(Column::kSensor)) {
-      missing_ += "; if the file has one column per sensor, specify --station";
-    }
-    return false;
-  }
-  places_ = found;
-  for (const std::string& text : row) is_named_.push_back(!table::trimmed(text).empty());
-  if (auto ok = map_known_columns(row); !ok) return std::unexpected(ok.error());
-  const auto ok = is_wide ? map_sensor_columns(row, remarks) : map_other_columns(row, remarks);
-  if (!ok) return std::unexpected(ok.error());
-  return true;
-}
-
-bool ReadingColumns::is_known(std::size_t place) const {
-  return std::ranges::any_of(places_, [place](const auto& each) { return each.second == place; });
-}
-
-Result<void> ReadingColumns::map_known_columns(const Row& row) {
-  for (std::size_t i = 0; i < row.size(); ++i) {
-    const Heading heading = heading_of(row[i]);
-    const auto column = column_named(heading.name);
-    if (column && places_.at(*column) != i) {
-      return column_error(fmt::format("duplicate column {}", heading.name));
-    }
-    if (heading.unit.empty() || !is_known(i)) continue;
-    const bool is_time = places_.contains(Column::kTime) && places_.at(Column::kTime) == i;
-    if (is_time) {
-      if (const auto zone = table::zone_of(heading.unit)) zone_minutes_ = *zone;
-    }
-    if (column != Column::kValue && column != Column::kValueError) continue;
-    if (unit_.empty()) unit_ = heading.unit;
-    if (unit_ != heading.unit) {
-      return column_error(fmt::format("value and value_error have different units, {} and {}",
-                                      unit_, heading.unit));
-    }
-  }
-  return {};
-}
-
-Result<void> ReadingColumns::map_other_columns(const Row& row, Remarks& remarks) {
-  for (std::size_t i = 0; i < row.size(); ++i) {
-    if (!is_named_[i] || is_known(i)) continue;
-    const std::string name = heading_of(row[i]).name;
-    for (std::size_t known = 0; known < kColumns; ++known) {
-      const bool is_absent = !places_.contains(static_cast<Column>(known));
-      if (!is_absent || !is_near_match(name, kNames.at(known))) continue;
-      return column_error(
-          fmt::format("column '{}' looks like {}; rename or remove it", row[i], kNames.at(known)));
-    }
-    const std::string text = fmt::format("column '{}' is ignored", row[i]);
-    remarks.add(text, text, 0);
-  }
-  return {};
-}
-
-Result<void> ReadingColumns::map_sensor_columns(const Row& row, Remarks& remarks) {
-  for (std::size_t i = 0; i < row.size(); ++i) {
-    if (!is_named_[i] || is_known(i)) continue;
-    const Heading heading = heading_of(row[i]);
-    const bool is_chosen =
-        options_.chosen.empty() ||
-        std::ranges::find(options_.chosen, heading.text) != options_.chosen.end();
-    if (!is_chosen) {
-      const std::string text = fmt::format("column '{}' is ignored", row[i]);
-      remarks.add(text, text, 0);
-      continue;
-    }
-    sensors_.push_back(
-        {i, {options_.station + "." + heading.text, options_.station, heading.text, heading.unit}});
-  }
-  for (const std::string& name : options_.chosen) {
-    const bool is_there = std::ranges::any_of(
-        sensors_, [&name](const SensorColumn& each) { return each.sensor.quantity == name; });
-    if (!is_there) return column_error(fmt::format("there is no column '{}'", name));
-  }
-  return {};
-}
-
-// ---- data rows
-
-bool ReadingColumns::parse_description_row(const Row& row, bool commas, std::int64_t line,
+Result<ReadingColumns> map_reading_columns(const table::Table& table, const TimeColumns& times,
+                                           const ReadingOptions& options, table::ColumnUsage& usage,
                                            Remarks& remarks) {
-  std::vector<std::string> cells{cell(row, Column::kValue)};
-  for (const SensorColumn& each : sensors_) {
-    cells.emplace_back(each.place < row.size() ? table::trimmed(row[each.place]) : "");
-  }
-  const bool has_number = std::ranges::any_of(cells, [commas](const std::string& text) {
-    return table::number_of(text, commas).has_value();
-  });
-  const bool is_reading =
-      has_number || has_digit(cell(row, Column::kTime)) || has_digit(cell(row, Column::kTimeNs));
-  if (is_reading) return false;
-  const bool has_units =
-      !has_units_ && unit_.empty() && !std::ranges::all_of(cells, [](const std::string& text) {
-        return table::is_missing_value(text);
-      });
-  if (!has_units) {
-    remarks.add("describes the columns and is ignored",
-                "lines describe the columns and are ignored", line);
-    return true;
-  }
-  has_units_ = true;
-  if (sensors_.empty()) unit_ = cells.front();
-  for (std::size_t i = 0; i < sensors_.size(); ++i) {
-    std::string& unit = sensors_[i].sensor.unit;
-    if (unit.empty() && !table::is_missing_value(cells[i + 1])) unit = cells[i + 1];
-  }
-  remarks.add("specifies the units", "lines specify the units", line, unit_);
-  return true;
-}
-
-std::string ReadingColumns::cell(const Row& row, Column column) const {
-  const auto found = places_.find(column);
-  if (found == places_.end() || found->second >= row.size()) return {};
-  return compose_accents(std::string(table::trimmed(row[found->second])));
-}
-
-/// A cell without a heading usually means that a field was split, for example at a decimal comma.
-Result<void> ReadingColumns::check_width(const Row& row, bool commas) const {
-  const auto columns = std::ranges::count(is_named_, true);
-  for (std::size_t i = 0; i < row.size(); ++i) {
-    const bool is_named = i < is_named_.size() && is_named_[i];
-    if (is_named || table::trimmed(row[i]).empty()) continue;
-    return column_error(
-        fmt::format("the line has {} fields, but there are {} columns{}", i + 1, columns,
-                    commas ? "" : "; use decimal points, or separate the fields with semicolons"));
-  }
-  for (std::size_t i = row.size(); i < is_named_.size(); ++i) {
-    if (!is_named_[i]) continue;
-    return column_error(fmt::format("incomplete line: it has {} fields, but there are {} columns",
-                                    row.size(), columns));
-  }
-  return {};
+  return ColumnMapper(table, times, options, usage).map(remarks);
 }
 
 }  // namespace cohort::sensors

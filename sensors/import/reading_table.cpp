@@ -4,15 +4,13 @@
 
 #include <algorithm>
 #include <cmath>
-#include <cstdlib>
+
+#include "sensors/import/reading_header.h"
+#include "sensors/store/limits.h"
 
 namespace cohort::sensors {
 
 namespace {
-
-std::unexpected<Error> table_error(std::string text) {
-  return make_error(Errc::kInvalidArgument, std::move(text));
-}
 
 /// Returns true for the values that instruments send for overflow and NaN (SCPI 1999.0, 7.2.1).
 bool is_scpi_missing(double value) {
@@ -21,226 +19,245 @@ bool is_scpi_missing(double value) {
   return std::abs(value) == kOverflow || value == kNoNumber;
 }
 
-/// Identifies common non-CSV formats by their first bytes.
-std::string_view kind_of(std::string_view beginning) {
-  if (beginning.starts_with("PK\x03\x04")) return "a workbook or an archive";
-  if (beginning.starts_with("\xd0\xcf\x11\xe0")) return "a legacy Excel workbook";
-  if (beginning.starts_with("PAR1")) return "a Parquet file";
-  if (beginning.starts_with("\x1f\x8b")) return "a compressed file";
-  if (beginning.starts_with("{\"") || beginning.starts_with("[{")) return "a JSON file";
-  if (beginning.starts_with("%PDF")) return "a PDF";
-  if (beginning.starts_with("SQLite")) return "a database";
-  return {};
-}
-
 }  // namespace
 
-ReadingTable::ReadingTable(std::istream& in, Options options)
-    : options_(std::move(options)), rows_(in), columns_(options_.columns) {}
-
-Result<void> ReadingTable::find_columns() {
-  if (const std::string_view kind = kind_of(rows_.ahead()); !kind.empty()) {
-    return table_error(fmt::format("this is {}: save the table as 'CSV UTF-8'", kind));
-  }
-  for (int above = 0; above <= kMaxRowsBeforeHeader; ++above) {
-    const auto row = rows_.next();
-    if (!row) return std::unexpected(row.error());
-    if (row->empty()) break;
-    const auto is_found = columns_.take(*row, line(), remarks_);
-    if (!is_found) return std::unexpected(is_found.error());
-    if (*is_found) {
-      next_ = columns_.sensors().size();
-      if (!options_.zone_minutes) options_.zone_minutes = columns_.zone_minutes();
-      return {};
+std::string normalize_unit(std::string unit) {
+  constexpr std::array<std::pair<std::string_view, std::string_view>, 11> kEquivalents{
+      {{"\u2103", "\u00b0C"},  // degree Celsius sign
+       {"\u2109", "\u00b0F"},
+       {"\u00ba", "\u00b0"},  // ordinal indicator, typed as a degree sign on Spanish keyboards
+       {"\u03bc", "\u00b5"},  // Greek mu to micro sign
+       {"\u2126", "\u03a9"},  // ohm sign to Greek omega
+       {"\u00a0", " "},
+       {"Deg C", "\u00b0C"},
+       {"deg C", "\u00b0C"},
+       {"degC", "\u00b0C"},
+       {"degF", "\u00b0F"},
+       {"\u202f", " "}}};
+  for (const auto& [odd, usual] : kEquivalents) {
+    for (auto at = unit.find(odd); at != std::string::npos;
+         at = unit.find(odd, at + usual.size())) {
+      unit.replace(at, odd.size(), usual);
     }
-    remarks_.add("is above the header and is ignored", "lines above the header are ignored", line(),
-                 row->front());
   }
-  if (!columns_.missing().empty()) return table_error(columns_.missing());
-  return table_error(
-      "no header found; expected the columns sensor, value, and time or time_ns, as written by "
-      "'cohort history export'");
+  return unit;
+}
+
+ReadingTable::ReadingTable(table::Table source, ReadingOptions options, Remarks& remarks)
+    : table_(std::move(source)), options_(std::move(options)), remarks_(remarks) {}
+
+Result<std::unique_ptr<ReadingTable>> ReadingTable::open(const table::TableFile& file,
+                                                         const ReadingOptions& options,
+                                                         Remarks& remarks) {
+  auto source = open_reading_table(file, options);
+  if (!source) return std::unexpected(source.error());
+  remarks.set_file(source->name());
+  std::unique_ptr<ReadingTable> readings(new ReadingTable(std::move(*source), options, remarks));
+  if (auto ok = readings->prepare(); !ok) return std::unexpected(ok.error());
+  return readings;
+}
+
+Result<void> ReadingTable::prepare() {
+  const table::TableLayout& layout = table_.layout();
+  row_.line = layout.header.line;
+  if (auto ok = times_.choose(usage_, remarks_); !ok) return error({}, ok.error().text);
+  auto columns = map_reading_columns(table_, times_, options_, usage_, remarks_);
+  if (!columns) return error({}, columns.error().text);
+  columns_ = std::move(*columns);
+  next_value_ = columns_.values.size();
+  width_ = layout.header.cells.size();
+  while (layout.header.text(width_ - 1).empty()) --width_;
+  for (const std::string& marker : options_.missing) {
+    const bool has_comma =
+        table::classify_number(marker).shape == table::NumberShape::kDecimalComma;
+    const auto number = table::parse_quantity(
+        marker, has_comma ? table::DecimalMark::kComma : table::DecimalMark::kPoint);
+    if (number && number->unit.empty()) missing_numbers_.push_back(number->value);
+  }
+  if (!layout.other_sheets.empty()) {
+    remarks_.warn(fmt::format("the other sheets are not read ({}); select one with --sheet",
+                              fmt::join(layout.other_sheets, ", ")));
+  }
+  if (!options_.zone) return {};
+  // Errors are reported when the rows are read again.
+  for (auto read = table_.next(row_); read.value_or(true); read = table_.next(row_)) {
+    if (!read) continue;
+    update_series();
+    times_.scan(row_, series_);
+  }
+  table_.rewind();
+  return {};
 }
 
 // ---- rows
 
 Result<std::optional<ImportedReading>> ReadingTable::next() {
-  if (next_ == columns_.sensors().size()) {
+  if (next_value_ == columns_.values.size()) {
     const auto more = next_row();
     if (!more) return std::unexpected(more.error());
     if (!*more) return std::nullopt;
+    next_value_ = 0;
   }
-  auto read = reading_of(row_);
-  if (next_ < columns_.sensors().size()) ++next_;
-  if (!read) return std::unexpected(read.error());
-  return std::optional(std::move(*read));
+  return parse_reading(columns_.values[next_value_++]);
 }
 
-/// Advances to the next data row. Returns false at the end of the file.
 Result<bool> ReadingTable::next_row() {
-  while (true) {
-    auto row = rows_.next();
-    if (!row) return std::unexpected(row.error());
-    if (row->empty()) return false;
-    // Spreadsheets often have blank rows between sections.
-    const bool is_blank = std::ranges::all_of(
-        *row, [](const std::string& text) { return table::trimmed(text).empty(); });
-    const bool is_skipped =
-        is_blank || (!has_readings_ &&
-                     columns_.parse_description_row(*row, has_decimal_commas(), line(), remarks_));
-    if (is_skipped) continue;
-    has_readings_ = true;
-    if (auto ok = columns_.check_width(*row, has_decimal_commas()); !ok) {
-      return std::unexpected(ok.error());
-    }
-    const auto time = time_of(*row);
-    if (!time) return std::unexpected(time.error());
-    time_ = *time;
-    row_ = std::move(*row);
-    next_ = 0;
-    return true;
+  const auto read = table_.next(row_);
+  if (!read) {
+    auto located = error({}, read.error().text);
+    if (read.error().code != Errc::kMalformed) located.error().code = read.error().code;
+    return located;
   }
+  if (!*read) return false;
+  if (auto ok = check_width(); !ok) return std::unexpected(ok.error());
+  update_series();
+  const auto time = times_.parse(row_, series_, remarks_);
+  if (!time) return std::unexpected(time.error());
+  time_ = *time;
+  return true;
 }
 
-SensorInfo ReadingTable::sensor_of(const Row& row) const {
-  if (!columns_.sensors().empty()) return columns_.sensors()[next_].sensor;
-  SensorInfo sensor{columns_.cell(row, Column::kSensor), columns_.cell(row, Column::kStation),
-                    columns_.cell(row, Column::kQuantity), columns_.cell(row, Column::kUnit)};
-  if (sensor.unit.empty()) sensor.unit = columns_.unit();
+/// Detects lines that were truncated, or split at a decimal comma. Neither happens in a workbook.
+Result<void> ReadingTable::check_width() const {
+  const char separator = table_.layout().separator;
+  if (separator == 0) return {};
+  if (row_.cells.size() < width_) {
+    return error({}, fmt::format("incomplete line: it has {} fields, but there are {} columns",
+                                 row_.cells.size(), width_));
+  }
+  for (std::size_t i = width_; i < row_.cells.size(); ++i) {
+    if (row_.text(i).empty()) continue;
+    return error({},
+                 fmt::format("the line has {} fields, but there are {} columns{}", i + 1, width_,
+                             separator == ','
+                                 ? "; use decimal points, or separate the fields with semicolons"
+                                 : ""));
+  }
+  return {};
+}
+
+void ReadingTable::update_series() {
+  series_.clear();
+  for (const std::size_t key : columns_.keys) {
+    if (!series_.empty()) series_ += '.';
+    series_ += row_.text(key);
+  }
+  series_ = compose_accents(std::move(series_));
+}
+
+// ---- cells
+
+std::unexpected<Error> ReadingTable::error(std::optional<std::size_t> column,
+                                           std::string_view text) const {
+  const std::string location =
+      column ? table_.location(row_.line, *column) : fmt::format("{}:{}", table_.name(), row_.line);
+  return make_error(Errc::kInvalidArgument, fmt::format("{}: {}", location, text));
+}
+
+std::string_view ReadingTable::cell(Column column) const {
+  const auto index = columns_.find(column);
+  return index ? row_.text(*index) : std::string_view();
+}
+
+bool ReadingTable::is_missing(std::string_view text) const {
+  return table::is_missing_value(text) ||
+         std::ranges::find(options_.missing, text) != options_.missing.end();
+}
+
+Result<SensorInfo> ReadingTable::parse_sensor(const ValueColumn& column) const {
+  for (const std::size_t key : columns_.keys) {
+    if (row_.text(key).empty()) return error(key, "the sensor's name is missing");
+  }
+  const auto text = [this](Column known) { return compose_accents(std::string(cell(known))); };
+  SensorInfo sensor{series_, text(Column::kStation), text(Column::kQuantity), text(Column::kUnit)};
+  if (sensor.unit.empty()) sensor.unit = column.unit;
+  if (columns_.is_wide) {
+    sensor.name = options_.station + (series_.empty() ? "" : ".") + series_ + "." + column.name;
+    sensor.station = options_.station;
+    sensor.quantity = column.name;
+  }
+  for (const std::string* field : {&sensor.name, &sensor.station, &sensor.quantity, &sensor.unit}) {
+    if (!has_control_characters(*field)) continue;
+    return error({}, fmt::format("'{}' contains a line break or other control character, which is "
+                                 "not allowed in names and units",
+                                 table::excerpt(*field)));
+  }
   return sensor;
 }
 
-std::string ReadingTable::value_of(const Row& row) const {
-  if (columns_.sensors().empty()) return columns_.cell(row, Column::kValue);
-  const std::size_t place = columns_.sensors()[next_].place;
-  return place < row.size() ? std::string(table::trimmed(row[place])) : std::string();
-}
-
-bool ReadingTable::is_missing_cell(const std::string& cell) const {
-  return table::is_missing_value(cell) ||
-         std::ranges::find(options_.missing, cell) != options_.missing.end();
-}
-
-Result<table::ParsedTime> ReadingTable::moment_of(const std::string& text) const {
-  auto moment = table::moment_of(text, options_.zone_minutes);
-  if (moment || !table::moment_of(text, 0)) return moment;
-  return table_error("'" + text +
-                     "' has no time zone; append Z or an offset such as +01:00, or specify --zone "
-                     "for the whole file");
-}
-
-Result<table::ParsedTime> ReadingTable::time_of(const Row& row) {
-  const std::string text = columns_.cell(row, Column::kTime);
-  const std::string number = columns_.cell(row, Column::kTimeNs);
-  if (text.empty() && number.empty()) {
-    return table_error("the time is missing; use a timestamp such as 2026-11-23T10:46:13.25+00:00");
+/// Returns nullopt for a missing value. A unit in the cell must equal `unit`, unless `unit` is
+/// empty and `may_set_unit` is true.
+Result<std::optional<double>> ReadingTable::parse_value(std::size_t column, std::string& unit,
+                                                        bool may_set_unit) const {
+  if (is_missing(row_.text(column))) return std::nullopt;
+  const auto number = table_.quantity(row_, column);
+  if (!number) return error(column, number.error().text);
+  if (unit.empty() && may_set_unit) unit = number->unit;
+  if (!number->unit.empty() && number->unit != unit &&
+      normalize_unit(std::string(number->unit)) != normalize_unit(unit)) {
+    return error(column, fmt::format("'{}' is not a number{}", table::excerpt(row_.text(column)),
+                                     unit.empty() ? "" : " in " + unit));
   }
-  const auto moment =
-      text.empty() ? Result<table::ParsedTime>(table::ParsedTime{}) : moment_of(text);
-  const auto ns = number.empty() ? Result<table::ParsedInteger>(table::ParsedInteger{})
-                                 : table::parse_integer_cell(number, has_decimal_commas());
-  if (!moment && number.empty()) return moment;
-  if (!ns && moment && !text.empty()) {
-    remarks_.add("has an invalid time_ns, so the time column is used",
-                 "lines have an invalid time_ns, so the time column is used", line(), number);
-    return table::ParsedTime{moment->time};
-  }
-  if (!ns) return table_error(fmt::format("time_ns is '{}'; {}", number, ns.error().text));
-  if (number.empty()) return moment;
-  // Detect timestamps that a spreadsheet has truncated to 15 significant digits. Millisecond
-  // timestamps have only 13 significant digits and are unaffected.
-  constexpr std::int64_t kCut = 10'000;
-  constexpr std::int64_t kWhole = 1'000'000;
-  const bool is_whole = ns->unit == 1 && (ns->value % kCut != 0 || ns->value % kWhole == 0);
-  if (text.empty() && ns->unit == 1) return table::ParsedTime{{ns->value}};
-  if (text.empty()) {
-    return table_error(
-        fmt::format("time_ns is '{}', which a spreadsheet has rounded; add a time column", number));
-  }
-  if (!moment) return is_whole ? table::ParsedTime{{ns->value}} : moment;
-  // If the two time columns agree within their resolution, use the more precise one.
-  const std::int64_t apart = std::abs(ns->value - moment->time.ns);
-  if (ns->unit == 1 && apart < moment->unit_ns) return table::ParsedTime{{ns->value}};
-  if (apart < std::max(ns->unit, kCut)) return table::ParsedTime{moment->time};
-  return table_error(fmt::format(
-      "time ({}) and time_ns ({}) disagree; remove one of the two columns", text, number));
+  if (is_scpi_missing(number->value) ||
+      std::ranges::find(missing_numbers_, number->value) != missing_numbers_.end())
+    return std::nullopt;
+  return number->value;
 }
 
-/// Parses a number, allowing a decimal comma unless fields are comma-separated. Rejects files that
-/// mix points and commas, because one of them must be a thousands separator.
-Result<double> ReadingTable::parse_real(std::string_view name, const std::string& text) {
-  if (is_missing_cell(text)) return 0.0;
-  const auto number = table::number_of(text, has_decimal_commas());
-  if (!number) {
-    const bool has_comma = text.find(',') != std::string::npos;
-    return table_error(fmt::format("{} is '{}'; {}{}", name, text, number.error().text,
-                                   has_comma ? ", without thousands separators" : ""));
-  }
-  const char sign = number->decimal_sign;
-  if (sign == 0) return number->value;
-  if (decimal_sign_ == 0) decimal_sign_ = sign;
-  if (decimal_sign_ == sign) return number->value;
-  return table_error(
-      fmt::format("{} is '{}', but earlier numbers have a decimal {}; use the same decimal "
-                  "separator throughout, and no thousands separators",
-                  name, text, sign == ',' ? "point" : "comma"));
+Result<std::int64_t> ReadingTable::parse_integer(Column column) const {
+  const auto index = columns_.find(column);
+  if (!index || is_missing(row_.text(*index))) return 0;
+  const auto number = table_.integer(row_, *index);
+  if (!number) return error(index, number.error().text);
+  return number->value;
 }
 
-Result<std::int64_t> ReadingTable::parse_integer_cell(const Row& row, Column column) const {
-  const std::string text = columns_.cell(row, column);
-  if (is_missing_cell(text)) return 0;
-  const auto number = table::parse_integer_cell(text, has_decimal_commas());
-  if (number) return number->value;
-  return table_error(fmt::format("{} is '{}'; {}", name_of(column), text, number.error().text));
-}
-
-Result<Quality> ReadingTable::quality_of(const Row& row, bool has_value) {
-  const std::string original = columns_.cell(row, Column::kQuality);
-  std::string text = original;
-  for (char& letter : text) {
-    if (letter >= 'A' && letter <= 'Z') letter = static_cast<char>(letter - 'A' + 'a');
+Result<Quality> ReadingTable::parse_quality(const ValueColumn& column, bool has_value) {
+  const std::string quality = table::lowercase(cell(Column::kQuality));
+  if (!table::is_one_of(quality, {"", "good", "uncertain", "bad"})) {
+    return error(columns_.find(Column::kQuality),
+                 fmt::format("quality is '{}'; allowed: good, uncertain, bad",
+                             table::excerpt(cell(Column::kQuality))));
   }
-  const bool is_known = text.empty() || text == "good" || text == "uncertain" || text == "bad";
-  if (!is_known) return table_error("quality is '" + original + "'; allowed: good, uncertain, bad");
   if (!has_value) {
-    remarks_.add("has no value and is imported as a bad reading",
-                 "readings have no value and are imported as bad readings", line(), value_of(row));
-    return Quality::kBad;
+    constexpr std::string_view kOne = "has no value and is imported as a bad reading";
+    constexpr std::string_view kMany = "readings have no value and are imported as bad readings";
+    const std::string_view text = row_.text(column.index);
+    // Gaps are normal in a logger's table, but not in a row that exists only for this value.
+    if (text.empty() && !columns_.is_wide && quality != "bad") {
+      remarks_.warn(kOne, kMany, row_.line);
+    } else {
+      remarks_.add(kOne, kMany, row_.line, text);
+    }
   }
-  if (text == "bad") return Quality::kBad;
-  return text == "uncertain" ? Quality::kUncertain : Quality::kGood;
+  if (!has_value || quality == "bad") return Quality::kBad;
+  return quality == "uncertain" ? Quality::kUncertain : Quality::kGood;
 }
 
-Result<ImportedReading> ReadingTable::reading_of(const Row& row) {
-  ImportedReading read{sensor_of(row), {}, line()};
-  const SensorInfo& sensor = read.sensor;
-  if (sensor.name.empty()) return table_error("the sensor's name is missing");
-  for (const std::string* text : {&sensor.name, &sensor.station, &sensor.quantity, &sensor.unit}) {
-    if (!has_control_characters(*text)) continue;
-    std::string shown = *text;
-    std::ranges::replace_if(shown, [](char letter) { return letter >= 0 && letter < ' '; }, '?');
-    return table_error("'" + shown +
-                       "' contains a line break or other control character, which is not allowed "
-                       "in names and units");
-  }
-  read.unit_ns = time_.unit_ns;
-  const auto time_error = parse_integer_cell(row, Column::kTimeError);
+Result<ImportedReading> ReadingTable::parse_reading(const ValueColumn& column) {
+  auto sensor = parse_sensor(column);
+  if (!sensor) return std::unexpected(sensor.error());
+  const auto time_error = parse_integer(Column::kTimeError);
   if (!time_error) return std::unexpected(time_error.error());
-  const auto plant_ms = parse_integer_cell(row, Column::kPlantMs);
+  const auto plant_ms = parse_integer(Column::kPlantMs);
   if (!plant_ms) return std::unexpected(plant_ms.error());
-  const std::string text = value_of(row);
-  const auto value = parse_real(columns_.sensors().empty() ? "value" : sensor.quantity, text);
+  const auto value = parse_value(column.index, sensor->unit, column.has_cell_units);
   if (!value) return std::unexpected(value.error());
-  const auto error = parse_real("value_error", columns_.cell(row, Column::kValueError));
-  if (!error) return std::unexpected(error.error());
-  if (*error < 0) return table_error("value_error must not be negative");
-  const bool has_value = !is_missing_cell(text) && !is_scpi_missing(*value);
-  const auto quality = quality_of(row, has_value);
+  double value_error = 0;
+  if (const auto index = columns_.find(Column::kValueError)) {
+    const auto parsed = parse_value(*index, sensor->unit, false);
+    if (!parsed) return std::unexpected(parsed.error());
+    value_error = parsed->value_or(0);
+    if (value_error < 0) return error(index, "value_error must not be negative");
+  }
+  const auto quality = parse_quality(column, value->has_value());
   if (!quality) return std::unexpected(quality.error());
-  auto checked = check_reading({time_.time, *time_error, *plant_ms, *value, *error, *quality});
-  if (!checked) return std::unexpected(checked.error());
-  read.reading = *checked;
-  return read;
+  const auto checked = check_reading(
+      {time_.time, *time_error, *plant_ms, value->value_or(0), value_error, *quality});
+  if (!checked) return error({}, checked.error().text);
+  // The resolution may become the reading's time error, which has a limit.
+  return ImportedReading{std::move(*sensor), *checked, row_.line,
+                         std::min(time_.unit_ns, limits::kTimeErrorNs)};
 }
 
 }  // namespace cohort::sensors

@@ -1,18 +1,14 @@
-/// Parses tables exported by `cohort history export`, spreadsheets, data loggers and instruments.
-/// Produces readings, plus notes on any data that was skipped or adjusted.
+/// Reads tables exported by `cohort history export`, spreadsheets, data loggers and instruments.
 #pragma once
 
 #include <cstdint>
-#include <istream>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "platform/base/result.h"
-#include "sensors/export/cell_parser.h"
-#include "sensors/export/csv_reader.h"
 #include "sensors/import/reading_columns.h"
-#include "sensors/import/remarks.h"
 #include "sensors/store/reading.h"
 
 namespace cohort::sensors {
@@ -27,55 +23,62 @@ struct ImportedReading {
   bool operator==(const ImportedReading&) const = default;
 };
 
+/// Normalizes equivalent unit symbols: "℃" and "ºC" both become "°C".
+std::string normalize_unit(std::string unit);
+
+/// All error messages start with the file's name and, where possible, the line and column.
 class ReadingTable {
  public:
-  struct Options {
-    std::optional<int> zone_minutes = {};   ///< UTC offset for times without a zone
-    std::vector<std::string> missing = {};  ///< additional missing-value markers
-    ReadingColumns::Options columns = {};
-  };
-  /// Maximum number of rows before the header.
-  static constexpr int kMaxRowsBeforeHeader = 100;
+  /// Finds the header and maps the columns. `remarks` receives notes on adjusted data, and must
+  /// outlive the table.
+  /// Errors: those of open_reading_table(), TimeColumns::choose() and map_reading_columns().
+  static Result<std::unique_ptr<ReadingTable>> open(const table::TableFile& file,
+                                                    const ReadingOptions& options,
+                                                    Remarks& remarks);
+  ReadingTable(ReadingTable&&) = delete;
 
-  /// Requires: the stream is binary, and outlives the table.
-  explicit ReadingTable(std::istream& in) : ReadingTable(in, Options()) {}
-  ReadingTable(std::istream& in, Options options);
-
-  /// Finds the header row. Call before next().
-  /// Errors: kInvalidArgument if there is none; errors of ReadingColumns::take(); kMalformed;
-  /// kLimit.
-  Result<void> find_columns();
-  /// Returns the next reading, or nullopt at the end of the file. After an error, line() gives its
-  /// location and the next call resumes parsing.
+  /// Returns the next reading, or nullopt at the end.
+  /// Errors: kInvalidArgument for an invalid row or cell, after which the next call continues. Any
+  /// other error ends the table.
   Result<std::optional<ImportedReading>> next();
-  /// Returns the 1-based line number at which the current row starts.
-  std::int64_t line() const { return rows_.line() > 0 ? rows_.line() : 1; }
-  const Remarks& remarks() const { return remarks_; }
+  /// Returns the 1-based line on which the current row starts.
+  std::int64_t line() const { return row_.line; }
+
+  const table::Table& source() const { return table_; }
+  table::ReadReport report() const { return usage_.report(table_); }
+  bool is_wide() const { return columns_.is_wide; }
+  bool has_local_times() const { return times_.has_local_times(); }
 
  private:
-  using Row = ReadingColumns::Row;
+  ReadingTable(table::Table source, ReadingOptions options, Remarks& remarks);
 
+  Result<void> prepare();
   Result<bool> next_row();
-  Result<ImportedReading> reading_of(const Row& row);
-  SensorInfo sensor_of(const Row& row) const;
-  std::string value_of(const Row& row) const;
-  Result<table::ParsedTime> time_of(const Row& row);
-  Result<table::ParsedTime> moment_of(const std::string& text) const;
-  Result<double> parse_real(std::string_view name, const std::string& text);
-  Result<std::int64_t> parse_integer_cell(const Row& row, Column column) const;
-  Result<Quality> quality_of(const Row& row, bool has_value);
-  bool is_missing_cell(const std::string& cell) const;
-  bool has_decimal_commas() const { return rows_.separator() != ','; }
+  Result<void> check_width() const;
+  void update_series();
+  Result<ImportedReading> parse_reading(const ValueColumn& column);
+  Result<SensorInfo> parse_sensor(const ValueColumn& column) const;
+  Result<std::optional<double>> parse_value(std::size_t column, std::string& unit,
+                                            bool may_set_unit) const;
+  Result<std::int64_t> parse_integer(Column column) const;
+  Result<Quality> parse_quality(const ValueColumn& column, bool has_value);
+  std::string_view cell(Column column) const;
+  bool is_missing(std::string_view text) const;
+  std::unexpected<Error> error(std::optional<std::size_t> column, std::string_view text) const;
 
-  Options options_;
-  table::CsvReader rows_;
-  Remarks remarks_;
+  table::Table table_;
+  ReadingOptions options_;
+  Remarks& remarks_;
+  table::ColumnUsage usage_;
+  TimeColumns times_{table_, options_};
   ReadingColumns columns_;
-  Row row_;                    ///< current row
-  table::ParsedTime time_;     ///< timestamp of `row_`
-  std::size_t next_ = 0;       ///< next sensor column to read in `row_`
-  bool has_readings_ = false;  ///< true after the first data row
-  char decimal_sign_ = 0;      ///< decimal separator seen so far, or 0
+  std::vector<double> missing_numbers_;
+  std::size_t width_ = 0;  ///< Number of columns up to the last heading.
+
+  table::Row row_;
+  std::string series_;      ///< Key cells of `row_`, joined with dots.
+  table::ParsedTime time_;  ///< Time of `row_`.
+  std::size_t next_value_ = 0;
 };
 
 }  // namespace cohort::sensors

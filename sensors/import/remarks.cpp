@@ -2,33 +2,45 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-#include <utility>
+#include "sensors/table/cell.h"
 
 namespace cohort::sensors {
 
-void Remarks::add(const std::string& one, const std::string& many, std::int64_t line,
-                  const std::string& example) {
-  const auto [known, is_new] = remarks_.try_emplace(many, one, example, line, 0);
-  ++known->second.count;
+void Remarks::add(std::string_view one, std::string_view many, std::int64_t line,
+                  std::string_view example) {
+  record(notes_[file_], one, many, line, example);
 }
 
-std::vector<std::string> Remarks::texts() const {
-  std::vector<std::pair<std::int64_t, std::string>> found;
-  for (const auto& [many, remark] : remarks_) {
-    const std::string example = remark.example.empty() ? "" : " ('" + remark.example + "')";
-    const std::int64_t line = remark.first_line;
-    std::string text = remark.one;
-    if (line > 0) text = fmt::format("line {} {}{}", line, remark.one, example);
-    if (line > 0 && remark.count > 1) {
-      text = fmt::format("{} {}, starting at line {}{}", remark.count, many, line, example);
-    }
-    found.emplace_back(line, std::move(text));
-  }
-  std::ranges::sort(found);
+void Remarks::warn(std::string_view one, std::string_view many, std::int64_t line,
+                   std::string_view example) {
+  record(warnings_[file_], one, many, line, example);
+}
+
+void Remarks::record(ByPlural& remarks, std::string_view one, std::string_view many,
+                     std::int64_t line, std::string_view example) {
+  auto found = remarks.find(many);
+  if (found == remarks.end())
+    found = remarks.emplace(many, Remark{std::string(one), table::excerpt(example), line}).first;
+  ++found->second.count;
+}
+
+std::vector<std::string> Remarks::format(const ByFile& files) {
   std::vector<std::string> texts;
-  texts.reserve(found.size());
-  for (auto& [line, text] : found) texts.push_back(std::move(text));
+  for (const auto& [file, remarks] : files) {
+    std::multimap<std::int64_t, std::string> by_line;
+    for (const auto& [many, remark] : remarks) {
+      const std::string example = remark.example.empty() ? "" : " ('" + remark.example + "')";
+      const std::int64_t line = remark.first_line;
+      std::string text = remark.one;
+      if (line > 0) {
+        text = remark.count == 1
+                   ? fmt::format("line {} {}{}", line, remark.one, example)
+                   : fmt::format("{} {}, starting at line {}{}", remark.count, many, line, example);
+      }
+      by_line.emplace(line, file.empty() ? text : file + ": " + text);
+    }
+    for (auto& [line, text] : by_line) texts.push_back(std::move(text));
+  }
   return texts;
 }
 

@@ -1,21 +1,32 @@
-/// Notes on the data that an import skips or adjusts.
+/// Notes and warnings about the data that an import skips or adjusts.
 #pragma once
 
 #include <cstdint>
 #include <map>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace cohort::sensors {
 
 class Remarks {
  public:
-  /// Adds a remark with singular and plural wordings: "line 5 has no value" or "3 readings have no
-  /// value, starting at line 5". If `line` is 0, `one` is shown unchanged.
-  void add(const std::string& one, const std::string& many, std::int64_t line,
-           const std::string& example = {});
-  /// Returns one message per kind of remark, sorted by the line on which it first occurred.
-  std::vector<std::string> texts() const;
+  /// Sets the file name that precedes the remarks added from now on. It may be empty.
+  void set_file(std::string name) { file_ = std::move(name); }
+
+  /// Adds a note with singular and plural wordings: "line 5 has no value" or "3 readings have no
+  /// value, starting at line 5".
+  void add(std::string_view one, std::string_view many, std::int64_t line,
+           std::string_view example = {});
+  /// Adds a warning, worded as for add(), that the result may not be what the user intended.
+  void warn(std::string_view one, std::string_view many, std::int64_t line,
+            std::string_view example = {});
+  /// Adds a warning that does not refer to a line.
+  void warn(std::string_view text) { warn(text, text, 0); }
+
+  // These functions return one message per file and kind of remark, sorted by file and line.
+  std::vector<std::string> notes() const { return format(notes_); }
+  std::vector<std::string> warnings() const { return format(warnings_); }
 
  private:
   struct Remark {
@@ -24,7 +35,16 @@ class Remarks {
     std::int64_t first_line = 0;
     std::int64_t count = 0;
   };
-  std::map<std::string, Remark> remarks_;  ///< Remarks, keyed by their plural wording.
+  using ByPlural = std::map<std::string, Remark, std::less<>>;
+  using ByFile = std::map<std::string, ByPlural>;
+
+  static void record(ByPlural& remarks, std::string_view one, std::string_view many,
+                     std::int64_t line, std::string_view example);
+  static std::vector<std::string> format(const ByFile& files);
+
+  std::string file_;
+  ByFile notes_;
+  ByFile warnings_;
 };
 
 }  // namespace cohort::sensors

@@ -31,7 +31,7 @@ cohort_add_executable(cohort-mes-gateway LAYER services_app COLD
 
 cohort_add_executable(cohort-history-gateway LAYER services_app COLD
   SOURCES history_gateway_main.cpp
-  DEPS services_app history_gateway http_server gateways_config zone_files)
+  DEPS services_app history_gateway http_server gateways_config time_zone)
 
 cohort_add_executable(cohort-mqtt-gateway LAYER services_app COLD
   SOURCES mqtt_gateway_main.cpp

@@ -1,8 +1,8 @@
 // cohort-history-gateway: answers Grafana out of the plant's history at one site.
+#include "sensors/zone/time_zone.h"
 #include "services/app/member_main.h"
 #include "services/app/web_door.h"
 #include "services/gateways/adapters/http_target.h"
-#include "services/gateways/adapters/zone_files.h"
 #include "services/gateways/config/gateway_file.h"
 #include "services/gateways/history/gateway.h"
 

@@ -106,7 +106,7 @@ Result<Duration> parse_length(std::string_view text) {
 Result<table::ParsedTime> parse_written_moment(std::string_view text, WallTime now) {
   if (text == "now") return table::ParsedTime{now};
   if (!text.starts_with('-')) {
-    auto moment = table::moment_of(text);
+    auto moment = table::parse_timestamp(text);
     if (moment) return moment;
     return make_error(Errc::kInvalidArgument,
                       moment.error().text + "; you can also use now, or -5m for five minutes ago");

@@ -10,7 +10,7 @@
 #include "platform/base/time.h"
 #include "platform/config/plant_file.h"
 #include "platform/wire/plant_record.h"
-#include "sensors/export/cell_parser.h"
+#include "sensors/table/dates.h"
 
 namespace cohort::cli {
 
@@ -39,7 +39,7 @@ Result<MemberName> parse_member(std::string_view text, const config::PlantFile& 
 /// kInvalidArgument.
 Result<Duration> parse_length(std::string_view text);
 
-/// A time as table::moment_of() reads it, also as cohort prints it; or "now"; or "-5m" before now.
+/// Parses a timestamp (see table::parse_timestamp()), "now", or a relative time such as "-5m".
 /// Errors: kInvalidArgument; a moment without a zone is refused.
 Result<table::ParsedTime> parse_written_moment(std::string_view text, WallTime now);
 Result<WallTime> parse_moment(std::string_view text, WallTime now);

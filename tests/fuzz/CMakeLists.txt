@@ -1,7 +1,7 @@
 # Bytes from strangers into every decoder (docs/testing.md). The normal build replays the corpus; the
 # preset fuzz builds the same targets with libFuzzer.
 cohort_unite(targets cohort_fuzz_targets target.cpp target.h wire_targets.cpp net_targets.cpp core_targets.cpp CUT tool_targets.cpp
-  text_targets.cpp service_targets.cpp CUT equipment_targets.cpp secs_targets.cpp profile_targets.cpp CUT gateway_targets.cpp)
+  text_targets.cpp service_targets.cpp CUT equipment_targets.cpp secs_targets.cpp profile_targets.cpp CUT gateway_targets.cpp CUT table_targets.cpp)
 add_library(cohort_fuzz_targets STATIC ${targets})
 target_include_directories(cohort_fuzz_targets PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(cohort_fuzz_targets

@@ -3,12 +3,12 @@
 #include "platform/config/reader.h"
 #include "sensors/config/modbus_file.h"
 #include "sensors/config/time_server_file.h"
+#include "sensors/zone/time_zone.h"
 #include "services/gateways/adapters/http_target.h"
 #include "services/gateways/config/gateway_file.h"
 #include "services/gateways/forwarding/sink_table.h"
 #include "services/gateways/history/influxql.h"
 #include "services/gateways/history/series.h"
-#include "services/gateways/history/time_zone.h"
 #include "services/gateways/mes/api_document.h"
 #include "services/gateways/notification/notice_table.h"
 
@@ -81,21 +81,11 @@ Target sink_table() {
   return {"sink_table", [=](ByteView bytes) { round_trip(bytes, decode, encode); }, {one.encode()}};
 }
 
-/// Without changes of its own: the rule alone.
-Bytes zone_of(const std::string& rule) {
-  const auto header = [](char types) {
-    return std::string("TZif2") + std::string(34, '\0') + types + std::string(4, '\0');
-  };
-  const std::string type(6, '\0');
-  return to_bytes(header(1) + type + header(1) + type + "\n" + rule + "\n");
-}
-
 /// What it understands it can also ask of a sensor, and answer with the readings of a day.
 Target influxql() {
   return {"influxql",
           [](ByteView bytes) {
-            const auto no_zone =
-                [](const std::string&) -> Result<std::shared_ptr<const gateways::TimeZone>> {
+            const auto no_zone = [](const std::string&) -> Result<std::shared_ptr<const TimeZone>> {
               return make_error(Errc::kInvalidArgument, "no time zone");
             };
             const auto parsed =
@@ -115,19 +105,6 @@ Target influxql() {
            to_bytes("SELECT max(value) * 1.8 + 32 AS f, -min(value) / (2 - 1) FROM readings WHERE "
                     "'2026-12-02 10:30:00.5' <= time AND value > -3 GROUP BY time(1h30m, -5m), * "
                     "fill(linear) ORDER BY time DESC LIMIT 5 OFFSET 1 SLIMIT 2")}};
-}
-
-/// A file of the tz database.
-Target time_zone() {
-  return {
-      "time_zone",
-      [](ByteView bytes) {
-        const auto zone = gateways::TimeZone::read(to_text(bytes));
-        if (!zone) return require(!zone.error().text.empty(), "a fault without words");
-        static_cast<void>(zone->offset_at(1'800'000'000));
-        static_cast<void>(zone->moment_of(1'800'000'000));
-      },
-      {zone_of("CET-1CEST,M3.5.0,M10.5.0/3"), zone_of("<+0330>-3:30"), zone_of("A3B,J60/-1,300")}};
 }
 
 /// The tables that the fuzzer of the plant file does not read.
@@ -158,7 +135,6 @@ void add_gateway_targets(std::vector<Target>& all) {
   all.push_back(gateway_file());
   all.push_back(sink_table());
   all.push_back(influxql());
-  all.push_back(time_zone());
 }
 
 }  // namespace cohort::fuzz

@@ -18,6 +18,7 @@ std::vector<Target> all_targets() {
   add_core_targets(all);
   add_tool_targets(all);
   add_text_targets(all);
+  add_table_targets(all);
   add_service_targets(all);
   add_equipment_targets(all);
   add_secs_targets(all);

@@ -43,6 +43,7 @@ void add_net_targets(std::vector<Target>& all);
 void add_core_targets(std::vector<Target>& all);
 void add_tool_targets(std::vector<Target>& all);
 void add_text_targets(std::vector<Target>& all);
+void add_table_targets(std::vector<Target>& all);
 void add_service_targets(std::vector<Target>& all);
 void add_equipment_targets(std::vector<Target>& all);
 void add_secs_targets(std::vector<Target>& all);

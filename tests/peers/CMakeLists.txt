@@ -21,7 +21,7 @@ target_link_libraries(table_sample PRIVATE cohort_table_files cohort_options)
 add_executable(influxql_peer influxql_differences.cpp influxql_differences.h influxql_main.cpp influxql_questions.cpp
   influxql_questions.h ../lab/forwarding/servers.cpp ../lab/forwarding/servers.h)
 target_include_directories(influxql_peer PRIVATE ${PROJECT_SOURCE_DIR}/tests)
-target_link_libraries(influxql_peer PRIVATE cohort_history_gateway cohort_zone_files cohort_sensors_sqlite cohort_sinks
+target_link_libraries(influxql_peer PRIVATE cohort_history_gateway cohort_time_zone cohort_sensors_sqlite cohort_sinks
   cohort_task cohort_base Boost::headers Qt6::Network Qt6::Test cohort_options cohort_test_options)
 cohort_use_precompiled(influxql_peer test)
 add_test(NAME peers_influxql COMMAND influxql_peer --questions 200)

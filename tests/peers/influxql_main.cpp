@@ -19,7 +19,7 @@
 #include "platform/task/scheduler.h"
 #include "sensors/adapters/sqlite_store.h"
 #include "sensors/forward/adapters/sinks.h"
-#include "services/gateways/adapters/zone_files.h"
+#include "sensors/zone/time_zone.h"
 #include "services/gateways/history/answers.h"
 
 namespace {
@@ -81,7 +81,7 @@ class Gateway {
 
   json ask(const std::string& text) {
     now_.ns = std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count();
-    const auto find = [](const std::string& name) { return services::gateways::find_zone(name); };
+    const auto find = [](const std::string& name) { return find_zone(name); };
     auto parsed = services::gateways::influxql::parse(text, now_, find);
     if (!parsed) return {{"error", parsed.error().text}};
     scheduler_.spawn(answer(std::move(parsed->front())));

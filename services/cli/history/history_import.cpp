@@ -1,4 +1,4 @@
-/// history import: readings from a file that `history export` wrote, or that looks like one.
+/// `cohort history import`: compares the readings in files with the store, and sends the new ones.
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
@@ -7,10 +7,11 @@
 #include <map>
 
 #include "platform/base/dated.h"
-#include "platform/config/files.h"
-#include "sensors/import/import_plan.h"
+#include "sensors/unit_support.h"
 #include "services/cli/commands.h"
 #include "services/cli/history/history_client.h"
+#include "services/cli/history/import_files.h"
+#include "services/cli/option_rules.h"
 #include "services/cli/words.h"
 
 namespace cohort::cli {
@@ -20,72 +21,18 @@ namespace {
 using sensors::ImportPlan;
 using sensors::SensorImport;
 
-constexpr std::int64_t kProblemsShown = 20;
 /// So many batches are sent before all members have them on their disks.
 constexpr int kBatchesAhead = 20;
 constexpr Duration kShowAgain = seconds(2);
 
 struct ImportOptions {
-  std::string file;
+  ImportSource source;
   std::string who;
-  std::string zone;
-  std::vector<std::string> missing;
-  bool skips_wrong = false;
-  sensors::ReadingColumns::Options columns;
 };
 
-/// The whole file, checked before anything is sent.
-struct ReadFile {
-  ImportPlan plan;
-  sensors::Remarks remarks;
-  std::int64_t wrong = 0;  ///< lines
-};
-
-Result<void> check_zone(const ImportOptions& options) {
-  if (options.zone.empty()) return {};
-  const auto zone = table::zone_of(options.zone);
-  return zone ? Result<void>() : std::unexpected(zone.error());
-}
-
-std::string place(const ImportOptions& options, std::int64_t line) {
-  return fmt::format("{}:{}: ", options.file, line);
-}
-
-/// Reports the errors. Errors: kRefused: the file cannot be read, or a line is wrong.
-Result<ReadFile> read_file(const Context& context, const ImportOptions& options,
-                           const std::map<std::string, sensors::SensorInfo>& known) {
-  auto in = config::open_input_file(options.file);
-  if (!in) return make_error(Errc::kRefused, in.error().text);
-  if (in->peek() == EOF) return make_error(Errc::kRefused, options.file + ": the file is empty");
-  sensors::ReadingTable::Options how{.missing = options.missing, .columns = options.columns};
-  if (!options.zone.empty()) how.zone_minutes = table::zone_of(options.zone).value_or(0);
-  sensors::ReadingTable readings(*in, std::move(how));
-  if (auto ok = readings.find_columns(); !ok) {
-    return make_error(Errc::kRefused, place(options, readings.line()) + ok.error().text);
-  }
-  ReadFile file{ImportPlan(known), {}};
-  for (bool more = true; more;) {
-    const auto read = readings.next();
-    more = !read || read->has_value();
-    if (read && !more) break;
-    const Result<void> added = read ? file.plan.add(**read) : std::unexpected(read.error());
-    if (added) continue;
-    if (added.error().code == Errc::kLimit && read) return std::unexpected(added.error());
-    if (++file.wrong > kProblemsShown) continue;
-    context.printer->problem(place(options, readings.line()) + added.error().text);
-  }
-  if (in->bad())
-    return make_error(Errc::kRefused, options.file + ": read error before the end of the file");
-  file.remarks = readings.remarks();
-  if (file.wrong > 0 && !options.skips_wrong) {
-    return make_error(
-        Errc::kRefused,
-        fmt::format(
-            "{} invalid in {}: nothing was imported; use --skip-invalid to import the valid lines",
-            count_text(file.wrong, "line is", "lines are"), options.file));
-  }
-  if (file.plan.readings() > 0) return file;
-  return make_error(Errc::kRefused, options.file + " contains no readings");
+Result<void> check_import_options(const ImportOptions& options) {
+  const auto parsed = options.source.parse_options();
+  return parsed ? Result<void>() : std::unexpected(parsed.error());
 }
 
 /// What the store has of the sensor in the time of the file's readings.
@@ -169,14 +116,17 @@ struct Outcome {
   std::int64_t import = 0;  ///< its number; 0: it cannot be taken back as a whole
 };
 
-void print_outcome(const Context& context, const ReadFile& file, const Outcome& outcome) {
+void print_outcome(const Context& context, const ImportedFiles& file, const Outcome& outcome) {
   const std::int64_t readings = file.plan.readings();
   if (context.json) {
     wire::Message done;
-    done.set("readings", readings).set("known", outcome.known).set("left_out", file.wrong);
+    done.set("readings", readings).set("known", outcome.known).set("left_out", file.errors);
     if (outcome.import > 0) done.set("import", outcome.import);
     wire::Message::List remarks;
-    for (std::string& text : file.remarks.texts()) remarks.emplace_back().set("text", text);
+    for (const auto& texts : {file.report.omissions, file.report.warnings, file.remarks.notes(),
+                              file.remarks.warnings()}) {
+      for (const std::string& text : texts) remarks.emplace_back().set("text", text);
+    }
     return context.line(done.set("remarks", std::move(remarks)).to_json());
   }
   const std::string known =
@@ -192,7 +142,7 @@ void print_outcome(const Context& context, const ReadFile& file, const Outcome& 
       fmt::format("to undo: cohort history withdraw --import {} --reason TEXT", outcome.import));
 }
 
-std::string forecast_text(const ReadFile& file, const Outcome& outcome) {
+std::string forecast_text(const ImportedFiles& file, const Outcome& outcome) {
   std::string fresh;
   std::size_t sensors = 0;
   for (const SensorImport& each : file.plan.sensors()) {
@@ -211,11 +161,14 @@ sensors::ChangeRequest permission(const Context& context, const ImportOptions& o
   change.importer = context.process().id();
   change.from = plan.first();
   change.to = plan.last();
+  const std::vector<std::string>& files = options.source.files;
   change.text = fmt::format(
       "{} of {} from {}",
       count_text(static_cast<std::int64_t>(outcome.added), "reading", "readings"),
       count_text(std::ssize(plan.sensors()), "sensor", "sensors"),
-      sensors::clipped_reason(harmless(std::filesystem::path(options.file).filename().string())));
+      sensors::clipped_reason(harmless(std::filesystem::path(files.front()).filename().string())));
+  if (files.size() > 1)
+    change.text += " and " + count_text(std::ssize(files) - 1, "other file", "other files");
   for (const SensorImport& sensor : plan.sensors()) {
     change.stretches.insert(change.stretches.end(), sensor.stretches().begin(),
                             sensor.stretches().end());
@@ -245,7 +198,8 @@ void remark_on_future(const SensorImport& sensor, sensors::Remarks& remarks) {
   if (!is_ahead) return;
   const std::string text = fmt::format("{} has a reading with a future timestamp: {}",
                                        sensor.info().name, moment_text(readings.back().time));
-  remarks.add(text, text, 0);
+  remarks.set_file({});
+  remarks.warn(text);
 }
 
 task::Task<Exit> import_history(Context context, ImportOptions options) {
@@ -253,15 +207,19 @@ task::Task<Exit> import_history(Context context, ImportOptions options) {
   if (!listed) co_return failed(context, listed.error(), false);
   std::map<std::string, sensors::SensorInfo> known;
   for (const sensors::ListedSensor& each : *listed) known[each.info.name] = each.info;
-  auto file = read_file(context, options, known);
+  auto file = read_import_files(options.source, known, *context.printer);
   if (!file) co_return failed(context, file.error(), false);
+  std::vector<sensors::SensorInfo> infos;
+  for (const SensorImport& sensor : file->plan.sensors()) infos.push_back(sensor.info());
+  const auto supported = co_await sensors::check_units_supported(context.process(), infos);
+  if (!supported) co_return failed(context, supported.error(), false);
   Outcome outcome;
   for (SensorImport& sensor : file->plan.sensors()) {
     const auto stored = co_await stored_readings(context, &sensor);
     if (!stored) co_return failed(context, stored.error(), false);
     const Result<void> settled = sensor.reconcile(*stored, file->remarks);
     if (!settled) {
-      const Error refused{Errc::kRefused, options.file + ": " + settled.error().text};
+      const Error refused{Errc::kRefused, settled.error().text};
       co_return failed(context, refused, false);
     }
     remark_on_future(sensor, file->remarks);
@@ -269,7 +227,12 @@ task::Task<Exit> import_history(Context context, ImportOptions options) {
     outcome.known += sensor.known();
   }
   if (!context.json) {
-    for (const std::string& remark : file->remarks.texts()) context.line(harmless(remark));
+    for (const std::string& remark : file->remarks.notes()) context.line(harmless(remark));
+  }
+  for (const std::string& warning : file->remarks.warnings()) context.printer->warning(warning);
+  if (const auto ok = context.printer->check_strict(); !ok) {
+    context.printer->problem(ok.error().text);
+    co_return Exit::kUsage;
   }
   if (context.dry_run) co_return foreseen(context, forecast_text(*file, outcome), {});
   if (outcome.added > 0) {
@@ -296,42 +259,71 @@ void add_history_import(CLI::App& history, Invocation& invocation) {
   // It takes as long as there is something to read.
   CLI::App* const command = add_history_command(
       history, invocation, "import",
-      "Import readings from a CSV file in the export format; existing readings are kept",
-      {.check = [options] { return check_zone(*options); },
+      "Import readings from CSV files or Excel workbooks; existing readings are kept",
+      {.check = [options] { return check_import_options(*options); },
        .run = [options](Context context) { return import_history(context, *options); },
        .changes = true,
        .follows = true,
        .foresees = true});
+  ImportSource& source = options->source;
   command
-      ->add_option("FILE", options->file,
-                   "input file with a header row: sensor, time or time_ns, value, and optionally "
-                   "time_error_ns, value_error, quality, plant_ms, unit, station, quantity; other "
-                   "columns are ignored")
+      ->add_option("FILE", source.files,
+                   "input files, with the columns sensor, time and value, or with a time column "
+                   "and one column per sensor")
       ->required()
       ->check(CLI::ExistingFile);
-  command
-      ->add_option("--zone", options->zone,
-                   "time zone for timestamps without one: Z, or an offset such as +01:00")
-      ->type_name("ZONE");
-  command
-      ->add_option("--missing", options->missing,
-                   "placeholder for a missing value, such as -9999; may be repeated")
-      ->type_name("VALUE")
-      ->expected(1)
-      ->take_all();
   auto* const station = command
-                            ->add_option("--station", options->columns.station,
-                                         "station name, for files with one column per sensor; "
-                                         "sensors are named STATION.COLUMN")
+                            ->add_option("--station", source.reading.station,
+                                         "station of new sensors; in a file with one column per "
+                                         "sensor, they are named STATION.COLUMN")
                             ->type_name("STATION");
   command
-      ->add_option("--columns", options->columns.chosen,
+      ->add_option("--columns", source.reading.columns,
                    "with --station: only these columns, separated by commas")
       ->type_name("COLUMN")
       ->delimiter(',')
       ->needs(station);
-  command->add_flag("--skip-invalid,--skip-wrong", options->skips_wrong,
+  command
+      ->add_option("--sheet", source.reading.format.sheet,
+                   "workbook sheet (default: the first with a matching header)")
+      ->type_name("NAME");
+  command
+      ->add_option("--time-column", source.reading.time_column,
+                   "heading of the time column (default: detected)")
+      ->type_name("COLUMN");
+  command
+      ->add_option("--zone", source.zone,
+                   "time zone for timestamps without one: Z, an offset such as +01:00, or a name "
+                   "such as Europe/Berlin")
+      ->type_name("ZONE");
+  command
+      ->add_option("--repeated-hour", source.repeated_hour,
+                   "first or second: which occurrence is meant when the clocks go back, if the row "
+                   "order does not show it")
+      ->type_name("WORD");
+  command
+      ->add_option("--date-order", source.date_order,
+                   "order of day, month and year: dmy, mdy or ymd (default: detected)")
+      ->type_name("WORD");
+  command
+      ->add_option("--decimal", source.decimal_mark,
+                   "decimal mark: point or comma (default: detected)")
+      ->type_name("WORD");
+  command
+      ->add_option("--missing", source.reading.missing,
+                   "placeholder for a missing value, such as -9999; may be repeated")
+      ->type_name("VALUE")
+      ->expected(1)
+      ->take_all();
+  command->add_flag("--skip-invalid,--skip-wrong", source.skips_invalid,
                     "report and skip invalid lines");
+  OptionRules(*command, invocation)
+      .ignored_if(
+          "--repeated-hour",
+          [options] {
+            return options->source.zone.empty() || table::parse_utc_offset(options->source.zone);
+          },
+          "without a named --zone");
   add_who(*command, options->who);
 }
 

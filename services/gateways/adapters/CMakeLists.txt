@@ -13,7 +13,3 @@ cohort_add_library(world_messenger LAYER gateways_adapters COLD
   SOURCES mail_command.cpp webhook.cpp world_messenger.cpp world_messenger.h
   DEPS base net task gateway_secrets alarm_notification
   EXTERNAL fmt::fmt Boost::headers CURL::libcurl Threads::Threads)
-
-cohort_add_library(zone_files LAYER gateways_adapters COLD
-  SOURCES zone_files.cpp zone_files.h
-  DEPS base history_gateway)

@@ -23,20 +23,13 @@ struct OffsetPeriod {
 /// Returns the periods that overlap the range. All times are in nanoseconds.
 std::vector<OffsetPeriod> offset_periods(const TimeZone* zone, std::int64_t from, std::int64_t to) {
   if (zone == nullptr) return {{from, to, 0, 0}};
-  const std::vector<TimeZone::Change>& changes = zone->changes();
-  std::vector<OffsetPeriod> periods;
-  for (std::size_t i = 0; i < changes.size(); ++i) {
-    const bool is_last = i + 1 == changes.size();
-    if (!is_last && changes[i + 1].from <= from / kSecondNs) continue;
-    if (i > 0 && changes[i].from > to / kSecondNs) break;
-    OffsetPeriod period{from, to, changes[i].offset * kSecondNs, 0};
-    const bool begins_within = i > 0 && changes[i].from > from / kSecondNs;
-    if (begins_within) period.from = changes[i].from * kSecondNs;
-    period.before = begins_within ? changes[i - 1].offset * kSecondNs : period.offset;
-    if (!is_last && changes[i + 1].from <= to / kSecondNs) {
-      period.to = changes[i + 1].from * kSecondNs;
-    }
-    periods.push_back(period);
+  const std::int64_t initial = zone->offset_at(from / kSecondNs) * kSecondNs;
+  std::vector<OffsetPeriod> periods{{from, to, initial, initial}};
+  for (auto change = zone->next_change(from / kSecondNs); change && *change <= to / kSecondNs;
+       change = zone->next_change(*change)) {
+    periods.back().to = *change * kSecondNs;
+    periods.push_back(
+        {*change * kSecondNs, to, zone->offset_at(*change) * kSecondNs, periods.back().offset});
   }
   return periods;
 }

@@ -19,7 +19,7 @@
 
 #include "platform/base/result.h"
 #include "platform/base/time.h"
-#include "services/gateways/history/time_zone.h"
+#include "sensors/zone/time_zone.h"
 
 namespace cohort::services::gateways::influxql {
 

@@ -186,7 +186,7 @@ void WhereReader::bound(Statement& statement) const {
     if (each.moment.is_local && statement.zone) {
       // Keep the fractional second positive for times before 1970.
       const std::int64_t rest = (at % kSecond + kSecond) % kSecond;
-      at = statement.zone->moment_of((at - rest) / kSecond) * kSecond + rest;
+      at = statement.zone->to_utc((at - rest) / kSecond).first * kSecond + rest;
     }
     const bool is_open = each.compare == Compare::kLess || each.compare == Compare::kGreater;
     const bool is_end = each.compare == Compare::kLess || each.compare == Compare::kAtMost;

@@ -21,12 +21,12 @@ cohort_add_test(tst_mosquitto_broker LABEL unit
   EXTERNAL Qt6::Network OpenSSL::Crypto)
 cohort_add_test(tst_history_gateway LABEL unit
   SOURCES tst_history_gateway.cpp
-  DEPS history_gateway zone_files base
+  DEPS history_gateway time_zone base
   EXTERNAL nlohmann_json::nlohmann_json)
 cohort_add_test(tst_history_answers LABEL unit
   SOURCES tst_history_answers.cpp
-  DEPS history_gateway zone_files sensors task base
+  DEPS history_gateway time_zone sensors task base
   EXTERNAL nlohmann_json::nlohmann_json)
 cohort_add_test(tst_time_zones LABEL unit
   SOURCES tst_time_zones.cpp
-  DEPS history_gateway zone_files base)
+  DEPS history_gateway time_zone base)

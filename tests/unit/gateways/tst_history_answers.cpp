@@ -6,7 +6,7 @@
 
 #include "platform/task/scheduler.h"
 #include "sensors/store/memory_store.h"
-#include "services/gateways/adapters/zone_files.h"
+#include "sensors/zone/time_zone.h"
 #include "services/gateways/history/answers.h"
 
 using namespace cohort;

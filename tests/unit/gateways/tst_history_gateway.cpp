@@ -3,7 +3,7 @@
 #include <QTest>
 #include <nlohmann/json.hpp>
 
-#include "services/gateways/adapters/zone_files.h"
+#include "sensors/zone/time_zone.h"
 #include "services/gateways/history/influxql.h"
 #include "services/gateways/history/series.h"
 

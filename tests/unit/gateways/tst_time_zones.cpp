@@ -6,7 +6,7 @@
 #include <filesystem>
 
 #include "platform/base/rng.h"
-#include "services/gateways/adapters/zone_files.h"
+#include "sensors/zone/time_zone.h"
 #include "services/gateways/history/buckets.h"
 
 using namespace cohort;
@@ -72,9 +72,9 @@ class TstTimeZones : public QObject {
   // In Berlin, 02:30 is skipped on 29 March 2026 and occurs twice on 25 October.
   void ambiguousLocalTime_mapsToFirstOccurrence() {
     const auto berlin = find_zone("Europe/Berlin").value();
-    QCOMPARE(berlin->moment_of(1'774'751'400), 1'774'746'000);
-    QCOMPARE(berlin->moment_of(1'792'895'400), 1'792'888'200);
-    QCOMPARE(berlin->moment_of(1'782'864'000), 1'782'856'800);
+    QCOMPARE(berlin->to_utc(1'774'751'400).first, 1'774'746'000);
+    QCOMPARE(berlin->to_utc(1'792'895'400).first, 1'792'888'200);
+    QCOMPARE(berlin->to_utc(1'782'864'000).first, 1'782'856'800);
   }
 
   void dayLength_followsClockChanges() {
@@ -94,6 +94,8 @@ class TstTimeZones : public QObject {
     QCOMPARE(lengths(spring), (std::vector<std::int64_t>{24, 23, 24}));
     QCOMPARE(lengths(edges(days, berlin, 1'792'792'800, 1'793'050'000)),
              (std::vector<std::int64_t>{24, 25, 24}));
+    // In March 2050, the change comes from the zone's rule instead of its list of transitions.
+    QCOMPARE(berlin->next_change(2'524'608'000).value(), 2'531'955'600);
     QCOMPARE(lengths(edges(shifts, berlin, 1'774'674'000, 1'774'900'000)),
              (std::vector<std::int64_t>{23, 24, 24}));
   }
@@ -124,9 +126,7 @@ class TstTimeZones : public QObject {
     }
   }
 
-  void damagedFile_isRefused() {
-    QVERIFY(!TimeZone::read(""));
-    QVERIFY(!TimeZone::read("TZif2"));
+  void invalidName_isRefused() {
     QVERIFY(!find_zone("zone.tab") && !find_zone("Europe") && !find_zone("/etc/passwd"));
     QVERIFY(!find_zone("../zoneinfo/UTC"));
   }

@@ -74,7 +74,37 @@ class TstImportPlan : public QObject {
              std::string("sensor 'Pump.I' is in A on this line, but on line 2 it is in mA"));
     QVERIFY(text(of_sensor("Lab.q", "Nm\u00b3/h (0 \u00b0C, 1 atm)"))
                 .contains("unit is 21 bytes long"));
-    QVERIFY(text(of_sensor("Lab.q", "")).contains("add station, quantity and unit columns"));
+    QVERIFY(text(of_sensor("Lab.q", "", "")).contains("add station, quantity and unit columns"));
+    QVERIFY(plan.add(of_sensor("Lab.q", "")) && plan.add(of_sensor("Lab.q", "V")));
+    QCOMPARE(plan.sensors().back().info().unit, std::string("V"));
+  }
+
+  void newSensors_mustFitInThePlant() {
+    ImportPlan plan({{kPressure.name, kPressure}}, "Rig");
+    for (std::size_t i = 1; i < sensors::limits::kSensors; ++i) {
+      QVERIFY(plan.add(of_sensor(std::to_string(i).c_str(), "V", "")));
+    }
+    QCOMPARE(plan.sensors().back().info().station, std::string("Rig"));
+    QVERIFY(plan.add(imported(1, 1)));
+    QCOMPARE(plan.add(of_sensor("one more", "V")).error().code, Errc::kLimit);
+  }
+
+  void anotherVersionOfALog_doesNotDoubleItsReadings() {
+    const std::vector<double> original{21.456, 21.512, 21.6};
+    for (const auto& version : std::vector<std::vector<double>>{{21.46}, {7, 8}, {21.456, 8, 9}}) {
+      SensorImport sensor(kPressure, true, 2);
+      std::int64_t seconds = 0;
+      for (const double value : original)
+        sensor.add(imported(++seconds * kSecond, value, kSecond), "a");
+      seconds = 0;
+      for (const double value : version)
+        sensor.add(imported(++seconds * kSecond, value, kSecond), "b");
+      Remarks remarks;
+      QVERIFY(sensor.reconcile({}, remarks));
+      QCOMPARE(values(sensor.readings()), original);
+      QCOMPARE(remarks.warnings().size(), std::size_t{1});
+      QVERIFY(remarks.warnings().front().starts_with("b: "));
+    }
   }
 
   void readingsThatShareASecond_areAllKept_inTheirOrder() {
@@ -127,7 +157,7 @@ class TstImportPlan : public QObject {
     other.add(imported(5, 2, 1, 3));
     const std::vector<Reading> stored{{{5}, 0, 0, 1}};
     QVERIFY(other.reconcile(stored, remarks));
-    QCOMPARE(remarks.texts(),
+    QCOMPARE(remarks.warnings(),
              std::vector<std::string>{
                  "line 3 differs from the stored value, which is kept: Lab.p = 1 ('2')"});
     QVERIFY(other.readings().empty());

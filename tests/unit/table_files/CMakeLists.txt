@@ -1,1 +1,2 @@
 cohort_add_test(tst_table_files LABEL unit SOURCES tst_table_files.cpp DEPS base table_files)
+cohort_add_test(tst_table_reader LABEL unit SOURCES sample_workbook.h tst_table_reader.cpp DEPS base table_files table_reader)

@@ -1,0 +1,128 @@
+// Tables that users supply: delimited text, workbooks and files of readings.
+#include <algorithm>
+#include <cmath>
+#include <sstream>
+
+#include "fuzz/target.h"
+#include "sensors/import/import_plan.h"
+#include "sensors/table/line_reader.h"
+#include "unit/table_files/sample_workbook.h"
+
+namespace cohort::fuzz {
+
+namespace {
+
+void read_table(ByteView bytes) {
+  const auto file = table::TableFile::from_bytes(to_text(bytes), "f");
+  auto opened = file ? table::Table::open(*file) : std::unexpected(file.error());
+  if (!opened) return require(opened.error().text.starts_with("f"), "an error lacks the file name");
+  table::ColumnUsage usage;
+  usage.use(0, "value");
+  require(std::ranges::all_of(usage.report(*opened).lines, table::is_utf8),
+          "the report is not UTF-8");
+  std::int64_t rows = 0;
+  std::int64_t line = 0;
+  table::Row row;
+  for (auto read = opened->next(row); read.value_or(true); read = opened->next(row)) {
+    ++rows;
+    require(row.line > std::exchange(line, row.line), "line numbers do not increase");
+    for (std::size_t i = 0; read && i < row.cells.size(); ++i) {
+      if (row.text(i).empty()) continue;
+      require(table::is_utf8(row.text(i)), "a cell is not UTF-8");
+      const auto number = opened->quantity(row, i);
+      require(!number || std::isfinite(number->value), "a number is not finite");
+      const auto integer = opened->integer(row, i);
+      require(!integer || (number && number->value == static_cast<double>(integer->value)),
+              "the number parsers disagree");
+      const auto time = opened->date_time(row, i);
+      require(!time || time->local_ns() >= 0, "a date is before 1970");
+    }
+  }
+  require(rows == opened->layout().data_rows, "the two passes disagree");
+}
+
+/// Checks that each reading is either added, a duplicate, or rejected with a reason, and that the
+/// store accepts the added ones.
+void read_readings(ByteView bytes) {
+  static const sensors::ReadingOptions options{.station = "S",
+                                               .zone = find_zone("Europe/Berlin").value()};
+  const auto file = table::TableFile::from_bytes(to_text(bytes), "f");
+  if (!file) return;
+  sensors::Remarks remarks;
+  const auto opened = sensors::ReadingTable::open(*file, options, remarks);
+  if (!opened) return;
+  sensors::ReadingTable& readings = **opened;
+  sensors::ImportPlan plan({{"Ma.t", {"Ma.t", "Ma", "temperature", "\u00b0C"}}});
+  for (std::size_t calls = 0;; ++calls) {
+    require(calls <= bytes.size() + 1, "more readings than bytes");
+    const auto read = readings.next();
+    if (read && !read->has_value()) break;
+    if (!read) {
+      require(!read.error().text.empty(), "a refusal without a reason");
+      continue;
+    }
+    require(sensors::check_reading((**read).reading) == (**read).reading, "no reading of a store");
+    static_cast<void>(plan.add(**read));
+  }
+  std::size_t settled = 0;
+  for (sensors::SensorImport& sensor : plan.sensors()) {
+    if (!sensor.reconcile({}, remarks)) return;
+    settled += sensor.readings().size() + sensor.known();
+    require(sensor.readings().empty() || sensor.stretches().size() == 1, "stretches without need");
+    const auto same = std::ranges::adjacent_find(sensor.readings(), {}, &sensors::Reading::time);
+    require(same == sensor.readings().end(), "two readings of one moment");
+  }
+  require(settled == static_cast<std::size_t>(plan.readings()), "a reading is lost");
+  static_cast<void>(remarks.warnings());
+}
+
+Target reading_file() {
+  return {"reading_file",
+          read_readings,
+          {to_bytes("sensor,time,time_ns,value,value_error,quality,unit,station,quantity\r\n"
+                    "Ma.t,2026-11-23T10:46:13.25+00:00,1.79543797325E+18,+2.1E+01,0.1,good,,,\r\n"),
+           to_bytes("Report\nSensor;Time [UTC];Value [\u00b0C];Remarks;\n;;AVG;;\n"
+                    "Ma.t;2026-11-23 10:46;\u221221,5;;\nMa.t;2026-11-23 10:46;NAN;;\n"),
+           to_bytes("#,Date,Time,Probe,\"T, K()\",TC(1)\n,,,,,V\n1,10/25/26,2:30 AM,a,\"1,200\",1 "
+                    "V\n2,25 Oct 2026,02:00,a,1.5,2\n"),
+           to_bytes("sensor\ttime_ns\tvalue\tunit\tstation\tquantity\nb\t5\t0,9\tV\tLab\tx\n")}};
+}
+
+Target csv_table() {
+  return {"csv_table",
+          read_table,
+          {to_bytes("sensor,time,value\r\nMa.flow,\"2026-11-23T10:46:13Z\",21.5\r\n"),
+           to_bytes("\xef\xbb\xbfsep=;\nsensor; value\n\"a \"\"b\"\"\"; 3\n"),
+           to_bytes(table::SampleWorkbook{"<row><c><v>1</v></c><c><v>2</v></c></row>"}.bytes()),
+           to_bytes(std::string_view("\xff\xfes\0\t\0v\0\n\0", 10))}};
+}
+
+/// Packs the input's lines as rows, strings and styles, because mutating a ZIP file only breaks its
+/// checksums.
+void read_workbook_xml(ByteView bytes) {
+  std::istringstream in(to_text(bytes));
+  table::SampleWorkbook book;
+  for (std::string* part : {&book.rows, &book.strings, &book.styles}) std::getline(in, *part);
+  read_table(to_bytes(book.bytes()));
+}
+
+Target workbook_xml() {
+  return {"workbook_xml",
+          read_workbook_xml,
+          {to_bytes("<row r='1'><c t='s'><v>0</v></c><c r='C1' "
+                    "t='inlineStr'><is><t>_x000D_b</t></is></c></row><row><c "
+                    "s='1'><v>46094.5</v></c><c><f>A1</f><v>1E-3</v></c></row>\n"
+                    "<si><t>a</t><rPh><t>b</t></rPh></si>\n"
+                    "<numFmts><numFmt numFmtId='0' formatCode='[Red]0\\ "
+                    "\"h\";@'/></numFmts><cellXfs><xf/><xf numFmtId='22'/></cellXfs>")}};
+}
+
+}  // namespace
+
+void add_table_targets(std::vector<Target>& all) {
+  all.push_back(csv_table());
+  all.push_back(workbook_xml());
+  all.push_back(reading_file());
+}
+
+}  // namespace cohort::fuzz
