@@ -21,13 +21,6 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND NOT COHORT_SANITIZE AND NOT COHORT
   endforeach()
 endif()
 
-# Reader for the SMT2020 testbed.
-cohort_add_library(fab_tables LAYER services
-  SOURCES tables/folder.cpp tables/smt2020.cpp tables/smt2020.h tables/smt2020_downtime.cpp
-    tables/smt2020_downtime.h tables/table.cpp tables/table.h
-  DEPS base dispatch_rules
-  EXTERNAL fmt::fmt)
-
 # What-if scenarios, and the interpretation of their runs.
 cohort_add_library(simulation_study LAYER services COLD
   SOURCES study/next_tool.cpp study/next_tool.h study/operating_curve.cpp study/operating_curve.h study/outcome.cpp study/outcome.h
@@ -43,4 +36,5 @@ cohort_add_library(simulation_report LAYER services COLD
   EXTERNAL fmt::fmt)
 
 add_subdirectory(config)
+add_subdirectory(tables)
 add_subdirectory(sheets)

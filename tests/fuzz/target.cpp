@@ -23,6 +23,7 @@ std::vector<Target> all_targets() {
   add_equipment_targets(all);
   add_secs_targets(all);
   add_profile_targets(all);
+  add_fab_targets(all);
   add_gateway_targets(all);
   return all;
 }

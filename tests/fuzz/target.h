@@ -48,6 +48,7 @@ void add_service_targets(std::vector<Target>& all);
 void add_equipment_targets(std::vector<Target>& all);
 void add_secs_targets(std::vector<Target>& all);
 void add_profile_targets(std::vector<Target>& all);
+void add_fab_targets(std::vector<Target>& all);
 void add_gateway_targets(std::vector<Target>& all);
 
 inline Bytes to_bytes(std::string_view text) {

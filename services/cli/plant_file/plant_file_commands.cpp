@@ -90,7 +90,11 @@ Exit check_for_simulation(const std::filesystem::path& path, bool json, Printer&
   for (const std::string& remark : simulated->remarks) printer.problem(remark);
   const services::simulation::Fab& fab = simulated->fab;
   const auto capacity = analyze_capacity(fab, {.rule = simulated->given_rule});
-  for (const std::string& remark : load_warnings(fab, capacity)) printer.problem(remark);
+  for (const std::string& remark : load_warnings(fab, capacity)) printer.warning(remark);
+  if (const auto accepted = printer.check_strict(); !accepted) {
+    printer.problem(accepted.error().text);
+    return Exit::kUsage;
+  }
   std::int64_t tools = 0;
   for (const auto& group : fab.groups) tools += group.tools;
   Message contents;

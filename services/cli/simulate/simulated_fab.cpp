@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "platform/config/reader.h"
+#include "sensors/table/cell.h"
 #include "services/dispatch_rules/plant_fab.h"
 #include "services/simulation/config/fab_reader.h"
 #include "services/simulation/sheets/planner_sheets.h"
@@ -16,8 +17,6 @@
 namespace cohort::cli {
 
 namespace {
-
-using services::simulation::Fab;
 
 /// Returns the folder's name, even for paths such as "fab/" and ".".
 std::string folder_name(const std::filesystem::path& folder) {
@@ -40,13 +39,6 @@ Lines family_lines(config::TableReader& root) {
   return lines;
 }
 
-SimulatedFab with_remarks(std::string name, Fab fab) {
-  SimulatedFab simulated;
-  simulated.name = std::move(name);
-  simulated.fab = std::move(fab);
-  return simulated;
-}
-
 /// Parses the dispatch rule named in a plant file. Returns the default for an empty name.
 services::simulation::Rule parse_order_rule(const std::string& policy) {
   return services::simulation::parse_rule(policy).value_or(services::simulation::RuleSet()).order;
@@ -57,7 +49,9 @@ Result<SimulatedFab> read_plant(const std::filesystem::path& path) {
   if (!only_simulated) return std::unexpected(only_simulated.error());
   if (*only_simulated) {
     services::simulation::NamedFab& read = **only_simulated;
-    SimulatedFab simulated = with_remarks(std::move(read.name), std::move(read.fab));
+    SimulatedFab simulated;
+    simulated.name = std::move(read.name);
+    simulated.fab = std::move(read.fab);
     simulated.given_rule = parse_order_rule(read.policy);
     simulated.inputs = {path};
     return simulated;
@@ -83,43 +77,51 @@ Result<SimulatedFab> read_plant(const std::filesystem::path& path) {
   return simulated;
 }
 
-Result<SimulatedFab> read_testbed(const std::filesystem::path& folder) {
-  const auto files = services::simulation::read_folder(folder);
+Result<SimulatedFab> read_tables(const FabSource& source) {
+  const bool is_testbed = source.sheets.empty();
+  const std::filesystem::path& path = is_testbed ? source.smt2020 : source.sheets;
+  const auto files = services::simulation::read_folder(path);
   if (!files) return std::unexpected(files.error());
-  auto fab = services::simulation::read_smt2020(*files);
-  if (!fab) {
-    return make_error(fab.error().code, fmt::format("{}: missing or invalid SMT2020 tables:\n{}",
-                                                    folder.string(), fab.error().text));
-  }
-  return with_remarks(folder_name(folder), std::move(*fab));
-}
-
-Result<SimulatedFab> read_spreadsheets(const std::filesystem::path& folder) {
-  const auto files = services::simulation::read_folder(folder);
-  if (!files) return std::unexpected(files.error());
-  std::string missing;
-  const auto text_of = [&](std::string_view name) -> std::string_view {
-    const auto file = files->find(name);
-    if (file != files->end()) return file->second;
-    missing += fmt::format("{}{}", missing.empty() ? "" : ", ", name);
-    return {};
-  };
-  const services::simulation::PlannerSheets sheets{
-      .tools = text_of("tools.csv"), .routes = text_of("routes.csv"), .lots = text_of("lots.csv")};
-  if (!missing.empty()) {
+  std::error_code ignored;
+  const bool is_folder = std::filesystem::is_directory(path, ignored);
+  if (is_testbed && !is_folder) {
     return make_error(Errc::kInvalidArgument,
-                      fmt::format("{}: missing: {}", folder.string(), missing));
+                      path.string() +
+                          ": --smt2020 needs the folder with the data set's text tables, not a "
+                          "workbook or a single file");
   }
-  auto fab = services::simulation::read_sheets(sheets);
-  if (!fab) return std::unexpected(fab.error());
-  return with_remarks(folder_name(folder), std::move(*fab));
+  std::optional<table::DecimalMark> mark;
+  if (source.decimal_mark != 0) mark = static_cast<table::DecimalMark>(source.decimal_mark);
+  services::simulation::InputReport report;
+  auto fab = is_testbed ? read_smt2020(*files, &report) : read_sheets(*files, &report, mark);
+  if (!fab) {
+    std::string text = fmt::format("{}: missing or invalid {}:\n{}", path.string(),
+                                   is_testbed ? "SMT2020 tables" : "sheets", fab.error().text);
+    // An unused column is often the cause of an error.
+    for (const std::string& warning : report.warnings) text += "\nwarning: " + warning;
+    return make_error(fab.error().code, text);
+  }
+  SimulatedFab simulated;
+  simulated.name = is_folder ? folder_name(path) : path.stem().string();
+  simulated.fab = std::move(*fab);
+  simulated.notes = std::move(report.notes);
+  simulated.warnings = std::move(report.warnings);
+  for (const std::string& file : report.files)
+    simulated.inputs.push_back(is_folder ? path / file : path);
+  return simulated;
 }
 
 }  // namespace
 
 Result<SimulatedFab> read_simulated_fab(const FabSource& source) {
-  if (!source.sheets.empty()) return read_spreadsheets(source.sheets);
-  return source.smt2020.empty() ? read_plant(source.plant) : read_testbed(source.smt2020);
+  if (!source.sheets.empty() || !source.smt2020.empty()) return read_tables(source);
+  auto simulated = read_plant(source.plant);
+  const std::string extension = table::lowercase(source.plant.extension().string());
+  if (simulated || !table::is_one_of(extension, {".xlsx", ".xlsm", ".xls", ".ods", ".csv"}))
+    return simulated;
+  return make_error(Errc::kInvalidArgument, source.plant.string() +
+                                                ": not a plant file; use cohort simulate --sheets "
+                                                "for a workbook or a folder of CSV files");
 }
 
 }  // namespace cohort::cli

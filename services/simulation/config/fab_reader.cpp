@@ -137,7 +137,7 @@ class PartReader {
     }
   }
 
-  /// Reads a reference to a step of a previously defined route.
+  /// Reads a reference to a step of this route or an earlier one.
   void step_of_route(std::string_view key, std::uint32_t& step) {
     if (!table_.has(key)) return;
     const toml::table* const inner = table_.table(key, "{ route = NAME, step = NUMBER }");
@@ -311,6 +311,9 @@ void SimulationReader::read_route(TableReader& row, PartReader& io) {
   const auto tables = row.tables("steps", "{ group = NAME, minutes = N }");
   route.first = static_cast<std::uint32_t>(state_.fab.steps.size());
   route.steps = static_cast<std::uint32_t>(tables.size());
+  // Register the route first, so that its steps can share batches with each other.
+  is_new(row, state_.routes, route.name, state_.fab.routes.size());
+  state_.fab.routes.push_back(route);
   for (std::size_t at = 0; at < tables.size(); ++at) {
     TableReader reader =
         row.reader_of(*tables[at], fmt::format("{}[{}]", row.full_key("steps"), at + 1));
@@ -326,8 +329,6 @@ void SimulationReader::read_route(TableReader& row, PartReader& io) {
     state_.fab.steps.push_back(std::move(read));
   }
   readers_[FabFault::Part::kRoute].push_back(row);
-  is_new(row, state_.routes, route.name, state_.fab.routes.size());
-  state_.fab.routes.push_back(std::move(route));
 }
 
 /// Reads the optional dispatch rule, which must be one that live plants support.

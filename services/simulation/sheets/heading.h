@@ -1,26 +1,62 @@
-/// Parses column headings and time units in spreadsheets.
+/// The vocabulary of a planner's sheets: what headings and units mean.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
+#include "sensors/table/column.h"
 #include "services/dispatch_rules/fab.h"
 
 namespace cohort::services::simulation {
 
-/// Returns the length of a unit such as "min", "Minutes" or "h", or 0 if it is not a time unit.
-Ms parse_time_unit(std::string_view word);
+/// A unit such as "min", "s/wafer", "lots per week" or "%".
+struct SheetUnit {
+  enum class Item : std::uint8_t { kNone, kLots, kWafers };
 
-struct Heading {
-  /// The heading in lowercase, with single spaces and no bracketed text: "weekly lots".
-  std::string name;
-  /// The name without its unit: "between failures" for "Hours between failures".
-  std::string measured;
-  /// Time unit named in the heading, as in "Process Time (min)"; 0 if there is none.
-  Ms unit = 0;
-  bool has_unit_in_brackets = false;
+  Ms time = 0;  ///< Length of the time unit, or 0 if there is none.
+  Item item = Item::kNone;
+  bool is_percent = false;
+  bool is_rate = false;          ///< True for an amount per time, such as "wafers/h" or "h/week".
+  std::string other_words = {};  ///< The words that are not part of the unit, in lowercase.
+
+  bool has_wafers() const { return item == Item::kWafers; }
+  bool is_empty() const { return time == 0 && item == Item::kNone && !is_percent; }
+  /// Returns this unit with its missing parts taken from `fallback`.
+  SheetUnit or_else(const SheetUnit& fallback) const;
 };
-Heading heading_of(std::string_view written);
+SheetUnit parse_unit(std::string_view text);
+
+enum class ColumnKind : std::uint8_t {
+  kName,
+  kNumber,
+  kBatchSize,  ///< A number of lots or wafers.
+  kDuration,
+  kLotTime,    ///< A duration whose heading does not mention wafers.
+  kWaferTime,  ///< A duration per wafer.
+  kInterval,   ///< A duration or a number of wafers.
+  kShare,      ///< A fraction or a percentage.
+  kRate,       ///< Lots or wafers per unit of time.
+};
+
+struct SheetColumn {
+  std::string_view name;  ///< Name used in code and messages; also accepted as a heading.
+  ColumnKind kind = ColumnKind::kName;
+  /// Other headings, in lowercase and without units. An empty alias matches a heading that is only
+  /// a unit, such as "Minutes".
+  std::vector<std::string_view> aliases = {};
+};
+
+/// Returns the heading's unit if the heading names this column. SheetUnit::other_words then holds
+/// any bracketed text that was not understood.
+std::optional<SheetUnit> match_heading(const table::Heading& heading, const SheetColumn& column);
+
+/// Describes a column's unit for the user, as in "wafers per week". May return an empty string.
+std::string describe_unit(const SheetUnit& unit, ColumnKind kind);
+
+/// Returns true if a heading mentions something that affects capacity, such as PM or shifts.
+bool suggests_capacity_data(std::string_view heading);
 
 /// Normalizes a name for comparison, ignoring case and repeated spaces.
 std::string normalize_name(std::string_view name);

@@ -1,21 +1,19 @@
-/// Reads a fab from a planner's three spreadsheets: tools, routes and lots. See docs/simulation.md
-/// for the columns.
+/// Reads a fab from a planner's three tables: tools, routes and lots. See
+/// docs/formats/planner-sheets.md for the columns.
 #pragma once
 
-#include <string_view>
+#include <optional>
 
-#include "platform/base/result.h"
-#include "services/dispatch_rules/fab.h"
+#include "sensors/table/numbers.h"
+#include "services/simulation/tables/folder.h"
+#include "services/simulation/tables/input_log.h"
 
 namespace cohort::services::simulation {
 
-struct PlannerSheets {
-  std::string_view tools;
-  std::string_view routes;
-  std::string_view lots;
-};
-
-/// Parses the sheets. Errors: kInvalidArgument, one line per problem: "routes.csv:5:C: ...".
-Result<Fab> read_sheets(const PlannerSheets& sheets);
+/// Finds and parses the tables, and describes in `report`, unless it is null, how they were read.
+/// Without a `decimal_mark`, it is determined for each column.
+/// Errors: kInvalidArgument, one line per problem: "routes.csv:5:C: ..."; kLimit.
+Result<Fab> read_sheets(const Files& files, InputReport* report = nullptr,
+                        std::optional<table::DecimalMark> decimal_mark = {});
 
 }  // namespace cohort::services::simulation

@@ -4,239 +4,244 @@
 
 #include <algorithm>
 #include <cmath>
-#include <sstream>
-
-#include "sensors/export/cell_parser.h"
-#include "sensors/export/csv_reader.h"
-#include "services/simulation/sheets/heading.h"
 
 namespace cohort::services::simulation {
 namespace {
 
-constexpr std::size_t kMaxFaultsListed = 50;
-constexpr int kMaxRowsAboveHeadings = 20;
-
-/// Returns a column's spreadsheet letters: A, B, ..., Z, AA.
-std::string column_letters(std::size_t place) {
-  std::string letters;
-  for (std::size_t left = place + 1; left > 0; left = (left - 1) / 26) {
-    letters.insert(letters.begin(), static_cast<char>('A' + (left - 1) % 26));
-  }
-  return letters;
-}
-
 /// Detects formula errors such as "#DIV/0!", which must not be treated as empty cells.
 bool is_failed_formula(std::string_view cell) {
-  return cell.starts_with('#') && (cell.ends_with('!') || cell.ends_with('?') || cell == "#N/A");
+  return cell.starts_with('#') && table::is_missing_value(cell);
 }
 
-std::string not_a_number(std::string_view cell) {
-  if (is_failed_formula(cell)) return fmt::format("'{}': the spreadsheet's formula failed", cell);
-  const bool has_marks =
-      std::ranges::count_if(cell, [](char letter) { return letter == ',' || letter == '.'; }) > 1;
-  return fmt::format("'{}' is not a number{}", cell,
-                     has_marks ? "; remove the thousands separators" : "");
+bool has_required_columns(const table::Row& row, const SheetSchema& schema) {
+  const auto is_present = [&](std::string_view name) {
+    const SheetColumn& column = *std::ranges::find(schema.columns, name, &SheetColumn::name);
+    return std::ranges::any_of(row.cells, [&column](const table::InputCell& cell) {
+      return match_heading(table::split_heading(cell.text), column).has_value();
+    });
+  };
+  return std::ranges::all_of(
+      schema.required, [&](const auto& names) { return std::ranges::any_of(names, is_present); });
+}
+
+/// Recognizes a row such as "", "-", "min", "%". Every data row has a number.
+bool is_unit_row(const table::Row& row) {
+  const auto is_unit = [](const table::InputCell& cell) {
+    return !parse_unit(cell.text).is_empty();
+  };
+  return std::ranges::all_of(row.cells, [&](const table::InputCell& cell) {
+    return table::is_missing_value(cell.text) ||
+           table::is_one_of(table::lowercase(cell.text), {"#", "count", "tools", "name", "text"}) ||
+           (is_unit(cell) && parse_unit(cell.text).other_words.empty());
+  });
+}
+
+table::TableOptions sheet_format(const SheetSource& source, const SheetSchema& schema) {
+  return {.sheet = source.sheet,
+          .decimal_mark = source.decimal_mark,
+          .is_header = [&schema](const table::Row& row,
+                                 const table::Row&) { return has_required_columns(row, schema); },
+          .is_unit_row = is_unit_row};
+}
+
+std::string list_required(const SheetSchema& schema) {
+  std::string text;
+  for (const auto& names : schema.required) {
+    text += fmt::format("{}'{}'", text.empty() ? "" : ", ", fmt::join(names, "' or '"));
+  }
+  return text;
+}
+
+bool lacks_time_unit(const SheetUnit& unit, ColumnKind kind) {
+  using enum ColumnKind;
+  if (kind == kName || kind == kNumber || kind == kBatchSize || kind == kShare) return false;
+  return unit.time == 0 && !(kind == kInterval && unit.has_wafers());
+}
+
+/// Checks the unit that follows the number in a cell.
+bool is_valid_cell_unit(std::string_view text, std::string_view column, ColumnKind kind) {
+  using enum ColumnKind;
+  if (text.empty()) return true;
+  const SheetUnit unit = parse_unit(text);
+  // A plain number may repeat the start of its column's name: "2 tools", "16 h".
+  if (kind == kNumber) return column.starts_with(table::lowercase(text));
+  if (unit.is_empty() || !unit.other_words.empty() || unit.is_percent != (kind == kShare))
+    return false;
+  if (kind == kShare || kind == kBatchSize) return unit.time == 0;
+  if (kind == kRate) return true;
+  if (kind == kInterval && unit.has_wafers()) return unit.time == 0;
+  return unit.time != 0 && !unit.is_rate && !(kind == kDuration && unit.has_wafers());
+}
+
+/// Parses "36:05:30", the form of a workbook's duration cells, into seconds. Two fields are not
+/// accepted, because they could be hours and minutes or minutes and seconds.
+std::optional<double> parse_elapsed_seconds(std::string_view text) {
+  const std::size_t colon = text.find(':');
+  if (std::ranges::count(text, ':') != 2 || !table::is_digit(text.front()) ||
+      text.find_first_not_of("0123456789:.") != std::string_view::npos)
+    return std::nullopt;
+  const auto hours = table::parse_integer(text.substr(0, colon), table::DecimalMark::kPoint);
+  const auto rest =
+      table::parse_date_time(fmt::format("00{}", text.substr(colon)), table::DateOrder::kYearFirst);
+  if (!hours || !rest) return std::nullopt;
+  return 3'600 * static_cast<double>(hours->value) + static_cast<double>(rest->local_ns()) / 1e9;
 }
 
 }  // namespace
 
-void SheetFaults::add(std::string text) {
-  if (std::ranges::find(lines_, text) != lines_.end()) return;
-  if (count_++ < kMaxFaultsListed) lines_.push_back(std::move(text));
-}
+// ---- columns
 
-Result<void> SheetFaults::result() const {
-  if (count_ == 0) return {};
-  std::string text;
-  for (const std::string& line : lines_) text += (text.empty() ? "" : "\n") + line;
-  if (count_ > lines_.size()) text += fmt::format("\nand {} more", count_ - lines_.size());
-  return make_error(Errc::kInvalidArgument, text);
-}
-
-Sheet::Sheet(std::string_view text, std::string name, std::initializer_list<SheetColumn> columns,
-             SheetFaults& faults)
-    : name_(std::move(name)), faults_(&faults) {
-  read(text, columns);
-  if (!places_.empty()) {
-    report_missing_units();
-    if (rows_.empty()) faults.add(name_ + ": no data rows below the header");
+Sheet::Sheet(const SheetSource& source, const SheetSchema& schema, InputLog& log)
+    : table_(source.file, sheet_format(source, schema), list_required(schema), log) {
+  if (!table_.is_open()) return;
+  const table::Table& input = table_.source();
+  table::ColumnUsage usage;
+  for (std::size_t at = 0; at < input.columns().size(); ++at) match_column(at, schema, usage);
+  const table::ReadReport report = usage.report(input);
+  for (const std::string& line : report.lines) log.note(line);
+  for (const std::string& warning : report.warnings) log.warn(warning);
+  if (const auto& others = input.layout().other_sheets; !others.empty()) {
+    log.note(fmt::format("  sheets not used: {}", fmt::join(others, ", ")));
+  }
+  for (const auto& names : schema.required) {
+    if (std::ranges::any_of(names, [this](std::string_view name) { return has_column(name); }))
+      continue;
+    log.error(
+        fmt::format("{}: the unit row has an invalid unit for '{}'", input.name(), names.front()));
     return;
   }
-  if (!faults.empty()) return;
-  std::string needed;
-  for (const SheetColumn& column : columns) {
-    if (!column.is_needed) continue;
-    needed += fmt::format("{}'{}'", needed.empty() ? "" : ", ", *column.headings.begin());
-  }
-  faults.add(fmt::format("{}: no header row with the columns {}", name_, needed));
+  for (const table::Row& row : table_.rows()) rows_.emplace_back(*this, row);
+  if (rows_.empty()) log.error(input.name() + ": no data rows below the header");
 }
 
-void Sheet::read(std::string_view text, std::initializer_list<SheetColumn> columns) {
-  std::istringstream in{std::string(text)};
-  table::CsvReader reader(in);
-  if (reader.ahead().starts_with("PK\x03\x04") || reader.ahead().starts_with("\xd0\xcf\x11\xe0")) {
-    return faults_->add(name_ + ": workbooks are not supported; save each sheet as 'CSV UTF-8'");
+void Sheet::match_column(std::size_t index, const SheetSchema& schema, table::ColumnUsage& usage) {
+  const table::InputColumn& column = table_.source().columns()[index];
+  std::string advice;
+  for (const SheetColumn& known : schema.columns) {
+    const auto unit = match_heading({column.name, column.unit}, known);
+    if (!unit) continue;
+    if (table_.bind(known.name, index)) return use_column(index, known, *unit, usage);
+    advice = fmt::format("column {} is already read as '{}', so remove or rename one of them",
+                         table::column_letters(*table_.find(known.name)), known.name);
   }
-  for (int above = 0; above < kMaxRowsAboveHeadings;) {
-    auto cells = reader.next();
-    if (!cells) {
-      faults_->add(fmt::format("{}:{}: {}", name_, reader.line(), cells.error().text));
-      continue;
-    }
-    if (cells->empty()) return;
-    has_decimal_commas_ = reader.separator() != ',';
-    if (places_.empty()) {
-      if (!parse_headings(*cells, columns)) ++above;
-      continue;
-    }
-    const bool is_blank = std::ranges::all_of(
-        *cells, [](const std::string& cell) { return table::trimmed(cell).empty(); });
-    if (is_blank || (rows_.empty() && parse_units(*cells))) continue;
-    if (rows_.size() == kMaxRows) {
-      return faults_->add(fmt::format("{}: too many rows; the maximum is {}", name_, kMaxRows));
-    }
-    rows_.push_back({.line = reader.line(), .cells = std::move(*cells)});
+  if (advice.empty() && (column.is_numeric() || suggests_capacity_data(column.heading))) {
+    advice = "its heading or unit is unknown (see docs/formats/planner-sheets.md)";
   }
+  if (!advice.empty() && !column.is_empty()) usage.warn(index, advice);
 }
 
-bool Sheet::parse_headings(const std::vector<std::string>& cells,
-                           std::initializer_list<SheetColumn> columns) {
-  std::map<std::string, Place, std::less<>> places;
-  std::vector<bool> taken(cells.size());
-  for (const SheetColumn& column : columns) {
-    for (std::size_t at = 0; at < cells.size(); ++at) {
-      const Heading heading = heading_of(cells[at]);
-      if (taken[at] || (!column.is_time && heading.has_unit_in_brackets)) continue;
-      const std::string& name = column.is_time ? heading.measured : heading.name;
-      if (std::ranges::find(column.headings, name) == column.headings.end()) continue;
-      if (column.is_time && name.empty() && heading.unit == 0) continue;
-      taken[at] = places
-                      .try_emplace(std::string(*column.headings.begin()),
-                                   Place{.at = at,
-                                         .heading = std::string(table::trimmed(cells[at])),
-                                         .is_time = column.is_time,
-                                         .unit = heading.unit})
-                      .second;
-    }
-    if (column.is_needed && !places.contains(*column.headings.begin())) return false;
+void Sheet::use_column(std::size_t index, const SheetColumn& known, const SheetUnit& unit,
+                       table::ColumnUsage& usage) {
+  const table::Table& input = table_.source();
+  const table::InputColumn& column = input.columns()[index];
+  const std::string place = input.location(input.layout().header.line, index);
+  const bool has_cell_units = known.kind != ColumnKind::kName && column.cell_units.count > 0;
+  const bool lacks_unit =
+      lacks_time_unit(unit, known.kind) && !has_cell_units && column.numbers.count > 0;
+  formats_[known.name] = {.kind = known.kind, .unit = unit, .lacks_unit = lacks_unit};
+  if (lacks_unit) {
+    const std::string example = known.kind == ColumnKind::kRate
+                                    ? (unit.has_wafers() ? "wafers/week" : "lots/week")
+                                    : (unit.has_wafers() ? "min/wafer" : "min");
+    table_.log().error(
+        fmt::format("{}: '{}' has no unit of time; write '{} ({})', or use s, h or d", place,
+                    column.heading, column.name, example));
+  } else if (known.kind != ColumnKind::kName && !unit.other_words.empty()) {
+    table_.log().warn(fmt::format("{}: '{}' in the heading '{}' is not a known unit and is ignored",
+                                  place, unit.other_words, column.heading));
   }
-  places_ = std::move(places);
-  return true;
-}
-
-/// Consumes a row of units ("", "-", "min", "%") and applies them to duration columns that have no
-/// unit yet. Returns false for any other row.
-bool Sheet::parse_units(const std::vector<std::string>& cells) {
-  const auto is_unit = [](std::string_view cell) {
-    return parse_time_unit(cell) != 0 || cell.find('%') != std::string_view::npos;
-  };
-  bool has_unit = false;
-  for (const std::string& cell : cells) {
-    const std::string_view text = table::trimmed(cell);
-    const bool is_number = text.find_first_of("0123456789") != std::string_view::npos;
-    if (is_number || (!is_unit(text) && !table::is_missing_value(text))) return false;
-    has_unit = has_unit || is_unit(text);
+  std::string described = describe_unit(unit, known.kind);
+  if (has_cell_units) {
+    described = column.cell_units.count == column.numbers.count || described.empty()
+                    ? "each cell's unit"
+                    : described + " or the cell's unit";
   }
-  if (!has_unit) return false;
-  for (auto& [name, place] : places_) {
-    if (place.is_time && place.unit == 0 && place.at < cells.size()) {
-      place.unit = parse_time_unit(cells[place.at]);
-    }
+  usage.use(index, std::string(known.name), described);
+}
+
+// ---- cells
+
+SheetRow::SheetRow(const Sheet& sheet, const table::Row& row)
+    : ModelRow(sheet.table_, row), sheet_(&sheet) {}
+
+bool SheetRow::has(std::string_view column) const {
+  return !table::is_missing_value(text(column)) || is_failed_formula(text(column));
+}
+
+SheetUnit SheetRow::unit(std::string_view column) const {
+  if (!has(column)) return {};
+  const Sheet::Format& format = sheet_->formats_.at(column);
+  const SheetUnit own = parse_unit(quantity(column).value_or(table::Quantity()).unit);
+  // An interval is either a time or a wafer count, so the two units cannot be combined.
+  return own.or_else(format.kind == ColumnKind::kInterval && !own.is_empty() ? own : format.unit);
+}
+
+std::optional<double> SheetRow::value(std::string_view column) const {
+  if (!has(column) || sheet_->formats_.at(column).lacks_unit) return std::nullopt;
+  const ColumnKind kind = sheet_->formats_.at(column).kind;
+  const std::string cell = table::excerpt(text(column));
+  const auto parsed = quantity(column);
+  if (is_failed_formula(cell)) {
+    fault(column, fmt::format("'{}': the spreadsheet's formula failed", cell));
+  } else if (!parsed) {
+    fault(column, parsed.error().text);
+  } else if (!is_valid_cell_unit(parsed->unit, column, kind)) {
+    fault(column, fmt::format("'{}' has a unit that is not valid in this column", cell));
+  } else if (parsed->value != 0 && lacks_time_unit(unit(column), kind)) {
+    fault(column,
+          fmt::format("'{}' has no unit of time; add one to the cell or the heading", cell));
+  } else {
+    return parsed->value;
   }
-  return true;
+  return std::nullopt;
 }
 
-void Sheet::report_missing_units() {
-  for (const auto& [name, place] : places_) {
-    if (!place.is_time || place.unit != 0) continue;
-    faults_->add(
-        fmt::format("{}: column {}: '{}' has no unit; write '{} (min)', or use (s), (h) or (d)",
-                    name_, column_letters(place.at), place.heading, place.heading));
-  }
+std::optional<double> SheetRow::number(std::string_view column, double min, double max) const {
+  const std::optional<double> parsed = value(column);
+  if (!parsed || (*parsed >= min && *parsed <= max)) return parsed;
+  fault(column, fmt::format("'{}' must be between {} and {}", text(column), min, max));
+  return std::nullopt;
 }
 
-std::string Sheet::text(const Row& row, std::string_view column) const {
-  const auto place = places_.find(column);
-  if (place == places_.end() || place->second.at >= row.cells.size()) return {};
-  return std::string(table::trimmed(row.cells[place->second.at]));
+std::optional<std::int64_t> SheetRow::integer(std::string_view column, std::int64_t min,
+                                              std::int64_t max) const {
+  const auto parsed = number(column, static_cast<double>(min), static_cast<double>(max));
+  if (!parsed) return std::nullopt;
+  if (*parsed == std::floor(*parsed)) return static_cast<std::int64_t>(*parsed);
+  fault(column, fmt::format("'{}' is not a whole number", text(column)));
+  return std::nullopt;
 }
 
-bool Sheet::has(const Row& row, std::string_view column) const {
-  const std::string cell = text(row, column);
-  return !table::is_missing_value(cell) || is_failed_formula(cell);
+std::optional<Ms> SheetRow::duration(std::string_view column, Ms max) const {
+  const std::optional<double> seconds = parse_elapsed_seconds(text(column));
+  const std::optional<double> parsed = seconds ? seconds : value(column);
+  if (!parsed) return std::nullopt;
+  const double length = *parsed * static_cast<double>(seconds ? 1'000 : unit(column).time);
+  if (length >= 0 && length <= static_cast<double>(max)) return std::llround(length);
+  fault(column, fmt::format("'{}' must be between 0 and {} hours", text(column), max / kHour));
+  return std::nullopt;
 }
 
-double Sheet::number(const Row& row, std::string_view column, double min, double max,
-                     double otherwise) const {
-  const std::string cell = text(row, column);
-  if (!has(row, column)) return otherwise;
-  const auto number = table::number_of(cell, has_decimal_commas_);
-  if (number && number->value >= min && number->value <= max) return number->value;
+std::optional<std::uint32_t> SheetRow::share(std::string_view column) const {
+  const std::optional<double> parsed = value(column);
+  if (!parsed) return std::nullopt;
+  const double max = unit(column).is_percent ? 100 : 1;
+  if (*parsed >= 0 && *parsed <= max)
+    return static_cast<std::uint32_t>(std::lround(*parsed / max * kWhole));
   fault(
-      row, column,
-      number ? fmt::format("'{}' must be between {} and {}", cell, min, max) : not_a_number(cell));
-  return otherwise;
+      column,
+      fmt::format("'{}' must be between 0 and {}{}", text(column), max,
+                  max == 1 ? "; write percentages with a % sign in the cell or the heading" : ""));
+  return std::nullopt;
 }
 
-Ms Sheet::time(const Row& row, std::string_view column, Ms min, Ms max, Ms otherwise) const {
-  std::string cell = text(row, column);
-  if (!has(row, column)) return otherwise;
-  const auto place = places_.find(column);
-  Ms unit = place == places_.end() ? 0 : place->second.unit;
-  const std::size_t behind = cell.find_last_of("0123456789") + 1;
-  if (const Ms own = parse_time_unit(std::string_view(cell).substr(behind)); own != 0) {
-    unit = own;
-    cell.resize(behind);
+std::optional<std::uint32_t> SheetRow::large_share(std::string_view column) const {
+  const std::optional<std::uint32_t> parsed = share(column);
+  if (parsed && *parsed <= kWhole / 100) {
+    warn(column, fmt::format("'{}' is read as only {} %; check the value and its unit",
+                             text(column), 100.0 * *parsed / kWhole));
   }
-  const auto number = table::number_of(cell, has_decimal_commas_);
-  if (!number) {
-    fault(row, column, not_a_number(cell));
-    return otherwise;
-  }
-  const double length = number->value * static_cast<double>(unit);
-  if (length >= static_cast<double>(min) && length <= static_cast<double>(max)) {
-    return std::llround(length);
-  }
-  fault(row, column,
-        fmt::format("'{}' must be between {} and {} minutes", text(row, column),
-                    static_cast<double>(min) / kMinute, static_cast<double>(max) / kMinute));
-  return otherwise;
-}
-
-double Sheet::share(const Row& row, std::string_view column, double otherwise) const {
-  std::string cell = text(row, column);
-  if (!has(row, column)) return otherwise;
-  const auto place = places_.find(column);
-  bool is_percent =
-      place != places_.end() && (place->second.heading.contains('%') ||
-                                 normalize_name(place->second.heading).contains("percent"));
-  if (cell.ends_with('%')) {
-    is_percent = true;
-    cell.pop_back();
-  }
-  const auto number = table::number_of(table::trimmed(cell), has_decimal_commas_);
-  const double max = is_percent ? 100 : 1;
-  if (number && number->value >= 0 && number->value <= max) return number->value / max;
-  fault(row, column,
-        number ? fmt::format("'{}' must be between 0 and {}; write percentages with a % sign", cell,
-                             max)
-               : not_a_number(cell));
-  return otherwise;
-}
-
-std::int64_t Sheet::whole(const Row& row, std::string_view column, std::int64_t min,
-                          std::int64_t max, std::int64_t otherwise) const {
-  const double value = number(row, column, static_cast<double>(min), static_cast<double>(max),
-                              static_cast<double>(otherwise));
-  if (value == std::floor(value)) return static_cast<std::int64_t>(value);
-  fault(row, column, fmt::format("'{}' is not a whole number", text(row, column)));
-  return otherwise;
-}
-
-void Sheet::fault(const Row& row, std::string_view column, std::string_view text) const {
-  const auto place = places_.find(column);
-  const std::string letters = place == places_.end() ? "" : column_letters(place->second.at);
-  faults_->add(fmt::format("{}:{}:{}: {}: {}", name_, row.line, letters, column, text));
+  return parsed;
 }
 
 }  // namespace cohort::services::simulation

@@ -1,97 +1,75 @@
-/// Reads a table exported from a spreadsheet, handling separators, decimal commas, quotes,
-/// encodings and title rows (sensors/export/csv_reader.h). Headings may have aliases and be
-/// followed by a row of units. All errors are collected, with file, line and column letter.
+/// One of a planner's tables. Matches its headings to known columns, logs how each column is used,
+/// and converts cells from the unit given in the heading, the unit row or the cell.
 #pragma once
 
-#include <cstdint>
-#include <initializer_list>
-#include <map>
-#include <optional>
-#include <string>
-#include <string_view>
-#include <vector>
-
-#include "platform/base/result.h"
-#include "services/dispatch_rules/fab.h"
+#include "sensors/table/column_usage.h"
+#include "services/simulation/sheets/heading.h"
+#include "services/simulation/sheets/sheet_finder.h"
 
 namespace cohort::services::simulation {
 
-class SheetFaults {
+class Sheet;
+
+/// The parsing functions return nullopt for an empty or invalid cell, and log an error if it is
+/// invalid.
+class SheetRow : public ModelRow {
  public:
-  void add(std::string text);
-  bool empty() const { return count_ == 0; }
-  /// Returns kInvalidArgument if any errors were recorded. The message lists the first few, one per
-  /// line.
-  Result<void> result() const;
+  SheetRow(const Sheet& sheet, const table::Row& row);
+
+  /// Returns false for an empty cell or a placeholder such as "n/a" or "-".
+  bool has(std::string_view column) const;
+  /// Returns the cell's unit, completed by the column's.
+  SheetUnit unit(std::string_view column) const;
+
+  /// Parses a number without converting its unit.
+  std::optional<double> number(std::string_view column, double min, double max) const;
+  std::optional<std::int64_t> integer(std::string_view column, std::int64_t min,
+                                      std::int64_t max) const;
+  std::optional<Ms> duration(std::string_view column, Ms max = kMaxStepTime) const;
+  /// Parses a fraction or percentage into millionths.
+  std::optional<std::uint32_t> share(std::string_view column) const;
+  /// Parses a share that is normally close to 100 %, and warns if it is 1 % or less.
+  std::optional<std::uint32_t> large_share(std::string_view column) const;
 
  private:
-  std::vector<std::string> lines_;
-  std::size_t count_ = 0;
+  std::optional<double> value(std::string_view column) const;
+
+  const Sheet* sheet_;
 };
 
-/// A column and its accepted headings. The first heading is the canonical name.
-struct SheetColumn {
-  std::initializer_list<std::string_view> headings;
-  bool is_needed = false;
-  /// True for duration columns, whose headings must include a unit. For example, "load" matches
-  /// "Load minutes" and "Load (h)".
-  bool is_time = false;
+struct SheetSchema {
+  std::vector<SheetColumn> columns;
+  /// Required columns. Each entry lists alternatives, one of which must be present.
+  std::vector<std::vector<std::string_view>> required;
 };
 
 class Sheet {
  public:
-  struct Row {
-    std::int64_t line = 0;
-    std::vector<std::string> cells;
-  };
-  static constexpr std::size_t kMaxRows = 250'000;
+  /// Reads the table. On failure, logs an error and has no rows.
+  /// Requires: `log` and the column names outlive the sheet.
+  Sheet(const SheetSource& source, const SheetSchema& schema, InputLog& log);
 
-  /// Parses `text`. `name` is the file name for messages. Requires: `faults` outlives the sheet.
-  Sheet(std::string_view text, std::string name, std::initializer_list<SheetColumn> columns,
-        SheetFaults& faults);
-
-  const std::vector<Row>& rows() const { return rows_; }
-
-  /// Returns the cell's text, or an empty string if the column does not exist.
-  std::string text(const Row& row, std::string_view column) const;
-  /// Returns false for an empty cell or a placeholder such as "n/a" or "-".
-  bool has(const Row& row, std::string_view column) const;
-  /// Parses a number. Returns `otherwise` if the cell is empty or invalid, and records an error if
-  /// it is invalid.
-  double number(const Row& row, std::string_view column, double min, double max,
-                double otherwise) const;
-  /// Parses an integer, like number().
-  std::int64_t whole(const Row& row, std::string_view column, std::int64_t min, std::int64_t max,
-                     std::int64_t otherwise) const;
-  /// Parses a duration. Uses the unit in the cell ("45 min") if there is one, and the column's unit
-  /// otherwise.
-  Ms time(const Row& row, std::string_view column, Ms min, Ms max, Ms otherwise) const;
-  /// Parses a fraction from 0 to 1. The value is treated as a percentage if the cell or its column
-  /// heading indicates percent.
-  double share(const Row& row, std::string_view column, double otherwise) const;
-  /// Returns the row's location, such as "tools.csv:3".
-  std::string place(const Row& row) const { return name_ + ":" + std::to_string(row.line); }
-  void fault(const Row& row, std::string_view column, std::string_view text) const;
+  const std::vector<SheetRow>& rows() const { return rows_; }
+  bool has_column(std::string_view name) const { return formats_.contains(name); }
 
  private:
-  void read(std::string_view text, std::initializer_list<SheetColumn> columns);
-  bool parse_headings(const std::vector<std::string>& cells,
-                      std::initializer_list<SheetColumn> columns);
-  bool parse_units(const std::vector<std::string>& cells);
-  void report_missing_units();
-
-  struct Place {
-    std::size_t at = 0;
-    std::string heading;  ///< The heading as written in the sheet.
-    bool is_time = false;
-    Ms unit = 0;
+  friend class SheetRow;
+  struct Format {
+    ColumnKind kind = ColumnKind::kName;
+    SheetUnit unit;
+    bool lacks_unit = false;  ///< True if the whole column was rejected for having no unit.
   };
 
-  std::string name_;
-  std::map<std::string, Place, std::less<>> places_;
-  std::vector<Row> rows_;
-  bool has_decimal_commas_ = false;
-  SheetFaults* faults_;
+  void match_column(std::size_t index, const SheetSchema& schema, table::ColumnUsage& usage);
+  void use_column(std::size_t index, const SheetColumn& known, const SheetUnit& unit,
+                  table::ColumnUsage& usage);
+
+  ModelTable table_;
+  std::map<std::string_view, Format> formats_;
+  std::vector<SheetRow> rows_;
 };
+
+/// Indexes into one of the fab's arrays, by normalized name.
+using SheetNames = std::map<std::string, std::uint16_t, std::less<>>;
 
 }  // namespace cohort::services::simulation

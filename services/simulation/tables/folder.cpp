@@ -1,44 +1,49 @@
+#include "services/simulation/tables/folder.h"
+
 #include <fmt/format.h>
 
-#include <cerrno>
-#include <fstream>
 #include <iterator>
+#include <vector>
 
-#include "services/simulation/tables/smt2020.h"
+#include "platform/config/files.h"
 
 namespace cohort::services::simulation {
 namespace {
 
 constexpr std::uintmax_t kMaxFolderBytes = std::uintmax_t{256} << 20;
 
+std::vector<std::filesystem::path> list_files(const std::filesystem::path& path,
+                                              std::error_code& error) {
+  if (std::filesystem::is_regular_file(path, error)) return {path};
+  std::vector<std::filesystem::path> paths;
+  for (std::filesystem::directory_iterator at(path, error), end; !error && at != end;
+       at.increment(error)) {
+    if (at->is_regular_file(error)) paths.push_back(at->path());
+  }
+  return paths;
+}
+
 }  // namespace
 
-Result<Files> read_folder(const std::filesystem::path& folder) {
+Result<Files> read_folder(const std::filesystem::path& path) {
   std::error_code error;
-  Files files;
+  const auto paths = list_files(path, error);
   std::uintmax_t bytes = 0;
-  for (std::filesystem::directory_iterator at(folder, error), end; !error && at != end;
-       at.increment(error)) {
-    if (!at->is_regular_file(error)) continue;
-    bytes += at->file_size(error);
-    if (bytes > kMaxFolderBytes) {
-      return make_error(Errc::kLimit, fmt::format("{}: the files exceed {} MB in total",
-                                                  folder.string(), kMaxFolderBytes >> 20));
-    }
-    std::ifstream file(at->path(), std::ios::binary);
-    if (!file) {
-      error.assign(errno, std::generic_category());
-      return make_error(Errc::kIo,
-                        fmt::format("{}: cannot read: {}", at->path().string(), error.message()));
-    }
-    files[at->path().filename().string()] =
-        std::string(std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>());
-    if (file.bad()) {
-      return make_error(Errc::kIo, fmt::format("{}: cannot be read", at->path().string()));
-    }
+  for (const auto& each : paths) {
+    if (!error) bytes += std::filesystem::file_size(each, error);
   }
-  if (error) {
-    return make_error(Errc::kIo, fmt::format("{}: {}", folder.string(), error.message()));
+  if (error) return make_error(Errc::kIo, fmt::format("{}: {}", path.string(), error.message()));
+  if (bytes > kMaxFolderBytes) {
+    return make_error(Errc::kLimit, fmt::format("{}: the files exceed {} MB in total",
+                                                path.string(), kMaxFolderBytes >> 20));
+  }
+  Files files;
+  for (const auto& each : paths) {
+    auto file = config::open_input_file(each);
+    if (!file) return std::unexpected(file.error());
+    files[each.filename().string()].assign(std::istreambuf_iterator<char>(*file),
+                                           std::istreambuf_iterator<char>());
+    if (file->bad()) return make_error(Errc::kIo, fmt::format("{}: cannot be read", each.string()));
   }
   return files;
 }

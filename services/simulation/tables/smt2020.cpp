@@ -3,97 +3,117 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <limits>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "services/simulation/tables/smt2020_downtime.h"
+#include "services/simulation/tables/smt2020_orders.h"
 
 namespace cohort::services::simulation {
 namespace {
 
-constexpr std::int64_t kMany = 1'000'000'000;
+using LotSizes = std::set<std::uint16_t>;
+using Need = SmtDataSet::Need;
 
 /// Reads the tables in dependency order.
 class Smt2020Reader {
  public:
-  explicit Smt2020Reader(const Files& files) : files_(files) {}
+  explicit Smt2020Reader(const Files& files) : data_(files, log_) {}
 
-  Result<Fab> read() {
+  Result<Fab> read(InputReport* report) {
     read_transport();
     read_tools();
-    read_lots();
-    read_parts();
-    read_setups();
-    read_downs(files_, {groups_, areas_}, fab_, faults_);
-    read_initial_lots();
-    if (auto valid = faults_.result(); !valid) return std::unexpected(valid.error());
-    if (auto valid = check(fab_); !valid) return std::unexpected(valid.error());
-    return std::move(fab_);
+    const SmtOrders orders(data_);
+    read_parts(orders);
+    orders.add_to(fab_, routes_);
+    read_min_runs();
+    read_setup_times();
+    read_downs(data_, {groups_, areas_}, fab_);
+    data_.report_unread_files();
+    return log_.finish(std::move(fab_), report);
   }
 
  private:
-  struct Part {
-    std::uint16_t route = 0;
-    bool is_read = false;
-  };
-
-  bool has(std::string_view name) const { return files_.contains(name); }
-
   void read_transport();
   void read_tools();
-  void read_tool(const Row& row);
-  void read_rank(const Row& row, ToolGroup& group);
-  void read_lots();
-  void read_parts();
-  void read_route(const Row& part, std::uint16_t wafers);
-  void read_step(const Row& row, std::uint32_t first, std::uint32_t steps, std::uint16_t wafers);
-  void read_time(const Row& row, Step& step, std::uint16_t wafers);
-  void read_batch(const Row& row, Step& step);
-  void read_way(const Row& row, Step& step, std::uint32_t first, std::uint32_t steps);
-  std::uint32_t step_named(const Row& row, std::string_view column, std::uint32_t first,
+  void read_tool(std::span<const SmtRow> rows);
+  void read_rules(const SmtRow& row, ToolGroup& group);
+  void read_ranks(std::span<const SmtRow> rows, ToolGroup& group);
+  void read_parts(const SmtOrders& orders);
+  void read_route(const SmtRow& part, const LotSizes& sizes);
+  void read_step(const SmtRow& row, const SmtRow& part, const LotSizes& sizes);
+  void read_time(const SmtRow& row, Step& step, const LotSizes& sizes);
+  void read_batch(const SmtRow& row, const SmtRow& part, Step& step);
+  void read_way(const SmtRow& row, Step& step, std::uint32_t first, std::uint32_t steps);
+  std::uint32_t step_named(const SmtRow& row, std::string_view column, std::uint32_t first,
                            std::uint32_t steps);
   std::uint16_t setup_of(std::uint16_t group, std::string_view name);
-  void read_setups();
-  void read_initial_lots();
+  void read_min_runs();
+  void read_setup_times();
 
-  const Files& files_;
-  TableFaults faults_;
+  InputLog log_;
+  SmtDataSet data_;
   Fab fab_;
   /// Locations for which fromto.txt defines a transport time.
   std::set<std::string, std::less<>> joined_;
   GroupsByName groups_;
   GroupsByArea areas_;
-  std::map<std::string, Part, std::less<>> parts_;
-  std::map<std::string, std::uint16_t, std::less<>> wafers_;  ///< Lot size by part.
-  std::vector<std::pair<std::size_t, std::string>> type_parts_;
+  RoutesByPart routes_;
+  /// For each group that batches across routes, the first step with each part family and step name.
+  std::map<std::uint16_t, std::map<std::pair<std::string_view, std::string_view>, std::uint32_t>>
+      shared_batches_;
   std::map<std::pair<std::uint16_t, std::string>, std::uint16_t> setups_;
-  Ms start_ = std::numeric_limits<Ms>::max();
 };
 
+/// Splits a cell that lists several values.
+std::vector<std::string_view> split_list(std::string_view text) {
+  std::vector<std::string_view> items;
+  for (std::size_t from = 0; from < text.size();) {
+    const std::size_t end = std::min(text.find_first_of(";|", from), text.size());
+    items.push_back(table::trimmed(text.substr(from, end - from)));
+    from = end + 1;
+  }
+  return items;
+}
+
 void Smt2020Reader::read_transport() {
-  if (!has("fromto.txt")) return;
-  const Table table(files_, "fromto.txt", {"FROMLOC", "TOLOC", "DTIME", "DUNITS"}, faults_);
-  for (const Row& row : table.rows()) {
+  const auto rows = data_.read(
+      data_.select("FROMTO_FILES", "fromto.txt"),
+      {.required = {"FROMLOC", "TOLOC", "DTIME", "DUNITS"}, .optional = {"DDIST", "DTIME2"}});
+  for (const SmtRow& row : rows) {
     if (row.text("FROMLOC") != row.text("TOLOC") || !joined_.empty()) {
       row.fault("TOLOC", "transport is supported only within a single location");
       continue;
     }
     joined_.emplace(row.text("FROMLOC"));
-    fab_.transport = {row.length("DTIME", "DUNITS").value_or(0),
-                      row.length("DTIME2", "DUNITS").value_or(0)};
+    fab_.transport = row.distribution("DDIST", "DTIME", "DUNITS");
   }
 }
 
 // ---- tools
 
 void Smt2020Reader::read_tools() {
-  const Table table(files_, has("tool.txt.1l") ? "tool.txt.1l" : "tool.txt",
-                    {"STNFAM", "STNQTY", "FWLRANK", "LTIME", "ULTIME", "STNGRP"}, faults_);
-  for (const Row& row : table.rows()) read_tool(row);
+  const char* const standard = data_.has("tool.txt.1l") ? "tool.txt.1l" : "tool.txt";
+  const auto rows =
+      data_.read(data_.select("STATION_FILES", standard, Need::kRequired),
+                 {.required = {"STNFAM", "STNQTY", "FWLRANK", "LTIME", "ULTIME", "STNGRP"},
+                  .optional = {"LTUNITS", "ULTUNITS", "STNFAMLOC", "STNCAP", "BATCHCRITF",
+                               "BATCHPER", "RULE", "WAKERESRANK"},
+                  .ignored = {"STN", "STNFAMSTEP_ACTLIST", "PRERULERWL", "SETUPGRP"}});
+  // A group's ranks may continue on the rows below it.
+  const auto is_rank = [](const SmtRow& row) {
+    return row.has("FWLRANK") && row.filled_cells() == 1;
+  };
+  for (auto first = rows.begin(); first != rows.end();) {
+    const auto end = std::find_if_not(first + 1, rows.end(), is_rank);
+    read_tool({first, end});
+    first = end;
+  }
 }
 
-void Smt2020Reader::read_tool(const Row& row) {
+void Smt2020Reader::read_tool(std::span<const SmtRow> rows) {
+  const SmtRow& row = rows.front();
   ToolGroup group;
   group.name = row.text("STNFAM");
   group.place = row.place();
@@ -112,21 +132,39 @@ void Smt2020Reader::read_tool(const Row& row) {
   if (row.text("STNFAMLOC") == "Delay") group.kind = GroupKind::kWait;
   if (row.has("BATCHCRITF")) {
     group.kind = GroupKind::kBatch;
-    if (row.text("BATCHCRITF") != "crit_sameroutestep") {
+    row.expect("BATCHPER", "piece");
+    std::vector<std::string_view> criteria = split_list(row.text("BATCHCRITF"));
+    std::ranges::sort(criteria);
+    if (criteria == split_list("crit_samepartfam|crit_samestepname")) {
+      shared_batches_.try_emplace(number);
+    } else if (row.text("BATCHCRITF") != "crit_sameroutestep") {
       row.fault("BATCHCRITF",
-                "only crit_sameroutestep (batching lots of the same step) is supported");
+                "only crit_sameroutestep and crit_samepartfam|crit_samestepname are supported");
     }
   }
-  read_rank(row, group);
+  read_ranks(rows, group);
+  read_rules(row, group);
   fab_.groups.push_back(std::move(group));
 }
 
-void Smt2020Reader::read_rank(const Row& row, ToolGroup& group) {
-  const std::string_view rank = row.text("FWLRANK");
-  group.critical_ratio = rank.ends_with("rank_CR");
-  if (!group.critical_ratio && !rank.ends_with("rank_FIFO")) {
-    row.fault("FWLRANK", fmt::format("'{}' does not end in rank_FIFO or rank_CR", rank));
+void Smt2020Reader::read_ranks(std::span<const SmtRow> rows, ToolGroup& group) {
+  const std::string_view last = rows.back().text("FWLRANK");
+  group.critical_ratio = last.ends_with("rank_CR");
+  const std::string_view order = group.critical_ratio ? "rank_CR" : "rank_FIFO";
+  if (!last.ends_with(order)) {
+    return rows.back().fault("FWLRANK",
+                             fmt::format("'{}' does not end in rank_FIFO or rank_CR", last));
   }
+  for (const SmtRow& row : rows) {
+    for (const std::string_view rank : split_list(row.text("FWLRANK"))) {
+      if (table::is_one_of(rank, {"rank_HP", "rank_RSETUP", order})) continue;
+      row.warn("FWLRANK",
+               fmt::format("'{}' is ignored; lots are ranked by priority and {}", rank, order));
+    }
+  }
+}
+
+void Smt2020Reader::read_rules(const SmtRow& row, ToolGroup& group) {
   group.same_setup_first = row.text("RULE") == "rule_LSSU";
   if (!group.same_setup_first && row.has("RULE") && row.text("RULE") != "rule_HotLotFIRST") {
     row.fault("RULE",
@@ -138,85 +176,54 @@ void Smt2020Reader::read_rank(const Row& row, ToolGroup& group) {
   }
 }
 
-// ---- lots and their routes
+// ---- routes
 
-void Smt2020Reader::read_lots() {
-  const Table table(files_, "order.txt",
-                    {"LOT", "PART", "PRIOR", "PIECES", "START", "REPEAT", "RUNITS", "DUE"},
-                    faults_);
-  for (const Row& row : table.rows()) {
-    start_ = std::min(start_, row.date("START").value_or(start_));
-  }
-  for (const Row& row : table.rows()) {
-    LotType type;
-    type.name = row.text("LOT");
-    type.priority = static_cast<std::uint8_t>(row.integer("PRIOR", 0, kMaxPriority).value_or(0));
-    type.wafers = static_cast<std::uint16_t>(row.integer("PIECES", 1, 10'000).value_or(1));
-    const Ms start = row.date("START").value_or(start_);
-    type.first_release = start - start_;
-    type.due_after = row.date("DUE").value_or(start) - start;
-    const std::optional<Ms> between = row.length("REPEAT", "RUNITS");
-    type.between.mean = between.value_or(0);
-    type.max_lots = static_cast<std::uint64_t>(row.integer("RPT#", 1, kMany).value_or(kMany));
-    if (between == 0 || !row.has("REPEAT")) {
-      row.fault("REPEAT", "the interval between starts must be positive");
-    }
-    if (row.has("RDIST") && row.text("RDIST") != "constant") {
-      row.fault("RDIST", "only constant intervals between starts are supported");
-    }
-    if (row.integer("LOTSPERRPT", 1, kMany).value_or(1) != 1) {
-      row.fault("LOTSPERRPT", "only one lot per start is supported");
-    }
-    const auto known = wafers_.emplace(row.text("PART"), type.wafers).first;
-    if (known->second != type.wafers) {
-      row.fault("PIECES", fmt::format("other lots of {} have {} wafers; the sizes must match",
-                                      known->first, known->second));
-    }
-    type_parts_.emplace_back(fab_.lots.size(), row.text("PART"));
-    fab_.lots.push_back(std::move(type));
-  }
-}
-
-void Smt2020Reader::read_parts() {
-  const Table table(files_, "part.txt", {"PART", "ROUTEFILE"}, faults_);
-  for (const Row& row : table.rows()) {
+void Smt2020Reader::read_parts(const SmtOrders& orders) {
+  const auto rows = data_.read(data_.select("PRODUCT_FILES", "part.txt", Need::kRequired),
+                               {.required = {"PART", "ROUTEFILE"},
+                                .optional = {"PARTFAM"},
+                                .ignored = {"PARTGRP", "ROUTE"}});
+  for (const SmtRow& row : rows) {
     const std::string part(row.text("PART"));
-    const auto wafers = wafers_.find(part);
-    if (wafers == wafers_.end()) continue;  // Skip parts with no lot starts.
-    parts_[part] = {.route = static_cast<std::uint16_t>(fab_.routes.size()), .is_read = true};
-    read_route(row, wafers->second);
-  }
-  for (const auto& [type, part] : type_parts_) {
-    const auto known = parts_.find(part);
-    if (known == parts_.end()) {
-      faults_.add("order.txt", fmt::format("lot type {}: part.txt has no part '{}'",
-                                           fab_.lots[type].name, part));
-    } else {
-      fab_.lots[type].route = known->second.route;
+    const LotSizes sizes = orders.lot_sizes(part);
+    if (sizes.empty()) {
+      log_.note(fmt::format("{}: part {} has no lots and is left out", row.place(), part));
+      continue;
+    }
+    if (routes_.contains(part)) row.warn("PART", "replaces an earlier row for the same part");
+    routes_[part] = static_cast<std::uint16_t>(fab_.routes.size());
+    read_route(row, sizes);
+    if (fab_.steps.size() > kMaxSteps) {
+      return row.fault("ROUTEFILE", fmt::format("a fab can have at most {} steps", kMaxSteps));
     }
   }
 }
 
-void Smt2020Reader::read_route(const Row& part, std::uint16_t wafers) {
-  const std::string_view file = part.text("ROUTEFILE");
-  if (!has(file)) {
-    return part.fault("ROUTEFILE", fmt::format("file '{}' not found in the folder", file));
-  }
-  const Table table(files_, file, {"STEP", "STNFAM", "PDIST", "PTIME", "PTUNITS", "PTPER"},
-                    faults_);
-  Route route;
+void Smt2020Reader::read_route(const SmtRow& part, const LotSizes& sizes) {
+  Route& route = fab_.routes.emplace_back();
   route.name = part.text("PART");
   route.first = static_cast<std::uint32_t>(fab_.steps.size());
-  route.steps = static_cast<std::uint32_t>(table.rows().size());
-  for (const Row& row : table.rows()) read_step(row, route.first, route.steps, wafers);
+  const std::string file(part.text("ROUTEFILE"));
+  if (!data_.has(file)) {
+    return part.fault("ROUTEFILE", fmt::format("file '{}' not found in the folder", file));
+  }
+  const auto rows = data_.read(
+      {file},
+      {.required = {"STEP", "STNFAM", "PDIST", "PTIME", "PTUNITS", "PTPER"},
+       .optional = {"ROUTE",   "DESC",          "PTIME2",        "BATCHMN",      "BATCHMX",
+                    "SETUP",   "WHEN",          "STIME",         "STUNITS",      "SVESTN",
+                    "FORSTEP", "BatchInterval", "BatchIntUnits", "PartInterval", "PartIntUnits",
+                    "RWKSTEP", "REWORK",        "RWKTYPE",       "StepPercent",  "STEP_CQT",
+                    "CQT",     "CQTUNITS"}});
+  route.steps = static_cast<std::uint32_t>(rows.size());
+  for (const SmtRow& row : rows) read_step(row, part, sizes);
   if (route.steps > 0) fab_.steps.back().last = true;
-  fab_.routes.push_back(std::move(route));
 }
 
-void Smt2020Reader::read_step(const Row& row, std::uint32_t first, std::uint32_t steps,
-                              std::uint16_t wafers) {
+void Smt2020Reader::read_step(const SmtRow& row, const SmtRow& part, const LotSizes& sizes) {
+  const Route& route = fab_.routes.back();
   Step& step = fab_.steps.emplace_back();
-  const std::int64_t number = static_cast<std::int64_t>(fab_.steps.size()) - first;
+  const std::int64_t number = static_cast<std::int64_t>(fab_.steps.size()) - route.first;
   step.name = fmt::format("{} of {}", row.text("STEP"), row.text("ROUTE"));
   if (row.text("STEP") != std::to_string(number)) {
     row.fault("STEP", fmt::format("expected step {}, found '{}'", number, row.text("STEP")));
@@ -226,16 +233,21 @@ void Smt2020Reader::read_step(const Row& row, std::uint32_t first, std::uint32_t
     return row.fault("STNFAM", fmt::format("unknown tool group '{}'", row.text("STNFAM")));
   }
   step.group = group->second;
-  read_time(row, step, wafers);
-  read_batch(row, step);
-  read_way(row, step, first, steps);
-  if (!row.has("SETUP")) return;
+  read_time(row, step, sizes);
+  read_batch(row, part, step);
+  read_way(row, step, route.first, route.steps);
+  if (!row.has("SETUP")) {
+    if (row.has("STIME")) row.warn("STIME", "ignored because the step has no SETUP");
+    return;
+  }
+  step.setup_always = row.text("WHEN") == "always";
+  if (!step.setup_always) row.expect("WHEN", "need");
   step.setup = setup_of(step.group, row.text("SETUP"));
   step.setup_ms = row.length("STIME", "STUNITS").value_or(-1);
 }
 
 /// Reads the process time. PTIME is the mean and PTIME2 the half-width, per wafer or per load.
-void Smt2020Reader::read_time(const Row& row, Step& step, std::uint16_t wafers) {
+void Smt2020Reader::read_time(const SmtRow& row, Step& step, const LotSizes& sizes) {
   const std::string_view per = row.text("PTPER");
   if (per != "per_piece" && per != "per_lot" && per != "per_batch") {
     row.fault("PTPER", fmt::format("'{}' is not per_piece, per_lot or per_batch", per));
@@ -244,24 +256,40 @@ void Smt2020Reader::read_time(const Row& row, Step& step, std::uint16_t wafers) 
     row.fault("PDIST", "only uniform and constant times are supported");
   }
   if (!row.has("PTIME")) row.fault("PTIME", "the process time is missing");
-  if (row.has("PartInterval")) {
-    const double others = wafers - 1;
-    step.interval = row.length("PartInterval", "PartIntUnits", wafers).value_or(0);
-    step.process.mean = row.length("PTIME", "PTUNITS").value_or(0) +
-                        row.length("PartInterval", "PartIntUnits", others).value_or(0);
-    step.process.half = row.length("PTIME2", "PTUNITS").value_or(0);
-  } else {
+  const auto half_width = [&row](double times) {
+    return row.text("PDIST") == "constant" ? 0 : row.length("PTIME2", "PTUNITS", times).value_or(0);
+  };
+  // If all lots have the same size, the times are stored per lot, which avoids rounding per wafer.
+  const bool sizes_vary = sizes.size() > 1;
+  const double wafers = sizes_vary ? 1 : *sizes.begin();
+  const Ms time = row.length("PTIME", "PTUNITS").value_or(0);
+  if (half_width(1) > time && !row.has("PartInterval"))
+    row.fault("PTIME2", "must not exceed PTIME");
+  if (!row.has("PartInterval")) {
     const double times = per == "per_piece" ? wafers : 1;
-    step.process = {row.length("PTIME", "PTUNITS", times).value_or(0),
-                    row.length("PTIME2", "PTUNITS", times).value_or(0)};
+    (per == "per_piece" && sizes_vary ? step.per_wafer : step.process) = {
+        row.length("PTIME", "PTUNITS", times).value_or(0), half_width(times)};
     step.interval = row.length("BatchInterval", "BatchIntUnits").value_or(0);
+    return;
   }
-  if (row.text("PDIST") == "constant") step.process.half = 0;
-  if (step.process.half > step.process.mean) row.fault("PTIME2", "must not exceed PTIME");
+  // The first wafer takes PTIME, and each further wafer follows after PartInterval.
+  const Ms interval = row.length("PartInterval", "PartIntUnits", wafers).value_or(0);
+  step.process.half = half_width(1);
+  if (sizes_vary) {
+    if (interval > time) row.fault("PartInterval", "must not exceed PTIME if lot sizes vary");
+    step.process.mean = time - interval;
+    step.per_wafer.mean = step.interval_per_wafer = interval;
+  } else {
+    step.process.mean = time + row.length("PartInterval", "PartIntUnits", wafers - 1).value_or(0);
+    step.interval = interval;
+  }
 }
 
-void Smt2020Reader::read_batch(const Row& row, Step& step) {
-  if (fab_.groups[step.group].kind != GroupKind::kBatch) return;
+void Smt2020Reader::read_batch(const SmtRow& row, const SmtRow& part, Step& step) {
+  if (fab_.groups[step.group].kind != GroupKind::kBatch) {
+    if (row.has("BATCHMX")) row.warn("BATCHMX", "ignored because the group has no BATCHCRITF");
+    return;
+  }
   step.min_batch_wafers = static_cast<std::uint16_t>(row.integer("BATCHMN", 1, 60'000).value_or(0));
   step.max_batch_wafers = static_cast<std::uint16_t>(row.integer("BATCHMX", 1, 60'000).value_or(0));
   if (step.min_batch_wafers == 0)
@@ -270,13 +298,22 @@ void Smt2020Reader::read_batch(const Row& row, Step& step) {
     row.fault("BATCHMX", fmt::format("the maximum batch size ({}) is below the minimum ({})",
                                      step.max_batch_wafers, step.min_batch_wafers));
   }
+  const auto shared = shared_batches_.find(step.group);
+  if (shared == shared_batches_.end()) return;
+  const auto [first, is_new] =
+      shared->second.try_emplace({part.text(part.has("PARTFAM") ? "PARTFAM" : "PART"),
+                                  row.text(row.has("DESC") ? "DESC" : "STEP")},
+                                 static_cast<std::uint32_t>(fab_.steps.size() - 1));
+  if (!is_new) step.batch_with = first->second;
 }
 
-void Smt2020Reader::read_way(const Row& row, Step& step, std::uint32_t first, std::uint32_t steps) {
+void Smt2020Reader::read_way(const SmtRow& row, Step& step, std::uint32_t first,
+                             std::uint32_t steps) {
   const auto self = static_cast<std::uint32_t>(fab_.steps.size() - 1);
   step.share = row.percent("StepPercent").value_or(kWhole);
   step.rework = row.percent("REWORK").value_or(0);
   if (step.rework > 0) {
+    row.expect("RWKTYPE", "lot");
     step.rework_to = step_named(row, "RWKSTEP", first, steps);
     if (step.rework_to > self) row.fault("RWKSTEP", "must be this step or an earlier one");
     if (step.rework == kWhole) row.fault("REWORK", "every lot would be reworked forever");
@@ -292,7 +329,7 @@ void Smt2020Reader::read_way(const Row& row, Step& step, std::uint32_t first, st
   }
 }
 
-std::uint32_t Smt2020Reader::step_named(const Row& row, std::string_view column,
+std::uint32_t Smt2020Reader::step_named(const SmtRow& row, std::string_view column,
                                         std::uint32_t first, std::uint32_t steps) {
   if (!row.has(column)) row.fault(column, "the step number is missing");
   const std::optional<std::int64_t> number = row.integer(column, 1, steps);
@@ -310,20 +347,23 @@ std::uint16_t Smt2020Reader::setup_of(std::uint16_t group, std::string_view name
   return setup->second;
 }
 
-void Smt2020Reader::read_setups() {
-  if (has("setupgrp.txt")) {
-    const Table table(files_, "setupgrp.txt", {"SETUP", "MINRUN"}, faults_);
-    for (const Row& row : table.rows()) {
-      const std::int64_t min = row.integer("MINRUN", 0, 60'000).value_or(0);
-      for (Setup& setup : fab_.setups) {
-        if (setup.name == row.text("SETUP")) setup.min_lots = static_cast<std::uint16_t>(min);
-      }
+void Smt2020Reader::read_min_runs() {
+  const auto rows = data_.read(data_.select("SETUPGROUP_FILES", "setupgrp.txt"),
+                               {.required = {"SETUP", "MINRUN"}, .ignored = {"SETUPGRP"}});
+  for (const SmtRow& row : rows) {
+    const std::int64_t min = row.integer("MINRUN", 0, 60'000).value_or(0);
+    for (Setup& setup : fab_.setups) {
+      if (setup.name == row.text("SETUP")) setup.min_lots = static_cast<std::uint16_t>(min);
     }
   }
-  if (!has("setup.txt")) return;
-  const Table table(files_, "setup.txt", {"CURSETUP", "NEWSETUP", "STIME", "STUNITS"}, faults_);
-  for (const Row& row : table.rows()) {
-    const Ms length = row.length("STIME", "STUNITS").value_or(0);
+}
+
+void Smt2020Reader::read_setup_times() {
+  const auto rows = data_.read(
+      data_.select("SETUP_FILES", "setup.txt"),
+      {.required = {"CURSETUP", "NEWSETUP", "STIME", "STUNITS"}, .optional = {"SDIST", "STIME2"}});
+  for (const SmtRow& row : rows) {
+    const Distribution time = row.distribution("SDIST", "STIME", "STUNITS");
     for (std::size_t to = 1; to < fab_.setups.size(); ++to) {
       if (fab_.setups[to].name != row.text("NEWSETUP")) continue;
       const auto from = setups_.find({fab_.setups[to].group, std::string(row.text("CURSETUP"))});
@@ -331,42 +371,16 @@ void Smt2020Reader::read_setups() {
       if (row.has("CURSETUP") && from == setups_.end()) continue;
       fab_.changeovers.push_back({.from = row.has("CURSETUP") ? from->second : std::uint16_t{0},
                                   .to = static_cast<std::uint16_t>(to),
-                                  .length = length});
+                                  .length = time.mean,
+                                  .half_width = time.half});
     }
-  }
-}
-
-// ---- initial WIP
-
-void Smt2020Reader::read_initial_lots() {
-  if (!has("WIP.txt")) return;
-  const Table table(files_, "WIP.txt", {"PART", "PRIOR", "PIECES", "CURSTEP", "DUE"}, faults_);
-  for (const Row& row : table.rows()) {
-    const auto part = parts_.find(row.text("PART"));
-    if (part == parts_.end() || part->second.route >= fab_.routes.size()) {
-      row.fault("PART", fmt::format("part '{}' has no starts in order.txt", row.text("PART")));
-      continue;
-    }
-    const Route& route = fab_.routes[part->second.route];
-    InitialLot lot;
-    lot.step = step_named(row, "CURSTEP", route.first, route.steps);
-    lot.priority = static_cast<std::uint8_t>(row.integer("PRIOR", 0, kMaxPriority).value_or(0));
-    lot.wafers = static_cast<std::uint16_t>(row.integer("PIECES", 1, 10'000).value_or(1));
-    lot.due = row.date("DUE").value_or(start_) - start_;
-    // Infer the start time from the due date and the lead time of the matching lot type.
-    for (const LotType& type : fab_.lots) {
-      if (type.route == part->second.route && type.priority == lot.priority) {
-        lot.released = std::min<Ms>(0, lot.due - type.due_after);
-      }
-    }
-    fab_.initial.push_back(lot);
   }
 }
 
 }  // namespace
 
-Result<Fab> read_smt2020(const Files& files) {
-  return Smt2020Reader(files).read();
+Result<Fab> read_smt2020(const Files& files, InputReport* report) {
+  return Smt2020Reader(files).read(report);
 }
 
 }  // namespace cohort::services::simulation

@@ -1,19 +1,13 @@
-/// Reads a fab from an SMT2020 testbed folder in its published format: tool.txt.1l, order.txt,
-/// part.txt, the route files, and the setup, breakdown, PM, transport and WIP tables.
+/// Reads a fab from a data set of the SMT2020 testbed; see docs/formats/smt2020.md.
 #pragma once
 
-#include <filesystem>
-#include <string>
-#include <vector>
-
-#include "services/simulation/tables/table.h"
+#include "services/simulation/tables/folder.h"
+#include "services/simulation/tables/input_log.h"
 
 namespace cohort::services::simulation {
 
-/// Parses the files. Errors: kInvalidArgument, with file, line and column for each problem.
-Result<Fab> read_smt2020(const Files& files);
-
-/// Loads all files in a folder. Errors: kIo, kLimit (more than 256 MB).
-Result<Files> read_folder(const std::filesystem::path& folder);
+/// Parses the files and describes in `report`, unless it is null, how they were read.
+/// Errors: kInvalidArgument, with file, line and column for each problem; kLimit.
+Result<Fab> read_smt2020(const Files& files, InputReport* report = nullptr);
 
 }  // namespace cohort::services::simulation

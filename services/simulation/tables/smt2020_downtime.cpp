@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <cmath>
 #include <vector>
 
 namespace cohort::services::simulation {
@@ -15,8 +17,34 @@ struct Down {
 
 constexpr std::int64_t kMaxWafers = 1'000'000'000;
 
-void attach(const Row& row, const std::map<std::string_view, Down>& downs, const GroupNames& names,
-            Fab& fab) {
+/// Combines two independent causes of failure into one with the same failure rate and downtime.
+/// Requires: both have a positive MTBF and time to first failure.
+Breakdowns combine(const Breakdowns& a, const Breakdowns& b) {
+  const auto rate = [](Ms mean) { return 1 / static_cast<double>(mean); };
+  const auto round = [](double time) { return std::max<Ms>(1, std::llround(time)); };
+  const double between = 1 / (rate(a.between) + rate(b.between));
+  const double downtime = static_cast<double>(a.repair) * rate(a.between) +
+                          static_cast<double>(b.repair) * rate(b.between);
+  return {.first = round(1 / (rate(a.first) + rate(b.first))),
+          .between = round(between),
+          .repair = round(downtime * between)};
+}
+
+void add_breakdowns(const SmtRow& row, const Breakdowns& added, ToolGroup& group) {
+  if (added.first == 0) return row.warn("FOA", "a time of 0 disables this breakdown calendar");
+  if (added.between == 0) return row.fault("CALNAME", "the calendar has no MTTF");
+  if (group.breakdowns.first == 0) {
+    group.breakdowns = added;
+    return;
+  }
+  group.breakdowns = combine(group.breakdowns, added);
+  row.warn("CALNAME", fmt::format("group {} has several breakdown calendars; they are combined "
+                                  "into one with the same failure rate and downtime",
+                                  group.name));
+}
+
+void attach(const SmtRow& row, const std::map<std::string_view, Down>& downs,
+            const GroupNames& names, Fab& fab) {
   const auto down = downs.find(row.text("CALNAME"));
   if (down == downs.end()) {
     return row.fault("CALNAME", fmt::format("'{}' is in neither downcal.txt nor pmcal.txt",
@@ -35,6 +63,8 @@ void attach(const Row& row, const std::map<std::string_view, Down>& downs, const
                      fmt::format("unknown {} '{}'", row.text("RESTYPE"), row.text("RESNAME")));
   }
   const bool breaks = row.text("CALTYPE") == "down";
+  if (!breaks) row.expect("CALTYPE", "pm");
+  row.expect("FOADIST", breaks ? "exponential" : "constant");
   Breakdowns breakdowns = down->second.breakdowns;
   Maintenance maintenance = down->second.maintenance;
   if (breaks) {
@@ -46,7 +76,7 @@ void attach(const Row& row, const std::map<std::string_view, Down>& downs, const
   }
   for (const std::uint16_t number : groups) {
     if (breaks) {
-      fab.groups[number].breakdowns = breakdowns;
+      add_breakdowns(row, breakdowns, fab.groups[number]);
     } else {
       fab.groups[number].maintenance.push_back(maintenance);
     }
@@ -55,12 +85,18 @@ void attach(const Row& row, const std::map<std::string_view, Down>& downs, const
 
 }  // namespace
 
-void read_downs(const Files& files, const GroupNames& names, Fab& fab, TableFaults& faults) {
-  if (!files.contains("attach.txt")) return;
+void read_downs(SmtDataSet& data, const GroupNames& names, Fab& fab) {
+  const auto attached = data.read(data.select("ATTACH_FILES", "attach.txt"),
+                                  {.required = {"CALNAME", "CALTYPE", "RESTYPE", "RESNAME", "FOA"},
+                                   .optional = {"FOADIST", "FOAUNITS"}});
+  if (attached.empty()) return;
   std::map<std::string_view, Down> downs;
-  const Table breakdowns(files, "downcal.txt",
-                         {"DOWNCALNAME", "MTTF", "MTTFUNITS", "MTTR", "MTTRUNITS"}, faults);
-  for (const Row& row : breakdowns.rows()) {
+  const auto breakdowns =
+      data.read(data.select("DOWNCAL_FILES", "downcal.txt"),
+                {.required = {"DOWNCALNAME", "MTTF", "MTTFUNITS", "MTTR", "MTTRUNITS"},
+                 .optional = {"DOWNCALTYPE", "MTTFDIST", "MTTRDIST"}});
+  for (const SmtRow& row : breakdowns) {
+    row.expect("DOWNCALTYPE", "mttf_by_cal");
     for (const std::string_view column : {"MTTFDIST", "MTTRDIST"}) {
       if (row.text(column) != "exponential")
         row.fault(column, "only the exponential distribution is supported");
@@ -70,21 +106,21 @@ void read_downs(const Files& files, const GroupNames& names, Fab& fab, TableFaul
         .between = row.length("MTTF", "MTTFUNITS").value_or(0),
         .repair = row.length("MTTR", "MTTRUNITS").value_or(0)};
   }
-  const Table upkeep(files, "pmcal.txt",
-                     {"PMCALNAME", "PMCALTYPE", "MTBPM", "MTBPMUNITS", "MTTR", "MTTRUNITS"},
-                     faults);
-  for (const Row& row : upkeep.rows()) {
+  const auto upkeep =
+      data.read(data.select("PMCAL_FILES", "pmcal.txt"),
+                {.required = {"PMCALNAME", "PMCALTYPE", "MTBPM", "MTBPMUNITS", "MTTR", "MTTRUNITS"},
+                 .optional = {"MTTRDIST", "MTTR2"}});
+  for (const SmtRow& row : upkeep) {
     Maintenance& maintenance = downs[row.text("PMCALNAME")].maintenance;
     maintenance.by_wafers = row.text("PMCALTYPE") == "mtbpm_by_pieces";
     maintenance.period = maintenance.by_wafers ? row.integer("MTBPM", 1, kMaxWafers).value_or(1)
                                                : row.length("MTBPM", "MTBPMUNITS").value_or(1);
-    maintenance.length = {row.length("MTTR", "MTTRUNITS").value_or(0),
-                          row.length("MTTR2", "MTTRUNITS").value_or(0)};
-    if (maintenance.period <= 0) row.fault("MTBPM", "the period must be positive");
+    if (!maintenance.by_wafers) row.expect("PMCALTYPE", "mtbpm_by_cal");
+    maintenance.length = row.distribution("MTTRDIST", "MTTR", "MTTRUNITS");
+    if (maintenance.period <= 0 || !row.has("MTBPM"))
+      row.fault("MTBPM", "the period must be positive");
   }
-  const Table table(files, "attach.txt", {"CALNAME", "CALTYPE", "RESTYPE", "RESNAME", "FOA"},
-                    faults);
-  for (const Row& row : table.rows()) attach(row, downs, names, fab);
+  for (const SmtRow& row : attached) attach(row, downs, names, fab);
 }
 
 }  // namespace cohort::services::simulation

@@ -5,7 +5,7 @@
 #include <map>
 #include <string>
 
-#include "services/simulation/tables/table.h"
+#include "services/simulation/tables/smt2020_data_set.h"
 
 namespace cohort::services::simulation {
 
@@ -19,6 +19,6 @@ struct GroupNames {
 
 /// Adds breakdowns and maintenance to the fab's tool groups. If attach.txt is missing, the tools
 /// have no downtime.
-void read_downs(const Files& files, const GroupNames& names, Fab& fab, TableFaults& faults);
+void read_downs(SmtDataSet& data, const GroupNames& names, Fab& fab);
 
 }  // namespace cohort::services::simulation

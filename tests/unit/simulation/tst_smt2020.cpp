@@ -6,6 +6,7 @@
 #include <sstream>
 
 #include "services/dispatch_rules/loads.h"
+#include "services/simulation/config/fab_writer.h"
 #include "services/simulation/summary.h"
 #include "services/simulation/tables/smt2020.h"
 #include "unit/simulation/small_fab.h"
@@ -54,6 +55,23 @@ Files small_folder() {
       "r 1 Etch uniform 2 0.1 min per_piece - - - - -\n"
       "r 2 Furnace uniform 60 3 min per_batch - - 50 75 -\n"
       "r 3 Wet uniform 1 0.05 min per_piece 0.8 min - - 40");
+  return files;
+}
+
+/// Adds an engineering part whose lots are listed individually, as in data sets 3 and 4.
+Files engineering_folder() {
+  Files files = small_folder();
+  std::string& tools = files["tool.txt.1l"];
+  tools.replace(tools.find("sameroutestep"), 13, "samepartfam|crit_samestepname");
+  files["options.def"] = table("ORDER_FILES file order.txt\n- file ~old.txt\n- file trials.txt");
+  files["old.txt"] = files["order.txt"];
+  files["part.txt"] = table("PART PARTFAM ROUTEFILE\nchip logic route.txt\ntrial logic route.txt");
+  files["trials.txt"] =
+      with_dates(table("LOT PART PRIOR PIECES START DUE ORDER\n"
+                       "T2 trial 10 7 01/02/18_08:00:00 01/04/18_08:00:00 Trials\n"
+                       "T1 trial 10 1 01/01/18_08:00:00 01/02/18_08:00:00 Trials\n"
+                       "~T3 trial 10 1 01/01/18_08:00:00 01/02/18_08:00:00 Trials\n"
+                       "T4 trial 20 2 01/01/18_09:00:00 01/02/18_08:00:00 Trials"));
   return files;
 }
 
@@ -130,14 +148,111 @@ class TestSmt2020 : public QObject {
         "r 4 Etch uniform -1 0 min per_lot - -");
     const QString faults = faults_of(files);
     for (const char* const expected :
-         {"order.txt:2:35: REPEAT: '51,69' is not a number; use a decimal point",
-          "order.txt:2:45: DUE: '13/03/18 12:00:00' is not a date",
-          "order.txt: lot type More: part.txt has no part 'plate'",
-          "route.txt:2:5: STNFAM: unknown tool group 'Etsch'",
-          "route.txt:3:43: BATCHMX: the maximum batch size (50) is below the minimum (75)",
-          "route.txt:4:3: STEP: expected step 3, found '4'",
-          "route.txt:4:18: PTIME: '-1' is not a valid duration"}) {
+         {"order.txt:2:F: REPEAT: '51,69' is not a number; use a decimal point",
+          "order.txt:2:H: DUE: '13/03/18 12:00:00' is not a date",
+          "order.txt:3:B: PART: unknown part 'plate'",
+          "route.txt:2:C: STNFAM: unknown tool group 'Etsch'",
+          "route.txt:3:J: BATCHMX: the maximum batch size (50) is below the minimum (75)",
+          "route.txt:4:B: STEP: expected step 3, found '4'",
+          "route.txt:4:E: PTIME: '-1' is not a valid duration"}) {
       QVERIFY2(faults.contains(expected), qPrintable(faults + "\nlacks: " + expected));
+    }
+  }
+
+  void publishedLayout_givesTheSameFab() {
+    Files files = small_folder();
+    std::string& tools = files["tool.txt.1l"];
+    tools.erase(tools.rfind(";rank_FIFO"), 10);
+    tools += table("- - rank_RSETUP\n- - rank_FIFO");
+    for (auto& [name, text] : files) {
+      std::string utf16 = "\xff\xfe";
+      for (const char letter : text + "\t\t\t\r\n") utf16 += {letter, '\0'};
+      text = utf16;
+    }
+    QCOMPARE(faults_of(files), QString());
+    QCOMPARE(write_fab(*read_smt2020(files), "fab"),
+             write_fab(*read_smt2020(small_folder()), "fab"));
+  }
+
+  void listedLots_keepTheirSizesAndShareBatches() {
+    InputReport report;
+    const auto fab = read_smt2020(engineering_folder(), &report);
+    QVERIFY2(fab, qPrintable(faults_of(engineering_folder())));
+    QVERIFY(report.warnings.empty());
+    QCOMPARE(report.notes.back(), "files not used: old.txt");
+    QCOMPARE(fab->lots.size(), 3U);
+    QCOMPARE(fab->lots[1].name, "Trials");
+    QCOMPARE(fab->lots[2].name, "trial_priority_20");
+    QCOMPARE(fab->lots[1].listed.size(), 2U);
+    const ListedLot& second = fab->lots[1].listed[1];
+    QCOMPARE(std::tuple(second.start, second.due_after, int{second.wafers}),
+             std::tuple(32 * kHour, 2 * kDay, 7));
+    QCOMPARE(process_time(fab->steps[3], 7).mean, 14 * kMinute);
+    QCOMPARE(fab->steps[4].batch_with, 1U);
+    // For a full lot, the times per wafer must equal the production route's times per lot.
+    for (std::size_t at = 0; at < 3; ++at) {
+      QCOMPARE(process_time(fab->steps[at + 3], 25).mean, fab->steps[at].process.mean);
+      QCOMPARE(process_time(fab->steps[at + 3], 25).half, fab->steps[at].process.half);
+      QCOMPARE(interval_ms(fab->steps[at + 3], 25), fab->steps[at].interval);
+    }
+  }
+
+  void setupForEveryLot_isRead() {
+    Files files = small_folder();
+    files["route.txt"] = table(
+        "STEP STNFAM PDIST PTIME PTUNITS PTPER SETUP WHEN\n1 Etch constant 5 min per_lot S always");
+    files["setup.txt"] = table("CURSETUP NEWSETUP SDIST STIME STIME2 STUNITS\n- S uniform 9 4 min");
+    const auto fab = read_smt2020(files);
+    QVERIFY(fab && fab->steps[0].setup_always);
+    QCOMPARE(fab->changeovers.at(0).half_width, 4 * kMinute);
+  }
+
+  void twoBreakdownCalendars_addUp() {
+    Files files = small_folder();
+    files["downcal.txt"] = table(
+        "DOWNCALNAME MTTFDIST MTTF MTTFUNITS MTTRDIST MTTR MTTRUNITS\n"
+        "A exponential 30 hr exponential 1 hr\nB exponential 60 hr exponential 4 hr");
+    files["attach.txt"] =
+        table("CALNAME CALTYPE RESTYPE RESNAME FOA\nA down stngrp Dry\nB down stnfam Etch");
+    const auto fab = read_smt2020(files);
+    QVERIFY2(fab, qPrintable(faults_of(files)));
+    QCOMPARE(fab->groups[0].breakdowns.between, 20 * kHour);
+    QCOMPARE(fab->groups[0].breakdowns.repair, 2 * kHour);
+  }
+
+  void ignoredInput_producesAWarning() {
+    const std::vector<std::array<const char*, 3>> cases = {
+        {"options.def", "ORDER_FILES file ~order.txt\n- file big.txt",
+         "big.txt not found; using order.txt"},
+        {"options.def", "ORDER_FILES file order.txt\n- file big.txt", "the model is incomplete"},
+        {"options.def", "OPERATOR_FILES file staff.txt", "'staff.txt' is not supported"},
+        {"E_order.txt", "LOT PART", "E_order.txt is not used"},
+        {"setupgrp.txt", "SETUP MINRUN MAXQUEUE\nS 2 9", "column 'MAXQUEUE' is not used"},
+        {"fromto.txt", "FROMLOC TOLOC DDIST DTIME DUNITS\nFab Fab normal 7 min",
+         "DDIST: 'normal'"}};
+    for (const auto& [name, content, expected] : cases) {
+      Files files = small_folder();
+      files[name] = table(content);
+      InputReport report;
+      QVERIFY2(read_smt2020(files, &report), qPrintable(faults_of(files)));
+      QVERIFY2(report.warnings.size() == 1, expected);
+      QVERIFY2(report.warnings[0].contains(expected), report.warnings[0].c_str());
+    }
+  }
+
+  void publishedSets_matchTheirUtf8Copies() {
+    if (testbed().empty() || !std::filesystem::exists(testbed() / "../smt2020-as-published"))
+      QSKIP(kNoData);
+    for (const std::string name : {"HVLM", "LVHM"}) {
+      auto published = read_testbed(("../smt2020-as-published/" + name + "_Model").c_str());
+      const auto copy = read_testbed(("SMT2020_" + name).c_str());
+      QVERIFY2(published && copy, published ? "" : published.error().text.c_str());
+      if (name == "HVLM") {
+        // The copy lacks the first WIP lot and renames one lot type.
+        published->initial.erase(published->initial.begin());
+        published->lots.back().name += "_3";
+      }
+      QVERIFY2(write_fab(*published, "fab") == write_fab(*copy, "fab"), name.c_str());
     }
   }
 
