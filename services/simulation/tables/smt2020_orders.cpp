@@ -114,11 +114,13 @@ LotType SmtOrders::read_list(const std::vector<SmtRow>& rows, std::uint16_t rout
   type.route = route;
   type.priority = read_priority(rows.front());
   std::string_view order = rows.front().text("ORDER");
+  std::multimap<Ms, ListedLot> by_start;  // Keeps simultaneous lots in file order.
   for (const SmtRow& row : rows) {
-    type.listed.push_back(read_lot(row));
+    const ListedLot lot = read_lot(row);
+    by_start.emplace(lot.start, lot);
     if (row.text("ORDER") != order) order = {};
   }
-  std::ranges::stable_sort(type.listed, {}, &ListedLot::start);
+  for (const auto& [start, lot] : by_start) type.listed.push_back(lot);
   // The testbed calls the order of Lot_3 O_Lot_3, so this gives lists the same names as streams.
   type.name = order.starts_with("O_") ? order.substr(2) : order;
   if (type.name.empty() ||
