@@ -13,4 +13,4 @@ cohort_add_test(tst_plant_fab LABEL unit SOURCES small_fab.h tst_plant_fab.cpp D
 cohort_add_test(tst_simulated_fab_file LABEL unit SOURCES small_fab.h tst_simulated_fab_file.cpp DEPS mini_fab plant_fab simulation simulation_config fab_tables base)
 cohort_add_test(tst_planner_sheets LABEL unit SOURCES small_fab.h tst_planner_sheets.cpp DEPS simulation simulation_config fab_sheets base)
 cohort_add_test(tst_lot_sizes_and_shifts LABEL unit SOURCES small_fab.h tst_lot_sizes_and_shifts.cpp DEPS simulation simulation_config base)
-target_compile_definitions(tst_planner_sheets PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+target_compile_definitions(tests-unit-simulation PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
