@@ -1,5 +1,5 @@
 # Tables of values as files that other programs read; usable alone.
 cohort_add_library(table_files LAYER export
-  SOURCES csv_reader.cpp csv_reader.h formula_guard.cpp formula_guard.h parquet.cpp table_writer.cpp table_writer.h cell_parser.cpp cell_parser.h
+  SOURCES formula_guard.cpp formula_guard.h parquet.cpp table_writer.cpp table_writer.h
   DEPS base
-  EXTERNAL fmt::fmt Boost::headers)
+  EXTERNAL fmt::fmt)
