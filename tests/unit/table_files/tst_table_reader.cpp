@@ -163,7 +163,7 @@ class TstTableReader : public QObject {
   void numbers_roundTripInEveryLocale() {
     Rng random(1);
     for (int round = 0; round < 200; ++round) {
-      for (const char* name : {"C", "en_US", "de_DE", "de_CH", "fr_FR", "pl_PL"}) {
+      for (const char* name : {"C", "en_US", "de_DE", "de_CH", "fr_FR", "ru_RU"}) {
         std::string text = "a\tb\n";
         std::vector<double> values;
         for (int i = 0; i < 10; ++i) {
