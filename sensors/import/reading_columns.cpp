@@ -152,7 +152,15 @@ class ColumnMapper {
         return column_error(fmt::format("there is no column '{}'; check --columns", name));
     }
     for (const auto& [index, key] : unmapped_) map_wide_column(index, key);
-    if (result_.values.empty()) return column_error("no column contains numbers");
+    if (result_.values.empty())
+      return column_error("no column of readings found; select one with --columns");
+    for (const std::size_t key : result_.keys) {
+      if (!columns_[key].is_numeric() || !options_.columns.empty()) continue;
+      remarks.warn(
+          fmt::format("the numbers in column '{}' are treated as IDs; list the columns of readings "
+                      "with --columns",
+                      table::excerpt(columns_[key].heading)));
+    }
     map_unit_column();
     make_names_unique(remarks);
     for (const ValueColumn& value : result_.values) {

@@ -132,7 +132,13 @@ std::unexpected<Error> TimeColumns::time_error(const table::Row& row,
 Result<table::DateTime> TimeColumns::parse_cell(const table::Row& row, std::size_t column) const {
   if (const auto compact = table::parse_compact_date_time(row.text(column))) return *compact;
   const auto parsed = table_.date_time(row, column);
-  return parsed ? parsed : error(row, column, parsed.error().text);
+  if (parsed) return *parsed;
+  const auto number = table_.quantity(row, column);
+  if (!number || !number->unit.empty()) return error(row, column, parsed.error().text);
+  return error(row, column,
+               fmt::format("'{}' is a number, not a timestamp; format the column as dates in the "
+                           "spreadsheet, or select another with --time-column",
+                           table::excerpt(row.text(column))));
 }
 
 Result<table::DateTime> TimeColumns::parse_local(const table::Row& row) const {

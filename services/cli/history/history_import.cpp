@@ -133,7 +133,7 @@ void print_outcome(const Context& context, const ImportedFiles& file, const Outc
       outcome.known == 0 ? "" : fmt::format("; {} already existed", outcome.known);
   context.line(
       outcome.added == 0
-          ? fmt::format("nothing imported: {} already existed",
+          ? fmt::format("nothing new to import: {} already existed",
                         readings == 1 ? "the reading" : fmt::format("all {} readings", readings))
           : count_text(static_cast<std::int64_t>(outcome.added), "reading", "readings") +
                 " imported" + known);

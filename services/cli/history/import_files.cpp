@@ -39,9 +39,9 @@ class ImportReader {
     const std::string invalid =
         count_text(invalid_lines_, "line is", "lines are") + " invalid in " + files;
     if (invalid_lines_ > 0 && !source_.skips_invalid) {
-      return make_error(
-          Errc::kRefused,
-          invalid + ": nothing was imported; use --skip-invalid to import the valid lines");
+      return make_error(Errc::kRefused, invalid +
+                                            ": nothing was imported; fix the errors above, or use "
+                                            "--skip-invalid to import the valid lines");
     }
     if (result_.plan.readings() == 0)
       return make_error(Errc::kRefused, files + " contains no readings");

@@ -211,6 +211,7 @@ class TstReadingTable : public QObject {
     QCOMPARE(summary("Time (UTC+01:00),T\n2026-03-13 14:00,5\n"), "03-13T14:00 S.T=5!");
     QCOMPARE(summary("Date,T\n2026-03-13,5\n"), "03-13T00:00 S.T=5!");
     QCOMPARE(summary("Time,T\n13:00,5\n"), "t:2:A: '13:00' has no date; add a date column");
+    QVERIFY(summary("Time,T\n46094.5,5\n").contains("is a number, not a timestamp"));
     const std::string unknown = "Ora,T\n,K\n2026-03-13 13:00Z,5\n";
     QVERIFY(summary(unknown).endsWith("specify --time-column"));
     QCOMPARE(summary(unknown, {.time_column = "Ora"}), "03-13T13:00 S.T=5K");
@@ -225,7 +226,7 @@ class TstReadingTable : public QObject {
     QCOMPARE(sensors("Time,T [K],T [V]" + at + "20,6"), "S.T (K)=20K; S.T (V)=6V");
     QCOMPARE(sensors("Time,Sensor,T" + at + "wall,20" + at + "oven,600"),
              "S.wall.T=20; S.oven.T=600");
-    QCOMPARE(sensors("Time,Tool ID,T" + at + "1,20" + at + "2,600"), "S.1.T=20; S.2.T=600");
+    QCOMPARE(sensors("Time,Tool ID,T" + at + "1,20" + at + "2,600"), "S.1.T=20; S.2.T=600!");
     QCOMPARE(sensors("Time,Station,T" + at + "Etch1,20"), "S.T=20!");
     QCOMPARE(sensors("Time,Sensor [V],Value [K]" + at + "1,2"), "S.Sensor=1V; S.Value=2K");
     QCOMPARE(sensors("Time,Tag,Value,Unit" + at + "p,1,bar" + at + "t,2,K"),
