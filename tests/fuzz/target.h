@@ -43,10 +43,12 @@ void add_net_targets(std::vector<Target>& all);
 void add_core_targets(std::vector<Target>& all);
 void add_tool_targets(std::vector<Target>& all);
 void add_text_targets(std::vector<Target>& all);
+void add_table_targets(std::vector<Target>& all);
 void add_service_targets(std::vector<Target>& all);
 void add_equipment_targets(std::vector<Target>& all);
 void add_secs_targets(std::vector<Target>& all);
 void add_profile_targets(std::vector<Target>& all);
+void add_fab_targets(std::vector<Target>& all);
 void add_gateway_targets(std::vector<Target>& all);
 
 inline Bytes to_bytes(std::string_view text) {
