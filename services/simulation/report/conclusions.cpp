@@ -72,6 +72,18 @@ std::string describe_best_candidate(std::span<const Outcome> ranked) {
   return text;
 }
 
+/// Names the candidate that adds the most capacity, if it is not the one that ranks first.
+std::optional<std::string> describe_capacity_candidate(std::span<const Outcome> ranked) {
+  const auto max_starts = [](const Outcome& outcome) {
+    return outcome.capacity.max_factor().value_or(0) * outcome.capacity.wafers_per_week;
+  };
+  const auto best = std::ranges::max_element(ranked, {}, max_starts);
+  if (best - ranked.begin() < 2) return std::nullopt;
+  return fmt::format("Largest gain in capacity: {} (from {} to {} wafer starts per week).",
+                     best->scenario.name, format_amount(max_starts(ranked[0])),
+                     format_amount(max_starts(*best)));
+}
+
 std::string describe_trend(const Outcome& outcome) {
   const std::string rate = format_amount(7 * std::abs(outcome.trend.lots_per_day));
   if (outcome.trend.state == WipTrend::State::kFalling) {
@@ -123,6 +135,9 @@ std::vector<std::string> capacity_conclusions(const Capacity& capacity) {
         fmt::format("The bottleneck is {}.", describe_load(capacity.resources.front())));
   }
   lines.push_back(describe_highest_rate(capacity));
+  if (capacity.max_factor())
+    lines.emplace_back(
+        "Cycle time rises steeply near this rate; use --curve to choose a working rate.");
   return lines;
 }
 
@@ -133,8 +148,10 @@ std::vector<std::string> study_conclusions(const Study& study) {
   if (study.kind == Study::Kind::kWhatIf && last.changes && last.bottleneck) {
     lines.push_back(fmt::format("After the change, it is {}.", describe_load(*last.bottleneck)));
   }
-  if (study.kind == Study::Kind::kNextTool)
+  if (study.kind == Study::Kind::kNextTool) {
     lines.push_back(describe_best_candidate(study.outcomes));
+    if (const auto line = describe_capacity_candidate(study.outcomes)) lines.push_back(*line);
+  }
   return lines;
 }
 
