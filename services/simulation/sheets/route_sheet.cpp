@@ -121,7 +121,8 @@ void RouteBuilder::read_group(const SheetRow& row, Step& step) {
   if (name.empty()) return row.fault("group", "the tool group is missing");
   const auto group = tools_.groups.find(normalize_name(name));
   if (group == tools_.groups.end())
-    return row.fault("group", fmt::format("the tools table has no group '{}'", name));
+    return row.fault("group",
+                     fmt::format("the tools table has no group '{}'", table::excerpt(name)));
   step.group = group->second;
   step.min_batch_wafers = tools_.batches[step.group].min;
   step.max_batch_wafers = tools_.batches[step.group].max;

@@ -148,6 +148,10 @@ ToolIndex read_tool_sheet(const SheetSource& source, Fab& fab, InputLog& log) {
     ToolGroup group;
     group.name = row.text("group");
     if (group.name.empty()) row.warn("group", "no name, so no step can use this row");
+    if (table::is_one_of(normalize_name(group.name),
+                         {"total", "totals", "subtotal", "grand total", "sum"})) {
+      row.warn("group", "this looks like a row of totals, but is read as a tool group; remove it");
+    }
     group.place = row.place();
     group.transport = false;
     if (!row.has("tools")) row.warn("tools", "no value; assuming 1 tool");

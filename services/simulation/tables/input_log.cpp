@@ -27,7 +27,10 @@ std::vector<std::string> InputLog::CappedList::lines() const {
 Result<Fab> InputLog::finish(Fab fab, InputReport* report) const {
   if (report != nullptr) {
     *report = report_;
-    std::ranges::move(cell_warnings_.lines(), std::back_inserter(report->warnings));
+    // Invalid cells read as empty, which would cause misleading warnings about their rows.
+    if (!has_errors()) {
+      std::ranges::move(cell_warnings_.lines(), std::back_inserter(report->warnings));
+    }
   }
   if (has_errors()) {
     return make_error(Errc::kInvalidArgument, fmt::format("{}", fmt::join(errors_.lines(), "\n")));

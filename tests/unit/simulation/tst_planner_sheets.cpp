@@ -214,6 +214,7 @@ class TestPlannerSheets : public QObject {
 
   void ignoredInputAndAssumptions_produceOneWarningEach() {
     const std::vector<std::pair<PlannerSheets, const char*>> cases = {
+        {{.tools = std::string(kTools) + "Total,3,4\n"}, "tools.csv:4:A: group: this looks like"},
         {{.tools = tools_with("OEE", "80")}, "tools.csv:1:D: column 'OEE' is not used"},
         {{.tools = tools_with("Shift pattern", "days")}, "'Shift pattern' is not used"},
         {{.tools = tools_with("PM (h/week)", "4")}, "'PM (h/week)' is not used"},
