@@ -72,9 +72,9 @@ double add_legend(std::string& svg, const std::vector<std::string>& names) {
   return y + kLegend;
 }
 
-/// Returns a tick spacing (1, 2 or 5 times a power of ten) that gives about five ticks.
+/// Returns a tick spacing (1, 2 or 5 times a power of ten) that gives at most nine ticks.
 double tick_spacing(double highest) {
-  const double rough = highest / 5;
+  const double rough = highest / 8;
   const double power = std::pow(10, std::floor(std::log10(rough)));
   for (const double times : {1.0, 2.0, 5.0}) {
     if (times * power >= rough) return times * power;

@@ -27,11 +27,11 @@ body { font: 15px/1.45 system-ui, sans-serif; color: var(--ink); background: var
   max-width: 940px; margin: 24px auto; padding: 0 16px }
 h1 { font-size: 24px } h2 { font-size: 18px; margin-top: 32px }
 table { border-collapse: collapse; font-variant-numeric: tabular-nums; margin: 14px 0;
-  display: block; overflow-x: auto }
+  font-size: 13px; display: block; overflow-x: auto }
 td + td { white-space: nowrap } p { margin: 6px 0 } dt { font-weight: 600 } dd { margin: 0 0 6px }
 .conclusion { font-weight: 600 } .warning { border-left: 4px solid var(--1); padding: 4px 10px }
 th, td { padding: 3px 14px 3px 0; text-align: right; border-bottom: 1px solid var(--grid) }
-th:first-child, td:first-child { text-align: left }
+th:first-child, td:first-child { text-align: left; min-width: 9em }
 svg { width: 100%; height: auto } svg text { font-size: 12px; fill: var(--ink) }
 .grid { stroke: var(--grid) } .edge { stroke: var(--paper); stroke-width: .5 }
 polyline { fill: none; stroke-width: 2 } circle { stroke-width: 2 }
