@@ -140,6 +140,7 @@ Result<void> scale_starts(LotType& type, double factor, Ms horizon) {
     type.max_lots = static_cast<std::uint64_t>(std::llround(std::min(lots, 1e15)));
   }
   scale_start_rate(type, factor);
+  type.max_delay = std::min(type.max_delay, kMaxStepTime);
   return {};
 }
 

@@ -23,6 +23,7 @@ struct LineFit {
   double mean = 0;
   double slope = 0;  ///< Change per block.
   double slope_error = 0;
+  double scatter = 0;  ///< Standard deviation of the daily values around their block means.
 };
 
 LineFit fit_blocks(std::span<const double> values) {
@@ -31,14 +32,17 @@ LineFit fit_blocks(std::span<const double> values) {
   std::array<double, kBlocks> means{};
   LineFit fit;
   double x_squares = 0;
+  double daily_squares = 0;
   for (std::size_t at = 0; at < kBlocks; ++at) {
     const auto block = values.subspan(at * length, length);
     means[at] = std::accumulate(block.begin(), block.end(), 0.0) / static_cast<double>(length);
+    for (const double value : block) daily_squares += std::pow(value - means[at], 2);
     fit.mean += means[at] / kBlocks;
     fit.slope += x(at) * means[at];
     x_squares += x(at) * x(at);
   }
   fit.slope /= x_squares;
+  fit.scatter = std::sqrt(daily_squares / static_cast<double>(values.size()));
   double residuals = 0;
   for (std::size_t at = 0; at < kBlocks; ++at) {
     residuals += std::pow(means[at] - fit.mean - fit.slope * x(at), 2);
@@ -85,7 +89,9 @@ WipTrend find_wip_trend(std::span<const RunResult> runs, bool is_overloaded) {
   if (block_days > 7) block_days -= block_days % 7;
   const LineFit fit = fit_blocks(std::span(wip).last(block_days * kBlocks));
   const double change = std::abs(fit.slope) * kBlocks;
-  const double min_t = change > kMinRelativeChange * fit.mean ? kSignificantT : kCertainT;
+  // A change that is small, or within the daily fluctuation, needs stronger evidence.
+  const bool is_large = change > std::max(kMinRelativeChange * fit.mean, 2 * fit.scatter);
+  const double min_t = is_large ? kSignificantT : kCertainT;
   const bool is_significant = std::abs(fit.slope) > min_t * fit.slope_error;
   WipTrend trend;
   trend.lots_per_day = fit.slope / static_cast<double>(block_days);

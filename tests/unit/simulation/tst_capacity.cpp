@@ -171,7 +171,8 @@ class TestCapacity : public QObject {
     for (const Scenario& candidate : candidates) {
       outcomes.push_back(simulate(candidate, &outcomes[0]));
       const double gain = *outcomes.back().changes->wafer_outs.mean;
-      QVERIFY2(candidate.name.contains(bottleneck) ? gain > 0.2 : gain < 0.03,
+      // The gain is 30 % in most cases, but only 10 % if most lots skip the bottleneck.
+      QVERIFY2(candidate.name.contains(bottleneck) ? gain > 0.08 : gain < 0.03,
                candidate.name.c_str());
     }
     rank_candidates(outcomes);
