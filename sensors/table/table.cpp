@@ -5,7 +5,7 @@
 #include "sensors/table/csv_source.h"
 #include "sensors/table/format_detector.h"
 #include "sensors/table/limits.h"
-#include "sensors/table/xlsx/workbook.h"
+#include "sensors/table/xlsx_workbook.h"
 
 namespace cohort::table {
 

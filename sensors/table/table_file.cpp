@@ -7,7 +7,7 @@
 
 #include "sensors/table/limits.h"
 #include "sensors/table/line_reader.h"
-#include "sensors/table/xlsx/workbook.h"
+#include "sensors/table/xlsx_workbook.h"
 
 namespace cohort::table {
 

@@ -252,6 +252,60 @@ task::Task<Exit> import_history(Context context, ImportOptions options) {
   co_return Exit::kOk;
 }
 
+void add_source_options(CLI::App& command, ImportSource& source) {
+  command
+      .add_option("FILE", source.files,
+                  "input files, with the columns sensor, time and value, or with a time column "
+                  "and one column per sensor")
+      ->required()
+      ->check(CLI::ExistingFile);
+  auto* const station = command
+                            .add_option("--station", source.reading.station,
+                                        "station of new sensors; in a file with one column per "
+                                        "sensor, they are named STATION.COLUMN")
+                            ->type_name("STATION");
+  command
+      .add_option("--columns", source.reading.columns,
+                  "with --station: only these columns, separated by commas")
+      ->type_name("COLUMN")
+      ->delimiter(',')
+      ->needs(station);
+  command
+      .add_option("--sheet", source.reading.format.sheet,
+                  "workbook sheet (default: the first with a matching header)")
+      ->type_name("NAME");
+  command
+      .add_option("--time-column", source.reading.time_column,
+                  "heading of the time column (default: detected)")
+      ->type_name("COLUMN");
+  command
+      .add_option("--zone", source.zone,
+                  "time zone for timestamps without one: Z, an offset such as +01:00, or a name "
+                  "such as Europe/Berlin")
+      ->type_name("ZONE");
+  command
+      .add_option("--repeated-hour", source.repeated_hour,
+                  "first or second: which occurrence is meant when the clocks go back, if the row "
+                  "order does not show it")
+      ->type_name("WORD");
+  command
+      .add_option("--date-order", source.date_order,
+                  "order of day, month and year: dmy, mdy or ymd (default: detected)")
+      ->type_name("WORD");
+  command
+      .add_option("--decimal", source.decimal_mark,
+                  "decimal mark: point or comma (default: detected)")
+      ->type_name("WORD");
+  command
+      .add_option("--missing", source.reading.missing,
+                  "placeholder for a missing value, such as -9999; may be repeated")
+      ->type_name("VALUE")
+      ->expected(1)
+      ->take_all();
+  command.add_flag("--skip-invalid,--skip-wrong", source.skips_invalid,
+                   "report and skip invalid lines");
+}
+
 }  // namespace
 
 void add_history_import(CLI::App& history, Invocation& invocation) {
@@ -265,58 +319,7 @@ void add_history_import(CLI::App& history, Invocation& invocation) {
        .changes = true,
        .follows = true,
        .foresees = true});
-  ImportSource& source = options->source;
-  command
-      ->add_option("FILE", source.files,
-                   "input files, with the columns sensor, time and value, or with a time column "
-                   "and one column per sensor")
-      ->required()
-      ->check(CLI::ExistingFile);
-  auto* const station = command
-                            ->add_option("--station", source.reading.station,
-                                         "station of new sensors; in a file with one column per "
-                                         "sensor, they are named STATION.COLUMN")
-                            ->type_name("STATION");
-  command
-      ->add_option("--columns", source.reading.columns,
-                   "with --station: only these columns, separated by commas")
-      ->type_name("COLUMN")
-      ->delimiter(',')
-      ->needs(station);
-  command
-      ->add_option("--sheet", source.reading.format.sheet,
-                   "workbook sheet (default: the first with a matching header)")
-      ->type_name("NAME");
-  command
-      ->add_option("--time-column", source.reading.time_column,
-                   "heading of the time column (default: detected)")
-      ->type_name("COLUMN");
-  command
-      ->add_option("--zone", source.zone,
-                   "time zone for timestamps without one: Z, an offset such as +01:00, or a name "
-                   "such as Europe/Berlin")
-      ->type_name("ZONE");
-  command
-      ->add_option("--repeated-hour", source.repeated_hour,
-                   "first or second: which occurrence is meant when the clocks go back, if the row "
-                   "order does not show it")
-      ->type_name("WORD");
-  command
-      ->add_option("--date-order", source.date_order,
-                   "order of day, month and year: dmy, mdy or ymd (default: detected)")
-      ->type_name("WORD");
-  command
-      ->add_option("--decimal", source.decimal_mark,
-                   "decimal mark: point or comma (default: detected)")
-      ->type_name("WORD");
-  command
-      ->add_option("--missing", source.reading.missing,
-                   "placeholder for a missing value, such as -9999; may be repeated")
-      ->type_name("VALUE")
-      ->expected(1)
-      ->take_all();
-  command->add_flag("--skip-invalid,--skip-wrong", source.skips_invalid,
-                    "report and skip invalid lines");
+  add_source_options(*command, options->source);
   OptionRules(*command, invocation)
       .ignored_if(
           "--repeated-hour",

@@ -1,4 +1,4 @@
-#include "sensors/table/xlsx/workbook.h"
+#include "sensors/table/xlsx_workbook.h"
 
 #include <filesystem>
 #include <map>

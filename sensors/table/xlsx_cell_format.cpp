@@ -1,4 +1,4 @@
-#include "sensors/table/xlsx/cell_format.h"
+#include "sensors/table/xlsx_cell_format.h"
 
 #include <fmt/format.h>
 
@@ -6,7 +6,7 @@
 #include <cmath>
 
 #include "sensors/table/numbers.h"
-#include "sensors/table/xlsx/package.h"
+#include "sensors/table/xlsx_package.h"
 
 namespace cohort::table {
 

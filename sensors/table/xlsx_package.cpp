@@ -1,4 +1,4 @@
-#include "sensors/table/xlsx/package.h"
+#include "sensors/table/xlsx_package.h"
 
 #include <fmt/format.h>
 

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "sensors/table/row_source.h"
-#include "sensors/table/xlsx/cell_format.h"
-#include "sensors/table/xlsx/package.h"
+#include "sensors/table/xlsx_cell_format.h"
+#include "sensors/table/xlsx_package.h"
 
 namespace cohort::table {
 
