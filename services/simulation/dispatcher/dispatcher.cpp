@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "platform/base/assert.h"
-#include "services/simulation/draws.h"
 
 namespace cohort::services::simulation {
 namespace {
@@ -254,7 +253,10 @@ const Start* Dispatcher::begin(Group& group, std::uint32_t tool, const Waiting& 
   start_.changeover = 0;
   if (lot.setup != 0) {
     const Distribution time = changeovers_.time(taken.setup, lot.step);
-    start_.changeover = time.half == 0 ? time.mean : draw(group.rng, time);
+    start_.changeover = time.mean - time.half;
+    if (time.half > 0) {
+      start_.changeover += one_of(group.rng, static_cast<std::size_t>(2 * time.half + 1));
+    }
     if (lot.setup != taken.setup) {
       // A job can start in the millisecond in which downtime ends, before set_tool_up() is called.
       if (taken.is_up) {

@@ -86,6 +86,8 @@ SheetUnit parse_unit(std::string_view text) {
     if (const Ms time = parse_time_word(word); time != 0) {
       unit.is_rate = unit.is_rate || follows_item || unit.time != 0;
       unit.time = time;
+    } else if (word == "wspw" || word == "wspm") {  // Wafer starts per week or month.
+      unit = parse_unit(word == "wspw" ? "wafers per week" : "wafers per month").or_else(unit);
     } else if (item != Item::kNone) {
       if (unit.item == Item::kNone) unit.item = item;
     } else if (is_one_of(word, {"percent", "percentage", "pct"})) {

@@ -18,10 +18,12 @@ SheetSchema lot_schema() {
   using enum ColumnKind;
   return {.columns = {{"product", kName, {"lots", "lot", "lot type", "part"}},
                       {"starts", kRate, {"start rate", ""}},
+                      {"product", kName, {"device"}},
                       {"route"},
                       {"priority", kNumber},
                       {"wafers", kNumber, {"lot size", "wafers per lot", "wafers lot"}},
                       {"due", kDuration, {"due after", "cycle", "cycle time"}},
+                      {"due", kDuration, {"lead time", "quoted lead time"}},
                       {"yield", kShare, {"line yield"}}},
           .required = {{"product"}, {"starts"}}};
 }

@@ -15,9 +15,14 @@ SheetSchema route_schema() {
   return {.columns = {{"route", kName, {"product", "part"}},
                       {"step", kName, {"step number", "step no", "sequence", "seq"}},
                       group_column(),
+                      {"group", kName, {"workcenter", "work center", "workstation", "toolset"}},
+                      {"route", kName, {"device"}},
+                      {"step", kName, {"op", "op no", "operation number"}},
                       {"process time", kLotTime, times},
                       {"time per wafer", kWaferTime, times},
-                      {"sampling", kShare, {"sampling rate", "share", ""}},
+                      {"process time", kLotTime, {"run time"}},
+                      {"time per wafer", kWaferTime, {"run time"}},
+                      {"sampling", kShare, {"sampling rate", "share", "measured", ""}},
                       {"setup", kName, {"setup name"}},
                       {"setup time", kDuration, {"setup", "changeover", "changeover time"}},
                       {"rework", kShare, {"rework rate"}},
@@ -183,6 +188,11 @@ SheetNames read_route_sheet(const SheetSource& source, const ToolIndex& tools, F
   std::vector<std::pair<std::string, std::vector<SheetRow>>> routes;
   std::string_view name;
   for (const SheetRow& row : sheet.rows()) {
+    // This usually means that the heading of the time per lot was not recognized.
+    if (!sheet.has_column("process time") && row.duration("time per wafer") == 0) {
+      row.fault("time per wafer",
+                "the step takes no time; put the time per lot in a column 'Process time (min)'");
+    }
     // A merged cell has its text in the first row only.
     if (row.text("route").empty()) {
       row.warn("route", name.empty()

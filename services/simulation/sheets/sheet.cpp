@@ -13,15 +13,39 @@ bool is_failed_formula(std::string_view cell) {
   return cell.starts_with('#') && table::is_missing_value(cell);
 }
 
-bool has_required_columns(const table::Row& row, const SheetSchema& schema) {
-  const auto is_present = [&](std::string_view name) {
-    const SheetColumn& column = *std::ranges::find(schema.columns, name, &SheetColumn::name);
-    return std::ranges::any_of(row.cells, [&column](const table::InputCell& cell) {
-      return match_heading(table::split_heading(cell.text), column).has_value();
-    });
+bool has_heading(const table::Row& row, const SheetColumn& column) {
+  return std::ranges::any_of(row.cells, [&column](const table::InputCell& cell) {
+    return match_heading(table::split_heading(cell.text), column).has_value();
+  });
+}
+
+/// Returns the required columns that have no heading in `row`.
+std::vector<std::string_view> missing_columns(const table::Row& row, const SheetSchema& schema) {
+  std::vector<std::string_view> missing;
+  for (const auto& names : schema.required) {
+    const auto is_present = [&](const SheetColumn& column) {
+      return std::ranges::find(names, column.name) != names.end() && has_heading(row, column);
+    };
+    if (std::ranges::none_of(schema.columns, is_present)) missing.push_back(names.front());
+  }
+  return missing;
+}
+
+/// Logs what is missing from the first row that has some of the required headings.
+void explain_missing_header(const SheetSource& source, const SheetSchema& schema, InputLog& log) {
+  const auto is_partial = [&schema](const table::Row& row, const table::Row&) {
+    return row.filled_cells() > 1 && missing_columns(row, schema).size() < schema.required.size();
   };
-  return std::ranges::all_of(
-      schema.required, [&](const auto& names) { return std::ranges::any_of(names, is_present); });
+  const auto input =
+      table::Table::open(*source.file, {.sheet = source.sheet, .is_header = is_partial});
+  if (!input) return;
+  const table::Row& header = input->layout().header;
+  for (const std::string_view name : missing_columns(header, schema)) {
+    log.error(
+        fmt::format("{}:{}: the column '{}' is missing; add it or rename a heading (see "
+                    "docs/formats/planner-sheets.md)",
+                    input->name(), header.line, name));
+  }
 }
 
 /// Recognizes a row such as "", "-", "min", "%". Every data row has a number.
@@ -37,11 +61,12 @@ bool is_unit_row(const table::Row& row) {
 }
 
 table::TableOptions sheet_format(const SheetSource& source, const SheetSchema& schema) {
-  return {.sheet = source.sheet,
-          .decimal_mark = source.decimal_mark,
-          .is_header = [&schema](const table::Row& row,
-                                 const table::Row&) { return has_required_columns(row, schema); },
-          .is_unit_row = is_unit_row};
+  return {
+      .sheet = source.sheet,
+      .decimal_mark = source.decimal_mark,
+      .is_header = [&schema](const table::Row& row,
+                             const table::Row&) { return missing_columns(row, schema).empty(); },
+      .is_unit_row = is_unit_row};
 }
 
 std::string list_required(const SheetSchema& schema) {
@@ -93,7 +118,10 @@ std::optional<double> parse_elapsed_seconds(std::string_view text) {
 
 Sheet::Sheet(const SheetSource& source, const SheetSchema& schema, InputLog& log)
     : table_(source.file, sheet_format(source, schema), list_required(schema), log) {
-  if (!table_.is_open()) return;
+  if (!table_.is_open()) {
+    if (source.file) explain_missing_header(source, schema, log);
+    return;
+  }
   const table::Table& input = table_.source();
   table::ColumnUsage usage;
   for (std::size_t at = 0; at < input.columns().size(); ++at) match_column(at, schema, usage);
@@ -120,10 +148,19 @@ void Sheet::match_column(std::size_t index, const SheetSchema& schema, table::Co
   for (const SheetColumn& known : schema.columns) {
     const auto unit = match_heading({column.name, column.unit}, known);
     if (!unit) continue;
+    const SheetColumn& preferred =
+        *std::ranges::find(schema.columns, known.name, &SheetColumn::name);
+    if (&preferred != &known && has_heading(table_.source().layout().header, preferred)) {
+      if (advice.empty()) advice = fmt::format("another column is read as '{}'", known.name);
+      continue;
+    }
     if (table_.bind(known.name, index)) return use_column(index, known, *unit, usage);
     advice = fmt::format("column {} is already read as '{}', so remove or rename one of them",
                          table::column_letters(*table_.find(known.name)), known.name);
   }
+  const std::string name = table::lowercase(column.name);
+  if (table::is_one_of(name, {"price", "cost", "comment", "comments", "note", "notes"}))
+    return usage.ignore(index, "no effect on the model");
   if (advice.empty() && (column.is_numeric() || suggests_capacity_data(column.heading))) {
     advice = "its heading or unit is unknown (see docs/formats/planner-sheets.md)";
   }

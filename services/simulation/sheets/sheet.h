@@ -38,6 +38,7 @@ class SheetRow : public ModelRow {
 };
 
 struct SheetSchema {
+  /// Known columns. A second entry with the same name applies only if the first matches no heading.
   std::vector<SheetColumn> columns;
   /// Required columns. Each entry lists alternatives, one of which must be present.
   std::vector<std::vector<std::string_view>> required;

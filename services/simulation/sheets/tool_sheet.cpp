@@ -14,6 +14,7 @@ SheetSchema tool_schema() {
   using enum ColumnKind;
   return {.columns =
               {group_column(),
+               {"group", kName, {"workcenter", "work center", "workstation", "toolset"}},
                {"tools",
                 kNumber,
                 {"number", "count", "quantity", "qty", "number of tools", "no of tools", "of tools",
@@ -21,10 +22,12 @@ SheetSchema tool_schema() {
                {"max batch",
                 kBatchSize,
                 {"lots", "max lots", "lots most", "batch", "batch size", "max batch size",
-                 "batch size max", "max wafers", "lots per batch", "wafers per batch"}},
+                 "batch size max", "max wafers", "lots per batch", "wafers per batch",
+                 "batch capacity", "max load"}},
                {"min batch",
                 kBatchSize,
-                {"min lots", "lots least", "min batch size", "batch size min", "min wafers"}},
+                {"min lots", "lots least", "min batch size", "batch size min", "min wafers",
+                 "min load"}},
                {"load", kDuration, {"load time", "loading"}},
                {"unload", kDuration, {"unload time", "unloading"}},
                {"MTBF",
@@ -39,6 +42,9 @@ SheetSchema tool_schema() {
                {"PM duration",
                 kDuration,
                 {"pm", "pm time", "maintenance", "maintenance time", "maintenance duration"}},
+               {"PM hours per week",
+                kNumber,
+                {"pm hours week", "pm hrs week", "pm h week", "pm hrs per week"}},
                {"hours per day", kNumber, {"hours day", "hours a day", "working hours per day"}},
                {"shifts per day", kNumber, {"shifts", "shifts day", "shifts a day"}},
                {"shift length", kDuration, {"shift duration"}},
@@ -96,6 +102,10 @@ Breakdowns read_breakdowns(const SheetRow& row) {
 }
 
 void read_maintenance(const SheetRow& row, ToolGroup& group) {
+  if (const auto hours = row.number("PM hours per week", 0, 167); hours > 0) {
+    group.maintenance.push_back(
+        {.period = 7 * kDay, .first = 7 * kDay, .length = {std::llround(*hours * kHour), 0}});
+  }
   Maintenance pm;
   pm.by_wafers = row.unit("PM interval").has_wafers();
   pm.period = (pm.by_wafers ? row.integer("PM interval", 0, 1'000'000'000)

@@ -188,6 +188,11 @@ class TestPlannerSheets : public QObject {
         {{.routes = step_with("Minutes (per wafer)", "1.8")},
          "minutes = 10, minutes_per_wafer = 1.8 }"},
         {{.routes = "route,group,time\nchip,Etch,26:05:30\n"}, "minutes = 1565.5 }"},
+        {{.tools = tools_with("PM hrs/week,Price (k$)", "4,900")},
+         "every_hours = 168, minutes = 240"},
+        {{.routes = "Device,Workcenter,Run time (min),Sec/wfr\nchip,Etch,7,60\n"},
+         "minutes = 7, minutes_per_wafer = 1 }"},
+        {{.lots = "Device,WSPW\nchip,2100\n"}, "\nminutes = 120\n"},
         {{.routes = step_with("Time per wafer (s)", "90")}, "minutes_per_wafer = 1.5 }"},
         {{.routes = "route,group,time\nchip,Etch,30 s/wafer\n"},
          "\"Etch\", minutes_per_wafer = 0.5 }"},
@@ -215,9 +220,11 @@ class TestPlannerSheets : public QObject {
   void ignoredInputAndAssumptions_produceOneWarningEach() {
     const std::vector<std::pair<PlannerSheets, const char*>> cases = {
         {{.tools = std::string(kTools) + "Total,3,4\n"}, "tools.csv:4:A: group: this looks like"},
+        {{.routes = "Workcenter,route,group,minutes\nBay,chip,Etch,5\n"},
+         "another column is read as 'group'"},
         {{.tools = tools_with("OEE", "80")}, "tools.csv:1:D: column 'OEE' is not used"},
         {{.tools = tools_with("Shift pattern", "days")}, "'Shift pattern' is not used"},
-        {{.tools = tools_with("PM (h/week)", "4")}, "'PM (h/week)' is not used"},
+        {{.tools = tools_with("PM (h/day)", "4")}, "'PM (h/day)' is not used"},
         {{.tools = tools_with("Load (s/wafer)", "4")}, "'Load (s/wafer)' is not used"},
         {{.tools = tools_with("Quantity", "3")}, "column B is already read as 'tools'"},
         {{.tools = tools_with("Machine", "E1")}, "column A is already read as 'group'"},
@@ -247,6 +254,8 @@ class TestPlannerSheets : public QObject {
   void valuesThatCannotBeInterpreted_areRejected() {
     const std::vector<std::pair<PlannerSheets, const char*>> cases = {
         {{.tools = tools_with("Load (min)", "3 kg")}, "tools.csv:2:D: load: '3 kg' has a unit"},
+        {{.tools = "Kit,tools\nEtch,2\n"}, "tools.csv:1: the column 'group' is missing"},
+        {{.routes = "route,group,Bake (min),Sec/wfr\nchip,Etch,7,0\n"}, "the step takes no time"},
         {{.tools = tools_with("Min wafers", "30")}, "one batch limit is in lots"},
         {{.tools = tools_with("Availability", "0")}, "availability: must be greater than 0"},
         {{.routes = "route,group,time\nchip,Etch,3 h\nchip,Etch,4\n"},
