@@ -10,7 +10,7 @@ PACKAGE_LIST = Path(__file__).resolve().parents[2] / "cmake/Package.cmake"
 #: Type names, and names of untyped arguments, that are known not to be paths.
 NON_PATHS = set("""
     ADDRESS ALARM AREA BOTTLE CARRIER CHANGE COLUMN DAYS FACTOR FLOAT FUNCTION GROUP HOURS ID INT KIND LENGTH LEVEL LINK LOT MESSAGE
-    MINUTES N NAME NUMBER OFFSET OUTCOME PART PATTERN PORT PRODUCT RECIPE RETICLE ROLES RULE SECONDS SEED SENSOR SINK SITE SLOT STATE
+    MINUTES N NAME NUMBER OFFSET OUTCOME PART PATTERN PORT PRODUCT RATE RECIPE RETICLE ROLES RULE SECONDS SEED SENSOR SINK SITE SLOT STATE
     STATION TEXT TIME TIMER TRANSACTION UINT USER VALUE VEHICLE WEEKS WORD ZONE
     --address --commit --lot --lots --mutant --name --only --policy --property --quantity --reason --second --seeds --seen --sensor
     --state --station --unit

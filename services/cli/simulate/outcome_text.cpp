@@ -113,7 +113,7 @@ void print_study(std::string_view title, const Study& study, bool all_groups, Pr
 void print_capacity(std::string_view title, const services::simulation::Scenario& scenario,
                     Printer& printer) {
   const services::simulation::Capacity capacity = scenario.capacity();
-  printer.line(harmless(fmt::format("{}: static capacity, rule {}", title, scenario.rule.text)));
+  printer.line(harmless(fmt::format("{}: static capacity, {}", title, describe_rule(scenario))));
   print_table(capacity_table(capacity), printer);
   print_table(starts_table(scenario, capacity), printer);
   printer.line("");

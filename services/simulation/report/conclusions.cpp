@@ -56,7 +56,8 @@ std::string describe_best_candidate(std::span<const Outcome> ranked) {
   const Estimate& change = best.changes->cycle_time;
   if (!by_output && change.mean.value_or(0) >= 0) return "No candidate shortens the cycle time.";
   std::string text =
-      fmt::format("Best candidate: {} ({}cycle time {}).", best.scenario.name,
+      fmt::format("Best for {}: {} ({}cycle time {}).",
+                  by_output ? "output" : "cycle time at the planned starts", best.scenario.name,
                   by_output ? "outs " + format_change(best.changes->wafer_outs) + ", " : "",
                   format_change(change));
   if (!by_output && !change.is_significant()) {
@@ -79,7 +80,7 @@ std::optional<std::string> describe_capacity_candidate(std::span<const Outcome> 
   };
   const auto best = std::ranges::max_element(ranked, {}, max_starts);
   if (best - ranked.begin() < 2) return std::nullopt;
-  return fmt::format("Largest gain in capacity: {} (from {} to {} wafer starts per week).",
+  return fmt::format("Best for capacity: {} (from {} to {} wafer starts per week).",
                      best->scenario.name, format_amount(max_starts(ranked[0])),
                      format_amount(max_starts(*best)));
 }
@@ -99,6 +100,14 @@ std::string describe_trend(const Outcome& outcome) {
 
 }  // namespace
 
+std::string describe_rule(const Scenario& scenario) {
+  if (scenario.rule.text != to_string(Rule::kAsGiven)) return "rule " + scenario.rule.text;
+  const bool has_own_rules = std::ranges::any_of(scenario.fab->groups, [](const ToolGroup& group) {
+    return group.critical_ratio || group.same_setup_first;
+  });
+  return has_own_rules ? "each tool group's own rule" : "rule fifo";
+}
+
 std::string describe_runs(const Study& study) {
   const Outcome& first = study.outcomes.front();
   const Summary& summary = first.summary;
@@ -106,7 +115,7 @@ std::string describe_runs(const Study& study) {
                      summary.days == 1 ? "" : "s",
                      summary.warm_up > 0 ? fmt::format("{}-day", summary.warm_up) : "no",
                      summary.seeds, summary.seeds == 1 ? "" : "s",
-                     study.kind == Study::Kind::kRules ? "" : ", rule " + first.scenario.rule.text);
+                     study.kind == Study::Kind::kRules ? "" : ", " + describe_rule(first.scenario));
 }
 
 std::vector<std::string> describe_totals(const Summary& summary) {
@@ -149,6 +158,11 @@ std::vector<std::string> study_conclusions(const Study& study) {
     lines.push_back(fmt::format("After the change, it is {}.", describe_load(*last.bottleneck)));
   }
   if (study.kind == Study::Kind::kNextTool) {
+    if (study.outcomes.front().trend.is_settled()) {
+      lines.emplace_back(
+          "The fab keeps up with its starts, so another tool can only shorten queues, and the "
+          "longest queues need not be at the bottleneck.");
+    }
     lines.push_back(describe_best_candidate(study.outcomes));
     if (const auto line = describe_capacity_candidate(study.outcomes)) lines.push_back(*line);
   }

@@ -9,6 +9,9 @@
 
 namespace cohort::services::simulation {
 
+/// Returns a phrase such as "rule fifo", and spells out what "as-given" means for the fab.
+std::string describe_rule(const Scenario& scenario);
+
 /// Returns a line such as "730 days, 90-day warm-up, 20 seeds, rule fifo".
 std::string describe_runs(const Study& study);
 

@@ -143,7 +143,7 @@ ResultTable crews_table(const Outcome& outcome) {
 ResultTable study_table(const Study& study) {
   if (study.kind == Study::Kind::kCurve) return curve_table(study);
   ResultTable table{{"Case", "Cycle time (days)", "Change", "Wafer outs/week", "Change", "On time",
-                     "Max wafer starts", "Settled"}};
+                     "Max wafer starts/week", "Settled"}};
   for (const Outcome& outcome : study.outcomes) {
     const TypeSummary& total = outcome.summary.total;
     const std::optional<Changes>& changes = outcome.changes;

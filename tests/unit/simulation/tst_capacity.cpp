@@ -17,7 +17,7 @@ struct LoadCase {
   void (*edit)(SmallFab& small, ToolGroup& group, Step& step);
 };
 
-/// Adds a second product at G0, with its own setup. Both start at random times.
+/// Adds a second product at the main group, with its own setup. Both start at random times.
 void add_second_setup(SmallFab& small) {
   small.fab.steps[1].setup = small.setup(0, 0, 12 * kMinute);
   small.fab.lots[0].between = {2 * kHour, Distribution::kExponential};
@@ -25,7 +25,8 @@ void add_second_setup(SmallFab& small) {
   small.lots(route, {2 * kHour, Distribution::kExponential});
 }
 
-/// Edits to a fab that starts a lot every hour, with 5 minutes at G1 and then 30 minutes at G0.
+/// Edits to a fab that starts a lot every hour, with 5 minutes at a helper group and then 30
+/// minutes at the main group.
 const std::map<std::string, LoadCase> kLoadCases = {
     {"plain", {"G0", 0.5, [](SmallFab&, ToolGroup&, Step&) {}}},
     {"sampling", {"G0", 0.2, [](SmallFab&, ToolGroup&, Step& step) { step.share = 400'000; }}},

@@ -16,7 +16,7 @@ SmallFab slow_fab() {
   return small;
 }
 
-/// Starts 84 lots of "Logic 7" and 42 lots of L1 per week. L1 has 10 wafers per lot.
+/// Starts 84 lots of "Logic 7" and 42 ten-wafer lots of a second product per week.
 Scenario two_products() {
   SmallFab small;
   const auto route = small.route({step_at(small.group(2), kHour)});
