@@ -11,6 +11,7 @@
 #include <array>
 
 #include "console/made_plant.h"
+#include "console/models/common/row_table.h"
 #include "console/models/groups/group_rows.h"
 #include "console/models/lots/flow_figures.h"
 #include "console/pages/common/data_table.h"
@@ -188,6 +189,19 @@ class TstConsoleAcceptance : public QObject {
     const QStringList lines = QApplication::clipboard()->text().split(QLatin1Char('\n'));
     QVERIFY(lines.value(0).startsWith(QStringLiteral("Host\tState\t")));
     QVERIFY(lines.value(1).startsWith(QStringLiteral("beta\tin service\t")));
+  }
+
+  void copiedRows_areNotFormulas() {
+    const QString name = QStringLiteral("name");
+    RowTable rows(QList<Column>{{name, name}, {name, name}});
+    QList<Cell> cells(2);
+    cells[0].text = QStringLiteral("=1+1\t=2");
+    cells[1].text = QStringLiteral("-5");
+    rows.assign(QList<TableRow>{{name, cells}});
+    DataTable table(&rows, name, nullptr);
+    QVERIFY(table.selectId(name));
+    QTest::keyClick(&table, Qt::Key_C, Qt::ControlModifier);
+    QCOMPARE(QApplication::clipboard()->text(), QStringLiteral("name\tname\n'=1+1 =2\t-5\n"));
   }
 
   void runningJob_showsCoordinatorAndBackups() {

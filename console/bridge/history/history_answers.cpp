@@ -1,5 +1,6 @@
 #include "console/bridge/history/history_answers.h"
 
+#include <QObject>
 #include <algorithm>
 
 #include "console/bridge/convert/plant_reading.h"
@@ -89,6 +90,13 @@ task::Task<Result<Events>> about(Past past, EventsQuestion question) {
   if (!answer) co_return std::unexpected(answer.error());
   Events noted;
   for (const sensors::Event& one : answer->events) noted.noted.append(notedFrom(one));
+  if (noted.noted.size() == kEventsAnswered) {
+    Noted rest;
+    rest.span = {noted.noted.last().span.fromNs, span.toNs};
+    rest.text = QObject::tr("Only the first %1 events are shown; zoom in to see later ones")
+                    .arg(kEventsAnswered);
+    noted.noted.append(rest);
+  }
   co_return noted;
 }
 

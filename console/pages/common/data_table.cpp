@@ -14,8 +14,24 @@
 #include "console/pages/common/column_widths.h"
 #include "console/pages/common/table_header.h"
 #include "console/pages/style/theme.h"
+#include "sensors/export/formula_guard.h"
 
 namespace cohort::console {
+
+namespace {
+
+/// Formats a row so that a spreadsheet pastes each text into one cell and computes none.
+QString clipboardLine(QStringList cells) {
+  for (QString& cell : cells) {
+    cell = cell.simplified();
+    bool isNumber = false;
+    cell.toDouble(&isNumber);
+    if (!isNumber) cell = QString::fromStdString(table::guard_formula(cell.toStdString()));
+  }
+  return cells.join(QLatin1Char('\t')) + QLatin1Char('\n');
+}
+
+}  // namespace
 
 DataTable::DataTable(SortedIndexModel* model, const QString& spoken, QWidget* parent)
     : QTableView(parent), model_(model), delegate_(new CellDelegate(this)) {
@@ -280,11 +296,11 @@ void DataTable::keyPressEvent(QKeyEvent* event) {
 void DataTable::copySelection() const {
   QStringList titles;
   for (const Column& column : model_->columns()) titles.append(column.title);
-  QString text = titles.join(QLatin1Char('\t')) + QLatin1Char('\n');
+  QString text = clipboardLine(titles);
   QModelIndexList selected = selectionModel()->selectedRows();
   std::sort(selected.begin(), selected.end());
   for (const QModelIndex& index : selected) {
-    text += model_->textsAt(index.row()).join(QLatin1Char('\t')) + QLatin1Char('\n');
+    text += clipboardLine(model_->textsAt(index.row()));
   }
   QApplication::clipboard()->setText(text);
 }
