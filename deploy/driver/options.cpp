@@ -3,6 +3,7 @@
 #include <CLI/CLI.hpp>
 #include <csignal>
 #include <cstdlib>
+#include <iostream>
 
 #include "platform/config/program_flags.h"
 
@@ -131,6 +132,8 @@ std::optional<Options> parse_options(int argc, char** argv, int& exit_code) {
   options.start = go_on ? Start::kContinue : Start::kFresh;
   const bool asks_for_kills =
       app.count("--kill-at") + app.count("--kill-site") + app.count("--kill-every") > 0;
+  if (no_kill && asks_for_kills)
+    std::cerr << "warning: the --kill options have no effect with --no-kill\n";
   options.kills = !no_kill && (app.count("--plant") == 0 || asks_for_kills);
   options.finds_ports = app.count("--port-offset") == 0;
   // The packages have the console apart: most hosts need none.
