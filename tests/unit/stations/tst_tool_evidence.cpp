@@ -319,13 +319,13 @@ class TstToolEvidence : public QObject {
     bench.replies["ProcessJob"] = {object_reply("J1", "PRJobState", 4)};
     bench.connect();
     std::string values = "<F4";
-    for (std::size_t i = 0; i < limits::kMaxValuesPerJob; ++i) values += " 10";
+    for (std::size_t i = 0; i < stations::limits::kMaxValuesPerJob; ++i) values += " 10";
     values += ">";
     for (const std::string job : {"E1", "E2", "E3", "E4", "E5", "J1"})
       bench.emit_event(5, {{12, "<A '" + job + "'>"}, {15, values}});
     std::uint64_t replicated = 0;
     for (const JobNote& each : bench.notes.jobs()) replicated += each.values;
-    QCOMPARE(replicated, 4 * limits::kMaxValuesPerJob);
+    QCOMPARE(replicated, 4 * stations::limits::kMaxValuesPerJob);
     bench.fail_over();
     QCOMPARE(bench.state(), "completed");
     QCOMPARE(bench.end.value_or(JobStatus()).measured.value_or(0), 10.0);
