@@ -77,19 +77,25 @@ Result<SimulatedFab> read_plant(const std::filesystem::path& path) {
   return simulated;
 }
 
+bool has_workbook_name(const std::filesystem::path& path) {
+  return table::is_one_of(table::lowercase(path.extension().string()),
+                          {".xlsx", ".xlsm", ".xls", ".ods"});
+}
+
 Result<SimulatedFab> read_tables(const FabSource& source) {
   const bool is_testbed = source.sheets.empty();
   const std::filesystem::path& path = is_testbed ? source.smt2020 : source.sheets;
+  std::error_code ignored;
+  const bool is_folder = !std::filesystem::is_regular_file(path, ignored);
+  if (!is_folder && (is_testbed || !has_workbook_name(path))) {
+    const char* const advice = is_testbed
+                                   ? "--smt2020 needs the folder with the data set's text tables"
+                                   : "--sheets needs a folder of CSV files or an .xlsx workbook";
+    return make_error(Errc::kInvalidArgument,
+                      fmt::format("{}: not a folder; {}", path.string(), advice));
+  }
   const auto files = services::simulation::read_folder(path);
   if (!files) return std::unexpected(files.error());
-  std::error_code ignored;
-  const bool is_folder = std::filesystem::is_directory(path, ignored);
-  if (is_testbed && !is_folder) {
-    return make_error(Errc::kInvalidArgument,
-                      path.string() +
-                          ": --smt2020 needs the folder with the data set's text tables, not a "
-                          "workbook or a single file");
-  }
   std::optional<table::DecimalMark> mark;
   if (source.decimal_mark != 0) mark = static_cast<table::DecimalMark>(source.decimal_mark);
   services::simulation::InputReport report;
@@ -116,12 +122,10 @@ Result<SimulatedFab> read_tables(const FabSource& source) {
 Result<SimulatedFab> read_simulated_fab(const FabSource& source) {
   if (!source.sheets.empty() || !source.smt2020.empty()) return read_tables(source);
   auto simulated = read_plant(source.plant);
-  const std::string extension = table::lowercase(source.plant.extension().string());
-  if (simulated || !table::is_one_of(extension, {".xlsx", ".xlsm", ".xls", ".ods", ".csv"}))
-    return simulated;
-  return make_error(Errc::kInvalidArgument, source.plant.string() +
-                                                ": not a plant file; use cohort simulate --sheets "
-                                                "for a workbook or a folder of CSV files");
+  if (!simulated && (has_workbook_name(source.plant) || source.plant.extension() == ".csv"))
+    simulated.error().text +=
+        "\nfor a workbook or a folder of CSV files, use cohort simulate --sheets";
+  return simulated;
 }
 
 }  // namespace cohort::cli
