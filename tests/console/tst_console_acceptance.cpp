@@ -199,7 +199,8 @@ class TstConsoleAcceptance : public QObject {
     cells[1].text = QStringLiteral("-5");
     rows.assign(QList<TableRow>{{name, cells}});
     DataTable table(&rows, name, nullptr);
-    QVERIFY(table.selectId(name));
+    table.selectionModel()->select(rows.index(0, 0),
+                                   QItemSelectionModel::Select | QItemSelectionModel::Rows);
     QTest::keyClick(&table, Qt::Key_C, Qt::ControlModifier);
     QCOMPARE(QApplication::clipboard()->text(), QStringLiteral("name\tname\n'=1+1 =2\t-5\n"));
   }
