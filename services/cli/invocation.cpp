@@ -90,10 +90,11 @@ std::unique_ptr<CLI::App> make_app(Invocation& invocation) {
 
 /// Returns the innermost command on the command line.
 const CLI::App& chosen(const CLI::App& app) {
-  for (const CLI::App* inner : app.get_subcommands()) {
-    if (!inner->get_name().empty()) return chosen(*inner);  // Option groups have no name.
-  }
-  return app;
+  const std::vector<CLI::App*> inner = app.get_subcommands();
+  // Option groups have no name.
+  const auto command =
+      std::ranges::find_if(inner, [](const CLI::App* each) { return !each->get_name().empty(); });
+  return command == inner.end() ? app : chosen(**command);
 }
 
 /// The place of the first word that is neither an option of the program nor the value of one.
