@@ -112,7 +112,9 @@ task::Task<Attempt> try_start(client::Process& process, stations::Equipment& sta
   if (!prepared) {
     Attempt failed = later(prepared.error().text);
     failed.has_failed_preparation = true;
-    if (prepared.error().code == Errc::kInvalidArgument || terms->interest() != Interest::kWanted)
+    const Errc code = prepared.error().code;
+    if (code == Errc::kInvalidArgument || code == Errc::kRefused ||
+        terms->interest() != Interest::kWanted)
       failed.over = std::unexpected(prepared.error());
     co_return failed;
   }

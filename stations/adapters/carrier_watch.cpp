@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "platform/base/instrument.h"
 #include "stations/host/job_messages.h"
 #include "stations/host/refusal.h"
 
@@ -33,12 +34,21 @@ bool has_carrier_events(const ToolProfile& profile) {
 }  // namespace
 
 CarrierWatch::CarrierWatch(hsms::Io& io, ToolLink& link, Handlers handlers)
-    : link_(link), handlers_(std::move(handlers)), timer_(io, [this] { poll(); }) {}
+    : link_(link),
+      handlers_(std::move(handlers)),
+      slot_map_query_(link,
+                      [this] {
+                        handlers_.on_warning(
+                            "the tool does not answer S14F1 for carriers; a slot map is checked "
+                            "only if an event reports it");
+                      }),
+      timer_(io, [this] { poll(); }) {}
 
 void CarrierWatch::expect(const Job& job) {
   const ToolProfile& profile = *link_.profile();
   const bool may_wait = has_carrier_objects(profile) || has_carrier_events(profile);
-  if (!profile.carriers.auto_proceed || !may_wait || !job.to.empty()) return;
+  const bool is_checked = profile.carriers.auto_proceed || !is_cohort_station(profile);
+  if (!is_checked || !may_wait || !job.to.empty()) return;
   for (const Job& part : split_job(job, "carrier").value_or(std::vector<Job>())) {
     const LotCarrier each = carriers_of(part).front();
     if (job_of(each.id) == job.key) continue;
@@ -123,10 +133,47 @@ void CarrierWatch::ensure_announced(const LotCarrier& carrier,
   send_announcement(carrier, true, done);
 }
 
+// ---- slot maps
+
+bool CarrierWatch::check_slot_map(Expected& expected, const CarrierSnapshot& snapshot) {
+  const std::string fault = carrier_fault(snapshot, expected.carrier);
+  if (fault.empty()) return true;
+  expected.mismatch = snapshot;
+  set_obstacle(expected, fault + ": operator decision required");
+  return false;
+}
+
+void CarrierWatch::check_verified(const Job& job, const std::function<void(Result<void>)>& done) {
+  if (!has_carrier_objects(*link_.profile())) return done({});
+  check_next(carriers_of(job), 0, done);
+}
+
+void CarrierWatch::check_next(const std::vector<LotCarrier>& carriers, std::size_t index,
+                              const std::function<void(Result<void>)>& done) {
+  if (index == carriers.size() || !expected_.contains(carriers[index].id)) return done({});
+  const std::string id = carriers[index].id;
+  slot_map_query_.ask(carrier_query(id), [=, this](const ToolLink::Reply& reply) {
+    if (!reply) return done(std::unexpected(reply.error()));
+    if (!expected_.contains(id))
+      return done(make_error(Errc::kClosed, "the job was withdrawn before it started"));
+    Expected& expected = expected_.at(id);
+    if (expected.is_rejected)
+      return done(make_error(Errc::kRefused, "an operator rejected carrier " + id));
+    const auto snapshot = parse_carrier_reply(id, reply);
+    const bool needs_check = snapshot && snapshot->slot_status == gem::Verification::kOk &&
+                             snapshot->slot_map != expected.accepted_slot_map;
+    if (needs_check && !COHORT_MUTANT("verified_slot_map_unchecked") &&
+        !check_slot_map(expected, *snapshot))
+      return done(make_error(Errc::kLimit, expected.obstacle));
+    if (expected.has_verified_mismatch()) set_obstacle(expected, {});
+    check_next(carriers, index + 1, done);
+  });
+}
+
 // ---- carriers awaiting host verification
 
 void CarrierWatch::poll() {
-  if (!link_.is_up() || expected_.empty()) return;
+  if (!link_.is_up() || expected_.empty() || !link_.profile()->carriers.auto_proceed) return;
   // A poll could answer a request that its event answers too, and so accept an unchecked slot map.
   if (find_event(*link_.profile(), Meaning::kCarrierWaiting) != nullptr) return;
   for (const auto& [id, expected] : expected_) {
@@ -159,16 +206,12 @@ bool CarrierWatch::on_snapshot(const CarrierSnapshot& snapshot) {
   const auto found = expected_.find(snapshot.id);
   if (snapshot.port != 0 && ports_.size() < kMaxExpectedCarriers)
     ports_[snapshot.id] = snapshot.port;
-  if (found == expected_.end()) return true;
+  if (found == expected_.end() || !link_.profile()->carriers.auto_proceed) return true;
   if (!waits_for_host(snapshot)) {
-    set_obstacle(found->second, {});
+    if (!found->second.has_verified_mismatch()) set_obstacle(found->second, {});
     return true;
   }
-  const std::string fault = carrier_fault(snapshot, found->second.carrier);
-  if (!fault.empty()) {
-    set_obstacle(found->second, fault + ": operator decision required");
-    return false;
-  }
+  if (!check_slot_map(found->second, snapshot)) return false;
   found->second.id_stale_until = link_.io().now() + kProceedLag;
   send_decision(snapshot.id, true, [this, id = snapshot.id](const ConversationResult& result) {
     const auto expected = expected_.find(id);
@@ -188,14 +231,18 @@ void CarrierWatch::send_decision(const std::string& carrier, bool is_accepted,
     for (LotCarrier& each : job.carriers) each.port = port->second;
   }
   link_.run(is_accepted ? "proceed" : "reject", job, {},
-            [this, carrier, done = std::move(done)](const ConversationResult& result) {
+            [this, carrier, is_accepted, done = std::move(done)](const ConversationResult& result) {
               const auto decided = expected_.find(carrier);
-              if (result.is_done() && decided != expected_.end()) set_obstacle(decided->second, {});
+              if (result.is_done() && decided != expected_.end()) {
+                decided->second.is_rejected |= !is_accepted;
+                set_obstacle(decided->second, {});
+              }
               done(result);
             });
 }
 
 void CarrierWatch::set_obstacle(Expected& expected, const std::string& text) {
+  if (text.empty()) expected.mismatch = {};
   if (std::exchange(expected.obstacle, text) != text) handlers_.on_obstacle(expected.job.key);
 }
 
@@ -210,6 +257,14 @@ void CarrierWatch::decide(const std::string& carrier, bool is_accepted,
                           std::function<void(Result<void>)> done) {
   link_.when_up([this, carrier, is_accepted, done = std::move(done)](const Result<void>& up) {
     if (!up) return done(up);
+    if (is_accepted && expected_.contains(carrier)) {
+      Expected& expected = expected_.at(carrier);
+      if (expected.mismatch.slot_map) expected.accepted_slot_map = expected.mismatch.slot_map;
+      if (expected.has_verified_mismatch()) {
+        set_obstacle(expected, {});
+        return done({});
+      }
+    }
     send_decision(carrier, is_accepted, [this, done](const ConversationResult& result) {
       if (result.status == ConversationResult::Status::kNoReply) {
         return done(make_error(Errc::kClosed, result.error));

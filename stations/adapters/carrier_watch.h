@@ -8,6 +8,7 @@
 #include <memory>
 #include <string>
 
+#include "stations/adapters/optional_query.h"
 #include "stations/adapters/tool_link.h"
 #include "stations/host/carrier_state.h"
 #include "stations/host/tool_events.h"
@@ -22,6 +23,7 @@ class CarrierWatch {
     /// Called when the result of obstacle_of() changes for a job.
     std::function<void(const std::string& key)> on_obstacle;
     std::function<void(const CarrierNews& news)> on_news;
+    std::function<void(const std::string& text)> on_warning;
   };
   /// Requires: `link` outlives this object.
   CarrierWatch(hsms::Io& io, ToolLink& link, Handlers handlers);
@@ -30,6 +32,11 @@ class CarrierWatch {
   /// Starts tracking the carriers of a job that has been, or will be, sent to the tool.
   void expect(const Job& job);
   void forget(const std::string& key);
+  /// Checks the slot maps of the job's carriers that the tool has already verified, and so will not
+  /// present to the host. Requires: expect() was called for the job.
+  /// Errors: kLimit (an operator has to decide), kRefused (an operator rejected a carrier), kClosed
+  /// (try again).
+  void check_verified(const Job& job, const std::function<void(Result<void>)>& done);
   /// Queries the state of every expected carrier.
   void poll();
   void on_event(const ToolEvent& event);
@@ -65,11 +72,22 @@ class CarrierWatch {
     std::uint32_t decisions = 0;
     /// Time until which a poll may still show the ID as waiting, although it has been accepted.
     MonotonicTime id_stale_until = {};
+    /// The carrier's state when its slot map last differed from the plant book.
+    CarrierSnapshot mismatch = {};
+    std::optional<gem::SlotMap> accepted_slot_map = {};  ///< A mismatch that an operator accepted.
+    bool is_rejected = false;
+
+    /// Returns true if only the plant, and not the tool, is waiting for an operator's decision.
+    bool has_verified_mismatch() const { return mismatch.slot_status == gem::Verification::kOk; }
   };
   struct MaterialQuery;
 
   void send_announcement(const LotCarrier& carrier, bool is_incoming,
                          const std::function<void(Result<void>)>& done);
+  void check_next(const std::vector<LotCarrier>& carriers, std::size_t index,
+                  const std::function<void(Result<void>)>& done);
+  /// Returns false, and sets the obstacle, if an operator has to decide.
+  bool check_slot_map(Expected& expected, const CarrierSnapshot& snapshot);
   bool on_snapshot(const CarrierSnapshot& snapshot);
   void send_decision(const std::string& carrier, bool is_accepted, Conversations::Done done);
   void set_obstacle(Expected& expected, const std::string& text);
@@ -77,6 +95,7 @@ class CarrierWatch {
 
   ToolLink& link_;
   Handlers handlers_;
+  OptionalQuery slot_map_query_;
   hsms::Timer timer_;
   std::map<std::string, Expected> expected_;  ///< Keyed by carrier ID.
   std::deque<std::string> order_;

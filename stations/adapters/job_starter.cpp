@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "platform/base/instrument.h"
 #include "stations/config/standard_steps.h"
 
 namespace cohort::stations {
@@ -38,8 +39,15 @@ StartReply start_reply(const ToolLink& link, const Job& job, StartOutcome outcom
 }  // namespace
 
 bool needs_preparation(const ToolProfile& profile) {
-  return profile.link.persistent || has_steps_before_mark(profile);
+  return profile.link.persistent || has_steps_before_mark(profile) || !is_cohort_station(profile);
 }
+
+JobStarter::JobStarter(Parts parts)
+    : parts_(std::move(parts)), job_list_query_(parts_.link, [this] {
+        parts_.on_malformed(
+            "the tool does not answer S14F1 for all process jobs; jobs start without a check for "
+            "duplicates");
+      }) {}
 
 // ---- preparation
 
@@ -92,7 +100,7 @@ void JobStarter::begin(const Handle& preparation, Prepared done) {
             make_error(Errc::kClosed, parts_.link.is_up() ? "the tool did not answer steps.undo"
                                                           : "the link to the tool broke"));
       }
-      announce(preparation, 0);
+      check_other_jobs(preparation);
     });
   });
 }
@@ -110,10 +118,37 @@ void JobStarter::undo(const std::function<void()>& then) {
   });
 }
 
+/// The tool may have a job that the plant has lost in a restore, or that an operator has created.
+/// This check precedes the carrier's acceptance, which would let that job run.
+void JobStarter::check_other_jobs(const Handle& preparation) {
+  const ToolProfile& profile = *parts_.link.profile();
+  if (profile.job.by == JobMethod::kRemoteCommand || is_cohort_station(profile) ||
+      COHORT_MUTANT("other_jobs_unchecked"))
+    return check_carriers(preparation);
+  job_list_query_.ask(job_list_query(), [this, preparation](const ToolLink::Reply& reply) {
+    if (!reply) return end_preparation(preparation, std::unexpected(reply.error()));
+    const auto other = find_conflicting_job(*reply, preparation->job);
+    if (!other) return check_carriers(preparation);
+    end_preparation(
+        preparation,
+        make_error(Errc::kRefused, fmt::format("the tool already has job {} for the same wafers; "
+                                               "cancel it at the tool, or let it finish",
+                                               *other)));
+  });
+}
+
+void JobStarter::check_carriers(const Handle& preparation) {
+  parts_.on_preparing(preparation->job);
+  parts_.carriers.check_verified(preparation->job,
+                                 [this, preparation](const Result<void>& checked) {
+                                   if (!checked) return end_preparation(preparation, checked);
+                                   announce(preparation, 0);
+                                 });
+}
+
 void JobStarter::announce(const Handle& preparation, std::size_t index) {
   const std::vector<LotCarrier> carriers = carriers_of(preparation->job);
   const bool is_needed = announces_carriers(*parts_.link.profile()) && preparation->job.to.empty();
-  if (index == 0) parts_.on_preparing(preparation->job);
   if (!is_needed || index == carriers.size()) return read_baseline(preparation);
   parts_.carriers.ensure_announced(carriers[index], [=, this](const Result<void>& announced) {
     if (!announced && announced.error().code != Errc::kInvalidArgument) {
@@ -207,10 +242,10 @@ void JobStarter::start(const Job& job, const Started& done) {
     if (prepared) return send_start(preparation, done);
     const Error& error = prepared.error();
     if (error.code == Errc::kClosed) return done(std::unexpected(error));
-    const bool is_busy = error.code == Errc::kLimit;
-    done(start_reply(parts_.link, preparation->job,
-                     is_busy ? StartOutcome::kRefusedBusy : StartOutcome::kRefusedInvalid,
-                     error.text));
+    const StartOutcome outcome = error.code == Errc::kLimit     ? StartOutcome::kRefusedBusy
+                                 : error.code == Errc::kRefused ? StartOutcome::kRefusedDuplicate
+                                                                : StartOutcome::kRefusedInvalid;
+    done(start_reply(parts_.link, preparation->job, outcome, error.text));
   });
 }
 

@@ -10,6 +10,7 @@
 
 #include "stations/adapters/carrier_watch.h"
 #include "stations/adapters/job_watch.h"
+#include "stations/adapters/optional_query.h"
 #include "stations/adapters/tool_listener.h"
 
 namespace cohort::stations {
@@ -34,10 +35,12 @@ class JobStarter {
   using Prepared = std::function<void(Result<void>)>;
   using Started = std::function<void(Result<StartReply>)>;
 
-  explicit JobStarter(Parts parts) : parts_(std::move(parts)) {}
+  explicit JobStarter(Parts parts);
 
   /// These methods implement the corresponding Equipment methods. prepare() and start() require
   /// that the link is up. start() prepares the job itself if prepare() was never called for it.
+  /// prepare() fails with kRefused if the lots must be held: the tool has another unfinished job
+  /// for them, or an operator has rejected a carrier.
   void prepare(const Job& job, bool is_resumed, Prepared done);
   void start(const Job& job, const Started& done);
   void abandon(const std::string& key);
@@ -63,6 +66,8 @@ class JobStarter {
   void begin(const Handle& preparation, Prepared done);
   /// Undoes the half-made job, if there is one. Calls `then` even if the link breaks.
   void undo(const std::function<void()>& then);
+  void check_other_jobs(const Handle& preparation);
+  void check_carriers(const Handle& preparation);
   void announce(const Handle& preparation, std::size_t index);
   void read_baseline(const Handle& preparation);
   void run_steps(const Handle& preparation);
@@ -74,6 +79,7 @@ class JobStarter {
   ConversationRequest request_for(const Preparation& preparation, Steps steps);
 
   Parts parts_;
+  OptionalQuery job_list_query_;
   std::map<std::string, Handle> preparations_;
   std::optional<Job> half_made_;  ///< The job whose preparation may still affect the tool.
   bool is_undoing_ = false;

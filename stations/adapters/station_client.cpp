@@ -59,13 +59,6 @@ Errc for_start(Errc code) {
   return code == Errc::kRefused ? Errc::kClosed : is_unsent ? code : Errc::kOutcomeUnknown;
 }
 
-/// Only Cohort's own stations have kRecordsVariable; on other tools its number means something
-/// else.
-bool keeps_records(const ToolProfile& profile) {
-  return profile.job.keeps_history && profile.job.memory == kMemorySinceNs &&
-         profile.identity.name_variable == kStationName;
-}
-
 }  // namespace
 
 struct StationClient::State : std::enable_shared_from_this<State> {
@@ -205,6 +198,7 @@ CarrierWatch::Handlers StationClient::State::carrier_handlers() {
     if (heard.on_carrier) heard.on_carrier(news);
     unloads.on_news(news);
   };
+  handlers.on_warning = [this](const std::string& text) { tell_strange(text); };
   return handlers;
 }
 
@@ -462,12 +456,12 @@ void StationClient::stop_waiting(std::uint64_t id) {
 }
 
 bool StationClient::read_records(std::function<void(Result<StationRecords>)> done) {
-  if (profile() != nullptr && !keeps_records(*profile())) return false;
+  if (profile() != nullptr && !is_cohort_station(*profile())) return false;
   ToolLink* const link = &state_->link;
   link->when_up([link, done = std::move(done)](const Result<void>& up) {
     if (!up) return done(std::unexpected(up.error()));
     const auto unsupported = make_error(Errc::kRefused, "the station keeps no job records");
-    if (!keeps_records(*link->profile())) return done(unsupported);
+    if (!is_cohort_station(*link->profile())) return done(unsupported);
     const Message question{1, 3, true, Item::list({Item::identifier(kRecordsVariable)})};
     link->ask(question, [link, done, unsupported](const Reply& reply) {
       if (!reply) return done(make_error(for_query(reply.error().code), reply.error().text));

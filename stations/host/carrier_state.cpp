@@ -159,7 +159,11 @@ bool waits_for_host(const CarrierSnapshot& snapshot) {
 }
 
 std::string carrier_fault(const CarrierSnapshot& snapshot, const LotCarrier& expected) {
-  if (snapshot.slot_status != gem::Verification::kWaitingForHost) return {};
+  const auto is_read = [](gem::Slot slot) { return slot != gem::Slot::kUndefined; };
+  const bool has_verified_map = snapshot.slot_status == gem::Verification::kOk &&
+                                snapshot.slot_map &&
+                                std::ranges::any_of(*snapshot.slot_map, is_read);
+  if (snapshot.slot_status != gem::Verification::kWaitingForHost && !has_verified_map) return {};
   if (!snapshot.slot_map)
     return fmt::format("the tool reported no slot map for carrier {}", snapshot.id);
   for (std::size_t slot = 0; slot < gem::kSlots; ++slot) {

@@ -37,9 +37,8 @@ struct CarrierSnapshot {
 std::optional<CarrierSnapshot> parse_carrier_reply(const std::string& id,
                                                    const Result<secs::Message>& reply);
 
-/// Describes a slot map mismatch, or returns an empty string if the carrier can be accepted
-/// automatically.
-/// Requires: the carrier is waiting for the host.
+/// Describes a mismatch in a slot map that is waiting for the host or has been verified. Returns an
+/// empty string if there is none.
 std::string carrier_fault(const CarrierSnapshot& snapshot, const LotCarrier& expected);
 bool waits_for_host(const CarrierSnapshot& snapshot);
 

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "stations/gem/gem300/carriers.h"
@@ -52,7 +53,22 @@ JobState map_job_state(const JobRules& rules, std::int64_t state) {
   }
 }
 
+/// Returns the names in a PRMtlNameList. An entry is a name, or a list of a name and its slots.
+std::set<std::string> material_names(const Item& materials) {
+  std::set<std::string> names;
+  for (const Item& row : materials.items()) {
+    const auto name = ToolValue::from_item(row.at(0) == nullptr ? row : *row.at(0));
+    if (name) names.insert(name->text());
+  }
+  return names;
+}
+
 }  // namespace
+
+bool is_cohort_station(const ToolProfile& profile) {
+  return profile.job.keeps_history && profile.job.memory == kMemorySinceNs &&
+         profile.identity.name_variable == kStationName;
+}
 
 std::string recipe_at(const ToolProfile& profile, const std::string& recipe) {
   const auto found = profile.recipes.names.find(recipe);
@@ -130,6 +146,27 @@ bool is_missing_from_job_list(const Result<Message>& reply, const std::string& k
     const auto id = row.at(0) == nullptr ? std::nullopt : ToolValue::from_item(*row.at(0));
     return id && id->text() != key;
   });
+}
+
+std::optional<std::string> find_conflicting_job(const Message& reply, const Job& job) {
+  const Item* const rows = reply.item ? reply.item->at(0) : nullptr;
+  if (rows == nullptr) return std::nullopt;
+  std::set<std::string> own;
+  for (const auto format :
+       {MaterialFormat::kLots, MaterialFormat::kCarriers, MaterialFormat::kWafers})
+    own.merge(material_names(materials_item(format, job)));
+  for (const Item& row : rows->items()) {
+    if (row.at(1) == nullptr) continue;
+    const auto id = ToolValue::from_item(*row.at(0));
+    auto attributes = gem::named_values_of(*row.at(1));
+    if (!id || id->text() == job.key || !attributes) continue;
+    const auto state = (*attributes)[std::string(gem::kJobStateAttribute)].integer();
+    if (!state || map_job_state({}, *state) != JobState::kRunning) continue;
+    for (const std::string& name : material_names((*attributes)["PRMtlNameList"])) {
+      if (own.contains(name)) return id->text();
+    }
+  }
+  return std::nullopt;
 }
 
 std::string queued_text(const ToolProfile& profile, const std::string& key) {

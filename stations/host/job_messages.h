@@ -15,6 +15,9 @@
 
 namespace cohort::stations {
 
+/// Returns true for Cohort's own stations, which keep job records, refuse duplicate jobs and verify
+/// slot maps themselves.
+bool is_cohort_station(const ToolProfile& profile);
 /// Maps a recipe name in the plant file to the name used by the tool.
 std::string recipe_at(const ToolProfile& profile, const std::string& recipe);
 /// Returns the job's distinct carriers. If several lots share a carrier, their wafers are combined.
@@ -34,6 +37,9 @@ secs::Message job_query(const std::string& key);
 secs::Message job_list_query();
 /// Returns true if `reply` is a valid list of all jobs and does not contain `key`.
 bool is_missing_from_job_list(const Result<secs::Message>& reply, const std::string& key);
+/// Searches a list of all jobs for an unfinished job, other than `job`, that names any of the same
+/// lots, carriers or wafers. Returns its ID.
+std::optional<std::string> find_conflicting_job(const secs::Message& reply, const Job& job);
 
 struct JobSnapshot {
   JobStatus status;

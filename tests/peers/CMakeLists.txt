@@ -14,6 +14,8 @@ endif()
 # Equipment of other makers takes lots through a plant. Skips wet_bench, and says so, without COHORT_TEST_PEERS.
 add_test(NAME peers_tools COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/tools ${PROJECT_BINARY_DIR} ${tools})
 set_tests_properties(peers_tools PROPERTIES LABELS peers TIMEOUT 300)
+add_test(NAME peers_active_tool COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/active_tool ${PROJECT_BINARY_DIR})
+set_tests_properties(peers_active_tool PROPERTIES LABELS peers TIMEOUT 180 SKIP_RETURN_CODE 77)
 add_executable(table_sample table_sample.cpp)
 target_link_libraries(table_sample PRIVATE cohort_table_files cohort_options)
 

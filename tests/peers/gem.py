@@ -270,6 +270,7 @@ def run(make: Callable[[pathlib.Path, float], Equipment], about: str | None) -> 
     """Parses the command line and runs the tool until it is terminated."""
     parser = argparse.ArgumentParser(description=about, epilog="SIGUSR1 is the panel's ABORT, SIGUSR2 an operator's change to the recipes.")
     parser.add_argument("--port", type=int, default=0, help="TCP port; 0 picks a free port and prints it")
+    parser.add_argument("--connect", action="store_true", help="connect to a host on that port instead of listening")
     parser.add_argument("--book", type=pathlib.Path, default=pathlib.Path("wafers.jsonl"), help="log file with one line per wafer")
     parser.add_argument("--wafer-s", type=float, default=0.05, help="seconds per wafer")
     parser.add_argument("--notice-s", type=float, default=0, help="reject carriers announced less than this many seconds before their job")
@@ -278,9 +279,11 @@ def run(make: Callable[[pathlib.Path, float], Equipment], about: str | None) -> 
     async def serve() -> None:
         equipment = make(options.book, options.wafer_s)
         equipment.notice_s = options.notice_s
-        print(f"listens on port {await equipment.link.listen(options.port)}", flush=True)
         asyncio.get_running_loop().add_signal_handler(signal.SIGUSR1, equipment.abort_pressed)
         asyncio.get_running_loop().add_signal_handler(signal.SIGUSR2, equipment.recipes_edited)
+        if options.connect:
+            await equipment.link.connect(options.port)
+        print(f"listens on port {await equipment.link.listen(options.port)}", flush=True)
         await asyncio.Event().wait()
 
     asyncio.run(serve())

@@ -12,6 +12,7 @@ from typing import Any
 Item = Any
 LARGEST_MESSAGE = 1 << 20
 DEEPEST_LIST = 16
+T5_S = 0.2
 T7_S, T8_S = 10, 5
 NUMBERS = {0o30: "q", 0o31: "b", 0o32: "h", 0o34: "i", 0o40: "d", 0o44: "f", 0o50: "Q", 0o51: "B", 0o52: "H", 0o54: "I"}
 
@@ -113,6 +114,15 @@ class Link:
         self.server = await asyncio.start_server(self.serve, "127.0.0.1", port)
         return int(self.server.sockets[0].getsockname()[1])
 
+    async def connect(self, port: int) -> None:
+        """Acts as the active side of HSMS, and reconnects whenever the connection closes. Never returns."""
+        while True:
+            with contextlib.suppress(OSError):
+                reader, host = await asyncio.open_connection("127.0.0.1", port)
+                self.write(host, 0xFFFF, 0, 0, 1, 0)  # Select.req
+                await self.serve(reader, host)
+            await asyncio.sleep(T5_S)
+
     def send(self, stream: int, function: int, item: Item, wants_reply: bool = False) -> None:
         """Sends a message, or drops it if no host is connected."""
         if self.host:
@@ -150,6 +160,9 @@ class Link:
             self.host = self.host or host
             self.write(host, 0xFFFF, 0, status, 2, system)
             return status < 3
+        elif kind == 2 and three == 0:  # Select.rsp
+            self.host = host
+            print("connected", flush=True)
         elif kind == 5:  # Linktest.req
             self.write(host, 0xFFFF, 0, 0, 6, system)
         elif kind == 0 and self.host is not host:

@@ -1,10 +1,10 @@
 # The whole-plant simulator (docs/plant-simulator.md).
 # In dependency order, so that each library links the instrumented versions of the earlier ones.
-set(services dispatch service_member station_service scheduling alarms_service remote_execution mes_gateway)
-foreach(name IN LISTS services ITEMS tool_evidence)
+set(libraries dispatch service_member station_service scheduling alarms_service remote_execution mes_gateway tool_evidence tool_host)
+foreach(name IN LISTS libraries)
   cohort_add_instrumented(${name} COLD)
 endforeach()
-list(TRANSFORM services APPEND _instrumented)
+list(TRANSFORM libraries APPEND _instrumented)
 cohort_add_library(plant_sim LAYER plant_sim COLD
   SOURCES cluster.cpp cluster.h context.h floor.cpp floor.h host_files.cpp host_files.h programs.cpp tool_link.cpp tool_link.h
     CUT commands.cpp commands.h models.cpp models.h random.h scenario.cpp scenario.h
@@ -14,11 +14,9 @@ cohort_add_library(plant_sim LAYER plant_sim COLD
     CUT dialect_faults.cpp evidence_judge.cpp evidence_judge.h
     CUT dialects/dialect.cpp dialects/dialect.h dialects/dialect_requests.cpp dialects/dialect_tool.cpp dialects/dialect_tool.h
         dialects/dialect_tools.cpp dialects/dialect_tools.h dialects/gem_port.cpp dialects/gem_port.h dialects/network.cpp dialects/network.h
-  DEPS sim ${services} store stations sensors news_service operators_service secs hsms hsms_adapters stations_config tool_host
+  DEPS sim ${libraries} store stations sensors news_service operators_service secs hsms hsms_adapters stations_config
   EXTERNAL fmt::fmt nlohmann_json::nlohmann_json)
 cohort_add_executable(cohort-plant-sim LAYER plant_sim COLD SOURCES main.cpp DEPS config plant_sim EXTERNAL CLI11::CLI11)
-# Object files take precedence over the plain library that tool_host links, so tool_host needs no second build.
-target_sources(cohort-plant-sim PRIVATE $<TARGET_OBJECTS:cohort_tool_evidence_instrumented>)
 
 cohort_add_test(tst_plant_scenario LABEL unit ALONE SOURCES tst_plant_scenario.cpp DEPS plant_sim)
 

@@ -48,8 +48,10 @@ void EvidenceJudge::observe(const dispatch::Book& book) {
 }
 
 bool EvidenceJudge::has_member_since(const std::string& service, Duration since) const {
-  return std::ranges::any_of(cluster_.find(service),
-                             [since](const Program* member) { return member->ready_at < since; });
+  return std::ranges::any_of(cluster_.find(service), [since](const Program* member) {
+    // A member on an excluded host is still running, but its notes are lost to the group.
+    return member->ready_at < since && member->process->may_act();
+  });
 }
 
 EvidenceJudge::Outcome EvidenceJudge::close(const std::string& key, const JobSetup& setup,

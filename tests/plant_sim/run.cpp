@@ -250,7 +250,7 @@ std::vector<std::string> required_counts(std::uint64_t first_seed, std::uint64_t
     if (Faults::needs_dialects(name) ? has_dialects : is_full) names.push_back("fault " + name);
   }
   if (has_dialects) {
-    names.insert(names.end(), {"operator runs", "values checked"});
+    names.insert(names.end(), {"misloaded carriers", "operator runs", "values checked"});
     for (const std::string& name : Dialect::all_trait_names()) names.push_back("trait " + name);
   }
   if (!is_full) return names;

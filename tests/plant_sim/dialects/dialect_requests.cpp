@@ -136,6 +136,26 @@ std::uint16_t DialectTool::not_found_code() const {
   return has(Trait::kOwnCodes) ? kOwnNotFoundCode : kUnknownInstance;
 }
 
+void DialectTool::check_material(const stations::Job& job) {
+  // The host cannot tell a tool that keeps losing a query from one that does not support it.
+  if (tool_.lossy_until > Duration(0)) return;
+  for (std::size_t lot = 0; lot < job.lots.size(); ++lot) {
+    const stations::LotCarrier wanted = job.carrier_of(lot);
+    const auto loaded = carriers_.find(wanted.id);
+    if (has(Trait::kCarrierObjects) && loaded != carriers_.end() &&
+        loaded->second.state == CarrierState::kVerified && loaded->second.wafers != wanted.wafers)
+      context_.fail("start", "{} gets job {}, but carrier {} holds other wafers", job.station,
+                    job.key, wanted.id);
+    for (const ProcessJob& other : jobs_) {
+      if (other.job->state != stations::JobState::kRunning ||
+          !contains(other.job->job.lots, job.lots[lot]))
+        continue;
+      context_.fail("route", "{} gets job {} for lot {}, but still has job {}", job.station,
+                    job.key, job.lots[lot], other.job->job.key);
+    }
+  }
+}
+
 std::uint16_t DialectTool::create_process_job(const Item::List& fields) {
   constexpr std::uint8_t kCarrierMaterial = 13;
   const stations::Job& job = expected_.job;
@@ -156,9 +176,10 @@ std::uint16_t DialectTool::create_process_job(const Item::List& fields) {
   gem_.require(fields[5] == Item::boolean(true), "PRPROCESSSTART true");
   if (find_job(job.key) != nullptr) return kIdentifierInUse;
   if (tool_.is_failed) return kToolBusy;
+  check_material(job);
   PhysicalJob* const accepted = floor_.enqueue(expected_);
   if (accepted == nullptr) return kImproperParameters;
-  jobs_.push_back({accepted});
+  jobs_.push_back({accepted, fields[3]});
   return 0;
 }
 
@@ -221,7 +242,8 @@ Item DialectTool::get_attributes(const Item::List& fields) {
   };
   for (const ProcessJob& each : jobs_) {
     if (type == "ProcessJob")
-      add(each.job->job.key, attribute_item("PRJobState", Item::u1(each.state)));
+      add(each.job->job.key, attribute_item("PRJobState", Item::u1(each.state)),
+          attribute_item("PRMtlNameList", each.materials));
     if (type == "ControlJob" && each.control != ControlState::kNone)
       add(each.job->job.key, attribute_item("State", Item::u1(std::to_underlying(each.control))));
   }

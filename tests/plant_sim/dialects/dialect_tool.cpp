@@ -101,7 +101,17 @@ void DialectTool::load(const stations::Job& job) {
   for (std::size_t lot = 0; lot < job.lots.size(); ++lot) {
     const stations::LotCarrier carrier = job.carrier_of(lot);
     carriers_.erase(carrier.id);
-    context_.after(random_.duration_ms(0, 600), [this, carrier] {
+    Duration delay = random_.duration_ms(0, 600);
+    // An operator verifies a carrier with a wrong slot at the panel, and reloads it later.
+    const bool is_misloaded = has(Trait::kCarrierObjects) &&
+                              Random(context_.scenario.seed, job.key + carrier.id).chance(0.05);
+    if (is_misloaded) {
+      context_.count("misloaded carriers");
+      carriers_[carrier.id] = {carrier.wafers ^ 1U, CarrierState::kVerified};
+      delay += seconds(3);
+    }
+    context_.after(delay, [this, carrier, is_misloaded, key = job.key] {
+      if (is_misloaded && key != loaded_job_) return;
       carriers_[carrier.id] = {carrier.wafers};
       gem_.send_event(GemId::kIdWaiting, {{GemId::kCarrier, Item::ascii(carrier.id)}});
     });

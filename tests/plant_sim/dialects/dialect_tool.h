@@ -49,6 +49,7 @@ class DialectTool {
   };
   struct ProcessJob {
     PhysicalJob* job = nullptr;
+    Item materials;          ///< PRMtlNameList.
     std::uint8_t state = 0;  ///< PRJobState.
     ControlState control = ControlState::kNone;
     std::optional<Duration> delete_at = {};
@@ -81,6 +82,8 @@ class DialectTool {
   Parameters parameters(const Item& list);
   std::uint8_t remote_command(const std::string& name, Parameters values);
   std::uint8_t select_recipe(const std::string& recipe);
+  /// Fails the run if the host could have seen that the job is a duplicate or has the wrong wafers.
+  void check_material(const stations::Job& job);
   /// Returns the ERRCODE, or zero on success. So do the next two functions.
   std::uint16_t create_process_job(const Item::List& fields);
   std::uint16_t create_control_job(const Item::List& fields);

@@ -68,6 +68,7 @@ class ToolBench {
     host->prepare(job, is_resumed, [this](const Result<void>& prepared) {
       if (prepared) return host->start(job, std::bind_front(&ToolBench::on_started, this));
       outcome = prepared.error().code == Errc::kInvalidArgument ? "refused" : "later";
+      if (prepared.error().code == Errc::kRefused) outcome = "refused-duplicate";
       reason = prepared.error().text;
     });
     wait(2);
@@ -178,9 +179,9 @@ class ToolBench {
         {"S2F41", 0}, {"S2F49", 2}, {"S3F17", 1}, {"S14F1", 1}};
     const std::string kind = secs::name_of(message);
     const secs::Item body = message.item.value_or(secs::Item());
-    const std::string name(name_at.contains(kind)
-                               ? body.items().at(name_at.at(kind)).text().value_or("")
-                               : std::string_view(kind));
+    std::string name(name_at.contains(kind) ? body.items().at(name_at.at(kind)).text().value_or("")
+                                            : std::string_view(kind));
+    if (name == "ProcessJob" && body.items().at(2).items().empty()) name += " list";
     const bool is_command = name != kind && kind != "S14F1";
     if (is_command || message.stream == 16 || kind == "S14F9")
       (commands += commands.empty() ? "" : " ") += name;

@@ -365,8 +365,8 @@ class TstToolEvidence : public QObject {
     bench.replies["ProcessJob"] = {object_reply("J1", "PRJobState", 3)};
     bench.start();
     const std::string error = "<L <L> <L <U1 1> <L <L <U4 33001> <A ''>>>>>";
-    bench.replies["ProcessJob"] = {error, object_reply("J0", "PRJobState", 3), error,
-                                   test::kNoObjects, error};
+    bench.replies["ProcessJob"] = {error};
+    bench.replies["ProcessJob list"] = {object_reply("J0", "PRJobState", 3), test::kNoObjects};
     QCOMPARE(bench.state(), "unknown");
   }
 
