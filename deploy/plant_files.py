@@ -114,7 +114,7 @@ class Plant:
         """Returns the files in the host's TLS folder. The authority's key and other sites' keys are never included."""
         folder = self.table["plant"].get("tls_directory", "tls")
         names = [name for name in ("revoked.pem", "members.secret") if (self.path.parent / folder / name).exists()]
-        if self.table["plant"].get("tls", "on") == "on":
+        if self.table["plant"].get("tls", "on") == "on" or "workstations" in self.table:
             names += ["authority.pem", f"site-{host.number}.pem", f"site-{host.number}.key"]
         files = [NamedFile(os.path.join(folder, name), [host.number]) for name in names]
         for file in files:

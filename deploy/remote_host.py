@@ -132,8 +132,12 @@ mv -T "$file.new" "$file" """, source)
 
     def clock_offset(self) -> float:
         """Returns how many seconds the host's clock is ahead of the local one."""
-        # Login time does not matter, and a delayed reply can only lower a sample.
-        return max(float(self.run("read the clock", "date +%s.%N")) - time.time() for _ in range(2))
+        def sample() -> float:
+            return float(self.run("read the clock", "date +%s.%N")) - time.time()
+
+        # Login time does not matter, but a delayed reply makes the clock look slow.
+        offset = sample()
+        return offset if offset > -0.1 else max(offset, sample())
 
     def find_problem(self, plant: Table) -> str:
         """Returns why the site is unhealthy, or an empty string if it is serving and runs all its services."""
