@@ -95,10 +95,10 @@ add_dependencies(tst_sensor_members cohortd cohort cohort-news cohort-sensors co
 
 # The gateways and their peers.
 cohort_add_test(tst_gateways LABEL lab ALONE SOURCES gateways/tst_gateways.cpp DEPS base lab_plant
-  EXTERNAL fmt::fmt Boost::headers Qt6::Network nlohmann_json::nlohmann_json TIMEOUT 300)
+  EXTERNAL fmt::fmt Boost::headers Qt6::Network nlohmann_json::nlohmann_json PkgConfig::modbus PkgConfig::mosquitto TIMEOUT 300)
 target_compile_definitions(tst_gateways PRIVATE COHORT_ACCOUNTS="${PROJECT_SOURCE_DIR}/deploy/accounts")
 add_dependencies(tst_gateways cohortd cohort cohort-news cohort-scheduling cohort-alarms
-  cohort-mes-gateway cohort-mqtt-gateway cohort-alarm-notification)
+  cohort-mes-gateway cohort-mqtt-gateway cohort-alarm-notification cohort-sensors cohort-history-forwarding)
 
 # Its hosts make runs of a simulation.
 cohort_add_test(tst_simulation_hosts LABEL lab ALONE SOURCES gateways/tst_simulation_hosts.cpp DEPS base lab_plant
@@ -139,7 +139,7 @@ add_dependencies(tst_console_jobs cohort-plant)
 # The systems that readings are handed on to.
 cohort_add_test(tst_forwarding LABEL lab SOURCES forwarding/servers.cpp forwarding/servers.h
   forwarding/sparkplug_host.cpp forwarding/sparkplug_host.h forwarding/tst_forwarding.cpp
-  DEPS base net sensors sensors_sqlite forward forwarder postgres_archive sinks
+  DEPS base net sensors sensors_sqlite forward forwarder postgres_archive sinks http_server
   EXTERNAL fmt::fmt Boost::headers Qt6::Network nlohmann_json::nlohmann_json TIMEOUT 300)
 # The plant's clock, its programs and its pages.
 cohort_add_test(tst_plant_clock LABEL lab ALONE SOURCES tst_plant_clock.cpp

@@ -14,7 +14,7 @@ cohort_add_test(tst_mqtt_gateway LABEL unit
 cohort_add_test(tst_alarm_notification LABEL unit
   SOURCES tst_alarm_notification.cpp
   DEPS alarm_notification world_messenger http_server net task base
-  EXTERNAL OpenSSL::Crypto)
+  EXTERNAL Qt6::Network OpenSSL::Crypto)
 cohort_add_test(tst_mosquitto_broker LABEL unit
   SOURCES tst_mosquitto_broker.cpp
   DEPS mosquitto_broker mqtt_gateway net base
