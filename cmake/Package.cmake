@@ -4,7 +4,7 @@
 set(programs cohortd cohort cohort-station cohort-secs cohort-plan cohort-sensors cohort-news cohort-alarms
     cohort-clock cohort-operators cohort-mes-gateway cohort-history-gateway cohort-mqtt-gateway
     cohort-alarm-notification cohort-history-forwarding cohort-recorder cohort-remote-execution cohort-scheduling
-    cohort-emulsion cohort-processing cohort-transport cohort-demo cohort-check)
+    cohort-emulsion cohort-processing cohort-transport cohort-workstation-gateway cohort-demo cohort-check)
 add_custom_target(host-programs DEPENDS ${programs} cohort-console development)  # cpack takes all or nothing
 install(TARGETS ${programs} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT programs)
 install(TARGETS cohort-console RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT console)

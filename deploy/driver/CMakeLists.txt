@@ -13,7 +13,7 @@ add_dependencies(cohort-plant-first
   cohortd cohort-alarms cohort-clock cohort-emulsion cohort-news cohort-operators cohort-processing cohort-recorder
   cohort-remote-execution cohort-scheduling cohort-sensors cohort-station cohort-transport)
 add_dependencies(cohort-plant
-  cohort cohort-alarm-notification cohort-check cohort-console cohort-history-forwarding cohort-history-gateway
+  cohort cohort-alarm-notification cohort-check cohort-console cohort-history-forwarding cohort-history-gateway cohort-workstation-gateway
   cohort-mes-gateway cohort-mqtt-gateway cohort-plan)
 add_dependencies(cohort-plant cohort-plant-first)
 

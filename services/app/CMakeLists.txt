@@ -33,6 +33,10 @@ cohort_add_executable(cohort-history-gateway LAYER services_app COLD
   SOURCES history_gateway_main.cpp
   DEPS services_app history_gateway http_server gateways_config time_zone)
 
+cohort_add_executable(cohort-workstation-gateway LAYER services_app
+  SOURCES workstation_gateway_main.cpp
+  DEPS services_app workstation_server)
+
 cohort_add_executable(cohort-mqtt-gateway LAYER services_app COLD
   SOURCES mqtt_gateway_main.cpp
   DEPS services_app mqtt_gateway mosquitto_broker gateways_config)

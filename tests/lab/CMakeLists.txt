@@ -155,6 +155,16 @@ target_compile_definitions(tst_transfer_plant PRIVATE
 add_dependencies(tst_transfer_plant cohortd cohort cohort-news cohort-scheduling cohort-alarms
   cohort-processing cohort-transport cohort-station cohort-secs)
 
+# Remote clients.
+cohort_add_test(tst_workstations LABEL lab ALONE SOURCES workstations/tst_workstations.cpp
+  DEPS base config net client client_adapters tools workstation_relay lab_plant EXTERNAL fmt::fmt Boost::headers TIMEOUT 200)
+cohort_add_test(tst_console_remote LABEL lab GUI SOURCES workstations/tst_console_remote.cpp
+  DEPS config console_bridge console_pages console_models lab_desk lab_plant EXTERNAL fmt::fmt TIMEOUT 200)
+foreach(test tst_workstations tst_console_remote)
+  target_compile_definitions(${test} PRIVATE COHORT_CERTIFICATES="${PROJECT_SOURCE_DIR}/deploy/certificates")
+  add_dependencies(${test} cohortd cohort cohort-news cohort-scheduling cohort-alarms cohort-operators cohort-workstation-gateway)
+endforeach()
+
 # deploy/demo and cohort-demo, run as a user runs them.
 add_test(NAME demo_arguments COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/demo/tst_arguments)
 add_test(NAME demo_run COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/demo/tst_run)

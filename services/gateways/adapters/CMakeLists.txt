@@ -4,6 +4,11 @@ cohort_add_library(http_server LAYER gateways_adapters COLD
   DEPS base net mes_gateway
   EXTERNAL fmt::fmt Boost::headers OpenSSL::SSL)
 
+cohort_add_library(workstation_server LAYER gateways_adapters
+  SOURCES workstation_server.cpp workstation_server.h
+  DEPS base wire net workstation_relay
+  EXTERNAL fmt::fmt Boost::headers OpenSSL::SSL)
+
 cohort_add_library(mosquitto_broker LAYER gateways_adapters
   SOURCES mosquitto_broker.cpp mosquitto_broker.h
   DEPS base net mqtt_gateway

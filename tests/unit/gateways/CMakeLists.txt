@@ -27,6 +27,9 @@ cohort_add_test(tst_history_answers LABEL unit
   SOURCES tst_history_answers.cpp
   DEPS history_gateway time_zone sensors task base
   EXTERNAL nlohmann_json::nlohmann_json)
+cohort_add_test(tst_workstation_relay LABEL unit ALONE
+  SOURCES tst_workstation_relay.cpp
+  DEPS workstation_relay client wire base)
 cohort_add_test(tst_time_zones LABEL unit
   SOURCES tst_time_zones.cpp
   DEPS history_gateway time_zone base)
