@@ -157,7 +157,7 @@ add_dependencies(tst_transfer_plant cohortd cohort cohort-news cohort-scheduling
 
 # Remote clients.
 cohort_add_test(tst_workstations LABEL lab ALONE SOURCES workstations/tst_workstations.cpp
-  DEPS base config net client client_adapters tools workstation_relay lab_plant EXTERNAL fmt::fmt Boost::headers TIMEOUT 200)
+  DEPS base config net client client_adapters tools services_protocols workstation_relay lab_plant EXTERNAL fmt::fmt Boost::headers TIMEOUT 200)
 cohort_add_test(tst_console_remote LABEL lab GUI SOURCES workstations/tst_console_remote.cpp
   DEPS config console_bridge console_pages console_models lab_desk lab_plant EXTERNAL fmt::fmt TIMEOUT 200)
 foreach(test tst_workstations tst_console_remote)

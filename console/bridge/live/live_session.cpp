@@ -8,6 +8,7 @@
 #include "console/models/common/translate.h"
 #include "platform/task/timeout.h"
 #include "services/alarms/api.h"
+#include "services/gate/local_reads.h"
 #include "services/station_service/api.h"
 
 namespace cohort::console {
@@ -61,6 +62,7 @@ LiveSession::LiveSession(client::Host& host, Tell tell, bool keeps_readings, qin
       awayFromMs_(awayFromMs),
       hosts_(host, [this](decltype(PlantEvent::body) body) { this->tell(std::move(body)); }),
       forecaster_([this](Forecast outlook) { this->tell(std::move(outlook)); }) {
+  services::operators::prefer_local_reads(host.process());
   for (const config::Service& service : host.plant().services) {
     watches_.push_back({service.name, {}, nullptr});
   }

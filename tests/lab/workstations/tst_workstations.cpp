@@ -13,6 +13,8 @@
 #include "platform/net/workstation_link.h"
 #include "platform/tools/group_logs.h"
 #include "platform/tools/group_rpc.h"
+#include "services/gate/api.h"
+#include "services/gate/local_reads.h"
 #include "services/gateways/workstation/limits.h"
 #include "unit/net/drive.h"
 
@@ -67,6 +69,12 @@ task::Task<int> send_large_query(client::Process& process, Error& outcome) {
   query.set("question", "users").set("padding", Bytes(3'000'000));
   outcome = co_await call(process, "operators", 19, std::move(query));
   co_return 0;
+}
+
+task::Task<int> read_users(client::Process& process) {
+  if (!co_await process.connect()) co_return 1;
+  const auto users = co_await services::operators::ask(process, services::operators::UsersQuery());
+  co_return users ? 0 : 1;
 }
 
 /// A session at site 1, without the client library.
@@ -158,6 +166,15 @@ class TstWorkstations : public QObject {
     Error outcome;
     QCOMPARE(host->run(send_large_query(host->process(), outcome)), 0);
     QVERIFY2(outcome.code == Errc::kOk, outcome.text.c_str());
+  }
+
+  void localRead_fallsBackToTheGroup_ifTheMemberIsHung() {
+    for (const int signal : {SIGSTOP, SIGCONT}) {
+      ::kill(static_cast<pid_t>(plant_.process("cohort-operators", 1).processId()), signal);
+      const auto host = open("desk/plant.toml", "test");
+      services::operators::prefer_local_reads(host->process());
+      QCOMPARE(host->run(read_users(host->process())), 0);
+    }
   }
 
   void missingOrSiteCertificate_isRefused() {
