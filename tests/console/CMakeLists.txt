@@ -22,6 +22,8 @@ cohort_add_test(tst_console_pages LABEL console GUI SOURCES tst_console_pages.cp
   DEPS console_bridge console_pages console_models)
 cohort_add_test(tst_console_acceptance LABEL console GUI SOURCES tst_console_acceptance.cpp
   DEPS console_pages console_models)
+cohort_add_test(tst_console_consistency LABEL console GUI SOURCES tst_console_consistency.cpp
+  DEPS console_pages console_models)
 cohort_add_test(tst_console_hand LABEL console GUI SOURCES tst_console_hand.cpp
   DEPS console_pages console_models)
 cohort_add_test(tst_console_lots LABEL console GUI SOURCES tst_console_lots.cpp

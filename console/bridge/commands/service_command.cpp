@@ -30,7 +30,9 @@ services::dispatch::Command floorChange(const CommandDraft& draft, std::string r
   if (reason.empty()) reason = "from the console";
   if (auto about_lots = lotCommand(draft, reason)) return std::move(*about_lots);
   if (draft.action == CommandAction::kSetStationDown) {
-    return dispatch::SetStation{target, EquipmentState::kScheduledDown, reason};
+    const EquipmentState down =
+        draft.isUnscheduled ? EquipmentState::kUnscheduledDown : EquipmentState::kScheduledDown;
+    return dispatch::SetStation{target, down, reason};
   }
   if (draft.action == CommandAction::kSetStationStandby) {
     return dispatch::SetStation{target, EquipmentState::kStandby, reason};

@@ -1,6 +1,7 @@
 #include <QHash>
 #include <QSet>
 #include <algorithm>
+#include <iterator>
 
 #include "console/models/incidents/incident_parts.h"
 
@@ -19,7 +20,9 @@ bool isLater(const Incident& a, const Incident& b) {
 QList<Incident> closedAlarms(const PlantState& state, const QList<PlantAlarm>& record) {
   QList<Incident> list;
   QSet<std::pair<QString, qint64>> known;
-  for (const PlantAlarm& alarm : state.alarmHistory.over + record) {
+  QList<PlantAlarm> closed = state.alarmHistory.over + record;
+  std::ranges::copy_if(state.alarms.alarms, std::back_inserter(closed), isReleasedHold);
+  for (const PlantAlarm& alarm : std::as_const(closed)) {
     const std::pair<QString, qint64> occurrence{alarm.name, alarm.raisedMs};
     if (known.contains(occurrence)) continue;
     known.insert(occurrence);

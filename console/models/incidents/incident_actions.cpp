@@ -3,8 +3,6 @@
 #include <QHash>
 #include <QSet>
 
-#include "console/models/common/translate.h"
-
 namespace cohort::console {
 
 namespace {
@@ -12,11 +10,6 @@ namespace {
 constexpr int kMinutesShelved = 60;
 
 }  // namespace
-
-QString acknowledgeLabel(int alarms) {
-  if (alarms == 1) return tr("Acknowledge");
-  return tr("Acknowledge %1").arg(alarms);
-}
 
 CommandDraft alarmDraft(CommandAction action, const PlantAlarm& alarm) {
   CommandDraft draft;

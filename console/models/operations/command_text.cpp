@@ -166,8 +166,7 @@ QString floorConsequence(const PlantState& state, const CommandDraft& draft) {
     case CommandAction::kSetStationDown:
       return tr(
           "The current job will finish. No lots will be dispatched to the station until it is "
-          "returned "
-          "to production.");
+          "returned to production.");
     case CommandAction::kSetStationStandby:
       return tr("The station can accept lots immediately.");
     case CommandAction::kTakeVehicleOut:
@@ -248,7 +247,10 @@ QString commandConsequence(const PlantState& state, const CommandDraft& draft) {
   const QString own = floorConsequence(state, draft);
   const Foresight* foresight = foresightOf(state, draft);
   if (foresight == nullptr) return own;
-  if (foresight->refusal.isEmpty() && foresight->consequence.isEmpty()) return own;
+  // The service previews only immediate changes. For downtime, the dialog shows a forecast instead.
+  const bool hasPreview =
+      !foresight->consequence.isEmpty() && draft.action != CommandAction::kSetStationDown;
+  if (foresight->refusal.isEmpty() && !hasPreview) return own;
   return own + QLatin1Char('\n') +
          (foresight->refusal.isEmpty() ? tr("Effect: %1.").arg(foresight->consequence)
                                        : foresight->refusal);

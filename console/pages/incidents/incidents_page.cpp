@@ -106,8 +106,8 @@ void IncidentsPage::makeList() {
 
 void IncidentsPage::makeDetail() {
   pane_ = new DetailPane(this);
-  acknowledge_ = addCommandButton(pane_->acts(), acknowledgeLabel(kMaxAlarmCount),
-                                  CommandAction::kAcknowledgeAlarm);
+  acknowledge_ =
+      addCommandButton(pane_->acts(), tr("Acknowledge"), CommandAction::kAcknowledgeAlarm);
   shelve_ = addCommandButton(pane_->acts(), tr("Shelve…"), CommandAction::kShelveAlarm);
   unshelve_ = addCommandButton(pane_->acts(), tr("Unshelve…"), CommandAction::kUnshelveAlarm);
   fold_ = new QPushButton(tr("Show related"), this);
@@ -115,7 +115,6 @@ void IncidentsPage::makeDetail() {
   fold_->setFixedHeight(kButtonHeight);
   fold_->setAutoDefault(false);
   pane_->acts()->addWidget(fold_);
-  acknowledge_->setFixedWidth(acknowledge_->sizeHint().width());
   connect(acknowledge_, &QPushButton::pressed, this, [this] { pressed_ = wanted(); });
   connect(acknowledge_, &QPushButton::clicked, this, [this] {
     for (const CommandDraft& draft : std::exchange(pressed_, {})) emit commandGiven(draft);

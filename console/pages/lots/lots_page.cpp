@@ -10,6 +10,7 @@
 #include <algorithm>
 
 #include "console/models/common/time_text.h"
+#include "console/models/common/value_text.h"
 #include "console/models/lots/late_lots.h"
 #include "console/models/lots/lot_actions.h"
 #include "console/models/state/host_names.h"
@@ -129,11 +130,12 @@ void LotsPage::makeCommands() {
       {CommandAction::kResumeLot, tr("Release hold…")},
       {CommandAction::kExpediteLot, tr("Priority…")},
       {CommandAction::kSendLotBack, tr("Rework…")},
-      {CommandAction::kResolveLot, tr("Resolve…")},
       {CommandAction::kSplitLot, tr("Split…")},
       {CommandAction::kMergeLots, tr("Merge…")},
       {CommandAction::kScrapWafers, tr("Scrap…")},
-      {CommandAction::kCancelLot, tr("Cancel lot…")}};
+      {CommandAction::kCancelLot, tr("Cancel lot…")},
+      // Keep this button last, so that no other button moves when it appears.
+      {CommandAction::kResolveLot, tr("Resolve…")}};
   for (const auto& [action, text] : acts) {
     QPushButton* button = addCommandButton(pane_->acts(), text, action);
     connect(button, &QPushButton::clicked, this, [this, act = action] { ask(act); });
@@ -237,7 +239,7 @@ void LotsPage::refreshSummary() {
   parts += f.planned > 0 ? tr("starts %1 of %2").arg(f.released).arg(f.planned)
                          : tr("starts %1").arg(f.released);
   if (late.finished > 0) {
-    parts += tr("on time %1 %").arg(late.finishedOnTime * 100 / late.finished);
+    parts += tr("on time %1").arg(percentText(double(late.finishedOnTime) / late.finished));
   }
   if (f.meanCycleMs > 0) parts += tr("mean cycle time %1").arg(plantHoursText(f.meanCycleMs));
   parts += plantTimeText(f.plantMs);
@@ -288,6 +290,9 @@ void LotsPage::take(const HistoryAnswer& answer) {
 
 void LotsPage::refreshCommands(const Lot* lot) {
   for (const Act& act : std::as_const(acts_)) {
+    const bool isInWip = lot != nullptr && !isOver(*lot);
+    setApplicable(act.button,
+                  isInWip && (act.action != CommandAction::kResolveLot || lot->outcomeUnknown));
     act.button->setProperty("refused", lotActionRefusal(act.action, lot, way_));
   }
   updateCommandButtons();

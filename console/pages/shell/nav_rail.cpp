@@ -111,9 +111,12 @@ void NavRail::setBadge(const QString& id, int count) {
 }
 
 void NavRail::present(const Snapshot& snapshot) {
-  setBadge(QStringLiteral("incidents"), countCauses(snapshot.incidents));
+  setBadge(QStringLiteral("incidents"), countOpen(snapshot.incidents));
   const bool isSoon = std::abs(snapshot.nowMs - notedMs_) < kNotedEveryMs && !snapshot.past;
-  if (narrow_ || isSoon) return;
+  // Incident counts are never delayed, because the tabs show the same counts.
+  const std::pair counts(countOpen(snapshot.incidents), countUnacknowledged(snapshot.incidents));
+  if (narrow_ || (isSoon && counts == notedCounts_)) return;
+  notedCounts_ = counts;
   notedMs_ = snapshot.nowMs;
   const QHash<QString, QString> notes =
       screenNotes(*snapshot.state, snapshot.incidents, snapshot.zone);

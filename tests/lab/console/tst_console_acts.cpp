@@ -2,12 +2,17 @@
 // partitioned and lots move.
 // Method: drive the real window against a small live plant. After each step, wait until all lists
 // match `cohort --json` and the commands are in the audit trail.
+#include <QComboBox>
 #include <QJsonArray>
+#include <QLabel>
 #include <QTest>
 
 #include "console/models/common/sorted_index_model.h"
 #include "console/models/groups/group_rows.h"
+#include "console/models/incidents/incident_advice.h"
 #include "console/models/operations/host_rows.h"
+#include "console/models/stations/station_text.h"
+#include "console/pages/commands/command_dialog.h"
 #include "console/pages/common/data_table.h"
 #include "console/pages/style/theme.h"
 #include "lab/console/comparison.h"
@@ -82,6 +87,27 @@ class TstConsoleActs : public QObject {
     QCOMPARE(now.holdReason, QString());
   }
 
+  void station_isLoggedDown_withForecast() {
+    const QString name = console_->state().figures.stations.first().name;
+    console_->window.goTo(text("overview"), name);
+    driver().click("Log down…");
+    const auto* const dialog = console_->window.findChildren<CommandDialog*>().last();
+    QVERIFY(until([dialog] {
+      return std::ranges::count(dialog->findChildren<QLabel*>(), text("With outage"),
+                                &QLabel::text) == 1;
+    }));
+    dialog->findChild<QComboBox*>()->setCurrentText(text("Unscheduled"));
+    driver().submitByKeyboard(text("pump failed"));
+    const auto isDown = [&] {
+      return findStation(console_->state(), name)->state == u"unscheduled-down";
+    };
+    QVERIFY(until(isDown));
+    driver().click("Return to production…");
+    driver().submitByMouse({});
+    QVERIFY(until([&] { return !isDown(); }));
+    driver().press(Qt::Key_Escape);
+  }
+
   void service_isStopped_andStartedAgain() {
     driver().type(text("gg"));
     driver().clickRow("Groups", text("processing"));
@@ -131,6 +157,8 @@ class TstConsoleActs : public QObject {
     const QString alarm = text("site.3.lost");
     QVERIFY(until([&] { return findAlarm(console_->state(), alarm) != nullptr; }));
     driver().clickRow("Incidents", incidentOf(console_->window.snapshot().incidents, alarm)->id);
+    const Incident lost = *incidentOf(console_->window.snapshot().incidents, alarm);
+    QVERIFY(adviceFor(console_->state(), lost).sentences.first().contains(u"has exited"));
     driver().press(Qt::Key_A);
     QVERIFY(until([&] { return !findAlarm(console_->state(), alarm)->acknowledgedBy.isEmpty(); }));
     QVERIFY(waitUntilDone("acknowledge", text("alarm ") + alarm, {}));
