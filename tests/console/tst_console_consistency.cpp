@@ -168,6 +168,7 @@ class TstConsoleConsistency : public QObject {
     };
     QVERIFY(advice("site 1: its process has exited: the connection closed")
                 .startsWith(u"The daemon on gamma has exited"));
+    QVERIFY(advice("site 1: connection refused").contains(u"log of cohortd"));
     QVERIFY(advice("it asked to leave").contains(u"was shut down"));
     QVERIFY(advice("site 1: silent").startsWith(u"Check the power"));
   }

@@ -2,6 +2,7 @@
 // goes back whoever is killed, and whatever the hosts' own clocks do. Method: three real sites on
 // one machine, whose one oscillator is the truth; this process reads all three pages without a
 // pause, while whoever defines the time is killed, and hosts whose clocks are a day off take over.
+#include <QFile>
 #include <QProcess>
 #include <QTemporaryDir>
 #include <QtTest>
@@ -55,7 +56,8 @@ class TimeServer {
 
 class Plant : public lab::ProcessPlant {
  public:
-  explicit Plant(const std::vector<std::uint16_t>& time_servers = {}) {
+  explicit Plant(const std::vector<std::uint16_t>& time_servers = {})
+      : ProcessPlant(Errors::kToFile) {
     std::string tables = "[[services]]\nname = \"clock\"\nsites = [1, 2, 3]\nminimum = 3\n";
     for (const std::uint16_t port : time_servers) {
       tables += "[[time_servers]]\naddress = \"127.0.0.1\"\nport = " + std::to_string(port) + "\n";
@@ -176,6 +178,12 @@ class TstPlantClock : public QObject {
     QVERIFY(watch.until({State::kHoldover, State::kFreeRunning, State::kFreeRunning}));
     plant.start_clock(1, kDay);
     QVERIFY(watch.until({State::kFreeRunning, State::kFreeRunning, State::kFreeRunning}));
+    // The restarted member did not report the holdover that it inherited.
+    QFile log(QString::fromStdString(plant.path("cohort-clock-1.out")));
+    QVERIFY(log.open(QIODevice::ReadOnly));
+    const QByteArray reported = log.readAll();
+    QVERIFY(reported.contains("clock state: free-running"));
+    QVERIFY2(!reported.contains("clock state: holdover"), reported.constData());
     plant.kill_clock(2);
     QVERIFY(watch.until({State::kFreeRunning, State::kHoldover, State::kFreeRunning}));
     for (const std::size_t page : {0U, 1U, 2U}) {

@@ -63,9 +63,10 @@ QString lostHostAdvice(const PlantState& state, const Incident& incident) {
   const QString host = siteName(state, incident.subject.host);
   const Failure* const failure = findFailure(state, incident.failure);
   const QString reason = failure == nullptr ? QString() : failure->detail;
-  if (reason.contains(u"process has exited")) {
-    return tr("The daemon on %1 has exited, but the host was reachable. Check the log of cohortd, "
-              "then restart it.")
+  // Releases up to 0.2 report a refused connection as "its process has exited".
+  if (reason.contains(u"connection refused") || reason.contains(u"process has exited")) {
+    return tr("The daemon on %1 has exited, or a firewall is rejecting connections. Check the log "
+              "of cohortd, and restart it if it has stopped.")
         .arg(host);
   }
   if (reason.contains(u"asked to leave"))
