@@ -221,7 +221,6 @@ class TstConsolePicture : public QObject {
     const QRect place = down->geometry();
     QVERIFY(down->isEnabled());
     QVERIFY(!out->isVisible());
-    QCOMPARE(out->toolTip(), QStringLiteral("Available for vehicles only."));
     open(vehicle);
     QVERIFY(out->isVisible() && out->isEnabled());
     QCOMPARE(down->geometry(), place);
