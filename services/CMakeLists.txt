@@ -28,6 +28,7 @@ add_subdirectory(clock)
 add_subdirectory(operators)
 add_subdirectory(recorder)
 add_subdirectory(playback)
+add_subdirectory(shift)
 add_subdirectory(scheduling)
 add_subdirectory(scheduling/adapters)
 

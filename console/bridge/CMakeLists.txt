@@ -21,6 +21,7 @@ cohort_add_library(console_bridge
     timeline/large_blocks.h timeline/lot_pages.cpp timeline/lot_pages.h convert/lot_conversion.cpp
     history/past_alarms.cpp
     history/past_news.cpp
+    history/shift_report.cpp
     CUT commands/person_desk.cpp
     convert/plant_reading.cpp
     CUT history/plant_record.cpp
@@ -33,5 +34,5 @@ cohort_add_library(console_bridge
     history/station_states.cpp
     CUT timeline/timeline.cpp
     history/what_if_runs.cpp
-  DEPS base config wire task client client_adapters tools sensors sensors_client sensors_sqlite stations stations_config services_protocols dispatch planning playback gate console_models
+  DEPS base config wire task client client_adapters tools sensors sensors_client sensors_sqlite stations stations_config services_protocols dispatch planning playback shift gate console_models
   EXTERNAL Qt6::Core)

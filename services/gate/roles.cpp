@@ -54,6 +54,7 @@ constexpr auto kPermissions = std::to_array<Permission>({
     {"alarms", "acknowledge", kFloorAndCare},
     {"alarms", "shelve", kFloorAndCare},
     {"alarms", "unshelve", kFloorAndCare},
+    {"recorder", "sign-note", kFloorAndCare},
     {"sensors", "annotate", kFloorAndCare},
     {"sensors", "correct", kEngineering},
     {"sensors", "set-limits", kEngineering},

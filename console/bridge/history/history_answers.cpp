@@ -8,6 +8,7 @@
 #include "console/bridge/history/lot_query.h"
 #include "console/bridge/history/past_alarms.h"
 #include "console/bridge/history/past_news.h"
+#include "console/bridge/history/shift_report.h"
 #include "console/bridge/history/station_states.h"
 #include "console/bridge/history/what_if_runs.h"
 #include "console/models/history/trend.h"
@@ -131,6 +132,11 @@ task::Task<Result<PastAlarms>> about(Past past, PastAlarmsQuery question) {
 task::Task<Result<PastPlant>> about(Past past, PastPlantQuery question) {
   if (past.record != nullptr) co_return co_await past.record->at(question);
   co_return make_error(Errc::kInvalidArgument, "use the playback controls to seek in a recording");
+}
+
+task::Task<Result<ShiftReport>> about(Past past, ShiftQuery question) {
+  if (past.file != nullptr) co_return co_await readShiftReport(*past.plant, *past.file, question);
+  co_return make_error(Errc::kRefused, "this is a recording; connect to a running plant");
 }
 
 task::Task<Result<AuditPart>> about(Past past, AuditQuery question) {

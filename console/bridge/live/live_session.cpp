@@ -196,7 +196,7 @@ void LiveSession::ask(const HistoryQuestion& question, std::function<void(Histor
 
 task::Task<void> LiveSession::answer(HistoryQuestion question,
                                      std::function<void(HistoryAnswer)> then) {
-  const Past past{store_, &host_.process(), &record_};
+  const Past past{store_, &host_.process(), &record_, &host_.plant()};
   then(co_await answerHistory(past, std::move(question)));
 }
 

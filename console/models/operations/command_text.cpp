@@ -40,6 +40,8 @@ QString title(const PlantState& state, CommandAction action, const QString& targ
       return tr("Acknowledge alarm %1").arg(target);
     case CommandAction::kShelveAlarm:
       return tr("Shelve alarm %1").arg(target);
+    case CommandAction::kSignShiftNote:
+      return tr("Sign handover note");
     case CommandAction::kUnshelveAlarm:
       return tr("Unshelve alarm %1").arg(target);
     case CommandAction::kSetStationDown:
@@ -188,6 +190,7 @@ QString floorConsequence(const PlantState& state, const CommandDraft& draft) {
     case CommandAction::kMoveService:
     case CommandAction::kSpreadService:
       return hostConsequence(state, draft);
+    case CommandAction::kSignShiftNote:
     case CommandAction::kAcknowledgeAlarm:
     case CommandAction::kStart:
     case CommandAction::kStop:

@@ -29,6 +29,7 @@ QString screenKeywords(const QString& screen) {
       {QStringLiteral("groups"), "services members views processes"},
       {QStringLiteral("hosts"), "computers servers machines maintenance disk clock load sites"},
       {QStringLiteral("audit"), "who did commands trail log records"},
+      {QStringLiteral("shift"), "handover passdown report note summary"},
       {QStringLiteral("news"), "messages events log postings"},
       {QStringLiteral("history"), "trends sensors readings curves plots charts"},
       {QStringLiteral("settings"), "theme dark light time zone preferences options"},

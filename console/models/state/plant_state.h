@@ -218,7 +218,8 @@ enum class CommandAction {
   kTakeHostOut,
   kBringHostBack,
   kMoveService,
-  kSpreadService
+  kSpreadService,
+  kSignShiftNote  ///< The command's target is the text of the note.
 };
 enum class CommandPhase { kSent, kAccepted, kReported, kRejected, kOutcomeUnknown };
 

@@ -26,6 +26,7 @@
 #include "console/pages/shell/settings_page.h"
 #include "console/pages/shell/state_banner.h"
 #include "console/pages/shell/status_strip.h"
+#include "console/pages/shift/shift_page.h"
 #include "console/pages/stations/overview_page.h"
 #include "console/pages/style/theme.h"
 #include "console/pages/timeline/difference_window.h"
@@ -148,6 +149,10 @@ void MainWindow::makePages(Preferences* preferences) {
   connect(audit, &AuditPage::asked, source_, &PlantSource::ask);
   connect(source_, &PlantSource::answered, audit, &AuditPage::take);
   addPage(QStringLiteral("audit"), audit, QStringLiteral("U"), false);
+  auto* shift = new ShiftPage(stack_);
+  connect(shift, &ShiftPage::asked, source_, &PlantSource::ask);
+  connect(source_, &PlantSource::answered, shift, &ShiftPage::take);
+  addPage(QStringLiteral("shift"), shift, QStringLiteral("F"), false);
   addPage(QStringLiteral("settings"), new SettingsPage(preferences, stack_), QStringLiteral("S"),
           true);
   addPage(QStringLiteral("about"), new AboutPage(stack_), QStringLiteral("V"), true);

@@ -70,6 +70,13 @@ void drawAudit(QPainter& p) {
   p.drawPolyline(QPolygonF({{6.5, 12}, {9, 14.5}, {13.5, 9.5}}));
 }
 
+void drawShift(QPainter& p) {
+  p.drawLine(QPointF(3, 6), QPointF(17, 6));
+  p.drawPolyline(QPolygonF({{14, 3}, {17, 6}, {14, 9}}));
+  p.drawLine(QPointF(3, 14), QPointF(17, 14));
+  p.drawPolyline(QPolygonF({{6, 11}, {3, 14}, {6, 17}}));
+}
+
 void drawSettings(QPainter& p) {
   for (const double y : {5.0, 10.0, 15.0}) p.drawLine(QPointF(3, y), QPointF(17, y));
   p.setBrush(p.pen().color());
@@ -92,7 +99,8 @@ QIcon screenIcon(const QString& screen, int size) {
       {QStringLiteral("incidents"), drawIncidents}, {QStringLiteral("news"), drawNews},
       {QStringLiteral("lots"), drawLots},           {QStringLiteral("history"), drawHistory},
       {QStringLiteral("hosts"), drawHosts},         {QStringLiteral("audit"), drawAudit},
-      {QStringLiteral("settings"), drawSettings},   {QStringLiteral("about"), drawAbout}};
+      {QStringLiteral("settings"), drawSettings},   {QStringLiteral("about"), drawAbout},
+      {QStringLiteral("shift"), drawShift}};
   constexpr int kScale = 2;  // Crisp if the screen has twice the pixels.
   QPixmap pixmap(size * kScale, size * kScale);
   pixmap.setDevicePixelRatio(kScale);

@@ -111,8 +111,10 @@ cohort_add_test(tst_audit_files LABEL unit
 cohort_add_test(tst_record LABEL unit
   SOURCES tst_record.cpp memory_shelf.h
   DEPS mini_fab record scheduling dispatch store stations wire base EXTERNAL fmt::fmt)
+cohort_add_test(tst_shift LABEL unit SOURCES tst_shift.cpp random_commands.h
+  DEPS mini_fab shift record scheduling dispatch stations wire base)
 cohort_add_test(tst_stays LABEL unit SOURCES tst_stays.cpp DEPS record services_protocols wire base)
 cohort_add_test(tst_recorder LABEL unit
   SOURCES tst_recorder.cpp memory_shelf.h service_plant.h
-  DEPS mini_fab recorder_service alarms_service news_service station_service store core client tools
+  DEPS mini_fab shift operators_service recorder_service alarms_service news_service station_service store core client tools
     stations wire task base EXTERNAL fmt::fmt)

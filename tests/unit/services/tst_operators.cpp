@@ -135,6 +135,7 @@ const std::map<std::string, std::string> kMatrix = {
     {"alarms acknowledge", "-oema"},
     {"alarms shelve", "-oema"},
     {"alarms unshelve", "-oema"},
+    {"recorder sign-note", "-oema"},
     {"remote-execution start", "---ma"},
     {"remote-execution stop", "---ma"},
     {"remote-execution signal", "---ma"},

@@ -443,9 +443,10 @@ std::vector<Row> all_commands() {
 }
 
 /// Returns true for services whose changes depend on running processes or stations. Their commands
-/// are covered by tst_remote_execution and tst_station_service.
+/// are covered by tst_remote_execution, tst_station_service and tst_recorder.
 bool has_a_test_of_its_own(std::string_view service) {
-  return service == "remote-execution" || service == "emulsion" || service == "processing";
+  return service == "remote-execution" || service == "emulsion" || service == "processing" ||
+         service == "recorder";
 }
 
 bool is_among(const std::vector<std::string>& lines, const std::string& expected) {
