@@ -3,8 +3,25 @@
 #include <type_traits>
 
 #include "platform/tools/group_rpc.h"
+#include "sensors/protocol/run_pages.h"
+#include "sensors/runs/queries.h"
 
 namespace cohort::sensors {
+
+namespace {
+
+/// Executes a query. Queries about runs have no ask() overload, because an archive holds no runs
+/// and Client must therefore always send them to the plant.
+template <typename Query>
+Result<typename Query::Answer> answer_query(const StoreView& store, const Query& query) {
+  if constexpr (requires { execute(store, query); }) {
+    return execute(store, query);
+  } else {
+    return ask(store, query);
+  }
+}
+
+}  // namespace
 
 std::map<std::string, SensorId> CalledStore::sensors() const {
   std::map<std::string, SensorId> called;
@@ -47,6 +64,9 @@ QueryService::QueryService(client::Process& process, const Store& store, const I
     (bind<Question>(), ...);
   };
   bind_all(std::type_identity<Questions>());
+  bind<RunsQuery>();
+  bind<RunSummaryQuery>();
+  bind<RunPageQuery>();
 }
 
 template <typename Question>
@@ -66,7 +86,7 @@ task::Task<void> QueryService::serve(client::Delivery request) {
   }
   const auto question = wire::from_message<Question>(request.message);
   const auto answer = question
-                          ? ask(store_, *question)
+                          ? answer_query(store_, *question)
                           : Result<typename Question::Answer>(std::unexpected(question.error()));
   // What a reply returns says only whether the asker is still there.
   if (answer) {

@@ -11,4 +11,10 @@ namespace cohort::sensors {
 /// Errors: those of Client.
 task::Task<Result<RunSummaryAnswer>> summarize_runs(Client client, RunSummaryQuery query);
 
+/// Stores imported runs. Requires: an accepted "import" change. Errors: those of Client.
+task::Task<Result<void>> import_runs(client::Process& process, const RunBatch& batch);
+
+/// Checks that the plant records runs. Errors: kRefused if it is below kLevelOfRuns.
+task::Task<Result<void>> check_runs_supported(client::Process& process);
+
 }  // namespace cohort::sensors
