@@ -15,6 +15,10 @@ cohort_add_library(sensors LAYER sensors
 cohort_add_library(sensors_client LAYER sensors
   SOURCES client.cpp runs/client.cpp runs/client.h unit_support.h
   DEPS base wire task client tools sensors)
+cohort_add_library(run_comparison LAYER sensors
+  SOURCES runs/comparison.cpp runs/comparison.h
+  DEPS base sensors
+  EXTERNAL fmt::fmt Boost::headers)
 cohort_add_library(sensors_catalogue LAYER sensors_catalogue
   SOURCES catalogue/change.cpp catalogue/change.h catalogue/derivation.cpp catalogue/derivation.h
           catalogue/limit_watch.cpp catalogue/limit_watch.h catalogue/sensor_register.cpp catalogue/sensor_register.h

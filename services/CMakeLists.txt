@@ -34,4 +34,5 @@ add_subdirectory(scheduling/adapters)
 add_subdirectory(gateways)
 
 add_subdirectory(app)
+add_subdirectory(run_review)
 add_subdirectory(cli)

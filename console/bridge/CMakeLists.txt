@@ -33,5 +33,6 @@ cohort_add_library(console_bridge
     history/station_states.cpp
     CUT timeline/timeline.cpp
     history/what_if_runs.cpp
-  DEPS base config wire task client client_adapters tools sensors sensors_client sensors_sqlite stations stations_config services_protocols dispatch planning playback gate console_models
+    CUT history/run_answers.cpp
+  DEPS base config wire task client client_adapters tools sensors sensors_client sensors_sqlite stations stations_config services_protocols dispatch planning playback run_review gate console_models
   EXTERNAL Qt6::Core)

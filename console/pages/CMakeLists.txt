@@ -56,6 +56,8 @@ cohort_add_library(console_pages
     stations/queue_painter.cpp
     lots/route_line.cpp
     style/screen_icon.cpp
+    history/run_plots.cpp
+    history/run_window.cpp
     history/sensor_trends.cpp
     hosts/services_drawer.cpp
     shell/settings_page.cpp

@@ -71,6 +71,21 @@ std::string Run::lot_names() const {
   return names;
 }
 
+std::string Run::wafer_lists() const {
+  std::string lists;
+  for (const RunLot& lot : lots) lists += (lists.empty() ? "" : " ") + lot.wafers;
+  return lists;
+}
+
+std::string Run::describe() const {
+  std::string text = name + " at " + station;
+  if (!recipe.empty()) text += ", recipe " + recipe;
+  if (!lot_names().empty()) text += (lots.size() == 1 ? ", lot " : ", lots ") + lot_names();
+  if (route_step != 0) text += ", step S" + std::to_string(route_step);
+  if (!label.empty()) text += ", label " + label;
+  return text;
+}
+
 Result<void> check_run(const Run& run) {
   const std::string problem = find_problem(run);
   if (problem.empty()) return {};

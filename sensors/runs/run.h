@@ -57,6 +57,10 @@ struct Run {
   bool has_lot(const std::string& lot) const;
   /// Returns the lots' names, separated by spaces.
   std::string lot_names() const;
+  /// Returns the lots' wafer lists, separated by spaces.
+  std::string wafer_lists() const;
+  /// Returns a text such as "k3x-17 at ETC1, recipe etch, lot A-001, step S3".
+  std::string describe() const;
 
   static void pack(auto& io, auto& x) {
     io.text(cohort::limits::kNameBytes, x.name, x.station, x.recipe, x.label);
@@ -72,7 +76,7 @@ Result<void> check_run(const Run& run);
 struct RunBatch {
   /// ABCAST from scheduling. Importers add these fields to a protocol::kImport message instead.
   static constexpr std::uint8_t kEntry = 211;
-  static constexpr std::size_t kMaxSize = 500;
+  static constexpr std::size_t kMaxSize = 32;  ///< Keeps the largest batch below 1 MiB.
   std::vector<Run> runs;
   std::int64_t import = 0;  ///< Number of the import, or zero.
 

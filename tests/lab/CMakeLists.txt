@@ -132,6 +132,9 @@ cohort_use_precompiled(cohort_lab_desk window_test)
 cohort_add_test(tst_console_acts LABEL lab GUI SOURCES console/tst_console_acts.cpp
   DEPS config console_bridge console_pages console_models plant_driver deploy_driver lab_desk TIMEOUT 400)
 add_dependencies(tst_console_acts cohort-plant)
+cohort_add_test(tst_console_runs LABEL lab GUI SOURCES console/tst_console_runs.cpp
+  DEPS config console_bridge console_pages console_models plant_driver deploy_driver lab_desk TIMEOUT 200)
+add_dependencies(tst_console_runs cohort-plant)
 cohort_add_test(tst_console_jobs LABEL lab GUI SOURCES console/tst_console_jobs.cpp
   DEPS config console_bridge console_pages console_models plant_driver deploy_driver lab_desk TIMEOUT 400)
 add_dependencies(tst_console_jobs cohort-plant)

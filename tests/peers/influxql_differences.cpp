@@ -28,7 +28,9 @@ struct KnownDifference {
   bool (*applies)(const Question& question);
 };
 
-constexpr std::array<KnownDifference, 5> kKnown{{
+constexpr std::array<KnownDifference, 6> kKnown{{
+    {"without a start time, InfluxDB 1.6.7 returns nothing for a transform of intervals",
+     [](const Question& question) { return question.has_unbounded_transform; }},
     {"at a daylight saving change, InfluxDB 1.6.7 miscounts or returns zero-length intervals if "
      "they have an offset or start in the skipped or repeated hour",
      is_affected_by_dst},

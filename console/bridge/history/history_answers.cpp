@@ -8,6 +8,7 @@
 #include "console/bridge/history/lot_query.h"
 #include "console/bridge/history/past_alarms.h"
 #include "console/bridge/history/past_news.h"
+#include "console/bridge/history/run_answers.h"
 #include "console/bridge/history/station_states.h"
 #include "console/bridge/history/what_if_runs.h"
 #include "console/models/history/trend.h"
@@ -110,6 +111,18 @@ task::Task<Result<PastNews>> about(Past past, PastNewsQuestion question) {
 task::Task<Result<LotDetails>> about(Past past, LotDetailsQuery question) {
   if (past.plant != nullptr) co_return co_await readLotDetails(*past.plant, std::move(question));
   co_return LotDetails{};
+}
+
+task::Task<Result<RunComparison>> about(Past past, RunComparisonQuery query) {
+  return readRunComparison(std::move(past), std::move(query));
+}
+
+task::Task<Result<RunExport>> about(Past past, RunExportQuery query) {
+  return readRunExport(std::move(past), std::move(query));
+}
+
+task::Task<Result<LotRuns>> about(Past past, LotRunsQuery query) {
+  return readLotRuns(std::move(past), std::move(query));
 }
 
 task::Task<Result<StationStates>> about(Past past, StationStatesQuery question) {

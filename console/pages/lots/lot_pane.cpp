@@ -83,6 +83,7 @@ LotPane::LotPane(QWidget* parent)
   connect(allSteps_, &QPushButton::toggled, route_, &RouteLine::showAll);
   acts()->addWidget(allSteps_);
   content()->addWidget(route_);
+  connect(route_, &RouteLine::stepClicked, this, &LotPane::stepClicked);
   newsTable_->setEmptyText(tr("No events recorded for this lot."));
   newsTable_->setMinimumHeight(kVisibleNewsRows * kRowHeight);
   content()->addWidget(newsTable_, 1);

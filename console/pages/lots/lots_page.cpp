@@ -17,6 +17,7 @@
 #include "console/pages/common/data_table.h"
 #include "console/pages/common/list_with_detail.h"
 #include "console/pages/common/splitter_moves.h"
+#include "console/pages/history/run_window.h"
 #include "console/pages/lots/lot_pane.h"
 #include "console/pages/stations/station_gantt.h"
 #include "console/pages/style/theme.h"
@@ -62,6 +63,7 @@ LotsPage::LotsPage(QWidget* parent)
   }
   connect(tabs_, &QTabWidget::currentChanged, this, [this] { refresh(); });
   pane_ = new LotPane(this);
+  connect(pane_, &LotPane::stepClicked, this, &LotsPage::compareRun);
   makeCommands();
   addListWithDetail(left_, pane_);
 }
@@ -147,6 +149,21 @@ void LotsPage::ask(CommandAction action) {
   if (action != CommandAction::kReleaseLots) draft.target = lot_;
   if (way_.lot == lot_) draft.holds = way_.holds;
   emit commandWanted(draft);
+}
+
+QList<Binding> LotsPage::keys() {
+  return {{tr("Lots"), QKeySequence(QStringLiteral("B")),
+           tr("Compare the lot's latest run with its baseline"), [this] { compareRun(0, 0); }}};
+}
+
+void LotsPage::compareRun(int step, qint64 trackInMs) {
+  if (selected() == nullptr) return;
+  constexpr quint64 kFirstRunQueryId = 21'000'000'000;
+  if (runWindow_ == nullptr) {
+    runWindow_ = new RunWindow([this](const HistoryQuestion& request) { emit asked(request); },
+                               kFirstRunQueryId, this);
+  }
+  runWindow_->compare({lot_, step, trackInMs}, snapshot().zone);
 }
 
 void LotsPage::open(const QString& id) {
@@ -277,6 +294,7 @@ void LotsPage::refreshPane() {
 }
 
 void LotsPage::take(const HistoryAnswer& answer) {
+  if (runWindow_ != nullptr) runWindow_->take(answer);
   const auto [key, question] = desk_.take(answer);
   if (key.isEmpty() || !answer.fault.isEmpty()) return;
   const auto* const asked = std::get_if<LotDetailsQuery>(&question);
