@@ -147,8 +147,8 @@ void check_progress(const SensorState& state, const Run& run, RunSummary& summar
 }
 
 Result<std::vector<RunSummary>> finish(const StoreView& store, SensorId sensor,
+                                       const SensorState& state,
                                        std::span<const SummaryBuilder> builders) {
-  const SensorState state = store.state(sensor);
   auto gaps = store.gaps(
       sensor, std::ranges::min_element(builders, {}, &SummaryBuilder::from)->from(),
       std::ranges::max_element(builders, {}, &SummaryBuilder::to)->to(), limits::kGapsKept);
@@ -194,7 +194,9 @@ Result<RunSummaryAnswer> execute(const StoreView& store, const RunSummaryQuery& 
   }
   const auto sensor = store.find(query.sensor);
   if (!sensor) return std::unexpected(sensor.error());
-  const SensorInfo info = store.state(*sensor).info;
+  // Read the progress first, because more readings may arrive during the scan.
+  const SensorState state = store.state(*sensor);
+  const SensorInfo& info = state.info;
   std::vector<SummaryBuilder> builders;
   std::size_t entries = 0;
   for (const Run& run : query.runs) {
@@ -211,7 +213,7 @@ Result<RunSummaryAnswer> execute(const StoreView& store, const RunSummaryQuery& 
   }
   if (!complete) return std::unexpected(complete.error());
   if (*complete == 0) return std::unexpected(too_many_readings());
-  auto summaries = finish(store, *sensor, std::span(builders).first(*complete));
+  auto summaries = finish(store, *sensor, state, std::span(builders).first(*complete));
   if (!summaries) return std::unexpected(summaries.error());
   return RunSummaryAnswer{info, std::move(*summaries)};
 }
