@@ -9,6 +9,7 @@
 
 #include "console/models/history/past_alarms.h"
 #include "console/models/history/past_plant.h"
+#include "console/models/history/run_queries.h"
 #include "console/models/operations/audit_trail.h"
 #include "console/models/shift/shift_query.h"
 #include "console/models/state/lot_details.h"
@@ -143,7 +144,7 @@ struct HistoryQuestion {
   quint64 number = 0;  ///< comes back with the answer
   std::variant<TrendQuestion, StatisticsQuestion, ReadingsQuestion, PageQuestion, EventsQuestion,
                PastNewsQuestion, PastAlarmsQuery, LotDetailsQuery, WhatIfQuery, StationStatesQuery,
-               PastPlantQuery, AuditQuery, ShiftQuery>
+               PastPlantQuery, AuditQuery, ShiftQuery, RunComparisonQuery, RunExportQuery, LotRunsQuery>
       body;
 };
 /// The body answers the question's alternative of the same place.
@@ -151,7 +152,7 @@ struct HistoryAnswer {
   quint64 number = 0;
   QString fault;  ///< why there is no answer, in words; empty: there is one
   std::variant<Trend, Statistics, Readings, ReadingsPage, Events, PastNews, PastAlarms, LotDetails,
-               WhatIf, StationStates, PastPlant, AuditPart, ShiftReport>
+               WhatIf, StationStates, PastPlant, AuditPart, ShiftReport, RunComparison, RunExport, LotRuns>
       body;
 };
 
