@@ -1,7 +1,7 @@
 # What the Debian packages hold: `deploy/package` builds them. The library for programs: Development.cmake.
 # What a host of a plant needs (deploy/package): the daemon, every service, simulated stations, `cohort`,
 # and how systemd runs them. The console is a package of its own: most hosts have no display.
-set(programs cohortd cohort cohort-station cohort-secs cohort-plan cohort-sensors cohort-news cohort-alarms
+set(programs cohortd cohort cohort-station cohort-secs cohort-plan cohort-sensors cohort-news cohort-alarms cohort-charts
     cohort-clock cohort-operators cohort-mes-gateway cohort-history-gateway cohort-mqtt-gateway
     cohort-alarm-notification cohort-history-forwarding cohort-recorder cohort-remote-execution cohort-scheduling
     cohort-emulsion cohort-processing cohort-transport cohort-demo cohort-check)

@@ -12,6 +12,7 @@ cohort_add_library(console_bridge
     commands/host_command.cpp
     live/host_reader.cpp
     live/lot_cache.cpp
+    CUT history/chart_query.cpp
     CUT live/forecaster.cpp
     CUT live/live_session.cpp
     CUT live/live_session_scheduling.cpp
@@ -33,5 +34,5 @@ cohort_add_library(console_bridge
     history/station_states.cpp
     CUT timeline/timeline.cpp
     history/what_if_runs.cpp
-  DEPS base config wire task client client_adapters tools sensors sensors_client sensors_sqlite stations stations_config services_protocols dispatch planning playback gate console_models
+  DEPS base config wire task client client_adapters tools sensors sensors_client sensors_sqlite stations stations_config services_protocols dispatch planning playback gate charts_client console_models
   EXTERNAL Qt6::Core)

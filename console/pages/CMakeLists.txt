@@ -74,5 +74,6 @@ cohort_add_library(console_pages
     history/trend_view.cpp
     stations/what_if_view.cpp
     common/wrap_layout.cpp
+    CUT charts/charts_page.cpp charts/control_chart_view.cpp
   DEPS console_models base
   EXTERNAL Qt6::Widgets)

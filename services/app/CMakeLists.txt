@@ -13,6 +13,10 @@ cohort_add_executable(cohort-alarms LAYER services_app COLD
   SOURCES alarms_main.cpp
   DEPS services_app alarms_service)
 
+cohort_add_executable(cohort-charts LAYER services_app COLD
+  SOURCES charts_main.cpp
+  DEPS services_app charts_service)
+
 cohort_add_executable(cohort-clock LAYER services_app COLD
   SOURCES clock_main.cpp clock_ports.h
   DEPS services_app clock_service sensors_config net clock_adapters

@@ -66,6 +66,8 @@ constexpr auto kPermissions = std::to_array<Permission>({
     {"sensors", "restore-sensor", kEngineering},
     {"sensors", "import", kEngineering},
     {"sensors", "withdraw", kEngineering},
+    {"charts", "save-chart", kEngineering},
+    {"charts", "remove-chart", kEngineering},
     {"remote-execution", "start", kCare},
     {"remote-execution", "stop", kCare},
     {"remote-execution", "signal", kCare},

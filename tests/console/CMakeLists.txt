@@ -34,6 +34,8 @@ target_compile_definitions(tst_console_clicks PRIVATE
   DEMO_FILE="${PROJECT_SOURCE_DIR}/console/demo/three-sites.jsonl")
 cohort_add_test(tst_console_history LABEL console GUI SOURCES tst_console_history.cpp
   DEPS console_bridge console_pages console_models)
+cohort_add_test(tst_console_charts LABEL console GUI SOURCES tst_console_charts.cpp window_fixture.h
+  DEPS console_bridge console_pages console_models)
 cohort_add_test(tst_console_layout LABEL console GUI SOURCES tst_console_layout.cpp
   DEPS console_pages console_models)
 cohort_add_test(tst_console_picture LABEL console GUI SOURCES tst_console_picture.cpp

@@ -5,6 +5,7 @@
 
 #include "console/bridge/convert/plant_reading.h"
 #include "console/bridge/history/audit_query.h"
+#include "console/bridge/history/chart_query.h"
 #include "console/bridge/history/lot_query.h"
 #include "console/bridge/history/past_alarms.h"
 #include "console/bridge/history/past_news.h"
@@ -105,6 +106,10 @@ task::Task<Result<PastNews>> about(Past past, PastNewsQuestion question) {
   PastNews none;
   none.knownFromNs = question.span.toNs;
   co_return none;
+}
+
+task::Task<Result<ControlChart>> about(Past past, ControlChartQuery query) {
+  co_return co_await readControlChart(past.store, past.plant, std::move(query));
 }
 
 task::Task<Result<LotDetails>> about(Past past, LotDetailsQuery question) {

@@ -7,6 +7,7 @@
 #include <optional>
 #include <variant>
 
+#include "console/models/charts/control_chart.h"
 #include "console/models/history/past_alarms.h"
 #include "console/models/history/past_plant.h"
 #include "console/models/operations/audit_trail.h"
@@ -142,7 +143,7 @@ struct HistoryQuestion {
   quint64 number = 0;  ///< comes back with the answer
   std::variant<TrendQuestion, StatisticsQuestion, ReadingsQuestion, PageQuestion, EventsQuestion,
                PastNewsQuestion, PastAlarmsQuery, LotDetailsQuery, WhatIfQuery, StationStatesQuery,
-               PastPlantQuery, AuditQuery>
+               PastPlantQuery, AuditQuery, ControlChartQuery>
       body;
 };
 /// The body answers the question's alternative of the same place.
@@ -150,7 +151,7 @@ struct HistoryAnswer {
   quint64 number = 0;
   QString fault;  ///< why there is no answer, in words; empty: there is one
   std::variant<Trend, Statistics, Readings, ReadingsPage, Events, PastNews, PastAlarms, LotDetails,
-               WhatIf, StationStates, PastPlant, AuditPart>
+               WhatIf, StationStates, PastPlant, AuditPart, ControlChart>
       body;
 };
 

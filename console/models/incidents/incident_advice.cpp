@@ -245,6 +245,12 @@ Advice otherAdvice(const AlarmSubject& subject) {
 }
 
 Advice adviceForKind(const PlantState& state, const Incident& incident) {
+  if (incident.alarm.startsWith(QStringLiteral("chart."))) {
+    return {true,
+            {tr("Open the chart to see the affected runs and lots."),
+             tr("Have a process engineer review the lots before you release their holds.")},
+            {show("charts", tr("chart %1").arg(incident.subject.name), incident.subject.name)}};
+  }
   switch (incident.subject.kind) {
     case AlarmKind::kHostLost:
     case AlarmKind::kHostDisk:

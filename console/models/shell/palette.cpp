@@ -26,6 +26,7 @@ QString screenKeywords(const QString& screen) {
       {QStringLiteral("overview"), "plant picture machines tools equipment stations home"},
       {QStringLiteral("incidents"), "alarms failures problems errors faults"},
       {QStringLiteral("lots"), "batches wafers orders wip work late overdue risk due"},
+      {QStringLiteral("charts"), "control spc drift capability cpk"},
       {QStringLiteral("groups"), "services members views processes"},
       {QStringLiteral("hosts"), "computers servers machines maintenance disk clock load sites"},
       {QStringLiteral("audit"), "who did commands trail log records"},

@@ -5,6 +5,7 @@
 #include <QVBoxLayout>
 
 #include "console/models/feed/window_source.h"
+#include "console/pages/charts/charts_page.h"
 #include "console/pages/commands/audit_page.h"
 #include "console/pages/commands/command_dialog.h"
 #include "console/pages/commands/command_strip.h"
@@ -143,6 +144,10 @@ void MainWindow::makePages(Preferences* preferences) {
   connect(history, &HistoryPage::asked, source_, &PlantSource::ask);
   connect(source_, &PlantSource::answered, history, &HistoryPage::take);
   addPage(QStringLiteral("history"), history, QStringLiteral("H"), false);
+  auto* charts = new ChartsPage(stack_);
+  connect(charts, &ChartsPage::asked, source_, &PlantSource::ask);
+  connect(source_, &PlantSource::answered, charts, &ChartsPage::take);
+  addPage(QStringLiteral("charts"), charts, QStringLiteral("C"), false);
   addPage(QStringLiteral("hosts"), new HostsPage(stack_), QStringLiteral("D"), false);
   auto* audit = new AuditPage(stack_);
   connect(audit, &AuditPage::asked, source_, &PlantSource::ask);

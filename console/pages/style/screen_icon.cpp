@@ -57,6 +57,11 @@ void drawHistory(QPainter& p) {
   p.drawPolyline(QPolygonF({{4.5, 12.5}, {8, 7.5}, {11, 11}, {14, 4.5}, {17, 8}}));
 }
 
+void drawCharts(QPainter& p) {
+  for (const double y : {3.5, 16.5}) p.drawLine(QPointF(3, y), QPointF(17, y));
+  p.drawPolyline(QPolygonF({{3, 11}, {6.5, 7.5}, {10, 13}, {13.5, 8}, {17, 11}}));
+}
+
 void drawHosts(QPainter& p) {
   for (const double y : {3.0, 8.0, 13.0}) {
     p.drawRect(QRectF(3, y, 14, 4));
@@ -92,7 +97,8 @@ QIcon screenIcon(const QString& screen, int size) {
       {QStringLiteral("incidents"), drawIncidents}, {QStringLiteral("news"), drawNews},
       {QStringLiteral("lots"), drawLots},           {QStringLiteral("history"), drawHistory},
       {QStringLiteral("hosts"), drawHosts},         {QStringLiteral("audit"), drawAudit},
-      {QStringLiteral("settings"), drawSettings},   {QStringLiteral("about"), drawAbout}};
+      {QStringLiteral("settings"), drawSettings},   {QStringLiteral("about"), drawAbout},
+      {QStringLiteral("charts"), drawCharts}};
   constexpr int kScale = 2;  // Crisp if the screen has twice the pixels.
   QPixmap pixmap(size * kScale, size * kScale);
   pixmap.setDevicePixelRatio(kScale);

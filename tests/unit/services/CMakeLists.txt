@@ -101,7 +101,7 @@ cohort_add_test(tst_operators LABEL unit
   DEPS operators_service scheduling gate wire base)
 cohort_add_test(tst_recorded_commands LABEL unit
   SOURCES tst_recorded_commands.cpp
-  DEPS mini_fab operators_service scheduling alarms_service sensors sensors_intake dispatch stations gate wire base)
+  DEPS mini_fab operators_service scheduling alarms_service sensors sensors_intake charts_service dispatch stations gate wire base)
 cohort_add_test(tst_operators_service LABEL unit
   SOURCES tst_operators_service.cpp service_plant.h
   DEPS mini_fab operators_service scheduling station_service store core client tools stations gate wire task base)

@@ -128,6 +128,8 @@ const std::map<std::string, std::string> kMatrix = {
     {"sensors restore-sensor", "--e-a"},
     {"sensors import", "--e-a"},
     {"sensors withdraw", "--e-a"},
+    {"charts save-chart", "--e-a"},
+    {"charts remove-chart", "--e-a"},
     {"emulsion download-recipe", "--e-a"},
     {"processing download-recipe", "--e-a"},
     {"emulsion decide-carrier", "-oe-a"},
