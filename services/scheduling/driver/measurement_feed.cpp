@@ -55,6 +55,10 @@ std::optional<sensors::Measurements> measurements_of(const dispatch::Book& book,
       series.values.push_back(each.value);
     }
   }
+  if (all.series.empty() && result.measured) {
+    all.series.push_back(
+        {fmt::format("step {}, job {}", order.step, order.id), {*result.measured}});
+  }
   if (all.series.empty()) return std::nullopt;
   const auto recipe = std::ranges::find(book.model.recipes, order.recipe, &stations::Recipe::name);
   if (recipe == book.model.recipes.end()) return all;
@@ -87,6 +91,7 @@ sensors::Run describe_run(const dispatch::Book& book, const dispatch::Order& ord
   }
   std::int64_t values = 0;
   for (const dispatch::LotValues& group : result.values) values += std::ssize(group.values);
+  if (values == 0 && result.measured) values = 1;
   if (values > 0 && result.measured_ns != 0) {
     run.measured_from.ns = result.measured_ns;
     run.measured_to.ns = result.measured_ns + (values - 1) * sensors::Measurements::kValueSpacingNs;
