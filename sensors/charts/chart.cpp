@@ -221,8 +221,9 @@ std::vector<std::pair<std::string, std::string>> summarize(const Chart& chart) {
   const Baseline& baseline = *chart.baseline;
   const ProcessEstimate& process = baseline.process;
   std::vector<std::pair<std::string, std::string>> rows{
-      {"Runs", fmt::format("{}, {} out of control (rules {}), {} skipped", chart.points.size(),
-                           violating, format_rules(chart.spec.rules), skipped)},
+      {"Runs",
+       fmt::format("{}, {} out of control, {} skipped", chart.points.size(), violating, skipped)},
+      {"Rules", format_rules(chart.spec.rules)},
       {"Baseline", fmt::format("{} runs, {} to {}, sigma {:.4g}", baseline.run_count,
                                baseline.first_run, baseline.last_run, process.sigma)}};
   if (chart.spec.type == ChartType::kIndividuals) {

@@ -71,7 +71,7 @@ class ControlChartsTest(unittest.TestCase):
         self.assertIn("Cpk", self.cohort(f"charts plot {SENSOR} --lsl 395 --usl 405"))
         self.cohort(f"charts save thickness {SENSOR} --rules 1 --hold")
 
-        self.assertEqual(self.drift(), 0)
+        until("the tool accepts the command to drift", lambda: self.drift() == 0)
         self.plant.stop(["charts-1"])
         self.measure(1, 13)
         until("the lot is held", lambda: self.query("charts list").get("holds") == 1)

@@ -124,7 +124,14 @@ task::Task<ControlChart> readControlChart(sensors::Client history, client::Proce
                                           ControlChartQuery query) {
   ControlChart view;
   Result<charts::Charts> all;
-  if (plant != nullptr) all = co_await charts::list(*plant);
+  if (plant != nullptr) {
+    const Result<void> supported = co_await sensors::check_runs_supported(*plant);
+    if (!supported) {
+      view.notes.append(textFrom(supported.error().text));
+      co_return view;
+    }
+    all = co_await charts::list(*plant);
+  }
   const bool wantsSaved = !query.savedChart.isEmpty();
   if (!all && (wantsSaved || all.error().code != Errc::kUnknownGroup)) {
     view.notes.append(textFrom(all.error().text));
@@ -148,6 +155,7 @@ task::Task<ControlChart> readControlChart(sensors::Client history, client::Proce
   } else {
     addNewChart(query, std::move(*series), view);
   }
+  if (!plant && view.runs.isEmpty()) view.notes.append(QObject::tr("recordings contain no runs"));
   co_return view;
 }
 

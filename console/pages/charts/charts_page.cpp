@@ -48,12 +48,10 @@ QList<TableRow> chartRows(const QList<ChartRun>& runs, Zone zone) {
   QList<TableRow> rows;
   for (qsizetype number = runs.size(); number > 0; --number) {
     const ChartRun& run = runs[number - 1];
-    Cell result = cellOf(run.result);
-    if (run.location.isViolation || run.spread.isViolation) result.mark = CellMark::kPriority2;
     rows.append({run.name,
                  {numberCell(number), cellOf(run.name),
                   momentCell(dateTimeText(run.endMs, zone), run.endMs), cellOf(run.lots),
-                  cellOf(run.valueText, run.location.value.value_or(0)), result}});
+                  cellOf(run.valueText, run.location.value.value_or(0)), cellOf(run.result)}});
   }
   return rows;
 }
@@ -164,6 +162,7 @@ void ChartsPage::makeLimitFields() {
   runs->setValue(query_.baselineRuns);
   runs->setKeyboardTracking(false);
   addField(tr("Baseline runs"), runs);
+  runs->findChild<QLineEdit*>()->setAccessibleName(runs->accessibleName());
   connect(runs, &QSpinBox::valueChanged, this, [this](int count) {
     query_.baselineRuns = count;
     queryChanged();

@@ -51,6 +51,8 @@ struct ControlChartOptions {
 using ChartCommand = Command<ControlChartOptions>;
 
 task::Task<Result<spc::Chart>> compute_chart(Context context, ControlChartOptions options) {
+  const Result<void> supported = co_await sensors::check_runs_supported(context.process());
+  if (!supported) co_return std::unexpected(supported.error());
   const sensors::Client history(&context.process());
   auto series = co_await spc::read_series(history, options.spec.source, options.range);
   if (!series) co_return std::unexpected(series.error());

@@ -195,5 +195,5 @@ class TstChartService : public QObject {
   }
 };
 
-QTEST_APPLESS_MAIN(TstChartService)
+QTEST_GUILESS_MAIN(TstChartService)
 #include "tst_chart_service.moc"

@@ -206,5 +206,5 @@ class TstControlCharts : public QObject {
   }
 };
 
-QTEST_APPLESS_MAIN(TstControlCharts)
+QTEST_GUILESS_MAIN(TstControlCharts)
 #include "tst_control_charts.moc"
