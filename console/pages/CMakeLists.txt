@@ -80,5 +80,6 @@ cohort_add_library(console_pages
     stations/what_if_view.cpp
     common/wrap_layout.cpp
     CUT shift/shift_page.cpp
+    CUT charts/charts_page.cpp charts/control_chart_view.cpp
   DEPS console_models base
   EXTERNAL Qt6::Widgets)

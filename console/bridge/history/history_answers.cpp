@@ -5,11 +5,12 @@
 
 #include "console/bridge/convert/plant_reading.h"
 #include "console/bridge/history/audit_query.h"
+#include "console/bridge/history/chart_query.h"
 #include "console/bridge/history/lot_query.h"
 #include "console/bridge/history/past_alarms.h"
 #include "console/bridge/history/past_news.h"
-#include "console/bridge/history/shift_report.h"
 #include "console/bridge/history/run_answers.h"
+#include "console/bridge/history/shift_report.h"
 #include "console/bridge/history/station_states.h"
 #include "console/bridge/history/what_if_runs.h"
 #include "console/models/history/trend.h"
@@ -107,6 +108,10 @@ task::Task<Result<PastNews>> about(Past past, PastNewsQuestion question) {
   PastNews none;
   none.knownFromNs = question.span.toNs;
   co_return none;
+}
+
+task::Task<Result<ControlChart>> about(Past past, ControlChartQuery query) {
+  co_return co_await readControlChart(past.store, past.plant, std::move(query));
 }
 
 task::Task<Result<LotDetails>> about(Past past, LotDetailsQuery question) {
