@@ -11,6 +11,7 @@
 #include "platform/tools/news_protocol.h"
 #include "sensors/api.h"
 #include "services/alarms/api.h"
+#include "services/charts/api.h"
 #include "services/clock/api.h"
 #include "services/emulsion/api.h"
 #include "services/gate/api.h"
@@ -57,7 +58,7 @@ constexpr auto kAllowList = std::to_array<Rule>({
     {scheduling::kGroup, Access::kQuery, scheduling::kReadEntry},
     {recipes::kStorageGroup, Access::kUpload, recipes::kBodyEntry},
     {alarms::kGroup, Access::kQuery, alarms::kReadEntry},
-    {"charts", Access::kQuery, 17},
+    {charts::kGroup, Access::kQuery, charts::kReadEntry},
     {recorder::kGroup, Access::kQuery, recorder::kReadEntry},
     {clock::kGroup, Access::kQuery, clock::kStateEntry},
     {remote_execution::kGroup, Access::kQuery, remote_execution::kListEntry},
