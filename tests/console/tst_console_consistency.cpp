@@ -27,6 +27,7 @@
 #include "console/models/stations/station_plan.h"
 #include "console/models/stations/station_text.h"
 #include "console/pages/commands/command_dialog.h"
+#include "console/pages/common/elided_label.h"
 #include "console/pages/common/lot_label.h"
 #include "console/pages/incidents/alarm_strip.h"
 #include "console/pages/shell/state_banner.h"
@@ -109,6 +110,7 @@ class TstConsoleConsistency : public QObject {
       const QList<Incident> closed = closedIncidents(*state, {});
       QCOMPARE(incidentRows(closed, IncidentScope::kEarlier, {}, false).size(), times - 1);
       QVERIFY(std::ranges::none_of(closed, isActive));
+      QVERIFY(std::ranges::is_sorted(closed, std::greater(), &Incident::sinceMs));
       QCOMPARE(causeMarks(*state).size(), times);
       QCOMPARE(incidentSentence(incidentsOf(*state).first()).contains(u"occurrence"), times > 1);
       // An alarm can also clear and recur between two updates.
@@ -129,6 +131,16 @@ class TstConsoleConsistency : public QObject {
     }
     QCOMPARE(screenNotes(*state, incidents, Zone::kUtc).value(QStringLiteral("incidents")),
              QStringLiteral("1 unacked"));
+  }
+
+  void alarmRate_includesAlarmsBeforeConsoleStarted() {
+    Bench bench;
+    bench.window.apply({alarmsAt(50, {})});
+    bench.window.goTo(QStringLiteral("incidents"));
+    PastAlarms record;
+    record.raises = {{breakdown(0).name, 2, kStartMs - kMinuteMs}};
+    emit bench.source.answered({bench.source.questions.last().number, {}, record});
+    QVERIFY(visibleTexts<ElidedLabel>(bench.window).contains(u"Alarms in the last 10 min: 1"));
   }
 
   void alarmPriority_isEqualOnAllScreens() {
@@ -189,7 +201,8 @@ class TstConsoleConsistency : public QObject {
     state.figures.totalsUnknown = true;
     const QString dash = QStringLiteral("–");
     QCOMPARE(flowFigures(state).at(1).value, dash);
-    QCOMPARE(flowFigures(state).at(1).context, QStringLiteral("not recorded; 1 overdue"));
+    QCOMPARE(flowFigures(state).at(1).context, QStringLiteral("not recorded"));
+    QCOMPARE(lateText(lateLots(state)), QStringLiteral("At risk: unknown, 1 overdue"));
     QCOMPARE(flowFigures(state).last().value, dash);
     QCOMPARE(screenNotes(state, {}, Zone::kUtc).value(QStringLiteral("lots")),
              QStringLiteral("WIP 2"));

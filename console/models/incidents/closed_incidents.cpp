@@ -78,7 +78,16 @@ QList<Incident> linked(const PlantState& state, QList<Incident> together) {
     one.cause = ids.value(one.cause);
     one.id = QStringLiteral("%1 %2").arg(one.id).arg(one.sinceMs);
   }
-  return together;
+  QList<QList<Incident>> groups;  // Each root cause with its consequences.
+  for (const Incident& one : std::as_const(together)) {
+    if (one.cause.isEmpty()) groups.emplace_back();
+    groups.last().append(one);
+  }
+  std::sort(groups.begin(), groups.end(),
+            [](const auto& a, const auto& b) { return isLater(a.first(), b.first()); });
+  QList<Incident> newestFirst;
+  for (const QList<Incident>& group : std::as_const(groups)) newestFirst += group;
+  return newestFirst;
 }
 
 }  // namespace

@@ -74,8 +74,7 @@ QList<double> onTimeTrend(const PlantState& state) {
 FlowFigure lateFigure(const Figures& figures, const LateLots& late) {
   if (!late.isKnown) {
     const QString why = figures.totalsUnknown ? tr("not recorded") : tr("no forecast");
-    return {
-        tr("At risk"), {}, tr("%1; %2 overdue").arg(why).arg(late.overdue), {}, late.overdue > 0};
+    return {tr("At risk"), {}, why, {}, false};
   }
   FlowFigure figure{tr("At risk"),
                     late.inPlant == 0 ? QString() : QString::number(late.count),
@@ -84,7 +83,6 @@ FlowFigure lateFigure(const Figures& figures, const LateLots& late) {
                     late.count > 0};
   if (late.count > 0) {
     figure.context = tr("%1 overdue").arg(late.overdue);
-    if (late.byMs > 0) figure.context += tr(", worst %1").arg(delayText(late.byMs));
   } else if (late.inPlant > 0) {
     figure.context = tr("of %1 in WIP").arg(late.inPlant);
   }

@@ -50,7 +50,7 @@ LateLots lateLots(const PlantState& state) {
 
 QString lateText(const LateLots& late) {
   if (late.inPlant == 0) return {};
-  if (!late.isKnown) return tr("At risk: unknown (no forecast), %1 overdue").arg(late.overdue);
+  if (!late.isKnown) return tr("At risk: unknown, %1 overdue").arg(late.overdue);
   if (late.count == 0) return tr("No lots at risk");
   const QString lots = late.count == 1 ? tr("1 lot") : tr("%1 lots").arg(late.count);
   const QString text = tr("At risk: %1, %2 overdue").arg(lots).arg(late.overdue);

@@ -110,6 +110,7 @@ void IncidentsPage::makeDetail() {
       addCommandButton(pane_->acts(), tr("Acknowledge"), CommandAction::kAcknowledgeAlarm);
   shelve_ = addCommandButton(pane_->acts(), tr("Shelve…"), CommandAction::kShelveAlarm);
   unshelve_ = addCommandButton(pane_->acts(), tr("Unshelve…"), CommandAction::kUnshelveAlarm);
+  unshelve_->hide();
   fold_ = new QPushButton(tr("Show related"), this);
   fold_->setCheckable(true);
   fold_->setFixedHeight(kButtonHeight);

@@ -96,6 +96,7 @@ void IncidentsPage::take(const HistoryAnswer& answer) {
   }
   record_ = std::get<PastAlarms>(answer.body);
   earlierSourceState_ = nullptr;
+  isChanged_ = isChanged_ || scope() == IncidentScope::kEarlier;
   if (isVisible()) refresh();
 }
 
@@ -104,7 +105,15 @@ void IncidentsPage::refreshPageHeader() {
   for (int tab = 0; tab < int(IncidentScope::kEarlier); ++tab) {
     tabs_->setCount(tab, countIn(incidents, IncidentScope(tab)));
   }
-  const AlarmFlood& flood = state().alarmFlood;
+  AlarmFlood flood = state().alarmFlood;
+  const qint64 fromMs = snapshot().nowMs - AlarmFlood::kTimeMs;
+  if (!snapshot().past && !state().recorded && state().alarmHistory.knownFromMs > fromMs) {
+    // The console started less than ten minutes ago, so include the recorded alarms.
+    requestRecord();
+    flood.alarms =
+        int(std::ranges::count_if(allRaises(state().alarmHistory.raises, record_.raises),
+                                  [fromMs](const AlarmRaise& one) { return one.atMs > fromMs; }));
+  }
   rate_->setText(snapshot().past ? tr("Alarm rate: not recorded")
                                  : alarmRateText(flood, incidents, snapshot().zone));
   rate_->setFont(flood.sinceMs == 0 ? textFont() : strongFont());
@@ -120,6 +129,8 @@ void IncidentsPage::refresh() {
     const qint64 seenFrom = state().alarmHistory.knownFromMs;
     qint64 from = seenFrom == 0 ? snapshot().nowMs : seenFrom;
     if (record_.knownFromMs != 0) from = std::min(from, record_.knownFromMs);
+    // The time before the record begins must not count as free of alarms.
+    if (!state().missed.away) from = std::max(from, state().missed.fromMs);
     figures_->present(state(), allRaises(state().alarmHistory.raises, record_.raises), from,
                       snapshot().nowMs, stale());
   } else {
@@ -186,7 +197,9 @@ void IncidentsPage::requestTrends(const QList<SensorInfo>& sensors, const Incide
     trendSensors_ = names;
   }
   const qint64 begin = first.sinceMs != 0 ? first.sinceMs : state().startedMs;
-  const qint64 end = first.clearedMs != 0 ? first.clearedMs + kReadingsMarginMs : snapshot().nowMs;
+  const qint64 end = first.clearedMs != 0
+                         ? std::min(first.clearedMs + kReadingsMarginMs, snapshot().nowMs)
+                         : snapshot().nowMs;
   const qint64 from = begin - kReadingsMarginMs;
   const qint64 to =
       std::min((end / kReadingsIntervalMs + 1) * kReadingsIntervalMs, from + kMaxReadingsSpanMs);

@@ -74,9 +74,9 @@ void ProductionTrends::paintPlot(QPainter& painter, const QRectF& area,
   const double span = high - low;
   const double each = area.width() / kProductionSlots;
   const QColor ink = shown_.stale ? t.staleInk : t.trend.at(0);
-  const auto known =
-      std::ranges::find_if(series.values, [](double value) { return !std::isnan(value); });
-  const double unknownWidth = double(known - series.values.begin()) * each;
+  const auto unknown = std::find_if(series.values.rbegin(), series.values.rend(),
+                                    [](double value) { return std::isnan(value); });
+  const double unknownWidth = double(series.values.rend() - unknown) * each;
   if (unknownWidth > 0)
     paintHatch(painter, QRectF(area.topLeft(), QSizeF(unknownWidth, area.height())));
   QPolygonF line;

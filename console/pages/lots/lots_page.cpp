@@ -129,12 +129,11 @@ void LotsPage::makeCommands() {
       {CommandAction::kHoldLot, tr("Hold…")},
       {CommandAction::kResumeLot, tr("Release hold…")},
       {CommandAction::kExpediteLot, tr("Priority…")},
-      {CommandAction::kSendLotBack, tr("Rework…")},
-      {CommandAction::kSplitLot, tr("Split…")},
-      {CommandAction::kMergeLots, tr("Merge…")},
-      {CommandAction::kScrapWafers, tr("Scrap…")},
       {CommandAction::kCancelLot, tr("Cancel lot…")},
-      // Keep this button last, so that no other button moves when it appears.
+      {CommandAction::kScrapWafers, tr("Scrap…")},
+      {CommandAction::kMergeLots, tr("Merge…")},
+      {CommandAction::kSplitLot, tr("Split…")},
+      {CommandAction::kSendLotBack, tr("Rework…")},
       {CommandAction::kResolveLot, tr("Resolve…")}};
   for (const auto& [action, text] : acts) {
     QPushButton* button = addCommandButton(pane_->acts(), text, action);
@@ -242,7 +241,6 @@ void LotsPage::refreshSummary() {
     parts += tr("on time %1").arg(percentText(double(late.finishedOnTime) / late.finished));
   }
   if (f.meanCycleMs > 0) parts += tr("mean cycle time %1").arg(plantHoursText(f.meanCycleMs));
-  parts += plantTimeText(f.plantMs);
   summary_->setText(parts.join(QStringLiteral(" · ")));
 }
 
@@ -291,9 +289,15 @@ void LotsPage::take(const HistoryAnswer& answer) {
 void LotsPage::refreshCommands(const Lot* lot) {
   for (const Act& act : std::as_const(acts_)) {
     const bool isInWip = lot != nullptr && !isOver(*lot);
+    const QString refusal = lotActionRefusal(act.action, lot, way_);
+    // Hidden buttons keep their space, so that nothing moves as the lot advances.
+    QSizePolicy policy = act.button->sizePolicy();
+    policy.setRetainSizeWhenHidden(isInWip);
+    act.button->setSizePolicy(policy);
+    // "Release hold" always stays beside "Hold".
     setApplicable(act.button,
-                  isInWip && (act.action != CommandAction::kResolveLot || lot->outcomeUnknown));
-    act.button->setProperty("refused", lotActionRefusal(act.action, lot, way_));
+                  refusal.isEmpty() || (isInWip && act.action == CommandAction::kResumeLot));
+    act.button->setProperty("refused", refusal);
   }
   updateCommandButtons();
 }
