@@ -5,6 +5,7 @@
 #include "platform/tools/plant_level.h"
 #include "platform/wire/replicated_text.h"
 #include "sensors/api.h"
+#include "sensors/runs/client.h"
 #include "sensors/unit_support.h"
 
 namespace cohort::sensors {
@@ -79,6 +80,16 @@ task::Task<Result<wire::Message>> refused(Error error) {
   co_return std::unexpected(std::move(error));
 }
 
+template <typename Query>
+task::Task<Result<wire::Message>> execute_locally(std::shared_ptr<const StoreView> store,
+                                                  wire::Message request) {
+  const Result<Query> query = wire::from_message<Query>(request);
+  if (!query) co_return std::unexpected(query.error());
+  const auto reply = execute(*store, *query);
+  if (!reply) co_return std::unexpected(reply.error());
+  co_return wire::to_message(*reply);
+}
+
 task::Task<Result<void>> all_answered(client::Process& process) {
   const Result<GroupId> group = co_await group_of(process);
   if (!group) co_return std::unexpected(group.error());
@@ -121,6 +132,21 @@ task::Task<Result<void>> check_units_supported(client::Process& process,
           "' has no unit, which older releases cannot store; specify a unit or upgrade all hosts");
 }
 
+task::Task<Result<void>> check_runs_supported(client::Process& process) {
+  const std::uint32_t level = co_await tools::plant_level(process);
+  if (level >= kLevelOfRuns) co_return Result<void>{};
+  co_return make_error(Errc::kRefused,
+                       "runs are not available until all hosts are upgraded; see 'cohort sites'");
+}
+
+task::Task<Result<void>> import_runs(client::Process& process, const RunBatch& batch) {
+  wire::Message message = wire::to_message(batch);
+  message.set("batch", wire::pack(Batch()));
+  tools::CallOptions options;
+  options.order = client::Order::kTotal;
+  return accepted(first_of(call(process, protocol::kImport, std::move(message), options)));
+}
+
 task::Task<Result<std::vector<MemberDigest>>> ask_digests(client::Process& process, GroupId group,
                                                           std::int64_t after) {
   client::Destinations to;
@@ -160,6 +186,14 @@ task::Task<Result<wire::Message>> Client::change(const ChangeRequest& request) c
 }
 
 task::Task<Result<wire::Message>> Client::send(std::uint8_t entry, wire::Message question) const {
+  if (process_ == nullptr) {
+    if (entry == RunsQuery::kEntry)
+      return execute_locally<RunsQuery>(options_.store, std::move(question));
+    if (entry == RunSummaryQuery::kEntry) {
+      return execute_locally<RunSummaryQuery>(options_.store, std::move(question));
+    }
+    return refused({Errc::kRefused, "this query needs a running plant"});
+  }
   tools::CallOptions options;
   options.timeout = options_.patience;
   return first_of(call(*process_, entry, std::move(question), options));

@@ -59,6 +59,8 @@ cohort_add_library(console_pages
     stations/queue_painter.cpp
     lots/route_line.cpp
     style/screen_icon.cpp
+    history/run_plots.cpp
+    history/run_window.cpp
     history/sensor_trends.cpp
     hosts/services_drawer.cpp
     shell/settings_page.cpp
@@ -77,5 +79,7 @@ cohort_add_library(console_pages
     history/trend_view.cpp
     stations/what_if_view.cpp
     common/wrap_layout.cpp
+    CUT shift/shift_page.cpp
+    CUT charts/charts_page.cpp charts/control_chart_view.cpp
   DEPS console_models base
   EXTERNAL Qt6::Widgets)

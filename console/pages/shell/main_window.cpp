@@ -5,6 +5,7 @@
 #include <QVBoxLayout>
 
 #include "console/models/feed/window_source.h"
+#include "console/pages/charts/charts_page.h"
 #include "console/pages/commands/audit_page.h"
 #include "console/pages/commands/command_dialog.h"
 #include "console/pages/commands/command_strip.h"
@@ -25,6 +26,7 @@
 #include "console/pages/shell/settings_page.h"
 #include "console/pages/shell/state_banner.h"
 #include "console/pages/shell/status_strip.h"
+#include "console/pages/shift/shift_page.h"
 #include "console/pages/stations/overview_page.h"
 #include "console/pages/style/theme.h"
 #include "console/pages/timeline/difference_window.h"
@@ -146,11 +148,19 @@ void MainWindow::makePages(Preferences* preferences) {
   connect(history, &HistoryPage::asked, source_, &PlantSource::ask);
   connect(source_, &PlantSource::answered, history, &HistoryPage::take);
   addPage(QStringLiteral("history"), history, QStringLiteral("H"), false);
+  auto* charts = new ChartsPage(stack_);
+  connect(charts, &ChartsPage::asked, source_, &PlantSource::ask);
+  connect(source_, &PlantSource::answered, charts, &ChartsPage::take);
+  addPage(QStringLiteral("charts"), charts, QStringLiteral("C"), false);
   addPage(QStringLiteral("hosts"), new HostsPage(stack_), QStringLiteral("D"), false);
   auto* audit = new AuditPage(stack_);
   connect(audit, &AuditPage::asked, source_, &PlantSource::ask);
   connect(source_, &PlantSource::answered, audit, &AuditPage::take);
   addPage(QStringLiteral("audit"), audit, QStringLiteral("U"), false);
+  auto* shift = new ShiftPage(stack_);
+  connect(shift, &ShiftPage::asked, source_, &PlantSource::ask);
+  connect(source_, &PlantSource::answered, shift, &ShiftPage::take);
+  addPage(QStringLiteral("shift"), shift, QStringLiteral("F"), false);
   addPage(QStringLiteral("settings"), new SettingsPage(preferences, stack_), QStringLiteral("S"),
           true);
   addPage(QStringLiteral("about"), new AboutPage(stack_), QStringLiteral("V"), true);
