@@ -14,6 +14,7 @@
 #include "console/models/stations/station_text.h"
 #include "console/pages/commands/command_dialog.h"
 #include "console/pages/common/data_table.h"
+#include "console/pages/stations/station_pane.h"
 #include "console/pages/style/theme.h"
 #include "lab/console/comparison.h"
 #include "lab/console/live_console.h"
@@ -33,6 +34,18 @@ constexpr int kRestartTimeoutMs = 90'000;
 
 QString text(const char* words) {
   return QString::fromUtf8(words);
+}
+
+/// Saves screenshots in both themes if COHORT_PICTURES names a folder.
+void savePictures(QWidget& widget, const char* name) {
+  const QString folder = qEnvironmentVariable("COHORT_PICTURES");
+  if (folder.isEmpty()) return;
+  for (const bool dark : {true, false}) {
+    applyTheme(*qApp, dark);
+    QCoreApplication::processEvents();
+    QVERIFY(widget.grab().save(
+        text("%1/%2-%3.png").arg(folder, text(name), text(dark ? "dark" : "light"))));
+  }
 }
 
 }  // namespace
@@ -90,13 +103,17 @@ class TstConsoleActs : public QObject {
   void station_isLoggedDown_withForecast() {
     const QString name = console_->state().figures.stations.first().name;
     console_->window.goTo(text("overview"), name);
+    console_->window.findChild<StationPane*>()->requestWhatIf(4 * kHourMs);
     driver().click("Log down…");
-    const auto* const dialog = console_->window.findChildren<CommandDialog*>().last();
-    QVERIFY(until([dialog] {
-      return std::ranges::count(dialog->findChildren<QLabel*>(), text("With outage"),
-                                &QLabel::text) == 1;
+    auto* const dialog = console_->window.findChildren<CommandDialog*>().last();
+    QVERIFY(until([this] {
+      // The dialog and the faceplate each show a forecast.
+      return std::ranges::count(console_->window.findChildren<QLabel*>(), text("With outage"),
+                                &QLabel::text) == 2;
     }));
     dialog->findChild<QComboBox*>()->setCurrentText(text("Unscheduled"));
+    savePictures(*dialog, "log-down");
+    savePictures(*console_->window.findChild<StationPane*>(), "what-if");
     driver().submitByKeyboard(text("pump failed"));
     const auto isDown = [&] {
       return findStation(console_->state(), name)->state == u"unscheduled-down";
