@@ -150,6 +150,16 @@ class TstConsoleRecord : public QObject {
     QCOMPARE(stageOf(plant.at({plant.nowMs(), 0}), "L1"), console::LotStage::kFinished);
   }
 
+  void pastPlantTime_advancesBetweenEntries() {
+    Recorded plant;
+    plant.post(news::kLotReleased, "L1", "waiting");
+    const qint64 thenMs = plant.nowMs();
+    plant.plant.run(seconds(2));
+    const console::Figures then = plant.at({thenMs, 0}).state->figures;
+    QVERIFY(then.totalsUnknown);
+    QCOMPARE(plant.at({thenMs + 1'000, 0}).state->figures.plantMs, then.plantMs + 1'000);
+  }
+
   void nextEntry_yieldsNextState() {
     Recorded plant;
     for (const char* lot : {"L1", "L2", "L3"}) plant.post(news::kLotReleased, lot, "waiting");
