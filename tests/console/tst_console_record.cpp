@@ -81,7 +81,7 @@ struct Recorded {
   /// Posts news about a lot, with the rows that the scheduling service would include.
   void post(const char* subject, const std::string& lot, const char* state) {
     client::Message body;
-    body.set("lot", lot);
+    body.set("lot", lot).set("plant_time_ms", 60'000);
     body.set("changed", client::Message::List{row("lot", lot, state)});
     body.set("changed_stations", client::Message::List{row("station", "ETC1", "productive")});
     const WallTime now{plant.now().time_since_epoch().count()};
