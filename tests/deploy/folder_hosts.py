@@ -1,4 +1,4 @@
-"""Lightweight hosts for testing deploy/hosts. Each is a folder that runs Cohort's real programs; ssh and systemd are stand-ins."""
+"""Lightweight hosts for testing deploy/hosts. Each is a folder that runs Cohort's real programs; ssh, apt and systemd are stand-ins."""
 import os
 import subprocess
 from pathlib import Path
@@ -10,6 +10,7 @@ export ROOT=$HOSTS/${1##*.}
 shift
 [ ! -e "$ROOT/down" ] || { echo "ssh: No route to host" >&2; exit 255; }
 command=${*//\/etc\/cohort/$ROOT/etc}
+command=${command//\/var\/cache/$ROOT}
 printf 'Welcome\n\374no newline'
 PATH=$ROOT/bin:$HOSTS/bin:$PATH sh -c "${command//\/var\/lib\/cohort/$ROOT/data}"
 status=$?
@@ -50,6 +51,7 @@ done
 COMMANDS = {"ssh": SSH, "systemctl": SYSTEMCTL, "cohort": PROGRAM, "cohortd": PROGRAM, "cohort-remote-execution": PROGRAM,
             "chown": "#!/bin/sh\n", "sync": "#!/bin/sh\n", "timedatectl": "#!/bin/sh\necho yes\n",
             "journalctl": '#!/bin/sh\ntail "$ROOT/journal"\n', "runuser": '#!/bin/sh\nshift 3\nexec "$@"\n',
+            "apt-get": '#!/bin/sh\necho >>"$ROOT/installations"\n',
             "install": '#!/bin/sh\nshift $(($# - 1))\nmkdir -p "$1"\n'}
 
 
