@@ -1,8 +1,7 @@
 // [gateways.mqtt]
 #include <fmt/format.h>
 
-#include <boost/crc.hpp>
-
+#include "platform/wire/history.h"
 #include "services/gateways/config/readers.h"
 
 namespace cohort::services::gateways {
@@ -33,10 +32,8 @@ std::string read_client_id(config::TableReader& reader, const config::PlantFile&
   }
   const std::string& name = plant.plant.name;
   if (plant.plant.id.empty() && prefix == "cohort/" + name) return "cohort-" + name;
-  const std::string identity = plant.plant.id + '#' + prefix;
-  boost::crc_32_type checksum;
-  checksum.process_bytes(identity.data(), identity.size());
-  return fmt::format("cohort-{}-{:08x}", name, checksum.checksum());
+  const std::uint64_t digest = wire::history_digest(to_bytes(plant.plant.id + '#' + prefix));
+  return fmt::format("cohort-{}-{:08x}", name, static_cast<std::uint32_t>(digest));
 }
 
 }  // namespace

@@ -230,7 +230,7 @@ class TstGateways : public QObject {
     QCOMPARE(mosquitto_connect(other.get(), "127.0.0.1", port.toInt(), 60), MOSQ_ERR_SUCCESS);
     for (int lot = 1; lot <= 1'500; ++lot) {
       const std::string topic = "cohort/lab/lots/old" + std::to_string(lot);
-      mosquitto_publish(other.get(), nullptr, topic.c_str(), 2, "{}", 0, true);
+      mosquitto_publish(other.get(), nullptr, topic.c_str(), 2, "{}", /*qos=*/1, /*retain=*/true);
     }
     Program reader;
     reader.start("mosquitto_sub", {"-h", "127.0.0.1", "-p", port, "-t", "cohort/lab/lots/old1500",
