@@ -111,7 +111,8 @@ Score score_step(const SensorInfo& sensor, std::span<const Observation> observat
     return score;
   }
   // A single reading can move the mean this far, so a flickering last digit must not flag the run.
-  const double resolution = (own.max - own.min) / static_cast<double>(own.count);
+  const double resolution =
+      is_measurement(sensor) ? 0 : (own.max - own.min) / static_cast<double>(own.count);
   score.distance = (own.mean - mean) / std::max(deviation, resolution);
   score.limit = prediction_limit(runs, tests);
   score.verdict = std::abs(*score.distance) > *score.limit ? Verdict::kDeviates : Verdict::kNormal;
@@ -228,6 +229,9 @@ std::string Comparison::result_text() const {
     parts.push_back(fmt::format(
         "{} {}", count, verdict == Verdict::kTooFewRuns ? "not scored" : to_string(verdict)));
   }
+  const auto partial = std::ranges::count_if(
+      sensors, [](const SensorComparison& each) { return each.unscored_steps > 0; });
+  if (partial > 0) parts.back() += fmt::format("; {} with unscored recipe steps", partial);
   return fmt::format("{} (sensors: {})", is_flagged() ? "Flagged" : "Not flagged",
                      fmt::join(parts, ", "));
 }

@@ -65,7 +65,8 @@ task::Task<Result<std::vector<StatisticsRow>>> read_statistics(
     for (std::size_t i = 0; i < indices.size(); ++i) {
       const sensors::RunSummary& summary = answer->summaries[i];
       const sensors::Run& run = runs[indices[i]];
-      const bool is_complete = !summary.has_gap && !summary.is_pending && summary.bad == 0;
+      const bool is_complete =
+          !summary.has_gap && !summary.is_pending && summary.bad == 0 && summary.overall.count > 0;
       std::vector<StatisticsRow>& rows = rows_by_run[indices[i]];
       rows.push_back({indices[i], sensor, "", summary.overall, is_complete});
       for (const sensors::RecipeStep& step : run.recipe_steps) {

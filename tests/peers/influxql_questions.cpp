@@ -79,6 +79,7 @@ class QuestionMaker {
   }
 
   void choose_transform() {
+    question_.has_transform = true;
     transform_ = one_of(
         random_, std::array{"derivative({})", "derivative({}, 10m)", "difference({})",
                             "DIFFERENCE({})", "moving_average({}, 2)", "moving_average({}, 5)"});
@@ -252,7 +253,7 @@ class QuestionMaker {
     // so use long intervals to limit the result size.
     if (!has_begin_ || !has_end_) step = "1d";
     question_.step = step;
-    question_.has_unbounded_transform = !has_begin_ && !transform_.empty();
+    question_.has_open_start = !has_begin_;
     // Given an offset but no start time, InfluxDB 1.6.7 returns every interval since 1677.
     question_.has_offset = has_begin_ && random_.chance(0.3);
     const std::string offset =

@@ -62,7 +62,7 @@ class RunImport(unittest.TestCase):
         self.assertEqual([run["run"] for run in flagged], ["R7"])
         self.assertEqual([(each["sensor"], each["result"]) for each in flagged[0]["sensors"]], [("A.Pressure", "deviating"), ("A.Power", "constant")])
         self.assertEqual(flagged[0]["sensors"][0]["recipe_step"], "2")
-        self.assertRegex(self.plant.do("history", "compare", "L7", "--station", "A"), r"161 │ +●")
+        self.assertRegex(self.plant.do("history", "compare", "L7", "--station", "A"), r"160 │ +●")
         self.assertIn("too few baseline runs (3 usable", self.history("compare L7 --station A --baseline 'R1*'")[0]["result"])
         self.assert_rejected("compare L77 --station A", "L77")
         self.assert_rejected("compare L7 --station A --sensor A.Presure", "A.Presure")
@@ -80,7 +80,7 @@ class RunImport(unittest.TestCase):
         number = self.history(command)[0]["import"]
         self.assertEqual(self.history(command)[0]["new_runs"], 0)
         self.assert_rejected(command + " --recipe other", "already exists")
-        self.history(f"withdraw --import {number} --reason test --yes")
+        self.history(f"withdraw --import {number} --reason test")
         until("the runs are gone", lambda: self.plant.run("history", "runs", "--station", "C")[0] == 1)
         self.history(command + " --recipe other")
         self.assertEqual([run["recipe"] for run in self.history("runs --station C")], ["other"] * 3)

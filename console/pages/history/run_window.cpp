@@ -1,5 +1,6 @@
 #include "console/pages/history/run_window.h"
 
+#include <QEvent>
 #include <QFileDialog>
 #include <QLabel>
 #include <QPushButton>
@@ -29,6 +30,7 @@ RunWindow::RunWindow(QuestionDesk::Ask ask, quint64 firstQueryId, QWidget* page)
       plots_(new RunPlots(this)),
       export_(new QPushButton(tr("Export…"), this)) {
   setWindowTitle(tr("Compare runs"));
+  page->installEventFilter(this);
   auto* const closeButton = new QPushButton(tr("Close"), this);
   auto* const header = new QHBoxLayout;
   header->addWidget(result_, 1);
@@ -49,6 +51,11 @@ RunWindow::RunWindow(QuestionDesk::Ask ask, quint64 firstQueryId, QWidget* page)
     const RunInfo run = comparison_.runs.value(id.toInt());
     compare({.station = run.station, .atNs = run.span.toNs, .run = run.name}, zone_);
   });
+}
+
+bool RunWindow::eventFilter(QObject* watched, QEvent* event) {
+  if (event->type() == QEvent::HideToParent && watched == parent()) hide();
+  return false;
 }
 
 QLabel* RunWindow::makeLabel(const QFont& font) {

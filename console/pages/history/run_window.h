@@ -28,6 +28,10 @@ class RunWindow : public QDialog {
   void take(const HistoryAnswer& answer);
   const RunComparison& comparison() const { return comparison_; }
 
+ protected:
+  /// Closes the window when the user leaves its page, so that it does not cover the next one.
+  bool eventFilter(QObject* watched, QEvent* event) override;
+
  private:
   QLabel* makeLabel(const QFont& font);
   QWidget* makePanes();

@@ -81,6 +81,10 @@ class TstConsoleRuns : public QObject {
     const QByteArray csv = file.readAll();
     QVERIFY(csv.contains(",A-001,1-25,1,ETC1,etch,"));
     QVERIFY(csv.contains(",A-002,1-25,1,ETC1,etch,"));
+
+    QVERIFY(window->isVisible());
+    console_->window.goTo(QStringLiteral("incidents"));
+    QVERIFY(!window->isVisible());
   }
 
  private:

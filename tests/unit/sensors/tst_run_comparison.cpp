@@ -183,5 +183,5 @@ class TstRunComparison : public QObject {
   }
 };
 
-QTEST_APPLESS_MAIN(TstRunComparison)
+QTEST_GUILESS_MAIN(TstRunComparison)
 #include "tst_run_comparison.moc"
