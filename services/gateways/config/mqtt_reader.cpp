@@ -32,7 +32,8 @@ std::string read_client_id(config::TableReader& reader, const config::PlantFile&
   }
   const std::string& name = plant.plant.name;
   if (plant.plant.id.empty() && prefix == "cohort/" + name) return "cohort-" + name;
-  const std::uint64_t digest = wire::history_digest(to_bytes(plant.plant.id + '#' + prefix));
+  const std::string identity = plant.plant.id + '#' + prefix;
+  const std::uint64_t digest = wire::history_digest(Bytes(identity.begin(), identity.end()));
   return fmt::format("cohort-{}-{:08x}", name, static_cast<std::uint32_t>(digest));
 }
 
