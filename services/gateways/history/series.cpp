@@ -24,8 +24,7 @@ json time_json(WallTime time, const std::string& epoch) {
                                                                        {"h", 3'600'000'000'000}};
   const auto unit = kUnits.find(epoch);
   if (unit != kUnits.end()) return time.ns / unit->second;
-  const std::chrono::sys_time<std::chrono::seconds> whole{
-      std::chrono::seconds(time.ns / 1'000'000'000)};
+  const std::tm whole = fmt::gmtime(std::time_t{time.ns / 1'000'000'000});
   return fmt::format("{:%FT%T}.{:09}Z", whole, time.ns % 1'000'000'000);
 }
 

@@ -17,7 +17,7 @@ constexpr const char* kAcknowledgeHint =
     "To acknowledge an alarm: cohort alarms acknowledge ALARM --by YOUR-NAME";
 
 std::string moment(WallTime time) {
-  const std::chrono::sys_seconds whole{std::chrono::seconds(time.ns / 1'000'000'000)};
+  const std::tm whole = fmt::gmtime(std::time_t{time.ns / 1'000'000'000});
   return fmt::format("{:%Y-%m-%d %H:%M:%S} UTC", whole);
 }
 

@@ -33,3 +33,5 @@ cohort_add_test(tst_workstation_relay LABEL unit ALONE
 cohort_add_test(tst_time_zones LABEL unit
   SOURCES tst_time_zones.cpp
   DEPS history_gateway time_zone base)
+# Times labelled UTC must not depend on the host's time zone.
+set_property(TEST tst_alarm_notification tst_history_gateway APPEND PROPERTY ENVIRONMENT TZ=JST-9)

@@ -118,3 +118,5 @@ cohort_add_test(tst_recorder LABEL unit
   SOURCES tst_recorder.cpp memory_shelf.h service_plant.h
   DEPS mini_fab shift operators_service recorder_service alarms_service news_service station_service store core client tools
     stations wire task base EXTERNAL fmt::fmt)
+# Times labelled UTC must not depend on the host's time zone.
+set_property(TEST tst_alarms APPEND PROPERTY ENVIRONMENT TZ=JST-9)
