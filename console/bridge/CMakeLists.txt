@@ -29,7 +29,7 @@ cohort_add_library(console_bridge
     history/record_conversion.cpp
     CUT recording/recorded_source.cpp
     recording/recording_file.cpp
-    live/polling.h live/sensor_reader.cpp
+    polling/polling.h live/sensor_reader.cpp
     CUT commands/service_command.cpp
     timeline/spill_file.cpp
     history/station_states.cpp

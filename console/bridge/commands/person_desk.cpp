@@ -4,7 +4,7 @@
 
 #include "console/bridge/commands/service_command.h"
 #include "console/bridge/convert/plant_reading.h"
-#include "console/bridge/live/polling.h"
+#include "console/bridge/polling/polling.h"
 #include "services/gate/password.h"
 #include "services/gate/session_file.h"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "console/bridge/convert/plant_reading.h"
-#include "console/bridge/live/polling.h"
+#include "console/bridge/polling/polling.h"
 #include "platform/base/levels.h"
 #include "services/clock/api.h"
 #include "services/news/api.h"

@@ -4,7 +4,7 @@
 #include "console/bridge/commands/service_command.h"
 #include "console/bridge/convert/plant_reading.h"
 #include "console/bridge/live/clock_query.h"
-#include "console/bridge/live/polling.h"
+#include "console/bridge/polling/polling.h"
 #include "console/models/common/translate.h"
 #include "platform/task/timeout.h"
 #include "services/alarms/api.h"

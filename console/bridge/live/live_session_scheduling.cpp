@@ -3,7 +3,7 @@
 
 #include "console/bridge/convert/plant_reading.h"
 #include "console/bridge/live/live_session.h"
-#include "console/bridge/live/polling.h"
+#include "console/bridge/polling/polling.h"
 #include "platform/task/timeout.h"
 #include "services/scheduling/api.h"
 

@@ -4,7 +4,7 @@
 #include <map>
 
 #include "console/bridge/convert/plant_reading.h"
-#include "console/bridge/live/polling.h"
+#include "console/bridge/polling/polling.h"
 
 namespace cohort::console {
 
