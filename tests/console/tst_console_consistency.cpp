@@ -14,6 +14,7 @@
 #include "console/lots_fixture.h"
 #include "console/models/common/moment_input.h"
 #include "console/models/groups/group_rows.h"
+#include "console/models/incidents/incident_actions.h"
 #include "console/models/incidents/incident_advice.h"
 #include "console/models/incidents/incident_rows.h"
 #include "console/models/incidents/incident_text.h"
@@ -111,6 +112,7 @@ class TstConsoleConsistency : public QObject {
       QCOMPARE(incidentRows(closed, IncidentScope::kEarlier, {}, false).size(), times - 1);
       QVERIFY(std::ranges::none_of(closed, isActive));
       QVERIFY(std::ranges::is_sorted(closed, std::greater(), &Incident::sinceMs));
+      QVERIFY(times == 1 || acknowledgements(*state, closed, {closed.first().id}, false).isEmpty());
       QCOMPARE(causeMarks(*state).size(), times);
       QCOMPARE(incidentSentence(incidentsOf(*state).first()).contains(u"occurrence"), times > 1);
       // An alarm can also clear and recur between two updates.
@@ -192,7 +194,8 @@ class TstConsoleConsistency : public QObject {
     hold.state = PlantAlarmState::kReturned;
     const PlantStatePtr state = fold(healthy() << alarmsAt(20, {hold}));
     QVERIFY(incidentsOf(*state).isEmpty());
-    QCOMPARE(closedIncidents(*state, {}).size(), 1);
+    const QList<Incident> closed = closedIncidents(*state, {});
+    QCOMPARE(acknowledgements(*state, closed, {closed.value(0).id}, false).size(), 1);
   }
 
   void unrecordedFigures_areUnknown() {
@@ -304,6 +307,7 @@ class TstConsoleConsistency : public QObject {
     QCOMPARE(reply(14), 8 * kHourMs);
     QVERIFY(visibleTexts<QLabel>(*dialog).contains(u"14"));
     dialog->findChild<QComboBox*>()->setCurrentIndex(1);
+    QVERIFY(visibleTexts<QLabel>(*dialog).join(u' ').contains(u"goes down immediately"));
     dialog->confirmButton()->click();
     QVERIFY(bench.source.submitted.value(0).isUnscheduled);
   }

@@ -21,7 +21,6 @@ AdvisedAction command(const PlantState& state, CommandAction action, const QStri
   act.draft.emplace();
   act.draft->action = action;
   act.draft->target = target;
-  act.draft->isUnscheduled = action == CommandAction::kSetStationDown;
   if (action == CommandAction::kExpediteLot) act.draft->terms.priority = QStringLiteral("hot");
   act.text = tr("%1…").arg(commandTitle(state, *act.draft));
   return act;

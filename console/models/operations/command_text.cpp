@@ -166,6 +166,11 @@ QString floorConsequence(const PlantState& state, const CommandDraft& draft) {
     case CommandAction::kUnshelveAlarm:
       return tr("The alarm will be visible to all users again.");
     case CommandAction::kSetStationDown:
+      if (draft.isUnscheduled) {
+        return tr(
+            "The station goes down immediately. The lots of a running job are put on hold until "
+            "you resolve its outcome. The forecast does not include these holds.");
+      }
       return tr(
           "The current job will finish. No lots will be dispatched to the station until it is "
           "returned to production.");

@@ -82,7 +82,7 @@ CommandDialog::CommandDialog(const PlantStatePtr& state, const CommandDraft& dra
   if (draft.action == CommandAction::kSetStationDown) {
     downtime_ = new DowntimeFields(&draft_, form, this);
     box->addWidget(downtime_->forecastView());
-    connect(downtime_, &DowntimeFields::forecastShown, this, &CommandDialog::refresh);
+    connect(downtime_, &DowntimeFields::changed, this, &CommandDialog::refresh);
   }
   box->addStretch(1);
   box->addLayout(form);

@@ -30,8 +30,10 @@ DowntimeFields::DowntimeFields(CommandDraft* draft, QFormLayout* form, QWidget* 
   type->addItems({tr("PM (scheduled)"), tr("Unscheduled")});
   type->setCurrentIndex(draft->isUnscheduled ? 1 : 0);
   form->addRow(tr("Type"), type);
-  connect(type, &QComboBox::currentIndexChanged, this,
-          [draft](int index) { draft->isUnscheduled = index == 1; });
+  connect(type, &QComboBox::currentIndexChanged, this, [this, draft](int index) {
+    draft->isUnscheduled = index == 1;
+    emit changed();
+  });
   hours_->setRange(1, kMaxDowntimeHours);
   hours_->setValue(kDefaultDowntimeHours);
   hours_->setSuffix(tr(" h"));
@@ -68,7 +70,7 @@ void DowntimeFields::showForecast(const HistoryAnswer& answer) {
   } else {
     view_->showError(answer.fault);
   }
-  emit forecastShown();
+  emit changed();
 }
 
 }  // namespace cohort::console

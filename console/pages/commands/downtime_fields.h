@@ -28,8 +28,8 @@ class DowntimeFields : public QObject {
   void startForecast(PlantSource* source, const Snapshot& snapshot);
 
  signals:
-  /// Emitted when a result is shown, which may need more space.
-  void forecastShown();
+  /// Emitted when the type of downtime changes or a forecast is shown.
+  void changed();
 
  private:
   void requestForecast();

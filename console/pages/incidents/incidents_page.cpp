@@ -260,8 +260,10 @@ QList<CommandDraft> IncidentsPage::wanted() const {
   QStringList folded;
   QStringList unfoldedIds;
   for (const QString& id : selected()) (unfolded_.contains(id) ? unfoldedIds : folded).append(id);
-  return acknowledgements(state(), snapshot().incidents, folded, false) +
-         acknowledgements(state(), snapshot().incidents, unfoldedIds, true);
+  const QList<Incident>& incidents =
+      scope() == IncidentScope::kEarlier ? earlier_ : snapshot().incidents;
+  return acknowledgements(state(), incidents, folded, false) +
+         acknowledgements(state(), incidents, unfoldedIds, true);
 }
 
 void IncidentsPage::acknowledge() {

@@ -238,7 +238,7 @@ void IncidentsPage::refreshDetail() {
   const Incident* incident = figuresVisible ? nullptr : findIncident(listed(), list_->currentId());
   const qsizetype toAcknowledge = figuresVisible ? 0 : wanted().size();
   const bool isCurrent = scope() != IncidentScope::kEarlier;
-  setApplicable(acknowledge_, isCurrent);
+  setApplicable(acknowledge_, isCurrent || toAcknowledge > 0);
   setApplicable(shelve_, isCurrent && scope() != IncidentScope::kShelved);
   setApplicable(unshelve_, scope() == IncidentScope::kShelved);
   setApplicable(fold_, !figuresVisible);

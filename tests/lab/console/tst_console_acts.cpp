@@ -100,31 +100,6 @@ class TstConsoleActs : public QObject {
     QCOMPARE(now.holdReason, QString());
   }
 
-  void station_isLoggedDown_withForecast() {
-    const QString name = console_->state().figures.stations.first().name;
-    console_->window.goTo(text("overview"), name);
-    console_->window.findChild<StationPane*>()->requestWhatIf(4 * kHourMs);
-    driver().click("Log down…");
-    auto* const dialog = console_->window.findChildren<CommandDialog*>().last();
-    QVERIFY(until([this] {
-      // The dialog and the faceplate each show a forecast.
-      return std::ranges::count(console_->window.findChildren<QLabel*>(), text("With outage"),
-                                &QLabel::text) == 2;
-    }));
-    dialog->findChild<QComboBox*>()->setCurrentText(text("Unscheduled"));
-    savePictures(*dialog, "log-down");
-    savePictures(*console_->window.findChild<StationPane*>(), "what-if");
-    driver().submitByKeyboard(text("pump failed"));
-    const auto isDown = [&] {
-      return findStation(console_->state(), name)->state == u"unscheduled-down";
-    };
-    QVERIFY(until(isDown));
-    driver().click("Return to production…");
-    driver().submitByMouse({});
-    QVERIFY(until([&] { return !isDown(); }));
-    driver().press(Qt::Key_Escape);
-  }
-
   void service_isStopped_andStartedAgain() {
     driver().type(text("gg"));
     driver().clickRow("Groups", text("processing"));
@@ -173,8 +148,8 @@ class TstConsoleActs : public QObject {
     driver().type(text("gi"));
     const QString alarm = text("site.3.lost");
     QVERIFY(until([&] { return findAlarm(console_->state(), alarm) != nullptr; }));
-    driver().clickRow("Incidents", incidentOf(console_->window.snapshot().incidents, alarm)->id);
     const Incident lost = *incidentOf(console_->window.snapshot().incidents, alarm);
+    driver().clickRow("Incidents", lost.id);
     QVERIFY(adviceFor(console_->state(), lost).sentences.first().contains(u"has exited"));
     driver().press(Qt::Key_A);
     QVERIFY(until([&] { return !findAlarm(console_->state(), alarm)->acknowledgedBy.isEmpty(); }));
@@ -218,6 +193,32 @@ class TstConsoleActs : public QObject {
     console_->plant.thawDaemon(site);
     QVERIFY(QTest::qWaitFor([this] { return console_->isWhole(); }, kRestartTimeoutMs));
     agree();
+  }
+
+  /// Runs last, because it may leave a lot with an unresolved job.
+  void station_isLoggedDown_withForecast() {
+    const QString name = console_->state().figures.stations.first().name;
+    console_->window.goTo(text("overview"), name);
+    console_->window.findChild<StationPane*>()->requestWhatIf(4 * kHourMs);
+    driver().click("Log down…");
+    auto* const dialog = console_->window.findChildren<CommandDialog*>().last();
+    QVERIFY(until([this] {
+      // The dialog and the faceplate each show a forecast.
+      return std::ranges::count(console_->window.findChildren<QLabel*>(), text("With outage"),
+                                &QLabel::text) == 2;
+    }));
+    dialog->findChild<QComboBox*>()->setCurrentText(text("Unscheduled"));
+    savePictures(*dialog, "log-down");
+    savePictures(*console_->window.findChild<StationPane*>(), "what-if");
+    driver().submitByKeyboard(text("pump failed"));
+    const auto isDown = [&] {
+      return findStation(console_->state(), name)->state == u"unscheduled-down";
+    };
+    QVERIFY(until(isDown));
+    driver().click("Return to production…");
+    driver().submitByMouse({});
+    QVERIFY(until([&] { return !isDown(); }));
+    driver().press(Qt::Key_Escape);
   }
 
  private:
