@@ -5,7 +5,6 @@
 #include "platform/tools/plant_level.h"
 #include "platform/wire/replicated_text.h"
 #include "sensors/api.h"
-#include "sensors/runs/client.h"
 #include "sensors/unit_support.h"
 
 namespace cohort::sensors {
@@ -130,21 +129,6 @@ task::Task<Result<void>> check_units_supported(client::Process& process,
       Errc::kRefused,
       "sensor '" + unitless->name +
           "' has no unit, which older releases cannot store; specify a unit or upgrade all hosts");
-}
-
-task::Task<Result<void>> check_runs_supported(client::Process& process) {
-  const std::uint32_t level = co_await tools::plant_level(process);
-  if (level >= kLevelOfRuns) co_return Result<void>{};
-  co_return make_error(Errc::kRefused,
-                       "runs are not available until all hosts are upgraded; see 'cohort sites'");
-}
-
-task::Task<Result<void>> import_runs(client::Process& process, const RunBatch& batch) {
-  wire::Message message = wire::to_message(batch);
-  message.set("batch", wire::pack(Batch()));
-  tools::CallOptions options;
-  options.order = client::Order::kTotal;
-  return accepted(first_of(call(process, protocol::kImport, std::move(message), options)));
 }
 
 task::Task<Result<std::vector<MemberDigest>>> ask_digests(client::Process& process, GroupId group,

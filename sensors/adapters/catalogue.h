@@ -11,7 +11,7 @@
 #include "sensors/adapters/change.h"
 #include "sensors/adapters/database.h"
 #include "sensors/adapters/volume.h"
-#include "sensors/runs/run_record.h"
+#include "sensors/store/retention.h"
 
 namespace cohort::sensors {
 

@@ -16,10 +16,10 @@
 #include "sensors/adapters/store_reader.h"
 #include "sensors/adapters/store_writer.h"
 #include "sensors/codec/chunk.h"
-#include "sensors/runs/run_record.h"
 #include "sensors/store/limits.h"
 #include "sensors/store/reading.h"
 #include "sensors/store/removal.h"
+#include "sensors/store/retention.h"
 
 namespace cohort::sensors {
 

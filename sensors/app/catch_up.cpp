@@ -6,7 +6,7 @@
 
 #include "platform/tools/group_rpc.h"
 #include "sensors/api.h"
-#include "sensors/protocol/run_pages.h"
+#include "sensors/runs/run_pages.h"
 
 namespace cohort::sensors {
 

@@ -3,8 +3,8 @@
 #include <type_traits>
 
 #include "platform/tools/group_rpc.h"
-#include "sensors/protocol/run_pages.h"
 #include "sensors/runs/queries.h"
+#include "sensors/runs/run_pages.h"
 
 namespace cohort::sensors {
 

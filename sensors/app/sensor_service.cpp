@@ -7,7 +7,7 @@
 #include "platform/wire/replicated_text.h"
 #include "sensors/api.h"
 #include "sensors/intake/measurement_intake.h"
-#include "sensors/protocol/run_pages.h"
+#include "sensors/runs/run_pages.h"
 #include "sensors/unit_support.h"
 
 namespace cohort::sensors {

@@ -5,6 +5,9 @@
 #include <span>
 #include <utility>
 
+#include "platform/tools/group_rpc.h"
+#include "platform/tools/plant_level.h"
+
 namespace cohort::sensors {
 
 task::Task<Result<RunSummaryAnswer>> summarize_runs(Client client, RunSummaryQuery query) {
@@ -31,6 +34,30 @@ task::Task<Result<RunSummaryAnswer>> summarize_runs(Client client, RunSummaryQue
     std::ranges::move(page->summaries, std::back_inserter(all.summaries));
   } while (all.summaries.size() < runs.size());
   co_return all;
+}
+
+task::Task<Result<void>> import_runs(client::Process& process, RunBatch batch) {
+  const Result<client::GroupView> view = co_await process.look_up(protocol::kGroup);
+  if (!view) co_return std::unexpected(view.error());
+  client::Destinations to;
+  to.groups.push_back(view->group);
+  wire::Message message = wire::to_message(batch);
+  message.set("batch", wire::pack(Batch()));
+  tools::CallOptions options;
+  options.order = client::Order::kTotal;
+  const auto replies =
+      co_await tools::call(process, std::move(to), protocol::kImport, std::move(message), options);
+  if (!replies) co_return std::unexpected(replies.error());
+  const wire::Message& reply = replies->front().message;
+  if (!reply.flag("ok")) co_return make_error(Errc::kRefused, reply.text("error"));
+  co_return Result<void>{};
+}
+
+task::Task<Result<void>> check_runs_supported(client::Process& process) {
+  const std::uint32_t level = co_await tools::plant_level(process);
+  if (level >= kLevelOfRuns) co_return Result<void>{};
+  co_return make_error(Errc::kRefused,
+                       "runs are not available until all hosts are upgraded; see 'cohort sites'");
 }
 
 }  // namespace cohort::sensors

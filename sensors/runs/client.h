@@ -12,7 +12,7 @@ namespace cohort::sensors {
 task::Task<Result<RunSummaryAnswer>> summarize_runs(Client client, RunSummaryQuery query);
 
 /// Stores imported runs. Requires: an accepted "import" change. Errors: those of Client.
-task::Task<Result<void>> import_runs(client::Process& process, const RunBatch& batch);
+task::Task<Result<void>> import_runs(client::Process& process, RunBatch batch);
 
 /// Checks that the plant records runs. Errors: kRefused if it is below kLevelOfRuns.
 task::Task<Result<void>> check_runs_supported(client::Process& process);

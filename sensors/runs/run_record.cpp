@@ -5,11 +5,13 @@
 #include <set>
 
 #include "platform/wire/packed_fields.h"
-#include "sensors/protocol/run_pages.h"
+#include "sensors/runs/run_pages.h"
 
 namespace cohort::sensors {
 
 namespace {
+
+static_assert(kMaxRuns == kMaxRunRecords, "a query must be able to read all stored runs");
 
 /// Station of the records that mark withdrawn imports. check_run() rejects this name.
 constexpr const char* kTombstoneStation = "\twithdrawn";
@@ -100,16 +102,6 @@ Result<RunPage> execute(const StoreView& store, const RunPageQuery& query) {
     page.records.push_back(std::move(record));
   }
   return page;
-}
-
-Retention retention_of(EventKind kind) {
-  if (kind == kRunRecord) return Retention::kRuns;
-  return kind == EventKind::kGap ? Retention::kGaps : Retention::kEvents;
-}
-
-std::int64_t max_records(Retention retention) {
-  if (retention == Retention::kRuns) return kMaxRuns;
-  return retention == Retention::kGaps ? limits::kGapsKept : limits::kEventsKept;
 }
 
 }  // namespace cohort::sensors

@@ -5,14 +5,10 @@
 #include <vector>
 
 #include "sensors/runs/run.h"
+#include "sensors/store/retention.h"
 #include "sensors/store/store.h"
 
 namespace cohort::sensors {
-
-/// Kind of a run record. It is not an enumerator because clients never receive it as an event:
-/// StoreView::events() returns these records only if the filter lists this kind alone.
-inline constexpr EventKind kRunRecord{32};
-inline constexpr std::size_t kMaxRunRecordBytes = 65'536;
 
 /// Stores a run. Errors: those of check_run() and Store::append_event().
 Result<void> append_run(Store& store, const Run& run);
@@ -22,10 +18,5 @@ Result<void> withdraw_runs(Store& store, WallTime imported_at, WallTime last);
 /// stations. A run that was reported twice is returned once.
 Result<std::vector<Run>> read_runs(const StoreView& store, WallTime from, WallTime to,
                                    const std::string& station);
-
-/// Class of records that share a retention limit.
-enum class Retention : std::uint8_t { kEvents, kGaps, kRuns };
-Retention retention_of(EventKind kind);
-std::int64_t max_records(Retention retention);
 
 }  // namespace cohort::sensors

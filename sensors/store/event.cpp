@@ -5,7 +5,7 @@
 #include <cmath>
 
 #include "platform/base/limits.h"
-#include "sensors/runs/run_record.h"
+#include "sensors/store/retention.h"
 
 namespace cohort::sensors {
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "platform/base/assert.h"
-#include "sensors/runs/run_record.h"
 #include "sensors/store/removal.h"
+#include "sensors/store/retention.h"
 
 namespace cohort::sensors {
 

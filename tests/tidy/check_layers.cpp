@@ -38,7 +38,7 @@ constexpr Library kLibraries[] = {
     {"boost/",
      {"platform/net/", "platform/daemon/", "/adapters/", "/app/", "services/cli/",
       "console/bridge/", "deploy/driver/", "sensors/reconcile/", "sensors/codec/", "sensors/table/",
-      "tests/"}},
+      "sensors/runs/", "tests/"}},
     {"absl/", {"sensors/zone/"}},
     {"expat.h", {"sensors/table/"}},
     {"zip.h", {"sensors/table/", "tests/"}},
