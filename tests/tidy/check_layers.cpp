@@ -97,11 +97,20 @@ bool names(std::string_view header, const Names& list) {
 }
 
 /// Shared libraries under services/. Every other folder there counts as a service.
-constexpr std::string_view kServiceLibraries[] = {
-    "services/app/",     "services/dispatch/",        "services/dispatch_rules/",
-    "services/gate/",    "services/gateways/config/", "services/gateways/secrets/",
-    "services/member/",  "services/planning/",        "services/playback/",
-    "services/restart/", "services/simulation/",      "services/transport/blocks/"};
+constexpr std::string_view kServiceLibraries[] = {"services/app/",
+                                                  "services/dispatch/",
+                                                  "services/dispatch_rules/",
+                                                  "services/gate/",
+                                                  "services/gateways/config/",
+                                                  "services/gateways/secrets/",
+                                                  "services/member/",
+                                                  "services/planning/",
+                                                  "services/playback/",
+                                                  "services/restart/",
+                                                  "services/simulation/",
+                                                  "services/transport/blocks/",
+                                                  "services/html/",
+                                                  "services/shift/"};
 
 /// Returns the folder of the service that owns `header`, or an empty string if none does.
 std::string service_folder_of(const std::string& header) {

@@ -13,7 +13,6 @@
 #include <algorithm>
 
 #include "console/models/common/moment_input.h"
-#include "console/pages/shell/main_window.h"
 #include "console/pages/style/theme.h"
 
 namespace cohort::console {
@@ -116,7 +115,7 @@ bool ShiftPage::escape() {
 }
 
 bool ShiftPage::eventFilter(QObject* watched, QEvent* event) {
-  // On X11, text fields would take these shortcuts as editing commands.
+  // On Linux, text fields would take these shortcuts as editing commands.
   if (event->type() == QEvent::ShortcutOverride) {
     const QKeyCombination key = static_cast<QKeyEvent*>(event)->keyCombination();
     if (key == (Qt::CTRL | Qt::Key_E) || key == (Qt::CTRL | Qt::Key_K)) return true;
@@ -245,8 +244,9 @@ void ShiftPage::updateSignButton() {
   const QString refusal =
       isWaiting ? tr("Waiting for the plant to confirm the note…")
                 : commandRefused(state(), snapshot().shell, CommandAction::kSignShiftNote);
-  signer_->setText(refusal.isEmpty() ? tr("Sign as %1 (Ctrl+Return)").arg(userName(state()))
-                                     : refusal);
+  const QString& user = state().person.user;
+  const QString signer = user.isEmpty() ? tr("the current OS user") : user;
+  signer_->setText(refusal.isEmpty() ? tr("Sign as %1 (Ctrl+Return)").arg(signer) : refusal);
   if (note_->isReadOnly() != isWaiting) note_->setReadOnly(isWaiting);
   const bool isEmpty = note_->toPlainText().trimmed().isEmpty();
   sign_->setProperty("refused", isEmpty ? tr("Write a note first.") : refusal);

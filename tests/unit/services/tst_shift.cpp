@@ -77,9 +77,15 @@ using Counters = QMap<QString, qint64>;
 
 Counters read_counters(const dispatch::Book& book) {
   const dispatch::PlantReport report = dispatch::report_of(book);
-  Counters counters{{"starts", qint64(report.started)},  {"outs", qint64(report.finished)},
-                    {"splits", qint64(report.split)},    {"removed", qint64(report.cancelled)},
-                    {"wip", qint64(report.in_progress)}, {"late", 0}};
+  Counters counters{{"starts", 0},
+                    {"outs", qint64(report.finished)},
+                    {"splits", 0},
+                    {"removed", qint64(report.cancelled)},
+                    {"wip", qint64(report.in_progress)},
+                    {"late", 0}};
+  for (const auto* lots : {&book.active, &book.past}) {
+    for (const auto& [name, lot] : *lots) ++counters[lot.parent.empty() ? "starts" : "splits"];
+  }
   for (const auto& [name, lot] : book.past) {
     counters["late"] += lot.state == dispatch::LotState::kFinished && lot.finished_ms > lot.due_ms;
   }
