@@ -13,7 +13,7 @@ cohort_add_library(sensors LAYER sensors
   DEPS base wire task aggregate)
 # The way to the plant's store, for programs that are its clients.
 cohort_add_library(sensors_client LAYER sensors
-  SOURCES client.cpp runs/client.cpp runs/client.h unit_support.h
+  SOURCES client.cpp run_client.cpp run_client.h unit_support.h
   DEPS base wire task client tools sensors)
 cohort_add_library(run_comparison LAYER sensors
   SOURCES runs/comparison.cpp runs/comparison.h

@@ -5,6 +5,7 @@
 #include "platform/tools/plant_level.h"
 #include "platform/wire/replicated_text.h"
 #include "sensors/api.h"
+#include "sensors/runs/queries.h"
 #include "sensors/unit_support.h"
 
 namespace cohort::sensors {

@@ -10,8 +10,7 @@ namespace cohort::sensors {
 
 namespace {
 
-/// Executes a query. Queries about runs have no ask() overload, because an archive holds no runs
-/// and Client must therefore always send them to the plant.
+/// Executes a query about runs (execute()) or about readings and events (ask()).
 template <typename Query>
 Result<typename Query::Answer> answer_query(const StoreView& store, const Query& query) {
   if constexpr (requires { execute(store, query); }) {

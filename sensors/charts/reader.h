@@ -2,7 +2,7 @@
 #pragma once
 
 #include "sensors/charts/chart.h"
-#include "sensors/runs/client.h"
+#include "sensors/run_client.h"
 
 namespace cohort::sensors::spc {
 

@@ -1,4 +1,4 @@
-/// Queries for runs and their statistics. runs/client.h sends them and handles paging.
+/// Queries for runs and their statistics. sensors/run_client.h sends them and handles paging.
 #pragma once
 
 #include <optional>

@@ -7,7 +7,7 @@
 #include <set>
 
 #include "sensors/export/table_writer.h"
-#include "sensors/runs/client.h"
+#include "sensors/run_client.h"
 #include "sensors/runs/comparison.h"
 
 namespace cohort::services::run_review {

@@ -31,7 +31,7 @@ std::vector<Include> includes_of(std::string_view text) {
 /// Where another library may be used: in the folders named, each anywhere in a file's path.
 struct Library {
   std::string_view header;                   ///< the include starts with this
-  std::array<std::string_view, 11> folders;  ///< empty ones are ignored
+  std::array<std::string_view, 12> folders;  ///< empty ones are ignored
 };
 
 constexpr Library kLibraries[] = {

@@ -2,7 +2,7 @@
 
 #include <CLI/CLI.hpp>
 
-#include "sensors/runs/client.h"
+#include "sensors/run_client.h"
 
 namespace cohort::cli {
 

@@ -73,6 +73,7 @@ task::Task<services::run_review::Lineage> read_lineage(Context context, std::str
 
 task::Task<Result<sensors::RunsAnswer>> select_runs(Context context, RunSelection selection,
                                                     TimeOptions times, std::size_t limit) {
+  context.archive = nullptr;  // An archive has readings, but no runs.
   const Result<void> supported = co_await sensors::check_runs_supported(context.process());
   if (!supported) co_return std::unexpected(supported.error());
   sensors::RunsQuery query{.station = selection.station,

@@ -168,6 +168,7 @@ std::vector<std::string> sensors_at(const std::vector<ListedSensor>& all, const 
 /// Returns the recorded runs that the stays may correspond to.
 task::Task<std::vector<sensors::Run>> read_stay_runs(Context context, std::vector<Stay> stays) {
   std::vector<sensors::Run> runs;
+  context.archive = nullptr;  // An archive has readings, but no runs.
   const Result<void> supported = co_await sensors::check_runs_supported(context.process());
   if (!supported) co_return runs;
   std::map<std::pair<std::string, int>, sensors::RunsQuery> queries;

@@ -1,4 +1,4 @@
-#include "sensors/runs/client.h"
+#include "sensors/run_client.h"
 
 #include <algorithm>
 #include <iterator>
