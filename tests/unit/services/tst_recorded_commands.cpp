@@ -410,7 +410,7 @@ void add_charts(std::vector<Row>& rows) {
   const auto add = [&](const wire::Message& command, const char* expected) {
     rows.push_back({charts::kGroup, command, table.apply(command).list("changes"), {expected}});
   };
-  add(charts::to_update(charts::SaveChart{{"flow", {{"Ma.flow"}}, {{5, 1}}}}),
+  add(charts::to_update(charts::SaveChart{{"flow", {{"Ma.flow"}}, {{5, 1}}, true, {kNow}}}),
       "sensor: - -> Ma.flow");
   add(charts::to_update(charts::RemoveChart{"flow"}), "chart: flow -> -");
 }
