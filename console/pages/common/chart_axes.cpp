@@ -16,7 +16,7 @@ void paintValueAxis(QPainter& painter, const QRectF& plot, double low, double hi
   const auto label = [&](double value, Qt::Alignment side) {
     // Reduce the precision until the label fits, because a clipped number would be misread.
     QString text;
-    for (int digits = 5; digits > 0; --digits) {
+    for (int digits = qAbs(value) < 1e5 ? 5 : 6; digits > 0; --digits) {
       text = QString::number(value, 'g', digits);
       if (painter.fontMetrics().horizontalAdvance(text) <= labels.width()) break;
     }
