@@ -56,8 +56,7 @@ class TimeServer {
 
 class Plant : public lab::ProcessPlant {
  public:
-  explicit Plant(const std::vector<std::uint16_t>& time_servers = {})
-      : ProcessPlant(Errors::kToFile) {
+  explicit Plant(const std::vector<std::uint16_t>& time_servers = {}) {
     std::string tables = "[[services]]\nname = \"clock\"\nsites = [1, 2, 3]\nminimum = 3\n";
     for (const std::uint16_t port : time_servers) {
       tables += "[[time_servers]]\naddress = \"127.0.0.1\"\nport = " + std::to_string(port) + "\n";
@@ -179,7 +178,7 @@ class TstPlantClock : public QObject {
     plant.start_clock(1, kDay);
     QVERIFY(watch.until({State::kFreeRunning, State::kFreeRunning, State::kFreeRunning}));
     // The restarted member did not report the holdover that it inherited.
-    QFile log(QString::fromStdString(plant.path("cohort-clock-1.out")));
+    QFile log(QString::fromStdString(plant.site_path(1, "log/clock.log")));
     QVERIFY(log.open(QIODevice::ReadOnly));
     const QByteArray reported = log.readAll();
     QVERIFY(reported.contains("clock state: free-running"));
