@@ -76,7 +76,7 @@ void FailureDetector::on_process_gone(SiteId site) {
   peer.gone = true;
   COHORT_PROBE("detector.process_gone");
   suspect(peer, RemovalCause::kExited,
-          "connection refused: its daemon has stopped, or a firewall rejects the connection",
+          "its process has exited: the connection closed and the host refuses a new one",
           last_step_);
 }
 

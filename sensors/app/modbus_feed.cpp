@@ -102,7 +102,7 @@ struct ModbusFeed::State : std::enable_shared_from_this<ModbusFeed::State> {
 
   /// Errors: kIo: the link is no good any more.
   static Result<Reading> read(modbus_t* link, const modbus::Register& place, const SiteTime& now) {
-    std::array<std::uint16_t, modbus::kMaxWords> words{};
+    std::array<std::uint16_t, 2> words{};
     const std::size_t count = modbus::words_of(place.type);
     const std::int64_t earliest = now().low;
     const auto ask =
@@ -114,13 +114,11 @@ struct ModbusFeed::State : std::enable_shared_from_this<ModbusFeed::State> {
     Reading reading;  // taken at some moment between question and answer
     reading.time_error_ns = std::max<std::int64_t>(0, (latest - earliest + 1) / 2);
     reading.time = WallTime{earliest + reading.time_error_ns};
-    const auto value =
-        got < 0 ? std::nullopt : modbus::value_of(place, std::span(words).first(count));
-    if (!value) {
+    if (got < 0) {
       reading.quality = Quality::kBad;
       return reading;
     }
-    reading.value = *value;
+    reading.value = modbus::value_of(place, std::span(words).first(count));
     reading.value_error = place.error;
     return reading;
   }

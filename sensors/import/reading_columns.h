@@ -4,7 +4,6 @@
 #include <array>
 #include <cstdint>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -49,11 +48,10 @@ struct ReadingColumns {
   }
 };
 
-/// Maps the columns that are not in `reserved`, and records every decision in `usage`.
+/// Records every decision in `usage`.
 /// Errors: kInvalidArgument if there are no values, if a heading is duplicated or looks misspelled,
 /// or if a selected column does not exist.
-Result<ReadingColumns> map_reading_columns(const table::Table& table,
-                                           const std::set<std::size_t>& reserved,
+Result<ReadingColumns> map_reading_columns(const table::Table& table, const TimeColumns& times,
                                            const ReadingOptions& options, table::ColumnUsage& usage,
                                            Remarks& remarks);
 

@@ -28,9 +28,7 @@ struct KnownDifference {
   bool (*applies)(const Question& question);
 };
 
-constexpr std::array<KnownDifference, 6> kKnown{{
-    {"without a start time, InfluxDB 1.6.7 returns nothing for a transform of intervals",
-     [](const Question& question) { return question.has_transform && question.has_open_start; }},
+constexpr std::array<KnownDifference, 5> kKnown{{
     {"at a daylight saving change, InfluxDB 1.6.7 miscounts or returns zero-length intervals if "
      "they have an offset or start in the skipped or repeated hour",
      is_affected_by_dst},
@@ -39,11 +37,9 @@ constexpr std::array<KnownDifference, 6> kKnown{{
        const bool has_limit = has(question, " LIMIT ") && !has(question, " LIMIT 0");
        return question.step.empty() && has(question, " OFFSET ") && !has_limit;
      }},
-    {"with fill(none) or a transformed count, InfluxDB applies LIMIT and OFFSET to each function "
-     "separately",
+    {"with fill(none), InfluxDB applies LIMIT and OFFSET to each function separately",
      [](const Question& question) {
-       const bool has_transformed_count = question.has_transform && has(question, "count(");
-       return (has(question, "fill(none)") || has_transformed_count) &&
+       return has(question, "fill(none)") &&
               (has(question, " LIMIT ") || has(question, " OFFSET "));
      }},
     {"InfluxDB's SLIMIT also counts empty series",

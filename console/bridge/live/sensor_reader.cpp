@@ -4,7 +4,6 @@
 #include <map>
 
 #include "console/bridge/convert/plant_reading.h"
-#include "console/bridge/polling/polling.h"
 
 namespace cohort::console {
 
@@ -90,7 +89,7 @@ task::Task<void> SensorReader::run() {
     for (std::size_t at = 0; at < tails_.size(); ++at) {
       for (bool more = true; more && !host_.stopping();) more = co_await readOn(tails_[at]);
     }
-    co_await sleepUntilNextPoll(host_.scheduler(), kPeriod);
+    co_await host_.scheduler().sleep_for(kPeriod);
   }
 }
 

@@ -1,7 +1,6 @@
 #include <QHash>
 #include <QSet>
 #include <algorithm>
-#include <iterator>
 
 #include "console/models/incidents/incident_parts.h"
 
@@ -20,9 +19,7 @@ bool isLater(const Incident& a, const Incident& b) {
 QList<Incident> closedAlarms(const PlantState& state, const QList<PlantAlarm>& record) {
   QList<Incident> list;
   QSet<std::pair<QString, qint64>> known;
-  QList<PlantAlarm> closed = state.alarmHistory.over + record;
-  std::ranges::copy_if(state.alarms.alarms, std::back_inserter(closed), isReleasedHold);
-  for (const PlantAlarm& alarm : std::as_const(closed)) {
+  for (const PlantAlarm& alarm : state.alarmHistory.over + record) {
     const std::pair<QString, qint64> occurrence{alarm.name, alarm.raisedMs};
     if (known.contains(occurrence)) continue;
     known.insert(occurrence);
@@ -78,16 +75,7 @@ QList<Incident> linked(const PlantState& state, QList<Incident> together) {
     one.cause = ids.value(one.cause);
     one.id = QStringLiteral("%1 %2").arg(one.id).arg(one.sinceMs);
   }
-  QList<QList<Incident>> groups;  // Each root cause with its consequences.
-  for (const Incident& one : std::as_const(together)) {
-    if (one.cause.isEmpty()) groups.emplace_back();
-    groups.last().append(one);
-  }
-  std::sort(groups.begin(), groups.end(),
-            [](const auto& a, const auto& b) { return isLater(a.first(), b.first()); });
-  QList<Incident> newestFirst;
-  for (const QList<Incident>& group : std::as_const(groups)) newestFirst += group;
-  return newestFirst;
+  return together;
 }
 
 }  // namespace

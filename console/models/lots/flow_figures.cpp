@@ -71,18 +71,14 @@ QList<double> onTimeTrend(const PlantState& state) {
   return shares;
 }
 
-FlowFigure lateFigure(const Figures& figures, const LateLots& late) {
-  if (!late.isKnown) {
-    const QString why = figures.totalsUnknown ? tr("not recorded") : tr("no forecast");
-    return {tr("At risk"), {}, why, {}, false};
-  }
+FlowFigure lateFigure(const LateLots& late) {
   FlowFigure figure{tr("At risk"),
                     late.inPlant == 0 ? QString() : QString::number(late.count),
                     {},
                     {},
                     late.count > 0};
   if (late.count > 0) {
-    figure.context = tr("%1 overdue").arg(late.overdue);
+    figure.context = tr("of %1, worst %2").arg(late.inPlant).arg(plantHoursText(late.byMs));
   } else if (late.inPlant > 0) {
     figure.context = tr("of %1 in WIP").arg(late.inPlant);
   }
@@ -123,7 +119,7 @@ QList<FlowFigure> flowFigures(const PlantState& state) {
   if (f.held > 0) usual = tr("%1 held, %2").arg(f.held).arg(usual);
   QList<FlowFigure> figures = {
       {tr("WIP"), QString::number(f.released - f.finished - f.cancelled), usual, inside, false},
-      lateFigure(f, late),
+      lateFigure(late),
       onTimeFigure(state, late),
       cycleFigure(state),
       {tr("Outs"), QString::number(f.finished),
@@ -132,12 +128,7 @@ QList<FlowFigure> flowFigures(const PlantState& state) {
       {tr("Failovers"), QString::number(f.takeovers),
        tr("%1 refused, %2 partial batches").arg(f.refused).arg(f.shortBatches),
        trendOf(state, [](const FigurePoint& p) { return double(p.takeovers); }), false}};
-  if (f.totalsUnknown) figures.last() = {figures.last().name, {}, tr("not recorded"), {}, false};
-  const bool isUnknown = !state.lotsUnknown.isEmpty() || f == Figures{};
-  for (FlowFigure& figure : figures) {
-    if (isUnknown) figure = {figure.name, {}, tr("unknown"), {}, false};
-    figure.value = orNoValue(figure.value);
-  }
+  for (FlowFigure& figure : figures) figure.value = orNoValue(figure.value);
   return figures;
 }
 

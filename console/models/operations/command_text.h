@@ -16,9 +16,8 @@ struct CommandDraft {
   int count = 1;
   quint64 viewSeen = 0;  ///< the group's view when the operator looked
   QString seen;  ///< how the lot or alarm was when the operator looked, in its service's words
-  LotParameters terms;         ///< commands for lots only
-  QList<LotHold> holds;        ///< that the lot has, to choose from (kResumeLot)
-  bool isUnscheduled = false;  ///< True for unscheduled downtime, false for PM (kSetStationDown).
+  LotParameters terms;   ///< commands for lots only
+  QList<LotHold> holds;  ///< that the lot has, to choose from (kResumeLot)
 };
 
 /// True for those that take several steps and are over when the last one is.

@@ -4,7 +4,6 @@
 
 #include <QWidget>
 
-#include "console/models/common/time_text.h"
 #include "console/models/history/history_question.h"
 
 namespace cohort::console {
@@ -18,7 +17,7 @@ class SensorTrends : public QWidget {
   explicit SensorTrends(QWidget* parent = nullptr);
 
   /// Shows the first kMaxSensors sensors.
-  void setSensors(const QList<SensorInfo>& sensors, bool stale, Zone zone);
+  void setSensors(const QList<SensorInfo>& sensors, bool stale);
   void setTrend(const QString& sensor, const Trend& trend);
 
  signals:
@@ -34,7 +33,6 @@ class SensorTrends : public QWidget {
   QList<SensorInfo> sensors_;
   QHash<QString, Trend> trends_;
   bool stale_ = false;
-  Zone zone_ = Zone::kUtc;
 };
 
 }  // namespace cohort::console

@@ -13,8 +13,7 @@ class AlarmStrip : public QWidget {
 
  public:
   explicit AlarmStrip(QWidget* parent = nullptr);
-  /// Shows the live state `snapshot`. Adds the connection status if the screens show the past.
-  void present(const Snapshot& snapshot, bool isPastShown);
+  void present(const Snapshot& snapshot);
   QString spokenText() const { return text_; }
 
  signals:

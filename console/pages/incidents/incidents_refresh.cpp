@@ -33,7 +33,9 @@ QString alarmRateText(const AlarmFlood& flood, const QList<Incident>& incidents,
   if (flood.sinceMs == 0) {
     return tr("Alarms in the last 10 min: %1").arg(flood.alarms);
   }
-  const int causes = countOpen(incidents);
+  const auto causes = std::count_if(incidents.cbegin(), incidents.cend(), [](const auto& one) {
+    return one.cause.isEmpty() && isOpen(one);
+  });
   return tr("FLOOD since %1: %2 alarms in 10 min, %3. Start at the top.")
       .arg(timeText(flood.sinceMs, zone))
       .arg(flood.alarms)
@@ -71,7 +73,6 @@ const QList<Incident>& IncidentsPage::listed() {
   const PlantStatePtr& now = snapshot().state;
   const bool isSame = earlierSourceState_ != nullptr &&
                       now->alarmHistory.over.isSharedWith(earlierSourceState_->alarmHistory.over) &&
-                      now->alarms.alarms.isSharedWith(earlierSourceState_->alarms.alarms) &&
                       now->failures.isSharedWith(earlierSourceState_->failures);
   if (!isSame) earlier_ = closedIncidents(*now, record_.over);
   earlierSourceState_ = now;
@@ -82,9 +83,7 @@ const QList<Incident>& IncidentsPage::listed() {
 /// updates.
 void IncidentsPage::requestRecord() {
   const qint64 toMs = snapshot().nowMs / kRecordIntervalMs * kRecordIntervalMs;
-  // Include the current interval, which may have begun before the console started.
-  const qint64 endMs = snapshot().past ? snapshot().nowMs : toMs + kRecordIntervalMs;
-  requests_.want(QStringLiteral("alarms"), PastAlarmsQuery{toMs - kRecordMs, endMs});
+  requests_.want(QStringLiteral("alarms"), PastAlarmsQuery{toMs - kRecordMs, toMs});
 }
 
 void IncidentsPage::take(const HistoryAnswer& answer) {
@@ -96,7 +95,6 @@ void IncidentsPage::take(const HistoryAnswer& answer) {
   }
   record_ = std::get<PastAlarms>(answer.body);
   earlierSourceState_ = nullptr;
-  isChanged_ = isChanged_ || scope() == IncidentScope::kEarlier;
   if (isVisible()) refresh();
 }
 
@@ -105,17 +103,8 @@ void IncidentsPage::refreshPageHeader() {
   for (int tab = 0; tab < int(IncidentScope::kEarlier); ++tab) {
     tabs_->setCount(tab, countIn(incidents, IncidentScope(tab)));
   }
-  AlarmFlood flood = state().alarmFlood;
-  const qint64 fromMs = snapshot().nowMs - AlarmFlood::kTimeMs;
-  if (!snapshot().past && !state().recorded && state().alarmHistory.knownFromMs > fromMs) {
-    // The console started less than ten minutes ago, so include the recorded alarms.
-    requestRecord();
-    flood.alarms =
-        int(std::ranges::count_if(allRaises(state().alarmHistory.raises, record_.raises),
-                                  [fromMs](const AlarmRaise& one) { return one.atMs > fromMs; }));
-  }
-  rate_->setText(snapshot().past ? tr("Alarm rate: not recorded")
-                                 : alarmRateText(flood, incidents, snapshot().zone));
+  const AlarmFlood& flood = state().alarmFlood;
+  rate_->setText(alarmRateText(flood, incidents, snapshot().zone));
   rate_->setFont(flood.sinceMs == 0 ? textFont() : strongFont());
 }
 
@@ -129,8 +118,6 @@ void IncidentsPage::refresh() {
     const qint64 seenFrom = state().alarmHistory.knownFromMs;
     qint64 from = seenFrom == 0 ? snapshot().nowMs : seenFrom;
     if (record_.knownFromMs != 0) from = std::min(from, record_.knownFromMs);
-    // The time before the record begins must not count as free of alarms.
-    if (!state().missed.away) from = std::max(from, state().missed.fromMs);
     figures_->present(state(), allRaises(state().alarmHistory.raises, record_.raises), from,
                       snapshot().nowMs, stale());
   } else {
@@ -178,12 +165,18 @@ void IncidentsPage::refuse(const Incident* incident, qsizetype toAcknowledge) {
 
 void IncidentsPage::refreshAdvised(const Incident* incident) {
   advice_ = incident == nullptr ? Advice() : adviceFor(state(), *incident);
+  const bool isOver = incident != nullptr && incident->state == IncidentState::kOver;
   for (const auto& [command, button] : std::as_const(advised_)) {
     const AdvisedAction act = findAdvisedAction(advice_, command);
-    setApplicable(button, !act.text.isEmpty());
+    QString refused = act.refused;
+    if (act.text.isEmpty())
+      refused = isOver ? tr("The incident is closed.") : notApplicableText(command);
+    if (incident == nullptr) refused = tr("Select an incident first.");
     setTarget(button, act.text);
-    button->setProperty("refused", act.refused);
-    if (!command) button->setToolTip(act.text);
+    button->setProperty("refused", refused);
+    if (command) continue;  // Command buttons are handled by updateCommandButtons().
+    button->setEnabled(refused.isEmpty());
+    button->setToolTip(refused.isEmpty() ? act.text : refused);
   }
 }
 
@@ -197,9 +190,7 @@ void IncidentsPage::requestTrends(const QList<SensorInfo>& sensors, const Incide
     trendSensors_ = names;
   }
   const qint64 begin = first.sinceMs != 0 ? first.sinceMs : state().startedMs;
-  const qint64 end = first.clearedMs != 0
-                         ? std::min(first.clearedMs + kReadingsMarginMs, snapshot().nowMs)
-                         : snapshot().nowMs;
+  const qint64 end = first.clearedMs != 0 ? first.clearedMs + kReadingsMarginMs : snapshot().nowMs;
   const qint64 from = begin - kReadingsMarginMs;
   const qint64 to =
       std::min((end / kReadingsIntervalMs + 1) * kReadingsIntervalMs, from + kMaxReadingsSpanMs);
@@ -223,7 +214,7 @@ void IncidentsPage::refreshScene(const Incident* incident) {
     subjectOf_ = incidents;
   }
   const QList<SensorInfo> sensors = sensorsOf(state(), subject_).mid(0, IncidentDetail::kTrends);
-  detail_->setSensors(sensors, stale(), snapshot().zone);
+  detail_->setSensors(sensors, stale());
   if (first != nullptr) requestTrends(sensors, *first);
   if (!scene_->isVisibleTo(this)) return;
   // The chart scrolls to the first station, so move the selected row's station to the front.
@@ -237,11 +228,7 @@ void IncidentsPage::refreshDetail() {
   const bool figuresVisible = showsFigures();
   const Incident* incident = figuresVisible ? nullptr : findIncident(listed(), list_->currentId());
   const qsizetype toAcknowledge = figuresVisible ? 0 : wanted().size();
-  const bool isCurrent = scope() != IncidentScope::kEarlier;
-  setApplicable(acknowledge_, isCurrent || toAcknowledge > 0);
-  setApplicable(shelve_, isCurrent && scope() != IncidentScope::kShelved);
-  setApplicable(unshelve_, scope() == IncidentScope::kShelved);
-  setApplicable(fold_, !figuresVisible);
+  acknowledge_->setText(acknowledgeLabel(int(std::max<qsizetype>(toAcknowledge, 1))));
   refuse(incident, toAcknowledge);
   refreshAdvised(incident);
   updateCommandButtons();

@@ -45,8 +45,7 @@ class NavRail : public QWidget {
   QVBoxLayout* top_;
   QVBoxLayout* bottom_;
   bool narrow_ = false;
-  std::pair<int, int> notedCounts_;  ///< Open and unacknowledged incidents at the last update.
-  qint64 notedMs_ = 0;               ///< when it was said last how things stand
+  qint64 notedMs_ = 0;  ///< when it was said last how things stand
 };
 
 }  // namespace cohort::console

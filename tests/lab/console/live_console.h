@@ -13,8 +13,7 @@
 namespace cohort::lab {
 
 struct LiveConsole {
-  LiveConsole() : LiveConsole(LivePlant::kDefaultClockFactor) {}
-  explicit LiveConsole(int clockFactor) : plant(clockFactor) {
+  LiveConsole() {
     constexpr int kTickMs = 1'000;
     QObject::connect(&ticker, &QTimer::timeout, &window, &console::MainWindow::tick);
     ticker.start(kTickMs);

@@ -34,8 +34,7 @@ class Server {
 
  protected:
   virtual QStringList command() = 0;
-  /// Returns true if the server is ready; by default, if it accepts connections.
-  virtual bool answers();
+  virtual bool answers() = 0;
   QString path(const char* name) const { return folder_.filePath(name); }
 
  private:
@@ -48,23 +47,16 @@ class PostgresServer final : public Server {
  public:
   PostgresServer();
   /// Runs SQL as psql does; what it prints, its columns separated by '|'.
-  QByteArray sql(const QString& statement, const QString& database = "plant");
+  QByteArray sql(const QString& statement);
   /// Fails the test where a key is there twice.
   Stored stored();
 
  protected:
   QStringList command() override;
   bool answers() override;
-};
 
-/// PgBouncer in its strictest mode: it forbids transactions and resets the session after every
-/// statement.
-class PostgresPooler final : public Server {
- public:
-  explicit PostgresPooler(const PostgresServer& server);
-
- protected:
-  QStringList command() override;
+ private:
+  QStringList as_its_user(const QStringList& command) const;
 };
 
 class InfluxServer final : public Server {
