@@ -247,7 +247,8 @@ class Equipment {
   /// Runs the steps that precede the start command, which may take minutes but process no wafers.
   /// Returns false, and never calls back, if start() needs no separate preparation. Set
   /// `is_resumed` if another member may have left the job half prepared. Call this before each
-  /// start(). Errors: kInvalidArgument (the tool refuses the job); any other code means try again.
+  /// start(). Errors: kInvalidArgument (the tool refuses the job), kRefused (hold the lots for an
+  /// operator); any other code means try again.
   virtual bool prepare(const Job& /*job*/, bool /*is_resumed*/,
                        std::function<void(Result<void>)> /*done*/) {
     return false;
