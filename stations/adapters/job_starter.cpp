@@ -45,7 +45,7 @@ bool needs_preparation(const ToolProfile& profile) {
 JobStarter::JobStarter(Parts parts)
     : parts_(std::move(parts)), job_list_query_(parts_.link, [this] {
         parts_.on_malformed(
-            "the tool does not answer S14F1 for all process jobs; jobs start without a check for "
+            "the tool does not answer the job list query (S14F1); jobs start without a check for "
             "duplicates");
       }) {}
 
@@ -119,7 +119,7 @@ void JobStarter::undo(const std::function<void()>& then) {
 }
 
 /// The tool may have a job that the plant has lost in a restore, or that an operator has created.
-/// This check precedes the carrier's acceptance, which would let that job run.
+/// Check before accepting the carrier, because accepting it would start that job.
 void JobStarter::check_other_jobs(const Handle& preparation) {
   const ToolProfile& profile = *parts_.link.profile();
   if (profile.job.by == JobMethod::kRemoteCommand || is_cohort_station(profile) ||

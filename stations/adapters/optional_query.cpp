@@ -15,7 +15,7 @@ bool OptionalQuery::is_ignored() const {
 void OptionalQuery::ask(const secs::Message& message,
                         std::function<void(const ToolLink::Reply&)> done) {
   if (is_ignored()) {
-    // The tool may only have been unresponsive, so keep asking, but without delaying the job.
+    // The timeouts may have been temporary, so send the query without waiting for the reply.
     link_.ask(message,
               [this](const ToolLink::Reply& reply) { was_answered_ |= reply.has_value(); });
     return done(secs::Message());

@@ -144,13 +144,13 @@ void DialectTool::check_material(const stations::Job& job) {
     const auto loaded = carriers_.find(wanted.id);
     if (has(Trait::kCarrierObjects) && loaded != carriers_.end() &&
         loaded->second.state == CarrierState::kVerified && loaded->second.wafers != wanted.wafers)
-      context_.fail("start", "{} gets job {}, but carrier {} holds other wafers", job.station,
-                    job.key, wanted.id);
+      context_.fail("start", "{} received job {}, but carrier {} holds the wrong wafers",
+                    job.station, job.key, wanted.id);
     for (const ProcessJob& other : jobs_) {
       if (other.job->state != stations::JobState::kRunning ||
           !contains(other.job->job.lots, job.lots[lot]))
         continue;
-      context_.fail("route", "{} gets job {} for lot {}, but still has job {}", job.station,
+      context_.fail("route", "{} received job {} for lot {}, but still has job {}", job.station,
                     job.key, job.lots[lot], other.job->job.key);
     }
   }

@@ -102,7 +102,7 @@ void DialectTool::load(const stations::Job& job) {
     const stations::LotCarrier carrier = job.carrier_of(lot);
     carriers_.erase(carrier.id);
     Duration delay = random_.duration_ms(0, 600);
-    // An operator verifies a carrier with a wrong slot at the panel, and reloads it later.
+    // An operator accepts a misloaded carrier at the tool's panel, and reloads it later.
     const bool is_misloaded = has(Trait::kCarrierObjects) &&
                               Random(context_.scenario.seed, job.key + carrier.id).chance(0.05);
     if (is_misloaded) {
