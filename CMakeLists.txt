@@ -39,7 +39,7 @@ if(COHORT_CORE_ONLY)
   return()
 endif()
 
-find_package(Boost 1.81 REQUIRED)
+find_package(Boost 1.81 REQUIRED CONFIG)
 find_package(Threads REQUIRED)
 find_package(OpenSSL REQUIRED)
 find_package(SQLite3 REQUIRED)
@@ -83,6 +83,10 @@ pkg_check_modules(pqxx REQUIRED IMPORTED_TARGET libpqxx)
 pkg_check_modules(zip REQUIRED IMPORTED_TARGET libzip)
 pkg_check_modules(expat REQUIRED IMPORTED_TARGET expat)
 find_package(Qt6 6.4 REQUIRED COMPONENTS Core Gui Widgets Network Test)
+if(Qt6_VERSION VERSION_GREATER_EQUAL 6.5)
+  # Functions deprecated after Qt 6.4 must stay in use while Debian 12 lacks their replacements.
+  set_property(TARGET Qt6::Core APPEND PROPERTY INTERFACE_COMPILE_DEFINITIONS QT_WARN_DEPRECATED_UP_TO=0x060400)
+endif()
 # Qt would tell every test the folders of its sources and its build: then no clone of the repository
 # could use what another one has compiled.
 set_target_properties(Qt6::Test PROPERTIES INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)

@@ -1,10 +1,10 @@
 # What the Debian packages hold: `deploy/package` builds them. The library for programs: Development.cmake.
 # What a host of a plant needs (deploy/package): the daemon, every service, simulated stations, `cohort`,
 # and how systemd runs them. The console is a package of its own: most hosts have no display.
-set(programs cohortd cohort cohort-station cohort-secs cohort-plan cohort-sensors cohort-news cohort-alarms
+set(programs cohortd cohort cohort-station cohort-secs cohort-plan cohort-sensors cohort-news cohort-alarms cohort-charts
     cohort-clock cohort-operators cohort-mes-gateway cohort-history-gateway cohort-mqtt-gateway
     cohort-alarm-notification cohort-history-forwarding cohort-recorder cohort-remote-execution cohort-scheduling
-    cohort-emulsion cohort-processing cohort-transport cohort-demo cohort-check)
+    cohort-emulsion cohort-processing cohort-transport cohort-workstation-gateway cohort-demo cohort-check)
 add_custom_target(host-programs DEPENDS ${programs} cohort-console development)  # cpack takes all or nothing
 install(TARGETS ${programs} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT programs)
 install(TARGETS cohort-console RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT console)
@@ -41,8 +41,8 @@ set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_NAME cohort)
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_DEPENDS "systemd, sqlite3, tzdata")
-# What cohort-hosts, cohort-accounts and cohort-certificates call; hosts that are brought up by them need none of it.
-set(CPACK_DEBIAN_PROGRAMS_PACKAGE_RECOMMENDS "python3, openssl, openssh-client, man-db, bash-completion")
+# Used by cohort-hosts, cohort-accounts, cohort-certificates, the manual and email notifications.
+set(CPACK_DEBIAN_PROGRAMS_PACKAGE_RECOMMENDS "python3, openssl, openssh-client, man-db, bash-completion, msmtp")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_CONTROL_EXTRA
     ${PROJECT_SOURCE_DIR}/deploy/systemd/postinst ${PROJECT_SOURCE_DIR}/deploy/systemd/prerm)
 set(CPACK_COMPONENT_PROGRAMS_DESCRIPTION "Control suite for semiconductor plants: what a host of a plant runs")
@@ -50,6 +50,6 @@ set(CPACK_DEBIAN_CONSOLE_PACKAGE_NAME cohort-console)
 set(CPACK_COMPONENT_CONSOLE_DESCRIPTION "Operator console of a Cohort plant")
 set(CPACK_DEBIAN_DEVELOPMENT_PACKAGE_NAME libcohort-dev)
 set(CPACK_DEBIAN_DEVELOPMENT_PACKAGE_SECTION libdevel)
-set(CPACK_DEBIAN_DEVELOPMENT_PACKAGE_DEPENDS "libboost1.81-dev, libssl-dev, libsqlite3-dev, libfmt-dev, libspdlog-dev, libtomlplusplus-dev, libcli11-dev")
+set(CPACK_DEBIAN_DEVELOPMENT_PACKAGE_DEPENDS "libboost${Boost_VERSION_MAJOR}.${Boost_VERSION_MINOR}-dev, libssl-dev, libsqlite3-dev, libfmt-dev, libspdlog-dev, libtomlplusplus-dev, libcli11-dev")
 set(CPACK_COMPONENT_DEVELOPMENT_DESCRIPTION "Libraries and headers for services on Cohort's virtually synchronous groups")
 include(CPack)

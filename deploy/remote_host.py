@@ -1,107 +1,190 @@
-"""One host of a plant, over ssh. Used by deploy/hosts."""
+"""Runs commands on a plant's hosts over SSH. Used by deploy/hosts."""
 import dataclasses
+import hashlib
+import io
 import json
+import secrets
 import shlex
 import subprocess
 import sys
+import tempfile
 import time
+import tomllib
+from collections.abc import Callable
+from typing import IO, Any
 
 CONFIG = "/etc/cohort"
 PLANT = f"{CONFIG}/plant.toml"
-#: How long a host may take until its site and all its services are back.
-PATIENCE_S = 120
-#: Whoever cannot be reached by then is told of.
-CONNECT_S = 10
+DATA = "/var/lib/cohort"
+#: Maximum time for a site and all its services to start.
+START_TIMEOUT_S = 120
+#: Give up after 10 s without a connection, or 30 s of silence on an established one.
+SSH_OPTIONS = ["-o", "BatchMode=yes", "-o", "ConnectTimeout=10", "-o", "ServerAliveInterval=10"]
+NO_QUORUM = "not serving: no quorum"
+
+Table = dict[str, Any]
 
 
-class Trouble(Exception):
-    """What went wrong, where, and what to do: for people."""
+class DeployError(Exception):
+    """A failure, with a message for the administrator."""
+
+
+class CommandFailed(DeployError):
+    """A command that ran on its host and returned a non-zero status."""
+
+
+def copy_between_markers(source: IO[bytes], marker: bytes, target: IO[bytes]) -> bool:
+    """Copies the bytes between two occurrences of `marker`, which ends with a newline. Returns whether both were found."""
+    count = 0
+    for line in source:
+        if count == 1:
+            target.write(line.removesuffix(marker))
+        count += line.endswith(marker)
+    return count == 2
 
 
 @dataclasses.dataclass
 class Host:
-    """A site of the plant file, and the host that it is to run on."""
-    site: dict
-    ssh: list
+    """A site in the plant file, and the means to reach its host."""
+    site: Table
+    ssh: list[str]
     user: str
 
     @property
-    def name(self):
-        return f"{self.site.get('name', '?')} (site {self.site['number']}, {self.site['address']})"
+    def number(self) -> int:
+        return self.site["number"]
 
     @property
-    def daemon(self):
-        return f"cohortd@{self.site['number']}.service"
+    def name(self) -> str:
+        return f"{self.site.get('name', '?')} (site {self.number}, {self.site['address']})"
 
     @property
-    def services(self):
-        return f"cohort-remote-execution@{self.site['number']}.service"
+    def daemon(self) -> str:
+        return f"cohortd@{self.number}.service"
 
-    def try_run(self, command, data=None, text=True):
-        """Runs a shell line at the host as root; returns what subprocess.run does."""
-        shell = ["sh", "-c", shlex.quote(command)]
-        words = shell if self.user == "root" else ["sudo", "-n", *shell]
-        options = ["-o", "BatchMode=yes", "-o", f"ConnectTimeout={CONNECT_S}"]
-        return subprocess.run([*self.ssh, *options, f"{self.user}@{self.site['address']}", *words],
-                              input=data, capture_output=True, text=text, check=False)
+    @property
+    def services(self) -> str:
+        return f"cohort-remote-execution@{self.number}.service"
 
-    def run(self, command, data=None, text=True):
-        """The same; returns its output. Raises Trouble where it fails."""
-        done = self.try_run(command, data, text)
-        if done.returncode == 0:
-            return done.stdout
-        said = done.stderr if text else done.stderr.decode(errors="replace")
-        said = "\n    ".join(said.strip().splitlines()[-5:]) or f"exit code {done.returncode}"
-        raise Trouble(f"{self.name}: {command.splitlines()[0][:100]}\n    {said}")
+    def stream(self, action: str, script: str, source: IO[bytes] | None, target: IO[bytes]) -> None:
+        """Runs a shell script as root. `action` completes "cannot ..." in the error message.
 
-    def write(self, path, data, mode="0640"):
-        """Puts a file there, readable by the plant's user and nobody else; whole or not at all."""
-        new = shlex.quote(path + ".new")
-        self.run(f"umask 077 && cat >{new} && chown cohort:cohort {new} && chmod {mode} {new} && mv {new} {shlex.quote(path)}",
-                 data, text=False)
+        Raises CommandFailed if the script fails, and DeployError if the connection does."""
+        # Login shells may print text before and after the command.
+        marker = secrets.token_hex(16)
+        framed = f"echo {marker}; echo {marker} >&2; (set -e\n{script}\n); status=$?; echo {marker}; exit $status"
+        sudo = [] if self.user == "root" else ["sudo", "-n"]
+        command = [*self.ssh, *SSH_OPTIONS, f"{self.user}@{self.site['address']}", *sudo, "sh", "-c", shlex.quote(framed)]
+        with tempfile.TemporaryFile() as errors:
+            with subprocess.Popen(command, stdin=source or subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=errors) as process:
+                assert process.stdout
+                complete = copy_between_markers(process.stdout, f"{marker}\n".encode(), target)
+            errors.seek(0)
+            lines = errors.read().decode(errors="replace").split(marker)[-1].strip().splitlines()
+        reason = "\n    ".join(lines[-8:]) or f"exit status {process.returncode}"
+        if not complete and process.returncode == 0:
+            reason = "the output is incomplete; the account needs a login shell, and SSH must not allocate a terminal"
+        if not complete or process.returncode != 0:
+            raise (CommandFailed if complete else DeployError)(f"{self.name}: cannot {action}: {reason}")
 
-    def ask(self, question):
-        """What this site's daemon answers to `cohort --json QUESTION`; nothing: it does not."""
-        asked = f"cohort --config {PLANT} --site {self.site['number']} --json --timeout 5 {question}"
-        done = self.try_run(asked)
-        if done.returncode != 0:
+    def run(self, action: str, script: str, source: IO[bytes] | None = None) -> str:
+        """Like stream(), but returns the output."""
+        output = io.BytesIO()
+        self.stream(action, script, source, output)
+        return output.getvalue().decode(errors="replace").strip()
+
+    def try_run(self, script: str) -> str | None:
+        """Like run(), but returns None if the script fails. A failed connection still raises DeployError."""
+        try:
+            return self.run("connect", script)
+        except CommandFailed:
             return None
-        return [json.loads(line) for line in done.stdout.splitlines()]
 
-    def runs(self):
-        return self.try_run(f"systemctl is-active --quiet {self.daemon}").returncode == 0
+    def write(self, path: str, data: bytes, mode: str) -> None:
+        """Atomically replaces a file owned by the plant's user. Different previous contents are kept as PATH~."""
+        with tempfile.TemporaryFile() as source:
+            source.write(data)
+            source.seek(0)
+            # To `cat`, a dropped connection looks like the end of the file, hence the checksum.
+            self.run(f"write {path}", f"""umask 077
+file={shlex.quote(path)}
+cat >"$file.new"
+echo "{hashlib.sha256(data).hexdigest()}  $file.new" | sha256sum --check --quiet
+chown cohort:cohort "$file.new"
+chmod {mode} "$file.new"
+if [ -e "$file" ] && ! cmp -s "$file" "$file.new"; then ln -f "$file" "$file~"; fi
+mv -T "$file.new" "$file" """, source)
 
-    def lacks(self, plant):
-        """Why the site does not do yet what the plant file says; empty: it does."""
-        answer = self.ask("sites")
-        if not answer:
-            return "daemon not responding"
-        if not answer[0]["serving"]:
-            return "not serving: no quorum"
-        groups = self.ask("groups")
+    def query(self, command: str) -> Table | None:
+        """Returns the site's reply to `cohort --json COMMAND`, or None if the daemon does not respond."""
+        output = self.try_run(f"cohort --config {PLANT} --site {self.number} --json --timeout 5 {command}")
+        return json.loads(output.splitlines()[0]) if output else None
+
+    def is_running(self) -> bool:
+        return self.try_run(f"systemctl is-active --quiet {self.daemon}") is not None
+
+    def installed_plant(self) -> Table:
+        """Returns the host's own plant file, which during an update may not list newly added services yet."""
+        try:
+            return tomllib.loads(self.run("read the plant file", f"cat {PLANT}").removeprefix("\ufeff"))
+        except tomllib.TOMLDecodeError as error:
+            raise DeployError(f"{self.name}: {PLANT}: {error}") from error
+
+    def clock_offset(self) -> float:
+        """Returns how many seconds the host's clock is ahead of the local one."""
+        def sample() -> float:
+            return float(self.run("read the clock", "date +%s.%N")) - time.time()
+
+        # Login time does not matter, but a delayed reply makes the clock look slow.
+        offset = sample()
+        return offset if offset > -0.1 else max(offset, sample())
+
+    def find_problem(self, plant: Table) -> str:
+        """Returns why the site is unhealthy, or an empty string if it is serving and runs all its services."""
+        sites = self.query("sites")
+        if sites and not sites["serving"]:
+            return NO_QUORUM
+        groups = sites and self.query("groups")
         if not groups:
             return "daemon not responding"
-        number = self.site["number"]
-        members = {group["name"]: [member["process"] for member in group["members"]] for group in groups[0]["groups"]}
+        local = {group["name"] for group in groups["groups"] for member in group["members"]
+                 if member["process"].startswith(f"{self.number}.")}
         for service in plant.get("services", []):
-            here = any(process.startswith(f"{number}.") for process in members.get(service["name"], []))
-            if number in service["sites"] and not here:
+            if self.number in service["sites"] and service["name"] not in local:
                 return f"service {service['name']} is not running"
         return ""
 
-    def until_whole(self, plant):
-        """Waits until it does. Raises Trouble after PATIENCE_S, with the last words of its log."""
-        end = time.monotonic() + PATIENCE_S
-        while lack := self.lacks(plant):
-            if time.monotonic() > end:
-                log = self.try_run(f"journalctl -q -n 10 -o cat -u {self.daemon} -u {self.services}").stdout.strip()
-                raise Trouble(f"{self.name}: timed out after {PATIENCE_S} s: {lack}\n    " + log.replace("\n", "\n    "))
-            time.sleep(1)
+    def wait_until_healthy(self, plant: Table) -> None:
+        """Raises DeployError, with the end of the host's log, after START_TIMEOUT_S."""
+        deadline = time.monotonic() + START_TIMEOUT_S
+        while problem := self.find_problem(plant):
+            if time.monotonic() > deadline:
+                log = self.try_run(f"journalctl -q -n 10 -o cat -u {self.daemon} -u {self.services}") or ""
+                raise DeployError("\n    ".join([f"{self.name}: timed out after {START_TIMEOUT_S} s: {problem}", *log.splitlines()]))
+            time.sleep(0.5)
 
 
-def say(text):
+def for_each(hosts: list[Host], action: Callable[[Host], object]) -> list[Host]:
+    """Applies an action to every host, reporting failures as they occur. Returns the hosts on which it succeeded."""
+    succeeded = []
+    for host in hosts:
+        try:
+            action(host)
+            succeeded.append(host)
+        except DeployError as error:
+            report_error(error)
+    return succeeded
+
+
+def require_all(hosts: list[Host], succeeded: list[Host], label: str) -> None:
+    """Raises a DeployError that lists the hosts missing from `succeeded`, if there are any."""
+    if failed := [host.name for host in hosts if host not in succeeded]:
+        raise DeployError(f"{label}: {', '.join(failed)}")
+
+
+def report(text: str) -> None:
     print(text, flush=True)
 
 
-def complain(text):
+def report_error(text: object) -> None:
     print(f"hosts: {text}", file=sys.stderr, flush=True)

@@ -8,12 +8,17 @@ add_subdirectory(zone)
 cohort_add_library(sensors LAYER sensors
   SOURCES query/aggregates.cpp query/answers.cpp api.h protocol/changes.h store/digest.cpp store/digest.h store/event.cpp store/event.h store/limits.h protocol/members.h protocol/measurements.h
           store/memory_store.cpp store/memory_store.h modbus/device.cpp modbus/device.h query/questions.h store/reading.cpp store/reading.h
-          store/removal.h store/store.cpp store/store.h store/taken.h query/window.cpp store/withdrawal.h
+          store/removal.h store/retention.h store/store.cpp store/store.h store/taken.h query/window.cpp store/withdrawal.h
+          runs/run_pages.h runs/queries.h runs/run.cpp runs/run.h runs/run_record.cpp runs/run_record.h runs/run_search.cpp runs/run_summary.cpp
   DEPS base wire task aggregate)
 # The way to the plant's store, for programs that are its clients.
 cohort_add_library(sensors_client LAYER sensors
-  SOURCES client.cpp unit_support.h
+  SOURCES client.cpp run_client.cpp run_client.h unit_support.h
   DEPS base wire task client tools sensors)
+cohort_add_library(run_comparison LAYER sensors
+  SOURCES runs/comparison.cpp runs/comparison.h
+  DEPS base sensors
+  EXTERNAL fmt::fmt Boost::headers)
 cohort_add_library(sensors_catalogue LAYER sensors_catalogue
   SOURCES catalogue/change.cpp catalogue/change.h catalogue/derivation.cpp catalogue/derivation.h
           catalogue/limit_watch.cpp catalogue/limit_watch.h catalogue/sensor_register.cpp catalogue/sensor_register.h
@@ -31,3 +36,4 @@ add_subdirectory(codec)
 add_subdirectory(adapters)
 add_subdirectory(forward)
 add_subdirectory(config)
+add_subdirectory(charts)

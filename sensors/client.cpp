@@ -5,6 +5,7 @@
 #include "platform/tools/plant_level.h"
 #include "platform/wire/replicated_text.h"
 #include "sensors/api.h"
+#include "sensors/runs/queries.h"
 #include "sensors/unit_support.h"
 
 namespace cohort::sensors {
@@ -77,6 +78,16 @@ task::Task<Result<void>> accepted(task::Task<Result<wire::Message>> reply) {
 
 task::Task<Result<wire::Message>> refused(Error error) {
   co_return std::unexpected(std::move(error));
+}
+
+template <typename Query>
+task::Task<Result<wire::Message>> execute_locally(std::shared_ptr<const StoreView> store,
+                                                  wire::Message request) {
+  const Result<Query> query = wire::from_message<Query>(request);
+  if (!query) co_return std::unexpected(query.error());
+  const auto reply = execute(*store, *query);
+  if (!reply) co_return std::unexpected(reply.error());
+  co_return wire::to_message(*reply);
 }
 
 task::Task<Result<void>> all_answered(client::Process& process) {
@@ -160,6 +171,14 @@ task::Task<Result<wire::Message>> Client::change(const ChangeRequest& request) c
 }
 
 task::Task<Result<wire::Message>> Client::send(std::uint8_t entry, wire::Message question) const {
+  if (process_ == nullptr) {
+    if (entry == RunsQuery::kEntry)
+      return execute_locally<RunsQuery>(options_.store, std::move(question));
+    if (entry == RunSummaryQuery::kEntry) {
+      return execute_locally<RunSummaryQuery>(options_.store, std::move(question));
+    }
+    return refused({Errc::kRefused, "this query needs a running plant"});
+  }
   tools::CallOptions options;
   options.timeout = options_.patience;
   return first_of(call(*process_, entry, std::move(question), options));

@@ -19,6 +19,7 @@
 #include "console/pages/shell/navigator.h"
 #include "console/pages/shell/palette_dialog.h"
 #include "console/pages/shell/preferences.h"
+#include "console/pages/shift/shift_page.h"
 #include "console/pages/stations/overview_page.h"
 #include "console/pages/style/theme.h"
 #include "console/pages/timeline/timeline_controller.h"
@@ -137,7 +138,8 @@ class Tour {
   /// A plant answers later; a recording at once.
   void awaitAnswers() {
     const QDeadlineTimer deadline(kAnswerMs);
-    while (historyPage().review().waiting() && !deadline.hasExpired()) {
+    const auto* shift = window_.findChild<ShiftPage*>();
+    while ((historyPage().review().waiting() || shift->isLoading()) && !deadline.hasExpired()) {
       QApplication::processEvents(QEventLoop::WaitForMoreEvents, kAnswerMs);
     }
     settle();

@@ -63,6 +63,7 @@ cohort_add_library(console_models
     history/readings_table.cpp
     CUT feed/recording.cpp
     CUT history/review.cpp
+    history/run_tables.cpp
     shell/screen_notes.cpp
     groups/service_matrix.cpp
     groups/services_text.cpp

@@ -8,6 +8,7 @@ cohort_add_library(console_pages
     commands/audit_page.cpp
     common/bindings.cpp
     common/cell_delegate.cpp
+    common/chart_axes.cpp
     common/click_guard.cpp
     common/column_layout.cpp
     common/column_widths.cpp
@@ -17,6 +18,7 @@ cohort_add_library(console_pages
     common/data_table.cpp
     stations/day_lane.cpp
     common/detail_pane.cpp
+    commands/downtime_fields.cpp
     timeline/difference_window.cpp
     common/elided_label.cpp
     incidents/evidence_exporter.cpp
@@ -40,6 +42,7 @@ cohort_add_library(console_pages
     lots/lot_pane.cpp
     lots/lots_page.cpp
     shell/main_window.cpp
+    shell/main_window_keys.cpp
     style/marks.cpp
     hosts/matrix_view.cpp
     shell/nav_rail.cpp
@@ -56,6 +59,8 @@ cohort_add_library(console_pages
     stations/queue_painter.cpp
     lots/route_line.cpp
     style/screen_icon.cpp
+    history/run_plots.cpp
+    history/run_window.cpp
     history/sensor_trends.cpp
     hosts/services_drawer.cpp
     shell/settings_page.cpp
@@ -74,5 +79,7 @@ cohort_add_library(console_pages
     history/trend_view.cpp
     stations/what_if_view.cpp
     common/wrap_layout.cpp
+    CUT shift/shift_page.cpp
+    CUT charts/charts_page.cpp charts/control_chart_view.cpp
   DEPS console_models base
   EXTERNAL Qt6::Widgets)

@@ -10,10 +10,10 @@ cohort_add_library(deploy_driver LAYER deploy_driver COLD
 add_custom_target(cohort-plant)
 add_custom_target(cohort-plant-first)
 add_dependencies(cohort-plant-first
-  cohortd cohort-alarms cohort-clock cohort-emulsion cohort-news cohort-operators cohort-processing cohort-recorder
+  cohortd cohort-alarms cohort-charts cohort-clock cohort-emulsion cohort-news cohort-operators cohort-processing cohort-recorder
   cohort-remote-execution cohort-scheduling cohort-sensors cohort-station cohort-transport)
 add_dependencies(cohort-plant
-  cohort cohort-alarm-notification cohort-check cohort-console cohort-history-forwarding cohort-history-gateway
+  cohort cohort-alarm-notification cohort-check cohort-console cohort-history-forwarding cohort-history-gateway cohort-workstation-gateway
   cohort-mes-gateway cohort-mqtt-gateway cohort-plan)
 add_dependencies(cohort-plant cohort-plant-first)
 

@@ -9,6 +9,7 @@
 #include "platform/config/files.h"
 #include "platform/config/plant_checks.h"
 #include "platform/config/reader.h"
+#include "platform/config/workstations.h"
 
 namespace cohort::config {
 
@@ -24,12 +25,14 @@ constexpr std::array kServiceNames = {"news",
                                       "operators",
                                       "recorder",
                                       "sensors",
+                                      "charts",
                                       "mes-gateway",
                                       "mqtt-gateway",
                                       "alarm-notification",
                                       "history-forwarding",
                                       "history-gateway",
-                                      "clock"};
+                                      "clock",
+                                      kWorkstationGateway};
 /// What a Unix socket's address holds, without its end (sockaddr_un).
 constexpr std::size_t kSocketPathBytes = 107;
 /// What the plant makes, and with what; how it is connected. Read by layers above.
@@ -67,6 +70,7 @@ class PlantReader {
     read_programs();
     read_stations();
     read_people();
+    parse_workstations(root_, file_, ports_);
     for (const char* const table : kOtherTables) {
       static_cast<void>(root_.has(table));  // allowed here, read by other layers
     }

@@ -10,6 +10,7 @@
 #include "platform/core/state_digest.h"
 #include "platform/wire/client_limits.h"
 #include "platform/wire/record_stream.h"
+#include "platform/wire/workstation_protocol.h"
 
 namespace cohort::core {
 
@@ -129,6 +130,11 @@ void ClientPort::take_hello(Client& client, const wire::Hello& hello) {
   }
   client.hello = true;
   client.program = hello.program;
+  if (hello.program.starts_with(wire::kWorkstationProgram)) {
+    constexpr std::uint32_t kNoUser = 0xffffffff;
+    client.user = kNoUser;
+    if (!clients_.release_operator_slot(client)) return;
+  }
   if (serving_) welcome(client);
 }
 

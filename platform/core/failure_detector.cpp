@@ -76,7 +76,7 @@ void FailureDetector::on_process_gone(SiteId site) {
   peer.gone = true;
   COHORT_PROBE("detector.process_gone");
   suspect(peer, RemovalCause::kExited,
-          "its process has exited: the connection closed and the host refuses a new one",
+          "connection refused: its daemon has stopped, or a firewall rejects the connection",
           last_step_);
 }
 

@@ -16,6 +16,7 @@
 #include "platform/daemon/lock_file.h"
 #include "platform/daemon/restart.h"
 #include "platform/daemon/service_manager.h"
+#include "platform/daemon/site_addresses.h"
 #include "platform/daemon/site_daemon.h"
 #include "platform/daemon/space_keeper.h"
 #include "platform/log/log_file.h"
@@ -53,6 +54,7 @@ struct Options {
   std::uint16_t site = 0;
   bool verbose = false;
   bool joins = false;
+  bool adopts_addresses = false;
 };
 
 /// Parses the command line; an exit code where the program ends with that.
@@ -64,6 +66,10 @@ std::optional<int> parse(int argc, char** argv, Options& options) {
   app.add_flag("--join", options.joins,
                "join a running plant to which this site has been added, instead of forming a new "
                "one. The plant file must list this site and at least one running site");
+  app.add_flag("--adopt-addresses", options.adopts_addresses,
+               "replace the stored addresses of all sites with those in the plant file, then exit. "
+               "After moving a whole plant, run this at every site while all sites are stopped")
+      ->excludes("--join");
   app.add_flag("--verbose", options.verbose,
                "log debug messages, and also print informational messages to stderr");
   app.footer(kExitCodes);
@@ -202,6 +208,18 @@ bool is_full(const std::filesystem::path& folder) {
   return room && room->free < kRoomToStart;
 }
 
+int run_address_adoption(const config::PlantFile& plant, SiteId site) {
+  const auto changed = daemon::adopt_addresses(plant, site);
+  if (!changed) {
+    return complain(changed.error().code == Errc::kInvalidArgument ? kExitUsage : kExitCannotStart,
+                    "cannot adopt the addresses: " + changed.error().text);
+  }
+  fmt::print("site {}: {}\n", site.value,
+             *changed ? "adopted the plant file's addresses"
+                      : "no stored address differs from the plant file");
+  return kExitLeft;
+}
+
 int run(char** argv, const Options& options) {
   auto plant = config::read_plant_file(options.plant_path);
   if (!plant) return complain(kExitUsage, plant.error().text);
@@ -212,6 +230,7 @@ int run(char** argv, const Options& options) {
   }
   const auto lock = daemon::LockFile::take(config::site_directory(*plant, site) / "cohortd.lock");
   if (!lock) return complain(kExitCannotStart, lock.error().text);
+  if (options.adopts_addresses) return run_address_adoption(*plant, site);
   auto log = LogFile::open("cohortd", config::log_directory(*plant, site) / "cohortd.log",
                            options.verbose, config::limit_of_files(*plant, LogFile::kBytes));
   if (!log) return complain(kExitCannotStart, log.error().text);

@@ -16,6 +16,7 @@
 #include "platform/base/rng.h"
 #include "platform/core/protocols_process.h"
 #include "platform/daemon/restart_throttle.h"
+#include "platform/daemon/site_addresses.h"
 #include "platform/daemon/space_keeper.h"
 #include "platform/daemon/trace_ring.h"
 #include "platform/net/client_server.h"
@@ -25,18 +26,6 @@
 namespace cohort::daemon {
 
 namespace {
-
-std::vector<wire::Host> hosts_of(const config::PlantFile& plant) {
-  std::vector<wire::Host> hosts;
-  for (const config::Site& site : plant.sites) {
-    wire::Host host{site.number, site.name, {{site.address, site.port}}, site.witness};
-    if (!site.second_address.empty()) {
-      host.endpoints.push_back({site.second_address, site.second_port});
-    }
-    hosts.push_back(std::move(host));
-  }
-  return hosts;
-}
 
 /// So that a flood does not hold back for long what a step sends: heartbeats, above all.
 constexpr std::size_t kInputsPerStep = 1024;
@@ -227,7 +216,8 @@ void SiteDaemon::Parts::choose_hosts(core::Settings& core_settings) {
     log.write(
         LogLevel::kWarning,
         fmt::format("ignoring the plant file's address for site {} ({} port {}): the running plant "
-                    "uses a different one; show or change it with 'cohort sites'",
+                    "uses a different one; show or change it with 'cohort sites'. If the whole "
+                    "plant has moved, see cohortd --adopt-addresses",
                     host.site.value, host.endpoints.front().address, host.endpoints.front().port));
   }
   core_settings.hosts = recorded->hosts;

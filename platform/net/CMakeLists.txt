@@ -24,5 +24,6 @@ cohort_add_library(net LAYER net
     site_links.cpp site_links.h site_links_parts.h CUT site_links_strangers.cpp
     tls.cpp tls.h
     unix_client_link.cpp unix_client_link.h
+    workstation_link.cpp workstation_link.h
   DEPS base wire
   EXTERNAL Boost::headers OpenSSL::SSL Threads::Threads fmt::fmt)

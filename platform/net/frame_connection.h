@@ -45,6 +45,8 @@ class FrameConnection : public std::enable_shared_from_this<FrameConnection> {
   void secure(std::unique_ptr<SecureLayer> layer) { layer_ = std::move(layer); }
   /// The name that the other end has proved. Empty without a layer, and before the first frame.
   std::string peer_name() const { return layer_ ? layer_->peer_name() : std::string(); }
+  /// Returns the other end's certificate chain in PEM format, under the same conditions.
+  std::string peer_chain() const { return layer_ ? layer_->peer_chain() : std::string(); }
 
   /// Starts reading. Call once.
   void start(Handlers handlers);

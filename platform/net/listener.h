@@ -1,4 +1,4 @@
-/// Accepts connections at one address and port. Private to SiteLinks.
+/// Accepts connections at one address and port. Private to Cohort's own programs.
 #pragma once
 
 #include <boost/asio/ip/tcp.hpp>

@@ -1,5 +1,4 @@
-/// An interface for encrypting a connection. It exists so that programs that use plain connections
-/// only (all clients of a daemon) need no TLS library.
+/// An interface for encrypting a connection, which keeps FrameConnection independent of OpenSSL.
 #pragma once
 
 #include <boost/asio/buffer.hpp>
@@ -33,6 +32,9 @@ class SecureLayer {
   virtual void write(const std::vector<boost::asio::const_buffer>& from, Moved done) = 0;
   /// The name that the other end has proved; empty until the handshake is complete.
   virtual std::string peer_name() const = 0;
+  /// Returns the other end's certificate chain in PEM format; empty until the handshake is
+  /// complete.
+  virtual std::string peer_chain() const = 0;
   /// Describes the error for operators.
   virtual std::string explain(const Error& error) const = 0;
 };

@@ -5,9 +5,12 @@
 #include <openssl/ssl.h>
 #include <openssl/x509v3.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
+#include <algorithm>
 #include <boost/asio/ssl/stream.hpp>
 #include <boost/asio/write.hpp>
+#include <cctype>
 #include <cerrno>
 #include <cstring>
 
@@ -27,7 +30,11 @@ struct Freed {
 };
 using BioPointer = std::unique_ptr<BIO, Freed<BIO, BIO_free_all>>;
 using CertificatePointer = std::unique_ptr<X509, Freed<X509, X509_free>>;
-using RevokedPointer = std::unique_ptr<X509_CRL, Freed<X509_CRL, X509_CRL_free>>;
+void free_chain(STACK_OF(X509) * chain) {
+  sk_X509_pop_free(chain, X509_free);
+}
+using ChainPointer = std::unique_ptr<STACK_OF(X509), Freed<STACK_OF(X509), free_chain>>;
+using VerifierPointer = std::unique_ptr<X509_STORE_CTX, Freed<X509_STORE_CTX, X509_STORE_CTX_free>>;
 using NamesPointer = std::unique_ptr<GENERAL_NAMES, Freed<GENERAL_NAMES, GENERAL_NAMES_free>>;
 
 std::string name_in(X509* certificate) {
@@ -61,14 +68,31 @@ Result<void> check_key_file(const std::filesystem::path& path) {
   return {};
 }
 
+/// Replaces OpenSSL's revocation check, which rejects all certificates of an authority that has no
+/// list yet. The lists' signatures are not checked: the file is as trusted as authority.pem, and it
+/// can only deny access.
+int check_revocation(X509_STORE_CTX* context) {
+  X509* const certificate = X509_STORE_CTX_get0_cert(context);
+  auto* const lists = X509_STORE_CTX_get1_crls(context, X509_get_issuer_name(certificate));
+  bool revoked = false;
+  for (int i = 0; i < sk_X509_CRL_num(lists) && !revoked; ++i) {
+    revoked = X509_CRL_get0_by_cert(sk_X509_CRL_value(lists, i), nullptr, certificate) == 1;
+  }
+  sk_X509_CRL_pop_free(lists, X509_CRL_free);
+  if (revoked) X509_STORE_CTX_set_error(context, X509_V_ERR_CERT_REVOKED);
+  return revoked ? 0 : 1;
+}
+
 Result<void> load_revoked(SSL_CTX* context, const std::filesystem::path& path) {
-  const BioPointer file(BIO_new_file(path.c_str(), "r"));
-  if (!file) return {};  // no file: no certificate has been revoked
-  const RevokedPointer revoked(PEM_read_bio_X509_CRL(file.get(), nullptr, nullptr, nullptr));
-  if (!revoked) return cannot(path, "not a valid certificate revocation list");
-  X509_STORE* store = SSL_CTX_get_cert_store(context);
-  X509_STORE_add_crl(store, revoked.get());
-  X509_STORE_set_flags(store, X509_V_FLAG_CRL_CHECK);
+  std::error_code error;
+  if (!std::filesystem::exists(path, error) && !error) return {};  // Nothing has been revoked.
+  X509_STORE* const store = SSL_CTX_get_cert_store(context);
+  X509_LOOKUP* const lookup = X509_STORE_add_lookup(store, X509_LOOKUP_file());
+  if (lookup == nullptr || X509_load_crl_file(lookup, path.c_str(), X509_FILETYPE_PEM) <= 0) {
+    ERR_clear_error();
+    return cannot(path, "unreadable, or not a valid certificate revocation list");
+  }
+  X509_STORE_set_check_revocation(store, check_revocation);
   return {};
 }
 
@@ -101,6 +125,16 @@ class TlsLayer : public SecureLayer {
     const CertificatePointer certificate(SSL_get1_peer_certificate(native()));
     return certificate ? name_in(certificate.get()) : std::string();
   }
+  std::string peer_chain() const override {
+    const BioPointer pem(BIO_new(BIO_s_mem()));
+    const auto* const chain = SSL_get0_verified_chain(native());
+    for (int i = 0; i < sk_X509_num(chain); ++i) {
+      PEM_write_bio_X509(pem.get(), sk_X509_value(chain, i));
+    }
+    std::string text(BIO_ctrl_pending(pem.get()), '\0');
+    BIO_read(pem.get(), text.data(), static_cast<int>(text.size()));
+    return text;
+  }
   std::string explain(const error_code& error) const override {
     const long verdict = SSL_get_verify_result(native());
     if (verdict == X509_V_OK) return "TLS: " + error.message();
@@ -122,9 +156,28 @@ std::string certificate_name(const std::string& plant, SiteId site) {
   return fmt::format("cohort:{}/site/{}", plant, site.value);
 }
 
+std::optional<std::string> parse_workstation_name(const std::string& plant,
+                                                  const std::string& certificate_name) {
+  constexpr std::size_t kMaxNameBytes = 48;
+  const std::string prefix = fmt::format("cohort:{}/workstation/", plant);
+  if (!certificate_name.starts_with(prefix)) return std::nullopt;
+  std::string name = certificate_name.substr(prefix.size());
+  const bool is_plain = std::ranges::all_of(
+      name, [](unsigned char c) { return std::isalnum(c) != 0 || c == '-' || c == '_'; });
+  if (!is_plain || name.empty() || name.size() > kMaxNameBytes) return std::nullopt;
+  return name;
+}
+
 Result<std::shared_ptr<Tls>> Tls::open(const std::filesystem::path& folder,
                                        const std::string& plant, SiteId site) {
   std::shared_ptr<Tls> tls(new Tls(folder, plant, site));
+  if (auto loaded = tls->load(); !loaded) return std::unexpected(loaded.error());
+  return tls;
+}
+
+Result<std::shared_ptr<Tls>> Tls::open_workstation(const std::filesystem::path& folder,
+                                                   const std::string& plant) {
+  std::shared_ptr<Tls> tls(new Tls(folder, plant, std::nullopt));
   if (auto loaded = tls->load(); !loaded) return std::unexpected(loaded.error());
   return tls;
 }
@@ -133,8 +186,32 @@ void Tls::secure(FrameConnection& connection, SecureLayer::Side side) const {
   connection.secure(std::make_unique<TlsLayer>(connection.socket(), *context_, side));
 }
 
+Result<void> Tls::verify_peer(const FrameConnection& connection) const {
+  const std::string text = connection.peer_chain();
+  const BioPointer pem(BIO_new_mem_buf(text.data(), static_cast<int>(text.size())));
+  const ChainPointer chain(sk_X509_new_null());
+  while (X509* const certificate = PEM_read_bio_X509(pem.get(), nullptr, nullptr, nullptr)) {
+    sk_X509_push(chain.get(), certificate);
+  }
+  const VerifierPointer verifier(X509_STORE_CTX_new());
+  X509_STORE* const store = SSL_CTX_get_cert_store(context_->native_handle());
+  const bool is_valid =
+      X509_STORE_CTX_init(verifier.get(), store, sk_X509_value(chain.get(), 0), chain.get()) == 1 &&
+      X509_verify_cert(verifier.get()) == 1;
+  ERR_clear_error();
+  if (is_valid) return {};
+  return make_error(
+      Errc::kRefused,
+      fmt::format("the certificate is no longer valid: {}",
+                  X509_verify_cert_error_string(X509_STORE_CTX_get_error(verifier.get()))));
+}
+
+std::string Tls::file_stem() const {
+  return site_ ? fmt::format("site-{}", site_->value) : "workstation";
+}
+
 Result<void> Tls::load() {
-  const std::string own = fmt::format("site-{}", site_.value);
+  const std::string own = file_stem();
   const auto authority = file("authority.pem");
   const auto certificate = file(own + ".pem");
   const auto key = file(own + ".key");
@@ -149,6 +226,9 @@ Result<void> Tls::load() {
   SSL_CTX_set_num_tickets(native, 0);
   SSL_CTX_set_session_cache_mode(native, SSL_SESS_CACHE_OFF);
   context->set_verify_mode(ssl::verify_peer | ssl::verify_fail_if_no_peer_cert);
+  for (const auto& path : {authority, certificate}) {
+    if (::access(path.c_str(), R_OK) != 0) return cannot(path, std::strerror(errno));
+  }
   error_code error;
   context->load_verify_file(authority.native(), error);
   if (error) return cannot(authority, error.message());
@@ -158,10 +238,12 @@ Result<void> Tls::load() {
   context->use_private_key_file(key.native(), ssl::context::pem, error);
   if (error) return cannot(key, error.message());
   const std::string name = name_in(SSL_CTX_get0_certificate(native));
-  if (name != certificate_name(plant_, site_)) {
+  const std::string expected =
+      site_ ? certificate_name(plant_, *site_) : fmt::format("cohort:{}/workstation/NAME", plant_);
+  if (site_ ? name != expected : !parse_workstation_name(plant_, name)) {
     return make_error(Errc::kInvalidArgument,
                       fmt::format("{}: the certificate is for '{}' instead of '{}'",
-                                  certificate.native(), name, certificate_name(plant_, site_)));
+                                  certificate.native(), name, expected));
   }
   if (auto revoked = load_revoked(native, file("revoked.pem")); !revoked) return revoked;
   context_ = std::move(context);
@@ -171,7 +253,7 @@ Result<void> Tls::load() {
 
 std::string Tls::stamp() const {
   std::string stamp;
-  const std::string own = fmt::format("site-{}", site_.value);
+  const std::string own = file_stem();
   for (const std::string& name :
        {std::string("authority.pem"), own + ".pem", own + ".key", std::string("revoked.pem")}) {
     struct stat found{};

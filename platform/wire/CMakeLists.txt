@@ -4,4 +4,5 @@ cohort_add_library(wire LAYER wire
     message_fields.h message_json.cpp packed_fields.h parts.cpp parts.h peer_frames.h peer_protocol.cpp peer_protocol.h peer_stream_frames.cpp
     peer_view_frames.cpp plant_record.cpp plant_record.h
     record_stream.h replicated_text.cpp replicated_text.h stream_batch.cpp stream_batch.h values.cpp values.h view_records.cpp view_records.h
+    workstation_protocol.h
   DEPS base)

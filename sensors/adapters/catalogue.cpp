@@ -50,8 +50,11 @@ Result<void> declare(const Database& database, const DeclareChange& change) {
   return insert.finish();
 }
 
-static_assert(static_cast<int>(EventKind::kGap) == 2,
-              "the SQL statements below hard-code this value");
+static_assert(static_cast<int>(EventKind::kGap) == 2 && static_cast<int>(kRunRecord) == 32,
+              "the SQL statements below hard-code these values");
+
+/// SQL conditions, indexed by Retention. They are spelled so that SQLite uses the partial indexes.
+constexpr std::array kRetentionConditions{"kind <> 2 AND kind <> 32", "kind = 2", "kind = 32"};
 
 constexpr const char* kEventTable = R"(
   CREATE TABLE IF NOT EXISTS event(
@@ -68,6 +71,8 @@ constexpr const char* kEventTable = R"(
   CREATE INDEX IF NOT EXISTS event_by_sensor ON event(sensor, from_ns);
   CREATE INDEX IF NOT EXISTS event_gap ON event(from_ns) WHERE kind = 2;
   CREATE INDEX IF NOT EXISTS event_other ON event(from_ns) WHERE kind <> 2;
+  CREATE INDEX IF NOT EXISTS event_run ON event(from_ns) WHERE kind = 32;
+  CREATE INDEX IF NOT EXISTS event_run_by_station ON event(station, to_ns) WHERE kind = 32;
 )";
 
 constexpr const char* kSelect =
@@ -77,7 +82,7 @@ constexpr int kIdColumn = 8;
 
 /// One bit for each kind that is wanted.
 std::int64_t mask_of(const EventFilter& filter) {
-  std::int64_t mask = filter.kinds.empty() ? -1 : 0;
+  std::int64_t mask = filter.kinds.empty() ? (std::int64_t{1} << kEventKinds) - 1 : 0;
   for (const EventKind kind : filter.kinds) mask |= std::int64_t{1} << static_cast<int>(kind);
   return mask;
 }
@@ -97,10 +102,6 @@ Result<std::int64_t> last_withdrawn(const Database& database) {
       database.integer("SELECT count(*) FROM sqlite_master WHERE name = 'withdrawn'");
   if (!has_any || *has_any == 0) return has_any;
   return database.integer("SELECT number FROM withdrawn");
-}
-
-std::int64_t most_kept(bool is_gap) {
-  return is_gap ? limits::kGapsKept : limits::kEventsKept;
 }
 
 }  // namespace
@@ -261,10 +262,10 @@ Result<std::vector<Event>> Catalogue::events(WallTime from, WallTime to, const E
                                              std::optional<SensorId> sensor,
                                              std::size_t limit) const {
   const std::string sql = fmt::format(
-      "{} WHERE from_ns <= ? AND to_ns >= ? AND ((1 << kind) & ?) {} {} "
+      "{} WHERE from_ns <= ? AND to_ns >= ? AND ((1 << kind) & ?) {} {} {} "
       "ORDER BY from_ns, event.id LIMIT ?",
-      kSelect, sensor ? "AND event.sensor = ?" : "",
-      filter.station.empty() ? "" : "AND event.station = ?");
+      kSelect, filter.kinds == std::vector{kRunRecord} ? "AND kind = 32" : "",
+      sensor ? "AND event.sensor = ?" : "", filter.station.empty() ? "" : "AND event.station = ?");
   Statement rows = database_.prepare(sql);
   rows.bind(to.ns).bind(from.ns).bind(mask_of(filter));
   if (sensor) rows.bind(std::int64_t{sensor->value});
@@ -296,7 +297,7 @@ Result<void> EventKeeper::load(const Database& database) {
   while (rows.step()) {
     const Event event = event_of(rows);
     hours_[hour_of(event.from)] += digest_of(event);
-    ++kept_.at(event.kind == EventKind::kGap ? 1 : 0);
+    ++kept_.at(static_cast<std::size_t>(retention_of(event.kind)));
   }
   return rows.finish();
 }
@@ -317,14 +318,15 @@ Result<void> EventKeeper::add(const Database& database, const EventChange& chang
   insert.step();
   if (auto ok = insert.finish(); !ok || database.total_changes() == before) return ok;
   hours_[hour_of(event.from)] += digest_of(event);
-  const bool is_gap = event.kind == EventKind::kGap;
-  if (++kept_.at(is_gap ? 1 : 0) <= most_kept(is_gap)) return {};
-  return drop_first(database, is_gap);
+  const Retention retention = retention_of(event.kind);
+  if (++kept_.at(static_cast<std::size_t>(retention)) <= max_records(retention)) return {};
+  return drop_first(database, retention);
 }
 
-Result<void> EventKeeper::drop_first(const Database& database, bool is_gap) {
-  Statement first = database.prepare(fmt::format(
-      "{} WHERE kind {} 2 ORDER BY from_ns, event.id LIMIT 1", kSelect, is_gap ? "=" : "<>"));
+Result<void> EventKeeper::drop_first(const Database& database, Retention retention) {
+  const auto index = static_cast<std::size_t>(retention);
+  Statement first = database.prepare(fmt::format("{} WHERE {} ORDER BY from_ns, event.id LIMIT 1",
+                                                 kSelect, kRetentionConditions.at(index)));
   if (!first.step()) return first.finish();
   const Event event = event_of(first);
   Statement remove = database.prepare("DELETE FROM event WHERE id = ?");
@@ -333,7 +335,7 @@ Result<void> EventKeeper::drop_first(const Database& database, bool is_gap) {
   const auto hour = hours_.find(hour_of(event.from));
   hour->second -= digest_of(event);
   if (hour->second == HourDigest{}) hours_.erase(hour);
-  --kept_.at(is_gap ? 1 : 0);
+  --kept_.at(index);
   kept_from_ = std::max(kept_from_, WallTime{event.from.ns + 1});
   return {};
 }

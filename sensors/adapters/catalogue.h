@@ -11,6 +11,7 @@
 #include "sensors/adapters/change.h"
 #include "sensors/adapters/database.h"
 #include "sensors/adapters/volume.h"
+#include "sensors/store/retention.h"
 
 namespace cohort::sensors {
 
@@ -19,8 +20,8 @@ class EventKeeper {
  public:
   /// Counts what is there.
   Result<void> load(const Database& database);
-  /// An event that equals a kept one is ignored. If there are more than limits::kGapsKept or
-  /// limits::kEventsKept the one that began first goes, so that it is the same one in every store.
+  /// Adds an event unless it is already stored. Above max_records(), deletes the record with the
+  /// earliest start, which is the same record in every store.
   Result<void> add(const Database& database, const EventChange& change);
 
   const HourDigests& hours() const { return hours_; }
@@ -28,10 +29,10 @@ class EventKeeper {
   WallTime kept_from() const { return kept_from_; }
 
  private:
-  Result<void> drop_first(const Database& database, bool is_gap);
+  Result<void> drop_first(const Database& database, Retention retention);
 
   HourDigests hours_;
-  std::array<std::int64_t, 2> kept_{};  ///< others, gaps
+  std::array<std::int64_t, 3> kept_{};  ///< Record counts, indexed by Retention.
   WallTime kept_from_;
 };
 

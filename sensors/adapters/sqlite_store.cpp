@@ -19,6 +19,7 @@
 #include "sensors/store/limits.h"
 #include "sensors/store/reading.h"
 #include "sensors/store/removal.h"
+#include "sensors/store/retention.h"
 
 namespace cohort::sensors {
 
@@ -115,7 +116,12 @@ std::vector<Change> SqliteStore::Parts::take() {
   std::vector<Change> batch;
   for (auto& [sensor, gap] : dropped) batch.push_back(EventChange{sensor, std::move(gap)});
   dropped.clear();
+  bool has_readings = false;
   while (!queue.empty() && batch.size() < limits::kBatchReadings) {
+    // A batch's events become visible first, but a run must not appear before its wafer values.
+    const auto* const event = std::get_if<EventChange>(&queue.front());
+    if (has_readings && event != nullptr && event->event.kind == kRunRecord) break;
+    has_readings = has_readings || std::holds_alternative<ReadingChange>(queue.front());
     batch.push_back(std::move(queue.front()));
     queue.pop_front();
     if (ends_batch(batch.back())) break;

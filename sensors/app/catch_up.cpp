@@ -6,6 +6,7 @@
 
 #include "platform/tools/group_rpc.h"
 #include "sensors/api.h"
+#include "sensors/runs/run_pages.h"
 
 namespace cohort::sensors {
 
@@ -75,6 +76,24 @@ Result<void> add_page(Store& store, const Batch& page) {
     if (auto ok = store.append_event(event); is_broken(ok)) return ok;
   }
   return {};
+}
+
+task::Task<Result<void>> fetch_runs(client::Process& process, Store& store, ProcessId member,
+                                    std::int64_t hour) {
+  for (RunPageQuery query{hour, 0};; query.offset += RunPage::kMaxRecords) {
+    client::Destinations to;
+    to.processes.push_back(member);
+    client::Message request = wire::to_message(query);
+    const auto replies =
+        co_await tools::call(process, std::move(to), RunPageQuery::kEntry, std::move(request));
+    if (!replies) co_return std::unexpected(replies.error());
+    const auto page = wire::from_message<RunPage>(replies->front().message);
+    if (!page) co_return std::unexpected(page.error());
+    for (const Event& record : page->records) {
+      if (auto stored = store.append_event(record); is_broken(stored)) co_return stored;
+    }
+    if (page->records.size() < RunPage::kMaxRecords) co_return Result<void>{};
+  }
 }
 
 }  // namespace
@@ -215,6 +234,10 @@ task::Task<Result<std::uint64_t>> CatchUp::fetch(ProcessId from, std::int64_t ho
                            "the page contains readings that have since been withdrawn");
     }
     if (auto ok = add_page(store_, answer->page); !ok) co_return std::unexpected(ok.error());
+    if (replies->front().message.flag(RunPage::kAvailableFlag)) {
+      const Result<void> fetched = co_await fetch_runs(process_, store_, from, hour);
+      if (!fetched) co_return std::unexpected(fetched.error());
+    }
     // Waits for the disk, so that the store's queue does not overflow.
     now = co_await digest_of(process_, store_);
     if (!now) co_return std::unexpected(now.error());

@@ -102,7 +102,7 @@ struct ModbusFeed::State : std::enable_shared_from_this<ModbusFeed::State> {
 
   /// Errors: kIo: the link is no good any more.
   static Result<Reading> read(modbus_t* link, const modbus::Register& place, const SiteTime& now) {
-    std::array<std::uint16_t, 2> words{};
+    std::array<std::uint16_t, modbus::kMaxWords> words{};
     const std::size_t count = modbus::words_of(place.type);
     const std::int64_t earliest = now().low;
     const auto ask =
@@ -114,11 +114,13 @@ struct ModbusFeed::State : std::enable_shared_from_this<ModbusFeed::State> {
     Reading reading;  // taken at some moment between question and answer
     reading.time_error_ns = std::max<std::int64_t>(0, (latest - earliest + 1) / 2);
     reading.time = WallTime{earliest + reading.time_error_ns};
-    if (got < 0) {
+    const auto value =
+        got < 0 ? std::nullopt : modbus::value_of(place, std::span(words).first(count));
+    if (!value) {
       reading.quality = Quality::kBad;
       return reading;
     }
-    reading.value = modbus::value_of(place, std::span(words).first(count));
+    reading.value = *value;
     reading.value_error = place.error;
     return reading;
   }

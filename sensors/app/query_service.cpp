@@ -3,8 +3,24 @@
 #include <type_traits>
 
 #include "platform/tools/group_rpc.h"
+#include "sensors/runs/queries.h"
+#include "sensors/runs/run_pages.h"
 
 namespace cohort::sensors {
+
+namespace {
+
+/// Executes a query about runs (execute()) or about readings and events (ask()).
+template <typename Query>
+Result<typename Query::Answer> answer_query(const StoreView& store, const Query& query) {
+  if constexpr (requires { execute(store, query); }) {
+    return execute(store, query);
+  } else {
+    return ask(store, query);
+  }
+}
+
+}  // namespace
 
 std::map<std::string, SensorId> CalledStore::sensors() const {
   std::map<std::string, SensorId> called;
@@ -47,6 +63,9 @@ QueryService::QueryService(client::Process& process, const Store& store, const I
     (bind<Question>(), ...);
   };
   bind_all(std::type_identity<Questions>());
+  bind<RunsQuery>();
+  bind<RunSummaryQuery>();
+  bind<RunPageQuery>();
 }
 
 template <typename Question>
@@ -66,7 +85,7 @@ task::Task<void> QueryService::serve(client::Delivery request) {
   }
   const auto question = wire::from_message<Question>(request.message);
   const auto answer = question
-                          ? ask(store_, *question)
+                          ? answer_query(store_, *question)
                           : Result<typename Question::Answer>(std::unexpected(question.error()));
   // What a reply returns says only whether the asker is still there.
   if (answer) {

@@ -7,6 +7,7 @@
 #include "platform/wire/replicated_text.h"
 #include "sensors/api.h"
 #include "sensors/intake/measurement_intake.h"
+#include "sensors/runs/run_pages.h"
 #include "sensors/unit_support.h"
 
 namespace cohort::sensors {
@@ -72,8 +73,9 @@ SensorService::SensorService(client::Process& process, Options options, Store& s
     if (member_.oldest()) post(crossing);
   };
   outbox_.on_drop = std::bind_front(&SensorService::report_drop, this);
-  for (const std::uint8_t entry : {protocol::kBatch, protocol::kStations, protocol::kWhole,
-                                   protocol::kMeasurements, SensorRemoval::kEntry}) {
+  for (const std::uint8_t entry :
+       {protocol::kBatch, protocol::kStations, protocol::kWhole, protocol::kMeasurements,
+        SensorRemoval::kEntry, RunBatch::kEntry}) {
     process.bind_update(entry, {client::Order::kTotal}, [this](const client::Delivery& delivery) {
       take(delivery);
       return std::optional<client::Message>();
@@ -91,7 +93,7 @@ SensorService::SensorService(client::Process& process, Options options, Store& s
         delivery.entry < protocol::kBatch || delivery.entry == protocol::kDigest ||
         delivery.entry == protocol::kChange || delivery.entry == protocol::kLimits ||
         delivery.entry == protocol::kImport || delivery.entry == protocol::kForwardedReadings ||
-        delivery.entry == protocol::kMeasurements;
+        delivery.entry == protocol::kMeasurements || delivery.entry == RunBatch::kEntry;
     if (is_open) return Result<void>{};
     return Result<void>(make_error(Errc::kRefused, "only group members may send this message"));
   });
@@ -157,6 +159,7 @@ void SensorService::take(const client::Delivery& delivery) {
     return look_at_shares();
   }
   if (delivery.entry == SensorRemoval::kEntry) return apply_removal(delivery.message);
+  if (delivery.entry == RunBatch::kEntry) return store_runs(delivery.message);
   if (delivery.entry == protocol::kMeasurements) {
     ++position_.writes;
     const auto values = wire::from_message<Measurements>(delivery.message).value_or(Measurements());
@@ -181,6 +184,16 @@ void SensorService::take(const client::Delivery& delivery) {
   const std::string site = std::to_string(process_.id().site().value);
   for (const Watermark& mark : batch->marks) {
     report_drop(mark.station, "the disk of site " + site + " is too slow");
+  }
+}
+
+void SensorService::store_runs(const client::Message& message) {
+  const auto batch = wire::from_message<RunBatch>(message);
+  if (!batch) return member_.log("runs rejected: " + batch.error().text);
+  for (const Run& run : batch->runs) {
+    const Result<void> stored = append_run(store_, run);
+    if (is_broken(stored)) return check(stored);
+    if (!stored && member_.oldest()) report_drop(run.station, stored.error().text);
   }
 }
 
@@ -216,8 +229,12 @@ std::optional<client::Message> SensorService::import(const client::Delivery& del
   ++position_.writes;
   client::Message answer;
   const Result<Batch> batch = wire::unpack<Batch>(delivery.message.bytes("batch"));
-  const Result<void> taken =
+  Result<void> taken =
       batch ? book_.take_import(delivery.sender, *batch) : std::unexpected(batch.error());
+  if (taken && delivery.message.has("runs")) {
+    const auto runs = wire::from_message<RunBatch>(delivery.message);
+    taken = runs ? book_.import_runs(*runs) : std::unexpected(runs.error());
+  }
   answer.set("ok", taken.has_value());
   if (!taken) answer.set("error", taken.error().text);
   return answer;
@@ -397,7 +414,13 @@ task::Task<void> SensorService::answer_page(client::Delivery request) {
   Result<PageAnswer> page = read_page(store_, *asked);
   if (!page) co_return answer(process_, request, std::unexpected(page.error()));
   page->withdrawn = book_.withdrawn();
-  answer(process_, request, wire::to_message(*page));
+  client::Message reply = wire::to_message(*page);
+  if (!page->next) {
+    const auto runs = execute(store_, RunPageQuery{asked->hour, 0});
+    if (!runs) co_return answer(process_, request, std::unexpected(runs.error()));
+    if (!runs->records.empty()) reply.set(RunPage::kAvailableFlag, true);
+  }
+  answer(process_, request, reply);
 }
 
 }  // namespace cohort::sensors

@@ -68,6 +68,7 @@ class SensorService {
   void post_all();
   void attach(GroupId group);
   void on_view(const client::ViewChange& change);
+  void store_runs(const client::Message& message);
   void look_at_shares();
   void take(const client::Delivery& delivery);
   void check(const Result<void>& done);

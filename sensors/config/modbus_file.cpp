@@ -2,6 +2,10 @@
 
 #include <fmt/format.h>
 
+#include <bit>
+#include <charconv>
+#include <cmath>
+
 #include "platform/config/plant_checks.h"
 #include "platform/config/reader.h"
 #include "sensors/store/reading.h"
@@ -12,6 +16,9 @@ namespace {
 using config::TableReader;
 
 constexpr double kValuesMost = 1e12;
+constexpr int kMaxSerialUnitId = 247;
+/// Unit ID of a device that is addressed directly over TCP.
+constexpr int kDirectUnitId = 255;
 
 /// The value of a key that names one of a few things.
 template <typename Value>
@@ -27,6 +34,63 @@ Value named(TableReader& reader, const char* key, const char* allowed, Value fal
 
 double real_if_any(TableReader& reader, const char* key, double least, double fallback) {
   return reader.has(key) ? reader.real(key, least, kValuesMost).value_or(fallback) : fallback;
+}
+
+/// Parses a bit pattern such as "0xFFFFFFFFFFFFFFFF", which can exceed the range of TOML integers.
+std::optional<std::uint64_t> parse_hex(std::string_view text) {
+  if (!text.starts_with("0x")) return std::nullopt;
+  std::uint64_t bits = 0;
+  const char* const end = text.data() + text.size();
+  const auto parsed = std::from_chars(text.data() + 2, end, bits, 16);
+  return parsed.ec == std::errc() && parsed.ptr == end ? std::optional(bits) : std::nullopt;
+}
+
+/// Converts a "no value" mark to a bit pattern. Returns nothing if the type cannot hold the mark.
+std::optional<std::uint64_t> bits_of_mark(const toml::node& mark, Type type) {
+  const std::uint64_t mask = ~std::uint64_t{0} >> (64 - 16 * words_of(type));
+  if (const auto* const text = mark.as_string()) {
+    const auto bits = parse_hex(text->get());
+    return bits && *bits <= mask ? bits : std::nullopt;
+  }
+  const auto* const integer = mark.as_integer();
+  const bool is_hex =
+      integer != nullptr && integer->flags() == toml::value_flags::format_as_hexadecimal;
+  if (!is_hex && (type == Type::kFloat32 || type == Type::kFloat64)) {
+    const auto number = mark.value<double>();
+    if (!number) return std::nullopt;
+    if (type == Type::kFloat64) return std::bit_cast<std::uint64_t>(*number);
+    const auto rounded = static_cast<float>(*number);
+    if (std::isinf(rounded) && !std::isinf(*number)) return std::nullopt;
+    return std::bit_cast<std::uint32_t>(rounded);
+  }
+  if (integer == nullptr) return std::nullopt;
+  const auto bits = static_cast<std::uint64_t>(integer->get());
+  const bool fits = integer->get() < 0 ? ~bits <= mask / 2 : bits <= mask;
+  return fits ? std::optional(bits & mask) : std::nullopt;
+}
+
+std::vector<std::uint64_t> read_no_value(TableReader& reader, Type type) {
+  const std::string rule =
+      fmt::format("a raw value before scaling, such as -9999 or 0x8000, or a list of up to {}",
+                  kMaxNoValueMarks);
+  const toml::node& node = *reader.find("no_value", rule);
+  const toml::array* const list = node.as_array();
+  const std::size_t count = list != nullptr ? list->size() : 1;
+  if (count > kMaxNoValueMarks) {
+    reader.fault("no_value", fmt::format("has {} entries", count), rule);
+    return {};
+  }
+  std::vector<std::uint64_t> marks;
+  for (std::size_t i = 0; i < count; ++i) {
+    const auto bits = bits_of_mark(list != nullptr ? (*list)[i] : node, type);
+    if (!bits) {
+      const std::string entry = list != nullptr ? fmt::format("entry {} ", i + 1) : "";
+      reader.fault("no_value", entry + "does not fit the register's type", rule);
+      return {};
+    }
+    marks.push_back(*bits);
+  }
+  return marks;
 }
 
 Register read_register(TableReader& reader, const std::string& device) {
@@ -52,6 +116,10 @@ Register read_register(TableReader& reader, const std::string& device) {
   if (reader.has("low_word_first")) {
     place.low_word_first = reader.flag("low_word_first").value_or(false);
   }
+  if (reader.has("low_byte_first")) {
+    place.low_byte_first = reader.flag("low_byte_first").value_or(false);
+  }
+  if (reader.has("no_value")) place.no_value = read_no_value(reader, place.type);
   place.scale = real_if_any(reader, "scale", -kValuesMost, 1);
   place.offset = real_if_any(reader, "offset", -kValuesMost, 0);
   place.error = real_if_any(reader, "error", 0, 0);
@@ -69,7 +137,11 @@ void read_place(TableReader& reader, Device& device) {
     device.port = static_cast<std::uint16_t>(reader.integer("port", 1, 65535).value_or(502));
   }
   if (reader.has("unit_id")) {
-    device.unit_id = static_cast<std::uint8_t>(reader.integer("unit_id", 0, 247).value_or(1));
+    device.unit_id =
+        static_cast<std::uint8_t>(reader.integer("unit_id", 0, kDirectUnitId).value_or(1));
+    if (device.unit_id > kMaxSerialUnitId && device.unit_id != kDirectUnitId) {
+      reader.fault("unit_id", fmt::format("{} is reserved", device.unit_id), "0 to 247, or 255");
+    }
   }
   if (reader.has("period_ms")) {
     device.period = millis(reader.integer("period_ms", 50, 3'600'000).value_or(1000));

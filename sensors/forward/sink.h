@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 
@@ -36,16 +37,26 @@ struct ForwardedReading {
   Reading reading;
 };
 
+/// Readings that a destination has rejected permanently.
+struct Rejections {
+  std::uint64_t count = 0;
+  std::string reason = {};  ///< Reason for the latest rejection.
+};
+
 /// Used by one thread, its forwarder's, except for interrupt().
 class Sink {
  public:
   virtual ~Sink() = default;
 
-  /// Returns once the system has all of them; connects where that is needed. A reading that it has
-  /// already has no effect there. Returns how many the system will never take. Errors: kIo and
-  /// others: perhaps some were taken; give it all of them again. Blocks: as long as the system
-  /// takes.
-  virtual Result<std::uint64_t> deliver(std::span<const ForwardedReading> readings) = 0;
+  /// Sends the readings, connecting first if necessary. Returns the rejections if the destination
+  /// dropped some readings and stored the others.
+  /// Errors: kRefused if the batch's content or size is unacceptable, so that smaller batches may
+  /// succeed; kIo if the batch should be resent later. In both cases, part of it may be stored.
+  /// Blocks: until the destination responds.
+  virtual Result<Rejections> deliver(std::span<const ForwardedReading> readings) = 0;
+
+  /// Sets the stations whose links are up, for protocols that report device status.
+  virtual void set_connected_stations(const std::set<std::string>& /*stations*/) {}
 
   /// Any thread's: a delivery that is under way fails soon; one that begins later does not.
   virtual void interrupt() = 0;
@@ -74,11 +85,13 @@ struct SinkReport {
   bool has_all = false;         ///< no reading waits
   WallTime newest;              ///< time of the reading that was delivered last
   std::optional<ReadingKey> mark;  ///< see SinkProgress::mark()
+  std::string rejection;           ///< Reason for the latest rejection. Not replicated.
   bool operator==(const SinkReport&) const = default;
 };
 
 /// Appends the reading in InfluxDB's line protocol, "readings,sensor=..,station=.. value=..
 /// TIME\n". Ensures: a repeated reading of a sensor, its station and a time is one point there.
+/// Requires: the sensor and station names contain no line feed.
 void append_line(const ForwardedReading& reading, std::string& lines);
 
 }  // namespace cohort::sensors

@@ -70,11 +70,11 @@ bool is_row_number(const InputColumn& column, std::size_t index, std::string_vie
 
 class ColumnMapper {
  public:
-  ColumnMapper(const table::Table& table, const TimeColumns& times, const ReadingOptions& options,
-               table::ColumnUsage& usage)
+  ColumnMapper(const table::Table& table, const std::set<std::size_t>& reserved,
+               const ReadingOptions& options, table::ColumnUsage& usage)
       : columns_(table.columns()), options_(options), usage_(usage) {
     for (std::size_t i = 0; i < columns_.size(); ++i) {
-      if (!times.contains(i)) unmapped_[i] = heading_key(columns_[i].heading);
+      if (!reserved.contains(i)) unmapped_[i] = heading_key(columns_[i].heading);
     }
   }
 
@@ -284,10 +284,11 @@ class ColumnMapper {
 
 }  // namespace
 
-Result<ReadingColumns> map_reading_columns(const table::Table& table, const TimeColumns& times,
+Result<ReadingColumns> map_reading_columns(const table::Table& table,
+                                           const std::set<std::size_t>& reserved,
                                            const ReadingOptions& options, table::ColumnUsage& usage,
                                            Remarks& remarks) {
-  return ColumnMapper(table, times, options, usage).map(remarks);
+  return ColumnMapper(table, reserved, options, usage).map(remarks);
 }
 
 }  // namespace cohort::sensors

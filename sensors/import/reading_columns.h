@@ -4,6 +4,7 @@
 #include <array>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -48,10 +49,11 @@ struct ReadingColumns {
   }
 };
 
-/// Records every decision in `usage`.
+/// Maps the columns that are not in `reserved`, and records every decision in `usage`.
 /// Errors: kInvalidArgument if there are no values, if a heading is duplicated or looks misspelled,
 /// or if a selected column does not exist.
-Result<ReadingColumns> map_reading_columns(const table::Table& table, const TimeColumns& times,
+Result<ReadingColumns> map_reading_columns(const table::Table& table,
+                                           const std::set<std::size_t>& reserved,
                                            const ReadingOptions& options, table::ColumnUsage& usage,
                                            Remarks& remarks);
 

@@ -48,20 +48,44 @@ ReadingTable::ReadingTable(table::Table source, ReadingOptions options, Remarks&
 
 Result<std::unique_ptr<ReadingTable>> ReadingTable::open(const table::TableFile& file,
                                                          const ReadingOptions& options,
-                                                         Remarks& remarks) {
+                                                         Remarks& remarks, RunLog* runs) {
   auto source = open_reading_table(file, options);
   if (!source) return std::unexpected(source.error());
   remarks.set_file(source->name());
   std::unique_ptr<ReadingTable> readings(new ReadingTable(std::move(*source), options, remarks));
+  if (runs != nullptr && !options.runs.run_column.empty()) {
+    readings->runs_.emplace(readings->table_, readings->options_, *runs);
+  }
   if (auto ok = readings->prepare(); !ok) return std::unexpected(ok.error());
   return readings;
+}
+
+/// Finds the columns that hold times or describe runs, and those that the user has excluded.
+Result<std::set<std::size_t>> ReadingTable::reserve_columns() {
+  std::set<std::size_t> reserved;
+  for (const std::string& heading : options_.ignored_columns) {
+    const auto column = find_column(table_, heading, "--ignore-columns");
+    if (!column) return std::unexpected(column.error());
+    usage_.ignore(*column, "in --ignore-columns");
+    reserved.insert(*column);
+  }
+  if (runs_) {
+    if (auto ok = runs_->prepare(usage_, reserved); !ok) return std::unexpected(ok.error());
+    if (runs_->is_relative()) return reserved;
+  }
+  if (auto ok = times_.choose(usage_, remarks_); !ok) return std::unexpected(ok.error());
+  for (std::size_t i = 0; i < table_.columns().size(); ++i) {
+    if (times_.contains(i)) reserved.insert(i);
+  }
+  return reserved;
 }
 
 Result<void> ReadingTable::prepare() {
   const table::TableLayout& layout = table_.layout();
   row_.line = layout.header.line;
-  if (auto ok = times_.choose(usage_, remarks_); !ok) return error({}, ok.error().text);
-  auto columns = map_reading_columns(table_, times_, options_, usage_, remarks_);
+  const auto reserved = reserve_columns();
+  if (!reserved) return error({}, reserved.error().text);
+  auto columns = map_reading_columns(table_, *reserved, options_, usage_, remarks_);
   if (!columns) return error({}, columns.error().text);
   columns_ = std::move(*columns);
   next_value_ = columns_.values.size();
@@ -111,9 +135,12 @@ Result<bool> ReadingTable::next_row() {
   if (!*read) return false;
   if (auto ok = check_width(); !ok) return std::unexpected(ok.error());
   update_series();
-  const auto time = times_.parse(row_, series_, remarks_);
+  const auto time = runs_ && runs_->is_relative() ? runs_->parse_time(row_, series_, remarks_)
+                                                  : times_.parse(row_, series_, remarks_);
   if (!time) return std::unexpected(time.error());
   time_ = *time;
+  if (!runs_) return true;
+  if (auto ok = runs_->add(row_, time_, remarks_); !ok) return std::unexpected(ok.error());
   return true;
 }
 

@@ -9,6 +9,7 @@
 
 #include "platform/base/result.h"
 #include "sensors/import/reading_columns.h"
+#include "sensors/import/run_columns.h"
 #include "sensors/store/reading.h"
 
 namespace cohort::sensors {
@@ -30,11 +31,11 @@ std::string normalize_unit(std::string unit);
 class ReadingTable {
  public:
   /// Finds the header and maps the columns. `remarks` receives notes on adjusted data, and must
-  /// outlive the table.
+  /// outlive the table. So must `runs`, which receives the runs if the options name a run column.
   /// Errors: those of open_reading_table(), TimeColumns::choose() and map_reading_columns().
   static Result<std::unique_ptr<ReadingTable>> open(const table::TableFile& file,
-                                                    const ReadingOptions& options,
-                                                    Remarks& remarks);
+                                                    const ReadingOptions& options, Remarks& remarks,
+                                                    RunLog* runs = nullptr);
   ReadingTable(ReadingTable&&) = delete;
 
   /// Returns the next reading, or nullopt at the end.
@@ -53,6 +54,7 @@ class ReadingTable {
   ReadingTable(table::Table source, ReadingOptions options, Remarks& remarks);
 
   Result<void> prepare();
+  Result<std::set<std::size_t>> reserve_columns();
   Result<bool> next_row();
   Result<void> check_width() const;
   void update_series();
@@ -71,6 +73,7 @@ class ReadingTable {
   Remarks& remarks_;
   table::ColumnUsage usage_;
   TimeColumns times_{table_, options_};
+  std::optional<RunColumns> runs_;
   ReadingColumns columns_;
   std::vector<double> missing_numbers_;
   std::size_t width_ = 0;  ///< Number of columns up to the last heading.

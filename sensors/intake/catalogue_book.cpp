@@ -4,6 +4,7 @@
 
 #include "sensors/catalogue/replicated_texts.h"
 #include "sensors/catalogue/values.h"
+#include "sensors/runs/run_record.h"
 #include "sensors/store/removal.h"
 #include "sensors/unit_support.h"
 
@@ -146,11 +147,15 @@ Result<void> CatalogueBook::withdraw(Change& change) {
     if (!import) return std::unexpected(import.error());
     event.text = format_text<wording::kImportWithdrawn>(
         change.level, clipped_reason((*import)->text), event.text);
+    const WallTime imported_at = (*import)->at;
     withdrawal = withdrawals_.withdraw_import(change.import, change.at);
     if (change.level >= kLevelOfSensorRemoval) removes_unused_sensors_ = true;
     // It is an event of the readings' time, as the import is.
     event.from = std::ranges::min(withdrawal.stretches, {}, &ReadingRange::from).from;
     event.to = std::ranges::max(withdrawal.stretches, {}, &ReadingRange::to).to;
+    if (change.level >= kLevelOfRuns) {
+      look_for_breakage(withdraw_runs(store_, imported_at, std::max(event.to, change.at)));
+    }
   } else {
     event.text = format_text<wording::kReadingsWithdrawn>(change.level, event.text);
     withdrawal = withdrawals_.withdraw({{event.sensor, event.from, event.to}}, change.at);
@@ -223,6 +228,22 @@ Result<void> CatalogueBook::take_import(ProcessId from, const Batch& batch) {
   const auto taken = intake_.import(batch);
   look_for_breakage(taken);
   return taken;
+}
+
+Result<void> CatalogueBook::import_runs(const RunBatch& batch) {
+  WallTime imported_at;
+  if (batch.import != 0) {
+    const auto import = withdrawals_.find(batch.import);
+    if (!import) return std::unexpected(import.error());
+    imported_at = (*import)->at;
+  }
+  for (Run run : batch.runs) {
+    run.imported_at = imported_at;
+    Result<void> stored = append_run(store_, run);
+    look_for_breakage(stored);
+    if (!stored) return stored;
+  }
+  return {};
 }
 
 // ---- questions

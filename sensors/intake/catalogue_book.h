@@ -11,6 +11,7 @@
 #include "sensors/catalogue/change.h"
 #include "sensors/catalogue/withdrawals.h"
 #include "sensors/intake/intake.h"
+#include "sensors/runs/run.h"
 
 namespace cohort::sensors {
 
@@ -28,6 +29,9 @@ class CatalogueBook {
   wire::Message read(const wire::Message& question) const;
   /// Imported readings. Errors: kRefused: that process may not; those of the intake.
   Result<void> take_import(ProcessId from, const Batch& batch);
+  /// Stores imported runs. Requires: take_import() has accepted the sender.
+  /// Errors: kInvalidArgument for an invalid run or a withdrawn import; those of the store.
+  Result<void> import_runs(const RunBatch& batch);
 
   /// The number of the last withdrawal of readings.
   std::int64_t withdrawn() const { return withdrawals_.newest(); }

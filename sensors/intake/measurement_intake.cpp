@@ -7,9 +7,6 @@
 namespace cohort::sensors {
 namespace {
 
-/// Interval between the values of a job. A sensor can have only one reading per timestamp.
-constexpr std::int64_t kValueSpacingNs = 1'000;
-
 SensorInfo measurement_sensor(const Measurements& measurements) {
   constexpr std::size_t kMaxBytes = cohort::limits::kNameBytes;
   // "1" is the unit of a dimensionless quantity.
@@ -37,7 +34,7 @@ Result<void> store_measurements(Intake& intake, Store& store, const Measurements
     for (const double value : series.values) {
       next.value = value;
       readings.push_back(next);
-      next.time.ns += kValueSpacingNs;
+      next.time.ns += Measurements::kValueSpacingNs;
     }
     annotations.push_back({.from = from,
                            .to = readings.back().time,

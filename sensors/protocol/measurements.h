@@ -11,6 +11,9 @@
 namespace cohort::sensors {
 
 struct Measurements {
+  /// Interval between the values of a job. A sensor can have only one reading per timestamp.
+  static constexpr std::int64_t kValueSpacingNs = 1'000;
+
   /// The values of one lot.
   struct Series {
     std::string label;  ///< Annotation text that identifies the lot and the slots.

@@ -4,6 +4,7 @@
 
 #include "platform/base/assert.h"
 #include "sensors/store/removal.h"
+#include "sensors/store/retention.h"
 
 namespace cohort::sensors {
 
@@ -49,17 +50,19 @@ Result<void> MemoryStore::append_event(const Event& event) {
   if (!complete) return std::unexpected(complete.error());
   if (std::ranges::find(events_, *complete) != events_.end()) return {};
   events_.push_back(*complete);
-  trim_events(complete->kind == EventKind::kGap);
+  trim_events(complete->kind);
   return {};
 }
 
 /// The one that began first goes, so that it is the same one in every store.
-void MemoryStore::trim_events(bool gaps) {
+void MemoryStore::trim_events(EventKind kind) {
+  const Retention retention = retention_of(kind);
+  if (std::ssize(events_) <= max_records(retention)) return;
   std::vector<const Event*> kept;
   for (const Event& event : events_) {
-    if ((event.kind == EventKind::kGap) == gaps) kept.push_back(&event);
+    if (retention_of(event.kind) == retention) kept.push_back(&event);
   }
-  if (std::ssize(kept) <= (gaps ? limits::kGapsKept : limits::kEventsKept)) return;
+  if (std::ssize(kept) <= max_records(retention)) return;
   const Event* const first = *std::ranges::min_element(kept, {}, &Event::from);
   kept_from_ = std::max(kept_from_, WallTime{first->from.ns + 1});
   events_.erase(events_.begin() + (first - events_.data()));

@@ -31,7 +31,7 @@ class MemoryStore final : public Store {
     std::map<WallTime, Reading> readings;
   };
   const History& history(SensorId sensor) const;
-  void trim_events(bool gaps);
+  void trim_events(EventKind kind);
 
   std::size_t kept_;
   std::map<std::string, SensorId> names_;

@@ -8,9 +8,8 @@ namespace cohort::services::alarms {
 std::string sight_of(const AlarmRow& alarm) {
   constexpr std::int64_t kNsPerMs = 1'000'000;
   const std::int64_t raised_ms = alarm.raised.ns / kNsPerMs;
-  const std::chrono::sys_time raised{std::chrono::milliseconds(raised_ms)};
   return fmt::format("{} since {:%F %T}.{:03} UTC", alarm.state,
-                     std::chrono::time_point_cast<std::chrono::seconds>(raised), raised_ms % 1000);
+                     fmt::gmtime(std::time_t{raised_ms / 1000}), raised_ms % 1000);
 }
 
 task::Task<Result<client::Message>> command(client::Process& process, AlarmChange change,

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "sensors/api.h"
+#include "services/charts/api.h"
 #include "services/clock/api.h"
 #include "services/gate/api.h"
 #include "services/gateways/api.h"
@@ -117,6 +118,7 @@ std::optional<Watcher> watcher_of(std::string_view alarm) {
   if (is_drop_alarm || alarm.starts_with("sensor.") || alarm.starts_with("device.")) {
     return Watcher{sensors::protocol::kGroup};
   }
+  if (alarm.starts_with("chart.")) return Watcher{charts::kGroup};
   if (alarm.starts_with("forwarding.")) return Watcher{gateways::kForwardingGroup};
   if (alarm.starts_with("notification.")) return Watcher{gateways::kNotificationGroup};
   const bool is_service =

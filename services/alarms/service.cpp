@@ -51,6 +51,18 @@ client::Message::List changed_rows(const client::Message::List& before,
   return rows;
 }
 
+/// Compares `seen` with the alarm in every UTC offset, because the clients and logs of releases 0.1
+/// and 0.2 give the alarm's time in their host's zone.
+bool matches_in_any_zone(AlarmRow alarm, const std::string& seen) {
+  const WallTime raised = alarm.raised;
+  for (std::chrono::nanoseconds offset = std::chrono::hours(-12); offset <= std::chrono::hours(14);
+       offset += std::chrono::minutes(15)) {
+    if (__builtin_add_overflow(raised.ns, offset.count(), &alarm.raised.ns)) continue;
+    if (sight_of(alarm) == seen) return true;
+  }
+  return false;
+}
+
 }  // namespace
 
 AlarmService::AlarmService(client::Process& process, MemberOptions options, Minimums minimums)
@@ -234,6 +246,10 @@ Result<void> AlarmService::is_as_seen(const AlarmChange& change) const {
                               ? removed
                               : sight_of(describe(change.alarm, alarm->second, change.at));
   if (now == change.seen) return {};
+  if (alarm != table_.alarms().end() &&
+      matches_in_any_zone(describe(change.alarm, alarm->second, change.at), change.seen)) {
+    return {};
+  }
   return make_error(
       Errc::kRefused,
       fmt::format(

@@ -11,6 +11,7 @@
 #include "platform/base/levels.h"
 #include "platform/tools/plant_level.h"
 #include "sensors/api.h"
+#include "services/charts/api.h"
 #include "services/clock/api.h"
 #include "services/gate/api.h"
 #include "services/gateways/api.h"
@@ -109,6 +110,7 @@ task::Task<void> StateWatch::Impl::run(std::shared_ptr<Impl> impl) {
 task::Task<void> StateWatch::Impl::poll(std::shared_ptr<Impl> impl) {
   if (impl->now() >= impl->all_due) {
     impl->due = all_watchers();
+    if (impl->options.minimums.contains(charts::kGroup)) impl->due.insert(charts::kGroup);
     impl->all_due = impl->now() + kPeriod;
   }
   if (impl->due.empty()) co_return;

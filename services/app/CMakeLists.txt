@@ -13,6 +13,10 @@ cohort_add_executable(cohort-alarms LAYER services_app COLD
   SOURCES alarms_main.cpp
   DEPS services_app alarms_service)
 
+cohort_add_executable(cohort-charts LAYER services_app COLD
+  SOURCES charts_main.cpp
+  DEPS services_app charts_service)
+
 cohort_add_executable(cohort-clock LAYER services_app COLD
   SOURCES clock_main.cpp clock_ports.h
   DEPS services_app clock_service sensors_config net clock_adapters
@@ -32,6 +36,10 @@ cohort_add_executable(cohort-mes-gateway LAYER services_app COLD
 cohort_add_executable(cohort-history-gateway LAYER services_app COLD
   SOURCES history_gateway_main.cpp
   DEPS services_app history_gateway http_server gateways_config time_zone)
+
+cohort_add_executable(cohort-workstation-gateway LAYER services_app
+  SOURCES workstation_gateway_main.cpp
+  DEPS services_app workstation_server)
 
 cohort_add_executable(cohort-mqtt-gateway LAYER services_app COLD
   SOURCES mqtt_gateway_main.cpp

@@ -34,6 +34,9 @@ class ThreadCouriers final : public Couriers {
         host_.loop().runtime(), std::move(options),
         sensors::make_sink(sinks_.at(sink), passwords_.at(sink)), std::move(report));
   }
+  void set_connected_stations(const std::set<std::string>& stations) override {
+    for (const auto& [sink, forwarder] : forwarders_) forwarder->set_connected_stations(stations);
+  }
   void stop() override { forwarders_.clear(); }
 
  private:

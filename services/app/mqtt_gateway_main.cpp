@@ -13,11 +13,11 @@ using namespace cohort;
 using namespace cohort::services::gateways;
 using services::app::Member;
 
-Result<MosquittoOptions> options_of(const MqttSettings& settings, const std::string& plant) {
+Result<MosquittoOptions> options_of(const MqttSettings& settings) {
   MosquittoOptions options;
   options.host = settings.host;
   options.port = settings.port;
-  options.client_id = "cohort-" + plant;
+  options.client_id = settings.client_id;
   options.user = settings.user;
   options.authority = settings.authority;
   options.certificate = settings.certificate;
@@ -33,7 +33,7 @@ Result<MosquittoOptions> options_of(const MqttSettings& settings, const std::str
 Result<Member<MqttGateway>> make(client::Host& host, services::MemberOptions member) {
   const auto settings = read_gateway_table(host.plant().path, &Gateways::mqtt, "mqtt");
   if (!settings) return std::unexpected(settings.error());
-  auto options = options_of(*settings, host.plant().plant.name);
+  auto options = options_of(*settings);
   if (!options) return std::unexpected(options.error());
   const auto broker = std::make_shared<MosquittoBroker>(host.loop().runtime(), std::move(*options));
   return Member(

@@ -12,6 +12,7 @@
 
 #include "platform/client/adapters/host.h"
 #include "platform/config/files.h"
+#include "platform/task/event.h"
 #include "services/gateways/adapters/account_file.h"
 #include "services/gateways/adapters/http_server.h"
 #include "services/gateways/config/gateway_file.h"
@@ -32,8 +33,27 @@ class WebDoor {
   /// Those that count now.
   const gateways::Accounts& accounts() { return accounts_.current(); }
 
-  /// From here on requests are answered. `path`: where, for people. Errors: HttpServer::open's.
-  Result<void> open(const Answer& answer, std::string_view path) {
+  /// Starts listening, and waits for the port if another program is using it. Requests are queued
+  /// until serve() is called. `path` is used only in the log. Errors: those of HttpServer::open.
+  task::Task<Result<void>> open(Answer answer, std::string_view path) {
+    for (bool is_first = true;; is_first = false) {
+      Result<void> result = listen(answer, path);
+      if (result || result.error().code != Errc::kAlreadyExists || host_.stopping()) {
+        co_return result;
+      }
+      if (is_first) {
+        host_.log(client::LogLevel::kWarning, result.error().text + "; waiting for the port");
+      }
+      co_await host_.scheduler().sleep_for(kPortRetryInterval);
+    }
+  }
+
+  void serve() { serving_.set(); }
+
+ private:
+  static constexpr Duration kPortRetryInterval = millis(500);
+
+  Result<void> listen(const Answer& answer, std::string_view path) {
     // OpenSSL does not report why it cannot read a file.
     for (const std::filesystem::path& file : {settings_.certificate, settings_.key}) {
       if (file.empty()) continue;
@@ -59,15 +79,16 @@ class WebDoor {
     return {};
   }
 
- private:
-  static task::Task<void> pass(Answer answer, gateways::HttpRequest request,
-                               gateways::HttpServer::Respond respond) {
+  task::Task<void> pass(Answer answer, gateways::HttpRequest request,
+                        gateways::HttpServer::Respond respond) {
+    co_await serving_.wait();
     respond(co_await answer(std::move(request)));
   }
 
   client::Host& host_;
   gateways::WebSettings settings_;
   gateways::AccountFile accounts_;
+  task::Event serving_{host_.scheduler()};
   std::unique_ptr<gateways::HttpServer> server_;
 };
 
@@ -86,16 +107,16 @@ class WebMember {
     gateway_.emplace(host.process(), std::move(options));
   }
 
-  /// Requests are answered only once the gateway counts as a member, so that it can be seen.
+  /// Opens the port before joining the group, so that only a reachable gateway counts as a member.
   task::Task<Result<void>> start() {
-    Result<void> joined = co_await gateway_->start();
-    if (!joined) co_return joined;
-    co_return door_.open(
-        [this](gateways::HttpRequest request) {
-          if (read_ != nullptr) read_(request);
-          return gateway_->answer(std::move(request));
-        },
-        path_);
+    WebDoor::Answer answer = [this](gateways::HttpRequest request) {
+      if (read_ != nullptr) read_(request);
+      return gateway_->answer(std::move(request));
+    };
+    Result<void> result = co_await door_.open(std::move(answer), path_);
+    if (result) result = co_await gateway_->start();
+    if (result) door_.serve();
+    co_return result;
   }
 
  private:

@@ -11,11 +11,14 @@ cohort_add_library(cli LAYER services_cli
           session.cpp show.cpp show.h CUT history/stay_commands.cpp history/store_forecast.cpp history/store_forecast.h sites/site_commands.cpp CUT equipment/station_commands.cpp equipment/tool_check_command.cpp sites/tool_commands.cpp CUT equipment/tool_learn_command.cpp equipment/tool_target.cpp equipment/tool_target.h equipment/tool_trial_command.cpp sites/transaction_commands.cpp lots/transport_commands.cpp
           users/audit_commands.cpp CUT users/audit_rows.cpp users/audit_rows.h simulate/best_cases.cpp simulate/best_cases.h users/people_commands.cpp
           sites/disk_command.cpp sites/log_commands.cpp CUT simulate/model_study.cpp simulate/model_study.h simulate/progress_line.h simulate/simulate_options.h simulate/remote_runner.cpp simulate/remote_runner.h CUT simulate/replications.cpp simulate/replications.h simulate/run_request.cpp simulate/run_request.h CUT simulate/simulate_command.cpp simulate/simulated_fab.cpp simulate/simulated_fab.h CUT simulate/what_if.cpp simulate/what_if.h CUT simulate/outcome_json.cpp simulate/outcome_json.h simulate/outcome_text.cpp simulate/outcome_text.h simulate/simulation_files.cpp simulate/simulation_files.h
+          CUT shift_commands.cpp
+          CUT charts/chart_commands.cpp charts/chart_output.cpp charts/chart_output.h
           CUT plant_file/plant_new_command.cpp plant_file/plant_new_command.h plant_file/plant_warnings.cpp plant_file/plant_warnings.h
+          CUT history/compare_command.cpp history/import_runs.cpp history/import_runs.h history/run_selection.cpp history/run_selection.h history/runs_command.cpp
           CUT history/history_queries.cpp output_path.h plant_file/sensor_checks.cpp plant_file/sensor_checks.h shared_option_rules.cpp shared_option_rules.h
-  DEPS base config wire task client client_adapters tools aggregate table_files readings_import sensors sensors_client cli_words
-       services_protocols operators_service gate dispatch secs stations stations_config integration integration_adapters sensors_config gateways_config postgres_archive record playback
-       simulation simulation_report simulation_study fab_tables plant_fab planning simulation_config fab_sheets
+  DEPS base config wire task client client_adapters tools aggregate table_files readings_import run_review sensors sensors_client cli_words
+       services_protocols operators_service gate dispatch secs stations stations_config integration integration_adapters sensors_config gateways_config postgres_archive record playback shift
+       simulation simulation_report simulation_study fab_tables plant_fab planning simulation_config fab_sheets charts_client
   EXTERNAL fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json)
 
 cohort_add_executable(cohort LAYER services_cli SOURCES main.cpp DEPS cli)

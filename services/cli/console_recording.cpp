@@ -160,6 +160,7 @@ void ConsoleRecording::write_figures() {
   line["cancelled"] = totals.cancelled;
   if (totals.finished > 0) line["mean_cycle_ms"] = totals.mean_cycle_ms();
   line["held"] = totals.held;
+  line["totals_unknown"] = true;
   line["stations"] = json::array();
   for (const auto& [name, station] : moment_.stations()) {
     line["stations"].push_back(station_row(station));

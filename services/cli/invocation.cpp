@@ -72,7 +72,9 @@ std::unique_ptr<CLI::App> make_app(Invocation& invocation) {
   add_transaction_commands(*app, invocation);
   add_news_command(*app, invocation);
   add_record_commands(*app, invocation);
+  add_shift_commands(*app, invocation);
   add_alarm_commands(*app, invocation);
+  add_chart_commands(*app, invocation);
   add_lot_commands(*app, invocation);
   add_material_commands(*app, invocation);
   add_people_commands(*app, invocation);

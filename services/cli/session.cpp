@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "platform/config/workstations.h"
 #include "platform/task/timeout.h"
 #include "services/cli/arguments.h"
 #include "services/gate/session_file.h"
@@ -50,11 +51,14 @@ task::Task<Exit> run_in_time(Context context, const Invocation* invocation) {
 
 task::Task<int> main_task(Context context, const Invocation* invocation, Outcome* outcome) {
   // A daemon welcomes clients only while it serves; some questions it answers all the same.
-  const Duration patience = invocation->unserved ? kUnservedPatience : timeout_of(*invocation);
+  // On a workstation, silence means that the host is unreachable.
+  const bool allows_unserved =
+      invocation->unserved && !config::is_workstation_bundle(context.plant());
+  const Duration patience = allows_unserved ? kUnservedPatience : timeout_of(*invocation);
   task::Task<std::optional<Result<void>>> connecting =
       task::within(context.host->scheduler(), context.process().connect(), patience);
   const std::optional<Result<void>> connected = co_await connecting;
-  const bool unserved = !connected && invocation->unserved;
+  const bool unserved = !connected && allows_unserved;
   if (!unserved && (!connected || !*connected)) {
     outcome->why_not = connected ? connected->error().text
                                  : "the daemon is not responding (it may have no quorum)";

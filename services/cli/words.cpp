@@ -117,6 +117,10 @@ std::string text_of(const wire::Message& value) {
       text += name.substr(0, name.size() - 3) + "=" + moment_text(*moment);
       continue;
     }
+    if (name == "plant_time_ms" || name == "until_ms") {
+      text += name.substr(0, name.size() - 3) + "=" + plant_field(value, name);
+      continue;
+    }
     text += name + "=" + std::visit([](const auto& held) { return text_of(held); }, field);
   }
   return text;

@@ -28,6 +28,8 @@ constexpr std::size_t kAddressBytes = 64;
 constexpr std::int64_t kSetNs = 1'000'000'000;
 /// A plant's time without a reference that differs so much from the host's clock is doubtful.
 constexpr std::int64_t kDoubtfulNs = 60 * kSetNs;
+/// Time that a restarted member has to reach its sources before it reports holdover.
+constexpr Duration kStartupGracePeriod = seconds(15);
 
 bool is_doubtful(const cohort::clock::Reckoning& known, const cohort::clock::HostTime& at,
                  WallTime wall) {
@@ -183,8 +185,13 @@ std::optional<Packet> ClockService::take(const Packet& packet) {
 
 void ClockService::tell_changes() {
   const std::uint16_t site = member_.options().site.value;
-  const auto state = clock_.clock().now(surroundings_.host_time()).state;
-  if (state != told_state_) {
+  const cohort::clock::HostTime at = surroundings_.host_time();
+  const auto state = clock_.clock().now(at).state;
+  if (!first_tick_ns_) first_tick_ns_ = at.local_ns;
+  // A restarted member resumes its predecessor's time, so it always begins in holdover.
+  const bool is_starting = state == cohort::clock::State::kHoldover &&
+                           at.local_ns - *first_tick_ns_ < kStartupGracePeriod.count();
+  if (state != told_state_ && !is_starting) {
     member_.post(
         news::ClockState{site, std::string(to_string(state)), std::string(to_string(told_state_))});
     member_.log(fmt::format("clock state: {}", to_string(state)));

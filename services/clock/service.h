@@ -79,6 +79,7 @@ class ClockService {
   std::map<SiteId, Place> places_;  ///< replicated
   ServiceMember member_;
   std::optional<std::int64_t> host_ahead_ns_;  ///< its clock, of its oscillator
+  std::optional<std::int64_t> first_tick_ns_;  ///< Oscillator time of the first tick as a member.
   bool has_announced_ = false;
   bool has_reference_ = false;  ///< as announced
   cohort::clock::State told_state_ = cohort::clock::State::kUnknown;

@@ -131,8 +131,9 @@ void add_lots(const Book& before, const Book& after, const std::set<std::string>
   }
   if (!taken.empty())
     lines.push_back(fmt::format("dispatched immediately: {}", fmt::join(taken, ", ")));
-  lines.push_back(others == 1 ? "1 other lot is not affected"
-                              : fmt::format("{} other lots are not affected", others));
+  // The command may still delay these lots later; only a forecast can show that.
+  lines.push_back(
+      fmt::format("no immediate change for {} other {}", others, others == 1 ? "lot" : "lots"));
 }
 
 }  // namespace

@@ -5,8 +5,26 @@
 #include <algorithm>
 
 #include "platform/base/text.h"
+#include "platform/client/tooling.h"
+#include "platform/tools/group_rpc.h"
+#include "services/gate/local_reads.h"
 
 namespace cohort::services::operators {
+
+namespace {
+
+constexpr Duration kLocalReadTimeout = millis(500);
+
+/// Returns the process's flag for prefer_local_reads(), which is null unless it is set.
+std::shared_ptr<void>& local_reads_flag(client::Process& process) {
+  return client::Tooling(process).shared("local reads");
+}
+
+}  // namespace
+
+void prefer_local_reads(client::Process& process) {
+  local_reads_flag(process) = std::make_shared<bool>(true);
+}
 
 std::string not_running(std::string_view service) {
   return "the service " + std::string(service) +
@@ -23,6 +41,17 @@ task::Task<Result<client::Message>> read_service(client::Process& process, std::
                                                  std::uint8_t entry, client::Message question) {
   const Result<client::GroupView> view = co_await find_service(process, service);
   if (!view) co_return std::unexpected(view.error());
+  const auto local = std::ranges::find(view->members, process.id().site(), &ProcessId::site);
+  if (local != view->members.end() && local_reads_flag(process)) {
+    client::Destinations to;
+    to.processes.push_back(*local);
+    tools::CallOptions options;
+    options.timeout = kLocalReadTimeout;
+    auto replies = co_await tools::call(process, std::move(to), entry, question, options);
+    if (replies && !replies->front().message.has("error")) {
+      co_return std::move(replies->front().message);
+    }
+  }
   Result<client::Message> answer =
       co_await tools::read_data(process, view->group, entry, std::move(question));
   if (answer && answer->has("error")) co_return std::unexpected(refusal_of(*answer));

@@ -9,9 +9,11 @@
 #include "platform/tools/replicated_data.h"
 #include "sensors/api.h"
 #include "services/alarms/api.h"
+#include "services/charts/api.h"
 #include "services/emulsion/api.h"
 #include "services/gate/api.h"
 #include "services/processing/api.h"
+#include "services/recorder/api.h"
 #include "services/remote_execution/api.h"
 #include "services/scheduling/api.h"
 #include "services/sites/api.h"
@@ -48,6 +50,8 @@ constexpr Receiver kReceivers[] = {
     {scheduling::kGroup, scheduling::kUpdateEntry, Method::kUpdate},
     {emulsion::kGroup, station_service::kRecipeEntry, Method::kGroup},
     {processing::kGroup, station_service::kRecipeEntry, Method::kGroup},
+    {recorder::kGroup, recorder::kNoteEntry, Method::kGroup},
+    {charts::kGroup, charts::kUpdateEntry, Method::kDurableUpdate},
     {alarms::kGroup, alarms::kUpdateEntry, Method::kDurableUpdate},
     {sensors::protocol::kGroup, sensors::protocol::kChange, Method::kDurableUpdate},
     {remote_execution::kGroup, remote_execution::kCommandEntry, Method::kMember},

@@ -9,6 +9,7 @@
 #include "services/gate/api.h"
 #include "services/gate/gate.h"
 #include "services/gate/limits.h"
+#include "services/gate/workstation.h"
 #include "services/news/api.h"
 #include "services/sites/api.h"
 
@@ -26,6 +27,13 @@ client::Message unknown(const Error& why) {
 bool is_undone(Errc code) {
   return code == Errc::kUnknownGroup || code == Errc::kLimit || code == Errc::kInvalidArgument ||
          code == Errc::kRefused;
+}
+
+/// Describes the sender for the audit trail.
+std::string format_origin(const client::Delivery& request) {
+  const std::string workstation = request.message.text(kWorkstationField);
+  const bool is_named = !workstation.empty() && workstation.size() <= limits::kNameBytes;
+  return to_string(request.sender) + (is_named ? " (" + workstation + ")" : "");
 }
 
 std::string outcome_of(const client::Message& answer) {
@@ -171,7 +179,7 @@ task::Task<Result<client::Message>> OperatorsService::ask(client::Delivery reque
   const Address to = co_await address_of(member_.process(), body);
   client::Message ask;
   ask.set("change", "ask").set("request", tools::to_text(request.id));
-  ask.set("from", to_string(request.sender)).set("at_ns", options_.member.wall_now().ns);
+  ask.set("from", format_origin(request)).set("at_ns", options_.member.wall_now().ns);
   ask.set("minutes", options_.session_minutes).set("second_person", options_.second_person);
   ask.set("group", to.group).set("process", to.process).set("envelope", request.message);
   if (!to.obstacle.empty()) ask.set("obstacle", to.obstacle);

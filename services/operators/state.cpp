@@ -10,6 +10,7 @@
 #include "services/gate/api.h"
 #include "services/gate/limits.h"
 #include "services/gate/seal.h"
+#include "services/gate/workstation.h"
 #include "services/operators/legacy_texts.h"
 
 namespace cohort::services::operators {
@@ -190,7 +191,12 @@ Result<void> OperatorsState::open(const wire::Message& envelope, Asked& asked) {
   asked.event.reason =
       asked.event.in_full ? reason_in(service, asked.change) : asked.change.text("reason");
   asked.event.seen = body->text("seen");
-  if (people_.empty()) return {};
+  if (people_.empty()) {
+    if (asked.level < kLevelOfWorkstations || !envelope.has(kWorkstationField)) return {};
+    return make_error(Errc::kRefused,
+                      "commands from a workstation require a login, but the plant has no users; "
+                      "run cohort users add on a host");
+  }
   asked.session = envelope.bytes("session");
   if (asked.session.empty()) {
     return make_error(Errc::kRefused, "login required; run cohort login USER");

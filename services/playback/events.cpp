@@ -49,6 +49,7 @@ constexpr auto kActionRows = std::to_array<ActionRow>({
     {{remote_execution::kGroup, "start"}},  // return a host to service
     {{remote_execution::kGroup, "start"}},  // move a member
     {{remote_execution::kGroup, "start"}},  // add a member
+    {{recorder::kGroup, "sign-note"}},
 });
 static_assert(kActionRows.size() == kActionCount);
 

@@ -14,7 +14,7 @@
 
 namespace cohort::services::playback {
 
-inline constexpr std::size_t kActionCount = 24;
+inline constexpr std::size_t kActionCount = 25;
 
 struct CommandName {
   const char* service;

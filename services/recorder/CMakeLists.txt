@@ -5,6 +5,6 @@ cohort_add_library(record LAYER services
   DEPS base wire task store client tools services_protocols
   EXTERNAL fmt::fmt)
 cohort_add_library(recorder_service LAYER services
-  SOURCES gatherer.cpp gatherer.h service.cpp service.h
+  SOURCES gatherer.cpp gatherer.h note_intake.cpp note_intake.h service.cpp service.h
   DEPS base wire task store client tools services_protocols service_member gate record
   EXTERNAL fmt::fmt)

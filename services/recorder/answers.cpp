@@ -8,6 +8,7 @@
 #include <ranges>
 
 #include "platform/tools/news_protocol.h"
+#include "services/news/api.h"
 #include "services/recorder/api.h"
 #include "services/recorder/limits.h"
 
@@ -33,11 +34,39 @@ std::optional<ChapterName> chapter_before(const RecordFiles& files, std::uint64_
   return found;
 }
 
-bool matches(const ListingQuery& question, const Entry& entry) {
-  return entry.at >= question.from && entry.at <= question.to &&
-         tools::news_protocol::matches(question.subject, entry.subject) &&
-         (question.lot.empty() || is_about_lot(entry, question.lot)) &&
-         (question.station.empty() || is_about_station(entry, question.station));
+/// Reduces an entry to the matching rows of one table. An event becomes a `lot.changed` entry.
+void keep_only_row(Entry& entry, const char* rows, const char* key, const std::string& name) {
+  Message::List kept = entry.body.list(rows);
+  std::erase_if(kept, [&](const Message& row) { return row.text(key) != name; });
+  if (entry.subject != news::kLotsSnapshot) entry.subject = news::kLotChanged;
+  entry.body = Message().set("plant_time_ms", entry.plant_ms).set(rows, std::move(kept));
+}
+
+/// Removes events of other lots and stations. A posting carries every row that its command changed:
+/// one lot's track-out, for example, has the row of the next lot that was dispatched to the tool.
+void narrow(const ListingQuery& question, Entry& entry) {
+  const Message& body = entry.body;
+  const std::string& lot = question.lot;
+  const std::string& station = question.station;
+  const bool has_only_rows =
+      entry.subject == news::kLotChanged || entry.subject == news::kLotsSnapshot;
+  if (!lot.empty()) {
+    const bool is_named = body.text("lot") == lot || has(body.list("lots"), "name", lot);
+    const bool names_others = body.has("lot") || body.has("lots") || body.has("station");
+    if (!is_named && (names_others || has_only_rows)) keep_only_row(entry, "changed", "lot", lot);
+  } else if (!station.empty() && body.has("station") && body.text("station") != station) {
+    const bool has_row = has(body.list("changed_stations"), "station", station);
+    keep_only_row(entry, has_row ? "changed_stations" : "changed", "station", station);
+  }
+}
+
+/// Returns true if the entry matches the query, after narrowing it to the query's lot or station.
+bool select_entry(const ListingQuery& question, Entry& entry) {
+  if (entry.at < question.from || entry.at > question.to) return false;
+  if (!question.lot.empty() && !is_about_lot(entry, question.lot)) return false;
+  if (!question.station.empty() && !is_about_station(entry, question.station)) return false;
+  narrow(question, entry);
+  return tools::news_protocol::matches(question.subject, entry.subject);
 }
 
 Result<Entry> decode(const Bytes& bytes) {
@@ -60,7 +89,7 @@ std::uint64_t take_back(const Chapter& chapter, std::uint64_t before, const List
   std::size_t bytes = 0;
   for (const Bytes& each : chapter.entries | std::views::reverse) {
     Result<Entry> entry = decode(each);
-    if (!entry || entry->number >= before || !matches(question, *entry)) continue;
+    if (!entry || entry->number >= before || !select_entry(question, *entry)) continue;
     const std::uint64_t number = entry->number;
     found.push_back(std::move(*entry));
     bytes += each.size();
@@ -157,11 +186,15 @@ struct Answers {
     std::uint64_t last = (*chapter)->begins.last();
     // Beside the entries, however large it is: else a member would get no further.
     if (last >= question.after) answer.items.push_back((*chapter)->begins.encode());
-    for (const Bytes& entry : (*chapter)->entries) {
+    last = std::max(last, question.after);
+    const std::vector<Bytes>& entries = (*chapter)->entries;
+    const auto first = std::ranges::partition_point(
+        entries, [last](const Bytes& entry) { return number_of(entry) <= last; });
+    for (const Bytes& entry : std::ranges::subrange(first, entries.end())) {
       if (bytes >= limits::kAnswerBytes) break;
       if (number_of(entry) != last + 1) continue;
       ++last;
-      if (last > question.after) give(entry);
+      give(entry);
     }
     return answer;
   }

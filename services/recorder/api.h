@@ -13,6 +13,7 @@
 #include "platform/base/result.h"
 #include "platform/client/process.h"
 #include "platform/task/task.h"
+#include "services/gate/api.h"
 #include "services/gate/question.h"
 #include "services/recorder/moment.h"
 #include "services/recorder/stays.h"
@@ -35,12 +36,16 @@ inline constexpr const char* kHole = "record.hole";
 inline constexpr const char* kClockSet = "record.clock";
 /// Snapshot of all services: {services: {service, group, view, processes}..}
 inline constexpr const char* kServicesSnapshot = "service.all";
+/// A handover note: {who, text, at_ns}
+inline constexpr const char* kShiftNote = "record.note";
 
 /// Entry for durable updates between members.
 inline constexpr std::uint8_t kUpdateEntry = 16;
 /// Entry for queries to a single member. The member replies with a result or {error}. If it is
 /// still catching up, it replies {behind: true} and the caller should try another member.
 inline constexpr std::uint8_t kReadEntry = 17;
+/// Entry for the user command "sign-note", sent to all members: ShiftNote -> {ok, error}.
+inline constexpr std::uint8_t kNoteEntry = 18;
 
 /// A recorded event (docs/formats/record.md).
 struct Entry {
@@ -66,7 +71,8 @@ struct Entries {
     io("entries", x.entries), io("before", x.before), io("more", x.more);
   }
 };
-/// Query for entries. Each reply covers one file.
+/// Query for entries. Each reply covers one file. If another lot's or station's event also changed
+/// the requested one, the entry is returned as a `lot.changed` with only the requested row.
 struct ListingQuery {
   static constexpr std::string_view kQuestion = "list";
   using Answer = Entries;
@@ -112,7 +118,8 @@ struct Chapters {
 struct ChaptersQuery {
   static constexpr std::string_view kQuestion = "chapters";
   using Answer = Chapters;
-  static void fields(auto&, auto&) {}
+  bool current = false;  ///< True to skip members that are still catching up.
+  static void fields(auto& io, auto& x) { io.unless_default("current", x.current); }
 };
 
 /// Summary of one file. Two members hold the same entries if both digests match.
@@ -135,7 +142,7 @@ struct FileCheckQuery {
   static void fields(auto& io, auto& x) { io("first", x.first); }
 };
 
-/// The record file items that follow a given entry. Exchanged only between members.
+/// The record file items that follow a given entry.
 struct Fetched {
   std::uint64_t last = 0;
   std::vector<Bytes> items = {};
@@ -145,7 +152,10 @@ struct FetchQuery {
   static constexpr std::string_view kQuestion = "fetch";
   using Answer = Fetched;
   std::uint64_t after = 0;
-  static void fields(auto& io, auto& x) { io("after", x.after); }
+  bool current = false;  ///< True to skip members that are still catching up.
+  static void fields(auto& io, auto& x) {
+    io("after", x.after), io.unless_default("current", x.current);
+  }
 };
 
 task::Task<Result<client::Message>> ask_untyped(client::Process& process, ProcessId member,
@@ -167,5 +177,24 @@ inline constexpr std::int64_t kMaxEntries = 1'000'000;
 /// Reads the latest `max` matching entries across all files, oldest first. Errors: as for ask().
 task::Task<Result<std::vector<Entry>>> read_entries(client::Process& process, ListingQuery question,
                                                     std::int64_t max);
+
+inline constexpr std::uint32_t kLevelOfNotes = 4;
+inline constexpr std::size_t kMaxNoteCharacters = 2'000;
+
+/// A note for the next shift.
+struct ShiftNote {
+  std::string who = {};  ///< The operators service replaces this with the logged-in user's name.
+  std::string text = {};
+  static void fields(auto& io, auto& x) { io("who", x.who), io("text", x.text); }
+};
+
+/// Errors: kInvalidArgument if a field is blank or too long; kRefused if the plant's `level` is too
+/// low.
+Result<void> validate_note(const ShiftNote& note, std::uint32_t level);
+
+/// Adds a note to the record. After a successful reply, the note survives a failure of all hosts.
+/// Errors: those of validate_note() and operators::command(); kUnknownGroup; kOutcomeUnknown.
+task::Task<Result<client::Message>> sign_note(client::Process& process, ShiftNote note,
+                                              operators::Person person);
 
 }  // namespace cohort::services::recorder

@@ -3,6 +3,9 @@
 #include <ranges>
 
 #include "platform/tools/group_rpc.h"
+#include "platform/tools/plant_level.h"
+#include "services/gate/limits.h"
+#include "services/gate/service_call.h"
 #include "services/recorder/api.h"
 
 namespace cohort::services::recorder {
@@ -71,6 +74,42 @@ task::Task<Result<std::vector<Entry>>> read_entries(client::Process& process, Li
   }
   std::ranges::reverse(newest_first);
   co_return newest_first;
+}
+
+Result<void> validate_note(const ShiftNote& note, std::uint32_t level) {
+  if (level < kLevelOfNotes) {
+    return make_error(Errc::kRefused,
+                      "handover notes require version 0.3 on every host; finish the upgrade first");
+  }
+  const auto is_blank = [](const std::string& text) {
+    return text.find_first_not_of(" \t\r\n") == std::string::npos;
+  };
+  if (is_blank(note.text)) return make_error(Errc::kInvalidArgument, "the note is empty");
+  if (is_blank(note.who)) return make_error(Errc::kInvalidArgument, "the signer's name is empty");
+  Result<void> valid = operators::check_characters("the note", note.text, kMaxNoteCharacters);
+  if (valid) valid = operators::check_length("the note", note.text, 4 * kMaxNoteCharacters);
+  if (valid) valid = operators::check_length("the name", note.who, operators::limits::kNameBytes);
+  return valid;
+}
+
+task::Task<Result<client::Message>> sign_note(client::Process& process, ShiftNote note,
+                                              operators::Person person) {
+  const std::uint32_t level = co_await tools::plant_level(process);
+  if (const auto valid = validate_note(note, level); !valid)
+    co_return std::unexpected(valid.error());
+  client::Message change = wire::to_message(note);
+  change.set("command", "sign-note");
+  auto audited = co_await operators::command(process, kGroup, change, std::move(person));
+  if (audited) co_return std::move(*audited);
+  const Result<client::GroupView> view = co_await operators::find_service(process, kGroup);
+  if (!view) co_return std::unexpected(view.error());
+  client::Destinations to;
+  to.groups.push_back(view->group);
+  const auto replies = co_await tools::call(process, std::move(to), kNoteEntry, std::move(change));
+  if (!replies) co_return make_error(Errc::kOutcomeUnknown, replies.error().text);
+  const client::Message& reply = replies->front().message;
+  if (!reply.flag("ok")) co_return std::unexpected(operators::refusal_of(reply));
+  co_return reply;
 }
 
 }  // namespace cohort::services::recorder

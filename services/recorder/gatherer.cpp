@@ -73,6 +73,8 @@ void Gatherer::take(const tools::NewsItem& news) {
   last_number_ = news.number;
   client::Message item;
   item.set("kind", kNewsItem).set("number", news.number).set("subject", news.subject);
+  // Any process can post news, so a posting must not pass for a signed note.
+  if (news.subject == kShiftNote) item.set("subject", "news." + news.subject);
   item.set("posted_ns", news.posted.ns).set("body", news.body);
   wait_in_line({std::move(item), news_service_});
 }

@@ -66,6 +66,7 @@ void Moment::apply(const Entry& entry) {
   if (entry.subject == news::kServiceView) take_service(body);
   if (entry.subject == news::kProgramEnded) take_end(body);
   if (entry.subject == kHole) unknown_ = Unknown();
+  if (entry.subject == kShiftNote) last_note_ = body;
   if (entry.subject == kServicesSnapshot) {
     const wire::Message::List told = body.list("services");
     std::erase_if(services_, [&told](const auto& known) {
@@ -178,6 +179,7 @@ wire::Message Moment::to_message() const {
   message.set("lots", values_of(lots_)).set("lots_unknown", unknown_.lots);
   message.set("past", std::move(past)).set("stations", values_of(stations_));
   message.set("alarms", values_of(alarms_)).set("alarms_unknown", unknown_.alarms);
+  if (last_note_.has("text")) message.set("last_note", last_note_);
   return message;
 }
 
@@ -208,6 +210,7 @@ Result<Moment> Moment::from_message(const wire::Message& message) {
   moment.unknown_.services = message.flag("services_unknown");
   moment.unknown_.lots = message.flag("lots_unknown");
   moment.unknown_.alarms = message.flag("alarms_unknown");
+  moment.last_note_ = message.message("last_note");
   return moment;
 }
 

@@ -60,6 +60,8 @@ class Moment {
   const Rows& stations() const { return stations_; }
   const Rows& alarms() const { return alarms_; }
   const Unknown& unknown() const { return unknown_; }
+  /// Returns the body of the latest handover note, or an empty message.
+  const wire::Message& last_note() const { return last_note_; }
 
   /// Everything, as the record's files and answers carry it (docs/formats/record.md).
   wire::Message to_message() const;
@@ -85,6 +87,7 @@ class Moment {
   Rows stations_;
   Rows alarms_;
   Unknown unknown_;
+  wire::Message last_note_;
 };
 
 /// Whether a lot in this state ("finished", "cancelled", ...) has left the plant.

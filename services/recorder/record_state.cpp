@@ -80,12 +80,22 @@ std::optional<std::uint64_t> RecordState::take_site_view(std::uint64_t view) {
   return missed;
 }
 
+bool RecordState::register_note(const std::string& id) {
+  constexpr std::size_t kMaxNoteIds = 256;
+  const wire::Message row = wire::Message().set("id", id);
+  if (std::ranges::find(note_ids_, row) != note_ids_.end()) return false;
+  if (note_ids_.size() >= kMaxNoteIds) note_ids_.erase(note_ids_.begin());
+  note_ids_.push_back(row);
+  return true;
+}
+
 Item RecordState::to_item() const {
   wire::Message message;
   message.set("state", moment_.to_message()).set("digest", digest_);
   message.set("chapter_entries", chapter_entries_).set("chapter_bytes", chapter_bytes_);
   message.set("news_group", news_group_).set("last_news", last_news_);
   message.set("last_site_view", last_site_view_);
+  if (!note_ids_.empty()) message.set("note_ids", note_ids_);
   return {last(), moment_.at(), message.encode()};
 }
 
@@ -105,6 +115,7 @@ Result<RecordState> RecordState::decode(ByteView bytes) {
   state.news_group_ = message->group("news_group");
   state.last_news_ = number("last_news");
   state.last_site_view_ = number("last_site_view");
+  state.note_ids_ = message->list("note_ids");
   return state;
 }
 

@@ -52,6 +52,8 @@ class RecordState {
   /// Likewise for site views.
   std::optional<std::uint64_t> take_site_view(std::uint64_t view);
   std::uint64_t last_site_view() const { return last_site_view_; }
+  /// Remembers a note's ID. Returns false if the note is a duplicate of a recent one.
+  bool register_note(const std::string& id);
 
   std::uint64_t last() const { return moment_.number(); }
   /// Equal at all members that hold the same entries up to last().
@@ -73,6 +75,7 @@ class RecordState {
   GroupId news_group_;
   std::uint64_t last_news_ = 0;
   std::uint64_t last_site_view_ = 0;
+  wire::Message::List note_ids_;  ///< {id} of the latest notes, oldest first.
 };
 
 /// The digest of a record that goes on with this item.

@@ -8,6 +8,7 @@
 #include "platform/tools/group_rpc.h"
 #include "services/recorder/api.h"
 #include "services/recorder/limits.h"
+#include "services/recorder/note_intake.h"
 #include "services/recorder/record_files.h"
 
 namespace cohort::services::recorder {
@@ -39,6 +40,9 @@ RecorderService::RecorderService(client::Process& process, Options options, Shel
       gatherer_(member_, state_, changes_, {options_.clock_factor, options_.services}) {
   process.bind_task(kReadEntry, {},
                     [this](client::Delivery request) { return answer(std::move(request)); });
+  process.bind_task(kNoteEntry, {}, [this](client::Delivery request) {
+    return accept_note(member_, changes_, options_.clock_factor, std::move(request));
+  });
   take_from_members_only(process, kUpdateEntry);
   member_.on_view = [this](const client::ViewChange&) { gatherer_.look(); };
 }
@@ -80,6 +84,7 @@ client::Message RecorderService::apply(const client::Delivery& delivery) {
     const std::string kind = item.text("kind");
     if (kind == kNewsItem) apply_news(change, item);
     if (kind == kServicesItem) add(kServicesSnapshot, change, item);
+    if (kind == kNoteItem && state_.register_note(item.text("id"))) add(kShiftNote, change, item);
     if (kind != kSitesItem) continue;
     const auto missed = state_.take_site_view(unsigned_of(item, "view"));
     if (missed && *missed > 0) add_hole(change, item, "site views came and went", *missed);
@@ -143,7 +148,7 @@ task::Task<void> RecorderService::answer(client::Delivery request) {
   client::Process& process = member_.process();
   const std::string question = request.message.text("question");
   client::Message answer;
-  if (is_behind_ && (question == "list" || question == "at")) {
+  if (is_behind_ && (question == "list" || question == "at" || request.message.flag("current"))) {
     answer.set("behind", true);
   } else {
     answer = answer_from(files_, request.message);

@@ -17,6 +17,8 @@ class DiskWatch {
   /// posted.
   std::optional<wire::Message> update(const store::Outlook& outlook, WallTime wall,
                                       MonotonicTime now);
+  /// Suppresses the first report if the disk is healthy, since it would read as a recovery.
+  void assume_healthy() { reported_ = reported_.value_or(State{}); }
   /// Returns the body of the latest disk warning, if it is still active.
   std::optional<wire::Message> standing() const { return standing_; }
 

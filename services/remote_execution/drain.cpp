@@ -9,6 +9,7 @@ namespace cohort::services::remote_execution {
 
 namespace {
 
+constexpr std::string_view kWorkstationGateway = "workstation-gateway";
 constexpr Duration kStep = millis(100);
 /// Number of times to poll after a stop request is rejected, since the service may already be
 /// exiting.
@@ -57,7 +58,10 @@ task::Task<std::vector<std::string>> drain_blockers(client::Process& process, Si
 task::Task<Result<void>> drain(client::Process& process, SiteId site,
                                std::vector<Deployed> services, Absence absence,
                                operators::Person person, StepCallback report) {
-  // The news service starts first and stops last, because the other services post to it.
+  // Services stop in reverse order, so that news outlives the services that post to it. The
+  // workstation gateway stops last of all, because the caller may be connected through it.
+  const auto gateway = std::ranges::find(services, kWorkstationGateway, &Deployed::service);
+  if (gateway != services.end()) std::rotate(services.begin(), gateway, gateway + 1);
   for (const Deployed& each : services | std::views::reverse) {
     const Result<Started> stopped = co_await stop(process, site, each.service, person, absence);
     const Result<void> left = co_await wait_until_left(process, each.service, site, stopped);

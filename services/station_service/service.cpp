@@ -412,7 +412,9 @@ void StationService::tell_start(const Order& order, ProcessId caller, const Star
 client::Message StationService::result_of(const Order& order, client::Message outcome,
                                           std::uint32_t takeovers) const {
   outcome.set("order", order.number).set("key", order.key);
-  if (outcome.has("values")) outcome.set("measured_ns", options_.member.wall_now().ns);
+  if (outcome.has("values") || outcome.has("measured")) {
+    outcome.set("measured_ns", options_.member.wall_now().ns);
+  }
   outcome.set("takeovers", std::int64_t{takeovers});
   outcome.set("coordinator", member_.process().id());
   outcome.set("coordinator_site", int{options_.member.site.value});

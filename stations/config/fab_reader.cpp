@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <cmath>
 #include <iterator>
 
@@ -48,6 +49,26 @@ constexpr std::array kSources{Source{"layout", "paths", "fab.layout"},
                               Source{"resists", "bottles", "stations["},
                               Source{"resists", "bottles", "fab.families["},
                               Source{"resists", "bottles", "fab.resists["}};
+
+/// Reads the name of a product, route or recipe, such as 7400X or COAT_1.2UM. Lots are named after
+/// their product, so every such name must also be a valid lot name.
+std::string read_part_name(config::TableReader& reader) {
+  constexpr const char* kRule =
+      "1 to 64 letters, digits, '-', '_' or single dots between them, beginning with a letter or "
+      "digit";
+  const auto name = reader.text("name", kRule);
+  if (!name) return {};
+  const auto is_alphanumeric = [](unsigned char c) { return c < 0x80 && std::isalnum(c) != 0; };
+  const auto is_allowed = [&](unsigned char c) {
+    return is_alphanumeric(c) || c == '-' || c == '_' || c == '.';
+  };
+  const bool is_valid = !name->empty() && name->size() <= limits::kNameBytes &&
+                        is_alphanumeric(static_cast<unsigned char>(name->front())) &&
+                        std::ranges::all_of(*name, is_allowed) && !name->contains("..") &&
+                        !name->ends_with('.');
+  if (!is_valid) reader.fault("name", fmt::format("'{}' is not a valid name", *name), kRule);
+  return *name;
+}
 
 }  // namespace
 
@@ -242,7 +263,7 @@ void FabReader::read_stations() {
 void FabReader::read_recipes(Reader& fab) {
   each(fab, "recipes", "one [[fab.recipes]] table per recipe", [this](Reader& reader) {
     Recipe recipe;
-    recipe.name = name_of(reader);
+    recipe.name = read_part_name(reader);
     recipe.family = reference(reader, "family", families_, "a name from fab.families");
     recipe.process_ms = minutes(reader, "minutes");
     if (reader.has("mixes_products")) {
@@ -290,7 +311,7 @@ void FabReader::read_routes(Reader& fab) {
   each(fab, "routes", "one [[fab.routes]] table per route", [this](Reader& reader) {
     constexpr const char* kRule = "names from fab.recipes, in step order";
     Route route;
-    route.name = name_of(reader);
+    route.name = read_part_name(reader);
     const auto steps = reader.texts("steps", kRule);
     for (const std::string& step : steps.value_or(std::vector<std::string>{})) {
       const auto found = recipes_.find(step);
@@ -323,7 +344,7 @@ void FabReader::read_queue_limits(Reader& reader, Route& route) {
 void FabReader::read_products(Reader& fab) {
   each(fab, "products", "one [[fab.products]] table per product", [this](Reader& reader) {
     Product product;
-    product.name = name_of(reader);
+    product.name = read_part_name(reader);
     product.route = reference(reader, "route", routes_, "a name from fab.routes");
     if (reader.has("weekly_lots")) {
       product.weekly_lots = static_cast<std::uint32_t>(

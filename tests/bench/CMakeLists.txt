@@ -12,6 +12,10 @@ cohort_add_executable(cohort-secs-bench LAYER bench SOURCES secs_bench.cpp
   DEPS base net secs hsms hsms_adapters gem gem_adapters bench_report
   EXTERNAL CLI11::CLI11)
 
+cohort_add_executable(cohort-chart-bench LAYER bench COLD SOURCES chart_bench.cpp
+  DEPS base task control_charts sensors_sqlite
+  EXTERNAL fmt::fmt CLI11::CLI11)
+
 # tests/bench/history runs it.
 cohort_add_executable(cohort-history-bench LAYER bench SOURCES history_bench.cpp
   DEPS base aggregate sensors sensors_sqlite

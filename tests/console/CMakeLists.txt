@@ -22,17 +22,23 @@ cohort_add_test(tst_console_pages LABEL console GUI SOURCES tst_console_pages.cp
   DEPS console_bridge console_pages console_models)
 cohort_add_test(tst_console_acceptance LABEL console GUI SOURCES tst_console_acceptance.cpp
   DEPS console_pages console_models)
+cohort_add_test(tst_console_consistency LABEL console GUI SOURCES tst_console_consistency.cpp
+  DEPS console_pages console_models)
 cohort_add_test(tst_console_hand LABEL console GUI SOURCES tst_console_hand.cpp
   DEPS console_pages console_models)
 cohort_add_test(tst_console_lots LABEL console GUI SOURCES tst_console_lots.cpp
   DEPS mini_fab console_bridge console_pages console_models stations dispatch planning)
 cohort_add_test(tst_console_hosts LABEL console GUI SOURCES tst_console_hosts.cpp window_fixture.h
   DEPS console_bridge console_pages console_models)
+cohort_add_test(tst_console_shift LABEL console GUI SOURCES tst_console_shift.cpp
+  DEPS console_pages console_models)
 cohort_add_test(tst_console_clicks LABEL console GUI SOURCES tst_console_clicks.cpp
   DEPS console_pages console_models)
 target_compile_definitions(tst_console_clicks PRIVATE
   DEMO_FILE="${PROJECT_SOURCE_DIR}/console/demo/three-sites.jsonl")
 cohort_add_test(tst_console_history LABEL console GUI SOURCES tst_console_history.cpp
+  DEPS console_bridge console_pages console_models)
+cohort_add_test(tst_console_charts LABEL console GUI SOURCES tst_console_charts.cpp window_fixture.h
   DEPS console_bridge console_pages console_models)
 cohort_add_test(tst_console_layout LABEL console GUI SOURCES tst_console_layout.cpp
   DEPS console_pages console_models)

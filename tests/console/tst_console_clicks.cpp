@@ -205,6 +205,8 @@ class TstConsoleClicks : public QObject {
     const QRect shape(aim.button->mapTo(&window, QPoint()), aim.button->size());
     if (shape != aim.shape) return QStringLiteral("\"%1\" has moved or changed its size").arg(name);
     QWidget* under = window.childAt(aim.place);
+    // A button may disappear with its subject, as long as nothing clickable takes its place.
+    if (aim.button->isHidden() && qobject_cast<QAbstractButton*>(under) == nullptr) return {};
     if (under != aim.button) return QStringLiteral("something covers \"%1\"").arg(name);
     Catcher catcher;
     under->installEventFilter(&catcher);

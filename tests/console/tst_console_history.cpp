@@ -174,6 +174,33 @@ class TstConsoleHistory : public QObject {
     }));
   }
 
+  void overlayExport_containsBothRuns() {
+    HistoryBench bench;
+    const QTemporaryDir folder;
+    bench.review().dropCursor(kStartNs + 50 * kNsPerSecond);
+    bench.review().dropCursor(kStartNs + 100 * kNsPerSecond);
+    QVERIFY(bench.review().compareRuns());
+    bench.settle();
+    for (const bool plotted : {false, true}) {
+      const QString path = folder.filePath(QStringLiteral("%1.csv").arg(plotted));
+      bench.page->exportTo(path, plotted);
+      QTRY_VERIFY(contents(path).contains(",run,lot,seconds"));
+      QVERIFY(contents(path).count(",A,") > 100);
+      QCOMPARE(contents(path).count(",B,"), contents(path).count(",A,"));
+    }
+  }
+
+  void future_isNotHatched() {
+    HistoryBench bench;
+    const qint64 nowNs = bench.source.nowMs() * kNsPerMs;
+    bench.review().show({nowNs - 600 * kNsPerSecond, nowNs + 600 * kNsPerSecond});
+    bench.settle();
+    const Review::Run& run = bench.review().panels().first().run;
+    QVERIFY(run.trend.span.toNs > nowNs + 10 * kNsPerSecond);
+    QVERIFY(!run.silences.isEmpty());  // The time before the first reading.
+    QVERIFY(run.silences.last().span.toNs <= nowNs);
+  }
+
   void millionReadings_areReducedToScreenResolution() {
     HistoryBench bench(500'000);
     bench.page->toggleKept(QStringLiteral("Ma.flow"));

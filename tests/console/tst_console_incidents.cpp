@@ -118,7 +118,8 @@ class TstConsoleIncidents : public QObject {
     QVERIFY(incidents.first().impact.contains(QStringLiteral("emulsion is below its minimum")));
     // Expect two host incidents, two member incidents and one incident because the service has too
     // few members.
-    QCOMPARE(countOpen(incidents), 5);
+    QCOMPARE(incidents.size(), 5);
+    QCOMPARE(countOpen(incidents), 2);
     const Incident* minimum = incidentOf(incidents, QStringLiteral("service emulsion"));
     QVERIFY(minimum != nullptr && !minimum->cause.isEmpty());
   }
@@ -480,6 +481,16 @@ class TstConsoleIncidents : public QObject {
     QCOMPARE(past.over.first().acknowledgedMs, 6'000);
     QCOMPARE(past.over.first().clearedMs, 4'000);
     QCOMPARE(past.raises.size(), 1);
+
+    // A recurrence closes the previous occurrence, which was never acknowledged.
+    const Message first = cohort::wire::to_message(row);
+    row.raised = cohort::WallTime{5'000'000'000};
+    const Message::List changes{first, cohort::wire::to_message(row), gone};
+    const PastAlarms repeated =
+        pastAlarmsFrom({entry(6, changed, Message().set("alarms", changes))},
+                       {entry(6, cohort::services::news::kCommandDone, seen)});
+    QCOMPARE(repeated.over.size(), 2);
+    QCOMPARE(repeated.over.first().acknowledgedBy, QString());
   }
 
   void acknowledge_appliesToDisplayedState() {
@@ -493,7 +504,6 @@ class TstConsoleIncidents : public QObject {
     const QList<CommandDraft> alone = acknowledgements(*state, incidents, first, true);
     QCOMPARE(alone.size(), 1);
     QCOMPARE(alone.first().seen, QStringLiteral("site.3.lost"));
-    QCOMPARE(acknowledgeLabel(2), QStringLiteral("Acknowledge 2"));
   }
 
   void alarmMetrics_areComparedWithTargets() {

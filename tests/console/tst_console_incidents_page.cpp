@@ -164,7 +164,7 @@ class TstConsoleIncidentsPage : public QObject {
     QPushButton* down = bench.button(bench.page, "Log down");
     QVERIFY(down != nullptr && down->isEnabled());
     QVERIFY(down->toolTip().contains(QStringLiteral("ST0")));
-    QVERIFY(!bench.button(bench.page, "Release hold")->isEnabled());
+    QVERIFY(!bench.button(bench.page, "Release hold")->isVisible());
     bench.now += 1'000;
     QSignalSpy spy(bench.page, &Page::commandWanted);
     QTest::mouseClick(down, Qt::LeftButton);

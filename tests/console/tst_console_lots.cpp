@@ -83,7 +83,7 @@ class TstConsoleLots : public QObject {
     QCOMPARE(rows.first().cells.last().text, QStringLiteral("3.0 h late"));
     QCOMPARE(rows.first().cells.last().mark, CellMark::kLate);
     QCOMPARE(rows.at(2).cells.last().mark, CellMark::kNone);
-    QCOMPARE(lateText(lateLots(*state)), QStringLiteral("At risk: 2 lots, worst 3.0 h"));
+    QCOMPARE(lateText(lateLots(*state)), QStringLiteral("At risk: 2 lots, 0 overdue, worst 3.0 h"));
   }
 
   void equalLots_shareMemory_whileReferenced() {

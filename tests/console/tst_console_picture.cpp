@@ -208,7 +208,7 @@ class TstConsolePicture : public QObject {
     QCOMPARE(table->model()->rowCount(), 2);
   }
 
-  void faceplateButtons_stayVisible_andExplainWhyDisabled() {
+  void faceplateButtons_matchTheKindOfStation() {
     PlantBench bench(sizes().at(1));
     const int machine = 0;
     const int vehicle = bench.plant()->model()->rowCount() - 1;
@@ -220,10 +220,9 @@ class TstConsolePicture : public QObject {
     QPushButton* const out = bench.button("Take out…");
     const QRect place = down->geometry();
     QVERIFY(down->isEnabled());
-    QVERIFY(!out->isEnabled());
-    QCOMPARE(out->toolTip(), QStringLiteral("Available for vehicles only."));
+    QVERIFY(!out->isVisible());
     open(vehicle);
-    QVERIFY(out->isEnabled());
+    QVERIFY(out->isVisible() && out->isEnabled());
     QCOMPARE(down->geometry(), place);
     QTest::mouseClick(out, Qt::LeftButton);
     QCOMPARE(bench.source.asked.last().action, CommandAction::kTakeVehicleOut);

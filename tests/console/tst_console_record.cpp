@@ -81,7 +81,7 @@ struct Recorded {
   /// Posts news about a lot, with the rows that the scheduling service would include.
   void post(const char* subject, const std::string& lot, const char* state) {
     client::Message body;
-    body.set("lot", lot);
+    body.set("lot", lot).set("plant_time_ms", 60'000);
     body.set("changed", client::Message::List{row("lot", lot, state)});
     body.set("changed_stations", client::Message::List{row("station", "ETC1", "productive")});
     const WallTime now{plant.now().time_since_epoch().count()};
@@ -148,6 +148,16 @@ class TstConsoleRecord : public QObject {
       return one.subject == QLatin1String(news::kLotReleased);
     }));
     QCOMPARE(stageOf(plant.at({plant.nowMs(), 0}), "L1"), console::LotStage::kFinished);
+  }
+
+  void pastPlantTime_advancesBetweenEntries() {
+    Recorded plant;
+    plant.post(news::kLotReleased, "L1", "waiting");
+    const qint64 thenMs = plant.nowMs();
+    plant.plant.run(seconds(2));
+    const console::Figures then = plant.at({thenMs, 0}).state->figures;
+    QVERIFY(then.totalsUnknown);
+    QCOMPARE(plant.at({thenMs + 1'000, 0}).state->figures.plantMs, then.plantMs + 1'000);
   }
 
   void nextEntry_yieldsNextState() {

@@ -76,7 +76,7 @@ class TstConsoleWide : public QObject {
     const QList<ExpectedJob> next = picture->tile(0).next;
     QCOMPARE(next.size(), 1);
     QCOMPARE(next.first().lots, QStringLiteral("N-1 +1"));
-    QCOMPARE(next.first().at, QStringLiteral("08:00"));
+    QCOMPARE(next.first().at, QStringLiteral("3 d 08:00"));
     bench.window.resize(960, 540);
     QCoreApplication::processEvents();
     QCOMPARE(plant->places().jobLines, 0);
@@ -106,7 +106,7 @@ class TstConsoleWide : public QObject {
     picture.setState(std::make_shared<const PlantState>(state));
     QStringList begins;
     for (const ExpectedJob& job : picture.tile(picture.rowOf(station.name)).next) begins += job.at;
-    QCOMPARE(begins.join(u' '), QStringLiteral("07:00 08:00 11:00"));
+    QCOMPARE(begins.join(u' '), QStringLiteral("3 d 07:00 3 d 08:00 3 d 11:00"));
     const StationTrack track = stationPlan(state, {hour(0), hour(9)}).first();
     QList<PlanSpan> bars;
     for (const PlanBar& bar : track.bars) bars += bar.span;
@@ -151,7 +151,7 @@ class TstConsoleWide : public QObject {
     const QHash<QString, QString> well = screenNotes(*fold(events), {}, Zone::kUtc);
     QCOMPARE(well.value(QStringLiteral("hosts")), QStringLiteral("3 of 3"));
     QCOMPARE(well.value(QStringLiteral("groups")), QStringLiteral("healthy"));
-    QVERIFY(well.value(QStringLiteral("lots")).contains(QStringLiteral("at risk")));
+    QVERIFY(well.value(QStringLiteral("lots")).startsWith(u"WIP "));  // There is no forecast.
     events.append(heardAt(90, view(4, {QStringLiteral("1.1/1")})));
     const QHash<QString, QString> ill = screenNotes(*fold(events), {}, Zone::kUtc);
     QCOMPARE(ill.value(QStringLiteral("groups")), QStringLiteral("1 at risk"));

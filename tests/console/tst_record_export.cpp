@@ -114,6 +114,7 @@ class TstRecordExport : public QObject {
     QCOMPARE(state->lots.size(), 1);
     QCOMPARE(state->lots.first().stage, console::LotStage::kProcessing);
     QCOMPARE(state->lots.first().dueMs, qint64{90'000});
+    QVERIFY(state->figures.totalsUnknown);
     QCOMPARE(state->figures.stations.size(), 1);
     QCOMPARE(state->figures.stations.last().state, QStringLiteral("productive"));
     QCOMPARE(state->figures.stations.last().lots, QStringList{QStringLiteral("A-001")});

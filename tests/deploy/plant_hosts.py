@@ -1,6 +1,7 @@
-"""Hosts of a plant on one machine: Debian 12 with systemd and sshd, each in a container and a network namespace of its
+"""Hosts of a plant on one machine: its Debian release with systemd and sshd, each in a container and a network namespace of its
 own. They reach each other and this machine, and nothing else. Needs root."""
 import os
+import platform
 import shutil
 import subprocess
 import time
@@ -42,7 +43,8 @@ class Image:
         os.makedirs(folder, exist_ok=True)
         if not os.path.exists(self.key):
             run("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", self.key)
-        run("debootstrap", "--variant=minbase", "--include=ca-certificates", "bookworm", self.root, self._mirror())
+        suite = platform.freedesktop_os_release()["VERSION_CODENAME"]  # The package depends on this release's libraries.
+        run("debootstrap", "--variant=minbase", "--include=ca-certificates", suite, self.root, self._mirror())
         shutil.copytree("/etc/apt/apt.conf.d", os.path.join(self.root, "etc/apt/apt.conf.d"), dirs_exist_ok=True)
         for path in ("/etc/resolv.conf", "/etc/hosts"):
             shutil.copy(path, self.root + path)

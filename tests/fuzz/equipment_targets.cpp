@@ -3,6 +3,8 @@
 #include "sensors/api.h"
 #include "sensors/intake/catalogue_book.h"
 #include "sensors/intake/intake.h"
+#include "sensors/runs/queries.h"
+#include "sensors/runs/run_pages.h"
 #include "sensors/store/memory_store.h"
 #include "stations/model/recipe_text.h"
 #include "stations/simulated/machine.h"
@@ -115,7 +117,9 @@ Target sensor_protocol() {
       EventsQuery{}, EventsAnswer{{{}, {}}}, DigestQuery{},
       MemberDigest{{}, true, {"Ma"}, {}, {{1, {2, 3, 4}}}, true}, PageQuery{},
       PageAnswer{some_batch(), PageQuery{}}, ChangeRequest{.change = "set-limits"},
-      LimitsAnswer{{{"a", {}, "low"}}}, RegisterAnswer{{ChangedSensor()}});
+      LimitsAnswer{{{"a", {}, "low"}}}, RegisterAnswer{{ChangedSensor()}}, RunsQuery{},
+      RunsAnswer{{sensors::Run()}}, RunBatch{{sensors::Run()}}, RunSummaryQuery{},
+      RunSummaryAnswer{{}, {RunSummary()}}, RunPage{{sensors::Event()}});
 }
 
 Target sensor_batch() {

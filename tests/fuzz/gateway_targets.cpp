@@ -1,6 +1,8 @@
 // What other systems send to the gateways, and the gateways' own states and files.
 #include "fuzz/target.h"
+#include "platform/client/payload.h"
 #include "platform/config/reader.h"
+#include "platform/wire/record_stream.h"
 #include "sensors/config/modbus_file.h"
 #include "sensors/config/time_server_file.h"
 #include "sensors/zone/time_zone.h"
@@ -11,6 +13,7 @@
 #include "services/gateways/history/series.h"
 #include "services/gateways/mes/api_document.h"
 #include "services/gateways/notification/notice_table.h"
+#include "services/gateways/workstation/relay.h"
 
 namespace cohort::fuzz {
 
@@ -126,11 +129,42 @@ Target gateway_file() {
                     "sensor = \"t\"\nunit = \"K\"\naddress = 1\ntype = \"float32\"\n")}};
 }
 
+void check_relayed(const Bytes& record) {
+  const auto request = wire::decode_client_request(record);
+  require(request.has_value(), "a malformed record was relayed");
+  const auto* const multicast = std::get_if<wire::Multicast>(&*request);
+  require(multicast == nullptr || multicast->entry == 16 || multicast->entry == 19,
+          "a message to a forbidden entry of the operators service was relayed");
+}
+
+Target workstation_session() {
+  const GroupId group = GroupId::make(7);
+  wire::Multicast command;
+  command.safety = wire::Safety::kSafe;
+  command.destinations.groups.push_back(group);
+  command.entry = 16;
+  command.payload = client::encode_payload({client::PayloadKind::kRequest, 1, {}, {}}, {});
+  const auto run = [group](ByteView bytes) {
+    const auto ignore = [](const auto&) {};
+    const MonotonicTime now{seconds(100)};
+    services::workstation::RateLimiter rate;
+    services::workstation::Relay relay("desk", rate, {ignore, check_relayed, ignore, ignore});
+    const wire::LookupDone lookup{1, Errc::kOk, {group, "operators", 1, {}}};
+    relay.on_daemon_record(wire::encode(wire::ClientEvent(lookup)), now);
+    while (const auto record = wire::take_record(bytes)) {
+      relay.on_client_record(Bytes(record->begin(), record->end()));
+      relay.poll(now);
+    }
+  };
+  return {"workstation_session", run, {wire::framed(wire::encode(wire::ClientRequest(command)))}};
+}
+
 }  // namespace
 
 void add_gateway_targets(std::vector<Target>& all) {
   all.push_back(mes_request());
   all.push_back(mes_accounts());
+  all.push_back(workstation_session());
   all.push_back(notice_table());
   all.push_back(gateway_file());
   all.push_back(sink_table());

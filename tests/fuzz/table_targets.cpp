@@ -43,13 +43,12 @@ void read_table(ByteView bytes) {
 
 /// Checks that each reading is either added, a duplicate, or rejected with a reason, and that the
 /// store accepts the added ones.
-void read_readings(ByteView bytes) {
-  static const sensors::ReadingOptions options{.station = "S",
-                                               .zone = find_zone("Europe/Berlin").value()};
+void plan_import(ByteView bytes, const sensors::ReadingOptions& options) {
   const auto file = table::TableFile::from_bytes(to_text(bytes), "f");
   if (!file) return;
   sensors::Remarks remarks;
-  const auto opened = sensors::ReadingTable::open(*file, options, remarks);
+  sensors::RunLog runs;
+  const auto opened = sensors::ReadingTable::open(*file, options, remarks, &runs);
   if (!opened) return;
   sensors::ReadingTable& readings = **opened;
   sensors::ImportPlan plan({{"Ma.t", {"Ma.t", "Ma", "temperature", "\u00b0C"}}});
@@ -73,7 +72,19 @@ void read_readings(ByteView bytes) {
     require(same == sensor.readings().end(), "two readings of one moment");
   }
   require(settled == static_cast<std::size_t>(plan.readings()), "a reading is lost");
+  static_cast<void>(runs.finish(remarks));
   static_cast<void>(remarks.warnings());
+}
+
+void read_readings(ByteView bytes) {
+  static const auto zone = find_zone("Europe/Berlin").value();
+  sensors::ReadingOptions options{.station = "S", .zone = zone};
+  plan_import(bytes, options);
+  if (!to_text(bytes).contains("Run")) return;
+  options.runs = {.run_column = "Run", .step_column = "Step", .wafer_column = "Run"};
+  plan_import(bytes, options);
+  options.runs.start = WallTime{1};
+  plan_import(bytes, options);
 }
 
 Target reading_file() {
@@ -85,6 +96,7 @@ Target reading_file() {
                     "Ma.t;2026-11-23 10:46;\u221221,5;;\nMa.t;2026-11-23 10:46;NAN;;\n"),
            to_bytes("#,Date,Time,Probe,\"T, K()\",TC(1)\n,,,,,V\n1,10/25/26,2:30 AM,a,\"1,200\",1 "
                     "V\n2,25 Oct 2026,02:00,a,1.5,2\n"),
+           to_bytes("Run,Step,Time [ms],P\na,1.0,0,5\na,2,1.5 s,6\nb,1,00:00:02,7\n"),
            to_bytes("sensor\ttime_ns\tvalue\tunit\tstation\tquantity\nb\t5\t0,9\tV\tLab\tx\n")}};
 }
 

@@ -95,10 +95,10 @@ add_dependencies(tst_sensor_members cohortd cohort cohort-news cohort-sensors co
 
 # The gateways and their peers.
 cohort_add_test(tst_gateways LABEL lab ALONE SOURCES gateways/tst_gateways.cpp DEPS base lab_plant
-  EXTERNAL fmt::fmt Boost::headers Qt6::Network nlohmann_json::nlohmann_json TIMEOUT 300)
+  EXTERNAL fmt::fmt Boost::headers Qt6::Network nlohmann_json::nlohmann_json PkgConfig::modbus PkgConfig::mosquitto TIMEOUT 300)
 target_compile_definitions(tst_gateways PRIVATE COHORT_ACCOUNTS="${PROJECT_SOURCE_DIR}/deploy/accounts")
 add_dependencies(tst_gateways cohortd cohort cohort-news cohort-scheduling cohort-alarms
-  cohort-mes-gateway cohort-mqtt-gateway cohort-alarm-notification)
+  cohort-mes-gateway cohort-mqtt-gateway cohort-alarm-notification cohort-sensors cohort-history-forwarding)
 
 # Its hosts make runs of a simulation.
 cohort_add_test(tst_simulation_hosts LABEL lab ALONE SOURCES gateways/tst_simulation_hosts.cpp DEPS base lab_plant
@@ -132,6 +132,9 @@ cohort_use_precompiled(cohort_lab_desk window_test)
 cohort_add_test(tst_console_acts LABEL lab GUI SOURCES console/tst_console_acts.cpp
   DEPS config console_bridge console_pages console_models plant_driver deploy_driver lab_desk TIMEOUT 400)
 add_dependencies(tst_console_acts cohort-plant)
+cohort_add_test(tst_console_runs LABEL lab GUI SOURCES console/tst_console_runs.cpp
+  DEPS config console_bridge console_pages console_models plant_driver deploy_driver lab_desk TIMEOUT 200)
+add_dependencies(tst_console_runs cohort-plant)
 cohort_add_test(tst_console_jobs LABEL lab GUI SOURCES console/tst_console_jobs.cpp
   DEPS config console_bridge console_pages console_models plant_driver deploy_driver lab_desk TIMEOUT 400)
 add_dependencies(tst_console_jobs cohort-plant)
@@ -139,7 +142,7 @@ add_dependencies(tst_console_jobs cohort-plant)
 # The systems that readings are handed on to.
 cohort_add_test(tst_forwarding LABEL lab SOURCES forwarding/servers.cpp forwarding/servers.h
   forwarding/sparkplug_host.cpp forwarding/sparkplug_host.h forwarding/tst_forwarding.cpp
-  DEPS base net sensors sensors_sqlite forward forwarder postgres_archive sinks
+  DEPS base net sensors sensors_sqlite forward forwarder postgres_archive sinks http_server
   EXTERNAL fmt::fmt Boost::headers Qt6::Network nlohmann_json::nlohmann_json TIMEOUT 300)
 # The plant's clock, its programs and its pages.
 cohort_add_test(tst_plant_clock LABEL lab ALONE SOURCES tst_plant_clock.cpp
@@ -154,6 +157,16 @@ target_compile_definitions(tst_transfer_plant PRIVATE
   COHORT_PROGRAMS="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 add_dependencies(tst_transfer_plant cohortd cohort cohort-news cohort-scheduling cohort-alarms
   cohort-processing cohort-transport cohort-station cohort-secs)
+
+# Remote clients.
+cohort_add_test(tst_workstations LABEL lab ALONE SOURCES workstations/tst_workstations.cpp
+  DEPS base config net client client_adapters tools services_protocols workstation_relay lab_plant EXTERNAL fmt::fmt Boost::headers TIMEOUT 200)
+cohort_add_test(tst_console_remote LABEL lab GUI SOURCES workstations/tst_console_remote.cpp
+  DEPS config console_bridge console_pages console_models lab_desk lab_plant EXTERNAL fmt::fmt TIMEOUT 200)
+foreach(test tst_workstations tst_console_remote)
+  target_compile_definitions(${test} PRIVATE COHORT_CERTIFICATES="${PROJECT_SOURCE_DIR}/deploy/certificates")
+  add_dependencies(${test} cohortd cohort cohort-news cohort-scheduling cohort-alarms cohort-operators cohort-workstation-gateway)
+endforeach()
 
 # deploy/demo and cohort-demo, run as a user runs them.
 add_test(NAME demo_arguments COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/demo/tst_arguments)

@@ -2,6 +2,7 @@
 // goes back whoever is killed, and whatever the hosts' own clocks do. Method: three real sites on
 // one machine, whose one oscillator is the truth; this process reads all three pages without a
 // pause, while whoever defines the time is killed, and hosts whose clocks are a day off take over.
+#include <QFile>
 #include <QProcess>
 #include <QTemporaryDir>
 #include <QtTest>
@@ -176,6 +177,12 @@ class TstPlantClock : public QObject {
     QVERIFY(watch.until({State::kHoldover, State::kFreeRunning, State::kFreeRunning}));
     plant.start_clock(1, kDay);
     QVERIFY(watch.until({State::kFreeRunning, State::kFreeRunning, State::kFreeRunning}));
+    // The restarted member did not report the holdover that it inherited.
+    QFile log(QString::fromStdString(plant.site_path(1, "log/clock.log")));
+    QVERIFY(log.open(QIODevice::ReadOnly));
+    const QByteArray reported = log.readAll();
+    QVERIFY(reported.contains("clock state: free-running"));
+    QVERIFY2(!reported.contains("clock state: holdover"), reported.constData());
     plant.kill_clock(2);
     QVERIFY(watch.until({State::kFreeRunning, State::kHoldover, State::kFreeRunning}));
     for (const std::size_t page : {0U, 1U, 2U}) {

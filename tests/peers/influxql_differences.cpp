@@ -28,7 +28,9 @@ struct KnownDifference {
   bool (*applies)(const Question& question);
 };
 
-constexpr std::array<KnownDifference, 5> kKnown{{
+constexpr std::array<KnownDifference, 6> kKnown{{
+    {"without a start time, InfluxDB 1.6.7 returns nothing for a transform of intervals",
+     [](const Question& question) { return question.has_transform && question.has_open_start; }},
     {"at a daylight saving change, InfluxDB 1.6.7 miscounts or returns zero-length intervals if "
      "they have an offset or start in the skipped or repeated hour",
      is_affected_by_dst},
@@ -37,9 +39,11 @@ constexpr std::array<KnownDifference, 5> kKnown{{
        const bool has_limit = has(question, " LIMIT ") && !has(question, " LIMIT 0");
        return question.step.empty() && has(question, " OFFSET ") && !has_limit;
      }},
-    {"with fill(none), InfluxDB applies LIMIT and OFFSET to each function separately",
+    {"with fill(none) or a transformed count, InfluxDB applies LIMIT and OFFSET to each function "
+     "separately",
      [](const Question& question) {
-       return has(question, "fill(none)") &&
+       const bool has_transformed_count = question.has_transform && has(question, "count(");
+       return (has(question, "fill(none)") || has_transformed_count) &&
               (has(question, " LIMIT ") || has(question, " OFFSET "));
      }},
     {"InfluxDB's SLIMIT also counts empty series",

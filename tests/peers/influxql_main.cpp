@@ -118,7 +118,7 @@ void fill(lab::InfluxServer& influx, const std::vector<peers::SensorHistory>& hi
     all.reserve(each.readings.size());
     for (const sensors::Reading& reading : each.readings) all.push_back({&each.sensor, reading});
     const auto refused = sink->deliver(all);
-    if (!refused || *refused > 0) qFatal("InfluxDB rejected the readings");
+    if (!refused || refused->count > 0) qFatal("InfluxDB rejected the readings");
   }
 }
 

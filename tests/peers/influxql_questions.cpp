@@ -53,9 +53,10 @@ class QuestionMaker {
     is_raw_ = random_.chance(0.25);
     const bool is_spring = random_.chance(0.5);
     begin_ = is_spring ? seconds_at(3, 19) : seconds_at(10, 19);
+    if (random_.chance(0.25)) choose_transform();
     const std::string columns = this->columns();
     const std::string where = conditions();
-    if (!is_raw_ && random_.chance(0.75)) group_by_time();
+    if (!is_raw_ && (!transform_.empty() || random_.chance(0.75))) group_by_time();
     const std::string source = this->source();
     const std::string group = this->group();
     const std::string order = this->order();
@@ -77,7 +78,18 @@ class QuestionMaker {
                : one_of(random_, std::array{"value_error", "quality", "time_error_ns", "plant_ms"});
   }
 
+  void choose_transform() {
+    question_.has_transform = true;
+    transform_ = one_of(
+        random_, std::array{"derivative({})", "derivative({}, 10m)", "difference({})",
+                            "DIFFERENCE({})", "moving_average({}, 2)", "moving_average({}, 5)"});
+  }
+
   std::string term() {
+    return transform_.empty() ? plain_term() : fmt::format(fmt::runtime(transform_), plain_term());
+  }
+
+  std::string plain_term() {
     if (is_raw_) return field();
     if (random_.chance(0.1)) return fmt::format("percentile({}, {})", field(), random_.below(101));
     const std::string function =
@@ -241,6 +253,7 @@ class QuestionMaker {
     // so use long intervals to limit the result size.
     if (!has_begin_ || !has_end_) step = "1d";
     question_.step = step;
+    question_.has_open_start = !has_begin_;
     // Given an offset but no start time, InfluxDB 1.6.7 returns every interval since 1677.
     question_.has_offset = has_begin_ && random_.chance(0.3);
     const std::string offset =
@@ -292,6 +305,7 @@ class QuestionMaker {
   bool has_multiple_sensors_ = false;
   bool has_begin_ = true;
   bool has_end_ = true;
+  std::string transform_;  ///< Format of a transformed term; empty if there is no transform.
   std::string time_;
   std::string fill_;
 };

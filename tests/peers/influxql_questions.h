@@ -19,9 +19,11 @@ std::vector<SensorHistory> make_readings(Rng random);
 
 struct Question {
   std::string text;
-  std::string zone;         ///< Argument of tz(). Empty for UTC.
-  std::string step;         ///< GROUP BY time interval, if any.
-  bool has_offset = false;  ///< True if the query uses GROUP BY time(step, offset).
+  std::string zone;             ///< Argument of tz(). Empty for UTC.
+  std::string step;             ///< GROUP BY time interval, if any.
+  bool has_offset = false;      ///< True if the query uses GROUP BY time(step, offset).
+  bool has_open_start = false;  ///< True for GROUP BY time without a lower time bound.
+  bool has_transform = false;
 };
 Question make_question(Rng random, const std::vector<SensorHistory>& histories);
 

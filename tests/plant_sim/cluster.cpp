@@ -36,6 +36,7 @@ Cluster::Cluster(Context& context, Floor& floor, PlantFile file)
   for (std::uint16_t site = 1; site <= context.scenario.hosts; ++site) hosts_.push_back({site});
   if (context.scenario.has("operators")) services_.emplace_back("operators");
   if (context.scenario.has("mes")) services_.emplace_back("mes-gateway");
+  if (context.scenario.has("charts")) services_.emplace_back("charts");
   for (const auto& [id, site] : context.world.sites()) site->start();
 }
 

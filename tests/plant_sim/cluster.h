@@ -10,6 +10,7 @@
 
 #include "platform/client/process.h"
 #include "platform/sim/turns.h"
+#include "sensors/store/memory_store.h"
 #include "services/member/service_member.h"
 #include "services/remote_execution/program_runner.h"
 #include "services/scheduling/state/state.h"
@@ -92,6 +93,8 @@ class Cluster {
   const std::vector<SiteId>& hosts() const { return hosts_; }
   const std::vector<std::string>& services() const { return services_; }
   DialectTools& dialects() { return dialects_; }
+  /// Returns the sensor history that the charts service reads. Faults do not affect it.
+  sensors::Store& history() { return *history_; }
   HostFiles& files(SiteId site) { return files_[site]; }
   /// Returns the responsive processes with the given name, oldest first.
   std::vector<Program*> find(std::string_view name) const;
@@ -134,6 +137,7 @@ class Cluster {
   std::map<SiteId, std::vector<services::remote_execution::Ended>> ended_;
   scheduling::SchedulingState last_state_;
   DialectTools dialects_{context_, floor_};
+  std::shared_ptr<sensors::MemoryStore> history_ = std::make_shared<sensors::MemoryStore>();
   Duration last_exit_ = Duration::min();
   std::uint64_t last_pid_ = 0;
   std::map<std::uint64_t, std::unique_ptr<Program>> programs_;  ///< Keyed by PID.

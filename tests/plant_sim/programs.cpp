@@ -1,5 +1,6 @@
 // The simulator's counterparts of the programs in services/app.
 #include "services/alarms/service.h"
+#include "services/charts/service.h"
 #include "services/gateways/mes/gateway.h"
 #include "services/news/service/service.h"
 #include "services/operators/service.h"
@@ -108,6 +109,9 @@ void Cluster::start_service(Program& program) {
     using services::operators::OperatorsService;
     run_service<OperatorsService>(context_, program,
                                   OperatorsService::Options{.member = member_options(program)});
+  } else if (program.name == services::charts::kGroup) {
+    run_service<services::charts::ChartService>(context_, program, member_options(program),
+                                                sensors::Client(nullptr, {.store = history_}));
   } else if (program.name == scheduling::kGroup) {
     start_scheduling(program);
   } else if (program.name == services::gateways::kMesGroup) {

@@ -5,6 +5,7 @@
 #include "sensors/api.h"
 #include "services/dispatch/report.h"
 #include "stations/model/limits.h"
+#include "tests/plant_sim/chart_judge.h"
 #include "tests/plant_sim/faults.h"
 #include "tests/plant_sim/responder.h"
 
@@ -88,7 +89,10 @@ class Run {
       if (condition()) return true;
       bool is_due = false;
       context_.after(kPollInterval, [&is_due] { is_due = true; });
-      while (!is_due) context_.world.step();
+      while (!is_due) {
+        context_.world.step();
+        charts_.observe_holds();
+      }
       poll();
     }
     return false;
@@ -102,6 +106,7 @@ class Run {
     cluster_.poll();
     floor_.poll();
     cluster_.dialects().poll();
+    charts_.poll();
     if (cluster_.live_state()) judge_.evidence().observe(cluster_.book());
     if (++polls_ % kPollsPerCheck != 0) return;
     floor_.install(cluster_.book().model);
@@ -158,6 +163,10 @@ class Run {
       judge_.wafers().forget_timers();
     }
     await_level(context_.options.level);
+    if (context_.scenario.has("charts") && context_.options.level == kNewestLevel) {
+      charts_.save_chart();
+      run_for(seconds(3));
+    }
     if (context_.scenario.has("max-batches")) start_lots(0, stations::limits::kLotsPerJob);
   }
 
@@ -204,6 +213,9 @@ class Run {
 
   void audit() {
     run_for(seconds(4));  // Let the periodic checks run on the final state.
+    if (!run_until([this] { return charts_.unsettled().empty(); }, kSettleTimeout)) {
+      return context_.fail("chart", "{}", charts_.unsettled());
+    }
     run_until([this] { return !judge_.unsettled(); }, kSettleTimeout);
     if (const auto open = judge_.unsettled()) return context_.fail(open->first, "{}", open->second);
     Program& terminal = *cluster_.find(kTerminal).at(0);
@@ -226,6 +238,7 @@ class Run {
   People people_{context_, floor_, cluster_, judge_};
   Responder responder_{context_, floor_, cluster_, people_};
   Faults faults_{context_, floor_, cluster_, judge_};
+  ChartJudge charts_{context_, floor_, cluster_, judge_, people_};
   std::uint64_t polls_ = 0;
   bool is_calm_ = false;
   bool is_audited_ = false;
@@ -254,7 +267,9 @@ std::vector<std::string> required_counts(std::uint64_t first_seed, std::uint64_t
     for (const std::string& name : Dialect::all_trait_names()) names.push_back("trait " + name);
   }
   if (!is_full) return names;
+  if (first_seed >= kFirstChartSeed) names.emplace_back("chart holds");
   for (const std::string& pair : feature_pairs(kFeatures)) {
+    if (first_seed < kFirstChartSeed && pair.contains("charts")) continue;
     if (has_dialects || !pair.contains("dialects")) names.push_back(pair);
   }
   names.insert(names.end(), {"lot steps", "archive entries", "wafers checked", "MES requests",

@@ -14,13 +14,31 @@
 namespace cohort::plant_sim {
 
 /// Optional plant features. Each seed enables a random subset.
-inline constexpr auto kFeatures = std::to_array<std::string_view>(
-    {"batches", "max-batches", "test-wafers", "load-ports", "stockers", "transfer-controller",
-     "blocks", "reticles", "resist", "queue-times", "metrology", "long-names", "third-party-tools",
-     "small-book", "operators", "mes", "witness", "upgrade", "dialects"});
+inline constexpr auto kFeatures = std::to_array<std::string_view>({"batches",
+                                                                   "max-batches",
+                                                                   "test-wafers",
+                                                                   "load-ports",
+                                                                   "stockers",
+                                                                   "transfer-controller",
+                                                                   "blocks",
+                                                                   "reticles",
+                                                                   "resist",
+                                                                   "queue-times",
+                                                                   "metrology",
+                                                                   "long-names",
+                                                                   "third-party-tools",
+                                                                   "small-book",
+                                                                   "operators",
+                                                                   "mes",
+                                                                   "witness",
+                                                                   "upgrade",
+                                                                   "dialects",
+                                                                   "charts"});
 
 /// The first seed that can have the feature `dialects`. Most later seeds have it.
 inline constexpr std::uint64_t kFirstDialectSeed = 3'000'001;
+/// The first seed that can have the feature `charts`. Half of the later seeds have it.
+inline constexpr std::uint64_t kFirstChartSeed = 4'000'001;
 
 /// A command or a fault. `choice` seeds the selection of its target and values from the plant's
 /// state, so an event remains valid when other events are removed.

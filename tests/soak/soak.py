@@ -77,7 +77,7 @@ class Proofs:
     def __init__(self, options):
         self.options = options
         proved = {"tsan": REAL, "fuzz": FAB + ("sensors", "tests/fuzz"), "lab": REAL, "load": REAL, "drills": FAB, "upgrade": FAB, "limits": FAB, "clock": CLOCK,
-                  "lint": ALL, "sanitizers": ALL, "tests": ALL, "plant": PLANT, "plant_asan": PLANT}
+                  "lint": ALL, "sanitizers": ALL, "tests": ALL, "debian13": ALL, "plant": PLANT, "plant_asan": PLANT}
         self.code = {proof: code(proved.get(proof, SIMULATED)) for proof in PROOFS}
         self.failed = 0
 
@@ -199,6 +199,19 @@ class Proofs:
         began = time.monotonic()
         status = subprocess.run(["tests/run", "--all"], cwd=ROOT, stdout=sys.stderr).returncode
         self.put("tests", "tests/run --all", 1, ["tests/run"] if status else [], time.monotonic() - began, f"exit status {status}")
+
+    def debian13(self) -> None:
+        """The demo, the tests and the packages on a minimal Debian 13."""
+        passed = {step.part for step in self.mine("debian13") if not step.failed}
+        as_root = [] if os.geteuid() == 0 else ["sudo", "-n"]
+        for command in ("deploy/demo", "tests/run", "deploy/package"):
+            if command in passed:
+                continue
+            began = time.monotonic()
+            status = subprocess.run([*as_root, "tests/soak/on-debian", "trixie", command], cwd=ROOT, stdout=sys.stderr).returncode
+            if status == 2:
+                raise Unusable(f"cannot set up Debian 13 for {command}")
+            self.put("debian13", command, 1, [command] if status else [], time.monotonic() - began, f"exit status {status}")
 
     def limits(self):
         """Every kind of a site's files reaches its limit five times, and the audit trail stays."""
@@ -348,7 +361,7 @@ class Proofs:
 
 
 PROOFS = ("seeds", "asan", "sanitizers", "tsan", "fuzz", "explore", "campaign", "lab", "load", "drills", "upgrade", "limits",
-          "plant", "plant_asan", "clock", "lint", "tests")
+          "plant", "plant_asan", "clock", "lint", "tests", "debian13")
 
 
 def parse():

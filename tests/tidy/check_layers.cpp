@@ -31,14 +31,14 @@ std::vector<Include> includes_of(std::string_view text) {
 /// Where another library may be used: in the folders named, each anywhere in a file's path.
 struct Library {
   std::string_view header;                   ///< the include starts with this
-  std::array<std::string_view, 11> folders;  ///< empty ones are ignored
+  std::array<std::string_view, 12> folders;  ///< empty ones are ignored
 };
 
 constexpr Library kLibraries[] = {
     {"boost/",
      {"platform/net/", "platform/daemon/", "/adapters/", "/app/", "services/cli/",
       "console/bridge/", "deploy/driver/", "sensors/reconcile/", "sensors/codec/", "sensors/table/",
-      "tests/"}},
+      "sensors/runs/", "tests/"}},
     {"absl/", {"sensors/zone/"}},
     {"expat.h", {"sensors/table/"}},
     {"zip.h", {"sensors/table/", "tests/"}},
@@ -97,11 +97,20 @@ bool names(std::string_view header, const Names& list) {
 }
 
 /// Shared libraries under services/. Every other folder there counts as a service.
-constexpr std::string_view kServiceLibraries[] = {
-    "services/app/",     "services/dispatch/",        "services/dispatch_rules/",
-    "services/gate/",    "services/gateways/config/", "services/gateways/secrets/",
-    "services/member/",  "services/planning/",        "services/playback/",
-    "services/restart/", "services/simulation/",      "services/transport/blocks/"};
+constexpr std::string_view kServiceLibraries[] = {"services/app/",
+                                                  "services/dispatch/",
+                                                  "services/dispatch_rules/",
+                                                  "services/gate/",
+                                                  "services/gateways/config/",
+                                                  "services/gateways/secrets/",
+                                                  "services/member/",
+                                                  "services/planning/",
+                                                  "services/playback/",
+                                                  "services/restart/",
+                                                  "services/simulation/",
+                                                  "services/transport/blocks/",
+                                                  "services/html/",
+                                                  "services/shift/"};
 
 /// Returns the folder of the service that owns `header`, or an empty string if none does.
 std::string service_folder_of(const std::string& header) {

@@ -54,6 +54,7 @@ ARGUMENT_CASES = {
     "cohort audit verify FILES": [Case("cohort audit verify {path}", UNOPENABLE),
                                   Case("cohort audit verify {path}", only(INPUT, "empty"), 0),
                                   Case("cohort audit verify {path}", {"binary": "verification failed"}, 1)],
+    "cohort shift --html": [Case("cohort --config {plant} shift --html {path}", OUTPUT, 1)],
     "cohort record export FILE": [Case("cohort --config {plant} record export {path}", OUTPUT, 1)],
     "cohort recipes upload --file": [Case("cohort --config {plant} recipes upload Etcher1 etch-oxide --file {path}", OUTPUT, 1)],
     "cohort history export FILE": [Case("cohort --config {plant} history export {path}", OUTPUT, 1)],

@@ -4,6 +4,7 @@
 
 #include "console/bridge/commands/service_command.h"
 #include "console/bridge/convert/plant_reading.h"
+#include "console/bridge/polling/polling.h"
 #include "services/gate/password.h"
 #include "services/gate/session_file.h"
 
@@ -42,7 +43,7 @@ operators::Person PersonDesk::person() const {
 task::Task<void> PersonDesk::run() {
   while (!host_.stopping()) {
     co_await look();
-    co_await host_.scheduler().sleep_for(kPersonPeriod);
+    co_await sleepUntilNextPoll(host_.scheduler(), kPersonPeriod);
   }
 }
 

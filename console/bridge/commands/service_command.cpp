@@ -5,6 +5,7 @@
 #include "platform/client/adapters/loop.h"
 #include "services/alarms/api.h"
 #include "services/playback/events.h"
+#include "services/recorder/api.h"
 #include "services/remote_execution/api.h"
 #include "services/scheduling/api.h"
 
@@ -17,7 +18,7 @@ namespace operators = services::operators;
 namespace remote = services::remote_execution;
 namespace scheduling = services::scheduling;
 
-static_assert(std::size_t(CommandAction::kSpreadService) + 1 == services::playback::kActionCount);
+static_assert(std::size_t(CommandAction::kSignShiftNote) + 1 == services::playback::kActionCount);
 
 services::playback::CommandName wordsFor(CommandAction action) {
   return services::playback::command_of(std::size_t(action));
@@ -30,7 +31,9 @@ services::dispatch::Command floorChange(const CommandDraft& draft, std::string r
   if (reason.empty()) reason = "from the console";
   if (auto about_lots = lotCommand(draft, reason)) return std::move(*about_lots);
   if (draft.action == CommandAction::kSetStationDown) {
-    return dispatch::SetStation{target, EquipmentState::kScheduledDown, reason};
+    const EquipmentState down =
+        draft.isUnscheduled ? EquipmentState::kUnscheduledDown : EquipmentState::kScheduledDown;
+    return dispatch::SetStation{target, down, reason};
   }
   if (draft.action == CommandAction::kSetStationStandby) {
     return dispatch::SetStation{target, EquipmentState::kStandby, reason};
@@ -107,6 +110,10 @@ task::Task<Result<client::Message>> give(client::Process& process, CommandDraft 
     case CommandAction::kSpreadService:
       co_return make_error(Errc::kInvalidArgument,
                            "internal error: host commands must use runHostCommand()");
+    case CommandAction::kSignShiftNote: {
+      const services::recorder::ShiftNote note{user, target};
+      co_return co_await services::recorder::sign_note(process, note, person);
+    }
     case CommandAction::kAcknowledgeAlarm:
     case CommandAction::kShelveAlarm:
     case CommandAction::kUnshelveAlarm:

@@ -5,9 +5,12 @@
 
 #include "console/bridge/convert/plant_reading.h"
 #include "console/bridge/history/audit_query.h"
+#include "console/bridge/history/chart_query.h"
 #include "console/bridge/history/lot_query.h"
 #include "console/bridge/history/past_alarms.h"
 #include "console/bridge/history/past_news.h"
+#include "console/bridge/history/run_answers.h"
+#include "console/bridge/history/shift_report.h"
 #include "console/bridge/history/station_states.h"
 #include "console/bridge/history/what_if_runs.h"
 #include "console/models/history/trend.h"
@@ -107,9 +110,25 @@ task::Task<Result<PastNews>> about(Past past, PastNewsQuestion question) {
   co_return none;
 }
 
+task::Task<Result<ControlChart>> about(Past past, ControlChartQuery query) {
+  co_return co_await readControlChart(past.store, past.plant, std::move(query));
+}
+
 task::Task<Result<LotDetails>> about(Past past, LotDetailsQuery question) {
   if (past.plant != nullptr) co_return co_await readLotDetails(*past.plant, std::move(question));
   co_return LotDetails{};
+}
+
+task::Task<Result<RunComparison>> about(Past past, RunComparisonQuery query) {
+  return readRunComparison(std::move(past), std::move(query));
+}
+
+task::Task<Result<RunExport>> about(Past past, RunExportQuery query) {
+  return readRunExport(std::move(past), std::move(query));
+}
+
+task::Task<Result<LotRuns>> about(Past past, LotRunsQuery query) {
+  return readLotRuns(std::move(past), std::move(query));
 }
 
 task::Task<Result<StationStates>> about(Past past, StationStatesQuery question) {
@@ -131,6 +150,11 @@ task::Task<Result<PastAlarms>> about(Past past, PastAlarmsQuery question) {
 task::Task<Result<PastPlant>> about(Past past, PastPlantQuery question) {
   if (past.record != nullptr) co_return co_await past.record->at(question);
   co_return make_error(Errc::kInvalidArgument, "use the playback controls to seek in a recording");
+}
+
+task::Task<Result<ShiftReport>> about(Past past, ShiftQuery question) {
+  if (past.file != nullptr) co_return co_await readShiftReport(*past.plant, *past.file, question);
+  co_return make_error(Errc::kRefused, "this is a recording; connect to a running plant");
 }
 
 task::Task<Result<AuditPart>> about(Past past, AuditQuery question) {

@@ -3,6 +3,7 @@
 
 #include "console/bridge/history/plant_record.h"
 #include "console/models/history/history_question.h"
+#include "platform/config/plant_file.h"
 #include "sensors/api.h"
 
 namespace cohort::console {
@@ -13,7 +14,8 @@ struct Past {
   /// Connection to the live plant. Null during playback, because news then comes from the
   /// recording.
   client::Process* plant = nullptr;
-  PlantRecord* record = nullptr;  ///< Cache of the plant's record; null during playback.
+  PlantRecord* record = nullptr;            ///< Cache of the plant's record; null during playback.
+  const config::PlantFile* file = nullptr;  ///< Null during playback.
 };
 
 /// Handles a history request. If the request fails, the reply contains the error message.

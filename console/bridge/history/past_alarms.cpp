@@ -66,6 +66,7 @@ PastAlarms pastAlarmsFrom(const std::vector<recorder::Entry>& changes,
       const auto known = open.constFind(name);
       if (known == open.constEnd() || known->raisedMs != alarm.raisedMs) {
         past.raises.append({name, alarm.priority, alarm.raisedMs});
+        if (known != open.constEnd()) past.over.append(superseded(*known, alarm.raisedMs));
       }
       open.insert(name, alarm);
     }

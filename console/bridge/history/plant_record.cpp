@@ -180,7 +180,16 @@ task::Task<Result<PastPlant>> PlantRecord::at(PastPlantQuery question) {
   if (!entries) co_return std::unexpected(entries.error());
   const auto later = std::upper_bound(numbers_.cbegin(), numbers_.cend(), past.moment.number);
   StateBuilder builder(*events_.after(later - numbers_.cbegin()));
-  for (const PlantEvent& event : *moment) builder.apply(event);
+  for (PlantEvent event : *moment) {
+    auto* const figures = std::get_if<Figures>(&event.body);
+    if (figures != nullptr && figures->plantMs != 0 && !entries->empty()) {
+      // The snapshot has the plant time of its last entry, so add the time elapsed since then.
+      const qint64 elapsedMs =
+          std::max<qint64>(past.moment.atMs - entries->back().at.ns / kNsPerMs, 0);
+      figures->plantMs += qint64(double(elapsedMs) * plant_.clockFactor);
+    }
+    builder.apply(event);
+  }
   for (const recorder::Entry& entry : *entries) {
     builder.apply({entry.at.ns / kNsPerMs, NewsItem{newsRowFrom(entry)}});
   }

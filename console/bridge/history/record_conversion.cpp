@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "console/bridge/convert/plant_reading.h"
+#include "console/models/common/translate.h"
 #include "services/playback/events.h"
 
 namespace cohort::console {
@@ -109,10 +110,15 @@ Result<QList<PlantEvent>> eventsOfMoment(const client::Message& moment) {
   QList<PlantEvent> events = recordedEvents(atMs, playback::events_of_snapshot(moment));
   LotTable table{lotsFrom(*lots), {}};
   Figures figures = figuresFrom(recordedReport(moment), *stations);
+  figures.totalsUnknown = true;
   countWaitingLots(table.lots, figures);
   events.append({atMs, table});
   events.append({atMs, figures});
   events.append({atMs, alarmsFrom(*alarms)});
+  if (moment.flag("lots_unknown")) {
+    events.append({atMs, LotTable{{}, tr("Lots were not recorded at this time.")}});
+  }
+  if (moment.flag("alarms_unknown")) events.append({atMs, AlarmTable{}});
   return events;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "console/bridge/convert/plant_reading.h"
+#include "console/bridge/polling/polling.h"
 #include "platform/base/levels.h"
 #include "services/clock/api.h"
 #include "services/news/api.h"
@@ -119,7 +120,7 @@ task::Task<void> HostReader::run() {
   while (!host_.stopping()) {
     if (!isRecordRead) isRecordRead = co_await readRecord();
     callback_(co_await read());
-    co_await host_.scheduler().sleep_for(kHostPeriod);
+    co_await sleepUntilNextPoll(host_.scheduler(), kHostPeriod);
   }
 }
 

@@ -4,9 +4,11 @@
 #include "console/bridge/commands/service_command.h"
 #include "console/bridge/convert/plant_reading.h"
 #include "console/bridge/live/clock_query.h"
+#include "console/bridge/polling/polling.h"
 #include "console/models/common/translate.h"
 #include "platform/task/timeout.h"
 #include "services/alarms/api.h"
+#include "services/gate/local_reads.h"
 #include "services/station_service/api.h"
 
 namespace cohort::console {
@@ -60,6 +62,7 @@ LiveSession::LiveSession(client::Host& host, Tell tell, bool keeps_readings, qin
       awayFromMs_(awayFromMs),
       hosts_(host, [this](decltype(PlantEvent::body) body) { this->tell(std::move(body)); }),
       forecaster_([this](Forecast outlook) { this->tell(std::move(outlook)); }) {
+  services::operators::prefer_local_reads(host.process());
   for (const config::Service& service : host.plant().services) {
     watches_.push_back({service.name, {}, nullptr});
   }
@@ -124,14 +127,18 @@ void LiveSession::follow(Watch& watch, const client::GroupView& view) {
 /// another site's is asked.
 task::Task<void> LiveSession::watchGroups() {
   while (!host_.stopping()) {
-    for (Watch& watch : watches_) {
-      const std::optional<Result<client::GroupView>> view = co_await task::within(
-          host_.scheduler(), host_.process().look_up(watch.name), kSilencePatience);
+    std::vector<task::OneShot<Result<client::GroupView>>> lookups;
+    lookups.reserve(watches_.size());
+    for (const Watch& watch : watches_) {
+      lookups.push_back(startQuery(host_.scheduler(), host_.process().look_up(watch.name)));
+    }
+    for (std::size_t i = 0; i < watches_.size(); ++i) {
+      const auto view = co_await lookups[i].wait_until(host_.scheduler().now() + kSilencePatience);
       if (!view) co_return host_.request_stop();
-      if (*view && (*view)->group != watch.group) follow(watch, **view);
+      if (*view && (*view)->group != watches_[i].group) follow(watches_[i], **view);
     }
     tell(Heard{});
-    co_await host_.scheduler().sleep_for(millis(kPollMs));
+    co_await sleepUntilNextPoll(host_.scheduler(), millis(kPollMs));
   }
 }
 
@@ -149,7 +156,7 @@ task::Task<void> LiveSession::watchLinks() {
       suspects_ = suspects;
       tell(ServingChange{host_.process().serving(), suspects_});
     }
-    co_await host_.scheduler().sleep_for(millis(kPollMs));
+    co_await sleepUntilNextPoll(host_.scheduler(), millis(kPollMs));
   }
 }
 
@@ -170,23 +177,32 @@ task::Task<void> LiveSession::readRecord() {
 }
 
 task::Task<void> LiveSession::pollStationServices() {
+  namespace station_service = services::station_service;
+  struct Queries {
+    std::string service;
+    task::OneShot<Result<client::Message>> running;
+    task::OneShot<Result<client::Message>> summary;
+  };
+  const auto start = [this](const char* service, auto query) {
+    return startQuery(host_.scheduler(), station_service::ask(host_.process(), service, query));
+  };
   while (!host_.stopping()) {
+    std::vector<Queries> all;
+    for (const char* const service : {"emulsion", "processing", "transport"}) {
+      all.push_back({service, start(service, station_service::RunningQuery()),
+                     start(service, station_service::SummaryQuery())});
+    }
     RequestTable table;
     int takeovers = 0;
-    const std::vector<std::string> names = {"emulsion", "processing", "transport"};
-    for (const std::string& name : names) {
-      const services::station_service::RunningQuery running;
-      const Result<client::Message> answer =
-          co_await services::station_service::ask(host_.process(), name, running);
-      if (answer) table.requests += requestsFrom(name, *answer);
-      const services::station_service::SummaryQuery summary;
-      const Result<client::Message> told =
-          co_await services::station_service::ask(host_.process(), name, summary);
+    for (const Queries& queries : all) {
+      const Result<client::Message> answer = co_await queries.running.wait();
+      if (answer) table.requests += requestsFrom(queries.service, *answer);
+      const Result<client::Message> told = co_await queries.summary.wait();
       if (told) takeovers += int(told->integer("takeovers"));
     }
     takeovers_ = takeovers;
     tell(table);
-    co_await host_.scheduler().sleep_for(millis(kPollMs));
+    co_await sleepUntilNextPoll(host_.scheduler(), millis(kPollMs));
   }
 }
 
@@ -196,7 +212,7 @@ void LiveSession::ask(const HistoryQuestion& question, std::function<void(Histor
 
 task::Task<void> LiveSession::answer(HistoryQuestion question,
                                      std::function<void(HistoryAnswer)> then) {
-  const Past past{store_, &host_.process(), &record_};
+  const Past past{store_, &host_.process(), &record_, &host_.plant()};
   then(co_await answerHistory(past, std::move(question)));
 }
 
@@ -204,7 +220,7 @@ task::Task<void> LiveSession::pollAlarms() {
   while (!host_.stopping()) {
     const auto answer = co_await services::alarms::ask(host_.process());
     tell(answer ? alarmsFrom(*answer) : AlarmTable{});
-    co_await host_.scheduler().sleep_for(millis(kPollMs));
+    co_await sleepUntilNextPoll(host_.scheduler(), millis(kPollMs));
   }
 }
 
@@ -212,7 +228,7 @@ task::Task<void> LiveSession::pollClock() {
   while (!host_.stopping()) {
     const ClockAccuracy clock = co_await queryClockAccuracy(host_.process(), host_.site().number);
     tell(clock);
-    co_await host_.scheduler().sleep_for(millis(kClockPollMs));
+    co_await sleepUntilNextPoll(host_.scheduler(), millis(kClockPollMs));
   }
 }
 

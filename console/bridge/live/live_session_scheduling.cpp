@@ -3,6 +3,7 @@
 
 #include "console/bridge/convert/plant_reading.h"
 #include "console/bridge/live/live_session.h"
+#include "console/bridge/polling/polling.h"
 #include "platform/task/timeout.h"
 #include "services/scheduling/api.h"
 
@@ -30,27 +31,31 @@ task::Task<void> LiveSession::pollScheduling() {
   task::Scheduler& scheduler = host_.scheduler();
   scheduling::Lots::Question recent;
   recent.recent = true;
+  const auto start = [&scheduler](auto query) {
+    return startQuery(scheduler, withTimeout(scheduler, std::move(query)));
+  };
   while (!host_.stopping()) {
-    const auto report =
-        co_await withTimeout(scheduler, scheduling::ask<scheduling::Report>(process));
-    const auto stations =
-        co_await withTimeout(scheduler, scheduling::ask<scheduling::Stations>(process));
-    const auto transport =
-        co_await withTimeout(scheduler, scheduling::ask<scheduling::Transport>(process));
+    const auto reportQuery = start(scheduling::ask<scheduling::Report>(process));
+    const auto stationsQuery = start(scheduling::ask<scheduling::Stations>(process));
+    const auto transportQuery = start(scheduling::ask<scheduling::Transport>(process));
+    const auto lotsQuery = start(scheduling::ask_all_lots(process, recent));
+    const auto report = co_await reportQuery.wait();
+    const auto stations = co_await stationsQuery.wait();
+    const auto transport = co_await transportQuery.wait();
     if (report && stations && transport) {
       Figures figures = figuresFrom(*report, *stations);
       addTransport(*transport, figures);
       figures.takeovers = takeovers_;
       tell(figures);
     }
-    const auto lots = co_await withTimeout(scheduler, scheduling::ask_all_lots(process, recent));
+    const auto lots = co_await lotsQuery.wait();
     if (lots) {
       lots_.takeRecent(*lots);
       tell(LotTable{lotsFrom(lots_.all()), {}});
     }
     const bool starts = !lots && lots.error().code == Errc::kNotServing;
     if (starts) tell(LotTable{{}, QString::fromStdString(lots.error().text)});
-    co_await scheduler.sleep_for(millis(kPollMs));
+    co_await sleepUntilNextPoll(scheduler, millis(kPollMs));
   }
 }
 
@@ -63,7 +68,7 @@ task::Task<void> LiveSession::readOlderLots() {
     const auto page = co_await withTimeout(
         host_.scheduler(), scheduling::ask<scheduling::Lots>(host_.process(), question));
     if (!page) {
-      co_await host_.scheduler().sleep_for(millis(kPollMs));
+      co_await sleepUntilNextPoll(host_.scheduler(), millis(kPollMs));
       continue;
     }
     if (begun) lots_.takeOlder(*page);
@@ -101,7 +106,7 @@ task::Task<void> LiveSession::lookAhead() {
       if (cut && forecaster_.isBackTestDue()) past = co_await pastCuts();
       if (cut) forecaster_.run(std::move(*cut), std::move(past), now);
     }
-    co_await host_.scheduler().sleep_for(millis(kPollMs));
+    co_await sleepUntilNextPoll(host_.scheduler(), millis(kPollMs));
   }
 }
 

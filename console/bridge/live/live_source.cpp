@@ -3,9 +3,11 @@
 #include <QDateTime>
 #include <QMetaObject>
 #include <QUuid>
+#include <algorithm>
 
 #include "console/bridge/convert/fab_conversion.h"
 #include "console/bridge/convert/plant_reading.h"
+#include "platform/config/workstations.h"
 #include "stations/config/fab_file.h"
 
 namespace cohort::console {
@@ -28,6 +30,11 @@ LiveSource::LiveSource(config::PlantFile plant, SiteId site, bool keeps_readings
       keeps_readings_(keeps_readings) {
   for (const config::Site& other : plant_.sites) {
     if (other.number != site) sites_.push_back(other.number);
+  }
+  const config::Service* const gateway = plant_.service(config::kWorkstationGateway);
+  if (gateway != nullptr && config::is_workstation_bundle(plant_)) {
+    std::erase_if(sites_,
+                  [&](SiteId each) { return std::ranges::count(gateway->sites, each) == 0; });
   }
   timer_.setSingleShot(true);
   timer_.setInterval(kBatchMs);
@@ -114,6 +121,10 @@ std::string LiveSource::oneSession(const std::stop_token& stop, SiteId site) {
     host_ = host->get();
     session_ = &session;
   }
+  std::string closeReason = "the daemon was stopped or left the plant";
+  const auto onClosed = (*host)->process().on_closed([&](const std::string& reason) {
+    if (config::is_workstation_bundle(plant_)) closeReason = reason;
+  });
   (*host)->run(session.run());
   std::set<quint64> unanswered;
   {
@@ -125,7 +136,7 @@ std::string LiveSource::oneSession(const std::stop_token& stop, SiteId site) {
   tellLost(unanswered);
   if (!session.connected()) return session.whyNot().empty() ? "connection lost" : session.whyNot();
   awayFromMs_ = wallClockMs();
-  tellLink(false, "Connection closed: the daemon was stopped or left the plant.");
+  tellLink(false, "Connection closed: " + closeReason + ".");
   return {};
 }
 

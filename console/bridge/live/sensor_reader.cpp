@@ -4,6 +4,7 @@
 #include <map>
 
 #include "console/bridge/convert/plant_reading.h"
+#include "console/bridge/polling/polling.h"
 
 namespace cohort::console {
 
@@ -89,7 +90,7 @@ task::Task<void> SensorReader::run() {
     for (std::size_t at = 0; at < tails_.size(); ++at) {
       for (bool more = true; more && !host_.stopping();) more = co_await readOn(tails_[at]);
     }
-    co_await host_.scheduler().sleep_for(kPeriod);
+    co_await sleepUntilNextPoll(host_.scheduler(), kPeriod);
   }
 }
 

@@ -36,12 +36,13 @@ PlantEvent EventBlock::at(qsizetype index) const {
 
 Figures EventBlock::briefFiguresAt(qsizetype index) const {
   using Stations = decltype(Figures::stations);
-  using Last = boost::pfr::tuple_element_t<boost::pfr::tuple_size_v<Figures> - 1, Figures>;
-  static_assert(std::is_same_v<Last, Stations>, "stations must be the last field of Figures");
   Figures figures;
   Unpacker from(bytes_.constData() + index_.at(index).offset, texts_.texts());
-  boost::pfr::for_each_field(figures, [&from]<typename Field>(Field& field) {
-    if constexpr (!std::is_same_v<Field, Stations>) from.take(field);
+  bool reachedStations = false;
+  boost::pfr::for_each_field(figures, [&]<typename Field>(Field& field) {
+    // Only the fields before the stations are decoded.
+    reachedStations = reachedStations || std::is_same_v<Field, Stations>;
+    if (!reachedStations) from.take(field);
   });
   return figures;
 }

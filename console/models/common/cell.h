@@ -20,6 +20,7 @@ enum class CellMark {
   kPriority1,
   kPriority2,
   kPriority3,
+  kPriority4,
   kEvent,
   kFirstOut,
   kConsequence,  ///< caused by the row that is first-out
@@ -31,6 +32,7 @@ enum class CellFrame { kPlain, kUnacknowledged, kReturned, kSuppressed, kShelved
 
 inline CellMark priorityMark(int priority) {
   if (priority == 1) return CellMark::kPriority1;
+  if (priority >= 4) return CellMark::kPriority4;
   return priority == 2 ? CellMark::kPriority2 : CellMark::kPriority3;
 }
 

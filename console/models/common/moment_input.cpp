@@ -39,7 +39,8 @@ std::optional<qint64> momentFrom(const QString& typed, qint64 nowNs, Zone zone) 
   const QDate date = space < 0 ? today : dateFrom(text.left(space), today);
   if (!time.isValid() || !date.isValid()) return std::nullopt;
   qint64 ms = QDateTime(date, time, spec).toMSecsSinceEpoch();
-  if (space < 0 && ms > nowMs) ms -= kDayMs;
+  // Go back one calendar day, which has 23 or 25 hours when the clocks change.
+  if (space < 0 && ms > nowMs) ms = QDateTime(date.addDays(-1), time, spec).toMSecsSinceEpoch();
   return ms * kNsPerMs;
 }
 

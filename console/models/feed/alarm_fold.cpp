@@ -54,6 +54,7 @@ void foldAlarms(PlantState& state, const AlarmTable& table, qint64 atMs) {
     takeOver(alarm, known, atMs);
     if (known != nullptr && known->raisedMs == alarm.raisedMs) continue;
     past.raises.append({alarm.name, alarm.priority, alarm.raisedMs});
+    if (known != nullptr) past.over.append(superseded(*known, alarm.raisedMs));
   }
   for (const PlantAlarm& alarm : std::as_const(state.alarms.alarms)) {
     if (!before.contains(alarm.name)) continue;
@@ -77,7 +78,9 @@ void foldAcknowledgement(PlantState& state, const NewsRow& row) {
   }
   const QString name = fieldOf(row, "alarm");
   for (PlantAlarm& alarm : state.alarms.alarms) {
-    if (alarm.name == name && row.atMs >= alarm.raisedMs) alarm.acknowledgedMs = row.atMs;
+    if (alarm.name != name || row.atMs < alarm.raisedMs) continue;
+    alarm.acknowledgedMs = row.atMs;
+    return;
   }
   // The alarm may have been moved to the history before the acknowledgement posting arrived.
   QList<PlantAlarm>& over = state.alarmHistory.over;

@@ -66,7 +66,7 @@ void raiseMember(PlantState& state, const GroupState& group, const Departed& gon
   Failure failure;
   failure.id = QStringLiteral("%1 %2").arg(group.name, gone.process);
   failure.kind = kindOf(gone.why);
-  failure.priority = service != nullptr ? 2 : 3;
+  failure.priority = service != nullptr ? kServicePriority : 3;
   failure.sinceMs = atMs;
   failure.sequence = state.sequence;
   failure.service = group.name;
@@ -99,7 +99,7 @@ void foldMinimum(PlantState& state, const GroupState& group, const ViewRecord& r
   Failure failure;
   failure.id = id;
   failure.kind = FailureKind::kBelowMinimum;
-  failure.priority = 1;
+  failure.priority = kServicePriority;
   failure.sinceMs = atMs;
   failure.sequence = state.sequence;
   failure.service = group.name;

@@ -24,15 +24,14 @@ Cell sinceCell(const QString& text, qlonglong sort) {
   return cell;
 }
 
-Cell groupHealth(int members, int deployed, int minimum) {
+Cell groupHealth(int members, int deployed, int minimum, CellMark mark) {
   Cell cell;
+  cell.mark = mark;
   if (members < minimum) {
     cell.text = tr("below minimum");
-    cell.mark = CellMark::kPriority1;
     cell.sort = 0;
   } else if (members < deployed) {
-    cell.text = tr("degraded");
-    cell.mark = CellMark::kPriority2;
+    cell.text = mark == CellMark::kNone ? tr("reduced") : tr("degraded");
     cell.sort = 1;
   } else {
     cell.text = tr("healthy");
@@ -69,8 +68,9 @@ TableRow groupRow(const PlantState& state, const QString& name, const GroupState
     change = cellOf(viewChangeText(state, view));
     change.tip = tr("%1, view %2").arg(group->id).arg(group->view);
   }
+  const CellMark mark = service != nullptr ? serviceMark(state, *service) : CellMark::kNone;
   return {name,
-          {cellOf(name), groupHealth(members, deployed, minimum), count, numberCell(minimum),
+          {cellOf(name), groupHealth(members, deployed, minimum, mark), count, numberCell(minimum),
            cellOf(hostsText(state, group)), when, change}};
 }
 

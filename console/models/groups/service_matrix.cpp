@@ -4,6 +4,7 @@
 
 #include "console/models/common/translate.h"
 #include "console/models/operations/command_text.h"
+#include "console/models/operations/host_rows.h"
 
 namespace cohort::console {
 
@@ -39,6 +40,16 @@ CellMark memberMark(const PlantState& state, const QString& service, int site) {
                                                        : CellMark::kNotDeployed;
 }
 
+CellMark serviceMark(const PlantState& state, const ServiceInfo& service) {
+  const GroupState* const group = findGroup(state, service.name);
+  const auto isUnplanned = [&state](const Departed& gone) {
+    return hostCondition(state, gone.site) != HostCondition::kOut;
+  };
+  const qsizetype members = group == nullptr ? 0 : group->members.size();
+  const bool hasFailure = group != nullptr && std::ranges::any_of(group->missing, isUnplanned);
+  return members < service.minimum || hasFailure ? priorityMark(kServicePriority) : CellMark::kNone;
+}
+
 QString markWord(CellMark mark) {
   switch (mark) {
     case CellMark::kNotDeployed:
@@ -61,6 +72,7 @@ QString markWord(CellMark mark) {
     case CellMark::kPriority1:
     case CellMark::kPriority2:
     case CellMark::kPriority3:
+    case CellMark::kPriority4:
     case CellMark::kEvent:
     case CellMark::kFirstOut:
     case CellMark::kConsequence:
@@ -130,11 +142,7 @@ QVariant ServiceMatrix::headerData(int section, Qt::Orientation orientation, int
         service.name,
         tr("%1/%2 min %3").arg(members).arg(service.sites.size()).arg(service.minimum));
   }
-  if (role == kMarkRole) {
-    return int(members < service.minimum        ? CellMark::kPriority1
-               : members < service.sites.size() ? CellMark::kPriority2
-                                                : CellMark::kNone);
-  }
+  if (role == kMarkRole) return int(serviceMark(*state_, service));
   return {};
 }
 

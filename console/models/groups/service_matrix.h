@@ -47,4 +47,8 @@ class ServiceMatrix : public QAbstractTableModel {
   QString filter_;
 };
 
+/// Returns the priority mark of the service's incident. Returns no mark if the service meets its
+/// minimum and its missing members were stopped on purpose.
+CellMark serviceMark(const PlantState& state, const ServiceInfo& service);
+
 }  // namespace cohort::console

@@ -75,7 +75,7 @@ void takeStandingAlarms(const AlarmTable& table, const QStringList& stations,
     const QString what = tr("%1: %2").arg(alarm.source, alarm.text);
     marks.append({{at, at},
                   !over,
-                  priorityMark(std::min(alarm.priority, 3)),
+                  priorityMark(alarm.priority),
                   over ? CellFrame::kReturned : CellFrame::kPlain,
                   what,
                   what});
@@ -177,6 +177,10 @@ QList<NewsRow> allNews(const PlantState& state, const PastNews& past) {
 }
 
 }  // namespace
+
+QList<LaneMark> stationJobs(const PlantState& state, const QString& station, const PastNews& past) {
+  return stationLane(allNews(state, past), station, 0).marks;
+}
 
 qint64 newsHeardFrom(const PlantState& state) {
   if (state.news.isEmpty()) return state.startedMs * kNsPerMs;

@@ -36,6 +36,9 @@ struct Kept {
 /// people have a lane if there are any.
 QList<EventLane> eventLanes(const PlantState& state, const QStringList& stations, const Kept& kept);
 
+/// Returns the known jobs of a station. Each mark's text lists the job's lots.
+QList<LaneMark> stationJobs(const PlantState& state, const QString& station, const PastNews& past);
+
 /// News begin with the first one, or with some back issues before this console started.
 qint64 newsHeardFrom(const PlantState& state);
 

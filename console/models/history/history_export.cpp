@@ -2,8 +2,6 @@
 
 #include <vector>
 
-#include "sensors/export/table_writer.h"
-
 namespace cohort::console {
 
 namespace {
@@ -36,8 +34,29 @@ HistoryFile::~HistoryFile() = default;
 QString HistoryFile::begin(const QString& name, Table table) {
   const Result<table::Format> format = table::format_of(name.toStdString());
   if (!format) return QString::fromStdString(format.error().text);
-  writer_ = table::open_writer(*format, text_, columnsOf(table));
+  std::vector<table::Column> columns = columnsOf(table);
+  if (jobs_)
+    columns.insert(columns.end(),
+                   {{"run", Type::kText}, {"lot", Type::kText}, {"seconds", Type::kReal}});
+  writer_ = table::open_writer(*format, text_, columns);
   return {};
+}
+
+void HistoryFile::beginRun(qsizetype index, qint64 originNs) {
+  run_ = index == 0 ? "A" : "B";
+  originNs_ = originNs;
+}
+
+void HistoryFile::write(std::vector<table::Cell> cells, const QString& station, qint64 atNs) {
+  if (jobs_) {
+    QStringList lots;
+    for (const LaneMark& job : std::as_const((*jobs_)[station])) {
+      if (job.span.fromNs <= atNs && (job.still || atNs <= job.span.toNs)) lots += job.text;
+    }
+    cells.insert(cells.end(), {run_, lots.join(QStringLiteral(", ")).toStdString(),
+                               double(atNs - originNs_) / 1e9});
+  }
+  writer_->row(cells);
 }
 
 void HistoryFile::add(const SensorInfo& sensor, const QList<Sample>& samples) {
@@ -53,7 +72,7 @@ void HistoryFile::add(const SensorInfo& sensor, const QList<Sample>& samples) {
     row.value = one.usable() ? std::optional(one.value) : std::nullopt;
     row.value_error = one.error;
     row.quality = qualityText(one.quality);
-    writer_->row(table::cells_of(row));
+    write(table::cells_of(row), sensor.station, one.atNs);
   }
 }
 
@@ -74,7 +93,7 @@ void HistoryFile::add(const SensorInfo& sensor, const Trend& trend, const TimeSp
                                        std::int64_t{one.bad},
                                        std::string(qualityText(one.worst)),
                                        unit};
-    writer_->row(row);
+    write(row, sensor.station, one.span.fromNs);
   }
 }
 

@@ -2,16 +2,15 @@
 /// readings are those of `cohort history export`; every moment is there in words and as a number.
 #pragma once
 
+#include <QHash>
 #include <QIODevice>
 #include <memory>
 #include <sstream>
 
+#include "console/models/history/event_lanes.h"
 #include "console/models/history/history_question.h"
 #include "console/models/state/plant_state.h"
-
-namespace cohort::table {
-class Writer;
-}
+#include "sensors/export/table_writer.h"
 
 namespace cohort::console {
 
@@ -25,6 +24,11 @@ class HistoryFile {
   HistoryFile(const HistoryFile&) = delete;
   HistoryFile& operator=(const HistoryFile&) = delete;
 
+  /// Adds the columns `run`, `lot` and `seconds` for overlaid runs. `jobs` has each station's jobs.
+  /// Call before begin().
+  void addRunColumns(QHash<QString, QList<LaneMark>> jobs) { jobs_ = std::move(jobs); }
+  /// Assigns the following rows to run A (index 0) or B, whose seconds count from `originNs`.
+  void beginRun(qsizetype index, qint64 originNs);
   /// The name's end says the format. Returns its fault in words, or an empty text. Call once, and
   /// first.
   QString begin(const QString& name, Table table);
@@ -38,6 +42,12 @@ class HistoryFile {
   bool finish();
 
  private:
+  /// Writes a row, adding the run columns if there are any.
+  void write(std::vector<table::Cell> cells, const QString& station, qint64 atNs);
+
+  std::optional<QHash<QString, QList<LaneMark>>> jobs_;
+  std::string run_;
+  qint64 originNs_ = 0;
   QIODevice& to_;
   std::ostringstream text_;
   std::unique_ptr<table::Writer> writer_;

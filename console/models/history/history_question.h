@@ -7,9 +7,12 @@
 #include <optional>
 #include <variant>
 
+#include "console/models/charts/control_chart.h"
 #include "console/models/history/past_alarms.h"
 #include "console/models/history/past_plant.h"
+#include "console/models/history/run_queries.h"
 #include "console/models/operations/audit_trail.h"
+#include "console/models/shift/shift_query.h"
 #include "console/models/state/lot_details.h"
 #include "console/models/state/plant_state.h"
 #include "console/models/stations/station_day.h"
@@ -142,7 +145,8 @@ struct HistoryQuestion {
   quint64 number = 0;  ///< comes back with the answer
   std::variant<TrendQuestion, StatisticsQuestion, ReadingsQuestion, PageQuestion, EventsQuestion,
                PastNewsQuestion, PastAlarmsQuery, LotDetailsQuery, WhatIfQuery, StationStatesQuery,
-               PastPlantQuery, AuditQuery>
+               PastPlantQuery, AuditQuery, ShiftQuery, RunComparisonQuery, RunExportQuery,
+               LotRunsQuery, ControlChartQuery>
       body;
 };
 /// The body answers the question's alternative of the same place.
@@ -150,7 +154,8 @@ struct HistoryAnswer {
   quint64 number = 0;
   QString fault;  ///< why there is no answer, in words; empty: there is one
   std::variant<Trend, Statistics, Readings, ReadingsPage, Events, PastNews, PastAlarms, LotDetails,
-               WhatIf, StationStates, PastPlant, AuditPart>
+               WhatIf, StationStates, PastPlant, AuditPart, ShiftReport, RunComparison, RunExport,
+               LotRuns, ControlChart>
       body;
 };
 

@@ -16,19 +16,24 @@ ReadingsExport::ReadingsExport(QList<SensorInfo> sensors, const TimeSpan& span, 
                                QObject* parent)
     : QObject(parent),
       sensors_(std::move(sensors)),
-      span_(span),
+      spans_{span},
       to_(to),
       desk_([this](const HistoryQuestion& question) { emit asked(question); }, kFirstNumber),
       fromNs_(span.fromNs) {}
 
 void ReadingsExport::askOn() {
+  if (sensor_ == sensors_.size() && run_ + 1 < spans_.size()) {
+    sensor_ = 0;
+    fromNs_ = spans_.at(++run_).fromNs;
+  }
+  to_.beginRun(run_, spans_.at(run_).fromNs);
   if (sensor_ == sensors_.size()) {
     emit finished({}, written_);
     return;
   }
   const QString key = QString::fromLatin1(kKey);
   desk_.forget(key);
-  desk_.want(key, PageQuestion{sensors_.at(sensor_).name, {fromNs_, span_.toNs}});
+  desk_.want(key, PageQuestion{sensors_.at(sensor_).name, {fromNs_, spans_.at(run_).toNs}});
 }
 
 void ReadingsExport::take(const HistoryAnswer& answer) {
@@ -48,16 +53,16 @@ void ReadingsExport::take(const HistoryAnswer& answer) {
     fromNs_ = page.samples.last().atNs + 1;
   } else {
     ++sensor_;
-    fromNs_ = span_.fromNs;
+    fromNs_ = spans_.at(run_).fromNs;
   }
   emit progressed(share(), written_);
   askOn();
 }
 
 double ReadingsExport::share() const {
-  const double length = double(std::max<qint64>(span_.length(), 1));
-  const double ofSensor = double(fromNs_ - span_.fromNs) / length;
-  return (sensor_ + ofSensor) / double(sensors_.size());
+  const double length = double(std::max<qint64>(spans_.at(run_).length(), 1));
+  const double ofSensor = double(fromNs_ - spans_.at(run_).fromNs) / length;
+  return (double(run_) + (sensor_ + ofSensor) / double(sensors_.size())) / double(spans_.size());
 }
 
 }  // namespace cohort::console

@@ -16,6 +16,8 @@ class ReadingsExport : public QObject {
   /// Requires: the file has begun with readings and outlives the export.
   ReadingsExport(QList<SensorInfo> sensors, const TimeSpan& span, HistoryFile& to,
                  QObject* parent = nullptr);
+  /// Also exports `span`, as the next run. Call before start().
+  void addRun(const TimeSpan& span) { spans_.append(span); }
   /// Call once, when asked() is connected.
   void start() { askOn(); }
   void take(const HistoryAnswer& answer);
@@ -31,7 +33,8 @@ class ReadingsExport : public QObject {
   double share() const;
 
   QList<SensorInfo> sensors_;
-  TimeSpan span_;
+  QList<TimeSpan> spans_;  ///< One time range per run.
+  qsizetype run_ = 0;
   HistoryFile& to_;
   QuestionDesk desk_;
   int sensor_ = 0;     ///< that is written now

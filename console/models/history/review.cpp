@@ -27,14 +27,6 @@ const QString kListing = QStringLiteral("readings");
 const QString kNoted = QStringLiteral("events");
 const QString kPastNews = QStringLiteral("news");
 
-Trend shifted(Trend trend, qint64 byNs) {
-  if (byNs == 0) return trend;
-  trend.span = trend.span.shifted(byNs);
-  for (TrendPoint& point : trend.points) point.span = point.span.shifted(byNs);
-  for (SensorGap& gap : trend.gaps) gap.span = gap.span.shifted(byNs);
-  return trend;
-}
-
 }  // namespace
 
 QString shiftText(qint64 shiftNs) {
@@ -235,7 +227,10 @@ void Review::setHeardFrom(qint64 ns) {
 
 /// In steps of a part of what is seen: the record is read from disk.
 void Review::wantPastNews() {
-  const TimeSpan& seen = time_.span();
+  // Includes the overlaid run, because an export names its lots.
+  const TimeSpan overlaid = time_.span().shifted(-shiftNs_);
+  const TimeSpan seen{std::min(time_.span().fromNs, overlaid.fromNs),
+                      std::max(time_.span().toNs, overlaid.toNs)};
   if (seen.fromNs >= heardFromNs_ || panels_.isEmpty()) return;
   QStringList stations;
   for (const Panel& panel : std::as_const(panels_)) {
@@ -296,7 +291,10 @@ void Review::takeTrend(const QString& key, const HistoryAnswer& answer) {
   const qint64 cadence = cadenceOf(run.trend);
   const bool another = cadence > 2 * panel->cadenceNs || 2 * cadence < panel->cadenceNs;
   if (cadence != 0 && another) panel->cadenceNs = cadence;
-  run.silences = silencesOf(run.trend, panel->cadenceNs);
+  // Readings cannot be missing in the future.
+  Trend elapsed = run.trend;
+  if (!other) elapsed.span.toNs = std::min(elapsed.span.toNs, nowNs_);
+  run.silences = silencesOf(elapsed, panel->cadenceNs);
   if (!other) chooseOpening(run.trend);
 }
 

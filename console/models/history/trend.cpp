@@ -45,6 +45,14 @@ QList<TrendPoint> pointsOf(const QList<Sample>& samples, const QList<SensorGap>&
   return points;
 }
 
+Trend shifted(Trend trend, qint64 byNs) {
+  if (byNs == 0) return trend;
+  trend.span = trend.span.shifted(byNs);
+  for (TrendPoint& point : trend.points) point.span = point.span.shifted(byNs);
+  for (SensorGap& gap : trend.gaps) gap.span = gap.span.shifted(byNs);
+  return trend;
+}
+
 qint64 cadenceOf(const Trend& trend) {
   QList<qint64> steps;
   for (qsizetype at = 1; at < trend.points.size(); ++at) {

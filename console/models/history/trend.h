@@ -42,4 +42,7 @@ const TrendPoint* pointAt(const Trend& trend, const QList<Silence>& silences, qi
 /// "3 bad, 12 uncertain": what is wrong with the readings in the span; empty where all are good.
 QString qualityText(const Trend& trend, const TimeSpan& span);
 
+/// Moves a trend along the time axis.
+Trend shifted(Trend trend, qint64 byNs);
+
 }  // namespace cohort::console

@@ -70,6 +70,7 @@ bool isAutomaticHold(const QString& reason) {
   static const QRegularExpression kAutomaticReasons(
       QStringLiteral("^queue time (from step|unknown:) "
                      "|^stranded: "
+                     "|^control chart [^ ]+: run "
                      "|^(job|order) [0-9]+ at "
                      "| is not within "
                      "|^suspect, baked out of tolerance: "
@@ -91,6 +92,7 @@ AlarmSubject subjectOf(const QString& alarm) {
   if (first == QStringLiteral("station")) return stationSubject(alarm);
   if (first == QStringLiteral("lot")) return lotSubject(alarm);
   if (first == QStringLiteral("sensor")) return {AlarmKind::kSensorLimit, middleOf(alarm)};
+  if (first == QStringLiteral("chart")) return {AlarmKind::kWithAdvice, middleOf(alarm)};
   if (first == QStringLiteral("device")) return {AlarmKind::kDeviceSilent, middleOf(alarm)};
   if (first == QStringLiteral("forwarding")) return {AlarmKind::kForwarding, rest};
   if (first == QStringLiteral("notification")) return {AlarmKind::kNotification, rest};

@@ -1,6 +1,7 @@
 #include <QHash>
 #include <QSet>
 #include <algorithm>
+#include <iterator>
 
 #include "console/models/incidents/incident_parts.h"
 
@@ -19,7 +20,9 @@ bool isLater(const Incident& a, const Incident& b) {
 QList<Incident> closedAlarms(const PlantState& state, const QList<PlantAlarm>& record) {
   QList<Incident> list;
   QSet<std::pair<QString, qint64>> known;
-  for (const PlantAlarm& alarm : state.alarmHistory.over + record) {
+  QList<PlantAlarm> closed = state.alarmHistory.over + record;
+  std::ranges::copy_if(state.alarms.alarms, std::back_inserter(closed), isReleasedHold);
+  for (const PlantAlarm& alarm : std::as_const(closed)) {
     const std::pair<QString, qint64> occurrence{alarm.name, alarm.raisedMs};
     if (known.contains(occurrence)) continue;
     known.insert(occurrence);
@@ -75,7 +78,16 @@ QList<Incident> linked(const PlantState& state, QList<Incident> together) {
     one.cause = ids.value(one.cause);
     one.id = QStringLiteral("%1 %2").arg(one.id).arg(one.sinceMs);
   }
-  return together;
+  QList<QList<Incident>> groups;  // Each root cause with its consequences.
+  for (const Incident& one : std::as_const(together)) {
+    if (one.cause.isEmpty()) groups.emplace_back();
+    groups.last().append(one);
+  }
+  std::sort(groups.begin(), groups.end(),
+            [](const auto& a, const auto& b) { return isLater(a.first(), b.first()); });
+  QList<Incident> newestFirst;
+  for (const QList<Incident>& group : std::as_const(groups)) newestFirst += group;
+  return newestFirst;
 }
 
 }  // namespace

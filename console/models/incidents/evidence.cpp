@@ -84,14 +84,18 @@ std::optional<EvidenceSubject> ofLot(const PlantState& state, const QString& nam
   if (lot == state.lots.cend()) return std::nullopt;
   for (const PlantAlarm& alarm : state.alarms.alarms) {
     if (alarm.name.section(QLatin1Char('.'), 0, 1) == QLatin1String("lot.") + name) {
-      return ofIncident(state, alarm.name, zone);
+      auto incident = ofIncident(state, alarm.name, zone);
+      if (!incident) continue;
+      incident->reportedLot = name;
+      return incident;
     }
   }
   EvidenceSubject subject;
   subject.title = tr("Lot %1: %2").arg(name, stageName(lot->stage));
   subject.atMs = state.heardMs;
-  subject.lots += name;
-  if (!lot->station.isEmpty()) subject.stations += lot->station;
+  subject.reportedLot = name;
+  subject.isIncident = false;
+  subject.facts += tr("Product: %1").arg(lot->product);
   if (!lot->holdReason.isEmpty()) subject.facts += tr("On hold: %1").arg(lot->holdReason);
   return subject;
 }

@@ -23,7 +23,9 @@ struct EvidenceSubject {
   QList<std::pair<qint64, QString>> consequences;  ///< Time and description of each consequence.
   QStringList stations;                            ///< Affected stations.
   QStringList lots;
-  QStringList sensors;  ///< Sensors in alarm.
+  QStringList sensors;     ///< Sensors in alarm.
+  QString reportedLot;     ///< Lot whose steps and runs the report lists; may be empty.
+  bool isIncident = true;  ///< False for a lot without an alarm.
 };
 
 /// Builds the report subject for an incident, host or lot row. Returns nullopt if the row does not
@@ -53,6 +55,9 @@ struct Evidence {
   QList<NewsRow> news;
   QString newsError;
   QList<EvidencePlot> plots;
+  LotDetails lotDetails;
+  LotRuns lotRuns;
+  QStringList lotErrors;
   qint64 createdMs = 0;
   QString createdBy;
   Zone zone = Zone::kUtc;

@@ -7,8 +7,10 @@
 
 #include "console/models/common/translate.h"
 #include "console/models/groups/group_rows.h"
+#include "console/models/history/run_tables.h"
 #include "console/models/incidents/evidence_plot.h"
 #include "console/models/lots/lot_tables.h"
+#include "console/models/lots/route_progress.h"
 #include "console/models/news/news_table.h"
 #include "console/models/operations/audit_rows.h"
 #include "console/models/operations/host_rows.h"
@@ -208,6 +210,46 @@ QString readingsOf(const Evidence& evidence) {
   return text;
 }
 
+QString lotStepsOf(const Evidence& evidence) {
+  const PlantState& state = *evidence.present;
+  QList<QStringList> rows;
+  for (const Lot& lot : state.lots) {
+    if (lot.name != evidence.subject.reportedLot) continue;
+    for (const StepProgress& step : routeProgress(state, lot, evidence.lotDetails)) {
+      if (step.kind != StepProgress::Kind::kDone) continue;
+      rows +=
+          {stepTitle(step), step.station, stepTimesText(state, step, evidence.zone), step.remark};
+    }
+  }
+  return heading(tr("Completed steps")) +
+         table({tr("Step"), tr("Station"), tr("Plant time"), tr("Measurement and notes")}, rows,
+               tr("No completed steps."));
+}
+
+QString lotHistoryOf(const Evidence& evidence) {
+  if (evidence.subject.reportedLot.isEmpty()) return {};
+  QString text = lotStepsOf(evidence) + heading(tr("Sensor statistics per run"));
+  for (const QString& error : evidence.lotErrors)
+    text += line(tr("Incomplete: %1").arg(error), true);
+  if (evidence.lotRuns.runs.isEmpty()) text += line(tr("No runs available."), true);
+  for (const auto& [run, sensors] : evidence.lotRuns.runs) {
+    text += QStringLiteral("<h3>%1</h3>").arg(tr("Run %1").arg(run.description).toHtmlEscaped());
+    text += line(runTimesText(run, evidence.zone), true);
+    text += shown(lotRunColumns(), lotRunRows(sensors), tr("The station has no sensors."));
+  }
+  return text;
+}
+
+QString reportBodyOf(const Evidence& evidence) {
+  if (evidence.subject.isIncident) {
+    return beginningOf(evidence) + lotHistoryOf(evidence) + alarmsOf(evidence) +
+           commandsOf(evidence) + readingsOf(evidence) + plantOf(evidence) + newsOf(evidence);
+  }
+  QString text;
+  for (const QString& fact : evidence.subject.facts) text += line(fact);
+  return text + lotHistoryOf(evidence);
+}
+
 }  // namespace
 
 QByteArray evidenceHtml(const Evidence& evidence) {
@@ -217,9 +259,7 @@ QByteArray evidenceHtml(const Evidence& evidence) {
           "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src "
           "'unsafe-inline'\"><title>%1</title><style>%2</style></head><body>\n")
           .arg(evidence.subject.title.toHtmlEscaped(), QLatin1String(kStyle));
-  return (head + headOf(evidence) + beginningOf(evidence) + alarmsOf(evidence) +
-          commandsOf(evidence) + readingsOf(evidence) + plantOf(evidence) + newsOf(evidence) +
-          QStringLiteral("</body></html>\n"))
+  return (head + headOf(evidence) + reportBodyOf(evidence) + QStringLiteral("</body></html>\n"))
       .toUtf8();
 }
 

@@ -36,9 +36,11 @@ IncidentState stateOf(const PlantAlarm& alarm, const AlarmSubject& subject,
 /// immediately, whereas the alarm is raised later and remains until acknowledged.
 void join(Incident& known, const Incident& failure) {
   known.failure = failure.failure;
-  known.priority = std::min(known.priority, failure.priority);
   known.about = failure.about;
   known.what = failure.what;
+  // An alarm that cleared before the failure began belongs to an earlier outage.
+  const bool isNewOutage = known.clearedMs != 0 && known.clearedMs < failure.sinceMs;
+  if (isNewOutage) known.sinceMs = failure.sinceMs;
   if (failure.sinceMs != 0) known.sinceMs = std::min(known.sinceMs, failure.sinceMs);
   known.clearedMs = 0;
   if (known.state == IncidentState::kReturned) known.state = IncidentState::kUnacknowledged;
@@ -82,6 +84,7 @@ QList<Incident> unordered(const PlantState& state) {
   QHash<QString, qsizetype> places;
   list.reserve(state.alarms.alarms.size());
   for (const PlantAlarm& alarm : state.alarms.alarms) {
+    if (isReleasedHold(alarm)) continue;
     Incident incident = incidentFrom(state, alarm);
     incident.state = stateOf(alarm, incident.subject, stations);
     clearIfRecovered(state, incident);
@@ -206,19 +209,13 @@ const Incident* firstRootCause(const QList<Incident>& incidents) {
   return incidents.isEmpty() || !isOpen(incidents.first()) ? nullptr : &incidents.first();
 }
 
-int countOpen(const QList<Incident>& incidents) {
-  return int(std::count_if(incidents.cbegin(), incidents.cend(), isOpen));
-}
-
 int countUnacknowledged(const QList<Incident>& incidents) {
-  int unacknowledged = 0;
-  for (const Incident& one : incidents) {
-    if (one.cause.isEmpty()) unacknowledged += one.unacknowledged;
-  }
-  return unacknowledged;
+  return int(std::ranges::count_if(incidents, [](const Incident& one) {
+    return one.cause.isEmpty() && one.unacknowledged > 0;
+  }));
 }
 
-int countCauses(const QList<Incident>& incidents) {
+int countOpen(const QList<Incident>& incidents) {
   return int(std::count_if(incidents.cbegin(), incidents.cend(),
                            [](const Incident& one) { return one.cause.isEmpty() && isOpen(one); }));
 }

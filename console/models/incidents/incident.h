@@ -35,6 +35,7 @@ struct Incident {
   /// True if the incident was grouped under `cause` during an alarm flood only because the two are
   /// similar.
   bool isSimilar = false;
+  int occurrence = 1;    ///< Number of times the alarm was raised since it was last closed.
   int consequences = 0;  ///< Number of incidents caused by this one.
   /// Number of unacknowledged alarms for this incident and its consequences.
   int unacknowledged = 0;
@@ -66,11 +67,11 @@ const Incident* incidentOf(const QList<Incident>& incidents, const QString& any)
 /// Returns the first open incident, or null if there is none. This incident is shown in the alarm
 /// strip.
 const Incident* firstRootCause(const QList<Incident>& incidents);
+/// Counts the open root causes. Consequences are never counted, so counts match the listed rows.
 int countOpen(const QList<Incident>& incidents);
-/// Counts the unacknowledged alarms.
+/// Counts the open root causes that have an unacknowledged alarm, including among their
+/// consequences.
 int countUnacknowledged(const QList<Incident>& incidents);
-/// Counts the open root causes.
-int countCauses(const QList<Incident>& incidents);
 
 /// Returns false if the plant has an alarm service that is not responding.
 bool areAlarmsKnown(const PlantState& state);

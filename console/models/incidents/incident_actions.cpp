@@ -3,8 +3,6 @@
 #include <QHash>
 #include <QSet>
 
-#include "console/models/common/translate.h"
-
 namespace cohort::console {
 
 namespace {
@@ -12,11 +10,6 @@ namespace {
 constexpr int kMinutesShelved = 60;
 
 }  // namespace
-
-QString acknowledgeLabel(int alarms) {
-  if (alarms == 1) return tr("Acknowledge");
-  return tr("Acknowledge %1").arg(alarms);
-}
 
 CommandDraft alarmDraft(CommandAction action, const PlantAlarm& alarm) {
   CommandDraft draft;
@@ -34,7 +27,13 @@ QList<CommandDraft> acknowledgements(const PlantState& state, const QList<Incide
   for (const Incident& one : incidents) {
     const bool matchesSelection =
         wanted.contains(one.id) || (!unfolded && wanted.contains(one.cause));
-    if (matchesSelection && !one.alarm.isEmpty()) names.insert(one.alarm);
+    if (!matchesSelection || one.alarm.isEmpty()) continue;
+    if (one.state == IncidentState::kOver) {
+      // A released hold is closed but still in the alarm table. Never act on a later occurrence.
+      const PlantAlarm* const current = findAlarm(state, one.alarm);
+      if (current == nullptr || current->raisedMs != one.sinceMs) continue;
+    }
+    names.insert(one.alarm);
   }
   QList<CommandDraft> drafts;
   if (names.isEmpty()) return drafts;

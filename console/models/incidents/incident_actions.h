@@ -8,12 +8,6 @@
 
 namespace cohort::console {
 
-/// Largest count shown on a button; equal to the capacity of the alarm table.
-inline constexpr int kMaxAlarmCount = 5'000;
-
-/// Returns the button label, such as "Acknowledge" or "Acknowledge 13".
-QString acknowledgeLabel(int alarms);
-
 /// Builds a command for the alarm as it is currently displayed.
 CommandDraft alarmDraft(CommandAction action, const PlantAlarm& alarm);
 

@@ -57,13 +57,33 @@ std::optional<int> chooseHost(const PlantState& state, const QString& service) {
   return info->sites.first();
 }
 
-Advice hostAdvice(const PlantState& state, const AlarmSubject& subject) {
+/// Selects the advice for a lost host from the reason that the other daemons reported.
+QString lostHostAdvice(const PlantState& state, const Incident& incident) {
+  const QString host = siteName(state, incident.subject.host);
+  const Failure* const failure = findFailure(state, incident.failure);
+  const QString reason = failure == nullptr ? QString() : failure->detail;
+  // Releases up to 0.2 report a refused connection as "its process has exited".
+  if (reason.contains(u"connection refused") || reason.contains(u"process has exited")) {
+    return tr("The daemon on %1 has exited, or a firewall is rejecting connections. Check the log "
+              "of cohortd, and restart it if it has stopped.")
+        .arg(host);
+  }
+  if (reason.contains(u"asked to leave"))
+    return tr("The daemon on %1 was shut down. Start cohortd again when the host is ready.")
+        .arg(host);
+  if (reason.contains(u"new incarnation"))
+    return tr("The daemon on %1 has restarted and should rejoin shortly. Check its log.").arg(host);
+  return tr("Check the power and network connection of %1, and that cohortd is running.").arg(host);
+}
+
+Advice hostAdvice(const PlantState& state, const Incident& incident) {
+  const AlarmSubject& subject = incident.subject;
   const QString host = siteName(state, subject.host);
   Advice advice;
   advice.acts = {show("hosts", host, host)};
   switch (subject.kind) {
     case AlarmKind::kHostLost:
-      advice.sentences = {tr("Check the power and network connection of %1.").arg(host),
+      advice.sentences = {lostHostAdvice(state, incident),
                           tr("The host's services will restart with it and receive their state "
                              "from the other members.")};
       break;
@@ -245,6 +265,12 @@ Advice otherAdvice(const AlarmSubject& subject) {
 }
 
 Advice adviceForKind(const PlantState& state, const Incident& incident) {
+  if (incident.alarm.startsWith(QStringLiteral("chart."))) {
+    return {true,
+            {tr("Open the chart to see the affected runs and lots."),
+             tr("Have a process engineer review the lots before you release their holds.")},
+            {show("charts", tr("chart %1").arg(incident.subject.name), incident.subject.name)}};
+  }
   switch (incident.subject.kind) {
     case AlarmKind::kHostLost:
     case AlarmKind::kHostDisk:
@@ -252,7 +278,7 @@ Advice adviceForKind(const PlantState& state, const Incident& incident) {
     case AlarmKind::kHostReadings:
     case AlarmKind::kHostAudit:
     case AlarmKind::kHostClock:
-      return hostAdvice(state, incident.subject);
+      return hostAdvice(state, incident);
     case AlarmKind::kNetworkPath:
       return networkAdvice(state, incident.subject);
     case AlarmKind::kClockSuspected:
@@ -300,21 +326,6 @@ AdvisedAction findAdvisedAction(const Advice& advice, std::optional<CommandActio
     if (!command || act.draft->action == *command) return act;
   }
   return {};
-}
-
-QString notApplicableText(std::optional<CommandAction> command) {
-  if (!command) return tr("This incident has no related screen.");
-  switch (*command) {
-    case CommandAction::kStart:
-      return tr("This incident does not involve a missing member.");
-    case CommandAction::kSetStationDown:
-    case CommandAction::kSetStationStandby:
-      return tr("This incident does not involve a station.");
-    case CommandAction::kExpediteLot:
-      return tr("This incident does not involve a queue-time limit.");
-    default:
-      return tr("This incident does not involve a lot on hold.");
-  }
 }
 
 }  // namespace cohort::console

@@ -9,7 +9,7 @@
 
 namespace cohort::console {
 
-/// Every command that can be recommended. Each has a permanent button on the screen.
+/// Every command that can be recommended. Each has a button on the screen.
 inline constexpr std::array kAdvisedCommands = {
     CommandAction::kStart,       CommandAction::kSetStationDown, CommandAction::kSetStationStandby,
     CommandAction::kExpediteLot, CommandAction::kResumeLot,      CommandAction::kCancelLot};
@@ -35,7 +35,5 @@ Advice adviceFor(const PlantState& state, const Incident& incident);
 
 /// Returns the action for `command`, or the link action if `command` is empty.
 AdvisedAction findAdvisedAction(const Advice& advice, std::optional<CommandAction> command);
-/// Explains why the action does not apply to the selected incident.
-QString notApplicableText(std::optional<CommandAction> command);
 
 }  // namespace cohort::console

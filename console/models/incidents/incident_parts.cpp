@@ -46,7 +46,8 @@ Incident incidentFrom(const PlantState& state, const PlantAlarm& alarm) {
   Incident incident;
   incident.subject = subjectOf(alarm.name);
   incident.id = idOf(alarm, incident.subject);
-  incident.priority = std::clamp(alarm.priority, 1, 3);
+  incident.priority = std::clamp(alarm.priority, 1, 4);
+  incident.occurrence = alarm.times;
   incident.alarm = alarm.name;
   incident.about = alarmSourceText(state, alarm, incident.subject);
   incident.what = alarmDescription(state, alarm, incident.subject);

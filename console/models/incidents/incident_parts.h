@@ -8,6 +8,12 @@ namespace cohort::console {
 Incident incidentFrom(const PlantState& state, const PlantAlarm& alarm);
 Incident incidentFrom(const PlantState& state, const Failure& failure);
 
+/// Returns true for the alarm of a manual hold that has been released. It counts as closed even
+/// without an acknowledgement, because the hold never needed attention.
+inline bool isReleasedHold(const PlantAlarm& alarm) {
+  return alarm.state == PlantAlarmState::kReturned && isManualHold(alarm);
+}
+
 /// Links each incident directly to its root cause, and computes the counts and the urgency. With
 /// `isFlood`, also groups unexplained alarms of the same kind under the earliest one.
 void linkCauses(const PlantState& state, QList<Incident>& incidents, bool isFlood);

@@ -151,6 +151,7 @@ QList<IncidentRow> incidentRows(const QList<Incident>& incidents, IncidentScope 
 }
 
 int countIn(const QList<Incident>& incidents, IncidentScope scope) {
+  if (scope == IncidentScope::kOpen) return countOpen(incidents);
   if (scope == IncidentScope::kUnacknowledged) return countUnacknowledged(incidents);
   return int(std::count_if(incidents.cbegin(), incidents.cend(),
                            [scope](const Incident& one) { return isInScope(one, scope); }));

@@ -37,8 +37,7 @@ class IncidentTable : public ListModel<IncidentRow> {
 /// Requires: `incidents` is in the order returned by incidentsOf() or closedIncidents().
 QList<IncidentRow> incidentRows(const QList<Incident>& incidents, IncidentScope scope,
                                 const QSet<QString>& unfolded, bool all);
-/// Counts the incidents in `scope`, including collapsed ones, so that the totals are consistent
-/// across scopes. For the unacknowledged scope, counts alarms instead.
+/// Counts the rows that a scope of current incidents has when all root causes are collapsed.
 int countIn(const QList<Incident>& incidents, IncidentScope scope);
 
 }  // namespace cohort::console

@@ -125,8 +125,9 @@ QString toPastTense(const QString& what) {
 }
 
 QString incidentSentence(const Incident& incident) {
-  return tr("%1 %2").arg(incident.about,
-                         isActive(incident) ? incident.what : toPastTense(incident.what));
+  const QString text = tr("%1 %2").arg(
+      incident.about, isActive(incident) ? incident.what : toPastTense(incident.what));
+  return incident.occurrence > 1 ? text + tr(" (occurrence %1)").arg(incident.occurrence) : text;
 }
 
 IncidentImpact::IncidentImpact(const PlantState& state) : state_(state) {
@@ -189,7 +190,7 @@ QString incidentStateName(IncidentState state) {
     case IncidentState::kUnacknowledged:
       return tr("unacknowledged");
     case IncidentState::kNoAlarm:
-      return tr("active, no alarm");
+      return tr("active");
     case IncidentState::kAcknowledged:
       return tr("acknowledged");
     case IncidentState::kReturned:
@@ -223,7 +224,7 @@ QStringList incidentEvidence(const PlantState& state, const Incident& incident, 
         tr("Alarm raised at %1: %2")
             .arg(timeText(alarm->raisedMs, zone, true), withHostNames(state.plant, alarm->text));
     if (alarm->times > 1) {
-      lines += tr("Raised %1 times since it was last closed").arg(alarm->times);
+      lines += tr("Raised %1 times; earlier occurrences are on the Closed tab").arg(alarm->times);
     }
   }
   if (incident.clearedMs != 0) {

@@ -29,10 +29,15 @@ ProductionSeries emptyCountSeries(const char* name) {
   return {tr(name), {}, QList<double>(kProductionSlots, 0), true};
 }
 
-void sumUp(ProductionSeries& series) {
+/// Sets the total, and marks the empty slots before `knownFromMs` as unknown.
+void sumUp(ProductionSeries& series, const ProductionTime& time, qint64 knownFromMs) {
   double sum = 0;
   for (const double value : std::as_const(series.values)) sum += value;
-  series.value = QString::number(std::lround(sum));
+  const bool isKnown = sum > 0 || knownFromMs < time.toMs;
+  series.value = isKnown ? QString::number(std::lround(sum)) : QStringLiteral("–");
+  for (int slot = 0; slot < kProductionSlots && time.endOf(slot) <= knownFromMs; ++slot) {
+    if (series.values.at(slot) == 0) series.values[slot] = std::numeric_limits<double>::quiet_NaN();
+  }
 }
 
 /// Counts the moves and transfers reported in news postings.
@@ -45,8 +50,9 @@ QList<ProductionSeries> workDone(const PlantState& state, const ProductionTime& 
     if (row->subject == QStringLiteral("lot.step-finished")) ++steps.values[time.slotOf(row->atMs)];
     if (row->subject == QStringLiteral("lot.move-finished")) ++moves.values[time.slotOf(row->atMs)];
   }
-  sumUp(steps);
-  sumUp(moves);
+  const qint64 knownFromMs = state.news.isEmpty() ? time.toMs : state.news.first().atMs;
+  sumUp(steps, time, knownFromMs);
+  sumUp(moves, time, knownFromMs);
   return {steps, moves};
 }
 
@@ -55,7 +61,9 @@ ProductionSeries alarmsRaised(const PlantState& state, const ProductionTime& tim
   for (const AlarmRaise& one : state.alarmHistory.raises) {
     if (time.has(one.atMs)) ++alarms.values[time.slotOf(one.atMs)];
   }
-  sumUp(alarms);
+  // A state from the record has the current alarms, but not the earlier ones.
+  const bool isKnown = state.alarmHistory.knownFromMs != 0 && !state.figures.totalsUnknown;
+  sumUp(alarms, time, isKnown ? state.alarmHistory.knownFromMs : time.toMs);
   return alarms;
 }
 
@@ -78,8 +86,13 @@ QString integerText(double value) {
   return QString::number(std::lround(value));
 }
 
-QString hoursText(double ms) {
-  return plantHoursText(qint64(ms));
+QString hoursText(double hours) {
+  return plantHoursText(std::llround(hours * kHourMs));
+}
+
+double meanCycleHours(const FigurePoint& point) {
+  return point.meanCycleMs == 0 ? std::numeric_limits<double>::quiet_NaN()
+                                : double(point.meanCycleMs) / kHourMs;
 }
 
 /// Returns the time of the console's earliest posting or KPI sample.
@@ -101,9 +114,7 @@ ProductionHistory productionAround(const PlantState& state, qint64 beginMs, qint
       state, time, "WIP", [](const FigurePoint& p) { return double(p.inProcess); }, integerText);
   course.series += levelSeries(
       state, time, "Outs", [](const FigurePoint& p) { return double(p.finished); }, integerText);
-  course.series += levelSeries(
-      state, time, "Mean cycle time", [](const FigurePoint& p) { return double(p.meanCycleMs); },
-      hoursText);
+  course.series += levelSeries(state, time, "Mean cycle time", meanCycleHours, hoursText);
   course.series += alarmsRaised(state, time);
   return course;
 }

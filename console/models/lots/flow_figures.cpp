@@ -71,14 +71,18 @@ QList<double> onTimeTrend(const PlantState& state) {
   return shares;
 }
 
-FlowFigure lateFigure(const LateLots& late) {
+FlowFigure lateFigure(const Figures& figures, const LateLots& late) {
+  if (!late.isKnown) {
+    const QString why = figures.totalsUnknown ? tr("not recorded") : tr("no forecast");
+    return {tr("At risk"), {}, why, {}, false};
+  }
   FlowFigure figure{tr("At risk"),
                     late.inPlant == 0 ? QString() : QString::number(late.count),
                     {},
                     {},
                     late.count > 0};
   if (late.count > 0) {
-    figure.context = tr("of %1, worst %2").arg(late.inPlant).arg(plantHoursText(late.byMs));
+    figure.context = tr("%1 overdue").arg(late.overdue);
   } else if (late.inPlant > 0) {
     figure.context = tr("of %1 in WIP").arg(late.inPlant);
   }
@@ -119,7 +123,7 @@ QList<FlowFigure> flowFigures(const PlantState& state) {
   if (f.held > 0) usual = tr("%1 held, %2").arg(f.held).arg(usual);
   QList<FlowFigure> figures = {
       {tr("WIP"), QString::number(f.released - f.finished - f.cancelled), usual, inside, false},
-      lateFigure(late),
+      lateFigure(f, late),
       onTimeFigure(state, late),
       cycleFigure(state),
       {tr("Outs"), QString::number(f.finished),
@@ -128,7 +132,12 @@ QList<FlowFigure> flowFigures(const PlantState& state) {
       {tr("Failovers"), QString::number(f.takeovers),
        tr("%1 refused, %2 partial batches").arg(f.refused).arg(f.shortBatches),
        trendOf(state, [](const FigurePoint& p) { return double(p.takeovers); }), false}};
-  for (FlowFigure& figure : figures) figure.value = orNoValue(figure.value);
+  if (f.totalsUnknown) figures.last() = {figures.last().name, {}, tr("not recorded"), {}, false};
+  const bool isUnknown = !state.lotsUnknown.isEmpty() || f == Figures{};
+  for (FlowFigure& figure : figures) {
+    if (isUnknown) figure = {figure.name, {}, tr("unknown"), {}, false};
+    figure.value = orNoValue(figure.value);
+  }
   return figures;
 }
 

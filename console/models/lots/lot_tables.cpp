@@ -56,11 +56,21 @@ Cell etaCell(const PlantState& state, const Lot& lot, Zone zone) {
   return cell;
 }
 
+/// Sorts lots that are at risk without an ETA between the late lots and those that are on time.
+qint64 slackSortKey(const PlantState& state, const Lot& lot) {
+  if (const std::optional<qint64> slack = slackOf(state, lot)) return *slack;
+  return isLate(state, lot) ? -1 : std::numeric_limits<qint64>::max();
+}
+
 /// Builds the slack cell. All lot tables show the late marker in this cell.
-Cell slackCell(std::optional<qint64> slack) {
-  if (!slack) return cellOf(noValueText(), std::numeric_limits<qint64>::max());
-  Cell cell = cellOf(slackText(*slack), *slack);
-  if (*slack < 0) cell.mark = CellMark::kLate;
+Cell slackCell(const PlantState& state, const Lot& lot) {
+  const std::optional<qint64> slack = slackOf(state, lot);
+  const bool late = isLate(state, lot);
+  Cell cell = cellOf(slack  ? slackText(*slack)
+                     : late ? tr("no ETA")
+                            : noValueText(),
+                     slackSortKey(state, lot));
+  if (late) cell.mark = CellMark::kLate;
   return cell;
 }
 
@@ -84,7 +94,7 @@ Cell wipCell(const PlantState& state, const LotStatusFormatter& places, const Lo
     case WipColumn::kDue:
       return timeCell(state, lot.dueMs, zone);
     case WipColumn::kSlack:
-      return slackCell(slackOf(state, lot));
+      return slackCell(state, lot);
   }
   return {};
 }
@@ -95,8 +105,7 @@ QList<const Lot*> wipBySlack(const PlantState& state) {
   lines.reserve(state.lots.size());
   for (const Lot& lot : state.lots) {
     if (isOver(lot)) continue;
-    const qint64 slack = slackOf(state, lot).value_or(std::numeric_limits<qint64>::max());
-    lines.append({slack, lines.size(), &lot});
+    lines.append({slackSortKey(state, lot), lines.size(), &lot});
   }
   std::sort(lines.begin(), lines.end());
   QList<const Lot*> lots;
@@ -113,7 +122,7 @@ QString priorityText(const Lot& lot) {
 }
 
 QString slackText(qint64 slackMs) {
-  return slackMs < 0 ? tr("%1 late").arg(plantHoursText(-slackMs)) : plantHoursText(slackMs);
+  return slackMs < 0 ? tr("%1 late").arg(delayText(-slackMs)) : plantHoursText(slackMs);
 }
 
 QString etaText(const PlantState& state, const Lot& lot, Zone zone) {
@@ -126,6 +135,7 @@ QString etaText(const PlantState& state, const Lot& lot, Zone zone) {
 QString etaTooltip(const PlantState& state, const Lot& lot, Zone zone) {
   const Forecast& outlook = state.outlook;
   if (outlook.plantMs == 0) {
+    if (state.figures.totalsUnknown) return tr("Forecasts are not recorded.");
     return outlook.missing.isEmpty() ? tr("No forecast yet.") : outlook.missing;
   }
   const QString from = planTimeText(state, outlook.plantMs, zone);
@@ -250,7 +260,7 @@ Cell CompletedLotTable::cellOf(const Lot& lot, int column) const {
     case kDue:
       return timeCell(state(), lot.dueMs, zone());
     case kSlack:
-      return slackCell(slackOf(state(), lot));
+      return slackCell(state(), lot);
     default:
       return {};
   }

@@ -58,6 +58,7 @@ QString genericActionText(const AuditRow& row) {
 }
 
 QString lotActionText(const AuditRow& row) {
+  if (row.command == QLatin1String("release")) return tr("Start lots: %1").arg(row.what);
   static const QHash<QString, const char*> kActs = {
       {QStringLiteral("hold"), "Hold lot %1"},
       {QStringLiteral("release-hold"), "Release hold on lot %1"},
@@ -66,6 +67,34 @@ QString lotActionText(const AuditRow& row) {
   const char* const act = kActs.value(row.command, nullptr);
   const QString lot = wordOf(row.what, "lot");
   return act == nullptr || lot.isEmpty() ? QString() : tr(act).arg(lot);
+}
+
+bool continuesHostAction(const AuditRow& previous, const AuditRow& row) {
+  const auto isStep = [](const AuditRow& one) {
+    return one.service == QLatin1String("remote-execution") &&
+           one.outcome == QLatin1String("done") &&
+           (one.command == QLatin1String("start") || !wordOf(one.what, "drains").isEmpty());
+  };
+  return isStep(previous) && isStep(row) && previous.command == row.command &&
+         previous.who == row.who && previous.reason == row.reason &&
+         wordOf(previous.what, "site") == wordOf(row.what, "site") &&
+         wordOf(previous.what, "service") != wordOf(row.what, "service") &&
+         row.atMs - previous.atMs <= kMinuteMs;
+}
+
+QString groupActionText(const PlantState& state, const QList<AuditRow>& group) {
+  const AuditRow& first = group.first();
+  if (group.size() == 1) return auditActionText(state, first);
+  const QString text = first.command == QLatin1String("start") ? tr("Start %1 services on %2")
+                                                               : tr("Drain %2: stop %1 services");
+  return text.arg(group.size()).arg(siteName(state, wordOf(first.what, "site").toInt()));
+}
+
+QString groupChangesText(const QList<AuditRow>& group) {
+  if (group.size() == 1) return auditChanges(group.first());
+  QStringList services;
+  for (const AuditRow& row : group) services += wordOf(row.what, "service");
+  return services.join(QStringLiteral(", "));
 }
 
 qint64 dayBegin(qint64 ms, Zone zone, int daysBefore) {
@@ -132,6 +161,7 @@ QString auditActionText(const PlantState& state, const AuditRow& row) {
   QString act;
   if (row.service == QLatin1String("remote-execution")) act = programActionText(state, row);
   if (row.service == QLatin1String("scheduling")) act = lotActionText(row);
+  if (row.command == QLatin1String("sign-note")) act = tr("Sign handover note");
   return act.isEmpty() ? genericActionText(row) : act;
 }
 
@@ -185,20 +215,31 @@ QList<Column> auditColumns() {
           {tr("Outcome"), QStringLiteral("outcome"), false, 18}};
 }
 
+QList<QList<AuditRow>> groupAuditRows(const QList<AuditRow>& rows) {
+  QList<QList<AuditRow>> groups;
+  for (const AuditRow& row : rows) {
+    if (groups.isEmpty() || !continuesHostAction(groups.last().last(), row)) groups.emplaceBack();
+    groups.last().append(row);
+  }
+  return groups;
+}
+
 QList<TableRow> auditTable(const PlantState& state, const QList<AuditRow>& rows, Zone zone) {
   QList<TableRow> table;
   table.reserve(rows.size());
-  for (auto row = rows.crbegin(); row != rows.crend(); ++row) {
+  const QList<QList<AuditRow>> groups = groupAuditRows(rows);
+  for (auto group = groups.crbegin(); group != groups.crend(); ++group) {
+    const AuditRow* const row = &group->first();
     Cell time = momentCell(dateTimeText(row->atMs, zone), row->atMs);
     time.tip = tr("%1, record %2").arg(time.text).arg(row->number);
     const auto shown = [](const QString& text) {
       return cellOf(text.isEmpty() ? emptyCellText() : text);
     };
-    Cell act = cellOf(auditActionText(state, *row));
+    Cell act = cellOf(groupActionText(state, *group));
     if (!row->seen.isEmpty())
       act.tip = tr("%1; state shown to the user: %2").arg(act.text, row->seen);
     table.append({QString::number(row->number),
-                  {time, shown(row->who), act, shown(row->reason), shown(auditChanges(*row)),
+                  {time, shown(row->who), act, shown(row->reason), shown(groupChangesText(*group)),
                    cellOf(auditOutcome(*row))}});
   }
   return table;

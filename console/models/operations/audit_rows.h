@@ -38,7 +38,10 @@ QString auditOutcome(const AuditRow& row);
 QList<AuditRow> auditOf(const QList<CommandRecord>& commands);
 
 QList<Column> auditColumns();
-/// Returns the rows, newest first. The row id is the record number.
+/// Groups the commands that make up one action: draining a host or returning it to service sends
+/// one command for each service. Commands that did not succeed stay separate.
+QList<QList<AuditRow>> groupAuditRows(const QList<AuditRow>& rows);
+/// Returns one row per group, newest first. The row id is the group's first record number.
 QList<TableRow> auditTable(const PlantState& state, const QList<AuditRow>& rows, Zone zone);
 
 /// A filter with an optional time range: "last night", "yesterday", "today", "last hour" or

@@ -40,6 +40,8 @@ QString title(const PlantState& state, CommandAction action, const QString& targ
       return tr("Acknowledge alarm %1").arg(target);
     case CommandAction::kShelveAlarm:
       return tr("Shelve alarm %1").arg(target);
+    case CommandAction::kSignShiftNote:
+      return tr("Sign handover note");
     case CommandAction::kUnshelveAlarm:
       return tr("Unshelve alarm %1").arg(target);
     case CommandAction::kSetStationDown:
@@ -164,10 +166,14 @@ QString floorConsequence(const PlantState& state, const CommandDraft& draft) {
     case CommandAction::kUnshelveAlarm:
       return tr("The alarm will be visible to all users again.");
     case CommandAction::kSetStationDown:
+      if (draft.isUnscheduled) {
+        return tr(
+            "The station goes down immediately. The lots of a running job are put on hold until "
+            "you resolve its outcome. The forecast does not include these holds.");
+      }
       return tr(
           "The current job will finish. No lots will be dispatched to the station until it is "
-          "returned "
-          "to production.");
+          "returned to production.");
     case CommandAction::kSetStationStandby:
       return tr("The station can accept lots immediately.");
     case CommandAction::kTakeVehicleOut:
@@ -188,6 +194,7 @@ QString floorConsequence(const PlantState& state, const CommandDraft& draft) {
     case CommandAction::kMoveService:
     case CommandAction::kSpreadService:
       return hostConsequence(state, draft);
+    case CommandAction::kSignShiftNote:
     case CommandAction::kAcknowledgeAlarm:
     case CommandAction::kStart:
     case CommandAction::kStop:
@@ -248,7 +255,10 @@ QString commandConsequence(const PlantState& state, const CommandDraft& draft) {
   const QString own = floorConsequence(state, draft);
   const Foresight* foresight = foresightOf(state, draft);
   if (foresight == nullptr) return own;
-  if (foresight->refusal.isEmpty() && foresight->consequence.isEmpty()) return own;
+  // The service previews only immediate changes. For downtime, the dialog shows a forecast instead.
+  const bool hasPreview =
+      !foresight->consequence.isEmpty() && draft.action != CommandAction::kSetStationDown;
+  if (foresight->refusal.isEmpty() && !hasPreview) return own;
   return own + QLatin1Char('\n') +
          (foresight->refusal.isEmpty() ? tr("Effect: %1.").arg(foresight->consequence)
                                        : foresight->refusal);

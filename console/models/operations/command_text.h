@@ -16,8 +16,9 @@ struct CommandDraft {
   int count = 1;
   quint64 viewSeen = 0;  ///< the group's view when the operator looked
   QString seen;  ///< how the lot or alarm was when the operator looked, in its service's words
-  LotParameters terms;   ///< commands for lots only
-  QList<LotHold> holds;  ///< that the lot has, to choose from (kResumeLot)
+  LotParameters terms;         ///< commands for lots only
+  QList<LotHold> holds;        ///< that the lot has, to choose from (kResumeLot)
+  bool isUnscheduled = false;  ///< True for unscheduled downtime, false for PM (kSetStationDown).
 };
 
 /// True for those that take several steps and are over when the last one is.

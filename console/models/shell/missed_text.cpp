@@ -27,7 +27,7 @@ QStringList missedParts(const PlantState& state) {
   add(missed.takeovers, "1 failover", "%1 failovers");
   add(missed.finished, "1 lot completed", "%1 lots completed");
   add(missed.commands, "1 command", "%1 commands");
-  if (missed.sites.isEmpty() && missed.members == 0) parts.prepend(tr("no failures"));
+  if (missed.sites.isEmpty() && missed.members == 0) parts.prepend(tr("no host failures"));
   return parts;
 }
 
@@ -42,7 +42,8 @@ QString missedText(const PlantState& state, Zone zone) {
                         : missed.toMs - missed.fromMs >= kReadMs - 60'000
                             ? tr("In the 24 hours before %1").arg(to)
                             : tr("From %1 (earliest recorded data) to %2").arg(from, to);
-  return tr("%1: %2").arg(begin, missedParts(state).join(QStringLiteral(", ")));
+  const QString text = tr("%1: %2").arg(begin, missedParts(state).join(QStringLiteral(", ")));
+  return missed.away || state.recorded ? text : tr("%1. Handover: see Shift (g f)").arg(text);
 }
 
 }  // namespace cohort::console

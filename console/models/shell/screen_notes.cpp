@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "console/models/common/translate.h"
+#include "console/models/groups/service_matrix.h"
 #include "console/models/lots/late_lots.h"
 #include "console/models/state/plant_plan.h"
 #include "console/models/stations/plant_map_model.h"
@@ -36,22 +37,26 @@ QString incidentsNote(const QList<Incident>& incidents) {
 QString groupsNote(const PlantState& state) {
   int atRiskCount = 0;
   int degraded = 0;
+  int reduced = 0;
   for (const ServiceInfo& service : state.plant.services) {
     const GroupState* const group = findGroup(state, service.name);
     const qsizetype members = group == nullptr ? 0 : group->members.size();
     if (members < service.minimum) {
       ++atRiskCount;
     } else if (members < service.sites.size()) {
-      ++degraded;
+      ++(serviceMark(state, service) == CellMark::kNone ? reduced : degraded);
     }
   }
   if (atRiskCount > 0) return tr("%1 at risk").arg(atRiskCount);
   if (degraded > 0) return tr("%1 degraded").arg(degraded);
+  if (reduced > 0) return tr("%1 reduced").arg(reduced);
   return state.plant.services.isEmpty() ? QString() : tr("healthy");
 }
 
 QString lotsNote(const PlantState& state) {
+  if (!state.lotsUnknown.isEmpty()) return tr("unknown");
   const LateLots late = lateLots(state);
+  if (!late.isKnown) return tr("WIP %1").arg(late.inPlant);
   if (late.inPlant > kMaxLotTotal) {
     return tr("%1 at risk").arg(late.count);
   }
@@ -82,7 +87,8 @@ QString auditNote(const PlantState& state, Zone zone) {
 QHash<QString, QString> screenNotes(const PlantState& state, const QList<Incident>& incidents,
                                     Zone zone) {
   return {{QStringLiteral("overview"), stationsNote(state)},
-          {QStringLiteral("incidents"), incidentsNote(incidents)},
+          {QStringLiteral("incidents"),
+           areAlarmsKnown(state) ? incidentsNote(incidents) : tr("unknown")},
           {QStringLiteral("groups"), groupsNote(state)},
           {QStringLiteral("news"),
            state.news.isEmpty() ? QString() : axisTimeText(state.news.last().atMs, zone, true)},

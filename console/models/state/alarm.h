@@ -28,6 +28,12 @@ struct PlantAlarm {
   bool operator==(const PlantAlarm&) const = default;
 };
 
+/// Returns `earlier` as a closed occurrence, after its alarm was raised again at `raisedMs`.
+inline PlantAlarm superseded(PlantAlarm earlier, qint64 raisedMs) {
+  if (earlier.clearedMs == 0) earlier.clearedMs = raisedMs;
+  return earlier;
+}
+
 struct AlarmTable {
   bool known = false;  ///< False if the alarm service is not responding; `alarms` is then stale.
   bool flood = false;  ///< True during an alarm flood.
@@ -45,7 +51,7 @@ struct AlarmRaise {
 
 /// Alarm data that is no longer in the alarm service's table.
 struct AlarmHistory {
-  QList<PlantAlarm> over;    ///< Cleared and acknowledged alarms, in the order they were closed.
+  QList<PlantAlarm> over;    ///< Closed and superseded occurrences, oldest first.
   QList<AlarmRaise> raises;  ///< Alarm occurrences, in the order they were received.
   qint64 knownFromMs = 0;    ///< Start of the period that the history covers.
   bool operator==(const AlarmHistory&) const = default;

@@ -1,5 +1,6 @@
 #include "console/models/state/plan_time.h"
 
+#include <QRegularExpression>
 #include <algorithm>
 
 #include "console/models/common/sample.h"
@@ -35,9 +36,21 @@ QString planTimeText(const PlantState& state, qint64 plantMs, Zone zone) {
     if (dayNumber(at, zone) == dayNumber(utcOfPlant(state, plantNowMs(state)), zone)) return time;
     return tr("%1 %2").arg(dayText(at * kNsPerMs, zone), time);
   }
-  const bool isToday = plantMs / kDayMs == plantNowMs(state) / kDayMs;
-  if (isToday) return axisTimeText(plantMs, Zone::kUtc, false);
   return QString::fromStdString(format_plant_time(plantMs));
+}
+
+QString withPlanTimes(const PlantState& state, const QString& message, Zone zone) {
+  static const QRegularExpression kPlantTime(
+      QStringLiteral(R"(\b(\d{1,5}) d ([01]\d|2[0-3]):([0-5]\d)(?!:?\d))"));
+  QString text;
+  qsizetype copied = 0;
+  for (const QRegularExpressionMatch& time : kPlantTime.globalMatch(message)) {
+    const qint64 plantMs = time.captured(1).toInt() * kDayMs + time.captured(2).toInt() * kHourMs +
+                           time.captured(3).toInt() * kMinuteMs;
+    text += message.mid(copied, time.capturedStart() - copied) + planTimeText(state, plantMs, zone);
+    copied = time.capturedEnd();
+  }
+  return text + message.mid(copied);
 }
 
 }  // namespace cohort::console

@@ -16,7 +16,10 @@ qint64 utcOfPlant(const PlantState& state, qint64 plantMs);
 /// Converts UTC to plant time, clamped to a minimum of 1. Returns zero if the plant clock is not
 /// known yet.
 qint64 plantAtUtc(const PlantState& state, qint64 utcMs);
-/// Formats a time as "17:14" if it is today, otherwise as "24 Dec 17:14" or "3 d 17:14".
+/// Formats a time as "3 d 17:14", like the command line. If the plant runs in real time, returns
+/// the wall-clock time instead: "17:14" for today, otherwise "24 Dec 17:14".
 QString planTimeText(const PlantState& state, qint64 plantMs, Zone zone);
+/// Rewrites the plant times in a message from a service with planTimeText().
+QString withPlanTimes(const PlantState& state, const QString& message, Zone zone);
 
 }  // namespace cohort::console

@@ -169,6 +169,9 @@ struct Figures {
   int refused = 0;  ///< duplicate starts refused by stations
   int takeovers = 0;
   QList<StationState> stations;
+  /// True if the figures come from the plant's record, which does not store partial batches,
+  /// refusals, failovers or the stations' totals.
+  bool totalsUnknown = false;
   bool operator==(const Figures&) const = default;
 };
 
@@ -218,7 +221,8 @@ enum class CommandAction {
   kTakeHostOut,
   kBringHostBack,
   kMoveService,
-  kSpreadService
+  kSpreadService,
+  kSignShiftNote  ///< The command's target is the text of the note.
 };
 enum class CommandPhase { kSent, kAccepted, kReported, kRejected, kOutcomeUnknown };
 
@@ -269,6 +273,9 @@ enum class FailureKind {
   kBelowMinimum,
   kBlocked
 };
+
+/// Priority of a service that has lost a member or is below its minimum, as in the alarm service.
+inline constexpr int kServicePriority = 2;
 
 /// What this console has seen fail: facts only; its words are made by failure_text.h. Alarms and
 /// their acknowledgements are the alarm service's.

@@ -61,7 +61,7 @@ class TileReader {
       facts.note = step == nullptr ? QString() : step->recipe;
     }
     if (const PlantAlarm* const alarm = alarms_.value(station.name)) {
-      facts.note = alarm->text;
+      if (alarm->state != PlantAlarmState::kReturned) facts.note = alarm->text;
       facts.mark = priorityMark(alarm->priority);
       facts.frame = alarmFrame(*alarm);
     }
@@ -210,6 +210,7 @@ void PlantMapModel::countLots(QList<AreaData>& areas) const {
   struct Names {
     QStringList late;
     QStringList waiting;
+    QStringList heldLate;
     QStringList held;
   };
   QList<Names> names(areas.size());
@@ -220,19 +221,20 @@ void PlantMapModel::countLots(QList<AreaData>& areas) const {
     const int area = places.value(lot.area, -1);
     if (area < 0) continue;
     ++areas[area].waiting;
-    QStringList* kind = &names[area].waiting;
-    if (lot.stage == LotStage::kHeld) {
-      ++areas[area].held;
-      kind = &names[area].held;
-    } else if (isLate(*state_, lot)) {
-      ++areas[area].late;
-      kind = &names[area].late;
-    }
-    if (kind->size() < AreaData::kMaxNamedLots) kind->append(lot.name);
+    const bool held = lot.stage == LotStage::kHeld;
+    const bool late = isLate(*state_, lot);
+    if (held) ++areas[area].held;
+    if (late) ++areas[area].late;
+    if (held && late) ++areas[area].heldLate;
+    Names& each = names[area];
+    QStringList& kind =
+        held ? (late ? each.heldLate : each.held) : (late ? each.late : each.waiting);
+    if (kind.size() < AreaData::kMaxNamedLots) kind.append(lot.name);
   }
   for (qsizetype at = 0; at < areas.size(); ++at) {
     const Names& each = names.at(at);
-    areas[at].lots = (each.late + each.waiting + each.held).mid(0, AreaData::kMaxNamedLots);
+    areas[at].lots =
+        (each.late + each.waiting + each.heldLate + each.held).mid(0, AreaData::kMaxNamedLots);
   }
   areas.last().finished = int(left.size());
   areas.last().gone = latestOf(left);

@@ -63,6 +63,7 @@ struct AreaData {
   int waiting = 0;  ///< Queued lots, including late and held ones.
   int late = 0;
   int held = 0;
+  int heldLate = 0;  ///< Lots that are counted in both `late` and `held`.
   int finished = 0;  ///< Lots completed in the current plant day; set only for the exit area.
   QList<CompletedLot> gone;  ///< Up to kMaxNamedLots lots completed today, newest first.
   int working = 0;           ///< Number of productive stations.

@@ -18,9 +18,21 @@ namespace {
 
 using BarKind = PlanBar::Kind;
 
+/// Returns the step of each lot that is loaded on a station.
+QHash<QString, int> loadedSteps(const PlantState& state) {
+  QHash<QString, int> steps;
+  for (const StationState& station : state.figures.stations) {
+    if (isVehicle(station.kind) || station.places > 0) continue;
+    for (const QString& lot : station.lots) steps.insert(lot, station.step);
+  }
+  return steps;
+}
+
 /// Returns true if the job has started since the forecast was computed. `first` is the job's first
-/// lot, or null.
-bool hasBegun(const PlannedJob& job, const Lot* first) {
+/// lot, or null. A station shows its job before track-in, so `loaded` is checked as well.
+bool hasBegun(const PlannedJob& job, const Lot* first, const QHash<QString, int>& loaded) {
+  const auto isLoaded = [&](const QString& lot) { return loaded.value(lot, -1) == job.step; };
+  if (std::ranges::any_of(job.lots, isLoaded)) return true;
   if (first == nullptr) return false;  // The lot has not been started yet.
   if (isOver(*first) || first->step > job.step) return true;
   return first->step == job.step && first->stage == LotStage::kProcessing;
@@ -129,9 +141,10 @@ void Plan::addPresent() {
 /// Adds the forecast jobs. Requires: addPresent() has been called.
 void Plan::addPlanned() {
   const qint64 now = plantNowMs(state_);
+  const QHash<QString, int> loaded = loadedSteps(state_);
   std::map<QString, JobSequencer> stations;
   for (const PlannedJob& job : state_.outlook.jobs) {
-    if (job.endMs <= now || hasBegun(job, lots_.value(job.lots.value(0)))) continue;
+    if (job.endMs <= now || hasBegun(job, lots_.value(job.lots.value(0)), loaded)) continue;
     JobSequencer& turns =
         stations.try_emplace(job.station, now, busyUntilMs_.value(job.station)).first->second;
     add(job.station, {BarKind::kPlanned, turns.next(job), job.lots, job.step, 0, {}});
@@ -170,9 +183,10 @@ QHash<QString, QList<const PlannedJob*>> nextJobs(const PlantState& state, qsize
     if (const auto planned = lots.find(lot.name); planned != lots.end()) *planned = &lot;
   }
   const qint64 now = plantNowMs(state);
+  const QHash<QString, int> loaded = loadedSteps(state);
   QHash<QString, QList<const PlannedJob*>> next;
   for (const PlannedJob& job : state.outlook.jobs) {
-    if (job.endMs <= now || hasBegun(job, lots.value(job.lots.value(0)))) continue;
+    if (job.endMs <= now || hasBegun(job, lots.value(job.lots.value(0)), loaded)) continue;
     QList<const PlannedJob*>& jobs = next[job.station];
     if (jobs.size() < limit) jobs.append(&job);
   }

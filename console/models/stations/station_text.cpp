@@ -97,11 +97,14 @@ const StationState* findStation(const PlantState& state, const QString& name) {
 }
 
 QHash<QString, const PlantAlarm*> stationAlarms(const PlantState& state) {
+  const auto rank = [](const PlantAlarm& alarm) {
+    return std::pair(alarm.state == PlantAlarmState::kReturned, alarm.priority);
+  };
   QHash<QString, const PlantAlarm*> alarms;
   for (const PlantAlarm& alarm : state.alarms.alarms) {
     if (alarm.state == PlantAlarmState::kShelved) continue;
     const PlantAlarm*& worst = alarms[alarm.source];
-    if (worst == nullptr || alarm.priority < worst->priority) worst = &alarm;
+    if (worst == nullptr || rank(alarm) < rank(*worst)) worst = &alarm;
   }
   return alarms;
 }
@@ -165,6 +168,7 @@ QString stationSentence(const PlantState& state, const StationState& station) {
   const PlantAlarm* const alarm = stationAlarms(state).value(station.name);
   if (alarm != nullptr) {
     parts += tr("priority %1 alarm: %2").arg(alarm->priority).arg(alarm->text);
+    if (alarm->state == PlantAlarmState::kReturned) parts.last() += tr(" (cleared)");
   }
   if (!station.stranded.isEmpty()) parts += strandedText(station);
   return parts.join(QStringLiteral(", "));
@@ -179,7 +183,7 @@ QList<StationFact> stationFacts(const PlantState& state, const StationState& sta
       {tr("Lots"), orDash(jobText(state, station))},
       {tr("Job end"), orDash(doneText(state, station, zone))},
       {tr("Queue"), station.places > 0 ? QStringLiteral("–") : QString::number(station.waiting)},
-      {tr("Totals"), recordText(station)}};
+      {tr("Totals"), state.figures.totalsUnknown ? tr("not recorded") : recordText(station)}};
 }
 
 QList<Column> stationColumns() {
@@ -201,12 +205,16 @@ QList<TableRow> stationRows(const PlantState& state) {
   const QHash<QString, const PlantAlarm*> alarms = stationAlarms(state);
   const QHash<QString, const PlannedJob*> jobs = runningJobs(state);
   const QString none = QStringLiteral("–");
-  const auto shareCell = [](double share) { return cellOf(percentText(share), share); };
+  const auto total = [&](const Cell& cell) {
+    return state.figures.totalsUnknown ? cellOf(none) : cell;
+  };
+  const auto shareCell = [&](double share) { return total(cellOf(percentText(share), share)); };
   QList<TableRow> rows;
   for (const StationState& station : state.figures.stations) {
     Cell word = cellOf(stationStateName(station));
     if (const PlantAlarm* const alarm = alarms.value(station.name)) {
       word.mark = priorityMark(alarm->priority);
+      if (alarm->state == PlantAlarmState::kReturned) word.frame = CellFrame::kReturned;
       word.tip = alarm->text;
     }
     const qint64 end = jobEndMs(state, station, jobs.value(station.name));
@@ -216,7 +224,7 @@ QList<TableRow> stationRows(const PlantState& state) {
          {cellOf(station.name), cellOf(station.area), cellOf(station.kind), word, loadCell(station),
           cellOf(station.step > 0 ? tr("S%1").arg(station.step) : none, station.step),
           cellOf(end == 0 ? none : minutesText(left), left), numberCell(station.waiting),
-          numberCell(station.jobs), shareCell(station.utilisation),
+          total(numberCell(station.jobs)), shareCell(station.utilisation),
           shareCell(1 - station.downShare),
           cellOf(station.remark.isEmpty() ? station.reason : station.remark)}});
   }

@@ -96,7 +96,7 @@ QList<AuditRow> AuditPage::rowsInTimeRange() const {
 
 void AuditPage::show() {
   rows_.assign(auditTable(state(), rowsInTimeRange(), snapshot().zone));
-  setCount(rows_.rowCount(), std::max(rows_.totalCount(), int(log_.rows().size())));
+  setCount(rows_.rowCount(), std::max(rows_.totalCount(), int(groupAuditRows(log_.rows()).size())));
   const QString words = !fault_.isEmpty() ? fault_ : log_.chainStatusText();
   chain_->setText(words);
   chain_->setFont(log_.isBroken() ? strongFont() : textFont());
@@ -107,8 +107,8 @@ void AuditPage::show() {
 QString AuditPage::exportTo(const QString& path) const {
   const QList<AuditRow> all = rowsInTimeRange();
   QList<AuditRow> shown;
-  for (const AuditRow& row : all) {
-    if (rows_.rowOf(QString::number(row.number)) >= 0) shown.append(row);
+  for (const QList<AuditRow>& group : groupAuditRows(all)) {
+    if (rows_.rowOf(QString::number(group.first().number)) >= 0) shown.append(group);
   }
   QSaveFile file(path);
   const bool written =

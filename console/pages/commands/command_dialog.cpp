@@ -8,6 +8,7 @@
 #include <QSpinBox>
 #include <QVBoxLayout>
 
+#include "console/pages/commands/downtime_fields.h"
 #include "console/pages/commands/lot_fields.h"
 #include "console/pages/common/click_guard.h"
 #include "console/pages/style/theme.h"
@@ -35,7 +36,8 @@ bool needsMinutes(CommandAction action) {
 /// The reason is all that has to be typed: it has the focus at once, and Enter passes over the
 /// other fields, which have their usual values. Tab leads to them.
 bool beginsWithReason(CommandAction action) {
-  return needsMinutes(action) || action == CommandAction::kHoldLot;
+  return needsMinutes(action) || action == CommandAction::kHoldLot ||
+         action == CommandAction::kSetStationDown;
 }
 
 }  // namespace
@@ -77,11 +79,20 @@ CommandDialog::CommandDialog(const PlantStatePtr& state, const CommandDraft& dra
   box->addWidget(heading_);
   box->addWidget(consequence_);
   box->addWidget(notice_);
+  if (draft.action == CommandAction::kSetStationDown) {
+    downtime_ = new DowntimeFields(&draft_, form, this);
+    box->addWidget(downtime_->forecastView());
+    connect(downtime_, &DowntimeFields::changed, this, &CommandDialog::refresh);
+  }
   box->addStretch(1);
   box->addLayout(form);
   makeButtons(box);
   refresh();
   focusFirstField();
+}
+
+void CommandDialog::startForecast(PlantSource* source, const Snapshot& snapshot) {
+  if (downtime_ != nullptr) downtime_->startForecast(source, snapshot);
 }
 
 void CommandDialog::addReason(QFormLayout* form) {

@@ -14,7 +14,10 @@ class QVBoxLayout;
 
 namespace cohort::console {
 
+class DowntimeFields;
 class LotFields;
+class PlantSource;
+struct Snapshot;
 
 class CommandDialog : public ActionDialog {
   Q_OBJECT
@@ -26,6 +29,8 @@ class CommandDialog : public ActionDialog {
   /// must be looked at before the act can be confirmed.
   void setState(const PlantStatePtr& state, const QString& refused);
 
+  /// Requests a forecast of the effect from `source` if the command logs a station down.
+  void startForecast(PlantSource* source, const Snapshot& snapshot);
   /// What was confirmed, with the view and the place that were shown last.
   const CommandDraft& draft() const { return draft_; }
   QString reason() const;
@@ -54,6 +59,7 @@ class CommandDialog : public ActionDialog {
   QLineEdit* reason_;
   QLineEdit* typed_ = nullptr;
   LotFields* fields_ = nullptr;
+  DowntimeFields* downtime_ = nullptr;
   QSpinBox* count_ = nullptr;
   QPushButton* confirm_;
   QPushButton* cancel_;

@@ -26,7 +26,13 @@ CommandStrip::CommandStrip(QWidget* parent)
     button->setFixedHeight(kButtonHeight - 2);
     button->setAutoDefault(false);
     button->setFocusPolicy(Qt::TabFocus);
+    QSizePolicy policy = button->sizePolicy();
+    policy.setRetainSizeWhenHidden(true);
+    button->setSizePolicy(policy);
+    button->hide();
   }
+  show_->setToolTip(tr("Show the incidents from this period, including closed ones."));
+  seen_->setToolTip(tr("Dismiss this message (Esc)"));
   row->addWidget(show_);
   connect(show_, &QPushButton::clicked, this, &CommandStrip::missedWanted);
   connect(seen_, &QPushButton::clicked, this, &CommandStrip::dismiss);
@@ -44,7 +50,7 @@ bool CommandStrip::unread(const CommandRecord& command) const {
 }
 
 bool CommandStrip::dismiss() {
-  if (!seen_->isEnabled()) return false;
+  if (seen_->isHidden()) return false;
   if (readIds_.size() >= kCommandsKept) readIds_.clear();
   readIds_.insert(shown_);
   present(snapshot_);
@@ -70,16 +76,13 @@ void CommandStrip::present(const Snapshot& snapshot) {
   const qint64 commandedMs = commands.isEmpty() ? 0 : commands.last().sentMs;
   const bool saysMissed = !waits && snapshot.state->missed.toMs > commandedMs;
   if (saysMissed) text = missedText(*snapshot.state, snapshot.zone);
-  show_->setEnabled(saysMissed);
-  show_->setToolTip(saysMissed ? tr("Show the incidents from this period, including closed ones.")
-                               : tr("No incidents to show for this message."));
+  show_->setVisible(saysMissed);
   label_->setText(text);
   label_->setFont(waits ? strongFont() : textFont());
   label_->setForegroundRole(commands.isEmpty() && !saysMissed ? QPalette::PlaceholderText
                                                               : QPalette::WindowText);
   setTarget(seen_, waits ? shown_ : QString());
-  seen_->setEnabled(waits);
-  seen_->setToolTip(waits ? tr("Dismiss this message (Esc)") : tr("No message to dismiss."));
+  seen_->setVisible(waits);
 }
 
 }  // namespace cohort::console

@@ -18,7 +18,7 @@ constexpr int kCharactersAtMost = 300;
 
 /// Beside a priority's glyph its digit would be said twice.
 bool saysOnlyItsMark(CellMark mark, const QString& text) {
-  return mark >= CellMark::kPriority1 && mark <= CellMark::kPriority3 && text.size() == 1;
+  return mark >= CellMark::kPriority1 && mark <= CellMark::kPriority4 && text.size() == 1;
 }
 
 QColor backgroundFor(const QStyleOptionViewItem& option, CellMark mark, bool marksOnly,

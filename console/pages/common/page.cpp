@@ -195,6 +195,11 @@ QPushButton* Page::addCommandButton(QLayout* row, const QString& text, CommandAc
   return button;
 }
 
+void Page::setApplicable(QPushButton* button, bool isApplicable) {
+  if (!isApplicable && button->hasFocus()) returnFocus();
+  button->setVisible(isApplicable);
+}
+
 void Page::updateCommandButtons() {
   if (evidence_ != nullptr) {
     const bool isChosen = !selectedId().isEmpty();

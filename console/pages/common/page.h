@@ -100,6 +100,9 @@ class Page : public QWidget {
   /// A button that is disabled, with the reason, while its command would be refused. It is wide
   /// enough for its text; if that changes, call fixWidth().
   QPushButton* addCommandButton(QLayout* row, const QString& text, CommandAction action);
+  /// Hides a button that cannot apply to the selected kind of object. A button that is only
+  /// unavailable for the moment should be disabled instead, so that its neighbours do not move.
+  void setApplicable(QPushButton* button, bool isApplicable);
   QLabel* makeHeading(const QString& text);
   /// A button's own reason to be disabled is its property "refused".
   void updateCommandButtons();

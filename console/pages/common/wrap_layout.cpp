@@ -57,6 +57,7 @@ int WrapLayout::arrange(const QRect& place, bool move) const {
   int y = place.y();
   int line = 0;
   for (QLayoutItem* item : items_) {
+    if (item->isEmpty()) continue;
     const QSize size = item->sizeHint().boundedTo(QSize(place.width(), item->sizeHint().height()));
     if (x > place.x() && x + size.width() > place.x() + place.width()) {
       x = place.x();

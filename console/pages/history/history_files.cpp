@@ -2,6 +2,7 @@
 #include <QFileDialog>
 
 #include "console/pages/history/history_exporting.h"
+#include "console/pages/history/run_window.h"
 #include "console/pages/history/trend_view.h"
 
 namespace cohort::console {
@@ -16,12 +17,25 @@ bool isPicture(const QString& path) {
   return path.endsWith(pictureEnd(), Qt::CaseInsensitive);
 }
 
+void addPlottedData(const Review& review, HistoryFile& file) {
+  if (review.shiftNs() != 0) {
+    const TimeSpan overlaid = review.interval().shifted(-review.shiftNs());
+    file.beginRun(0, overlaid.fromNs);
+    for (const Review::Panel& panel : review.panels())
+      file.add(panel.sensor, shifted(panel.other.trend, -review.shiftNs()), overlaid);
+    file.beginRun(1, review.interval().fromNs);
+  }
+  for (const Review::Panel& panel : review.panels())
+    file.add(panel.sensor, panel.run.trend, review.interval());
+}
+
 }  // namespace
 
 HistoryPage::~HistoryPage() = default;
 
 void HistoryPage::take(const HistoryAnswer& answer) {
   review_.take(answer);
+  if (runWindow_ != nullptr) runWindow_->take(answer);
   if (exporting_ != nullptr && exporting_->readings != nullptr) {
     exporting_->readings->take(answer);
   }
@@ -56,14 +70,18 @@ void HistoryPage::exportTo(const QString& path, bool drawn) {
     endExport(exporting_->file.errorString(), 0);
     return;
   }
+  if (review_.shiftNs() != 0) {
+    QHash<QString, QList<LaneMark>> jobs;
+    for (const QString& station : std::as_const(lanesStations_))
+      jobs.insert(station, stationJobs(state(), station, review_.pastNews()));
+    exporting_->table.addRunColumns(jobs);
+  }
   const auto table = drawn ? HistoryFile::Table::kTrends : HistoryFile::Table::kReadings;
   const QString wrong = exporting_->table.begin(path, table);
   if (!wrong.isEmpty()) {
     endExport(wrong, 0);
   } else if (drawn) {
-    for (const Review::Panel& panel : review_.panels()) {
-      exporting_->table.add(panel.sensor, panel.run.trend, review_.interval());
-    }
+    addPlottedData(review_, exporting_->table);
     endExport({}, 0);
   } else {
     exportReadings();
@@ -73,9 +91,10 @@ void HistoryPage::exportTo(const QString& path, bool drawn) {
 void HistoryPage::exportReadings() {
   QList<SensorInfo> sensors;
   for (const Review::Panel& panel : review_.panels()) sensors.append(panel.sensor);
-  exporting_->readings =
-      std::make_unique<ReadingsExport>(sensors, review_.interval(), exporting_->table);
+  exporting_->readings = std::make_unique<ReadingsExport>(
+      sensors, review_.interval().shifted(-review_.shiftNs()), exporting_->table);
   ReadingsExport* const readings = exporting_->readings.get();
+  if (review_.shiftNs() != 0) readings->addRun(review_.interval());
   connect(readings, &ReadingsExport::asked, this, &HistoryPage::asked);
   connect(readings, &ReadingsExport::finished, this, &HistoryPage::endExport, Qt::QueuedConnection);
   connect(readings, &ReadingsExport::progressed, this, [this](double share, qint64 count) {

@@ -17,6 +17,7 @@
 #include "console/models/history/readings_table.h"
 #include "console/pages/common/data_table.h"
 #include "console/pages/history/history_exporting.h"
+#include "console/pages/history/run_window.h"
 #include "console/pages/history/trend_view.h"
 #include "console/pages/style/theme.h"
 
@@ -197,16 +198,30 @@ QList<Binding> HistoryPage::keys() {
   };
   return {key("Return", tr("Pin or unpin the selected sensor"), {}),
           key("C", tr("Set cursor A, then B"), [this] { trends_->dropCursor(); }),
-          key("M", tr("Compare the runs that start at cursors A and B"),
+          key("M", tr("Overlay the runs that start at cursors A and B"),
               [this] {
                 if (!review_.compareRuns()) say(tr("Press C to set cursors A and B first."));
               }),
+          key("B", tr("Compare the run at the cursor with its baseline"), [this] { compareRun(); }),
           key("+", tr("Zoom in"), [this] { review_.zoom(0.5); }),
           key("-", tr("Zoom out"), [this] { review_.zoom(2); }),
           key("Backspace", tr("Go back to the previous view"), [this] { review_.back(); }),
           key("Ctrl+E", tr("Export readings, or the plotted data"), [this] { exportAs(); }),
           key("Left", tr("Pan left or right with the arrow keys (in the chart)"), {}),
           key("Shift+Left", tr("Move the most recent cursor (in the chart)"), {})};
+}
+
+void HistoryPage::compareRun() {
+  const SensorInfo* const sensor = findSensor(state(), sensorTable_->currentId());
+  if (sensor == nullptr) return say(tr("Select a sensor first."));
+  constexpr quint64 kFirstRunQueryId = 22'000'000'000;
+  if (runWindow_ == nullptr) {
+    runWindow_ = new RunWindow([this](const HistoryQuestion& request) { emit asked(request); },
+                               kFirstRunQueryId, this);
+  }
+  const qint64 atNs =
+      review_.cursors().isEmpty() ? review_.time().span().toNs : review_.cursors().last();
+  runWindow_->compare({.station = sensor->station, .atNs = atNs}, snapshot().zone);
 }
 
 void HistoryPage::open(const QString& id) {
@@ -367,7 +382,8 @@ QString HistoryPage::hint() const {
   }
   if (cursors.size() == 1) return tr("A %1   Press C to set cursor B.").arg(at(0));
   return tr(
-      "Enter: pin sensor   Wheel: zoom   Drag: pan   Shift+drag: select interval   C: set cursor");
+      "Enter: pin sensor   Wheel: zoom   Drag: pan   Shift+drag: select interval   C: set cursor   "
+      "B: compare run");
 }
 
 }  // namespace cohort::console

@@ -15,6 +15,7 @@ class QStackedWidget;
 
 namespace cohort::console {
 
+class RunWindow;
 class TrendView;
 
 class HistoryPage : public Page {
@@ -61,6 +62,8 @@ class HistoryPage : public Page {
   void showLanes();
   void showReview();
   void showTwin();
+  /// Compares the run at the latest cursor, or else the last run in view.
+  void compareRun();
   void exportAs();
   void exportPicture(const QString& path);
   void exportReadings();
@@ -91,6 +94,7 @@ class HistoryPage : public Page {
   QList<Failure> lanesFailures_;
   QStringList lanesStations_;
   Kept lanesKept_;
+  RunWindow* runWindow_ = nullptr;  ///< Created on first use.
   std::unique_ptr<Exporting> exporting_;
 };
 

@@ -73,7 +73,7 @@ void paintCluster(QPainter& painter, const Cluster& cluster, const QRectF& row, 
 
 /// What still holds is more urgent than what is over, then the priority decides.
 int urgencyOf(CellMark mark, CellFrame frame) {
-  const bool priority = mark >= CellMark::kPriority1 && mark <= CellMark::kPriority3;
+  const bool priority = mark >= CellMark::kPriority1 && mark <= CellMark::kPriority4;
   const int over = frame == CellFrame::kReturned ? 10 : 0;
   return priority ? over + int(mark) - int(CellMark::kPriority1) : 100;
 }

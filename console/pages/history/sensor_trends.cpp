@@ -6,6 +6,7 @@
 
 #include "console/models/common/value_text.h"
 #include "console/models/history/trend.h"
+#include "console/pages/common/chart_axes.h"
 #include "console/pages/style/theme.h"
 
 namespace cohort::console {
@@ -32,14 +33,15 @@ SensorTrends::SensorTrends(QWidget* parent) : QWidget(parent) {
   setCursor(Qt::PointingHandCursor);
 }
 
-void SensorTrends::setSensors(const QList<SensorInfo>& sensors, bool stale) {
+void SensorTrends::setSensors(const QList<SensorInfo>& sensors, bool stale, Zone zone) {
   const QList<SensorInfo> shown = sensors.mid(0, kMaxSensors);
-  if (shown == sensors_ && stale == stale_) return;
+  if (shown == sensors_ && stale == stale_ && zone == zone_) return;
   const bool others = shown.value(0).name != sensors_.value(0).name;
   if (others) trends_.clear();
   sensors_ = shown;
   stale_ = stale;
-  setFixedHeight(std::max<int>(int(shown.size()), 1) * kSensorRow);
+  zone_ = zone;
+  setFixedHeight(std::max<int>(int(shown.size()), 1) * kSensorRow + kTimeAxisHeight);
   QStringList spoken;
   for (const SensorInfo& sensor : shown)
     spoken += sensor.quantity + QLatin1Char(' ') + valueOf(sensor);
@@ -68,8 +70,10 @@ void SensorTrends::paintTrend(QPainter& painter, const QRectF& area,
     range.add(sensor.low);
     range.add(sensor.high);
   }
-  const double height = std::max(range.high - range.low, 1e-12);
+  paintValueAxis(painter, area, range.low, range.high);
+  const double height = range.high - range.low;
   const auto y = [&](double value) {
+    if (height == 0) return area.center().y();
     return area.bottom() - 2 - (value - range.low) / height * (area.height() - 4);
   };
   const auto x = [&](qint64 ns) {
@@ -110,6 +114,7 @@ void SensorTrends::paintEvent(QPaintEvent*) {
       sensors_.cbegin(), sensors_.cend(),
       [this](const SensorInfo& sensor) { return sensor.station == sensors_.first().station; });
   int top = 0;
+  QRectF plot;
   for (const SensorInfo& sensor : std::as_const(sensors_)) {
     const QRect title(0, top, width(), kSensorTitle);
     const bool isClear = isOneStation && !sensor.quantity.isEmpty();
@@ -122,9 +127,14 @@ void SensorTrends::paintEvent(QPaintEvent*) {
     painter.setFont(textFont());
     painter.drawText(title, Qt::AlignVCenter,
                      painter.fontMetrics().elidedText(name, Qt::ElideRight, left));
-    paintTrend(painter, QRectF(0, top + kSensorTitle, width(), kSensorPlot), sensor);
+    plot = QRectF(kValueAxisWidth, top + kSensorTitle, width() - kValueAxisWidth, kSensorPlot);
+    paintTrend(painter, plot, sensor);
     top += kSensorRow;
   }
+  const TimeSpan span = trends_.value(sensors_.last().name).span;
+  if (span.length() <= 0) return;
+  paintTimeAxis(painter, plot, timeText(span.fromNs / kNsPerMs, zone_),
+                timeText(span.toNs / kNsPerMs, zone_));
 }
 
 }  // namespace cohort::console

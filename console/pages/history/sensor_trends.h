@@ -4,6 +4,7 @@
 
 #include <QWidget>
 
+#include "console/models/common/time_text.h"
 #include "console/models/history/history_question.h"
 
 namespace cohort::console {
@@ -17,7 +18,7 @@ class SensorTrends : public QWidget {
   explicit SensorTrends(QWidget* parent = nullptr);
 
   /// Shows the first kMaxSensors sensors.
-  void setSensors(const QList<SensorInfo>& sensors, bool stale);
+  void setSensors(const QList<SensorInfo>& sensors, bool stale, Zone zone);
   void setTrend(const QString& sensor, const Trend& trend);
 
  signals:
@@ -33,6 +34,7 @@ class SensorTrends : public QWidget {
   QList<SensorInfo> sensors_;
   QHash<QString, Trend> trends_;
   bool stale_ = false;
+  Zone zone_ = Zone::kUtc;
 };
 
 }  // namespace cohort::console

@@ -6,14 +6,16 @@
 #include <algorithm>
 
 #include "console/models/common/time_text.h"
+#include "console/pages/common/chart_axes.h"
 #include "console/pages/common/data_table.h"
+#include "console/pages/style/marks.h"
 #include "console/pages/style/theme.h"
 
 namespace cohort::console {
 
 namespace {
 
-constexpr int kBarsHeight = 88;
+constexpr int kBarsHeight = 88 + kTimeAxisHeight;
 constexpr int kFigures = 7;
 
 }  // namespace
@@ -35,10 +37,14 @@ void RateBars::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   painter.fillRect(rect(), theme().surface);
   if (counts_.isEmpty()) return;
-  const QRectF area = QRectF(rect()).adjusted(kGap, kGap, -kGap, -kGap);
+  const QRectF area = QRectF(rect()).adjusted(kValueAxisWidth, kGap, -kGap, -kTimeAxisHeight - 2);
   const int maxCount =
       std::max(*std::max_element(counts_.cbegin(), counts_.cend()), AlarmFlood::kBegins + 2);
   const double each = area.width() / kRatesShown;
+  if (counts_.size() < kRatesShown)
+    paintHatch(painter, area.adjusted(0, 0, -each * double(counts_.size()), 0));
+  paintValueAxis(painter, area, 0, maxCount);
+  paintTimeAxis(painter, area, tr("24 h ago"), tr("now"));
   for (qsizetype at = 0; at < counts_.size(); ++at) {
     const double height = area.height() * counts_.at(at) / maxCount;
     const double x = area.right() - each * double(counts_.size() - at);
@@ -49,7 +55,7 @@ void RateBars::paintEvent(QPaintEvent*) {
   painter.setPen(QPen(theme().muted, 1, Qt::DashLine));
   painter.drawLine(QPointF(area.left(), flood), QPointF(area.right(), flood));
   painter.setFont(textFont());
-  painter.drawText(QPointF(area.left(), flood - 3), tr("Flood threshold: 10"));
+  painter.drawText(QPointF(area.left() + 4, flood - 3), tr("Flood threshold: 10"));
 }
 
 AlarmFiguresView::AlarmFiguresView(QWidget* parent)

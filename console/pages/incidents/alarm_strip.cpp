@@ -29,7 +29,7 @@ CellFrame frameFor(const Incident& cause) {
 AlarmStrip::AlarmStrip(QWidget* parent)
     : QWidget(parent),
       show_(new QPushButton(tr("Show"), this)),
-      acknowledge_(new QPushButton(this)) {
+      acknowledge_(new QPushButton(tr("Acknowledge"), this)) {
   setFixedHeight(kStripHeight);
   auto* row = new QHBoxLayout(this);
   row->setContentsMargins(kGap, 3, kGap, 3);
@@ -41,9 +41,6 @@ AlarmStrip::AlarmStrip(QWidget* parent)
     button->setFocusPolicy(Qt::TabFocus);
     row->addWidget(button);
   }
-  acknowledge_->setText(acknowledgeLabel(kMaxAlarmCount));
-  acknowledge_->setFixedWidth(acknowledge_->sizeHint().width());
-  acknowledge_->setText(acknowledgeLabel(1));
   // A click is for what was there when the button went down.
   connect(show_, &QPushButton::pressed, this, [this] { pressedId_ = id_; });
   connect(show_, &QPushButton::clicked, this,
@@ -80,7 +77,7 @@ void AlarmStrip::presentNone(const Snapshot& snapshot) {
   }
 }
 
-void AlarmStrip::present(const Snapshot& snapshot) {
+void AlarmStrip::present(const Snapshot& snapshot, bool isPastShown) {
   const PlantState& state = *snapshot.state;
   const Incident* cause = firstRootCause(snapshot.incidents);
   stale_ = isStale(snapshot.shell);
@@ -90,10 +87,10 @@ void AlarmStrip::present(const Snapshot& snapshot) {
   } else {
     presentNone(snapshot);
   }
+  if (isPastShown) text_ = tr("%1: %2").arg(shellWord(snapshot.shell, false), text_);
   setAccessibleName(text_);
   setTarget(show_, id_);
   setTarget(acknowledge_, id_);
-  acknowledge_->setText(acknowledgeLabel(int(std::max<qsizetype>(wanted_.size(), 1))));
   QString refused = commandRefused(state, snapshot.shell, CommandAction::kAcknowledgeAlarm);
   if (wanted_.isEmpty()) {
     refused = cause == nullptr ? tr("No alarms.")

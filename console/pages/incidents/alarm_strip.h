@@ -13,7 +13,8 @@ class AlarmStrip : public QWidget {
 
  public:
   explicit AlarmStrip(QWidget* parent = nullptr);
-  void present(const Snapshot& snapshot);
+  /// Shows the live state `snapshot`. Adds the connection status if the screens show the past.
+  void present(const Snapshot& snapshot, bool isPastShown);
   QString spokenText() const { return text_; }
 
  signals:

@@ -42,6 +42,11 @@ void EvidenceExporter::gather(Evidence evidence) {
       {plantKey(), PastPlantQuery{subject.atMs, 0}},
       {commandsKey(), AuditQuery{}},
       {newsKey(), PastNewsQuestion{around, subject.stations}}};
+  if (!subject.isIncident) questions.clear();
+  if (!subject.reportedLot.isEmpty()) {
+    questions.append({QStringLiteral("lot steps"), LotDetailsQuery{subject.reportedLot}});
+    questions.append({QStringLiteral("lot runs"), LotRunsQuery{subject.reportedLot}});
+  }
   evidence_.plots.clear();
   for (const SensorInfo& sensor : sensorsOf(*evidence_.present, subject)) {
     questions.append({QString::number(evidence_.plots.size()), PageQuestion{sensor.name, around}});
@@ -65,6 +70,11 @@ void EvidenceExporter::put(const QString& key, const HistoryAnswer& answer) {
   } else if (key == newsKey()) {
     evidence_.newsError = answer.fault;
     if (const auto* past = std::get_if<PastNews>(&answer.body)) evidence_.news = past->rows;
+  } else if (key.startsWith(QLatin1String("lot "))) {
+    if (!answer.fault.isEmpty()) evidence_.lotErrors += answer.fault;
+    if (const auto* details = std::get_if<LotDetails>(&answer.body))
+      evidence_.lotDetails = *details;
+    if (const auto* runs = std::get_if<LotRuns>(&answer.body)) evidence_.lotRuns = *runs;
   } else {
     EvidencePlot& plot = evidence_.plots[key.toInt()];
     plot.fault = answer.fault;

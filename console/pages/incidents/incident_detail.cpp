@@ -73,7 +73,7 @@ IncidentDetail::IncidentDetail(QWidget* parent) : QWidget(parent) {
   trends_ = new ProductionTrends(this);
   box->addWidget(trends_);
   box->addStretch(1);
-  setSensors({}, false);
+  setSensors({}, false, Zone::kUtc);
 }
 
 QLabel* IncidentDetail::addHeading(const QString& text) {
@@ -96,8 +96,8 @@ QLabel* IncidentDetail::addText(const QString& heading) {
   return text;
 }
 
-void IncidentDetail::setSensors(const QList<SensorInfo>& sensors, bool stale) {
-  sensors_->setSensors(sensors, stale);
+void IncidentDetail::setSensors(const QList<SensorInfo>& sensors, bool stale, Zone zone) {
+  sensors_->setSensors(sensors, stale, zone);
   readings_->setVisible(!sensors.isEmpty());
   sensors_->setVisible(!sensors.isEmpty());
 }

@@ -25,7 +25,7 @@ class IncidentDetail : public QWidget {
   /// Shows `incident`, which may be current or closed.
   void present(const Snapshot& snapshot, const Incident& incident, const Advice& advice);
   /// Sets the related sensors. An empty list hides the section.
-  void setSensors(const QList<SensorInfo>& sensors, bool stale);
+  void setSensors(const QList<SensorInfo>& sensors, bool stale, Zone zone);
   void setTrend(const QString& sensor, const Trend& trend);
 
  signals:

@@ -106,16 +106,16 @@ void IncidentsPage::makeList() {
 
 void IncidentsPage::makeDetail() {
   pane_ = new DetailPane(this);
-  acknowledge_ = addCommandButton(pane_->acts(), acknowledgeLabel(kMaxAlarmCount),
-                                  CommandAction::kAcknowledgeAlarm);
+  acknowledge_ =
+      addCommandButton(pane_->acts(), tr("Acknowledge"), CommandAction::kAcknowledgeAlarm);
   shelve_ = addCommandButton(pane_->acts(), tr("Shelve…"), CommandAction::kShelveAlarm);
   unshelve_ = addCommandButton(pane_->acts(), tr("Unshelve…"), CommandAction::kUnshelveAlarm);
+  unshelve_->hide();
   fold_ = new QPushButton(tr("Show related"), this);
   fold_->setCheckable(true);
   fold_->setFixedHeight(kButtonHeight);
   fold_->setAutoDefault(false);
   pane_->acts()->addWidget(fold_);
-  acknowledge_->setFixedWidth(acknowledge_->sizeHint().width());
   connect(acknowledge_, &QPushButton::pressed, this, [this] { pressed_ = wanted(); });
   connect(acknowledge_, &QPushButton::clicked, this, [this] {
     for (const CommandDraft& draft : std::exchange(pressed_, {})) emit commandGiven(draft);
@@ -260,8 +260,10 @@ QList<CommandDraft> IncidentsPage::wanted() const {
   QStringList folded;
   QStringList unfoldedIds;
   for (const QString& id : selected()) (unfolded_.contains(id) ? unfoldedIds : folded).append(id);
-  return acknowledgements(state(), snapshot().incidents, folded, false) +
-         acknowledgements(state(), snapshot().incidents, unfoldedIds, true);
+  const QList<Incident>& incidents =
+      scope() == IncidentScope::kEarlier ? earlier_ : snapshot().incidents;
+  return acknowledgements(state(), incidents, folded, false) +
+         acknowledgements(state(), incidents, unfoldedIds, true);
 }
 
 void IncidentsPage::acknowledge() {

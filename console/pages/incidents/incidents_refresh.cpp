@@ -33,9 +33,7 @@ QString alarmRateText(const AlarmFlood& flood, const QList<Incident>& incidents,
   if (flood.sinceMs == 0) {
     return tr("Alarms in the last 10 min: %1").arg(flood.alarms);
   }
-  const auto causes = std::count_if(incidents.cbegin(), incidents.cend(), [](const auto& one) {
-    return one.cause.isEmpty() && isOpen(one);
-  });
+  const int causes = countOpen(incidents);
   return tr("FLOOD since %1: %2 alarms in 10 min, %3. Start at the top.")
       .arg(timeText(flood.sinceMs, zone))
       .arg(flood.alarms)
@@ -73,6 +71,7 @@ const QList<Incident>& IncidentsPage::listed() {
   const PlantStatePtr& now = snapshot().state;
   const bool isSame = earlierSourceState_ != nullptr &&
                       now->alarmHistory.over.isSharedWith(earlierSourceState_->alarmHistory.over) &&
+                      now->alarms.alarms.isSharedWith(earlierSourceState_->alarms.alarms) &&
                       now->failures.isSharedWith(earlierSourceState_->failures);
   if (!isSame) earlier_ = closedIncidents(*now, record_.over);
   earlierSourceState_ = now;
@@ -83,7 +82,9 @@ const QList<Incident>& IncidentsPage::listed() {
 /// updates.
 void IncidentsPage::requestRecord() {
   const qint64 toMs = snapshot().nowMs / kRecordIntervalMs * kRecordIntervalMs;
-  requests_.want(QStringLiteral("alarms"), PastAlarmsQuery{toMs - kRecordMs, toMs});
+  // Include the current interval, which may have begun before the console started.
+  const qint64 endMs = snapshot().past ? snapshot().nowMs : toMs + kRecordIntervalMs;
+  requests_.want(QStringLiteral("alarms"), PastAlarmsQuery{toMs - kRecordMs, endMs});
 }
 
 void IncidentsPage::take(const HistoryAnswer& answer) {
@@ -95,6 +96,7 @@ void IncidentsPage::take(const HistoryAnswer& answer) {
   }
   record_ = std::get<PastAlarms>(answer.body);
   earlierSourceState_ = nullptr;
+  isChanged_ = isChanged_ || scope() == IncidentScope::kEarlier;
   if (isVisible()) refresh();
 }
 
@@ -103,8 +105,17 @@ void IncidentsPage::refreshPageHeader() {
   for (int tab = 0; tab < int(IncidentScope::kEarlier); ++tab) {
     tabs_->setCount(tab, countIn(incidents, IncidentScope(tab)));
   }
-  const AlarmFlood& flood = state().alarmFlood;
-  rate_->setText(alarmRateText(flood, incidents, snapshot().zone));
+  AlarmFlood flood = state().alarmFlood;
+  const qint64 fromMs = snapshot().nowMs - AlarmFlood::kTimeMs;
+  if (!snapshot().past && !state().recorded && state().alarmHistory.knownFromMs > fromMs) {
+    // The console started less than ten minutes ago, so include the recorded alarms.
+    requestRecord();
+    flood.alarms =
+        int(std::ranges::count_if(allRaises(state().alarmHistory.raises, record_.raises),
+                                  [fromMs](const AlarmRaise& one) { return one.atMs > fromMs; }));
+  }
+  rate_->setText(snapshot().past ? tr("Alarm rate: not recorded")
+                                 : alarmRateText(flood, incidents, snapshot().zone));
   rate_->setFont(flood.sinceMs == 0 ? textFont() : strongFont());
 }
 
@@ -118,6 +129,8 @@ void IncidentsPage::refresh() {
     const qint64 seenFrom = state().alarmHistory.knownFromMs;
     qint64 from = seenFrom == 0 ? snapshot().nowMs : seenFrom;
     if (record_.knownFromMs != 0) from = std::min(from, record_.knownFromMs);
+    // The time before the record begins must not count as free of alarms.
+    if (!state().missed.away) from = std::max(from, state().missed.fromMs);
     figures_->present(state(), allRaises(state().alarmHistory.raises, record_.raises), from,
                       snapshot().nowMs, stale());
   } else {
@@ -165,18 +178,12 @@ void IncidentsPage::refuse(const Incident* incident, qsizetype toAcknowledge) {
 
 void IncidentsPage::refreshAdvised(const Incident* incident) {
   advice_ = incident == nullptr ? Advice() : adviceFor(state(), *incident);
-  const bool isOver = incident != nullptr && incident->state == IncidentState::kOver;
   for (const auto& [command, button] : std::as_const(advised_)) {
     const AdvisedAction act = findAdvisedAction(advice_, command);
-    QString refused = act.refused;
-    if (act.text.isEmpty())
-      refused = isOver ? tr("The incident is closed.") : notApplicableText(command);
-    if (incident == nullptr) refused = tr("Select an incident first.");
+    setApplicable(button, !act.text.isEmpty());
     setTarget(button, act.text);
-    button->setProperty("refused", refused);
-    if (command) continue;  // Command buttons are handled by updateCommandButtons().
-    button->setEnabled(refused.isEmpty());
-    button->setToolTip(refused.isEmpty() ? act.text : refused);
+    button->setProperty("refused", act.refused);
+    if (!command) button->setToolTip(act.text);
   }
 }
 
@@ -190,7 +197,9 @@ void IncidentsPage::requestTrends(const QList<SensorInfo>& sensors, const Incide
     trendSensors_ = names;
   }
   const qint64 begin = first.sinceMs != 0 ? first.sinceMs : state().startedMs;
-  const qint64 end = first.clearedMs != 0 ? first.clearedMs + kReadingsMarginMs : snapshot().nowMs;
+  const qint64 end = first.clearedMs != 0
+                         ? std::min(first.clearedMs + kReadingsMarginMs, snapshot().nowMs)
+                         : snapshot().nowMs;
   const qint64 from = begin - kReadingsMarginMs;
   const qint64 to =
       std::min((end / kReadingsIntervalMs + 1) * kReadingsIntervalMs, from + kMaxReadingsSpanMs);
@@ -214,7 +223,7 @@ void IncidentsPage::refreshScene(const Incident* incident) {
     subjectOf_ = incidents;
   }
   const QList<SensorInfo> sensors = sensorsOf(state(), subject_).mid(0, IncidentDetail::kTrends);
-  detail_->setSensors(sensors, stale());
+  detail_->setSensors(sensors, stale(), snapshot().zone);
   if (first != nullptr) requestTrends(sensors, *first);
   if (!scene_->isVisibleTo(this)) return;
   // The chart scrolls to the first station, so move the selected row's station to the front.
@@ -228,7 +237,11 @@ void IncidentsPage::refreshDetail() {
   const bool figuresVisible = showsFigures();
   const Incident* incident = figuresVisible ? nullptr : findIncident(listed(), list_->currentId());
   const qsizetype toAcknowledge = figuresVisible ? 0 : wanted().size();
-  acknowledge_->setText(acknowledgeLabel(int(std::max<qsizetype>(toAcknowledge, 1))));
+  const bool isCurrent = scope() != IncidentScope::kEarlier;
+  setApplicable(acknowledge_, isCurrent || toAcknowledge > 0);
+  setApplicable(shelve_, isCurrent && scope() != IncidentScope::kShelved);
+  setApplicable(unshelve_, scope() == IncidentScope::kShelved);
+  setApplicable(fold_, !figuresVisible);
   refuse(incident, toAcknowledge);
   refreshAdvised(incident);
   updateCommandButtons();

@@ -7,7 +7,9 @@
 #include <limits>
 #include <utility>
 
+#include "console/pages/common/chart_axes.h"
 #include "console/pages/common/page.h"
+#include "console/pages/style/marks.h"
 #include "console/pages/style/theme.h"
 
 namespace cohort::console {
@@ -28,18 +30,19 @@ std::pair<double, double> rangeOf(const ProductionSeries& series) {
     low = std::min(low, value);
     high = std::max(high, value);
   }
-  return {low, high};
+  return {std::floor(low), std::ceil(high)};
 }
 
 }  // namespace
 
 ProductionTrends::ProductionTrends(QWidget* parent) : QWidget(parent) {
   setAccessibleName(tr("Production before and after the incident"));
-  setFixedHeight(kSeriesShown * kSeriesRow);
+  setFixedHeight(kSeriesShown * kSeriesRow + kTimeAxisHeight);
 }
 
 bool ProductionTrends::present(const Snapshot& snapshot, qint64 beginMs, qint64 endMs) {
-  const Shown wanted{snapshot.nowMs / 1'000, beginMs, endMs, isStale(snapshot.shell)};
+  const Shown wanted{snapshot.nowMs / 1'000, beginMs, endMs, isStale(snapshot.shell),
+                     snapshot.zone};
   if (wanted == shown_) return !course_.series.isEmpty();
   shown_ = wanted;
   course_ =
@@ -67,9 +70,15 @@ void ProductionTrends::paintPlot(QPainter& painter, const QRectF& area,
   painter.setPen(QPen(t.text, 1));
   painter.drawLine(QPointF(begin, area.top()), QPointF(begin, area.bottom()));
   const auto [low, high] = rangeOf(series);
+  if (low <= high) paintValueAxis(painter, area, low, high);
   const double span = high - low;
   const double each = area.width() / kProductionSlots;
   const QColor ink = shown_.stale ? t.staleInk : t.trend.at(0);
+  const auto unknown = std::find_if(series.values.rbegin(), series.values.rend(),
+                                    [](double value) { return std::isnan(value); });
+  const double unknownWidth = double(series.values.rend() - unknown) * each;
+  if (unknownWidth > 0)
+    paintHatch(painter, QRectF(area.topLeft(), QSizeF(unknownWidth, area.height())));
   QPolygonF line;
   for (int slot = 0; slot < series.values.size(); ++slot) {
     const double value = series.values.at(slot);
@@ -91,6 +100,7 @@ void ProductionTrends::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   painter.setRenderHint(QPainter::Antialiasing);
   int top = 0;
+  QRectF plot;
   for (const ProductionSeries& series : std::as_const(course_.series)) {
     const QRect title(0, top, width(), kSeriesTitle);
     painter.setPen(shown_.stale ? theme().staleInk : theme().text);
@@ -98,9 +108,12 @@ void ProductionTrends::paintEvent(QPaintEvent*) {
     painter.drawText(title, Qt::AlignLeft | Qt::AlignVCenter, series.name);
     painter.setFont(numberFont());
     painter.drawText(title, Qt::AlignRight | Qt::AlignVCenter, series.value);
-    paintPlot(painter, QRectF(0, top + kSeriesTitle, width(), kSeriesPlot), series);
+    plot = QRectF(kValueAxisWidth, top + kSeriesTitle, width() - kValueAxisWidth, kSeriesPlot);
+    paintPlot(painter, plot, series);
     top += kSeriesRow;
   }
+  paintTimeAxis(painter, plot, timeText(course_.fromMs, shown_.zone),
+                timeText(course_.toMs, shown_.zone));
 }
 
 }  // namespace cohort::console

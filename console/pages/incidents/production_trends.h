@@ -3,6 +3,7 @@
 
 #include <QWidget>
 
+#include "console/models/common/time_text.h"
 #include "console/models/incidents/production_history.h"
 
 namespace cohort::console {
@@ -29,6 +30,7 @@ class ProductionTrends : public QWidget {
     qint64 beginMs = 0;
     qint64 endMs = 0;
     bool stale = false;
+    Zone zone = Zone::kUtc;
     bool operator==(const Shown&) const = default;
   };
   void paintPlot(QPainter& painter, const QRectF& area, const ProductionSeries& series) const;

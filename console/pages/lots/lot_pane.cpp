@@ -45,6 +45,7 @@ QString timesText(const PlantState& state, const Lot& lot, Zone zone) {
   }
   if (lot.dueMs != 0) parts += tr("due %1").arg(planTimeText(state, lot.dueMs, zone));
   const std::optional<qint64> slack = slackOf(state, lot);
+  if (!slack && isLate(state, lot)) parts += tr("at risk (no ETA)");
   if (slack && *slack < 0) parts += slackText(*slack);
   if (slack && *slack >= 0) parts += tr("slack %1").arg(slackText(*slack));
   if (lot.deadlineMs != 0 && lot.finishedMs == 0) {
@@ -83,6 +84,7 @@ LotPane::LotPane(QWidget* parent)
   connect(allSteps_, &QPushButton::toggled, route_, &RouteLine::showAll);
   acts()->addWidget(allSteps_);
   content()->addWidget(route_);
+  connect(route_, &RouteLine::stepClicked, this, &LotPane::stepClicked);
   newsTable_->setEmptyText(tr("No events recorded for this lot."));
   newsTable_->setMinimumHeight(kVisibleNewsRows * kRowHeight);
   content()->addWidget(newsTable_, 1);
@@ -100,11 +102,12 @@ QLabel* LotPane::addText() {
 void LotPane::present(const Snapshot& snapshot, const Lot* lot, const LotDetails& details) {
   showEmpty(lot == nullptr);
   setTitle(lot == nullptr ? QString() : tr("Lot %1").arg(lot->name));
-  if (lot == nullptr) return;
+  if (lot == nullptr) return allSteps_->hide();
   const PlantState& state = *snapshot.state;
   const bool known = details.lot == lot->name;
   const LotDetails shown = known ? details : LotDetails{};
-  why_->setText(known ? details.why : LotStatusFormatter(state, snapshot.zone).textOf(*lot));
+  why_->setText(known ? withPlanTimes(state, details.why, snapshot.zone)
+                      : LotStatusFormatter(state, snapshot.zone).textOf(*lot));
   const QStringList holds = holdLines(*lot, shown);
   holds_->setText(holds.join(QLatin1Char('\n')));
   holds_->setVisible(!holds.isEmpty());
@@ -114,8 +117,7 @@ void LotPane::present(const Snapshot& snapshot, const Lot* lot, const LotDetails
   wafers_->setText(wafers.isEmpty() ? kindText(*lot) : tr("%1. %2").arg(kindText(*lot), wafers));
   route_->setSteps(snapshot.state, routeProgress(state, *lot, shown), snapshot.zone);
   route_->setStale(isStale(snapshot.shell));
-  allSteps_->setEnabled(allSteps_->isChecked() || route_->isFolded());
-  allSteps_->setToolTip(allSteps_->isEnabled() ? QString() : tr("All steps are shown."));
+  allSteps_->setVisible(allSteps_->isChecked() || route_->isFolded());
   showNews(snapshot, *lot, shown);
 }
 
@@ -132,7 +134,9 @@ void LotPane::showNews(const Snapshot& snapshot, const Lot& lot, const LotDetail
   for (auto row = about.crbegin(); row != about.crend(); ++row) {
     const QString sentence = newsSentence(snapshot.state->plant, *row);
     if (sentence.isEmpty()) continue;
-    Cell time = momentCell(axisTimeText(row->atMs, snapshot.zone, true), row->atMs);
+    qint64 plantMs = fieldOf(*row, "plant_time_ms").toLongLong();
+    if (plantMs == 0) plantMs = plantAtUtc(*snapshot.state, row->atMs);
+    Cell time = momentCell(planTimeText(*snapshot.state, plantMs, snapshot.zone), row->atMs);
     time.tip = dateTimeText(row->atMs, snapshot.zone);
     rows.append(
         {QStringLiteral("%1 %2").arg(row->atMs).arg(row->number), {time, cellOf(sentence)}});

@@ -24,6 +24,10 @@ class LotPane : public DetailPane {
   /// exists. `details` is empty while the reply is pending or past data is displayed.
   void present(const Snapshot& snapshot, const Lot* lot, const LotDetails& details);
 
+ signals:
+  /// Forwards RouteLine::stepClicked().
+  void stepClicked(int step, qint64 trackInMs);
+
  private:
   QLabel* addText();
   void showNews(const Snapshot& snapshot, const Lot& lot, const LotDetails& details);

@@ -10,6 +10,7 @@
 #include <algorithm>
 
 #include "console/models/common/time_text.h"
+#include "console/models/common/value_text.h"
 #include "console/models/lots/late_lots.h"
 #include "console/models/lots/lot_actions.h"
 #include "console/models/state/host_names.h"
@@ -17,6 +18,7 @@
 #include "console/pages/common/data_table.h"
 #include "console/pages/common/list_with_detail.h"
 #include "console/pages/common/splitter_moves.h"
+#include "console/pages/history/run_window.h"
 #include "console/pages/lots/lot_pane.h"
 #include "console/pages/stations/station_gantt.h"
 #include "console/pages/style/theme.h"
@@ -62,6 +64,7 @@ LotsPage::LotsPage(QWidget* parent)
   }
   connect(tabs_, &QTabWidget::currentChanged, this, [this] { refresh(); });
   pane_ = new LotPane(this);
+  connect(pane_, &LotPane::stepClicked, this, &LotsPage::compareRun);
   makeCommands();
   addListWithDetail(left_, pane_);
 }
@@ -128,12 +131,12 @@ void LotsPage::makeCommands() {
       {CommandAction::kHoldLot, tr("Hold…")},
       {CommandAction::kResumeLot, tr("Release hold…")},
       {CommandAction::kExpediteLot, tr("Priority…")},
-      {CommandAction::kSendLotBack, tr("Rework…")},
-      {CommandAction::kResolveLot, tr("Resolve…")},
-      {CommandAction::kSplitLot, tr("Split…")},
-      {CommandAction::kMergeLots, tr("Merge…")},
+      {CommandAction::kCancelLot, tr("Cancel lot…")},
       {CommandAction::kScrapWafers, tr("Scrap…")},
-      {CommandAction::kCancelLot, tr("Cancel lot…")}};
+      {CommandAction::kMergeLots, tr("Merge…")},
+      {CommandAction::kSplitLot, tr("Split…")},
+      {CommandAction::kSendLotBack, tr("Rework…")},
+      {CommandAction::kResolveLot, tr("Resolve…")}};
   for (const auto& [action, text] : acts) {
     QPushButton* button = addCommandButton(pane_->acts(), text, action);
     connect(button, &QPushButton::clicked, this, [this, act = action] { ask(act); });
@@ -147,6 +150,21 @@ void LotsPage::ask(CommandAction action) {
   if (action != CommandAction::kReleaseLots) draft.target = lot_;
   if (way_.lot == lot_) draft.holds = way_.holds;
   emit commandWanted(draft);
+}
+
+QList<Binding> LotsPage::keys() {
+  return {{tr("Lots"), QKeySequence(QStringLiteral("B")),
+           tr("Compare the lot's latest run with its baseline"), [this] { compareRun(0, 0); }}};
+}
+
+void LotsPage::compareRun(int step, qint64 trackInMs) {
+  if (selected() == nullptr) return;
+  constexpr quint64 kFirstRunQueryId = 21'000'000'000;
+  if (runWindow_ == nullptr) {
+    runWindow_ = new RunWindow([this](const HistoryQuestion& request) { emit asked(request); },
+                               kFirstRunQueryId, this);
+  }
+  runWindow_->compare({lot_, step, trackInMs}, snapshot().zone);
 }
 
 void LotsPage::open(const QString& id) {
@@ -237,10 +255,9 @@ void LotsPage::refreshSummary() {
   parts += f.planned > 0 ? tr("starts %1 of %2").arg(f.released).arg(f.planned)
                          : tr("starts %1").arg(f.released);
   if (late.finished > 0) {
-    parts += tr("on time %1 %").arg(late.finishedOnTime * 100 / late.finished);
+    parts += tr("on time %1").arg(percentText(double(late.finishedOnTime) / late.finished));
   }
   if (f.meanCycleMs > 0) parts += tr("mean cycle time %1").arg(plantHoursText(f.meanCycleMs));
-  parts += plantTimeText(f.plantMs);
   summary_->setText(parts.join(QStringLiteral(" · ")));
 }
 
@@ -277,6 +294,7 @@ void LotsPage::refreshPane() {
 }
 
 void LotsPage::take(const HistoryAnswer& answer) {
+  if (runWindow_ != nullptr) runWindow_->take(answer);
   const auto [key, question] = desk_.take(answer);
   if (key.isEmpty() || !answer.fault.isEmpty()) return;
   const auto* const asked = std::get_if<LotDetailsQuery>(&question);
@@ -288,7 +306,16 @@ void LotsPage::take(const HistoryAnswer& answer) {
 
 void LotsPage::refreshCommands(const Lot* lot) {
   for (const Act& act : std::as_const(acts_)) {
-    act.button->setProperty("refused", lotActionRefusal(act.action, lot, way_));
+    const bool isInWip = lot != nullptr && !isOver(*lot);
+    const QString refusal = lotActionRefusal(act.action, lot, way_);
+    // Hidden buttons keep their space, so that nothing moves as the lot advances.
+    QSizePolicy policy = act.button->sizePolicy();
+    policy.setRetainSizeWhenHidden(isInWip);
+    act.button->setSizePolicy(policy);
+    // "Release hold" always stays beside "Hold".
+    setApplicable(act.button,
+                  refusal.isEmpty() || (isInWip && act.action == CommandAction::kResumeLot));
+    act.button->setProperty("refused", refusal);
   }
   updateCommandButtons();
 }

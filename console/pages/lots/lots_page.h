@@ -14,6 +14,7 @@ class QTabWidget;
 namespace cohort::console {
 
 class LotPane;
+class RunWindow;
 class StationGantt;
 
 class LotsPage : public Page {
@@ -24,6 +25,7 @@ class LotsPage : public Page {
   /// The id is a lot's name.
   void open(const QString& id) override;
   void focusMain() override;
+  QList<Binding> keys() override;
   QString selectedId() const override;
   /// Goes to the stations over time; from there to the same as a table, and back.
   void toggleTwin();
@@ -58,6 +60,8 @@ class LotsPage : public Page {
   void makeSummary();
   void makeCommands();
   void select(const QString& lot);
+  /// Compares a step of the selected lot. Step 0 selects its latest run.
+  void compareRun(int step, qint64 trackInMs);
   void ask(CommandAction action);
   const Lot* selected() const;
   void refreshSummary();
@@ -84,6 +88,7 @@ class LotsPage : public Page {
   LotPane* pane_ = nullptr;
   QLabel* summary_ = nullptr;
   QList<Act> acts_;
+  RunWindow* runWindow_ = nullptr;  ///< Created on first use.
 };
 
 }  // namespace cohort::console

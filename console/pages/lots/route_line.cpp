@@ -22,6 +22,7 @@ constexpr qsizetype kPlannedShown = 14;
 
 RouteLine::RouteLine(QWidget* parent) : QWidget(parent) {
   setAccessibleName(tr("Route"));
+  setMouseTracking(true);
   setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
 }
 
@@ -107,14 +108,34 @@ bool RouteLine::isTruncated() const {
   return !std::ranges::equal(widths(), needs(), std::greater_equal(), {}, &ColumnSizeHint::width);
 }
 
+qsizetype RouteLine::rowAt(int y) const {
+  qsizetype row = 0;
+  for (; row < shown_.size() && y >= heightOf(shown_.at(row)); ++row) y -= heightOf(shown_.at(row));
+  return row;
+}
+
+bool RouteLine::isCompleted(qsizetype row) const {
+  return shown_.value(row).kind == StepProgress::Kind::kDone;
+}
+
+void RouteLine::mouseMoveEvent(QMouseEvent* event) {
+  setCursor(isCompleted(rowAt(event->pos().y())) ? Qt::PointingHandCursor : Qt::ArrowCursor);
+}
+
+void RouteLine::mousePressEvent(QMouseEvent* event) {
+  const qsizetype row = rowAt(event->pos().y());
+  if (event->button() != Qt::LeftButton || !isCompleted(row))
+    return QWidget::mousePressEvent(event);
+  emit stepClicked(shown_.at(row).step, shown_.at(row).beginMs);
+}
+
 bool RouteLine::event(QEvent* event) {
   if (event->type() != QEvent::ToolTip) return QWidget::event(event);
   const auto* help = static_cast<QHelpEvent*>(event);
-  qsizetype at = 0;
-  for (int y = help->pos().y(); at < shown_.size() && y >= heightOf(shown_.at(at)); ++at) {
-    y -= heightOf(shown_.at(at));
-  }
-  QToolTip::showText(help->globalPos(), lines().value(at).toHtmlEscaped(), this);
+  const qsizetype row = rowAt(help->pos().y());
+  const QString hint =
+      isCompleted(row) ? tr(". Click to compare its sensor traces with other runs.") : QString();
+  QToolTip::showText(help->globalPos(), lines().value(row).toHtmlEscaped() + hint, this);
   return true;
 }
 
@@ -164,8 +185,11 @@ void RouteLine::paintTexts(QPainter& painter, const QRect& row, const StepProgre
     painter.drawText(place, int(side | Qt::AlignVCenter),
                      painter.fontMetrics().elidedText(text, Qt::ElideRight, place.width()));
   };
-  draw(title, Qt::AlignLeft, stepTitle(step));
   draw(station, Qt::AlignLeft, step.station);
+  QFont link = painter.font();
+  link.setUnderline(step.kind == StepProgress::Kind::kDone);
+  painter.setFont(link);
+  draw(title, Qt::AlignLeft, stepTitle(step));
   painter.setFont(numberFont());
   draw(times, Qt::AlignRight, stepTimesText(*state_, step, zone_));
   if (step.remark.isEmpty()) return;

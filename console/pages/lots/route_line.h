@@ -29,12 +29,20 @@ class RouteLine : public QWidget {
   QSize sizeHint() const override;
   QSize minimumSizeHint() const override { return sizeHint(); }
 
+ signals:
+  /// Emitted when a completed step is clicked. `trackInMs` is in plant time.
+  void stepClicked(int step, qint64 trackInMs);
+
  protected:
+  void mouseMoveEvent(QMouseEvent* event) override;
+  void mousePressEvent(QMouseEvent* event) override;
   void paintEvent(QPaintEvent* event) override;
   bool event(QEvent* event) override;
 
  private:
   void arrange();
+  qsizetype rowAt(int y) const;
+  bool isCompleted(qsizetype row) const;
   int heightOf(const StepProgress& step) const;
   void paintStop(QPainter& painter, const QRect& row, const StepProgress& step) const;
   void paintTexts(QPainter& painter, const QRect& row, const StepProgress& step,

@@ -5,6 +5,7 @@
 #include <QVBoxLayout>
 
 #include "console/models/feed/window_source.h"
+#include "console/pages/charts/charts_page.h"
 #include "console/pages/commands/audit_page.h"
 #include "console/pages/commands/command_dialog.h"
 #include "console/pages/commands/command_strip.h"
@@ -19,13 +20,13 @@
 #include "console/pages/lots/lots_page.h"
 #include "console/pages/news/news_page.h"
 #include "console/pages/shell/about_page.h"
-#include "console/pages/shell/key_sheet.h"
 #include "console/pages/shell/nav_rail.h"
 #include "console/pages/shell/navigator.h"
 #include "console/pages/shell/preferences.h"
 #include "console/pages/shell/settings_page.h"
 #include "console/pages/shell/state_banner.h"
 #include "console/pages/shell/status_strip.h"
+#include "console/pages/shift/shift_page.h"
 #include "console/pages/stations/overview_page.h"
 #include "console/pages/style/theme.h"
 #include "console/pages/timeline/difference_window.h"
@@ -116,7 +117,11 @@ void MainWindow::makeFrame() {
   box->addWidget(strips_.status);
   setCentralWidget(frame);
   connect(rail_, &NavRail::chosen, this, [this](const QString& id) { goTo(id); });
-  connect(strips_.alarms, &AlarmStrip::showRequested, this, &MainWindow::goTo);
+  connect(strips_.alarms, &AlarmStrip::showRequested, this,
+          [this](const QString& screen, const QString& id) {
+            time_->backToLive();
+            goTo(screen, id);
+          });
   connect(strips_.alarms, &AlarmStrip::alarmSeen, this,
           [this](const CommandDraft& draft) { give(draft, {}); });
   connect(strips_.command, &CommandStrip::missedWanted, this,
@@ -143,11 +148,19 @@ void MainWindow::makePages(Preferences* preferences) {
   connect(history, &HistoryPage::asked, source_, &PlantSource::ask);
   connect(source_, &PlantSource::answered, history, &HistoryPage::take);
   addPage(QStringLiteral("history"), history, QStringLiteral("H"), false);
+  auto* charts = new ChartsPage(stack_);
+  connect(charts, &ChartsPage::asked, source_, &PlantSource::ask);
+  connect(source_, &PlantSource::answered, charts, &ChartsPage::take);
+  addPage(QStringLiteral("charts"), charts, QStringLiteral("C"), false);
   addPage(QStringLiteral("hosts"), new HostsPage(stack_), QStringLiteral("D"), false);
   auto* audit = new AuditPage(stack_);
   connect(audit, &AuditPage::asked, source_, &PlantSource::ask);
   connect(source_, &PlantSource::answered, audit, &AuditPage::take);
   addPage(QStringLiteral("audit"), audit, QStringLiteral("U"), false);
+  auto* shift = new ShiftPage(stack_);
+  connect(shift, &ShiftPage::asked, source_, &PlantSource::ask);
+  connect(source_, &PlantSource::answered, shift, &ShiftPage::take);
+  addPage(QStringLiteral("shift"), shift, QStringLiteral("F"), false);
   addPage(QStringLiteral("settings"), new SettingsPage(preferences, stack_), QStringLiteral("S"),
           true);
   addPage(QStringLiteral("about"), new AboutPage(stack_), QStringLiteral("V"), true);
@@ -161,67 +174,6 @@ void MainWindow::addPage(const QString& id, Page* page, const QString& key, bool
   connect(page, &Page::commandGiven, this, [this](const CommandDraft& draft) { give(draft, {}); });
   connect(page, &Page::goTo, this, &MainWindow::goTo);
   connect(page, &Page::evidenceWanted, jumps_, &Navigator::offerEvidence);
-}
-
-void MainWindow::makeBindings() {
-  bindScreens();
-  bindActs();
-  for (const Binding& binding : time_->keys()) bindings_.add(this, binding);
-  const QString table = tr("Tables");
-  bindings_.add(this, {table, QKeySequence(QStringLiteral("R")),
-                       tr("Show the plant state at the time of this row"), [this] { showThen(); }});
-  bindings_.add(this, {table,
-                       QKeySequence(QStringLiteral("Ctrl+C")),
-                       tr("Copy the selected rows with their header"),
-                       {}});
-  bindings_.add(this, {table, QKeySequence(QStringLiteral("Return")), tr("Open the row"), {}});
-  for (const Screen& screen : std::as_const(screens_)) {
-    for (Binding binding : screen.page->keys()) {
-      if (binding.act) {
-        binding.act = [this, id = screen.id, act = binding.act] {
-          if (currentScreen() == id) act();
-        };
-      }
-      bindings_.add(this, binding);
-    }
-  }
-}
-
-void MainWindow::bindScreens() {
-  for (const Screen& screen : std::as_const(screens_)) {
-    const QString id = screen.id;
-    bindings_.add(this, {tr("Screens"), QKeySequence(QStringLiteral("G, %1").arg(screen.key)),
-                         screen.page->title(), [this, id] { goTo(id); }});
-  }
-}
-
-void MainWindow::bindActs() {
-  for (const Binding& binding : jumps_->keys()) bindings_.add(this, binding);
-  const auto bind = [this](const char* keys, const QString& what, std::function<void()> act) {
-    bindings_.add(this,
-                  {tr("Global"), QKeySequence(QString::fromLatin1(keys)), what, std::move(act)});
-  };
-  bind("/", tr("Filter"), [this] { page(currentScreen())->focusFilter(); });
-  bind("Esc", tr("Close a dialog, clear a filter or selection, or return to live data"),
-       [this] { escape(); });
-  bind(":", tr("Go to a time (on History, scrolls the chart)"), [this] {
-    if (auto* history = qobject_cast<HistoryPage*>(page(currentScreen())))
-      return history->editMoment();
-    time_->bar()->focusField();
-  });
-  bind("F6", tr("Next pane"), [this] { page(currentScreen())->focusNextPane(); });
-  bind("F11", tr("Full screen"), [this] { setWindowState(windowState() ^ Qt::WindowFullScreen); });
-  bind("Ctrl+L", tr("Log in or out"), [this] { showPerson(); });
-  bind("Ctrl+Shift+N", tr("Open this screen in a new window"),
-       [this] { openWindow()->goTo(currentScreen()); });
-  bind("?", tr("Show keyboard shortcuts"), [this] { showKeySheet(bindings_, this); });
-  bind("T", tr("Show a plot or board as a table"), [this] {
-    if (auto* history = qobject_cast<HistoryPage*>(page(currentScreen()))) history->toggleTwin();
-    if (auto* lots = qobject_cast<LotsPage*>(page(currentScreen()))) lots->toggleTwin();
-    if (auto* plant = qobject_cast<OverviewPage*>(page(currentScreen()))) plant->toggleTwin();
-  });
-  bind("End", tr("Follow the latest data (News and History)"),
-       [this] { page(currentScreen())->followLatest(); });
 }
 
 QStringList MainWindow::screens() const {
@@ -287,19 +239,19 @@ void MainWindow::refresh() {
   snapshot_.state = feed_->state();
   snapshot_.nowMs = clock_();
   snapshot_.past.reset();
-  time_->present(snapshot_);
-  snapshot_.shell =
-      snapshot_.past ? ShellState::kPast : shellStateOf(*snapshot_.state, snapshot_.nowMs);
-  pastFrame_->setVisible(snapshot_.past.has_value());
+  snapshot_.shell = shellStateOf(*snapshot_.state, snapshot_.nowMs);
   snapshot_.incidents = incidents_.of(snapshot_.state);
+  const Snapshot live = snapshot_;
+  time_->present(snapshot_);
+  pastFrame_->setVisible(snapshot_.past.has_value());
   const PlantState& state = *snapshot_.state;
   const QString name = state.plant.name.isEmpty() ? tr("no plant data") : state.plant.name;
   setWindowTitle(
       tr("%1 – %2 – Cohort (%3)")
           .arg(page(currentScreen())->title(), name, shellWord(snapshot_.shell, state.recorded)));
-  strips_.alarms->present(snapshot_);
+  strips_.alarms->present(live, snapshot_.past.has_value());
   strips_.state->present(snapshot_);
-  strips_.command->present(snapshot_);
+  strips_.command->present(live);
   strips_.status->present(snapshot_, source_->lagMs());
   for (const Screen& screen : std::as_const(screens_)) screen.page->follow(snapshot_);
   rail_->present(snapshot_);
@@ -337,6 +289,7 @@ CommandDialog* MainWindow::confirm(const CommandDraft& draft) {
   });
   connect(dialog_, &CommandDialog::draftChanged, source_, &PlantSource::foresee);
   source_->foresee(dialog_->draft());
+  dialog_->startForecast(source_, snapshot_);
   dialog_->open();
   return dialog_;
 }

@@ -31,6 +31,8 @@ class RailButton : public QToolButton {
  public:
   using QToolButton::QToolButton;
 
+  QSize sizeHint() const override { return {QToolButton::sizeHint().width(), kButton}; }
+
   void setNote(const QString& note) {
     if (note == note_) return;
     note_ = note;
@@ -40,7 +42,8 @@ class RailButton : public QToolButton {
 
  protected:
   void paintEvent(QPaintEvent* event) override {
-    if (note_.isEmpty() || toolButtonStyle() == Qt::ToolButtonIconOnly) {
+    if (note_.isEmpty() || height() < 2 * fontMetrics().height() ||
+        toolButtonStyle() == Qt::ToolButtonIconOnly) {
       QToolButton::paintEvent(event);
       return;
     }
@@ -86,8 +89,8 @@ void NavRail::addScreen(const QString& id, const QString& title, const QString& 
   button->setCheckable(true);
   button->setAutoRaise(true);
   button->setIconSize(QSize(kIcon, kIcon));
-  button->setFixedHeight(kButton);
-  button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+  button->setMinimumHeight(kIcon + 2);  // The buttons shrink to fit a low window.
+  button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Maximum);
   group_->addButton(button);
   (low ? bottom_ : top_)->addWidget(button);
   connect(button, &QToolButton::clicked, this, [this, id] { emit chosen(id); });
@@ -111,9 +114,12 @@ void NavRail::setBadge(const QString& id, int count) {
 }
 
 void NavRail::present(const Snapshot& snapshot) {
-  setBadge(QStringLiteral("incidents"), countCauses(snapshot.incidents));
+  setBadge(QStringLiteral("incidents"), countOpen(snapshot.incidents));
   const bool isSoon = std::abs(snapshot.nowMs - notedMs_) < kNotedEveryMs && !snapshot.past;
-  if (narrow_ || isSoon) return;
+  // Incident counts are never delayed, because the tabs show the same counts.
+  const std::pair counts(countOpen(snapshot.incidents), countUnacknowledged(snapshot.incidents));
+  if (narrow_ || (isSoon && counts == notedCounts_)) return;
+  notedCounts_ = counts;
   notedMs_ = snapshot.nowMs;
   const QHash<QString, QString> notes =
       screenNotes(*snapshot.state, snapshot.incidents, snapshot.zone);

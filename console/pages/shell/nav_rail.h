@@ -45,7 +45,8 @@ class NavRail : public QWidget {
   QVBoxLayout* top_;
   QVBoxLayout* bottom_;
   bool narrow_ = false;
-  qint64 notedMs_ = 0;  ///< when it was said last how things stand
+  std::pair<int, int> notedCounts_;  ///< Open and unacknowledged incidents at the last update.
+  qint64 notedMs_ = 0;               ///< when it was said last how things stand
 };
 
 }  // namespace cohort::console

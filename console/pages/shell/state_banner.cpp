@@ -3,6 +3,8 @@
 #include <QHBoxLayout>
 #include <QPainter>
 
+#include "console/models/common/translate.h"
+#include "console/models/incidents/incident_text.h"
 #include "console/pages/common/elided_label.h"
 #include "console/pages/style/marks.h"
 #include "console/pages/style/theme.h"
@@ -12,6 +14,13 @@ namespace cohort::console {
 namespace {
 
 constexpr int kBannerEdge = 12;
+
+QString pastIncidentText(const Snapshot& snapshot) {
+  if (const Incident* const cause = firstRootCause(snapshot.incidents))
+    return incidentSentence(*cause);
+  return areAlarmsKnown(*snapshot.state) ? tr("no open incidents at that time")
+                                         : tr("alarms were not recorded");
+}
 
 }  // namespace
 
@@ -30,14 +39,17 @@ QString StateBanner::text() const {
 void StateBanner::present(const Snapshot& snapshot) {
   const PlantState& state = *snapshot.state;
   shell_ = snapshot.shell;
-  setVisible(isStale(shell_));
+  setVisible(shell_ != ShellState::kLive);
   const auto since = [&](qint64 ms) {
     return tr("%1 (%2)").arg(timeText(ms, snapshot.zone), ageText(snapshot.nowMs - ms));
   };
   QString text;
   switch (shell_) {
     case ShellState::kLive:
+      break;
     case ShellState::kPast:
+      text = tr("PAST %1: %2")
+                 .arg(timeText(snapshot.nowMs, snapshot.zone), pastIncidentText(snapshot));
       break;
     case ShellState::kStale:
       text = tr("STALE: no data since %1. Values may have changed.").arg(since(state.heardMs));
@@ -61,12 +73,14 @@ void StateBanner::present(const Snapshot& snapshot) {
 
 void StateBanner::paintEvent(QPaintEvent*) {
   QPainter painter(this);
-  painter.fillRect(rect(), theme().staleFill);
+  painter.fillRect(rect(), shell_ == ShellState::kPast ? theme().selection : theme().staleFill);
   const QRectF edge(0, 0, kBannerEdge, height());
   if (shell_ == ShellState::kStale) {
     // Stale is no alarm of the plant: hatched, without an alarm's fill.
     paintHatch(painter, edge);
     painter.fillRect(QRectF(0, 0, 4, height()), theme().muted);
+  } else if (shell_ == ShellState::kPast) {
+    painter.fillRect(edge, theme().focus);
   } else {
     painter.fillRect(edge, shell_ == ShellState::kBlocked ? theme().high.fill : theme().muted);
   }

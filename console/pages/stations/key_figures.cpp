@@ -77,10 +77,10 @@ void KeyFigures::show(const Cell& cell, const FlowFigure& figure, bool stale) {
 }
 
 void KeyFigures::setState(const PlantStatePtr& state, bool stale) {
-  const bool same = state_ != nullptr && stale == stale_ && isDark_ == theme().dark &&
-                    state->lots.isSharedWith(state_->lots) &&
-                    state->trend.isSharedWith(state_->trend) &&
-                    state->outlook.plantMs == state_->outlook.plantMs;
+  const bool same =
+      state_ != nullptr && stale == stale_ && isDark_ == theme().dark &&
+      state->lots.isSharedWith(state_->lots) && state->lotsUnknown == state_->lotsUnknown &&
+      state->trend.isSharedWith(state_->trend) && state->outlook.plantMs == state_->outlook.plantMs;
   if (same) return;
   const QList<FlowFigure> figures = flowFigures(*state);
   for (int at = 0; at < cells_.size(); ++at) show(cells_.at(at), figures.at(at), stale);

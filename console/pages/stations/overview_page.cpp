@@ -34,13 +34,14 @@ constexpr qint64 kWhatIfHourMs = 3'600'000;
 constexpr int kAttentionPart = 7;
 
 QList<Column> latestColumns() {
-  return {{tr("Time"), QStringLiteral("at"), true, 8},
+  return {{tr("Time"), QStringLiteral("at"), true, 12},
           {tr("Event"), QStringLiteral("what"), false, 40}};
 }
 
 /// What an empty list of things that need attention means.
 QString calmText(const Snapshot& snapshot) {
   if (isStale(snapshot.shell)) return tr("Unknown: the data is stale.");
+  if (!areAlarmsKnown(*snapshot.state)) return tr("Alarm status is unknown.");
   const int count = countUnacknowledged(snapshot.incidents);
   return count > 0 ? tr("0 active, %1 unacknowledged").arg(count) : tr("Nothing needs attention.");
 }
@@ -87,8 +88,7 @@ QWidget* OverviewPage::makeRight() {
   auto* box = new QVBoxLayout(right);
   box->setContentsMargins(0, 0, 0, 0);
   box->setSpacing(kGap / 2);
-  attentionHeading_ = makeHeading(tr("Needs attention"));
-  box->addWidget(attentionHeading_);
+  box->addWidget(makeHeading(tr("Needs attention")));
   attentionTable_ = new DataTable(&attention_, tr("Needs attention"), right);
   connect(attentionTable_, &DataTable::openRequested, this, &OverviewPage::openAttention);
   box->addWidget(attentionTable_);
@@ -260,7 +260,7 @@ void OverviewPage::showStations() {
   setCount(int(found.size()), all);
 }
 
-/// The buttons stay; one that is not for this station says so.
+/// Shows the buttons that apply to the kind of station that is open.
 void OverviewPage::showActs() {
   const StationState* const station = findStation(state(), station_->station());
   const bool vehicle = station != nullptr && isVehicle(station->kind);
@@ -270,7 +270,7 @@ void OverviewPage::showActs() {
         action == CommandAction::kTakeVehicleOut || action == CommandAction::kBringVehicleBack;
     QString reason;
     if (station == nullptr) reason = tr("Select a station.");
-    if (station != nullptr && forVehicles && !vehicle) reason = tr("Available for vehicles only.");
+    setApplicable(button, vehicle || !forVehicles);
     if (vehicle && action == CommandAction::kBringVehicleBack && !out)
       reason = tr("The vehicle is already in service.");
     if (vehicle && action == CommandAction::kTakeVehicleOut && out)
@@ -294,7 +294,7 @@ void OverviewPage::showNews() {
   QList<TableRow> rows;
   for (auto row = latest.crbegin(); row != latest.crend(); ++row) {
     if (row->gapTo != 0) continue;
-    Cell time = momentCell(axisTimeText(row->atMs, snapshot().zone, true), row->atMs);
+    Cell time = momentCell(timeText(row->atMs, snapshot().zone), row->atMs);
     time.tip = dateTimeText(row->atMs, snapshot().zone);
     rows.append({QString::number(row->number), {time, cellOf(newsSentence(state().plant, *row))}});
   }
@@ -307,7 +307,6 @@ void OverviewPage::refresh() {
   showStations();
   const QList<TableRow> attention =
       attentionRows(state(), snapshot().incidents, snapshot().zone, snapshot().nowMs);
-  attentionHeading_->setText(tr("Needs attention (%1)").arg(attention.size()));
   attentionTable_->setEmptyText(calmText(snapshot()));
   attention_.assign(attention);
   attention_.resort();

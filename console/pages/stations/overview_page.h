@@ -67,7 +67,6 @@ class OverviewPage : public Page {
   ElidedLabel* servicesText_ = nullptr;
   QPushButton* servicesButton_ = nullptr;
   ServicesDrawer* services_ = nullptr;
-  QLabel* attentionHeading_ = nullptr;
   DataTable* attentionTable_ = nullptr;
   QStackedWidget* lower_ = nullptr;  ///< the latest news, or the station that is open
   DataTable* newsTable_ = nullptr;

@@ -5,6 +5,7 @@
 
 #include "console/models/common/translate.h"
 #include "console/models/stations/station_text.h"
+#include "console/pages/common/lot_label.h"
 #include "console/pages/style/marks.h"
 #include "console/pages/style/theme.h"
 
@@ -24,6 +25,19 @@ QColor tileTextColor(const TileStyle& style, const QColor& usual) {
   return style.stale ? theme().staleInk : usual;
 }
 
+/// Returns the text colour for a tile. Down stations have inverted colours.
+QColor tileInk(const TileData& facts, const TileStyle& style, const QColor& usual) {
+  return facts.work == StationWork::kDown ? theme().surface : tileTextColor(style, usual);
+}
+
+void paintTileMark(QPainter& painter, const QRect& place, const TileData& facts,
+                   const TileStyle& style) {
+  // Alarm colours need the normal background for contrast.
+  if (facts.work == StationWork::kDown)
+    painter.fillRect(place.adjusted(-2, -1, 2, 1), theme().surface);
+  paintMark(painter, place, facts.mark, facts.frame, style.stale);
+}
+
 void drawText(QPainter& painter, const QRect& place, const QString& text, const QFont& font,
               const QColor& ink, Qt::Alignment side = Qt::AlignLeft) {
   painter.setFont(font);
@@ -36,12 +50,12 @@ void paintBackground(QPainter& painter, const QRect& place, const TileData& fact
                      const TileStyle& style) {
   const Theme& t = theme();
   QColor fill = facts.work == StationWork::kWorking ? t.normalFill : t.background;
-  if (facts.work == StationWork::kDown) fill = t.surface;
   if (style.stale) fill = t.staleFill;
   if (style.open) fill = t.selection;
+  if (facts.work == StationWork::kDown) fill = tileTextColor(style, t.muted);
   painter.fillRect(place, fill);
-  if (facts.work == StationWork::kDown) {
-    painter.setPen(QPen(tileTextColor(style, t.text), 2));
+  if (facts.work == StationWork::kDown && style.open) {
+    painter.setPen(QPen(t.selection, 2));
     painter.drawRect(place.adjusted(1, 1, -1, -1));
   } else if (facts.work == StationWork::kOff || facts.work == StationWork::kUnknown) {
     painter.setPen(QPen(t.border, 1, Qt::DashLine));
@@ -88,12 +102,21 @@ void paintPlaces(QPainter& painter, const QRect& room, const TileData& facts,
 /// Paints as many upcoming jobs as fit, each with its start time.
 void paintNext(QPainter& painter, QRect line, int bottom, const TileData& facts,
                const TileStyle& style) {
-  const QColor ink = tileTextColor(style, theme().muted);
+  const QColor ink = tileInk(facts, style, theme().muted);
+  const QFontMetrics metrics(textFont());
+  const QString arrow = QStringLiteral("→ ");
   for (const ExpectedJob& job : facts.next) {
     if (line.bottom() > bottom) return;
-    const int time = QFontMetrics(numberFont()).horizontalAdvance(job.at);
-    drawText(painter, line.adjusted(0, 0, -time - 4, 0), tr("→ %1").arg(job.lots), textFont(), ink);
-    drawText(painter, line, job.at, numberFont(), ink, Qt::AlignRight);
+    // The lot name takes precedence over the day, and then over the time of day.
+    const QString text =
+        arrow + fitLotLabel(job.lots, metrics, line.width() - metrics.horizontalAdvance(arrow));
+    drawText(painter, line, text, textFont(), ink);
+    const int room = line.width() - metrics.horizontalAdvance(text) - 4;
+    for (const QString& time : {job.at, job.at.section(QLatin1Char(' '), -1)}) {
+      if (metrics.horizontalAdvance(time) > room) continue;
+      drawText(painter, line, time, textFont(), ink, Qt::AlignRight);
+      break;
+    }
     line.translate(0, kTileLine + 1);
   }
 }
@@ -121,21 +144,25 @@ void paintFacts(QPainter& painter, const QRect& place, const QString& name, cons
   const QRect second = first.translated(0, kTileLine + 1);
   if (facts.mark != CellMark::kNone) {
     const QRect mark(first.right() - kMarkSize + 1, first.top(), kMarkSize, kTileLine);
-    paintMark(painter, mark, facts.mark, facts.frame, style.stale);
+    paintTileMark(painter, mark, facts, style);
     first.setRight(mark.left() - 4);
   }
   const bool isStopped = facts.work == StationWork::kDown;
-  drawText(painter, first, name, strongFont(), tileTextColor(style, theme().text));
+  drawText(painter, first, name, strongFont(), tileInk(facts, style, theme().text));
   const QString time = tileTimeText(facts);
   const int timeWidth = QFontMetrics(numberFont()).horizontalAdvance(time);
-  drawText(painter, second.adjusted(0, 0, -timeWidth - 4, 0), tileLoadText(facts),
-           isStopped ? strongFont() : textFont(),
-           tileTextColor(style, facts.lots.isEmpty() && !isStopped ? theme().muted : theme().text));
-  drawText(painter, second, time, numberFont(), tileTextColor(style, theme().muted),
+  const QRect loadPlace = second.adjusted(0, 0, -timeWidth - 4, 0);
+  QString load = tileLoadText(facts);
+  if (facts.work == StationWork::kWorking && facts.places == 0)
+    load = fitLotLabel(load, QFontMetrics(textFont()), loadPlace.width());
+  drawText(
+      painter, loadPlace, load, isStopped ? strongFont() : textFont(),
+      tileInk(facts, style, facts.lots.isEmpty() && !isStopped ? theme().muted : theme().text));
+  drawText(painter, second, time, numberFont(), tileInk(facts, style, theme().muted),
            Qt::AlignRight);
   if (inside.height() >= kNoteMinHeight && facts.places == 0) {
     drawText(painter, second.translated(0, kTileLine + 1), facts.note, textFont(),
-             tileTextColor(style, isStopped ? theme().text : theme().muted));
+             tileInk(facts, style, isStopped ? theme().text : theme().muted));
   }
   const QRect low(inside.left(), inside.bottom() - kProgressHeight + 1, inside.width(),
                   kProgressHeight);
@@ -152,7 +179,7 @@ void paintName(QPainter& painter, const QRect& place, const QString& name, const
   QRect inside = place.adjusted(4, 2, -4, -2);
   if (facts.mark != CellMark::kNone) {
     const QRect mark(inside.right() - kMarkSize + 1, inside.top(), kMarkSize, inside.height());
-    paintMark(painter, mark, facts.mark, facts.frame, style.stale);
+    paintTileMark(painter, mark, facts, style);
     inside.setRight(mark.left() - 2);
   } else if (facts.donePercent >= 0 && inside.width() > 90) {
     const QRect bar(inside.right() - 39, inside.center().y() - 1, 40, kProgressHeight);
@@ -162,15 +189,12 @@ void paintName(QPainter& painter, const QRect& place, const QString& name, const
   const bool strong = facts.work == StationWork::kDown;
   const bool idle = facts.work == StationWork::kIdle;
   drawText(painter, inside, name, strong ? strongFont() : textFont(),
-           tileTextColor(style, idle ? theme().muted : theme().text));
+           tileInk(facts, style, idle ? theme().muted : theme().text));
 }
 
 /// Paints a tile without text, so that hundreds of tiles can be read at a glance.
 void paintSquare(QPainter& painter, const QRect& place, const TileData& facts,
                  const TileStyle& style) {
-  if (facts.work == StationWork::kDown && !style.open) {
-    painter.fillRect(place, tileTextColor(style, theme().muted));
-  }
   if (facts.mark == CellMark::kNone) return;
   const double size = std::min(1.0, double(place.width() - 2) / kMarkSize);
   painter.save();
@@ -233,10 +257,10 @@ void paintVehicleLane(QPainter& painter, const LanePosition& place, const QStrin
   paintBackground(painter, chip, facts, style);
   if (mark > 0) {
     const QRect at(chip.right() - mark, chip.top(), kMarkSize, chip.height());
-    paintMark(painter, at, facts.mark, facts.frame, style.stale);
+    paintTileMark(painter, at, facts, style);
   }
   drawText(painter, chip.adjusted(kInset, 0, 0, 0), text, font,
-           tileTextColor(style, facts.lots.isEmpty() && !strong ? theme().muted : theme().text));
+           tileInk(facts, style, facts.lots.isEmpty() && !strong ? theme().muted : theme().text));
   if (style.focused) paintFocus(painter, chip);
   painter.restore();
 }

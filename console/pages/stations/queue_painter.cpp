@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "console/models/common/translate.h"
+#include "console/pages/common/lot_label.h"
 #include "console/pages/stations/plant_painter.h"
 #include "console/pages/style/marks.h"
 #include "console/pages/style/theme.h"
@@ -42,14 +43,16 @@ int bricks(int lots, int each) {
   return (lots + each - 1) / each;
 }
 
-/// Late lots are drawn dark, and lots on hold are outlined.
-enum class BrickKind { kLate, kWaits, kHeld };
+/// Late lots are drawn dark, and lots on hold are outlined. A late lot on hold has a dark end.
+enum class BrickKind { kLate, kWaits, kHeldLate, kHeld };
 
 void paintBrick(QPainter& painter, const QRect& brick, BrickKind kind, const QString& lot,
                 bool stale) {
   const Theme& t = theme();
   const QColor ink = stale ? t.staleInk : t.text;
-  if (kind == BrickKind::kHeld) {
+  if (kind == BrickKind::kHeldLate)
+    painter.fillRect(brick.adjusted(brick.width() * 7 / 8, 0, 0, 0), ink);
+  if (kind == BrickKind::kHeld || kind == BrickKind::kHeldLate) {
     painter.setPen(QPen(stale ? t.staleInk : t.border, 1));
     painter.drawRect(brick.adjusted(0, 0, -1, -1));
   } else if (lot.isEmpty()) {
@@ -59,7 +62,10 @@ void paintBrick(QPainter& painter, const QRect& brick, BrickKind kind, const QSt
   }
   if (lot.isEmpty()) return;
   const bool isDark = kind == BrickKind::kLate && !stale;
-  drawElidedText(painter, brick.adjusted(4, 0, -2, 0), lot, textFont(), isDark ? t.surface : ink);
+  const QRect label =
+      brick.adjusted(4, 0, kind == BrickKind::kHeldLate ? -brick.width() / 8 : -2, 0);
+  drawElidedText(painter, label, fitLotLabel(lot, QFontMetrics(textFont()), label.width()),
+                 textFont(), isDark ? t.surface : ink);
 }
 
 /// Paints a queue with late lots at the bottom and held lots on top.
@@ -70,14 +76,16 @@ void paintStack(QPainter& painter, const QRect& queue, const AreaData& facts,
   const int pitch = style.bricks.hasNames ? kNamePitch : kBrickPitch;
   const int all = bricks(facts.waiting, each);
   const int solid = all - facts.held / each;
-  const int late = std::min(bricks(facts.late, each), solid);
+  const int late = std::min(bricks(facts.late - facts.heldLate, each), solid);
+  const int heldLate = bricks(facts.heldLate, each);
   const int width = std::min(queue.width(), kBrickWidth);
   painter.fillRect(QRect(queue.left(), queue.bottom(), queue.width(), 1), t.border);
   for (int at = 0; at < all; ++at) {
     const QRect brick(queue.left(), queue.bottom() - (at + 1) * pitch, width, pitch - 1);
-    const BrickKind kind = at >= solid ? BrickKind::kHeld
-                           : at < late ? BrickKind::kLate
-                                       : BrickKind::kWaits;
+    const BrickKind kind = at >= solid + heldLate ? BrickKind::kHeld
+                           : at >= solid          ? BrickKind::kHeldLate
+                           : at < late            ? BrickKind::kLate
+                                                  : BrickKind::kWaits;
     paintBrick(painter, brick, kind, style.bricks.hasNames ? facts.lots.value(at) : QString(),
                style.stale);
   }

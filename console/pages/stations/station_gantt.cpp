@@ -10,6 +10,8 @@
 
 #include "console/models/common/time_text.h"
 #include "console/models/state/plan_time.h"
+#include "console/models/stations/plant_map_model.h"
+#include "console/pages/common/lot_label.h"
 #include "console/pages/style/marks.h"
 #include "console/pages/style/theme.h"
 
@@ -17,12 +19,12 @@ namespace cohort::console {
 
 namespace {
 
-constexpr qint64 kDefaultVisibleSpanMs = 12 * kHourMs;
+constexpr qint64 kDefaultVisibleSpanMs = 8 * kHourMs;
 constexpr qint64 kMinVisibleSpanMs = kHourMs;
 constexpr qint64 kMaxVisibleSpanMs = 7 * 24 * kHourMs;
 constexpr int kNames = 150;  ///< Width of the name column.
 constexpr int kAxis = kRowHeight;
-constexpr int kTickPixels = 80;
+constexpr int kTickPixels = 90;
 
 /// Rounds up to a convenient tick interval.
 qint64 tickStep(qint64 minStepMs) {
@@ -30,6 +32,13 @@ qint64 tickStep(qint64 minStepMs) {
     if (minutes * 60'000 >= minStepMs) return minutes * 60'000;
   }
   return 2 * 24 * kHourMs;
+}
+
+QString barLabel(const PlanBar& bar, const QFontMetrics& metrics, int width) {
+  const QString full = bar.kind == PlanBar::Kind::kDown ? StationGantt::tr("down")
+                                                        : bar.lots.join(QStringLiteral(", "));
+  if (metrics.horizontalAdvance(full) <= width) return full;
+  return fitLotLabel(abbreviateLots(bar.lots), metrics, width);
 }
 
 }  // namespace
@@ -199,7 +208,7 @@ void StationGantt::paintAxis(QPainter& painter) const {
       wall ? snapshot_.state->plantBeganMs + zoneOffsetMs(snapshot_.nowMs, snapshot_.zone) : 0;
   for (qint64 at = (seen.fromMs + begin) / step * step - begin; at < seen.toMs; at += step) {
     const int x = int(xOf(at));
-    if (x < kNames) continue;
+    if (x < kNames || at < 0) continue;
     painter.setPen(theme().grid);
     painter.drawLine(x, kAxis, x, viewport()->height());
     painter.setPen(theme().muted);
@@ -268,20 +277,20 @@ void StationGantt::paintBar(QPainter& painter, const PlanBar& bar, const QRectF&
                       1, planned ? Qt::DotLine : Qt::SolidLine));
   painter.drawRect(place);
   QRectF text = place.adjusted(3, 0, -2, 0);
-  if (bar.lateFromMs != 0 && text.width() > 2 * kMarkSize) {
+  const QFontMetrics metrics(textFont());
+  const QString label = barLabel(bar, metrics, int(text.width()));
+  // The name takes precedence over the mark, because the hatching also shows that the job is late.
+  if (bar.lateFromMs != 0 && text.width() >= metrics.horizontalAdvance(label) + kMarkSize + 2) {
     const QRectF mark(text.left(), text.top(), kMarkSize, text.height());
     paintMark(painter, mark, CellMark::kLate, CellFrame::kPlain, isStale(snapshot_.shell));
     text.setLeft(mark.right() + 2);
   }
   painter.setFont(textFont());
-  const QString what = down ? tr("down") : bar.lots.join(QStringLiteral(", "));
-  if (text.width() < painter.fontMetrics().averageCharWidth() * 4) return;
   painter.setPen(down      ? theme().surface
                  : picked  ? theme().selectionText
                  : planned ? theme().muted
                            : theme().text);
-  painter.drawText(text, int(Qt::AlignVCenter | Qt::AlignLeft),
-                   painter.fontMetrics().elidedText(what, Qt::ElideRight, int(text.width())));
+  painter.drawText(text, int(Qt::AlignVCenter | Qt::AlignLeft), label);
 }
 
 void StationGantt::keyPressEvent(QKeyEvent* event) {

@@ -153,6 +153,8 @@ void StationPane::showDay() {
   const StationDay day = dayOf(*snapshot_.state, station_, changes_);
   day_->setDay(day, stale);
   QString text = tr("Jobs completed: %1").arg(day.jobs);
+  // A past state has only the last few postings, so the count would be too low.
+  if (snapshot_.past) text = tr("Jobs completed: unknown");
   if (day.available) text += tr(", availability %1").arg(percentText(*day.available));
   dayText_->setText(text);
   day_->setAccessibleName(text);
@@ -183,7 +185,7 @@ void StationPane::requestData() {
     if (sensor.station == station_ && sensors.size() < SensorTrends::kMaxSensors)
       sensors.append(sensor);
   }
-  sensors_->setSensors(sensors, isStale(snapshot_.shell));
+  sensors_->setSensors(sensors, isStale(snapshot_.shell), snapshot_.zone);
   const TimeSpan span = trendSpan(snapshot_);
   for (const SensorInfo& sensor : std::as_const(sensors)) {
     requests_.want(sensor.name, TrendQuestion{sensor.name, span});
@@ -208,6 +210,7 @@ void StationPane::take(const HistoryAnswer& answer) {
       whatIf_->showError(answer.fault);
     } else {
       whatIf_->showAnswer(*found, snapshot_);
+      whatIf_->showChart(*found, snapshot_);
     }
     return;
   }

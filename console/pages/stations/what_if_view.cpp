@@ -9,6 +9,8 @@
 #include "console/models/common/translate.h"
 #include "console/models/state/plan_time.h"
 #include "console/models/stations/station_text.h"
+#include "console/pages/common/chart_axes.h"
+#include "console/pages/common/lot_label.h"
 #include "console/pages/style/theme.h"
 
 namespace cohort::console {
@@ -27,14 +29,16 @@ class LotRanges : public QWidget {
  public:
   using QWidget::QWidget;
 
-  void setLots(const QList<WhatIfLot>& lots, qint64 nowMs) {
+  void setLots(const QList<WhatIfLot>& lots, qint64 nowMs, const Snapshot& snapshot) {
     lots_ = lots.mid(0, kLots);
     now_ = nowMs;
     last_ = nowMs + 1;
     for (const WhatIfLot& lot : std::as_const(lots_)) {
       last_ = std::max({last_, lot.dueMs, lot.withOutage.lastMs, lot.baseline.lastMs});
     }
-    setFixedHeight(int(lots_.size()) * kLotRow);
+    fromText_ = planTimeText(*snapshot.state, now_, snapshot.zone);
+    toText_ = planTimeText(*snapshot.state, last_, snapshot.zone);
+    setFixedHeight(int(lots_.size() + 1) * kLotRow + kTimeAxisHeight);
     update();
   }
 
@@ -47,7 +51,8 @@ class LotRanges : public QWidget {
       const WhatIfLot& lot = lots_.at(at);
       const int top = at * kLotRow;
       painter.setPen(t.text);
-      painter.drawText(QRect(0, top, kLotNames - 4, kLotRow), Qt::AlignVCenter, lot.baseline.lot);
+      painter.drawText(QRect(0, top, kLotNames - 4, kLotRow), Qt::AlignVCenter,
+                       fitLotLabel(lot.baseline.lot, painter.fontMetrics(), kLotNames - 4));
       painter.fillRect(range(lot.baseline, top + 2), t.border);
       painter.setPen(QPen(t.text, 1));
       painter.drawRect(range(lot.withOutage, top + 10).adjusted(0, 0, 0, -1));
@@ -56,9 +61,29 @@ class LotRanges : public QWidget {
       painter.setPen(QPen(t.text, 2));
       painter.drawLine(due, top + 1, due, top + kLotRow - 2);
     }
+    const QRectF plot(xOf(now_), 0, xOf(last_) - xOf(now_), double(lots_.size() * kLotRow));
+    paintTimeAxis(painter, plot, fromText_, toText_);
+    paintLegend(painter);
   }
 
  private:
+  void paintLegend(QPainter& painter) const {
+    QRect sample(0, height() - kLotRow + 6, 14, 6);
+    const auto label = [&](const QString& text) {
+      const QRect place(sample.right() + 5, height() - kLotRow,
+                        painter.fontMetrics().horizontalAdvance(text), kLotRow);
+      painter.drawText(place, Qt::AlignVCenter, text);
+      sample.moveLeft(place.right() + 12);
+    };
+    painter.setPen(theme().text);
+    painter.fillRect(sample, theme().border);
+    label(tr("Baseline ETA"));
+    painter.drawRect(sample);
+    label(tr("With outage"));
+    painter.fillRect(sample.adjusted(12, -4, 0, 4), theme().text);
+    label(tr("Due"));
+  }
+
   double xOf(qint64 ms) const {
     const double share = double(ms - now_) / double(last_ - now_);
     return kLotNames + std::clamp(share, 0.0, 1.0) * (width() - kLotNames - 4);
@@ -71,6 +96,8 @@ class LotRanges : public QWidget {
   QList<WhatIfLot> lots_;
   qint64 now_ = 0;
   qint64 last_ = 1;
+  QString fromText_;
+  QString toText_;
 };
 
 QString timeRange(const Snapshot& snapshot, const WhatIfCase& one) {
@@ -112,7 +139,7 @@ void WhatIfView::setCells(const QStringList& texts) {
     cells_.at(at)->setText(texts.value(at));
     cells_.at(at)->setVisible(at < texts.size());
   }
-  chart_->setVisible(!texts.isEmpty());
+  chart_->hide();
 }
 
 void WhatIfView::showWaiting(const WhatIfQuery& question) {
@@ -130,14 +157,20 @@ void WhatIfView::showAnswer(const WhatIf& answer, const Snapshot& snapshot) {
   title_->setText(tr("%1 down for %2, starting at %3")
                       .arg(answer.question.station, lengthText(answer.question.downMs),
                            planTimeText(*snapshot.state, answer.plantMs, snapshot.zone)));
-  const QString maxDelay =
-      answer.lots.isEmpty() ? QString() : lengthText(answer.lots.first().delayMs());
+  const QString delay = answer.lots.isEmpty() ? tr("unknown")
+                                              : tr("mean %1\nmax %2")
+                                                    .arg(lengthText(answer.meanDelayMs),
+                                                         lengthText(answer.lots.first().delayMs()));
   setCells({tr("%1 lots, %2 runs").arg(answer.lotsInPlant).arg(kWhatIfRuns), tr("Baseline"),
             tr("With outage"), tr("Lots at risk"), countRange(answer.baseline),
             countRange(answer.withOutage), tr("Last lot out"), timeRange(snapshot, answer.baseline),
             timeRange(snapshot, answer.withOutage), tr("Delay per lot"), QStringLiteral("–"),
-            tr("mean %1, max %2").arg(lengthText(answer.meanDelayMs), maxDelay)});
-  static_cast<LotRanges*>(chart_)->setLots(answer.lots, answer.plantMs);
+            delay});
+}
+
+void WhatIfView::showChart(const WhatIf& answer, const Snapshot& snapshot) {
+  static_cast<LotRanges*>(chart_)->setLots(answer.lots, answer.plantMs, snapshot);
+  chart_->setVisible(!answer.lots.isEmpty());
 }
 
 void WhatIfView::paintEvent(QPaintEvent*) {

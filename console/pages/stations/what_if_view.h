@@ -22,6 +22,8 @@ class WhatIfView : public QWidget {
   void showError(const QString& fault);
   /// Shows the results. `snapshot` is used to format times.
   void showAnswer(const WhatIf& answer, const Snapshot& snapshot);
+  /// Adds the chart of the most delayed lots below the results.
+  void showChart(const WhatIf& answer, const Snapshot& snapshot);
 
  protected:
   void paintEvent(QPaintEvent* event) override;

@@ -55,7 +55,7 @@ PriorityLook priorityLook(const QRectF& area, CellMark mark) {
   } else {
     look.shape = triangle(box.adjusted(-1, 0, 1, 0), true);
     look.colours = theme().low;
-    look.digit = QStringLiteral("3");
+    look.digit = mark == CellMark::kPriority3 ? QStringLiteral("3") : QStringLiteral("4");
     look.digitShift = -2.5;
   }
   return look;
@@ -184,6 +184,7 @@ void paintQuiet(QPainter& painter, const QRectF& area, CellMark mark, bool stale
     case CellMark::kPriority1:
     case CellMark::kPriority2:
     case CellMark::kPriority3:
+    case CellMark::kPriority4:
       break;
   }
 }
@@ -193,8 +194,7 @@ void paintQuiet(QPainter& painter, const QRectF& area, CellMark mark, bool stale
 void paintMark(QPainter& painter, const QRectF& area, CellMark mark, CellFrame frame, bool stale) {
   painter.save();
   painter.setRenderHint(QPainter::Antialiasing);
-  if (mark == CellMark::kPriority1 || mark == CellMark::kPriority2 ||
-      mark == CellMark::kPriority3) {
+  if (mark >= CellMark::kPriority1 && mark <= CellMark::kPriority4) {
     paintPriority(painter, area, mark, frame, stale);
   } else if (mark == CellMark::kFailed) {
     paintFailed(painter, area, stale);

@@ -57,6 +57,11 @@ void drawHistory(QPainter& p) {
   p.drawPolyline(QPolygonF({{4.5, 12.5}, {8, 7.5}, {11, 11}, {14, 4.5}, {17, 8}}));
 }
 
+void drawCharts(QPainter& p) {
+  for (const double y : {3.5, 16.5}) p.drawLine(QPointF(3, y), QPointF(17, y));
+  p.drawPolyline(QPolygonF({{3, 11}, {6.5, 7.5}, {10, 13}, {13.5, 8}, {17, 11}}));
+}
+
 void drawHosts(QPainter& p) {
   for (const double y : {3.0, 8.0, 13.0}) {
     p.drawRect(QRectF(3, y, 14, 4));
@@ -68,6 +73,13 @@ void drawAudit(QPainter& p) {
   p.drawRect(QRectF(3.5, 2.5, 13, 15));
   p.drawLine(QPointF(6.5, 6), QPointF(13.5, 6));
   p.drawPolyline(QPolygonF({{6.5, 12}, {9, 14.5}, {13.5, 9.5}}));
+}
+
+void drawShift(QPainter& p) {
+  p.drawLine(QPointF(3, 6), QPointF(17, 6));
+  p.drawPolyline(QPolygonF({{14, 3}, {17, 6}, {14, 9}}));
+  p.drawLine(QPointF(3, 14), QPointF(17, 14));
+  p.drawPolyline(QPolygonF({{6, 11}, {3, 14}, {6, 17}}));
 }
 
 void drawSettings(QPainter& p) {
@@ -92,7 +104,8 @@ QIcon screenIcon(const QString& screen, int size) {
       {QStringLiteral("incidents"), drawIncidents}, {QStringLiteral("news"), drawNews},
       {QStringLiteral("lots"), drawLots},           {QStringLiteral("history"), drawHistory},
       {QStringLiteral("hosts"), drawHosts},         {QStringLiteral("audit"), drawAudit},
-      {QStringLiteral("settings"), drawSettings},   {QStringLiteral("about"), drawAbout}};
+      {QStringLiteral("settings"), drawSettings},   {QStringLiteral("about"), drawAbout},
+      {QStringLiteral("shift"), drawShift},         {QStringLiteral("charts"), drawCharts}};
   constexpr int kScale = 2;  // Crisp if the screen has twice the pixels.
   QPixmap pixmap(size * kScale, size * kScale);
   pixmap.setDevicePixelRatio(kScale);

@@ -254,6 +254,8 @@ void TimelineController::present(Snapshot& snapshot) {
   drawLive(snapshot);
   if (!shown_) return;
   snapshot.state = shown_->state;
+  snapshot.incidents = pastIncidents_.of(shown_->state);
+  snapshot.shell = ShellState::kPast;
   snapshot.past = shown_->moment;
   snapshot.nowMs = shown_->moment.atMs;
 }

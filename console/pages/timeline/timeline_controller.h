@@ -60,6 +60,7 @@ class TimelineController : public QObject {
   TimeBar* bar_;
   QuestionDesk requests_;
   Snapshot live_;
+  IncidentList pastIncidents_;
   std::optional<PastPlant> shown_;
   std::optional<PastPlantQuery> wanted_;  ///< Pending request.
   QString fault_;

@@ -8,8 +8,10 @@
 #include "platform/base/heap_trim.h"
 #include "platform/client/adapters/history_file.h"
 #include "platform/client/tooling.h"
+#include "platform/config/workstations.h"
 #include "platform/net/runtime.h"
 #include "platform/net/unix_client_link.h"
+#include "platform/net/workstation_link.h"
 #include "platform/task/event.h"
 
 namespace cohort::client {
@@ -19,6 +21,23 @@ namespace {
 constexpr Duration kStopGrace = seconds(2);
 /// So many bytes from the daemon count as one input of HeapTrim.
 constexpr std::size_t kInputBytes = 1024;
+
+/// Connects to the site's daemon: through its gateway on a workstation, otherwise directly.
+Result<std::unique_ptr<wire::ClientLink>> open_link(net::Runtime& runtime,
+                                                    const HostOptions& options) {
+  const config::PlantFile& plant = options.plant;
+  if (!options.socket.empty()) return net::UnixClientLink::connect(runtime, options.socket);
+  if (!config::is_workstation_bundle(plant)) {
+    return net::UnixClientLink::connect(runtime, config::socket_path(plant, options.site));
+  }
+  const auto gateway = config::read_gateway_endpoint(plant, options.site);
+  if (!gateway) return std::unexpected(gateway.error());
+  return net::connect_workstation(runtime, {plant.plant.tls_directory,
+                                            plant.plant.name,
+                                            options.site,
+                                            {gateway->address, gateway->port}});
+}
+
 }  // namespace
 
 struct Host::Parts {
@@ -37,7 +56,7 @@ struct Host::Parts {
   std::unique_ptr<LogFile> log;
   std::unique_ptr<HistoryFile> history;
   Loop loop;
-  std::unique_ptr<net::UnixClientLink> link;
+  std::unique_ptr<wire::ClientLink> link;
   task::Event stopped{loop.scheduler()};
   std::unique_ptr<Process> process;
   std::unique_ptr<net::Alarm> grace;
@@ -134,9 +153,7 @@ Result<std::unique_ptr<Host>> Host::open(HostOptions options) {
                            config::limit_of_files(p.options.plant, LogFile::kBytes));
   if (!log) return std::unexpected(log.error());
   p.log = std::move(*log);
-  const auto socket =
-      p.options.socket.empty() ? config::socket_path(p.options.plant, site) : p.options.socket;
-  auto link = net::UnixClientLink::connect(p.loop.runtime(), socket);
+  auto link = open_link(p.loop.runtime(), p.options);
   if (!link) return std::unexpected(link.error());
   p.link = std::move(*link);
   p.process = std::make_unique<Process>(*p.link, p.loop.scheduler(), p.options.program,

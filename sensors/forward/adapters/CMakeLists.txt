@@ -1,6 +1,16 @@
+# The gateways also use these two libraries.
+cohort_add_library(printable LAYER forward_adapters COLD
+  SOURCES printable.cpp printable.h
+  DEPS sensors
+  EXTERNAL Boost::headers)
+cohort_add_library(mqtt_connect LAYER forward_adapters COLD
+  SOURCES mqtt_connect.cpp mqtt_connect.h
+  DEPS base net
+  EXTERNAL PkgConfig::mosquitto Threads::Threads)
+
 cohort_add_library(forwarder LAYER forward_adapters
   SOURCES forwarder.cpp forwarder.h
-  DEPS base net sensors sensors_sqlite forward
+  DEPS base net sensors sensors_sqlite forward printable
   EXTERNAL Threads::Threads)
 
 # Sparkplug's payload, as protoc writes it; not held to our warnings.
@@ -18,7 +28,8 @@ cohort_add_library(postgres_archive LAYER forward_adapters
   EXTERNAL fmt::fmt PkgConfig::pqxx)
 
 cohort_add_library(sinks LAYER forward_adapters
-  SOURCES influx_sink.cpp mqtt_link.cpp mqtt_link.h postgres_sink.cpp sinks.h sparkplug_sink.cpp
-  DEPS base net sensors forward postgres_archive
+  SOURCES influx_sink.cpp mqtt_link.cpp mqtt_link.h postgres_sink.cpp sinks.h
+    sparkplug_metrics.cpp sparkplug_metrics.h sparkplug_sink.cpp
+  DEPS base net sensors forward mqtt_connect postgres_archive
   EXTERNAL fmt::fmt CURL::libcurl PkgConfig::mosquitto PkgConfig::pqxx nlohmann_json::nlohmann_json
     sparkplug_payload)

@@ -9,6 +9,8 @@
 #include <vector>
 
 #include "sensors/adapters/taken_log.h"
+#include "sensors/forward/adapters/printable.h"
+#include "sensors/forward/batch_splitting.h"
 #include "sensors/forward/sink_progress.h"
 
 namespace cohort::sensors {
@@ -34,6 +36,8 @@ struct Forwarder::State : std::enable_shared_from_this<Forwarder::State> {
   Result<void> open_log();
   /// Hands over one page. Returns whether there was anything.
   Result<bool> forward();
+  Result<Rejections> deliver(std::span<const ForwardedReading> readings);
+  void update_stations();
   Result<std::vector<ForwardedReading>> described(const TakenPage& page);
   void tell(bool at_once);
   void pause(Duration duration);
@@ -55,6 +59,7 @@ struct Forwarder::State : std::enable_shared_from_this<Forwarder::State> {
   std::condition_variable wake;
   bool stopping = false;
   bool ended = false;
+  std::optional<std::set<std::string>> pending_stations;
 
   // ---- the loop's thread
   const std::function<void(const SinkReport&)> on_report;
@@ -119,6 +124,21 @@ Result<std::vector<ForwardedReading>> Forwarder::State::described(const TakenPag
   return readings;
 }
 
+/// Times each request separately, because splitting a page can take many requests.
+Result<Rejections> Forwarder::State::deliver(std::span<const ForwardedReading> readings) {
+  if (is_stopping()) return make_error(Errc::kClosed, "forwarding stopped");
+  delivering = net::Runtime::now();
+  Result<Rejections> result = sink->deliver(readings);
+  delivering = kNever;
+  return result;
+}
+
+void Forwarder::State::update_stations() {
+  const std::scoped_lock lock(mutex);
+  if (pending_stations) sink->set_connected_stations(*pending_stations);
+  pending_stations.reset();
+}
+
 Result<bool> Forwarder::State::forward() {
   if (auto ok = open_log(); !ok) return std::unexpected(ok.error());
   const auto page = log->read(progress->next(), kPageReadings);
@@ -129,17 +149,17 @@ Result<bool> Forwarder::State::forward() {
   }
   const auto readings = described(*page);
   if (!readings) return std::unexpected(readings.error());
-  delivering = net::Runtime::now();
-  const auto refused = sink->deliver(*readings);
-  delivering = kNever;
-  if (!refused) return std::unexpected(refused.error());
+  const auto rejected =
+      deliver_with_splitting(*readings, [this](auto batch) { return deliver(batch); });
+  if (!rejected) return std::unexpected(rejected.error());
   std::optional<ReadingKey> all_before;
   if (page->all_before) {
     all_before = {infos.at(page->all_before->sensor).name, page->all_before->reading.time};
   }
   progress->delivered(page->next, std::move(all_before), net::Runtime::now());
   report.delivered += readings->size();
-  report.refused += *refused;
+  report.refused += rejected->count;
+  if (rejected->count > 0) report.rejection = printable_line(rejected->reason);
   report.losses += page->is_after_a_loss ? 1 : 0;
   report.newest = readings->back().reading.time;
   report.has_all = readings->size() < kPageReadings;  // the store had no more
@@ -148,11 +168,12 @@ Result<bool> Forwarder::State::forward() {
 
 void Forwarder::State::run() {
   while (!is_stopping()) {
+    update_stations();
     const auto moved = forward();
     if (is_stopping()) break;
     const auto before = report.state;
     report.state = moved ? SinkReport::State::kWorking : SinkReport::State::kFailing;
-    report.fault = moved ? "" : moved.error().text;
+    report.fault = moved ? "" : printable_line(moved.error().text);
     if (!moved || !*moved) report.has_all = moved.has_value();
     if (progress) {
       progress->settle(net::Runtime::now());
@@ -199,6 +220,11 @@ Forwarder::Forwarder(net::Runtime& runtime, ForwarderOptions options, std::uniqu
                                      std::move(on_report))) {
   state_->thread = std::thread([state = state_] { state->run(); });
   state_->look_after();
+}
+
+void Forwarder::set_connected_stations(std::set<std::string> stations) {
+  const std::scoped_lock lock(state_->mutex);
+  state_->pending_stations = std::move(stations);
 }
 
 Forwarder::~Forwarder() {

@@ -32,6 +32,9 @@ class Forwarder {
   Forwarder(const Forwarder&) = delete;
   Forwarder& operator=(const Forwarder&) = delete;
 
+  /// Passes the stations to Sink::set_connected_stations() in the forwarder's thread.
+  void set_connected_stations(std::set<std::string> stations);
+
  private:
   struct State;
   std::shared_ptr<State> state_;

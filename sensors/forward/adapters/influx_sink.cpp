@@ -3,6 +3,7 @@
 #include <curl/curl.h>
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <atomic>
 #include <memory>
 #include <nlohmann/json.hpp>
@@ -33,12 +34,31 @@ int is_over(void* interrupted, curl_off_t, curl_off_t, curl_off_t, curl_off_t) {
   return static_cast<const std::atomic<bool>*>(interrupted)->load() ? 1 : 0;
 }
 
-/// "partial write: ... dropped=3": the rest is stored, and those it will never take.
-std::optional<std::uint64_t> dropped(const std::string& why) {
-  constexpr std::string_view kMark = "dropped=";
-  const std::size_t at = why.rfind(kMark);
-  if (!why.starts_with("partial write") || at == std::string::npos) return std::nullopt;
-  return std::strtoull(why.c_str() + at + kMark.size(), nullptr, 10);
+/// Extracts the error message, which InfluxDB 1 calls "error" and InfluxDB 2 calls "message".
+/// Returns the body itself if it is truncated or is not JSON.
+std::string error_message(const std::string& body) {
+  const auto json = nlohmann::json::parse(body, nullptr, false);
+  for (const char* key : {"error", "message"}) {
+    if (json.contains(key) && json[key].is_string()) return json[key].get<std::string>();
+  }
+  return body;
+}
+
+/// Returns N for "partial write: ... dropped=N", which means that all other points were stored.
+/// Returns zero for any other message.
+std::uint64_t dropped_points(const std::string& message) {
+  constexpr std::string_view kLabel = " dropped=";
+  const std::size_t at = message.rfind(kLabel);
+  if (!message.contains("partial write") || at == std::string::npos) return 0;
+  return std::strtoull(message.c_str() + at + kLabel.size(), nullptr, 10);
+}
+
+/// Returns true if the batch caused the error. Status 400 alone is not enough: servers also use it
+/// for configuration errors, such as plain HTTP on a TLS port, and those must not discard readings.
+bool is_batch_error(long status, const std::string& message) {
+  if (status != 400 && status != 422) return status == 413;
+  return message.contains("unable to parse") || message.contains("failed to parse") ||
+         message.contains("field type conflict") || message.contains("partial write");
 }
 
 class InfluxSink final : public Sink {
@@ -71,10 +91,15 @@ class InfluxSink final : public Sink {
     }
   }
 
-  Result<std::uint64_t> deliver(std::span<const ForwardedReading> readings) override {
+  Result<Rejections> deliver(std::span<const ForwardedReading> readings) override {
     interrupted_ = false;
     std::string lines;
-    for (const ForwardedReading& reading : readings) append_line(reading, lines);
+    for (const ForwardedReading& reading : readings) {
+      if (reading.sensor->name.contains('\n') || reading.sensor->station.contains('\n')) {
+        return make_error(Errc::kRefused, "InfluxDB does not allow line breaks in names");
+      }
+      append_line(reading, lines);
+    }
     std::string answer;
     CURL* const curl = handle_.get();
     curl_easy_setopt(curl, CURLOPT_POSTFIELDSIZE_LARGE, static_cast<curl_off_t>(lines.size()));
@@ -84,13 +109,14 @@ class InfluxSink final : public Sink {
     if (code != CURLE_OK) return failed(curl_easy_strerror(code));
     long status = 0;
     curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &status);
-    if (status >= 200 && status < 300) return std::uint64_t{0};
-    const auto said = nlohmann::json::parse(answer, nullptr, false);
-    const std::string why = said.is_object() && said.contains("error") && said["error"].is_string()
-                                ? said["error"].get<std::string>()
-                                : "";
-    if (const auto lost = dropped(why)) return *lost;
-    return failed(fmt::format("HTTP status {}{}{}", status, why.empty() ? "" : ": ", why));
+    if (status >= 200 && status < 300) return Rejections{};
+    const std::string message = error_message(answer);
+    if (const std::uint64_t dropped = dropped_points(message); dropped > 0) {
+      return Rejections{std::min<std::uint64_t>(dropped, readings.size()), message};
+    }
+    const std::string reason =
+        fmt::format("HTTP status {}{}{}", status, message.empty() ? "" : ": ", message);
+    return is_batch_error(status, message) ? make_error(Errc::kRefused, reason) : failed(reason);
   }
 
   void interrupt() override { interrupted_ = true; }

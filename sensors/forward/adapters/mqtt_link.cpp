@@ -1,12 +1,14 @@
 #include "sensors/forward/adapters/mqtt_link.h"
 
 #include "platform/net/runtime.h"
+#include "sensors/forward/adapters/mqtt_connect.h"
 
 namespace cohort::sensors {
 
 namespace {
 
 constexpr int kTurn_ms = 50;
+constexpr int kSubscriptionDenied = 0x80;
 
 const char* or_null(const std::string& text) {
   return text.empty() ? nullptr : text.c_str();
@@ -35,12 +37,12 @@ Result<void> MqttLink::connect(const SinkSettings& settings, const std::string& 
   if (!client_) return make_error(Errc::kIo, "cannot initialize libmosquitto");
   int code = prepare(settings, password, will);
   if (code == MOSQ_ERR_SUCCESS) {
-    code =
-        mosquitto_connect_async(client_.get(), settings.host.c_str(), settings.port, kKeepAlive_s);
+    code = connect_to_broker(client_.get(), settings.host, settings.port, kKeepAlive_s,
+                             [this] { return interrupted_.load(); });
   }
   if (code != MOSQ_ERR_SUCCESS) return failed(code);
-  if (auto ok = wait([this] { return connected_.has_value(); }); !ok) return ok;
-  if (*connected_ == 0) return {};
+  Result<void> answered = wait([this] { return connected_.has_value(); });
+  if (connected_.value_or(0) == 0) return answered;
   return make_error(Errc::kIo, mosquitto_connack_string(*connected_));
 }
 
@@ -50,9 +52,11 @@ int MqttLink::prepare(const SinkSettings& settings, const std::string& password,
   mosquitto_connect_callback_set(client, [](mosquitto*, void* self, int code) {
     static_cast<MqttLink*>(self)->connected_ = code;
   });
-  mosquitto_subscribe_callback_set(client, [](mosquitto*, void* self, int number, int, const int*) {
-    static_cast<MqttLink*>(self)->subscribed_ = number;
-  });
+  mosquitto_subscribe_callback_set(
+      client, [](mosquitto*, void* self, int number, int count, const int* granted) {
+        static_cast<MqttLink*>(self)->is_granted_ = count == 1 && *granted != kSubscriptionDenied;
+        static_cast<MqttLink*>(self)->subscribed_ = number;
+      });
   mosquitto_message_callback_set(
       client, [](mosquitto*, void* self, const mosquitto_message* message) {
         auto& messages = static_cast<MqttLink*>(self)->messages_;
@@ -107,11 +111,14 @@ Result<void> MqttLink::publish(const MqttMessage& message) {
   return {};
 }
 
-Result<void> MqttLink::subscribe(const std::string& topic) {
+Result<bool> MqttLink::subscribe(const std::string& topic) {
   int number = 0;
   const int code = mosquitto_subscribe(client_.get(), &number, topic.c_str(), 1);
   if (code != MOSQ_ERR_SUCCESS) return failed(code);
-  return wait([this, number] { return subscribed_ == number; });
+  if (auto ok = wait([this, number] { return subscribed_ == number; }); !ok) {
+    return std::unexpected(ok.error());
+  }
+  return is_granted_;
 }
 
 std::optional<MqttMessage> MqttLink::next_message() {

@@ -29,7 +29,7 @@ class MqttLink {
 
   /// Connects. `will`: the broker publishes it when this connection is lost. `interrupted`: any
   /// wait ends once it is set; outlives the link. Errors: kIo. Blocks: for kPatience at most, and
-  /// while the broker's name is looked up.
+  /// in connect_to_broker().
   static Result<std::unique_ptr<MqttLink>> open(const SinkSettings& settings,
                                                 const std::string& password,
                                                 const MqttMessage& will,
@@ -42,9 +42,9 @@ class MqttLink {
   /// Without an acknowledgement, as Sparkplug wants it. Errors: kIo. Blocks: never.
   Result<void> publish(const MqttMessage& message);
 
-  /// Returns once the broker has answered, and so has taken everything that was published before.
-  /// What is subscribed to already is no error. Errors: kIo. Blocks: for kPatience at most.
-  Result<void> subscribe(const std::string& topic);
+  /// Subscribes, or renews a subscription, and returns false if the broker denies it. The reply
+  /// also confirms all earlier messages. Errors: kIo. Blocks: for kPatience at most.
+  Result<bool> subscribe(const std::string& topic);
 
   /// Lets the connection live. Errors: kIo: it is lost. Blocks: for a tenth of a second at most.
   Result<void> turn(int milliseconds);
@@ -68,6 +68,7 @@ class MqttLink {
   std::unique_ptr<mosquitto, Destroy> client_;
   std::optional<int> connected_;  ///< the broker's answer
   int subscribed_ = 0;            ///< the last subscription that the broker has answered
+  bool is_granted_ = false;       ///< True if the broker granted the last subscription.
   std::deque<MqttMessage> messages_;
 };
 

@@ -70,11 +70,10 @@ class PostgresArchive final : public StoreView {
       std::int64_t begin = from.ns;
       while (true) {
         pqxx::read_transaction work(connection_);
-        const pqxx::result rows = work.exec_params(
-            fmt::format("SELECT {} FROM readings WHERE sensor = $1 AND time_ns BETWEEN $2 AND $3 "
+        const pqxx::result rows = work.exec(
+            fmt::format("SELECT {} FROM readings WHERE sensor = {} AND time_ns BETWEEN {} AND {} "
                         "ORDER BY time_ns LIMIT {}",
-                        kColumns, kPage),
-            name, begin, to.ns);
+                        kColumns, work.quote(name), begin, to.ns, kPage));
         for (const pqxx::row& row : rows) {
           if (!visitor(reading_of(row, 0))) return {};
         }
@@ -127,7 +126,7 @@ Result<std::unique_ptr<StoreView>> open_postgres_archive(const SinkSettings& set
 std::string postgres_connection(const SinkSettings& settings, const std::string& password) {
   // A host that is gone is noticed; a server that is there and silent is interrupted.
   std::string text =
-      "application_name=cohort connect_timeout=5 keepalives_idle=5 "
+      "application_name=cohort client_encoding=UTF8 connect_timeout=5 keepalives_idle=5 "
       "keepalives_interval=2 keepalives_count=3 tcp_user_timeout=10000";
   text += setting("host", settings.host) + setting("port", std::to_string(settings.port));
   text += setting("dbname", settings.database) + setting("user", settings.user);

@@ -13,54 +13,33 @@
 #include "platform/net/runtime.h"
 #include "sensors/forward/adapters/mqtt_link.h"
 #include "sensors/forward/adapters/sinks.h"
-#include "sensors/forward/adapters/sparkplug_b.pb.h"
+#include "sensors/forward/adapters/sparkplug_metrics.h"
 
 namespace cohort::sensors {
 
 namespace {
 
-// Data types of the specification, section 6.4.16.
-constexpr std::uint32_t kInt32 = 3;
-constexpr std::uint32_t kInt64 = 4;
-constexpr std::uint32_t kDouble = 10;
-constexpr std::uint32_t kBoolean = 11;
-constexpr std::uint32_t kString = 12;
-
 constexpr int kMetricsPerMessage = 500;
-constexpr const char* kRebirth = "Node Control/Rebirth";
-/// What is older than so much when it is sent was stored, and is not the present state.
-constexpr std::int64_t kHistorical_ns = 10'000'000'000;
+/// Minimum time between a device's last data and its death. Link states arrive later than readings,
+/// so a station that has just reconnected would otherwise be declared dead again.
+constexpr Duration kDeathDelay = seconds(3);
+/// Age of the newest reading at which a device without a link, such as an imported one, is offline.
+constexpr Duration kMaxUnlinkedAge = seconds(600);
 
-/// As classic OPC has them; the specification names good, bad and stale.
-std::uint32_t quality_code(Quality quality) {
-  return quality == Quality::kGood ? 192 : quality == Quality::kUncertain ? 64 : 0;
-}
-
-sparkplug::PropertyValue& add_property(sparkplug::Metric& metric, const char* name,
-                                       std::uint32_t type) {
-  metric.mutable_properties()->add_keys(name);
-  sparkplug::PropertyValue& value = *metric.mutable_properties()->add_values();
-  value.set_type(type);
-  return value;
-}
-
-/// The protocol counts milliseconds; two readings may lie within one, so the whole time goes along.
-void fill(const Reading& reading, WallTime now, sparkplug::Metric& metric) {
-  metric.set_timestamp(static_cast<std::uint64_t>(reading.time.ns / 1'000'000));
-  if (now.ns - reading.time.ns > kHistorical_ns) metric.set_is_historical(true);
-  if (reading.usable()) {
-    metric.set_double_value(reading.value);
-  } else {
-    metric.set_is_null(true);
+/// Percent-encodes the characters that Sparkplug reserves in a device ID. A percent sign is encoded
+/// only where it could be mistaken for such a code, so that other names keep their topics.
+std::string device_id(std::string_view station) {
+  std::string id;
+  for (; !station.empty(); station.remove_prefix(1)) {
+    const char c = station.front();
+    const bool is_reserved = c == '/' || c == '+' || c == '#' || station.starts_with("%2");
+    id += is_reserved ? fmt::format("%{:02X}", int{c}) : std::string(1, c);
   }
-  add_property(metric, "Quality", kInt32).set_int_value(quality_code(reading.quality));
-  add_property(metric, "time_ns", kInt64)
-      .set_long_value(static_cast<std::uint64_t>(reading.time.ns));
-  add_property(metric, "time_error_ns", kInt64)
-      .set_long_value(static_cast<std::uint64_t>(reading.time_error_ns));
-  add_property(metric, "plant_ms", kInt64)
-      .set_long_value(static_cast<std::uint64_t>(reading.plant_ms));
-  add_property(metric, "value_error", kDouble).set_double_value(reading.value_error);
+  return id;
+}
+
+bool is_valid_text(const std::string& text) {
+  return mosquitto_validate_utf8(text.data(), static_cast<int>(text.size())) == MOSQ_ERR_SUCCESS;
 }
 
 class SparkplugSink final : public Sink {
@@ -74,12 +53,28 @@ class SparkplugSink final : public Sink {
     mosquitto_lib_cleanup();
   }
 
-  Result<std::uint64_t> deliver(std::span<const ForwardedReading> readings) override {
+  Result<Rejections> deliver(std::span<const ForwardedReading> readings) override {
     interrupted_ = false;
+    for (const auto& [sensor, reading] : readings) {
+      if (is_valid_text(sensor->name) && is_valid_text(sensor->station) &&
+          is_valid_text(sensor->unit)) {
+        continue;
+      }
+      return make_error(Errc::kRefused,
+                        "the name, station or unit contains control characters or invalid UTF-8");
+    }
     auto delivered = connect();
     if (delivered) delivered = send(readings);
-    if (delivered) return std::uint64_t{0};
+    if (delivered) return Rejections{};
     return std::unexpected(lost(delivered.error()));
+  }
+
+  void set_connected_stations(const std::set<std::string>& stations) override {
+    has_link_states_ = true;
+    for (auto& [station, device] : devices_) {
+      if (device.link == Link::kUp) device.link = Link::kDown;
+    }
+    for (const std::string& station : stations) devices_[station].link = Link::kUp;
   }
 
   void interrupt() override { interrupted_ = true; }
@@ -87,6 +82,7 @@ class SparkplugSink final : public Sink {
   Result<void> idle() override {
     interrupted_ = false;
     auto well = connect();
+    if (well) well = publish_device_deaths();
     if (well) well = link_->turn(50);
     if (well) return {};
     return std::unexpected(lost(well.error()));
@@ -97,14 +93,22 @@ class SparkplugSink final : public Sink {
   Duration in_doubt() const override { return seconds(10); }
 
  private:
+  enum class Link : std::uint8_t { kNeverSeen, kUp, kDown };
+  struct Metric {
+    std::string unit;
+    std::optional<Reading> newest;
+  };
   struct Device {
-    std::map<std::string, std::optional<Reading>> metrics;  ///< with their last readings
-    bool is_born = false;
+    std::map<std::string, Metric> metrics;  ///< Metrics by sensor name.
+    Link link = Link::kNeverSeen;
+    bool is_online = false;  ///< True between the device's birth and its death.
+    WallTime newest;         ///< Time of the newest reading.
+    MonotonicTime last_sent;
   };
 
   std::string topic(const char* kind, const std::string& device = "") const {
     return fmt::format("spBv1.0/{}/{}/{}{}{}", settings_.group, kind, settings_.node,
-                       device.empty() ? "" : "/", device);
+                       device.empty() ? "" : "/", device_id(device));
   }
 
   /// The broker does not report a death after a good-bye; if there is no connection, it does.
@@ -122,10 +126,7 @@ class SparkplugSink final : public Sink {
 
   MqttMessage death() const {
     sparkplug::Payload payload;
-    sparkplug::Metric& life = *payload.add_metrics();
-    life.set_name("bdSeq");
-    life.set_datatype(kInt64);
-    life.set_long_value(life_);
+    add_session_metric(payload, life_, now());
     return {topic("NDEATH"), payload.SerializeAsString()};
   }
 
@@ -137,9 +138,16 @@ class SparkplugSink final : public Sink {
     auto opened = MqttLink::open(settings_, password_, death(), interrupted_);
     if (!opened) return std::unexpected(opened.error());
     link_ = std::move(*opened);
-    is_host_online_ = settings_.host_application.empty();
-    if (!is_host_online_) {
-      if (auto ok = link_->subscribe("spBv1.0/STATE/" + settings_.host_application); !ok) return ok;
+    host_online_since_ms_.reset();
+    must_be_born_ = false;
+    if (!settings_.host_application.empty()) {
+      const std::string state_topic = "spBv1.0/STATE/" + settings_.host_application;
+      const Result<bool> granted = link_->subscribe(state_topic);
+      if (!granted) return std::unexpected(granted.error());
+      if (!*granted) {
+        return make_error(Errc::kIo, "subscription to " + state_topic +
+                                         " denied; check the broker's access rules");
+      }
     }
     if (auto ok = barrier(); !ok) return ok;
     if (auto ok = listen(); !ok) return ok;
@@ -147,7 +155,23 @@ class SparkplugSink final : public Sink {
   }
 
   /// The broker takes everything in its order: once it has answered this, it has all the rest.
-  Result<void> barrier() { return link_->subscribe(topic("NCMD")); }
+  Result<void> barrier() {
+    const Result<bool> reply = link_->subscribe(topic("NCMD"));
+    if (!reply) return std::unexpected(reply.error());
+    return {};
+  }
+
+  /// Applies a STATE message, unless it is malformed or predates the host's current session. The
+  /// broker can deliver the will of an earlier session after the host has reconnected.
+  void update_host_state(const std::string& payload) {
+    const auto state = nlohmann::json::parse(payload, nullptr, false);
+    if (!state.contains("online") || !state["online"].is_boolean()) return;
+    const double since_ms = host_online_since_ms_.value_or(0);
+    const bool has_time = state.contains("timestamp") && state["timestamp"].is_number();
+    const double time_ms = has_time ? state["timestamp"].get<double>() : since_ms;
+    if (time_ms < since_ms) return;
+    host_online_since_ms_ = state["online"] == true ? std::optional(time_ms) : std::nullopt;
+  }
 
   /// The messages that came in the meantime. Errors: the host application is not there.
   Result<void> listen() {
@@ -156,15 +180,15 @@ class SparkplugSink final : public Sink {
         sparkplug::Payload command;
         if (!command.ParseFromString(message->payload)) continue;
         for (const sparkplug::Metric& metric : command.metrics()) {
-          must_be_born_ |= metric.name() == kRebirth && metric.boolean_value();
+          must_be_born_ |= metric.name() == kRebirthMetric && metric.boolean_value();
         }
       } else {
-        const auto state = nlohmann::json::parse(message->payload, nullptr, false);
-        const bool is_state = state.is_object() && state.contains("online");
-        is_host_online_ = is_state && state["online"] == true;
+        update_host_state(message->payload);
+        // Even if the host is already back, it has missed readings that must be resent.
+        if (is_born_ && !host_online_since_ms_) break;
       }
     }
-    if (is_host_online_) return {};
+    if (settings_.host_application.empty() || host_online_since_ms_) return {};
     return make_error(Errc::kIo,
                       "the host application " + settings_.host_application + " is not online");
   }
@@ -174,21 +198,16 @@ class SparkplugSink final : public Sink {
     return std::exchange(must_be_born_, false) ? give_birth() : Result<void>();
   }
 
-  /// The node anew: its devices follow with their next data, or at once if they were known.
+  /// Publishes the birth messages of the node and of all devices that are online.
   Result<void> give_birth() {
     sequence_ = 0;
     sparkplug::Payload payload;
-    sparkplug::Metric& life = *payload.add_metrics();
-    life.set_name("bdSeq");
-    life.set_datatype(kInt64);
-    life.set_long_value(life_);
-    sparkplug::Metric& control = *payload.add_metrics();
-    control.set_name(kRebirth);
-    control.set_datatype(kBoolean);
-    control.set_boolean_value(false);
+    add_session_metric(payload, life_, now());
+    add_rebirth_metric(payload, now());
     if (auto ok = publish(topic("NBIRTH"), payload); !ok) return ok;
     is_born_ = true;
     for (auto& [station, device] : devices_) {
+      if (!device.is_online) continue;
       if (auto ok = give_birth(station, device); !ok) return ok;
     }
     return {};
@@ -196,49 +215,66 @@ class SparkplugSink final : public Sink {
 
   Result<void> give_birth(const std::string& station, Device& device) {
     sparkplug::Payload payload;
-    for (const auto& [name, last] : device.metrics) {
-      sparkplug::Metric& metric = *payload.add_metrics();
-      metric.set_name(name);
-      metric.set_datatype(kDouble);
-      if (last) {
-        fill(*last, last->time, metric);
-      } else {
-        metric.set_is_null(true);
-      }
-      add_property(metric, "engUnit", kString).set_string_value(units_[name]);
+    for (const auto& [name, metric] : device.metrics) {
+      add_birth_metric(payload, name, metric.unit, metric.newest, now());
     }
-    device.is_born = true;
+    device.is_online = true;
     return publish(topic("DBIRTH", station), payload);
   }
 
+  bool is_gone(const Device& device) const {
+    if (!has_link_states_ || device.link == Link::kUp) return false;
+    if (net::Runtime::now() - device.last_sent < kDeathDelay) return false;
+    return device.link == Link::kDown || Duration(now().ns - device.newest.ns) > kMaxUnlinkedAge;
+  }
+
+  Result<void> publish_device_deaths() {
+    for (auto& [station, device] : devices_) {
+      if (!device.is_online || !is_gone(device)) continue;
+      device.is_online = false;
+      // The next birth must not present values from before the outage as current.
+      for (auto& [name, metric] : device.metrics) metric.newest.reset();
+      sparkplug::Payload payload;
+      if (auto ok = publish(topic("DDEATH", station), payload); !ok) return ok;
+    }
+    return {};
+  }
+
   Result<void> publish(const std::string& to, sparkplug::Payload& payload) {
-    payload.set_timestamp(static_cast<std::uint64_t>(now().ns / 1'000'000));
+    payload.set_timestamp(sparkplug_time(now()));
     payload.set_seq(sequence_);
     sequence_ = (sequence_ + 1) % 256;
     return link_->publish({to, payload.SerializeAsString()});
   }
 
+  /// Publishes a birth for each of the readings' devices that is offline or whose metrics change.
+  Result<void> publish_device_births(std::span<const ForwardedReading> readings) {
+    std::set<std::string> stations;
+    for (const auto& [sensor, reading] : readings) {
+      Device& device = devices_[sensor->station];
+      const auto [metric, is_new] = device.metrics.try_emplace(sensor->name);
+      if (device.is_online && !is_new && metric->second.unit == sensor->unit) continue;
+      metric->second.unit = sensor->unit;
+      stations.insert(sensor->station);
+    }
+    for (const std::string& station : stations) {
+      if (auto ok = give_birth(station, devices_[station]); !ok) return ok;
+    }
+    return {};
+  }
+
   Result<void> send(std::span<const ForwardedReading> readings) {
-    for (const ForwardedReading& each : readings) {
-      Device& device = devices_[each.sensor->station];
-      std::string& unit = units_[each.sensor->name];
-      const bool is_new = device.metrics.try_emplace(each.sensor->name).second;
-      if (is_new || unit != each.sensor->unit) device.is_born = false;
-      unit = each.sensor->unit;
-    }
-    for (auto& [station, device] : devices_) {
-      if (device.is_born) continue;
-      if (auto ok = give_birth(station, device); !ok) return ok;
-    }
+    if (auto ok = publish_device_births(readings); !ok) return ok;
+    const MonotonicTime sent = net::Runtime::now();
     std::map<std::string, sparkplug::Payload> waiting;
     for (const ForwardedReading& each : readings) {
       sparkplug::Payload& payload = waiting[each.sensor->station];
-      sparkplug::Metric& metric = *payload.add_metrics();
-      metric.set_name(each.sensor->name);
-      metric.set_datatype(kDouble);
-      fill(each.reading, now(), metric);
-      auto& last = devices_[each.sensor->station].metrics[each.sensor->name];
-      if (!last || last->time < each.reading.time) last = each.reading;
+      add_data_metric(payload, each.sensor->name, each.reading, now());
+      Device& device = devices_[each.sensor->station];
+      device.last_sent = sent;
+      device.newest = std::max(device.newest, each.reading.time);
+      auto& newest = device.metrics[each.sensor->name].newest;
+      if (!newest || newest->time < each.reading.time) newest = each.reading;
       if (payload.metrics_size() < kMetricsPerMessage) continue;
       if (auto ok = publish(topic("DDATA", each.sensor->station), payload); !ok) return ok;
       payload.Clear();
@@ -247,6 +283,7 @@ class SparkplugSink final : public Sink {
       if (payload.metrics_size() == 0) continue;
       if (auto ok = publish(topic("DDATA", station), payload); !ok) return ok;
     }
+    if (auto ok = publish_device_deaths(); !ok) return ok;
     if (auto ok = barrier(); !ok) return ok;
     return listen();
   }
@@ -258,12 +295,12 @@ class SparkplugSink final : public Sink {
   const std::string password_;
   std::atomic<bool> interrupted_ = false;
   std::unique_ptr<MqttLink> link_;
-  std::map<std::string, Device> devices_;     ///< by station
-  std::map<std::string, std::string> units_;  ///< by sensor
-  std::uint64_t life_ = kNoLife;              ///< of the present connection ("bdSeq")
+  std::map<std::string, Device> devices_;  ///< by station
+  std::uint64_t life_ = kNoLife;           ///< of the present connection ("bdSeq")
   std::uint64_t sequence_ = 0;
   bool is_born_ = false;
-  bool is_host_online_ = true;
+  bool has_link_states_ = false;
+  std::optional<double> host_online_since_ms_;  ///< Empty while the host application is offline.
   bool must_be_born_ = false;
 };
 

@@ -10,6 +10,7 @@
 #include "services/cli/commands.h"
 #include "services/cli/history/history_client.h"
 #include "services/cli/history/named_archive.h"
+#include "services/cli/history/run_selection.h"
 #include "services/cli/words.h"
 #include "services/gateways/config/gateway_file.h"
 #include "services/gateways/secrets/secret_file.h"
@@ -164,6 +165,8 @@ void add_history_commands(CLI::App& app, Invocation& invocation) {
   add_history_course(*parent, invocation);
   add_history_readings(*parent, invocation);
   add_stay_commands(*parent, invocation);
+  add_runs_command(*parent, invocation);
+  add_compare_command(*parent, invocation);
   add_export_command(*parent, invocation);
   add_history_import(*parent, invocation);
   add_history_withdrawals(*parent, invocation);

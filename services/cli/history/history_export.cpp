@@ -5,6 +5,7 @@
 #include "services/cli/arguments.h"
 #include "services/cli/commands.h"
 #include "services/cli/history/history_client.h"
+#include "services/cli/history/run_selection.h"
 #include "services/cli/option_rules.h"
 #include "services/cli/output_path.h"
 #include "services/cli/words.h"
@@ -99,78 +100,124 @@ task::Task<Result<std::vector<std::string>>> sensors_of(Context context,
   co_return names;
 }
 
-task::Task<Exit> export_history(Context context, HistoryOptionsPointer options) {
+struct ExportCommandOptions : HistoryOptions {
+  RunSelection selection;
+  bool wide = false;
+  bool statistics = false;
+
+  table::CsvOptions csv() const { return {.raw = raw, .byte_order_mark = is_for_excel}; }
+};
+using ExportOptionsPointer = std::shared_ptr<ExportCommandOptions>;
+
+Result<void> check_export_options(const ExportCommandOptions& options) {
+  if (auto format = table::format_of(options.file); !format) return std::unexpected(format.error());
+  if (options.selection.is_empty() && (options.wide || options.statistics)) {
+    return make_error(Errc::kInvalidArgument,
+                      "--wide and --statistics export runs; select them with --lot, --run, "
+                      "--station or --recipe");
+  }
+  if (!options.selection.is_empty() && !options.functions.empty()) {
+    return make_error(Errc::kInvalidArgument,
+                      "--function cannot be used with runs; use --statistics");
+  }
+  const auto question = question_of(options);
+  return question ? Result<void>() : std::unexpected(question.error());
+}
+
+task::Task<Result<std::int64_t>> write_time_range(Context context, ExportOptionsPointer options,
+                                                  table::Format format, std::ostream* out) {
+  const auto question = question_of(*options);
+  if (!question) co_return std::unexpected(question.error());
+  const auto sensors = co_await sensors_of(context, options);
+  if (!sensors) co_return std::unexpected(sensors.error());
+  const bool exports_readings = question->functions.empty();
+  const auto writer = table::open_writer(
+      format, *out, exports_readings ? table::reading_columns() : columns_of(*question),
+      options->csv());
+  const TimeRange range{question->from, question->to};
+  std::int64_t rows = 0;
+  for (const std::string& sensor : *sensors) {
+    AggregateQuery one = *question;
+    one.sensors = {sensor};
+    Result<std::int64_t> written = 0;
+    if (exports_readings) written = co_await write_readings(context, sensor, range, writer.get());
+    if (!exports_readings) written = co_await write_aggregates(context, one, writer.get());
+    if (!written) co_return written;
+    rows += *written;
+    if (!context.json) context.line(harmless(sensor) + ": " + count_text(*written, "row", "rows"));
+  }
+  writer->finish();
+  if (rows == 0) {
+    context.printer->problem("there are no readings from " + moment_text(range.from) + " to " +
+                             moment_text(range.to) +
+                             "; run cohort history to list the sensors and their latest values");
+  }
+  co_await note_corrections(context, *sensors, range);
+  co_return rows;
+}
+
+task::Task<Result<std::int64_t>> write_runs(Context context, ExportOptionsPointer options,
+                                            table::Format format, std::ostream* out) {
+  using enum services::run_review::ExportLayout;
+  if (context.archive != nullptr && options->statistics) {
+    co_return make_error(Errc::kInvalidArgument, "--statistics does not support --archive");
+  }
+  const auto found =
+      co_await select_runs(context, options->selection, options->times, sensors::kMaxRunsPerQuery);
+  if (!found) co_return std::unexpected(found.error());
+  if (found->total > found->runs.size()) {
+    co_return make_error(Errc::kLimit, text_of(found->total) + " runs match, but the maximum is " +
+                                           text_of(found->runs.size()) + "; use --from and --to");
+  }
+  RunProgress progress(context, found->runs.size());
+  const auto on_progress = [&progress](std::size_t done) {
+    progress.update(done);
+    return Result<void>();
+  };
+  const auto layout = options->statistics ? kStatistics : options->wide ? kWide : kLong;
+  const services::run_review::ExportOptions request{found->runs, options->sensors, layout,
+                                                    format,      options->csv(),   on_progress};
+  const auto rows = co_await services::run_review::export_runs(store_of(context), request, out);
+  if (rows && *rows == 0) context.printer->problem("the selected runs have no readings");
+  co_return rows;
+}
+
+task::Task<Exit> export_history(Context context, ExportOptionsPointer options) {
   const auto format = table::format_of(options->file);
   if (!format) co_return failed(context, format.error(), false);
-  const auto question = question_of(*options);
-  if (!question) co_return failed(context, question.error(), false);
   if (const auto distinct = check_output_path(options->file, context.plant()); !distinct) {
     context.printer->problem(distinct.error().text);
     co_return Exit::kUsage;
   }
-  const auto sensors = co_await sensors_of(context, options);
-  if (!sensors) co_return failed(context, sensors.error(), false);
   auto file = config::OutputFile::create(options->file);
   if (!file) {
     context.printer->problem(file.error().text);
     co_return Exit::kRefused;
   }
-  const table::CsvOptions csv{.raw = options->raw, .byte_order_mark = options->is_for_excel};
-  const bool exports_readings = question->functions.empty();
-  const auto writer =
-      table::open_writer(*format, file->stream(),
-                         exports_readings ? table::reading_columns() : columns_of(*question), csv);
-  std::int64_t rows = 0;
-  for (const std::string& sensor : *sensors) {
-    AggregateQuery one = *question;
-    one.sensors = {sensor};
-    const TimeRange range{question->from, question->to};
-    Result<std::int64_t> written = 0;
-    if (exports_readings) written = co_await write_readings(context, sensor, range, writer.get());
-    if (!exports_readings) written = co_await write_aggregates(context, one, writer.get());
-    if (!written) co_return failed(context, written.error(), false);
-    rows += *written;
-    // One that takes long shows how far it is.
-    if (!context.json) {
-      context.line(harmless(sensor) + ": " + count_text(*written, "row", "rows"));
-    }
-  }
-  writer->finish();
-  const Result<void> closed = file->commit();
-  if (!closed) {
+  const auto write = options->selection.is_empty() ? write_time_range : write_runs;
+  const Result<std::int64_t> rows = co_await write(context, options, *format, &file->stream());
+  if (!rows) co_return failed(context, rows.error(), false);
+  if (const Result<void> closed = file->commit(); !closed) {
     context.printer->problem(closed.error().text);
     co_return Exit::kRefused;
   }
   wire::Message done;
-  done.set("file", options->file).set("rows", rows);
+  done.set("file", options->file).set("rows", *rows);
   context.line(context.json ? done.to_json()
-                            : count_text(rows, "row", "rows") + " written to " + options->file);
-  if (rows == 0) {
-    context.printer->problem("there are no readings from " + moment_text(question->from) + " to " +
-                             moment_text(question->to) +
-                             "; run cohort history to list the sensors and their latest values");
-  }
-  const TimeRange range{question->from, question->to};
-  co_await note_corrections(context, *sensors, range);
+                            : count_text(*rows, "row", "rows") + " written to " + options->file);
   co_return Exit::kOk;
 }
 
 }  // namespace
 
 void add_export_command(CLI::App& history, Invocation& invocation) {
-  const auto options = std::make_shared<HistoryOptions>();
+  const auto options = std::make_shared<ExportCommandOptions>();
   HistoryCommand command{.follows = true};  // it takes as long as there is something to write
-  command.check = [options]() -> Result<void> {
-    if (auto format = table::format_of(options->file); !format) {
-      return std::unexpected(format.error());
-    }
-    auto question = question_of(*options);
-    return question ? Result<void>() : std::unexpected(question.error());
-  };
+  command.check = [options] { return check_export_options(*options); };
   command.run = [options](Context context) { return export_history(std::move(context), options); };
-  CLI::App* const added =
-      add_history_command(history, invocation, "export",
-                          "Export readings or aggregates as CSV, JSON Lines or Parquet", command);
+  CLI::App* const added = add_history_command(
+      history, invocation, "export",
+      "Export readings, runs or aggregates as CSV, JSON Lines or Parquet", command);
   added
       ->add_option("FILE", options->file,
                    "output file; the extension must be .csv, .jsonl or .parquet")
@@ -187,6 +234,13 @@ void add_export_command(CLI::App& history, Invocation& invocation) {
       ->add_option("--step", options->step, "with --function: length of each interval (default 1h)")
       ->type_name("LENGTH");
   add_stepped_option(*added, invocation, options);
+  add_lot_options(*added, options->selection);
+  add_run_options(*added, options->selection);
+  added->add_flag("--wide", options->wide, "for runs: write one column per sensor");
+  added
+      ->add_flag("--statistics", options->statistics,
+                 "for runs: write one row per run, sensor and recipe step")
+      ->excludes("--wide");
   added->add_flag("--excel", options->is_for_excel,
                   "add a byte order mark to CSV output, so that Excel displays °C correctly");
   added->add_flag("--raw", options->raw,

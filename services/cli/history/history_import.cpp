@@ -11,6 +11,7 @@
 #include "services/cli/commands.h"
 #include "services/cli/history/history_client.h"
 #include "services/cli/history/import_files.h"
+#include "services/cli/history/import_runs.h"
 #include "services/cli/option_rules.h"
 #include "services/cli/words.h"
 
@@ -113,7 +114,8 @@ class Sender {
 struct Outcome {
   std::size_t added = 0;
   std::size_t known = 0;
-  std::int64_t import = 0;  ///< its number; 0: it cannot be taken back as a whole
+  std::vector<sensors::Run> runs;  ///< The new runs.
+  std::int64_t import = 0;         ///< its number; 0: it cannot be taken back as a whole
 };
 
 void print_outcome(const Context& context, const ImportedFiles& file, const Outcome& outcome) {
@@ -121,6 +123,7 @@ void print_outcome(const Context& context, const ImportedFiles& file, const Outc
   if (context.json) {
     wire::Message done;
     done.set("readings", readings).set("known", outcome.known).set("left_out", file.errors);
+    if (!file.runs.empty()) done.set("runs", file.runs.size()).set("new_runs", outcome.runs.size());
     if (outcome.import > 0) done.set("import", outcome.import);
     wire::Message::List remarks;
     for (const auto& texts : {file.report.omissions, file.report.warnings, file.remarks.notes(),
@@ -132,11 +135,16 @@ void print_outcome(const Context& context, const ImportedFiles& file, const Outc
   const std::string known =
       outcome.known == 0 ? "" : fmt::format("; {} already existed", outcome.known);
   context.line(
-      outcome.added == 0
+      outcome.added == 0 && outcome.runs.empty()
           ? fmt::format("nothing new to import: {} already existed",
                         readings == 1 ? "the reading" : fmt::format("all {} readings", readings))
           : count_text(static_cast<std::int64_t>(outcome.added), "reading", "readings") +
                 " imported" + known);
+  if (!outcome.runs.empty()) {
+    context.line(fmt::format(
+        "{} imported, from {} to {}", count_text(std::ssize(outcome.runs), "run", "runs"),
+        moment_text(outcome.runs.front().from), moment_text(outcome.runs.back().to)));
+  }
   if (outcome.import == 0) return;
   context.line(
       fmt::format("to undo: cohort history withdraw --import {} --reason TEXT", outcome.import));
@@ -149,6 +157,7 @@ std::string forecast_text(const ImportedFiles& file, const Outcome& outcome) {
     if (!each.readings().empty()) ++sensors;
     if (each.is_new()) fresh += (fresh.empty() ? "; new sensors: " : ", ") + each.info().name;
   }
+  if (!file.runs.empty()) fresh += fmt::format("; new runs: {}", outcome.runs.size());
   return fmt::format("{} from {} would be imported; {} already exist{}",
                      count_text(static_cast<std::int64_t>(outcome.added), "reading", "readings"),
                      count_text(static_cast<std::int64_t>(sensors), "sensor", "sensors"),
@@ -173,6 +182,8 @@ sensors::ChangeRequest permission(const Context& context, const ImportOptions& o
     change.stretches.insert(change.stretches.end(), sensor.stretches().begin(),
                             sensor.stretches().end());
   }
+  // Only an import with a range can be withdrawn. This range matches no sensor.
+  if (!outcome.runs.empty()) change.stretches.push_back({"(runs)", plan.first(), plan.last()});
   return change;
 }
 
@@ -202,6 +213,32 @@ void remark_on_future(const SensorImport& sensor, sensors::Remarks& remarks) {
   remarks.warn(text);
 }
 
+/// Determines which of the files' runs and readings are new.
+task::Task<Result<Outcome>> reconcile_import(Context context, ImportedFiles* files,
+                                             bool is_relative) {
+  auto runs = co_await find_new_runs(context, files->runs, is_relative);
+  if (!runs) co_return std::unexpected(runs.error());
+  Outcome outcome;
+  outcome.runs = std::move(*runs);
+  for (SensorImport& sensor : files->plan.sensors()) {
+    const auto stored = co_await stored_readings(context, &sensor);
+    if (!stored) co_return std::unexpected(stored.error());
+    const Result<void> settled = sensor.reconcile(*stored, files->remarks);
+    if (!settled) co_return make_error(Errc::kRefused, settled.error().text);
+    if (is_relative && stored->size() > sensor.known()) {
+      co_return make_error(Errc::kRefused,
+                           fmt::format("{} already has other readings between {} and {}; choose "
+                                       "another --start or --station",
+                                       sensor.info().name, moment_text(stored->front().time),
+                                       moment_text(stored->back().time)));
+    }
+    remark_on_future(sensor, files->remarks);
+    outcome.added += sensor.readings().size();
+    outcome.known += sensor.known();
+  }
+  co_return outcome;
+}
+
 task::Task<Exit> import_history(Context context, ImportOptions options) {
   const auto listed = co_await store_of(context).sensors();
   if (!listed) co_return failed(context, listed.error(), false);
@@ -213,19 +250,9 @@ task::Task<Exit> import_history(Context context, ImportOptions options) {
   for (const SensorImport& sensor : file->plan.sensors()) infos.push_back(sensor.info());
   const auto supported = co_await sensors::check_units_supported(context.process(), infos);
   if (!supported) co_return failed(context, supported.error(), false);
-  Outcome outcome;
-  for (SensorImport& sensor : file->plan.sensors()) {
-    const auto stored = co_await stored_readings(context, &sensor);
-    if (!stored) co_return failed(context, stored.error(), false);
-    const Result<void> settled = sensor.reconcile(*stored, file->remarks);
-    if (!settled) {
-      const Error refused{Errc::kRefused, settled.error().text};
-      co_return failed(context, refused, false);
-    }
-    remark_on_future(sensor, file->remarks);
-    outcome.added += sensor.readings().size();
-    outcome.known += sensor.known();
-  }
+  const auto reconciled = co_await reconcile_import(context, &*file, !options.source.start.empty());
+  if (!reconciled) co_return failed(context, reconciled.error(), false);
+  Outcome outcome = *reconciled;
   if (!context.json) {
     for (const std::string& remark : file->remarks.notes()) context.line(harmless(remark));
   }
@@ -235,13 +262,14 @@ task::Task<Exit> import_history(Context context, ImportOptions options) {
     co_return Exit::kUsage;
   }
   if (context.dry_run) co_return foreseen(context, forecast_text(*file, outcome), {});
-  if (outcome.added > 0) {
+  if (outcome.added > 0 || !outcome.runs.empty()) {
     const auto number =
         co_await announce(context, permission(context, options, file->plan, outcome));
     if (!number) co_return failed_at(context, sensors::protocol::kGroup, number.error(), true);
     outcome.import = *number;
     Sender sender(context, file->plan, outcome.added);
-    const Result<void> sent = co_await sender.send();
+    Result<void> sent = co_await sender.send();
+    if (sent) sent = co_await send_runs(context, outcome.runs, outcome.import);
     if (!sent) {
       context.printer->problem(
           "the import was interrupted; run it again to add the remaining readings");
@@ -270,6 +298,12 @@ void add_source_options(CLI::App& command, ImportSource& source) {
       ->type_name("COLUMN")
       ->delimiter(',')
       ->needs(station);
+  command
+      .add_option("--ignore-columns", source.reading.ignored_columns,
+                  "columns to skip, separated by commas")
+      ->type_name("COLUMN")
+      ->delimiter(',')
+      ->allow_extra_args(false);
   command
       .add_option("--sheet", source.reading.format.sheet,
                   "workbook sheet (default: the first with a matching header)")
@@ -320,6 +354,7 @@ void add_history_import(CLI::App& history, Invocation& invocation) {
        .follows = true,
        .foresees = true});
   add_source_options(*command, options->source);
+  add_run_import_options(*command, options->source);
   OptionRules(*command, invocation)
       .ignored_if(
           "--repeated-hour",

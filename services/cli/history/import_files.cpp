@@ -47,6 +47,9 @@ class ImportReader {
       return make_error(Errc::kRefused, files + " contains no readings");
     if (invalid_lines_ > 0) printer_.problem(invalid + "; the invalid readings are skipped");
     warn_about_options();
+    auto runs = run_log_.finish(result_.remarks);
+    if (!runs) return std::unexpected(runs.error());
+    result_.runs = std::move(*runs);
     return {};
   }
 
@@ -64,7 +67,7 @@ class ImportReader {
     options_.format.on_progress = [this, path](std::int64_t line) {
       show_progress("scanning", path, line);
     };
-    const auto readings = sensors::ReadingTable::open(*file, options_, result_.remarks);
+    const auto readings = sensors::ReadingTable::open(*file, options_, result_.remarks, &run_log_);
     if (!readings) return std::unexpected(readings.error());
     const table::ReadReport report = (*readings)->report();
     printer_.problem(fmt::format("{}", fmt::join(report.lines, "\n")));
@@ -104,7 +107,8 @@ class ImportReader {
     if (readings.has_local_times()) unused_options_.erase("--zone");
     if (!readings.source().layout().sheet.empty()) unused_options_.erase("--sheet");
     if (readings.is_wide()) unused_options_.erase("--columns");
-    if (readings.is_wide() || result_.plan.uses_default_station())
+    if (readings.is_wide() || result_.plan.uses_default_station() ||
+        !options_.runs.run_column.empty())
       unused_options_.erase("--station");
     for (const table::InputColumn& column : readings.source().columns()) {
       if (column.decimal_mark) unused_options_.erase("--decimal");
@@ -132,6 +136,7 @@ class ImportReader {
   sensors::ReadingOptions options_;
   ImportedFiles& result_;
   Printer& printer_;
+  sensors::RunLog run_log_;
   /// Options that no file has needed so far, each with the explanation for its warning.
   std::map<std::string_view, std::string_view> unused_options_;
   std::int64_t invalid_lines_ = 0;
@@ -163,6 +168,17 @@ Result<sensors::ReadingOptions> ImportSource::parse_options() const {
     const auto order = table::parse_date_order(date_order);
     if (!order) return std::unexpected(order.error());
     options.format.date_order = *order;
+  }
+  if (!start.empty()) {
+    const auto parsed = table::parse_timestamp(start);
+    if (!parsed || parsed->time.ns < 0 || parsed->time.ns > sensors::limits::kTimeNs) {
+      return make_error(
+          Errc::kInvalidArgument,
+          fmt::format(
+              "--start '{}' is not a timestamp with a time zone, such as 2026-03-02T08:00:00Z",
+              start));
+    }
+    options.runs.start = parsed->time;
   }
   if (repeated_hour == "first") options.repeated_hour = sensors::Occurrence::kFirst;
   if (repeated_hour == "second") options.repeated_hour = sensors::Occurrence::kSecond;

@@ -18,6 +18,7 @@ struct ImportSource {
   std::string decimal_mark;
   std::string date_order;
   std::string repeated_hour;
+  std::string start;
   bool skips_invalid = false;
   sensors::ReadingOptions reading;  ///< The options that need no parsing.
 
@@ -30,6 +31,7 @@ struct ImportedFiles {
   sensors::Remarks remarks = {};
   table::ReadReport report = {};
   std::int64_t errors = 0;  ///< Number of invalid rows and cells that were skipped.
+  std::vector<sensors::Run> runs = {};
 };
 
 /// Reads all files, and prints each one's column report and invalid lines on standard error.

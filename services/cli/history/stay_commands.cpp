@@ -1,16 +1,18 @@
 /// history lot, carrier, step: what the stations' sensors read while something was on them.
 #include <algorithm>
-#include <span>
-
+#include <map>
 #include <set>
+#include <span>
+#include <utility>
+
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
 #include "services/cli/history/history_client.h"
+#include "services/cli/history/run_selection.h"
 #include "services/cli/option_rules.h"
 #include "services/cli/show.h"
 #include "services/news/api.h"
 #include "services/recorder/api.h"
-#include "services/scheduling/api.h"
 
 namespace cohort::cli {
 
@@ -22,6 +24,9 @@ using aggregate::Function;
 using recorder::Stay;
 using sensors::ListedSensor;
 using wire::Message;
+
+/// Allowance for the difference between a job's times and those of its news postings.
+constexpr std::int64_t kMaxPostingDelayNs = 60'000'000'000;
 
 struct StayOptions {
   Result<void> complete(Invocation&, const config::PlantFile&) const { return check_times(times); }
@@ -41,6 +46,7 @@ const std::vector<Function> kFunctions{Function::kMinimum2, Function::kTimeAvera
 /// What was read at the station during one stay.
 struct Review {
   Stay stay;
+  std::optional<sensors::Run> run;
   sensors::AggregateAnswer readings;
   std::vector<sensors::Event> events;
 };
@@ -84,46 +90,6 @@ task::Task<Result<std::vector<recorder::Entry>>> recent_entries(Context context,
   co_return entries;
 }
 
-/// The other lots that a lot's wafers have been in, and the orders that processed these wafers.
-struct Lineage {
-  std::vector<std::string> lots;
-  std::set<std::int64_t> orders;
-
-  void add_lot(const std::string& name) {
-    if (!name.empty() && std::ranges::find(lots, name) == lots.end()) lots.push_back(name);
-  }
-};
-
-task::Task<Lineage> find_lineage(Context context, std::string name) {
-  using services::scheduling::LotDetail;
-  Lineage lineage;
-  LotDetail::Question question;
-  question.lot = name;
-  auto lot = co_await services::scheduling::ask<LotDetail>(context.process(), question);
-  if (lot) {
-    lineage.add_lot(lot->parent);
-    for (const LotDetail::Step& step : lot->history) lineage.orders.insert(step.order);
-    for (const LotDetail::WaferGroup& group : lot->wafer_groups) {
-      for (const std::string& merged : group.lots) lineage.add_lot(merged);
-      for (const LotDetail::Step& step : group.history) lineage.orders.insert(step.order);
-    }
-  }
-  // The record may know lots that scheduling refuses as unknown.
-  bool is_answered = lot || lot.error().code == Errc::kRefused;
-  for (std::size_t next = 0; is_answered && next < lineage.lots.size(); ++next) {
-    question.lot = lineage.lots[next];
-    lot = co_await services::scheduling::ask<LotDetail>(context.process(), question);
-    if (lot) lineage.add_lot(lot->parent);
-    is_answered = lot || lot.error().code == Errc::kRefused;
-  }
-  if (!is_answered) {
-    context.printer->problem(
-        "the scheduling service is not responding: steps before a split or merge may be missing");
-  }
-  std::erase(lineage.lots, name);
-  co_return lineage;
-}
-
 /// Reads the stays recorded under one name; with `orders`, only the stays of those orders.
 task::Task<Result<std::vector<Stay>>> read_stays(Context context, StayOptions options,
                                                  const std::set<std::int64_t>* orders) {
@@ -161,8 +127,13 @@ task::Task<Result<std::vector<Stay>>> find_stays(Context context, StayOptions op
   auto own = co_await read_stays(context, options, nullptr);
   if (!own) co_return own;
   std::vector<Stay> stays = std::move(*own);
-  Lineage lineage;
-  if (!options.lot.empty()) lineage = co_await find_lineage(context, options.lot);
+  const auto lineage = co_await read_lineage(context, options.lot);
+  // The record may know lots that scheduling has forgotten.
+  if (lineage.is_unknown && stays.empty()) {
+    co_return make_error(Errc::kRefused,
+                         "there is no lot '" + options.lot +
+                             "'; see 'cohort lots', or 'cohort history runs' for imported lots");
+  }
   for (const std::string& lot : lineage.lots) {
     options.lot = lot;
     auto inherited = co_await read_stays(context, options, &lineage.orders);
@@ -192,6 +163,47 @@ std::vector<std::string> sensors_at(const std::vector<ListedSensor>& all, const 
     if (sensor.info.station == stay.station && is_wanted) names.push_back(sensor.info.name);
   }
   return names;
+}
+
+/// Returns the recorded runs that the stays may correspond to.
+task::Task<std::vector<sensors::Run>> read_stay_runs(Context context, std::vector<Stay> stays) {
+  std::vector<sensors::Run> runs;
+  context.archive = nullptr;  // An archive has readings, but no runs.
+  const Result<void> supported = co_await sensors::check_runs_supported(context.process());
+  if (!supported) co_return runs;
+  std::map<std::pair<std::string, int>, sensors::RunsQuery> queries;
+  for (const Stay& stay : stays) {
+    if (!stay.to) continue;
+    const sensors::RunsQuery first{.station = stay.station,
+                                   .route_step = static_cast<std::uint32_t>(stay.step),
+                                   .after = {stay.from.value_or(*stay.to).ns - kMaxPostingDelayNs}};
+    queries.try_emplace({stay.station, stay.step}, first).first->second.to.ns =
+        stay.to->ns + kMaxPostingDelayNs;
+  }
+  for (const auto& entry : queries) {
+    const auto answer = co_await store_of(context).ask(entry.second);
+    if (!answer) {
+      context.printer->problem("cannot show the recipes: " + answer.error().text);
+      break;
+    }
+    runs.insert(runs.end(), answer->runs.begin(), answer->runs.end());
+  }
+  co_return runs;
+}
+
+/// Finds a stay's run. After a rework, several runs have the same lots and step.
+std::optional<sensors::Run> match_run(const std::vector<sensors::Run>& runs, const Stay& stay) {
+  std::optional<sensors::Run> nearest;
+  if (!stay.to || stay.lots.empty()) return nearest;
+  const auto distance = [&stay](const sensors::Run& run) {
+    return std::abs(run.to.ns - stay.to->ns);
+  };
+  for (const sensors::Run& run : runs) {
+    const bool matches = run.station == stay.station && std::cmp_equal(run.route_step, stay.step) &&
+                         run.has_lot(stay.lots.front());
+    if (matches && (!nearest || distance(run) < distance(*nearest))) nearest = run;
+  }
+  return nearest;
 }
 
 task::Task<Result<Review>> review_of(Context context, Stay stay, std::vector<std::string> sensors) {
@@ -229,6 +241,7 @@ void print_review(const Context& context, const Review& review) {
   if (stay.from && stay.to) {
     head += " (" + length_text((stay.to->ns - stay.from->ns) / 1'000'000) + ")";
   }
+  if (review.run) head += ", recipe " + review.run->recipe;
   context.line(harmless(head));
   struct Row {
     std::string sensor;
@@ -262,6 +275,7 @@ Message row_of(const Review& review) {
   row.set("station", review.stay.station).set("step", review.stay.step);
   if (review.stay.from) row.set("from_ns", review.stay.from->ns);
   if (review.stay.to) row.set("to_ns", review.stay.to->ns);
+  if (review.run) row.set("run", review.run->name).set("recipe", review.run->recipe);
   Message::List lots;
   for (const std::string& name : review.stay.lots) lots.emplace_back().set("name", name);
   Message::List sensors;
@@ -286,11 +300,12 @@ task::Task<Exit> show_stays(Context context, StayOptions options) {
   if (!stays) co_return failed(context, stays.error(), false);
   const auto sensors = co_await store_of(context).sensors();
   if (!sensors) co_return failed(context, sensors.error(), false);
+  const std::vector<sensors::Run> runs = co_await read_stay_runs(context, *stays);
   bool is_first = true;
   for (const Stay& stay : *stays) {
-    const auto review =
-        co_await review_of(context, stay, sensors_at(*sensors, stay, options.quantity));
+    auto review = co_await review_of(context, stay, sensors_at(*sensors, stay, options.quantity));
     if (!review) co_return failed(context, review.error(), false);
+    review->run = match_run(runs, stay);
     if (context.json) {
       context.line(row_of(*review).to_json());
       continue;

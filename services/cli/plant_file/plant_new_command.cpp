@@ -29,9 +29,10 @@ services = [
   { name = "scheduling", sites = [1] }, { name = "transport", sites = [1] },
   # Tool control: emulsion runs tracks and scanners, processing runs the other tools.
   { name = "emulsion", sites = [1] }, { name = "processing", sites = [1] },
-  # Events, alarms, sensor readings and the timeline that the console shows.
+  # Events, alarms, sensor readings, control charts and the timeline that the console shows.
   { name = "news", sites = [1] }, { name = "alarms", sites = [1] },
-  { name = "sensors", sites = [1] }, { name = "recorder", sites = [1] },
+  { name = "sensors", sites = [1] }, { name = "charts", sites = [1] },
+  { name = "recorder", sites = [1] },
   # Users and the audit trail; clock synchronization.
   { name = "operators", sites = [1] }, { name = "clock", sites = [1] },
   # Starts the other services.

@@ -2,6 +2,7 @@
 #include <utility>
 #include <vector>
 
+#include "platform/config/workstations.h"
 #include "platform/tools/lost_logs.h"
 #include "services/cli/arguments.h"
 #include "services/cli/command.h"
@@ -90,6 +91,10 @@ Message::List rows_of(const std::vector<std::pair<std::string, LostLogs>>& waiti
 /// Lists the groups that log to disk, with the number of copies required for an update to be
 /// durable.
 task::Task<Exit> show_logs(Context context) {
+  if (config::is_workstation_bundle(context.plant())) {
+    context.printer->problem("a workstation cannot access group logs; run this command on a host");
+    co_return Exit::kRefused;
+  }
   Result<Message> answer = co_await context.process().inspect("groups");
   if (!answer) co_return failed(context, answer.error(), false);
   const auto waiting = co_await find_waiting(context);

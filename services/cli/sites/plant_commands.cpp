@@ -180,6 +180,13 @@ task::Task<Exit> show_views(Context context, GroupOptions options) {
   });
 }
 
+/// Formats the cause of a departure. JSON keeps the released name "exited", but the only evidence
+/// is a refused connection.
+std::string format_cause(const Message& departure) {
+  const std::string cause = departure.text("cause");
+  return cause == "exited" ? "refused" : cause;
+}
+
 task::Task<Exit> show_why_left(Context context, SiteOption left) {
   const std::string name = site_text(left.site, context.plant());
   const auto answer =
@@ -194,7 +201,7 @@ task::Task<Exit> show_why_left(Context context, SiteOption left) {
                 {{"SITE", [&](const Message&) { return name; }},
                  {"INCARNATION", "incarnation", Align::kRight},
                  {"LEFT IN VIEW", "view", Align::kRight},
-                 {"CAUSE", "cause"},
+                 {"CAUSE", format_cause},
                  {"EVIDENCE", "reason"}});
   });
 }

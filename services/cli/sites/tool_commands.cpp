@@ -4,6 +4,7 @@
 #include <variant>
 #include <vector>
 
+#include "platform/config/workstations.h"
 #include "platform/tools/described.h"
 #include "services/cli/arguments.h"
 #include "services/cli/command.h"
@@ -112,7 +113,8 @@ task::Task<Exit> show_tools(Context context, ToolOptions options) {
   const auto view = co_await find_group(context, options.group);
   if (!view) co_return failed(context, view.error(), false);
   auto reports = co_await tools::describe_tools(context.process(), view->group);
-  if (!reports && reports.error().code == Errc::kRefused) {
+  if (!reports && reports.error().code == Errc::kRefused &&
+      !config::is_workstation_bundle(context.plant())) {
     context.printer->problem("the members of group '" + harmless(options.group) +
                              "' use no toolkit components that can be inspected");
     co_return Exit::kRefused;

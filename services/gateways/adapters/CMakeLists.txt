@@ -4,12 +4,17 @@ cohort_add_library(http_server LAYER gateways_adapters COLD
   DEPS base net mes_gateway
   EXTERNAL fmt::fmt Boost::headers OpenSSL::SSL)
 
+cohort_add_library(workstation_server LAYER gateways_adapters
+  SOURCES workstation_server.cpp workstation_server.h
+  DEPS base wire net workstation_relay
+  EXTERNAL fmt::fmt Boost::headers OpenSSL::SSL)
+
 cohort_add_library(mosquitto_broker LAYER gateways_adapters
   SOURCES mosquitto_broker.cpp mosquitto_broker.h
-  DEPS base net mqtt_gateway
+  DEPS base net mqtt_connect mqtt_gateway
   EXTERNAL fmt::fmt PkgConfig::mosquitto Threads::Threads)
 
 cohort_add_library(world_messenger LAYER gateways_adapters COLD
   SOURCES mail_command.cpp webhook.cpp world_messenger.cpp world_messenger.h
-  DEPS base net task gateway_secrets alarm_notification
+  DEPS base net task printable gateway_secrets alarm_notification
   EXTERNAL fmt::fmt Boost::headers CURL::libcurl Threads::Threads)

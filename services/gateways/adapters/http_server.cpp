@@ -48,8 +48,10 @@ struct HttpServer::State : std::enable_shared_from_this<HttpServer::State> {
     if (!error) acceptor.bind(at, error);
     if (!error) acceptor.listen(tcp::acceptor::max_listen_connections, error);
     if (!error) return {};
-    return make_error(Errc::kIo, fmt::format("cannot listen on port {} of {}: {}", options.port,
-                                             options.address, error.message()));
+    const Errc code =
+        error == boost::asio::error::address_in_use ? Errc::kAlreadyExists : Errc::kIo;
+    return make_error(code, fmt::format("cannot listen on port {} of {}: {}", options.port,
+                                        options.address, error.message()));
   }
 
   void accept() {

@@ -33,7 +33,8 @@ class HttpServer {
   using Respond = std::function<void(HttpResponse)>;  ///< to be called once, in the loop's thread
   using Handler = std::function<void(HttpRequest, Respond)>;
 
-  /// Errors: kIo (the port is taken, a file cannot be used), kInvalidArgument (no address).
+  /// Errors: kAlreadyExists if the port is in use; kInvalidArgument if the address is invalid;
+  /// kIo if the address or a file cannot be used.
   static Result<std::unique_ptr<HttpServer>> open(net::Runtime& runtime, HttpServerOptions options,
                                                   Handler handler);
   ~HttpServer();

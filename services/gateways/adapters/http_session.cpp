@@ -1,5 +1,6 @@
 #include "services/gateways/adapters/http_session.h"
 
+#include <boost/asio/write.hpp>
 #include <boost/beast/core/flat_buffer.hpp>
 #include <boost/beast/http/parser.hpp>
 #include <boost/beast/http/read.hpp>
@@ -17,6 +18,14 @@ namespace {
 namespace beast = boost::beast;
 namespace http = boost::beast::http;
 
+/// Returns the token of a Bearer authorization, or an empty string. The scheme is case-insensitive.
+std::string bearer_token(const std::string& authorization) {
+  const std::size_t space = authorization.find(' ');
+  const std::size_t token = authorization.find_first_not_of(' ', space);
+  const bool is_bearer = beast::iequals(authorization.substr(0, space), "Bearer");
+  return is_bearer && token != std::string::npos ? authorization.substr(token) : "";
+}
+
 /// One HTTP connection. Pending operations keep the session alive.
 class HttpSession : public std::enable_shared_from_this<HttpSession> {
  public:
@@ -30,10 +39,33 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
 
  private:
   void read() {
+    is_head_ = false;
     parser_.emplace();
     parser_->header_limit(HttpServer::kHeaderBytes);
     parser_->body_limit(HttpServer::kBodyBytes);
     stream_->expires_after(HttpServer::kIdle);
+    http::async_read_header(*stream_, buffer_, *parser_,
+                            [self = shared_from_this()](beast::error_code error, std::size_t) {
+                              self->on_header(error);
+                            });
+  }
+
+  void on_header(beast::error_code error) {
+    if (error || parser_->is_done()) return on_read(error);
+    const auto& message = parser_->get();
+    // RFC 9110, section 10.1.1, requires a server to ignore the expectation in HTTP/1.0.
+    if (message.version() < 11 || !beast::iequals(message[http::field::expect], "100-continue")) {
+      return read_body();
+    }
+    static constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
+    boost::asio::async_write(
+        *stream_, boost::asio::buffer(kContinue),
+        [self = shared_from_this()](beast::error_code write_error, std::size_t) {
+          if (!write_error) self->read_body();
+        });
+  }
+
+  void read_body() {
     http::async_read(*stream_, buffer_, *parser_,
                      [self = shared_from_this()](beast::error_code error, std::size_t) {
                        self->on_read(error);
@@ -72,9 +104,7 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
     request.method = std::string(message.method_string());
     request.body = message.body();
     request.key = std::string(message["Idempotency-Key"]);
-    constexpr std::string_view kBearer = "Bearer ";
-    const std::string authorization(message[http::field::authorization]);
-    if (authorization.starts_with(kBearer)) request.token = authorization.substr(kBearer.size());
+    request.token = bearer_token(std::string(message[http::field::authorization]));
     const std::string_view target(message.target().data(), message.target().size());
     if (!read_target(target, request)) {
       return write(problem(400, "malformed", "the request target is not a valid path"));

@@ -8,10 +8,14 @@
 #include <thread>
 #include <utility>
 
+#include "sensors/forward/adapters/mqtt_connect.h"
+
 namespace cohort::services::gateways {
 namespace {
 
 constexpr int kQualityOfService = 1;
+/// At QoS 1, brokers drop the retained messages that exceed a client's queue (1,000 in Mosquitto).
+constexpr int kSubscriptionQos = 0;
 constexpr int kTurn_ms = 100;
 
 struct Destroy {
@@ -57,7 +61,8 @@ struct MosquittoBroker::Session : std::enable_shared_from_this<MosquittoBroker::
     tls_error.clear();
     int code = prepare(own.get());
     if (code == MOSQ_ERR_SUCCESS) {
-      code = mosquitto_connect_async(own.get(), options.host.c_str(), options.port, kKeepAlive_s);
+      code = sensors::connect_to_broker(own.get(), options.host, options.port, kKeepAlive_s,
+                                        [this] { return is_stopping(); });
     }
     {
       const std::scoped_lock lock(mutex);
@@ -201,7 +206,7 @@ Result<void> MosquittoBroker::publish(const std::string& topic, const std::strin
 void MosquittoBroker::subscribe(const std::string& pattern) {
   if (!session_) return;
   session_->with_client([&](mosquitto* client) {
-    return mosquitto_subscribe(client, nullptr, pattern.c_str(), kQualityOfService);
+    return mosquitto_subscribe(client, nullptr, pattern.c_str(), kSubscriptionQos);
   });
 }
 

@@ -1,10 +1,13 @@
 #include <curl/curl.h>
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
 #include <memory>
 
+#include "sensors/forward/adapters/printable.h"
 #include "services/gateways/adapters/world_messenger.h"
+#include "services/gateways/notification/webhook_url.h"
 #include "services/gateways/secrets/secret_file.h"
 
 namespace cohort::services::gateways {
@@ -26,8 +29,17 @@ int is_over(void* stopping, curl_off_t, curl_off_t, curl_off_t, curl_off_t) {
   return static_cast<const std::atomic<bool>*>(stopping)->load() ? 1 : 0;
 }
 
-std::size_t ignore(char*, std::size_t size, std::size_t count, void*) {
+std::size_t append_response(char* data, std::size_t size, std::size_t count, void* target) {
+  auto& response = *static_cast<std::string*>(target);
+  response.append(data,
+                  std::min(size * count, WorldMessenger::kMaxResponseBytes - response.size()));
   return size * count;
+}
+
+/// Returns true for a client error, unless the status concerns authentication, timing or load.
+bool is_rejection(long status) {
+  constexpr std::array<long, 6> kRetryable{401, 407, 408, 409, 425, 429};
+  return status / 100 == 4 && std::ranges::find(kRetryable, status) == kRetryable.end();
 }
 
 }  // namespace
@@ -41,16 +53,18 @@ Result<void> post_webhook(const NotificationRule& rule, const Letter& letter,
   add(headers, "Idempotency-Key: " + letter.key);
   if (!rule.token_file.empty()) {
     const Result<std::string> token = read_secret(rule.token_file);
-    if (!token) return std::unexpected(token.error());
+    if (!token) return make_error(Errc::kIo, token.error().text);
     add(headers, "Authorization: Bearer " + *token);
   }
   CURL* const curl = handle.get();
   curl_easy_setopt(curl, CURLOPT_URL, rule.webhook.c_str());
   curl_easy_setopt(curl, CURLOPT_PROTOCOLS_STR, "http,https");
   curl_easy_setopt(curl, CURLOPT_HTTPHEADER, headers.get());
-  curl_easy_setopt(curl, CURLOPT_POSTFIELDSIZE, static_cast<long>(letter.json.size()));
-  curl_easy_setopt(curl, CURLOPT_POSTFIELDS, letter.json.c_str());
-  curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, ignore);
+  curl_easy_setopt(curl, CURLOPT_POSTFIELDSIZE, static_cast<long>(letter.body.size()));
+  curl_easy_setopt(curl, CURLOPT_POSTFIELDS, letter.body.c_str());
+  std::string response;
+  curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, append_response);
+  curl_easy_setopt(curl, CURLOPT_WRITEDATA, &response);
   curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L);
   curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS,
                    static_cast<long>(WorldMessenger::kWebhookPatience / millis(1)));
@@ -64,12 +78,15 @@ Result<void> post_webhook(const NotificationRule& rule, const Letter& letter,
   const CURLcode code = curl_easy_perform(curl);
   if (code != CURLE_OK) {
     const char* const why = details[0] == 0 ? curl_easy_strerror(code) : details.data();
-    return make_error(Errc::kIo, fmt::format("{}: {}", rule.webhook, why));
+    return make_error(Errc::kIo, fmt::format("{}: {}", webhook_server(rule.webhook), why));
   }
   long status = 0;
   curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &status);
   if (status >= 200 && status < 300) return {};
-  return make_error(Errc::kIo, fmt::format("{} returned HTTP status {}", rule.webhook, status));
+  response = sensors::printable_line(response);
+  return make_error(is_rejection(status) ? Errc::kRefused : Errc::kIo,
+                    fmt::format("{} returned HTTP status {}{}{}", webhook_server(rule.webhook),
+                                status, response.empty() ? "" : ": ", response));
 }
 
 }  // namespace cohort::services::gateways

@@ -15,6 +15,8 @@ class WorldMessenger : public Messenger {
   static constexpr std::size_t kAtOnce = 4;
   static constexpr Duration kWebhookPatience = seconds(10);
   static constexpr Duration kCommandPatience = seconds(30);
+  /// Maximum length of the receiver's response that an error quotes.
+  static constexpr std::size_t kMaxResponseBytes = 400;
 
   /// Requires: both outlive the messenger.
   WorldMessenger(net::Runtime& runtime, task::Scheduler& scheduler);
@@ -32,13 +34,13 @@ class WorldMessenger : public Messenger {
 
 // ---- what the threads do
 
-/// Sends the letter's JSON with its key as Idempotency-Key. Errors: kIo: no answer, or one that is
-/// not 2xx; the text says which. Blocks: until the answer, kWebhookPatience or `stopping`.
+/// Posts the letter's body, with its key as the Idempotency-Key header.
+/// Errors: see Messenger::send(). Blocks: until the response, kWebhookPatience or `stopping`.
 Result<void> post_webhook(const NotificationRule& rule, const Letter& letter,
                           const std::atomic<bool>& stopping);
-/// Runs the rule's command with the letter's text, and its key as COHORT_NOTICE in the environment.
-/// Errors: kIo: it cannot be run, has not ended in time (it is killed), or ended with another exit
-/// code than 0. Blocks: until it has ended, kCommandPatience or `stopping`.
+/// Runs the rule's command with the letter's body as input and its key in COHORT_NOTICE.
+/// Errors: see Messenger::send(). Blocks: until the command exits. The command is killed after
+/// kCommandPatience or when `stopping` is set.
 Result<void> run_mail_command(const NotificationRule& rule, const Letter& letter,
                               const std::atomic<bool>& stopping);
 

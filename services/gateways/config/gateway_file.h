@@ -37,6 +37,7 @@ struct MqttSettings {
   std::string host;  ///< a name or an address
   std::uint16_t port = 1883;
   std::string prefix;  ///< of all topics
+  std::string client_id = {};
   std::string user = {};
   std::filesystem::path password_file = {};  ///< absolute, as the others
   std::filesystem::path authority = {};      ///< empty: no TLS

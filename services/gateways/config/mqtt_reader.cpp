@@ -1,18 +1,40 @@
 // [gateways.mqtt]
 #include <fmt/format.h>
 
+#include "platform/wire/history.h"
 #include "services/gateways/config/readers.h"
 
 namespace cohort::services::gateways {
 namespace {
 
 constexpr std::size_t kPrefixBytes = 128;
+constexpr std::size_t kMaxClientIdBytes = 128;
 
 /// Topics begin with it: it has no pattern in it, and no empty level at its ends.
 bool is_prefix(const std::string& text) {
   return !text.empty() && text.size() <= kPrefixBytes &&
          text.find_first_of("+#$") == std::string::npos && text.front() != '/' &&
          text.back() != '/';
+}
+
+/// Returns the configured client ID, or derives one that differs between plants of the same name.
+/// A broker disconnects a client when another one connects with the same ID.
+std::string read_client_id(config::TableReader& reader, const config::PlantFile& plant,
+                           const std::string& prefix) {
+  if (reader.has("client_id")) {
+    constexpr const char* kRule = "1 to 128 bytes without control characters";
+    const auto id = reader.text("client_id", kRule);
+    if (id &&
+        (id->empty() || id->size() > kMaxClientIdBytes || sensors::has_control_characters(*id))) {
+      reader.fault("client_id", "is not a valid client ID", kRule);
+    }
+    return id.value_or("");
+  }
+  const std::string& name = plant.plant.name;
+  if (plant.plant.id.empty() && prefix == "cohort/" + name) return "cohort-" + name;
+  const std::string identity = plant.plant.id + '#' + prefix;
+  const std::uint64_t digest = wire::history_digest(Bytes(identity.begin(), identity.end()));
+  return fmt::format("cohort-{}-{:08x}", name, static_cast<std::uint32_t>(digest));
 }
 
 }  // namespace
@@ -31,6 +53,7 @@ MqttSettings read_mqtt(config::TableReader& reader, const config::PlantFile& pla
     reader.fault("prefix", fmt::format("'{}' is not a valid topic prefix", mqtt.prefix),
                  kPrefixRule);
   }
+  mqtt.client_id = read_client_id(reader, plant, mqtt.prefix);
   read_login(reader, plant, mqtt.user, mqtt.password_file);
   mqtt.authority = file_of(reader, "authority", plant);
   mqtt.certificate = file_of(reader, "certificate", plant);

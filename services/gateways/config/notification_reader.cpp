@@ -1,9 +1,12 @@
 // [[gateways.notification.rules]]
 #include <fmt/format.h>
 
+#include <cctype>
+
 #include "platform/config/plant_checks.h"
 #include "services/gateways/config/readers.h"
 #include "services/gateways/notification/notice_table.h"
+#include "services/gateways/notification/webhook_url.h"
 
 namespace cohort::services::gateways {
 namespace {
@@ -11,6 +14,46 @@ namespace {
 using config::TableReader;
 
 constexpr double kRepeatMinutesMost = 7 * 24 * 60;
+
+std::string to_lower(std::string text) {
+  for (char& c : text) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  return text;
+}
+
+/// Recognizes a chat service by its webhook URL, which must be in lower case.
+NoticeFormat default_format(std::string_view url) {
+  const std::string_view server = webhook_server(url);
+  const std::string_view host = server.substr(0, server.find(':'));
+  // Slack's workflow triggers use other paths and read fields that the user chooses.
+  if (host == "hooks.slack.com" && url.contains("/services/")) return NoticeFormat::kSlack;
+  if (host == "chat.googleapis.com") return NoticeFormat::kGoogleChat;
+  if (host == "discord.com" || host == "discordapp.com") {
+    return url.contains("/slack") ? NoticeFormat::kSlack : NoticeFormat::kDiscord;
+  }
+  const bool is_teams =
+      host.ends_with(".logic.azure.com") || host.ends_with(".api.powerplatform.com");
+  return is_teams ? NoticeFormat::kTeams : NoticeFormat::kPlain;
+}
+
+NoticeFormat read_format(TableReader& reader, const NotificationRule& rule) {
+  if (!reader.has("format")) return default_format(to_lower(rule.webhook));
+  const bool is_webhook = rule.command.empty();
+  const char* const allowed =
+      is_webhook ? "plain, slack, teams, google-chat, discord" : "plain, email";
+  const std::string name = reader.text("format", allowed).value_or("plain");
+  if (is_webhook && name == "slack") return NoticeFormat::kSlack;
+  if (is_webhook && name == "teams") return NoticeFormat::kTeams;
+  if (is_webhook && name == "google-chat") return NoticeFormat::kGoogleChat;
+  if (is_webhook && name == "discord") return NoticeFormat::kDiscord;
+  if (!is_webhook && name == "email") return NoticeFormat::kEmail;
+  if (name != "plain") {
+    reader.fault(
+        "format",
+        fmt::format("'{}' is not a format for a {}", name, is_webhook ? "webhook" : "command"),
+        allowed);
+  }
+  return NoticeFormat::kPlain;
+}
 
 /// By webhook, or by command.
 void read_way(TableReader& reader, const config::PlantFile& plant, NotificationRule& rule) {
@@ -23,7 +66,8 @@ void read_way(TableReader& reader, const config::PlantFile& plant, NotificationR
   }
   if (reader.has("webhook")) {
     rule.webhook = reader.text("webhook", kUrl).value_or("");
-    if (!rule.webhook.starts_with("http://") && !rule.webhook.starts_with("https://")) {
+    const std::string url = to_lower(rule.webhook);
+    if (!url.starts_with("http://") && !url.starts_with("https://")) {
       reader.fault("webhook", fmt::format("'{}' is not a valid URL", rule.webhook), kUrl);
     }
   }
@@ -39,7 +83,7 @@ void read_way(TableReader& reader, const config::PlantFile& plant, NotificationR
     reader.fault("token_file", "requires 'webhook' to be set", "token_file together with webhook");
   }
   rule.authority = file_of(reader, "authority", plant);
-  if (!rule.authority.empty() && !rule.webhook.starts_with("https://")) {
+  if (!rule.authority.empty() && !to_lower(rule.webhook).starts_with("https://")) {
     reader.fault("authority", "requires an HTTPS webhook", "a webhook that begins with https://");
   }
 }
@@ -65,6 +109,7 @@ NotificationRule read_rule(TableReader& reader, const config::PlantFile& plant,
     rule.repeat = std::chrono::duration_cast<Duration>(std::chrono::duration<double>(60 * minutes));
   }
   read_way(reader, plant, rule);
+  rule.format = read_format(reader, rule);
   reader.finish();
   return rule;
 }

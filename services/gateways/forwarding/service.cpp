@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "platform/base/text.h"
 #include "sensors/api.h"
 #include "services/gateways/forwarding/api.h"
 
@@ -84,6 +85,9 @@ task::Task<Result<void>> HistoryForwarding::start() {
   if (!joined) co_return std::unexpected(joined.error());
   changes_.attach(*joined);
   member_.process().scheduler().spawn(run());
+  if (std::ranges::count(sinks_, SinkKind::kSparkplug, &SinkSettings::kind) > 0) {
+    member_.process().scheduler().spawn(poll_links());
+  }
   co_return Result<void>();
 }
 
@@ -156,7 +160,7 @@ void HistoryForwarding::begin() {
     const SinkRow* const row = table_.row(sinks_[i].name);
     const auto from = row == nullptr ? std::nullopt : row->report.mark;
     couriers_.start(i, from, [this, name = sinks_[i].name](const SinkReport& report) {
-      reports_[name] = report;
+      on_report(name, report);
     });
   }
   member_.log(fmt::format("forwarding readings to {} sinks", sinks_.size()));
@@ -165,6 +169,34 @@ void HistoryForwarding::begin() {
 void HistoryForwarding::end() {
   if (!std::exchange(forwards_, false)) return;
   couriers_.stop();
+}
+
+void HistoryForwarding::on_report(const std::string& sink, const SinkReport& report) {
+  if (std::exchange(reports_[sink], report).refused == report.refused) return;
+  const MonotonicTime now = member_.process().scheduler().now();
+  RejectionAlarm& alarm = rejection_alarms_[sink];
+  alarm.end = now + kRejectionAlarmDuration;
+  if (now < alarm.next_update) return;
+  alarm.next_update = alarm.end;
+  alarm.reason = cut_text(report.rejection, SinkTable::kWords);
+  member_.log(
+      fmt::format("sink {} rejected readings ({} so far): {}", sink, report.refused, alarm.reason));
+}
+
+task::Task<void> HistoryForwarding::poll_links() {
+  client::Process& process = member_.process();
+  const sensors::Client store(&process);
+  while (!process.closed()) {
+    co_await process.scheduler().sleep_for(forwards_ ? kLinkPollInterval : kStep);
+    if (!forwards_) continue;
+    const auto listed = co_await store.sensors();
+    if (!listed) continue;  // The sinks keep the last known states.
+    std::set<std::string> connected;
+    for (const sensors::ListedSensor& sensor : *listed) {
+      if (sensor.connected) connected.insert(sensor.info.station);
+    }
+    couriers_.set_connected_stations(connected);
+  }
 }
 
 task::Task<void> HistoryForwarding::write_down() {
@@ -203,12 +235,21 @@ void HistoryForwarding::tell(const std::string& sink, const SinkRow& row) {
 }
 
 std::vector<news::Standing> HistoryForwarding::standing() const {
-  std::vector<news::Standing> lost;
+  std::vector<news::Standing> alarms;
   for (const SinkSettings& sink : sinks_) {
     const SinkRow* const row = member_.oldest() ? table_.row(sink.name) : nullptr;
-    if (row != nullptr && row->is_lost) lost.push_back({kSinkLost, describe_loss(sink.name, *row)});
+    if (row != nullptr && row->is_lost) {
+      alarms.push_back({kSinkLost, describe_loss(sink.name, *row)});
+    }
   }
-  return lost;
+  // The alarm service of an earlier release ignores these entries.
+  for (const auto& [sink, rejection] : rejection_alarms_) {
+    if (member_.process().scheduler().now() >= rejection.end) continue;
+    const news::PlantAlarm alarm{fmt::format("forwarding.{}.rejected", sink), sink,
+                                 "rejected readings: " + rejection.reason, 3};
+    alarms.push_back({news::PlantAlarm::kSubject, wire::to_message(alarm)});
+  }
+  return alarms;
 }
 
 }  // namespace cohort::services::gateways

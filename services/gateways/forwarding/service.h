@@ -23,6 +23,9 @@ class HistoryForwarding {
   static constexpr Duration kStep = millis(500);
   /// How often a mark that moves is written down. So much is sent again if a member fails.
   static constexpr Duration kMarkPeriod = seconds(5);
+  static constexpr Duration kLinkPollInterval = seconds(2);
+  /// Time for which the alarm stays active after a sink's last rejection.
+  static constexpr Duration kRejectionAlarmDuration = seconds(60);
 
   /// Requires: before process.connect(); process and couriers outlive the service.
   HistoryForwarding(client::Process& process, MemberOptions options,
@@ -41,6 +44,9 @@ class HistoryForwarding {
   task::Task<void> look_for_duty();
   void begin();
   void end();
+  void on_report(const std::string& sink, const sensors::SinkReport& report);
+  /// Polls the stations' link states while this member forwards.
+  task::Task<void> poll_links();
   task::Task<void> write_down();
   /// Posts losses, and their end, as news.
   void tell(const std::string& sink, const SinkRow& row);
@@ -56,6 +62,12 @@ class HistoryForwarding {
   std::optional<ProcessId> on_duty_;
   bool forwards_ = false;
   std::map<std::string, sensors::SinkReport> reports_;  ///< this member's couriers'
+  struct RejectionAlarm {
+    std::string reason;
+    MonotonicTime next_update;  ///< Earliest time for a new reason, to limit log and alarm traffic.
+    MonotonicTime end;
+  };
+  std::map<std::string, RejectionAlarm> rejection_alarms_;  ///< This member's alarms, by sink.
   MonotonicTime written_at_{};
 };
 

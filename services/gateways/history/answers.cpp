@@ -61,6 +61,18 @@ std::optional<double> value_of(const influxql::Term& term, double count,
   return term.function == "sum" ? *value.value * count : *value.value;
 }
 
+/// Extends the time range by one bucket for a transform's first result. InfluxDB adds only one
+/// bucket for a moving average too, whatever its window.
+void add_transform_margin(const Statement& statement, WallTime& from, WallTime& to) {
+  if (!statement.stretches || statement.transform.kind == influxql::Transform::Kind::kNone) return;
+  const std::int64_t margin_ns = std::min(statement.stretches->step_ns, kLastTime.ns);
+  if (statement.newest_first) {
+    to.ns = std::min(to.ns + margin_ns, kLastTime.ns);
+  } else {
+    from.ns = std::max<std::int64_t>(from.ns - margin_ns, 0);
+  }
+}
+
 std::unexpected<Error> too_many(std::size_t max, const char* what) {
   return make_error(
       Errc::kLimit,
@@ -113,6 +125,7 @@ task::Task<Result<json>> HistoryAnswers::select(Statement statement, std::string
   // Bucketed queries end at the current time by default. Raw queries do not, because readings may
   // have future timestamps.
   selection.to = std::min(asked.to.value_or(asked.stretches ? now_() : kLastTime), kLastTime);
+  add_transform_margin(asked, selection.from, selection.to);
   const json nothing = json::array();
   if (selection.sensors.empty() || selection.to < selection.from) co_return nothing;
   auto edges = co_await this->edges(selection);
@@ -239,7 +252,8 @@ task::Task<Result<HistoryAnswers::Series>> HistoryAnswers::rows_of(
   const Statement& statement = selection.statement;
   Wanted wanted{kRows + 1, false};
   if (statement.is_raw() && statement.rows.limit) {
-    wanted.rows = std::min(kRows, statement.rows.offset) + std::min(kRows, *statement.rows.limit);
+    wanted.rows = std::min(kRows, statement.rows.offset) + std::min(kRows, *statement.rows.limit) +
+                  statement.transform.window - 1;
     if (statement.newest_first) co_return co_await latest_rows(selection, sensor, wanted.rows);
   }
   const sensors::ReadingsQuery question{sensor.info.name, selection.from, selection.to};

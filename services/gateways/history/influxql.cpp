@@ -92,6 +92,10 @@ class StatementReader {
     WhereReader where(reader_, now_);
     if (reader_.take_keyword("where")) made.where = where.read();
     if (reader_.take_keyword("group")) group(made);
+    if (made.transform.kind != Transform::Kind::kNone && !made.is_raw() && !made.stretches) {
+      reader_.fail(
+          "GROUP BY time(...) for a derivative, difference or moving_average of an aggregate");
+    }
     if (reader_.is_keyword("fill")) fill(made);
     if (reader_.take_keyword("order")) order(made);
     cut(made);

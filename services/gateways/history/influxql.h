@@ -63,6 +63,16 @@ struct Term {
   bool operator==(const Term&) const = default;
 };
 
+/// A function of consecutive values, which is applied to every term of a statement.
+struct Transform {
+  enum class Kind : std::uint8_t { kNone, kDerivative, kDifference, kMovingAverage };
+  static constexpr std::size_t kMaxWindow = 10'000;
+  Kind kind = Kind::kNone;
+  std::size_t window = 1;    ///< Number of input values per result.
+  std::int64_t unit_ns = 0;  ///< Time unit of a derivative; zero for the default.
+  bool operator==(const Transform&) const = default;
+};
+
 /// One step of a calculation that works on a stack.
 struct Step {
   enum class Kind : std::uint8_t { kTerm, kNumber, kAdd, kSubtract, kMultiply, kDivide, kModulo };
@@ -115,6 +125,7 @@ struct Statement {
   bool newest_first = false;
   Cut rows = {};  ///< of each series
   Cut series = {};
+  Transform transform = {};
 
   bool is_raw() const { return !terms.empty() && terms.front().function.empty(); }
 };

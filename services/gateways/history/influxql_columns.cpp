@@ -19,6 +19,12 @@ constexpr std::array<std::string_view, 11> kFunctions{"mean",   "median", "sum",
 constexpr std::array<std::string_view, 5> kNumberFields{"value", "value_error", "quality",
                                                         "time_error_ns", "plant_ms"};
 
+Transform::Kind transform_kind(std::string_view name) {
+  if (name == "derivative") return Transform::Kind::kDerivative;
+  if (name == "difference") return Transform::Kind::kDifference;
+  return name == "moving_average" ? Transform::Kind::kMovingAverage : Transform::Kind::kNone;
+}
+
 class ColumnReader {
  public:
   ColumnReader(Reader& reader, Statement& statement) : reader_(reader), statement_(statement) {}
@@ -95,7 +101,7 @@ class ColumnReader {
     } else if (reader_.word().kind == Word::Kind::kNumber) {
       made.steps.push_back({.kind = Step::Kind::kNumber, .number = number()});
     } else {
-      made.steps.push_back({.kind = Step::Kind::kTerm, .term = term()});
+      made.steps.push_back({.kind = Step::Kind::kTerm, .term = transformed_term()});
     }
   }
 
@@ -112,6 +118,47 @@ class ColumnReader {
     return value;
   }
 
+  /// Parses a term that may be wrapped in a transform, and returns the term's index.
+  std::size_t transformed_term() {
+    const Word word = reader_.word();
+    const bool is_first = statement_.terms.empty();
+    Transform transform{transform_kind(lowered(word.text))};
+    const bool is_wrapped = transform.kind != Transform::Kind::kNone;
+    if (is_wrapped) {
+      reader_.name();
+      reader_.expect_sign("(");
+    }
+    const std::size_t index = term();
+    if (is_wrapped) {
+      names_.back() = lowered(word.text);
+      read_arguments(transform);
+    }
+    if (!is_first && transform != statement_.transform) {
+      reader_.fail_at(
+          word,
+          "the same derivative, difference or moving_average in all columns, or separate queries");
+    }
+    statement_.transform = transform;
+    return index;
+  }
+
+  void read_arguments(Transform& transform) {
+    transform.window = 2;
+    if (transform.kind == Transform::Kind::kMovingAverage) {
+      reader_.expect_sign(",");
+      const Word window = reader_.word();
+      transform.window = reader_.count();
+      if (transform.window < 2 || transform.window > Transform::kMaxWindow) {
+        reader_.fail_at(window, fmt::format("a window of 2 to {} values", Transform::kMaxWindow));
+      }
+    } else if (transform.kind == Transform::Kind::kDerivative && reader_.take_sign(",")) {
+      const Word unit = reader_.word();
+      transform.unit_ns = reader_.length(false);
+      if (transform.unit_ns <= 0) reader_.fail_at(unit, "a duration greater than 0");
+    }
+    reader_.expect_sign(")");
+  }
+
   /// Parses a term and returns its index. Identical terms share an index.
   std::size_t term() {
     const Word word = reader_.word();
@@ -120,7 +167,9 @@ class ColumnReader {
     if (reader_.take_sign("(")) {
       made.function = lowered(std::exchange(made.field, ""));
       if (std::ranges::find(kFunctions, made.function) == kFunctions.end()) {
-        reader_.fail_at(word, fmt::format("{}", fmt::join(kFunctions, ", ")));
+        reader_.fail_at(
+            word, fmt::format("{}, optionally inside one derivative, difference or moving_average",
+                              fmt::join(kFunctions, ", ")));
       }
       const Word field = reader_.word();
       made.field = reader_.name();

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <deque>
 #include <nlohmann/json.hpp>
 #include <utility>
 
@@ -23,8 +24,7 @@ json time_json(WallTime time, const std::string& epoch) {
                                                                        {"h", 3'600'000'000'000}};
   const auto unit = kUnits.find(epoch);
   if (unit != kUnits.end()) return time.ns / unit->second;
-  const std::chrono::sys_time<std::chrono::seconds> whole{
-      std::chrono::seconds(time.ns / 1'000'000'000)};
+  const std::tm whole = fmt::gmtime(std::time_t{time.ns / 1'000'000'000});
   return fmt::format("{:%FT%T}.{:09}Z", whole, time.ns % 1'000'000'000);
 }
 
@@ -61,6 +61,36 @@ void fill_term(std::vector<SeriesRow>& rows, std::size_t term, const influxql::S
     if (made.fill == Fill::kPrevious && known < i) value = rows[known].values[term];
     if (made.fill == Fill::kNumber) value = written(made.fill_number);
     if (made.fill == Fill::kNull && is_count) value = 0;
+  }
+}
+
+/// Replaces one term's values with their transform. Like InfluxDB, skips missing values and works
+/// in the order of the answer, so ORDER BY time DESC reverses the sign of a difference.
+void transform_term(std::vector<SeriesRow>& rows, std::size_t term,
+                    const influxql::Statement& statement) {
+  using Kind = influxql::Transform::Kind;
+  const influxql::Transform& transform = statement.transform;
+  const std::int64_t default_unit_ns =
+      statement.stretches ? statement.stretches->step_ns : 1'000'000'000;
+  const auto unit_ns =
+      static_cast<double>(transform.unit_ns > 0 ? transform.unit_ns : default_unit_ns);
+  std::deque<std::pair<WallTime, double>> window;
+  double sum = 0;
+  for (SeriesRow& row : rows) {
+    std::optional<double>& result = row.values[term];
+    if (!result) continue;
+    const double value = *std::exchange(result, std::nullopt);
+    window.emplace_back(row.time, value);
+    sum += value;
+    if (window.size() < transform.window) continue;
+    const auto [first_time, first_value] = window.front();
+    result = transform.kind == Kind::kMovingAverage ? sum / static_cast<double>(window.size())
+                                                    : value - first_value;
+    if (transform.kind == Kind::kDerivative) {
+      *result /= static_cast<double>(std::abs(row.time.ns - first_time.ns)) / unit_ns;
+    }
+    sum -= first_value;
+    window.pop_front();
   }
 }
 
@@ -109,6 +139,10 @@ std::vector<SeriesRow> shaped(std::vector<SeriesRow> rows, const influxql::State
   if (statement.newest_first) std::ranges::reverse(rows);
   for (std::size_t i = 0; statement.stretches && i < statement.terms.size(); ++i) {
     if (statement.fill != Fill::kNone) fill_term(rows, i, statement);
+  }
+  if (statement.transform.kind != influxql::Transform::Kind::kNone) {
+    for (std::size_t i = 0; i < statement.terms.size(); ++i) transform_term(rows, i, statement);
+    std::erase_if(rows, has_no_value);
   }
   const std::size_t begin = std::min(statement.rows.offset, rows.size());
   rows.erase(rows.begin(), rows.begin() + static_cast<std::ptrdiff_t>(begin));

@@ -12,6 +12,7 @@ namespace {
 constexpr std::uint32_t kBackIssues = 1000;
 constexpr Duration kStep = millis(200);
 constexpr int kStepsPerRefresh = 5;
+constexpr int kStepsPerEcho = 25;
 
 std::string to_payload(const NewsMark& mark) {
   return fmt::format(R"({{"number":{},"posted_ns":{}}})", mark.number, mark.posted_ns);
@@ -77,8 +78,13 @@ task::Task<void> MqttGateway::run() {
     } else if (!is_on_duty() && open_) {
       open_ = false;
       up_ = false;
+      echo_.clear();
       broker_.close();
       member_.log("another member is taking over publishing");
+    }
+    // An overloaded broker may have dropped the echo.
+    if (!up_ && !echo_.empty() && step % kStepsPerEcho == 0) {
+      publish(prefix_ + topics::kEcho, echo_, false);
     }
     if (up_ && step % kStepsPerRefresh == 0) co_await refresh();
     co_await process.scheduler().sleep_for(kStep);
@@ -105,6 +111,7 @@ void MqttGateway::on_up() {
 
 void MqttGateway::on_down(const std::string& why) {
   up_ = false;
+  echo_.clear();
   if (why != last_fault_) member_.log(fmt::format("cannot connect to the broker: {}", why));
   last_fault_ = why;
 }
@@ -112,6 +119,11 @@ void MqttGateway::on_down(const std::string& why) {
 void MqttGateway::on_message(const std::string& topic, const std::string& payload) {
   if (topic == prefix_ + topics::kEcho) {
     if (payload == echo_ && !up_) begin();
+    if (payload != echo_ && up_) {
+      member_.log(fmt::format(
+          "another gateway is publishing under {}; give each plant its own gateways.mqtt.prefix",
+          prefix_));
+    }
   } else if (topic == prefix_ + topics::kStatus) {
     // The last will of the member before may come late.
     if (up_ && payload.find("online") == std::string::npos) say_online();
@@ -127,6 +139,7 @@ void MqttGateway::begin() {
   broker_.unsubscribe(prefix_ + "/+/+");
   say_online();
   broker_.subscribe(prefix_ + topics::kStatus);
+  broker_.subscribe(prefix_ + topics::kEcho);
   tail_.resume(mark_at_broker_);
   publish_news();
 }

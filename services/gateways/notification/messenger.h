@@ -12,6 +12,9 @@
 
 namespace cohort::services::gateways {
 
+/// Layout of a notification. The default is Cohort's JSON for a webhook and text for a command.
+enum class NoticeFormat : std::uint8_t { kPlain, kSlack, kTeams, kGoogleChat, kDiscord, kEmail };
+
 struct NotificationRule {
   std::string name;
   std::string alarms = "*";               ///< a pattern of their names, as for news: "station.*"
@@ -22,19 +25,21 @@ struct NotificationRule {
   std::filesystem::path token_file = {};  ///< whose first line the webhook wants as a token
   std::filesystem::path authority = {};   ///< PEM: whom the webhook's certificate is from; empty:
                                           ///< one that this host trusts
+  NoticeFormat format = NoticeFormat::kPlain;
 };
 
 struct Letter {
   std::string key;   ///< the same whenever this notice is sent, and of no other one
-  std::string text;  ///< for people
-  std::string json;  ///< for webhooks
+  std::string body;  ///< Request body for a webhook, or standard input for a command.
 };
 
 class Messenger {
  public:
   virtual ~Messenger() = default;
-  /// Delivers by the rule's way. Errors: kIo: it was not accepted, or that is unknown; send it
-  /// again. Blocks: never the loop; the task ends within half a minute.
+  /// Delivers a notification to the rule's webhook or command.
+  /// Errors: kRefused if the receiver rejected this notification but may accept others; kIo if the
+  /// receiver is unavailable or the outcome is unknown.
+  /// Blocks: never the loop; the task ends within half a minute.
   virtual task::Task<Result<void>> send(NotificationRule rule, Letter letter) = 0;
 };
 

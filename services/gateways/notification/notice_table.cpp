@@ -62,6 +62,7 @@ std::vector<NoticedAlarm> NoticeTable::due(const NotificationRule& rule,
     if (known != rules_.end()) {
       const auto told = known->second.alarms.find(alarm.alarm);
       const bool is_told = told != known->second.alarms.end();
+      if (is_told && told->second == kRejected) continue;
       const bool again =
           rule.repeat > Duration{0} && is_told && may_have_passed(rule.repeat, told->second, now);
       if (is_told && !again) continue;
@@ -108,6 +109,16 @@ void NoticeTable::forget(const std::string& alarm) {
 const Notice* NoticeTable::pending(const std::string& rule) const {
   const auto known = rules_.find(rule);
   return known != rules_.end() && known->second.pending ? &*known->second.pending : nullptr;
+}
+
+std::set<std::string> NoticeTable::rejected(const std::string& rule) const {
+  std::set<std::string> names;
+  const auto known = rules_.find(rule);
+  if (known == rules_.end()) return names;
+  for (const auto& [alarm, at] : known->second.alarms) {
+    if (at == kRejected) names.insert(alarm);
+  }
+  return names;
 }
 
 std::vector<std::string> NoticeTable::settled(const std::vector<NoticedAlarm>& open) const {

@@ -45,6 +45,9 @@ class NoticeTable {
   static constexpr std::size_t kAlarmsPerNotice = 50;
   static constexpr std::size_t kAlarms = 5'000;  ///< as many as the alarm service has
   static constexpr std::size_t kWords = 256;
+  /// Value for end() in place of the delivery time, if the receiver rejected the notification.
+  /// Members of all releases store the value unchanged, so their tables stay identical.
+  static constexpr WallTime kRejected{-1};
 
   /// The alarms that the rule has to send now: new ones, and those whose repetition is due; at most
   /// kAlarmsPerNotice. Empty while a notice of the rule is pending. `open`: those that
@@ -63,6 +66,8 @@ class NoticeTable {
 
   /// Null: none.
   const Notice* pending(const std::string& rule) const;
+  /// Returns the alarms whose last notification was rejected. due() excludes them.
+  std::set<std::string> rejected(const std::string& rule) const;
   /// Alarms that were sent and are not among `open` any more.
   std::vector<std::string> settled(const std::vector<NoticedAlarm>& open) const;
 

@@ -7,12 +7,14 @@
 
 namespace cohort::services::gateways {
 
-/// For people: one line an alarm, and how to acknowledge them.
-std::string text_of(const std::string& plant, const Notice& notice);
+/// Formats a notification for the rule's receiver (docs/guide/gateways.md). Chat services do not
+/// interpret mentions or markup in alarm texts.
+std::string format_notice(const std::string& plant, const NotificationRule& rule,
+                          const Notice& notice);
 
-/// For a webhook: {plant, rule, number, text, alarms: {alarm, source, text, priority,
-/// raised_ns}..}; `text` is that for people, which is what chat services show.
-std::string json_of(const std::string& plant, const std::string& rule, const Notice& notice);
+/// Returns the leading alarms that fit into one message of the rule's format, and at least one.
+std::vector<NoticedAlarm> fit_to_message(const std::string& plant, const NotificationRule& rule,
+                                         std::vector<NoticedAlarm> alarms);
 
 /// The same each time that the notice is sent, and of no other one.
 std::string key_of(const std::string& plant, const std::string& rule, const Notice& notice);

@@ -140,6 +140,7 @@ bool AlarmNotification::is_needed(const Notice& notice) const {
 void AlarmNotification::note(std::size_t rule, const Result<void>& sent) {
   Failure& failure = failures_[rule];
   if (sent) {
+    if (!table_.rejected(options_.rules[rule].name).empty()) return;
     const bool was_told = std::exchange(failure, {}).is_told;
     if (was_told) member_.post(kNoticesRestored, describe(rule));
     return;
@@ -147,7 +148,8 @@ void AlarmNotification::note(std::size_t rule, const Result<void>& sent) {
   const MonotonicTime now = member_.process().scheduler().now();
   failure.since = std::min(failure.since, now);
   failure.reason = sent.error().text;
-  if (failure.is_told || now - failure.since < kTolerance) return;
+  const bool may_be_brief = sent.error().code != Errc::kRefused && now - failure.since < kTolerance;
+  if (failure.is_told || may_be_brief) return;
   failure.is_told = true;
   member_.post(kNoticesLost, describe(rule));
 }
@@ -164,17 +166,40 @@ std::vector<news::Standing> AlarmNotification::standing() const {
   std::vector<news::Standing> all;
   for (std::size_t rule = 0; member_.oldest() && rule < options_.rules.size(); ++rule) {
     const bool is_open = !failures_[rule].is_told;
-    if (is_open && table_.pending(options_.rules[rule].name) == nullptr) continue;
+    const std::string& name = options_.rules[rule].name;
+    if (is_open && table_.pending(name) == nullptr && table_.rejected(name).empty()) continue;
     all.push_back({kNoticesLost, news::fitting(describe(rule)), is_open});
   }
   return all;
 }
 
+std::vector<NoticedAlarm> AlarmNotification::next_alarms(std::size_t index) {
+  const NotificationRule& rule = options_.rules[index];
+  auto due = table_.due(rule, *open_, options_.member.wall_now());
+  if (!due.empty()) return fit_to_message(options_.plant, rule, std::move(due));
+
+  const std::set<std::string> rejected = table_.rejected(rule.name);
+  auto& retry_at = failures_[index].retry_at;
+  std::erase_if(retry_at, [&](const auto& entry) { return !rejected.contains(entry.first); });
+  const NoticedAlarm* next = nullptr;
+  for (const NoticedAlarm& alarm : *open_) {
+    if (!rejected.contains(alarm.alarm)) continue;
+    if (next == nullptr || retry_at[alarm.alarm] < retry_at[next->alarm]) next = &alarm;
+  }
+  const MonotonicTime now = member_.process().scheduler().now();
+  if (next == nullptr || retry_at[next->alarm] > now) return {};
+  retry_at[next->alarm] = now + kRejectedRetryInterval;
+  return {*next};
+}
+
 task::Task<bool> AlarmNotification::tell(std::size_t index) {
   const NotificationRule& rule = options_.rules[index];
   if (table_.pending(rule.name) == nullptr) {
-    const auto due = table_.due(rule, *open_, options_.member.wall_now());
-    if (due.empty()) co_return true;
+    const auto due = next_alarms(index);
+    if (due.empty()) {
+      note(index, {});
+      co_return true;
+    }
     NoticeChange begin{"begin", rule.name, due};
     for (const NotificationRule& each : options_.rules) begin.rules.push_back(each.name);
     const auto begun = co_await changes_.update(wire::to_message(begin));
@@ -185,22 +210,22 @@ task::Task<bool> AlarmNotification::tell(std::size_t index) {
   const Notice* const pending = table_.pending(rule.name);
   if (pending == nullptr || !member_.oldest() || !open_) co_return true;
   const std::uint64_t number = pending->number;
+  Result<void> sent;
   if (delivered_[index] != number && is_needed(*pending)) {
-    Letter letter{key_of(options_.plant, rule.name, *pending), text_of(options_.plant, *pending),
-                  json_of(options_.plant, rule.name, *pending)};
-    const Result<void> sent = co_await messenger_.send(rule, std::move(letter));
-    note(index, sent);
-    if (!sent) {
-      member_.log(fmt::format("cannot deliver notification {} of rule {}: {}", number, rule.name,
-                              sent.error().text));
-      co_return false;
-    }
-    delivered_[index] = number;
+    Letter letter{key_of(options_.plant, rule.name, *pending),
+                  format_notice(options_.plant, rule, *pending)};
+    sent = co_await messenger_.send(rule, std::move(letter));
+    if (sent) delivered_[index] = number;
   }
-  note(index, {});  // delivered, or nobody needs it any more
+  note(index, sent);
+  if (!sent) {
+    member_.log(fmt::format("cannot deliver notification {} of rule {}: {}", number, rule.name,
+                            sent.error().text));
+    if (sent.error().code != Errc::kRefused) co_return false;
+  }
   NoticeChange end{"end", rule.name};
   end.number = number;
-  end.at = options_.member.wall_now();
+  end.at = sent ? options_.member.wall_now() : NoticeTable::kRejected;
   const auto ended = co_await changes_.update(wire::to_message(end));
   co_return ended.has_value();
 }

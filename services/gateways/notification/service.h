@@ -2,6 +2,7 @@
 /// of all members, and, at the oldest, the sending (docs/guide/gateways.md).
 #pragma once
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -32,6 +33,8 @@ class AlarmNotification {
   static constexpr Duration kLongestPause = seconds(300);
   /// A rule that fails for longer has an alarm.
   static constexpr Duration kTolerance = seconds(15);
+  /// Interval at which an alarm is resent after the receiver has rejected it.
+  static constexpr Duration kRejectedRetryInterval = seconds(60);
 
   /// Requires: before process.connect(); process and messenger outlive the service.
   AlarmNotification(client::Process& process, Options options, Messenger& messenger);
@@ -48,6 +51,9 @@ class AlarmNotification {
   task::Task<void> follow(std::size_t rule);
   /// Sends what the rule has to send now. False: it could not be delivered.
   task::Task<bool> tell(std::size_t rule);
+  /// Selects the alarms for the rule's next notification. Rejected alarms are resent one at a time
+  /// and only when nothing else is due, so that they cannot block other alarms.
+  std::vector<NoticedAlarm> next_alarms(std::size_t rule);
   bool is_needed(const Notice& notice) const;
   /// How a rule's last attempt ended: posts when it has failed for a while, and when it works.
   void note(std::size_t rule, const Result<void>& sent);
@@ -61,6 +67,7 @@ class AlarmNotification {
     MonotonicTime since = kNever;  ///< kNever: it works, as far as is known
     std::string reason;
     bool is_told = false;
+    std::map<std::string, MonotonicTime> retry_at;  ///< Next attempt for each rejected alarm.
   };
   std::vector<Failure> failures_;  ///< of the rules, at this member
   NoticeTable table_;

@@ -30,6 +30,28 @@ constexpr Duration kLevelPeriod = millis(500);
 constexpr dispatch::PlantTime kLongestJob = 8 * stations::kPlantHour;
 constexpr Duration kAnswerMargin = seconds(10);
 
+/// Returns the run of a step, or nothing if the job did not complete.
+std::optional<sensors::Run> completed_run(const Driver& driver, const SchedulingState& state,
+                                          const dispatch::Order& order,
+                                          const station_service::OrderResult& result,
+                                          WallTime now) {
+  const stations::PlantClock& clock = state.clock();
+  const dispatch::Command outcome =
+      outcome_of(state.book().book(), order, result, driver.plant_now(), clock.factor());
+  const auto* const done = std::get_if<dispatch::OrderDone>(&outcome);
+  if (done == nullptr) return std::nullopt;
+  // Counts back from now, because the job may have started before the plant clock was last set.
+  const auto wall_time = [&](dispatch::PlantTime plant_ms) {
+    const auto age_ms = static_cast<double>(driver.plant_at(now) - plant_ms) / clock.factor();
+    return WallTime{now.ns - std::llround(age_ms * 1e6)};
+  };
+  sensors::Run run = describe_run(state.book().book(), order, result);
+  run.name = state.key_of(order.id);
+  run.from = wall_time(done->started_ms);
+  run.to = wall_time(done->completed_ms);
+  return run;
+}
+
 }  // namespace
 
 client::Message internal_change(const dispatch::Command& command, dispatch::PlantTime at_ms) {
@@ -230,6 +252,11 @@ task::Task<bool> Driver::attempt(std::uint64_t number) {
     auto values =
         measurements_of(state_.book().book(), order, reply, plant_at({reply.measured_ns}));
     if (values) co_await send_measurements(&member_, std::move(*values));
+  }
+  if (order.kind == dispatch::OrderKind::kStep &&
+      state_.book().book().level >= sensors::kLevelOfRuns) {
+    auto run = completed_run(*this, state_, order, reply, member_.options().wall_now());
+    if (run) co_await send_run(&member_, std::move(*run));
   }
   const auto holds = holds_after(state_.book().book(), order, reply);
   for (const dispatch::HoldLot& hold : holds) {

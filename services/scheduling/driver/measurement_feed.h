@@ -1,9 +1,11 @@
-/// Copies a job's wafer values to the sensor history (docs/protocol/measurements.md).
+/// Copies a completed job and its wafer values to the sensor history (docs/protocol/runs.md and
+/// measurements.md).
 #pragma once
 
 #include <optional>
 
 #include "sensors/protocol/measurements.h"
+#include "sensors/runs/run.h"
 #include "services/dispatch/book/book.h"
 #include "services/member/service_member.h"
 #include "services/station_service/api.h"
@@ -19,5 +21,12 @@ std::optional<sensors::Measurements> measurements_of(const dispatch::Book& book,
 
 /// Sends the message without waiting for the sensor service. A failure is logged.
 task::Task<void> send_measurements(ServiceMember* member, sensors::Measurements measurements);
+
+/// Describes a completed step as a run, except for its name and its track-in and track-out times.
+sensors::Run describe_run(const dispatch::Book& book, const dispatch::Order& order,
+                          const station_service::OrderResult& result);
+
+/// Sends the run without waiting for the sensor service. Does nothing if that is not running.
+task::Task<void> send_run(ServiceMember* member, sensors::Run run);
 
 }  // namespace cohort::services::scheduling

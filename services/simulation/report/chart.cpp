@@ -1,4 +1,5 @@
 #include "services/simulation/report/chart.h"
+#include "services/html/escape.h"
 
 #include <fmt/format.h>
 
@@ -31,7 +32,7 @@ std::string begin(double height) {
 void add_text(std::string& svg, double x, double y, std::string_view text,
               std::string_view anchor = "start") {
   add(svg, "<text x=\"{:.1f}\" y=\"{:.1f}\" text-anchor=\"{}\">{}</text>\n", x, y, anchor,
-      escaped(text));
+      html::escape(text));
 }
 
 /// Replaces the middle of a long UTF-8 name with an ellipsis. Names often differ only at the end.
@@ -48,7 +49,7 @@ std::string elide(std::string_view name, std::size_t max_length) {
 
 /// Draws a row's name in the left margin, with the full name as its tooltip.
 void add_row_name(std::string& svg, double y, std::string_view name) {
-  add(svg, "<g><title>{}</title>", escaped(name));
+  add(svg, "<g><title>{}</title>", html::escape(name));
   add_text(svg, kLeft - 6, y, elide(name, kMaxRowNameLength), "end");
   svg += "</g>\n";
 }
@@ -123,30 +124,6 @@ void add_axes(std::string& svg, const Plot& plot, const Axes& axes) {
 }
 
 }  // namespace
-
-std::string escaped(std::string_view text) {
-  std::string safe;
-  for (const char letter : text) {
-    switch (letter) {
-      case '&':
-        safe += "&amp;";
-        break;
-      case '<':
-        safe += "&lt;";
-        break;
-      case '>':
-        safe += "&gt;";
-        break;
-      case '"':
-        safe += "&quot;";
-        break;
-      default:
-        // HTML does not allow control characters.
-        safe += static_cast<unsigned char>(letter) < 0x20 ? ' ' : letter;
-    }
-  }
-  return safe;
-}
 
 std::string line_chart(const std::vector<Curve>& curves, const Axes& axes) {
   std::vector<std::string> names(curves.size());
@@ -223,7 +200,7 @@ std::string gantt_chart(const std::vector<std::string>& rows, const std::vector<
         "<rect class=\"c{} edge\" x=\"{:.1f}\" y=\"{:.1f}\" width=\"{:.1f}\" height=\"14\">"
         "<title>{}</title></rect>\n",
         bar.colour, kLeft + from * scale, kLegend + kRow * bar.row + 3, (to - from) * scale,
-        escaped(bar.text));
+        html::escape(bar.text));
   }
   return svg + "</svg>\n";
 }

@@ -8,9 +8,6 @@
 
 namespace cohort::services::simulation {
 
-/// Escapes text for HTML and SVG content or attributes.
-std::string escaped(std::string_view text);
-
 enum class Marker : bool { kHollow, kFilled };
 
 struct Curve {

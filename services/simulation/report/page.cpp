@@ -6,6 +6,7 @@
 #include <cmath>
 #include <utility>
 
+#include "services/html/escape.h"
 #include "services/simulation/report/chart.h"
 #include "services/simulation/report/conclusions.h"
 #include "services/simulation/report/figures.h"
@@ -70,7 +71,8 @@ measured in the second half of the run.
 
 std::string cells(std::string_view tag, const std::vector<std::string>& texts) {
   std::string row = "<tr>";
-  for (const std::string& text : texts) row += fmt::format("<{0}>{1}</{0}>", tag, escaped(text));
+  for (const std::string& text : texts)
+    row += fmt::format("<{0}>{1}</{0}>", tag, html::escape(text));
   return row + "</tr>\n";
 }
 
@@ -84,7 +86,7 @@ std::string html_table(const ResultTable& table) {
 std::string paragraphs(std::span<const std::string> lines, std::string_view style) {
   std::string html;
   for (const std::string& line : lines) {
-    html += fmt::format("<p class=\"{}\">{}</p>\n", style, escaped(line));
+    html += fmt::format("<p class=\"{}\">{}</p>\n", style, html::escape(line));
   }
   return html;
 }
@@ -229,7 +231,7 @@ std::string last_day(const Fab& fab, const Outcome& outcome,
 }
 
 std::string section(std::string_view heading, std::string_view content) {
-  return fmt::format("<h2>{}</h2>\n{}", escaped(heading), content);
+  return fmt::format("<h2>{}</h2>\n{}", html::escape(heading), content);
 }
 
 std::string page_head(std::string_view title) {
@@ -241,7 +243,7 @@ std::string page_head(std::string_view title) {
       "<title>{0}</title>\n"
       "<style>{1}</style>\n"
       "<h1>{0}</h1>\n",
-      escaped(title), kStyle);
+      html::escape(title), kStyle);
 }
 
 std::string lot_results(const Outcome& outcome) {
@@ -275,7 +277,7 @@ std::string report_page(std::string_view source, std::span<const std::string> wa
     return is_single ? "" : ": " + outcome.scenario.name;
   };
   std::string page = page_head(fmt::format("Simulation of {}", source));
-  page += fmt::format("<p>{}</p>\n", escaped(describe_runs(study)));
+  page += fmt::format("<p>{}</p>\n", html::escape(describe_runs(study)));
   page += paragraphs(study_conclusions(study), "conclusion");
   page += paragraphs(run_warnings(study), "warning") + paragraphs(warnings, "warning");
   if (is_curve) {

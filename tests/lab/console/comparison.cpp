@@ -52,15 +52,17 @@ void addLots(const ConsoleDriver& driver, QStringList& lines) {
   }
 }
 
-/// Adds the alarms on all tabs except "Closed", including collapsed rows. Skips failures that have
-/// no alarm, because only the console lists them.
+/// Adds the alarms on all tabs, including collapsed rows. From "Closed", adds only unacknowledged
+/// released holds. Skips failures that have no alarm, because only the console lists them.
 void addAlarms(const ConsoleDriver& driver, QStringList& lines) {
   driver.type(QStringLiteral("gi"));
   auto* const page = qobject_cast<console::IncidentsPage*>(driver.page());
   // This filter matches every row, so all rows are expanded.
   page->setFilterText(QStringLiteral("-~~"));
-  for (const IncidentScope scope : {IncidentScope::kShelved, IncidentScope::kSuppressed,
-                                    IncidentScope::kOutOfService, IncidentScope::kOpen}) {
+  QSet<QString> listed;
+  for (const IncidentScope scope :
+       {IncidentScope::kShelved, IncidentScope::kSuppressed, IncidentScope::kOutOfService,
+        IncidentScope::kOpen, IncidentScope::kEarlier}) {
     page->show(scope);
     const QAbstractItemModel& rows = *driver.table("Incidents")->model();
     for (int row = 0; row < rows.rowCount(); ++row) {
@@ -68,10 +70,14 @@ void addAlarms(const ConsoleDriver& driver, QStringList& lines) {
           rows.index(row, 3).data(Qt::ToolTipRole).toString().section(QLatin1Char('\n'), 1);
       const bool isSeen = !rows.index(row, 6).data().toString().isEmpty();
       if (alarm.isEmpty()) continue;
+      const bool isReleasedHold = alarm.endsWith(u".held") && !isSeen && !listed.contains(alarm);
+      listed.insert(alarm);
+      if (scope == IncidentScope::kEarlier && !isReleasedHold) continue;
       lines +=
           QStringLiteral("alarm %1%2").arg(alarm, isSeen ? QStringLiteral(", seen") : QString());
     }
   }
+  page->show(IncidentScope::kOpen);
   page->setFilterText({});
 }
 

@@ -13,7 +13,8 @@
 namespace cohort::lab {
 
 struct LiveConsole {
-  LiveConsole() {
+  LiveConsole() : LiveConsole(LivePlant::kDefaultClockFactor) {}
+  explicit LiveConsole(int clockFactor) : plant(clockFactor) {
     constexpr int kTickMs = 1'000;
     QObject::connect(&ticker, &QTimer::timeout, &window, &console::MainWindow::tick);
     ticker.start(kTickMs);

@@ -18,8 +18,7 @@ namespace {
 
 constexpr int kMendEveryMs = 200;
 
-/// The test plant. One minute of plant time takes two real seconds, so most lots stay queued during
-/// the test.
+/// The test plant. %1 stands for its clock factor.
 constexpr const char* kPlant = R"(services = [
   { name = "remote-execution", sites = [1, 2, 3], minimum = 2 },
   { name = "news", sites = [1, 2, 3], minimum = 2 },
@@ -33,7 +32,7 @@ constexpr const char* kPlant = R"(services = [
 ]
 [plant]
 name = "small"
-clock_factor = 30
+clock_factor = %1
 data_directory = "data"
 [[stations]]
 name = "ETC1"
@@ -96,13 +95,14 @@ SiteId siteId(int site) {
 }
 
 /// Writes the plant file to `folder`, using free ports.
-deploy::Options optionsFor(const QTemporaryDir& folder) {
+deploy::Options optionsFor(const QTemporaryDir& folder, int clockFactor) {
   deploy::Options options;
   options.programs = QCoreApplication::applicationDirPath().toStdString();
   options.plant = folder.filePath(QStringLiteral("small.toml")).toStdString();
   options.directory = folder.filePath(QStringLiteral("run")).toStdString();
   options.kills = false;
-  const std::string text = kPlant + site_tables({"alpha", "beta", "gamma"}, 11901);
+  const std::string text = QString::fromLatin1(kPlant).arg(clockFactor).toStdString() +
+                           site_tables({"alpha", "beta", "gamma"}, 11901);
   QFile file(QString::fromStdString(options.plant.string()));
   if (!file.open(QIODevice::WriteOnly) || file.write(text.c_str()) < 0) qFatal("no plant file");
   file.close();
@@ -121,8 +121,9 @@ const QString& ownNetwork() {
   return kWhyNot;
 }
 
-LivePlant::LivePlant()
-    : options_(optionsFor(folder_)), plant_(required(deploy::prepare_directory(options_))) {
+LivePlant::LivePlant(int clockFactor)
+    : options_(optionsFor(folder_, clockFactor)),
+      plant_(required(deploy::prepare_directory(options_))) {
   required(deploy::start_plant(runner_));
   runner_.on_mended = [](const std::string& what) { qInfo("%s", what.c_str()); };
   QObject::connect(&restartTimer_, &QTimer::timeout, &restartTimer_, [this] {

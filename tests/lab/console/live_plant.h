@@ -19,8 +19,11 @@ const QString& ownNetwork();
 
 class LivePlant {
  public:
+  /// One minute of plant time takes two real seconds, so most lots stay queued during a test.
+  static constexpr int kDefaultClockFactor = 30;
+
   /// Fails the test program if a process does not start.
-  LivePlant();
+  explicit LivePlant(int clockFactor = kDefaultClockFactor);
   LivePlant(const LivePlant&) = delete;
   LivePlant& operator=(const LivePlant&) = delete;
 

@@ -2,13 +2,19 @@
 // partitioned and lots move.
 // Method: drive the real window against a small live plant. After each step, wait until all lists
 // match `cohort --json` and the commands are in the audit trail.
+#include <QComboBox>
 #include <QJsonArray>
+#include <QLabel>
 #include <QTest>
 
 #include "console/models/common/sorted_index_model.h"
 #include "console/models/groups/group_rows.h"
+#include "console/models/incidents/incident_advice.h"
 #include "console/models/operations/host_rows.h"
+#include "console/models/stations/station_text.h"
+#include "console/pages/commands/command_dialog.h"
 #include "console/pages/common/data_table.h"
+#include "console/pages/stations/station_pane.h"
 #include "console/pages/style/theme.h"
 #include "lab/console/comparison.h"
 #include "lab/console/live_console.h"
@@ -28,6 +34,18 @@ constexpr int kRestartTimeoutMs = 90'000;
 
 QString text(const char* words) {
   return QString::fromUtf8(words);
+}
+
+/// Saves screenshots in both themes if COHORT_PICTURES names a folder.
+void savePictures(QWidget& widget, const char* name) {
+  const QString folder = qEnvironmentVariable("COHORT_PICTURES");
+  if (folder.isEmpty()) return;
+  for (const bool dark : {true, false}) {
+    applyTheme(*qApp, dark);
+    QCoreApplication::processEvents();
+    QVERIFY(widget.grab().save(
+        text("%1/%2-%3.png").arg(folder, text(name), text(dark ? "dark" : "light"))));
+  }
 }
 
 }  // namespace
@@ -130,7 +148,9 @@ class TstConsoleActs : public QObject {
     driver().type(text("gi"));
     const QString alarm = text("site.3.lost");
     QVERIFY(until([&] { return findAlarm(console_->state(), alarm) != nullptr; }));
-    driver().clickRow("Incidents", incidentOf(console_->window.snapshot().incidents, alarm)->id);
+    const Incident lost = *incidentOf(console_->window.snapshot().incidents, alarm);
+    driver().clickRow("Incidents", lost.id);
+    QVERIFY(adviceFor(console_->state(), lost).sentences.first().contains(u"has exited"));
     driver().press(Qt::Key_A);
     QVERIFY(until([&] { return !findAlarm(console_->state(), alarm)->acknowledgedBy.isEmpty(); }));
     QVERIFY(waitUntilDone("acknowledge", text("alarm ") + alarm, {}));
@@ -173,6 +193,32 @@ class TstConsoleActs : public QObject {
     console_->plant.thawDaemon(site);
     QVERIFY(QTest::qWaitFor([this] { return console_->isWhole(); }, kRestartTimeoutMs));
     agree();
+  }
+
+  /// Runs last, because it may leave a lot with an unresolved job.
+  void station_isLoggedDown_withForecast() {
+    const QString name = console_->state().figures.stations.first().name;
+    console_->window.goTo(text("overview"), name);
+    console_->window.findChild<StationPane*>()->requestWhatIf(4 * kHourMs);
+    driver().click("Log down…");
+    auto* const dialog = console_->window.findChildren<CommandDialog*>().last();
+    QVERIFY(until([this] {
+      // The dialog and the faceplate each show a forecast.
+      return std::ranges::count(console_->window.findChildren<QLabel*>(), text("With outage"),
+                                &QLabel::text) == 2;
+    }));
+    dialog->findChild<QComboBox*>()->setCurrentText(text("Unscheduled"));
+    savePictures(*dialog, "log-down");
+    savePictures(*console_->window.findChild<StationPane*>(), "what-if");
+    driver().submitByKeyboard(text("pump failed"));
+    const auto isDown = [&] {
+      return findStation(console_->state(), name)->state == u"unscheduled-down";
+    };
+    QVERIFY(until(isDown));
+    driver().click("Return to production…");
+    driver().submitByMouse({});
+    QVERIFY(until([&] { return !isDown(); }));
+    driver().press(Qt::Key_Escape);
   }
 
  private:

@@ -1,10 +1,11 @@
-// Goal: the ten tasks in docs/guide/console.md work as documented, by mouse and by keyboard, in at
+// Goal: the tasks in docs/guide/console.md work as documented, by mouse and by keyboard, in at
 // most four actions each.
 // Method: drive the real window against a small live plant with a failed service. Count the actions
 // until the result appears in the window, the plant or a file.
 #include <QDir>
 #include <QFileDialog>
 #include <QTest>
+#include <QTextBrowser>
 
 #include "console/models/common/sorted_index_model.h"
 #include "console/models/incidents/incident_text.h"
@@ -167,6 +168,22 @@ class TstConsoleJobs : public QObject {
     driver().press(Qt::Key_Slash);
     driver().type(text("last night"));
     isDone("keys", [&] { return moments() == ofTheNight(all); });
+  }
+
+  void shift_isHandedOver() {
+    const auto isSigned = [this](const char* note) {
+      return driver().page()->findChild<QTextBrowser*>()->toPlainText().contains(text(note));
+    };
+    driver().click("Shift");
+    driver().type(text("watch the etcher"));
+    driver().click("Sign");
+    isDone("mouse", [&] { return isSigned("watch the etcher"); });
+    driver().type(text("gf"));
+    driver().type(text("go on with lot 3"));
+    driver().press(Qt::Key_Return, Qt::ControlModifier);
+    isDone("keys", [&] { return isSigned("go on with lot 3"); });
+    const QJsonObject report = console_->plant.ask("shift").value(0);
+    QCOMPARE(report[text("notes")][1][text("text")].toString(), text("watch the etcher"));
   }
 
   /// This test must run last, because it leaves host gamma out of service.

@@ -7,6 +7,7 @@
 #include <QFile>
 #include <QNetworkAccessManager>
 #include <QNetworkReply>
+#include <QTcpSocket>
 #include <QUrlQuery>
 #include <QtTest>
 #include <fstream>
@@ -18,7 +19,20 @@ namespace cohort::lab {
 namespace {
 
 constexpr int kPatience_ms = 30'000;
-const QString kPostgres = "/usr/lib/postgresql/15/bin/";
+
+/// Returns the path of a program from the newest installed PostgreSQL version.
+QString postgres_program(const QString& name) {
+  const QDir root("/usr/lib/postgresql");
+  const QStringList versions =
+      root.entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name | QDir::Reversed);
+  return root.filePath(versions.value(0) + "/bin/" + name);
+}
+
+/// Drops root privileges, because PostgreSQL and PgBouncer refuse to run as root.
+QStringList as_its_user(const QStringList& command) {
+  if (geteuid() != 0) return command;
+  return QStringList{"setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups"} + command;
+}
 
 QByteArray run(const QStringList& command) {
   QProcess process;
@@ -65,24 +79,24 @@ void Server::stand_still(bool so) {
   ::kill(static_cast<pid_t>(process_.processId()), so ? SIGSTOP : SIGCONT);
 }
 
-/// PostgreSQL does not run as root.
-QStringList PostgresServer::as_its_user(const QStringList& command) const {
-  if (geteuid() != 0) return command;
-  return QStringList{"setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups"} + command;
+bool Server::answers() {
+  QTcpSocket socket;
+  socket.connectToHost("127.0.0.1", port());
+  return socket.waitForConnected(100);
 }
 
 PostgresServer::PostgresServer() {
   const QString folder = path("");
   if (geteuid() == 0) run({"chown", "postgres", folder});
-  const QByteArray made = run(as_its_user({kPostgres + "initdb", "--no-sync", "--auth=trust", "-U",
-                                           "cohort", "-E", "UTF8", "-D", path("data")}));
+  const QByteArray made = run(as_its_user({postgres_program("initdb"), "--no-sync", "--auth=trust",
+                                           "-U", "cohort", "-E", "UTF8", "-D", path("data")}));
   if (made.isEmpty()) qFatal("PostgreSQL's initdb fails, or is not there: deploy/setup");
   start();
-  sql("CREATE DATABASE plant");
+  sql("CREATE DATABASE plant", "postgres");
 }
 
 QStringList PostgresServer::command() {
-  return as_its_user({kPostgres + "postgres", "-D", path("data"), "-h", "127.0.0.1", "-p",
+  return as_its_user({postgres_program("postgres"), "-D", path("data"), "-h", "127.0.0.1", "-p",
                       QString::number(port()), "-k", "", "-c", "fsync=off"});
 }
 
@@ -92,10 +106,9 @@ bool PostgresServer::answers() {
               .isEmpty();
 }
 
-QByteArray PostgresServer::sql(const QString& statement) {
-  const bool is_first = statement.startsWith("CREATE DATABASE");
+QByteArray PostgresServer::sql(const QString& statement, const QString& database) {
   return run({"psql", "-h", "127.0.0.1", "-p", QString::number(port()), "-U", "cohort", "-At", "-c",
-              statement, is_first ? "postgres" : "plant"});
+              statement, "client_encoding=UTF8 dbname=" + database});
 }
 
 Stored PostgresServer::stored() {
@@ -117,6 +130,20 @@ Stored PostgresServer::stored() {
     }
   }
   return all;
+}
+
+PostgresPooler::PostgresPooler(const PostgresServer& server) {
+  std::ofstream(path("pgbouncer.ini").toStdString()) << fmt::format(
+      "[databases]\nplant = host=127.0.0.1 port={} user=cohort\n"
+      "[pgbouncer]\nlisten_addr = 127.0.0.1\nlisten_port = {}\nunix_socket_dir =\n"
+      "auth_type = any\npool_mode = statement\nserver_reset_query_always = 1\n",
+      server.port(), port());
+  if (geteuid() == 0) run({"chown", "-R", "postgres", path("")});
+  start();
+}
+
+QStringList PostgresPooler::command() {
+  return as_its_user({"/usr/sbin/pgbouncer", path("pgbouncer.ini")});
 }
 
 InfluxServer::InfluxServer() {

@@ -34,7 +34,8 @@ class Server {
 
  protected:
   virtual QStringList command() = 0;
-  virtual bool answers() = 0;
+  /// Returns true if the server is ready; by default, if it accepts connections.
+  virtual bool answers();
   QString path(const char* name) const { return folder_.filePath(name); }
 
  private:
@@ -47,16 +48,23 @@ class PostgresServer final : public Server {
  public:
   PostgresServer();
   /// Runs SQL as psql does; what it prints, its columns separated by '|'.
-  QByteArray sql(const QString& statement);
+  QByteArray sql(const QString& statement, const QString& database = "plant");
   /// Fails the test where a key is there twice.
   Stored stored();
 
  protected:
   QStringList command() override;
   bool answers() override;
+};
 
- private:
-  QStringList as_its_user(const QStringList& command) const;
+/// PgBouncer in its strictest mode: it forbids transactions and resets the session after every
+/// statement.
+class PostgresPooler final : public Server {
+ public:
+  explicit PostgresPooler(const PostgresServer& server);
+
+ protected:
+  QStringList command() override;
 };
 
 class InfluxServer final : public Server {

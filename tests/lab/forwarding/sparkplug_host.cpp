@@ -1,7 +1,6 @@
 #include "lab/forwarding/sparkplug_host.h"
 
 #include <QFile>
-#include <QTcpSocket>
 #include <QtTest>
 #include <fstream>
 
@@ -12,9 +11,7 @@ namespace {
 
 constexpr const char* kState = "spBv1.0/STATE/test";
 
-void publish_state(mosquitto* client, bool is_online) {
-  const std::string state =
-      is_online ? R"({"online":true,"timestamp":1})" : R"({"online":false,"timestamp":1})";
+void publish_state(mosquitto* client, const std::string& state) {
   mosquitto_publish(client, nullptr, kState, static_cast<int>(state.size()), state.data(), 1, true);
 }
 
@@ -33,9 +30,9 @@ sensors::Reading reading_of(const sparkplug::Metric& metric) {
   reading.value = metric.double_value();
   reading.value_error = properties["value_error"].double_value();
   const std::uint32_t quality = properties["Quality"].int_value();
-  reading.quality = quality == 192  ? sensors::Quality::kGood
-                    : quality == 64 ? sensors::Quality::kUncertain
-                                    : sensors::Quality::kBad;
+  reading.quality = quality == 192   ? sensors::Quality::kGood
+                    : quality == 500 ? sensors::Quality::kUncertain
+                                     : sensors::Quality::kBad;
   return reading;
 }
 
@@ -49,7 +46,8 @@ SparkplugHost::SparkplugHost() {
   client_ = mosquitto_new("host", true, this);
   mosquitto_connect_callback_set(client_, [](mosquitto* client, void*, int) {
     mosquitto_subscribe(client, nullptr, "spBv1.0/plant/#", 1);
-    publish_state(client, true);
+    mosquitto_subscribe(client, nullptr, kState, 1);
+    publish_state(client, R"({"online":true,"timestamp":1})");
   });
   mosquitto_message_callback_set(
       client_, [](mosquitto*, void* self, const mosquitto_message* message) {
@@ -59,6 +57,11 @@ SparkplugHost::SparkplugHost() {
   mosquitto_reconnect_delay_set(client_, 1, 1, false);
   mosquitto_connect_async(client_, "127.0.0.1", port(), 5);
   mosquitto_loop_start(client_);
+  const bool is_online = until([this] {
+    const std::scoped_lock lock(mutex_);
+    return !state_.empty();
+  });
+  if (!is_online) qFatal("the host application did not come online");
 }
 
 SparkplugHost::~SparkplugHost() {
@@ -73,14 +76,27 @@ QStringList SparkplugHost::command() {
   return {program, "-c", path("mosquitto.conf")};
 }
 
-bool SparkplugHost::answers() {
-  QTcpSocket socket;
-  socket.connectToHost("127.0.0.1", port());
-  return socket.waitForConnected(100);
+int SparkplugHost::count(const std::string& topic) {
+  const std::scoped_lock lock(mutex_);
+  return counts_["spBv1.0/plant/" + topic];
+}
+
+void SparkplugHost::announce(const std::string& state) {
+  publish_state(client_, state);
+  const bool is_distributed = until([&] {
+    const std::scoped_lock lock(mutex_);
+    return state_ == state;
+  });
+  if (!is_distributed) qFatal("the broker did not distribute the STATE message");
 }
 
 void SparkplugHost::take(const std::string& topic, const std::string& bytes) {
   const std::scoped_lock lock(mutex_);
+  if (topic == kState) {
+    state_ = bytes;
+    return;
+  }
+  ++counts_[topic];
   sparkplug::Payload payload;
   if (!payload.ParseFromString(bytes)) qFatal("no payload of Sparkplug: %s", topic.c_str());
   if (topic.find("/NDEATH/") != std::string::npos) {
@@ -101,12 +117,19 @@ void SparkplugHost::take(const std::string& topic, const std::string& bytes) {
   }
   sequence_ = (sequence_ + 1) % 256;
   const std::string device = topic.substr(topic.rfind('/') + 1);
+  for (const auto& metric : payload.metrics()) {
+    if (!metric.has_timestamp()) qFatal("metric %s has no timestamp", metric.name().c_str());
+  }
+  if (topic.contains("/DDEATH/")) {
+    std::erase_if(born_,
+                  [&](const auto& metric) { return metric.first.starts_with(device + "/"); });
+  }
   if (topic.find("/DBIRTH/") != std::string::npos) {
-    for (const auto& metric : payload.metrics()) born_[device + metric.name()] = true;
+    for (const auto& metric : payload.metrics()) born_[device + "/" + metric.name()] = true;
   }
   if (topic.find("/DDATA/") == std::string::npos) return;
   for (const auto& metric : payload.metrics()) {
-    if (!born_.contains(device + metric.name())) qFatal("data come before their birth");
+    if (!born_.contains(device + "/" + metric.name())) qFatal("data come before their birth");
     const sensors::Reading reading = reading_of(metric);
     const auto known = stored_.emplace(std::pair(metric.name(), reading.time.ns), reading).first;
     if (known->second != reading) qFatal("a reading is told twice, and differently");

@@ -17,10 +17,13 @@ class SparkplugHost final : public Server {
   SparkplugHost();
   ~SparkplugHost() override;
   Stored stored();
+  /// Counts the messages received on a topic below the group, such as "DDEATH/cohort/Ma".
+  int count(const std::string& topic);
+  /// Publishes a STATE message, and waits until the broker has distributed it.
+  void announce(const std::string& state);
 
  protected:
   QStringList command() override;
-  bool answers() override;
 
  private:
   void take(const std::string& topic, const std::string& payload);
@@ -28,7 +31,9 @@ class SparkplugHost final : public Server {
   mosquitto* client_;  ///< with a thread of its own
   std::mutex mutex_;
   Stored stored_;
-  std::map<std::string, bool> born_;  ///< devices of the present life
+  std::map<std::string, int> counts_;  ///< Number of messages, by topic.
+  std::string state_;                  ///< Last STATE message received.
+  std::map<std::string, bool> born_;   ///< devices of the present life
   bool is_alive_ = false;
   std::uint64_t sequence_ = 0;
 };

@@ -4,6 +4,7 @@
 //   what the store was given, by sensor and time.
 #include <QTemporaryDir>
 #include <QtTest>
+#include <future>
 
 #include "lab/forwarding/servers.h"
 #include "lab/forwarding/sparkplug_host.h"
@@ -14,7 +15,9 @@
 #include "sensors/forward/adapters/forwarder.h"
 #include "sensors/forward/adapters/postgres_archive.h"
 #include "sensors/forward/adapters/sinks.h"
+#include "sensors/forward/batch_splitting.h"
 #include "sensors/store/limits.h"
+#include "services/gateways/adapters/http_server.h"
 
 using namespace cohort;
 using namespace cohort::sensors;
@@ -150,6 +153,31 @@ void kill_and_compare(SinkKind kind) {
   QCOMPARE(plant.report().refused, std::uint64_t{0});
 }
 
+const SensorInfo kOven{"Oven.t", "Oven", "temperature", "°C"};
+
+/// Returns a reading that is distinct for each value, and as many days old as specified.
+ForwardedReading sample(const SensorInfo& sensor, int value, int age_days = 0) {
+  static const WallTime kStart = net::Runtime::wall_now();
+  Reading reading;
+  reading.time.ns = kStart.ns + value - age_days * 86'400'000'000'000;
+  reading.value = value;
+  return {&sensor, reading};
+}
+
+/// Delivers the readings as the forwarder does. Returns "N rejected: REASON" or "failed: REASON".
+QString send_to(Sink& sink, const std::vector<ForwardedReading>& readings) {
+  const auto result =
+      deliver_with_splitting(readings, [&sink](auto batch) { return sink.deliver(batch); });
+  if (!result) return QString::fromStdString("failed: " + result.error().text);
+  return QString::fromStdString(std::to_string(result->count) + " rejected: " + result->reason);
+}
+
+#define VERIFY_OUTCOME(outcome, pattern)                                        \
+  do {                                                                          \
+    const QString text = (outcome);                                             \
+    QVERIFY2(text.contains(QRegularExpression("^" pattern)), qPrintable(text)); \
+  } while (false)
+
 }  // namespace
 
 class TstForwarding : public QObject {
@@ -196,6 +224,161 @@ class TstForwarding : public QObject {
   }
   void sparkplugHost_whoseBrokerIsKilled_isToldOfBirthsFirst_andOfEachReading() {
     kill_and_compare<lab::SparkplugHost>(SinkKind::kSparkplug);
+  }
+
+  void postgresql_needsOnlyInsertPrivileges_andWorksBehindAPooler() {
+    lab::PostgresServer server;
+    server.sql("CREATE ROLE writer LOGIN; REVOKE TEMPORARY ON DATABASE plant FROM PUBLIC");
+    SinkSettings settings = settings_of(SinkKind::kPostgresql, server.port());
+    settings.user = "writer";
+    const auto writer = make_sink(settings, "");
+    VERIFY_OUTCOME(send_to(*writer, {sample(kOven, 1)}), "failed: .*grant INSERT");
+
+    const lab::PostgresPooler pooler(server);
+    const auto pooled = make_sink(settings_of(SinkKind::kPostgresql, pooler.port()), "");
+    const SensorInfo moved{"Oven.t", "Oven2", "temperature", "°C"};
+    VERIFY_OUTCOME(send_to(*pooled, {sample(kOven, 1)}), "0 rejected");
+    VERIFY_OUTCOME(send_to(*pooled, {sample(moved, 2)}), "0 rejected");
+    QCOMPARE(server.sql("SELECT station FROM sensors"), "Oven2\n");
+
+    VERIFY_OUTCOME(send_to(*writer, {sample(kOven, 3)}), "failed: .*permission denied");
+    server.sql("GRANT INSERT ON sensors, readings TO writer");
+    VERIFY_OUTCOME(send_to(*writer, {sample(kOven, 2), sample(kOven, 3)}), "0 rejected");
+    QCOMPARE(server.stored().size(), std::size_t{3});
+  }
+
+  void postgresql_skipsBadTextsAndRows_butKeepsReadingsIfTheSchemaIsWrong() {
+    lab::PostgresServer server;
+    const SensorInfo ohms{"NULL", "Probe", "resistance", "Ω"};
+    const SensorInfo invalid{"Lab.t", "Lab", "temperature", "\260C"};
+    const SensorInfo nul{std::string("Oven.t\0x", 8), "Lab", "temperature", "K"};
+    SinkSettings settings = settings_of(SinkKind::kPostgresql, server.port());
+    const auto sink = make_sink(settings, "");
+    for (const QString encoding : {"UTF8", "LATIN1", "EUC_JP", "SQL_ASCII"}) {
+      const QString database = encoding.toLower();
+      server.sql(
+          QString("CREATE DATABASE %1 TEMPLATE template0 LOCALE 'C' ENCODING '%1'").arg(database));
+      settings.database = database.toStdString();
+      const QString outcome =
+          send_to(*make_sink(settings, ""),
+                  {sample(ohms, 1), sample(invalid, 2), sample(kOven, 3), sample(nul, 4)});
+      const bool has_omega = encoding != "LATIN1";
+      QVERIFY2(outcome.startsWith(has_omega ? "2 rejected" : "3 rejected"), qPrintable(outcome));
+      QCOMPARE(server.sql("SELECT unit FROM readings JOIN sensors ON name = sensor ORDER BY value",
+                          database),
+               QByteArray(has_omega ? "Ω\n°C\n" : "°C\n"));
+    }
+
+    VERIFY_OUTCOME(send_to(*sink, {sample(kOven, 1)}), "0 rejected");
+    server.sql("ALTER TABLE readings ADD CHECK (value <> 3), ALTER value SET NOT NULL");
+    ForwardedReading bad = sample(kOven, 5);
+    bad.reading.quality = Quality::kBad;
+    VERIFY_OUTCOME(send_to(*sink, {sample(kOven, 2), bad, sample(kOven, 3), sample(kOven, 4)}),
+                   "2 rejected: sensor Oven.t: .*check constraint");
+    QCOMPARE(server.stored().size(), std::size_t{3});
+    server.sql("TRUNCATE readings; ALTER TABLE readings ADD site text NOT NULL");
+    VERIFY_OUTCOME(send_to(*sink, {bad, sample(kOven, 6)}), "failed: .*site");
+    server.sql(
+        "ALTER TABLE readings RENAME TO plain; CREATE TABLE readings(LIKE plain) PARTITION BY "
+        "RANGE(time_ns)");
+    VERIFY_OUTCOME(send_to(*sink, {sample(kOven, 6)}), "failed: .*no partition");
+  }
+
+  void influxdb_skipsExpiredPointsAndBadNames_butKeepsReadingsWithoutADatabase() {
+    lab::InfluxServer server;
+    server.ask("CREATE RETENTION POLICY month ON plant DURATION 30d REPLICATION 1 DEFAULT");
+    const auto sink = make_sink(settings_of(SinkKind::kInfluxdb, server.port()), "");
+    const SensorInfo broken{"Chamber\npressure", "Etch", "pressure", "mbar"};
+    VERIFY_OUTCOME(send_to(*sink, {sample(kOven, 1, 200), sample(kOven, 2)}),
+                   "1 rejected: .*retention");
+    VERIFY_OUTCOME(send_to(*sink, {sample(broken, 3), sample(kOven, 4)}), "1 rejected");
+    ForwardedReading unparsable = sample(kOven, 5);
+    unparsable.reading.value = std::numeric_limits<double>::infinity();
+    VERIFY_OUTCOME(send_to(*sink, {unparsable, sample(kOven, 6)}), "1 rejected: .*unable to parse");
+    QCOMPARE(server.stored().size(), std::size_t{3});
+    server.ask("DROP DATABASE plant");
+    VERIFY_OUTCOME(send_to(*sink, {sample(kOven, 7)}), "failed: .*database not found");
+  }
+
+  /// Debian does not package InfluxDB 2, so a web server replies with its error responses.
+  void influxdb2_errorsAreClassified() {
+    using namespace services::gateways;
+    net::Runtime runtime;
+    HttpResponse error;
+    const auto server = HttpServer::open(
+        runtime, {"127.0.0.1"},
+        [&](const HttpRequest& request, const HttpServer::Respond& respond) {
+          respond(request.body.contains("value=2,") ? error : HttpResponse{204, "", ""});
+        });
+    const auto sink = make_sink(settings_of(SinkKind::kInfluxdb, server.value()->port()), "");
+    const auto send_with = [&](int status, const std::string& message) {
+      error = {status, "application/json",
+               "{\"code\":\"invalid\",\"message\":\"" + message + "\"}"};
+      auto outcome = std::async(std::launch::async, [&] {
+        return send_to(*sink, {sample(kOven, 1), sample(kOven, 2), sample(kOven, 3)});
+      });
+      while (outcome.wait_for(seconds(0)) != std::future_status::ready) {
+        runtime.context().run_one_for(millis(10));
+      }
+      return outcome.get();
+    };
+    VERIFY_OUTCOME(send_with(422,
+                             "failure writing points to database: partial write: dropped 2 points "
+                             "outside retention policy dropped=2 for database: 1f"),
+                   "2 rejected: failure");
+    VERIFY_OUTCOME(send_with(400, "unable to parse " + std::string(9'000, 'x')), "1 rejected");
+    VERIFY_OUTCOME(send_with(413, "points batch is too large"), "1 rejected");
+    VERIFY_OUTCOME(send_with(404, "no dbrp mapping found"), "failed: .*404: no dbrp mapping found");
+    VERIFY_OUTCOME(send_with(400, "missing db"), "failed");
+  }
+
+  void sparkplug_encodesReservedCharacters_andSkipsInvalidText() {
+    lab::SparkplugHost host;
+    const auto sink = make_sink(settings_of(SinkKind::kSparkplug, host.port()), "");
+    const SensorInfo reserved{"a", "Etch #3/A+B 5%", "flow", ""};
+    const SensorInfo lookalike{"b", "A%2FB", "flow", ""};
+    const SensorInfo invalid{"c", "L\344b", "flow", ""};
+    VERIFY_OUTCOME(send_to(*sink, {sample(invalid, 1), sample(reserved, 2), sample(lookalike, 3)}),
+                   "1 rejected: sensor c");
+    QVERIFY(lab::until([&] { return host.stored().size() == 2; }));
+    QCOMPARE(host.count("DDATA/cohort/Etch %233%2FA%2BB 5%"), 1);
+    QCOMPARE(host.count("DDATA/cohort/A%252FB"), 1);
+  }
+
+  void sparkplug_reportsDeviceDeaths_andRebirths() {
+    lab::SparkplugHost host;
+    const auto sink = make_sink(settings_of(SinkKind::kSparkplug, host.port()), "");
+    const SensorInfo linked{"a", "Linked", "flow", ""};
+    const SensorInfo derived{"b", "Derived", "flow", ""};
+    const SensorInfo imported{"c", "Imported", "flow", ""};
+    sink->set_connected_stations({"Oven", "Linked"});
+    VERIFY_OUTCOME(send_to(*sink, {sample(kOven, 1), sample(linked, 2, 1), sample(derived, 3),
+                                   sample(imported, 4, 1)}),
+                   "0 rejected");
+    sink->set_connected_stations({"Linked"});
+    QVERIFY(lab::until([&] { return sink->idle() && host.count("DDEATH/cohort/Oven") > 0; }));
+    sink->set_connected_stations({"Oven", "Linked"});
+    VERIFY_OUTCOME(send_to(*sink, {sample(kOven, 5)}), "0 rejected");
+    QVERIFY(lab::until([&] { return host.stored().size() == 5; }));
+    QCOMPARE(host.count("DBIRTH/cohort/Oven"), 2);
+    QCOMPARE(host.count("DDEATH/cohort/Oven"), 1);
+    QCOMPARE(host.count("DDEATH/cohort/Imported"), 1);
+    QCOMPARE(host.count("DDEATH/cohort/Linked") + host.count("DDEATH/cohort/Derived"), 0);
+  }
+
+  void sparkplug_ignoresOutdatedHostStates_andNoticesABriefOutage() {
+    lab::SparkplugHost host;
+    const auto sink = make_sink(settings_of(SinkKind::kSparkplug, host.port()), "");
+    host.announce(R"({"online":true,"timestamp":20})");
+    VERIFY_OUTCOME(send_to(*sink, {sample(kOven, 1)}), "0 rejected");
+    host.announce(R"({"online":false,"timestamp":10})");
+    host.announce("malformed");
+    VERIFY_OUTCOME(send_to(*sink, {sample(kOven, 2)}), "0 rejected");
+    host.announce(R"({"online":false,"timestamp":20})");
+    host.announce(R"({"online":true,"timestamp":30})");
+    VERIFY_OUTCOME(send_to(*sink, {sample(kOven, 3)}), "failed: .*not online");
+    VERIFY_OUTCOME(send_to(*sink, {sample(kOven, 3)}), "0 rejected");
+    QVERIFY(lab::until([&] { return host.count("NBIRTH/cohort") == 2; }));
   }
 };
 

@@ -1,6 +1,8 @@
 // Goal: each gateway talks to a real peer, and goes on where its member is killed: no lot twice, no
 // news lost, no alarm forgotten. Method: a plant of real processes; a client of HTTP, the broker
 // mosquitto with its own reader, a web server and a command as receivers.
+#include <mosquitto.h>
+
 #include <QNetworkAccessManager>
 #include <QNetworkReply>
 #include <QTcpServer>
@@ -14,6 +16,7 @@
 #include "lab/free_port.h"
 #include "lab/service_plant.h"
 #include "lab/site_tables.h"
+#include "unit/sensors/modbus_server.h"
 
 using cohort::lab::ServicePlant;
 using cohort::lab::until;
@@ -48,6 +51,29 @@ class Program {
   QProcess process_;
   QByteArray text_;
 };
+
+bool has(Program& program, const QByteArray& text) {
+  return program.lines().join('\n').contains(text);
+}
+
+/// Starts Mosquitto and waits until it accepts connections.
+void start_broker(Program& broker, const ServicePlant& plant, const QString& port) {
+  const std::string settings = plant.path("mosquitto.conf");
+  std::ofstream(settings) << "listener " << port.toStdString()
+                          << " 127.0.0.1\nallow_anonymous true\n";
+  broker.start(QFile::exists("/usr/sbin/mosquitto") ? "/usr/sbin/mosquitto" : "mosquitto",
+               {"-c", QString::fromStdString(settings)});
+  QVERIFY(until([&] {
+    QTcpSocket socket;
+    socket.connectToHost("127.0.0.1", port.toUShort());
+    return socket.waitForConnected(100);
+  }));
+}
+
+bool log_contains(const ServicePlant& plant, const std::string& service, const char* text) {
+  QFile log(QString::fromStdString(plant.site_path(1, "log/" + service + ".log")));
+  return log.open(QIODevice::ReadOnly) && log.readAll().contains(text);
+}
 
 /// A web server that takes what it is sent, or refuses it.
 class Receiver {
@@ -133,18 +159,10 @@ class TstGateways : public QObject {
     const QString port = QString::number(cohort::test::free_port());
     ServicePlant plant("[gateways.mqtt]\nhost = \"127.0.0.1\"\nport = " + port.toStdString() +
                        "\n");
-    const QString settings = QString::fromStdString(plant.path("mosquitto.conf"));
-    std::ofstream(settings.toStdString())
-        << "listener " << port.toStdString() << " 127.0.0.1\nallow_anonymous true\n";
-    const auto start_broker = [&](Program& broker) {
-      const QString program =
-          QFile::exists("/usr/sbin/mosquitto") ? "/usr/sbin/mosquitto" : "mosquitto";
-      broker.start(program, {"-c", settings});
-    };
     const QStringList everything{"-h", "127.0.0.1", "-p",           port, "-q",
                                  "1",  "-t",        "cohort/lab/#", "-F", "%r %t %p"};
     auto broker = std::make_unique<Program>();
-    start_broker(*broker);
+    start_broker(*broker, plant, port);
     plant.start("mqtt-gateway", 1);
     plant.start("mqtt-gateway", 2);
     Program reader;
@@ -153,12 +171,6 @@ class TstGateways : public QObject {
       if (reader.has_exited()) reader.start("mosquitto_sub", everything);
       return reader.lines().size() > 1;
     }));
-    const auto has = [](Program& who, const QByteArray& part) {
-      for (const QByteArray& line : who.lines()) {
-        if (line.contains(part)) return true;
-      }
-      return false;
-    };
     plant.command({"lots", "release", "A", "--lot", "L0"});  // the vehicle is for this one
     plant.command({"lots", "release", "A", "--lot", "L1"});
     QVERIFY(until([&] { return has(reader, R"(cohort/lab/lots/L1 {"lot":"L1")"); }));
@@ -184,7 +196,7 @@ class TstGateways : public QObject {
     broker->kill();
     plant.command({"lots", "release", "A", "--lot", "L3"});
     plant.command({"lots", "cancel", "L1", "--reason", "look"});
-    start_broker(*broker);
+    start_broker(*broker, plant, port);
     Program late;
     QVERIFY(until([&] {
       // With --retained-only, the subscriber exits at the first live message and is started again.
@@ -193,6 +205,73 @@ class TstGateways : public QObject {
       return has(late, "1 cohort/lab/lots/L3") && has(late, "1 cohort/lab/lots/L2");
     }));
     QVERIFY(!has(late, "lots/L1"));
+  }
+
+  void httpGateway_waitsForAPortThatIsInUse() {
+    const quint16 port = cohort::test::free_port();
+    ServicePlant plant("[gateways.mes]\nport = " + std::to_string(port) + "\n");
+    QTcpServer other;
+    QVERIFY(other.listen(QHostAddress(QString::fromStdString(cohort::lab::site_address(1))), port));
+    plant.launch("cohort-mes-gateway", 1);
+    QVERIFY(until([&] { return log_contains(plant, "mes-gateway", "waiting for the port"); }));
+    QVERIFY(!log_contains(plant, "mes-gateway", "joined '"));
+    other.close();
+    QVERIFY(until([&] { return ask(1, port, "/v1/health", "").status == 200; }));
+  }
+
+  void mqtt_comesOnlineWithManyRetainedTopics_andReportsASharedPrefix() {
+    const QString port = QString::number(cohort::test::free_port());
+    ServicePlant plant("[gateways.mqtt]\nhost = '127.0.0.1'\nport = " + port.toStdString() + "\n");
+    Program broker;
+    start_broker(broker, plant, port);
+    mosquitto_lib_init();
+    const std::unique_ptr<mosquitto, void (*)(mosquitto*)> other(
+        mosquitto_new("other", true, nullptr), mosquitto_destroy);
+    QCOMPARE(mosquitto_connect(other.get(), "127.0.0.1", port.toInt(), 60), MOSQ_ERR_SUCCESS);
+    for (int lot = 1; lot <= 1'500; ++lot) {
+      const std::string topic = "cohort/lab/lots/old" + std::to_string(lot);
+      mosquitto_publish(other.get(), nullptr, topic.c_str(), 2, "{}", /*qos=*/1, /*retain=*/true);
+    }
+    Program reader;
+    reader.start("mosquitto_sub", {"-h", "127.0.0.1", "-p", port, "-t", "cohort/lab/lots/old1500",
+                                   "-F", "%l bytes"});
+    QVERIFY(until([&] {
+      mosquitto_loop(other.get(), 0, 1);
+      return has(reader, "2 bytes");
+    }));
+    plant.start("mqtt-gateway", 1);
+    QVERIFY(until([&] { return has(reader, "0 bytes"); }));  // The gateway has removed the lot.
+    QVERIFY(!log_contains(plant, "mqtt-gateway", "another gateway"));
+    mosquitto_publish(other.get(), nullptr, "cohort/lab/gateway/echo", 1, "x", 0, false);
+    QVERIFY(until([&] { return log_contains(plant, "mqtt-gateway", "another gateway"); }));
+  }
+
+  void forwarding_raisesAnAlarmForRejectedReadings_andReportsALostDevice() {
+    auto device = std::make_unique<cohort::test::ModbusServer>();
+    device->start();
+    const QString port = QString::number(cohort::test::free_port());
+    const QString tables = QString(
+                               "[[services]]\nname = 'sensors'\nsites = [1, 2, 3]\n"
+                               "[[modbus]]\nname = 'C1'\naddress = '127.0.0.1'\nport = %1\n"
+                               "[[modbus.registers]]\nsensor = 'good'\nunit = 'K'\naddress = 0\n"
+                               "[[modbus.registers]]\nsensor = 'bad'\nunit = 'K\t'\naddress = 1\n"
+                               "[[gateways.forwarding.sinks]]\nname = 'scada'\nto = 'sparkplug'\n"
+                               "host = '127.0.0.1'\nport = %2\n")
+                               .arg(device->port())
+                               .arg(port);
+    ServicePlant plant(tables.toStdString(), {"news", "scheduling", "alarms", "sensors"});
+    Program broker;
+    start_broker(broker, plant, port);
+    Program reader;
+    reader.start("mosquitto_sub", {"-h", "127.0.0.1", "-p", port, "-t", "spBv1.0/#", "-F", "%t"});
+    // The member at site 1 forwards, although it is not the oldest.
+    for (const int site : {2, 1}) plant.start("history-forwarding", site);
+    QVERIFY(until([&] { return reader.lines().count("spBv1.0/lab/DDATA/cohort/C1") >= 6; }));
+    QVERIFY(until([&] { return plant.command({"alarms"}).contains("forwarding.scada.rejected"); }));
+    QVERIFY(plant.command({"alarms", "--json"}).contains("rejected readings: sensor C1.bad"));
+    QVERIFY(!has(reader, "DDEATH"));
+    device.reset();
+    QVERIFY(until([&] { return has(reader, "DDEATH/cohort/C1"); }));
   }
 
   void notice_arrivesAndIsRepeated_untilSomebodyAcknowledges_thoughTheTellerIsKilled() {

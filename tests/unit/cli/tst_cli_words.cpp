@@ -31,6 +31,10 @@ void compare(const std::string& actual, const std::string& expected) {
 class TstCliWords : public QObject {
   Q_OBJECT
  private slots:
+  void plantTimeInAMessage_usesThePlantNotation() {
+    compare(text_of(Message().set("plant_time_ms", 29 * 3'600'000)), "plant_time=1 d 05:00:00");
+  }
+
   void momentInAMessage_isReadAsATime_andALengthAsItIs() {
     Message body;
     body.set("alarm", "a").set("until_ns", std::int64_t{1'709'210'096'123'000'000});

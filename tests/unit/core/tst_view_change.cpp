@@ -353,8 +353,7 @@ class TstViewChange : public QObject {
     plant.ask(1, client, wire::Inspect{1, "why-left", ""});
     plant.run(millis(10));
     QVERIFY(plant.says(1, client, "exited"));
-    QVERIFY(plant.says(1, client, "its host refuses a new one") ||
-            plant.says(1, client, "the host refuses a new one"));
+    QVERIFY(plant.says(1, client, "connection refused"));
     QVERIFY(plant.says(1, client, "silent for"));
     QVERIFY(plant.says(1, client, "site 2: silent"));
   }

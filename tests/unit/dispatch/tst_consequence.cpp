@@ -40,7 +40,7 @@ class TstConsequence : public QObject {
     const std::string held = foresee(book, hold);
     QVERIFY2(held.starts_with("lot " + lot + " will be held before step S1 (drive-in); "),
              held.c_str());
-    QVERIFY2(held.ends_with("3 other lots are not affected"), held.c_str());
+    QVERIFY2(held.ends_with("no immediate change for 3 other lots"), held.c_str());
     CancelLot cancel;
     cancel.lot = lot;
     cancel.reason = "look";

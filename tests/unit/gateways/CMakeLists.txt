@@ -14,7 +14,7 @@ cohort_add_test(tst_mqtt_gateway LABEL unit
 cohort_add_test(tst_alarm_notification LABEL unit
   SOURCES tst_alarm_notification.cpp
   DEPS alarm_notification world_messenger http_server net task base
-  EXTERNAL OpenSSL::Crypto)
+  EXTERNAL Qt6::Network OpenSSL::Crypto)
 cohort_add_test(tst_mosquitto_broker LABEL unit
   SOURCES tst_mosquitto_broker.cpp
   DEPS mosquitto_broker mqtt_gateway net base
@@ -27,6 +27,11 @@ cohort_add_test(tst_history_answers LABEL unit
   SOURCES tst_history_answers.cpp
   DEPS history_gateway time_zone sensors task base
   EXTERNAL nlohmann_json::nlohmann_json)
+cohort_add_test(tst_workstation_relay LABEL unit ALONE
+  SOURCES tst_workstation_relay.cpp
+  DEPS workstation_relay client wire base)
 cohort_add_test(tst_time_zones LABEL unit
   SOURCES tst_time_zones.cpp
   DEPS history_gateway time_zone base)
+# Times labelled UTC must not depend on the host's time zone.
+set_property(TEST tst_alarm_notification tst_history_gateway APPEND PROPERTY ENVIRONMENT TZ=JST-9)

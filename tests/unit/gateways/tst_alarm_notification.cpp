@@ -1,11 +1,13 @@
 // Goal: every alarm that matches a rule is told until it is delivered or acknowledged, by notices
 // that any member can send again; what does not go out is an error. Method: the table under told
 // times; the ways out with a real web server and real programs.
+#include <QTcpSocket>
 #include <QTemporaryDir>
 #include <QtTest>
 #include <fstream>
 #include <iterator>
 
+#include "lab/free_port.h"
 #include "services/gateways/adapters/http_server.h"
 #include "services/gateways/adapters/world_messenger.h"
 #include "services/gateways/notification/notice_table.h"
@@ -33,9 +35,9 @@ NotificationRule rule(const std::string& alarms = "*", Duration repeat = Duratio
   return made;
 }
 
-task::Task<void> send(WorldMessenger* messenger, NotificationRule by,
+task::Task<void> send(WorldMessenger* messenger, NotificationRule by, std::string body,
                       std::optional<Result<void>>* end) {
-  Letter letter{"key 1", "text", R"({"text":"text"})"};
+  Letter letter{"key 1", std::move(body)};
   *end = co_await messenger->send(std::move(by), std::move(letter));
 }
 
@@ -45,11 +47,12 @@ class TstAlarmNotification : public QObject {
   Q_OBJECT
 
   /// With the loop and the scheduler running, as client::Loop does.
-  static Result<void> deliver(net::Runtime& runtime, const NotificationRule& by) {
+  static Result<void> deliver(net::Runtime& runtime, const NotificationRule& by,
+                              const std::string& body = "text") {
     task::Scheduler scheduler;
     WorldMessenger messenger(runtime, scheduler);
     std::optional<Result<void>> end;
-    scheduler.spawn(send(&messenger, by, &end));
+    scheduler.spawn(send(&messenger, by, body, &end));
     const MonotonicTime limit = net::Runtime::now() + seconds(15);
     while (!end && net::Runtime::now() < limit) {
       scheduler.run(net::Runtime::now());
@@ -93,7 +96,7 @@ class TstAlarmNotification : public QObject {
     QVERIFY(table.begin("r", {alarm("a")}, {}).has_value());
     QVERIFY(key_of("bay", "r", *table.pending("r")) != key);
     QVERIFY(!other.decode(ByteView(table.encode()).first(9)).has_value());
-    QVERIFY(text_of("bay", *table.pending("r"))
+    QVERIFY(format_notice("bay", rule(), *table.pending("r"))
                 .find("[2] TRK1 is hot (since 1970-01-01 00:00:00 UTC; a)") != std::string::npos);
   }
 
@@ -149,7 +152,7 @@ class TstAlarmNotification : public QObject {
     QVERIFY(deliver(runtime, by).has_value());
     QCOMPARE(received.size(), std::size_t{2});
     QVERIFY(received[1].key == "key 1" && received[1].token == "secret");
-    QVERIFY(received[1].body == R"({"text":"text"})" && received[1].method == "POST");
+    QVERIFY(received[1].body == "text" && received[1].method == "POST");
     by.webhook = "http://127.0.0.1:1/";
     QCOMPARE(deliver(runtime, by).error().code, Errc::kIo);
   }
@@ -204,6 +207,96 @@ class TstAlarmNotification : public QObject {
     QVERIFY(deliver(runtime, by).error().text.ends_with("exited with code 3"));
     by.command = {"/nowhere"};
     QVERIFY(deliver(runtime, by).error().text.starts_with("/nowhere: "));
+  }
+
+  void chatFormats_matchEachService_andDisableMentions() {
+    Notice notice{1, {alarm("a")}};
+    notice.alarms[0].text = "<!channel> <users/all> & ```";
+    const auto body = [&](NoticeFormat format) {
+      NotificationRule by = rule();
+      by.format = format;
+      return QJsonDocument::fromJson(QByteArray::fromStdString(format_notice("bay", by, notice)));
+    };
+    const QJsonDocument slack = body(NoticeFormat::kSlack);
+    QVERIFY(slack["text"].toString().contains("&lt;!channel&gt; &lt;users/all&gt; &amp;"));
+    QCOMPARE(slack["mrkdwn"], QJsonValue(false));
+    const QJsonDocument google = body(NoticeFormat::kGoogleChat);
+    QCOMPARE(google.object().keys(), QStringList{"text"});
+    QVERIFY(google["text"].toString().contains("<\u200busers/all>"));
+    const QJsonDocument discord = body(NoticeFormat::kDiscord);
+    QCOMPARE(discord["content"].toString().count("```"), 2);
+    QCOMPARE(discord["allowed_mentions"]["parse"], QJsonValue(QJsonArray()));
+    const QJsonDocument teams = body(NoticeFormat::kTeams);
+    const QJsonValue card = teams["attachments"][0];
+    QCOMPARE(teams["type"].toString(), "message");
+    QCOMPARE(card["contentType"].toString(), "application/vnd.microsoft.card.adaptive");
+    QVERIFY(card["content"]["body"][1]["inlines"][0]["text"].toString().contains("<!channel>"));
+  }
+
+  void webhookError_quotesTheResponse_butNotTheSecretUrl() {
+    net::Runtime runtime;
+    int status = 0;
+    const auto server = HttpServer::open(
+        runtime, {"127.0.0.1"}, [&](const HttpRequest&, const HttpServer::Respond& respond) {
+          respond({status, "text/plain", "too\r\n long \260" + std::string(9'000, ' ') + "end"});
+        });
+    const std::string address = "127.0.0.1:" + std::to_string(server.value()->port());
+    NotificationRule by = rule();
+    by.webhook = "HTTP://user:secret@" + address + "/secret?key=secret";
+    for (const int each : {400, 413, 401, 429, 500}) {
+      status = each;
+      const Error error = deliver(runtime, by).error();
+      QCOMPARE(error.code, status == 400 || status == 413 ? Errc::kRefused : Errc::kIo);
+      QCOMPARE(error.text,
+               address + " returned HTTP status " + std::to_string(status) + ": too long \ufffd");
+    }
+  }
+
+  void command_runsInAUtf8Locale_andItsErrorIsQuoted() {
+    const auto restore = qScopeGuard([before = qgetenv("LC_ALL")] { qputenv("LC_ALL", before); });
+    qputenv("LC_ALL", "C");
+    net::Runtime runtime;
+    NotificationRule by = rule();
+    by.command = {"/bin/sh", "-c", "locale charmap >&2; exit 65"};
+    const Error error = deliver(runtime, by).error();
+    QCOMPARE(error.code, Errc::kRefused);
+    QCOMPARE(error.text, std::string("/bin/sh exited with code 65: UTF-8"));
+  }
+
+  void email_reachesAnSmtpServer_withoutNewPrivileges() {
+    const std::uint16_t port = test::free_port();
+    QProcess server;
+    server.start("/usr/bin/python3",
+                 {"-u", "-Xutf8", "-m", "aiosmtpd", "-n", "-l", QString("127.0.0.1:%1").arg(port)});
+    const auto stop = qScopeGuard([&] {
+      server.kill();
+      server.waitForFinished();
+    });
+    const auto is_listening = [port] {
+      QTcpSocket socket;
+      socket.connectToHost("127.0.0.1", port);
+      return socket.waitForConnected(100);
+    };
+    QVERIFY2(QTest::qWaitFor(is_listening, 30'000), "aiosmtpd did not start; run deploy/setup");
+    NotificationRule by = rule();
+    by.format = NoticeFormat::kEmail;
+    by.command = {"/usr/bin/setpriv",
+                  "--no-new-privs",
+                  "/usr/bin/msmtp",
+                  "--host=127.0.0.1",
+                  "--port=" + std::to_string(port),
+                  "--from=plant@localhost",
+                  "on-call@localhost"};
+    Notice notice{1, {alarm("a")}};
+    notice.alarms[0].text = "is at 90 °C";
+    net::Runtime runtime;
+    const Result<void> sent = deliver(runtime, by, format_notice("bay", by, notice));
+    QVERIFY2(sent, sent ? "" : sent.error().text.c_str());
+    QByteArray mail;
+    QTRY_VERIFY((mail += server.readAllStandardOutput()).contains("TRK1 is at 90 °C"));
+    const QByteArray headers = mail.left(mail.indexOf("\n\nPlant bay"));
+    QVERIFY(headers.contains("\nSubject: Plant bay: an alarm") &&
+            headers.contains("charset=UTF-8"));
   }
 };
 

@@ -72,6 +72,38 @@ class TstGatewayFile : public QObject {
     QCOMPARE(both->notification->front().command.size(), std::size_t{2});
   }
 
+  void mqttClientId_differsBetweenPlantsOfTheSameName() {
+    const auto id = [](const std::string& plant_key, const std::string& mqtt_key) {
+      const auto gateways =
+          read("[plant]\n" + plant_key + kPlant.substr(kPlant.find('\n')) +
+               "[gateways.mes]\nport = 7480\n[gateways.mqtt]\nhost = 'b'\n" + mqtt_key);
+      return gateways.value().mqtt->client_id;
+    };
+    QCOMPARE(id("", ""), std::string("cohort-small"));
+    QCOMPARE(id("id = 'a'", "client_id = 'mine'"), std::string("mine"));
+    const std::set ids{id("", ""), id("id = 'a'", ""), id("id = 'b'", ""), id("", "prefix = 'a'")};
+    QCOMPARE(ids.size(), std::size_t{4});
+  }
+
+  void notificationFormat_followsTheUrl_unlessItIsSet() {
+    const std::string rule =
+        kPlant + "[gateways.mes]\nport = 7480\n[[gateways.notification.rules]]\nname = 'r'\n";
+    const std::map<std::string, NoticeFormat> formats{
+        {"webhook = 'HTTPS://Hooks.Slack.com/services/x'", NoticeFormat::kSlack},
+        {"webhook = 'https://a.logic.azure.com:443/workflows/x'", NoticeFormat::kTeams},
+        {"webhook = 'https://chat.googleapis.com/v1/spaces/x'", NoticeFormat::kGoogleChat},
+        {"webhook = 'https://discord.com/api/webhooks/x'", NoticeFormat::kDiscord},
+        {"webhook = 'https://discord.com/x'\nformat = 'plain'", NoticeFormat::kPlain},
+        {"webhook = 'https://example.com/@discord.com'", NoticeFormat::kPlain},
+        {"webhook = 'https://example.com/'\nformat = 'teams'", NoticeFormat::kTeams},
+        {"command = ['/bin/true']\nformat = 'email'", NoticeFormat::kEmail}};
+    for (const auto& [keys, format] : formats) {
+      QVERIFY2(read(rule + keys).value().notification->front().format == format, keys.c_str());
+    }
+    const auto wrong = read(rule + "command = ['/bin/true']\nformat = 'slack'");
+    QVERIFY(!wrong && wrong.error().text.ends_with("for a command; allowed: plain, email"));
+  }
+
   void sinks_haveThePortsAndNamesOfTheirKind() {
     const auto read_all =
         read(kPlant +

@@ -83,6 +83,20 @@ class TstHistoryAnswers : public QObject {
              "[" + at(0, "20.5,3.0") + "]");
   }
 
+  void transforms_skipBadReadingsAndLookBeforeTheRange() {
+    Gateway gateway;
+    gateway.add("s", kTen - 60, 1);
+    gateway.add("s", kTen, 4);
+    gateway.add("s", kTen + 60, 0, Quality::kBad);
+    gateway.add("s", kTen + 120, 10);
+    const std::string from = " FROM readings WHERE time >= " + std::to_string(kTen) + "s";
+    QCOMPARE(gateway.rows("SELECT difference(value)" + from + " LIMIT 1"),
+             "[" + at(120, "6.0") + "]");
+    QCOMPARE(gateway.rows("SELECT derivative(value, 1m)" + from), "[" + at(120, "3.0") + "]");
+    QCOMPARE(gateway.rows("SELECT moving_average(max(value), 2)" + from + " GROUP BY time(1m)"),
+             "[" + at(0, "2.5") + "," + at(120, "7.0") + "]");
+  }
+
   void singleSelector_returnsTheReadingTime() {
     Gateway gateway;
     for (int i = 0; i < 6; ++i) gateway.add("s", kTen + 600 * i, i == 4 ? -1 : 10 + i % 3);

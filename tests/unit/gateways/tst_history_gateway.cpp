@@ -144,7 +144,11 @@ class TstHistoryGateway : public QObject {
     const auto row = [](const char* query, const char* name) {
       QTest::newRow(query) << query << name;
     };
-    row("SELECT derivative(mean(value), 10s) FROM r GROUP BY time(1h)", "derivative");
+    row("SELECT integral(value) FROM r", "integral");
+    row("SELECT derivative(mean(value), 10s) FROM r LIMIT 1", "LIMIT");
+    row("SELECT derivative(value, 0s) FROM r", "0s");
+    row("SELECT moving_average(value, 1) FROM r", "1");
+    row("SELECT difference(value), value FROM r", "value");
     row("SELECT temperature FROM r", "temperature");
     row("SELECT mean(temperature) FROM r", "temperature");
     row("SELECT sensor, value FROM r", "sensor");

@@ -79,6 +79,34 @@ class TstHttpServer : public QObject {
     QVERIFY(request.query.at("state") == "on hold" && request.key == "k 1");
   }
 
+  void authorizationScheme_isCaseInsensitive() {
+    open();
+    for (const auto& [header, token] : std::map<std::string, std::string>{
+             {"bearer Ab", "Ab"}, {"BEARER   Ab", "Ab"}, {"Bearer", ""}, {"Basic Ab", ""}}) {
+      exchange("GET / HTTP/1.1\r\nConnection: close\r\nAuthorization: " + header + "\r\n\r\n");
+      QCOMPARE(requests_.back().token, token);
+    }
+  }
+
+  void expectContinue_isAnsweredBeforeTheBody_unlessTheBodyIsTooLarge() {
+    open();
+    const std::string headers = "Connection: close\r\nExpect: 100-Continue\r\nContent-Length: ";
+    tcp::socket socket(runtime_.context());
+    socket.connect(place());
+    const std::string head = "POST / HTTP/1.1\r\n" + headers + "2\r\n\r\n";
+    boost::asio::write(socket, boost::asio::buffer(head));
+    QVERIFY(QTest::qWaitFor([&] {
+      runtime_.context().poll();
+      return socket.available() > 0;
+    }));
+    boost::asio::write(socket, boost::asio::buffer("{}", 2));
+    QVERIFY(read_all(socket).starts_with("HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 200"));
+    QCOMPARE(requests_.back().body, std::string("{}"));
+    QVERIFY(
+        exchange("POST / HTTP/1.1\r\n" + headers + "99999\r\n\r\n").starts_with("HTTP/1.1 413"));
+    QVERIFY(exchange("POST / HTTP/1.0\r\n" + headers + "2\r\n\r\n{}").starts_with("HTTP/1.1 200"));
+  }
+
   void requests_followEachOther_onOneConnection() {
     open();
     const std::string one = "GET /a HTTP/1.1\r\nHost: a\r\n\r\n";

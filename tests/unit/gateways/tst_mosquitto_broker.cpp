@@ -2,11 +2,17 @@
 // is wrong with another one. Method: mosquitto itself, with certificates that the test makes.
 #include "services/gateways/adapters/mosquitto_broker.h"
 
+#include <arpa/inet.h>
+#include <sched.h>
+#include <sys/mount.h>
+#include <unistd.h>
+
 #include <QProcess>
 #include <QTcpSocket>
 #include <QTemporaryDir>
 #include <QtTest>
 #include <fstream>
+#include <thread>
 
 #include "lab/free_port.h"
 #include "unit/net/certificates.h"
@@ -25,9 +31,11 @@ std::string file_in(const QTemporaryDir& folder, const char* name) {
 /// A broker that speaks TLS only, and only with clients that its authority has signed.
 class TlsMosquitto {
  public:
-  explicit TlsMosquitto(const QTemporaryDir& folder) : port_(test::free_port()) {
+  explicit TlsMosquitto(const QTemporaryDir& folder, const char* address = "127.0.0.1")
+      : port_(test::free_port()) {
     std::ofstream(file_in(folder, "broker.conf"))
-        << "listener " << port_ << " 127.0.0.1\nallow_anonymous true\nrequire_certificate true\n"
+        << "listener " << port_ << " " << address
+        << "\nallow_anonymous true\nrequire_certificate true\n"
         << "user root\n"  // else it gives up its rights before it has read the files
         << "cafile " << file_in(folder, "authority.pem") << "\ncertfile "
         << file_in(folder, "site-1.pem") << "\nkeyfile " << file_in(folder, "site-1.key") << "\n";
@@ -35,9 +43,9 @@ class TlsMosquitto {
         QFile::exists("/usr/sbin/mosquitto") ? "/usr/sbin/mosquitto" : "mosquitto";
     process_.start(program, {"-c", folder.filePath("broker.conf")});
     if (!process_.waitForStarted()) qFatal("mosquitto does not start: deploy/setup");
-    const auto listens = [this] {
+    const auto listens = [&] {
       QTcpSocket socket;
-      socket.connectToHost("127.0.0.1", port_);
+      socket.connectToHost(address, port_);
       return socket.waitForConnected(100);
     };
     if (!QTest::qWaitFor(listens, kPatience_ms)) qFatal("mosquitto does not listen");
@@ -72,12 +80,43 @@ std::string attempt(const MosquittoOptions& options) {
   return QTest::qWaitFor(ended, kPatience_ms) ? outcome : "nothing";
 }
 
+/// A port on 127.0.0.3 that ignores connection attempts, because its accept queue is full.
+class SilentPort {
+ public:
+  explicit SilentPort(std::uint16_t port) {
+    const sockaddr_in address{AF_INET, htons(port), {inet_addr("127.0.0.3")}, {}};
+    const auto* const generic = reinterpret_cast<const sockaddr*>(&address);
+    if (::bind(listener_, generic, sizeof address) != 0 || ::listen(listener_, 0) != 0 ||
+        ::connect(filler_, generic, sizeof address) != 0) {
+      qFatal("cannot occupy port %d", port);
+    }
+  }
+  ~SilentPort() {
+    ::close(filler_);
+    ::close(listener_);
+  }
+
+ private:
+  int listener_ = ::socket(AF_INET, SOCK_STREAM, 0);
+  int filler_ = ::socket(AF_INET, SOCK_STREAM, 0);
+};
+
+/// Replaces /etc/hosts for the calling thread and the threads that it starts.
+bool use_private_hosts_file(const std::string& path) {
+  return unshare(CLONE_NEWNS) == 0 &&
+         mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) == 0 &&
+         mount(path.c_str(), "/etc/hosts", nullptr, MS_BIND, nullptr) == 0;
+}
+
 }  // namespace
 
 class TstMosquittoBroker : public QObject {
   Q_OBJECT
 
  private slots:
+  /// Makes the resolver return all of a name's addresses from the hosts file.
+  void initTestCase() { qputenv("RESOLV_MULTI", "on"); }
+
   void tlsBroker_isTrustedByItsAuthorityAlone_andWantsTheClientsCertificate() {
     QTemporaryDir own;
     QTemporaryDir other;
@@ -113,6 +152,30 @@ class TstMosquittoBroker : public QObject {
     QVERIFY2(nameless != "up" && !nameless.empty(), nameless.c_str());
     qInfo("untrusted: %s; for another name: %s; without its own: %s", untrusted.c_str(),
           misnamed.c_str(), nameless.c_str());
+  }
+
+  void brokerWithSeveralAddresses_isReachedAtTheLast_andVerifiedByName() {
+    QTemporaryDir folder;
+    net::Authority("the plant")
+        .write(folder.path().toStdString(), 1, "IP:127.0.0.9,DNS:broker.test");
+    const TlsMosquitto broker(folder, "127.0.0.4");
+    const SilentPort silent(broker.port());
+    std::ofstream(file_in(folder, "hosts"))
+        << "127.0.0.2 broker.test\n127.0.0.3 broker.test\n127.0.0.4 broker.test\n";
+    MosquittoOptions options;
+    options.host = "broker.test";
+    options.port = broker.port();
+    options.client_id = "test";
+    options.will_topic = "test/status";
+    options.authority = file_in(folder, "authority.pem");
+    options.certificate = file_in(folder, "site-1.pem");
+    options.key = file_in(folder, "site-1.key");
+    std::string outcome;
+    std::thread([&] {
+      if (use_private_hosts_file(file_in(folder, "hosts"))) outcome = attempt(options);
+    }).join();
+    if (outcome.empty()) QSKIP("a private hosts file requires the right to mount");
+    QVERIFY2(outcome == "up", outcome.c_str());
   }
 };
 

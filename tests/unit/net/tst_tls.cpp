@@ -43,6 +43,9 @@ class TstTls : public QObject {
   void plainConnection_isRefused();
   void certificates_renewed_areUsedWithoutARestart();
   void revokedSite_losesItsConnections();
+  void newAuthority_afterARevocation_isAccepted();
+  void workstationCertificate_isNotASites_data();
+  void workstationCertificate_isNotASites();
   void ownFiles_wrong_areNamed_data();
   void ownFiles_wrong_areNamed();
 
@@ -230,11 +233,58 @@ void TstTls::revokedSite_losesItsConnections() {
   QVERIFY(carriesFrames());
 }
 
+void TstTls::newAuthority_afterARevocation_isAccepted() {
+  // In the script, $0 is deploy/certificates, and $1 and $2 are the sites' folders.
+  const auto run = [this](const char* script) {
+    const QString certificates = COHORT_SOURCE_DIR "/deploy/certificates";
+    return succeeds({"env", "-C", first_->path(), "sh", "-ec", script, certificates, first_->path(),
+                     second_->path()});
+  };
+  QVERIFY(run(R"("$0" plant old minifab 1 2; "$0" revoke old 2; "$0" plant new minifab 2
+                 cat old/authority.pem new/authority.pem | tee "$2/authority.pem" >authority.pem
+                 cp old/site-1.pem old/site-1.key old/revoked.pem "$1"
+                 cp new/site-2.pem new/site-2.key "$2")"));
+  start(open(1), open(2));
+  QVERIFY(carriesFrames());
+  // The revocations of both authorities apply.
+  for (const char* step :
+       {R"(cp old/revoked.pem new/revoked-previous.pem; "$0" revoke new 2; cp new/revoked.pem .)",
+        R"(cp old/site-2.pem old/site-2.key "$2")"}) {
+    QVERIFY(run(step));
+    start(open(1), open(2));
+    QVERIFY(drive(*runtime_, [this] { return low_->troubles.contains("certificate revoked"); }));
+    QCOMPARE(low_->ups, 0);
+  }
+}
+
+void TstTls::workstationCertificate_isNotASites_data() {
+  QTest::addColumn<int>("site");
+  QTest::newRow("site 1") << 1;
+  QTest::newRow("site 2") << 2;
+}
+
+void TstTls::workstationCertificate_isNotASites() {
+  QFETCH(int, site);
+  const std::string number = std::to_string(site);
+  authority_->write(folder(site), site, "cohort:minifab/workstation/" + number);
+  QVERIFY(!Tls::open(folder(site), "minifab", SiteId{static_cast<std::uint16_t>(site)}));
+  for (const char* suffix : {".pem", ".key"}) {
+    std::filesystem::rename(folder(site) + "/site-" + number + suffix,
+                            folder(site) + "/workstation" + suffix);
+  }
+  const auto workstation = Tls::open_workstation(folder(site), "minifab").value();
+  start(site == 1 ? workstation : open(1), site == 2 ? workstation : open(2));
+  const LinksEnd& genuine = site == 1 ? *high_ : *low_;
+  QVERIFY(drive(*runtime_, [&] { return genuine.troubles.contains("minifab/workstation/"); }));
+  QCOMPARE(genuine.ups, 0);
+}
+
 void TstTls::ownFiles_wrong_areNamed_data() {
   QTest::addColumn<QString>("fault");
   QTest::addColumn<QString>("text");
   QTest::newRow("missing") << "rm site-1.pem" << "site-1.pem: ";
   QTest::newRow("open key") << "chmod 644 site-1.key" << "chmod 600";
+  QTest::newRow("damaged list") << "echo damaged >revoked.pem" << "revoked.pem: ";
   QTest::newRow("no authority") << "rm authority.pem" << "authority.pem: ";
   QTest::newRow("other site") << "cp ../b/site-2.pem site-1.pem; cp -p ../b/site-2.key site-1.key"
                               << "the certificate is for 'cohort:minifab/site/2'";

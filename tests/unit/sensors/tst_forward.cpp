@@ -4,6 +4,8 @@
 // Method: told times; names with everything in them that has a meaning.
 #include <QTest>
 
+#include "platform/base/rng.h"
+#include "sensors/forward/batch_splitting.h"
 #include "sensors/forward/sink.h"
 #include "sensors/forward/sink_progress.h"
 
@@ -58,6 +60,36 @@ class TstForward : public QObject {
     progress.settle(at(300'000));
     progress.failed(at(300'000));
     QVERIFY(progress.next() == batch(200'000));
+  }
+
+  void splitting_deliversEveryAcceptableReadingOnce_inOrder() {
+    const std::vector<SensorInfo> sensors{{"b", "M", "q", ""}, {"a", "M", "q", ""}};
+    for (std::uint64_t seed = 0; seed < 200; ++seed) {
+      Rng random(seed);
+      const double bad_share = random.unit();
+      const std::size_t max_batch = 1 + random.below(80);
+      std::vector<ForwardedReading> readings(1 + random.below(80));
+      std::map<std::string, std::vector<double>> expected, stored;
+      std::uint64_t bad = 0;
+      for (auto& [sensor, reading] : readings) {
+        sensor = &sensors[random.below(2)];
+        reading.value = random.unit() - bad_share;
+        if (reading.value < 0) ++bad;
+        if (reading.value >= 0) expected[sensor->name].push_back(reading.value);
+      }
+      std::size_t requests = 0;
+      const auto result = deliver_with_splitting(readings, [&](auto part) -> Result<Rejections> {
+        ++requests;
+        const auto is_bad = [](const ForwardedReading& each) { return each.reading.value < 0; };
+        if (part.size() > max_batch || std::ranges::any_of(part, is_bad)) {
+          return make_error(Errc::kRefused, "rejected");
+        }
+        for (const auto& [sensor, reading] : part) stored[sensor->name].push_back(reading.value);
+        return Rejections{};
+      });
+      QCOMPARE(result.value().count, bad);
+      QVERIFY(stored == expected && requests < 2 * readings.size());
+    }
   }
 
   void line_hasWhatHasAMeaningEscaped() {

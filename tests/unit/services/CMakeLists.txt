@@ -101,7 +101,7 @@ cohort_add_test(tst_operators LABEL unit
   DEPS operators_service scheduling gate wire base)
 cohort_add_test(tst_recorded_commands LABEL unit
   SOURCES tst_recorded_commands.cpp
-  DEPS mini_fab operators_service scheduling alarms_service sensors sensors_intake dispatch stations gate wire base)
+  DEPS mini_fab operators_service scheduling alarms_service sensors sensors_intake charts_service dispatch stations gate wire base)
 cohort_add_test(tst_operators_service LABEL unit
   SOURCES tst_operators_service.cpp service_plant.h
   DEPS mini_fab operators_service scheduling station_service store core client tools stations gate wire task base)
@@ -111,8 +111,12 @@ cohort_add_test(tst_audit_files LABEL unit
 cohort_add_test(tst_record LABEL unit
   SOURCES tst_record.cpp memory_shelf.h
   DEPS mini_fab record scheduling dispatch store stations wire base EXTERNAL fmt::fmt)
+cohort_add_test(tst_shift LABEL unit SOURCES tst_shift.cpp random_commands.h
+  DEPS mini_fab shift record scheduling dispatch stations wire base)
 cohort_add_test(tst_stays LABEL unit SOURCES tst_stays.cpp DEPS record services_protocols wire base)
 cohort_add_test(tst_recorder LABEL unit
   SOURCES tst_recorder.cpp memory_shelf.h service_plant.h
-  DEPS mini_fab recorder_service alarms_service news_service station_service store core client tools
+  DEPS mini_fab shift operators_service recorder_service alarms_service news_service station_service store core client tools
     stations wire task base EXTERNAL fmt::fmt)
+# Times labelled UTC must not depend on the host's time zone.
+set_property(TEST tst_alarms APPEND PROPERTY ENVIRONMENT TZ=JST-9)

@@ -262,6 +262,15 @@ class TstAlarms : public QObject {
     QVERIFY(house.acknowledge(house.sight()).has_value());
   }
 
+  void acknowledgement_fromAnOlderClientInAnotherZone_isAccepted() {
+    AlarmPlant house(false);
+    house.tell(true);
+    std::string seen = house.sight();
+    const std::size_t hour = seen.find(" 00:");
+    QVERIFY2(hour != std::string::npos, seen.c_str());
+    QVERIFY(house.acknowledge(seen.replace(hour, 3, " 08")).has_value());
+  }
+
   void acknowledgedAlarm_outlivesAllMembersOfTheService() { outlive(false); }
 
   /// Where the plant has operators: who goes round it acknowledges nothing, also not once the logs

@@ -35,6 +35,14 @@ class TstDiskWatch : public QObject {
     QVERIFY(report(calm, 100'662));
   }
 
+  void healthyStart_isNotReportedAsARecovery() {
+    DiskWatch watch;
+    watch.assume_healthy();
+    QVERIFY(!watch.update({{80, 100}}, {}, {}));
+    QVERIFY(watch.update({{20, 100}, seconds(7'200)}, {}, {}));
+    QVERIFY(watch.update({{80, 100}}, {}, {}));
+  }
+
   void alarms_giveTimeUntilFullAndFreeSpace() {
     DiskWatch watch;
     const Outlook fills{{20'000'000'000, 100'000'000'000}, std::chrono::hours(5)};

@@ -18,9 +18,17 @@ namespace {
 struct Sent : services::gateways::Messenger {
   std::vector<std::string> keys;
   bool is_refused = false;
+  std::string forbidden = "poison";  ///< Text for which a notification is rejected.
+  QByteArray bodies;
+  int rejections = 0;
   task::Task<Result<void>> send(services::gateways::NotificationRule,
                                 services::gateways::Letter letter) override {
-    if (is_refused) co_return make_error(Errc::kIo, "status 400");
+    if (is_refused) co_return make_error(Errc::kIo, "status 503");
+    if (letter.body.contains(forbidden) || letter.body.size() > 2'000) {
+      ++rejections;
+      co_return make_error(Errc::kRefused, "status 400");
+    }
+    bodies += letter.body.c_str();
     keys.push_back(letter.key);
     co_return Result<void>{};
   }
@@ -52,6 +60,7 @@ class TstNotices : public QObject {
             options.member = std::move(member);
             options.plant = "bay";
             options.rules.emplace_back().name = "night";
+            options.rules.back().format = services::gateways::NoticeFormat::kDiscord;
             return std::make_shared<AlarmNotification>(process, std::move(options), sent_);
           }));
     }
@@ -74,9 +83,12 @@ class TstNotices : public QObject {
     });
     QVERIFY(plant_->run_until([&] { return news->up() && alarms_->up(); }, seconds(30)));
     open_notification();
+    raise_alarm(1, "hot");
+  }
+  void raise_alarm(int id, const std::string& text) {
     client::Message body;
-    body.set("station", "TRK1").set("alarm", 1).set("text", "hot").set("set", true);
-    QVERIFY(tools::post_news(news->app->process(), sensors::protocol::kStationAlarm, body,
+    body.set("station", "TRK1").set("alarm", id).set("text", text).set("set", true);
+    QVERIFY(tools::post_news(alarms_->app->process(), sensors::protocol::kStationAlarm, body,
                              WallTime{plant_->now().time_since_epoch().count()}));
   }
   bool has_alarm(const std::string& name) const {
@@ -96,12 +108,39 @@ class TstNotices : public QObject {
     open_all();
     const std::string alarm = "notification.night";
     QVERIFY(plant_->run_until([&] { return has_alarm(alarm); }, seconds(60)));
-    QVERIFY(alarms_->service->table().alarms().at(alarm).text.ends_with("status 400"));
+    QVERIFY(alarms_->service->table().alarms().at(alarm).text.ends_with("status 503"));
     plant_->kill(*members_.front()->app);  // another one goes on trying
     plant_->run(seconds(30));
     QVERIFY(has_alarm(alarm));
     sent_.is_refused = false;
     QVERIFY(plant_->run_until([&] { return !has_alarm(alarm); }, seconds(400)));
+  }
+
+  void rejectedAlarm_blocksNoOther_andIsRetriedAfterAFailover() {
+    open_all();
+    raise_alarm(2, "poison");
+    raise_alarm(3, "same batch");
+    QVERIFY(plant_->run_until([&] { return sent_.bodies.contains("same batch"); }, seconds(10)));
+    plant_->run(seconds(600));
+    QVERIFY(has_alarm("notification.night") && sent_.rejections <= 12);
+    raise_alarm(4, "later");
+    QVERIFY(plant_->run_until([&] { return sent_.bodies.contains("later"); }, seconds(3)));
+    plant_->run(seconds(1));
+    plant_->kill(*members_.front()->app);
+    QVERIFY(!plant_->run_until([&] { return !has_alarm("notification.night"); }, seconds(30)));
+    sent_.forbidden = "nothing";
+    QVERIFY(plant_->run_until([&] { return !has_alarm("notification.night"); }, seconds(70)));
+    for (const char* text : {"hot", "poison", "same batch", "later"}) {
+      QCOMPARE(sent_.bodies.count(text), 1);
+    }
+  }
+
+  void alarmFlood_isSplitIntoMessagesThatFit() {
+    open_all();
+    for (int id = 2; id < 42; ++id) raise_alarm(id, "flood " + std::string(200, 'x'));
+    plant_->run(seconds(20));
+    QCOMPARE(sent_.bodies.count("flood "), 40);
+    QCOMPARE(sent_.rejections, 0);
   }
 
   void deliveredNotice_isNotSentAgain_onceAllMembersHaveFailed() {

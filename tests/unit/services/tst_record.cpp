@@ -6,6 +6,7 @@
 #include "memory_shelf.h"
 #include "platform/base/dated.h"
 #include "platform/base/rng.h"
+#include "random_commands.h"
 #include "services/news/api.h"
 #include "services/recorder/api.h"
 #include "services/recorder/limits.h"
@@ -67,50 +68,6 @@ class RecordedBook {
   RecordState state_;
 };
 
-template <typename Map>
-std::string some_key(const Map& map, Rng& random) {
-  if (map.empty()) return "nobody";
-  return std::next(map.begin(), static_cast<std::ptrdiff_t>(random.below(map.size())))->first;
-}
-
-dispatch::Command some_command(const dispatch::Book& book, Rng& random) {
-  const std::string lot = some_key(book.active, random);
-  const std::uint64_t order =
-      book.orders.empty() ? 1
-                          : std::next(book.orders.begin(),
-                                      static_cast<std::ptrdiff_t>(random.below(book.orders.size())))
-                                ->first;
-  switch (random.below(16)) {
-    case 0:
-      return dispatch::ReleaseLots{random.below(2) == 0 ? "A" : "B", 3, ""};
-    case 1:
-      return dispatch::HoldLot{lot, "look at it"};
-    case 2:
-      return dispatch::ReleaseHold{lot};
-    case 3:
-      return dispatch::CancelLot{lot, "no longer wanted"};
-    case 4:
-      return dispatch::SplitLot{lot, 5, "", "a trial"};
-    case 5:
-      return dispatch::MergeLot{lot, some_key(book.active, random), "back together"};
-    case 6:
-      return dispatch::ScrapWafers{lot, 1, "broken"};
-    case 7:
-      return dispatch::OrderFailed{order, random.below(2) == 0, "no answer"};
-    case 8:
-      return dispatch::ResolveLot{lot, random.below(2) == 0, "looked at it"};
-    case 9:
-      return dispatch::ReworkLot{lot, 1, "once more"};
-    case 10:
-      return dispatch::ExpediteLot{lot, dispatch::Priority::kHot, 0};
-    case 11:
-    case 12:
-      return dispatch::OrderStarted{order};
-    default:
-      return dispatch::OrderDone{order, book.now_ms, book.now_ms, 0};
-  }
-}
-
 Message entry_about(std::uint64_t number) {
   Message row;
   row.set("lot", "L" + std::to_string(number % 7)).set("state", "waiting").set("since_ms", number);
@@ -152,7 +109,7 @@ class TstRecord : public QObject {
       for (int i = 0; i < 400; ++i) {
         const dispatch::PlantTime at =
             plant.book().now_ms + dispatch::PlantTime(random.below(600'000));
-        plant.apply(some_command(plant.book(), random), at);
+        plant.apply(test::some_command(plant.book(), random), at);
         if (random.below(50) == 0) plant.tell_all();
         QVERIFY2(plant.is_right(), qPrintable(QString("seed %1, command %2").arg(seed).arg(i)));
       }
@@ -174,6 +131,29 @@ class TstRecord : public QObject {
       const Message& then = moments[static_cast<std::size_t>(at)];
       QVERIFY(ask(record.files, "at", "number", at) == then);
       if (at > 0) QVERIFY(ask(record.files, "at", "at_ns", at * kSecond) == then);
+    }
+  }
+
+  void list_omitsEventsOfOtherLotsAndStations() {
+    const Message::List rows{Message().set("lot", "L1"),
+                             Message().set("lot", "L2").set("station", "MET1")};
+    Message track_out = Message().set("station", "MET2").set("changed", rows);
+    Record record;
+    record.add(news::kLotStepFinished,
+               track_out.set("lots", Message::List{Message().set("name", "L1")}), 1);
+    record.add(news::kLotHeld,
+               Message().set("lot", "L1").set("station", "MET2").set("changed", rows), 2);
+    const auto list = [&](const ListingQuery& query) {
+      return answer_from(record.files, operators::to_question(query)).list("entries");
+    };
+    QVERIFY(list({.lot = "L1"}).at(0).message("body") == track_out);
+    QVERIFY(list({.subject = news::kLotHeld, .lot = "L2"}).empty());
+    for (const auto& entries : {list({.lot = "L2"}), list({.station = "MET1"})}) {
+      QCOMPARE(entries.size(), std::size_t{2});
+      for (const Message& entry : entries) {
+        QCOMPARE(entry.text("subject"), std::string(news::kLotChanged));
+        QVERIFY(entry.to_json().contains("L2") && !entry.to_json().contains("L1"));
+      }
     }
   }
 

@@ -12,6 +12,7 @@
 #include "sensors/store/memory_store.h"
 #include "services/alarms/alarm_table.h"
 #include "services/alarms/api.h"
+#include "services/charts/chart_table.h"
 #include "services/dispatch/types/limits.h"
 #include "services/gate/api.h"
 #include "services/gate/password.h"
@@ -404,10 +405,21 @@ void add_sensors(std::vector<Row>& rows) {
   add({about("add-sensor")}, withdrawal, {"readings: stored -> taken back"});
 }
 
+void add_charts(std::vector<Row>& rows) {
+  charts::ChartTable table;
+  const auto add = [&](const wire::Message& command, const char* expected) {
+    rows.push_back({charts::kGroup, command, table.apply(command).list("changes"), {expected}});
+  };
+  add(charts::to_update(charts::SaveChart{{"flow", {{"Ma.flow"}}, {{5, 1}}, true, {kNow}}}),
+      "sensor: - -> Ma.flow");
+  add(charts::to_update(charts::RemoveChart{"flow"}), "chart: flow -> -");
+}
+
 std::vector<Row> all_commands() {
   std::vector<Row> rows;
   add_scheduling(rows);
   add_sensors(rows);
+  add_charts(rows);
   const std::pair<const char*, const char*> of_alarms[] = {
       {"acknowledge", "state: unacknowledged -> acknowledged"},
       {"shelve", "shelved until: - -> 2026-09-21 15:13:20.123 UTC"},
@@ -443,9 +455,10 @@ std::vector<Row> all_commands() {
 }
 
 /// Returns true for services whose changes depend on running processes or stations. Their commands
-/// are covered by tst_remote_execution and tst_station_service.
+/// are covered by tst_remote_execution, tst_station_service and tst_recorder.
 bool has_a_test_of_its_own(std::string_view service) {
-  return service == "remote-execution" || service == "emulsion" || service == "processing";
+  return service == "remote-execution" || service == "emulsion" || service == "processing" ||
+         service == "recorder";
 }
 
 bool is_among(const std::vector<std::string>& lines, const std::string& expected) {

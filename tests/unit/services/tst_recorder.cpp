@@ -9,8 +9,11 @@
 #include "services/alarms/service.h"
 #include "services/news/api.h"
 #include "services/news/service/service.h"
+#include "services/operators/service.h"
 #include "services/recorder/api.h"
 #include "services/recorder/record_files.h"
+#include "services/shift/reader.h"
+#include "unit/tools/tool_house.h"
 
 using namespace cohort;
 using namespace cohort::services;
@@ -21,13 +24,15 @@ using AlarmMember = test::Member<alarms::AlarmService>;
 namespace {
 
 struct Recorded {
-  test::Plant plant{std::uint16_t{3}};
+  test::Plant plant;
+  bool has_operators;
   std::map<std::uint16_t, test::MemoryShelf> shelves;
   std::map<std::uint16_t, std::shared_ptr<RecorderMember>> members;
   std::shared_ptr<NewsMember> news;
   int posted = 0;
 
-  Recorded() {
+  explicit Recorded(std::uint32_t level = kNewestLevel, bool with_operators = false)
+      : plant(3, level), has_operators(with_operators) {
     open_news(1);
     for (std::uint16_t site = 1; site <= 3; ++site) open(site);
   }
@@ -48,6 +53,7 @@ struct Recorded {
     };
     recorder::RecorderService::Options options;
     options.member = test::options_of(member, plant, "recorder", site);
+    options.member.closed = has_operators;
     options.services = {"news", "recorder"};
     member->service = member->app->keep(std::make_shared<recorder::RecorderService>(
         member->app->process(), std::move(options), shelf));
@@ -57,6 +63,46 @@ struct Recorded {
   void kill(std::uint16_t site) {
     plant.kill(*members.at(site)->app);
     members.erase(site);
+  }
+
+  template <typename T>
+  T await(test::App& app, task::Task<T> work) {
+    const test::Outcome<T> outcome = test::begin(app, std::move(work));
+    const bool done = plant.run_until([&] { return outcome->has_value(); }, seconds(60));
+    COHORT_ASSERT(done, "the task must finish");
+    return std::move(**outcome);
+  }
+  test::App& open_client() {
+    test::App& app = plant.open(3, "client");
+    await(app, app.process().connect()).value();
+    return app;
+  }
+  /// Returns the error message, or an empty string on success.
+  std::string sign(std::string text) {
+    test::App& app = open_client();
+    const auto reply =
+        await(app, recorder::sign_note(app.process(), {"anna", std::move(text)}, {}));
+    return reply ? "" : reply.error().text;
+  }
+  /// Lets a second pass, and returns the time.
+  WallTime later() {
+    plant.run(seconds(1));
+    return WallTime{plant.now().time_since_epoch().count()};
+  }
+  shift::Report report(WallTime from, WallTime to) {
+    test::App& app = open_client();
+    return await(app, shift::read_report(app.process(), {from, to})).value();
+  }
+  void post_now(const char* subject, client::Message body) {
+    QVERIFY(tools::post_news(news->app->process(), subject, std::move(body), later()));
+  }
+  void post_empty_plant() {
+    const client::Message::List stations{client::Message().set("state", "standby")};
+    post_now(news::kLotsSnapshot,
+             client::Message().set("first", true).set("changed_stations", stations));
+  }
+  void post_move() {
+    post_now(news::kLotStepFinished, client::Message().set("lots", client::Message::List(1)));
   }
 
   void post(int count, std::size_t bytes = 0) {
@@ -203,6 +249,87 @@ class TstRecorder : public QObject {
     QVERIFY(plant.plant.run_until(has_last, seconds(30)));
     const std::vector<std::int64_t> expected{1, 2, 3, 4, 5, -1, 6, 7, 8, 9, 10};
     QCOMPARE(plant.postings(1), expected);
+  }
+
+  void confirmedNote_survivesTheFailureOfAllHosts() {
+    Recorded plant;
+    QVERIFY(plant.comes_whole());
+    QCOMPARE(plant.sign("first"), std::string());
+    QCOMPARE(plant.sign("膜\nsecond"), std::string());
+    test::restart_daemons(plant.plant);
+    plant.open_news(1);
+    for (std::uint16_t site = 1; site <= 3; ++site) plant.open(site);
+    plant.plant.run(seconds(30));
+    const WallTime now = plant.later();
+    QCOMPARE(plant.report({}, now).notes.size(), std::size_t{2});
+    const auto inherited = plant.report(now, plant.later()).notes;
+    QCOMPARE(inherited.size(), std::size_t{1});
+    QCOMPARE(inherited[0].who + inherited[0].text, std::string("anna膜\nsecond"));
+  }
+
+  void note_isRefused_ifInvalidOrDuringAnUpgrade() {
+    Recorded plant;
+    QVERIFY(plant.comes_whole());
+    QCOMPARE(plant.sign(" \n"), std::string("the note is empty"));
+    QCOMPARE(plant.sign(std::string(2'000, 'x')), std::string());
+    QVERIFY(plant.sign(std::string(2'001, 'x')).contains("2001 characters"));
+    QVERIFY(Recorded(3).sign("early").contains("finish the upgrade"));
+  }
+
+  void note_mustPassThroughOperators() {
+    Recorded plant(kNewestLevel, /*with_operators=*/true);
+    QVERIFY(plant.comes_whole());
+    QVERIFY(plant.sign("direct").contains("must go through the operators service"));
+    plant.post_now(recorder::kShiftNote, client::Message().set("text", "posted as news"));
+    const auto member = std::make_shared<test::Member<operators::OperatorsService>>();
+    member->app = &plant.plant.open(2, "operators");
+    operators::OperatorsService::Options options;
+    options.member = test::options_of(member, plant.plant, "operators", 2);
+    member->service = member->app->keep(
+        std::make_shared<operators::OperatorsService>(member->app->process(), std::move(options)));
+    member->app->spawn(test::start_member(member));
+    QVERIFY(plant.plant.run_until([&] { return member->up(); }, seconds(30)));
+    plant.kill(1);
+    QCOMPARE(plant.sign("audited"), std::string());
+    const auto notes = plant.report({}, plant.later()).notes;
+    QCOMPARE(notes.size(), std::size_t{1});
+    QCOMPARE(notes[0].text, std::string("audited"));
+  }
+
+  void shiftReport_spansFiles_andMarksADamagedOne() {
+    Recorded plant;
+    QVERIFY(plant.comes_whole());
+    plant.post_empty_plant();
+    for (int file = 0; file < 2; ++file) {
+      plant.post_move();
+      plant.post(620, 7'000);
+      plant.plant.run(seconds(20));
+    }
+    plant.post_move();
+    const shift::Report whole = plant.report({}, plant.later());
+    QCOMPARE(whole.totals.moves, 3);
+    QVERIFY(whole.gaps.empty());
+    plant.shelves[3].damage(plant.shelves[3].chapters().at(1));
+    const shift::Report damaged = plant.report({}, plant.later());
+    QCOMPARE(damaged.totals.moves, 2);
+    QCOMPARE(damaged.gaps.size(), std::size_t{1});
+    QVERIFY(damaged.wip_end.has_value());
+  }
+
+  void shiftReport_isIncomplete_ifItEndsWhileNewsIsDown() {
+    Recorded plant;
+    QVERIFY(plant.comes_whole());
+    plant.post_empty_plant();
+    QVERIFY(plant.report({}, plant.later()).wip_end.has_value());
+    plant.plant.kill(*plant.news->app);
+    const WallTime end = plant.later();
+    QVERIFY(!plant.report({}, end).wip_end.has_value());
+    plant.later();
+    plant.open_news(2);
+    plant.plant.run(seconds(10));
+    plant.post_empty_plant();
+    QVERIFY(plant.report({}, plant.later()).wip_end.has_value());
+    QVERIFY(!plant.report({}, end).wip_end.has_value());
   }
 
   void moment_knowsSitesAndMembers_alsoOfThoseThatDied() {

@@ -60,6 +60,20 @@ class TstFabFile : public QObject {
     QVERIFY(check_model(fab->model).has_value());
   }
 
+  void partNumbers_areValidNames() {
+    const auto faults = [](const QString& name) {
+      const QString parts =
+          "[[fab.recipes]]\nname = '%1'\nfamily = 'diffusion'\nminutes = 5\n"
+          "[[fab.routes]]\nname = '%1'\nsteps = ['%1']\n"
+          "[[fab.products]]\nname = '%1'\nroute = '%1'\n";
+      return faults_of_text(shipped("minifab.toml") + parts.arg(name).toStdString());
+    };
+    for (const char* name : {"7400X", "COAT_1.2UM"}) QCOMPARE(faults(name), "no fault");
+    for (const char* name : {"-x", ".x", "x.", "a..b", "a/b", "a b"}) {
+      QVERIFY2(faults(name).contains("is not a valid name"), name);
+    }
+  }
+
   void fault_isToldWithLineKeyAndRemedy_data() {
     QTest::addColumn<QString>("text");
     QTest::addColumn<QString>("fault");

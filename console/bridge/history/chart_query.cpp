@@ -1,0 +1,162 @@
+#include "console/bridge/history/chart_query.h"
+
+#include <QObject>
+#include <QRegularExpression>
+#include <algorithm>
+#include <cmath>
+
+#include "console/bridge/convert/plant_reading.h"
+#include "sensors/charts/reader.h"
+#include "services/charts/api.h"
+
+namespace cohort::console {
+namespace {
+
+namespace charts = services::charts;
+namespace spc = sensors::spc;
+
+static_assert(std::size_t(ChartedValue::kXbarS) == spc::kStatisticNames.size());
+
+QStringList toStringList(const std::vector<std::string>& texts) {
+  QStringList list;
+  for (const std::string& text : texts) list.append(textFrom(text));
+  return list;
+}
+
+/// Returns NaN for invalid text, so that the chart is refused.
+std::optional<double> parseSpecLimit(const QString& text) {
+  if (text.isEmpty()) return std::nullopt;
+  bool isNumber = false;
+  const double value = text.toDouble(&isNumber);
+  return isNumber ? value : std::nan("");
+}
+
+spc::ChartSpec toSpec(const ControlChartQuery& query) {
+  spc::ChartSpec spec;
+  spec.source = {query.sensor.toStdString(), query.recipe.toStdString(), query.step.toStdString()};
+  if (query.value == ChartedValue::kXbarS) {
+    spec.type = spc::ChartType::kXbarS;
+  } else {
+    spec.statistic = spc::Statistic(query.value);
+  }
+  spec.spec_limits = {parseSpecLimit(query.lowerSpec), parseSpecLimit(query.upperSpec)};
+  return spec;
+}
+
+ChartMark toMark(std::optional<double> value, std::optional<spc::ControlLimits> limits,
+                 int violations) {
+  const auto [lower, centre, upper] = limits.value_or(spc::ControlLimits());
+  return {value, limits.has_value(), lower, centre, upper, violations != 0};
+}
+
+QString shellWord(QString text) {
+  static const QRegularExpression kSpecial(QStringLiteral("[^A-Za-z0-9_.-]"));
+  if (!text.contains(kSpecial)) return text;
+  return QStringLiteral("'%1'").arg(text.replace(u'\'', QStringLiteral("'\\''")));
+}
+
+QString saveCommand(const spc::Chart& chart, const ControlChartQuery& query) {
+  QString command = QStringLiteral("cohort charts save NAME ") + shellWord(query.sensor);
+  const auto add = [&command](const char* option, const QString& value) {
+    if (value.isEmpty()) return;
+    command += QStringLiteral(" --%1 %2").arg(QLatin1String(option), shellWord(value));
+  };
+  add("recipe", textFrom(chart.spec.source.recipe));
+  add("recipe-step", query.step);
+  add("type", textFrom(std::string(spc::kChartTypeNames[std::size_t(chart.spec.type)])));
+  add("statistic", textFrom(std::string(spc::kStatisticNames[std::size_t(chart.spec.statistic)])));
+  add("baseline-start", query.baselineStart.isEmpty() ? textFrom(chart.points.front().sample.run)
+                                                      : query.baselineStart);
+  add("baseline-runs", QString::number(query.baselineRuns));
+  add("lsl", query.lowerSpec);
+  add("usl", query.upperSpec);
+  add("last", QString::number(sensors::kMaxRunsPerQuery));
+  return command;
+}
+
+void addChart(const spc::Chart& chart, ControlChart& view) {
+  const bool isXbar = chart.spec.type == spc::ChartType::kXbarS;
+  const QString unit = chart.unit.empty() ? QString() : textFrom(" (" + chart.unit + ")");
+  view.title = textFrom(spc::describe(chart.spec));
+  view.locationLabel = (isXbar ? QObject::tr("X-bar") : QObject::tr("Individuals")) + unit;
+  view.spreadLabel =
+      (isXbar ? QObject::tr("Standard deviation") : QObject::tr("Moving range")) + unit;
+  for (const auto& [label, text] : spc::summarize(chart)) {
+    view.summary.append(textFrom(label + ": " + text));
+  }
+  view.notes += toStringList(chart.warnings) + toStringList(chart.notes);
+  const double sigma = chart.baseline ? chart.baseline->process.sigma : 0;
+  for (const spc::ChartPoint& point : chart.points) {
+    view.runs.append(
+        {textFrom(point.sample.run), point.sample.end.ns / kNsPerMs,
+         toStringList(point.sample.lots).join(u' '),
+         point.value ? textFrom(spc::format_value(*point.value, sigma)) : QString(),
+         textFrom(spc::describe(point)), point.is_baseline,
+         toMark(point.value, point.limits, point.violations & spc::kAllRules),
+         toMark(point.spread, point.spread_limits, point.violations & spc::kHighDeviation)});
+  }
+}
+
+void addSavedChart(const charts::ChartStatus& status, spc::RunSeries series, ControlChart& view) {
+  const charts::SavedChart& saved = status.chart;
+  addChart(spc::build_chart(saved.spec, std::move(series), saved.baseline, saved.saved), view);
+  view.summary.append(saved.holds_lots ? QObject::tr("Action: alarm and hold (%1 held, %2 failed)")
+                                             .arg(status.holds)
+                                             .arg(status.failed_holds)
+                                       : QObject::tr("Action: alarm"));
+  if (!status.problem.empty()) view.notes.append(textFrom(status.problem));
+}
+
+void addNewChart(const ControlChartQuery& query, spc::RunSeries series, ControlChart& view) {
+  view.recipes = toStringList(series.recipes);
+  view.steps = toStringList(series.steps);
+  const auto chart =
+      spc::build_chart(toSpec(query), std::move(series),
+                       {query.baselineStart.toStdString(), std::size_t(query.baselineRuns)});
+  if (!chart) return view.notes.append(textFrom(chart.error().text));
+  addChart(*chart, view);
+  if (chart->baseline) view.saveCommand = saveCommand(*chart, query);
+}
+
+}  // namespace
+
+task::Task<ControlChart> readControlChart(sensors::Client history, client::Process* plant,
+                                          ControlChartQuery query) {
+  ControlChart view;
+  Result<charts::Charts> all;
+  if (plant != nullptr) {
+    const Result<void> supported = co_await sensors::check_runs_supported(*plant);
+    if (!supported) {
+      view.notes.append(textFrom(supported.error().text));
+      co_return view;
+    }
+    all = co_await charts::list(*plant);
+  }
+  const bool wantsSaved = !query.savedChart.isEmpty();
+  if (!all && (wantsSaved || all.error().code != Errc::kUnknownGroup)) {
+    view.notes.append(textFrom(all.error().text));
+  }
+  std::optional<charts::ChartStatus> chosen;
+  for (const charts::ChartStatus& status : all.value_or(charts::Charts()).charts) {
+    view.saved.append({textFrom(status.chart.name), textFrom(charts::format_state(status))});
+    if (view.saved.last().name == query.savedChart) chosen = status;
+  }
+  if (all && wantsSaved && !chosen) view.notes.append(QObject::tr("this chart does not exist"));
+  if (wantsSaved ? !chosen : query.sensor.isEmpty()) co_return view;
+
+  spc::RunRange range{.max_runs = std::size_t(query.maxRuns)};
+  if (query.untilMs != 0) range.to.ns = query.untilMs * kNsPerMs;
+  const spc::ChartSpec spec = chosen ? chosen->chart.spec : toSpec(query);
+  auto series = co_await spc::read_series(history, spec.source, range);
+  if (!series) {
+    view.notes.append(textFrom(series.error().text));
+  } else if (chosen) {
+    addSavedChart(*chosen, std::move(*series), view);
+  } else {
+    addNewChart(query, std::move(*series), view);
+  }
+  if (!plant && view.runs.isEmpty()) view.notes.append(QObject::tr("recordings contain no runs"));
+  co_return view;
+}
+
+}  // namespace cohort::console

@@ -1,0 +1,12 @@
+/// Serves the requests about runs. They fail during playback, because recordings contain no runs.
+#pragma once
+
+#include "console/bridge/history/history_answers.h"
+
+namespace cohort::console {
+
+task::Task<Result<RunComparison>> readRunComparison(Past past, RunComparisonQuery query);
+task::Task<Result<RunExport>> readRunExport(Past past, RunExportQuery query);
+task::Task<Result<LotRuns>> readLotRuns(Past past, LotRunsQuery query);
+
+}  // namespace cohort::console

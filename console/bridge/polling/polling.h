@@ -1,0 +1,26 @@
+/// Helpers that send a console's periodic queries in one burst. A query costs the plant mainly the
+/// wake-ups of the processes on its path, and queries that are sent together share them.
+#pragma once
+
+#include <utility>
+
+#include "platform/task/timeout.h"
+
+namespace cohort::console {
+
+/// Suspends until the next multiple of `period`, counted from this console's first poll.
+inline auto sleepUntilNextPoll(task::Scheduler& scheduler, Duration period) {
+  static const MonotonicTime origin = scheduler.now();
+  const MonotonicTime now = scheduler.now();
+  return scheduler.sleep_until(now + period - (now - origin) % period);
+}
+
+/// Starts a query without waiting for its reply. Requires: the query does not refer to its caller.
+template <typename T>
+task::OneShot<T> startQuery(task::Scheduler& scheduler, task::Task<T> query) {
+  task::OneShot<T> result(scheduler);
+  scheduler.spawn(task::detail::deliver(std::move(query), result));
+  return result;
+}
+
+}  // namespace cohort::console

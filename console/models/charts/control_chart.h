@@ -1,0 +1,66 @@
+/// The request and the data of the Charts screen.
+#pragma once
+
+#include <QList>
+#include <QStringList>
+#include <optional>
+
+namespace cohort::console {
+
+enum class ChartedValue { kMean, kMin, kMax, kDeviation, kXbarS };
+
+/// Requests a saved chart, or else a chart of `sensor`. With neither, only lists the saved charts.
+struct ControlChartQuery {
+  QString savedChart;
+  QString sensor;
+  QString recipe;  ///< Empty for the recipe of the newest run.
+  QString step;
+  ChartedValue value = ChartedValue::kMean;
+  QString baselineStart;  ///< Run name; empty for the first run.
+  int baselineRuns = 25;
+  QString lowerSpec;  ///< As entered by the user; may be empty.
+  QString upperSpec;
+  int maxRuns = 200;
+  qint64 untilMs = 0;  ///< Zero for the present.
+  bool operator==(const ControlChartQuery&) const = default;
+};
+
+/// A run's point in one of the two panels.
+struct ChartMark {
+  std::optional<double> value;
+  bool hasLimits = false;
+  double lower = 0;
+  double centre = 0;
+  double upper = 0;
+  bool isViolation = false;
+};
+
+struct ChartRun {
+  QString name;
+  qint64 endMs = 0;
+  QString lots;
+  QString valueText;
+  QString result;  ///< Violated rules or the reason for skipping the run; may be empty.
+  bool isBaseline = false;
+  ChartMark location;
+  ChartMark spread;
+};
+
+struct ControlChart {
+  struct Saved {
+    QString name;
+    QString state;
+  };
+  QList<Saved> saved;
+  QString title;
+  QString locationLabel;
+  QString spreadLabel;
+  QStringList summary;
+  QStringList notes;  ///< Errors, warnings and omissions.
+  QStringList recipes;
+  QStringList steps;
+  QString saveCommand;  ///< Empty if the chart is already saved or has no limits.
+  QList<ChartRun> runs;
+};
+
+}  // namespace cohort::console

@@ -1,0 +1,94 @@
+/// Requests about runs, and their replies (docs/guide/runs.md). Part of history_question.h.
+#pragma once
+
+#include <QByteArray>
+#include <QStringList>
+#include <optional>
+
+#include "console/models/common/sample.h"
+
+namespace cohort::console {
+
+/// One sensor's statistics for one run. A value is empty if there are too few readings for it.
+struct RunValues {
+  qint64 count = 0;
+  std::optional<double> mean;
+  std::optional<double> min;
+  std::optional<double> max;
+  std::optional<double> deviation;
+};
+
+struct RunInfo {
+  QString name;
+  QString station;
+  QString lots;  ///< Lot names, or else the label of an imported run.
+  QString description;
+  TimeSpan span;
+};
+
+/// Selects a run by its lot and step or, if `lot` is empty, by its station and time.
+struct RunComparisonQuery {
+  QString lot = {};
+  int step = 0;          ///< Zero for the lot's latest run.
+  qint64 trackInMs = 0;  ///< Plant time, which distinguishes the passes of a reworked step.
+  QString station = {};
+  qint64 atNs = 0;   ///< Selects the run at this time, or else the last run before it.
+  QString run = {};  ///< Optional run name.
+  bool operator==(const RunComparisonQuery&) const = default;
+};
+
+struct ComparedSensor {
+  struct Point {
+    std::optional<double> value;
+    std::optional<double> median;  ///< If empty, `low` and `high` are not valid either.
+    double low = 0;
+    double high = 0;
+  };
+  QString name;
+  QString unit;
+  QString result;
+  bool deviates = false;
+  QString step;                    ///< Recipe step with the largest distance.
+  std::optional<double> distance;  ///< In standard deviations, like `limit`.
+  double limit = 0;
+  QList<Point> trace;       ///< One point per time bucket; empty for wafer values.
+  QList<RunValues> values;  ///< One entry for each of RunComparison::runs.
+};
+
+struct RunComparison {
+  QList<RunInfo> runs;  ///< The compared run, followed by the baseline.
+  QString result;
+  qint64 baselineDurationNs = 0;
+  double bucketSeconds = 0;
+  QList<std::pair<double, QString>> steps;  ///< Start in seconds and name of each recipe step.
+  QList<ComparedSensor> sensors;            ///< Sorted by rank.
+};
+
+struct RunExportQuery {
+  enum class Layout { kLong, kWide, kStatistics };
+  QString station;
+  QStringList runs;
+  TimeSpan span;     ///< Time range that includes all the runs.
+  QString fileName;  ///< The extension determines the format.
+  Layout layout = Layout::kLong;
+  bool operator==(const RunExportQuery&) const = default;
+};
+struct RunExport {
+  QByteArray contents;
+};
+
+struct LotRunsQuery {
+  QString lot;
+  bool operator==(const LotRunsQuery&) const = default;
+};
+struct LotRuns {
+  struct Row {
+    QString sensor;
+    QString unit;
+    RunValues values;
+    bool isComplete = true;
+  };
+  QList<std::pair<RunInfo, QList<Row>>> runs;  ///< Oldest first.
+};
+
+}  // namespace cohort::console

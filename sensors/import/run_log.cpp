@@ -1,0 +1,134 @@
+#include "sensors/import/run_log.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "sensors/runs/queries.h"
+#include "sensors/table/cell.h"
+
+namespace cohort::sensors {
+
+namespace {
+
+/// Sets a field that must be the same in all rows of a run, apart from empty cells.
+Result<void> merge_field(const Run& run, const char* name, std::string& field,
+                         const std::string& cell) {
+  if (field.empty()) field = cell;
+  if (cell.empty() || field == cell) return {};
+  return make_error(
+      Errc::kInvalidArgument,
+      fmt::format("run '{}' has the {} '{}' here, but '{}' on an earlier line; each run needs a "
+                  "unique name",
+                  table::excerpt(run.name), name, table::excerpt(cell), table::excerpt(field)));
+}
+
+void add_wafer(Run& run, const RunLog::Row& row) {
+  // Lists stop growing just above their limits, which check_run() then reports.
+  if ((row.lot.empty() && row.wafer.empty()) || run.lots.size() > kMaxLotsPerRun) return;
+  if (!run.has_lot(row.lot)) run.lots.push_back({row.lot});
+  std::string& wafers = std::ranges::find(run.lots, row.lot, &RunLot::name)->wafers;
+  if (row.wafer.empty() || wafers.size() > kMaxWaferListBytes) return;
+  if (fmt::format(",{},", wafers).contains(fmt::format(",{},", row.wafer))) return;
+  wafers += (wafers.empty() ? "" : ",") + row.wafer;
+}
+
+/// Finds the step changes. A step that the recipe returns to is numbered, as in "etch #2".
+std::vector<RecipeStep> find_steps(const std::map<WallTime, std::string>& samples) {
+  std::vector<RecipeStep> steps;
+  std::map<std::string_view, int> visits;
+  std::string_view current;
+  for (const auto& [time, name] : samples) {
+    if (name == current) continue;
+    current = name;
+    const int visit = ++visits[name];
+    steps.push_back({visit == 1 ? name : fmt::format("{} #{}", name, visit), time});
+  }
+  return steps;
+}
+
+}  // namespace
+
+Result<WallTime> RunLog::place(const std::string& run, std::int64_t duration_ns,
+                               WallTime earliest) {
+  constexpr std::int64_t kSecond = 1'000'000'000;
+  const WallTime start = std::max(earliest, next_start_);
+  if (!starts_.emplace(run, start).second) {
+    return make_error(
+        Errc::kInvalidArgument,
+        fmt::format("run '{}' is also in an earlier file; each run needs a unique name",
+                    table::excerpt(run)));
+  }
+  next_start_.ns = std::min(limits::kTimeNs, start.ns + (duration_ns / kSecond + 2) * kSecond);
+  return start;
+}
+
+Result<void> RunLog::add(const Row& row, WallTime from, WallTime to) {
+  if (!entries_.contains(row.run)) {
+    if (entries_.size() == kMaxRunsPerQuery) {
+      return make_error(
+          Errc::kLimit,
+          fmt::format("an import can have at most {} runs; check --run-column, or split the import",
+                      kMaxRunsPerQuery));
+    }
+    const auto start = starts_.find(row.run);
+    entries_[row.run].run = {row.run, row.station, "",
+                             start == starts_.end() ? from : start->second, to};
+  }
+  Entry& entry = entries_.at(row.run);
+  Run& run = entry.run;
+  if (auto ok = merge_field(run, "recipe", run.recipe, row.recipe); !ok) return ok;
+  if (auto ok = merge_field(run, "label", run.label, row.label); !ok) return ok;
+  add_wafer(run, row);
+  run.from = std::min(run.from, from);
+  run.to = std::max(run.to, to);
+  if (!row.step.empty()) entry.steps.emplace(from, row.step);
+  return {};
+}
+
+Result<std::vector<Run>> RunLog::finish(Remarks& remarks) const {
+  std::vector<Run> runs;
+  for (const auto& [name, entry] : entries_) {
+    runs.push_back(entry.run);
+    runs.back().recipe_steps = find_steps(entry.steps);
+    if (auto valid = check_run(runs.back()); !valid) return std::unexpected(valid.error());
+  }
+  std::ranges::sort(runs, {}, [](const Run& each) { return std::tie(each.from, each.name); });
+  const auto overlap = std::ranges::adjacent_find(
+      runs, [](const Run& first, const Run& second) { return second.from <= first.to; });
+  if (overlap != runs.end()) {
+    remarks.warn(
+        fmt::format("runs '{}' and '{}' overlap in time, so they share readings; import each "
+                    "chamber as a separate station",
+                    overlap->name, std::next(overlap)->name));
+  }
+  return runs;
+}
+
+Result<void> remove_stored_runs(std::vector<Run>& runs, const std::vector<Run>& stored,
+                                bool is_relative) {
+  std::map<std::string_view, const Run*> by_name;
+  for (const Run& run : stored) by_name[run.name] = &run;
+  for (Run& run : runs) {
+    if (const auto found = by_name.find(run.name); found != by_name.end()) {
+      run.imported_at = found->second->imported_at;
+      if (run == *found->second) continue;
+      return make_error(Errc::kRefused,
+                        fmt::format("run '{}' already exists at {} with different times or "
+                                    "details; rename it, or withdraw the earlier import",
+                                    run.name, run.station));
+    }
+    if (!is_relative) continue;
+    const auto other = std::ranges::find_if(
+        stored, [&run](const Run& each) { return each.from <= run.to && run.from <= each.to; });
+    if (other == stored.end()) continue;
+    return make_error(
+        Errc::kRefused,
+        fmt::format("run '{}' would overlap the stored run '{}' at {}; choose another --start",
+                    run.name, other->name, run.station));
+  }
+  std::erase_if(runs, [&by_name](const Run& run) { return by_name.contains(run.name); });
+  return {};
+}
+
+}  // namespace cohort::sensors

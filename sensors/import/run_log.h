@@ -1,0 +1,53 @@
+/// Assembles runs from the rows of a tool's log, which may span several files.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sensors/import/remarks.h"
+#include "sensors/runs/run.h"
+
+namespace cohort::sensors {
+
+class RunLog {
+ public:
+  /// The cells that describe a row's run. All but `run` and `station` may be empty.
+  struct Row {
+    std::string run;
+    std::string station;
+    std::string recipe;
+    std::string step;
+    std::string lot;
+    std::string wafer;
+    std::string label;
+  };
+
+  /// Assigns a start time to a run whose times are relative: `earliest`, or shortly after the run
+  /// that was placed before it. Errors: kInvalidArgument if the run was already placed.
+  Result<WallTime> place(const std::string& run, std::int64_t duration_ns, WallTime earliest);
+  /// Adds a row whose readings are stored between `from` and `to`.
+  /// Errors: kInvalidArgument if the row contradicts an earlier one; kLimit for too many runs.
+  Result<void> add(const Row& row, WallTime from, WallTime to);
+  /// Returns the runs, sorted by track-in. Errors: those of check_run().
+  Result<std::vector<Run>> finish(Remarks& remarks) const;
+
+ private:
+  struct Entry {
+    Run run;
+    std::map<WallTime, std::string> steps;  ///< Recipe step of each timestamp.
+  };
+
+  std::map<std::string, Entry> entries_;
+  std::map<std::string, WallTime> starts_;
+  WallTime next_start_;
+};
+
+/// Removes the runs that are already in `stored`, the runs of the same station.
+/// Errors: kRefused if a run differs from the stored run of the same name, or if `is_relative` is
+/// set and a run overlaps a stored one.
+Result<void> remove_stored_runs(std::vector<Run>& runs, const std::vector<Run>& stored,
+                                bool is_relative);
+
+}  // namespace cohort::sensors

@@ -1,0 +1,22 @@
+/// Storage of runs. A store keeps each run as a record in its event table, so that runs are
+/// persisted, included in digests and compared between members just as events are.
+#pragma once
+
+#include <vector>
+
+#include "sensors/runs/run.h"
+#include "sensors/store/retention.h"
+#include "sensors/store/store.h"
+
+namespace cohort::sensors {
+
+/// Stores a run. Errors: those of check_run() and Store::append_event().
+Result<void> append_run(Store& store, const Run& run);
+/// Hides all runs of an import. `last` is no earlier than their latest track-out.
+Result<void> withdraw_runs(Store& store, WallTime imported_at, WallTime last);
+/// Returns the runs that overlap [from, to], sorted by track-in. An empty `station` selects all
+/// stations. A run that was reported twice is returned once.
+Result<std::vector<Run>> read_runs(const StoreView& store, WallTime from, WallTime to,
+                                   const std::string& station);
+
+}  // namespace cohort::sensors

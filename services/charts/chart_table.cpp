@@ -1,0 +1,231 @@
+#include "services/charts/chart_table.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "platform/base/instrument.h"
+#include "platform/base/text.h"
+#include "platform/wire/history.h"
+#include "platform/wire/values.h"
+#include "services/alarms/api.h"
+#include "services/dispatch/types/limits.h"
+
+namespace cohort::services::charts {
+namespace {
+
+constexpr int kAlarmPriority = 2;
+
+Result<void> validate(const SavedChart& chart) {
+  constexpr std::string_view kNameCharacters =
+      "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_";
+  if (chart.name.empty() || chart.name.size() > kMaxNameLength ||
+      chart.name.find_first_not_of(kNameCharacters) != std::string::npos) {
+    return make_error(
+        Errc::kInvalidArgument,
+        fmt::format("invalid chart name; use 1 to {} ASCII letters, digits, '-' or '_'",
+                    kMaxNameLength));
+  }
+  const spc::ChartSource& source = chart.spec.source;
+  const spc::Baseline& baseline = chart.baseline;
+  for (const std::string* text : {&source.sensor, &source.station, &source.recipe, &source.step,
+                                  &baseline.first_run, &baseline.last_run, &baseline.unit}) {
+    if (text->size() <= kMaxTextBytes) continue;
+    return make_error(Errc::kInvalidArgument, fmt::format("'{}' is longer than {} bytes",
+                                                          cut_text(*text, 40), kMaxTextBytes));
+  }
+  const auto [mean, sigma] = baseline.process;
+  if (!(std::abs(mean) <= spc::kMaxMagnitude && sigma >= 1 / spc::kMaxMagnitude &&
+        sigma <= spc::kMaxMagnitude)) {
+    return make_error(Errc::kInvalidArgument,
+                      "the baseline needs a finite mean and a positive sigma");
+  }
+  return spc::validate(chart.spec);
+}
+
+wire::Values audited_values(const ChartState* state) {
+  wire::Values values;
+  if (state != nullptr) values.add(wire::to_message(state->status.chart));
+  return values;
+}
+
+std::int64_t hold_request_id(const std::string& chart, const spc::RunSample& run,
+                             const std::string& lot) {
+  wire::Message key;
+  key.set("chart", chart).set("run", run.run).set("end_ns", run.end.ns).set("lot", lot);
+  return static_cast<std::int64_t>(wire::history_digest(key.encode()));
+}
+
+void remember_run(ChartState& state, const spc::RunSample& run) {
+  auto& recent = state.recent_runs;
+  recent.insert(std::ranges::upper_bound(recent, run.end, {}, &ChartState::CheckedRun::end),
+                {run.end, run.run});
+  // Runs with the newest end time stay, because more of them may follow.
+  while (recent.size() > kRememberedRuns && recent.front().end < recent.back().end) {
+    state.checked_until = recent.front().end;
+    recent.erase(recent.begin());
+  }
+}
+
+void raise_alarm(ChartState::Alarm& alarm, std::string text) {
+  alarm.text = cut_text(std::move(text), alarms::kMaxTextBytes);
+  alarm.is_pending = !COHORT_MUTANT("chart_alarm_not_confirmed");
+}
+
+void check_run(ChartState& state, const spc::RunSample& run) {
+  if (!state.needs_check(run.run, run.end)) return;
+  remember_run(state, run);
+  ChartStatus& status = state.status;
+  const SavedChart& chart = status.chart;
+  const auto subgroup = spc::to_subgroup(chart.spec, run, chart.baseline.median_readings);
+  if (!subgroup) {
+    ++status.skipped_runs;
+    status.last_result = fmt::format("run {} skipped: {}", run.run, subgroup.error().text);
+    return;
+  }
+  ++status.checked_runs;
+  const spc::ProcessEstimate& process = chart.baseline.process;
+  const spc::RuleSet violations = state.checker.add(process, *subgroup, chart.spec.rules);
+  status.is_out_of_control = violations != 0;
+  status.last_result =
+      fmt::format("run {}, value {}", run.run, spc::format_value(subgroup->mean, process.sigma));
+  if (violations == 0) return;
+  ++status.violations;
+  status.last_result += ", " + spc::describe_violations(violations);
+  raise_alarm(state.violation_alarm, fmt::format("is out of control: {}; see cohort charts show {}",
+                                                 status.last_result, chart.name));
+  // The lot names in a tool's log need not refer to this plant's lots.
+  if (!chart.holds_lots || run.is_imported) return;
+  const std::string reason =
+      cut_text(fmt::format("control chart {}: {}", chart.name, status.last_result),
+               dispatch::limits::kReasonBytes);
+  for (const std::string& lot : run.lots) {
+    state.pending_holds.push_back({hold_request_id(chart.name, run, lot), lot, reason});
+  }
+}
+
+void finish_hold(ChartState& state, const ChartProgress::HoldResult& result) {
+  const auto hold =
+      std::ranges::find(state.pending_holds, result.request_id, &PendingHold::request_id);
+  if (hold == state.pending_holds.end()) return;
+  if (result.refusal.empty()) {
+    ++state.status.holds;
+  } else {
+    raise_alarm(state.hold_alarm,
+                fmt::format("could not hold lot {} (failed holds: {}): {}; find the affected lots "
+                            "with cohort charts show {}",
+                            hold->lot, ++state.status.failed_holds, result.refusal,
+                            state.status.chart.name));
+  }
+  state.pending_holds.erase(hold);
+}
+
+}  // namespace
+
+bool ChartState::needs_check(const std::string& run, WallTime end) const {
+  return end > checked_until && std::ranges::count(recent_runs, run, &CheckedRun::run) == 0;
+}
+
+std::vector<news::PlantAlarm> ChartState::alarms() const {
+  const std::string prefix = "chart." + status.chart.name;
+  const std::string source = "chart " + status.chart.name;
+  return {{prefix + ".violation", source, violation_alarm.text, kAlarmPriority,
+           status.is_out_of_control || violation_alarm.is_pending},
+          {prefix + ".hold-failed", source, hold_alarm.text, kAlarmPriority, hold_alarm.is_pending},
+          {prefix + ".stalled", source, "is stalled: " + status.problem, kAlarmPriority,
+           !status.problem.empty()}};
+}
+
+const ChartState* ChartTable::find(const std::string& name) const {
+  const auto found = charts_.find(name);
+  return found == charts_.end() ? nullptr : &found->second;
+}
+
+wire::Message ChartTable::apply(const wire::Message& update) {
+  const std::string name = update.text("chart");
+  const wire::Values before = audited_values(find(name));
+  const Result<void> done = dispatch(update);
+  wire::Message reply;
+  reply.set("ok", done.has_value());
+  if (!done) return reply.set("error", done.error().text);
+  return reply.set("changes", wire::changed_values(before, audited_values(find(name))));
+}
+
+Result<void> ChartTable::dispatch(const wire::Message& update) {
+  const auto run = [this](const auto& decoded) -> Result<void> {
+    if (!decoded) return std::unexpected(decoded.error());
+    return execute(*decoded);
+  };
+  const std::string command = update.text("command");
+  if (command == SaveChart::kCommand) return run(wire::from_message<SaveChart>(update));
+  if (command == RemoveChart::kCommand) return run(wire::from_message<RemoveChart>(update));
+  if (command == ChartProgress::kCommand) return run(wire::from_message<ChartProgress>(update));
+  return make_error(Errc::kInvalidArgument, "unknown command; allowed: save-chart, remove-chart");
+}
+
+Result<void> ChartTable::execute(const SaveChart& command) {
+  const SavedChart& chart = command.chart;
+  if (const Result<void> valid = validate(chart); !valid) return valid;
+  const bool exists = charts_.contains(chart.name);
+  if (exists && !command.replace) {
+    return make_error(Errc::kRefused, fmt::format("chart '{}' already exists; use --replace to "
+                                                  "overwrite it",
+                                                  chart.name));
+  }
+  if (!exists && charts_.size() >= kMaxCharts) {
+    return make_error(Errc::kLimit,
+                      fmt::format("a plant can have at most {} charts; remove one", kMaxCharts));
+  }
+  ChartState& state = charts_[chart.name];
+  // New limits for the same runs keep the position, so no run is missed or checked twice.
+  if (state.status.chart.spec.source != chart.spec.source || state.checked_until > chart.saved) {
+    state.checked_until = chart.saved;
+    state.recent_runs.clear();
+  }
+  state.status = {chart};
+  state.checker = {};
+  state.revision = ++last_revision_;
+  return {};
+}
+
+Result<void> ChartTable::execute(const RemoveChart& command) {
+  if (charts_.erase(command.name) > 0) return {};
+  return make_error(Errc::kRefused, fmt::format("there is no chart '{}'; see cohort charts list",
+                                                cut_text(command.name, kMaxTextBytes)));
+}
+
+Result<void> ChartTable::execute(const ChartProgress& progress) {
+  const auto found = charts_.find(progress.name);
+  if (found == charts_.end() || found->second.revision != progress.revision) return {};
+  ChartState& state = found->second;
+  for (ChartState::Alarm* const alarm : {&state.violation_alarm, &state.hold_alarm}) {
+    if (std::ranges::count(progress.listed_alarms, alarm->text) > 0) alarm->is_pending = false;
+  }
+  for (const spc::RunSample& run : progress.runs) check_run(state, run);
+  for (const ChartProgress::HoldResult& result : progress.holds) finish_hold(state, result);
+  if (progress.problem) state.status.problem = *progress.problem;
+  return {};
+}
+
+wire::Message ChartTable::snapshot() const {
+  wire::Message::List rows;
+  for (const auto& [name, state] : charts_) rows.push_back(wire::to_message(state));
+  return wire::Message().set("last_revision", last_revision_).set("charts", std::move(rows));
+}
+
+Result<void> ChartTable::restore(const wire::Message& snapshot) {
+  std::map<std::string, ChartState> restored;
+  for (const wire::Message& row : snapshot.list("charts")) {
+    Result<ChartState> state = wire::from_message<ChartState>(row);
+    if (!state) return std::unexpected(state.error());
+    if (const Result<void> valid = validate(state->status.chart); !valid) return valid;
+    if (COHORT_MUTANT("chart_forgets_checked_runs")) state->recent_runs.clear();
+    restored.emplace(state->status.chart.name, *state);
+  }
+  charts_ = std::move(restored);
+  last_revision_ = static_cast<std::uint64_t>(snapshot.integer("last_revision"));
+  return {};
+}
+
+}  // namespace cohort::services::charts

@@ -1,0 +1,108 @@
+/// The replicated state of the charts service: a deterministic state machine that checks runs and
+/// records which holds and alarms are outstanding (docs/protocol/charts.md).
+#pragma once
+
+#include <map>
+
+#include "services/charts/api.h"
+#include "services/news/api.h"
+
+namespace cohort::services::charts {
+
+/// Number of checked runs that a chart remembers, so that runs may arrive out of order.
+inline constexpr std::size_t kRememberedRuns = 32;
+
+struct PendingHold {
+  std::int64_t request_id = 0;  ///< Derived from the chart, run and lot.
+  std::string lot = {};
+  std::string reason = {};
+  static void fields(auto& io, auto& x) {
+    io("request_id", x.request_id), io("lot", x.lot), io("reason", x.reason);
+  }
+};
+
+struct ChartState {
+  struct CheckedRun {
+    WallTime end = {};
+    std::string run = {};
+    static void fields(auto& io, auto& x) { io("end_ns", x.end), io("run", x.run); }
+  };
+  /// An alarm that stays active at least until the alarm service has listed it.
+  struct Alarm {
+    std::string text = {};
+    bool is_pending = false;
+    static void fields(auto& io, auto& x) { io("text", x.text), io("pending", x.is_pending); }
+  };
+
+  ChartStatus status = {};
+  std::uint64_t revision = 0;  ///< Unique for each saved version of a chart.
+  spc::RuleChecker checker = {};
+  WallTime checked_until = {};               ///< Runs that ended by this time are ignored.
+  std::vector<CheckedRun> recent_runs = {};  ///< Later runs that were checked, by end time.
+  std::vector<PendingHold> pending_holds = {};
+  Alarm violation_alarm = {};
+  Alarm hold_alarm = {};
+
+  bool needs_check(const std::string& run, WallTime end) const;
+  /// Returns the chart's alarms, including the inactive ones, always in the same order.
+  std::vector<news::PlantAlarm> alarms() const;
+
+  static void fields(auto& io, auto& x) {
+    io("status", x.status), io("revision", x.revision), io("checker", x.checker);
+    io("checked_until_ns", x.checked_until), io("recent_runs", x.recent_runs);
+    io("pending_holds", x.pending_holds), io("violation_alarm", x.violation_alarm);
+    io("hold_alarm", x.hold_alarm);
+  }
+};
+
+/// The update in which the oldest member reports its work on a chart. Repeating it has no effect.
+struct ChartProgress {
+  static constexpr const char* kCommand = "progress";
+  struct HoldResult {
+    std::int64_t request_id = 0;
+    std::string refusal = {};  ///< Empty if the lot was put on hold.
+    static void fields(auto& io, auto& x) {
+      io("request_id", x.request_id), io("refusal", x.refusal);
+    }
+  };
+
+  std::string name = {};
+  std::uint64_t revision = 0;
+  std::vector<spc::RunSample> runs = {};
+  std::vector<HoldResult> holds = {};
+  std::vector<std::string> listed_alarms = {};  ///< Texts that the alarm service shows as active.
+  std::optional<std::string> problem = {};
+
+  bool is_empty() const {
+    return runs.empty() && holds.empty() && listed_alarms.empty() && !problem;
+  }
+  static void fields(auto& io, auto& x) {
+    io("chart", x.name), io("revision", x.revision), io("runs", x.runs), io("holds", x.holds);
+    io.each("listed_alarms", "text", x.listed_alarms), io("problem", x.problem);
+  }
+};
+
+class ChartTable {
+ public:
+  /// Applies a SaveChart, RemoveChart or ChartProgress. Returns {ok, changes} or {ok, error}.
+  wire::Message apply(const wire::Message& update);
+
+  const std::map<std::string, ChartState>& charts() const { return charts_; }
+  /// Returns null if there is no such chart. The next update invalidates the pointer.
+  const ChartState* find(const std::string& name) const;
+
+  wire::Message snapshot() const;
+  /// Errors: kMalformed or kInvalidArgument, in which case the table is unchanged.
+  Result<void> restore(const wire::Message& snapshot);
+
+ private:
+  Result<void> dispatch(const wire::Message& update);
+  Result<void> execute(const SaveChart& command);
+  Result<void> execute(const RemoveChart& command);
+  Result<void> execute(const ChartProgress& progress);
+
+  std::map<std::string, ChartState> charts_;
+  std::uint64_t last_revision_ = 0;
+};
+
+}  // namespace cohort::services::charts

@@ -1,0 +1,51 @@
+/// The work of the oldest member: finds new runs, sends holds and confirms alarms. The monitor
+/// reports every result as a ChartProgress, so another member can take over at any time.
+#pragma once
+
+#include "platform/tools/replicated_data.h"
+#include "sensors/api.h"
+#include "services/charts/chart_table.h"
+#include "services/member/service_member.h"
+
+namespace cohort::services::charts {
+
+class ChartMonitor {
+ public:
+  /// Requires: the referenced objects outlive the monitor.
+  ChartMonitor(ServiceMember& member, const ChartTable& table, tools::ReplicatedData& updates,
+               const operators::Seal& seal, sensors::Client history)
+      : member_(member),
+        table_(table),
+        updates_(updates),
+        seal_(seal),
+        history_(std::move(history)) {}
+
+  /// Polls the charts whenever this member is the oldest, until the process closes.
+  task::Task<void> run();
+
+ private:
+  /// Start times of a chart's current waits. After a failover the waits start again.
+  struct Waits {
+    std::optional<MonotonicTime> failing_since;
+    std::optional<MonotonicTime> incomplete_since;
+    std::optional<MonotonicTime> idle_since;  ///< Set while polls find no new runs.
+  };
+
+  // The tasks take copies of a chart's state, because updates arrive while they are suspended.
+  task::Task<void> poll(std::string name);
+  task::Task<Result<std::vector<spc::RunSample>>> read_new_runs(ChartState state);
+  task::Task<Result<ChartProgress::HoldResult>> send_hold(PendingHold hold);
+  task::Task<std::vector<std::string>> find_listed_alarms(ChartState state);
+  task::Task<void> report(ChartProgress progress);
+  /// Returns true once `is_waiting` has been true for the timeout without interruption.
+  bool has_timed_out(std::optional<MonotonicTime>& since, bool is_waiting) const;
+
+  ServiceMember& member_;
+  const ChartTable& table_;
+  tools::ReplicatedData& updates_;
+  const operators::Seal& seal_;
+  sensors::Client history_;
+  std::map<std::string, Waits> waits_;  ///< Keyed by chart name.
+};
+
+}  // namespace cohort::services::charts

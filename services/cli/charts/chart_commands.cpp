@@ -1,0 +1,229 @@
+/// charts: plot, save, list, show, remove.
+#include <algorithm>
+
+#include "sensors/charts/reader.h"
+#include "services/charts/api.h"
+#include "services/cli/arguments.h"
+#include "services/cli/charts/chart_output.h"
+#include "services/cli/command.h"
+#include "services/cli/commands.h"
+#include "services/cli/option_rules.h"
+#include "services/cli/show.h"
+
+namespace cohort::cli {
+namespace {
+
+namespace charts = services::charts;
+namespace spc = sensors::spc;
+
+struct ControlChartOptions {
+  std::string name;
+  spc::ChartSpec spec;
+  spc::BaselineChoice baseline;
+  spc::RunRange range;
+  std::vector<int> rules;
+  std::string from;
+  std::string to;
+  std::size_t rows = 30;
+  bool holds_lots = false;
+  bool replace = false;
+  bool has_definition = false;  ///< True for the commands that take a sensor.
+  bool needs_service = true;
+
+  Result<void> complete(Invocation&, const config::PlantFile& plant) {
+    if (needs_service && plant.service(charts::kGroup) == nullptr) {
+      return make_error(Errc::kInvalidArgument,
+                        "saved charts need the service 'charts'; add it to the plant file, or use "
+                        "cohort charts plot");
+    }
+    for (const auto& [text, time] : {std::pair(&from, &range.after), std::pair(&to, &range.to)}) {
+      const auto parsed = parse_past(*text, client::Loop::wall_now());
+      if (!parsed) return std::unexpected(parsed.error());
+      *time = parsed->value_or(*time);
+    }
+    if (range.after >= range.to)
+      return make_error(Errc::kInvalidArgument, "--from must be before --to");
+    if (!rules.empty()) spec.rules = 0;
+    for (const int rule : rules) spec.rules |= spc::rule_bit(rule);
+    return has_definition ? spc::validate(spec) : Result<void>();
+  }
+};
+using ChartCommand = Command<ControlChartOptions>;
+
+task::Task<Result<spc::Chart>> compute_chart(Context context, ControlChartOptions options) {
+  const Result<void> supported = co_await sensors::check_runs_supported(context.process());
+  if (!supported) co_return std::unexpected(supported.error());
+  const sensors::Client history(&context.process());
+  auto series = co_await spc::read_series(history, options.spec.source, options.range);
+  if (!series) co_return std::unexpected(series.error());
+  Result<spc::Chart> chart = spc::build_chart(options.spec, std::move(*series), options.baseline);
+  if (!chart) co_return chart;
+  for (const std::string& warning : chart->warnings) context.printer->warning(warning);
+  const Result<void> accepted = context.printer->check_strict();
+  if (!accepted) co_return std::unexpected(accepted.error());
+  co_return chart;
+}
+
+task::Task<Exit> plot_chart(Context context, ControlChartOptions options) {
+  const auto chart = co_await compute_chart(context, options);
+  if (!chart) co_return failed(context, chart.error(), false);
+  print_control_chart(context, *chart, options.rows);
+  co_return Exit::kOk;
+}
+
+task::Task<Exit> save_chart(Context context, ControlChartOptions options) {
+  const auto chart = co_await compute_chart(context, options);
+  if (!chart) co_return failed(context, chart.error(), false);
+  if (!chart->baseline) {
+    std::string text = "cannot save the chart: " + chart->baseline.error().text;
+    for (const std::string& note : chart->notes) text += "; " + note;
+    context.printer->problem(text);
+    co_return Exit::kRefused;
+  }
+  const charts::SaveChart command{
+      {options.name, chart->spec, *chart->baseline, options.holds_lots, client::Loop::wall_now()},
+      options.replace};
+  const auto reply = co_await charts::save(context.process(), command, context.person());
+  if (reply && !context.json) print_chart_summary(context, *chart);
+  co_return changed(context, reply,
+                    "saved chart " + options.name +
+                        "; a new run that violates a rule raises an alarm" +
+                        (options.holds_lots ? " and puts its lots on hold" : ""));
+}
+
+void print_statuses(const Context& context, const std::vector<charts::ChartStatus>& all) {
+  using Row = charts::ChartStatus;
+  show_rows(
+      context, all,
+      {{"CHART", [](const Row& row) { return row.chart.name; }},
+       {"STATE", charts::format_state},
+       {"ACTION", [](const Row& row) { return text_of(row.chart.holds_lots ? "hold" : "alarm"); }},
+       {"CHECKED", &Row::checked_runs},
+       {"SKIPPED", &Row::skipped_runs},
+       {"VIOLATIONS", &Row::violations},
+       {"HOLDS", &Row::holds},
+       {"FAILED HOLDS", &Row::failed_holds},
+       {"DATA", [](const Row& row) { return spc::describe(row.chart.spec); }}});
+  for (const Row& row : all) {
+    if (row.problem.empty() || context.json) continue;
+    context.line(harmless(row.chart.name + " is stalled: " + row.problem));
+  }
+}
+
+task::Task<Exit> list_charts(Context context, ControlChartOptions) {
+  const auto all = co_await charts::list(context.process());
+  if (!all) co_return failed(context, all.error(), false);
+  if (all->charts.empty() && !context.json) {
+    context.line("no saved charts; create one with cohort charts save");
+  } else {
+    print_statuses(context, all->charts);
+  }
+  co_return Exit::kOk;
+}
+
+task::Task<Exit> show_saved_chart(Context context, ControlChartOptions options) {
+  const auto status = co_await charts::find(context.process(), options.name);
+  if (!status) co_return failed(context, status.error(), false);
+  const charts::SavedChart& saved = status->chart;
+  const sensors::Client history(&context.process());
+  auto series = co_await spc::read_series(history, saved.spec.source, options.range);
+  if (!series) co_return failed(context, series.error(), false);
+  spc::Chart chart = spc::build_chart(saved.spec, std::move(*series), saved.baseline, saved.saved);
+  chart.notes.push_back("alarms and holds apply to runs after " + moment_text(saved.saved));
+  if (!status->problem.empty()) chart.notes.push_back("stalled: " + status->problem);
+  print_control_chart(context, chart, options.rows);
+  co_return Exit::kOk;
+}
+
+task::Task<Exit> remove_chart(Context context, ControlChartOptions options) {
+  const auto reply = co_await charts::remove(context.process(), options.name, context.person());
+  co_return changed(context, reply, "removed chart " + options.name);
+}
+
+template <typename Enum>
+void add_enum_option(CLI::App& command, const char* option, Enum& value,
+                     std::span<const std::string_view> names, const char* help) {
+  const auto set = [&value, names](const std::string& name) {
+    value = static_cast<Enum>(std::ranges::find(names, name) - names.begin());
+  };
+  command.add_option_function<std::string>(option, set, help)
+      ->type_name("NAME")
+      ->check(CLI::IsMember(std::vector<std::string>(names.begin(), names.end())));
+}
+
+void add_definition_options(const ChartCommand& command) {
+  ControlChartOptions& options = command.options;
+  spc::ChartSpec& spec = options.spec;
+  options.has_definition = true;
+  const auto add = [&command](const char* name, auto& value, const char* type, const char* help) {
+    return command->add_option(name, value, help)->type_name(type);
+  };
+  command
+      ->add_option("SENSOR", spec.source.sensor,
+                   "sensor name; STATION.measured_NAME for wafer values")
+      ->required();
+  add("--recipe", spec.source.recipe, "NAME", "recipe (default: that of the station's newest run)");
+  add("--recipe-step", spec.source.step, "NAME", "recipe step (default: the whole run)");
+  add_enum_option(*command.app, "--type", spec.type, spc::kChartTypeNames,
+                  "chart type (default individuals)");
+  add_enum_option(*command.app, "--statistic", spec.statistic, spc::kStatisticNames,
+                  "value of each run on an individuals chart (default mean)");
+  add("--baseline-start", options.baseline.first_run, "RUN",
+      "first run of the baseline (default: the chart's first run)");
+  add("--baseline-runs", options.baseline.run_count, "N", "length of the baseline (default 25)")
+      ->check(CLI::Range(spc::kMinBaselineRuns, sensors::kMaxRunsPerQuery));
+  add("--exclude", options.baseline.excluded_runs, "RUN",
+      "omit a run from the baseline; repeatable")
+      ->allow_extra_args(false);
+  add("--rules", options.rules, "N,N", "Western Electric rules to apply (default 1,2,3,4)")
+      ->delimiter(',')
+      ->allow_extra_args(false)
+      ->check(CLI::Range(1, spc::kRuleCount));
+  add("--lsl", spec.spec_limits.lower, "VALUE", "lower specification limit, for Cp and Cpk");
+  add("--usl", spec.spec_limits.upper, "VALUE", "upper specification limit, for Cp and Cpk");
+}
+
+void add_range_options(const ChartCommand& command) {
+  ControlChartOptions& options = command.options;
+  command->add_option("--from", options.from, "only runs that ended after this time")
+      ->type_name("TIME");
+  command->add_option("--to", options.to, "only runs that ended by this time")->type_name("TIME");
+  command->add_option("--last", options.range.max_runs, "only the newest N runs (default 1000)")
+      ->type_name("N")
+      ->check(CLI::Range(std::size_t{1}, sensors::kMaxRunsPerQuery));
+}
+
+}  // namespace
+
+void add_chart_commands(CLI::App& app, Invocation& invocation) {
+  CLI::App& parent =
+      *app.add_subcommand("charts", "Plot control charts and monitor runs with them");
+  parent.require_subcommand(1);
+  const auto plot = add_command(parent, invocation, "plot",
+                                "Plot a control chart of a sensor or measured value", plot_chart);
+  plot.options.needs_service = false;
+  const auto save = add_command(parent, invocation, "save",
+                                "Save a chart's limits and check every new run against them",
+                                save_chart, {.changes = true});
+  add_command(parent, invocation, "list", "List the saved charts and their results", list_charts);
+  const auto show = add_command(parent, invocation, "show", "Plot a saved chart", show_saved_chart);
+  const auto remove =
+      add_command(parent, invocation, "remove", "Remove a saved chart; lots stay on hold",
+                  remove_chart, {.changes = true});
+  for (const ChartCommand& command : {save, show, remove}) {
+    command->add_option("CHART", command.options.name, "chart name")->required();
+  }
+  for (const ChartCommand& command : {plot, save}) add_definition_options(command);
+  for (const ChartCommand& command : {plot, save, show}) add_range_options(command);
+  for (const ChartCommand& command : {plot, show}) {
+    command->add_option("--rows", command.options.rows, "number of runs to list (default 30)")
+        ->type_name("N")
+        ->check(CLI::Range(std::size_t{0}, sensors::kMaxRunsPerQuery));
+    OptionRules(*command.app, invocation).ignored_with("--rows", "--json");
+  }
+  save->add_flag("--hold", save.options.holds_lots,
+                 "also hold the lots of a run that violates a rule");
+  save->add_flag("--replace", save.options.replace, "overwrite a chart with the same name");
+}
+
+}  // namespace cohort::cli

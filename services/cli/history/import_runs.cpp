@@ -1,0 +1,67 @@
+#include "services/cli/history/import_runs.h"
+
+#include <CLI/CLI.hpp>
+
+#include "sensors/run_client.h"
+
+namespace cohort::cli {
+
+void add_run_import_options(CLI::App& command, ImportSource& source) {
+  sensors::RunOptions& runs = source.reading.runs;
+  CLI::Option* const run = command
+                               .add_option("--run-column", runs.run_column,
+                                           "import runs; this column has each run's name")
+                               ->type_name("COLUMN")
+                               ->needs("--station");
+  const auto add = [&](const char* name, std::string& value, const char* type, const char* help) {
+    return command.add_option(name, value, help)->type_name(type)->needs(run);
+  };
+  add("--start", source.start, "TIME",
+      "if time counts from the start of each run: when the first run started, such as "
+      "2026-03-02T08:00:00Z; the other runs follow it");
+  add("--step-column", runs.step_column, "COLUMN", "column with the recipe step");
+  add("--recipe-column", runs.recipe_column, "COLUMN", "column with the recipe");
+  add("--recipe", runs.recipe, "NAME", "recipe of all runs")->excludes("--recipe-column");
+  add("--lot-column", runs.lot_column, "COLUMN", "column with the lot");
+  add("--wafer-column", runs.wafer_column, "COLUMN", "column with the wafer");
+  add("--label-column", runs.label_column, "COLUMN",
+      "column with a label for selecting runs, such as good or bad");
+}
+
+task::Task<Result<std::vector<sensors::Run>>> find_new_runs(Context context,
+                                                            std::vector<sensors::Run> runs,
+                                                            bool is_relative) {
+  constexpr std::size_t kPageSize = 2'000;
+  if (runs.empty()) co_return runs;
+  const Result<void> supported = co_await sensors::check_runs_supported(context.process());
+  if (!supported) co_return std::unexpected(supported.error());
+  std::vector<sensors::Run> stored;
+  sensors::RunsQuery query{.station = runs.front().station, .limit = kPageSize, .newest = false};
+  while (true) {
+    const auto page = co_await store_of(context).ask(query);
+    if (!page) co_return std::unexpected(page.error());
+    stored.insert(stored.end(), page->runs.begin(), page->runs.end());
+    if (page->total == page->runs.size()) break;
+    // The pages overlap, because several runs may end at the same time.
+    query.after.ns = std::max(query.after.ns + 1, stored.back().to.ns - 1);
+  }
+  const Result<void> checked = sensors::remove_stored_runs(runs, stored, is_relative);
+  if (!checked) co_return std::unexpected(checked.error());
+  co_return runs;
+}
+
+task::Task<Result<void>> send_runs(Context context, std::vector<sensors::Run> runs,
+                                   std::int64_t import) {
+  if (runs.empty()) co_return Result<void>{};
+  sensors::RunBatch batch{{}, import};
+  for (const sensors::Run& run : runs) {
+    batch.runs.push_back(run);
+    if (batch.runs.size() < sensors::RunBatch::kMaxSize && &run != &runs.back()) continue;
+    const Result<void> sent = co_await sensors::import_runs(context.process(), batch);
+    if (!sent) co_return sent;
+    batch.runs.clear();
+  }
+  co_return co_await store_of(context).until_stored();
+}
+
+}  // namespace cohort::cli

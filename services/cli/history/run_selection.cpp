@@ -1,0 +1,126 @@
+#include "services/cli/history/run_selection.h"
+
+#include <fmt/format.h>
+
+#include <CLI/CLI.hpp>
+
+#include "services/cli/words.h"
+
+namespace cohort::cli {
+
+namespace {
+
+std::string describe_selection(const RunSelection& selection, const TimeOptions& times) {
+  std::vector<std::string> parts;
+  const auto add = [&parts](const char* name, const std::string& value) {
+    if (!value.empty()) parts.push_back(fmt::format("{} '{}'", name, value));
+  };
+  add("name", selection.run);
+  add("lot", selection.lot);
+  if (selection.route_step != 0) parts.push_back(fmt::format("step {}", selection.route_step));
+  add("station", selection.station);
+  add("recipe", selection.recipe);
+  add("label", selection.label);
+  return text_of(parts) + (times.is_open() && times.to.empty() ? "" : " in this time range");
+}
+
+}  // namespace
+
+void add_run_options(CLI::App& command, RunSelection& selection) {
+  command.add_option("--run", selection.run, "only runs with this name; * matches any text")
+      ->type_name("NAME");
+  command.add_option("--station", selection.station, "only runs at this station")
+      ->type_name("STATION");
+  command.add_option("--recipe", selection.recipe, "only runs of this recipe")->type_name("NAME");
+  command.add_option("--label", selection.label, "only imported runs with this label")
+      ->type_name("TEXT");
+}
+
+void add_lot_options(CLI::App& command, RunSelection& selection) {
+  command.add_option("--lot", selection.lot, "only runs that processed this lot's wafers")
+      ->type_name("LOT");
+  command.add_option("--route-step", selection.route_step, "only runs at this step of the route")
+      ->type_name("N")
+      ->check(CLI::Range(1, 65'535));
+}
+
+void add_track_out_options(CLI::App& command, TimeOptions& times) {
+  command
+      .add_option("--from", times.from,
+                  "only runs that ended after this time, such as 2026-11-23T10:46:13Z, or 5m for "
+                  "five minutes ago")
+      ->type_name("TIME");
+  command.add_option("--to", times.to, "only runs that ended by this time")->type_name("TIME");
+}
+
+Result<void> apply_times(const TimeOptions& times, sensors::RunsQuery& query) {
+  const auto range = range_of(times);
+  if (!range) return std::unexpected(range.error());
+  if (!times.is_open()) query.after = range->from;
+  if (!times.to.empty()) query.to = range->to;
+  return {};
+}
+
+task::Task<services::run_review::Lineage> read_lineage(Context context, std::string lot) {
+  services::run_review::Lineage lineage;
+  if (!lot.empty()) lineage = co_await services::run_review::find_lineage(context.process(), lot);
+  if (!lineage.is_complete) {
+    context.printer->problem(
+        "the scheduling service is not responding: steps before a split or merge may be missing");
+  }
+  co_return lineage;
+}
+
+task::Task<Result<sensors::RunsAnswer>> select_runs(Context context, RunSelection selection,
+                                                    TimeOptions times, std::size_t limit) {
+  context.archive = nullptr;  // An archive has readings, but no runs.
+  const Result<void> supported = co_await sensors::check_runs_supported(context.process());
+  if (!supported) co_return std::unexpected(supported.error());
+  sensors::RunsQuery query{.station = selection.station,
+                           .lot = selection.lot,
+                           .name = selection.run,
+                           .label = selection.label,
+                           .route_step = selection.route_step,
+                           .limit = limit};
+  if (!selection.recipe.empty()) query.recipe = selection.recipe;
+  if (auto ok = apply_times(times, query); !ok) co_return std::unexpected(ok.error());
+  const auto lineage = co_await read_lineage(context, selection.lot);
+  auto answer = co_await services::run_review::find_runs(store_of(context), query, lineage);
+  if (!answer || !answer->runs.empty() || selection.is_empty()) co_return answer;
+  co_return make_error(
+      Errc::kRefused,
+      fmt::format("no completed run matches {}; 'cohort history runs' lists the runs",
+                  describe_selection(selection, times)));
+}
+
+void report_omitted_runs(const Context& context, const sensors::RunsAnswer& answer) {
+  if (answer.total == answer.runs.size()) return;
+  context.printer->problem(
+      fmt::format("showing the last {} of {} runs; use --last or --to to see more",
+                  answer.runs.size(), answer.total));
+}
+
+RunProgress::RunProgress(Context context, std::size_t total)
+    : context_(std::move(context)), total_(total), last_report_(context_.host->scheduler().now()) {}
+
+void RunProgress::update(std::size_t done) {
+  const MonotonicTime now = context_.host->scheduler().now();
+  if (now - last_report_ < seconds(2)) return;
+  last_report_ = now;
+  context_.printer->problem(fmt::format("{} of {} runs", done, total_));
+}
+
+wire::Message run_json(const sensors::Run& run) {
+  wire::Message json;
+  json.set("run", run.name).set("station", run.station).set("recipe", run.recipe);
+  json.set("from_ns", run.from.ns).set("to_ns", run.to.ns);
+  if (run.route_step != 0) json.set("step", std::int64_t{run.route_step});
+  if (!run.label.empty()) json.set("label", run.label);
+  wire::Message::List lots;
+  for (const sensors::RunLot& lot : run.lots)
+    lots.emplace_back().set("name", lot.name).set("wafers", lot.wafers);
+  json.set("lots", std::move(lots));
+  return json;
+}
+
+}  // namespace cohort::cli

@@ -1,0 +1,59 @@
+/// The options with which `history runs`, `compare` and `export` select runs.
+#pragma once
+
+#include "services/cli/history/history_client.h"
+#include "services/run_review/api.h"
+
+namespace cohort::cli {
+
+struct RunSelection {
+  std::string lot;
+  std::uint32_t route_step = 0;
+  std::string run;
+  std::string station;
+  std::string recipe;
+  std::string label;
+
+  bool is_empty() const { return *this == RunSelection(); }
+  bool operator==(const RunSelection&) const = default;
+};
+
+/// Adds --run, --station, --recipe and --label.
+void add_run_options(CLI::App& command, RunSelection& selection);
+/// Adds --lot and --route-step.
+void add_lot_options(CLI::App& command, RunSelection& selection);
+
+/// Adds --from and --to.
+void add_track_out_options(CLI::App& command, TimeOptions& times);
+/// Limits a query to the given times. Without --from or --span, it has no lower bound.
+/// Errors: kInvalidArgument.
+Result<void> apply_times(const TimeOptions& times, sensors::RunsQuery& query);
+
+/// Finds a lot's lineage, and prints a warning if it may be incomplete.
+task::Task<services::run_review::Lineage> read_lineage(Context context, std::string lot);
+
+/// Returns the newest `limit` matching runs. Errors: kRefused if a selection matches no run.
+task::Task<Result<sensors::RunsAnswer>> select_runs(Context context, RunSelection selection,
+                                                    TimeOptions times, std::size_t limit);
+/// Prints a warning if --last has excluded some runs.
+void report_omitted_runs(const Context& context, const sensors::RunsAnswer& answer);
+
+/// Reports the progress of a long command on standard error.
+class RunProgress {
+ public:
+  RunProgress(Context context, std::size_t total);
+  void update(std::size_t done);
+
+ private:
+  Context context_;
+  std::size_t total_;
+  MonotonicTime last_report_;
+};
+
+/// Returns the JSON fields of a run.
+wire::Message run_json(const sensors::Run& run);
+
+void add_runs_command(CLI::App& history, Invocation& invocation);
+void add_compare_command(CLI::App& history, Invocation& invocation);
+
+}  // namespace cohort::cli

@@ -1,0 +1,90 @@
+/// Finds, compares and exports runs for the command line and the console (docs/guide/runs.md).
+/// Unless stated otherwise, the functions return the errors of sensors::Client.
+#pragma once
+
+#include <functional>
+#include <ostream>
+#include <set>
+
+#include "sensors/export/table_writer.h"
+#include "sensors/run_client.h"
+#include "sensors/runs/comparison.h"
+
+namespace cohort::services::run_review {
+
+// ---- finding runs
+
+/// The other lots that a lot's wafers have been in, and the orders that processed these wafers.
+struct Lineage {
+  std::vector<std::string> lots;
+  std::set<std::int64_t> orders;
+  bool is_unknown = false;  ///< True if scheduling replied that it has no such lot.
+  bool is_complete = true;  ///< False if scheduling did not reply.
+};
+task::Task<Lineage> find_lineage(client::Process& process, std::string lot);
+
+/// Returns the number of the order that a run executed, or zero for an imported run.
+std::int64_t order_number(const sensors::Run& run);
+
+/// Executes the query, and adds the runs that its lot's wafers had before a split or merge.
+/// Requires: `query.newest` is set.
+task::Task<Result<sensors::RunsAnswer>> find_runs(sensors::Client store, sensors::RunsQuery query,
+                                                  Lineage lineage);
+
+// ---- statistics
+
+/// Returns the sensors of the runs' stations, or only those in `names` if that is not empty.
+/// Errors: kRefused if a name is not a sensor of these stations.
+task::Task<Result<std::vector<sensors::SensorInfo>>> find_sensors(sensors::Client store,
+                                                                  std::vector<sensors::Run> runs,
+                                                                  std::vector<std::string> names);
+
+inline constexpr std::size_t kMaxStatisticsRows = 1'000'000;
+
+struct StatisticsRow {
+  std::size_t run = 0;     ///< Index into the list of runs.
+  std::size_t sensor = 0;  ///< Index into the list of sensors.
+  std::string step;        ///< Recipe step; empty for the whole run.
+  sensors::RunStatistics statistics;
+  bool is_complete = true;  ///< False if the run has a gap, bad readings or pending readings.
+};
+/// Returns a row for each run, sensor of its station, and recipe step, sorted in that order.
+/// Errors: kLimit above kMaxStatisticsRows.
+task::Task<Result<std::vector<StatisticsRow>>> read_statistics(
+    sensors::Client store, std::vector<sensors::Run> runs, std::vector<sensors::SensorInfo> infos);
+
+// ---- comparison
+
+struct CompareOptions {
+  /// Filter for the baseline. The run's recipe and station are always added to it.
+  sensors::RunsQuery baseline = {};
+  std::size_t baseline_runs = sensors::kDefaultBaselineRuns;
+  std::vector<std::string> sensor_names = {};  ///< As for find_sensors().
+  std::size_t trace_points = 0;
+};
+task::Task<Result<sensors::Comparison>> compare(sensors::Client store, sensors::Run run,
+                                                CompareOptions options);
+
+// ---- export
+
+enum class ExportLayout : std::uint8_t {
+  kLong,  ///< One row per reading.
+  kWide,  ///< One row per timestamp, and one column per sensor.
+  kStatistics,
+};
+
+struct ExportOptions {
+  std::vector<sensors::Run> runs;
+  std::vector<std::string> sensor_names;  ///< As for find_sensors().
+  ExportLayout layout = ExportLayout::kLong;
+  table::Format format = table::Format::kCsv;
+  table::CsvOptions csv;
+  /// Optional callback that receives the number of runs written. An error ends the export.
+  std::function<Result<void>(std::size_t)> on_progress;
+};
+/// Writes the runs to `out` and returns the number of rows.
+/// Errors: kLimit if a run has too many readings for the wide layout.
+task::Task<Result<std::int64_t>> export_runs(sensors::Client store, ExportOptions options,
+                                             std::ostream* out);
+
+}  // namespace cohort::services::run_review

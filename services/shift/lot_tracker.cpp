@@ -1,0 +1,125 @@
+#include "services/shift/lot_tracker.h"
+
+#include <algorithm>
+#include <tuple>
+
+#include "services/news/api.h"
+
+namespace cohort::services::shift {
+
+LotTracker::LotTracker(const recorder::Moment& start) {
+  if (start.unknown().lots) return;
+  for (const auto& [name, row] : start.lots()) apply_row(row, /*is_snapshot=*/true);
+  // A snapshot can span several entries, and lists all lots before the first station.
+  is_in_snapshot_ = start.stations().empty();
+  is_known_ = !is_in_snapshot_;
+}
+
+bool LotTracker::apply(const recorder::Entry& entry) {
+  const wire::Message& body = entry.body;
+  const bool is_snapshot = entry.subject == news::kLotsSnapshot;
+  if (is_snapshot && body.flag("first")) {
+    is_in_snapshot_ = true;
+    for (auto& [name, lot] : lots_) lot.is_confirmed = false;
+  }
+  if (entry.subject == news::kLotStepFinished) count_track_out(body);
+  bool is_complete = true;
+  for (const wire::Message& row : body.list("changed")) is_complete &= apply_row(row, is_snapshot);
+  if (entry.subject == news::kLotFinished) close(body.text("lot"), "finished", entry.plant_ms);
+  if (entry.subject == news::kLotCancelled) close(body.text("lot"), body.text("state"), 0);
+  if (is_snapshot && is_in_snapshot_ && body.has("changed_stations")) is_complete &= end_snapshot();
+  return is_complete;
+}
+
+void LotTracker::count_track_out(const wire::Message& body) {
+  for (const wire::Message& name : body.list("lots")) {
+    ++totals_.moves;
+    // Advance the step now, so that the lot's next row is not counted as another move.
+    const auto lot = lots_.find(name.text("name"));
+    if (lot != lots_.end()) lot->second.step = body.integer("step") + 1;
+  }
+}
+
+bool LotTracker::apply_row(const wire::Message& row, bool is_snapshot) {
+  const std::string name = row.text("lot");
+  const std::string state = row.text("state");
+  const std::int64_t step = row.integer("step");
+  const bool is_new = !lots_.contains(name);
+  if (is_new && recorder::is_past(state)) return true;
+  Lot& lot = lots_[name];
+  bool is_complete = true;
+  if (is_known_ && is_new) {
+    ++(row.has("parent") ? totals_.splits : totals_.starts);
+  } else if (is_known_ && step > lot.step && (is_snapshot || lot.outcome_unknown)) {
+    ++totals_.moves;  // The track-out was lost, or a user resolved the step as done.
+    is_complete = step == lot.step + 1;
+  }
+  lot.step = step;
+  lot.due_ms = row.integer("due_ms");
+  lot.outcome_unknown = row.flag("outcome_unknown");
+  lot.is_confirmed = true;
+  if (recorder::is_past(state)) {
+    close(name, state, row.integer("finished_ms"));
+  } else {
+    update_hold(lot, row);
+  }
+  return is_complete;
+}
+
+void LotTracker::update_hold(Lot& lot, const wire::Message& row) {
+  const std::string reason = row.text("hold_reason");
+  const bool is_stopped = row.text("state") == "held";
+  const bool has_hold = is_stopped || !reason.empty();
+  if (lot.hold && (!has_hold || holds_[*lot.hold].reason != reason)) {
+    holds_[*lot.hold].status = has_hold ? "changed" : "released";
+    lot.hold.reset();
+  }
+  if (!has_hold) return;
+  if (!lot.hold) {
+    lot.hold = holds_.size();
+    holds_.push_back({row.text("lot"), reason});
+  }
+  holds_[*lot.hold].status = is_stopped ? "on hold" : "pending";
+}
+
+void LotTracker::close(const std::string& name, const std::string& state, std::int64_t at_ms) {
+  const auto node = lots_.extract(name);
+  if (!node) return;
+  const Lot& lot = node.mapped();
+  const bool is_out = state == "finished";
+  if (lot.hold) holds_[*lot.hold].status = is_out ? "released" : state;
+  ++(is_out ? totals_.outs : totals_.removed);
+  if (is_out && at_ms > lot.due_ms) ++totals_.late_outs;
+}
+
+bool LotTracker::end_snapshot() {
+  for (const auto& [name, lot] : lots_) {
+    if (!lot.is_confirmed && lot.hold) holds_[*lot.hold].status = "unknown";
+  }
+  is_known_ = true;
+  is_in_snapshot_ = false;
+  return std::erase_if(lots_, [](const auto& lot) { return !lot.second.is_confirmed; }) == 0;
+}
+
+std::optional<std::int64_t> LotTracker::wip() const {
+  return is_known_ ? std::optional(std::ssize(lots_)) : std::nullopt;
+}
+
+void LotTracker::finish(std::int64_t end_ms, Report& report) const {
+  report.totals = totals_;
+  report.wip_end = wip();
+  report.holds = holds_;
+  std::multimap<std::int64_t, std::string> overdue;
+  for (const auto& [name, lot] : lots_) {
+    if (lot.due_ms < end_ms) overdue.emplace(lot.due_ms, name);
+    if (lot.hold && !is_known_) report.holds[*lot.hold].status = "unknown";
+  }
+  std::ranges::sort(report.holds, {}, [](const Hold& hold) {
+    return std::tuple(!hold.is_active(), hold.lot, hold.reason, hold.status);
+  });
+  if (!is_known_) return;
+  report.overdue.emplace();
+  for (const auto& [due_ms, name] : overdue) report.overdue->push_back(name);
+}
+
+}  // namespace cohort::services::shift

@@ -1,0 +1,49 @@
+/// Follows the WIP through record entries, to count production and list holds.
+///
+/// News that a scheduling member had not sent when it failed leaves no gap in the record. The next
+/// member posts a snapshot, so the tracker recovers such events by comparing rows.
+#pragma once
+
+#include "services/recorder/api.h"
+#include "services/shift/report.h"
+
+namespace cohort::services::shift {
+
+class LotTracker {
+ public:
+  explicit LotTracker(const recorder::Moment& start);
+
+  /// Applies an entry. Returns false if the entry reveals lost events that cannot be recovered.
+  bool apply(const recorder::Entry& entry);
+  /// Marks the WIP as unknown until the next complete snapshot.
+  void invalidate() { is_known_ = false; }
+  void reset_totals() { totals_ = {}; }
+
+  /// Returns the number of lots in the plant, if it is known.
+  std::optional<std::int64_t> wip() const;
+  /// Fills in the totals, final WIP, overdue lots and holds.
+  void finish(std::int64_t end_ms, Report& report) const;
+
+ private:
+  struct Lot {
+    std::int64_t step = 0;
+    std::int64_t due_ms = 0;
+    bool outcome_unknown = false;
+    bool is_confirmed = true;  ///< False until the lot appears in the snapshot being read.
+    std::optional<std::size_t> hold = {};  ///< Index into holds_.
+  };
+
+  void count_track_out(const wire::Message& body);
+  bool apply_row(const wire::Message& row, bool is_snapshot);
+  void update_hold(Lot& lot, const wire::Message& row);
+  void close(const std::string& name, const std::string& state, std::int64_t at_ms);
+  bool end_snapshot();
+
+  std::map<std::string, Lot> lots_;
+  std::vector<Hold> holds_;
+  Totals totals_;
+  bool is_known_ = false;
+  bool is_in_snapshot_ = false;
+};
+
+}  // namespace cohort::services::shift

@@ -1,0 +1,127 @@
+/// Summary of production during an interval (docs/guide/shift.md). Fields named *_ms are in plant
+/// time. An empty optional means that the value was not recorded.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "platform/base/time.h"
+
+namespace cohort::services::shift {
+
+inline constexpr Duration kDefaultLength = std::chrono::hours(8);
+
+/// The interval to report on, and the plant settings that the record does not contain.
+struct Request {
+  WallTime from = {};  ///< Exclusive, so that consecutive shifts count each event once.
+  WallTime to = {};
+  std::string plant = {};
+  double clock_factor = 1;
+  std::map<std::int64_t, std::string> hosts = {};  ///< Host names by site number.
+
+  /// Copies the settings from a config::PlantFile, which this layer cannot include.
+  void set_plant(const auto& file) {
+    plant = file.plant.name;
+    clock_factor = file.plant.clock_factor;
+    for (const auto& site : file.sites) hosts[site.number.value] = site.name;
+  }
+};
+
+/// Event counts, in lots.
+struct Totals {
+  std::int64_t moves = 0;
+  std::int64_t starts = 0;
+  std::int64_t outs = 0;
+  std::int64_t late_outs = 0;
+  std::int64_t splits = 0;
+  std::int64_t removed = 0;  ///< Lots that were cancelled, scrapped or merged.
+  static void fields(auto& io, auto& x) {
+    io("moves", x.moves), io("starts", x.starts), io("outs", x.outs), io("late_outs", x.late_outs);
+    io("splits", x.splits), io("removed", x.removed);
+  }
+};
+
+/// All outages of one station that have the same state and reason.
+struct Downtime {
+  std::string station = {};
+  std::string state = {};  ///< Name of a dispatch::EquipmentState.
+  std::string reason = {};
+  std::int64_t count = 0;
+  std::int64_t down_ms = 0;  ///< Recorded downtime within the interval.
+  /// Full length so far of an outage that continues at the end of the interval.
+  std::optional<std::int64_t> ongoing_ms = {};
+  static void fields(auto& io, auto& x) {
+    io("station", x.station), io("state", x.state), io("reason", x.reason), io("count", x.count);
+    io("down_ms", x.down_ms), io("ongoing_ms", x.ongoing_ms);
+  }
+};
+
+struct Hold {
+  std::string lot = {};
+  std::string reason = {};
+  /// "on hold", "pending", "released", "changed", "unknown", or the lot's final state.
+  std::string status = {};
+  bool is_active() const { return status == "on hold" || status == "pending"; }
+  static void fields(auto& io, auto& x) {
+    io("lot", x.lot), io("reason", x.reason), io("status", x.status);
+  }
+};
+
+struct HostOutage {
+  std::string host = {};
+  std::string kind = {};  ///< "failure", "shutdown", "maintenance" or "offline" (cause unknown).
+  std::string reason = {};
+  std::optional<WallTime> from = {};  ///< Empty if the outage began earlier or in a gap.
+  std::optional<WallTime> to = {};    ///< Empty if the outage continues.
+  static void fields(auto& io, auto& x) {
+    io("host", x.host), io("kind", x.kind), io("reason", x.reason);
+    io("from_ns", x.from), io("to_ns", x.to);
+  }
+};
+
+/// A period for which events may be missing from the record.
+struct Gap {
+  WallTime from = {};
+  WallTime to = {};
+  static void fields(auto& io, auto& x) { io("from_ns", x.from), io("to_ns", x.to); }
+};
+
+struct Note {
+  WallTime at = {};
+  std::string who = {};
+  std::string text = {};
+  static void fields(auto& io, auto& x) { io("at_ns", x.at), io("who", x.who), io("text", x.text); }
+};
+
+struct Report {
+  std::string plant = {};
+  WallTime from = {};
+  WallTime to = {};
+  bool is_shortened = false;  ///< True if `from` was moved forward to the start of the record.
+  std::optional<std::int64_t> from_ms = {};
+  std::optional<std::int64_t> to_ms = {};
+  std::vector<Gap> gaps = {};  ///< If there are gaps, the lists below may be incomplete.
+  Totals totals = {};          ///< Lower bounds if there are gaps.
+  std::optional<std::int64_t> wip_start = {};
+  std::optional<std::int64_t> wip_end = {};
+  std::optional<std::vector<std::string>> overdue = {};  ///< WIP at the end, most overdue first.
+  std::vector<Downtime> downtime = {};  ///< Ongoing outages first, then by descending downtime.
+  std::vector<Hold> holds = {};         ///< Current holds first.
+  std::vector<HostOutage> hosts = {};
+  /// The notes signed during the interval and the last earlier note, newest first.
+  std::vector<Note> notes = {};
+  static void fields(auto& io, auto& x) {
+    io("plant", x.plant), io("from_ns", x.from), io("to_ns", x.to), io("shortened", x.is_shortened);
+    io("from_ms", x.from_ms), io("to_ms", x.to_ms), io("gaps", x.gaps);
+    // The name differs so that a script cannot mistake lower bounds for totals.
+    io(x.gaps.empty() ? "totals" : "min_totals", x.totals);
+    io("wip_start", x.wip_start), io("wip_end", x.wip_end), io.each("overdue", "lot", x.overdue);
+    io("downtime", x.downtime), io("holds", x.holds), io("hosts", x.hosts), io("notes", x.notes);
+  }
+};
+
+}  // namespace cohort::services::shift

@@ -1,0 +1,43 @@
+/// Follows station states through record entries, to sum up downtime by station and reason.
+#pragma once
+
+#include "services/recorder/api.h"
+#include "services/shift/report.h"
+
+namespace cohort::services::shift {
+
+class StationTracker {
+ public:
+  explicit StationTracker(const recorder::Moment& start);
+
+  void apply(const recorder::Entry& entry);
+  /// Ends all outages at `at_ms`, where a gap begins. An outage resumes if a later row shows that
+  /// it lasted through the gap.
+  void invalidate(std::int64_t at_ms);
+
+  std::vector<Downtime> downtime(std::int64_t from_ms, std::int64_t to_ms) const;
+
+ private:
+  struct Outage {
+    std::string state;
+    std::string reason;
+    std::int64_t from_ms = 0;
+    std::optional<std::int64_t> to_ms = {};
+    std::string alarm = {};  ///< Text of the tool alarm that explains a breakdown.
+  };
+  struct Station {
+    std::vector<Outage> outages;
+    std::int64_t since_ms = 0;      ///< `state_since_ms` of the latest row.
+    bool is_interrupted = false;    ///< True if invalidate() ended the last outage.
+    recorder::Moment::Rows alarms;  ///< Active tool alarms.
+    bool is_down() const { return !outages.empty() && !outages.back().to_ms; }
+  };
+
+  void apply_row(const wire::Message& row);
+  void apply_alarm(const wire::Message& row);
+  static void explain_breakdown(Station& station);
+
+  std::map<std::string, Station> stations_;
+};
+
+}  // namespace cohort::services::shift

@@ -1,0 +1,55 @@
+/// The feature `charts` and its checker `chart` (guarantee G45). Saves a chart, adds a run to the
+/// sensor history for each completed job, and checks the resulting holds and alarms.
+#pragma once
+
+#include "services/charts/api.h"
+#include "tests/plant_sim/people.h"
+
+namespace cohort::plant_sim {
+
+class ChartJudge {
+ public:
+  ChartJudge(Context& context, Floor& floor, Cluster& cluster, Judge& judge, People& people)
+      : context_(context), floor_(floor), cluster_(cluster), judge_(judge), people_(people) {}
+
+  /// Saves the chart. Until it is saved, the other methods do nothing.
+  void save_chart();
+  /// Adds new runs, and reads the chart's status and alarms.
+  void poll();
+  /// Looks for holds in the book. Call it after every event, because a hold may be brief.
+  void observe_holds();
+  /// Describes the first end-of-run condition that is not met, or returns an empty string.
+  std::string unsettled() const;
+
+ private:
+  struct ExpectedHold {
+    bool is_seen = false;
+    std::optional<Duration> released_at;  ///< Set once this checker's release is confirmed.
+  };
+
+  void add_run(const PhysicalJob& job);
+  void observe_hold(const std::string& run, const dispatch::Lot& lot, const dispatch::Hold& hold);
+  /// Provokes a repeated hold: releases a new hold, and kills members before they record it.
+  void disturb(ExpectedHold& expected, const dispatch::ReleaseHold& release);
+  bool may_lose_data() const;
+
+  Context& context_;
+  Floor& floor_;
+  Cluster& cluster_;
+  Judge& judge_;
+  People& people_;
+  Random random_{context_.scenario.seed, "chart runs"};
+  bool is_saved_ = false;
+  int kills_left_ = 2;
+  std::set<const PhysicalJob*> reported_jobs_;
+  std::uint64_t runs_without_readings_ = 0;
+  /// Expected holds by violating run and lot.
+  std::map<std::string, std::map<std::string, ExpectedHold>> violations_;
+  std::string awaited_alarm_;  ///< Part of the text of the newest violation, until it is listed.
+  bool has_hold_alarm_ = false;
+  scheduling::LogPosition observed_position_;
+  Duration next_read_{0};
+  services::charts::ChartStatus status_;
+};
+
+}  // namespace cohort::plant_sim
