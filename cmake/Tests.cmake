@@ -126,7 +126,7 @@ function(_cohort_unite_tests program)
   foreach(unit IN LISTS units)
     string(REPLACE "|" ";" some "${unit}")
     set(united ${CMAKE_CURRENT_BINARY_DIR}/united/${program}_${part}.cpp)
-    add_custom_command(OUTPUT ${united} COMMAND ${CMAKE_COMMAND} -D UNITED=${united} "-DTESTS=${some}" -P ${script}
+    add_custom_command(OUTPUT ${united} COMMAND ${CMAKE_COMMAND} -D QT_VERSION=${Qt6_VERSION} -D UNITED=${united} "-DTESTS=${some}" -P ${script}
       DEPENDS ${some} ${script} VERBATIM)
     target_sources(${program} PRIVATE ${united})
     math(EXPR part "${part} + 1")

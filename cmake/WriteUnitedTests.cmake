@@ -1,8 +1,12 @@
 # Generates a source that includes several tests. The build runs this script when one of them changes:
-#     cmake -D UNITED=FILE -D "TESTS=FILE;FILE..." -P WriteUnitedTests.cmake
+#     cmake -D QT_VERSION=VERSION -D UNITED=FILE -D "TESTS=FILE;FILE..." -P WriteUnitedTests.cmake
 # Each test gets its own namespace to avoid name clashes. Their headers are included first, outside these namespaces.
 get_filename_component(folder ${UNITED} DIRECTORY)
 set(headers)
+# Newer versions of moc include these headers.
+if(QT_VERSION VERSION_GREATER_EQUAL 6.8)
+  set(headers "#include <QtCore/qtmochelpers.h>\n#include <QtCore/qxptype_traits.h>\n")
+endif()
 set(bodies)
 foreach(test IN LISTS TESTS)
   get_filename_component(name ${test} NAME_WE)

@@ -10,7 +10,7 @@
 namespace cohort::sensors::spc {
 namespace {
 
-/// The tabulated constants d2 and D4 for ranges of two values.
+/// The tabulated control chart constants for ranges of two values.
 constexpr double kD2 = 1.128;
 constexpr double kD4 = 3.267;
 /// Relative differences below this value are rounding errors.

@@ -1,6 +1,8 @@
 #include <fmt/chrono.h>
 
+#include "platform/tools/plant_level.h"
 #include "services/alarms/api.h"
+#include "services/alarms/legacy_sight.h"
 #include "services/gate/service_call.h"
 
 namespace cohort::services::alarms {
@@ -12,12 +14,29 @@ std::string sight_of(const AlarmRow& alarm) {
                      fmt::gmtime(std::time_t{raised_ms / 1000}), raised_ms % 1000);
 }
 
+std::string to_legacy_sight(const std::string& sight) {
+  const std::size_t start = sight.find(" since ");
+  if (start == std::string::npos) return sight;
+  std::tm utc{};
+  const char* const rest = strptime(&sight[start], " since %F %T", &utc);
+  if (rest == nullptr) return sight;
+  return fmt::format("{} since {:%F %T}{}", sight.substr(0, start), fmt::localtime(timegm(&utc)),
+                     rest);
+}
+
 task::Task<Result<client::Message>> command(client::Process& process, AlarmChange change,
                                             operators::Person person) {
   for (const auto& [what, text] :
        {std::pair("the name", &change.who), std::pair("the reason", &change.reason)}) {
     const Result<void> sound = operators::check_length(what, *text, kMaxTextBytes);
     if (!sound) co_return std::unexpected(sound.error());
+  }
+  if (!person.seen().empty() || !change.seen.empty()) {
+    const std::uint32_t level = co_await tools::plant_level(process);
+    if (level < kLevelOfUtcSights) {
+      person = person.seeing(to_legacy_sight(person.seen()));
+      change.seen = to_legacy_sight(change.seen);
+    }
   }
   co_return co_await operators::command_service(process, kGroup, kUpdateEntry,
                                                 wire::to_message(change), std::move(person),

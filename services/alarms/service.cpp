@@ -7,6 +7,7 @@
 
 #include "platform/wire/codec.h"
 #include "services/alarms/api.h"
+#include "services/alarms/legacy_sight.h"
 #include "services/news/api.h"
 
 namespace cohort::services::alarms {
@@ -51,7 +52,7 @@ client::Message::List changed_rows(const client::Message::List& before,
   return rows;
 }
 
-/// Compares `seen` with the alarm in every UTC offset, because the clients and logs of releases 0.1
+/// Compares `seen` with the alarm in every UTC offset, because the clients of releases 0.1
 /// and 0.2 give the alarm's time in their host's zone.
 bool matches_in_any_zone(AlarmRow alarm, const std::string& seen) {
   const WallTime raised = alarm.raised;
@@ -239,17 +240,15 @@ client::Message AlarmService::apply(const client::Message& message) {
 Result<void> AlarmService::is_as_seen(const AlarmChange& change) const {
   const auto alarm = table_.alarms().find(change.alarm);
   if (change.seen.empty() || change.alarm.empty()) return {};
-  // The gate stores this refusal, so the wording changes only with the rules of level 4.
-  const char* const removed =
-      table_.keeps_shelves() ? "cleared and acknowledged" : "over, and seen by somebody";
-  const std::string now = alarm == table_.alarms().end()
-                              ? removed
-                              : sight_of(describe(change.alarm, alarm->second, change.at));
-  if (now == change.seen) return {};
-  if (alarm != table_.alarms().end() &&
-      matches_in_any_zone(describe(change.alarm, alarm->second, change.at), change.seen)) {
-    return {};
+  // The gate stores this refusal, so it changes only with the rules of level 4.
+  const bool is_legacy = !table_.keeps_shelves();
+  std::string now = is_legacy ? "over, and seen by somebody" : "cleared and acknowledged";
+  if (alarm != table_.alarms().end()) {
+    const AlarmRow row = describe(change.alarm, alarm->second, change.at);
+    if (!is_legacy && matches_in_any_zone(row, change.seen)) return {};
+    now = is_legacy ? to_legacy_sight(sight_of(row)) : sight_of(row);
   }
+  if (now == change.seen) return {};
   return make_error(
       Errc::kRefused,
       fmt::format(

@@ -1,6 +1,6 @@
 // cohort-charts: the charts service's member at one site.
 #include "services/app/member_main.h"
-#include "services/charts/service.h"
+#include "services/charts/service/service.h"
 
 int main(int argc, char** argv) {
   using namespace cohort;

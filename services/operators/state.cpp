@@ -73,6 +73,11 @@ std::string some_words_of(const wire::Message& change) {
   return words;
 }
 
+/// Older members refuse the commands of these services, and all members must decide alike.
+std::int64_t first_level_with_commands(std::string_view service) {
+  return service == "recorder" || service == "charts" ? 4 : 0;
+}
+
 }  // namespace
 
 wire::Message refusal(const Error& why) {
@@ -214,6 +219,10 @@ Result<void> OperatorsState::admit(const Asked& asked) const {
   if (static_cast<std::size_t>(open) >= limits::kCommandsOpen) {
     return make_error(Errc::kLimit,
                       fmt::format("too many commands in progress ({}); try again later", open));
+  }
+  if (asked.level < first_level_with_commands(asked.event.service)) {
+    return make_error(Errc::kRefused, fmt::format("'{}' of {} is not a user command",
+                                                  asked.event.command, asked.event.service));
   }
   // Without users everyone may do everything that people can do at all.
   const Roles roles =

@@ -102,6 +102,22 @@ class TstConsoleConsistency : public QObject {
     QCOMPARE(bench.window.page(QStringLiteral("incidents"))->selectedId(), breakdown(0).name);
   }
 
+  void alarmsBeforeStartup_areCountedOnceEverywhere() {
+    const PlantAlarm closed = superseded(breakdown(10'000), kStartMs + 15'000);
+    const PlantAlarm active = breakdown(20'000, 2);
+    EarlierRead read;
+    read.alarms = {
+        {closed}, {{closed.name, 2, closed.raisedMs}, {active.name, 2, active.raisedMs}}, kStartMs};
+    const PlantEvent record{kStartMs + 30'000, read};
+    const PlantEvent table = alarmsAt(30'000, {active});
+    for (const QList<PlantEvent>& order : {QList{record, table}, QList{table, record, record}}) {
+      const PlantStatePtr state = fold(healthy() + order);
+      QCOMPARE(state->alarmFlood.alarms, 2);
+      QCOMPARE(causeMarks(*state).size(), 2);
+      QCOMPARE(closedIncidents(*state, {closed}).size(), 1);
+    }
+  }
+
   void everyOccurrence_hasRowAndTimelineMark() {
     QList<PlantEvent> events = healthy();
     for (int times = 1; times <= 4; ++times) {

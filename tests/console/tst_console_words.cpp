@@ -168,6 +168,7 @@ QList<Posting> hostSamples() {
            "gamma: clock out of sync (reported by alpha)"},
           {"record.hole", Message().set("reason", "all members were gone"),
            "Gap in the record: all members were gone"},
+          {"record.note", Message().set("who", "otto"), "Handover note signed by otto"},
           {"record.clock", Message().set("reason", "it was ahead"),
            "Recorder clock set back: it was ahead"}};
 }

@@ -1,6 +1,6 @@
 // The simulator's counterparts of the programs in services/app.
 #include "services/alarms/service.h"
-#include "services/charts/service.h"
+#include "services/charts/service/service.h"
 #include "services/gateways/mes/gateway.h"
 #include "services/news/service/service.h"
 #include "services/operators/service.h"

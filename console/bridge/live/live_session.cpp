@@ -3,6 +3,7 @@
 #include "console/bridge/commands/host_command.h"
 #include "console/bridge/commands/service_command.h"
 #include "console/bridge/convert/plant_reading.h"
+#include "console/bridge/history/past_alarms.h"
 #include "console/bridge/live/clock_query.h"
 #include "console/bridge/polling/polling.h"
 #include "console/models/common/translate.h"
@@ -169,7 +170,11 @@ task::Task<void> LiveSession::readRecord() {
     if (awayFromMs_ != 0) co_await host_.scheduler().sleep_for(kRecordPause);
     const Result<void> read = co_await record_.update();
     if (read) {
-      tell(record_.earlier(awayFromMs_));
+      EarlierRead earlier = record_.earlier(awayFromMs_);
+      const PastAlarmsQuery missed{earlier.missed.fromMs, earlier.toMs + 1};
+      const Result<PastAlarms> alarms = co_await readPastAlarms(host_.process(), missed);
+      if (alarms) earlier.alarms = {alarms->over, alarms->raises, alarms->knownFromMs};
+      tell(std::move(earlier));
       co_return;
     }
     co_await host_.scheduler().sleep_for(kRecordPause);

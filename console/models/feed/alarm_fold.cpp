@@ -1,6 +1,7 @@
 #include "console/models/feed/alarm_fold.h"
 
 #include <QHash>
+#include <QSet>
 #include <algorithm>
 
 #include "console/models/common/keep_last.h"
@@ -35,7 +36,30 @@ void foldFlood(PlantState& state, qint64 atMs) {
   if (ends) flood.sinceMs = 0;
 }
 
+/// Merges two lists of occurrences, which are identified by name and `time`. Prefers `known`.
+template <typename T>
+void mergeOccurrences(QList<T>& known, const QList<T>& more, qint64 T::* time) {
+  QSet<std::pair<QString, qint64>> keys;
+  for (const T& one : std::as_const(known)) keys.insert({one.name, one.*time});
+  for (const T& one : more) {
+    if (!keys.contains({one.name, one.*time})) known.append(one);
+  }
+  std::ranges::stable_sort(known, {}, time);
+  keepLast(known, kMaxAlarmHistory);
+}
+
 }  // namespace
+
+void foldRecordedAlarms(PlantState& state, const AlarmHistory& recorded) {
+  if (recorded.knownFromMs == 0) return;
+  AlarmHistory& past = state.alarmHistory;
+  mergeOccurrences(past.over, recorded.over, &PlantAlarm::raisedMs);
+  mergeOccurrences(past.raises, recorded.raises, &AlarmRaise::atMs);
+  if (past.knownFromMs == 0 || recorded.knownFromMs < past.knownFromMs) {
+    past.knownFromMs = recorded.knownFromMs;
+  }
+  foldFlood(state, state.heardMs);
+}
 
 void foldAlarms(PlantState& state, const AlarmTable& table, qint64 atMs) {
   state.alarms.known = table.known;
@@ -49,11 +73,12 @@ void foldAlarms(PlantState& state, const AlarmTable& table, qint64 atMs) {
     before.insert(alarm.name, &alarm);
   }
   QList<PlantAlarm> alarms = table.alarms;
+  QList<AlarmRaise> raises;
   for (PlantAlarm& alarm : alarms) {
     const PlantAlarm* known = before.take(alarm.name);
     takeOver(alarm, known, atMs);
     if (known != nullptr && known->raisedMs == alarm.raisedMs) continue;
-    past.raises.append({alarm.name, alarm.priority, alarm.raisedMs});
+    raises.append({alarm.name, alarm.priority, alarm.raisedMs});
     if (known != nullptr) past.over.append(superseded(*known, alarm.raisedMs));
   }
   for (const PlantAlarm& alarm : std::as_const(state.alarms.alarms)) {
@@ -63,7 +88,8 @@ void foldAlarms(PlantState& state, const AlarmTable& table, qint64 atMs) {
     if (gone.clearedMs == 0) gone.clearedMs = atMs;
     if (gone.acknowledgedMs == 0) gone.acknowledgedMs = atMs;
   }
-  keepLast(past.raises, kMaxAlarmHistory);
+  // The record may have supplied these already.
+  if (!raises.isEmpty()) mergeOccurrences(past.raises, raises, &AlarmRaise::atMs);
   keepLast(past.over, kMaxAlarmHistory);
   if (state.alarms.alarms != alarms) state.alarms.alarms = alarms;
   foldFlood(state, atMs);

@@ -61,10 +61,15 @@ void visit(A& a, NewsRow& v) {
   a("poster", v.poster), a("fields", v.fields);
 }
 template <typename A>
+void visit(A& a, AlarmRaise& v) {
+  a("alarm", v.name), a("priority", v.priority), a("at_ms", v.atMs);
+}
+template <typename A>
 void visit(A& a, EarlierRead& v) {
   a("to_ms", v.toMs), a("groups", v.groups), a("failures", v.failures);
   a("commands", v.commands), a("news", v.news), a("activity", v.activity);
-  a("missed", v.missed);
+  a("missed", v.missed), a("closed_alarms", v.alarms.over), a("raised_alarms", v.alarms.raises);
+  a("alarms_from_ms", v.alarms.knownFromMs);
 }
 
 }  // namespace cohort::console

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <tuple>
 
+#include "console/models/feed/alarm_fold.h"
+
 namespace cohort::console {
 
 namespace {
@@ -170,6 +172,7 @@ void foldEarlier(PlantState& state, const EarlierRead& read) {
   }
   joinFailures(state, read);
   joinNews(state, read.news);
+  foldRecordedAlarms(state, read.alarms);
   state.othersCommands = othersCommands(state, read);
   state.activity.replaceEarlier(read.activity);
   state.missed = read.missed;

@@ -115,6 +115,9 @@ QString newsLost(const NewsFields& n) {
 QString hole(const NewsFields& n) {
   return tr("Gap in the record%1").arg(n.because());
 }
+QString shiftNote(const NewsFields& n) {
+  return tr("Handover note signed by %1").arg(n.name("who"));
+}
 QString clockSet(const NewsFields& n) {
   return tr("Recorder clock set back%1").arg(n.because());
 }
@@ -170,6 +173,7 @@ NewsFormatters serviceFormatters() {
           {"news.lost", newsLost},
           {"record.hole", hole},
           {"record.clock", clockSet},
+          {"record.note", shiftNote},
           {"alarm.changed", alarmChanged},
           {"alarm.all", notDisplayed},
           {"command.done", commandSentence}};

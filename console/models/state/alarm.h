@@ -52,7 +52,7 @@ struct AlarmRaise {
 /// Alarm data that is no longer in the alarm service's table.
 struct AlarmHistory {
   QList<PlantAlarm> over;    ///< Closed and superseded occurrences, oldest first.
-  QList<AlarmRaise> raises;  ///< Alarm occurrences, in the order they were received.
+  QList<AlarmRaise> raises;  ///< Alarm occurrences, oldest first.
   qint64 knownFromMs = 0;    ///< Start of the period that the history covers.
   bool operator==(const AlarmHistory&) const = default;
 };

@@ -79,6 +79,7 @@ struct EarlierRead {
   QList<NewsRow> news;  ///< numbered as in the record: the plant's news have other numbers
   Activity activity;
   MissedEvents missed;
+  AlarmHistory alarms;
 };
 /// Only older recordings have it, and it has no effect: acknowledgements are the alarm
 /// service's.

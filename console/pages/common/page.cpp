@@ -227,6 +227,12 @@ QLabel* Page::makeHeading(const QString& text) {
   return label;
 }
 
+void keepSpaceWhenHidden(QPushButton* button, bool keepsSpace) {
+  QSizePolicy policy = button->sizePolicy();
+  policy.setRetainSizeWhenHidden(keepsSpace);
+  button->setSizePolicy(policy);
+}
+
 void fixWidth(QPushButton* button, const QStringList& texts) {
   QStyleOptionButton option;
   option.initFrom(button);

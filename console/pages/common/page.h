@@ -131,4 +131,7 @@ void fixWidth(QPushButton* button, const QStringList& texts);
 /// A box that says that the file is written, or why not. `fault`: empty if it is.
 void showWritten(QWidget* window, const QString& title, const QString& path, const QString& fault);
 
+/// Reserves the space of a hidden button, so that its neighbours do not move under the pointer.
+void keepSpaceWhenHidden(QPushButton* button, bool keepsSpace);
+
 }  // namespace cohort::console

@@ -259,6 +259,11 @@ void GroupsPage::refreshCommands() {
   buttons_.at(0)->setProperty("refused", noStart);
   buttons_.at(1)->setProperty("refused", noStop);
   buttons_.at(2)->setProperty("refused", noStop);
+  for (QPushButton* button : std::as_const(buttons_)) {
+    const bool isStart = button == buttons_.first();
+    keepSpaceWhenHidden(button, true);
+    setApplicable(button, deployed && isStart != present);
+  }
   updateCommandButtons();
 }
 

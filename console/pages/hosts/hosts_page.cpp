@@ -140,7 +140,13 @@ void HostsPage::refreshDetail() {
 
 void HostsPage::refreshActionButtons() {
   const int host = site();
+  const bool isInService = hostCondition(state(), host) == HostCondition::kInService;
   for (const auto& [action, button] : std::as_const(acts_)) {
+    bool isApplicable = !serviceTable_->currentId().isEmpty();
+    if (action == CommandAction::kTakeHostOut) isApplicable = isInService;
+    if (action == CommandAction::kBringHostBack) isApplicable = !isInService;
+    keepSpaceWhenHidden(button, true);
+    setApplicable(button, host != 0 && isApplicable);
     button->setProperty("refused", hostActionRefusal(state(), action, host,
                                                      serviceTable_->currentId(), snapshot().zone));
   }

@@ -105,15 +105,7 @@ void IncidentsPage::refreshPageHeader() {
   for (int tab = 0; tab < int(IncidentScope::kEarlier); ++tab) {
     tabs_->setCount(tab, countIn(incidents, IncidentScope(tab)));
   }
-  AlarmFlood flood = state().alarmFlood;
-  const qint64 fromMs = snapshot().nowMs - AlarmFlood::kTimeMs;
-  if (!snapshot().past && !state().recorded && state().alarmHistory.knownFromMs > fromMs) {
-    // The console started less than ten minutes ago, so include the recorded alarms.
-    requestRecord();
-    flood.alarms =
-        int(std::ranges::count_if(allRaises(state().alarmHistory.raises, record_.raises),
-                                  [fromMs](const AlarmRaise& one) { return one.atMs > fromMs; }));
-  }
+  const AlarmFlood& flood = state().alarmFlood;
   rate_->setText(snapshot().past ? tr("Alarm rate: not recorded")
                                  : alarmRateText(flood, incidents, snapshot().zone));
   rate_->setFont(flood.sinceMs == 0 ? textFont() : strongFont());

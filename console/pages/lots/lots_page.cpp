@@ -308,10 +308,7 @@ void LotsPage::refreshCommands(const Lot* lot) {
   for (const Act& act : std::as_const(acts_)) {
     const bool isInWip = lot != nullptr && !isOver(*lot);
     const QString refusal = lotActionRefusal(act.action, lot, way_);
-    // Hidden buttons keep their space, so that nothing moves as the lot advances.
-    QSizePolicy policy = act.button->sizePolicy();
-    policy.setRetainSizeWhenHidden(isInWip);
-    act.button->setSizePolicy(policy);
+    keepSpaceWhenHidden(act.button, isInWip);
     // "Release hold" always stays beside "Hold".
     setApplicable(act.button,
                   refusal.isEmpty() || (isInWip && act.action == CommandAction::kResumeLot));

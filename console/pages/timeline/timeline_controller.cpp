@@ -186,6 +186,7 @@ void TimelineController::drawMarks(const PlantState& state, TimeTrack::Picture& 
   const TimeTrack::Picture& known = bar_->track()->picture();
   const bool isKnown = markedFailures_.isSharedWith(state.failures) &&
                        markedAlarms_.isSharedWith(state.alarms.alarms) &&
+                       markedClosedAlarms_.isSharedWith(state.alarmHistory.over) &&
                        markedCommands_.isSharedWith(state.commands) &&
                        markedOthers_.isSharedWith(state.othersCommands);
   picture.causes = isKnown ? known.causes : causeMarks(state);
@@ -193,6 +194,7 @@ void TimelineController::drawMarks(const PlantState& state, TimeTrack::Picture& 
   picture.activity = state.activity;
   markedFailures_ = state.failures;
   markedAlarms_ = state.alarms.alarms;
+  markedClosedAlarms_ = state.alarmHistory.over;
   markedCommands_ = state.commands;
   markedOthers_ = state.othersCommands;
 }

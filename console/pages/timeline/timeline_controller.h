@@ -66,6 +66,7 @@ class TimelineController : public QObject {
   QString fault_;
   QList<Failure> markedFailures_;  ///< Data from which the cached markers were computed.
   QList<PlantAlarm> markedAlarms_;
+  QList<PlantAlarm> markedClosedAlarms_;
   QList<CommandRecord> markedCommands_;
   QList<CommandRecord> markedOthers_;
 };

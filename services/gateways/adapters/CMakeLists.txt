@@ -3,6 +3,10 @@ cohort_add_library(http_server LAYER gateways_adapters COLD
     CUT secure_stream.cpp CUT http_session.cpp http_session.h CUT http_target.cpp http_target.h
   DEPS base net mes_gateway
   EXTERNAL fmt::fmt Boost::headers OpenSSL::SSL)
+if(Boost_VERSION VERSION_GREATER_EQUAL 1.83)
+  find_package(Boost REQUIRED CONFIG COMPONENTS url)
+  target_link_libraries(cohort_http_server PRIVATE Boost::url)
+endif()
 
 cohort_add_library(workstation_server LAYER gateways_adapters
   SOURCES workstation_server.cpp workstation_server.h

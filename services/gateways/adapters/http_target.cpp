@@ -1,8 +1,13 @@
 #include "services/gateways/adapters/http_target.h"
 
 #include <boost/url/parse.hpp>
-#include <boost/url/src.hpp>
 #include <boost/url/url_view.hpp>
+#include <boost/version.hpp>
+
+// Later versions are linked as a library.
+#if BOOST_VERSION < 108300
+#include <boost/url/src.hpp>
+#endif
 
 namespace cohort::services::gateways {
 

@@ -6,12 +6,16 @@
 #include <utility>
 
 #include "platform/task/timeout.h"
+#include "platform/tools/plant_level.h"
 #include "services/alarms/api.h"
 #include "services/gateways/notification/notice_text.h"
 #include "services/news/api.h"
 
 namespace cohort::services::gateways {
 namespace {
+
+/// Older members would take NoticeTable::kRejected for a delivery time, and never retry.
+constexpr std::uint32_t kLevelOfRejections = 4;
 
 constexpr Duration kStep = seconds(1);
 constexpr Duration kPatience = seconds(10);
@@ -222,6 +226,8 @@ task::Task<bool> AlarmNotification::tell(std::size_t index) {
     member_.log(fmt::format("cannot deliver notification {} of rule {}: {}", number, rule.name,
                             sent.error().text));
     if (sent.error().code != Errc::kRefused) co_return false;
+    const std::uint32_t level = co_await tools::plant_level(member_.process());
+    if (level < kLevelOfRejections) co_return false;
   }
   NoticeChange end{"end", rule.name};
   end.number = number;

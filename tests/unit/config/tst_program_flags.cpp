@@ -52,7 +52,7 @@ class TstProgramFlags : public QObject {
     QCOMPARE(where["about"], "where to");
     QCOMPARE(where["environment"], "HELLO_FILE");
     QVERIFY(where["required"].toBool());
-    QCOMPARE(option_of(program, "--colour")["choices"], (QJsonArray{"red", "blue"}));
+    QCOMPARE(option_of(program, "--colour")["choices"].toArray(), (QJsonArray{"red", "blue"}));
     QCOMPARE(option_of(program, "--colour")["default"], "red");
     QVERIFY(option_of(program, "PERSON")["repeats"].toBool());
     QVERIFY(!option_of(program, "--loud").contains("value"));

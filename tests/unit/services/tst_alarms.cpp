@@ -32,7 +32,8 @@ Cause clear(const std::string& alarm) {
 /// The service on three sites, with the news that it reads.
 class AlarmPlant {
  public:
-  explicit AlarmPlant(bool closed) : closed_(closed) {
+  explicit AlarmPlant(bool closed, std::uint32_t level = kNewestLevel)
+      : plant(3, level), closed_(closed) {
     news_->app = &plant.open(1, "news");
     news_->service = news_->app->keep(std::make_shared<services::news::NewsService>(
         news_->app->process(), test::options_of(news_, plant, "news", 1)));
@@ -89,7 +90,7 @@ class AlarmPlant {
   WallTime now() const { return {plant.now().time_since_epoch().count()}; }
 
   static constexpr const char* kAlarm = "station.TRK1.1";
-  test::Plant plant{std::uint16_t{3}};
+  test::Plant plant;
   std::vector<std::shared_ptr<AlarmMember>> members;
 
  private:
@@ -269,6 +270,22 @@ class TstAlarms : public QObject {
     const std::size_t hour = seen.find(" 00:");
     QVERIFY2(hour != std::string::npos, seen.c_str());
     QVERIFY(house.acknowledge(seen.replace(hour, 3, " 08")).has_value());
+  }
+
+  void acknowledgement_belowLevelFour_isComparedInLocalTimeLikeOlderMembers() {
+    const auto restore = qScopeGuard([zone = qgetenv("TZ")] {
+      zone.isNull() ? qunsetenv("TZ") : qputenv("TZ", zone);
+      tzset();
+    });
+    qputenv("TZ", "CST-8");
+    tzset();
+    AlarmPlant house(false, 3);
+    house.tell(true);
+    std::string other_zone = house.sight();
+    const auto refused = house.acknowledge(other_zone.replace(other_zone.find(" 00:"), 3, " 01"));
+    QVERIFY(!refused.has_value());
+    QVERIFY(refused.error().text.contains("now it is unacknowledged since 1970-01-01 08:"));
+    QVERIFY(house.acknowledge(house.sight()).has_value());
   }
 
   void acknowledgedAlarm_outlivesAllMembersOfTheService() { outlive(false); }

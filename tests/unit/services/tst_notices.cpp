@@ -135,6 +135,19 @@ class TstNotices : public QObject {
     }
   }
 
+  void rejectedAlarm_belowLevelFour_staysPending() {
+    plant_ = std::make_unique<test::Plant>(3, 3);
+    sent_.forbidden = "hot";
+    open_all();
+    QVERIFY(plant_->run_until([&] { return sent_.rejections > 0; }, seconds(10)));
+    raise_alarm(2, "later");
+    plant_->run(seconds(30));
+    QVERIFY(sent_.bodies.isEmpty());
+    sent_.forbidden = "nothing";
+    QVERIFY(plant_->run_until([&] { return sent_.bodies.contains("later"); }, seconds(400)));
+    QCOMPARE(sent_.bodies.count("hot"), 1);
+  }
+
   void alarmFlood_isSplitIntoMessagesThatFit() {
     open_all();
     for (int id = 2; id < 42; ++id) raise_alarm(id, "flood " + std::string(200, 'x'));

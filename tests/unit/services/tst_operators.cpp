@@ -175,6 +175,18 @@ class TstOperators : public QObject {
     QVERIFY(!check_roles(Role::kAdmin, "alarms", "news").has_value());
   }
 
+  void commandsOfLevelFour_areRefusedBelowIt() {
+    for (const int level : {3, 4}) {
+      Desk desk;
+      desk.level = level;
+      for (const auto& [service, command] :
+           {std::pair("recorder", "sign-note"), std::pair("charts", "save-chart")}) {
+        const std::string error = desk.say({}, service, named(command)).text("error");
+        QCOMPARE(error.ends_with("is no command of people"), level == 3);
+      }
+    }
+  }
+
   /// While the plant has members of the first release, all write what those write.
   void auditedRefusals_keepTheirReleasedWordingBelowLevelFour() {
     for (const int level : {1, 3, 4}) {

@@ -12,7 +12,7 @@
 #include "sensors/store/memory_store.h"
 #include "services/alarms/alarm_table.h"
 #include "services/alarms/api.h"
-#include "services/charts/chart_table.h"
+#include "services/charts/service/chart_table.h"
 #include "services/dispatch/types/limits.h"
 #include "services/gate/api.h"
 #include "services/gate/password.h"

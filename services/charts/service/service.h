@@ -2,7 +2,7 @@
 #pragma once
 
 #include "platform/tools/replicated_data.h"
-#include "services/charts/monitor.h"
+#include "services/charts/service/monitor.h"
 #include "services/gate/gate.h"
 
 namespace cohort::services::charts {

@@ -1,4 +1,4 @@
-#include "services/charts/service.h"
+#include "services/charts/service/service.h"
 
 namespace cohort::services::charts {
 

@@ -1,4 +1,4 @@
-#include "services/charts/monitor.h"
+#include "services/charts/service/monitor.h"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 
 #include "platform/tools/replicated_data.h"
 #include "sensors/api.h"
-#include "services/charts/chart_table.h"
+#include "services/charts/service/chart_table.h"
 #include "services/member/service_member.h"
 
 namespace cohort::services::charts {

@@ -1,4 +1,4 @@
-#include "services/charts/chart_table.h"
+#include "services/charts/service/chart_table.h"
 
 #include <fmt/format.h>
 
