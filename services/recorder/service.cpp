@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "platform/base/instrument.h"
 #include "platform/tools/group_rpc.h"
 #include "services/recorder/api.h"
 #include "services/recorder/limits.h"
@@ -84,7 +85,10 @@ client::Message RecorderService::apply(const client::Delivery& delivery) {
     const std::string kind = item.text("kind");
     if (kind == kNewsItem) apply_news(change, item);
     if (kind == kServicesItem) add(kServicesSnapshot, change, item);
-    if (kind == kNoteItem && state_.register_note(item.text("id"))) add(kShiftNote, change, item);
+    if (kind == kNoteItem &&
+        (state_.register_note(item.text("id")) || COHORT_MUTANT("note_recorded_by_each_member"))) {
+      add(kShiftNote, change, item);
+    }
     if (kind != kSitesItem) continue;
     const auto missed = state_.take_site_view(unsigned_of(item, "view"));
     if (missed && *missed > 0) add_hole(change, item, "site views came and went", *missed);

@@ -1,6 +1,6 @@
 # The whole-plant simulator (docs/plant-simulator.md).
 # In dependency order, so that each library links the instrumented versions of the earlier ones.
-set(libraries dispatch service_member station_service scheduling alarms_service charts_service remote_execution mes_gateway tool_evidence tool_host)
+set(libraries dispatch service_member station_service scheduling alarms_service charts_service recorder_service remote_execution mes_gateway tool_evidence tool_host)
 foreach(name IN LISTS libraries)
   cohort_add_instrumented(${name} COLD)
 endforeach()
@@ -11,7 +11,7 @@ cohort_add_library(plant_sim LAYER plant_sim COLD
     CUT command_judge.cpp command_judge.h judge.cpp judge.h promises.cpp promises.h wafer_judge.cpp wafer_judge.h
     CUT faults.cpp faults.h people.cpp people.h responder.cpp responder.h run.cpp run.h
     CUT campaign.cpp campaign.h mes_client.cpp mes_client.h
-    CUT chart_judge.cpp chart_judge.h
+    CUT chart_judge.cpp chart_judge.h record_judge.cpp record_judge.h
     CUT dialect_faults.cpp evidence_judge.cpp evidence_judge.h
     CUT dialects/dialect.cpp dialects/dialect.h dialects/dialect_requests.cpp dialects/dialect_tool.cpp dialects/dialect_tool.h
         dialects/dialect_tools.cpp dialects/dialect_tools.h dialects/gem_port.cpp dialects/gem_port.h dialects/network.cpp dialects/network.h
@@ -34,7 +34,8 @@ endforeach()
 add_test(NAME plant_sim_seeds COMMAND cohort-plant-sim run --count 150 --keep-going --coverage)
 add_test(NAME plant_sim_dialects COMMAND cohort-plant-sim run --with dialects --count 30 --keep-going --coverage)
 add_test(NAME plant_sim_charts COMMAND cohort-plant-sim run --with charts --count 10 --keep-going)
-set_tests_properties(plant_sim_seeds plant_sim_dialects plant_sim_charts PROPERTIES LABELS sim TIMEOUT 1200 PROCESSORS 2)
+add_test(NAME plant_sim_records COMMAND cohort-plant-sim run --with records --count 10 --keep-going)
+set_tests_properties(plant_sim_seeds plant_sim_dialects plant_sim_charts plant_sim_records PROPERTIES LABELS sim TIMEOUT 1200 PROCESSORS 2)
 
 # A mutant's seed must pass without the mutant, and fail with it.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS mutants.tsv)

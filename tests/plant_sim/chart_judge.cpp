@@ -106,12 +106,8 @@ void ChartJudge::observe_hold(const std::string& run, const dispatch::Lot& lot,
   disturb(expected, {lot.id, hold.number});
 }
 
-bool ChartJudge::may_lose_data() const {
-  return context_.scenario.has_event("restore") || context_.scenario.has_event("forced-view");
-}
-
 void ChartJudge::disturb(ExpectedHold& expected, const dispatch::ReleaseHold& release) {
-  if (may_lose_data()) return;
+  if (context_.scenario.may_lose_data()) return;
   if (random_.chance(0.4) && kills_left_-- > 0) {
     const bool kills_all = random_.chance(0.4);
     for (const Program* const member : cluster_.find(charts::kGroup)) {
@@ -155,7 +151,7 @@ std::string ChartJudge::unsettled() const {
     return fmt::format("the chart reports {} holds, but {} were seen and {} released",
                        status_.holds, seen, released);
   }
-  if (may_lose_data()) return {};
+  if (context_.scenario.may_lose_data()) return {};
   if (!awaited_alarm_.empty()) return "no alarm mentions '" + awaited_alarm_ + "'";
   return status_.failed_holds > 0 && !has_hold_alarm_ ? "a hold failed without an alarm" : "";
 }

@@ -31,7 +31,6 @@ class ChartJudge {
   void observe_hold(const std::string& run, const dispatch::Lot& lot, const dispatch::Hold& hold);
   /// Provokes a repeated hold: releases a new hold, and kills members before they record it.
   void disturb(ExpectedHold& expected, const dispatch::ReleaseHold& release);
-  bool may_lose_data() const;
 
   Context& context_;
   Floor& floor_;

@@ -37,6 +37,7 @@ Cluster::Cluster(Context& context, Floor& floor, PlantFile file)
   if (context.scenario.has("operators")) services_.emplace_back("operators");
   if (context.scenario.has("mes")) services_.emplace_back("mes-gateway");
   if (context.scenario.has("charts")) services_.emplace_back("charts");
+  if (context.scenario.has("records")) services_.insert(services_.end(), {"recorder", "sensors"});
   for (const auto& [id, site] : context.world.sites()) site->start();
 }
 

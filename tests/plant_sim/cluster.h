@@ -10,6 +10,7 @@
 
 #include "platform/client/process.h"
 #include "platform/sim/turns.h"
+#include "sensors/runs/run.h"
 #include "sensors/store/memory_store.h"
 #include "services/member/service_member.h"
 #include "services/remote_execution/program_runner.h"
@@ -95,6 +96,8 @@ class Cluster {
   DialectTools& dialects() { return dialects_; }
   /// Returns the sensor history that the charts service reads. Faults do not affect it.
   sensors::Store& history() { return *history_; }
+  /// Returns the runs that scheduling has sent to the sensors group, by name.
+  const std::map<std::string, sensors::Run>& runs() const { return runs_; }
   HostFiles& files(SiteId site) { return files_[site]; }
   /// Returns the responsive processes with the given name, oldest first.
   std::vector<Program*> find(std::string_view name) const;
@@ -118,6 +121,7 @@ class Cluster {
   std::uint64_t launch(SiteId site, const std::string& name);
   void start_service(Program& program);
   void start_remote_execution(Program& program);
+  void start_recorder(Program& program);
   void start_scheduling(Program& program);
   void start_station_service(Program& program);
   void start_mes_gateway(Program& program);
@@ -138,6 +142,7 @@ class Cluster {
   scheduling::SchedulingState last_state_;
   DialectTools dialects_{context_, floor_};
   std::shared_ptr<sensors::MemoryStore> history_ = std::make_shared<sensors::MemoryStore>();
+  std::map<std::string, sensors::Run> runs_;
   Duration last_exit_ = Duration::min();
   std::uint64_t last_pid_ = 0;
   std::map<std::uint64_t, std::unique_ptr<Program>> programs_;  ///< Keyed by PID.

@@ -315,8 +315,8 @@ bool Faults::force_view(Random& random) {
 
 void Faults::override_lost_logs() {
   for (Program* const terminal : cluster_.find(kTerminal)) {
-    for (const char* group : {"alarms", "operators", "scheduling", "charts"}) {
-      if (group == std::string_view("charts") && !context_.scenario.has("charts")) continue;
+    for (const char* group : {"alarms", "operators", "scheduling", "charts", "recorder"}) {
+      if (group != std::string_view("operators") && !contains(cluster_.services(), group)) continue;
       terminal->scheduler.spawn(go_on_without_logs(terminal, group, &judge_));
     }
   }

@@ -4,6 +4,7 @@
 #include <deque>
 #include <limits>
 #include <map>
+#include <ranges>
 
 #include "platform/store/memory_store.h"
 
@@ -16,6 +17,7 @@ using dispatch::ArchiveEntry;
 using services::scheduling::ArchivePosition;
 
 constexpr Duration kJournalSyncTime = millis(8);
+constexpr Duration kRecordSyncTime = millis(100);
 constexpr Duration kArchiveSyncTime = millis(800);
 
 /// A journal that uses a MemoryStore as its page cache. Writes complete when the cache is flushed
@@ -37,6 +39,52 @@ struct CachedJournal {
       for (const auto& done : std::exchange(pending, {})) done();
     });
   }
+};
+
+/// The recorder's files, cached and synced like the journal.
+class SimulatedShelf final : public services::recorder::Shelf {
+ public:
+  using Name = services::recorder::ChapterName;
+  using Cache = store::MemoryStore::Disk;
+
+  SimulatedShelf(HostFiles& files, task::Scheduler& scheduler)
+      : files_(files), scheduler_(scheduler) {}
+
+  std::vector<Name> chapters() const override {
+    const auto names = std::views::keys(files_.record);
+    return {names.begin(), names.end()};
+  }
+  Result<std::unique_ptr<store::Store>> open(const Name& name) override {
+    std::shared_ptr<Cache>& cache = caches_[name];
+    if (!cache) {
+      cache = std::make_shared<Cache>();
+      cache->records = files_.record[name];
+    }
+    return std::make_unique<store::MemoryStore>(cache, [this](std::function<void()> done) {
+      if (pending_.empty()) schedule_sync();
+      pending_.push_back(std::move(done));
+    });
+  }
+  void remove(const Name& name) override {
+    caches_.erase(name);
+    files_.record.erase(name);
+  }
+  void set_aside(const Name& name) override { remove(name); }
+  std::string path_of(const Name& name) const override { return std::to_string(name.first); }
+
+ private:
+  void schedule_sync() {
+    scheduler_.call_at(scheduler_.now() + kRecordSyncTime, [this] {
+      if (files_.is_full) return schedule_sync();
+      for (const auto& [name, cache] : caches_) files_.record[name] = cache->records;
+      for (const auto& done : std::exchange(pending_, {})) done();
+    });
+  }
+
+  HostFiles& files_;
+  task::Scheduler& scheduler_;
+  std::map<Name, std::shared_ptr<Cache>> caches_;
+  std::vector<std::function<void()>> pending_;
 };
 
 class SimulatedArchive final : public services::scheduling::LotArchive {
@@ -175,6 +223,11 @@ std::shared_ptr<store::Store> open_journal(HostFiles& files, task::Scheduler& sc
 std::shared_ptr<services::scheduling::LotArchive> open_archive(HostFiles& files,
                                                                task::Scheduler& scheduler) {
   return std::make_shared<SimulatedArchive>(files, scheduler);
+}
+
+std::shared_ptr<services::recorder::Shelf> open_record(HostFiles& files,
+                                                       task::Scheduler& scheduler) {
+  return std::make_shared<SimulatedShelf>(files, scheduler);
 }
 
 }  // namespace cohort::plant_sim

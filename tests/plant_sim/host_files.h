@@ -1,12 +1,14 @@
-/// The scheduling service's files on a simulated disk that can lose unsynced writes. The daemon's
+/// The services' files on a simulated disk that can lose unsynced writes. The daemon's
 /// own logs are stored on sim::Disk.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <vector>
 
 #include "platform/store/store.h"
 #include "platform/task/scheduler.h"
+#include "services/recorder/record_files.h"
 #include "services/scheduling/storage/lot_archive.h"
 
 namespace cohort::plant_sim {
@@ -16,17 +18,21 @@ struct HostFiles {
   std::vector<services::dispatch::ArchiveEntry> archive;
   /// Number of archive entries that have been synced and would survive a power failure.
   std::size_t archive_synced = 0;
+  /// Synced contents of the recorder's files.
+  std::map<services::recorder::ChapterName, std::vector<Bytes>> record;
   bool archive_damaged = false;
   bool is_full = false;
 
   void lose_unsynced() { archive.resize(archive_synced); }
 };
 
-/// These functions open the host's journal and lot archive.
+/// These functions open the host's journal, lot archive and record.
 /// Requires: the arguments outlive the returned object, and that object outlives the scheduler's
 /// timers.
 std::shared_ptr<store::Store> open_journal(HostFiles& files, task::Scheduler& scheduler);
 std::shared_ptr<services::scheduling::LotArchive> open_archive(HostFiles& files,
                                                                task::Scheduler& scheduler);
+std::shared_ptr<services::recorder::Shelf> open_record(HostFiles& files,
+                                                       task::Scheduler& scheduler);
 
 }  // namespace cohort::plant_sim

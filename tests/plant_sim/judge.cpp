@@ -22,6 +22,7 @@ std::uint64_t Judge::on_command(const dispatch::Command& command) {
   check_questions(book);
   if (const auto* set = std::get_if<dispatch::SetStation>(&command)) excuse(set->station);
   if (const auto* set = std::get_if<dispatch::SetVehicleLevel>(&command)) excuse(set->vehicle);
+  if (std::holds_alternative<dispatch::ResolveLot>(command)) has_resolved_lots_ = true;
   const auto* const withdraw = std::get_if<dispatch::WithdrawMove>(&command);
   if (withdraw != nullptr && withdraw->by_force && book.orders.contains(withdraw->order)) {
     excuse(book.orders.at(withdraw->order).station);

@@ -25,6 +25,7 @@ class Judge {
   /// Records a command before it is sent, and returns an ID to pass to on_answer().
   std::uint64_t on_command(const dispatch::Command& command);
   void on_answer(std::uint64_t id, const Result<wire::Message>& answer);
+  bool has_resolved_lots() const { return has_resolved_lots_; }
   /// Records that the station may be unable to report the outcomes of its jobs.
   void excuse(const std::string& station) { excused_.insert(station); }
   /// Records that the plant may have lost any updates received after `since`.
@@ -58,6 +59,7 @@ class Judge {
   std::set<std::string> excused_;
   /// Unresolved orders at third-party tools, which a model edit may later replace.
   std::set<std::uint64_t> third_party_orders_;
+  bool has_resolved_lots_ = false;
   bool has_lost_data_ = false;
   std::set<std::string> expected_alarms_;
   std::map<std::string, Duration> shelved_;  ///< Time at which each alarm was shelved.

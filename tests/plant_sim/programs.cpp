@@ -1,9 +1,11 @@
 // The simulator's counterparts of the programs in services/app.
+#include "sensors/api.h"
 #include "services/alarms/service.h"
 #include "services/charts/service/service.h"
 #include "services/gateways/mes/gateway.h"
 #include "services/news/service/service.h"
 #include "services/operators/service.h"
+#include "services/recorder/service.h"
 #include "services/remote_execution/service.h"
 #include "services/scheduling/member/service.h"
 #include "services/station_service/service.h"
@@ -42,6 +44,30 @@ Service& run_service(Context& context, Program& program, Args&&... args) {
 std::string token_hash(std::string_view text) {
   return fmt::format("{0:016x}{0:016x}{0:016x}{0:016x}", Rng(0).fork(text).next());
 }
+
+/// A member of the sensors group that only collects the runs.
+class RunCollector {
+ public:
+  RunCollector(client::Process& process, services::MemberOptions options,
+               std::map<std::string, sensors::Run>& runs)
+      : member_(process, std::move(options), std::vector<tools::Domain>()) {
+    member_.stand_by([] { return std::nullopt; });
+    process.bind_update(sensors::RunBatch::kEntry, {}, [&runs](const client::Delivery& delivery) {
+      const auto batch = wire::from_message<sensors::RunBatch>(delivery.message).value();
+      for (const sensors::Run& run : batch.runs) runs.emplace(run.name, run);
+      return std::optional<client::Message>();
+    });
+  }
+
+  task::Task<Result<void>> start() {
+    const Result<GroupId> joined = co_await member_.join();
+    if (!joined) co_return std::unexpected(joined.error());
+    co_return Result<void>{};
+  }
+
+ private:
+  services::ServiceMember member_;
+};
 
 }  // namespace
 
@@ -112,6 +138,10 @@ void Cluster::start_service(Program& program) {
   } else if (program.name == services::charts::kGroup) {
     run_service<services::charts::ChartService>(context_, program, member_options(program),
                                                 sensors::Client(nullptr, {.store = history_}));
+  } else if (program.name == services::recorder::kGroup) {
+    start_recorder(program);
+  } else if (program.name == sensors::protocol::kGroup) {
+    run_service<RunCollector>(context_, program, member_options(program), runs_);
   } else if (program.name == scheduling::kGroup) {
     start_scheduling(program);
   } else if (program.name == services::gateways::kMesGroup) {
@@ -132,6 +162,14 @@ void Cluster::start_remote_execution(Program& program) {
   member.sites.clear();
   Runner& runner = program.keep(std::make_shared<Runner>(*this, program.site));
   run_service<remote_execution::RemoteExecution>(context_, program, member, registered, runner);
+}
+
+void Cluster::start_recorder(Program& program) {
+  using services::recorder::RecorderService;
+  const RecorderService::Options options{member_options(program), kClockFactor, services_,
+                                         [&program](const Error&) { program.must_exit = true; }};
+  auto& shelf = program.keep(open_record(files_[program.site], program.scheduler));
+  run_service<RecorderService>(context_, program, options, shelf);
 }
 
 void Cluster::start_scheduling(Program& program) {

@@ -7,6 +7,7 @@
 #include "stations/model/limits.h"
 #include "tests/plant_sim/chart_judge.h"
 #include "tests/plant_sim/faults.h"
+#include "tests/plant_sim/record_judge.h"
 #include "tests/plant_sim/responder.h"
 
 namespace cohort::plant_sim {
@@ -107,6 +108,7 @@ class Run {
     floor_.poll();
     cluster_.dialects().poll();
     charts_.poll();
+    records_.poll(is_calm_);
     if (cluster_.live_state()) judge_.evidence().observe(cluster_.book());
     if (++polls_ % kPollsPerCheck != 0) return;
     floor_.install(cluster_.book().model);
@@ -167,6 +169,8 @@ class Run {
       charts_.save_chart();
       run_for(seconds(3));
     }
+    if (context_.scenario.has("records") && context_.options.level == kNewestLevel)
+      records_.start();
     if (context_.scenario.has("max-batches")) start_lots(0, stations::limits::kLotsPerJob);
   }
 
@@ -216,6 +220,9 @@ class Run {
     if (!run_until([this] { return charts_.unsettled().empty(); }, kSettleTimeout)) {
       return context_.fail("chart", "{}", charts_.unsettled());
     }
+    if (!run_until([this] { return records_.check_notes(); }, kSettleTimeout)) {
+      return context_.fail("notes", "cannot read the notes");
+    }
     run_until([this] { return !judge_.unsettled(); }, kSettleTimeout);
     if (const auto open = judge_.unsettled()) return context_.fail(open->first, "{}", open->second);
     Program& terminal = *cluster_.find(kTerminal).at(0);
@@ -225,6 +232,7 @@ class Run {
           if (!lots) return context_.fail("history", "cannot read the lots: {}", lots.error().text);
           judge_.wafers().check_histories(*lots);
           judge_.evidence().check_histories(*lots);
+          records_.check_runs(*lots);
         }));
     if (run_until([this] { return is_audited_; }, kSettleTimeout)) return;
     context_.fail("history", "cannot read the lots: no answer");
@@ -239,6 +247,7 @@ class Run {
   Responder responder_{context_, floor_, cluster_, people_};
   Faults faults_{context_, floor_, cluster_, judge_};
   ChartJudge charts_{context_, floor_, cluster_, judge_, people_};
+  RecordJudge records_{context_, floor_, cluster_, judge_, people_};
   std::uint64_t polls_ = 0;
   bool is_calm_ = false;
   bool is_audited_ = false;
@@ -267,9 +276,11 @@ std::vector<std::string> required_counts(std::uint64_t first_seed, std::uint64_t
     for (const std::string& name : Dialect::all_trait_names()) names.push_back("trait " + name);
   }
   if (!is_full) return names;
-  if (first_seed >= kFirstChartSeed) names.emplace_back("chart holds");
+  if (first_seed >= kFirstChartSeed)
+    names.insert(names.end(), {"chart holds", "notes signed", "runs checked"});
   for (const std::string& pair : feature_pairs(kFeatures)) {
-    if (first_seed < kFirstChartSeed && pair.contains("charts")) continue;
+    if (first_seed < kFirstChartSeed && (pair.contains("charts") || pair.contains("records")))
+      continue;
     if (has_dialects || !pair.contains("dialects")) names.push_back(pair);
   }
   names.insert(names.end(), {"lot steps", "archive entries", "wafers checked", "MES requests",

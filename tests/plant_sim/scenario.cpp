@@ -110,7 +110,7 @@ Scenario generate_scenario(std::uint64_t seed) {
   scenario.seed = seed;
   scenario.hosts = random.pick<std::uint16_t>({2, 2, 2, 3, 3, 3, 3, 3, 4, 5});
   for (const std::string_view feature : kFeatures) {
-    if (feature == "dialects" || feature == "charts") continue;
+    if (feature == "dialects" || feature == "charts" || feature == "records") continue;
     const bool is_slow = feature == "max-batches" || feature == "upgrade";
     if (random.chance(is_slow ? 0.15 : 0.4)) scenario.features.emplace(feature);
   }
@@ -125,6 +125,8 @@ Scenario generate_scenario(std::uint64_t seed) {
   if (seed >= kFirstDialectSeed) add_dialects({seed, "dialects"}, length_ms, scenario);
   if (seed >= kFirstChartSeed && Random(seed, "charts").chance(0.5))
     scenario.features.emplace("charts");
+  if (seed >= kFirstChartSeed && Random(seed, "records").chance(0.25))
+    scenario.features.emplace("records");
   sort_events(scenario.events);
   return scenario;
 }
@@ -138,7 +140,7 @@ std::vector<std::string> ingredient_names() {
 
 std::uint64_t find_seed(std::uint64_t first, const std::vector<std::string>& ingredients) {
   for (const std::string& name : ingredients) {
-    if (name == "charts") first = std::max(first, kFirstChartSeed);
+    if (name == "charts" || name == "records") first = std::max(first, kFirstChartSeed);
     if (name == "dialects" || contains(fault_names(true), name))
       first = std::max(first, kFirstDialectSeed);
   }

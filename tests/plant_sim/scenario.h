@@ -33,11 +33,12 @@ inline constexpr auto kFeatures = std::to_array<std::string_view>({"batches",
                                                                    "witness",
                                                                    "upgrade",
                                                                    "dialects",
-                                                                   "charts"});
+                                                                   "charts",
+                                                                   "records"});
 
 /// The first seed that can have the feature `dialects`. Most later seeds have it.
 inline constexpr std::uint64_t kFirstDialectSeed = 3'000'001;
-/// The first seed that can have the feature `charts`. Half of the later seeds have it.
+/// The first seed that can have the features `charts` and `records`.
 inline constexpr std::uint64_t kFirstChartSeed = 4'000'001;
 
 /// A command or a fault. `choice` seeds the selection of its target and values from the plant's
@@ -59,6 +60,7 @@ struct Scenario {
   /// Returns true if the feature is enabled. Requires: `feature` is in kFeatures.
   bool has(std::string_view feature) const;
   bool has_event(std::string_view name) const;
+  bool may_lose_data() const { return has_event("restore") || has_event("forced-view"); }
   /// Returns true if a tool's job history may become unavailable before the plant reads it, because
   /// the tool loses the history, fails or is removed.
   bool may_lose_tool_records() const;

@@ -1,0 +1,91 @@
+#include "tests/plant_sim/record_judge.h"
+
+#include "sensors/api.h"
+
+namespace cohort::plant_sim {
+
+namespace recorder = services::recorder;
+
+void RecordJudge::poll(bool is_calm) {
+  if (!started_at_) return;
+  if (std::ranges::none_of(cluster_.find(sensors::protocol::kGroup), &Program::is_ready)) {
+    sensors_last_down_ = context_.now();
+  }
+  if (is_calm || context_.now() < next_note_) return;
+  next_note_ = context_.now() + millis(random_.between(0, 4'000));
+  sign_note();
+}
+
+void RecordJudge::sign_note() {
+  Program* const terminal = people_.terminal(random_);
+  if (terminal == nullptr) return;
+  std::string text = fmt::format("note {}", is_confirmed_.size());
+  if (random_.chance(0.1)) text.resize(recorder::kMaxNoteCharacters, '.');
+  is_confirmed_[text] = false;
+  terminal->scheduler.spawn(when_done(
+      recorder::sign_note(*terminal->process, {"operator", text}, {}), [this, text](auto reply) {
+        context_.trace("{:.10}: {}", text, reply ? "signed" : reply.error().text);
+        is_confirmed_[text] = reply.has_value();
+        if (reply) context_.count("notes signed");
+      }));
+}
+
+bool RecordJudge::check_notes() {
+  if (!started_at_ || are_notes_checked_) return true;
+  Program* const terminal = people_.terminal(random_);
+  if (terminal == nullptr || context_.now() < next_read_) return false;
+  next_read_ = context_.now() + seconds(5);
+  recorder::ListingQuery query;
+  query.subject = recorder::kShiftNote;
+  const std::int64_t max_entries = std::ssize(is_confirmed_) + 1;
+  terminal->scheduler.spawn(when_done(
+      recorder::read_entries(*terminal->process, query, max_entries), [this](const auto& entries) {
+        if (!entries) return context_.trace("cannot read the notes: {}", entries.error().text);
+        compare_notes(*entries);
+      }));
+  return false;
+}
+
+void RecordJudge::compare_notes(const std::vector<recorder::Entry>& entries) {
+  are_notes_checked_ = true;
+  std::set<std::string> recorded;
+  for (const recorder::Entry& entry : entries) {
+    const std::string text = entry.body.text("text");
+    if (!is_confirmed_.contains(text)) context_.fail("notes", "{:.10} was never signed", text);
+    if (!recorded.insert(text).second) context_.fail("notes", "{:.10} is recorded twice", text);
+  }
+  if (context_.scenario.may_lose_data()) return;
+  for (const auto& [text, is_confirmed] : is_confirmed_) {
+    if (is_confirmed && !recorded.contains(text)) context_.fail("notes", "{:.10} is lost", text);
+  }
+}
+
+void RecordJudge::check_runs(const std::vector<scheduling::LotDetail>& lots) {
+  if (!started_at_) return;
+  std::set<std::string> keys_in_history;
+  for (const scheduling::LotDetail& lot : lots) {
+    for (const auto& step : lot.history) keys_in_history.insert(step.key);
+  }
+  // Steps that are recorded by `lots resolve` or by recovery from a restore have no run.
+  const bool expects_runs = !judge_.has_resolved_lots() && !context_.scenario.may_lose_data();
+  for (const PhysicalJob& job : floor_.jobs()) {
+    if (job.state != stations::JobState::kCompleted) continue;
+    const auto run = cluster_.runs().find(job.job.key);
+    if (run == cluster_.runs().end()) {
+      const bool was_recording = job.sent_at > std::max(*started_at_, sensors_last_down_);
+      if (expects_runs && was_recording && keys_in_history.contains(job.job.key)) {
+        context_.fail("runs", "job {} has no run", job.job.key);
+      }
+      continue;
+    }
+    const bool has_same_lots = std::ranges::is_permutation(run->second.lots, job.carriers, {},
+                                                           &sensors::RunLot::name, &Carrier::lot);
+    if (!has_same_lots || run->second.station != job.job.station ||
+        run->second.recipe != job.job.recipe) {
+      context_.fail("runs", "run {} differs from the tool's job", job.job.key);
+    }
+    context_.count("runs checked");
+  }
+}
+
+}  // namespace cohort::plant_sim

@@ -1,0 +1,41 @@
+/// The feature `records` and its checkers `notes` and `runs` (guarantees G46 and G47). Signs
+/// handover notes during the faults, and compares the recorded runs with the tools' jobs.
+#pragma once
+
+#include "services/recorder/api.h"
+#include "tests/plant_sim/people.h"
+
+namespace cohort::plant_sim {
+
+class RecordJudge {
+ public:
+  RecordJudge(Context& context, Floor& floor, Cluster& cluster, Judge& judge, People& people)
+      : context_(context), floor_(floor), cluster_(cluster), judge_(judge), people_(people) {}
+
+  /// Call once the plant is at level 4. Until then, the other methods do nothing.
+  void start() { started_at_ = context_.now(); }
+  /// Signs a note at random, unless `is_calm`.
+  void poll(bool is_calm);
+  /// Starts reading the notes back if necessary. Returns true once they have been checked.
+  bool check_notes();
+  void check_runs(const std::vector<scheduling::LotDetail>& lots);
+
+ private:
+  void sign_note();
+  void compare_notes(const std::vector<services::recorder::Entry>& entries);
+
+  Context& context_;
+  Floor& floor_;
+  Cluster& cluster_;
+  Judge& judge_;
+  People& people_;
+  Random random_{context_.scenario.seed, "notes"};
+  std::optional<Duration> started_at_;
+  std::map<std::string, bool> is_confirmed_;  ///< Keyed by the note's text.
+  Duration next_note_{0};
+  Duration next_read_{0};
+  bool are_notes_checked_ = false;
+  Duration sensors_last_down_{0};
+};
+
+}  // namespace cohort::plant_sim
