@@ -44,7 +44,7 @@ void mergeOccurrences(QList<T>& known, const QList<T>& more, qint64 T::* time) {
   for (const T& one : more) {
     if (!keys.contains({one.name, one.*time})) known.append(one);
   }
-  std::ranges::stable_sort(known, {}, time);
+  std::ranges::sort(known, {}, [time](const T& one) { return std::tie(one.*time, one.name); });
   keepLast(known, kMaxAlarmHistory);
 }
 
