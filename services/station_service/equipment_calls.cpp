@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "platform/base/instrument.h"
 #include "platform/task/one_shot.h"
 #include "services/station_service/protocol.h"
 #include "stations/host/tool_profile.h"
@@ -132,6 +133,16 @@ bool forgets_jobs(const stations::Equipment& station) {
   return station.profile() != nullptr && !station.profile()->job.keeps_history;
 }
 
+/// Takes over a process job as soon as the tool confirms it, without waiting for scheduling. Values
+/// that name only a carrier cannot be replicated until this member has the job.
+void take_over_if_known(stations::Equipment& station, const stations::Job& job) {
+  if (station.profile()->job.by == stations::JobMethod::kRemoteCommand) return;
+  if (COHORT_MUTANT("takeover_waits_for_scheduling")) return;
+  station.query(job.key, [&station, job](const Result<stations::JobStatus>& status) {
+    if (status && status->state != stations::JobState::kUnknown) station.take_over(job);
+  });
+}
+
 /// A station that forgets jobs is not asked for one that no member can have started.
 task::Task<Result<stations::JobStatus>> look_up(task::Scheduler& scheduler,
                                                 stations::Equipment& station, std::string key,
@@ -184,6 +195,7 @@ task::Task<Result<Started>> ensure_started(client::Process& process, stations::E
                                            stations::Job job, StartTerms terms) {
   task::Scheduler& scheduler = process.scheduler();
   if (terms.may_have_begun && terms.may_have_permit && forgets_jobs(station)) {
+    if (process.may_act()) take_over_if_known(station, job);
     terms.may_have_begun = co_await terms.may_have_permit();
   }
   Duration prepare_delay = kMinPrepareDelay;

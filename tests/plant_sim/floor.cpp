@@ -193,6 +193,12 @@ void Floor::cancel(PhysicalJob& job) {
     end(job, JobState::kAborted, context_.now());
 }
 
+void Floor::cancel(const std::string& key) {
+  for (PhysicalJob& job : jobs_) {
+    if (job.job.key == key) cancel(job);
+  }
+}
+
 void Floor::set_failed(const std::string& name, bool failed) {
   Tool& station = tool(name);
   station.is_failed = failed;

@@ -90,6 +90,7 @@ class Floor {
   const stations::JobRecord* begin(PhysicalJob& job);
   /// Aborts a job if it is still queued.
   void cancel(PhysicalJob& job);
+  void cancel(const std::string& key);
 
   void set_failed(const std::string& name, bool failed);
   void repair(const std::string& name);

@@ -34,6 +34,8 @@ void Responder::send(dispatch::Command command) {
 void Responder::release(const std::string& name) {
   const dispatch::Lot* const lot = cluster_.book().lot(name);
   if (lot == nullptr || lot->state != dispatch::LotState::kHeld) return;
+  // Only data loss may leave a job at a tool that the plant does not know.
+  if (context_.scenario.may_lose_data()) cancel_named_job(hold_text(*lot));
   if (lot->question.order != 0) return send(dispatch::ResolveLot{name, false, kAdvised});
   // Cancel lots only in upgrade scenarios, because only the previous release can leave a lot in a
   // state that cannot be processed. A split-off lot inherits the hold, which names only its parent.
@@ -42,6 +44,13 @@ void Responder::release(const std::string& name) {
   for (const dispatch::Hold& hold : lot->holds) {
     if (hold.at_step <= lot->step) return send(dispatch::ReleaseHold{name, hold.number});
   }
+}
+
+void Responder::cancel_named_job(const std::string& text) {
+  const std::size_t end = text.find(" for the same wafers; cancel it at the tool");
+  if (end == std::string::npos) return;
+  const std::size_t start = text.rfind(' ', end - 1) + 1;
+  floor_.cancel(text.substr(start, end - start));
 }
 
 void Responder::restart_member(const services::alarms::AlarmRow& alarm) {

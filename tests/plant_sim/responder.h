@@ -16,6 +16,7 @@ class Responder {
 
  private:
   void release(const std::string& lot);
+  void cancel_named_job(const std::string& text);
   void restart_member(const services::alarms::AlarmRow& alarm);
   void follow_advice(const std::string& text);
   void send(dispatch::Command command);
