@@ -226,12 +226,11 @@ Result<void> Tls::load() {
   SSL_CTX_set_num_tickets(native, 0);
   SSL_CTX_set_session_cache_mode(native, SSL_SESS_CACHE_OFF);
   context->set_verify_mode(ssl::verify_peer | ssl::verify_fail_if_no_peer_cert);
-  for (const auto& path : {authority, certificate}) {
-    if (::access(path.c_str(), R_OK) != 0) return cannot(path, std::strerror(errno));
-  }
+  if (::access(authority.c_str(), R_OK) != 0) return cannot(authority, std::strerror(errno));
   error_code error;
   context->load_verify_file(authority.native(), error);
   if (error) return cannot(authority, error.message());
+  if (::access(certificate.c_str(), R_OK) != 0) return cannot(certificate, std::strerror(errno));
   context->use_certificate_chain_file(certificate.native(), error);
   if (error) return cannot(certificate, error.message());
   if (auto private_key = check_key_file(key); !private_key) return private_key;

@@ -71,6 +71,10 @@ constexpr const char* kEventTable = R"(
   CREATE INDEX IF NOT EXISTS event_by_sensor ON event(sensor, from_ns);
   CREATE INDEX IF NOT EXISTS event_gap ON event(from_ns) WHERE kind = 2;
   CREATE INDEX IF NOT EXISTS event_other ON event(from_ns) WHERE kind <> 2;
+)";
+
+/// Created with the first run, so that opening an older store does not change it.
+constexpr const char* kRunIndexes = R"(
   CREATE INDEX IF NOT EXISTS event_run ON event(from_ns) WHERE kind = 32;
   CREATE INDEX IF NOT EXISTS event_run_by_station ON event(station, to_ns) WHERE kind = 32;
 )";
@@ -304,6 +308,10 @@ Result<void> EventKeeper::load(const Database& database) {
 
 Result<void> EventKeeper::add(const Database& database, const EventChange& change) {
   const Event& event = change.event;
+  const Retention retention = retention_of(event.kind);
+  if (retention == Retention::kRuns && kept_.at(static_cast<std::size_t>(retention)) == 0) {
+    if (auto ok = database.run(kRunIndexes); !ok) return ok;
+  }
   Statement insert = database.prepare(
       "INSERT INTO event(from_ns, to_ns, kind, sensor, station, who, text, value) "
       "SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8 WHERE NOT EXISTS(SELECT 1 FROM event WHERE "
@@ -318,7 +326,6 @@ Result<void> EventKeeper::add(const Database& database, const EventChange& chang
   insert.step();
   if (auto ok = insert.finish(); !ok || database.total_changes() == before) return ok;
   hours_[hour_of(event.from)] += digest_of(event);
-  const Retention retention = retention_of(event.kind);
   if (++kept_.at(static_cast<std::size_t>(retention)) <= max_records(retention)) return {};
   return drop_first(database, retention);
 }

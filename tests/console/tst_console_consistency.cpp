@@ -155,9 +155,9 @@ class TstConsoleConsistency : public QObject {
     Bench bench;
     bench.window.apply({alarmsAt(50, {})});
     bench.window.goTo(QStringLiteral("incidents"));
-    PastAlarms record;
-    record.raises = {{breakdown(0).name, 2, kStartMs - kMinuteMs}};
-    emit bench.source.answered({bench.source.questions.last().number, {}, record});
+    EarlierRead record;
+    record.alarms = {{}, {{breakdown(0).name, 2, kStartMs - kMinuteMs}}, kStartMs - kMinuteMs};
+    bench.window.apply({PlantEvent{kStartMs + 60, record}});
     QVERIFY(visibleTexts<ElidedLabel>(bench.window).contains(u"Alarms in the last 10 min: 1"));
   }
 

@@ -262,7 +262,8 @@ void GroupsPage::refreshCommands() {
   for (QPushButton* button : std::as_const(buttons_)) {
     const bool isStart = button == buttons_.first();
     keepSpaceWhenHidden(button, true);
-    setApplicable(button, deployed && isStart != present);
+    // While offline, the member's state is unknown, and the disabled buttons say why.
+    setApplicable(button, !state().linked || (deployed && isStart != present));
   }
   updateCommandButtons();
 }
