@@ -289,13 +289,13 @@ class TstConsoleTimeline : public QObject {
     missed.away = true;
     missed.sites = {1, 2};
     missed.absent = {2};
-    missed.takeovers = 13;
+    missed.members = 13;
     missed.finished = 1;
     const QString text = missedText(state, Zone::kUtc);
     QVERIFY(text.startsWith(QStringLiteral("While you were away (")));
     QVERIFY(
         text.endsWith(QStringLiteral(": alpha failed and recovered, beta failed and is still down, "
-                                     "13 failovers, 1 lot completed")));
+                                     "13 member failures, 1 lot completed")));
   }
 
   void mergedHistory_isSavedInRecording() {

@@ -24,7 +24,6 @@ QStringList missedParts(const PlantState& state) {
     if (count > 0) parts += countText(count, one, more);
   };
   add(missed.members, "1 member failure", "%1 member failures");
-  add(missed.takeovers, "1 failover", "%1 failovers");
   add(missed.finished, "1 lot completed", "%1 lots completed");
   add(missed.commands, "1 command", "%1 commands");
   if (missed.sites.isEmpty() && missed.members == 0) parts.prepend(tr("no host failures"));
