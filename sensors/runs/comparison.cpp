@@ -15,6 +15,8 @@ namespace {
 
 /// Fraction of the usual sampling rate below which readings count as missing.
 constexpr double kMinCoverage = 0.9;
+/// Factor by which a mean must exceed the effect of one reading before it counts as deviating.
+constexpr double kSamplingMargin = 1.25;
 /// Relative difference below which two means count as equal.
 constexpr double kRoundingError = 1e-12;
 
@@ -88,12 +90,14 @@ Score score_step(const SensorInfo& sensor, std::span<const Observation> observat
   const CompletenessCheck check(sensor, observations);
   double mean = 0;
   double squares = 0;
+  std::vector<double> ranges;
   Score score;
   for (const Observation& each : observations.subspan(1)) {
     if (check.find_problem(each)) continue;
     const double delta = each.statistics.mean - mean;
     mean += delta / static_cast<double>(++score.baseline_runs);
     squares += delta * (each.statistics.mean - mean);
+    ranges.push_back(each.statistics.max - each.statistics.min);
   }
   const RunStatistics& own = observations.front().statistics;
   if (own.count > 0) score.mean = own.mean;
@@ -110,11 +114,15 @@ Score score_step(const SensorInfo& sensor, std::span<const Observation> observat
     score.verdict = std::abs(own.mean - mean) <= tolerance ? Verdict::kConstant : Verdict::kChanged;
     return score;
   }
-  // A single reading can move the mean this far, so a flickering last digit must not flag the run.
-  const double resolution =
-      is_measurement(sensor) ? 0 : (own.max - own.min) / static_cast<double>(own.count);
-  score.distance = (own.mean - mean) / std::max(deviation, resolution);
-  score.limit = prediction_limit(runs, tests);
+  // Two effects can be too rare to show in the baseline: a reading that falls on the other side of
+  // a ramp, and flicker in the last digit of a sensor that is usually constant.
+  const double weight = is_measurement(sensor) ? 0 : 1 / static_cast<double>(own.count);
+  const double usual_range = quantile(ranges, 0.5);
+  const double sampling_error = weight * usual_range;
+  const double flicker = weight * (own.max - own.min - usual_range);
+  const double noise = prediction_limit(runs, tests) * std::max(deviation, flicker);
+  score.distance = (own.mean - mean) / deviation;
+  score.limit = std::hypot(noise, kSamplingMargin * sampling_error) / deviation;
   score.verdict = std::abs(*score.distance) > *score.limit ? Verdict::kDeviates : Verdict::kNormal;
   return score;
 }

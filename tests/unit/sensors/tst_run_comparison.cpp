@@ -142,6 +142,19 @@ class TstRunComparison : public QObject {
     QVERIFY(std::abs(*score.limit - 8.610 * std::sqrt(1.2)) < 0.001);
   }
 
+  void ramp_doesNotHideADeviation() {
+    const auto score = [](double plateau, double first_reading) {
+      RunFixture fixture;
+      for (const double value : {799, 799, 800, 801, 801}) fixture.add(value, 10, -800);
+      fixture.add(plateau, 10, first_reading - plateau);
+      return fixture.score();
+    };
+    QCOMPARE(*score(802, 2).distance, 2.0);
+    QCOMPARE(score(640, 0).verdict, Verdict::kDeviates);
+    // The first reading is late and misses the ramp.
+    QCOMPARE(score(800, 800).verdict, Verdict::kNormal);
+  }
+
   void smallBaseline_isNotScored() {
     RunFixture fixture;
     for (const double value : {9, 10, 11, 10, 500}) {
