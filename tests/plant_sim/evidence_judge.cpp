@@ -31,19 +31,23 @@ void EvidenceJudge::observe(const dispatch::Book& book) {
   if (book.level < kNewestLevel) last_old_level_ = context_.now();
   std::set<std::string> open;
   for (const auto& [id, order] : book.orders) open.insert(cluster_.state().key_of(id));
+  std::set<std::string> unresolved;
   for (const auto& [id, lot] : book.active) {
-    // After a restore, an order can be reopened and closed again between two calls.
-    if (lot.question.order != 0)
-      outcomes_[cluster_.state().key_of(lot.question.order)].is_held = true;
+    if (lot.question.order != 0) unresolved.insert(cluster_.state().key_of(lot.question.order));
   }
   for (const auto& [key, setup] : cluster_.dialects().setups()) {
     Outcome& outcome = outcomes_[key];
     // A power failure can reopen an order whose result was not yet on disk.
     if (open.contains(key)) {
       outcome = {};
-    } else if (!outcome.is_closed) {
-      outcome = close(key, setup, book);
+      continue;
     }
+    // The order can also be reopened and closed again between two calls.
+    const bool is_unresolved = unresolved.contains(key);
+    if (outcome.is_closed && (outcome.was_unresolved || !is_unresolved)) continue;
+    outcome = close(key, setup, book);
+    outcome.was_unresolved = is_unresolved;
+    if (is_unresolved) outcome.is_held = true;
   }
 }
 

@@ -29,6 +29,7 @@ class EvidenceJudge {
  private:
   struct Outcome {
     bool is_closed = false;
+    bool was_unresolved = false;       ///< True if the order ended with an unknown outcome.
     const PhysicalJob* job = nullptr;  ///< Null if the tool has not accepted the job.
     bool is_undisturbed = false;
     /// True if every event reached a member that is still running, at least through the spool.

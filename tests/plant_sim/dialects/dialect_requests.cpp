@@ -147,9 +147,12 @@ void DialectTool::check_material(const stations::Job& job) {
       context_.fail("start", "{} received job {}, but carrier {} holds the wrong wafers",
                     job.station, job.key, wanted.id);
     for (const ProcessJob& other : jobs_) {
-      if (other.job->state != stations::JobState::kRunning ||
-          !contains(other.job->job.lots, job.lots[lot]))
-        continue;
+      const stations::Job& earlier = other.job->job;
+      const auto same = std::ranges::find(earlier.lots, job.lots[lot]);
+      if (other.job->state != stations::JobState::kRunning || same == earlier.lots.end()) continue;
+      // A lot whose start was lost in a restore leaves its name to other wafers in another carrier.
+      const auto index = static_cast<std::size_t>(same - earlier.lots.begin());
+      if (context_.scenario.may_lose_data() && earlier.carrier_of(index).id != wanted.id) continue;
       context_.fail("route", "{} received job {} for lot {}, but still has job {}", job.station,
                     job.key, job.lots[lot], other.job->job.key);
     }
