@@ -75,7 +75,7 @@ bool is_row_error(const pqxx::sql_error& error, bool has_nulls) {
   constexpr std::string_view kNotNullViolation = "23502";
   constexpr std::string_view kForeignKeyViolation = "23503";
   constexpr std::string_view kCheckViolation = "23514";
-  const std::string state = error.sqlstate();
+  const std::string& state = error.sqlstate();
   if (state == kNotNullViolation) return has_nulls;
   // A missing partition has the same code. If the server's messages are translated, the two cannot
   // be distinguished, and the readings are kept.
