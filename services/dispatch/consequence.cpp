@@ -132,8 +132,11 @@ void add_lots(const Book& before, const Book& after, const std::set<std::string>
   if (!taken.empty())
     lines.push_back(fmt::format("dispatched immediately: {}", fmt::join(taken, ", ")));
   // The command may still delay these lots later; only a forecast can show that.
-  lines.push_back(
-      fmt::format("no immediate change for {} other {}", others, others == 1 ? "lot" : "lots"));
+  if (others > 0) {
+    lines.push_back(
+        fmt::format("no immediate change for {} other {}", others, others == 1 ? "lot" : "lots"));
+  }
+  if (lines.empty()) lines.emplace_back("no immediate change");
 }
 
 }  // namespace

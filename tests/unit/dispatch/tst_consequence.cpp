@@ -11,11 +11,11 @@ using namespace cohort::services::dispatch;
 
 namespace {
 
-PlantBook book_with_lots() {
+PlantBook book_with_lots(std::uint32_t count = 4) {
   PlantBook book(test::mini_fab(), Policy::kFifo);
   ReleaseLots release;
   release.product = "Pa";
-  release.count = 4;
+  release.count = count;
   book.apply(release, 60'000);
   return book;
 }
@@ -50,6 +50,16 @@ class TstConsequence : public QObject {
     cancel.lot = "nobody";
     QVERIFY(foresee(book, cancel).starts_with("refused: "));
     QCOMPARE(book.digest(), digest);
+  }
+
+  void preview_omitsOtherLots_ifThereAreNone() {
+    const PlantBook book = book_with_lots(1);
+    HoldLot hold;
+    hold.lot = book.book().active.begin()->first;
+    hold.reason = "particles";
+    const std::string held = foresee(book, hold);
+    QVERIFY2(held.contains("will be held") && !held.contains("other lots"), held.c_str());
+    QCOMPARE(foresee(PlantBook(test::mini_fab(), Policy::kFifo), Tick{}), "no immediate change");
   }
 
   void lot_hasMovedOn_whereItMatters() {
