@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cmath>
 #include <span>
 
 #include "platform/base/time_text.h"
@@ -33,8 +34,10 @@ std::string format_on_time(const Report& report) {
   const auto outs = report.totals.outs;
   const auto late = report.totals.late_outs;
   if (outs == 0) return "no outs";
-  // Round down, so that 100 % means that no lot was late.
-  return fmt::format("{} % ({} late)", 100 * (outs - late) / outs, late);
+  if (late == 0) return "100 % (0 late)";
+  // Round as the console's Overview does: to one decimal place, but never up to 100 %.
+  const double share = static_cast<double>(outs - late) / static_cast<double>(outs);
+  return fmt::format("{:.1f} % ({} late)", std::min(std::round(share * 1000) / 10, 99.9), late);
 }
 
 std::vector<Sheet::Figure> make_figures(const Report& report) {

@@ -68,7 +68,8 @@ std::string html_body(const Sheet& sheet) {
     labels += "<td class='label'>" + html::escape(label) + "</td>";
     values += "<td class='value'>" + html::escape(value) + "</td>";
   }
-  body += fmt::format("<table width='100%' cellspacing='0'><tr>{}</tr>\n<tr>{}</tr></table>\n",
+  // At 100 %, Qt can make this table one pixel wider than the view, which adds a scroll bar.
+  body += fmt::format("<table width='99%' cellspacing='0'><tr>{}</tr>\n<tr>{}</tr></table>\n",
                       labels, values);
   for (const Sheet::Section& section : sheet.sections) {
     body += "<h3>" + html::escape(section.title) + "</h3>\n";

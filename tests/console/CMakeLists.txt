@@ -23,7 +23,7 @@ cohort_add_test(tst_console_pages LABEL console GUI SOURCES tst_console_pages.cp
 cohort_add_test(tst_console_acceptance LABEL console GUI SOURCES tst_console_acceptance.cpp
   DEPS console_pages console_models)
 cohort_add_test(tst_console_consistency LABEL console GUI SOURCES tst_console_consistency.cpp
-  DEPS console_pages console_models)
+  DEPS console_pages console_models record)
 cohort_add_test(tst_console_hand LABEL console GUI SOURCES tst_console_hand.cpp
   DEPS console_pages console_models)
 cohort_add_test(tst_console_lots LABEL console GUI SOURCES tst_console_lots.cpp
@@ -31,7 +31,7 @@ cohort_add_test(tst_console_lots LABEL console GUI SOURCES tst_console_lots.cpp
 cohort_add_test(tst_console_hosts LABEL console GUI SOURCES tst_console_hosts.cpp window_fixture.h
   DEPS console_bridge console_pages console_models)
 cohort_add_test(tst_console_shift LABEL console GUI SOURCES tst_console_shift.cpp
-  DEPS console_pages console_models)
+  DEPS console_pages console_models shift)
 cohort_add_test(tst_console_clicks LABEL console GUI SOURCES tst_console_clicks.cpp
   DEPS console_pages console_models)
 target_compile_definitions(tst_console_clicks PRIVATE

@@ -7,9 +7,11 @@
 #include <QPainter>
 #include <QScopeGuard>
 #include <QSpinBox>
+#include <QTabBar>
 #include <QTest>
 #include <cmath>
 #include <ctime>
+#include <ranges>
 
 #include "console/lots_fixture.h"
 #include "console/models/common/moment_input.h"
@@ -32,10 +34,12 @@
 #include "console/pages/common/lot_label.h"
 #include "console/pages/incidents/alarm_strip.h"
 #include "console/pages/shell/state_banner.h"
+#include "console/pages/stations/day_lane.h"
 #include "console/pages/stations/plant_painter.h"
 #include "console/pages/style/theme.h"
 #include "console/pages/timeline/timeline_controller.h"
 #include "console/window_fixture.h"
+#include "services/recorder/limits.h"
 
 using namespace cohort::console;
 using namespace cohort::console::fixture;
@@ -63,6 +67,12 @@ QList<PlantEvent> gammaFails(const char* reason) {
           heardAt(91, SitesChange{2, {{1, 1}, {2, 1}}, {{3, QString::fromLatin1(reason)}}})};
 }
 
+TileData tileOf(const PlantState& state, const QString& station) {
+  PlantMapModel map;
+  map.setState(std::make_shared<const PlantState>(state));
+  return map.tile(map.rowOf(station));
+}
+
 template <typename Widget>
 QStringList visibleTexts(const QWidget& parent) {
   QStringList texts;
@@ -82,15 +92,19 @@ class TstConsoleConsistency : public QObject {
 
   void alarmStrip_staysLive_whilePastIsShown() {
     Bench bench;
+    PlantAlarm cleared = breakdown(-3 * kMinuteMs);
+    cleared.state = PlantAlarmState::kReturned;
+    cleared.clearedMs = kStartMs - 2 * kMinuteMs;
     bench.window.time()->show(kStartMs - kMinuteMs);
-    emit bench.source.answered({bench.source.questions.last().number,
-                                {},
-                                PastPlant{fold(healthy()), {kStartMs - kMinuteMs, 1}}});
+    emit bench.source.answered(
+        {bench.source.questions.last().number,
+         {},
+         PastPlant{fold(healthy() << alarmsAt(9, {cleared})), {kStartMs - kMinuteMs, 1}}});
     bench.window.apply({alarmsAt(50, {breakdown(50)})});
     const auto* strip = bench.window.findChild<AlarmStrip*>();
     QVERIFY(strip->spokenText().startsWith(u"LIVE: ETC1 reports"));
     QCOMPARE(bench.window.findChild<StateBanner*>()->text(),
-             QStringLiteral("PAST 13:59:00 UTC: no open incidents at that time"));
+             QStringLiteral("PAST 13:59:00 UTC: no active incidents at that time"));
     const QList<QPushButton*> buttons = strip->findChildren<QPushButton*>();
     buttons.last()->click();  // Acknowledge.
     QCOMPARE(bench.source.submitted.size(), 1);
@@ -159,6 +173,8 @@ class TstConsoleConsistency : public QObject {
     record.alarms = {{}, {{breakdown(0).name, 2, kStartMs - kMinuteMs}}, kStartMs - kMinuteMs};
     bench.window.apply({PlantEvent{kStartMs + 60, record}});
     QVERIFY(visibleTexts<ElidedLabel>(bench.window).contains(u"Alarms in the last 10 min: 1"));
+    const auto* tabs = bench.window.page(QStringLiteral("incidents"))->findChild<QTabBar*>();
+    QCOMPARE(tabs->tabText(int(IncidentScope::kOutOfService)), u"Suppressed 0");
   }
 
   void alarmPriority_isEqualOnAllScreens() {
@@ -219,9 +235,9 @@ class TstConsoleConsistency : public QObject {
     state.outlook = {};
     state.figures.totalsUnknown = true;
     const QString dash = QStringLiteral("–");
-    QCOMPARE(flowFigures(state).at(1).value, dash);
-    QCOMPARE(flowFigures(state).at(1).context, QStringLiteral("not recorded"));
-    QCOMPARE(lateText(lateLots(state)), QStringLiteral("At risk: unknown, 1 overdue"));
+    QCOMPARE(flowFigures(state).at(1).value, u"≥ 1");
+    QCOMPARE(flowFigures(state).at(1).context, u"forecast not recorded");
+    QCOMPARE(lateText(lateLots(state)), QStringLiteral("At risk: at least 1, 1 overdue"));
     QCOMPARE(flowFigures(state).last().value, dash);
     QCOMPARE(screenNotes(state, {}, Zone::kUtc).value(QStringLiteral("lots")),
              QStringLiteral("WIP 2"));
@@ -229,6 +245,115 @@ class TstConsoleConsistency : public QObject {
     const ProductionSeries moves = productionAround(state, kStartMs, kStartMs).series.first();
     QVERIFY(moves.value == dash && std::isnan(moves.values.first()));
     for (const FlowFigure& figure : flowFigures({})) QCOMPARE(figure.value, dash);
+    state.lots = LotList(QList{lot("A-1", 1)});
+    QCOMPARE(flowFigures(state).at(1).value, dash);
+    QCOMPARE(lateText(lateLots(state)), u"At risk: unknown, 0 overdue");
+  }
+
+  void totals_stateWhatTheyCount() {
+    PlantState state = *fold(plantWith({}));
+    state.figures.shortBatches = 1;
+    state.figures.finished = int(cohort::services::recorder::limits::kPastLots);
+    QCOMPARE(flowFigures(state).at(4).context, u"since plant start");
+    QCOMPARE(flowFigures(state).last().context, u"0 refused, 1 partial batch");
+    state.figures.totalsUnknown = true;
+    QCOMPARE(flowFigures(state).at(4).context, u"last 500 lots only");
+    --state.figures.finished;
+    QCOMPARE(flowFigures(state).at(4).context, u"since plant start");
+  }
+
+  /// It is 04:00. The news begins at 01:00, during a job that ends at 02:00.
+  void stationDay_marksUnknownTime() {
+    Bench bench;
+    const NewsRow first{70, 0, kStartMs - 3 * kHourMs, QStringLiteral("lot.released"), {}, {}};
+    NewsRow trackOut{71, 0, kStartMs - 2 * kHourMs, QStringLiteral("lot.step-finished"), {}, {}};
+    trackOut.fields = {{QStringLiteral("station"), QStringLiteral("ETC1")},
+                       {QStringLiteral("plant_time_ms"), QString::number(98 * kHourMs)}};
+    bench.window.apply(plantWith({})
+                       << heardAt(60, NewsItem{first}) << heardAt(61, NewsItem{trackOut}));
+    auto* const lane = bench.window.findChild<DayLane*>();
+    const auto hatchedHours = [&](const char* station) {
+      bench.window.goTo(QStringLiteral("overview"), QLatin1String(station));
+      const QImage image = lane->grab().toImage();
+      int x = image.width() * 3 / 24;
+      const auto isBlank = [&](int y) { return image.pixelColor(x, y) == theme().surface; };
+      while (x > 0 && std::ranges::all_of(std::views::iota(0, 16), isBlank)) --x;
+      return qRound(24.0 * x / image.width());
+    };
+    QCOMPARE(hatchedHours("ETC2"), 1);
+    QCOMPARE(hatchedHours("ETC1"), 2);
+    const StationStates states{{{98 * kHourMs, QStringLiteral("standby"), {}},
+                                {99 * kHourMs, QStringLiteral("scheduled-down"), {}}}};
+    emit bench.source.answered({bench.source.questions.last().number, {}, states});
+    QCOMPARE(lane->accessibleName().section(QStringLiteral(", "), 1),
+             u"availability 50.0 % since 12:00");
+  }
+
+  void jobPastItsExpectedEnd_hasNoTimeLeft() {
+    PlantState state = *fold(plantWith({}));
+    StationState& etcher = state.figures.stations[1];
+    etcher.lots = {QStringLiteral("A-1")};
+    etcher.product = QStringLiteral("A");
+    etcher.step = 2;
+    etcher.sinceMs = kPlantNowMs - 3 * kHourMs;
+    QCOMPARE(tileOf(state, etcher.name).leftMinutes, -1);
+    QCOMPARE(stationRows(state).at(1).cells.at(6).text, u"–");
+    QVERIFY(!stationSentence(state, etcher).contains(u"left"));
+  }
+
+  void pastVehicle_pointsToNextStep() {
+    PlantState state = *fold(plantWith({lot("A-1", 9)}));
+    state.figures.totalsUnknown = true;
+    StationState& vehicle = state.figures.stations.emplace_back();
+    vehicle.name = QStringLiteral("VEH1");
+    vehicle.kind = QStringLiteral("transporter");
+    vehicle.lots = {QStringLiteral("A-1")};
+    QCOMPARE(tileOf(state, vehicle.name).to, u"Etch");
+  }
+
+  void narrowTile_showsBatchSize() {
+    const auto paint = [](int lots) {
+      QImage image(107, 60, QImage::Format_RGB32);
+      QPainter painter(&image);
+      TileData tile;
+      tile.work = StationWork::kWorking;
+      tile.lots = QStringList(lots, QStringLiteral("A-025"));
+      tile.leftMinutes = 32;
+      paintTile(painter, image.rect(), QStringLiteral("FUR1"), tile, {TileForm::kFacts});
+      return image.copy();
+    };
+    QVERIFY(paint(2) != paint(3));
+  }
+
+  void holdDialog_followsLotToCompletion() {
+    Lot shown = lot("A-1", 9);
+    CommandDraft draft;
+    draft.action = CommandAction::kHoldLot;
+    draft.target = shown.name;
+    CommandDialog dialog(fold(plantWith({shown})), draft, nullptr);
+    dialog.show();
+    const auto textAfter = [&](const Foresight& preview) {
+      dialog.setState(fold(plantWith({shown}) << heardAt(60, preview)), {});
+      return visibleTexts<QLabel>(dialog).join(u'|');
+    };
+    QString text = textAfter(
+        {actId(draft), {}, QStringLiteral("waiting at S2"), QStringLiteral("now waiting"), {}});
+    QVERIFY(text.contains(u"is in Etch, before step 2") && text.contains(u"now waiting"));
+    shown.stage = LotStage::kFinished;
+    text = textAfter({actId(draft), {}, {}, {}, QStringLiteral("refused")});
+    QVERIFY(text.contains(u"|The lot is no longer in WIP (completed).|"));
+    QVERIFY(!text.contains(u"now waiting"));
+    QCOMPARE(text.count(u"refused"), 1);
+  }
+
+  void logDown_mentionsOnlyARunningJob() {
+    PlantState state = *fold(plantWith({}));
+    CommandDraft draft;
+    draft.action = CommandAction::kSetStationDown;
+    draft.target = QStringLiteral("ETC1");
+    QVERIFY(!commandConsequence(state, draft).contains(u"current job"));
+    state.figures.stations[1].lots = {QStringLiteral("A-1")};
+    QVERIFY(commandConsequence(state, draft).contains(u"current job"));
   }
 
   void lotsWithoutEta_areAtRiskOnAllScreens() {
@@ -322,6 +447,7 @@ class TstConsoleConsistency : public QObject {
     QVERIFY(!visibleTexts<QLabel>(*dialog).contains(u"9"));
     QCOMPARE(reply(14), 8 * kHourMs);
     QVERIFY(visibleTexts<QLabel>(*dialog).contains(u"14"));
+    QVERIFY(visibleTexts<QLabel>(*dialog).contains(u"WIP 0"));
     dialog->findChild<QComboBox*>()->setCurrentIndex(1);
     QVERIFY(visibleTexts<QLabel>(*dialog).join(u' ').contains(u"goes down immediately"));
     dialog->confirmButton()->click();
@@ -345,6 +471,11 @@ class TstConsoleConsistency : public QObject {
     QVERIFY(!offers("overview", "ETC1", "Take out…"));
     QVERIFY(offers("incidents", "station.ETC1.1", "Log down…"));
     QVERIFY(!offers("incidents", "station.ETC1.1", "Cancel lot…"));
+    QVERIFY(!offers("overview", "ETC1", "Return to production…"));
+    Figures figures = bench.window.snapshot().state->figures;
+    figures.stations[1].state = QStringLiteral("scheduled-down");
+    bench.window.apply({heardAt(70, figures)});
+    QVERIFY(offers("overview", "ETC1", "Return to production…"));
   }
 };
 

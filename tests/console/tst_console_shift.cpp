@@ -2,17 +2,28 @@
 // drain as one row. Method: the real window, with replies supplied by the test.
 #include <QLineEdit>
 #include <QPlainTextEdit>
+#include <QScrollBar>
 #include <QTextBrowser>
 #include <QtTest>
 
+#include "console/models/common/value_text.h"
 #include "console/models/operations/audit_rows.h"
 #include "console/pages/shift/shift_page.h"
+#include "console/pages/style/theme.h"
+#include "console/pages/timeline/timeline_controller.h"
 #include "console/window_fixture.h"
+#include "services/shift/sheet.h"
 
 using namespace cohort::console;
 using namespace cohort::console::fixture;
 
 namespace {
+
+namespace shift = cohort::services::shift;
+
+shift::Sheet sheetOf(const shift::Report& report) {
+  return shift::make_sheet(report, [](cohort::WallTime) { return "2026-11-23 14:00:00 UTC"; });
+}
 
 struct ShiftBench : Bench {
   ShiftBench() { window.goTo(QStringLiteral("shift")); }
@@ -37,6 +48,8 @@ class TstConsoleShift : public QObject {
   Q_OBJECT
 
  private slots:
+  void initTestCase() { applyTheme(*qApp, false); }
+
   void report_alwaysMatchesTheSelectedInterval() {
     ShiftBench bench;
     QCOMPARE(bench.query().fromMs, bench.now - 8 * kHourMs);
@@ -56,6 +69,50 @@ class TstConsoleShift : public QObject {
     bench.enterFrom(QStringLiteral("<noon>"));
     QVERIFY(bench.shown().startsWith(QStringLiteral("\"<noon>\" is not a valid time")));
     QVERIFY(!bench.page->exportTo(file.fileName()).isEmpty());
+  }
+
+  void toField_showsTheViewedTime() {
+    ShiftBench bench;
+    bench.window.time()->show(kStartMs - kMinuteMs);
+    const PastPlant past{fold(healthy()), {kStartMs - kMinuteMs, 1}};
+    emit bench.source.answered({bench.source.questions.last().number, {}, past});
+    QCOMPARE(bench.page->findChildren<QLineEdit*>().last()->placeholderText(), u"13:59:00 UTC");
+  }
+
+  void report_fitsTheWindowWidth() {
+    ShiftBench bench;
+    shift::Report report;
+    report.notes.emplace_back().text = "ETC1 needs a chamber clean";
+    report.hosts.emplace_back().host = "gamma";
+    bench.reply(QString::fromStdString(shift::html_body(sheetOf(report))));
+    for (const int width : {900, 1366, 1920}) {
+      bench.window.resize(width, 768);
+      QCoreApplication::processEvents();
+      QCOMPARE(bench.page->findChild<QTextBrowser*>()->horizontalScrollBar()->maximum(), 0);
+    }
+  }
+
+  void onTimeDelivery_isRoundedAsOnOverview() {
+    shift::Report report;
+    for (const int outs : {40, 80, 3'000}) {
+      for (int late = 0; late <= outs; ++late) {
+        report.totals.outs = outs;
+        report.totals.late_outs = late;
+        QCOMPARE(QString::fromStdString(sheetOf(report).figures.at(3).value)
+                     .section(QStringLiteral(" ("), 0, 0),
+                 percentText(double(outs - late) / outs));
+      }
+    }
+  }
+
+  void signer_isTheOsUser_withoutEnvironment() {
+    qunsetenv("USER");
+    qunsetenv("LOGNAME");
+    QTemporaryFile file;
+    QVERIFY(file.open());
+    const QFileInfo info(file);
+    const QString unnamed = QStringLiteral("user %1").arg(info.ownerId());
+    QCOMPARE(userName({}), info.owner().isEmpty() ? unnamed : info.owner());
   }
 
   void note_isClearedOnlyWhenConfirmed() {

@@ -3,6 +3,7 @@
 // outage.
 #include <QTest>
 
+#include "console/bridge/convert/fab_conversion.h"
 #include "console/bridge/history/what_if_runs.h"
 #include "services/planning/offline_plant.h"
 #include "unit/stations/mini_fab.h"
@@ -33,6 +34,15 @@ class TstConsoleWhatIf : public QObject {
     const WhatIfQuery question{QStringLiteral("Mx"), kPlantHour};
     const auto answer = whatIfOf(plant.book().encode(), plant.now_ms(), question, {});
     QVERIFY(!answer && answer.error().text.find("Mx") != std::string::npos);
+  }
+
+  /// Without a forecast, job ends are estimated from these durations.
+  void stepDuration_includesLoadAndUnload() {
+    stations::PlantModel model = test::mini_fab();
+    const stations::Recipe& recipe = model.recipes.at(model.routes.front().steps.front());
+    model.families.at(recipe.family).load_ms = 300;
+    model.families.at(recipe.family).unload_ms = 20;
+    QCOMPARE(fabInfoFrom(model).routes.first().steps.first().workMs, recipe.process_ms + 320);
   }
 
  private:

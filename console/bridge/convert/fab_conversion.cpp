@@ -16,7 +16,7 @@ FabRoute routeFrom(const stations::PlantModel& model, const stations::Route& rou
     step.recipe = textFrom(recipe.name);
     step.family = textFrom(family.name);
     step.area = textFrom(model.layout.areas[family.area]);
-    step.workMs = recipe.process_ms;
+    step.workMs = family.load_ms + recipe.process_ms + family.unload_ms;
     if (recipe.measures) {
       step.measures = textFrom(recipe.measures->name);
       step.unit = textFrom(recipe.measures->unit);

@@ -55,7 +55,6 @@ void PlantRecord::take(const recorder::Entry& entry) {
   if (entry.number <= last_) return;
   const qint64 atMs = entry.at.ns / kNsPerMs;
   for (const PlantEvent& event : eventsFrom(entry)) add(event, entry.number);
-  if (entry.subject == news::kTakeover) takeovers_.emplace(entry.number, atMs);
   if (entry.subject == news::kLotFinished) finished_.emplace(entry.number, atMs);
   activity_.add(atMs);
   lastMs_ = atMs;
@@ -90,7 +89,6 @@ task::Task<QList<PlantEvent>> PlantRecord::readBeginning(WallTime from) {
 
 void PlantRecord::pruneOldEntries(WallTime before) {
   const qint64 ms = before.ns / kNsPerMs;
-  std::erase_if(takeovers_, [ms](const auto& one) { return one.second < ms; });
   std::erase_if(finished_, [ms](const auto& one) { return one.second < ms; });
   const qsizetype old = events_.size() - kMaxRecordEvents;
   // Rebuilding the timeline is slow, so old events are dropped in large batches.
@@ -147,7 +145,6 @@ EarlierRead PlantRecord::earlier(qint64 awayFromMs) {
   read.missed = missedSince(*state, fromMs);
   read.missed.away = awayFromMs != 0;
   read.missed.toMs = clock_().ns / kNsPerMs;
-  read.missed.takeovers = countSince(takeovers_, fromMs);
   read.missed.finished = countSince(finished_, fromMs);
   return read;
 }

@@ -48,9 +48,8 @@ class PlantRecord {
   PlantInfo plant_;
   Clock clock_;
   Timeline events_{PlantState{}};
-  QList<std::uint64_t> numbers_;               ///< Entry number of each event.
-  std::map<std::uint64_t, qint64> takeovers_;  ///< Failover times by entry number.
-  std::map<std::uint64_t, qint64> finished_;   ///< Lot completion times by entry number.
+  QList<std::uint64_t> numbers_;              ///< Entry number of each event.
+  std::map<std::uint64_t, qint64> finished_;  ///< Lot completion times by entry number.
   /// The most recent contiguous range of postings that earlier() has not returned yet.
   QList<NewsRow> news_;
   Activity activity_;

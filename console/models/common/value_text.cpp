@@ -13,7 +13,7 @@ QString valueText(double value) {
 
 QString percentText(double share) {
   if (share >= 1) return QStringLiteral("100 %");
-  return QStringLiteral("%1 %").arg(std::min(share * 100, 99.9), 0, 'f', 1);
+  return QStringLiteral("%1 %").arg(std::min(std::round(share * 1000) / 10, 99.9), 0, 'f', 1);
 }
 
 }  // namespace cohort::console

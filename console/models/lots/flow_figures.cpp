@@ -16,6 +16,8 @@ constexpr qsizetype kMinTypicalSamples = 30;
 /// Number of lots in the on-time delivery trend and in its moving-average window, respectively.
 constexpr qsizetype kOnTimeTrendLots = 200;
 constexpr qsizetype kOnTimeWindowLots = 20;
+/// Maximum number of closed lots in a snapshot from the recorder.
+constexpr int kMaxRecordedClosedLots = 500;
 
 QString orNoValue(const QString& text) {
   return text.isEmpty() ? QStringLiteral("–") : text;
@@ -73,8 +75,9 @@ QList<double> onTimeTrend(const PlantState& state) {
 
 FlowFigure lateFigure(const Figures& figures, const LateLots& late) {
   if (!late.isKnown) {
-    const QString why = figures.totalsUnknown ? tr("not recorded") : tr("no forecast");
-    return {tr("At risk"), {}, why, {}, false};
+    const QString why = figures.totalsUnknown ? tr("forecast not recorded") : tr("no forecast");
+    // Lots that are overdue or on hold are at risk regardless of the forecast.
+    return {tr("At risk"), late.count > 0 ? tr("≥ %1").arg(late.count) : QString(), why, {}, false};
   }
   FlowFigure figure{tr("At risk"),
                     late.inPlant == 0 ? QString() : QString::number(late.count),
@@ -111,6 +114,13 @@ FlowFigure cycleFigure(const PlantState& state) {
   return figure;
 }
 
+QString outsContext(const Figures& figures) {
+  if (figures.totalsUnknown && figures.finished + figures.cancelled >= kMaxRecordedClosedLots) {
+    return tr("last %1 lots only").arg(kMaxRecordedClosedLots);
+  }
+  return figures.planned > 0 ? tr("of %1 planned").arg(figures.planned) : tr("since plant start");
+}
+
 }  // namespace
 
 QList<FlowFigure> flowFigures(const PlantState& state) {
@@ -126,11 +136,12 @@ QList<FlowFigure> flowFigures(const PlantState& state) {
       lateFigure(f, late),
       onTimeFigure(state, late),
       cycleFigure(state),
-      {tr("Outs"), QString::number(f.finished),
-       f.planned > 0 ? tr("of %1 planned").arg(f.planned) : QString(),
+      {tr("Outs"), QString::number(f.finished), outsContext(f),
        trendOf(state, [](const FigurePoint& p) { return double(p.finished); }), false},
       {tr("Failovers"), QString::number(f.takeovers),
-       tr("%1 refused, %2 partial batches").arg(f.refused).arg(f.shortBatches),
+       f.shortBatches == 1
+           ? tr("%1 refused, 1 partial batch").arg(f.refused)
+           : tr("%1 refused, %2 partial batches").arg(f.refused).arg(f.shortBatches),
        trendOf(state, [](const FigurePoint& p) { return double(p.takeovers); }), false}};
   if (f.totalsUnknown) figures.last() = {figures.last().name, {}, tr("not recorded"), {}, false};
   const bool isUnknown = !state.lotsUnknown.isEmpty() || f == Figures{};

@@ -50,6 +50,9 @@ LateLots lateLots(const PlantState& state) {
 
 QString lateText(const LateLots& late) {
   if (late.inPlant == 0) return {};
+  if (!late.isKnown && late.count > 0) {
+    return tr("At risk: at least %1, %2 overdue").arg(late.count).arg(late.overdue);
+  }
   if (!late.isKnown) return tr("At risk: unknown, %1 overdue").arg(late.overdue);
   if (late.count == 0) return tr("No lots at risk");
   const QString lots = late.count == 1 ? tr("1 lot") : tr("%1 lots").arg(late.count);

@@ -94,6 +94,12 @@ qint64 jobEndMs(const PlantState& state, const Lot& lot) {
   return step == nullptr || lot.sinceMs == 0 ? 0 : lot.sinceMs + step->workMs;
 }
 
+QString nextArea(const FabInfo& fab, const Lot& lot) {
+  const RouteStep* const step = stepOf(fab, lot.product, lot.step);
+  if (lot.isLeaving || step == nullptr) return fab.areas.isEmpty() ? QString() : fab.areas.last();
+  return step->area;
+}
+
 LotStatusFormatter::LotStatusFormatter(const PlantState& state, Zone zone)
     : state_(state), zone_(zone) {
   QHash<QString, QString> states;
@@ -118,13 +124,6 @@ LotStatusFormatter::LotStatusFormatter(const PlantState& state, Zone zone)
   for (Family& family : families_) {
     std::sort(family.waitingSince.begin(), family.waitingSince.end());
   }
-}
-
-QString LotStatusFormatter::nextArea(const Lot& lot) const {
-  const FabInfo& fab = state_.plant.fab;
-  const RouteStep* const step = stepOf(fab, lot.product, lot.step);
-  if (lot.isLeaving || step == nullptr) return fab.areas.isEmpty() ? QString() : fab.areas.last();
-  return step->area;
 }
 
 QString LotStatusFormatter::waitingText(const Lot& lot) const {
@@ -155,7 +154,7 @@ QString LotStatusFormatter::workingText(const Lot& lot) const {
 }
 
 QString LotStatusFormatter::movingText(const Lot& lot) const {
-  const QString to = nextArea(lot);
+  const QString to = nextArea(state_.plant.fab, lot);
   if (lot.station.isEmpty()) {
     return to.isEmpty() ? tr("%1, awaiting transfer").arg(lot.area)
                         : tr("%1, awaiting transfer to %2").arg(lot.area, to);

@@ -17,6 +17,8 @@ QString finalStatusText(const Lot& lot);
 /// Returns the expected track-out in plant time, or zero if the lot is not being processed or the
 /// duration is unknown.
 qint64 jobEndMs(const PlantState& state, const Lot& lot);
+/// Returns the area of the lot's next step, or the exit area.
+QString nextArea(const FabInfo& fab, const Lot& lot);
 
 /// Formats lot statuses for one plant state, computing the queues only once. The state must outlive
 /// the formatter.
@@ -39,8 +41,6 @@ class LotStatusFormatter {
   QString waitingText(const Lot& lot) const;
   QString workingText(const Lot& lot) const;
   QString movingText(const Lot& lot) const;
-  /// Returns the area of the lot's next step, or the exit area.
-  QString nextArea(const Lot& lot) const;
 
   const PlantState& state_;
   Zone zone_;

@@ -4,7 +4,9 @@
 
 #include "console/models/common/time_text.h"
 #include "console/models/common/translate.h"
+#include "console/models/lots/lot_status.h"
 #include "console/models/operations/host_rows.h"
+#include "console/models/stations/station_text.h"
 
 namespace cohort::console {
 
@@ -137,30 +139,38 @@ QString decisionConsequence(CommandAction action) {
   }
 }
 
-/// Where the lot is; empty if it is no lot.
-QString lotPlace(const PlantState& state, const QString& name) {
+/// Describes the lot's location, followed by `effect` unless the lot has left the plant.
+QString lotConsequence(const PlantState& state, const QString& name, const QString& effect) {
   const auto lot = std::find_if(state.lots.cbegin(), state.lots.cend(),
                                 [&](const Lot& one) { return one.name == name; });
-  if (lot == state.lots.cend()) return {};
+  if (lot == state.lots.cend()) return effect;
+  if (isOver(*lot)) return tr("The lot is no longer in WIP (%1).").arg(finalStatusText(*lot));
+  if (lot->isLeaving) return tr("The lot has completed its last step. %1").arg(effect);
   return lot->station.isEmpty()
-             ? tr("The lot is queued for step %1 in %2.").arg(lot->step).arg(lot->area)
-             : tr("The lot is at step %1 on %2.").arg(lot->step).arg(lot->station);
+             ? tr("The lot is in %2, before step %1. %3").arg(lot->step).arg(lot->area, effect)
+             : tr("The lot is at step %1 on %2. %3").arg(lot->step).arg(lot->station, effect);
+}
+
+bool hasJob(const PlantState& state, const QString& name) {
+  const StationState* const station = findStation(state, name);
+  return station != nullptr && station->places == 0 && !station->lots.isEmpty();
 }
 
 QString floorConsequence(const PlantState& state, const CommandDraft& draft) {
-  const QString where = lotPlace(state, draft.target);
   switch (draft.action) {
     case CommandAction::kReleaseLots:
       return tr("Current WIP: %1. New lots are queued for their first step.")
           .arg(state.figures.released - state.figures.finished - state.figures.cancelled);
     case CommandAction::kHoldLot:
-      return where + QLatin1Char(' ') +
-             tr("Any running step will finish. The next step will not start until the hold is "
-                "released.");
+      return lotConsequence(
+          state, draft.target,
+          tr("Any running step will finish. The next step will not start until the hold is "
+             "released."));
     case CommandAction::kResumeLot:
-      return where + QLatin1Char(' ') + tr("The lot can be dispatched again immediately.");
+      return lotConsequence(state, draft.target,
+                            tr("The lot can be dispatched again immediately."));
     case CommandAction::kCancelLot:
-      return where + QLatin1Char(' ') + tr("Cancelling cannot be undone.");
+      return lotConsequence(state, draft.target, tr("Cancelling cannot be undone."));
     case CommandAction::kShelveAlarm:
       return tr("The alarm will be hidden for this period, even if it is raised again.");
     case CommandAction::kUnshelveAlarm:
@@ -171,15 +181,14 @@ QString floorConsequence(const PlantState& state, const CommandDraft& draft) {
             "The station goes down immediately. The lots of a running job are put on hold until "
             "you resolve its outcome. The forecast does not include these holds.");
       }
-      return tr(
-          "The current job will finish. No lots will be dispatched to the station until it is "
-          "returned to production.");
+      return (hasJob(state, draft.target) ? tr("The current job will finish. ") : QString()) +
+             tr("No lots will be dispatched to the station until it is returned to production.");
     case CommandAction::kSetStationStandby:
       return tr("The station can accept lots immediately.");
     case CommandAction::kTakeVehicleOut:
-      return tr(
-          "The current transfer will finish. The vehicle gets no new transfers until it is "
-          "returned to service, and still blocks the paths it occupies.");
+      return (hasJob(state, draft.target) ? tr("The current transfer will finish. ") : QString()) +
+             tr("The vehicle gets no new transfers until it is returned to service, and still "
+                "blocks the paths it occupies.");
     case CommandAction::kBringVehicleBack:
       return tr("The vehicle can accept transfers immediately.");
     case CommandAction::kExpediteLot:
@@ -188,7 +197,7 @@ QString floorConsequence(const PlantState& state, const CommandDraft& draft) {
     case CommandAction::kSplitLot:
     case CommandAction::kMergeLots:
     case CommandAction::kScrapWafers:
-      return where + QLatin1Char(' ') + decisionConsequence(draft.action);
+      return lotConsequence(state, draft.target, decisionConsequence(draft.action));
     case CommandAction::kTakeHostOut:
     case CommandAction::kBringHostBack:
     case CommandAction::kMoveService:
@@ -258,10 +267,8 @@ QString commandConsequence(const PlantState& state, const CommandDraft& draft) {
   // The service previews only immediate changes. For downtime, the dialog shows a forecast instead.
   const bool hasPreview =
       !foresight->consequence.isEmpty() && draft.action != CommandAction::kSetStationDown;
-  if (foresight->refusal.isEmpty() && !hasPreview) return own;
-  return own + QLatin1Char('\n') +
-         (foresight->refusal.isEmpty() ? tr("Effect: %1.").arg(foresight->consequence)
-                                       : foresight->refusal);
+  if (!foresight->refusal.isEmpty() || !hasPreview) return own;
+  return own + QLatin1Char('\n') + tr("Effect: %1.").arg(foresight->consequence);
 }
 
 QString startRefused(const PlantState& state, const QString& service, int host) {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "console/models/lots/late_lots.h"
+#include "console/models/lots/lot_status.h"
 #include "console/models/state/plan_time.h"
 #include "console/models/stations/job_sequencer.h"
 #include "console/models/stations/station_plan.h"
@@ -44,7 +45,7 @@ class TileReader {
     qint64 endMs = 0;  // End of the current job.
     if (isVehicle(station.kind)) {
       facts.at = station.area;
-      if (!station.lots.isEmpty()) facts.to = station.to;
+      if (!station.lots.isEmpty()) facts.to = destinationOf(station);
       facts.late = station.late;
     } else if (facts.work == StationWork::kWorking) {
       endMs = jobEndMs(state_, station, running_.value(station.name));
@@ -69,10 +70,19 @@ class TileReader {
   }
 
  private:
+  /// Returns a loaded vehicle's destination. The record has none, so the past uses the lot's route.
+  QString destinationOf(const StationState& vehicle) const {
+    if (!state_.figures.totalsUnknown) return vehicle.to;
+    for (const Lot& lot : state_.lots) {
+      if (lot.name == vehicle.lots.first()) return nextArea(state_.plant.fab, lot);
+    }
+    return {};
+  }
+
   void addJob(qint64 begin, qint64 end, TileData& facts) const {
     const qint64 now = plantNowMs(state_);
     if (end <= begin) return;
-    facts.leftMinutes = int(std::max<qint64>(end - now + kMinuteMs - 1, 0) / kMinuteMs);
+    if (end > now) facts.leftMinutes = int((end - now + kMinuteMs - 1) / kMinuteMs);
     facts.donePercent = int(std::clamp<qint64>((now - begin) * 100 / (end - begin), 0, 100));
   }
 

@@ -159,7 +159,7 @@ QString stationSentence(const PlantState& state, const StationState& station) {
   const QString load = loadText(station);
   if (!load.isEmpty()) parts += load;
   const qint64 end = jobEndMs(state, station);
-  if (end != 0) parts += tr("%1 left").arg(minutesText(minutesUntil(state, end)));
+  if (end > plantNowMs(state)) parts += tr("%1 left").arg(minutesText(minutesUntil(state, end)));
   if (!station.reason.isEmpty()) parts += station.reason;
   if (!station.remark.isEmpty()) parts += station.remark;
   if (station.waiting > 0 && station.places == 0) {
@@ -223,7 +223,7 @@ QList<TableRow> stationRows(const PlantState& state) {
         {station.name,
          {cellOf(station.name), cellOf(station.area), cellOf(station.kind), word, loadCell(station),
           cellOf(station.step > 0 ? tr("S%1").arg(station.step) : none, station.step),
-          cellOf(end == 0 ? none : minutesText(left), left), numberCell(station.waiting),
+          cellOf(left == 0 ? none : minutesText(left), left), numberCell(station.waiting),
           total(numberCell(station.jobs)), shareCell(station.utilisation),
           shareCell(1 - station.downShare),
           cellOf(station.remark.isEmpty() ? station.reason : station.remark)}});

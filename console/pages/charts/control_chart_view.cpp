@@ -45,7 +45,9 @@ class ChartPanel {
 
   void drawRunAxis() {
     painter_.setPen(theme().muted);
-    for (const ValueTick& tick : valueTicks(0, double(runs_.size()), int(area_.width() / 90))) {
+    const auto lastRun = double(runs_.size());
+    const int tickCount = int(area_.width() / 90);
+    for (const ValueTick& tick : valueTicks(0, lastRun, tickCount)) {
       if (tick.value < 1 || tick.value != std::floor(tick.value)) continue;
       const double at = x(qsizetype(tick.value) - 1);
       painter_.drawLine(QLineF(at, area_.bottom(), at, area_.bottom() + 4));

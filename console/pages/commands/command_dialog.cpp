@@ -102,7 +102,7 @@ void CommandDialog::addReason(QFormLayout* form) {
 
 void CommandDialog::makeButtons(QVBoxLayout* box) {
   missing_->setWordWrap(true);
-  missing_->setFixedHeight(2 * missing_->fontMetrics().lineSpacing());
+  missing_->setMinimumHeight(2 * missing_->fontMetrics().lineSpacing());
   box->addWidget(missing_);
   auto* row = new QHBoxLayout;
   row->setSpacing(kGap);
@@ -176,8 +176,9 @@ void CommandDialog::setState(const PlantStatePtr& state, const QString& refused)
     }
     draft_.seen = foresight->seen;
   }
-  if (before != commandConsequence(*state_, draft_) || !refused.isEmpty() ||
-      confirm_->isEnabled() == false) {
+  const bool isRefused =
+      !refused.isEmpty() || (foresight != nullptr && !foresight->refusal.isEmpty());
+  if (before != commandConsequence(*state_, draft_) || isRefused || !confirm_->isEnabled()) {
     refresh();
   }
 }
@@ -200,7 +201,9 @@ void CommandDialog::refresh() {
   }
   confirm_->setEnabled(missing.isEmpty());
   missing_->setText(shortened(missing, kShownOfText));
-  notice_->setVisible(!notice_->text().isEmpty());
+  // A refusal does not report the lot's state, so the last change notice may be out of date.
+  const bool isRefused = foresight != nullptr && !foresight->refusal.isEmpty();
+  notice_->setVisible(!notice_->text().isEmpty() && !isRefused);
   fitText();
 }
 

@@ -1,5 +1,8 @@
 #include "console/pages/shell/main_window.h"
 
+#include <pwd.h>
+#include <unistd.h>
+
 #include <QApplication>
 #include <QStackedWidget>
 #include <QVBoxLayout>
@@ -55,8 +58,12 @@ QString presentName(const QString& screen) {
 
 QString userName(const PlantState& state) {
   if (!state.person.user.isEmpty()) return state.person.user;
-  const QString name = qEnvironmentVariable("USER");
-  return name.isEmpty() ? QStringLiteral("operator") : name;
+  for (const char* const variable : {"USER", "LOGNAME"}) {
+    if (!qEnvironmentVariableIsEmpty(variable)) return qEnvironmentVariable(variable);
+  }
+  const passwd* const account = ::getpwuid(::getuid());
+  return account != nullptr ? QString::fromLocal8Bit(account->pw_name)
+                            : QStringLiteral("user %1").arg(::getuid());
 }
 
 MainWindow::MainWindow(PlantSource* source, Preferences* preferences, bool recorded, Clock clock,

@@ -16,9 +16,10 @@ namespace {
 constexpr int kBannerEdge = 12;
 
 QString pastIncidentText(const Snapshot& snapshot) {
-  if (const Incident* const cause = firstRootCause(snapshot.incidents))
-    return incidentSentence(*cause);
-  return areAlarmsKnown(*snapshot.state) ? tr("no open incidents at that time")
+  for (const Incident& incident : snapshot.incidents) {
+    if (isOpen(incident) && isActive(incident)) return incidentSentence(incident);
+  }
+  return areAlarmsKnown(*snapshot.state) ? tr("no active incidents at that time")
                                          : tr("alarms were not recorded");
 }
 

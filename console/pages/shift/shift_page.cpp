@@ -139,6 +139,8 @@ void ShiftPage::refresh() {
   updateSignButton();
   selection_.replayMs = snapshot().past ? snapshot().past->atMs : 0;
   selection_.zone = snapshot().zone;
+  to_->setPlaceholderText(snapshot().past ? timeText(selection_.replayMs, selection_.zone)
+                                          : tr("now"));
   if (selection_ != requested_) showMessage(tr("Loading…"));
   const bool isDue = selection_ != requested_ || requestedMs_ == 0 ||
                      std::abs(snapshot().nowMs - requestedMs_) >= intervalMs_;

@@ -3,6 +3,7 @@
 #include <QPainter>
 #include <algorithm>
 
+#include "console/pages/style/marks.h"
 #include "console/pages/style/theme.h"
 
 namespace cohort::console {
@@ -19,9 +20,10 @@ DayLane::DayLane(QWidget* parent) : QWidget(parent) {
   setFixedHeight(kLane + kTicks);
 }
 
-void DayLane::setDay(const StationDay& day, bool stale) {
-  if (day == day_ && stale == stale_) return;
+void DayLane::setDay(const StationDay& day, qint64 knownFromMs, bool stale) {
+  if (day == day_ && knownFromMs == knownFromMs_ && stale == stale_) return;
   day_ = day;
+  knownFromMs_ = knownFromMs;
   stale_ = stale;
   update();
 }
@@ -51,6 +53,8 @@ void DayLane::paintEvent(QPaintEvent*) {
   const Theme& t = theme();
   painter.fillRect(QRect(0, 0, width(), kLane), stale_ ? t.staleFill : t.surface);
   if (day_.span.toMs == 0) return;
+  if (const double right = xOf(knownFromMs_); right >= 1)
+    paintHatch(painter, QRectF(0, 0, right, kLane));
   for (const PlanBar& bar : std::as_const(day_.bars)) paintBar(painter, bar);
   painter.setPen(QPen(t.focus, 1));
   const double now = xOf(day_.nowMs);

@@ -46,6 +46,14 @@ QString calmText(const Snapshot& snapshot) {
   return count > 0 ? tr("0 active, %1 unacknowledged").arg(count) : tr("Nothing needs attention.");
 }
 
+bool appliesTo(CommandAction action, const StationState& station) {
+  const bool isOut = !station.level.isEmpty() && station.level != u"utilized";
+  if (action == CommandAction::kTakeVehicleOut) return isVehicle(station.kind) && !isOut;
+  if (action == CommandAction::kBringVehicleBack) return isVehicle(station.kind) && isOut;
+  // A productive station may have a pending PM, which returning it to production cancels.
+  return action != CommandAction::kSetStationStandby || station.state != u"standby";
+}
+
 }  // namespace
 
 OverviewPage::OverviewPage(QWidget* parent)
@@ -260,22 +268,11 @@ void OverviewPage::showStations() {
   setCount(int(found.size()), all);
 }
 
-/// Shows the buttons that apply to the kind of station that is open.
+/// Shows the buttons that apply to the open station.
 void OverviewPage::showActs() {
   const StationState* const station = findStation(state(), station_->station());
-  const bool vehicle = station != nullptr && isVehicle(station->kind);
-  const bool out = station != nullptr && workOf(*station) == StationWork::kOff;
   for (const auto& [action, button] : std::as_const(acts_)) {
-    const bool forVehicles =
-        action == CommandAction::kTakeVehicleOut || action == CommandAction::kBringVehicleBack;
-    QString reason;
-    if (station == nullptr) reason = tr("Select a station.");
-    setApplicable(button, vehicle || !forVehicles);
-    if (vehicle && action == CommandAction::kBringVehicleBack && !out)
-      reason = tr("The vehicle is already in service.");
-    if (vehicle && action == CommandAction::kTakeVehicleOut && out)
-      reason = tr("The vehicle is already out of service.");
-    button->setProperty("refused", reason);
+    setApplicable(button, station != nullptr && appliesTo(action, *station));
   }
   const bool live = snapshot().shell == ShellState::kLive && !state().recorded;
   whatIf_->setEnabled(live && station != nullptr);

@@ -151,15 +151,25 @@ void paintFacts(QPainter& painter, const QRect& place, const QString& name, cons
   drawText(painter, first, name, strongFont(), tileInk(facts, style, theme().text));
   const QString time = tileTimeText(facts);
   const int timeWidth = QFontMetrics(numberFont()).horizontalAdvance(time);
-  const QRect loadPlace = second.adjusted(0, 0, -timeWidth - 4, 0);
+  QRect loadPlace = second.adjusted(0, 0, -timeWidth - 4, 0);
+  QRect timePlace = second;
   QString load = tileLoadText(facts);
-  if (facts.work == StationWork::kWorking && facts.places == 0)
-    load = fitLotLabel(load, QFontMetrics(textFont()), loadPlace.width());
+  if (facts.work == StationWork::kWorking && facts.places == 0) {
+    const QFontMetrics metrics(textFont());
+    if (facts.lots.size() > 1 && !fitLotLabel(load, metrics, loadPlace.width()).contains(u" +")) {
+      // Make room for the batch size by moving the time next to the station's name.
+      loadPlace = second;
+      timePlace = first.adjusted(QFontMetrics(strongFont()).horizontalAdvance(name) + 4, 0, 0, 0);
+    }
+    load = fitLotLabel(load, metrics, loadPlace.width());
+  }
   drawText(
       painter, loadPlace, load, isStopped ? strongFont() : textFont(),
       tileInk(facts, style, facts.lots.isEmpty() && !isStopped ? theme().muted : theme().text));
-  drawText(painter, second, time, numberFont(), tileInk(facts, style, theme().muted),
-           Qt::AlignRight);
+  if (timeWidth < timePlace.width()) {
+    drawText(painter, timePlace, time, numberFont(), tileInk(facts, style, theme().muted),
+             Qt::AlignRight);
+  }
   if (inside.height() >= kNoteMinHeight && facts.places == 0) {
     drawText(painter, second.translated(0, kTileLine + 1), facts.note, textFont(),
              tileInk(facts, style, isStopped ? theme().text : theme().muted));

@@ -8,6 +8,8 @@
 #include "console/models/common/time_cell.h"
 #include "console/models/common/translate.h"
 #include "console/models/common/value_text.h"
+#include "console/models/news/news_text.h"
+#include "console/models/state/plan_time.h"
 #include "console/models/stations/station_text.h"
 #include "console/pages/common/data_table.h"
 #include "console/pages/history/sensor_trends.h"
@@ -50,6 +52,20 @@ TimeSpan trendSpan(const Snapshot& snapshot) {
   return {(to - length) * kNsPerMs, to * kNsPerMs};
 }
 
+/// Returns the plant time from which the loaded news covers the station's jobs.
+qint64 jobsKnownFromMs(const PlantState& state, const QString& station) {
+  if (state.news.isEmpty()) return plantNowMs(state);
+  for (const NewsRow& row : state.news) {
+    const bool isTrackOut = row.subject == u"lot.step-finished";
+    if (!isTrackOut && row.subject != u"lot.step-started") continue;
+    if (fieldOf(row, "station") != station) continue;
+    // A job has no bar if its track-in precedes the loaded news.
+    if (isTrackOut) return fieldOf(row, "plant_time_ms").toLongLong();
+    break;
+  }
+  return plantAtUtc(state, state.news.first().atMs);
+}
+
 }  // namespace
 
 StationPane::StationPane(QWidget* parent)
@@ -68,6 +84,7 @@ StationPane::StationPane(QWidget* parent)
   makeFacts();
   addHeading(tr("Today"));
   content()->addWidget(day_);
+  dayText_->setWordWrap(true);
   content()->addWidget(dayText_);
   addHeading(tr("Alarms"));
   alarms_->setEmptyText(tr("None."));
@@ -151,11 +168,16 @@ void StationPane::showDay() {
   dayShownMs_ = snapshot_.state->figures.plantMs;
   dayIsStale_ = stale;
   const StationDay day = dayOf(*snapshot_.state, station_, changes_);
-  day_->setDay(day, stale);
+  day_->setDay(day, jobsKnownFromMs(*snapshot_.state, station_), stale);
   QString text = tr("Jobs completed: %1").arg(day.jobs);
   // A past state has only the last few postings, so the count would be too low.
   if (snapshot_.past) text = tr("Jobs completed: unknown");
-  if (day.available) text += tr(", availability %1").arg(percentText(*day.available));
+  if (day.available) {
+    text += tr(", availability %1").arg(percentText(*day.available));
+    if (const qint64 fromMs = changes_.first().atMs; fromMs > day.span.fromMs) {
+      text += tr(" since %1").arg(planTimeText(*snapshot_.state, fromMs, snapshot_.zone));
+    }
+  }
   dayText_->setText(text);
   day_->setAccessibleName(text);
 }

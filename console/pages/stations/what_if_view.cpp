@@ -161,9 +161,9 @@ void WhatIfView::showAnswer(const WhatIf& answer, const Snapshot& snapshot) {
                                               : tr("mean %1\nmax %2")
                                                     .arg(lengthText(answer.meanDelayMs),
                                                          lengthText(answer.lots.first().delayMs()));
-  setCells({tr("%1 lots, %2 runs").arg(answer.lotsInPlant).arg(kWhatIfRuns), tr("Baseline"),
-            tr("With outage"), tr("Lots at risk"), countRange(answer.baseline),
-            countRange(answer.withOutage), tr("Last lot out"), timeRange(snapshot, answer.baseline),
+  setCells({tr("WIP %1").arg(answer.lotsInPlant), tr("Baseline"), tr("With outage"),
+            tr("Lots at risk"), countRange(answer.baseline), countRange(answer.withOutage),
+            tr("Last lot out"), timeRange(snapshot, answer.baseline),
             timeRange(snapshot, answer.withOutage), tr("Delay per lot"), QStringLiteral("–"),
             delay});
 }
