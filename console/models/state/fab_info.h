@@ -19,7 +19,7 @@ struct RouteStep {
   QString recipe;
   QString family;  ///< Station family that runs this step.
   QString area;
-  qint64 workMs = 0;  ///< Process time of the recipe, in plant time.
+  qint64 workMs = 0;  ///< Load, process and unload time, in plant time.
   QString measures;   ///< Name of the measured parameter; empty if there is none.
   QString unit;
   double low = 0;  ///< Specification limits of the measurement.
