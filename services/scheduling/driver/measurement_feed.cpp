@@ -18,7 +18,7 @@ task::Task<Result<void>> send_to_history(client::Process& process, std::uint8_t 
   if (!view) co_return std::unexpected(view.error());
   client::Destinations to;
   to.groups.push_back(view->group);
-  co_return process.multicast(client::Order::kTotal, std::move(to), entry, std::move(message));
+  co_return process.multicast(client::Order::kTotal, std::move(to), entry, message);
 }
 
 /// Formats the lot's occupied slots as ranges, such as "1-12,14".

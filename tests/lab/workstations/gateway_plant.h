@@ -11,9 +11,11 @@ class GatewayPlant : public ServicePlant {
  public:
   static constexpr const char* kPassword = "correct horse";
 
-  /// `settings` is the body of the [workstations] table.
-  explicit GatewayPlant(const std::string& settings)
-      : ServicePlant(format_tables(settings), {"news", "scheduling", "alarms", "operators"}) {
+  /// `certificate_tool` is the path of deploy/certificates, and `settings` the body of the
+  /// [workstations] table.
+  GatewayPlant(const char* certificate_tool, const std::string& settings)
+      : ServicePlant(format_tables(settings), {"news", "scheduling", "alarms", "operators"}),
+        certificate_tool_(certificate_tool) {
     qputenv("COHORT_SESSION", path("session").c_str());
     certificates("plant tls lab 1 2 3");
     for (int site = 1; site <= kSites; ++site) start("workstation-gateway", site);
@@ -31,7 +33,7 @@ class GatewayPlant : public ServicePlant {
             command.readAllStandardError()};
   }
   void certificates(const std::string& line) const {
-    const CommandResult result = execute(COHORT_CERTIFICATES, line);
+    const CommandResult result = execute(certificate_tool_, line);
     if (result.exit_code != 0) qFatal("%s", result.errors.constData());
   }
   void create_bundle(const std::string& name) const {
@@ -50,6 +52,8 @@ class GatewayPlant : public ServicePlant {
     }
     return tables + "[workstations]\n" + settings + "\n";
   }
+
+  QString certificate_tool_;
 };
 
 }  // namespace cohort::lab

@@ -37,6 +37,7 @@ class TstConsoleRemote : public QObject {
         runShell("ip link add name hosts type veth peer name desk; ip link set dev hosts up; "
                  "for n in 3 2 1; do ip address add 192.0.2.$n/24 dev hosts; done"));
     lab::GatewayPlant plant(
+        COHORT_CERTIFICATES,
         "port = 7402\naddresses = { s1 = '192.0.2.1', s2 = '192.0.2.2', s3 = '192.0.2.3' }");
     plant.command({"lots", "start", "A", "--count", "2"});
     plant.command({"users", "add", "anna", "--roles", "admin"}, lab::GatewayPlant::kPassword);

@@ -299,7 +299,7 @@ class TstWorkstations : public QObject {
   }
 
   const wire::Endpoint gateway_{"127.0.0.1", test::free_port()};
-  lab::GatewayPlant plant_{fmt::format("port = {}", gateway_.port)};
+  lab::GatewayPlant plant_{COHORT_CERTIFICATES, fmt::format("port = {}", gateway_.port)};
   net::Runtime runtime_;
 };
 
