@@ -7,5 +7,6 @@ cohort_add_library(dispatch LAYER services
     types/body_facts.h types/enums.h types/plant_report.h types/replicated_texts.h stalls.cpp stalls.h
     CUT rules/permits.cpp rules/permits.h rules/recovery.cpp rules/recovery.h types/start_state.h
     rules/attachments.cpp types/attachments.h rules/measurements.cpp rules/measurements.h types/lot_values.h
+    book/station_table.cpp book/station_table.h queues/place_index.cpp queues/place_index.h
   DEPS base wire stations dispatch_rules plant_fab
   EXTERNAL fmt::fmt)

@@ -65,10 +65,8 @@ Result<void> check_active(const Book& book, const Lot& lot) {
 }
 
 Result<void> check_order(const Book& book, const Order& order) {
-  const auto has_it = [&order](const BookStation& station) {
-    return station.name == order.station && station.order == order.id;
-  };
-  if (std::ranges::count_if(book.stations, has_it) != 1) {
+  const auto has_it = [&](std::size_t index) { return book.stations[index].order == order.id; };
+  if (std::ranges::count_if(book.stations.named(order.station), has_it) != 1) {
     return corrupt("job {} is not assigned to station {}", order.id, order.station);
   }
   if (order.lots.empty() && order.move.stranded.empty()) {

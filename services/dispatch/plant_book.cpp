@@ -114,7 +114,7 @@ bool may_change_anything(const Command& command) {
 PlantBook::PlantBook(stations::PlantModel model, Policy policy) {
   COHORT_ASSERT(stations::check_model(model).has_value(), "the plant model must be valid");
   book_.policy = policy;
-  book_.stations = stations_for(model, {});
+  book_.stations.assign(stations_for(model, {}));
   take_materials(book_, model);
   book_.model = std::move(model);
 }
@@ -142,16 +142,17 @@ Applied PlantBook::apply(const Command& command, PlantTime at_ms) {
   review_orders(change, command, may_change_anything(command));
   // Must follow everything that can end an order.
   if (has_surplus_entries_ || std::holds_alternative<ChangeModel>(command)) {
-    if (drop_surplus_entries(book_)) queues_ = Queues();  // they refer to entries by index
+    drop_surplus_entries(book_);
     has_surplus_entries_ = has_surplus_entries(book_);
   }
   divert_carriers(change);
   dispatch_jobs(change);
   break_gridlock(change);
   drop_obstacles(book_);
-  drop_routes_without_lots(book_);
   queues_.update(book_);
+  drop_routes_without_lots(book_, queues_);
   compare_warnings(change);
+  applied.changed = queues_.take_changed_rows();
   return applied;
 }
 

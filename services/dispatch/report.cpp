@@ -108,18 +108,33 @@ PlantTime busy_between(const Book& book, std::string_view station, PlantTime fro
   return busy;
 }
 
-std::size_t waiting_for(const Book& book, const BookStation& station) {
-  if (book.family_of(station).kind == stations::EquipmentKind::kStocker) {
-    return places_of(book, station).taken;
+std::vector<std::size_t> queue_lengths(const Book& book) {
+  std::vector<std::size_t> lengths(book.stations.size());
+  std::vector<std::size_t> by_family(book.model.families.size());
+  std::map<std::string_view, std::size_t> by_area;
+  std::size_t awaiting_move = 0;
+  for (const auto& [id, lot] : book.active) {
+    if (waits_inside(lot)) ++by_area[lot.area];
+    if (lot.state == LotState::kAwaitingMove) ++awaiting_move;
+    if (lot.state != LotState::kWaiting) continue;
+    const std::size_t family = book.recipe_of(lot).family;
+    if (!book.product_of(lot).is_test_wafers) {
+      ++by_family[family];
+      continue;
+    }
+    for (const std::size_t index : book.stations.of_family(family)) {
+      if (may_visit(book, book.stations[index], lot)) ++lengths[index];
+    }
   }
-  const bool moves = stations::moves_carriers(book.family_of(station).kind);
-  return static_cast<std::size_t>(
-      std::count_if(book.active.begin(), book.active.end(), [&](const auto& entry) {
-        const Lot& lot = entry.second;
-        if (moves) return lot.state == LotState::kAwaitingMove;
-        return lot.state == LotState::kWaiting && book.recipe_of(lot).family == station.family &&
-               may_visit(book, station, lot);
-      }));
+  for (std::size_t index = 0; index < lengths.size(); ++index) {
+    const stations::Family& family = book.family_of(book.stations[index]);
+    lengths[index] += by_family[book.stations[index].family];
+    if (stations::moves_carriers(family.kind)) lengths[index] = awaiting_move;
+    if (family.kind == stations::EquipmentKind::kStocker) {
+      lengths[index] = by_area[book.model.layout.areas[family.area]];
+    }
+  }
+  return lengths;
 }
 
 }  // namespace cohort::services::dispatch

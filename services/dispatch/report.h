@@ -17,9 +17,9 @@ PlantReport report_of(const Book& book);
 PlantTime busy_between(const Book& book, std::string_view station, PlantTime from_ms,
                        PlantTime to_ms);
 
-/// Lots that can run now at a station; at a transporter those that wait for a move, at a stocker
-/// those that are inside.
-std::size_t waiting_for(const Book& book, const BookStation& station);
+/// Returns the number of waiting lots for each entry of Book::stations: those that a tool can run,
+/// that need a vehicle, or that are inside a stocker.
+std::vector<std::size_t> queue_lengths(const Book& book);
 
 /// The reason for the lot's place and what it waits for; for people, on one line.
 /// Requires: the lot is in the book.

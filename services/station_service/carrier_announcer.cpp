@@ -63,7 +63,7 @@ struct CarrierAnnouncer::Shared {
                     const Result<void>& done);
   void report_rejection(const std::string& station, std::uint64_t move, const std::string& reason);
 
-  static void update(const std::shared_ptr<Shared>& shared);
+  static void update(const std::shared_ptr<Shared>& shared, const std::string& station);
   static task::Task<void> run(std::shared_ptr<Shared> shared);
   static task::Task<void> send_pending(std::shared_ptr<Shared> shared, std::string station);
 
@@ -183,8 +183,8 @@ void CarrierAnnouncer::start() {
   shared_->process().scheduler().spawn(Shared::run(shared_));
 }
 
-void CarrierAnnouncer::update() {
-  Shared::update(shared_);
+void CarrierAnnouncer::update(const std::string& station) {
+  Shared::update(shared_, station);
 }
 
 void CarrierAnnouncer::on_reconnect(const std::string& station) {
@@ -205,20 +205,21 @@ task::Task<void> CarrierAnnouncer::wait_until_idle(Order order) {
 }
 
 /// The history of sent announcements is valid only while this member owns the link to the tool.
-void CarrierAnnouncer::Shared::update(const std::shared_ptr<Shared>& shared) {
-  for (const std::string& station : shared->parts.table.carriers().tools()) {
-    Tool& tool = shared->tools[station];
-    if (!shared->owns_link(station)) tool.history.clear();
-    if (tool.is_sending || !shared->next_announcement(station)) continue;
-    tool.is_sending = true;
-    shared->process().scheduler().spawn(send_pending(shared, station));
-  }
+void CarrierAnnouncer::Shared::update(const std::shared_ptr<Shared>& shared,
+                                      const std::string& station) {
+  Tool& tool = shared->tools[station];
+  if (!shared->owns_link(station)) tool.history.clear();
+  if (tool.is_sending || !shared->next_announcement(station)) return;
+  tool.is_sending = true;
+  shared->process().scheduler().spawn(send_pending(shared, station));
 }
 
 /// Periodically checks whether a retry is due or link ownership has changed.
 task::Task<void> CarrierAnnouncer::Shared::run(std::shared_ptr<Shared> shared) {
   while (!shared->stopped && !shared->process().closed()) {
-    update(shared);
+    for (const std::string& station : shared->parts.table.carriers().tools()) {
+      update(shared, station);
+    }
     co_await shared->process().scheduler().sleep_for(kAnnouncePollInterval);
   }
 }

@@ -32,8 +32,8 @@ class CarrierAnnouncer {
 
   /// Starts sending announcements. Requires: this member has joined.
   void start();
-  /// Sends any announcements that are due. Call when the table or the view changes.
-  void update();
+  /// Sends the station's announcements that are due. Call when its expected carriers change.
+  void update(const std::string& station);
   /// Schedules the carrier announcements to be resent after a reconnect, because the tool may have
   /// lost them.
   void on_reconnect(const std::string& station);

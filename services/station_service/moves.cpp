@@ -110,7 +110,7 @@ task::Task<void> Moves::watch(Order order, stations::Equipment* vehicle,
       co_return;
     }
     if (interest == Interest::kWanted || told) {
-      co_await parts_.changed.wait();
+      co_await parts_.changed.wait(order.key);
       continue;
     }
     const Result<void> heard = co_await withdraw(process.scheduler(), *vehicle, order.key);

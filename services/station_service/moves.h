@@ -7,11 +7,11 @@
 #include <vector>
 
 #include "platform/client/process.h"
-#include "platform/task/event.h"
 #include "platform/task/one_shot.h"
 #include "platform/task/task.h"
 #include "services/member/service_member.h"
 #include "services/station_service/obstacle_reports.h"
+#include "services/station_service/order_signals.h"
 #include "services/station_service/order_table.h"
 #include "services/station_service/permit_client.h"
 #include "services/transport/blocks/blocks.h"
@@ -27,7 +27,7 @@ class Moves {
     const PermitClient& permits;
     transport::Blocks& blocks;
     ObstacleReports& reports;
-    task::Event& changed;  ///< Signaled when the order table or the view changes.
+    OrderSignals& changed;  ///< Notified when an order or the view changes.
   };
   /// Requires: everything referenced by `parts` outlives this object, and this object outlives its
   /// tasks.

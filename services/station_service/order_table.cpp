@@ -27,27 +27,77 @@ void OrderRow::is_about(const Order& latest) {
   behind = std::min(behind, order.way.size());
 }
 
-void OrderTable::begun(const Order& order, ProcessId coordinator,
-                       std::optional<std::int64_t> memory_since_ns) {
-  const auto found = rows_.find(order.key);
-  if (found == rows_.end() && rows_.size() - done_keys_.size() >= kRunningMost) return;
-  OrderRow& row = rows_[order.key];
-  if (row.done || (row.coordinator.valid() && row.coordinator != coordinator)) return;
+const OrderTable::StationOrders& OrderTable::orders_at(const std::string& station) const {
+  static const StationOrders kNoOrders;
+  const auto found = by_station_.find(station);
+  return found == by_station_.end() ? kNoOrders : found->second;
+}
+
+void OrderTable::set_running(OrderRow& row, const Order& order) {
+  if (row.order.station != order.station) remove_running(row);
   row.is_about(order);
+  running_.try_emplace(order.key, &row);
+  by_station_[order.station].running.insert(order.key);
+}
+
+void OrderTable::remove_running(const OrderRow& row) {
+  const auto found = running_.find(row.order.key);
+  if (found == running_.end() || found->second != &row) return;
+  running_.erase(found);
+  StationOrders& orders = by_station_.at(row.order.station);
+  orders.running.erase(row.order.key);
+  if (orders.running.empty() && orders.done.empty()) by_station_.erase(row.order.station);
+}
+
+void OrderTable::forget_oldest() {
+  const std::string& station = rows_.at(done_keys_.front()).order.station;
+  StationOrders& orders = by_station_.at(station);
+  orders.done.pop_front();
+  if (orders.running.empty() && orders.done.empty()) by_station_.erase(station);
+  rows_.erase(done_keys_.front());
+  done_keys_.pop_front();
+}
+
+Result<void> OrderTable::build_indexes() {
+  for (auto& [key, row] : rows_) {
+    if (!row.done) set_running(row, row.order);
+  }
+  std::set<const OrderRow*> listed;
+  for (const std::string& key : done_keys_) {
+    const OrderRow* const row = find(key);
+    if (row == nullptr || !row->done || !listed.insert(row).second) {
+      return make_error(Errc::kMalformed, "job table: invalid list of finished jobs");
+    }
+    by_station_[row->order.station].done.push_back(key);
+  }
+  return {};
+}
+
+bool OrderTable::has_room_for(const std::string& key) const {
+  return running_.size() < kRunningMost || rows_.contains(key);
+}
+
+bool OrderTable::begun(const Order& order, ProcessId coordinator,
+                       std::optional<std::int64_t> memory_since_ns) {
+  if (!has_room_for(order.key)) return false;
+  OrderRow& row = rows_[order.key];
+  if (row.done || (row.coordinator.valid() && row.coordinator != coordinator)) return true;
+  set_running(row, order);
   if (row.coordinator != coordinator) row.may_have_begun = row.memory_since_ns.has_value();
   row.coordinator = coordinator;
   if (row.memory_since_ns.value_or(0) == 0 && memory_since_ns) {
     row.memory_since_ns = memory_since_ns;
   }
+  return true;
 }
 
-void OrderTable::withdraw(const Order& order) {
-  const auto found = rows_.find(order.key);
-  if (found == rows_.end() && rows_.size() - done_keys_.size() >= kRunningMost) return;
+bool OrderTable::withdraw(const Order& order) {
+  if (!has_room_for(order.key)) return false;
   OrderRow& row = rows_[order.key];
-  if (row.done) return;
-  row.is_about(order);
+  if (row.done) return true;
+  set_running(row, order);
   row.is_withdrawn = true;
+  return true;
 }
 
 void OrderTable::came_on(const std::string& key, std::size_t behind) {
@@ -60,11 +110,12 @@ void OrderTable::came_on(const std::string& key, std::size_t behind) {
 void OrderTable::set_out(std::set<std::string> stations) {
   out_ = std::move(stations);
   // Withdrawn before any member had acted for it: it does not come any more.
-  std::erase_if(rows_, [this](const auto& entry) {
-    const OrderRow& row = entry.second;
-    return row.is_withdrawn && !row.done && !row.coordinator.valid() && !row.memory_since_ns &&
-           is_out(row.order.station);
-  });
+  for (const OrderRow* const row : running()) {
+    const bool is_unclaimed = !row->coordinator.valid() && !row->memory_since_ns;
+    if (!row->is_withdrawn || !is_unclaimed || !is_out(row->order.station)) continue;
+    remove_running(*row);
+    rows_.erase(rows_.find(row->order.key));
+  }
 }
 
 Interest OrderTable::interest_in(const Order& order) const {
@@ -74,14 +125,15 @@ Interest OrderTable::interest_in(const Order& order) const {
 }
 
 void OrderTable::member_gone(ProcessId member) {
-  for (auto& [key, row] : rows_) {
-    if (!row.done && row.coordinator == member) row.coordinator = ProcessId{};
+  for (auto& [key, row] : running_) {
+    if (row->coordinator == member) row->coordinator = ProcessId{};
   }
 }
 
 bool OrderTable::done(const Order& order, const wire::Message& result) {
   OrderRow& row = rows_[order.key];
   if (row.done) return false;
+  remove_running(row);
   row.is_about(order);
   row.done = true;
   row.result = result;
@@ -93,10 +145,8 @@ bool OrderTable::done(const Order& order, const wire::Message& result) {
   ++done_count_;
   duplicates_refused_ += static_cast<std::uint64_t>(result.integer("duplicates_refused"));
   done_keys_.push_back(order.key);
-  if (done_keys_.size() > kDoneKept) {
-    rows_.erase(done_keys_.front());
-    done_keys_.pop_front();
-  }
+  by_station_[order.station].done.push_back(order.key);
+  if (done_keys_.size() > kDoneKept) forget_oldest();
   return true;
 }
 
@@ -111,22 +161,18 @@ void OrderTable::taken_over(const Order& order, std::uint64_t view, ProcessId fr
 }
 
 bool OrderTable::has_job(const std::string& station, const std::string& lot) const {
-  return std::ranges::any_of(rows_, [&](const auto& entry) {
-    const OrderRow& row = entry.second;
-    const bool has_lot = std::ranges::find(row.order.lots, lot) != row.order.lots.end();
-    return has_lot && !row.done && row.order.station == station;
+  return std::ranges::any_of(orders_at(station).running, [&](const std::string& key) {
+    const std::vector<std::string>& lots = rows_.at(key).order.lots;
+    return std::ranges::find(lots, lot) != lots.end();
   });
 }
 
 bool OrderTable::may_be_half_prepared(const Order& order) const {
-  const auto is_other_job = [&order](const OrderRow* row) {
-    return row->order.station == order.station && row->order.key != order.key;
-  };
-  if (std::ranges::any_of(running(), is_other_job)) return true;
-  const auto last =
-      std::find_if(done_keys_.rbegin(), done_keys_.rend(),
-                   [&](const std::string& key) { return is_other_job(&rows_.at(key)); });
-  return last == done_keys_.rend() || rows_.at(*last).result.text("outcome") != "completed";
+  const StationOrders& orders = orders_at(order.station);
+  const auto is_other_job = [&order](const std::string& key) { return key != order.key; };
+  if (std::ranges::any_of(orders.running, is_other_job)) return true;
+  const auto last = std::find_if(orders.done.rbegin(), orders.done.rend(), is_other_job);
+  return last == orders.done.rend() || rows_.at(*last).result.text("outcome") != "completed";
 }
 
 void OrderTable::heard(const std::string& station, const stations::ToolNotes& notes) {
@@ -158,28 +204,29 @@ const OrderRow* OrderTable::find(const std::string& key) const {
 
 std::vector<const OrderRow*> OrderTable::running() const {
   std::vector<const OrderRow*> running;
-  for (const auto& [key, row] : rows_) {
-    if (!row.done) running.push_back(&row);
-  }
+  running.reserve(running_.size());
+  for (const auto& [key, row] : running_) running.push_back(row);
   return running;
 }
 
-std::map<std::string, ProcessId> OrderTable::coordinators(
-    const std::vector<ProcessId>& members) const {
-  std::map<std::string, ProcessId> all;
-  const auto add = [&](const OrderRow& row) {
-    const bool is_there = std::ranges::find(members, row.coordinator) != members.end();
-    if (is_there) all[row.order.station] = row.coordinator;
+ProcessId OrderTable::coordinator_at(const std::string& station,
+                                     const std::vector<ProcessId>& members) const {
+  const auto last_of = [&](const auto& keys) {
+    const auto last = std::find_if(keys.rbegin(), keys.rend(), [&](const std::string& key) {
+      return std::ranges::find(members, rows_.at(key).coordinator) != members.end();
+    });
+    return last == keys.rend() ? ProcessId() : rows_.at(*last).coordinator;
   };
-  for (const std::string& key : done_keys_) add(rows_.at(key));
-  for (const OrderRow* const row : running()) add(*row);
-  return all;
+  const StationOrders& orders = orders_at(station);
+  const ProcessId current = last_of(orders.running);
+  return current.valid() ? current : last_of(orders.done);
 }
 
 std::map<std::string, std::vector<std::string>> OrderTable::blocks_needed() const {
   std::map<std::string, std::vector<std::string>> needed;
-  for (const OrderRow* const row : running()) {
-    needed[row->order.key] = stations::blocks_of(std::span(row->order.way).subspan(row->behind));
+  for (const auto& [key, row] : running_) {
+    if (row->order.way.empty()) continue;
+    needed[key] = stations::blocks_of(std::span(row->order.way).subspan(row->behind));
   }
   return needed;
 }
@@ -213,7 +260,8 @@ Result<void> OrderTable::decode(ByteView bytes) {
   std::map<std::string, wire::Message> notes;
   if (in.left() > 0) io(wire::at_most(stations::limits::kStations, notes));
   for (const auto& [station, each] : notes) next.heard(station, parse_notes(each));
-  const Result<void> finished = in.finish();
+  Result<void> finished = in.finish();
+  if (finished) finished = next.build_indexes();
   if (finished) *this = std::move(next);
   return finished;
 }

@@ -61,11 +61,16 @@ class OrderTable {
   static constexpr std::size_t kTakeoversKept = 1000;
   static constexpr std::size_t kRunningMost = 1000;
 
+  OrderTable() = default;
+  OrderTable(OrderTable&&) = default;
+  OrderTable& operator=(OrderTable&&) = default;
+  ~OrderTable() = default;
+
   /// A coordinator announces that it acts. The first one counts until it is gone: of several that
   /// got one order (it was sent again), one acts and the others wait for it. So does the first word
   /// of the station; it may come with a second announcement, if the first had none. No effect if
-  /// the order is done.
-  void begun(const Order& order, ProcessId coordinator,
+  /// the order is done. Returns false, without effect, if there is no room for the order.
+  bool begun(const Order& order, ProcessId coordinator,
              std::optional<std::int64_t> memory_since_ns);
   /// Its coordinator has ceased to coordinate.
   void member_gone(ProcessId member);
@@ -74,7 +79,10 @@ class OrderTable {
   void taken_over(const Order& order, std::uint64_t view, ProcessId from, ProcessId to);
 
   /// The order is not to begin any more; also where no member has heard of it yet.
-  void withdraw(const Order& order);
+  /// Returns false, without effect, if there is no room for the order.
+  bool withdraw(const Order& order);
+  /// Returns false if the order is new and kRunningMost others are running.
+  bool has_room_for(const std::string& key) const;
   /// The order's vehicle has so many stretches of its way behind it; it never goes back.
   void came_on(const std::string& key, std::size_t behind);
   /// The vehicles that are not waited for: all others are.
@@ -102,8 +110,9 @@ class OrderTable {
   /// Null if the key is unknown.
   const OrderRow* find(const std::string& key) const;
   std::vector<const OrderRow*> running() const;
-  /// By station, the one of these members that acts there, or did last.
-  std::map<std::string, ProcessId> coordinators(const std::vector<ProcessId>& members) const;
+  /// Returns the member that coordinates a job at the station, or else the one that did so last.
+  /// Considers only `members`, and returns an invalid ID if none of them qualifies.
+  ProcessId coordinator_at(const std::string& station, const std::vector<ProcessId>& members) const;
   /// Of the running ones the blocks that their vehicles still need, by the orders' keys.
   std::map<std::string, std::vector<std::string>> blocks_needed() const;
   const std::deque<Takeover>& takeovers() const { return takeovers_; }
@@ -115,6 +124,18 @@ class OrderTable {
   Result<void> decode(ByteView bytes);
 
  private:
+  /// The keys of one station's orders.
+  struct StationOrders {
+    std::set<std::string> running;
+    std::deque<std::string> done;  ///< Oldest first.
+  };
+
+  const StationOrders& orders_at(const std::string& station) const;
+  /// Stores the order in its row, and indexes the row as running.
+  void set_running(OrderRow& row, const Order& order);
+  void remove_running(const OrderRow& row);
+  void forget_oldest();
+  Result<void> build_indexes();
   bool is_out(const std::string& station) const { return out_.contains(station); }
   /// Its fields as bytes, for both directions.
   static void describe(auto& io, auto& x);
@@ -129,6 +150,10 @@ class OrderTable {
   std::uint64_t done_count_ = 0;
   std::uint64_t takeover_count_ = 0;
   std::uint64_t duplicates_refused_ = 0;
+
+  // Indexes over rows_; they are not transferred.
+  std::map<std::string, OrderRow*> running_;
+  std::map<std::string, StationOrders> by_station_;  ///< No entry is empty.
 };
 
 }  // namespace cohort::services::station_service

@@ -50,7 +50,7 @@ struct PermitClient::State {
   static task::Task<void> poll(std::shared_ptr<State> state);
 
   client::Process& process;
-  std::function<void()> on_closed;
+  std::function<void(const std::string& key)> on_closed;
   std::map<std::string, Tracked> orders = {};
   bool stopped = false;
   /// True once the scheduling service is known to support kPermitEntry.
@@ -65,7 +65,7 @@ void PermitClient::State::apply_answer(const PermitReply::Row& answer) {
   if (!answer.closed) return;
   order.is_closed = order.bypasses_stocker = true;
   if (order.end && !order.end->is_set()) order.end->set({.key = answer.key});
-  on_closed();
+  on_closed(answer.key);
 }
 
 task::Task<void> PermitClient::State::poll(std::shared_ptr<State> state) {
@@ -86,7 +86,7 @@ task::Task<void> PermitClient::State::poll(std::shared_ptr<State> state) {
 }
 
 PermitClient::PermitClient(client::Process& process, const OrderTable& table,
-                           std::function<void()> on_closed)
+                           std::function<void(const std::string& key)> on_closed)
     : table_(table), state_(std::make_shared<State>(State{process, std::move(on_closed)})) {}
 
 PermitClient::~PermitClient() {

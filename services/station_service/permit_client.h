@@ -19,7 +19,8 @@ class PermitClient {
  public:
   /// `on_closed` is called when a closed order is detected.
   /// Requires: `process` and `table` outlive this object.
-  PermitClient(client::Process& process, const OrderTable& table, std::function<void()> on_closed);
+  PermitClient(client::Process& process, const OrderTable& table,
+               std::function<void(const std::string& key)> on_closed);
   ~PermitClient();
   PermitClient(const PermitClient&) = delete;
   PermitClient& operator=(const PermitClient&) = delete;

@@ -34,14 +34,6 @@ constexpr Duration kUnexpectedAlarmTimeout = seconds(600);
 /// Number of lost readings between consecutive log entries.
 constexpr std::uint64_t kLostPerLog = 100'000;
 
-using Coordinators = std::map<std::string, ProcessId>;
-
-ProcessId find_owner(const Coordinators& coordinators, const std::vector<ProcessId>& members,
-                     const std::string& station) {
-  const auto found = coordinators.find(station);
-  return found == coordinators.end() ? members.front() : found->second;
-}
-
 const char* condition_name(std::uint8_t condition) {
   return condition == stations::kConditionUp       ? "up"
          : condition == stations::kConditionFailed ? "failed"
@@ -94,7 +86,8 @@ sensors::StationReading convert_reading(const stations::Reading& reading) {
 
 ProcessId link_owner(const OrderTable& table, const std::vector<ProcessId>& members,
                      const std::string& station) {
-  return find_owner(table.coordinators(members), members, station);
+  const ProcessId coordinator = table.coordinator_at(station, members);
+  return coordinator.valid() ? coordinator : members.front();
 }
 
 struct PersistentLinks::Parts : std::enable_shared_from_this<PersistentLinks::Parts> {
@@ -120,7 +113,14 @@ struct PersistentLinks::Parts : std::enable_shared_from_this<PersistentLinks::Pa
   void post_unexpected(const std::string& name, const std::string& text, bool is_set);
   void add(const std::vector<stations::Reading>& all);
   void log_lost_readings();
+  bool is_running() const { return has_started && !member.view().members.empty(); }
+  /// Updates `may_keep_links`, and returns true if it has changed.
+  bool check_lease();
+  /// Acquires or releases the link. Returns true if the relay has to be updated.
+  bool update_link(const std::string& name, Link& link);
+  void update_relay() const;
   void update();
+  void update(const std::string& name);
   void check_timeouts();
   void post(const std::string& station, const char* subject, client::Message body);
   sensors::ForwardedReadings take_batch();
@@ -134,7 +134,9 @@ struct PersistentLinks::Parts : std::enable_shared_from_this<PersistentLinks::Pa
   bool stopped = false;
   bool has_started = false;
   std::optional<MonotonicTime> allowed_at;  ///< Last time at which this member held a valid lease.
+  bool may_keep_links = false;
   std::map<std::string, Link> links;
+  std::map<std::string, ProcessId> connecting_tools;  ///< Link owners, for the relay.
   PendingReadings readings;
   std::uint64_t lost_logged = 0;  ///< Number of lost readings at the time of the last log entry.
   MonotonicTime reported_at{};
@@ -227,32 +229,49 @@ void PersistentLinks::Parts::post(const std::string& station, const char* subjec
   member.post(subject, std::move(body.set("station", station)));
 }
 
-void PersistentLinks::Parts::update() {
-  const std::vector<ProcessId>& members = member.view().members;
-  if (!has_started || members.empty()) return;
-  const Coordinators coordinators = options.table.coordinators(members);
+bool PersistentLinks::Parts::check_lease() {
   if (member.process().may_act()) allowed_at = now();
   const bool may_keep = allowed_at && now() - *allowed_at < kMaxLeaseLapse;
-  Coordinators connecting_tools;
-  for (auto& [name, link] : links) {
-    if (connects_per_order(*link.station)) {
-      link.is_owned.reset();  // The station has no persistent link.
-      continue;
-    }
-    const ProcessId owner = find_owner(coordinators, members, name);
-    const stations::ToolProfile* const profile = link.station->profile();
-    if (may_keep && profile != nullptr && profile->link.tool_connects)
-      connecting_tools[name] = owner;
-    const std::optional<bool> is_own = may_keep && owner == member.process().id();
-    if (std::exchange(link.is_owned, is_own) == is_own) continue;
+  return std::exchange(may_keep_links, may_keep) != may_keep;
+}
+
+bool PersistentLinks::Parts::update_link(const std::string& name, Link& link) {
+  if (connects_per_order(*link.station)) {
+    link.is_owned.reset();  // The station has no persistent link.
+    return false;
+  }
+  const ProcessId owner = link_owner(options.table, member.view().members, name);
+  const stations::ToolProfile* const profile = link.station->profile();
+  const bool is_relayed = may_keep_links && profile != nullptr && profile->link.tool_connects;
+  const bool is_own = may_keep_links && owner == member.process().id();
+  if (std::exchange(link.is_owned, is_own) != is_own) {
     link.is_reported_silent = false;
     link.down_since = now();
     link.has_raised_unexpected = false;
     // Take over any alarm raised by the link's previous owner.
-    if (is_own == true) link.unexpected_at = now();
-    link.station->keep_link(is_own.value());
+    if (is_own) link.unexpected_at = now();
+    link.station->keep_link(is_own);
   }
-  if (options.relay != nullptr) options.relay->update(members, std::move(connecting_tools));
+  return is_relayed && std::exchange(connecting_tools[name], owner) != owner;
+}
+
+void PersistentLinks::Parts::update_relay() const {
+  if (options.relay != nullptr) options.relay->update(member.view().members, connecting_tools);
+}
+
+void PersistentLinks::Parts::update() {
+  if (!is_running()) return;
+  check_lease();
+  connecting_tools.clear();
+  for (auto& [name, link] : links) update_link(name, link);
+  update_relay();
+}
+
+void PersistentLinks::Parts::update(const std::string& name) {
+  if (!is_running()) return;
+  if (check_lease()) return update();
+  const auto link = links.find(name);
+  if (link != links.end() && update_link(name, link->second)) update_relay();
 }
 
 void PersistentLinks::Parts::check_timeouts() {
@@ -348,6 +367,10 @@ void PersistentLinks::set_station(const std::string& name, stations::Equipment* 
 
 void PersistentLinks::update() {
   parts_->update();
+}
+
+void PersistentLinks::update(const std::string& station) {
+  parts_->update(station);
 }
 
 bool PersistentLinks::connects_per_order(const stations::Equipment& station) {

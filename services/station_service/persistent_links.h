@@ -45,8 +45,10 @@ class PersistentLinks {
   void start();
   /// Adds a station, replaces its equipment, or removes it if `station` is null.
   void set_station(const std::string& name, stations::Equipment* station);
-  /// Updates link ownership. Call when the table or the view changes.
+  /// Updates the ownership of all links. Call when the view changes.
   void update();
+  /// Updates the ownership of one link. Call when one of the station's orders changes.
+  void update(const std::string& station);
   /// Returns true if the station uses one connection per order, so any member may query it. Returns
   /// false while the link type is unknown.
   static bool connects_per_order(const stations::Equipment& station);

@@ -19,6 +19,7 @@ namespace {
 /// A drill without a kill ends by itself.
 constexpr Duration kDrillPause = seconds(30);
 constexpr Duration kAnnouncePause = millis(50);
+constexpr Duration kRoomPollInterval = millis(500);
 
 bool is_noted_as_started(const stations::ToolNotes& notes, const std::string& key) {
   return std::ranges::any_of(notes.jobs(), [&key](const stations::JobNote& each) {
@@ -55,7 +56,7 @@ StationService::StationService(client::Process& process, Options options)
                   : nullptr),
       member_(process, options_.member, domains()),
       reports_(member_),
-      permits_(process, table_, [this] { orders_changed(); }),
+      permits_(process, table_, [this](const std::string& key) { order_changed(key); }),
       records_(process, table_, options_.stations, options_.stockers),
       links_(member_, {.stations = options_.stations,
                        .table = table_,
@@ -108,8 +109,14 @@ std::vector<tools::Domain> StationService::domains() {
 }
 
 void StationService::orders_changed() {
-  moved_.pulse();
+  moved_.notify_all();
   links_.update();
+  if (blocks_) blocks_->look();
+}
+
+void StationService::order_changed(const std::string& key) {
+  moved_.notify(key);
+  if (const OrderRow* const row = table_.find(key)) links_.update(row->order.station);
   if (blocks_) blocks_->look();
 }
 
@@ -278,7 +285,7 @@ task::Task<void> StationService::announce_memory(Order order, std::int64_t memor
     if (row == nullptr || row->done || row->memory_since_ns.value_or(0) != 0) co_return;
     if (!announced) announced = announce(order, memory_since_ns);
     if (announced) {
-      co_await moved_.wait();
+      co_await moved_.wait(order.key);
     } else {
       co_await process.scheduler().sleep_for(kAnnouncePause);
     }
@@ -322,6 +329,10 @@ task::Task<StationService::Claim> StationService::wait_for_turn(Order order,
   client::Process& process = member_.process();
   bool announced = false;
   while (!process.closed()) {
+    if (rejected_.erase(order.key) > 0) {
+      announced = false;
+      co_await wait_for_room(order.key);
+    }
     const OrderRow* const row = table_.find(order.key);
     if (row != nullptr && row->done) co_return Claim::kDone;
     const bool taken = row != nullptr && row->coordinator.valid();
@@ -332,12 +343,22 @@ task::Task<StationService::Claim> StationService::wait_for_turn(Order order,
     if (waits) announced = false;
     if (!waits && !announced) announced = announce(order, memory_since_ns);
     if (waits || announced) {
-      co_await moved_.wait();
+      co_await moved_.wait(order.key);
     } else {
       co_await process.scheduler().sleep_for(kAnnouncePause);
     }
   }
   co_return Claim::kClosed;
+}
+
+task::Task<void> StationService::wait_for_room(std::string key) {
+  const std::string reason =
+      fmt::format("service '{}' is at its limit of {} running jobs; this job starts when one ends",
+                  options_.member.service, OrderTable::kRunningMost);
+  while (!member_.process().closed() && !table_.has_room_for(key)) {
+    reports_.on_start_failed(key, reason);
+    co_await member_.process().scheduler().sleep_for(kRoomPollInterval);
+  }
 }
 
 bool StationService::announce(const Order& order, std::int64_t memory_since_ns) {

@@ -10,7 +10,6 @@
 #include <string>
 
 #include "platform/client/process.h"
-#include "platform/task/event.h"
 #include "platform/tools/coordinator_cohort.h"
 #include "platform/tools/replicated_data.h"
 #include "services/member/service_member.h"
@@ -18,6 +17,7 @@
 #include "services/station_service/equipment_calls.h"
 #include "services/station_service/moves.h"
 #include "services/station_service/obstacle_reports.h"
+#include "services/station_service/order_signals.h"
 #include "services/station_service/order_table.h"
 #include "services/station_service/permit_client.h"
 #include "services/station_service/persistent_links.h"
@@ -66,6 +66,8 @@ class StationService {
   /// Returns once this computation acts. Not empty: the order ends in this way.
   task::Task<std::optional<client::Message>> take_turn(Order order, stations::Equipment* station);
   task::Task<void> announce_memory(Order order, std::int64_t memory_since_ns);
+  /// Waits until the table has room for the order, and reports the wait as an obstacle.
+  task::Task<void> wait_for_room(std::string key);
   bool announce(const Order& order, std::int64_t memory_since_ns);
   StartTerms terms_of(const Order& order);
   /// Reports what is in the order's way.
@@ -99,6 +101,8 @@ class StationService {
   std::vector<tools::Domain> domains();
   /// Wakes the waiting coroutines, and gives back the blocks of orders that are over.
   void orders_changed();
+  /// Does the same for a change that affects only one order.
+  void order_changed(const std::string& key);
 
   Options options_;
   OrderTable table_;
@@ -117,9 +121,11 @@ class StationService {
   SharedNotes notes_;
   StationDirectory directory_;
   ProfileComparison profiles_;
-  task::Event moved_;             ///< pulsed when the table or the view has changed
+  OrderSignals moved_;            ///< notified when an order or the view has changed
   std::optional<Moves> moves_;    ///< of a service whose vehicles share blocks
   std::set<std::string> acting_;  ///< keys of this process's own computations
+  /// Keys of this process's announcements that were rejected because the table was full.
+  std::set<std::string> rejected_;
 };
 
 }  // namespace cohort::services::station_service

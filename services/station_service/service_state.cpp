@@ -38,7 +38,8 @@ void StationService::apply_result(const client::Delivery& request, const client:
   if (!order) return;
   const bool first = table_.done(*order, result);
   acting_.erase(order->key);
-  orders_changed();
+  rejected_.erase(order->key);
+  order_changed(order->key);
   const bool mine = result.process("coordinator") == member_.process().id();
   if (first && mine && result.integer("duplicates_refused") > 0) {
     client::Message body;
@@ -54,8 +55,8 @@ void StationService::apply_takeover(const client::Delivery& request, ProcessId f
   const Result<Order> order = order_of(request.message);
   if (!order) return;
   table_.taken_over(*order, view, failed, successor);
-  moved_.pulse();
-  links_.update();
+  moved_.notify_all();
+  links_.update(order->station);
 }
 
 void StationService::tell_takeover(const Order& order, std::string_view station_says) {
@@ -81,7 +82,7 @@ void StationService::apply_carriers(const client::Message& change) {
     table_.carriers().record_announcement(station, change.text("carrier"),
                                           static_cast<std::uint8_t>(port), change.flag("comes"));
   }
-  announcer_.update();
+  announcer_.update(station);
 }
 
 client::Message StationService::apply_change(const client::Delivery& delivery) {
@@ -91,18 +92,20 @@ client::Message StationService::apply_change(const client::Delivery& delivery) {
   if (change == "begun") {
     const Result<Order> order = order_of(delivery.message);
     if (!order) return error(order.error().text);
-    table_.begun(*order, delivery.sender, delivery.message.integer("memory_since_ns"));
-    moved_.pulse();
-    links_.update();
+    const bool has_room =
+        table_.begun(*order, delivery.sender, delivery.message.integer("memory_since_ns"));
+    if (!has_room && delivery.sender == member_.process().id()) rejected_.insert(order->key);
+    moved_.notify(order->key);
+    links_.update(order->station);
   } else if (change == "came-on") {
     const std::int64_t behind = std::max<std::int64_t>(0, delivery.message.integer("behind"));
     table_.came_on(delivery.message.text("key"), static_cast<std::size_t>(behind));
-    orders_changed();
+    order_changed(delivery.message.text("key"));
   } else if (change == "withdraw") {
     const Result<Order> order = order_of(delivery.message);
     if (!order) return error(order.error().text);
-    table_.withdraw(*order);
-    orders_changed();
+    if (!table_.withdraw(*order)) return error("too many running jobs; try again later");
+    order_changed(order->key);
   } else if (change == "vehicles-out") {
     std::set<std::string> out;
     for (const client::Message& row : delivery.message.list("stations")) {

@@ -63,7 +63,9 @@ JobWatch::JobWatch(hsms::Io& io, ToolLink& link, JobLedger& ledger, const Client
       is_controller_(options.is_controller),
       queue_timeout_(options.queued_most),
       handlers_(std::move(handlers)),
-      timer_(io, [this] { on_timer(); }) {}
+      timer_(io, [this] { on_timer(); }),
+      transfer_list_(
+          [this](SharedQuery::Done done) { link_.ask(status_query({}), std::move(done)); }) {}
 
 // ---- status queries
 
@@ -115,7 +117,7 @@ void JobWatch::read_status(const std::string& key, const OnSnapshot& done) {
     }
     done(std::move(snapshot));
   };
-  link_.ask(status_query(key), [this, key, done, deliver](const ToolLink::Reply& reply) {
+  auto on_reply = [this, key, done, deliver](const ToolLink::Reply& reply) {
     if (!reply) return done(std::unexpected(reply.error()));
     Result<JobSnapshot> snapshot = parse_status(key, *reply);
     if (snapshot || !parse_refusal(*reply)) return deliver(std::move(snapshot));
@@ -124,7 +126,9 @@ void JobWatch::read_status(const std::string& key, const OnSnapshot& done) {
       if (!is_missing_from_job_list(list, key)) return deliver(snapshot);
       deliver(JobSnapshot{{.key = key, .forgets = true}});
     });
-  });
+  };
+  if (is_controller_) return transfer_list_.ask(std::move(on_reply));
+  link_.ask(status_query(key), std::move(on_reply));
 }
 
 void JobWatch::inspect(const std::string& key, const OnSnapshot& done) {
@@ -241,7 +245,13 @@ void JobWatch::poll_all() {
   cached_.reset();
   std::set<std::string> keys;
   for (const auto& [key, schedule] : polls_) keys.insert(key);
-  for (const std::string& key : keys) poll_job(key);
+  poll_jobs(keys);
+}
+
+void JobWatch::poll_jobs(const std::set<std::string>& keys) {
+  transfer_list_.combine([&] {
+    for (const std::string& key : keys) poll_job(key);
+  });
 }
 
 void JobWatch::poll_job(const std::string& key) {
@@ -473,7 +483,7 @@ void JobWatch::on_timer() {
   for (const auto& [key, schedule] : polls_) {
     if (schedule.next <= link_.io().now()) due.insert(key);
   }
-  for (const std::string& key : due) poll_job(key);
+  poll_jobs(due);
   set_timer();
 }
 

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "stations/adapters/shared_query.h"
 #include "stations/adapters/tool_link.h"
 #include "stations/host/job_ledger.h"
 #include "stations/hsms/io.h"
@@ -100,6 +101,7 @@ class JobWatch {
   bool may_still_end(const JobStatus& status) const;
   void answer(PendingQuery pending, const Result<JobSnapshot>& snapshot);
   void poll_all();
+  void poll_jobs(const std::set<std::string>& keys);
   /// Returns the cached status if it is still valid, or null if the tool must be queried.
   const JobStatus* cached_status(const std::string& key) const;
   void poll_job(const std::string& key);
@@ -125,6 +127,7 @@ class JobWatch {
   Duration queue_timeout_;
   Handlers handlers_;
   hsms::Timer timer_;
+  SharedQuery transfer_list_;  ///< A controller reports all its transfers in one reply.
   std::uint64_t last_id_ = 0;
   std::optional<CachedStatus> cached_;
   std::map<std::uint64_t, Waiter> waiters_;

@@ -80,12 +80,34 @@ stations::PlantModel large_plant(Rng& random) {
   return model;
 }
 
+/// Where carriers wait for their tools. By default, space is unlimited.
+struct Storage {
+  unsigned load_ports = 0;
+  std::uint32_t stocker_places = 0;
+};
+
+void add_stations(Book& book, const Storage& storage) {
+  if (storage.stocker_places > 0) {
+    book.model.stations.push_back({"stocker", book.model.families.size()});
+    stations::Family& family = book.model.families.emplace_back();
+    family.name = "stocker";
+    family.kind = stations::EquipmentKind::kStocker;
+    family.area = 1;
+    family.places = storage.stocker_places;
+  }
+  std::vector<BookStation> entries = stations_for(book.model, {});
+  for (std::size_t at = 0; at < kTools; ++at) {
+    entries[at].ports.count = static_cast<std::uint8_t>(storage.load_ports);
+  }
+  book.stations.assign(std::move(entries));
+}
+
 /// Builds a book in which every lot is queued at a random step.
-Book large_book(Rng& random) {
+Book large_book(Rng& random, const Storage& storage) {
   Book book;
   book.level = kNewestLevel;
   book.model = large_plant(random);
-  book.stations = stations_for(book.model, {});
+  add_stations(book, storage);
   book.archive.rules = {services::dispatch::limits::kLotsOverKept,
                         services::dispatch::limits::kStepsKept, services::dispatch::limits::kYear};
   for (std::size_t at = 0; at < kLots; ++at) {
@@ -97,7 +119,7 @@ Book large_book(Rng& random) {
     lot.product = product.name;
     for (std::uint8_t wafer = 1; wafer <= 25; ++wafer)
       lot.wafers.push_back({lot.serial, wafer, wafer});
-    lot.state = LotState::kWaiting;
+    lot.state = storage.load_ports > 0 ? LotState::kAwaitingMove : LotState::kWaiting;
     lot.area = "Fab";
     lot.step =
         static_cast<std::uint16_t>(1 + random.below(book.model.route_of(product).steps.size()));
@@ -165,6 +187,11 @@ int main(int argc, char** argv) {
   bool json = false;
   app.add_option("--decisions", count, "number of decisions to time, after an equal warm-up");
   app.add_option("--policy", policy, all_words<Policy>());
+  Storage storage;
+  app.add_option("--load-ports", storage.load_ports, "number of load ports at each tool")
+      ->check(CLI::Range(0, 255));
+  app.add_option("--stocker", storage.stocker_places, "capacity of one stocker for all tools")
+      ->excludes("--load-ports");
   app.add_flag("--json", json, "print JSON");
   CLI11_PARSE(app, argc, argv);
   const auto known = parse<Policy>(policy);
@@ -173,7 +200,7 @@ int main(int argc, char** argv) {
     return 2;
   }
   Rng random(1);
-  Plant plant(large_book(random), *known);
+  Plant plant(large_book(random, storage), *known);
   plant.decide(count);
   std::vector<double> times = plant.decide(count);
   if (times.empty()) {

@@ -24,18 +24,6 @@ stations::Job job_of(const Book& book, const Order& order, std::string key) {
   return job;
 }
 
-std::uint8_t LoadPorts::next_free() const {
-  for (std::uint8_t port = 1; port != 0 && port <= count; ++port) {
-    if (!taken.contains(port)) return port;
-  }
-  return 0;
-}
-
-std::size_t LoadPorts::free() const {
-  const auto is_there = [this](const auto& port) { return port.first <= count; };
-  return count - static_cast<std::size_t>(std::ranges::count_if(taken, is_there));
-}
-
 const Lot* Book::lot(std::string_view id) const {
   const std::string key(id);
   if (const auto found = active.find(key); found != active.end()) return &found->second;
@@ -44,12 +32,12 @@ const Lot* Book::lot(std::string_view id) const {
 }
 
 const BookStation* Book::station(std::string_view name) const {
-  const auto found = std::ranges::find(stations, name, &BookStation::name);
-  return found == stations.end() ? nullptr : &*found;
+  const auto entries = stations.named(name);
+  return entries.empty() ? nullptr : &stations[entries.front()];
 }
 
 std::size_t Book::stations_of(std::size_t family) const {
-  return static_cast<std::size_t>(std::ranges::count(stations, family, &BookStation::family));
+  return stations.of_family(family).size();
 }
 
 const stations::Product& Book::product_of(const Lot& lot) const {

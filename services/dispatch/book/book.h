@@ -14,6 +14,7 @@
 
 #include "platform/base/levels.h"
 #include "services/dispatch/book/lot_table.h"
+#include "services/dispatch/book/station_table.h"
 #include "services/dispatch/types/archive.h"
 #include "services/dispatch/types/attachments.h"
 #include "services/dispatch/types/body_facts.h"
@@ -80,49 +81,6 @@ struct ShortBatch {
 };
 
 // ---- stations
-
-/// A tool's load ports; they are numbered from 1.
-struct LoadPorts {
-  std::uint8_t count = 0;                     ///< 0: it has none, or the plant does not know them
-  std::map<std::uint8_t, std::string> taken;  ///< by lots that are there, or on their way
-  bool operator==(const LoadPorts&) const = default;
-
-  /// 0: none is.
-  std::uint8_t next_free() const;
-  std::size_t free() const;
-};
-
-/// A station; one that does several jobs side by side has as many entries, one after the other.
-struct BookStation {
-  // What each decision looks at in every station stands together, in one line of the cache.
-  std::uint64_t order = 0;                       ///< outstanding; 0: free
-  PlantTime paused_until_ms = 0;                 ///< after an order that it could not take
-  std::size_t family = 0;                        ///< of the model
-  VehicleLevel level = VehicleLevel::kUtilized;  ///< vehicles only
-  Condition condition = Condition::kUp;          ///< the latest that it reported
-  StateLog log;
-  std::string name;
-  stations::Tooling tooling;  ///< left by the last order
-  std::uint64_t jobs = 0;
-  PlantTime busy_ms = 0;
-  std::string bottle;         ///< that it dispensed from last
-  PlantTime reported_ms = 0;  ///< when it reported its condition
-  /// Set by a person: its state while it neither works nor is down, until it may work again.
-  std::optional<EquipmentState> decided;
-  std::string decided_reason;
-  LoadPorts ports;
-  bool operator==(const BookStation&) const = default;
-
-  /// Able to begin with a job now.
-  bool is_free(PlantTime now) const {
-    return order == 0 && paused_until_ms <= now && log.state == EquipmentState::kStandby &&
-           level == VehicleLevel::kUtilized;
-  }
-  /// It works, or would if it had a job.
-  bool is_up() const {
-    return log.state == EquipmentState::kStandby || log.state == EquipmentState::kProductive;
-  }
-};
 
 /// What keeps a station from beginning with lots, or from going on.
 struct Obstacle {
@@ -283,7 +241,7 @@ struct Book {
   std::map<std::uint32_t, EarlierRoute> earlier_routes;  ///< that lots in the plant are on
   PlantTime now_ms = 0;                                  ///< never goes back
   Policy policy = Policy::kFifo;
-  std::vector<BookStation> stations;
+  StationTable stations;
   /// All tools of these have load ports to which carriers are brought (load_ports.h). It follows
   /// from the stations and the model.
   std::set<std::size_t> families_with_ports;
@@ -327,6 +285,14 @@ struct Book {
   const std::string& next_area(const Lot& lot) const;
 };
 
+/// The lots and stations that a command may have changed. The lists depend on when the book was
+/// loaded, so they can differ between members and must not influence replicated state.
+struct ChangedRows {
+  bool all = true;  ///< True if anything may have changed; the lists are then incomplete.
+  std::vector<std::string> lots;      ///< Sorted names, including those of lots that have ended.
+  std::vector<std::size_t> stations;  ///< Sorted indices into Book::stations.
+};
+
 /// The result of a command, to be carried out and posted as news.
 struct Applied {
   std::vector<Order> orders;           ///< newly created: to be carried out
@@ -341,6 +307,7 @@ struct Applied {
   bool repeated = false;               ///< the order was over already; no change
   /// The command was refused; what the time alone led to has happened all the same.
   std::optional<Error> refused;
+  ChangedRows changed;
 };
 
 /// True for the last move of its lots.

@@ -80,9 +80,9 @@ void take_port_records(wire::Decoder& in, Book& book) {
   PortRecords all;
   stored_data_reader(in)(all);
   for (auto& [name, ports] : all.tools) {
-    const auto tool = std::ranges::find(book.stations, name, &BookStation::name);
-    if (tool == book.stations.end()) return in.fail("load port record refers to an unknown tool");
-    tool->ports = std::move(ports);
+    const auto tool = book.stations.named(name);
+    if (tool.empty()) return in.fail("load port record refers to an unknown tool");
+    book.stations.edit(tool.front()).ports = std::move(ports);
   }
   for (auto& [id, ports] : all.lots) {
     if (!book.active.contains(id)) return in.fail("load port record refers to an unknown lot");

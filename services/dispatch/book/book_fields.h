@@ -199,8 +199,19 @@ void fields(auto& io, Of<Counters> auto& x) {
                     [](auto& each, auto& entry) { each(entry.first, wire::Fixed{entry.second}); }));
 }
 
+void fields(auto& io, Of<StationTable> auto& x) {
+  if constexpr (std::is_const_v<std::remove_reference_t<decltype(x)>>) {
+    io(at_most(kEntries, x.all()));
+  } else {
+    StationTable::Entries entries;
+    io(at_most(kEntries, entries));
+    x.assign(std::move(entries));
+  }
+}
+
 void fields(auto& io, Of<Book> auto& x) {
-  io(x.model, x.now_ms, x.policy, at_most(kEntries, x.stations));
+  io(x.model, x.now_ms, x.policy);
+  fields(io, x.stations);
   io(at_most(limits::kLotsActive, x.plan),
      wire::by_key(limits::kLotsInBook, x.active.all(), &Lot::id));
   io(wire::by_key(limits::kLotsInBook, x.past.all(), &Lot::id),

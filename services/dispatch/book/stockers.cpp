@@ -1,26 +1,22 @@
 #include "services/dispatch/book/stockers.h"
 
 namespace cohort::services::dispatch {
-namespace {
 
-/// It waits at the place of its next step, for it.
 bool waits_inside(const Lot& lot) {
   return lot.state == LotState::kWaiting || lot.state == LotState::kReserved ||
          (lot.state == LotState::kHeld && lot.held_in == LotState::kWaiting);
 }
 
-}  // namespace
-
 const BookStation* stocker_at(const Book& book, std::string_view area) {
-  const auto is_stocker = [&book, area](const stations::Family& family) {
-    return family.kind == stations::EquipmentKind::kStocker &&
-           book.model.layout.areas[family.area] == area;
-  };
-  // There are fewer families than stations, and most areas have no stocker.
-  if (std::ranges::none_of(book.model.families, is_stocker)) return nullptr;
-  const auto found = std::ranges::find_if(
-      book.stations, [&](const BookStation& each) { return is_stocker(book.family_of(each)); });
-  return found == book.stations.end() ? nullptr : &*found;
+  std::size_t first = book.stations.size();
+  for (std::size_t index = 0; index < book.model.families.size(); ++index) {
+    const stations::Family& family = book.model.families[index];
+    if (family.kind != stations::EquipmentKind::kStocker) continue;
+    if (book.model.layout.areas[family.area] != area) continue;
+    const auto entries = book.stations.of_family(index);
+    if (!entries.empty()) first = std::min(first, entries.front());
+  }
+  return first == book.stations.size() ? nullptr : &book.stations[first];
 }
 
 std::vector<std::string> lots_in(const Book& book, const BookStation& stocker) {
@@ -48,13 +44,6 @@ std::optional<std::size_t> room_at(const Book& book, std::string_view area) {
   const BookStation* const stocker = stocker_at(book, area);
   if (stocker == nullptr) return std::nullopt;
   return places_of(book, *stocker).free();
-}
-
-bool is_full_for_good(const Book& book, std::string_view area) {
-  const BookStation* const stocker = stocker_at(book, area);
-  if (stocker == nullptr) return false;
-  const Places places = places_of(book, *stocker);
-  return places.free() == 0 && places.coming == 0;
 }
 
 }  // namespace cohort::services::dispatch

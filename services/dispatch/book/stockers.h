@@ -18,6 +18,9 @@ namespace cohort::services::dispatch {
 /// The stocker of an area; null: it has none, and room for all.
 const BookStation* stocker_at(const Book& book, std::string_view area);
 
+/// Returns true if the lot occupies a place in the stocker of its area, if there is one.
+bool waits_inside(const Lot& lot);
+
 /// What is in it, by name: all that wait for the area's stations.
 std::vector<std::string> lots_in(const Book& book, const BookStation& stocker);
 
@@ -26,13 +29,13 @@ struct Places {
   std::size_t taken = 0;   ///< by lots that are there
   std::size_t coming = 0;  ///< by lots on their way
   std::size_t free() const { return all - std::min(all, taken + coming); }
+  /// Returns true if no lot can arrive until one of the stored lots starts its step.
+  bool is_closed() const { return free() == 0 && coming == 0; }
 };
 /// Requires: a stocker.
 Places places_of(const Book& book, const BookStation& stocker);
 
 /// How many more lots may be moved to the area; none: as many as there are.
 std::optional<std::size_t> room_at(const Book& book, std::string_view area);
-/// No lot can come there before another one has begun with the step that it waits for.
-bool is_full_for_good(const Book& book, std::string_view area);
 
 }  // namespace cohort::services::dispatch

@@ -41,7 +41,7 @@ DispatchCandidates::DispatchCandidates(const Book& book)
     queues_[queue_of_.back()].insert(index);
     if (family.lots_most > 1) batches_.insert(index);
     if (reticles[station.family]) with_reticles_.insert(index);
-    if (has_places || resists[station.family]) always_.insert(index);
+    if ((is_vehicle && has_places) || resists[station.family]) always_.insert(index);
     all_.insert(index);
     if (station.paused_until_ms > 0) paused_.insert(index);
     if (station.order == 0) idle_.insert(index);

@@ -37,6 +37,8 @@ class DispatchCandidates {
   /// Marks the stations that serve this queue.
   void on_queue_changed(std::size_t queue) { open_.insert(queues_[queue]); }
   void on_queue_empty(std::size_t queue) { open_.erase(queues_[queue]); }
+  /// Marks a tool whose load ports, or the lots that hold them, have changed.
+  void on_ports_changed(std::size_t index) { open_.insert(index); }
   /// Marks the batch tools as candidates. Called when the upstream lots that could join a batch
   /// have changed.
   void on_partners_changed() { open_.insert(batches_); }
@@ -66,7 +68,8 @@ class DispatchCandidates {
   IndexSet batches_;                   ///< Batch tools.
   IndexSet entrances_;                 ///< Stations at the entrance of a queue-time zone.
   IndexSet with_reticles_;             ///< Stations that share reticles.
-  IndexSet always_;  ///< Stations that depend on untracked state: stockers, load ports or resist.
+  /// Stations that depend on untracked state: tools on resist, vehicles on free places.
+  IndexSet always_;
   /// True if the rule considers the setups of other tools in the family.
   bool uses_family_setups_ = false;
   std::map<std::uint64_t, std::size_t> with_orders_;

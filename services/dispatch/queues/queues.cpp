@@ -65,6 +65,11 @@ Stream new_stream(const Book& book, const stations::Product& product,
   return stream;
 }
 
+void sort_unique(auto& values) {
+  std::ranges::sort(values);
+  values.erase(std::ranges::unique(values).begin(), values.end());
+}
+
 }  // namespace
 
 Queues& Queues::operator=(const Queues& other) {
@@ -73,15 +78,21 @@ Queues& Queues::operator=(const Queues& other) {
 }
 
 void Queues::update(Book& book) {
-  const LotTable::Changes changes = book.active.take_changes();
+  LotTable::Changes changes = book.active.take_changes();
+  const StationTable::Changes edits = book.stations.take_changes();
   const bool same_settings = indexes_.level == book.level && indexes_.policy == book.policy &&
                              indexes_.steps_kept == book.archive.rules.steps;
-  if (!is_initialized() || changes.all || !same_settings) return rebuild(book);
+  if (!is_initialized() || changes.all || edits.all || !same_settings) return rebuild(book);
   const LotTable& lots = book.active;
-  for (const std::string& name : changes.names) {
+  for (std::string& name : changes.names) {
     remove(book, name);
     const auto lot = lots.find(name);
     if (lot != lots.end()) add(book, lot->second);
+    indexes_.changed.lots.push_back(std::move(name));
+  }
+  for (const std::size_t index : edits.indices) {
+    update_tool(book, index);
+    indexes_.changed.stations.push_back(index);
   }
   const auto limit = indexes_.wait_limits.lower_bound({indexes_.updated_ms + 1, 0});
   if (limit != indexes_.wait_limits.end() && limit->first.first <= book.now_ms) {
@@ -92,12 +103,19 @@ void Queues::update(Book& book) {
   update_timetables(book);
 }
 
+ChangedRows Queues::take_changed_rows() {
+  sort_unique(indexes_.changed.lots);
+  sort_unique(indexes_.changed.stations);
+  return std::exchange(indexes_.changed, {.all = false, .lots = {}, .stations = {}});
+}
+
 void Queues::rebuild(const Book& book) {
   indexes_ = Indexes();
   indexes_.level = book.level;
   indexes_.policy = book.policy;
   indexes_.steps_kept = book.archive.rules.steps;
   indexes_.candidates = DispatchCandidates(book);
+  indexes_.places = PlaceIndex(book);
   if (has_gate(book)) indexes_.gate = std::make_unique<AdmissionGate>(book);
   index_model(book);
   update_stations(book);
@@ -120,18 +138,18 @@ void Queues::update_station(const Book& book, std::size_t index) {
   if (indexes_.gate && indexes_.gate->update_station(book, index)) indexes_.candidates.mark_all();
 }
 
+void Queues::update_tool(const Book& book, std::size_t index) {
+  if (indexes_.places.update_tool(book, index)) indexes_.candidates.on_ports_changed(index);
+}
+
 void Queues::index_model(const Book& book) {
   const stations::PlantModel& model = book.model;
-  indexes_.stations.resize(std::max<std::size_t>(1, model.families.size()));
-  indexes_.waiting.resize(model.families.size() + 1);
+  indexes_.waiting.resize((2 * model.families.size()) + 1);
   indexes_.kinds.resize(model.families.size());
-  for (std::size_t at = 0; at < book.stations.size(); ++at) {
-    indexes_.stations[book.stations[at].family].push_back(at);
-  }
   for (const stations::Recipe& recipe : model.recipes) {
     const stations::Family& family = model.families[recipe.family];
     const std::size_t share =
-        std::max<std::size_t>(1, indexes_.stations[recipe.family].size() * family.lots_most);
+        std::max<std::size_t>(1, book.stations_of(recipe.family) * family.lots_most);
     indexes_.work_shares.push_back((family.load_ms + recipe.process_ms + family.unload_ms) /
                                    static_cast<PlantTime>(share));
   }
@@ -184,6 +202,8 @@ void Queues::add(const Book& book, const Lot& lot) {
   if (indexes_.steps_kept > 0 && lot.history.size() > indexes_.steps_kept) {
     indexes_.long_histories.insert(lot.id);
   }
+  if (lot.route != 0) ++indexes_.route_lots[lot.route];
+  add_places(book, lot, entry);
   if (!is_counted(lot.state)) return;
   entry.stream.second = product_index(book, lot.product);
   Stream& stream = stream_of(book, lot, entry);
@@ -193,6 +213,15 @@ void Queues::add(const Book& book, const Lot& lot) {
     if (indexes_.gate->add(entry.position)) indexes_.candidates.on_gate_changed();
   }
   if (waits(lot.state)) add_waiting(book, lot, stream, entry);
+}
+
+void Queues::add_places(const Book& book, const Lot& lot, Entry& entry) {
+  entry.place = indexes_.places.add(book, lot);
+  if (indexes_.places.is_closed(entry.place)) indexes_.candidates.on_partners_changed();
+  for (const std::string* const tool : {&lot.ports.at, &lot.ports.ahead}) {
+    if (tool->empty()) continue;
+    for (const std::size_t index : book.stations.named(*tool)) update_tool(book, index);
+  }
 }
 
 Stream& Queues::stream_of(const Book& book, const Lot& lot, const Entry& entry) {
@@ -212,8 +241,12 @@ void Queues::add_waiting(const Book& book, const Lot& lot, const Stream& stream,
                      .serial = lot.serial,
                      .step = lot.step,
                      .priority = lot.priority};
-  entry.queue = book.model.families.size();
-  if (lot.state == LotState::kWaiting) {
+  const std::size_t vehicle_queue = book.model.families.size();
+  if (lot.state == LotState::kAwaitingMove) {
+    const std::size_t family = entry.awaited_family = indexes_.places.awaited_family(book, lot);
+    entry.queue = vehicle_queue + (family == PlaceIndex::kNone ? 0 : family + 1);
+    indexes_.awaiting_move.try_emplace(family, &indexes_.waiting[entry.queue].lots);
+  } else {
     waiting.recipe = stream.route->steps[lot.step - 1u];
     entry.queue = book.model.recipes[waiting.recipe].family;
     for (const stations::QueueLimit& limit : stream.route->queue_limits) {
@@ -241,7 +274,7 @@ void Queues::add_waiting(const Book& book, const Lot& lot, const Stream& stream,
   entry.index = queue.lots.size();
   queue.lots.push_back(waiting);
   queue.entries.push_back(&entry);
-  indexes_.candidates.on_queue_changed(entry.queue);
+  indexes_.candidates.on_queue_changed(std::min(entry.queue, vehicle_queue));
 }
 
 /// Uses only the index entry, because the lot may already have been destroyed.
@@ -254,8 +287,12 @@ void Queues::remove(const Book& book, const std::string& name) {
     indexes_.ends.erase(std::pair(timer.until_ms, entry.serial));
   }
   indexes_.long_histories.erase(name);
+  const std::uint32_t route = entry.stream.first;
+  if (route != 0 && --indexes_.route_lots.at(route) == 0) indexes_.route_lots.erase(route);
+  indexes_.places.remove(entry.place);
+  if (indexes_.places.is_closed(entry.place)) indexes_.candidates.on_partners_changed();
   if (is_counted(entry.state)) {
-    if (waits(entry.state)) leave_queue(entry);
+    if (waits(entry.state)) leave_queue(book, entry);
     if (indexes_.gate && indexes_.gate->remove(entry.position))
       indexes_.candidates.on_gate_changed();
     const auto stream = indexes_.streams.find(entry.stream);
@@ -268,7 +305,7 @@ void Queues::remove(const Book& book, const std::string& name) {
   indexes_.lots.erase(found);
 }
 
-void Queues::leave_queue(const Entry& entry) {
+void Queues::leave_queue(const Book& book, const Entry& entry) {
   Queue& queue = indexes_.waiting[entry.queue];
   indexes_.wait_limits.erase(std::pair(queue.lots[entry.index].wait_limit_ms, entry.serial));
   queue.lots[entry.index] = queue.lots.back();
@@ -276,10 +313,13 @@ void Queues::leave_queue(const Entry& entry) {
   queue.entries[entry.index]->index = entry.index;
   queue.lots.pop_back();
   queue.entries.pop_back();
-  if (queue.lots.empty()) {
-    indexes_.candidates.on_queue_empty(entry.queue);
+  const bool is_for_vehicles = entry.state == LotState::kAwaitingMove;
+  if (is_for_vehicles && queue.lots.empty()) indexes_.awaiting_move.erase(entry.awaited_family);
+  const std::size_t served = is_for_vehicles ? book.model.families.size() : entry.queue;
+  if (is_for_vehicles ? indexes_.awaiting_move.empty() : queue.lots.empty()) {
+    indexes_.candidates.on_queue_empty(served);
   } else {
-    indexes_.candidates.on_queue_changed(entry.queue);
+    indexes_.candidates.on_queue_changed(served);
   }
 }
 

@@ -17,6 +17,7 @@
 #include "services/dispatch/book/book.h"
 #include "services/dispatch/queues/admission_gate.h"
 #include "services/dispatch/queues/dispatch_candidates.h"
+#include "services/dispatch/queues/place_index.h"
 
 namespace cohort::services::dispatch {
 
@@ -78,11 +79,18 @@ class Queues {
   /// Applies the book's changes since the previous call.
   void update(Book& book);
   /// Returns false until a book has been indexed.
-  bool is_initialized() const { return !indexes_.stations.empty(); }
+  bool is_initialized() const { return !indexes_.waiting.empty(); }
+  /// Returns what update() has seen change since the previous call.
+  ChangedRows take_changed_rows();
 
   // ---- lots
   const Lots& waiting(std::size_t family) const { return indexes_.waiting[family].lots; }
-  const Lots& awaiting_move() const { return indexes_.waiting.back().lots; }
+  /// Returns the lots that wait for a vehicle, grouped by PlaceIndex::awaited_family().
+  const std::map<std::size_t, const Lots*>& awaiting_move() const { return indexes_.awaiting_move; }
+  /// Returns true if an active lot is on this version of Book::earlier_routes.
+  bool is_route_in_use(std::uint32_t version) const {
+    return indexes_.route_lots.contains(version);
+  }
   /// Returns the names of the lots whose history exceeds the retention limit (archive.h).
   const std::set<std::string>& with_long_history() const { return indexes_.long_histories; }
   using Streams = std::map<std::pair<std::uint32_t, std::size_t>, Stream>;
@@ -114,6 +122,8 @@ class Queues {
   // ---- stations, by index in Book::stations
   DispatchCandidates& candidates() { return indexes_.candidates; }
   const DispatchCandidates& candidates() const { return indexes_.candidates; }
+  PlaceIndex& places() { return indexes_.places; }
+  const PlaceIndex& places() const { return indexes_.places; }
   const std::vector<std::size_t>& silent() const { return indexes_.silent; }
   /// Updates the indexes after a station's state has changed.
   void update_station(const Book& book, std::size_t index);
@@ -121,10 +131,6 @@ class Queues {
   void update_stations(const Book& book);
 
   // ---- data derived from the model
-  /// Returns the indices of the family's stations in Book::stations.
-  const std::vector<std::size_t>& stations(std::size_t family) const {
-    return indexes_.stations[family];
-  }
   const std::set<BatchKind>& kinds(std::size_t family) const { return indexes_.kinds[family]; }
   /// Returns the recipe's process time divided by the lot capacity of its family.
   PlantTime work_share(std::size_t recipe) const { return indexes_.work_shares[recipe]; }
@@ -143,6 +149,8 @@ class Queues {
     std::vector<QueueTimer> timers;  ///< The lot's active queue timers.
     std::size_t queue = 0;           ///< Index of the lot's queue, if it is waiting.
     std::size_t index = 0;           ///< Position of the lot in its queue.
+    std::size_t awaited_family = PlaceIndex::kNone;
+    PlaceIndex::Claim place;
     AdmissionGate::Position position;
   };
   struct Queue {
@@ -157,13 +165,17 @@ class Queues {
     std::uint32_t steps_kept = 0;
     DispatchCandidates candidates;
     std::vector<std::size_t> silent;  ///< Indices of unresponsive stations, in ascending order.
-    std::vector<std::vector<std::size_t>> stations;
+    PlaceIndex places;
+    ChangedRows changed;
     std::vector<std::set<BatchKind>> kinds;
     std::vector<PlantTime> work_shares;
     std::map<const stations::QueueLimit*, PlantTime> passages;
     std::map<std::string, Entry> lots;
-    /// One queue per tool family, followed by the queue of lots waiting for a vehicle.
+    /// One queue per tool family, followed by the queues of lots waiting for a vehicle: one for
+    /// the lots that need no room, and one for each awaited family.
     std::vector<Queue> waiting;
+    std::map<std::size_t, const Lots*> awaiting_move;  ///< The vehicle queues that are not empty.
+    std::map<std::uint32_t, std::size_t> route_lots;   ///< Number of lots on each earlier route.
     Deadlines warnings;
     Deadlines ends;
     Deadlines wait_limits;
@@ -189,7 +201,9 @@ class Queues {
   Stream& stream_of(const Book& book, const Lot& lot, const Entry& entry);
   void add_waiting(const Book& book, const Lot& lot, const Stream& stream, Entry& entry);
   void remove(const Book& book, const std::string& name);
-  void leave_queue(const Entry& entry);
+  void leave_queue(const Book& book, const Entry& entry);
+  void add_places(const Book& book, const Lot& lot, Entry& entry);
+  void update_tool(const Book& book, std::size_t index);
   /// Marks the stations that may have been waiting for a lot to leave this step.
   void on_step_left(const Book& book, const Stream& stream, std::uint16_t step);
 

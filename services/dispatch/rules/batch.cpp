@@ -75,7 +75,7 @@ void add_waiting(const Book& book, const Queues& queues, const BookStation& stat
     if (!may_visit(book, station, lot)) {
       ++queue.riders_expected;
     } else if (queue.rider == nullptr ||
-               rank_of(book, queues, station, lot) < rank_of(book, queues, station, *queue.rider)) {
+               rank_of(book, station, lot) < rank_of(book, station, *queue.rider)) {
       queue.rider = &lot;
     }
   } else if (!is_main(kind, product)) {
@@ -144,7 +144,8 @@ bool waits_for_partners(const Book& book, const Queues& queues, const BookStatio
     return each.lot->deadline_ms != WaitingLot::kNoDeadline || waits_for_nobody(book, *each.lot);
   });
   if (hurries || !can_receive_more(book, station)) return false;
-  if (is_full_for_good(book, candidate.lots.front().lot->lot->area)) return false;
+  const Places* const stocker = queues.places().stocker(candidate.lots.front().lot->lot->area);
+  if (stocker != nullptr && stocker->is_closed()) return false;
   add_all_expected(book, queues, candidate.kind, queue);
   const bool rider_waits = queue.main.empty() && queue.other_mains;
   return rider_waits || queue.main_expected > 0 ||
@@ -157,7 +158,7 @@ std::optional<Candidate> candidate_of(const Book& book, const Queues& queues,
   Queue queue = queue_of(book, queues, station, kind, lots);
   Candidate candidate{.kind = kind, .lots = {}, .is_full = false};
   const auto take = [&](const WaitingLot* lot) {
-    candidate.lots.push_back({rank_of(book, queues, station, *lot), lot});
+    candidate.lots.push_back({rank_of(book, station, *lot), lot});
   };
   std::ranges::for_each(queue.main, take);
   if (queue.rider != nullptr) take(queue.rider);

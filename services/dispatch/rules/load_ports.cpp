@@ -36,7 +36,7 @@ std::string tool_obstacle(const Book& book, const BookStation& tool) {
   return tool.paused_until_ms > book.now_ms ? format_text<texts::kToolRejectedJob>(book.level) : "";
 }
 bool can_work(const Book& book, const BookStation& tool) {
-  return tool_obstacle(book, tool).empty();
+  return tool.is_in_service() && tool.paused_until_ms <= book.now_ms;
 }
 
 bool does_next_step(const Book& book, const BookStation& tool, const Lot& lot) {
@@ -65,14 +65,17 @@ bool has_open_batch(const Book& book, const BookStation& tool, const Lot& lot) {
 /// Chooses a tool for the lot. Prefers a tool with a partial batch, then the tool with the fewest
 /// occupied ports. Returns null if no tool can accept the lot.
 const BookStation* best_tool(const Book& book, const Lot& lot) {
+  if (book.is_done(lot)) return nullptr;
+  const stations::Recipe& recipe = book.recipe_of(lot);
   const BookStation* best = nullptr;
   std::tuple<bool, std::size_t, PlantTime> best_rank;
-  for (const BookStation& tool : book.stations) {
-    const bool can_take = tool.ports.next_free() != 0 && tool.name != lot.ports.at &&
-                          does_next_step(book, tool, lot) && can_work(book, tool);
+  for (const std::size_t index : book.stations.of_family(recipe.family)) {
+    const BookStation& tool = book.stations[index];
+    const bool can_take = can_work(book, tool) && tool.ports.next_free() != 0 &&
+                          tool.name != lot.ports.at && may_visit(book, tool, lot);
     if (!can_take) continue;
-    const PlantTime setup = stations::setup_time(book.family_of(tool).setup, tool.tooling,
-                                                 book.recipe_of(lot).name, lot.product);
+    const PlantTime setup =
+        stations::setup_time(book.family_of(tool).setup, tool.tooling, recipe.name, lot.product);
     const std::tuple rank(!has_open_batch(book, tool, lot), tool.ports.taken.size(), setup);
     if (best != nullptr && best_rank <= rank) continue;
     best = &tool;
@@ -183,9 +186,10 @@ std::uint8_t port_of(const BookStation& tool, const std::string& lot) {
 
 // ---- decisions
 
-Destination choose_destination(const Book& book, const Lot& lot) {
+Destination choose_destination(const Book& book, const Queues& queues, const Lot& lot) {
+  const Places* const stocker = queues.places().stocker(book.next_area(lot));
   const std::size_t room =
-      room_at(book, book.next_area(lot)).value_or(std::numeric_limits<std::size_t>::max());
+      stocker == nullptr ? std::numeric_limits<std::size_t>::max() : stocker->free();
   if (!needs_port(book, lot)) return {room};
   if (const BookStation* const tool = best_tool(book, lot)) return {tool->ports.free(), tool};
   const bool makes_room = !lot.ports.at.empty() && !is_in_place(book, lot);
@@ -240,8 +244,9 @@ std::string port_text(const Book& book, const Lot& lot) {
 std::string ports_obstacle(const Book& book, const Lot& lot) {
   if (!needs_port(book, lot) || best_tool(book, lot) != nullptr) return {};
   std::vector<std::string> reasons;
-  for (const BookStation& tool : book.stations) {
-    if (!does_next_step(book, tool, lot)) continue;
+  for (const std::size_t index : book.stations.of_family(book.recipe_of(lot).family)) {
+    const BookStation& tool = book.stations[index];
+    if (!may_visit(book, tool, lot)) continue;
     std::vector<std::string> lots;
     lots.reserve(tool.ports.taken.size());
     for (const auto& [number, holder] : tool.ports.taken) lots.push_back(holder);
@@ -260,7 +265,7 @@ std::string ports_obstacle(const Book& book, const Lot& lot) {
 void reserve_ports(Book& book, const Order& move) {
   if (book.families_with_ports.empty()) return;
   const Lot& first = std::as_const(book.active).at(move.lots.front());
-  const BookStation* const goal = choose_destination(book, first).tool;
+  const BookStation* const goal = needs_port(book, first) ? best_tool(book, first) : nullptr;
   if (goal == nullptr) return;
   BookStation& tool = tool_named(book, goal->name);
   for (const std::string& id : move.lots) {
@@ -298,7 +303,9 @@ void request_move_if_needed(const Book& book, Lot& lot) {
 void divert_carriers(Change& change) {
   Book& book = change.book;
   if (book.families_with_ports.empty()) return;
-  for (const BookStation& tool : book.stations) {
+  change.queues.update(book);
+  for (const std::size_t index : change.queues.places().take_tools_to_review(book)) {
+    const BookStation& tool = book.stations[index];
     for (const auto& [number, id] : tool.ports.taken) {
       const Lot& lot = std::as_const(book.active).at(id);
       if (lot.order == 0) {
@@ -315,7 +322,7 @@ void update_ports(Book& book) {
   std::set<std::size_t> with = families_with_ports(book);
   if (with.empty() && book.families_with_ports.empty()) return;
   book.families_with_ports = std::move(with);
-  for (BookStation& station : book.stations) {
+  for (BookStation& station : book.stations.edit_all()) {
     if (!has_ports(book, station.family)) station.ports.taken.clear();
   }
   for (auto& [id, lot] : book.active) {

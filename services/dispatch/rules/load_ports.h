@@ -33,7 +33,7 @@ struct Destination {
   const BookStation* tool = nullptr;  ///< The destination tool; null if the destination is an area.
 };
 /// Chooses the lot's destination. Requires: the lot is waiting for a transfer.
-Destination choose_destination(const Book& book, const Lot& lot);
+Destination choose_destination(const Book& book, const Queues& queues, const Lot& lot);
 
 /// Returns true if the lot's carrier is on one of the station's load ports, or needs no port.
 bool can_reach(const Book& book, const BookStation& station, const Lot& lot);

@@ -134,7 +134,7 @@ bool can_have_ports(const stations::Family& family) {
 }
 
 void clear_invalid_ports(Book& book) {
-  for (BookStation& station : book.stations) {
+  for (BookStation& station : book.stations.edit_all()) {
     const bool has_family = station.family < book.model.families.size();
     if (station.ports == LoadPorts() || !has_family || can_have_ports(book.family_of(station))) {
       continue;
@@ -149,7 +149,7 @@ void clear_invalid_ports(Book& book) {
 
 /// Puts a former vehicle back into use, because no command changes the level of a tool.
 void reset_levels_of_tools(Book& book) {
-  for (BookStation& station : book.stations) {
+  for (BookStation& station : book.stations.edit_all()) {
     if (!stations::moves_carriers(book.family_of(station).kind))
       station.level = VehicleLevel::kUtilized;
   }
@@ -159,7 +159,7 @@ void reset_levels_of_tools(Book& book) {
 void share_controller_states(Book& book) {
   for (std::size_t index = 1; index < book.stations.size(); ++index) {
     const BookStation& previous = book.stations[index - 1];
-    BookStation& entry = book.stations[index];
+    BookStation& entry = book.stations.edit(index);
     if (entry.name != previous.name || entry.order != 0) continue;
     entry.level = previous.level;
     entry.reported_ms = previous.reported_ms;
@@ -174,22 +174,17 @@ void share_controller_states(Book& book) {
 }  // namespace
 
 std::vector<BookStation> stations_for(const stations::PlantModel& model,
-                                      const std::vector<BookStation>& known) {
+                                      const StationTable& known) {
   std::vector<BookStation> entries;
   for (const stations::Station& station : model.stations) {
-    auto before = std::ranges::find(known, station.name, &BookStation::name);
-    for (std::size_t n = 0; n < model.family_of(station).jobs_at_once(); ++n) {
-      BookStation entry = before == known.end() ? BookStation{} : *before;
-      if (before != known.end()) {
-        before = std::ranges::find(before + 1, known.end(), station.name, &BookStation::name);
-      }
+    const auto before = known.named(station.name);
+    const std::size_t count = model.family_of(station).jobs_at_once();
+    for (std::size_t n = 0; n < std::max(count, before.size()); ++n) {
+      BookStation entry = n < before.size() ? known[before[n]] : BookStation{};
+      if (n >= count && (entry.order == 0 || COHORT_MUTANT("model_drops_busy_vehicle"))) continue;
       entry.name = station.name;
       entry.family = station.family;
       entries.push_back(std::move(entry));
-    }
-    for (; before != known.end() && before->name == station.name; ++before) {
-      if (before->order == 0 || COHORT_MUTANT("model_drops_busy_vehicle")) continue;
-      entries.emplace_back(*before).family = station.family;
     }
   }
   return entries;
@@ -203,16 +198,15 @@ bool has_surplus_entries(const Book& book) {
   return book.stations.size() > count;
 }
 
-bool drop_surplus_entries(Book& book) {
-  const std::size_t before = book.stations.size();
-  book.stations = stations_for(book.model, book.stations);
-  return book.stations.size() != before;
+void drop_surplus_entries(Book& book) {
+  std::vector<BookStation> entries = stations_for(book.model, book.stations);
+  if (entries.size() != book.stations.size()) book.stations.assign(std::move(entries));
 }
 
 void repair_stations(Book& book) {
   if (book.level >= kLevelOfValidation) return;
   clear_invalid_ports(book);
-  std::vector<BookStation>& entries = book.stations;
+  std::vector<BookStation> entries = book.stations.all();
   for (const auto& [id, order] : book.orders) {
     const bool has_entry = std::ranges::find(entries, id, &BookStation::order) != entries.end();
     if (has_entry || order.kind != OrderKind::kMove) continue;
@@ -223,6 +217,7 @@ void repair_stations(Book& book) {
     entry.order = id;
     entries.insert(last.base(), std::move(entry));
   }
+  book.stations.assign(std::move(entries));
 }
 
 Result<void> carry_out(Change& change, const ChangeModel& to) {
@@ -236,7 +231,7 @@ Result<void> carry_out(Change& change, const ChangeModel& to) {
   if (book.level >= kLevelOfValidation) {
     if (auto valid = validate_edit(book, to.model); !valid) return valid;
   }
-  book.stations = stations_for(to.model, book.stations);
+  book.stations.assign(stations_for(to.model, book.stations));
   take_materials(book, to.model);
   book.model = to.model;
   book.earlier_routes = std::move(versions.earlier);

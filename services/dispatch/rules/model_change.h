@@ -9,13 +9,12 @@ namespace cohort::services::dispatch {
 
 /// The stations of a model, each with what the book has of it already. A transfer controller
 /// whose number of vehicles was lowered keeps its surplus entries while they have orders.
-std::vector<BookStation> stations_for(const stations::PlantModel& model,
-                                      const std::vector<BookStation>& known);
+std::vector<BookStation> stations_for(const stations::PlantModel& model, const StationTable& known);
 
 /// Returns true if a station has more entries than its family has vehicles.
 bool has_surplus_entries(const Book& book);
-/// Removes the surplus entries whose orders have ended. Returns true if it removed any.
-bool drop_surplus_entries(Book& book);
+/// Removes the surplus entries whose orders have ended.
+void drop_surplus_entries(Book& book);
 /// Repairs what model edits of release 0.2 left in a stored book: moves without a station entry,
 /// and load ports of stations that no longer process lots. Safe on a book that is not yet
 /// validated.

@@ -1,9 +1,6 @@
 #include "services/dispatch/rules/moves.h"
 
 #include <algorithm>
-#include <limits>
-#include <map>
-#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -11,7 +8,6 @@
 #include "platform/base/instrument.h"
 #include "platform/base/text.h"
 #include "platform/base/time_text.h"
-#include "services/dispatch/book/stockers.h"
 #include "services/dispatch/rules/holds.h"
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/orders.h"
@@ -23,9 +19,8 @@ namespace cohort::services::dispatch {
 namespace {
 
 /// Its place among the lots that wait for a vehicle.
-Rank rank_for_move(const Book& book, const Queues& queues, const BookStation& vehicle,
-                   const WaitingLot& lot) {
-  Rank rank = rank_of(book, queues, vehicle, lot);
+Rank rank_for_move(const Book& book, const BookStation& vehicle, const WaitingLot& lot) {
+  Rank rank = rank_of(book, vehicle, lot);
   if (lot.deadline_ms != WaitingLot::kNoDeadline) {
     std::get<1>(rank) = arrival_deadline(book, *lot.lot).value_or(WaitingLot::kNoDeadline);
   }
@@ -35,6 +30,38 @@ Rank rank_for_move(const Book& book, const Queues& queues, const BookStation& ve
 /// Where the lot goes next.
 const std::string& next_area(const Book& book, const WaitingLot& lot) {
   return book.model.area_at(*lot.stream->route, lot.step);
+}
+
+/// Returns the most urgent lot that has somewhere to go, if any.
+RankedLot first_to_move(const Book& book, const Queues& queues, const BookStation& vehicle) {
+  RankedLot first;
+  for (const auto& [family, lots] : queues.awaiting_move()) {
+    if (!queues.places().may_have_room(family)) continue;
+    for (const WaitingLot& lot : *lots) {
+      const Rank rank = rank_for_move(book, vehicle, lot);
+      if (first.lot != nullptr && first.rank < rank) continue;
+      if (choose_destination(book, queues, *lot.lot).room > 0) first = {rank, &lot};
+    }
+  }
+  return first;
+}
+
+/// Returns the other lots that wait for the same transfer as `first`.
+std::vector<const WaitingLot*> companions_of(const Book& book, const Queues& queues,
+                                             const WaitingLot& first, const BookStation* tool) {
+  std::vector<const WaitingLot*> companions;
+  for (const auto& [family, lots] : queues.awaiting_move()) {
+    for (const WaitingLot& other : *lots) {
+      if (&other == &first || other.step != first.step) continue;
+      if (other.lot->area != first.lot->area) continue;
+      if (next_area(book, other) != next_area(book, first)) continue;
+      const Destination destination = choose_destination(book, queues, *other.lot);
+      // A lot with nowhere to go would displace the one that has to leave its load port.
+      const bool is_blocked = book.level >= kLevelOfBoundedWaits && destination.room == 0;
+      if (destination.tool == tool && !is_blocked) companions.push_back(&other);
+    }
+  }
+  return companions;
 }
 
 }  // namespace
@@ -53,21 +80,7 @@ void strand(Change& change, Order& order) {
 /// One carrier takes the lots that go the same way to the same step, as many as it holds.
 std::optional<Order> choose_move(const Book& book, const Queues& queues,
                                  const BookStation& vehicle) {
-  std::map<std::string_view, std::size_t> rooms;  // looked at once
-  const bool has_ports = !book.families_with_ports.empty();
-  const auto room = [&](const WaitingLot& lot) {
-    if (has_ports) return choose_destination(book, *lot.lot).room;
-    const std::string& area = next_area(book, lot);
-    const auto known = rooms.find(area);
-    if (known != rooms.end()) return known->second;
-    return rooms[area] = room_at(book, area).value_or(std::numeric_limits<std::size_t>::max());
-  };
-  RankedLot first;
-  for (const WaitingLot& lot : queues.awaiting_move()) {
-    const Rank rank = rank_for_move(book, queues, vehicle, lot);
-    if (first.lot != nullptr && first.rank < rank) continue;
-    if (room(lot) > 0) first = {rank, &lot};
-  }
+  const RankedLot first = first_to_move(book, queues, vehicle);
   if (first.lot == nullptr) return std::nullopt;
   const Lot& lot = *first.lot->lot;
   Order move;
@@ -79,20 +92,13 @@ std::optional<Order> choose_move(const Book& book, const Queues& queues,
   move.recipe = fmt::format("move-{}-{}", move.from, move.to);
   // A vehicle cannot read a longer name back from its memory file.
   if (book.level >= kLevelOfValidation) move.recipe = cut_text(move.recipe, limits::kNameBytes);
-  const auto tool_for = [&](const Lot& each) {
-    return has_ports ? choose_destination(book, each).tool : nullptr;
-  };
-  const BookStation* const tool = tool_for(lot);
+  const Destination destination = choose_destination(book, queues, lot);
   std::vector<RankedLot> together{first};
   const std::size_t most =
-      std::min<std::size_t>(book.family_of(vehicle).lots_most, room(*first.lot));
+      std::min<std::size_t>(book.family_of(vehicle).lots_most, destination.room);
   if (most > 1) {
-    for (const WaitingLot& other : queues.awaiting_move()) {
-      if (&other == first.lot || other.step != lot.step || other.lot->area != lot.area) continue;
-      if (next_area(book, other) != move.to || tool_for(*other.lot) != tool) continue;
-      // A lot with nowhere to go would displace the one that has to leave its load port.
-      if (book.level >= kLevelOfBoundedWaits && room(other) == 0) continue;
-      together.push_back({rank_for_move(book, queues, vehicle, other), &other});
+    for (const WaitingLot* other : companions_of(book, queues, *first.lot, destination.tool)) {
+      together.push_back({rank_for_move(book, vehicle, *other), other});
     }
     keep_first(together, most);
   }

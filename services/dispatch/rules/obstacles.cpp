@@ -72,13 +72,17 @@ void drop_obstacles(Book& book) {
 
 void cancel_retry_delay(Book& book, const std::string& lot) {
   if (book.level < kLevelOfPauseReasons) return;
-  for (BookStation& station : book.stations) {
-    const Obstacle* const obstacle = obstacle_at(book, station.name);
-    const bool has_refused_order = obstacle != nullptr && station.order == 0 &&
-                                   std::ranges::find(obstacle->lots, lot) != obstacle->lots.end();
-    if (!has_refused_order) continue;
-    station.paused_until_ms = 0;
-    clear_obstacle(book, station.name);
+  for (auto entry = book.obstacles.begin(); entry != book.obstacles.end();) {
+    const auto& [station, obstacle] = *entry;
+    const auto entries = book.stations.named(station);
+    const auto idle = std::ranges::find_if(
+        entries, [&book](std::size_t index) { return book.stations[index].order == 0; });
+    if (idle == entries.end() || std::ranges::find(obstacle.lots, lot) == obstacle.lots.end()) {
+      ++entry;
+      continue;
+    }
+    book.stations.edit(*idle).paused_until_ms = 0;
+    entry = book.obstacles.erase(entry);
   }
 }
 

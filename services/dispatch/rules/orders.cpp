@@ -35,12 +35,12 @@ Result<Order*> find_order(Change& change, std::uint64_t id) {
 }
 
 BookStation& station_of(Change& change, std::uint64_t order) {
-  return change.book.stations[change.queues.candidates().station_with(order)];
+  return change.book.stations.edit(change.queues.candidates().station_with(order));
 }
 
 void issue_order(Change& change, std::size_t index, Order order) {
   Book& book = change.book;
-  BookStation& station = book.stations[index];
+  BookStation& station = book.stations.edit(index);
   const bool is_step = order.kind == OrderKind::kStep;
   order.id = ++book.counters.orders_created;
   order.station = station.name;
@@ -152,14 +152,20 @@ void complete_move(Change& change, Lot& lot, const Order& order, PlantTime at_ms
 void dispatch_jobs(Change& change) {
   change.queues.update(change.book);
   DispatchCandidates& candidates = change.queues.candidates();
+  // Whether any lot can be moved does not depend on the vehicle.
+  bool may_have_moves = true;
   for (auto index = candidates.next(0); index; index = candidates.next(*index + 1)) {
     const BookStation& station = change.book.stations[*index];
     if (!station.is_free(change.book.now_ms)) continue;
+    const bool is_vehicle = stations::moves_carriers(change.book.family_of(station).kind);
+    if (is_vehicle && !may_have_moves) continue;
     if (auto job = choose_job(change.book, change.queues, station)) {
       issue_order(change, *index, std::move(*job));
       change.queues.update(change.book);
+      may_have_moves = true;
     } else {
       candidates.mark_checked(*index);
+      if (is_vehicle) may_have_moves = false;
     }
   }
 }
@@ -168,7 +174,7 @@ void close_order(Change& change, std::uint64_t id) {
   Book& book = change.book;
   const auto found = book.orders.find(id);
   const std::size_t index = change.queues.candidates().station_with(id);
-  book.stations[index].order = 0;
+  book.stations.edit(index).order = 0;
   change.queues.candidates().on_order_closed(id);
   change.queues.update_station(book, index);
   for (const std::string& lot : found->second.lots) book.active.at(lot).order = 0;

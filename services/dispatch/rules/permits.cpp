@@ -35,7 +35,7 @@ bool station_keeps_order(Change& change, const Order& order) {
   const BookStation& station = book.stations[change.queues.candidates().station_with(order.id)];
   if (station.decided) return false;
   if (station.is_up()) return true;
-  return std::ranges::none_of(change.queues.stations(station.family), [&](std::size_t place) {
+  return std::ranges::none_of(book.stations.of_family(station.family), [&](std::size_t place) {
     return book.stations[place].is_up() && book.stations[place].level == VehicleLevel::kUtilized;
   });
 }

@@ -293,12 +293,9 @@ Result<void> carry_out(Change& change, const UseLevel& use) {
   return {};
 }
 
-void drop_routes_without_lots(Book& book) {
-  if (book.earlier_routes.empty()) return;
-  std::set<std::uint32_t> used;
-  for (const auto& [id, lot] : std::as_const(book.active)) used.insert(lot.route);
+void drop_routes_without_lots(Book& book, const Queues& queues) {
   std::erase_if(book.earlier_routes,
-                [&used](const auto& version) { return !used.contains(version.first); });
+                [&queues](const auto& version) { return !queues.is_route_in_use(version.first); });
 }
 
 }  // namespace cohort::services::dispatch

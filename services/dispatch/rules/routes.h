@@ -48,12 +48,13 @@ std::vector<std::string> moved_limits(const stations::PlantModel& before,
 // ---- private to this library
 
 struct Change;
+class Queues;
 struct ChangeRoute;
 struct UseLevel;
 
 Result<void> carry_out(Change& change, const ChangeRoute& to);
 Result<void> carry_out(Change& change, const UseLevel& use);
 /// Deletes the old route versions that no lot uses.
-void drop_routes_without_lots(Book& book);
+void drop_routes_without_lots(Book& book, const Queues& queues);
 
 }  // namespace cohort::services::dispatch

@@ -41,7 +41,6 @@ simulation::Rule rule_of(Policy policy) {
 /// A lot as a rule asks for it, for one station.
 struct AskedLot {
   const Book& book;
-  const Queues& queues;
   const BookStation& station;
   const WaitingLot& lot;
 
@@ -60,7 +59,7 @@ struct AskedLot {
   /// one: there is none beside it that they could go to.
   PlantTime planned_arrival() const {
     const bool keeps_setup =
-        book.level >= kLevelOfWholeClock && queues.stations(station.family).size() == 1;
+        book.level >= kLevelOfWholeClock && book.stations_of(station.family) == 1;
     const PlantTime planned = lot.released_ms + lot.stream->timetable[lot.step];
     return planned + (keeps_setup && changeover() > 0 ? kEver : 0);
   }
@@ -110,7 +109,7 @@ class Changeovers {
 
 std::size_t Changeovers::stations_for(const WaitingLot& lot) const {
   return static_cast<std::size_t>(
-      std::ranges::count_if(queues_.stations(station_.family), [&](std::size_t place) {
+      std::ranges::count_if(book_.stations.of_family(station_.family), [&](std::size_t place) {
         const BookStation& other = book_.stations[place];
         // One that has never worked takes any set-up without a changeover.
         if (!other.is_up() || other.tooling.recipe.empty()) return false;
@@ -138,7 +137,7 @@ std::optional<Order> choose_single(const Book& book, const Queues& queues,
   Supplies supplies;
   Changeovers changeovers(book, queues, station);
   for (const WaitingLot& lot : queues.waiting(station.family)) {
-    const Rank rank = rank_of(book, queues, station, lot);
+    const Rank rank = rank_of(book, station, lot);
     if (best != nullptr && best_rank < rank) continue;
     if (!may_visit(book, station, lot) || !can_reach(book, station, lot)) continue;
     if (!passes_gate(book, queues, lot)) continue;
@@ -182,9 +181,8 @@ bool may_visit(const Book& book, const BookStation& station, const Lot& lot) {
   if (book.level < kLevelOfBoundedWaits || COHORT_MUTANT("test_wafers_run_out_of_stations")) {
     return false;
   }
-  return std::ranges::all_of(book.stations, [&](const BookStation& other) {
-    return other.family != station.family || has_visited(other);
-  });
+  return std::ranges::all_of(book.stations.of_family(station.family),
+                             [&](std::size_t index) { return has_visited(book.stations[index]); });
 }
 
 bool passes_gate(const Book& book, const Queues& queues, const WaitingLot& lot) {
@@ -195,10 +193,9 @@ bool may_visit(const Book& book, const BookStation& station, const WaitingLot& l
   return !lot.stream->product->is_test_wafers || may_visit(book, station, *lot.lot);
 }
 
-Rank rank_of(const Book& book, const Queues& queues, const BookStation& station,
-             const WaitingLot& lot) {
+Rank rank_of(const Book& book, const BookStation& station, const WaitingLot& lot) {
   const std::int64_t value =
-      simulation::value_of(rule_of(book.policy), AskedLot{book, queues, station, lot}, book.now_ms);
+      simulation::value_of(rule_of(book.policy), AskedLot{book, station, lot}, book.now_ms);
   return {-static_cast<int>(lot.priority), lot.deadline_ms, value, lot.since_ms, lot.serial};
 }
 

@@ -33,8 +33,7 @@ bool may_visit(const Book& book, const BookStation& station, const WaitingLot& l
 /// then those whose queue time runs, by its end; then by the book's policy; then the longest
 /// waiting. The serial makes it unique.
 using Rank = std::tuple<int, PlantTime, std::int64_t, PlantTime, std::uint64_t>;
-Rank rank_of(const Book& book, const Queues& queues, const BookStation& station,
-             const WaitingLot& lot);
+Rank rank_of(const Book& book, const BookStation& station, const WaitingLot& lot);
 
 struct RankedLot {
   Rank rank;

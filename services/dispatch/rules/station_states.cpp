@@ -56,8 +56,8 @@ Result<void> carry_out(Change& change, const SetStation& set) {
 
 std::vector<BookStation*> find_stations(Book& book, std::string_view name) {
   std::vector<BookStation*> entries;
-  for (BookStation& station : book.stations) {
-    if (station.name == name) entries.push_back(&station);
+  for (const std::size_t index : book.stations.named(name)) {
+    entries.push_back(&book.stations.edit(index));
   }
   return entries;
 }

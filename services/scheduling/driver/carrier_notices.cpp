@@ -2,6 +2,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -37,8 +38,10 @@ struct CarrierNotices::Shared {
   std::map<std::string, Carriers> sent = {};   ///< Last update sent, by tool.
   std::map<std::string, GroupId> groups = {};  ///< Group IDs, keyed by service name.
   MonotonicTime groups_at = {};
+  std::set<std::size_t> unchecked = {};  ///< Indices of the stations that may need an update.
+  bool must_check_all = true;
 
-  std::optional<Notice> next_notice() const;
+  std::optional<Notice> next_notice();
   void forget(const std::string& owner);
   static task::Task<void> detect_restarts(std::shared_ptr<Shared> shared);
   static task::Task<bool> send(std::shared_ptr<Shared> shared, Notice notice);
@@ -47,9 +50,15 @@ struct CarrierNotices::Shared {
 
 /// Returns the next update to send. If a tool's load ports are no longer known, its update contains
 /// an empty carrier list.
-std::optional<Notice> CarrierNotices::Shared::next_notice() const {
+std::optional<Notice> CarrierNotices::Shared::next_notice() {
   const dispatch::Book& book = state.book().book();
-  for (const dispatch::BookStation& tool : book.stations) {
+  if (std::exchange(must_check_all, false)) {
+    unchecked.clear();
+    for (std::size_t index = 0; index < book.stations.size(); ++index) unchecked.insert(index);
+  }
+  // A tool stays in the set until its update has been acknowledged.
+  for (; !unchecked.empty(); unchecked.erase(unchecked.begin())) {
+    const dispatch::BookStation& tool = book.stations[*unchecked.begin()];
     const auto known = sent.find(tool.name);
     const bool has_ports = book.families_with_ports.contains(tool.family);
     if (!has_ports && known == sent.end()) continue;
@@ -63,6 +72,7 @@ std::optional<Notice> CarrierNotices::Shared::next_notice() const {
 
 void CarrierNotices::Shared::forget(const std::string& owner) {
   const dispatch::Book& book = state.book().book();
+  must_check_all = true;
   std::erase_if(sent, [&](const auto& entry) {
     const dispatch::BookStation* const tool = book.station(entry.first);
     return tool == nullptr || station_service::owner_of(book.family_of(*tool).kind) == owner;
@@ -95,7 +105,10 @@ task::Task<void> CarrierNotices::Shared::run(std::shared_ptr<Shared> shared) {
   while (!shared->stopped && !process.closed()) {
     const bool is_driver = shared->drives();
     const bool has_ports = !shared->state.book().book().families_with_ports.empty();
-    if (!is_driver) shared->sent.clear();
+    if (!is_driver) {
+      shared->sent.clear();
+      shared->must_check_all = true;
+    }
     const bool is_due = process.scheduler().now() - shared->groups_at >= kGroupsPeriod;
     if (is_driver && has_ports && is_due) co_await detect_restarts(shared);
     Duration pause = kNoticePeriod;
@@ -116,6 +129,21 @@ CarrierNotices::CarrierNotices(ServiceMember& member, const SchedulingState& sta
 
 CarrierNotices::~CarrierNotices() {
   shared_->stopped = true;
+}
+
+void CarrierNotices::on_command(const dispatch::ChangedRows& changed) {
+  if (changed.all) shared_->must_check_all = true;
+  const dispatch::Book& book = shared_->state.book().book();
+  if (shared_->must_check_all || book.families_with_ports.empty()) return;
+  shared_->unchecked.insert(changed.stations.begin(), changed.stations.end());
+  for (const std::string& name : changed.lots) {
+    const dispatch::Lot* const lot = book.lot(name);
+    if (lot == nullptr) continue;
+    for (const std::string* const tool : {&lot->ports.at, &lot->ports.ahead}) {
+      const auto entries = book.stations.named(*tool);
+      shared_->unchecked.insert(entries.begin(), entries.end());
+    }
+  }
 }
 
 void CarrierNotices::start() {

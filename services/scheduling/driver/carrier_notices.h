@@ -21,6 +21,8 @@ class CarrierNotices {
   CarrierNotices& operator=(const CarrierNotices&) = delete;
 
   void start();
+  /// Marks the tools that may need an update. Requires: it is called for every command.
+  void on_command(const dispatch::ChangedRows& changed);
 
  private:
   struct Shared;

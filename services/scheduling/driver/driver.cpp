@@ -108,12 +108,25 @@ void Driver::look() {
   const bool drove = std::exchange(shared_->drove, drives());
   if (!shared_->drove) return;
   const auto& orders = state_.book().book().orders;
-  std::erase_if(shared_->sent, [&](std::uint64_t number) { return !orders.contains(number); });
-  for (const auto& [number, order] : orders) {
-    if (!drove) shared_->sent.insert(number);
-    if (!shared_->under_way.insert(number).second) continue;
-    member_.process().scheduler().spawn(carry_out(shared_, number));
+  std::set<std::uint64_t> numbers = std::exchange(shared_->unattended, {});
+  if (!drove) shared_->last_order = 0;
+  for (auto order = orders.upper_bound(shared_->last_order); order != orders.end(); ++order) {
+    shared_->last_order = order->first;
+    numbers.insert(order->first);
+    if (!drove) shared_->sent.insert(order->first);
   }
+  for (const std::uint64_t number : numbers) {
+    if (!orders.contains(number)) {
+      shared_->sent.erase(number);
+    } else if (shared_->under_way.insert(number).second) {
+      member_.process().scheduler().spawn(carry_out(shared_, number));
+    }
+  }
+}
+
+void Driver::on_command(const dispatch::ChangedRows& changed) {
+  carrier_notices_.on_command(changed);
+  look();
 }
 
 void Driver::order_started(std::uint64_t order, std::string remark) {
@@ -205,6 +218,7 @@ task::Task<void> Driver::carry_out(std::shared_ptr<Shared> shared, std::uint64_t
     co_await member_.process().scheduler().sleep_for(kRetryPause);
   }
   shared->under_way.erase(order);
+  shared->unattended.insert(order);
 }
 
 /// One try. The order goes out only once what led to it survives this site: it is in the log here,

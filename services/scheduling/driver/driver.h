@@ -37,6 +37,8 @@ class Driver {
   void start();
   /// The book or the view has changed: sends what is not under way yet.
   void look();
+  /// Acts on the changes of a command. Requires: it is called for every command.
+  void on_command(const dispatch::ChangedRows& changed);
   /// An owner said that the station has begun with the order. `remark`: on the station, for people.
   void order_started(std::uint64_t order, std::string remark);
 
@@ -58,6 +60,9 @@ class Driver {
     std::set<std::uint64_t> under_way;
     bool drove = false;                 ///< at the last look
     std::set<std::uint64_t> sent = {};  ///< orders that may have gone out, also by another driver
+    std::uint64_t last_order = 0;       ///< The newest order that look() has seen.
+    std::set<std::uint64_t> unattended =
+        {};  ///< Orders whose task has ended since the last look().
   };
   bool drives() const;
   bool is_known(const std::string& station, const std::string& obstacle) const;

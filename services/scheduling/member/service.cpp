@@ -248,7 +248,7 @@ client::Message SchedulingService::execute(const dispatch::Command& command,
   journal_.append(command, at_ms);
   past_cuts_.update(state_.book().book());
   post_changes(command, before ? &*before : nullptr, applied);
-  driver_.look();
+  driver_.on_command(applied.changed);
   if (file_waits_ && std::holds_alternative<dispatch::UseLevel>(command)) compare_plant_file();
   if (std::holds_alternative<dispatch::ChangeModel>(command)) {
     const std::string refused = applied.refused ? applied.refused->text : std::string();
@@ -265,7 +265,7 @@ void SchedulingService::post_changes(const dispatch::Command& command,
   if (!member_.oldest()) return;
   const dispatch::Book& book = state_.book().book();
   std::vector<NewsItem> items = news_of(book, command, before, applied);
-  if (has_posted_) posted_.add_changes(book, items);
+  if (has_posted_) posted_.add_changes(book, applied.changed, items);
   for (NewsItem& item : items) member_.post(std::move(item.subject), std::move(item.body));
   if (!has_posted_ || std::holds_alternative<dispatch::ChangeModel>(command)) post_all();
 }

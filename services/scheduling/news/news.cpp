@@ -1,6 +1,7 @@
 #include "services/scheduling/news/news.h"
 
 #include <algorithm>
+#include <set>
 
 #include "services/dispatch/rules/queue_time.h"
 #include "services/dispatch/types/limits.h"
@@ -192,42 +193,60 @@ std::vector<news::Standing> standing_of(const Book& book) {
   return all;
 }
 
-PostedRows::Rows PostedRows::changed_rows(const Book& book) {
-  Rows rows;
-  const auto add = [&](const Lot* lot) {
-    if (lot != nullptr) rows.emplace_back("changed", wire::to_message(row_of(book, *lot)));
-  };
-  auto posted = lots_.begin();
-  for (const auto& [name, lot] : book.active) {
-    // Report and remove previously posted lots that are no longer active.
-    while (posted != lots_.end() && posted->first < name) {
-      add(book.lot(posted->first));
-      posted = lots_.erase(posted);
-    }
-    const bool is_known = posted != lots_.end() && posted->first == name;
-    if (!is_known) posted = lots_.emplace_hint(posted, name, Lot());
-    if (!is_known || posted->second != lot) {
-      add(&lot);
-      posted->second = lot;
-    }
-    ++posted;
+void PostedRows::add_lot(const Book& book, const std::string& name, Rows& rows) {
+  const Lot* const lot = book.lot(name);
+  if (book.active.contains(name)) {
+    Lot& posted = lots_[name];
+    if (posted == *lot) return;
+    posted = *lot;
+  } else if (lots_.erase(name) == 0 || lot == nullptr) {
+    return;
   }
-  for (; posted != lots_.end(); posted = lots_.erase(posted)) add(book.lot(posted->first));
-  for (std::size_t place = 0; place < book.stations.size(); ++place) {
-    const dispatch::BookStation& station = book.stations[place];
-    const bool is_same = place < stations_.size() && stations_[place] == station &&
+  rows.emplace_back("changed", wire::to_message(row_of(book, *lot)));
+}
+
+void PostedRows::add_stations(const Book& book, const dispatch::ChangedRows& changed, Rows& rows) {
+  std::set<std::size_t> indices;
+  if (changed.all) {
+    for (std::size_t index = 0; index < book.stations.size(); ++index) indices.insert(index);
+  } else {
+    indices.insert(changed.stations.begin(), changed.stations.end());
+  }
+  const bool has_new_obstacles = obstacles_ != book.obstacles;
+  for (const auto* const obstacles : {&std::as_const(obstacles_), &book.obstacles}) {
+    if (!has_new_obstacles) break;
+    for (const auto& [name, obstacle] : *obstacles) {
+      const auto entries = book.stations.named(name);
+      indices.insert(entries.begin(), entries.end());
+    }
+  }
+  stations_.resize(book.stations.size());
+  for (const std::size_t index : indices) {
+    const dispatch::BookStation& station = book.stations[index];
+    const bool is_same = stations_[index] == station &&
                          reason_of(obstacles_, station) == reason_of(book.obstacles, station);
-    if (!is_same) {
-      rows.emplace_back("changed_stations", wire::to_message(row_of(book, station)));
-    }
+    if (is_same) continue;
+    stations_[index] = station;
+    rows.emplace_back("changed_stations", wire::to_message(row_of(book, station)));
   }
-  stations_ = book.stations;
-  obstacles_ = book.obstacles;
+  if (has_new_obstacles) obstacles_ = book.obstacles;
+}
+
+PostedRows::Rows PostedRows::changed_rows(const Book& book, const dispatch::ChangedRows& changed) {
+  std::set<std::string> names(changed.lots.begin(), changed.lots.end());
+  if (changed.all) {
+    for (const auto& [name, lot] : lots_) names.insert(name);
+    for (const auto& [name, lot] : book.active) names.insert(name);
+  }
+  Rows rows;
+  for (const std::string& name : names) add_lot(book, name, rows);
+  add_stations(book, changed, rows);
   return rows;
 }
 
-void PostedRows::add_changes(const Book& book, std::vector<NewsItem>& items) {
-  const Rows rows = changed_rows(book);
+void PostedRows::add_changes(const Book& book, const dispatch::ChangedRows& changed,
+                             std::vector<NewsItem>& items) {
+  const Rows rows = changed_rows(book, changed);
   std::size_t from = 0;
   for (std::size_t at = 0; from < rows.size(); ++at) {
     if (at == items.size()) {
@@ -240,7 +259,7 @@ void PostedRows::add_changes(const Book& book, std::vector<NewsItem>& items) {
 std::vector<NewsItem> PostedRows::all(const Book& book) {
   lots_.clear();
   stations_.clear();
-  const Rows rows = changed_rows(book);
+  const Rows rows = changed_rows(book, dispatch::ChangedRows());
   std::vector<NewsItem> items;
   std::size_t from = 0;
   do {

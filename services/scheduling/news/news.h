@@ -37,15 +37,18 @@ NewsItem file_refusal_news(const std::string& refusal);
 class PostedRows {
  public:
   /// Attaches the changed rows to a command's news items, and creates extra items if the rows do
-  /// not fit. Scans every active lot.
-  void add_changes(const dispatch::Book& book, std::vector<NewsItem>& items);
+  /// not fit. Requires: it is called for every command.
+  void add_changes(const dispatch::Book& book, const dispatch::ChangedRows& changed,
+                   std::vector<NewsItem>& items);
   /// Returns news items with all stations and active lots, whether or not they have changed.
   std::vector<NewsItem> all(const dispatch::Book& book);
 
  private:
   /// Pairs of a message field name and a row for that field.
   using Rows = std::vector<std::pair<const char*, wire::Message>>;
-  Rows changed_rows(const dispatch::Book& book);
+  Rows changed_rows(const dispatch::Book& book, const dispatch::ChangedRows& changed);
+  void add_lot(const dispatch::Book& book, const std::string& name, Rows& rows);
+  void add_stations(const dispatch::Book& book, const dispatch::ChangedRows& changed, Rows& rows);
 
   std::map<std::string, dispatch::Lot> lots_;
   std::vector<dispatch::BookStation> stations_;

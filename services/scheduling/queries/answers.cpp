@@ -42,9 +42,10 @@ std::string text_of(auto word) {
 
 Stations station_list(const Book& book) {
   Stations answer;
+  const std::vector<std::size_t> lengths = dispatch::queue_lengths(book);
   for (const dispatch::BookStation& station : book.stations) {
     StationRow& row = answer.stations.emplace_back(row_of(book, station));
-    row.waiting = static_cast<std::int64_t>(dispatch::waiting_for(book, station));
+    row.waiting = static_cast<std::int64_t>(lengths[answer.stations.size() - 1]);
   }
   return answer;
 }

@@ -118,6 +118,27 @@ class Workload {
   Rng random_;
 };
 
+/// Returns the name of a lot or station that has changed but is not listed, or an empty string.
+std::string find_unlisted_change(const Book& before, const Book& after, const ChangedRows& listed) {
+  if (listed.all) return {};
+  for (const auto& [one, other] : {std::pair(&before, &after), std::pair(&after, &before)}) {
+    for (const auto& [id, lot] : one->active) {
+      const bool is_same = other->active.contains(id) && other->active.at(id) == lot;
+      if (!is_same && !std::ranges::binary_search(listed.lots, id)) return id;
+    }
+  }
+  for (std::size_t index = 0; index < after.stations.size(); ++index) {
+    if (before.stations.all().at(index) == after.stations[index]) continue;
+    if (!std::ranges::binary_search(listed.stations, index)) return after.stations[index].name;
+  }
+  return {};
+}
+
+bool is_job_report(const Command& command) {
+  return std::holds_alternative<OrderStarted>(command) ||
+         std::holds_alternative<OrderDone>(command) || std::holds_alternative<OrderFailed>(command);
+}
+
 void add_seeds(int factor) {
   QTest::addColumn<quint64>("seed");
   const int count = factor * std::max(12, qEnvironmentVariableIntValue("COHORT_BOOK_SEEDS"));
@@ -151,6 +172,30 @@ class TstBookProperties : public QObject {
       }
       for (const ArchiveEntry& entry : applied.archived) QVERIFY(decode_content(entry.content));
     }
+  }
+
+  void indexes_matchAFullScan_data() { add_seeds(2); }
+  void indexes_matchAFullScan() {
+    QFETCH(quint64, seed);
+    Workload run(seed);
+    int full_scans = 0;
+    constexpr int kCommands = 600;
+    for (int i = 0; i < kCommands; ++i) {
+      // Other commands recheck every station, which would hide a missed update.
+      Command command = run.next();
+      const PlantTime now = run.book().now_ms;
+      while (i % 4 != 0 && !is_job_report(command)) command = run.plant.next();
+      if (i % 4 != 0) run.plant.at = now + stations::kPlantMinute;
+      if (i % 100 == 0) command = ReleaseLots{run.book().model.products.front().name, 8, ""};
+      PlantBook unindexed(run.book());
+      const Applied applied = run.apply(command);
+      QCOMPARE(find_unlisted_change(unindexed.book(), run.book(), applied.changed), std::string());
+      unindexed.apply(command, run.plant.at);
+      QVERIFY2(unindexed.book() == run.book(),
+               qPrintable(QString("command %1, kind %2").arg(i).arg(command.index())));
+      if (applied.changed.all && is_job_report(command)) ++full_scans;
+    }
+    QVERIFY(full_scans < kCommands / 50);
   }
 
   void everyLot_finishesIfAlarmsAreFollowed_data() { add_seeds(4); }

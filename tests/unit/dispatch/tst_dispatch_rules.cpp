@@ -32,7 +32,7 @@ struct Floor {
   }
   /// The station has done resist-1 for the product.
   void prepare(const char* name, const char* product) {
-    for (BookStation& each : book.stations) {
+    for (BookStation& each : book.stations.edit_all()) {
       if (each.name == name) each.tooling = {"resist-1", product, {}};
     }
   }
@@ -121,7 +121,9 @@ class TstDispatchRules : public QObject {
 
   void uniqueMachine_isOpenToTestWaferLotsTwice() {
     Floor floor;
-    floor.book.stations.erase(floor.book.stations.begin() + 3);  // Md
+    auto entries = floor.book.stations.all();
+    entries.erase(entries.begin() + 3);  // Md
+    floor.book.stations.assign(entries);
     did(floor.wait("t", "TW", 4, 10), 2, "Mc");
     QVERIFY((floor.lots("Mc") == Lots{"t"}));
   }
@@ -193,9 +195,9 @@ class TstDispatchRules : public QObject {
   void plannedClock_sinceLevelThree_changesASetupOnlyForEnoughLots() {
     Floor floor;
     floor.book.policy = Policy::kPlannedClock;
-    BookStation second = floor.station("Me");
-    second.name = "Mf";
-    floor.book.stations.push_back(second);
+    auto entries = floor.book.stations.all();
+    entries.emplace_back(floor.station("Me")).name = "Mf";
+    floor.book.stations.assign(entries);
     floor.prepare("Me", "Pa");
     floor.prepare("Mf", "Pb");
     floor.wait("first", "Pb", 3, 10);

@@ -42,7 +42,7 @@ class World {
   explicit World(std::uint64_t seed = 1, std::uint8_t ports = 0)
       : book(bay(), Policy::kFifo), random_(seed) {
     say(UseLevel{kLevelOfLoadPorts});
-    for (const BookStation& station : std::vector(book.book().stations)) {
+    for (const BookStation& station : std::vector(book.book().stations.all())) {
       const auto some = static_cast<std::uint8_t>(1 + random_.below(3));
       if (is_tool(book.book(), station)) say(SetLoadPorts{station.name, ports == 0 ? some : ports});
     }
@@ -50,8 +50,11 @@ class World {
 
   Applied say(const Command& command) {
     at += 1'000;
+    PlantBook unindexed(book.book());
+    unindexed.apply(command, at);
     Applied applied = book.apply(command, at);
     const Book& now = book.book();
+    if (unindexed.book() != now) faults.emplace_back("the indexes and a full scan disagree");
     std::erase_if(places, [&now](const auto& each) { return !now.active.contains(each.first); });
     for (const auto& [id, lot] : now.active) places.try_emplace(id, lot.area);
     for (const Order& order : applied.orders) take(order);
@@ -174,7 +177,7 @@ void World::disturb() {
 }
 
 bool World::finishes_all_lots() {
-  for (const BookStation& station : std::vector(book.book().stations)) {
+  for (const BookStation& station : std::vector(book.book().stations.all())) {
     say(StationCondition{station.name, Condition::kUp, at});
   }
   for (int i = 0; i < 20'000 && !book.book().active.empty(); ++i) {

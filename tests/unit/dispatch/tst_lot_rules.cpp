@@ -125,7 +125,8 @@ class TstLotRules : public QObject {
     QVERIFY(fab.accepts(ChangeModel{model}));
     QCOMPARE(fab.book().stations_of(kHoist), 3U);
     Book stored = fab.book();
-    stored.stations.pop_back();  // Reproduce the station list that release 0.2 stored.
+    // Reproduce the station list that release 0.2 stored.
+    stored.stations.assign({stored.stations.begin(), std::prev(stored.stations.end())});
     const auto repaired = PlantBook::decode(encode_book(stored));
     QCOMPARE(repaired.has_value(), !fab.is_new);
     if (repaired) fab.plant = *repaired;

@@ -35,7 +35,7 @@ class TstModelChange : public QObject {
     QVERIFY(!book.apply(*sent, 2).refused);
     QVERIFY(book.book().model == model);
     QCOMPARE(book.book().station(working)->order, std::uint64_t{2});
-    QCOMPARE(book.book().stations.front().name, std::string("New"));
+    QCOMPARE(book.book().stations[0].name, std::string("New"));
     QVERIFY(check_invariants(book.book()).has_value());
     QVERIFY(!book.apply(OrderDone{2, 1, 9, 0}, 9).refused);
   }

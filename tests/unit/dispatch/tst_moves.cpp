@@ -73,7 +73,7 @@ class TstMoves : public QObject {
 
   void order_namesTheBlocksOfTheEmptyWayToo_andIsLateAfterItsDeadline() {
     Floor floor;
-    floor.book.stations[12].tooling.position = "Implant";
+    floor.book.stations.edit(12).tooling.position = "Implant";
     floor.wait("a", 2, "Coat", 0).timers.push_back({1, 2, minutes(100)});
     const auto choice = choose_move(floor.book, Queues(floor.book), floor.vehicle());
     Order order;

@@ -68,7 +68,7 @@ class TstStockers : public QObject {
     floor.put("held", LotState::kHeld, "Anneal").held_in = LotState::kWaiting;
     QVERIFY(!floor.move().has_value());
     QVERIFY(why(floor.book, waits).find("STK at Anneal is full") != std::string::npos);
-    QCOMPARE(waiting_for(floor.book, *floor.book.station("STK")), std::size_t{2});
+    QCOMPARE(queue_lengths(floor.book)[floor.book.stations.named("STK").front()], std::size_t{2});
     floor.put("other", LotState::kAwaitingMove, "Source").step = 1;
     QVERIFY((floor.move()->lots == std::vector<std::string>{"other"}));
   }

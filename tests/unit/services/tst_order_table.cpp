@@ -43,16 +43,18 @@ class Draw {
 void change(OrderTable& table, Draw& draw) {
   const Order order = draw.order();
   const std::string carrier = "C" + std::to_string(draw.below(3));
-  switch (draw.below(8)) {
+  switch (draw.below(9)) {
+    case 8:
+      return table.set_out({order.station});
     case 6:
       return table.carriers().expect(
           order.station, {{order.lots.front(), {carrier, 3, 1}, draw.below(2)}}, GroupId());
     case 7:
       return table.carriers().record_announcement(order.station, carrier, 1, draw.below(2) == 0);
     case 0:
-      return table.begun(order, draw.process(), draw.below(100));
+      return static_cast<void>(table.begun(order, draw.process(), draw.below(100)));
     case 1:
-      return table.withdraw(order);
+      return static_cast<void>(table.withdraw(order));
     case 2:
       return table.came_on(order.key, draw.below(7));
     case 3:
@@ -80,7 +82,11 @@ class TestOrderTable : public QObject {
         QVERIFY2(read, read ? "" : read.error().text.c_str());
         QCOMPARE(joined.running().size(), table.running().size());
         QCOMPARE(joined.blocks_needed().size(), table.blocks_needed().size());
-        QVERIFY(joined.coordinators(Draw::kMembers) == table.coordinators(Draw::kMembers));
+        for (const std::string station : {"VEH0", "VEH1"}) {
+          QCOMPARE(joined.coordinator_at(station, Draw::kMembers),
+                   table.coordinator_at(station, Draw::kMembers));
+          QCOMPARE(joined.has_job(station, "A-1"), table.has_job(station, "A-1"));
+        }
         QVERIFY(joined.carriers().tools() == table.carriers().tools());
         QVERIFY(joined.carriers().may_be_announced("VEH0", "C0") ==
                 table.carriers().may_be_announced("VEH0", "C0"));
@@ -123,6 +129,15 @@ class TestOrderTable : public QObject {
     static_cast<void>(table.done(order, {}));
     QCOMPARE(keeper(Draw::kMembers), Draw::at(3));
     QCOMPARE(keeper({Draw::at(2), Draw::at(1)}), Draw::at(2));
+
+    Order other = order;
+    other.station = "other";
+    for (std::size_t count = 0; count < OrderTable::kDoneKept; ++count) {
+      QCOMPARE(keeper(Draw::kMembers), Draw::at(3));
+      other.key = std::to_string(count);
+      table.done(other, {});
+    }
+    QCOMPARE(keeper(Draw::kMembers), Draw::at(1));
   }
 };
 

@@ -31,7 +31,7 @@ class RecordedBook {
     const auto order = scheduling::order_named(book_.book(), command);
     const dispatch::Applied applied = book_.apply(command, at_ms);
     auto items = scheduling::news_of(book_.book(), command, order ? &*order : nullptr, applied);
-    posted_.add_changes(book_.book(), items);
+    posted_.add_changes(book_.book(), applied.changed, items);
     record(items);
   }
   void tell_all() { record(posted_.all(book_.book())); }

@@ -45,7 +45,7 @@ struct ShiftPlant {
     const auto order = scheduling::order_named(plant.book(), command);
     const dispatch::Applied applied = plant.apply(command, minute * kMinuteMs);
     auto items = scheduling::news_of(plant.book(), command, order ? &*order : nullptr, applied);
-    posted.add_changes(plant.book(), items);
+    posted.add_changes(plant.book(), applied.changed, items);
     if (loses_news) items.clear();
     for (const auto& item : items) add(item.subject, item.body);
     return applied;

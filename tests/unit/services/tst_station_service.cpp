@@ -64,6 +64,11 @@ task::Task<void> arm(std::shared_ptr<Caller> caller, std::string phase,
   result->emplace(std::move(armed));
 }
 
+task::Task<void> send_change(std::shared_ptr<Caller> caller, client::Message change) {
+  static_cast<void>(
+      co_await station_service::change(caller->app->process(), kService, std::move(change)));
+}
+
 task::Task<void> hear(std::shared_ptr<std::vector<std::string>> remarks, client::Delivery told) {
   remarks->push_back(told.message.text("remark"));
   co_return;
@@ -194,6 +199,24 @@ class TstStationService : public QObject {
       QCOMPARE(member->service->table().takeover_count(), static_cast<std::uint64_t>(takeovers));
       QVERIFY(member->service->table().running().empty());
     }
+  }
+
+  void jobBeyondTheLimit_isReportedAndStartsLater() {
+    set_up();
+    // A withdrawn order counts as running until its request arrives.
+    for (std::size_t count = 1; count <= station_service::OrderTable::kRunningMost; ++count) {
+      const station_service::WithdrawOrder withdrawal{litho_order(count + 1, "Pb-001")};
+      caller_->app->spawn(send_change(caller_, to_message(withdrawal)));
+      plant_->run(millis(5));
+    }
+    caller_->app->spawn(ask(caller_, litho_order(1, "Pa-001")));
+    QVERIFY(plant_->run_until(
+        [this] { return members_[1]->said_something_with("limit of 1000 running jobs"); }));
+    QCOMPARE(machines_->at("Me").jobs_started(), std::uint64_t{0});
+    caller_->app->spawn(ask(caller_, litho_order(2, "Pb-001")));
+    QVERIFY(plant_->run_until([this] { return caller_->replies.size() == 2; }, seconds(60)));
+    QCOMPARE(caller_->replies.back()->text("outcome"), std::string("completed"));
+    QCOMPARE(machines_->at("Me").jobs_started(), std::uint64_t{1});
   }
 
   void stationThatForgets_underTheJob_isNotToldToDoItAgain_data() {

@@ -26,3 +26,4 @@ foreach(name tst_conversations tst_start_checks tst_tool_evidence tst_step_notat
 endforeach()
 cohort_add_test(tst_event_names LABEL unit SOURCES tst_event_names.cpp DEPS integration stations base)
 cohort_add_test(tst_tool_integration LABEL unit SOURCES tst_tool_integration.cpp DEPS integration stations_config stations secs base)
+cohort_add_test(tst_shared_query LABEL unit SOURCES tst_shared_query.cpp DEPS tool_host secs base)

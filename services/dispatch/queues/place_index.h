@@ -1,0 +1,67 @@
+/// An index of the free places in stockers and on load ports. Queues keeps it up to date.
+#pragma once
+
+#include <cstddef>
+#include <limits>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "services/dispatch/book/stockers.h"
+
+namespace cohort::services::dispatch {
+
+class PlaceIndex {
+ public:
+  static constexpr std::size_t kNone = std::numeric_limits<std::size_t>::max();
+
+  /// The stocker place that a lot occupies or has reserved.
+  struct Claim {
+    std::size_t stocker = kNone;
+    bool is_inbound = false;
+  };
+
+  PlaceIndex() = default;
+  /// Indexes the stations. The caller adds the lots.
+  explicit PlaceIndex(const Book& book);
+
+  /// Returns the occupancy of the area's stocker, or null if the area has none.
+  const Places* stocker(std::string_view area) const;
+  /// Counts the lot's stocker place. Pass the result to remove() when the lot changes.
+  Claim add(const Book& book, const Lot& lot);
+  void remove(const Claim& claim);
+  /// Returns true if the claim is for a stocker at which no more lots can arrive.
+  bool is_closed(const Claim& claim) const;
+
+  /// Returns the family that must have room before the lot can be moved, or kNone if there is no
+  /// such condition. Requires: the lot is waiting for a transfer.
+  std::size_t awaited_family(const Book& book, const Lot& lot) const;
+  /// Returns false only if none of the lots with this awaited_family() can be moved.
+  bool may_have_room(std::size_t family) const;
+
+  /// Records a change to a station, or to a lot that holds one of its ports. Returns false if the
+  /// station has no load ports.
+  bool update_tool(const Book& book, std::size_t index);
+  /// Returns the tools whose carriers may have to be diverted, or no longer, since the last call.
+  std::set<std::size_t> take_tools_to_review(const Book& book);
+
+ private:
+  struct FamilyPlaces {
+    std::size_t stocker = kNone;
+    bool has_ports = false;
+    std::size_t open_tools = 0;
+  };
+
+  std::size_t find_stocker(std::string_view area) const;
+  std::size_t& count_of(const Claim& claim);
+
+  std::vector<Places> stockers_;
+  std::map<std::string, std::size_t, std::less<>> stocker_by_area_;
+  std::vector<FamilyPlaces> families_;
+  std::vector<bool> is_open_;  ///< By station: true if it is in service and has a free port.
+  std::set<std::size_t> changed_tools_;
+};
+
+}  // namespace cohort::services::dispatch
