@@ -92,6 +92,14 @@ class Plant:
         self.name: str = self.table["plant"]["name"]
         self.hosts = [Host(site, ssh, user) for site in self.table["sites"]]
 
+    def stations_at(self, address: str) -> list[str]:
+        """Returns the names of the stations at an address. An entry with a count describes several."""
+        names: list[str] = []
+        for entry in self.table.get("stations", []):
+            if entry["address"] == address:
+                names += [f"{entry['name']}{index + 1}" for index in range(entry["count"])] if "count" in entry else [entry["name"]]
+        return names
+
     def named_files(self) -> list[NamedFile]:
         """Returns the profiles, programs and gateway files. Those found in the plant file's folder include their content."""
         all_sites = [host.number for host in self.hosts]

@@ -17,6 +17,9 @@ namespace cohort::deploy {
 namespace {
 
 const std::string kStation = "station ";  // before its name
+/// In a small plant each station has its own process, so that it can fail by itself.
+constexpr std::size_t kMaxSeparateStations = 64;
+constexpr std::size_t kStationsPerProcess = 256;
 
 std::string services_name(SiteId site) {
   return fmt::format("remote execution of site {}", site.value);
@@ -35,9 +38,25 @@ Result<pid_t> PlantRunner::start(const std::string& name, SiteId site, Command c
   return pid;
 }
 
+std::vector<std::string> PlantRunner::stations_in_process_of(const std::string& station) const {
+  const std::vector<config::Station>& all = plant_.stations;
+  if (all.size() <= kMaxSeparateStations || options_.tools.contains(station)) return {station};
+  const auto index = static_cast<std::size_t>(plant_.station(station) - all.data());
+  const std::size_t first = index - (index % kStationsPerProcess);
+  std::vector<std::string> names;
+  for (std::size_t at = first; at < std::min(all.size(), first + kStationsPerProcess); ++at) {
+    if (!options_.tools.contains(all[at].name)) names.push_back(all[at].name);
+  }
+  return names;
+}
+
+std::string PlantRunner::process_name(const std::string& station) const {
+  return kStation + stations_in_process_of(station).front();
+}
+
 Result<void> PlantRunner::start_stations() {
   for (const config::Station& station : plant_.stations) {
-    const auto running = std::ranges::find(members_, kStation + station.name, &Member::name);
+    const auto running = std::ranges::find(members_, process_name(station.name), &Member::name);
     if (running != members_.end()) continue;
     if (Result<void> started = start_station(station.name); !started) return started;
   }
@@ -45,7 +64,7 @@ Result<void> PlantRunner::start_stations() {
 }
 
 Result<void> PlantRunner::start_station(const std::string& name) {
-  const Result<pid_t> pid = start(kStation + name, SiteId{}, command_of(name));
+  const Result<pid_t> pid = start(process_name(name), SiteId{}, command_of(name));
   if (!pid) return std::unexpected(pid.error());
   return {};
 }
@@ -56,7 +75,8 @@ Command PlantRunner::command_of(const std::string& station) const {
   const auto tool = options_.tools.find(station);
   if (tool == options_.tools.end()) {
     command.program = options_.programs / "cohort-station";
-    command.arguments = {"--config", plant_.path.string(), "--station", station};
+    command.arguments = {"--config", plant_.path.string(), "--station"};
+    std::ranges::move(stations_in_process_of(station), std::back_inserter(command.arguments));
     return command;
   }
   std::error_code ignored;  // without its folder the tool ends, and says so
@@ -70,7 +90,7 @@ Command PlantRunner::command_of(const std::string& station) const {
 }
 
 pid_t PlantRunner::station_pid(const std::string& name) const {
-  const auto found = std::ranges::find(members_, kStation + name, &Member::name);
+  const auto found = std::ranges::find(members_, process_name(name), &Member::name);
   COHORT_ASSERT(found != members_.end(), "the station must be running");
   return found->pid;
 }

@@ -76,6 +76,9 @@ class PlantRunner {
   };
 
   Result<pid_t> start(const std::string& name, SiteId site, Command command);
+  /// Returns the stations that share a process with this one, including itself.
+  std::vector<std::string> stations_in_process_of(const std::string& station) const;
+  std::string process_name(const std::string& station) const;
   Command command_of(const std::string& station) const;
   Result<void> mend(const Member& ended);
   Result<void> start_awaited_services();

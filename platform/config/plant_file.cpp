@@ -44,6 +44,11 @@ constexpr std::int64_t kLotYearsMost = 100;
 constexpr std::int64_t kFilesMbLeast = 40;
 constexpr std::int64_t kFilesMbMost = 1'000'000;
 constexpr std::int64_t kSessionMinutesMost = 7 * 24 * 60;
+constexpr std::int64_t kMinSampleIntervalMs = 100;
+constexpr std::int64_t kMaxSampleIntervalMs = 5'000;
+/// A larger count would reach the readings ports of the entry's own stations.
+constexpr std::int64_t kMaxStationCount = 1'000;
+constexpr std::size_t kMaxCountedStations = 4'096;
 
 template <typename Names>
 std::string joined(const Names& names) {
@@ -132,6 +137,11 @@ class PlantReader {
     if (reader.has("lot_retention_years")) {
       file_.plant.lots_kept_years =
           reader.integer("lot_retention_years", 1, kLotYearsMost).value_or(1);
+    }
+    if (reader.has("sample_interval_ms")) {
+      file_.plant.sample_interval_ms =
+          reader.integer("sample_interval_ms", kMinSampleIntervalMs, kMaxSampleIntervalMs)
+              .value_or(kMaxSampleIntervalMs);
     }
     read_tls(reader);
     file_.plant.clock_factor =
@@ -332,13 +342,44 @@ class PlantReader {
     for (std::size_t i = 0; i < tables.size(); ++i) {
       TableReader reader(*tables[i], fmt::format("stations[{}]", i + 1), faults_);
       Station station;
-      station.name = name_of(reader, names);
+      station.entry = i;
+      const bool is_counted = reader.has("count");
+      UniqueCheck prefixes("name", "one name");
+      station.name = name_of(reader, is_counted ? prefixes : names);
       station.family = reader.text("family", "a family name from fab.families").value_or("");
       station.address = address_of(reader);
       station.port = port_of(reader, station.address);
       if (reader.has("profile")) station.profile = profile_of(reader);
+      if (is_counted) {
+        add_counted_stations(reader, station, names);
+      } else {
+        file_.stations.push_back(std::move(station));
+      }
       reader.finish();
-      file_.stations.push_back(std::move(station));
+    }
+  }
+
+  /// Adds the stations NAME1 to NAMEn on consecutive ports. Stops at the first error.
+  void add_counted_stations(TableReader& reader, const Station& first, UniqueCheck& names) {
+    const std::int64_t count = reader.integer("count", 1, kMaxStationCount).value_or(1);
+    const std::string last_name = first.name + std::to_string(count);
+    if (file_.stations.size() + static_cast<std::size_t>(count) > kMaxCountedStations) {
+      reader.fault("count", "adds too many stations",
+                   fmt::format("at most {} stations in total", kMaxCountedStations));
+    } else if (first.port + count - 1 > UINT16_MAX) {
+      reader.fault("count", fmt::format("needs the ports up to {}", first.port + count - 1),
+                   "ports up to 65535");
+    } else if (is_plain_name(first.name) && !is_plain_name(last_name)) {
+      reader.fault("name", fmt::format("'{}' is too long", last_name), kPlainNameRule);
+    }
+    for (std::int64_t index = 0; index < count; ++index) {
+      Station& station = file_.stations.emplace_back(first);
+      station.name += std::to_string(index + 1);
+      station.port = static_cast<std::uint16_t>(first.port + index);
+      names.use(station.name, "name", reader);
+      if (index > 0) ports_.use(station.address, station.port, reader);
+      const auto is_invalid = [&reader](const char* key) { return reader.has_fault(key); };
+      if (std::ranges::any_of(std::array{"name", "address", "port", "count"}, is_invalid)) return;
     }
   }
 

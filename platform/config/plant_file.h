@@ -40,6 +40,8 @@ struct Plant {
   static constexpr std::int64_t kUsualFilesMb = 4000;
   /// Plant years after which the archives forget a lot that is over.
   std::int64_t lots_kept_years = 10;
+  /// Interval at which the sensor service samples a station's readings port.
+  std::int64_t sample_interval_ms = 250;
 };
 
 struct Site {
@@ -74,6 +76,7 @@ struct Station {
   /// Absolute; how one talks with tools of its kind (docs/formats/tool-profile.md). Empty: the tool
   /// is asked.
   std::filesystem::path profile = {};
+  std::size_t entry = 0;  ///< Index of the [[stations]] table, which can describe several stations.
 };
 
 /// How the people of the plant prove who they are (the service operators).

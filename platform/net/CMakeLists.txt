@@ -17,7 +17,7 @@ cohort_add_library(net LAYER net
     ring.cpp ring.h
     ring_memory.cpp ring_memory.h
     ring_port.cpp ring_port.h
-    runtime.cpp runtime.h
+    runtime.cpp runtime.h file_limit.h
     sealed_memory.h
     secure_layer.h
     short_turns.cpp short_turns.h

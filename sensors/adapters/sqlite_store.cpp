@@ -332,7 +332,7 @@ std::optional<SensorId> SqliteStore::Parts::find(const std::string& sensor) cons
 }
 
 Result<void> SqliteStore::append_event(const Event& event) {
-  auto complete = completed(event);
+  auto complete = completed(event, parts_->names);
   if (!complete) return std::unexpected(complete.error());
   const auto sensor = parts_->find(event.sensor);
   auto added = parts_->enqueue(EventChange{sensor, std::move(*complete)});

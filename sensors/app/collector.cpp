@@ -140,7 +140,9 @@ std::unique_ptr<StationFeed> Collector::feed_of(const config::Station& station) 
                                                                    : "maintenance");
   };
   handlers.on_silent = [this, name = station.name] { tell_condition(name, "silent"); };
-  return std::make_unique<StationFeed>(host_.loop().runtime(), station, std::move(handlers));
+  return std::make_unique<StationFeed>(host_.loop().runtime(), station, std::move(handlers),
+                                       kMissedAfter,
+                                       millis(host_.plant().plant.sample_interval_ms));
 }
 
 std::unique_ptr<ModbusFeed> Collector::feed_of(const modbus::Device& device) {

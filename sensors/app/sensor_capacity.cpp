@@ -28,7 +28,7 @@ void SensorService::report_rejected_sensors(const Batch& batch) {
       report_drop(info->station,
                   fmt::format("cannot add {}: the limit is {} sensors; withdraw an import to free "
                               "its sensors (see cohort history imports)",
-                              info->name, limits::kSensors));
+                              info->name, intake_.max_sensors()));
     }
   }
 }

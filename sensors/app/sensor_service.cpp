@@ -16,7 +16,9 @@ namespace {
 
 constexpr Duration kSendAgain = millis(200);
 /// Interval between checks of the plant's level while some hosts run an older release.
-constexpr Duration kLevelPeriod = seconds(10);
+constexpr Duration kLevelPeriod = seconds(1);
+/// The most stations and Modbus devices that a plant file of release 0.2 can have.
+constexpr std::size_t kMaxLegacySources = 128;
 
 client::Destinations to_group(GroupId group) {
   client::Destinations to;
@@ -127,13 +129,25 @@ void SensorService::attach(GroupId group) {
 task::Task<Result<void>> SensorService::start() {
   const Result<GroupId> joined = co_await member_.join();
   if (!joined) co_return std::unexpected(joined.error());
-  client::Message known = wire::to_message(KnownStations{options_.stations});
-  const auto told = co_await process_.multicast_numbered(client::Order::kTotal, to_group(group_),
-                                                         protocol::kStations, std::move(known));
+  const Result<void> told = co_await announce_stations();
   if (!told) co_return std::unexpected(told.error());
   process_.scheduler().spawn(send());
   catch_up_.start(group_);
   co_return Result<void>{};
+}
+
+task::Task<Result<void>> SensorService::announce_stations() {
+  const bool allows_many = level_ >= limits::kLevelOfManySensors;
+  if (!allows_many && options_.stations.size() > kMaxLegacySources) {
+    member_.log("waiting for level 4 before collecting from this many stations");
+    co_return Result<void>();
+  }
+  client::Message known = wire::to_message(KnownStations{options_.stations});
+  if (allows_many) known.set("revised_texts", true);
+  const auto sent = co_await process_.multicast_numbered(client::Order::kTotal, to_group(group_),
+                                                         protocol::kStations, std::move(known));
+  if (!sent) co_return std::unexpected(sent.error());
+  co_return Result<void>();
 }
 
 void SensorService::check(const Result<void>& done) {
@@ -153,6 +167,7 @@ void SensorService::on_view(const client::ViewChange& change) {
 
 void SensorService::take(const client::Delivery& delivery) {
   if (is_broken_) return;
+  if (delivery.message.flag("revised_texts")) intake_.use_revised_texts();
   if (delivery.entry == protocol::kStations) {
     const auto known = wire::from_message<KnownStations>(delivery.message);
     if (known) intake_.add_stations(known->names);
@@ -176,7 +191,6 @@ void SensorService::take(const client::Delivery& delivery) {
   const Result<Batch> batch = wire::unpack<Batch>(delivery.message.bytes("batch"));
   if (!batch) return member_.log("batch rejected: " + batch.error().text);
   intake_.follow_clocks(delivery.message.flag("follow_clocks"));
-  if (delivery.message.flag("revised_texts")) intake_.use_revised_texts();
   const std::uint64_t dropped = intake_.counters().dropped;
   check(intake_.take(delivery.sender, *batch));
   if (delivery.sender == process_.id()) report_rejected_sensors(*batch);
@@ -315,10 +329,15 @@ std::vector<services::news::Standing> SensorService::standing() const {
 
 task::Task<void> SensorService::send() {
   MonotonicTime look_at{};
+  bool has_announced_level = false;
   while (!process_.closed()) {
     if (level_ < wire::kLevelOfRevisedTexts && process_.scheduler().now() >= look_at) {
       level_ = co_await tools::plant_level(process_);
       look_at = process_.scheduler().now() + kLevelPeriod;
+    }
+    if (level_ >= limits::kLevelOfManySensors && !has_announced_level) {
+      const Result<void> announced = co_await announce_stations();
+      has_announced_level = announced.has_value();
     }
     if (outbox_.waiting() < limits::kBatchReadings) {
       co_await process_.scheduler().sleep_for(kGather);

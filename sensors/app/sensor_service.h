@@ -73,6 +73,8 @@ class SensorService {
   void take(const client::Delivery& delivery);
   void check(const Result<void>& done);
   task::Task<void> send();
+  /// Sends this member's stations to the group, and from level 4 on also the level.
+  task::Task<Result<void>> announce_stations();
   task::Task<void> answer_digest(client::Delivery request);
   task::Task<void> answer_page(client::Delivery request);
   void tell_whole();

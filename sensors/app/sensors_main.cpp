@@ -7,6 +7,7 @@
 #include <system_error>
 
 #include "platform/client/adapters/service_main.h"
+#include "platform/net/file_limit.h"
 #include "platform/store/space_page.h"
 #include "sensors/adapters/sqlite_store.h"
 #include "sensors/api.h"
@@ -151,6 +152,7 @@ client::Made<SensorService> make(client::Host& host, Program& program) {
 }  // namespace
 
 int main(int argc, char** argv) {
+  net::raise_open_file_limit();
   Program program;
   client::Application application;
   application.program = "sensors";

@@ -18,7 +18,6 @@ using stations::ToolLink;
 
 namespace {
 
-constexpr Duration kSampleInterval = millis(250);
 constexpr Duration kRetryDelay = seconds(1);
 constexpr Duration kSilenceTimeout = seconds(10);
 /// The variables that timestamp a sample. They follow the sensors in the profile's readings.
@@ -31,7 +30,6 @@ stations::ToolProfile readings_port_profile() {
   profile.link.separation = kRetryDelay;
   profile.identity.name_variable = stations::kStationName;
   profile.requests_online = false;
-  profile.sample_interval = kSampleInterval;
   profile.states = {
       {stations::kCondition, {stations::kConditionUp}, {stations::kConditionMaintenance}}};
   return profile;
@@ -216,8 +214,9 @@ void StationFeed::State::fail(const std::string& reason) {
 }
 
 StationFeed::StationFeed(net::Runtime& runtime, config::Station station, FeedHandlers handlers,
-                         Duration missed_after)
+                         Duration missed_after, Duration sample_interval)
     : state_(std::make_shared<State>(runtime, station, std::move(handlers), missed_after)) {
+  state_->profile.sample_interval = sample_interval;
   state_->absence_timer.set_in(missed_after);
   state_->link.keep(true);
 }

@@ -36,7 +36,8 @@ class StationFeed {
   /// Requires: the runtime outlives the feed; station.address is an IP literal, and station.port
   /// that of its readings (stations::readings_port_of()).
   StationFeed(net::Runtime& runtime, config::Station station, FeedHandlers handlers,
-              Duration missed_after = kMissedAfter);
+              Duration missed_after = kMissedAfter,
+              Duration sample_interval = millis(config::Plant().sample_interval_ms));
   ~StationFeed();
   StationFeed(const StationFeed&) = delete;
   StationFeed& operator=(const StationFeed&) = delete;

@@ -176,10 +176,10 @@ Result<void> SensorRegister::put(const std::string& source, RegisteredSensor sen
             "the name '{}' is {} bytes long; the maximum for a renamed or rescaled sensor is {}",
             sensor.name, sensor.name.size(), limits::kGivenNameBytes));
   }
-  if (!sensors_.contains(source) && sensors_.size() == limits::kSensors) {
+  if (!sensors_.contains(source) && sensors_.size() == limits::kMaxRegisteredSensors) {
     return make_error(Errc::kLimit,
                       fmt::format("the plant has reached its limit of {} added or modified sensors",
-                                  limits::kSensors));
+                                  limits::kMaxRegisteredSensors));
   }
   sensors_[source] = std::move(sensor);
   index();

@@ -92,7 +92,7 @@ class SensorRegister {
   Batch stored(const Batch& batch) const;
 
   static void pack(auto& io, auto& x) {
-    io.list(limits::kSensors, x.sensors_, [](auto& each, auto& source, auto& sensor) {
+    io.list(limits::kMaxRegisteredSensors, x.sensors_, [](auto& each, auto& source, auto& sensor) {
       each.text(cohort::limits::kNameBytes, source), each(sensor);
     });
   }

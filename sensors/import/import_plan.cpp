@@ -321,6 +321,13 @@ Result<void> ImportPlan::add_sensor(SensorInfo info, bool is_new, std::int64_t l
                     "'{}'; select fewer with --columns, or withdraw an earlier import",
                     stored_sensors_, limits::kSensors, info.name));
   }
+  if (is_new && new_sensors_ == limits::kMaxNewSensorsPerImport) {
+    return make_error(
+        Errc::kLimit,
+        fmt::format("too many new sensors: one import can add at most {}, so there is no room for "
+                    "'{}'; select fewer with --columns",
+                    limits::kMaxNewSensorsPerImport, info.name));
+  }
   if (is_new) ++new_sensors_;
   sensors_.emplace_back(std::move(info), is_new, line);
   return {};

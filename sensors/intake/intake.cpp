@@ -8,6 +8,8 @@ namespace cohort::sensors {
 
 namespace {
 
+constexpr std::size_t kRefreshedPerBatch = 16;
+
 Event view_change(WallTime from, std::string text) {
   Event event{from, from, EventKind::kViewChange};
   event.who = "sensors";
@@ -27,6 +29,7 @@ Intake::Intake(Store& store) : store_(store), ids_(store.sensors()) {
   for (const SensorState& state : states) {
     Stream& stream = streams_[state.info.name];
     stream.info = state.info;
+    sensors_by_station_[state.info.station].insert(state.info.name);
     if (state.newest) stream.newest = state.newest->time;
     stream.interrupted = format_text<wording::kStoreDown>(level_);
   }
@@ -41,9 +44,18 @@ void Intake::use_revised_texts() {
   for (auto& [name, stream] : streams_) revise(stream.interrupted);
 }
 
+std::size_t Intake::max_sensors() const {
+  // After a restart, the store can show the level before any member has announced it.
+  const bool is_large =
+      level_ >= limits::kLevelOfManySensors || streams_.size() > limits::kMaxLegacySensors;
+  return is_large ? limits::kSensors : limits::kMaxLegacySensors;
+}
+
 void Intake::add_stations(const std::vector<std::string>& stations) {
+  const std::size_t max_stations =
+      level_ >= limits::kLevelOfManySensors ? limits::kStations : limits::kMaxLegacySensors;
   for (const std::string& station : stations) {
-    if (shares_.size() < limits::kStations) shares_.try_emplace(station);
+    if (shares_.size() < max_stations) shares_.try_emplace(station);
   }
   share_out(shares_, members_);
 }
@@ -71,6 +83,7 @@ Result<void> Intake::take_view(const std::vector<ProcessId>& members) {
 
 /// Ends the station's streams: the next readings follow after a gap.
 void Intake::halt(const std::string& station, const std::string& reason) {
+  changed_stations_.insert(station);
   Station& halted = stations_[station];
   halted.speaker = {};
   halted.halted = clipped_reason(reason);
@@ -82,6 +95,7 @@ void Intake::halt(const std::string& station, const std::string& reason) {
 
 void Intake::take_link(ProcessId from, const LinkChange& link, WallTime sent) {
   const auto share = shares_.find(link.station);
+  changed_stations_.insert(link.station);
   Station& station = stations_[link.station];
   if (!link.is_up) {
     const bool is_silent = !station.speaker.valid() && share != shares_.end();
@@ -95,6 +109,7 @@ void Intake::take_link(ProcessId from, const LinkChange& link, WallTime sent) {
     halt(link.station, format_text<wording::kCollectorChanged>(level_));
   }
   station.speaker = from;
+  last_sent_.clear();
   station.halted.clear();
   // Its streams were heard by the clock of another collector, which may have been wrong.
   for (auto& [name, stream] : streams_) {
@@ -120,6 +135,7 @@ Result<void> Intake::take(ProcessId from, const Batch& said) {
     if (auto ok = store_.append_event(event); is_broken(ok)) return ok;
   }
   for (const auto& [name, mark] : batch.marks) {
+    changed_stations_.insert(name);
     Station& station = stations_[name];
     // It goes back with the station's clock: what is dated behind it has not come yet.
     const WallTime least = follows_clocks_ ? WallTime{} : station.mark;
@@ -140,13 +156,16 @@ Result<void> Intake::tell_views(WallTime now) {
 
 Result<void> Intake::declare(const SensorInfo& info) {
   const auto known = streams_.find(info.name);
-  if (known == streams_.end() && streams_.size() >= limits::kSensors) {
+  if (known == streams_.end() && streams_.size() >= max_sensors()) {
     return make_error(Errc::kLimit, "cannot add sensor '" + info.name +
                                         "': the plant has reached its sensor limit");
   }
   const auto id = store_.declare(info);
   if (!id) return std::unexpected(id.error());
   ids_[info.name] = *id;
+  sensors_by_station_[info.station].insert(info.name);
+  changed_stations_.insert(info.station);
+  last_sent_.clear();
   const bool is_new = known == streams_.end();
   Stream& stream = streams_[info.name];
   const std::string unit = std::exchange(stream.info, info).unit;
@@ -214,6 +233,7 @@ void Intake::forget(const Withdrawal& withdrawal) {
     const auto found = streams_.find(stretch.sensor);
     if (found == streams_.end()) continue;
     Stream& stream = found->second;
+    changed_stations_.insert(stream.info.station);
     if (stream.newest && stretch.holds(*stream.newest)) stream.newest.reset();
     if (stream.last && stretch.holds(stream.last->time)) stream.last.reset();
   }
@@ -255,6 +275,7 @@ Result<void> Intake::store_reading(Stream& stream, SensorId sensor, const Readin
     if (auto ok = put_gap(stream, sensor, reading.time, source); !ok) return ok;
     stream.newest = reading.time;
     stream.last = reading;
+    changed_stations_.insert(stream.info.station);
   }
   auto stored = store_.append(sensor, reading);
   if (!stored && stored.error().code == Errc::kLimit) ++counters_.dropped;
@@ -318,17 +339,32 @@ Result<void> Intake::tell(const Crossing& crossing, WallTime at) {
   return store_.append_event(event);
 }
 
+void Intake::add_progress(const std::string& sensor, std::map<SensorId, Progress>& progress) const {
+  const auto found = streams_.find(sensor);
+  const auto id = ids_.find(sensor);
+  if (found == streams_.end() || id == ids_.end()) return;
+  const Stream& stream = found->second;
+  const auto station = stations_.find(stream.info.station);
+  if (station != stations_.end()) {
+    progress[id->second] = {station->second.mark, station->second.halted, stream.last};
+  } else if (stream.last) {  // it is derived
+    progress[id->second] = {stream.last->time, {}, stream.last};
+  }
+}
+
 Result<void> Intake::store_progress() {
   std::map<SensorId, Progress> progress;
-  for (const auto& [name, stream] : streams_) {
-    const auto station = stations_.find(stream.info.station);
-    const auto id = ids_.find(name);
-    if (id == ids_.end()) continue;
-    if (station != stations_.end()) {
-      progress[id->second] = {station->second.mark, station->second.halted, stream.last};
-    } else if (stream.last) {  // it is derived
-      progress[id->second] = {stream.last->time, {}, stream.last};
-    }
+  for (const std::string& station : std::exchange(changed_stations_, {})) {
+    const auto sensors = sensors_by_station_.find(station);
+    if (sensors == sensors_by_station_.end()) continue;
+    for (const std::string& sensor : sensors->second) add_progress(sensor, progress);
+  }
+  // An overloaded store discards progress, so the unchanged sensors are also repeated in turn.
+  auto next = streams_.upper_bound(last_refreshed_);
+  for (auto left = std::min(kRefreshedPerBatch, streams_.size()); left > 0; --left, ++next) {
+    if (next == streams_.end()) next = streams_.begin();
+    last_refreshed_ = next->first;
+    add_progress(next->first, progress);
   }
   return store_.append_progress(progress);
 }

@@ -43,9 +43,11 @@ class Intake {
   /// False while the plant has members of the first release: for them a reading that is dated
   /// before the one that it follows is late. Requires: the same at all members, for each batch.
   void follow_clocks(bool follows) { follows_clocks_ = follows; }
-  /// Switches permanently to the wording of level 4, including texts that are not stored yet.
+  /// Switches permanently to the limits and wording of level 4, also for texts not yet stored.
   /// Requires: all members call it before the same batch.
   void use_revised_texts();
+  /// Returns the maximum number of sensors at the current level.
+  std::size_t max_sensors() const;
   /// The member has reported that its store lacks no reading.
   void set_whole(ProcessId member);
 
@@ -133,7 +135,9 @@ class Intake {
                              const Source& source);
   Result<void> put_gap(Stream& stream, SensorId sensor, WallTime until, const Source& source);
   Result<void> derive_from(const std::string& sensor, const Reading& reading, WallTime sent);
+  /// Stores the progress of the sensors that may have changed since the previous call.
   Result<void> store_progress();
+  void add_progress(const std::string& sensor, std::map<SensorId, Progress>& progress) const;
   bool is_in_use(const std::string& sensor) const;
 
   // ---- clocks that are set (intake_clock.cpp)
@@ -165,6 +169,15 @@ class Intake {
   Counters counters_;
   bool follows_clocks_ = true;
   std::int64_t level_ = 0;  ///< selects the wording; zero until use_revised_texts()
+
+  /// Send time of each collector's last batch; none of its streams was heard later. A local cache
+  /// that is cleared whenever a collector may have gained a stream.
+  std::map<ProcessId, WallTime> last_sent_;
+
+  // Local state of store_progress().
+  std::map<std::string, std::set<std::string>> sensors_by_station_;  ///< May list removed sensors.
+  std::set<std::string> changed_stations_;
+  std::string last_refreshed_;
 };
 
 }  // namespace cohort::sensors

@@ -34,6 +34,8 @@ bool is_long(std::int64_t silence_ns, std::int64_t period_ns) {
 /// indicates such a jump. Send times recorded before the jump are no longer valid for detecting
 /// sensor timeouts.
 void Intake::follow_clock(ProcessId from, WallTime sent) {
+  const auto [previous, is_first] = last_sent_.try_emplace(from, sent);
+  if (!is_first && std::exchange(previous->second, sent) <= sent) return;
   std::vector<Stream*> own;
   WallTime latest = sent;
   for (auto& [name, stream] : streams_) {

@@ -95,7 +95,7 @@ Batch Outbox::take(WallTime now) {
   for (std::size_t count = 0; !queue_.empty() && count < limits::kBatchReadings;
        queue_.pop_front()) {
     if (auto* const link = std::get_if<LinkChange>(&queue_.front())) {
-      if (!readings.empty() || batch.links.size() == limits::kStations) break;
+      if (!readings.empty() || batch.links.size() == limits::kBatchEvents) break;
       batch.links.push_back(std::move(*link));
       continue;
     }

@@ -46,7 +46,7 @@ Result<void> MemoryStore::append(SensorId sensor, const Reading& reading) {
 }
 
 Result<void> MemoryStore::append_event(const Event& event) {
-  const auto complete = completed(event);
+  const auto complete = completed(event, names_);
   if (!complete) return std::unexpected(complete.error());
   if (std::ranges::find(events_, *complete) != events_.end()) return {};
   events_.push_back(*complete);

@@ -2,11 +2,10 @@
 
 namespace cohort::sensors {
 
-Result<Event> Store::completed(Event event) const {
+Result<Event> Store::completed(Event event, const std::map<std::string, SensorId>& names) const {
   if (auto ok = check_event(event); !ok) return std::unexpected(ok.error());
   if (event.value) *event.value += 0.0;  // SQLite has no -0.0, and stores are compared bit by bit
   if (event.sensor.empty()) return event;
-  const auto names = sensors();
   const auto found = names.find(event.sensor);
   if (found == names.end()) {
     return make_error(Errc::kInvalidArgument, "an event refers to sensor '" + event.sensor +

@@ -134,8 +134,8 @@ class Store : public StoreView {
   virtual std::future<Result<StoreDigest>> digest() = 0;
 
  protected:
-  /// The event checked, with its sensor's station.
-  Result<Event> completed(Event event) const;
+  /// The event checked, with its sensor's station. `names` is the content of sensors().
+  Result<Event> completed(Event event, const std::map<std::string, SensorId>& names) const;
 };
 
 }  // namespace cohort::sensors

@@ -8,6 +8,7 @@
 #include <optional>
 #include <tuple>
 
+#include "platform/net/file_limit.h"
 #include "services/app/member_main.h"
 #include "services/station_service/service.h"
 #include "services/station_service/tool_relay.h"
@@ -154,6 +155,7 @@ Result<Member<StationService>> make(client::Host& host, const StationProgram& pr
 }  // namespace
 
 int run_station_service(int argc, char** argv, const StationProgram& program) {
+  net::raise_open_file_limit();
   StationService::Options options;
   options.shares_blocks = program.shares_blocks;
   client::Application application;

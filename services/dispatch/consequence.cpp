@@ -163,7 +163,7 @@ Result<std::string> consequence_of(const PlantBook& book, const Command& command
   if (applied.refused) return std::unexpected(*applied.refused);
   const auto* const to = std::get_if<ChangeModel>(&command);
   if (to != nullptr) {
-    const auto safe = check_route_change(before.book(), to->model);
+    const auto safe = check_model_supported(before.book(), to->model);
     if (!safe) return std::unexpected(safe.error());
   }
   std::vector<std::string> lines;

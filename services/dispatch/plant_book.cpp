@@ -35,7 +35,8 @@ bool has_many_lots(const Book& book) {
   if (book.archive.rules.lots == 0) return false;
   const bool had = book.warnings.contains({Warning::Kind::kManyLots, {}});
   const std::size_t percent = had ? limits::kFewerLotsPercent : limits::kManyLotsPercent;
-  return (book.plan.size() + book.active.size()) * 100 >= limits::kLotsActive * percent;
+  return (book.plan.size() + book.active.size()) * 100 >=
+         limits::max_active_lots(book.level) * percent;
 }
 
 std::set<Warning> warnings_of(const Book& book, const Queues& queues) {

@@ -73,13 +73,13 @@ Result<void> OrderTable::build_indexes() {
   return {};
 }
 
-bool OrderTable::has_room_for(const std::string& key) const {
-  return running_.size() < kRunningMost || rows_.contains(key);
+bool OrderTable::has_room_for(const Order& order) const {
+  return running_.size() < max_running(order) || rows_.contains(order.key);
 }
 
 bool OrderTable::begun(const Order& order, ProcessId coordinator,
                        std::optional<std::int64_t> memory_since_ns) {
-  if (!has_room_for(order.key)) return false;
+  if (!has_room_for(order)) return false;
   OrderRow& row = rows_[order.key];
   if (row.done || (row.coordinator.valid() && row.coordinator != coordinator)) return true;
   set_running(row, order);
@@ -92,7 +92,7 @@ bool OrderTable::begun(const Order& order, ProcessId coordinator,
 }
 
 bool OrderTable::withdraw(const Order& order) {
-  if (!has_room_for(order.key)) return false;
+  if (!has_room_for(order)) return false;
   OrderRow& row = rows_[order.key];
   if (row.done) return true;
   set_running(row, order);

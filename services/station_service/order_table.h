@@ -59,7 +59,13 @@ class OrderTable {
   /// Finished orders that are remembered by key; older ones the stations still remember.
   static constexpr std::size_t kDoneKept = 2000;
   static constexpr std::size_t kTakeoversKept = 1000;
-  static constexpr std::size_t kRunningMost = 1000;
+  /// Maximum number of running orders: one for each lot that a plant can have.
+  static constexpr std::size_t kRunningMost = 20'000;
+  static constexpr std::size_t kMaxLegacyRunning = 1'000;
+  /// Orders without permits may reach members of release 0.2, which must decide alike.
+  static std::size_t max_running(const Order& order) {
+    return order.needs_permit ? kRunningMost : kMaxLegacyRunning;
+  }
 
   OrderTable() = default;
   OrderTable(OrderTable&&) = default;
@@ -81,8 +87,8 @@ class OrderTable {
   /// The order is not to begin any more; also where no member has heard of it yet.
   /// Returns false, without effect, if there is no room for the order.
   bool withdraw(const Order& order);
-  /// Returns false if the order is new and kRunningMost others are running.
-  bool has_room_for(const std::string& key) const;
+  /// Returns false if the order is new and max_running() others are running.
+  bool has_room_for(const Order& order) const;
   /// The order's vehicle has so many stretches of its way behind it; it never goes back.
   void came_on(const std::string& key, std::size_t behind);
   /// The vehicles that are not waited for: all others are.

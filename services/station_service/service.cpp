@@ -331,7 +331,7 @@ task::Task<StationService::Claim> StationService::wait_for_turn(Order order,
   while (!process.closed()) {
     if (rejected_.erase(order.key) > 0) {
       announced = false;
-      co_await wait_for_room(order.key);
+      co_await wait_for_room(order);
     }
     const OrderRow* const row = table_.find(order.key);
     if (row != nullptr && row->done) co_return Claim::kDone;
@@ -351,12 +351,12 @@ task::Task<StationService::Claim> StationService::wait_for_turn(Order order,
   co_return Claim::kClosed;
 }
 
-task::Task<void> StationService::wait_for_room(std::string key) {
+task::Task<void> StationService::wait_for_room(Order order) {
   const std::string reason =
       fmt::format("service '{}' is at its limit of {} running jobs; this job starts when one ends",
-                  options_.member.service, OrderTable::kRunningMost);
-  while (!member_.process().closed() && !table_.has_room_for(key)) {
-    reports_.on_start_failed(key, reason);
+                  options_.member.service, OrderTable::max_running(order));
+  while (!member_.process().closed() && !table_.has_room_for(order)) {
+    reports_.on_start_failed(order.key, reason);
     co_await member_.process().scheduler().sleep_for(kRoomPollInterval);
   }
 }

@@ -67,7 +67,7 @@ class StationService {
   task::Task<std::optional<client::Message>> take_turn(Order order, stations::Equipment* station);
   task::Task<void> announce_memory(Order order, std::int64_t memory_since_ns);
   /// Waits until the table has room for the order, and reports the wait as an obstacle.
-  task::Task<void> wait_for_room(std::string key);
+  task::Task<void> wait_for_room(Order order);
   bool announce(const Order& order, std::int64_t memory_since_ns);
   StartTerms terms_of(const Order& order);
   /// Reports what is in the order's way.

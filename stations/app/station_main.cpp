@@ -1,15 +1,19 @@
-/// cohort-station: one simulated station of the plant file, as a process of its own. It belongs to
-/// no site and does not die with one.
+/// cohort-station: simulates stations of the plant file. The process belongs to no site and does
+/// not die with one.
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
 #include <cstdio>
+#include <deque>
 #include <memory>
+#include <set>
 #include <string>
+#include <vector>
 
 #include "platform/client/adapters/loop.h"
 #include "platform/config/program_flags.h"
 #include "platform/log/log_file.h"
+#include "platform/net/file_limit.h"
 #include "stations/adapters/simulated/station_server.h"
 #include "stations/adapters/simulated/transfer_server.h"
 #include "stations/config/fab_file.h"
@@ -28,10 +32,17 @@ constexpr int kExitUsage = 2;
 
 struct CommandLine {
   std::string config;
-  std::string station;
+  std::vector<std::string> stations;
+  bool all = false;
   std::uint64_t seed = 1;
   bool verbose = false;
   bool without_recipes = false;
+};
+
+struct RunningStation {
+  std::unique_ptr<LogFile> log;
+  std::unique_ptr<LogFile> messages;
+  std::shared_ptr<void> server;  ///< A StationServer or a TransferServer.
 };
 
 int fail(int code, const std::string& text) {
@@ -70,9 +81,10 @@ std::uint64_t jobs_remembered(const stations::TransferServer& server) {
   return jobs;
 }
 
-/// Until it is stopped.
 template <typename Server>
-int run(cohort::client::Loop& loop, stations::ServerOptions options, LogFile& log) {
+int open_server(cohort::client::Loop& loop, stations::ServerOptions options,
+                RunningStation& running) {
+  LogFile& log = *running.log;
   const std::string who = fmt::format("station {} ({}) listens on {}", options.station.name,
                                       options.station.family.name, options.address);
   auto server = Server::open(loop.runtime(), std::move(options));
@@ -84,13 +96,8 @@ int run(cohort::client::Loop& loop, stations::ServerOptions options, LogFile& lo
             fmt::format("{} port {}; {} jobs on record; plant time {}, {} times real time", who,
                         (*server)->port(), jobs_remembered(**server),
                         (*server)->clock().plant_start(), (*server)->clock().factor()));
-  loop.on_terminate([&log, &loop] {
-    log.write(LogLevel::kInfo, "stop requested");
-    loop.stop(0);
-  });
-  const int code = loop.run();
-  server->reset();
-  return code;
+  running.server = std::move(*server);
+  return 0;
 }
 
 /// The station plays the tool that the plant file says it is.
@@ -106,45 +113,68 @@ Result<void> play(const std::filesystem::path& profile, stations::ServerOptions&
   return {};
 }
 
-int serve(const stations::FabFile& fab, const config::Station& station, const CommandLine& line) {
+/// Starts one station. Returns the process's exit status if that fails, and otherwise zero.
+int start(cohort::client::Loop& loop, const stations::FabFile& fab, const config::Station& station,
+          const CommandLine& line, RunningStation& running) {
   const auto folder = fab.plant.plant.data_directory / "stations" / station.name;
   const std::size_t log_bytes = config::limit_of_files(fab.plant, LogFile::kBytes);
-  const auto log =
+  auto log =
       LogFile::open("station-" + station.name, folder / "station.log", line.verbose, log_bytes);
   if (!log) return fail(kExitFailed, log.error().text);
-  const auto messages = LogFile::open("secs", folder / "secs.log", false, log_bytes);
+  auto messages = LogFile::open("secs", folder / "secs.log", false, log_bytes);
   if (!messages) return fail(kExitFailed, messages.error().text);
-  cohort::client::Loop loop;
+  running.log = std::move(*log);
+  running.messages = std::move(*messages);
   stations::ServerOptions options = server_options(fab, station, line);
   if (const auto played = play(station.profile, options); !played) {
     return fail(kExitUsage, played.error().text);
   }
-  options.log = [&log](const std::string& text) { (*log)->write(LogLevel::kInfo, text); };
-  options.log_message = [&messages](const std::string& text) {
-    (*messages)->write(LogLevel::kInfo, text);
+  options.log = [&running](const std::string& text) { running.log->write(LogLevel::kInfo, text); };
+  options.log_message = [&running](const std::string& text) {
+    running.messages->write(LogLevel::kInfo, text);
   };
-  options.on_failure = [&log, &loop](const cohort::Error& error) {
-    (*log)->write(LogLevel::kError, error.text);
+  options.on_failure = [&running, &loop](const cohort::Error& error) {
+    running.log->write(LogLevel::kError, error.text);
     loop.stop(kExitFailed);
   };
   if (options.station.family.kind == stations::EquipmentKind::kTransferController) {
-    return run<stations::TransferServer>(loop, std::move(options), **log);
+    return open_server<stations::TransferServer>(loop, std::move(options), running);
   }
-  return run<stations::StationServer>(loop, std::move(options), **log);
+  return open_server<stations::StationServer>(loop, std::move(options), running);
+}
+
+/// Runs the selected stations until the process is stopped or one of them fails.
+int serve(const stations::FabFile& fab, const CommandLine& line) {
+  cohort::net::raise_open_file_limit();
+  const std::set<std::string> names(line.stations.begin(), line.stations.end());
+  cohort::client::Loop loop;
+  std::deque<RunningStation> running;
+  for (const config::Station& station : fab.plant.stations) {
+    if (!line.all && !names.contains(station.name)) continue;
+    if (const int code = start(loop, fab, station, line, running.emplace_back())) return code;
+  }
+  if (running.empty()) return fail(kExitUsage, line.config + ": the plant has no stations");
+  loop.on_terminate([&running, &loop] {
+    for (const RunningStation& each : running) each.log->write(LogLevel::kInfo, "stop requested");
+    loop.stop(0);
+  });
+  return loop.run();
 }
 
 }  // namespace
 
 int main(int argc, char** argv) {
   CLI::App app(
-      "Simulates one station (a tool or a vehicle) in plant time.\n"
-      "Keeps its job history across restarts and never starts a job twice.\n"
+      "Simulates stations (tools or vehicles) in plant time.\n"
+      "Keeps their job history across restarts and never starts a job twice.\n"
       "Exit codes: 0 stopped, 1 failed (port in use, file error), 2 invalid option or plant file.",
       "cohort-station");
   config::add_program_flags(app, "cohort-station");
   CommandLine line;
   app.add_option("--config", line.config, "the plant file")->type_name("FILE")->required();
-  app.add_option("--station", line.station, "the station's name in the plant file")->required();
+  app.add_option("--station", line.stations, "names of the stations in the plant file");
+  app.add_flag("--all", line.all, "simulate every station in the plant file")
+      ->excludes("--station");
   app.add_option("--seed", line.seed, "random seed for sensor noise");
   app.add_flag("--without-recipes", line.without_recipes,
                "disable recipe management (stream 7), as on many older tools");
@@ -154,12 +184,13 @@ int main(int argc, char** argv) {
   } catch (const CLI::ParseError& error) {
     return app.exit(error) == 0 ? 0 : kExitUsage;
   }
+  if (!line.all && line.stations.empty()) return fail(kExitUsage, "--station or --all is required");
   const auto fab = stations::read_fab_file(line.config);
   if (!fab) return fail(kExitUsage, fab.error().text);
-  const config::Station* station = fab->plant.station(line.station);
-  if (station == nullptr) {
+  for (const std::string& name : line.stations) {
+    if (fab->plant.station(name) != nullptr) continue;
     return fail(kExitUsage, fmt::format("{}: unknown station '{}'; available stations: {}",
-                                        line.config, line.station, known_stations(fab->plant)));
+                                        line.config, name, known_stations(fab->plant)));
   }
-  return serve(*fab, *station, line);
+  return serve(*fab, line);
 }

@@ -8,6 +8,7 @@
 #include <cctype>
 #include <cmath>
 #include <iterator>
+#include <set>
 
 #include "platform/config/plant_checks.h"
 #include "stations/model/equipment_tables.h"
@@ -249,10 +250,13 @@ void FabReader::read_breakdowns(Reader& reader, Family& family) {
 
 void FabReader::read_stations() {
   const auto tables = root_.tables("stations", "one [[stations]] table for each station");
-  for (std::size_t i = 0; i < plant_.stations.size() && i < tables.size(); ++i) {
-    Reader reader = root_.reader_of(*tables[i], fmt::format("stations[{}]", i + 1));
+  for (std::size_t i = 0; i < plant_.stations.size(); ++i) {
+    const std::size_t entry = plant_.stations[i].entry;
+    Reader reader = root_.reader_of(*tables.at(entry), fmt::format("stations[{}]", entry + 1));
     Station station{plant_.stations[i].name, kNowhere};
-    if (reader.has("family")) {
+    if (i > 0 && plant_.stations[i - 1].entry == entry) {
+      station.family = model_.stations.back().family;
+    } else if (reader.has("family")) {
       station.family = reference(reader, "family", families_, "a name from fab.families");
     }
     model_.stations.push_back(std::move(station));
@@ -379,16 +383,16 @@ void FabReader::note_model_faults(Reader& fab) {
 
 /// A station has a second port, of its own too.
 void FabReader::check_data_ports() {
+  std::set<std::pair<std::string_view, int>> taken;
+  for (const config::Station& each : plant_.stations) taken.emplace(each.address, each.port);
+  for (const config::Site& each : plant_.sites) taken.emplace(each.address, each.port);
+  std::set<std::size_t> reported;
   for (std::size_t i = 0; i < plant_.stations.size(); ++i) {
     const config::Station& station = plant_.stations[i];
     if (!station.profile.empty()) continue;  // which says what ports the tool has
     const int data_port = station.port + kDataPortOffset;
-    const auto taken = [&](const auto& other) {
-      return other.address == station.address && other.port == data_port;
-    };
-    const bool clashes = std::any_of(plant_.stations.begin(), plant_.stations.end(), taken) ||
-                         std::any_of(plant_.sites.begin(), plant_.sites.end(), taken);
-    if (!clashes && data_port <= 65535) continue;
+    if (!taken.contains({station.address, data_port}) && data_port <= 65535) continue;
+    if (!reported.insert(station.entry).second) continue;
     places_.at({"stations", i})
         .fault("port", fmt::format("readings port {} is not available", data_port),
                fmt::format("a port N where port N + {} is also free", kDataPortOffset));

@@ -14,7 +14,7 @@ namespace {
 
 class Checker {
  public:
-  explicit Checker(const PlantModel& model) : model_(model) {}
+  Checker(const PlantModel& model, bool is_legacy) : model_(model), is_legacy_(is_legacy) {}
 
   std::vector<ModelFault> run() {
     check_layout();
@@ -86,7 +86,8 @@ class Checker {
   static bool is_time(PlantTime time) { return time >= 0 && time <= kPlantWeek; }
 
   void check_families() {
-    check_names("families", model_.families, limits::kFamilies);
+    check_names("families", model_.families,
+                is_legacy_ ? limits::kMaxLegacyStations : limits::kFamilies);
     for (std::size_t place = 0; place < model_.families.size(); ++place) {
       const Family& family = model_.families[place];
       if (family.area >= model_.layout.areas.size()) {
@@ -125,7 +126,8 @@ class Checker {
   }
 
   void check_stations() {
-    check_names("stations", model_.stations, limits::kStations);
+    check_names("stations", model_.stations,
+                is_legacy_ ? limits::kMaxLegacyStations : limits::kStations);
     for (std::size_t place = 0; place < model_.stations.size(); ++place) {
       if (model_.stations[place].family < model_.families.size()) continue;
       fault("stations", place, "family", fault_text::kUnknownFamily);
@@ -257,6 +259,7 @@ class Checker {
   }
 
   const PlantModel& model_;
+  bool is_legacy_;  ///< True to apply the limits of release 0.2.
   std::vector<ModelFault> faults_;
 };
 
@@ -278,7 +281,7 @@ PlantTime shortest_way(const PlantModel& model, const Route& route, std::uint16_
 }
 
 std::vector<ModelFault> faults_of(const PlantModel& model) {
-  return Checker(model).run();
+  return Checker(model, false).run();
 }
 
 Result<void> check_model(const PlantModel& model) {
@@ -290,8 +293,12 @@ Result<void> check_model(const PlantModel& model) {
                                 first.key, first.what, first.allowed));
 }
 
+bool exceeds_legacy_limits(const PlantModel& model) {
+  return std::max(model.stations.size(), model.families.size()) > limits::kMaxLegacyStations;
+}
+
 Result<void> check_model_legacy(const PlantModel& model) {
-  const std::vector<ModelFault> faults = faults_of(model);
+  const std::vector<ModelFault> faults = Checker(model, true).run();
   if (faults.empty()) return {};
   const ModelFault& first = faults.front();
   std::string_view key = first.key;

@@ -19,8 +19,10 @@ inline constexpr std::size_t kOutstandingCallsPerClient = 256;
 // ---- of a plant's model
 inline constexpr std::size_t kAreas = 64;
 inline constexpr std::size_t kPaths = 1'000;
-inline constexpr std::size_t kFamilies = 64;
-inline constexpr std::size_t kStations = 64;
+inline constexpr std::size_t kFamilies = 1'024;
+inline constexpr std::size_t kStations = 4'096;
+/// Maximum number of stations, and of families, in releases 0.1 and 0.2.
+inline constexpr std::size_t kMaxLegacyStations = 64;
 inline constexpr std::uint32_t kPlacesPerStocker = 1'000;
 inline constexpr std::uint32_t kVehiclesPerController = 32;
 inline constexpr std::size_t kRecipes = 2'000;

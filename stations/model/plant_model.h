@@ -203,5 +203,7 @@ Result<void> check_model(const PlantModel& model);
 /// Checks the model like check_model(), but returns the exact error text of release 0.2. Use it
 /// below level 4, where members of both releases store the refusal in replicated state.
 Result<void> check_model_legacy(const PlantModel& model);
+/// Returns true if the model has more stations or families than releases 0.1 and 0.2 can decode.
+bool exceeds_legacy_limits(const PlantModel& model);
 
 }  // namespace cohort::stations

@@ -58,5 +58,10 @@ add_test(NAME bench_scale COMMAND cohort-bench scale --sites 4 --groups 4)
 add_test(NAME bench_secs COMMAND cohort-secs-bench --items 1000 --trips 1000 --links 4)
 add_test(NAME bench_dispatch COMMAND cohort-dispatch-bench --decisions 200)
 set_tests_properties(bench_core bench_scale bench_secs bench_dispatch PROPERTIES LABELS unit TIMEOUT 120)
+if(NOT COHORT_SANITIZE)
+  add_test(NAME large_plant COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/large-plant --programs ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}
+    --tools 140 --lots 60 --rate 70 --seconds 0)
+  set_tests_properties(large_plant PROPERTIES LABELS lab TIMEOUT 600)
+endif()
 
 cohort_add_test(tst_payload LABEL unit SOURCES tst_payload.cpp DEPS bench_report)

@@ -55,10 +55,11 @@ class SilentLossTest(unittest.TestCase):
             self.assertIn(error or "no errors", self.cohort("plant check other.toml", 2 if error else 0))
 
     def test_full_store_answers_completely_raises_an_alarm_and_recovers(self) -> None:
-        names = [f"Rig.c{i}" for i in range(1024 - len(self.cohort("--json history list").splitlines()))]
-        rows = "".join(f"{name},2026-03-02T08:00:00Z,-1.5,V,Rig,+5V\n" for name in names)
-        (self.folder / "rig.csv").write_text("sensor,time,value,unit,station,quantity\n" + rows)
-        self.cohort("history import rig.csv")
+        names = [f"Rig.c{i}" for i in range(16384 - len(self.cohort("--json history list").splitlines()))]
+        for first in range(0, len(names), 1024):
+            rows = "".join(f"{name},2026-03-02T08:00:00Z,-1.5,V,Rig,+5V\n" for name in names[first:first + 1024])
+            (self.folder / "rig.csv").write_text("sensor,time,value,unit,station,quantity\n" + rows)
+            self.cohort("history import rig.csv")
         self.assertEqual(self.cohort(f"history aggregate {' '.join(names[:130])} {RANGE}").count("Rig.c"), 130)
         self.assertIn("the maximum is 64", self.cohort(f"history interval {' '.join(names[:65])} {RANGE}", 1))
         self.assertIn("the first 1 of 2 readings", self.cohort(f"history interval Rig.c0 Rig.c1 --limit 1 {RANGE}"))
@@ -70,7 +71,7 @@ class SilentLossTest(unittest.TestCase):
         until("the alarm is raised", lambda: "station.Furnace1.readings" in self.plant.run("alarms")[1])
         self.cohort("history withdraw --import 1 --reason wrong")
         until("the furnace is recorded", lambda: "Furnace1.temperature" in self.cohort("history list"))
-        self.assertNotIn("Rig.", self.cohort("history list"))
+        self.assertEqual(set(self.cohort("history list").split()) & set(names), set(names[1024:]))
 
 
 if __name__ == "__main__":

@@ -7,6 +7,7 @@
 #include <map>
 
 #include "platform/base/dated.h"
+#include "platform/tools/plant_level.h"
 #include "sensors/unit_support.h"
 #include "services/cli/commands.h"
 #include "services/cli/history/history_client.h"
@@ -239,6 +240,17 @@ task::Task<Result<Outcome>> reconcile_import(Context context, ImportedFiles* fil
   co_return outcome;
 }
 
+/// Refuses an import that would exceed the sensor limit of the older releases in the plant.
+task::Task<Result<void>> check_legacy_limit(Context context, std::size_t sensor_count) {
+  if (sensor_count <= sensors::limits::kMaxLegacySensors) co_return Result<void>();
+  const std::uint32_t level = co_await tools::plant_level(context.process());
+  if (level >= sensors::limits::kLevelOfManySensors) co_return Result<void>();
+  co_return make_error(Errc::kLimit,
+                       fmt::format("too many new sensors: the limit is {} until every host is "
+                                   "upgraded; select fewer with --columns",
+                                   sensors::limits::kMaxLegacySensors));
+}
+
 task::Task<Exit> import_history(Context context, ImportOptions options) {
   const auto listed = co_await store_of(context).sensors();
   if (!listed) co_return failed(context, listed.error(), false);
@@ -250,6 +262,9 @@ task::Task<Exit> import_history(Context context, ImportOptions options) {
   for (const SensorImport& sensor : file->plan.sensors()) infos.push_back(sensor.info());
   const auto supported = co_await sensors::check_units_supported(context.process(), infos);
   if (!supported) co_return failed(context, supported.error(), false);
+  for (const SensorImport& sensor : file->plan.sensors()) known[sensor.info().name] = sensor.info();
+  const auto fits = co_await check_legacy_limit(context, known.size());
+  if (!fits) co_return failed(context, fits.error(), false);
   const auto reconciled = co_await reconcile_import(context, &*file, !options.source.start.empty());
   if (!reconciled) co_return failed(context, reconciled.error(), false);
   Outcome outcome = *reconciled;

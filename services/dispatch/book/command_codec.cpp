@@ -47,10 +47,16 @@ bool has_wafer_values(const Command& command) {
   return done != nullptr && !done->values.empty();
 }
 
+bool has_large_model(const Command& command) {
+  const auto* const change = std::get_if<ChangeModel>(&command);
+  return change != nullptr && stations::exceeds_legacy_limits(change->model);
+}
+
 }  // namespace
 
 std::uint32_t level_of(const Command& command) {
   if (has_wafer_values(command)) return kLevelOfWaferValues;
+  if (has_large_model(command)) return limits::kLevelOfLargePlants;
   return std::visit(
       []<typename Part>(const Part&) {
         if constexpr (requires { Part::kLevel; }) return Part::kLevel;

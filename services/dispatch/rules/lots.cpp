@@ -136,8 +136,8 @@ Result<void> check_new_lot(const Book& book, const std::string& id) {
 
 Result<void> check_capacity(const Book& book, std::size_t more_lots) {
   const std::size_t ahead = book.plan.size() + book.active.size() + more_lots;
-  if (ahead > limits::kLotsActive) {
-    return limit_exceeded<texts::kWipLimit>(book, limits::kLotsActive);
+  if (ahead > limits::max_active_lots(book.level)) {
+    return limit_exceeded<texts::kWipLimit>(book, limits::max_active_lots(book.level));
   }
   const bool has_archives = book.archive.rules.lots > 0;
   if (!has_archives && ahead + book.past.size() > limits::kLotsInBook) {

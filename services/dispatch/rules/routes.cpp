@@ -169,7 +169,13 @@ RouteAssignment assign_routes(const Book& book, const PlantModel& model) {
   return after;
 }
 
-Result<void> check_route_change(const Book& book, const PlantModel& model) {
+Result<void> check_model_supported(const Book& book, const PlantModel& model) {
+  if (book.level < limits::kLevelOfLargePlants && stations::exceeds_legacy_limits(model)) {
+    return refused(
+        "cannot have more than {} stations or families until every host is upgraded; to list the "
+        "remaining hosts, run: cohort sites",
+        stations::limits::kMaxLegacyStations);
+  }
   if (book.level >= kLevelOfVersions) return {};
   const RouteAssignment after = assign_routes(book, model);
   std::vector<std::string> lots;

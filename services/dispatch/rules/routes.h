@@ -24,11 +24,11 @@ struct RouteAssignment {
 /// model.
 RouteAssignment assign_routes(const Book& book, const stations::PlantModel& model);
 
-/// Checks that a route change is safe at level 1, where lots keep their step numbers but follow the
-/// new route. The sender must run this check, because a member cannot reject a command that members
-/// on older releases accept.
+/// Checks that older releases can apply the model: they limit its size, and at level 1 lots keep
+/// their step numbers but follow the new route. The sender must run this check, because members on
+/// different releases would not decide alike.
 /// Errors: kRefused.
-Result<void> check_route_change(const Book& book, const stations::PlantModel& model);
+Result<void> check_model_supported(const Book& book, const stations::PlantModel& model);
 
 /// Formats lot names, such as "lot A-1" or "lots and 3 more".
 std::string lots_text(const std::vector<std::string>& lots);

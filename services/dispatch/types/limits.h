@@ -14,11 +14,19 @@ inline constexpr std::size_t kReasonBytes = 256;  ///< of a failed order; of peo
 /// Of people's reasons, as these count; each has at most four bytes.
 inline constexpr std::size_t kReasonCharacters = 256;
 inline constexpr std::size_t kMaxEncodedReasonBytes = 4 * kReasonCharacters;
-inline constexpr std::size_t kLotsActive = 2'000;  ///< planned and in the plant
+inline constexpr std::size_t kLotsActive = 20'000;  ///< planned and in the plant
+inline constexpr std::size_t kMaxLegacyActiveLots = 2'000;
 inline constexpr std::size_t kLotsInBook =
     20'000;  ///< with finished and cancelled ones, without archives
 
-/// An alarm comes when so much of kLotsActive is taken, and ends when less than the second is.
+/// Level from which a plant may have more lots, stations and families than release 0.2 can store.
+inline constexpr std::uint32_t kLevelOfLargePlants = 4;
+constexpr std::size_t max_active_lots(std::uint32_t level) {
+  return level >= kLevelOfLargePlants ? kLotsActive : kMaxLegacyActiveLots;
+}
+
+/// An alarm comes when so much of max_active_lots() is taken, and ends when less than the second
+/// is.
 inline constexpr std::size_t kManyLotsPercent = 90;
 inline constexpr std::size_t kFewerLotsPercent = 80;
 

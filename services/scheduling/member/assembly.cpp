@@ -205,7 +205,7 @@ void SchedulingService::compare_plant_file() {
     member_.log("this site's plant file differs from the active model");
     return;
   }
-  const Result<void> safe = dispatch::check_route_change(state_.book().book(), options_.model);
+  const Result<void> safe = dispatch::check_model_supported(state_.book().book(), options_.model);
   if (!safe) {
     member_.log("cannot apply the changed plant file yet: " + safe.error().text);
     note_file(safe.error().text);

@@ -119,7 +119,7 @@ NewsItem warning_news(const Book& book, const dispatch::Warning& warning, bool i
   if (warning.kind == dispatch::Warning::Kind::kManyLots) {
     return {news::kPlantCrowded, wire::Message()
                                      .set("lots", book.plan.size() + book.active.size())
-                                     .set("most", dispatch::limits::kLotsActive)
+                                     .set("most", dispatch::limits::max_active_lots(book.level))
                                      .set("set", is_set)};
   }
   LotNews body = about(warning.about);

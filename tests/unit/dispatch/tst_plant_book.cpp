@@ -6,6 +6,7 @@
 
 #include "platform/base/rng.h"
 #include "services/dispatch/report.h"
+#include "services/dispatch/rules/routes.h"
 #include "services/dispatch/types/limits.h"
 #include "unit/stations/mini_fab.h"
 
@@ -269,16 +270,43 @@ class TstPlantBook : public QObject {
     QCOMPARE(code(CancelLot{"L1", "enough"}), Errc::kRefused);
   }
 
-  void lots_atTheLimit_areTakenAndOneMoreIsRefused() {
+  void largeModel_needsLevel4() {
     PlantBook book = empty_book();
-    for (std::size_t lots = 0; lots < services::dispatch::limits::kLotsActive;
+    ChangeModel change{book.book().model};
+    auto& all = change.model.stations;
+    while (all.size() < 64) all.push_back({"X" + std::to_string(all.size()), 0});
+    QCOMPARE(level_of(change), 1U);
+    all.push_back({"last", 0});
+    QCOMPARE(level_of(change), 4U);
+    book.apply(UseLevel{3}, 0);
+    QVERIFY(!check_model_supported(book.book(), change.model));
+    QVERIFY(book.apply(change, 0).refused);
+    book.apply(UseLevel{4}, 0);
+    QVERIFY(check_model_supported(book.book(), change.model));
+    QVERIFY(!book.apply(change, 0).refused);
+  }
+
+  void lots_atTheLimit_areTakenAndOneMoreIsRefused_data() {
+    QTest::addColumn<uint>("level");
+    QTest::addColumn<uint>("limit");
+    QTest::newRow("level 1") << 1U << 2000U;
+    QTest::newRow("level 3") << 3U << 2000U;
+    QTest::newRow("level 4") << 4U << 20000U;
+  }
+  void lots_atTheLimit_areTakenAndOneMoreIsRefused() {
+    QFETCH(uint, level);
+    QFETCH(uint, limit);
+    PlantBook book = empty_book();
+    book.apply(UseLevel{level}, 0);
+    for (std::size_t lots = 0; lots < limit;
          lots += services::dispatch::limits::kLotsPerReleaseAtFirst) {
       QVERIFY(
           !book.apply(ReleaseLots{"Pa", services::dispatch::limits::kLotsPerReleaseAtFirst, ""}, 0)
                .refused);
     }
     const auto before = book.book().active;
-    QCOMPARE(before.size(), services::dispatch::limits::kLotsActive);
+    QCOMPARE(before.size(), limit);
+    QVERIFY(PlantBook::decode(book.encode()).has_value());
     const Applied one_more = book.apply(ReleaseLots{"Pa", 1, ""}, 0);
     QCOMPARE(one_more.refused->code, Errc::kLimit);
     QCOMPARE(book.apply(ReleasePlan{}, 0).refused->code, Errc::kLimit);

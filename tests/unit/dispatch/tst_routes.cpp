@@ -345,8 +345,8 @@ class TstRoutes : public QObject {
     Bay bay(1);
     bay.bring("L", 4);
     const stations::PlantModel model = bay.with_step_before(3);
-    QVERIFY(check_route_change(bay.book.book(), bay.book.book().model).has_value());
-    const auto kept = check_route_change(bay.book.book(), model);
+    QVERIFY(check_model_supported(bay.book.book(), bay.book.book().model).has_value());
+    const auto kept = check_model_supported(bay.book.book(), model);
     QVERIFY(!kept && kept.error().text.find("lot L ") != std::string::npos);
     QVERIFY(!consequence(bay, ChangeModel{model}));
     QVERIFY(!bay.apply(ChangeModel{model}).refused);

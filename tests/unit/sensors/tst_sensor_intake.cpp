@@ -276,13 +276,33 @@ class TstSensorIntake : public QObject {
     QCOMPARE(gaps.front().to.ns, 90);
   }
 
+  void manySensors_needLevel4_andAllFollowTheirStation() {
+    MemoryStore store;
+    Member member(store);
+    for (int i = 0; i < 1024; ++i) {
+      member.outbox.add({"s" + std::to_string(i), "Ma", "flow", "l/min"}, reading(1), kNow).value();
+    }
+    while (!member.outbox.empty()) member.send();
+    QCOMPARE(member.intake.know(kFlow).error().code, Errc::kLimit);
+    member.intake.use_revised_texts();
+    QVERIFY(member.intake.know(kFlow).has_value());
+    member.outbox.disconnected("Ma", "cable");
+    member.send();
+    for (const auto& [name, id] : store.sensors()) {
+      const auto [mark, halted, newest] = store.state(id).progress.value();
+      QCOMPARE(halted, "cable");
+    }
+  }
+
   void sensors_beyondTheLimit_areRefusedAndTheOthersGoOn() {
     MemoryStore store;
     Member member(store);
+    member.intake.use_revised_texts();
     for (std::size_t i = 0; i < sensors::limits::kSensors; ++i) {
       const SensorInfo info{"s" + std::to_string(i), "Ma", "flow", "l/min"};
-      QVERIFY(member.receive(info, reading(1), kNow).has_value());
+      QVERIFY(member.outbox.add(info, reading(1), kNow).has_value());
     }
+    while (!member.outbox.empty()) member.send();
     QVERIFY(!member.receive(kFlow, reading(1), kNow));
     QCOMPARE(member.outbox.counters().refused, 1u);
     // Another member, which collects no more than this one sensor, does not know that.

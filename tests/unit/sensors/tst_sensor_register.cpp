@@ -122,7 +122,7 @@ class TstSensorRegister : public QObject {
     }
     QCOMPARE(sensors.rescale(info("t"), scale(200, "one more")).error().code, Errc::kLimit);
     QCOMPARE(sensors.stored_in(longest, "°C"), std::string("t"));
-    for (std::size_t i = 1; i < sensors::limits::kSensors; ++i) {
+    for (std::size_t i = 1; i < sensors::limits::kMaxRegisteredSensors; ++i) {
       sensors.add(info("s" + std::to_string(i))).value();
     }
     QCOMPARE(sensors.add(info("one more")).error().code, Errc::kLimit);

@@ -204,7 +204,7 @@ class TstStationService : public QObject {
   void jobBeyondTheLimit_isReportedAndStartsLater() {
     set_up();
     // A withdrawn order counts as running until its request arrives.
-    for (std::size_t count = 1; count <= station_service::OrderTable::kRunningMost; ++count) {
+    for (std::size_t count = 1; count <= station_service::OrderTable::kMaxLegacyRunning; ++count) {
       const station_service::WithdrawOrder withdrawal{litho_order(count + 1, "Pb-001")};
       caller_->app->spawn(send_change(caller_, to_message(withdrawal)));
       plant_->run(millis(5));

@@ -60,6 +60,29 @@ class TstFabFile : public QObject {
     QVERIFY(check_model(fab->model).has_value());
   }
 
+  void count_describesEqualStations() {
+    const auto plant = [](const std::string& keys, const std::string& family = "diffusion") {
+      return shipped("minifab.toml") + "[[stations]]\naddress = '127.0.0.1'\nfamily = '" + family +
+             "'\n" + keys;
+    };
+    const auto fab = parse_fab_file(plant("name = 'F'\nport = 20000\ncount = 1000"), "/p/a.toml");
+    QVERIFY2(fab.has_value(), fab ? "" : fab.error().text.c_str());
+    QCOMPARE(fab->model.stations.size(), 1006U);
+    QCOMPARE(fab->plant.station("F1000")->port, 20999);
+    QCOMPARE(fab->model.family_of(*fab->model.station("F7")).name, "diffusion");
+
+    const std::pair<std::string, const char*> cases[] = {
+        {plant("name = 'F'\nport = 20000\ncount = 0"), "from 1 to 1000"},
+        {plant("name = 'T'\nport = 20000\ncount = 9"), "T1 is already used"},
+        {plant("name = 'F'\nport = 7490\ncount = 99"), "port 7501 of 127.0.0.1 is already used"},
+        {plant("name = 'F'\nport = 64500\ncount = 99"), "readings port 65536"},
+        {plant("name = 'F'\nport = 20000\ncount = 9", "none"), "stations[7].family"}};
+    for (const auto& [text, expected] : cases) {
+      const QString faults = faults_of_text(text);
+      QVERIFY2(faults.contains(expected) && faults.count("key '") == 1, qPrintable(faults));
+    }
+  }
+
   void partNumbers_areValidNames() {
     const auto faults = [](const QString& name) {
       const QString parts =
