@@ -190,7 +190,13 @@ class TstConsoleHosts : public QObject {
     auto* const menu = bench.page()->findChild<QMenu*>();
     QVERIFY(menu != nullptr);
     QCOMPARE(menu->actions().size(), 1);
-    QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(menu->actions()[0]).center());
+    const QPoint item = menu->actionGeometry(menu->actions()[0]).center();
+    // Qt 6.8 ignores a click on a menu until the mouse has moved.
+    for (int step = 0; step < 10; ++step) {
+      QMouseEvent move(QEvent::MouseMove, item, menu->mapToGlobal(item), Qt::NoButton, {}, {});
+      QApplication::sendEvent(menu, &move);
+    }
+    QTest::mouseClick(menu, Qt::LeftButton, {}, item);
     QVERIFY(bench.dialog() != nullptr && bench.source.submitted.isEmpty());
     QPushButton* const confirm = bench.dialog()->confirmButton();
     QCOMPARE(confirm->text(), QStringLiteral("Move emulsion from beta to gamma"));

@@ -6,6 +6,7 @@
 #include <QSettings>
 #include <QSplitter>
 #include <QTemporaryDir>
+#include <QTemporaryFile>
 #include <QTest>
 
 #include "console/models/common/sorted_index_model.h"
@@ -47,6 +48,16 @@ QString settingsPath(const QTemporaryDir& folder) {
 
 class TstConsoleLayout : public QObject {
   Q_OBJECT
+
+ public:
+  /// Qt 6.8 shrinks a restored window to fit the screen, which is 800 pixels wide by default.
+  static void initMain() {
+    static QTemporaryFile config;
+    if (!config.open()) qFatal("cannot write the screen configuration");
+    config.write("{\"screens\": [{\"name\": \"main\", \"width\": 1920, \"height\": 1080}]}");
+    config.close();
+    qputenv("QT_QPA_PLATFORM", "offscreen:configfile=" + QFile::encodeName(config.fileName()));
+  }
 
  private slots:
   void init() {

@@ -25,7 +25,8 @@ def entries(text):
             section = title[1]
         entry = re.match(r"^ {2,4}(\S.*?)(?: {2,}|$)", line)
         if entry and section:
-            yield section, entry[1]
+            # Newer versions of CLI11 print a default as " [VALUE]" instead of "=VALUE".
+            yield section, re.sub(r"^(\S+ \w+) \[([^]]*)\]", r"\1=\2", entry[1])
 
 
 def of_command(path, words, found, environment):
