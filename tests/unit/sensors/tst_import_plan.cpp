@@ -79,9 +79,19 @@ class TstImportPlan : public QObject {
     QCOMPARE(plan.sensors().back().info().unit, std::string("V"));
   }
 
+  void newSensors_mustFitInThePlant_data() {
+    QTest::addColumn<uint>("stored");
+    QTest::addColumn<uint>("room");
+    QTest::newRow("limit of an import") << 1U << 1024U;
+    QTest::newRow("limit of the plant") << 16380U << 4U;
+  }
   void newSensors_mustFitInThePlant() {
-    ImportPlan plan({{kPressure.name, kPressure}}, "Rig");
-    for (std::size_t i = 1; i < sensors::limits::kSensors; ++i) {
+    QFETCH(uint, stored);
+    QFETCH(uint, room);
+    std::map<std::string, SensorInfo> known{{kPressure.name, kPressure}};
+    while (known.size() < stored) known.emplace("old" + std::to_string(known.size()), kPressure);
+    ImportPlan plan(known, "Rig");
+    for (uint i = 0; i < room; ++i) {
       QVERIFY(plan.add(of_sensor(std::to_string(i).c_str(), "V", "")));
     }
     QCOMPARE(plan.sensors().back().info().station, std::string("Rig"));

@@ -90,27 +90,30 @@ class TstSensorCapacity : public QObject {
 
   void fullPlant_raisesAlarms_andRecoversAfterAWithdrawal_acrossRestarts() {
     CapacityPlant plant;
-    QVERIFY(plant.import_sensors(0, 100, 1));
-    QVERIFY(plant.import_sensors(100, sensors::limits::kSensors, 1));
+    constexpr std::size_t kImportSize = 512;
+    constexpr std::size_t kRemaining = sensors::limits::kSensors - kImportSize;
+    for (std::size_t first = 0; first <= kRemaining; first += kImportSize) {
+      QVERIFY(plant.import_sensors(first, first + kImportSize, 1));
+    }
     plant.reads = true;
     plant.run(millis(300));
     const std::vector<std::string> alarms = plant.alarm_texts();
     QCOMPARE(alarms.size(), kStations.size());
-    QVERIFY(alarms.front().contains(".flow: the limit is 1024 sensors"));
+    QVERIFY(alarms.front().contains(".flow: the limit is 16384 sensors"));
 
     plant.kill(3);
     QVERIFY(plant.withdraw(2));
     plant.run(seconds(1));
-    QVERIFY(plant.all_list(100 + kStations.size()));
+    QVERIFY(plant.all_list(kRemaining + kStations.size()));
     plant.open(3);
     QVERIFY(plant.becomes_equal());
-    QVERIFY(plant.all_list(100 + kStations.size()));
+    QVERIFY(plant.all_list(kRemaining + kStations.size()));
 
     for (std::uint16_t site = 1; site <= 3; ++site) plant.kill(site);
     plant.run(seconds(1));
     plant.open_all();
     QVERIFY(plant.becomes_equal());
-    QVERIFY(plant.all_list(100 + kStations.size()));
+    QVERIFY(plant.all_list(kRemaining + kStations.size()));
   }
 
   void withdrawalBelowLevel4_keepsTheSensors() {
