@@ -165,7 +165,7 @@ cohort_add_test(tst_console_remote LABEL lab GUI SOURCES workstations/tst_consol
   DEPS config console_bridge console_pages console_models lab_desk lab_plant EXTERNAL fmt::fmt TIMEOUT 200)
 foreach(test tst_workstations tst_console_remote)
   target_compile_definitions(${test} PRIVATE COHORT_CERTIFICATES="${PROJECT_SOURCE_DIR}/deploy/certificates")
-  add_dependencies(${test} cohortd cohort cohort-news cohort-scheduling cohort-alarms cohort-operators cohort-workstation-gateway)
+  add_dependencies(${test} cohortd cohort cohort-news cohort-scheduling cohort-alarms cohort-operators cohort-recorder cohort-workstation-gateway)
 endforeach()
 
 # deploy/demo and cohort-demo, run as a user runs them.

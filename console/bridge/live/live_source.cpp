@@ -113,8 +113,13 @@ std::string LiveSource::oneSession(const std::stop_token& stop, SiteId site) {
   options.handle_signals = false;
   Result<std::unique_ptr<client::Host>> host = client::Host::open(std::move(options));
   if (!host) return host.error().text;
-  LiveSession session(
-      **host, [this](PlantEvent event) { put(std::move(event)); }, keeps_readings_, awayFromMs_);
+  // A silent host is given up only after a timeout, so the absence begins with its last answer.
+  qint64 lastHeardMs = wallClockMs();
+  const auto forward = [this, &lastHeardMs](PlantEvent event) {
+    if (std::holds_alternative<Heard>(event.body)) lastHeardMs = event.atMs;
+    put(std::move(event));
+  };
+  LiveSession session(**host, forward, keeps_readings_, awayFromMs_);
   {
     const std::scoped_lock lock(mutex_);
     if (stop.stop_requested()) return "the console is shutting down";
@@ -135,7 +140,7 @@ std::string LiveSource::oneSession(const std::stop_token& stop, SiteId site) {
   }
   tellLost(unanswered);
   if (!session.connected()) return session.whyNot().empty() ? "connection lost" : session.whyNot();
-  awayFromMs_ = wallClockMs();
+  awayFromMs_ = lastHeardMs;
   tellLink(false, "Connection closed: " + closeReason + ".");
   return {};
 }

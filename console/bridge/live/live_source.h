@@ -67,7 +67,8 @@ class LiveSource : public PlantSource {
   client::Host* host_ = nullptr;
   LiveSession* session_ = nullptr;
   std::set<quint64> open_;  ///< questions to the session: none stays without an answer if it ends
-  qint64 awayFromMs_ = 0;   ///< when the last session ended; only the session's thread has it
+  qint64 awayFromMs_ =
+      0;  ///< last answer of the previous session; only the session's thread has it
   std::jthread thread_;
 };
 

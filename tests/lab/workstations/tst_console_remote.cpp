@@ -39,6 +39,7 @@ class TstConsoleRemote : public QObject {
     lab::GatewayPlant plant(
         COHORT_CERTIFICATES,
         "port = 7402\naddresses = { s1 = '192.0.2.1', s2 = '192.0.2.2', s3 = '192.0.2.3' }");
+    for (int site = 1; site <= 3; ++site) plant.start("recorder", site);
     plant.command({"lots", "start", "A", "--count", "2"});
     plant.command({"users", "add", "anna", "--roles", "admin"}, lab::GatewayPlant::kPassword);
     plant.create_bundle("desk");
@@ -68,8 +69,11 @@ class TstConsoleRemote : public QObject {
     // Remove the address first, so that the console receives no reset, as in a power failure.
     QVERIFY(runShell(inPlant + "ip address del 192.0.2.1/24 dev hosts"));
     QVERIFY(plant.kill_process("cohortd", 1));
+    const qint64 lostMs = QDateTime::currentMSecsSinceEpoch();
     QVERIFY(until([&] { return isStale(window.snapshot().shell); }));
     QVERIFY(until([&] { return isLive() && state()->atSite == 2; }));
+    QVERIFY(until([&] { return state()->missed.away; }));
+    QVERIFY(state()->missed.fromMs <= lostMs + kPollMs);
 
     const ConsoleDriver driver(window);
     driver.click("Lots");
