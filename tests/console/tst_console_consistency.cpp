@@ -5,6 +5,7 @@
 #include <QDateTime>
 #include <QLabel>
 #include <QPainter>
+#include <QPushButton>
 #include <QScopeGuard>
 #include <QSpinBox>
 #include <QTabBar>
