@@ -82,6 +82,20 @@ class TstStockers : public QObject {
     QVERIFY(choice->short_batch);
   }
 
+  void batch_startsWhenAHeldLotFillsTheStocker() {
+    Floor floor(2);
+    floor.put("inside", LotState::kWaiting, "Anneal").earlier.last_step = 4;
+    floor.put("last", LotState::kAwaitingMove, "Implant");
+    floor.put("upstream", LotState::kAwaitingMove, "Source").step = 1;
+    PlantBook plant(floor.book);
+    plant.apply(Tick{}, 0);
+    QVERIFY(!plant.apply(HoldLot{"last", "particles"}, 0).refused);
+    QCOMPARE(plant.book().lot("inside")->state, LotState::kWaiting);
+    // The arrival changes neither the furnaces' queue nor the lots upstream.
+    plant.apply(OrderDone{plant.book().lot("last")->order, 0, 1}, 1);
+    QCOMPARE(plant.book().lot("inside")->state, LotState::kReserved);
+  }
+
   void plan_withTheSmallestStockerAnywhere_letsEveryLotOut_data() {
     QTest::addColumn<QString>("area");
     for (const char* area : {"Coat", "Expose", "Etch", "Implant", "Anneal", "Measure"}) {
