@@ -4,6 +4,7 @@
 #include <signal.h>
 #include <unistd.h>
 
+#include <QDir>
 #include <QFile>
 #include <QNetworkAccessManager>
 #include <QNetworkReply>
@@ -160,6 +161,15 @@ InfluxServer::InfluxServer() {
 InfluxServer::~InfluxServer() = default;
 
 QStringList InfluxServer::command() {
+  // InfluxDB 1.6 corrupts its log when it appends to a segment that a kill has torn, and loses
+  // those writes at the next kill. An empty last segment makes it start a new one.
+  for (const QFileInfo& shard :
+       QDir(path("wal/plant/autogen")).entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+    const QStringList segments = QDir(shard.filePath()).entryList({"_*.wal"});
+    if (segments.isEmpty()) continue;
+    const int next = segments.last().mid(1, 5).toInt() + 1;
+    const std::ofstream empty(fmt::format("{}/_{:05}.wal", shard.filePath().toStdString(), next));
+  }
   return {"influxd", "-config", path("influxdb.conf")};
 }
 
