@@ -138,7 +138,7 @@ task::Task<void> LiveSession::watchGroups() {
       if (!view) co_return host_.request_stop();
       if (*view && (*view)->group != watches_[i].group) follow(watches_[i], **view);
     }
-    tell(Heard{});
+    if (!host_.process().closed()) tell(Heard{});
     co_await sleepUntilNextPoll(host_.scheduler(), millis(kPollMs));
   }
 }
