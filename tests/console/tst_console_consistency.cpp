@@ -37,6 +37,7 @@
 #include "console/pages/shell/state_banner.h"
 #include "console/pages/stations/day_lane.h"
 #include "console/pages/stations/plant_painter.h"
+#include "console/pages/stations/station_gantt.h"
 #include "console/pages/style/theme.h"
 #include "console/pages/timeline/timeline_controller.h"
 #include "console/window_fixture.h"
@@ -288,6 +289,21 @@ class TstConsoleConsistency : public QObject {
     emit bench.source.answered({bench.source.questions.last().number, {}, states});
     QCOMPARE(lane->accessibleName().section(QStringLiteral(", "), 1),
              u"availability 50.0 % since 12:00");
+  }
+
+  void schedule_marksUnknownTime() {
+    const auto picture = [](int hoursOfNews) {
+      Bench bench;
+      const NewsRow first{70, 0, kStartMs - hoursOfNews * kHourMs, QStringLiteral("lot.released"),
+                          {}, {}};
+      bench.window.apply(plantWith({}) << heardAt(60, NewsItem{first}));
+      StationGantt schedule;
+      schedule.resize(800, 300);
+      schedule.present(bench.window.snapshot());
+      return schedule.grab().toImage();
+    };
+    QVERIFY(picture(5) == picture(6));
+    QVERIFY(picture(5) != picture(1));
   }
 
   void jobPastItsExpectedEnd_hasNoTimeLeft() {

@@ -167,6 +167,19 @@ QString barKindLabel(BarKind kind) {
 
 }  // namespace
 
+qint64 jobsKnownFromMs(const PlantState& state, const QString& station) {
+  if (state.news.isEmpty()) return plantNowMs(state);
+  for (const NewsRow& row : state.news) {
+    const bool isTrackOut = row.subject == u"lot.step-finished";
+    if (!isTrackOut && row.subject != u"lot.step-started") continue;
+    if (fieldOf(row, "station") != station) continue;
+    // A job has no bar if its track-in precedes the loaded news.
+    if (isTrackOut) return fieldOf(row, "plant_time_ms").toLongLong();
+    break;
+  }
+  return plantAtUtc(state, state.news.first().atMs);
+}
+
 QList<StationTrack> stationPlan(const PlantState& state, const PlanSpan& span) {
   Plan plan(state, span);
   plan.addPast();

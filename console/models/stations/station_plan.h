@@ -38,6 +38,9 @@ struct StationTrack {
 /// Returns a track for each process station in plant file order, with the bars overlapping `span`.
 QList<StationTrack> stationPlan(const PlantState& state, const PlanSpan& span);
 
+/// Returns the plant time from which the loaded news covers the station's jobs.
+qint64 jobsKnownFromMs(const PlantState& state, const QString& station);
+
 /// Returns up to `limit` upcoming jobs per station, in order. The pointers point into `state`.
 QHash<QString, QList<const PlannedJob*>> nextJobs(const PlantState& state, qsizetype limit);
 

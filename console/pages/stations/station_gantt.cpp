@@ -252,6 +252,10 @@ void StationGantt::paintRow(QPainter& painter, int row) const {
     painter.drawText(name, Qt::AlignVCenter | Qt::AlignRight,
                      painter.fontMetrics().elidedText(track.area, Qt::ElideRight, space));
   }
+  const double unknownWidth =
+      std::min<double>(xOf(jobsKnownFromMs(*snapshot_.state, track.station)), viewport()->width()) -
+      kNames;
+  if (unknownWidth >= 1) paintHatch(painter, QRectF(kNames, top, unknownWidth, rowHeight()));
   for (const PlanBar& bar : track.bars) paintBar(painter, bar, placeOf(bar, row));
 }
 

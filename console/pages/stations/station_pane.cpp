@@ -8,7 +8,6 @@
 #include "console/models/common/time_cell.h"
 #include "console/models/common/translate.h"
 #include "console/models/common/value_text.h"
-#include "console/models/news/news_text.h"
 #include "console/models/state/plan_time.h"
 #include "console/models/stations/station_text.h"
 #include "console/pages/common/data_table.h"
@@ -50,20 +49,6 @@ TimeSpan trendSpan(const Snapshot& snapshot) {
   const qint64 length = std::clamp<qint64>(qint64(kTrendDayMs / factor), 600'000, 8 * 3'600'000);
   const qint64 to = (snapshot.nowMs / kStepMs + 1) * kStepMs;
   return {(to - length) * kNsPerMs, to * kNsPerMs};
-}
-
-/// Returns the plant time from which the loaded news covers the station's jobs.
-qint64 jobsKnownFromMs(const PlantState& state, const QString& station) {
-  if (state.news.isEmpty()) return plantNowMs(state);
-  for (const NewsRow& row : state.news) {
-    const bool isTrackOut = row.subject == u"lot.step-finished";
-    if (!isTrackOut && row.subject != u"lot.step-started") continue;
-    if (fieldOf(row, "station") != station) continue;
-    // A job has no bar if its track-in precedes the loaded news.
-    if (isTrackOut) return fieldOf(row, "plant_time_ms").toLongLong();
-    break;
-  }
-  return plantAtUtc(state, state.news.first().atMs);
 }
 
 }  // namespace
