@@ -17,7 +17,7 @@ namespace cohort::deploy {
 namespace {
 
 const std::string kStation = "station ";  // before its name
-/// In a small plant each station has its own process, so that it can fail by itself.
+/// In a small plant each station has its own process, so that stations fail independently.
 constexpr std::size_t kMaxSeparateStations = 64;
 constexpr std::size_t kStationsPerProcess = 256;
 

@@ -134,7 +134,7 @@ class Store : public StoreView {
   virtual std::future<Result<StoreDigest>> digest() = 0;
 
  protected:
-  /// The event checked, with its sensor's station. `names` is the content of sensors().
+  /// Validates the event and fills in its sensor's station. `names` must equal sensors().
   Result<Event> completed(Event event, const std::map<std::string, SensorId>& names) const;
 };
 

@@ -18,42 +18,42 @@ namespace cohort::services::dispatch {
 
 /// A tool's load ports; they are numbered from 1.
 struct LoadPorts {
-  std::uint8_t count = 0;                     ///< 0: it has none, or the plant does not know them
-  std::map<std::uint8_t, std::string> taken;  ///< by lots that are there, or on their way
+  std::uint8_t count = 0;                     ///< Zero if there are none or the count is unknown.
+  std::map<std::uint8_t, std::string> taken;  ///< The lot that is on or inbound to each port.
   bool operator==(const LoadPorts&) const = default;
 
-  /// 0: none is.
+  /// Returns the first free port, or zero if all are taken.
   std::uint8_t next_free() const;
   std::size_t free() const;
 };
 
-/// A station; one that does several jobs side by side has as many entries, one after the other.
+/// A station entry. A station that runs several jobs at once has one consecutive entry per job.
 struct BookStation {
-  // What each decision looks at in every station stands together, in one line of the cache.
-  std::uint64_t order = 0;                       ///< outstanding; 0: free
-  PlantTime paused_until_ms = 0;                 ///< after an order that it could not take
-  std::size_t family = 0;                        ///< of the model
-  VehicleLevel level = VehicleLevel::kUtilized;  ///< vehicles only
-  Condition condition = Condition::kUp;          ///< the latest that it reported
+  // The fields that dispatching reads come first, so that they share a cache line.
+  std::uint64_t order = 0;                       ///< Outstanding order; zero if idle.
+  PlantTime paused_until_ms = 0;                 ///< End of the retry delay after a failed order.
+  std::size_t family = 0;                        ///< Index into the model's families.
+  VehicleLevel level = VehicleLevel::kUtilized;  ///< Used only for vehicles.
+  Condition condition = Condition::kUp;          ///< Last reported condition.
   StateLog log;
   std::string name;
-  stations::Tooling tooling;  ///< left by the last order
+  stations::Tooling tooling;  ///< Setup left by the last order.
   std::uint64_t jobs = 0;
   PlantTime busy_ms = 0;
-  std::string bottle;         ///< that it dispensed from last
-  PlantTime reported_ms = 0;  ///< when it reported its condition
-  /// Set by a person: its state while it neither works nor is down, until it may work again.
+  std::string bottle;         ///< Last resist bottle used.
+  PlantTime reported_ms = 0;  ///< Time of the last condition report.
+  /// State set by an operator. It applies while the station is idle and reports no outage.
   std::optional<EquipmentState> decided;
   std::string decided_reason;
   LoadPorts ports;
   bool operator==(const BookStation&) const = default;
 
-  /// Able to begin with a job now.
+  /// Returns true if the station can start a job now.
   bool is_free(PlantTime now) const {
     return order == 0 && paused_until_ms <= now && log.state == EquipmentState::kStandby &&
            level == VehicleLevel::kUtilized;
   }
-  /// It works, or would if it had a job.
+  /// Returns true if the station is productive or on standby.
   bool is_up() const {
     return log.state == EquipmentState::kStandby || log.state == EquipmentState::kProductive;
   }

@@ -44,7 +44,7 @@ class PlaceIndex {
   /// Records a change to a station, or to a lot that holds one of its ports. Returns false if the
   /// station has no load ports.
   bool update_tool(const Book& book, std::size_t index);
-  /// Returns the tools whose carriers may have to be diverted, or no longer, since the last call.
+  /// Returns the tools whose carriers must be checked for diversion, and resets that set.
   std::set<std::size_t> take_tools_to_review(const Book& book);
 
  private:

@@ -25,8 +25,7 @@ constexpr std::size_t max_active_lots(std::uint32_t level) {
   return level >= kLevelOfLargePlants ? kLotsActive : kMaxLegacyActiveLots;
 }
 
-/// An alarm comes when so much of max_active_lots() is taken, and ends when less than the second
-/// is.
+/// Percentages of max_active_lots() at which the WIP alarm is raised and cleared.
 inline constexpr std::size_t kManyLotsPercent = 90;
 inline constexpr std::size_t kFewerLotsPercent = 80;
 

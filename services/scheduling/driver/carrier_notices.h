@@ -21,7 +21,7 @@ class CarrierNotices {
   CarrierNotices& operator=(const CarrierNotices&) = delete;
 
   void start();
-  /// Marks the tools that may need an update. Requires: it is called for every command.
+  /// Marks the tools that may need an update. Must be called after every command.
   void on_command(const dispatch::ChangedRows& changed);
 
  private:

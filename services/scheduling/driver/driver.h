@@ -37,7 +37,7 @@ class Driver {
   void start();
   /// The book or the view has changed: sends what is not under way yet.
   void look();
-  /// Acts on the changes of a command. Requires: it is called for every command.
+  /// Acts on the changes of a command. Must be called after every command.
   void on_command(const dispatch::ChangedRows& changed);
   /// An owner said that the station has begun with the order. `remark`: on the station, for people.
   void order_started(std::uint64_t order, std::string remark);

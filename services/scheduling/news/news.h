@@ -37,7 +37,7 @@ NewsItem file_refusal_news(const std::string& refusal);
 class PostedRows {
  public:
   /// Attaches the changed rows to a command's news items, and creates extra items if the rows do
-  /// not fit. Requires: it is called for every command.
+  /// not fit. Must be called after every command.
   void add_changes(const dispatch::Book& book, const dispatch::ChangedRows& changed,
                    std::vector<NewsItem>& items);
   /// Returns news items with all stations and active lots, whether or not they have changed.
