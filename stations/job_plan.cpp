@@ -105,6 +105,19 @@ PlantTime setup_time(const SetupTimes& times, const Tooling& from, std::string_v
   return product_changes ? times.product_ms : 0;
 }
 
+PlantTime setup_time(const Family& family, const Tooling& from, const Recipe& recipe,
+                     std::string_view product) {
+  if (recipe.setup.empty()) return setup_time(family.setup, from, recipe.name, product);
+  if (recipe.setup == from.setup) return 0;
+  PlantTime from_any_ms = 0;
+  for (const SetupChange& change : family.setup_table.changes) {
+    if (change.to != recipe.setup) continue;
+    if (change.from == from.setup) return change.time_ms;
+    if (change.from.empty()) from_any_ms = change.time_ms;
+  }
+  return from_any_ms;
+}
+
 std::vector<Waypoint> waypoints_of(const StationModel& station, const Tooling& tooling,
                                    const Job& job) {
   const Layout& layout = station.layout;

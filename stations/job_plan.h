@@ -17,6 +17,7 @@ struct Tooling {
   std::string product;
   std::string position;                    ///< an area; empty: the family's own
   std::vector<std::string> carriers = {};  ///< in a stocker, by name
+  std::string setup = {};                  ///< The last Recipe::setup that was not empty.
   bool operator==(const Tooling&) const = default;
 };
 
@@ -37,6 +38,11 @@ Result<JobPlan> plan_job(const StationModel& station, const Tooling& tooling, co
 
 /// From one piece of work to the next at a station of the family.
 PlantTime setup_time(const SetupTimes& times, const Tooling& from, std::string_view recipe,
+                     std::string_view product);
+
+/// Returns the setup time before a recipe, from the family's setup table if the recipe names a
+/// setup.
+PlantTime setup_time(const Family& family, const Tooling& from, const Recipe& recipe,
                      std::string_view product);
 
 /// An area that a vehicle comes to, and when, counted from the begin of its job.

@@ -34,6 +34,9 @@ inline constexpr std::size_t kBottles = 1'000;
 inline constexpr std::size_t kRoutes = 100;
 inline constexpr std::size_t kStepsPerRoute = 1'000;
 inline constexpr std::size_t kQueueLimitsPerRoute = 300;
+inline constexpr std::size_t kMaxSetupChanges = 2'000;  ///< per family
+inline constexpr std::uint16_t kMaxReworkRouteSteps = 20;
+inline constexpr std::uint16_t kMaxReworksPerLoop = 20;
 inline constexpr std::size_t kProducts = 100;
 inline constexpr std::uint32_t kWeeklyLots = 2'000;  ///< of all products
 

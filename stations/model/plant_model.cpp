@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "platform/base/assert.h"
+#include "stations/model/limits.h"
 #include "stations/model/way.h"
 
 namespace cohort::stations {
@@ -26,6 +27,37 @@ PlantTime Layout::travel_time(std::string_view from, std::string_view to) const 
   constexpr PlantTime kFar = std::numeric_limits<PlantTime>::max() / 4;
   const auto way = way_between(*this, from, to);
   return way ? way->travel_ms : kFar;
+}
+
+const StepRule& Route::rule_at(std::uint16_t step) const {
+  static constexpr StepRule kDefaults;
+  const auto found = step_rules.find(step);
+  return found == step_rules.end() ? kDefaults : found->second;
+}
+
+std::uint16_t Route::rework_origin(std::uint16_t step) const {
+  for (auto rule = std::make_reverse_iterator(step_rules.lower_bound(step));
+       rule != step_rules.rend() && rule->first + limits::kMaxReworkRouteSteps >= step; ++rule) {
+    if (rule->first + rule->second.rework.route_steps >= step) return rule->first;
+  }
+  return 0;
+}
+
+bool has_process_rules(const PlantModel& model) {
+  const auto in_family = [](const Family& family) {
+    return family.setup_table != SetupTable() || !family.pm_plans.empty() ||
+           family.breakdowns.has_exponential_repairs;
+  };
+  const auto in_recipe = [](const Recipe& recipe) {
+    return !recipe.qualified_tools.empty() || !recipe.setup.empty() || recipe.cascade_ms != 0 ||
+           recipe.min_batch_lots != 0 || recipe.max_batch_lots != 0 || recipe.spread_ms != 0;
+  };
+  const auto in_route = [](const Route& route) {
+    return !route.counted_limits.empty() || !route.step_rules.empty();
+  };
+  return std::ranges::any_of(model.families, in_family) ||
+         std::ranges::any_of(model.recipes, in_recipe) ||
+         std::ranges::any_of(model.routes, in_route);
 }
 
 const Station* PlantModel::station(std::string_view name) const {

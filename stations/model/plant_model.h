@@ -7,6 +7,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -16,6 +17,7 @@
 #include "stations/model/equipment_kind.h"
 #include "stations/model/materials.h"
 #include "stations/model/plant_time.h"
+#include "stations/model/process_rules.h"
 
 namespace cohort::stations {
 
@@ -64,6 +66,7 @@ struct Maintenance {
 struct Breakdowns {
   PlantTime between_ms = 0;  ///< from a repair to the next breakdown; 0: they never fail
   PlantTime repair_ms = 0;
+  bool has_exponential_repairs = false;  ///< False for 0.5 to 1.5 times the mean.
   bool operator==(const Breakdowns&) const = default;
 };
 
@@ -80,6 +83,8 @@ struct Family {
   SetupTimes setup;
   std::vector<Maintenance> maintenance;
   Breakdowns breakdowns;
+  SetupTable setup_table = {};  ///< Used with Recipe::setup, instead of `setup`.
+  std::vector<PmPlan> pm_plans = {};
   bool operator==(const Family&) const = default;
 
   /// How many jobs one of its stations does side by side.
@@ -118,6 +123,14 @@ struct Recipe {
   bool mixes_products = false;  ///< one job may hold lots of several products
   std::vector<RecipeParameter> parameters;
   std::optional<Measurement> measures;
+  std::vector<std::string> qualified_tools = {};  ///< Empty if all tools of the family are.
+  std::string setup = {};                         ///< Required setup; empty if any will do.
+  /// Time after which a second lot may follow this one into the tool; zero if none may.
+  PlantTime cascade_ms = 0;
+  /// Batch size from which a tool starts without waiting for more lots; zero for a full batch.
+  std::uint16_t min_batch_lots = 0;
+  std::uint16_t max_batch_lots = 0;  ///< Zero for the family's capacity.
+  PlantTime spread_ms = 0;           ///< Half-width of simulated process times (lot_draws.h).
   bool operator==(const Recipe&) const = default;
 };
 
@@ -133,7 +146,15 @@ struct Route {
   std::string name;
   std::vector<std::size_t> steps;  ///< recipes; the first is step 1
   std::vector<QueueLimit> queue_limits;
+  /// Queue-time limits whose violations are only counted. They do not affect dispatching.
+  std::vector<QueueLimit> counted_limits = {};
+  std::map<std::uint16_t, StepRule> step_rules = {};  ///< Keyed by step number.
   bool operator==(const Route&) const = default;
+
+  /// Returns the rules of a step, or the defaults if it has none.
+  const StepRule& rule_at(std::uint16_t step) const;
+  /// Returns the inspection step whose rework route contains `step`, or zero if there is none.
+  std::uint16_t rework_origin(std::uint16_t step) const;
 };
 
 struct Product {
@@ -203,6 +224,8 @@ Result<void> check_model(const PlantModel& model);
 /// Checks the model like check_model(), but returns the exact error text of release 0.2. Use it
 /// below level 4, where members of both releases store the refusal in replicated state.
 Result<void> check_model_legacy(const PlantModel& model);
+/// Returns true if the model uses a field that releases 0.1 and 0.2 do not have.
+bool has_process_rules(const PlantModel& model);
 /// Returns true if the model has more stations or families than releases 0.1 and 0.2 can decode.
 bool exceeds_legacy_limits(const PlantModel& model);
 

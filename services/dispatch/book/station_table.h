@@ -27,10 +27,38 @@ struct LoadPorts {
   std::size_t free() const;
 };
 
-/// A station entry. A station that runs several jobs at once has one consecutive entry per job.
+/// A tool's progress towards one stations::PmPlan.
+struct PmCounter {
+  std::string plan;
+  bool by_wafers = false;
+  std::int64_t due = 0;  ///< Plant time, or value of PmState::wafers, at which the PM is due.
+  bool operator==(const PmCounter&) const = default;
+};
+
+struct PmState {
+  std::int64_t wafers = 0;          ///< Number of wafers tracked in while the tool had PM plans.
+  std::vector<PmCounter> counters;  ///< One per plan of the family, in the same order.
+  std::string due_plan;             ///< The PM that is due or in progress; empty if none.
+  std::optional<PlantTime> started_ms;  ///< Unset until the tool is empty and the PM has started.
+  bool operator==(const PmState&) const = default;
+};
+
+/// A person's decision that overrides stations::Recipe::qualified_tools.
+struct Qualification {
+  bool is_qualified = false;
+  PlantTime since_ms = 0;
+  std::string reason;
+  bool operator==(const Qualification&) const = default;
+};
+
+/// A station entry. A transfer controller has one consecutive entry per vehicle.
 struct BookStation {
   // The fields that dispatching reads come first, so that they share a cache line.
-  std::uint64_t order = 0;                       ///< Outstanding order; zero if idle.
+  std::uint64_t order = 0;  ///< Outstanding order; zero if idle.
+  /// Second order of a cascading tool; zero if none. It replaces `order` when that one closes.
+  std::uint64_t next_order = 0;
+  /// Time from which a lot may follow the latest order into the tool; zero if none may.
+  PlantTime cascade_from_ms = 0;
   PlantTime paused_until_ms = 0;                 ///< End of the retry delay after a failed order.
   std::size_t family = 0;                        ///< Index into the model's families.
   VehicleLevel level = VehicleLevel::kUtilized;  ///< Used only for vehicles.
@@ -46,19 +74,25 @@ struct BookStation {
   std::optional<EquipmentState> decided;
   std::string decided_reason;
   LoadPorts ports;
+  std::uint16_t lots_to_run = 0;  ///< Number of lots to run before the setup may change.
+  PmState pm;
+  std::map<std::string, Qualification> qualifications;  ///< Keyed by recipe.
   bool operator==(const BookStation&) const = default;
 
   /// Returns true if the station can start a job now.
   bool is_free(PlantTime now) const {
-    return order == 0 && paused_until_ms <= now && log.state == EquipmentState::kStandby &&
-           level == VehicleLevel::kUtilized;
+    if (paused_until_ms > now || level != VehicleLevel::kUtilized) return false;
+    if (order == 0) return log.state == EquipmentState::kStandby && pm.due_plan.empty();
+    return can_cascade() && cascade_from_ms <= now && is_in_service();
   }
+  /// Returns true if the station has a job, and room for a second one from `cascade_from_ms` on.
+  bool can_cascade() const { return order != 0 && next_order == 0 && cascade_from_ms != 0; }
   /// Returns true if the station is productive or on standby.
   bool is_up() const {
     return log.state == EquipmentState::kStandby || log.state == EquipmentState::kProductive;
   }
   /// Returns true if the station is up and will stay up after its current job.
-  bool is_in_service() const { return is_up() && !decided; }
+  bool is_in_service() const { return is_up() && !decided && pm.due_plan.empty(); }
 };
 
 /// A list of station entries that tracks which of them may have changed, as LotTable does for lots.

@@ -37,11 +37,24 @@ struct ReleaseLots {
   std::uint32_t count = 1;
   std::string lot;
   Priority priority = Priority::kNormal;
+  /// Optional settings, which need limits::kLevelOfProcessRules. Zero selects the default.
+  struct Options {
+    std::uint32_t wafers = 0;
+    PlantTime due_in_ms = 0;  ///< Negative for a lot that is already overdue.
+    std::uint16_t step = 0;   ///< First step, for a lot whose earlier steps were done elsewhere.
+    bool operator==(const Options&) const = default;
+  } options = {};
 
   static constexpr const char* kCommand = "release";
   static void fields(auto& io, auto& x) {
     io("product", x.product), io("count", x.count), io("lot", x.lot);
     io.unless_default("priority", x.priority);
+    // The binary codec appends the options itself, and only if any is set.
+    if constexpr (!requires { io.kIsBinary; }) {
+      io.unless_default("wafers", x.options.wafers);
+      io.unless_default("due_in_ms", x.options.due_in_ms);
+      io.unless_default("step", x.options.step);
+    }
   }
 };
 /// A week's lots ("week") are planned, spread as the model says.
@@ -415,6 +428,60 @@ struct ReconcileTool {
   }
 };
 
+// ---- process rules (docs/protocol/process-rules.md)
+
+/// A decision that an idle lot does not run its next step.
+struct SkipStep {
+  std::string lot;
+  std::uint16_t step = 0;  ///< Must be the lot's next step, so that a retry cannot skip two.
+  std::string reason;
+
+  static constexpr const char* kCommand = "skip-step";
+  static constexpr std::uint32_t kLevel = limits::kLevelOfProcessRules;
+  static void fields(auto& io, auto& x) {
+    io("lot", x.lot), io("step", x.step), io("reason", x.reason);
+  }
+};
+/// A decision that a lot must run a step on a particular tool.
+struct DedicateLot {
+  std::string lot;
+  std::uint16_t step = 0;
+  std::string station;  ///< Empty to remove the dedication.
+  std::string reason;
+
+  static constexpr const char* kCommand = "dedicate";
+  static constexpr std::uint32_t kLevel = limits::kLevelOfProcessRules;
+  static void fields(auto& io, auto& x) {
+    io("lot", x.lot), io("step", x.step), io("station", x.station), io("reason", x.reason);
+  }
+};
+/// A decision that a tool may, or may not, run a recipe. A running job is completed.
+struct QualifyTool {
+  std::string station;
+  std::string recipe;
+  bool is_qualified = true;
+  std::string reason;
+
+  static constexpr const char* kCommand = "qualify";
+  static constexpr std::uint32_t kLevel = limits::kLevelOfProcessRules;
+  static void fields(auto& io, auto& x) {
+    io("station", x.station), io("recipe", x.recipe), io("qualified", x.is_qualified);
+    io("reason", x.reason);
+  }
+};
+/// The sign-off of a PM, which may be early. The next one is due a full period later.
+struct CompletePm {
+  std::string station;
+  std::string plan;
+  std::string reason;
+
+  static constexpr const char* kCommand = "complete-pm";
+  static constexpr std::uint32_t kLevel = limits::kLevelOfProcessRules;
+  static void fields(auto& io, auto& x) {
+    io("station", x.station), io("plan", x.plan), io("reason", x.reason);
+  }
+};
+
 /// The place of an alternative is its number in the bytes.
 using Command =
     std::variant<ReleaseLots, ReleasePlan, HoldLot, ReleaseHold, CancelLot, SetPolicy, OrderStarted,
@@ -423,7 +490,7 @@ using Command =
                  AddBottle, PlaceBottle, WithdrawMove, SetVehicleLevel, SetRecipe, UseLevel,
                  ChangeRoute, KeepArchive, OrderWaits, ApproveBody, SetLoadPorts, CarriersRefused,
                  PermitStart, ReturnPermit, OrderRejected, BeginRecovery, ReconcileTool,
-                 SetConnections, RecordRequest>;
+                 SetConnections, RecordRequest, SkipStep, DedicateLot, QualifyTool, CompletePm>;
 
 /// The level that a plant needs for the command: members of the first release do not know what says
 /// `kLevel = 2`.

@@ -25,6 +25,11 @@ constexpr std::size_t max_active_lots(std::uint32_t level) {
   return level >= kLevelOfLargePlants ? kLotsActive : kMaxLegacyActiveLots;
 }
 
+/// Level from which a plant may use docs/protocol/process-rules.md.
+inline constexpr std::uint32_t kLevelOfProcessRules = 4;
+/// Maximum number of qualifications that people have changed, in all tools together.
+inline constexpr std::size_t kMaxQualifications = 10'000;
+
 /// Percentages of max_active_lots() at which the WIP alarm is raised and cleared.
 inline constexpr std::size_t kManyLotsPercent = 90;
 inline constexpr std::size_t kFewerLotsPercent = 80;

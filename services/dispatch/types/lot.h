@@ -3,6 +3,7 @@
 
 #include <array>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -83,7 +84,7 @@ struct StepValues {
   bool operator==(const StepValues&) const = default;
 };
 
-/// One step that was done, once on each pass.
+/// One step that was done or skipped, once on each pass.
 struct StepRecord {
   std::uint16_t step = 0;
   std::uint64_t order = 0;
@@ -94,7 +95,11 @@ struct StepRecord {
   std::uint16_t pass = 0;                         ///< the lot's at that time
   std::optional<double> measured = std::nullopt;  ///< Mean of the lot's values.
   StepValues values = {};
+  std::string skip_reason = {};
   bool operator==(const StepRecord&) const = default;
+
+  /// Returns true if no tool ran the step. `order` is then zero, and the two times are equal.
+  bool is_skipped() const { return station.empty(); }
 };
 
 /// The lot has to begin with a step in time (stations::QueueLimit).
@@ -173,6 +178,16 @@ struct Genealogy {
   bool empty() const { return merges.empty() && scraps.empty(); }
 };
 
+/// A lot's state under the rules of its route (docs/protocol/process-rules.md).
+struct LotFlow {
+  PlantTime wait_until_ms = 0;  ///< End of the current timed wait; zero if there is none.
+  std::map<std::uint16_t, std::string> dedications;  ///< Required tool, by step.
+  std::map<std::uint16_t, std::uint16_t> reworks;    ///< Rework count, by inspection step.
+  std::vector<QueueTimer> counted_timers;            ///< Timers of Route::counted_limits.
+  std::uint32_t skipped_steps = 0;  ///< Number of skipped steps, including archived ones.
+  bool operator==(const LotFlow&) const = default;
+};
+
 struct Lot {
   std::string id;
   std::uint64_t serial = 0;  ///< order of release: ties are broken by it
@@ -207,6 +222,7 @@ struct Lot {
   OpenQuestion question;           ///< of a held lot
   /// Orders that people say were not done: what they asked for may be begun again. The last ones.
   std::vector<std::uint64_t> undone;
+  LotFlow flow;
   bool operator==(const Lot&) const = default;
 };
 
