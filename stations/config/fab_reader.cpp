@@ -11,6 +11,7 @@
 #include <set>
 
 #include "platform/config/plant_checks.h"
+#include "stations/config/process_rules_reader.h"
 #include "stations/model/equipment_tables.h"
 #include "stations/model/limits.h"
 #include "stations/model/policy_names.h"
@@ -39,6 +40,11 @@ constexpr std::array kSources{Source{"layout", "paths", "fab.layout"},
                               Source{"recipes", "family", "stations["},
                               Source{"recipes", "family", "fab.families["},
                               Source{"recipes", "measures", "fab.families["},
+                              Source{"recipes", "qualified_tools", "stations["},
+                              Source{"recipes", "qualified_tools", "fab.families["},
+                              Source{"recipes", "min_lots", "fab.families["},
+                              Source{"recipes", "max_lots", "fab.families["},
+                              Source{"routes", "step_rules", "fab.recipes["},
                               Source{"routes", "steps", "fab.recipes["},
                               Source{"routes", "queue_limits", "fab.layout"},
                               Source{"routes", "queue_limits", "fab.families["},
@@ -51,13 +57,13 @@ constexpr std::array kSources{Source{"layout", "paths", "fab.layout"},
                               Source{"resists", "bottles", "fab.families["},
                               Source{"resists", "bottles", "fab.resists["}};
 
-/// Reads the name of a product, route or recipe, such as 7400X or COAT_1.2UM. Lots are named after
-/// their product, so every such name must also be a valid lot name.
-std::string read_part_name(config::TableReader& reader) {
+}  // namespace
+
+std::string read_part_name(config::TableReader& reader, const char* key) {
   constexpr const char* kRule =
       "1 to 64 letters, digits, '-', '_' or single dots between them, beginning with a letter or "
       "digit";
-  const auto name = reader.text("name", kRule);
+  const auto name = reader.text(key, kRule);
   if (!name) return {};
   const auto is_alphanumeric = [](unsigned char c) { return c < 0x80 && std::isalnum(c) != 0; };
   const auto is_allowed = [&](unsigned char c) {
@@ -67,11 +73,9 @@ std::string read_part_name(config::TableReader& reader) {
                         is_alphanumeric(static_cast<unsigned char>(name->front())) &&
                         std::ranges::all_of(*name, is_allowed) && !name->contains("..") &&
                         !name->ends_with('.');
-  if (!is_valid) reader.fault("name", fmt::format("'{}' is not a valid name", *name), kRule);
+  if (!is_valid) reader.fault(key, fmt::format("'{}' is not a valid name", *name), kRule);
   return *name;
 }
-
-}  // namespace
 
 PlantModel FabReader::read() {
   if (!root_.has("fab") && plant_.stations.empty()) return {};
@@ -218,6 +222,7 @@ void FabReader::read_families(Reader& fab) {
                                : std::max(family.setup.product_ms, family.setup.recipe_ms);
     if (reader.has("maintenance")) read_maintenance(reader, family);
     if (reader.has("breakdowns")) read_breakdowns(reader, family);
+    read_process_rules(reader, family);
     families_.emplace(family.name, model_.families.size());
     model_.families.push_back(std::move(family));
   });
@@ -245,6 +250,8 @@ void FabReader::read_breakdowns(Reader& reader, Family& family) {
   breakdowns.alias("mttr_minutes", "repair_minutes");
   family.breakdowns.between_ms = hours(breakdowns, "mtbf_hours");
   family.breakdowns.repair_ms = minutes(breakdowns, "mttr_minutes");
+  family.breakdowns.has_exponential_repairs =
+      breakdowns.has("exponential_repair") && breakdowns.flag("exponential_repair").value_or(false);
   breakdowns.finish();
 }
 
@@ -278,6 +285,7 @@ void FabReader::read_recipes(Reader& fab) {
         !root_.has_fault_below(fmt::format("fab.families[{}].kind", recipe.family + 1));
     if (reader.has("parameters") && has_kind) read_parameters(reader, recipe);
     if (reader.has("measures")) read_measurement(reader, recipe);
+    read_process_rules(reader, recipe);
     recipes_.emplace(recipe.name, model_.recipes.size());
     model_.recipes.push_back(std::move(recipe));
   });
@@ -325,6 +333,7 @@ void FabReader::read_routes(Reader& fab) {
       route.steps.push_back(found == recipes_.end() ? kNowhere : found->second);
     }
     if (reader.has("queue_limits")) read_queue_limits(reader, route);
+    read_process_rules(reader, route);
     routes_.emplace(route.name, model_.routes.size());
     model_.routes.push_back(std::move(route));
   });
@@ -338,10 +347,16 @@ void FabReader::read_queue_limits(Reader& reader, Route& route) {
     const auto from = limit.integer("from", 1, kStepsMost);
     const auto to = limit.integer("to", 1, kStepsMost);
     const PlantTime time = minutes(limit, "minutes");
+    constexpr const char* kActions = "hold, count";
+    std::string action = "hold";
+    if (limit.has("on_violation")) action = limit.text("on_violation", kActions).value_or(action);
+    if (action != "hold" && action != "count") {
+      limit.fault("on_violation", fmt::format("'{}' is unknown", action), kActions);
+    }
     limit.finish();
     if (!from || !to) continue;
-    route.queue_limits.push_back(
-        {static_cast<std::uint16_t>(*from), static_cast<std::uint16_t>(*to), time});
+    auto& list = action == "hold" ? route.queue_limits : route.counted_limits;
+    list.push_back({static_cast<std::uint16_t>(*from), static_cast<std::uint16_t>(*to), time});
   }
 }
 

@@ -13,6 +13,10 @@
 
 namespace cohort::stations {
 
+/// Reads the name of a product, route or recipe, such as 7400X or COAT_1.2UM. Lots are named after
+/// their product, so every such name must also be a valid lot name.
+std::string read_part_name(config::TableReader& reader, const char* key = "name");
+
 class FabReader {
  public:
   /// Requires: both outlive the reader.

@@ -21,6 +21,7 @@ class Checker {
     check_families();
     check_stations();
     check_recipes();
+    check_process_rules(model_, faults_);  // Queue-time limits depend on valid waits.
     check_routes();
     check_products();
     check_materials(model_, faults_);
@@ -176,6 +177,8 @@ class Checker {
 
   void check_recipes() {
     check_names("recipes", model_.recipes, limits::kRecipes);
+    std::set<std::size_t> families_with_stations;
+    for (const Station& station : model_.stations) families_with_stations.insert(station.family);
     for (std::size_t place = 0; place < model_.recipes.size(); ++place) {
       const Recipe& recipe = model_.recipes[place];
       if (!is_time(recipe.process_ms)) {
@@ -189,7 +192,7 @@ class Checker {
         fault("recipes", place, "family", fault_text::kUnknownFamily);
       } else if (model_.families[recipe.family].kind >= EquipmentKind::kTransporter) {
         fault("recipes", place, "family", fault_text::kNotAProcessFamily);
-      } else if (stations_of(recipe.family) == 0) {
+      } else if (!families_with_stations.contains(recipe.family)) {
         fault("recipes", place, "family", fault_text::kEmptyFamily);
       } else {
         check_measurement(place, recipe);
@@ -205,12 +208,6 @@ class Checker {
     } else if (!(recipe.measures->low < recipe.measures->high)) {
       fault("recipes", place, "measures", fault_text::kBadSpecLimits);
     }
-  }
-
-  std::size_t stations_of(std::size_t family) const {
-    return static_cast<std::size_t>(
-        std::count_if(model_.stations.begin(), model_.stations.end(),
-                      [family](const Station& station) { return station.family == family; }));
   }
 
   void check_routes() {
@@ -268,14 +265,19 @@ class Checker {
 PlantTime shortest_way(const PlantModel& model, const Route& route, std::uint16_t from_step,
                        std::uint16_t to_step) {
   PlantTime way = 0;
-  for (std::uint16_t step = from_step; step < to_step; ++step) {
-    const Recipe& here = model.recipes[route.steps[step - 1u]];
-    const Recipe& next = model.recipes[route.steps[step]];
-    way += model.layout.travel_time(model.layout.areas[model.families[here.family].area],
-                                    model.layout.areas[model.families[next.family].area]);
-    if (step + 1 == to_step) break;
-    way += model.families[next.family].load_ms + next.process_ms +
-           model.families[next.family].unload_ms;
+  for (std::uint16_t step = from_step; step < to_step;) {
+    const StepRule& rule = route.rule_at(step);
+    const bool skips_rework_route = step + rule.rework.route_steps < to_step;
+    const auto next =
+        static_cast<std::uint16_t>(step + 1 + (skips_rework_route ? rule.rework.route_steps : 0));
+    // The lot is transferred during the wait.
+    way += std::max(rule.wait_after_ms, model.layout.travel_time(model.area_at(route, step),
+                                                                 model.area_at(route, next)));
+    if (next == to_step) break;
+    const Recipe& recipe = model.recipe_at(route, next);
+    const Family& family = model.families[recipe.family];
+    way += family.load_ms + recipe.process_ms + family.unload_ms;
+    step = next;
   }
   return way;
 }

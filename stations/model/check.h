@@ -1,4 +1,4 @@
-/// Parts of faults_of() (plant_model.h) that have a file of their own. Internal to the model.
+/// Parts of faults_of() (plant_model.h) that have a file of their own.
 #pragma once
 
 #include <vector>
@@ -8,5 +8,10 @@
 namespace cohort::stations {
 
 void check_materials(const PlantModel& model, std::vector<ModelFault>& faults);
+void check_process_rules(const PlantModel& model, std::vector<ModelFault>& faults);
+
+/// Returns true if the step numbers, rates and times of the route's step rules and counted limits
+/// are valid. Only faults_of() checks that a dedication stays within one family.
+bool has_valid_rules(const Route& route);
 
 }  // namespace cohort::stations
