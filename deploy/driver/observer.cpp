@@ -199,7 +199,9 @@ task::Task<Result<LotRecord>> Observer::collect_lot(std::string name) {
     const bool goes_back = entry.pass.value_or(0) > std::exchange(pass, entry.pass.value_or(0));
     if (goes_back && before < lot.history.size()) lot.history.resize(before);
     lot.history.push_back({fmt::format("S{}", entry.step), entry.station});
+    if (entry.is_skipped()) lot.skipped.push_back({entry.step, pass});
   }
+  lot.reworks = pass;
   for (const auto& order : answer->undone) lot.undone.push_back(order.key);
   co_return lot;
 }

@@ -15,15 +15,22 @@ struct StepRecord {
   std::string station;
 };
 
+struct SkippedStep {
+  std::int64_t step = 0;
+  std::int64_t pass = 0;
+};
+
 struct LotRecord {
   std::string name;
   std::string product;
   std::string state;
   std::int64_t steps = 0;           ///< of its route
-  std::vector<StepRecord> history;  ///< as the stations did it
+  std::vector<StepRecord> history;  ///< Steps run or skipped, without those repeated by rework.
   /// Keys of its orders that people say were not done: what they asked for may be begun again.
   std::vector<std::string> undone = {};
-  double cycle_time_h = 0;  ///< in plant hours; 0: it is not finished
+  double cycle_time_h = 0;                ///< in plant hours; 0: it is not finished
+  std::vector<SkippedStep> skipped = {};  ///< Steps that a rule or a person skipped, on all passes.
+  std::int64_t reworks = 0;
 };
 
 struct StationRecord {

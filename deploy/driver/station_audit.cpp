@@ -32,7 +32,6 @@ using Begun = std::map<Work, std::vector<std::string>>;
 /// One record of a station that began a job.
 struct RecordedStart {
   std::string key;
-  std::int64_t started_ms = 0;
   std::string station;
   std::string from;
   std::string to;
@@ -92,8 +91,8 @@ void take_line(const std::string& line, std::vector<RecordedStart>& starts) {
   const nlohmann::json& job = record.at("job");
   const std::string recipe = job.value("recipe", "");
   if (recipe == stations::kStoreCarriers || recipe == stations::kRetrieveCarriers) return;
-  starts.push_back({job.value("key", ""), record.value("started_ms", std::int64_t{0}),
-                    job.at("station"), job.value("from", ""), job.value("to", ""), works_of(job)});
+  starts.push_back({job.value("key", ""), job.at("station"), job.value("from", ""),
+                    job.value("to", ""), works_of(job)});
 }
 
 std::vector<RecordedStart> read_memory(const fs::path& path, std::vector<std::string>& objections) {
@@ -112,8 +111,11 @@ std::vector<RecordedStart> read_memory(const fs::path& path, std::vector<std::st
 /// A transfer controller does not know to which step a move leads, but a carrier that it has
 /// brought away is not there any more.
 void follow_carriers(std::vector<RecordedStart> transfers, std::vector<std::string>& objections) {
-  std::ranges::sort(transfers, {},
-                    [](const RecordedStart& each) { return std::pair(each.started_ms, each.key); });
+  // Sort by the order number at the end of the key, because each controller has its own clock.
+  std::ranges::sort(transfers, {}, [](const RecordedStart& each) {
+    const std::string_view number = std::string_view(each.key).substr(each.key.rfind('-') + 1);
+    return std::pair(number.size(), number);
+  });
   std::map<std::string, std::string> ways;  ///< of each carrier the last one
   for (const RecordedStart& transfer : transfers) {
     const std::string way = transfer.from + " to " + transfer.to;
@@ -121,6 +123,18 @@ void follow_carriers(std::vector<RecordedStart> transfers, std::vector<std::stri
       const std::string before = std::exchange(ways[work.lot], way);
       if (before != way || transfer.from == transfer.to) continue;
       objections.push_back(fmt::format("carrier {} was transferred from {} twice", work.lot, way));
+    }
+  }
+}
+
+void check_skipped_steps(std::span<const LotRecord> lots, const Begun& begun,
+                         std::vector<std::string>& objections) {
+  for (const LotRecord& lot : lots) {
+    for (const auto& [step, pass] : lot.skipped) {
+      const auto found = begun.find({lot.name, step, pass});
+      if (found == begun.end()) continue;
+      objections.push_back(fmt::format("step {} of lot {} is recorded as skipped, but {} ran it",
+                                       step, lot.name, found->second.front()));
     }
   }
 }
@@ -150,15 +164,15 @@ std::vector<std::string> audit_stations(const fs::path& stations, std::span<cons
       for (const Work& work : start.works) begun[work].push_back(start.station);
     }
   }
-  std::map<fs::path, std::vector<RecordedStart>> controllers;
+  check_skipped_steps(lots, begun, objections);
+  std::vector<RecordedStart> transfers;
   for (const fs::path& path : memories_in(stations, "vehicle")) {
-    std::vector<RecordedStart>& transfers = controllers[path.parent_path()];
     for (RecordedStart& start : read_memory(path, objections)) {
       forgive(start, undone);
       transfers.push_back(std::move(start));
     }
   }
-  for (const auto& [folder, transfers] : controllers) follow_carriers(transfers, objections);
+  follow_carriers(transfers, objections);
   for (const auto& [work, where] : begun) {
     if (where.size() == 1) continue;
     std::string names;
@@ -168,8 +182,7 @@ std::vector<std::string> audit_stations(const fs::path& stations, std::span<cons
         work.lot, fmt::format("{} step {}", work.is_move ? "to" : "at", work.step), where.size(),
         names));
   }
-  if (begun.empty() && controllers.empty())
-    objections.push_back("the stations have no job records");
+  if (begun.empty() && transfers.empty()) objections.push_back("the stations have no job records");
   return objections;
 }
 

@@ -11,6 +11,10 @@ namespace {
 
 using ReportRows = std::vector<std::vector<std::string>>;
 
+/// Longer tables are cut to kExcerptRows, so that the verdict stays in view.
+constexpr std::size_t kMaxTableRows = 64;
+constexpr std::size_t kExcerptRows = 10;
+
 /// Formats a table, or returns an empty string if `rows` contains only the header row. `alignment`
 /// has an 'l' (left) or 'r' (right) for each column.
 std::string format_table(std::string_view alignment, const ReportRows& rows) {
@@ -31,6 +35,14 @@ std::string format_table(std::string_view alignment, const ReportRows& rows) {
   return text;
 }
 
+std::string format_excerpt(std::string_view alignment, ReportRows rows) {
+  const std::size_t count = rows.size() - 1;
+  if (count <= kMaxTableRows) return format_table(alignment, rows);
+  rows.resize(1 + kExcerptRows);
+  return format_table(alignment, rows) +
+         fmt::format("and {} more; --json lists them all\n", count - kExcerptRows);
+}
+
 std::string format_count(std::size_t count, std::string_view noun) {
   return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
 }
@@ -42,9 +54,19 @@ std::string format_verdict(const RunRecord& record) {
     for (const std::string& problem : record.problems) text += "PROBLEM: " + problem + "\n";
     return text;
   }
+  std::size_t skipped = 0;
+  std::int64_t reworks = 0;
+  for (const LotRecord& lot : record.lots) {
+    skipped += lot.skipped.size();
+    reworks += lot.reworks;
+  }
   std::string text =
-      fmt::format("Passed: {} of {} lots completed, with no step skipped or repeated.\n",
-                  record.finished, record.planned);
+      fmt::format("Passed: {} of {} lots completed, with no {}step skipped or repeated.\n",
+                  record.finished, record.planned, skipped > 0 ? "required " : "");
+  if (skipped > 0 || reworks > 0) {
+    text +=
+        fmt::format("Steps skipped by a rule or an operator: {}. Reworks: {}.\n", skipped, reworks);
+  }
   if (!record.kills.empty()) {
     text += fmt::format("Production continued through {}.\n",
                         format_count(record.kills.size(), "injected failure"));
@@ -76,7 +98,7 @@ std::string format_failovers(const RunRecord& record) {
                     failover.lots, host_name(record, failover.from_site),
                     host_name(record, failover.to_site)});
   }
-  return format_table("lllll", rows);
+  return format_excerpt("lllll", std::move(rows));
 }
 
 std::string format_hosts(const RunRecord& record) {
@@ -102,11 +124,14 @@ std::string format_production(const RunRecord& record) {
 
 std::string format_stations(const RunRecord& record) {
   ReportRows rows{{"Station", "Jobs", "Utilization"}};
-  for (const StationRecord& station : record.stations) {
+  std::vector<StationRecord> stations = record.stations;
+  if (stations.size() > kMaxTableRows)
+    std::ranges::sort(stations, std::greater(), &StationRecord::utilisation);
+  for (const StationRecord& station : stations) {
     rows.push_back({station.name, std::to_string(station.jobs),
                     fmt::format("{:.1f} %", 100 * station.utilisation)});
   }
-  return format_table("lrr", rows);
+  return format_excerpt("lrr", std::move(rows));
 }
 
 std::string format_forecast(const RunRecord& record) {

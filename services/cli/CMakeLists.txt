@@ -13,6 +13,7 @@ cohort_add_library(cli LAYER services_cli
           sites/disk_command.cpp sites/log_commands.cpp CUT simulate/model_study.cpp simulate/model_study.h simulate/progress_line.h simulate/simulate_options.h simulate/remote_runner.cpp simulate/remote_runner.h CUT simulate/replications.cpp simulate/replications.h simulate/run_request.cpp simulate/run_request.h CUT simulate/simulate_command.cpp simulate/simulated_fab.cpp simulate/simulated_fab.h CUT simulate/what_if.cpp simulate/what_if.h CUT simulate/outcome_json.cpp simulate/outcome_json.h simulate/outcome_text.cpp simulate/outcome_text.h simulate/simulation_files.cpp simulate/simulation_files.h
           CUT shift_commands.cpp
           CUT charts/chart_commands.cpp charts/chart_output.cpp charts/chart_output.h
+          CUT plant_file/plant_convert_command.cpp plant_file/plant_convert_command.h
           CUT plant_file/plant_new_command.cpp plant_file/plant_new_command.h plant_file/plant_warnings.cpp plant_file/plant_warnings.h
           CUT history/compare_command.cpp history/import_runs.cpp history/import_runs.h history/run_selection.cpp history/run_selection.h history/runs_command.cpp
           CUT history/history_queries.cpp output_path.h plant_file/sensor_checks.cpp plant_file/sensor_checks.h shared_option_rules.cpp shared_option_rules.h

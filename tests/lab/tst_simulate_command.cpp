@@ -105,7 +105,7 @@ class TstSimulateCommand : public QObject {
     QCOMPARE(simulate(source + QStringList{"--write-plant", file}).status, 0);
     QCOMPARE(run("cohort", {"plant", "check", "--simulation", file}).status, 0);
     const ProcessResult live = run("cohort", {"plant", "check", file});
-    QVERIFY2(live.status == 2 && live.errors.contains("several tools in one entry"),
+    QVERIFY2(live.status == 2 && live.errors.contains("cohort plant convert"),
              live.errors.constData());
     const ProcessResult first = simulate(source);
     QCOMPARE(first.status, 0);

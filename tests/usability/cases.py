@@ -35,6 +35,7 @@ def only(expected, *kinds):
 
 
 SIMULATE = "cohort simulate {plant} --days 2 --seeds 1"
+CONVERT = "cohort plant convert {tests}/bench/small-fab.toml"
 DEMO = "cohort-demo --no-console --no-tour --lots 1"
 COVERAGE = "cohort-sim coverage --commit none --seeds 1 --jobs 1"
 SCENARIO = "{tests}/scenarios/disks/two_of_three_found_nothing.txt"
@@ -46,6 +47,10 @@ ARGUMENT_CASES = {
                              dict.fromkeys(INPUT, "not a socket") | {"missing": "no daemon is listening"}, 3),
                         Case("cohort --config {plant} --socket {path} sites", {"missing": "longer than 107"}, 3, "x" * 102)],
     "cohort plant new FILE": [Case("cohort plant new {path}", dict.fromkeys(INPUT, "already exists") | only(INPUT, "missing"), 1)],
+    "cohort plant convert MODEL": [Case("cohort plant convert {path} --output live.toml")],
+    "cohort plant convert --smt2020": [Case("cohort plant convert --smt2020 {path} --output live.toml", INPUT_FOLDER)],
+    "cohort plant convert --output": [Case(CONVERT + " --output {path}", OUTPUT, 1)],
+    "cohort plant convert --lots": [Case(CONVERT + " --output live.toml --lots {path}", OUTPUT, 1)],
     "cohort plant check FILE": [Case("cohort plant check {path}"), Case("cohort plant check --simulation {path}")],
     "cohort tool learn --messages": [Case("cohort tool learn --port {tool_port} --messages {path}",
                                           INPUT | dict.fromkeys(("empty", "binary"), "no SML messages"))],

@@ -8,6 +8,7 @@
 #include "sensors/config/time_server_file.h"
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
+#include "services/cli/plant_file/plant_convert_command.h"
 #include "services/cli/plant_file/plant_new_command.h"
 #include "services/cli/plant_file/plant_warnings.h"
 #include "services/cli/plant_file/sensor_checks.h"
@@ -170,6 +171,7 @@ void add_plant_file_commands(CLI::App& app, Invocation& invocation) {
   CLI::App* const plant = app.add_subcommand("plant", "Create, check and apply the plant file");
   plant->require_subcommand(1);
   add_plant_new_command(*plant, invocation);
+  add_plant_convert_command(*plant, invocation);
 
   const auto file = std::make_shared<std::filesystem::path>();
   const auto is_for_simulation = std::make_shared<bool>(false);

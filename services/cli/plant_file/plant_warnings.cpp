@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <map>
 #include <set>
 
@@ -29,6 +30,20 @@ void warn_about_services(const stations::FabFile& fab, wire::Message::List& warn
         "with name = \"{0}\" and sites = [{2}]",
         service, fmt::join(names, ", "), fab.plant.sites.front().number.value);
     warnings.emplace_back().set("service", service).set("message", message);
+  }
+}
+
+void warn_about_setups(const stations::PlantModel& model, wire::Message::List& warnings) {
+  for (const stations::Recipe& recipe : model.recipes) {
+    if (recipe.setup.empty()) continue;
+    const stations::Family& family = model.families[recipe.family];
+    const auto& changes = family.setup_table.changes;
+    if (std::ranges::count(changes, recipe.setup, &stations::SetupChange::to) > 0) continue;
+    const std::string message = fmt::format(
+        "setup '{}' of recipe {} takes no time; check its spelling, or add it to the setups of "
+        "family {}",
+        recipe.setup, recipe.name, family.name);
+    warnings.emplace_back().set("recipe", recipe.name).set("message", message);
   }
 }
 
@@ -80,6 +95,7 @@ wire::Message::List find_plant_warnings(const stations::FabFile& fab,
                                         const services::gateways::Gateways& gateways) {
   wire::Message::List warnings;
   warn_about_services(fab, warnings);
+  warn_about_setups(fab.model, warnings);
   warn_about_profiles(fab, warnings);
   // Report an unusable file as a warning rather than an error, because the file is required only on
   // the hosts that use it.

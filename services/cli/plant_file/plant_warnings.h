@@ -9,8 +9,8 @@
 namespace cohort::cli {
 
 /// Reports services that the stations require but that are not configured, doubtful tool profiles,
-/// and gateway or program files that are unusable on this host. Each warning has a "message" field
-/// and either a "service" or a "file" field. Blocks on file I/O.
+/// unlisted setups, and gateway or program files that are unusable on this host. Each warning has a
+/// "message" field and a "service", a "recipe" or a "file" field. Blocks on file I/O.
 wire::Message::List find_plant_warnings(const stations::FabFile& fab,
                                         const services::gateways::Gateways& gateways);
 

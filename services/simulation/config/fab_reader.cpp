@@ -372,7 +372,8 @@ Result<std::optional<NamedFab>> read_fab(const std::filesystem::path& path) {
 
 void refuse_for_live_plants(TableReader& root) {
   if (!root.has("simulation")) return;
-  const char* const kAllowed = "use with cohort simulate or cohort plant check --simulation";
+  const char* const kAllowed =
+      "use with cohort simulate, cohort plant check --simulation or cohort plant convert";
   const toml::table* const table = root.table("simulation", kAllowed);
   if (table == nullptr) return;
   TableReader reader = root.reader_of(*table, "simulation");

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "services/simulation/config/fab_fields.h"
+#include "services/simulation/config/time_text.h"
 
 namespace cohort::services::simulation {
 namespace {
@@ -24,15 +25,6 @@ std::string in_quotes(std::string_view text) {
     made += letter;
   }
   return made + "\"";
-}
-
-/// Formats a time with enough decimal places to preserve millisecond precision.
-std::string time_text(Ms time, Ms unit, int decimals) {
-  std::string text =
-      fmt::format("{:.{}f}", static_cast<double>(time) / static_cast<double>(unit), decimals);
-  text.erase(text.find_last_not_of('0') + 1);
-  if (text.ends_with('.')) text.pop_back();
-  return text;
 }
 
 /// Writes one element of the fab, either as an inline table or with one key per line.

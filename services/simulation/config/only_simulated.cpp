@@ -19,31 +19,25 @@ std::vector<std::string> only_simulated(const Fab& fab) {
     if (found != fab.steps.end()) parts.push_back(fmt::format("{} (step {})", what, found->name));
   };
   std::size_t tools = 0;
-  for (const ToolGroup& group : fab.groups) tools += group.tools;
+  for (const ToolGroup& group : fab.groups) {
+    if (group.kind != GroupKind::kWait) tools += group.tools;
+  }
   if (tools > stations::limits::kStations) {
     parts.push_back(fmt::format("{} tools (maximum {})", tools, stations::limits::kStations));
   }
-  add_group("several tools in one entry", [](const ToolGroup& group) { return group.tools > 1; });
-  add_group("cascading tools",
-            [](const ToolGroup& group) { return group.kind == GroupKind::kCascading; });
-  add_group("delay steps without a tool",
-            [](const ToolGroup& group) { return group.kind == GroupKind::kWait; });
-  add_group("PM by wafer count", [](const ToolGroup& group) {
-    return std::ranges::any_of(group.maintenance, &Maintenance::by_wafers);
-  });
+  add_group("scrap on a breakdown", [](const ToolGroup& group) { return group.breakdowns.scraps; });
+  add_group("choice of the idle tool with the shortest setup", &ToolGroup::least_setup_tool);
   add_group("shifts", [](const ToolGroup& group) { return !group.shifts.is_continuous(); });
   if (!fab.crews.empty()) {
     parts.push_back(fmt::format("operators and technicians (crew {})", fab.crews.front().name));
   }
-  add_step("lot sampling", [](const Step& step) { return step.share < kWhole; });
-  add_step("random rework", [](const Step& step) { return step.rework > 0; });
   add_step("yield loss", [](const Step& step) { return step.yield < kWhole; });
-  add_step("time per wafer", [](const Step& step) { return step.per_wafer.mean > 0; });
   add_step("a setup for every lot", [](const Step& step) { return step.setup_always; });
-  add_step("tool dedication", [](const Step& step) { return step.same_tool_at != kNoStep; });
   add_step("scrap or rework on a queue-time violation",
            [](const Step& step) { return step.queue_time.over != QueueTimes::kCount; });
-  if (!fab.initial.empty()) parts.emplace_back("initial WIP");
+  const auto lossy =
+      std::ranges::find_if(fab.lots, [](const LotType& type) { return type.yield < kWhole; });
+  if (lossy != fab.lots.end()) parts.push_back(fmt::format("line yield (lots {})", lossy->name));
   return parts;
 }
 

@@ -193,6 +193,12 @@ class TstDeploy : public QObject {
     };
     write("A", "memory.jsonl", begun("A", 1) + "\n" + begun("A", 2) + "\n{\"record\":\"star");
     QVERIFY(audit_stations(folder.path().toStdString()).empty());
+    std::vector<LotRecord> lots{finished_lot("L")};
+    lots[0].skipped = {{.step = 2, .pass = 1}, {.step = 3}};
+    QVERIFY(audit_stations(folder.path().toStdString(), lots).empty());
+    lots[0].skipped.push_back({.step = 2});
+    QCOMPARE(audit_stations(folder.path().toStdString(), lots).at(0),
+             "step 2 of lot L is recorded as skipped, but A ran it");
     write("B", "memory-lost.jsonl", begun("B", 2) + "\n");
     const auto objections = audit_stations(folder.path().toStdString());
     QCOMPARE(objections.size(), std::size_t{1});
@@ -223,6 +229,11 @@ class TstDeploy : public QObject {
     // A controller is not told the step: a carrier that was brought away is not there any more.
     QCOMPARE(objections("vehicle-1.jsonl", twice + move("1-3", "B", "A", 20)), std::size_t{0});
     QCOMPARE(objections("vehicle-1.jsonl", twice + move("1-3", "A", "B", 20)), std::size_t{1});
+    // Another controller, whose clock is behind, brings the carrier back.
+    QVERIFY(QDir(folder.path()).mkdir("W"));
+    std::ofstream(folder.filePath("W/vehicle-1.jsonl").toStdString()) << move("1-9", "B", "A", 2);
+    QCOMPARE(objections("vehicle-1.jsonl", twice + move("1-10", "A", "B", 20)), std::size_t{0});
+    QCOMPARE(objections("vehicle-1.jsonl", twice + move("1-10", "B", "A", 20)), std::size_t{1});
   }
 
   void orderThatPeopleSayWasNotDone_isDoneAgain_andAnyOther_isAnObjection() {

@@ -11,6 +11,7 @@ cohort_add_test(tst_people LABEL unit SOURCES small_fab.h tst_people.cpp DEPS si
 cohort_add_test(tst_live_decisions LABEL unit SOURCES tst_live_decisions.cpp DEPS mini_fab planning plant_fab simulation base)
 cohort_add_test(tst_plant_fab LABEL unit SOURCES small_fab.h tst_plant_fab.cpp DEPS mini_fab planning plant_fab simulation base)
 cohort_add_test(tst_simulated_fab_file LABEL unit SOURCES small_fab.h tst_simulated_fab_file.cpp DEPS mini_fab plant_fab simulation simulation_config fab_tables base)
+cohort_add_test(tst_live_model LABEL unit SOURCES tst_live_model.cpp DEPS simulation_config fab_tables stations_config base)
 cohort_add_test(tst_planner_sheets LABEL unit SOURCES small_fab.h tst_planner_sheets.cpp DEPS simulation simulation_config fab_sheets base)
 cohort_add_test(tst_lot_sizes_and_shifts LABEL unit SOURCES small_fab.h tst_lot_sizes_and_shifts.cpp DEPS simulation simulation_config base)
 target_compile_definitions(tests-unit-simulation PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")

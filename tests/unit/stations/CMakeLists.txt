@@ -9,6 +9,7 @@ cohort_add_test(tst_fab_file LABEL unit ALONE SOURCES tst_fab_file.cpp DEPS mini
 target_compile_definitions(tst_fab_file PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 cohort_add_test(tst_machine LABEL unit SOURCES tst_machine.cpp DEPS mini_fab stations base)
 cohort_add_test(tst_way LABEL unit SOURCES tst_way.cpp DEPS mini_fab stations base)
+cohort_add_test(tst_process_rule_keys LABEL unit SOURCES tst_process_rule_keys.cpp DEPS stations_config stations base)
 cohort_add_test(tst_station_words LABEL unit SOURCES tst_station_words.cpp DEPS stations gem secs base)
 cohort_add_test(tst_recipe_text LABEL unit SOURCES tst_recipe_text.cpp DEPS mini_fab stations base)
 cohort_add_test(tst_recipe_loader LABEL unit SOURCES tst_recipe_loader.cpp DEPS stations_adapters stations gem secs base)

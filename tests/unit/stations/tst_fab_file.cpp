@@ -49,6 +49,7 @@ class TstFabFile : public QObject {
     QTest::addColumn<int>("stations");
     QTest::newRow("Mini-Fab") << "minifab.toml" << 6;
     QTest::newRow("bay") << "bay.toml" << 16;
+    QTest::newRow("300 tools") << "fab300.toml" << 302;
     QTest::newRow("one tool") << "one-tool.toml" << 2;
   }
   void shippedPlants_areSound() {
