@@ -50,6 +50,10 @@ constexpr auto kActionRows = std::to_array<ActionRow>({
     {{remote_execution::kGroup, "start"}},  // move a member
     {{remote_execution::kGroup, "start"}},  // add a member
     {{recorder::kGroup, "sign-note"}},
+    {{scheduling::kGroup, dispatch::SkipStep::kCommand}},
+    {{scheduling::kGroup, dispatch::DedicateLot::kCommand}},
+    {{scheduling::kGroup, dispatch::QualifyTool::kCommand}},
+    {{scheduling::kGroup, dispatch::CompletePm::kCommand}},
 });
 static_assert(kActionRows.size() == kActionCount);
 

@@ -14,7 +14,7 @@
 
 namespace cohort::services::playback {
 
-inline constexpr std::size_t kActionCount = 25;
+inline constexpr std::size_t kActionCount = 29;
 
 struct CommandName {
   const char* service;
@@ -55,8 +55,7 @@ struct CommandEvent {
 
 using Event = std::variant<SitesEvent, GroupEvent, CommandEvent>;
 
-/// Converts a record entry to zero or more events. Skips commands that are not available in the
-/// console.
+/// Converts a record entry to zero or more events. Skips commands that have no action number.
 std::vector<Event> events_of_entry(const recorder::Entry& entry);
 /// Returns the site and group views of a snapshot made by recorder::Moment::to_message().
 std::vector<Event> events_of_snapshot(const wire::Message& snapshot);

@@ -43,18 +43,18 @@ void LotTracker::count_track_out(const wire::Message& body) {
 bool LotTracker::apply_row(const wire::Message& row, bool is_snapshot) {
   const std::string name = row.text("lot");
   const std::string state = row.text("state");
-  const std::int64_t step = row.integer("step");
   const bool is_new = !lots_.contains(name);
   if (is_new && recorder::is_past(state)) return true;
   Lot& lot = lots_[name];
   bool is_complete = true;
   if (is_known_ && is_new) {
     ++(row.has("parent") ? totals_.splits : totals_.starts);
-  } else if (is_known_ && step > lot.step && (is_snapshot || lot.outcome_unknown)) {
-    ++totals_.moves;  // The track-out was lost, or a user resolved the step as done.
-    is_complete = step == lot.step + 1;
+  } else if (is_known_ && (is_snapshot || lot.outcome_unknown)) {
+    is_complete = recover_move(lot, row, is_snapshot);
   }
-  lot.step = step;
+  lot.step = row.integer("step");
+  lot.skipped_steps = row.integer("steps_skipped");
+  lot.pass = row.integer("pass");
   lot.due_ms = row.integer("due_ms");
   lot.outcome_unknown = row.flag("outcome_unknown");
   lot.is_confirmed = true;
@@ -64,6 +64,18 @@ bool LotTracker::apply_row(const wire::Message& row, bool is_snapshot) {
     update_hold(lot, row);
   }
   return is_complete;
+}
+
+bool LotTracker::recover_move(const Lot& lot, const wire::Message& row, bool is_snapshot) {
+  if (row.integer("pass") != lot.pass) {
+    if (is_snapshot) return false;  // A rework may or may not have followed a move.
+    ++totals_.moves;
+    return true;
+  }
+  const std::int64_t skipped = row.integer("steps_skipped") - lot.skipped_steps;
+  const std::int64_t moves = row.integer("step") - lot.step - skipped;
+  if (moves > 0) ++totals_.moves;
+  return moves <= 1;
 }
 
 void LotTracker::update_hold(Lot& lot, const wire::Message& row) {

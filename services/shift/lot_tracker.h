@@ -27,6 +27,8 @@ class LotTracker {
  private:
   struct Lot {
     std::int64_t step = 0;
+    std::int64_t skipped_steps = 0;
+    std::int64_t pass = 0;
     std::int64_t due_ms = 0;
     bool outcome_unknown = false;
     bool is_confirmed = true;  ///< False until the lot appears in the snapshot being read.
@@ -35,6 +37,9 @@ class LotTracker {
 
   void count_track_out(const wire::Message& body);
   bool apply_row(const wire::Message& row, bool is_snapshot);
+  /// Counts a move that has no track-out: the news was lost, or a user resolved the step as done.
+  /// Returns false if the row does not show how many moves there were.
+  bool recover_move(const Lot& lot, const wire::Message& row, bool is_snapshot);
   void update_hold(Lot& lot, const wire::Message& row);
   void close(const std::string& name, const std::string& state, std::int64_t at_ms);
   bool end_snapshot();

@@ -39,6 +39,7 @@ ReportBuilder::ReportBuilder(Request request, const recorder::Moment& start)
 void ReportBuilder::add(const recorder::Entry& entry) {
   if (entry.subject == recorder::kHole) return begin_gap();
   if (entry.subject == recorder::kShiftNote) add_note(entry.body);
+  if (entry.subject == tools::kNewsLost) stations_.note_loss(plant_ms_at(last_lot_news_));
   hosts_.apply(entry);
   stations_.apply(entry);
   const bool is_complete = lots_.apply(entry);

@@ -30,15 +30,25 @@ void StationTracker::apply(const recorder::Entry& entry) {
 }
 
 void StationTracker::invalidate(std::int64_t at_ms) {
+  for (auto& [name, station] : stations_) interrupt(station, station.loss_ms.value_or(at_ms));
+}
+
+void StationTracker::note_loss(std::int64_t at_ms) {
   for (auto& [name, station] : stations_) {
-    if (!station.is_down()) continue;
-    station.outages.back().to_ms = at_ms;
-    station.is_interrupted = true;
+    if (!station.loss_ms) station.loss_ms = at_ms;
   }
+}
+
+void StationTracker::interrupt(Station& station, std::int64_t at_ms) {
+  if (!station.is_down()) return;
+  station.outages.back().to_ms = at_ms;
+  station.is_interrupted = true;
 }
 
 void StationTracker::apply_row(const wire::Message& row) {
   Station& station = stations_[row.text("station")];
+  if (const auto loss_ms = std::exchange(station.loss_ms, std::nullopt))
+    interrupt(station, *loss_ms);
   Outage next{row.text("state"), row.text("state_reason"), row.integer("state_since_ms")};
   const bool is_unchanged = std::exchange(station.since_ms, next.from_ms) == next.from_ms;
   if (std::exchange(station.is_interrupted, false)) {

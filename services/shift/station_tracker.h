@@ -14,6 +14,9 @@ class StationTracker {
   /// Ends all outages at `at_ms`, where a gap begins. An outage resumes if a later row shows that
   /// it lasted through the gap.
   void invalidate(std::int64_t at_ms);
+  /// Reports that rows may have been lost after `at_ms`. Unlike a gap, such a loss is not followed
+  /// by a snapshot, so it is applied to each station at its next row.
+  void note_loss(std::int64_t at_ms);
 
   std::vector<Downtime> downtime(std::int64_t from_ms, std::int64_t to_ms) const;
 
@@ -27,14 +30,16 @@ class StationTracker {
   };
   struct Station {
     std::vector<Outage> outages;
-    std::int64_t since_ms = 0;      ///< `state_since_ms` of the latest row.
-    bool is_interrupted = false;    ///< True if invalidate() ended the last outage.
-    recorder::Moment::Rows alarms;  ///< Active tool alarms.
+    std::int64_t since_ms = 0;            ///< `state_since_ms` of the latest row.
+    bool is_interrupted = false;          ///< True if invalidate() ended the last outage.
+    std::optional<std::int64_t> loss_ms;  ///< Time of the first loss since the latest row.
+    recorder::Moment::Rows alarms;        ///< Active tool alarms.
     bool is_down() const { return !outages.empty() && !outages.back().to_ms; }
   };
 
   void apply_row(const wire::Message& row);
   void apply_alarm(const wire::Message& row);
+  static void interrupt(Station& station, std::int64_t at_ms);
   static void explain_breakdown(Station& station);
 
   std::map<std::string, Station> stations_;

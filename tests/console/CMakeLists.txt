@@ -24,6 +24,8 @@ cohort_add_test(tst_console_acceptance LABEL console GUI SOURCES tst_console_acc
   DEPS console_pages console_models)
 cohort_add_test(tst_console_consistency LABEL console GUI SOURCES tst_console_consistency.cpp
   DEPS console_pages console_models record)
+cohort_add_test(tst_console_jobs_and_rules LABEL console SOURCES tst_console_jobs_and_rules.cpp
+  DEPS console_bridge console_models mini_fab stations)
 cohort_add_test(tst_console_hand LABEL console GUI SOURCES tst_console_hand.cpp
   DEPS console_pages console_models)
 cohort_add_test(tst_console_lots LABEL console GUI SOURCES tst_console_lots.cpp

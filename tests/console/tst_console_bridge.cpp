@@ -48,6 +48,17 @@ class TstConsoleBridge : public QObject {
     QVERIFY(queue.take().isEmpty());
   }
 
+  void productionNews_waitsForTheNextTable() {
+    Conflation queue;
+    PlantEvent trackIn = news(1);
+    std::get<NewsItem>(trackIn.body).row.subject = QStringLiteral("lot.step-started");
+    for (const PlantEvent& other : {figures(1), news(2)}) {
+      QVERIFY(!queue.put(trackIn));
+      QVERIFY(queue.put(other));
+      QCOMPARE(queue.take().size(), 2);
+    }
+  }
+
   void events_keepTheirOrderAcrossThreads() {
     Conflation queue;
     QList<PlantEvent> taken;

@@ -107,6 +107,7 @@ class TstConsoleConsistency : public QObject {
     QVERIFY(strip->spokenText().startsWith(u"LIVE: ETC1 reports"));
     QCOMPARE(bench.window.findChild<StateBanner*>()->text(),
              QStringLiteral("PAST 13:59:00 UTC: no active incidents at that time"));
+    QTRY_COMPARE(bench.window.findChild<StateBanner*>()->width(), bench.window.width());
     const QList<QPushButton*> buttons = strip->findChildren<QPushButton*>();
     buttons.last()->click();  // Acknowledge.
     QCOMPARE(bench.source.submitted.size(), 1);
@@ -284,11 +285,14 @@ class TstConsoleConsistency : public QObject {
     };
     QCOMPARE(hatchedHours("ETC2"), 1);
     QCOMPARE(hatchedHours("ETC1"), 2);
-    const StationStates states{{{98 * kHourMs, QStringLiteral("standby"), {}},
-                                {99 * kHourMs, QStringLiteral("scheduled-down"), {}}}};
+    Figures figures = bench.window.snapshot().state->figures;
+    figures.stations[1].stateSinceMs = 99 * kHourMs;
+    bench.window.apply({heardAt(70, figures)});
+    const StationStates states{
+        {{{90 * kHourMs, 97 * kHourMs}, QStringLiteral("scheduled-down"), {}}}};
     emit bench.source.answered({bench.source.questions.last().number, {}, states});
-    QCOMPARE(lane->accessibleName().section(QStringLiteral(", "), 1),
-             u"availability 50.0 % since 12:00");
+    QCOMPARE(lane->accessibleName(),
+             u"Jobs completed: 0 since 12:00, availability 50.0 % (state unknown for 2.0 h)");
   }
 
   void schedule_marksUnknownTime() {
@@ -483,6 +487,7 @@ class TstConsoleConsistency : public QObject {
     };
     QVERIFY(offers("lots", "A-1", "Hold…"));
     QVERIFY(!offers("lots", "A-1", "Resolve…"));
+    QVERIFY(!offers("lots", "A-1", "Release hold…"));
     QVERIFY(!offers("lots", "A-2", "Hold…"));
     QVERIFY(offers("overview", "ETC1", "Log down…"));
     QVERIFY(!offers("overview", "ETC1", "Take out…"));
@@ -493,6 +498,12 @@ class TstConsoleConsistency : public QObject {
     figures.stations[1].state = QStringLiteral("scheduled-down");
     bench.window.apply({heardAt(70, figures)});
     QVERIFY(offers("overview", "ETC1", "Return to production…"));
+    QVERIFY(offers("incidents", "station.ETC1.1", "Acknowledge"));
+    PlantAlarm acknowledged = breakdown(60);
+    acknowledged.state = PlantAlarmState::kAcknowledged;
+    bench.window.apply({alarmsAt(80, {acknowledged})});
+    QVERIFY(!offers("incidents", "station.ETC1.1", "Acknowledge"));
+    QVERIFY(!offers("incidents", "station.ETC1.1", "Show related"));
   }
 };
 

@@ -373,7 +373,7 @@ class TstConsolePages : public QObject {
     const auto* first = bench.window.findChild<AlarmStrip*>();
     QVERIFY(first->spokenText().contains(QStringLiteral("TRK1")));  // it stands
     for (const auto* button : first->findChildren<QPushButton*>()) {
-      QVERIFY(button->isEnabled() == (button->text() == QStringLiteral("Show")));
+      QVERIFY(button->isVisible() == (button->text() == QStringLiteral("Show")));
     }
   }
 

@@ -38,16 +38,13 @@ struct Recorded {
   test::Plant plant{std::uint16_t{3}};
   std::map<std::uint16_t, test::MemoryShelf> shelves;
   std::map<std::uint16_t, std::shared_ptr<RecorderMember>> members;
-  std::shared_ptr<NewsMember> news = std::make_shared<NewsMember>();
+  std::shared_ptr<NewsMember> news;
   test::App* console = nullptr;
   std::shared_ptr<console::PlantRecord> record;
 
   Recorded() {
     plant.run(seconds(60));
-    news->app = &plant.open(1, "news");
-    news->service = news->app->keep(std::make_shared<news::NewsService>(
-        news->app->process(), test::options_of(news, plant, "news", 1)));
-    news->app->spawn(test::start_member(news));
+    startNews();
     for (std::uint16_t site = 1; site <= 3; ++site) open(site);
     console = &plant.open(1, "console");
     record =
@@ -56,6 +53,13 @@ struct Recorded {
         }));
     console->spawn(connect(*console));
     plant.run(seconds(10));
+  }
+  void startNews() {
+    news = std::make_shared<NewsMember>();
+    news->app = &plant.open(1, "news");
+    news->service = news->app->keep(std::make_shared<news::NewsService>(
+        news->app->process(), test::options_of(news, plant, "news", 1)));
+    news->app->spawn(test::start_member(news));
   }
   static task::Task<void> connect(test::App& app) {
     const Result<void> connected = co_await app.process().connect();
@@ -87,6 +91,30 @@ struct Recorded {
     const WallTime now{plant.now().time_since_epoch().count()};
     QVERIFY(tools::post_news(news->app->process(), subject, std::move(body), now));
     plant.run(seconds(2));
+  }
+
+  void postState(const char* station, const char* state, int sinceMs, int nowMs) {
+    client::Message body;
+    body.set("plant_time_ms", nowMs)
+        .set("changed_stations",
+             client::Message::List{row("station", station, state).set("state_since_ms", sinceMs)});
+    const WallTime now{plant.now().time_since_epoch().count()};
+    QVERIFY(tools::post_news(console->process(), news::kLotChanged, std::move(body), now));
+    plant.run(seconds(2));
+  }
+  static task::Task<void> readStates(client::Process& process, console::StationStatesQuery query,
+                                     QString* into) {
+    const auto states = co_await console::readStationStates(process, query);
+    for (const auto& [span, state, reason] : states.value().periods) {
+      *into += QStringLiteral("%1 %2-%3;").arg(state).arg(span.fromMs).arg(span.toMs);
+    }
+  }
+  QString periodsOf(const char* station) {
+    QString text;
+    console->spawn(readStates(console->process(),
+                              {QLatin1String(station), {0, nowMs() * console::kNsPerMs}}, &text));
+    plant.run(seconds(2));
+    return text;
   }
 
   static task::Task<void> ask(console::PlantRecord& record, console::PastPlantQuery question,
@@ -160,6 +188,20 @@ class TstConsoleRecord : public QObject {
     QCOMPARE(plant.at({thenMs + 1'000, 0}).state->figures.plantMs, then.plantMs + 1'000);
   }
 
+  void stationState_isUnknownDuringAGap() {
+    Recorded plant;
+    plant.postState("ETC1", "standby", 10, 10);
+    plant.postState("ETC1", "scheduled-down", 20, 20);
+    plant.postState("ETC2", "standby", 25, 30);
+    plant.news->app->kill();
+    plant.plant.run(seconds(10));
+    plant.startNews();
+    plant.plant.run(seconds(10));
+    plant.postState("ETC1", "productive", 80, 90);
+    QCOMPARE(plant.periodsOf("ETC1"), u"standby 10-20;scheduled-down 20-30;productive 80-90;");
+    QCOMPARE(plant.periodsOf("ETC2"), u"standby 25-30;");
+  }
+
   void nextEntry_yieldsNextState() {
     Recorded plant;
     for (const char* lot : {"L1", "L2", "L3"}) plant.post(news::kLotReleased, lot, "waiting");
@@ -214,4 +256,5 @@ class TstConsoleRecord : public QObject {
 };
 
 QTEST_GUILESS_MAIN(TstConsoleRecord)
+#include "console/bridge/history/station_states.h"
 #include "tst_console_record.moc"

@@ -18,7 +18,7 @@ namespace operators = services::operators;
 namespace remote = services::remote_execution;
 namespace scheduling = services::scheduling;
 
-static_assert(std::size_t(CommandAction::kSignShiftNote) + 1 == services::playback::kActionCount);
+static_assert(std::size_t(CommandAction::kCompletePm) + 1 == services::playback::kActionCount);
 
 services::playback::CommandName wordsFor(CommandAction action) {
   return services::playback::command_of(std::size_t(action));
@@ -110,6 +110,12 @@ task::Task<Result<client::Message>> give(client::Process& process, CommandDraft 
     case CommandAction::kSpreadService:
       co_return make_error(Errc::kInvalidArgument,
                            "internal error: host commands must use runHostCommand()");
+    case CommandAction::kSkipStep:
+    case CommandAction::kDedicateLot:
+    case CommandAction::kQualifyTool:
+    case CommandAction::kCompletePm:
+      co_return make_error(Errc::kInvalidArgument,
+                           "internal error: the console cannot send this command");
     case CommandAction::kSignShiftNote: {
       const services::recorder::ShiftNote note{user, target};
       co_return co_await services::recorder::sign_note(process, note, person);

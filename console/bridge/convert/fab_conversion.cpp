@@ -23,6 +23,11 @@ FabRoute routeFrom(const stations::PlantModel& model, const stations::Route& rou
       step.low = recipe.measures->low;
       step.high = recipe.measures->high;
     }
+    const auto number = std::uint16_t(result.steps.size() + 1);
+    const stations::StepRule& rule = route.rule_at(number);
+    step.skipShare = 1 - double(rule.sampling_ppm) / stations::kAlwaysPpm;
+    step.isReworkOnly = route.rework_origin(number) != 0;
+    step.waitAfterMs = rule.wait_after_ms;
     result.steps.append(step);
   }
   return result;

@@ -1,6 +1,8 @@
 #include "console/bridge/convert/plant_reading.h"
 
+#include <QHash>
 #include <algorithm>
+#include <map>
 
 #include "services/news/api.h"
 #include "services/station_service/api.h"
@@ -41,13 +43,13 @@ QString valueText(const wire::Message::Value& value) {
   return std::visit(Words{}, value);
 }
 
-QStringList namesFrom(const std::vector<std::string>& lots) {
-  QStringList names;
-  for (const std::string& lot : lots) names += textFrom(lot);
-  return names;
-}
-
 }  // namespace
+
+QStringList namesFrom(const std::vector<std::string>& names) {
+  QStringList list;
+  for (const std::string& name : names) list += textFrom(name);
+  return list;
+}
 
 QString textFrom(const std::string& text) {
   return QString::fromStdString(text);
@@ -144,6 +146,9 @@ Figures figuresFrom(const services::scheduling::Report& report,
   figures.meanCycleMs = report.mean_cycle_ms;
   figures.shortBatches = int(report.short_batches);
   figures.refused = int(report.duplicates_refused);
+  std::map<std::string_view, const services::dispatch::StationReport*> totals;
+  for (const auto& station : report.stations) totals.emplace(station.station, &station);
+  figures.stations.reserve(std::ssize(stations.stations));
   for (const services::scheduling::StationRow& row : stations.stations) {
     StationState station;
     station.name = textFrom(row.station);
@@ -158,9 +163,7 @@ Figures figuresFrom(const services::scheduling::Report& report,
     station.stateSinceMs = row.state_since_ms;
     station.reason = textFrom(row.state_reason);
     station.remark = textFrom(row.remark);
-    const auto used = std::ranges::find(report.stations, row.station,
-                                        &services::dispatch::StationReport::station);
-    if (used != report.stations.end()) {
+    if (const auto* const used = totals[row.station]) {
       station.jobs = int(used->jobs);
       station.utilisation = used->utilisation;
       station.failures = int(used->failures);
@@ -172,8 +175,12 @@ Figures figuresFrom(const services::scheduling::Report& report,
 }
 
 void addTransport(const services::scheduling::Transport& answer, Figures& figures) {
-  const auto find = [&figures](const std::string& name) {
-    return std::ranges::find(figures.stations, textFrom(name), &StationState::name);
+  QHash<QString, qsizetype> firstRows;
+  for (qsizetype row = figures.stations.size(); row-- > 0;) {
+    firstRows.insert(figures.stations.at(row).name, row);
+  }
+  const auto find = [&](const std::string& name) {
+    return figures.stations.begin() + firstRows.value(textFrom(name), figures.stations.size());
   };
   for (const auto& row : answer.stockers) {
     const auto stocker = find(row.station);

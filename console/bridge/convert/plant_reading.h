@@ -48,5 +48,6 @@ Statistics statisticsFrom(const sensors::WindowAnswer& window,
 Noted notedFrom(const sensors::Event& event);
 
 QString textFrom(const std::string& text);
+QStringList namesFrom(const std::vector<std::string>& names);
 
 }  // namespace cohort::console

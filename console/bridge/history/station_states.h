@@ -8,7 +8,7 @@
 
 namespace cohort::console {
 
-/// Reads the state changes of a station.
+/// Reads the periods for which the record shows a station's state.
 /// Errors: kUnknownGroup if the plant has no recorder, and any error from call().
 task::Task<Result<StationStates>> readStationStates(client::Process& process,
                                                     StationStatesQuery question);

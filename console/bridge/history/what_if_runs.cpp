@@ -104,6 +104,7 @@ Result<WhatIf> whatIfOf(const Bytes& book, qint64 plantMs, const WhatIfQuery& qu
   WhatIf answer;
   answer.question = question;
   answer.plantMs = now;
+  answer.omissions = namesFrom(planning::forecast_omissions(cut));
   answer.lotsInPlant = int(cut.book.book().active.size());
   answer.baseline = caseOf(*baseline, cut.book.book());
   answer.withOutage = caseOf(*withOutage, cut.book.book());

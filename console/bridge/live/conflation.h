@@ -16,7 +16,9 @@ inline constexpr qsizetype kEventsQueued = 100'000;
 
 class Conflation {
  public:
-  /// Returns true if the reader must be woken: the queue was empty before.
+  /// Returns true if the reader must be woken, at most once per take(). Production news waits for
+  /// the next event of another kind, so that the screens of a busy plant refresh only with its
+  /// tables.
   bool put(PlantEvent event);
   /// Everything that waits: events in their order, a gap where some were dropped, then the latest
   /// states.
@@ -28,6 +30,7 @@ class Conflation {
   std::map<std::size_t, PlantEvent> states_;  ///< by the kind's place in the variant
   quint64 dropped_ = 0;
   qint64 droppedAtMs_ = 0;
+  bool isReaderWoken_ = false;
 };
 
 }  // namespace cohort::console

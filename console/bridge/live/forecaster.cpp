@@ -101,6 +101,7 @@ Result<Forecast> computeForecast(const services::scheduling::Cut& cut, int runs,
   Forecast outlook;
   outlook.plantMs = plant->now_ms;
   outlook.runs = runs;
+  outlook.omissions = namesFrom(planning::forecast_omissions(*plant));
   outlook.lots = etasFrom(*futures, *plant, backtestResult);
   outlook.jobs = jobsFrom(futures->front());
   outlook.backTestLots = int(backtestResult.lots);
@@ -149,7 +150,8 @@ void Forecaster::runBackTest(const std::stop_token& stop, const PastCuts& past) 
   for (const services::scheduling::PastCut& moment : past) {
     const auto cut = cutFrom(moment.book, moment.plant_time_ms);
     if (!cut) continue;
-    const auto futures = simulateRuns(*cut, kBackTestRuns, stop);
+    const auto futures =
+        simulateRuns(*cut, planning::is_large_plant(*cut) ? 1 : kBackTestRuns, stop);
     if (!futures) continue;
     planning::PastForecast view;
     view.at_ms = cut->now_ms;

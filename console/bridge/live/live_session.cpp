@@ -207,7 +207,8 @@ task::Task<void> LiveSession::pollStationServices() {
     }
     takeovers_ = takeovers;
     tell(table);
-    co_await sleepUntilNextPoll(host_.scheduler(), millis(kPollMs));
+    co_await sleepUntilNextPoll(host_.scheduler(),
+                                scaledPeriod(millis(kPollMs), table.requests.size()));
   }
 }
 

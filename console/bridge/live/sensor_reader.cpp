@@ -16,12 +16,14 @@ constexpr std::int64_t kStretchNs = 120 * kNsPerSecond;
 /// Readings may come to the store this much after they were taken.
 constexpr std::int64_t kLateReadingNs = 3 * kNsPerSecond;
 constexpr Duration kPeriod = seconds(2);
+constexpr std::int64_t kMaxSensorsPerPeriod = 1'000;
 
 }  // namespace
 
 task::Task<void> SensorReader::readCatalogue() {
   const auto listed = co_await store_.sensors();
   if (!listed) co_return;
+  sensorCount_ = std::ssize(*listed);
   SensorCatalogue catalogue;
   for (const auto& sensor : *listed) catalogue.sensors.append(sensorInfoFrom(sensor));
   if (reads_on_) {
@@ -33,9 +35,7 @@ task::Task<void> SensorReader::readCatalogue() {
 }
 
 void SensorReader::follow(const std::string& sensor) {
-  for (const Tail& tail : tails_) {
-    if (std::ranges::find(tail.sensors, sensor) != tail.sensors.end()) return;
-  }
+  if (!followed_.insert(sensor).second) return;
   if (tails_.empty() || tails_.back().sensors.size() == sensors::limits::kSensorsPerInterval) {
     tails_.emplace_back();
   }
@@ -90,7 +90,8 @@ task::Task<void> SensorReader::run() {
     for (std::size_t at = 0; at < tails_.size(); ++at) {
       for (bool more = true; more && !host_.stopping();) more = co_await readOn(tails_[at]);
     }
-    co_await sleepUntilNextPoll(host_.scheduler(), kPeriod);
+    co_await sleepUntilNextPoll(host_.scheduler(),
+                                scaledPeriod(kPeriod, sensorCount_, kMaxSensorsPerPeriod));
   }
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -42,6 +43,8 @@ class SensorReader {
   std::function<void(PlantEvent)> tell_;
   bool reads_on_;
   std::vector<Tail> tails_;
+  std::set<std::string> followed_;
+  std::int64_t sensorCount_ = 0;
 };
 
 }  // namespace cohort::console

@@ -22,6 +22,7 @@ template <typename A>
 void visit(A& a, RouteStep& v) {
   a("recipe", v.recipe), a("family", v.family), a("area", v.area), a("work_ms", v.workMs);
   a("measures", v.measures), a("unit", v.unit), a("low", v.low), a("high", v.high);
+  a("skip_share", v.skipShare), a("rework_only", v.isReworkOnly), a("wait_after_ms", v.waitAfterMs);
 }
 template <typename A>
 void visit(A& a, FabRoute& v) {
@@ -81,6 +82,7 @@ void visit(A& a, Lot& v) {
   a("deadline_ms", v.deadlineMs), a("since_ms", v.sinceMs), a("steps", v.steps), a("pass", v.pass);
   a("wafers", v.wafers), a("carrier", v.carrier), a("parent", v.parent), a("into", v.into);
   a("route", v.route), a("out", v.isLeaving), a("outcome_unknown", v.outcomeUnknown);
+  a("wait_until_ms", v.waitUntilMs);
 }
 template <typename A>
 void visit(A& a, LotEta& v) {
@@ -95,6 +97,7 @@ template <typename A>
 void visit(A& a, Forecast& v) {
   a("plant_ms", v.plantMs), a("runs", v.runs), a("lots", v.lots), a("jobs", v.jobs);
   a("past_lots", v.backTestLots), a("past_held", v.backTestHitRate), a("missing", v.missing);
+  a("omissions", v.omissions);
 }
 template <typename A>
 void visit(A& a, LotTable& v) {
@@ -108,7 +111,7 @@ void visit(A& a, StationState& v) {
   a("places", v.places), a("coming", v.coming), a("from", v.from), a("to", v.to);
   a("late", v.late), a("stranded", v.stranded), a("state_since_ms", v.stateSinceMs);
   a("reason", v.reason), a("remark", v.remark), a("level", v.level), a("failures", v.failures);
-  a("down_share", v.downShare);
+  a("down_share", v.downShare), a("second_lots", v.secondLots);
 }
 template <typename A>
 void visit(A& a, Figures& v) {

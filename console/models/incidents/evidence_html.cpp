@@ -216,7 +216,7 @@ QString lotStepsOf(const Evidence& evidence) {
   for (const Lot& lot : state.lots) {
     if (lot.name != evidence.subject.reportedLot) continue;
     for (const StepProgress& step : routeProgress(state, lot, evidence.lotDetails)) {
-      if (step.kind != StepProgress::Kind::kDone) continue;
+      if (!step.isPast()) continue;
       rows +=
           {stepTitle(step), step.station, stepTimesText(state, step, evidence.zone), step.remark};
     }

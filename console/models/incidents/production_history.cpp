@@ -6,6 +6,7 @@
 
 #include "console/models/common/time_text.h"
 #include "console/models/common/translate.h"
+#include "console/models/news/news_text.h"
 
 namespace cohort::console {
 
@@ -44,13 +45,17 @@ void sumUp(ProductionSeries& series, const ProductionTime& time, qint64 knownFro
 QList<ProductionSeries> workDone(const PlantState& state, const ProductionTime& time) {
   ProductionSeries steps = emptyCountSeries("Moves");
   ProductionSeries moves = emptyCountSeries("Transfers");
+  qint64 knownFromMs = state.news.isEmpty() ? time.toMs : state.news.first().atMs;
   for (auto row = state.news.crbegin(); row != state.news.crend(); ++row) {
     if (row->gapTo == 0 && row->atMs < time.fromMs) break;
+    if (isNewsGap(*row) && time.has(row->atMs)) knownFromMs = std::max(knownFromMs, row->atMs);
     if (!time.has(row->atMs)) continue;
-    if (row->subject == QStringLiteral("lot.step-finished")) ++steps.values[time.slotOf(row->atMs)];
+    if (row->subject == QStringLiteral("lot.step-finished")) {
+      // Each lot of a batch is one move, as in the shift report.
+      steps.values[time.slotOf(row->atMs)] += double(fieldOf(*row, "lots").count(u',') + 1);
+    }
     if (row->subject == QStringLiteral("lot.move-finished")) ++moves.values[time.slotOf(row->atMs)];
   }
-  const qint64 knownFromMs = state.news.isEmpty() ? time.toMs : state.news.first().atMs;
   sumUp(steps, time, knownFromMs);
   sumUp(moves, time, knownFromMs);
   return {steps, moves};

@@ -39,12 +39,13 @@ QString unavailableStationsText(const QStringList& down, const QStringList& unus
   return parts.join(QStringLiteral(", "));
 }
 
-bool isWaiting(const Lot& lot) {
+}  // namespace
+
+bool isQueued(const Lot& lot, qint64 nowMs) {
+  if (lot.waitUntilMs > nowMs) return false;
   return lot.word == QStringLiteral("waiting") ||
          (lot.word.isEmpty() && lot.stage == LotStage::kWaiting);
 }
-
-}  // namespace
 
 QString stepText(const PlantState& state, const Lot& lot) {
   if (lot.isLeaving) return tr("exit");
@@ -82,13 +83,12 @@ QString finalStatusText(const Lot& lot) {
   return lot.word == QStringLiteral("scrapped") ? tr("scrapped") : tr("cancelled");
 }
 
-qint64 jobEndMs(const PlantState& state, const Lot& lot) {
+qint64 jobEndMs(const PlantState& state, const Lot& lot, const PlannedJobIndex& jobs) {
   if (lot.stage != LotStage::kProcessing) return 0;
-  for (const PlannedJob& job : state.outlook.jobs) {
-    if (job.step != lot.step || !job.lots.contains(lot.name)) continue;
+  if (const PlannedJob* const job = jobs.find(lot.name, lot.step)) {
     // If the job started after the forecast was made, use its actual start time.
-    const bool ran = job.beginMs <= state.outlook.plantMs;
-    return ran ? job.endMs : lot.sinceMs + job.endMs - job.beginMs;
+    const bool ran = job->beginMs <= state.outlook.plantMs;
+    return ran ? job->endMs : lot.sinceMs + job->endMs - job->beginMs;
   }
   const RouteStep* const step = stepOf(state.plant.fab, lot.product, lot.step);
   return step == nullptr || lot.sinceMs == 0 ? 0 : lot.sinceMs + step->workMs;
@@ -101,7 +101,7 @@ QString nextArea(const FabInfo& fab, const Lot& lot) {
 }
 
 LotStatusFormatter::LotStatusFormatter(const PlantState& state, Zone zone)
-    : state_(state), zone_(zone) {
+    : state_(state), zone_(zone), jobs_(state.outlook) {
   QHash<QString, QString> states;
   for (const StationState& station : state.figures.stations) {
     states.insert(station.name, station.state);
@@ -117,7 +117,7 @@ LotStatusFormatter::LotStatusFormatter(const PlantState& state, Zone zone)
     }
   }
   for (const Lot& lot : state.lots) {
-    if (!isWaiting(lot)) continue;
+    if (!isQueued(lot, plantNowMs(state))) continue;
     const RouteStep* const step = stepOf(state.plant.fab, lot.product, lot.step);
     if (step != nullptr) families_[step->family].waitingSince.append(lot.sinceMs);
   }
@@ -127,6 +127,10 @@ LotStatusFormatter::LotStatusFormatter(const PlantState& state, Zone zone)
 }
 
 QString LotStatusFormatter::waitingText(const Lot& lot) const {
+  if (lot.waitUntilMs > plantNowMs(state_)) {
+    return tr("%1, timed wait until %2")
+        .arg(lot.area, planTimeText(state_, lot.waitUntilMs, zone_));
+  }
   const RouteStep* const step = stepOf(state_.plant.fab, lot.product, lot.step);
   if (step == nullptr || !lot.route.isEmpty()) return tr("%1, queued").arg(lot.area);
   const auto family = families_.constFind(step->family);
@@ -144,7 +148,7 @@ QString LotStatusFormatter::waitingText(const Lot& lot) const {
 
 QString LotStatusFormatter::workingText(const Lot& lot) const {
   QString text = lot.station;
-  const qint64 end = jobEndMs(state_, lot);
+  const qint64 end = jobEndMs(state_, lot, jobs_);
   if (end > plantNowMs(state_)) {
     text = tr("%1 until %2").arg(lot.station, planTimeText(state_, end, zone_));
   } else if (lot.sinceMs != 0) {

@@ -153,7 +153,7 @@ QString etaTooltip(const PlantState& state, const Lot& lot, Zone zone) {
                .arg(outlook.backTestLots);
   }
   if (!outlook.missing.isEmpty()) tip += QLatin1Char(' ') + outlook.missing;
-  return tip;
+  return tip + omissionsSuffix(outlook.omissions);
 }
 
 QList<Column> lotColumns() {

@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "console/models/common/translate.h"
+#include "console/models/common/value_text.h"
+#include "console/models/lots/late_lots.h"
 #include "console/models/lots/lot_status.h"
 #include "console/models/news/news_text.h"
 #include "console/models/state/plan_time.h"
@@ -13,16 +15,18 @@ namespace {
 
 using StepKind = StepProgress::Kind;
 
-bool isAbout(const NewsRow& row, const QString& lot) {
-  return fieldOf(row, "lots").split(QStringLiteral(", ")).contains(lot);
-}
-
 /// Reconstructs the lot's completed steps from news postings.
 QList<LotStepDone> stepsFromNews(const PlantState& state, const QString& lot) {
   QList<LotStepDone> done;
   for (const NewsRow& row : state.news) {
+    if (row.subject == u"lot.step-skipped" && isAboutLot(row, lot)) {
+      LotStepDone& skipped = done.emplace_back();
+      skipped.step = fieldOf(row, "step").toInt();
+      skipped.beginMs = skipped.endMs = fieldOf(row, "plant_time_ms").toLongLong();
+      skipped.skipReason = fieldOf(row, "reason");
+    }
     const bool ends = row.subject == QStringLiteral("lot.step-finished");
-    if ((!ends && row.subject != QStringLiteral("lot.step-started")) || !isAbout(row, lot))
+    if ((!ends && row.subject != QStringLiteral("lot.step-started")) || !isAboutLot(row, lot))
       continue;
     const qint64 at = fieldOf(row, "plant_time_ms").toLongLong();
     const int step = fieldOf(row, "step").toInt();
@@ -50,11 +54,14 @@ void addDone(const PlantState& state, const Lot& lot, const QList<LotStepDone>& 
     const RouteStep* const planned =
         lot.route.isEmpty() ? stepOf(state.plant.fab, lot.product, one.step) : nullptr;
     QStringList remarks;
+    const bool isSkipped = one.station.isEmpty();
+    if (isSkipped) remarks += tr("skipped: %1").arg(one.skipReason);
     if (one.measured) remarks += measuredText(planned, *one.measured);
     if (one.shortBatch) remarks += tr("partial batch");
     if (one.pass > 0) remarks += tr("pass %1").arg(one.pass + 1);
-    course.append({StepKind::kDone, one.step, planned == nullptr ? QString() : planned->recipe,
-                   one.station, one.beginMs, one.endMs, lot.dueMs != 0 && one.endMs > lot.dueMs,
+    course.append({isSkipped ? StepKind::kSkipped : StepKind::kDone, one.step,
+                   planned == nullptr ? QString() : planned->recipe, one.station, one.beginMs,
+                   one.endMs, lot.dueMs != 0 && one.endMs > lot.dueMs,
                    remarks.join(QStringLiteral(", "))});
   }
 }
@@ -66,13 +73,15 @@ QString holdBefore(int step, const LotDetails& details) {
   return {};
 }
 
-/// Returns the lot's planned job for `step`, or null if the forecast does not cover that step.
-const PlannedJob* plannedJob(const PlantState& state, const Lot& lot, int step) {
-  const auto job = std::find_if(
-      state.outlook.jobs.cbegin(), state.outlook.jobs.cend(), [&](const PlannedJob& one) {
-        return one.step == step && one.endMs > state.outlook.plantMs && one.lots.contains(lot.name);
-      });
-  return job == state.outlook.jobs.cend() ? nullptr : &*job;
+/// Describes the route's rules for a step that the lot has not completed.
+QStringList ruleRemarks(const RouteStep& step, bool isCurrent) {
+  QStringList remarks;
+  if (step.isReworkOnly) remarks += tr("rework only");
+  if (step.skipShare > 0 && !isCurrent) {
+    remarks += tr("sampled (%1 of lots)").arg(percentText(1 - step.skipShare));
+  }
+  if (step.waitAfterMs > 0) remarks += tr("then wait %1").arg(delayText(step.waitAfterMs));
+  return remarks;
 }
 
 }  // namespace
@@ -86,12 +95,17 @@ QList<StepProgress> routeProgress(const PlantState& state, const Lot& lot,
   const int last = lot.steps > 0      ? lot.steps
                    : route == nullptr ? lot.step
                                       : int(route->steps.size());
+  const PlannedJobIndex jobs(state.outlook);
   for (int step = lot.step; !isOver(lot) && step <= last; ++step) {
     StepProgress next;
     next.step = step;
     const RouteStep* const planned = stepOf(state.plant.fab, lot.product, step);
-    if (planned != nullptr && lot.route.isEmpty()) next.recipe = planned->recipe;
-    if (const PlannedJob* const job = plannedJob(state, lot, step)) {
+    QStringList remarks{holdBefore(step, details)};
+    if (planned != nullptr && lot.route.isEmpty()) {
+      next.recipe = planned->recipe;
+      remarks += ruleRemarks(*planned, step == lot.step);
+    }
+    if (const PlannedJob* const job = jobs.find(lot.name, step)) {
       next.station = job->station;
       next.beginMs = job->beginMs;
       next.endMs = job->endMs;
@@ -101,10 +115,11 @@ QList<StepProgress> routeProgress(const PlantState& state, const Lot& lot,
       const bool works = lot.stage == LotStage::kProcessing;
       if (works) next.station = lot.station;
       if (works) next.beginMs = lot.sinceMs;
-      if (works) next.endMs = jobEndMs(state, lot);
+      if (works) next.endMs = jobEndMs(state, lot, jobs);
     }
     next.isLate = lot.dueMs != 0 && next.endMs > lot.dueMs;
-    next.remark = holdBefore(step, details);
+    remarks.removeAll(QString());
+    next.remark = remarks.join(QStringLiteral(", "));
     course.append(next);
   }
   return course;
@@ -117,6 +132,7 @@ QString stepTitle(const StepProgress& step) {
 
 QString stepTimesText(const PlantState& state, const StepProgress& step, Zone zone) {
   if (step.beginMs == 0 && step.endMs == 0) return {};
+  if (step.kind == StepKind::kSkipped) return planTimeText(state, step.endMs, zone);
   const QString about = step.kind == StepKind::kDone ? QString() : QStringLiteral("~");
   if (step.beginMs == 0) {
     return tr("to %1").arg(planTimeText(state, step.endMs, zone));

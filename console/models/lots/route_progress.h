@@ -7,7 +7,7 @@
 namespace cohort::console {
 
 struct StepProgress {
-  enum class Kind { kDone, kNow, kPlanned };
+  enum class Kind { kDone, kSkipped, kNow, kPlanned };
   Kind kind = Kind::kPlanned;
   int step = 0;
   QString recipe;      ///< Recipe name; empty if unknown.
@@ -17,6 +17,7 @@ struct StepProgress {
   bool isLate = false;  ///< True if the step ends after the lot's due time.
   QString remark;       ///< Additional note, such as "measured 9.4 nm".
   bool operator==(const StepProgress&) const = default;
+  bool isPast() const { return kind == Kind::kDone || kind == Kind::kSkipped; }
 };
 
 /// Lists the lot's steps. If `details` is empty, the completed steps are reconstructed from news

@@ -40,6 +40,18 @@ QString commanded(const NewsFields& n) {
   if (what == QStringLiteral("set-station")) {
     return tr("set %1 to %2").arg(n.name("station"), n.name("state"));
   }
+  if (what == u"skip-step") return tr("skip S%1 of %2").arg(n.name("step"), lot);
+  if (what == u"dedicate") {
+    return n.has("station")
+               ? tr("dedicate S%1 of %2 to %3").arg(n.name("step"), lot, n.name("station"))
+               : tr("remove the dedication of %2 at S%1").arg(n.name("step"), lot);
+  }
+  if (what == u"qualify") {
+    return (n.is("qualified") ? tr("qualify %1 for %2") : tr("disqualify %1 for %2"))
+        .arg(n.name("station"), n.name("recipe"));
+  }
+  if (what == u"complete-pm")
+    return tr("sign off PM %1 on %2").arg(n.name("plan"), n.name("station"));
   const bool isMemberNews = n.has("program");
   if (isMemberNews && what == QStringLiteral("signal")) {
     return tr("send %1 to %2 on %3").arg(n.name("signal"), n.name("program"), n.host("site"));
@@ -56,6 +68,16 @@ QString fieldOf(const NewsRow& row, const char* name) {
     if (key == QLatin1String(name)) return value;
   }
   return {};
+}
+
+bool isAboutLot(const NewsRow& row, const QString& lot) {
+  const QString lots = fieldOf(row, "lots");
+  if (lots.contains(lot) && lots.split(QStringLiteral(", ")).contains(lot)) return true;
+  return fieldOf(row, "lot") == lot;
+}
+
+bool isNewsGap(const NewsRow& row) {
+  return row.gapTo != 0 || row.subject == u"record.hole" || row.subject == u"news.lost";
 }
 
 QString commandSentence(const NewsFields& n) {

@@ -20,4 +20,9 @@ QString fieldOf(const NewsRow& row, const char* name);
 /// Returns the subjects that have a formatter.
 QStringList formattedSubjects();
 
+/// Returns true if the posting names the lot.
+bool isAboutLot(const NewsRow& row, const QString& lot);
+/// Returns true if the row reports that earlier postings are missing.
+bool isNewsGap(const NewsRow& row);
+
 }  // namespace cohort::console

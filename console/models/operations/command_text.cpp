@@ -66,6 +66,14 @@ QString title(const PlantState& state, CommandAction action, const QString& targ
       return tr("Merge lot %1").arg(target);
     case CommandAction::kScrapWafers:
       return tr("Scrap wafers of lot %1").arg(target);
+    case CommandAction::kSkipStep:
+      return tr("Skip a step of lot %1").arg(target);
+    case CommandAction::kDedicateLot:
+      return tr("Change the dedication of lot %1").arg(target);
+    case CommandAction::kQualifyTool:
+      return tr("Change a qualification of %1").arg(target);
+    case CommandAction::kCompletePm:
+      return tr("Sign off PM on %1").arg(target);
     case CommandAction::kTakeHostOut:
     case CommandAction::kBringHostBack:
     case CommandAction::kMoveService:
@@ -141,9 +149,8 @@ QString decisionConsequence(CommandAction action) {
 
 /// Describes the lot's location, followed by `effect` unless the lot has left the plant.
 QString lotConsequence(const PlantState& state, const QString& name, const QString& effect) {
-  const auto lot = std::find_if(state.lots.cbegin(), state.lots.cend(),
-                                [&](const Lot& one) { return one.name == name; });
-  if (lot == state.lots.cend()) return effect;
+  const Lot* const lot = findLot(state, name);
+  if (lot == nullptr) return effect;
   if (isOver(*lot)) return tr("The lot is no longer in WIP (%1).").arg(finalStatusText(*lot));
   if (lot->isLeaving) return tr("The lot has completed its last step. %1").arg(effect);
   return lot->station.isEmpty()
@@ -203,6 +210,10 @@ QString floorConsequence(const PlantState& state, const CommandDraft& draft) {
     case CommandAction::kMoveService:
     case CommandAction::kSpreadService:
       return hostConsequence(state, draft);
+    case CommandAction::kSkipStep:
+    case CommandAction::kDedicateLot:
+    case CommandAction::kQualifyTool:
+    case CommandAction::kCompletePm:
     case CommandAction::kSignShiftNote:
     case CommandAction::kAcknowledgeAlarm:
     case CommandAction::kStart:

@@ -24,6 +24,9 @@ struct RouteStep {
   QString unit;
   double low = 0;  ///< Specification limits of the measurement.
   double high = 0;
+  double skipShare = 0;  ///< Fraction of the lots that skip the step because it is sampled.
+  bool isReworkOnly = false;
+  qint64 waitAfterMs = 0;
   bool operator==(const RouteStep&) const = default;
 };
 

@@ -50,6 +50,7 @@ struct Lot {
   /// True if the lot has completed all steps and only needs to be transferred to the exit.
   bool isLeaving = false;
   bool outcomeUnknown = false;  ///< True if a user must resolve the outcome of the last job.
+  qint64 waitUntilMs = 0;  ///< End of the timed wait before the next step; zero if there is none.
   bool operator==(const Lot&) const = default;
 };
 

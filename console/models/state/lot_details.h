@@ -22,12 +22,13 @@ struct LotHold {
 
 struct LotStepDone {
   int step = 0;
-  int pass = 0;  ///< Number of reworks before this step.
-  QString station;
+  int pass = 0;        ///< Number of reworks before this step.
+  QString station;     ///< Empty if the step was skipped.
   qint64 beginMs = 0;  ///< Start of the step, in plant time.
   qint64 endMs = 0;
   bool shortBatch = false;
   std::optional<double> measured;
+  QString skipReason = {};
   bool operator==(const LotStepDone&) const = default;
 };
 

@@ -28,6 +28,10 @@ const SiteState* findSite(const PlantState& state, int site) {
   return findIn(state.sites, [&](const SiteState& one) { return one.site == site; });
 }
 
+const Lot* findLot(const PlantState& state, const QString& name) {
+  return findIn(state.lots, [&](const Lot& one) { return one.name == name; });
+}
+
 const SensorInfo* findSensor(const PlantState& state, const QString& name) {
   return findIn(state.sensors, [&](const SensorInfo& one) { return one.name == name; });
 }

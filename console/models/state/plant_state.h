@@ -139,7 +139,8 @@ struct StationState {
   QString remark;           ///< what keeps it from working
   QString level;            ///< of a vehicle: "utilized" if it gets moves
   int failures = 0;
-  double downShare = 0;  ///< share of the scheduled time in which it could not work
+  double downShare = 0;    ///< share of the scheduled time in which it could not work
+  QStringList secondLots;  ///< Lots of the second job in a cascading tool.
   bool operator==(const StationState&) const = default;
 };
 
@@ -222,7 +223,12 @@ enum class CommandAction {
   kBringHostBack,
   kMoveService,
   kSpreadService,
-  kSignShiftNote  ///< The command's target is the text of the note.
+  kSignShiftNote,  ///< The command's target is the text of the note.
+  // The console displays the following commands, but does not send them.
+  kSkipStep,
+  kDedicateLot,
+  kQualifyTool,
+  kCompletePm
 };
 enum class CommandPhase { kSent, kAccepted, kReported, kRejected, kOutcomeUnknown };
 
@@ -349,6 +355,7 @@ using PlantStatePtr = std::shared_ptr<const PlantState>;
 const GroupState* findGroup(const PlantState& state, const QString& name);
 const ServiceInfo* findService(const PlantState& state, const QString& name);
 const SiteState* findSite(const PlantState& state, int site);
+const Lot* findLot(const PlantState& state, const QString& name);
 const SensorInfo* findSensor(const PlantState& state, const QString& name);
 const PlantAlarm* findAlarm(const PlantState& state, const QString& name);
 const Failure* findFailure(const PlantState& state, const QString& id);

@@ -29,13 +29,13 @@ class TileReader {
       : state_(state),
         zone_(zone),
         alarms_(stationAlarms(state)),
-        running_(runningJobs(state)),
+        jobs_(state.outlook),
         next_(nextJobs(state, TileData::kMaxNextJobs)) {}
 
   TileData tileDataFor(const StationState& station) const {
     TileData facts;
     facts.work = workOf(station);
-    facts.lots = station.lots;
+    facts.lots = station.lots + station.secondLots;
     facts.places = station.places;
     const bool isStopped = facts.work == StationWork::kDown || facts.work == StationWork::kOff;
     if (isStopped && station.stateSinceMs > 0) {
@@ -48,7 +48,7 @@ class TileReader {
       if (!station.lots.isEmpty()) facts.to = destinationOf(station);
       facts.late = station.late;
     } else if (facts.work == StationWork::kWorking) {
-      endMs = jobEndMs(state_, station, running_.value(station.name));
+      endMs = jobEndMs(state_, station, jobs_);
       addJob(station.sinceMs, endMs, facts);
     }
     JobSequencer turns(plantNowMs(state_), endMs);
@@ -56,7 +56,7 @@ class TileReader {
       const qint64 begin = turns.next(*job).fromMs;
       facts.next.append({abbreviateLots(job->lots), planTimeText(state_, begin, zone_)});
     }
-    const RouteStep* const step = stepOf(state_.plant.fab, station.product, station.step);
+    const RouteStep* const step = jobStep(state_, station);
     facts.note = station.reason;
     if (facts.work == StationWork::kWorking) {
       facts.note = step == nullptr ? QString() : step->recipe;
@@ -73,10 +73,8 @@ class TileReader {
   /// Returns a loaded vehicle's destination. The record has none, so the past uses the lot's route.
   QString destinationOf(const StationState& vehicle) const {
     if (!state_.figures.totalsUnknown) return vehicle.to;
-    for (const Lot& lot : state_.lots) {
-      if (lot.name == vehicle.lots.first()) return nextArea(state_.plant.fab, lot);
-    }
-    return {};
+    const Lot* const lot = findLot(state_, vehicle.lots.first());
+    return lot == nullptr ? QString() : nextArea(state_.plant.fab, *lot);
   }
 
   void addJob(qint64 begin, qint64 end, TileData& facts) const {
@@ -89,7 +87,7 @@ class TileReader {
   const PlantState& state_;
   const Zone zone_;
   const QHash<QString, const PlantAlarm*> alarms_;
-  const QHash<QString, const PlannedJob*> running_;
+  const PlannedJobIndex jobs_;
   const QHash<QString, QList<const PlannedJob*>> next_;
 };
 

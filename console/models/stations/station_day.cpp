@@ -2,7 +2,10 @@
 
 #include <algorithm>
 
+#include "console/models/common/translate.h"
+#include "console/models/common/value_text.h"
 #include "console/models/state/plan_time.h"
+#include "console/models/stations/station_text.h"
 
 namespace cohort::console {
 
@@ -14,42 +17,64 @@ bool isDown(const QString& state) {
 
 }  // namespace
 
-StationDay dayOf(const PlantState& state, const QString& station,
-                 const QList<StationChange>& changes) {
+StationDay dayOf(const PlantState& state, const QString& station, QList<StatePeriod> periods) {
   StationDay day;
   day.nowMs = plantNowMs(state);
   day.span.fromMs = day.nowMs / kDayMs * kDayMs;
   day.span.toMs = day.span.fromMs + kDayMs;
-  for (const StationTrack& track : stationPlan(state, day.span)) {
-    if (track.station != station) continue;
+  for (const StationTrack& track : stationPlan(state, day.span, station)) {
+    day.knownFromMs = track.knownFromMs;
+    day.jobs = 0;
     for (const PlanBar& bar : track.bars) {
-      if (bar.kind == PlanBar::Kind::kDone) ++day.jobs;
-      if (bar.kind != PlanBar::Kind::kDown || changes.isEmpty()) day.bars.append(bar);
+      if (bar.kind == PlanBar::Kind::kDone && bar.span.toMs > day.knownFromMs) ++*day.jobs;
+      if (bar.kind != PlanBar::Kind::kDown) day.bars.append(bar);
+    }
+  }
+  if (const StationState* const current = findStation(state, station)) {
+    // Zero also stands for "unknown" in older recordings, which have no periods.
+    if (current->stateSinceMs != 0 || !periods.isEmpty()) {
+      periods.append({{current->stateSinceMs, day.nowMs}, current->state, current->reason});
     }
   }
   qint64 known = 0;
   qint64 down = 0;
-  for (qsizetype at = 0; at < changes.size(); ++at) {
-    const StationChange& change = changes.at(at);
-    const qint64 end = at + 1 < changes.size() ? changes.at(at + 1).atMs : day.nowMs;
-    const PlanSpan span{std::max(change.atMs, day.span.fromMs), std::min(end, day.nowMs)};
+  qint64 countedToMs = day.span.fromMs;
+  for (const StatePeriod& period : std::as_const(periods)) {
+    const PlanSpan span{std::max(period.span.fromMs, countedToMs),
+                        std::min(period.span.toMs, day.nowMs)};
     if (span.toMs <= span.fromMs) continue;
+    countedToMs = span.toMs;
     known += span.toMs - span.fromMs;
-    if (!isDown(change.state)) continue;
+    if (!isDown(period.state)) continue;
     down += span.toMs - span.fromMs;
-    day.bars.append({PlanBar::Kind::kDown, span, {}, 0, 0, change.reason});
+    day.bars.append({PlanBar::Kind::kDown, span, {}, 0, 0, period.reason});
   }
   if (known > 0) day.available = 1 - double(down) / double(known);
+  day.unknownMs = day.nowMs - day.span.fromMs - known;
   return day;
+}
+
+QString dayText(const PlantState& state, const StationDay& day, Zone zone) {
+  QString availability = day.available ? percentText(*day.available) : tr("unknown");
+  if (day.available && day.unknownMs >= kMinuteMs) {
+    availability += tr(" (state unknown for %1)").arg(minutesText(int(day.unknownMs / kMinuteMs)));
+  }
+  if (!day.jobs) return tr("Availability %1").arg(availability);
+  QString jobs = QString::number(*day.jobs);
+  if (day.knownFromMs >= day.nowMs) {
+    jobs = tr("unknown");
+  } else if (day.knownFromMs >= day.span.fromMs + kMinuteMs) {
+    jobs += tr(" since %1").arg(planTimeText(state, day.knownFromMs, zone));
+  }
+  return tr("Jobs completed: %1, availability %2").arg(jobs, availability);
 }
 
 StationStatesQuery stationStatesQuery(const PlantState& state, const QString& station,
                                       qint64 nowMs) {
-  const double factor = std::max(state.plant.clockFactor, 1e-6);
-  // Include the previous day to find the state at midnight.
-  const auto length = qint64(double(plantNowMs(state) % kDayMs + kDayMs) / factor);
+  const qint64 midnightMs = plantNowMs(state) / kDayMs * kDayMs;
+  const qint64 from = state.plantBeganMs == 0 ? nowMs : utcOfPlant(state, midnightMs);
   const qint64 to = (nowMs / kMinuteMs + 1) * kMinuteMs;
-  return {station, {(nowMs / kMinuteMs * kMinuteMs - length) * kNsPerMs, to * kNsPerMs}};
+  return {station, {from / kMinuteMs * kMinuteMs * kNsPerMs, to * kNsPerMs}};
 }
 
 }  // namespace cohort::console

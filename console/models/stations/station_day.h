@@ -14,27 +14,31 @@ struct StationStatesQuery {
   TimeSpan span;  ///< Requested period, in UTC.
   bool operator==(const StationStatesQuery&) const = default;
 };
-struct StationChange {
-  qint64 atMs = 0;  ///< Time of the change, in plant time.
-  QString state;    ///< SEMI E10 state name, as reported by the scheduling service.
+/// A period during which the station is known to have been in one state.
+struct StatePeriod {
+  PlanSpan span;
+  QString state;  ///< SEMI E10 state name, as reported by the scheduling service.
   QString reason;
-  bool operator==(const StationChange&) const = default;
+  bool operator==(const StatePeriod&) const = default;
 };
 struct StationStates {
-  QList<StationChange> changes;  ///< State changes, sorted by time.
+  QList<StatePeriod> periods;  ///< Sorted by time. The state between two periods is unknown.
 };
 
 struct StationDay {
   PlanSpan span;  ///< The plant day, from midnight to midnight.
   qint64 nowMs = 0;
-  QList<PlanBar> bars;              ///< Completed, running and planned jobs, and downtime.
-  int jobs = 0;                     ///< Number of completed jobs.
-  std::optional<double> available;  ///< Availability so far today; empty if unknown.
+  QList<PlanBar> bars;      ///< Completed, running and planned jobs, and downtime.
+  qint64 knownFromMs = 0;   ///< Time from which `bars` has all jobs.
+  std::optional<int> jobs;  ///< Jobs completed since `knownFromMs`; empty for a vehicle or stocker.
+  std::optional<double> available;  ///< Availability over the time in which the state is known.
+  qint64 unknownMs = 0;             ///< Time so far today in which the state is unknown.
   bool operator==(const StationDay&) const = default;
 };
-/// Summarizes the current plant day. `changes` may be empty or cover only part of the day.
-StationDay dayOf(const PlantState& state, const QString& station,
-                 const QList<StationChange>& changes);
+/// Summarizes the current plant day. `periods` may be empty or cover only part of the day.
+StationDay dayOf(const PlantState& state, const QString& station, QList<StatePeriod> periods);
+/// Returns a text such as "Jobs completed: 4, availability 95.0 %", which states what is unknown.
+QString dayText(const PlantState& state, const StationDay& day, Zone zone);
 /// Builds the request for the state changes that dayOf() needs. The requested time span advances in
 /// whole minutes.
 StationStatesQuery stationStatesQuery(const PlantState& state, const QString& station,

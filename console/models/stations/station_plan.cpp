@@ -41,7 +41,8 @@ bool hasBegun(const PlannedJob& job, const Lot* first, const QHash<QString, int>
 /// Builds the Gantt chart track for each station, using an index to look up lots.
 class Plan {
  public:
-  Plan(const PlantState& state, const PlanSpan& span) : state_(state), span_(span) {
+  Plan(const PlantState& state, const PlanSpan& span, const QString& only)
+      : state_(state), span_(span), only_(only) {
     for (const Lot& lot : state.lots) lots_.insert(lot.name, &lot);
     for (const FabStation& station : state.plant.fab.stations) {
       if (worksOnLots(station.kind)) addTrack(station.name, station.area);
@@ -71,6 +72,7 @@ class Plan {
     return !isVehicle(kind) && kind != QStringLiteral("stocker");
   }
   void addTrack(const QString& station, const QString& area) {
+    if (!only_.isEmpty() && station != only_) return;
     places_.insert(station, tracks_.size());
     tracks_.append({station, area, {}});
   }
@@ -90,6 +92,7 @@ class Plan {
 
   const PlantState& state_;
   PlanSpan span_;
+  QString only_;
   QHash<QString, const Lot*> lots_;
   QHash<QString, qsizetype> places_;
   QHash<QString, qint64> busyUntilMs_;  ///< End time of the running job, keyed by station.
@@ -98,30 +101,41 @@ class Plan {
 
 /// Adds completed jobs by scanning the news backwards and pairing track-outs with track-ins.
 void Plan::addPast() {
-  QHash<QString, PlanBar> ended;  // Keyed by job number.
-  for (auto row = state_.news.crbegin(); row != state_.news.crend(); ++row) {
-    const bool ends = row->subject == QStringLiteral("lot.step-finished");
-    if (!ends && row->subject != QStringLiteral("lot.step-started")) continue;
+  struct TrackOut {
+    qsizetype track = 0;
+    qint64 atMs = 0;
+  };
+  QHash<QString, TrackOut> unpaired;  // Keyed by job number.
+  const QList<NewsRow>& news = state_.news;
+  qint64 knownFromMs = news.isEmpty() ? plantNowMs(state_) : plantAtUtc(state_, news.first().atMs);
+  for (auto row = news.crbegin(); row != news.crend(); ++row) {
+    if (isNewsGap(*row)) knownFromMs = std::max(knownFromMs, plantAtUtc(state_, row->atMs));
+    const bool ends = row->subject == u"lot.step-finished";
+    if (!ends && row->subject != u"lot.step-started") continue;
+    const QString station = fieldOf(*row, "station");
+    if (!places_.contains(station)) continue;
     const qint64 at = fieldOf(*row, "plant_time_ms").toLongLong();
+    if (at < span_.fromMs && unpaired.isEmpty()) break;
     const QString order = fieldOf(*row, "order");
-    if (ends) {
-      if (at < span_.fromMs && ended.isEmpty()) break;
-      if (at < span_.fromMs) continue;
-      ended.insert(order, {BarKind::kDone, {at, at}, {}, 0, 0, {}});
-      continue;
-    }
-    const auto end = ended.constFind(order);
-    if (end == ended.cend()) continue;
-    PlanBar bar = *end;
-    ended.erase(end);
-    bar.span.fromMs = at;
-    bar.lots = fieldOf(*row, "lots").split(QStringLiteral(", "), Qt::SkipEmptyParts);
-    bar.step = fieldOf(*row, "step").toInt();
-    add(fieldOf(*row, "station"), std::move(bar));
+    if (ends && at >= span_.fromMs) unpaired.insert(order, {places_.value(station), at});
+    if (ends || !unpaired.contains(order)) continue;
+    const QStringList lots = fieldOf(*row, "lots").split(QStringLiteral(", "), Qt::SkipEmptyParts);
+    add(station, {BarKind::kDone,
+                  {at, unpaired.take(order).atMs},
+                  lots,
+                  fieldOf(*row, "step").toInt(),
+                  0,
+                  {}});
+  }
+  for (StationTrack& track : tracks_) track.knownFromMs = knownFromMs;
+  // A job has no bar if its track-in is missing.
+  for (const auto& [track, atMs] : std::as_const(unpaired)) {
+    tracks_[track].knownFromMs = std::max(tracks_.at(track).knownFromMs, atMs);
   }
 }
 
 void Plan::addPresent() {
+  const PlannedJobIndex jobs(state_.outlook);
   const qint64 now = plantNowMs(state_);
   for (const StationState& station : state_.figures.stations) {
     const bool isDown = station.state.contains(QStringLiteral("down"));
@@ -132,9 +146,15 @@ void Plan::addPresent() {
     }
     if (station.step == 0 || station.lots.isEmpty() || isDown) continue;
     const Lot* const lot = lots_.value(station.lots.first());
-    const qint64 end = std::max(now + 1, lot == nullptr ? 0 : jobEndMs(state_, *lot));
+    const qint64 end = std::max(now + 1, lot == nullptr ? 0 : jobEndMs(state_, *lot, jobs));
     add(station.name, {BarKind::kRunning, {since, end}, station.lots, station.step, 0, {}});
     busyUntilMs_.insert(station.name, end);
+    const Lot* const second = lots_.value(station.secondLots.value(0));
+    if (second == nullptr || second->stage != LotStage::kProcessing) continue;
+    const qint64 secondEnd = std::max(now + 1, jobEndMs(state_, *second, jobs));
+    add(station.name,
+        {BarKind::kRunning, {second->sinceMs, secondEnd}, station.secondLots, second->step, 0, {}});
+    busyUntilMs_.insert(station.name, std::max(end, secondEnd));
   }
 }
 
@@ -167,21 +187,9 @@ QString barKindLabel(BarKind kind) {
 
 }  // namespace
 
-qint64 jobsKnownFromMs(const PlantState& state, const QString& station) {
-  if (state.news.isEmpty()) return plantNowMs(state);
-  for (const NewsRow& row : state.news) {
-    const bool isTrackOut = row.subject == u"lot.step-finished";
-    if (!isTrackOut && row.subject != u"lot.step-started") continue;
-    if (fieldOf(row, "station") != station) continue;
-    // A job has no bar if its track-in precedes the loaded news.
-    if (isTrackOut) return fieldOf(row, "plant_time_ms").toLongLong();
-    break;
-  }
-  return plantAtUtc(state, state.news.first().atMs);
-}
-
-QList<StationTrack> stationPlan(const PlantState& state, const PlanSpan& span) {
-  Plan plan(state, span);
+QList<StationTrack> stationPlan(const PlantState& state, const PlanSpan& span,
+                                const QString& only) {
+  Plan plan(state, span, only);
   plan.addPast();
   plan.addPresent();
   plan.addPlanned();

@@ -31,15 +31,15 @@ struct PlanBar {
 struct StationTrack {
   QString station;
   QString area;
-  QList<PlanBar> bars;  ///< Sorted by start time.
+  QList<PlanBar> bars;     ///< Sorted by start time.
+  qint64 knownFromMs = 0;  ///< Plant time before which completed jobs may be missing.
   bool operator==(const StationTrack&) const = default;
 };
 
 /// Returns a track for each process station in plant file order, with the bars overlapping `span`.
-QList<StationTrack> stationPlan(const PlantState& state, const PlanSpan& span);
-
-/// Returns the plant time from which the loaded news covers the station's jobs.
-qint64 jobsKnownFromMs(const PlantState& state, const QString& station);
+/// If `only` is not empty, the other stations are omitted.
+QList<StationTrack> stationPlan(const PlantState& state, const PlanSpan& span,
+                                const QString& only = {});
 
 /// Returns up to `limit` upcoming jobs per station, in order. The pointers point into `state`.
 QHash<QString, QList<const PlannedJob*>> nextJobs(const PlantState& state, qsizetype limit);

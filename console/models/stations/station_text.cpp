@@ -21,7 +21,12 @@ int minutesUntil(const PlantState& state, qint64 plantMs) {
 }
 
 qint64 jobEndMs(const PlantState& state, const StationState& station) {
-  return jobEndMs(state, station, runningJobs(state).value(station.name));
+  return jobEndMs(state, station, PlannedJobIndex(state.outlook));
+}
+
+QString secondJobSuffix(const StationState& station) {
+  if (station.secondLots.isEmpty()) return {};
+  return tr("; second job: %1").arg(station.secondLots.join(QStringLiteral(", ")));
 }
 
 /// Describes the lots at a station, in a stocker or on a vehicle.
@@ -32,7 +37,7 @@ QString loadText(const StationState& station) {
     if (station.coming > 0) text += tr(", %1 inbound").arg(station.coming);
     return lots.isEmpty() ? text : tr("%1: %2").arg(text, lots);
   }
-  if (station.to.isEmpty() || station.lots.isEmpty()) return lots;
+  if (station.to.isEmpty() || station.lots.isEmpty()) return lots + secondJobSuffix(station);
   const QString text = tr("%1: %2 > %3").arg(lots, station.from, station.to);
   return station.late ? tr("%1, overdue").arg(text) : text;
 }
@@ -73,10 +78,12 @@ QString sinceText(const PlantState& state, const StationState& station, Zone zon
 }
 
 QString jobText(const PlantState& state, const StationState& station) {
-  const QString lots = loadText(station);
-  const RouteStep* const step = stepOf(state.plant.fab, station.product, station.step);
-  if (lots.isEmpty() || step == nullptr) return lots;
-  return tr("%1: step %2, %3").arg(lots).arg(station.step).arg(step->recipe);
+  const RouteStep* const step = jobStep(state, station);
+  if (station.lots.isEmpty() || step == nullptr) return loadText(station);
+  const QString lots =
+      station.secondLots.isEmpty() ? loadText(station) : station.lots.join(QStringLiteral(", "));
+  return tr("%1: step %2, %3").arg(lots).arg(station.step).arg(step->recipe) +
+         secondJobSuffix(station);
 }
 
 QString recordText(const StationState& station) {
@@ -109,29 +116,22 @@ QHash<QString, const PlantAlarm*> stationAlarms(const PlantState& state) {
   return alarms;
 }
 
-QHash<QString, const PlannedJob*> runningJobs(const PlantState& state) {
-  QHash<QString, const PlannedJob*> jobs;
-  for (const PlannedJob& job : state.outlook.jobs) {
-    if (job.beginMs > state.outlook.plantMs) break;
-    jobs.insert(job.station, &job);
-  }
-  return jobs;
+const RouteStep* jobStep(const PlantState& state, const StationState& station) {
+  // A mixed batch has no product, but all its lots use the same recipe.
+  const bool isMixed = station.product.isEmpty() && station.step > 0 && station.lots.size() > 1;
+  const Lot* const lot = isMixed ? findLot(state, station.lots.first()) : nullptr;
+  if (lot != nullptr) return stepOf(state.plant.fab, lot->product, lot->step);
+  return stepOf(state.plant.fab, station.product, station.step);
 }
 
-qint64 jobEndMs(const PlantState& state, const StationState& station, const PlannedJob* planned) {
+qint64 jobEndMs(const PlantState& state, const StationState& station, const PlannedJobIndex& jobs) {
   if (station.lots.isEmpty() || station.places > 0 || isVehicle(station.kind)) return 0;
-  if (planned != nullptr && std::ranges::is_permutation(planned->lots, station.lots)) {
-    return planned->endMs;
-  }
+  const PlannedJob* const job = jobs.find(station.lots.first(), station.step);
+  if (job != nullptr && job->beginMs <= state.outlook.plantMs) return job->endMs;
   if (station.sinceMs == 0) return 0;
-  // The job started after the last forecast was computed. Use its forecast duration if available,
-  // because that accounts for loading time and mixed batches.
-  for (const PlannedJob& job : state.outlook.jobs) {
-    if (job.step != station.step || job.station != station.name) continue;
-    if (!std::ranges::is_permutation(job.lots, station.lots)) continue;
-    return station.sinceMs + job.endMs - job.beginMs;
-  }
-  const RouteStep* const step = stepOf(state.plant.fab, station.product, station.step);
+  // The job started after the forecast was computed, so only its planned duration applies.
+  if (job != nullptr) return station.sinceMs + job->endMs - job->beginMs;
+  const RouteStep* const step = jobStep(state, station);
   return step == nullptr ? 0 : station.sinceMs + step->workMs;
 }
 
@@ -203,7 +203,7 @@ QList<Column> stationColumns() {
 
 QList<TableRow> stationRows(const PlantState& state) {
   const QHash<QString, const PlantAlarm*> alarms = stationAlarms(state);
-  const QHash<QString, const PlannedJob*> jobs = runningJobs(state);
+  const PlannedJobIndex jobs(state.outlook);
   const QString none = QStringLiteral("–");
   const auto total = [&](const Cell& cell) {
     return state.figures.totalsUnknown ? cellOf(none) : cell;
@@ -217,7 +217,7 @@ QList<TableRow> stationRows(const PlantState& state) {
       if (alarm->state == PlantAlarmState::kReturned) word.frame = CellFrame::kReturned;
       word.tip = alarm->text;
     }
-    const qint64 end = jobEndMs(state, station, jobs.value(station.name));
+    const qint64 end = jobEndMs(state, station, jobs);
     const int left = minutesUntil(state, end);
     rows.append(
         {station.name,

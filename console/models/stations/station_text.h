@@ -13,11 +13,11 @@ namespace cohort::console {
 const StationState* findStation(const PlantState& state, const QString& name);
 /// Returns each station's most urgent unshelved alarm. The pointers point into `state`.
 QHash<QString, const PlantAlarm*> stationAlarms(const PlantState& state);
-/// Returns the forecast for each station's running job. The pointers point into `state`.
-QHash<QString, const PlannedJob*> runningJobs(const PlantState& state);
-/// Returns the expected end of the current job in plant time, or zero if there is no job or its
-/// duration is unknown. `planned` is the station's entry in runningJobs() and may be null.
-qint64 jobEndMs(const PlantState& state, const StationState& station, const PlannedJob* planned);
+/// Returns the route step of the station's job, or null if it is unknown.
+const RouteStep* jobStep(const PlantState& state, const StationState& station);
+/// Returns the expected end of the station's oldest job in plant time, or zero if there is no job
+/// or its duration is unknown.
+qint64 jobEndMs(const PlantState& state, const StationState& station, const PlannedJobIndex& jobs);
 
 /// Returns the display name of the SEMI E10 state, such as "productive" or "PM".
 QString stationStateName(const StationState& station);

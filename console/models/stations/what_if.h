@@ -43,6 +43,7 @@ struct WhatIf {
   WhatIfCase baseline;
   WhatIfCase withOutage;
   QList<WhatIfLot> lots;
+  QStringList omissions;  ///< Features of the plant that were not simulated.
   bool operator==(const WhatIf&) const = default;
 };
 

@@ -75,7 +75,10 @@ void CommandStrip::present(const Snapshot& snapshot) {
   }
   const qint64 commandedMs = commands.isEmpty() ? 0 : commands.last().sentMs;
   const bool saysMissed = !waits && snapshot.state->missed.toMs > commandedMs;
-  if (saysMissed) text = missedText(*snapshot.state, snapshot.zone);
+  if (saysMissed) {
+    text = missedText(*snapshot.state, snapshot.zone);
+    shown_.clear();
+  }
   show_->setVisible(saysMissed);
   label_->setText(text);
   label_->setFont(waits ? strongFont() : textFont());

@@ -20,6 +20,8 @@ class CommandStrip : public QWidget {
 
   explicit CommandStrip(QWidget* parent = nullptr);
   void present(const Snapshot& snapshot);
+  /// Returns true if the strip shows the result of a command.
+  bool showsCommand() const { return !shown_.isEmpty(); }
   QString text() const;
   /// Its person has read what stands here. Returns false if there was no need to.
   bool dismiss();

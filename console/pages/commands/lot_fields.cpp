@@ -49,9 +49,8 @@ LotFields::LotFields(const PlantState& state, CommandDraft* draft, QFormLayout* 
     : QObject(parent), draft_(draft), form_(form), parent_(parent) {
   if (draft->action == CommandAction::kReleaseLots) addRelease(state);
   if (draft->action == CommandAction::kResumeLot) addHolds();
-  const auto lot = std::find_if(state.lots.cbegin(), state.lots.cend(),
-                                [draft](const Lot& one) { return one.name == draft->target; });
-  if (lot == state.lots.cend()) return;
+  const Lot* const lot = findLot(state, draft->target);
+  if (lot == nullptr) return;
   switch (draft->action) {
     case CommandAction::kHoldLot:
     case CommandAction::kSendLotBack:

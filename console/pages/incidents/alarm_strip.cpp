@@ -41,6 +41,7 @@ AlarmStrip::AlarmStrip(QWidget* parent)
     button->setFocusPolicy(Qt::TabFocus);
     row->addWidget(button);
   }
+  keepSpaceWhenHidden(acknowledge_, true);
   // A click is for what was there when the button went down.
   connect(show_, &QPushButton::pressed, this, [this] { pressedId_ = id_; });
   connect(show_, &QPushButton::clicked, this,
@@ -91,13 +92,9 @@ void AlarmStrip::present(const Snapshot& snapshot, bool isPastShown) {
   setAccessibleName(text_);
   setTarget(show_, id_);
   setTarget(acknowledge_, id_);
-  QString refused = commandRefused(state, snapshot.shell, CommandAction::kAcknowledgeAlarm);
-  if (wanted_.isEmpty()) {
-    refused = cause == nullptr ? tr("No alarms.")
-              : !cause->by.isEmpty()
-                  ? tr("Acknowledged by %1.").arg(handledByText(*cause, snapshot.zone))
-                  : tr("This incident has no alarm to acknowledge yet.");
-  }
+  const QString refused = commandRefused(state, snapshot.shell, CommandAction::kAcknowledgeAlarm);
+  if (wanted_.isEmpty() && acknowledge_->hasFocus()) show_->setFocus();
+  acknowledge_->setVisible(!wanted_.isEmpty());
   acknowledge_->setEnabled(refused.isEmpty());
   acknowledge_->setToolTip(
       refused.isEmpty() ? tr("Acknowledges this alarm and the alarms it caused, for all users.")

@@ -113,6 +113,7 @@ void IncidentsPage::makeDetail() {
   unshelve_->hide();
   fold_ = new QPushButton(tr("Show related"), this);
   fold_->setCheckable(true);
+  fold_->setToolTip(tr("Keys: Right, Left"));
   fold_->setFixedHeight(kButtonHeight);
   fold_->setAutoDefault(false);
   pane_->acts()->addWidget(fold_);

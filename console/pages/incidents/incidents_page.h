@@ -85,8 +85,8 @@ class IncidentsPage : public Page {
   QList<CommandDraft> wanted() const;
   void ask(CommandAction action);
   void runAction(const AdvisedAction& act);
-  /// Sets the explanation shown for each disabled button.
-  void refuse(const Incident* incident, qsizetype toAcknowledge);
+  /// Shows only the buttons that apply to the selection.
+  void refreshAlarmButtons(const Incident* incident, qsizetype toAcknowledge);
 
   IncidentTable table_;
   QSet<QString> unfolded_;

@@ -147,25 +147,20 @@ void IncidentsPage::refreshList() {
   list_->selectId(table_.idAt(0));
 }
 
-void IncidentsPage::refuse(const Incident* incident, qsizetype toAcknowledge) {
-  const QString none = tr("Select an incident first.");
-  const bool hasAlarm = incident != nullptr && findAlarm(state(), incident->alarm) != nullptr;
-  const QString noAlarm = incident == nullptr ? none : tr("This incident has no current alarm.");
+void IncidentsPage::refreshAlarmButtons(const Incident* incident, qsizetype toAcknowledge) {
+  const bool hasAlarm = incident != nullptr && scope() != IncidentScope::kEarlier &&
+                        findAlarm(state(), incident->alarm) != nullptr;
   const bool isShelved = hasAlarm && incident->state == IncidentState::kShelved;
-  acknowledge_->setProperty(
-      "refused", toAcknowledge > 0 ? QString()
-                 : !hasAlarm
-                     ? noAlarm
-                     : tr("Acknowledged by %1.").arg(handledByText(*incident, snapshot().zone)));
-  shelve_->setProperty("refused", !hasAlarm   ? noAlarm
-                                  : isShelved ? tr("The alarm is already shelved.")
-                                              : QString());
-  unshelve_->setProperty("refused", isShelved ? QString() : tr("The alarm is not shelved."));
   const bool canFold =
       incident != nullptr && (incident->consequences > 0 || !incident->cause.isEmpty());
-  fold_->setEnabled(canFold);
+  // A button that disappears must not move its neighbours under the pointer.
+  for (QPushButton* button : {acknowledge_, fold_}) keepSpaceWhenHidden(button, true);
+  keepSpaceWhenHidden(shelve_, !isShelved);
+  setApplicable(acknowledge_, toAcknowledge > 0);
+  setApplicable(shelve_, hasAlarm && !isShelved);
+  setApplicable(unshelve_, isShelved);
+  setApplicable(fold_, canFold);
   fold_->setChecked(canFold && (!incident->cause.isEmpty() || unfolded_.contains(incident->id)));
-  fold_->setToolTip(canFold ? tr("Keys: Right, Left") : tr("No related incidents."));
 }
 
 void IncidentsPage::refreshAdvised(const Incident* incident) {
@@ -229,12 +224,7 @@ void IncidentsPage::refreshDetail() {
   const bool figuresVisible = showsFigures();
   const Incident* incident = figuresVisible ? nullptr : findIncident(listed(), list_->currentId());
   const qsizetype toAcknowledge = figuresVisible ? 0 : wanted().size();
-  const bool isCurrent = scope() != IncidentScope::kEarlier;
-  setApplicable(acknowledge_, isCurrent || toAcknowledge > 0);
-  setApplicable(shelve_, isCurrent && scope() != IncidentScope::kShelved);
-  setApplicable(unshelve_, scope() == IncidentScope::kShelved);
-  setApplicable(fold_, !figuresVisible);
-  refuse(incident, toAcknowledge);
+  refreshAlarmButtons(incident, toAcknowledge);
   refreshAdvised(incident);
   updateCommandButtons();
   pane_->setEmptyText(

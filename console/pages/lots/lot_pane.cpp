@@ -27,11 +27,6 @@ QList<Column> newsColumns() {
           {tr("Event"), QStringLiteral("what"), false, 34}};
 }
 
-bool isAbout(const NewsRow& row, const QString& lot) {
-  return fieldOf(row, "lot") == lot ||
-         fieldOf(row, "lots").split(QStringLiteral(", ")).contains(lot);
-}
-
 /// Returns a text such as "ETA ~18:20 (17:50 to 19:05), due 17:14, 1.1 h late".
 QString timesText(const PlantState& state, const Lot& lot, Zone zone) {
   QStringList parts;
@@ -127,7 +122,7 @@ void LotPane::showNews(const Snapshot& snapshot, const Lot& lot, const LotDetail
   QList<NewsRow> about = details.news;
   if (about.isEmpty()) {
     for (const NewsRow& row : snapshot.state->news) {
-      if (isAbout(row, lot.name)) about.append(row);
+      if (isAboutLot(row, lot.name)) about.append(row);
     }
   }
   QList<TableRow> rows;

@@ -218,9 +218,7 @@ void LotsPage::select(const QString& lot) {
 }
 
 const Lot* LotsPage::selected() const {
-  const auto lot = std::find_if(state().lots.cbegin(), state().lots.cend(),
-                                [this](const Lot& one) { return one.name == lot_; });
-  return lot == state().lots.cend() ? nullptr : &*lot;
+  return findLot(state(), lot_);
 }
 
 void LotsPage::refresh() {
@@ -309,9 +307,7 @@ void LotsPage::refreshCommands(const Lot* lot) {
     const bool isInWip = lot != nullptr && !isOver(*lot);
     const QString refusal = lotActionRefusal(act.action, lot, way_);
     keepSpaceWhenHidden(act.button, isInWip);
-    // "Release hold" always stays beside "Hold".
-    setApplicable(act.button,
-                  refusal.isEmpty() || (isInWip && act.action == CommandAction::kResumeLot));
+    setApplicable(act.button, refusal.isEmpty());
     act.button->setProperty("refused", refusal);
   }
   updateCommandButtons();

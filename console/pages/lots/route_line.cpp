@@ -49,9 +49,8 @@ void RouteLine::showAll(bool all) {
 void RouteLine::arrange() {
   shown_ = course_;
   if (!all_ && course_.size() > kDoneShown + kPlannedShown) {
-    const auto present =
-        std::find_if(course_.cbegin(), course_.cend(),
-                     [](const StepProgress& one) { return one.kind != StepProgress::Kind::kDone; });
+    const auto present = std::find_if(course_.cbegin(), course_.cend(),
+                                      [](const StepProgress& one) { return !one.isPast(); });
     const qsizetype at = present - course_.cbegin();
     const qsizetype first = std::max<qsizetype>(0, at - kDoneShown);
     shown_ = course_.mid(first, at - first + kPlannedShown);
@@ -150,7 +149,7 @@ void RouteLine::paintEvent(QPaintEvent* event) {
     top += row.height();
     if (!row.intersects(event->rect())) continue;
     const int middle = row.top() + kRowHeight / 2;
-    const bool done = step.kind == StepProgress::Kind::kDone;
+    const bool done = step.isPast();
     painter.setPen(QPen(theme().muted, 2, done ? Qt::SolidLine : Qt::DotLine));
     const int x = kStopWidth / 2;
     const bool last = at + 1 == shown_.size();
@@ -165,7 +164,7 @@ void RouteLine::paintStop(QPainter& painter, const QRect& row, const StepProgres
   const bool present = step.kind == StepProgress::Kind::kNow;
   const QColor ink = stale_ ? theme().staleInk : present ? theme().text : theme().muted;
   painter.setPen(QPen(ink, 2));
-  painter.setBrush(step.kind == StepProgress::Kind::kPlanned ? theme().background : ink);
+  painter.setBrush(present || step.kind == StepProgress::Kind::kDone ? ink : theme().background);
   const double radius = present ? 6 : 4;
   painter.drawEllipse(QPointF(kStopWidth / 2.0, row.top() + kRowHeight / 2.0), radius, radius);
 }
@@ -188,6 +187,7 @@ void RouteLine::paintTexts(QPainter& painter, const QRect& row, const StepProgre
   draw(station, Qt::AlignLeft, step.station);
   QFont link = painter.font();
   link.setUnderline(step.kind == StepProgress::Kind::kDone);
+  link.setStrikeOut(step.kind == StepProgress::Kind::kSkipped);
   painter.setFont(link);
   draw(title, Qt::AlignLeft, stepTitle(step));
   painter.setFont(numberFont());

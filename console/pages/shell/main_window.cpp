@@ -112,6 +112,7 @@ void MainWindow::makeFrame() {
   box->addWidget(strips_.alarms);
   auto* line = new QHBoxLayout;  // of a fixed height: what it says never moves a screen
   line->setSpacing(0);
+  strips_.state->setFixedHeight(strips_.command->maximumHeight());
   line->addWidget(strips_.state);  // without fixed shares, so that each gets what its text needs
   line->addWidget(strips_.command);
   box->addLayout(line);
@@ -259,6 +260,8 @@ void MainWindow::refresh() {
   strips_.alarms->present(live, snapshot_.past.has_value());
   strips_.state->present(snapshot_);
   strips_.command->present(live);
+  // The state banner shares the line, and gives up room only for the result of a command.
+  strips_.command->setVisible(strips_.state->isHidden() || strips_.command->showsCommand());
   strips_.status->present(snapshot_, source_->lagMs());
   for (const Screen& screen : std::as_const(screens_)) screen.page->follow(snapshot_);
   rail_->present(snapshot_);

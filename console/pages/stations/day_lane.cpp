@@ -20,10 +20,9 @@ DayLane::DayLane(QWidget* parent) : QWidget(parent) {
   setFixedHeight(kLane + kTicks);
 }
 
-void DayLane::setDay(const StationDay& day, qint64 knownFromMs, bool stale) {
-  if (day == day_ && knownFromMs == knownFromMs_ && stale == stale_) return;
+void DayLane::setDay(const StationDay& day, bool stale) {
+  if (day == day_ && stale == stale_) return;
   day_ = day;
-  knownFromMs_ = knownFromMs;
   stale_ = stale;
   update();
 }
@@ -53,7 +52,7 @@ void DayLane::paintEvent(QPaintEvent*) {
   const Theme& t = theme();
   painter.fillRect(QRect(0, 0, width(), kLane), stale_ ? t.staleFill : t.surface);
   if (day_.span.toMs == 0) return;
-  if (const double right = xOf(knownFromMs_); right >= 1)
+  if (const double right = xOf(day_.knownFromMs); right >= 1)
     paintHatch(painter, QRectF(0, 0, right, kLane));
   for (const PlanBar& bar : std::as_const(day_.bars)) paintBar(painter, bar);
   painter.setPen(QPen(t.focus, 1));

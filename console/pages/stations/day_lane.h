@@ -13,8 +13,8 @@ class DayLane : public QWidget {
 
  public:
   explicit DayLane(QWidget* parent = nullptr);
-  /// Shows `day`, and hatches the part before the plant time `knownFromMs`.
-  void setDay(const StationDay& day, qint64 knownFromMs, bool stale);
+  /// Shows `day`, and hatches the part whose jobs are not loaded.
+  void setDay(const StationDay& day, bool stale);
 
  protected:
   void paintEvent(QPaintEvent* event) override;
@@ -24,7 +24,6 @@ class DayLane : public QWidget {
   void paintBar(QPainter& painter, const PlanBar& bar) const;
 
   StationDay day_;
-  qint64 knownFromMs_ = 0;
   bool stale_ = false;
 };
 

@@ -253,13 +253,19 @@ void StationGantt::paintRow(QPainter& painter, int row) const {
                      painter.fontMetrics().elidedText(track.area, Qt::ElideRight, space));
   }
   const double unknownWidth =
-      std::min<double>(xOf(jobsKnownFromMs(*snapshot_.state, track.station)), viewport()->width()) -
-      kNames;
+      std::min<double>(xOf(track.knownFromMs), viewport()->width()) - kNames;
   if (unknownWidth >= 1) paintHatch(painter, QRectF(kNames, top, unknownWidth, rowHeight()));
-  for (const PlanBar& bar : track.bars) paintBar(painter, bar, placeOf(bar, row));
+  for (qsizetype at = 0; at < track.bars.size(); ++at) {
+    const QRectF place = placeOf(track.bars.at(at), row);
+    // On a cascading tool, the next bar covers the end of this one.
+    const double nextLeft =
+        at + 1 < track.bars.size() ? xOf(track.bars.at(at + 1).span.fromMs) : place.right();
+    paintBar(painter, track.bars.at(at), place, std::min(place.right(), nextLeft));
+  }
 }
 
-void StationGantt::paintBar(QPainter& painter, const PlanBar& bar, const QRectF& place) const {
+void StationGantt::paintBar(QPainter& painter, const PlanBar& bar, const QRectF& place,
+                            double labelRight) const {
   const bool planned = bar.kind == PlanBar::Kind::kPlanned;
   const bool down = bar.kind == PlanBar::Kind::kDown;
   const bool picked = !lot_.isEmpty() && bar.lots.contains(lot_);
@@ -280,7 +286,7 @@ void StationGantt::paintBar(QPainter& painter, const PlanBar& bar, const QRectF&
                              : theme().border,
                       1, planned ? Qt::DotLine : Qt::SolidLine));
   painter.drawRect(place);
-  QRectF text = place.adjusted(3, 0, -2, 0);
+  QRectF text = place.adjusted(3, 0, labelRight - place.right() - 2, 0);
   const QFontMetrics metrics(textFont());
   const QString label = barLabel(bar, metrics, int(text.width()));
   // The name takes precedence over the mark, because the hatching also shows that the job is late.

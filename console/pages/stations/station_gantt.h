@@ -62,7 +62,8 @@ class StationGantt : public QAbstractScrollArea {
   void paintAxis(QPainter& painter) const;
   void paintMoments(QPainter& painter) const;
   void paintRow(QPainter& painter, int row) const;
-  void paintBar(QPainter& painter, const PlanBar& bar, const QRectF& place) const;
+  void paintBar(QPainter& painter, const PlanBar& bar, const QRectF& place,
+                double labelRight) const;
 
   Snapshot snapshot_;
   TableFilter filter_;

@@ -7,8 +7,6 @@
 
 #include "console/models/common/time_cell.h"
 #include "console/models/common/translate.h"
-#include "console/models/common/value_text.h"
-#include "console/models/state/plan_time.h"
 #include "console/models/stations/station_text.h"
 #include "console/pages/common/data_table.h"
 #include "console/pages/history/sensor_trends.h"
@@ -116,7 +114,7 @@ void StationPane::setStation(const QString& station) {
     if (sensor.station == station_) requests_.forget(sensor.name);
   }
   station_ = station;
-  changes_.clear();
+  periods_.clear();
   dayShownMs_ = -1;
   requests_.forget(statesKey());
   requests_.forget(whatIfKey());
@@ -152,17 +150,9 @@ void StationPane::showDay() {
   if (dayShownMs_ == snapshot_.state->figures.plantMs && dayIsStale_ == stale) return;
   dayShownMs_ = snapshot_.state->figures.plantMs;
   dayIsStale_ = stale;
-  const StationDay day = dayOf(*snapshot_.state, station_, changes_);
-  day_->setDay(day, jobsKnownFromMs(*snapshot_.state, station_), stale);
-  QString text = tr("Jobs completed: %1").arg(day.jobs);
-  // A past state has only the last few postings, so the count would be too low.
-  if (snapshot_.past) text = tr("Jobs completed: unknown");
-  if (day.available) {
-    text += tr(", availability %1").arg(percentText(*day.available));
-    if (const qint64 fromMs = changes_.first().atMs; fromMs > day.span.fromMs) {
-      text += tr(" since %1").arg(planTimeText(*snapshot_.state, fromMs, snapshot_.zone));
-    }
-  }
+  const StationDay day = dayOf(*snapshot_.state, station_, periods_);
+  day_->setDay(day, stale);
+  const QString text = dayText(*snapshot_.state, day, snapshot_.zone);
   dayText_->setText(text);
   day_->setAccessibleName(text);
 }
@@ -223,7 +213,7 @@ void StationPane::take(const HistoryAnswer& answer) {
   }
   if (!answer.fault.isEmpty()) return;
   if (const auto* const states = std::get_if<StationStates>(&answer.body)) {
-    changes_ = states->changes;
+    periods_ = states->periods;
     dayShownMs_ = -1;
     showDay();
   }

@@ -43,7 +43,7 @@ class StationPane : public DetailPane {
   Snapshot snapshot_;
   QString station_;
   QuestionDesk requests_;
-  QList<StationChange> changes_;
+  QList<StatePeriod> periods_;
   /// Plant time when the day summary was last updated; -1 forces an update.
   qint64 dayShownMs_ = -1;
   bool dayIsStale_ = false;

@@ -157,6 +157,7 @@ class TstShift : public QObject {
         plant.loses_news = is_recoverable && random.below(8) == 0;
         plant.apply(i * kStepMinutes, command);
         if (plant.loses_news) plant.post_snapshot();
+        if (std::holds_alternative<dispatch::SkipStep>(command)) steps.clear();
         for (const auto& [name, step] : steps) moves += book.lot(name)->step > step;
         counters.push_back(read_counters(book));
         counters.back()["moves"] = moves;
@@ -237,6 +238,30 @@ class TstShift : public QObject {
     QVERIFY(!wire::to_message(plant.report(1, 40)).has("totals"));
   }
 
+  void lostNews_isNotCountedAsDowntime() {
+    ShiftPlant plant;
+    plant.apply(5, dispatch::SetStation{"ETC1", EquipmentState::kScheduledDown, "clean"});
+    plant.apply(10, dispatch::ReleaseLots{"A", 1, ""});
+    plant.loses_news = true;
+    plant.apply(12, dispatch::SetStation{"ETC1", EquipmentState::kStandby, "done"});
+    plant.add(tools::kNewsLost);
+    plant.loses_news = false;
+    plant.apply(30, dispatch::SetStation{"ETC1", EquipmentState::kScheduledDown, "clean"});
+    QCOMPARE(section_of(plant.report(1, 40), "Stations"),
+             "ETC1|down for 10 min|PM|2|at least 15 min|clean\n");
+  }
+
+  void skippedStep_isNoMove_evenIfItsNewsIsLost() {
+    ShiftPlant plant;
+    plant.apply(1, dispatch::ReleaseLots{"A", 9, ""});
+    for (std::uint16_t step = 1; step <= 3; ++step) {
+      QVERIFY(!plant.apply(1 + step, dispatch::SkipStep{"A-009", step, "done elsewhere"}).refused);
+      plant.loses_news = true;
+    }
+    plant.post_snapshot();
+    QCOMPARE(figures_of(plant.report(0, 9)), "0|9|0|no outs|0 → 9");
+  }
+
   void lotThatVanishesInAFailover_isAGap() {
     ShiftPlant plant;
     plant.apply(1, dispatch::ReleaseLots{"A", 9, ""});
@@ -281,4 +306,5 @@ class TstShift : public QObject {
 };
 
 QTEST_GUILESS_MAIN(TstShift)
+#include "platform/tools/news.h"
 #include "tst_shift.moc"

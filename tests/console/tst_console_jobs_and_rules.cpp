@@ -1,0 +1,146 @@
+// Goal: the console describes batches, cascading tools, skipped steps and timed waits correctly,
+// and counts only the jobs that it has loaded. Method: build small states and read the models'
+// texts.
+#include <QTest>
+
+#include "console/bridge/convert/fab_conversion.h"
+#include "console/lots_fixture.h"
+#include "console/models/incidents/production_history.h"
+#include "console/models/lots/lot_status.h"
+#include "console/models/lots/route_progress.h"
+#include "console/models/news/news_text.h"
+#include "console/models/stations/job_sequencer.h"
+#include "console/models/stations/station_day.h"
+#include "console/models/stations/station_text.h"
+#include "unit/stations/mini_fab.h"
+
+using namespace cohort::console;
+using namespace cohort::console::fixture;
+
+namespace {
+
+/// Returns a posting. `fields` has the form "name=value;name=value".
+NewsRow postingAt(int minutesAgo, const char* subject, const char* fields = "") {
+  NewsRow row{1, 0, kStartMs + 51 - minutesAgo * kMinuteMs, QLatin1String(subject), {}, {}};
+  row.fields.append(
+      {QStringLiteral("plant_time_ms"), QString::number(kPlantNowMs - minutesAgo * kMinuteMs)});
+  for (const QString& field : QString::fromLatin1(fields).split(u';')) {
+    row.fields.append({field.section(u'=', 0, 0), field.section(u'=', 1)});
+  }
+  return row;
+}
+
+/// Returns a plant in which A-1 entered ETC1 an hour ago, and A-2 just now.
+PlantState busyEtcher() {
+  QList<Lot> lots{lot("A-1", 9, 1), lot("A-2", 9, 0)};
+  for (Lot& each : lots) each.stage = LotStage::kProcessing;
+  PlantState state = *fold(plantWith(lots));
+  StationState& etcher = state.figures.stations[1];
+  etcher.lots = {lots.first().name};
+  etcher.step = 2;
+  etcher.sinceMs = lots.first().sinceMs;
+  return state;
+}
+
+}  // namespace
+
+class TstConsoleJobsAndRules : public QObject {
+  Q_OBJECT
+
+ private slots:
+  void jobCount_coversOnlyUnbrokenNews() {
+    PlantState state = *fold(plantWith({}));
+    const auto text = [&state](const char* station) {
+      return dayText(state, dayOf(state, QLatin1String(station), {}), Zone::kUtc)
+          .section(u',', 0, 0);
+    };
+    QCOMPARE(text("ETC1"), u"Jobs completed: unknown");
+    QCOMPARE(text("VEH1"), u"Availability unknown");
+    state.news = {postingAt(300, "lot.step-started", "station=ETC1;order=1"),
+                  postingAt(180, "lot.step-started", "station=ETC1;order=2"),
+                  postingAt(120, "lot.step-finished", "station=ETC1;order=1"),
+                  postingAt(60, "lot.step-finished", "station=ETC1;order=2")};
+    QCOMPARE(text("ETC1"), u"Jobs completed: 2");
+    state.news.removeFirst();
+    QCOMPARE(text("ETC1"), u"Jobs completed: 1 since 12:00");
+    state.news += postingAt(30, "record.hole");
+    QCOMPARE(text("ETC1"), u"Jobs completed: 0 since 13:30");
+  }
+
+  void moves_countLotsButNoSkippedSteps() {
+    PlantState state = *fold(plantWith({}));
+    state.news = {postingAt(90, "lot.released"), postingAt(1, "lot.step-finished", "lots=A-1, A-2"),
+                  postingAt(1, "lot.step-skipped", "lot=A-1")};
+    QCOMPARE(productionAround(state, kStartMs, kStartMs).series.first().value, u"2");
+  }
+
+  void mixedBatch_hasAnEndWithoutAForecast() {
+    PlantState state = busyEtcher();
+    StationState& etcher = state.figures.stations[1];
+    etcher.lots += QStringLiteral("B-1");
+    QCOMPARE(stationFacts(state, etcher, Zone::kUtc).at(3).text, u"at 15:00, in 1.0 h");
+  }
+
+  void cascadingTool_showsBothJobs() {
+    PlantState state = busyEtcher();
+    StationState& etcher = state.figures.stations[1];
+    etcher.product = QStringLiteral("A");
+    etcher.secondLots = {QStringLiteral("A-2")};
+    QCOMPARE(stationFacts(state, etcher, Zone::kUtc).at(2).text,
+             u"A-1: step 2, etch-oxide; second job: A-2");
+    QStringList bars;
+    for (const PlanBar& bar : dayOf(state, etcher.name, {}).bars)
+      bars += planBarText(state, bar, Zone::kUtc);
+    QCOMPARE(bars.join(u'|'),
+             u"A-1, step S2: 13:00 to 15:00, running|A-2, step S2: 14:00 to 16:00, running");
+  }
+
+  void plannedCascade_keepsItsOverlap() {
+    JobSequencer sequencer(15, 0);
+    QCOMPARE(sequencer.next({{}, {}, 1, 10, 30}).fromMs, 15);
+    QCOMPARE(sequencer.next({{}, {}, 1, 20, 40}).fromMs, 25);
+  }
+
+  void lotInTimedWait_isNotQueued() {
+    Lot cooling = lot("A-1", 9, 2);
+    cooling.waitUntilMs = kPlantNowMs + kHourMs;
+    const PlantStatePtr state = fold(plantWith({cooling, lot("A-2", 9)}));
+    const LotStatusFormatter status(*state, Zone::kUtc);
+    QCOMPARE(status.textOf(cooling), u"Etch, timed wait until 15:00");
+    QCOMPARE(status.textOf(state->lots.last()), u"Etch, queued for ETC1 or ETC2");
+  }
+
+  void route_showsSkippedStepsAndRules() {
+    cohort::stations::PlantModel model = cohort::test::bay();
+    for (auto& route : model.routes) {
+      route.step_rules[3] = {250'000, 0, kHourMs, {.to_step = 1, .route_steps = 1}};
+    }
+    PlantState state = *fold(plantWith({}));
+    state.plant.fab = fabInfoFrom(model);
+    state.news = {postingAt(5, "lot.step-skipped", "lot=A-1;step=1;reason=not sampled")};
+    Lot shown = lot("A-1", 9);
+    shown.steps = 4;
+    const QList<StepProgress> steps = routeProgress(state, shown, {});
+    QCOMPARE(steps.first().kind, StepProgress::Kind::kSkipped);
+    QStringList remarks;
+    for (const StepProgress& step : steps) remarks += step.remark;
+    QCOMPARE(remarks.join(u'|'),
+             u"skipped: not sampled||sampled (25.0 % of lots), then wait 1.0 h|rework only");
+  }
+
+  void ruleCommands_areDescribed() {
+    const auto describe = [](const char* fields) {
+      return newsSentence({}, postingAt(0, "command.done", fields))
+          .section(QStringLiteral(": "), 1);
+    };
+    QCOMPARE(describe("command=skip-step;lot=A-1;step=3"), u"skip S3 of A-1");
+    QCOMPARE(describe("command=dedicate;lot=A-1;step=3;station=T1"), u"dedicate S3 of A-1 to T1");
+    QCOMPARE(describe("command=dedicate;lot=A-1;step=3"), u"remove the dedication of A-1 at S3");
+    QCOMPARE(describe("command=qualify;station=T1;recipe=r;qualified=false"),
+             u"disqualify T1 for r");
+    QCOMPARE(describe("command=complete-pm;station=T1;plan=weekly"), u"sign off PM weekly on T1");
+  }
+};
+
+QTEST_GUILESS_MAIN(TstConsoleJobsAndRules)
+#include "tst_console_jobs_and_rules.moc"
