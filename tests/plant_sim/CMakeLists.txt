@@ -12,6 +12,8 @@ cohort_add_library(plant_sim LAYER plant_sim COLD
     CUT faults.cpp faults.h people.cpp people.h responder.cpp responder.h run.cpp run.h
     CUT campaign.cpp campaign.h mes_client.cpp mes_client.h
     CUT chart_judge.cpp chart_judge.h record_judge.cpp record_judge.h
+    CUT dedications.h route_position.cpp route_position.h rule_generator.cpp rule_generator.h
+        tool_judge.cpp tool_judge.h
     CUT dialect_faults.cpp evidence_judge.cpp evidence_judge.h
     CUT dialects/dialect.cpp dialects/dialect.h dialects/dialect_requests.cpp dialects/dialect_tool.cpp dialects/dialect_tool.h
         dialects/dialect_tools.cpp dialects/dialect_tools.h dialects/gem_port.cpp dialects/gem_port.h dialects/network.cpp dialects/network.h
@@ -35,7 +37,8 @@ add_test(NAME plant_sim_seeds COMMAND cohort-plant-sim run --count 150 --keep-go
 add_test(NAME plant_sim_dialects COMMAND cohort-plant-sim run --with dialects --count 30 --keep-going --coverage)
 add_test(NAME plant_sim_charts COMMAND cohort-plant-sim run --with charts --count 10 --keep-going)
 add_test(NAME plant_sim_records COMMAND cohort-plant-sim run --with records --count 10 --keep-going)
-set_tests_properties(plant_sim_seeds plant_sim_dialects plant_sim_charts plant_sim_records PROPERTIES LABELS sim TIMEOUT 1200 PROCESSORS 2)
+add_test(NAME plant_sim_rules COMMAND cohort-plant-sim run --seed 5000001 --count 20 --keep-going --coverage)
+set_tests_properties(plant_sim_seeds plant_sim_rules plant_sim_dialects plant_sim_charts plant_sim_records PROPERTIES LABELS sim TIMEOUT 1200 PROCESSORS 2)
 
 # A mutant's seed must pass without the mutant, and fail with it.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS mutants.tsv)

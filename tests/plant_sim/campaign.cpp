@@ -120,8 +120,8 @@ Scenario shrink(Scenario scenario, const std::function<bool(const Scenario&)>& f
       });
     }
   }
-  for (const std::string_view feature : kFeatures) {
-    try_change([&](Scenario& smaller) { smaller.features.erase(std::string(feature)); });
+  for (const std::string& feature : feature_names()) {
+    try_change([&](Scenario& smaller) { smaller.features.erase(feature); });
   }
   return scenario;
 }

@@ -22,10 +22,14 @@ std::vector<std::string> affected_subjects(const dispatch::Command& command,
   for (const stations::Station& station : book.model.stations) {
     if (contains(edit->model.stations, station)) continue;
     subjects.insert(subjects.end(), {"station " + station.name, "vehicle " + station.name});
+    for (const stations::Recipe& recipe : book.model.recipes)
+      subjects.push_back(qualification_subject(station.name, recipe.name));
   }
   for (const stations::Recipe& recipe : book.model.recipes) {
     if (std::ranges::count(edit->model.recipes, recipe.name, &stations::Recipe::name) > 0) continue;
     subjects.push_back("recipe " + recipe.name);
+    for (const stations::Station& station : book.model.stations)
+      subjects.push_back(qualification_subject(station.name, recipe.name));
   }
   if (edit->model.stations != book.model.stations || edit->model.resists != book.model.resists) {
     for (const auto& [name, bottle] : book.bottles) subjects.push_back("bottle " + name);
@@ -83,19 +87,23 @@ void CommandJudge::end_holds(const dispatch::Command& command, const dispatch::B
   }
 }
 
-void CommandJudge::on_answer(std::uint64_t id, const Result<wire::Message>& answer) {
+bool CommandJudge::on_answer(std::uint64_t id, const Result<wire::Message>& answer) {
   const auto node = pending_.extract(id);
-  if (node.empty()) return;
+  if (node.empty()) return false;
   const Pending& pending = node.mapped();
   context_.trace("command {}: {}", id, answer ? "confirmed" : answer.error().text);
-  if (!answer && is_refusal(answer.error())) return check_refusal(pending, answer.error());
+  if (!answer && is_refusal(answer.error())) {
+    check_refusal(pending, answer.error());
+    return false;
+  }
   promises_.remove_if(
       [&](const auto& entry) { return contains(pending.subjects, entry.first.subject); });
-  if (answer && pending.is_certain) return confirm(pending, *answer);
-  if (answer) return;
+  if (answer && pending.is_certain) confirm(pending, *answer);
+  if (answer) return pending.is_certain;
   for (const auto& subject : pending.subjects) {
     uncertain_until_[subject] = context_.now() + kUncertainTime;
   }
+  return false;
 }
 
 void CommandJudge::check_refusal(const Pending& pending, const Error& error) {

@@ -23,8 +23,9 @@ class CommandJudge {
   bool conflicts(const dispatch::Command& command, const dispatch::Book& book) const;
   /// Records a command before it is sent, and returns an ID to pass to on_answer().
   std::uint64_t on_command(const dispatch::Command& command, const dispatch::Book& book);
-  /// Records a command's outcome. Later calls with the same ID are ignored.
-  void on_answer(std::uint64_t id, const Result<wire::Message>& answer);
+  /// Records a command's outcome. Later calls with the same ID are ignored. Returns true if the
+  /// command was confirmed and no earlier command can still override it.
+  bool on_answer(std::uint64_t id, const Result<wire::Message>& answer);
   bool is_idle() const { return pending_.empty(); }
 
   void on_start(const PhysicalJob& job);

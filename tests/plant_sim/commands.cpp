@@ -23,7 +23,8 @@ void for_each_command(const auto& visit) {
 
 class CommandGenerator {
  public:
-  CommandGenerator(const dispatch::Book& book, Random random) : book_(book), random_(random) {}
+  CommandGenerator(const Scenario& scenario, const dispatch::Book& book, Random random)
+      : scenario_(scenario), book_(book), random_(random) {}
 
   const std::string& edit() const { return edit_; }
 
@@ -35,6 +36,12 @@ class CommandGenerator {
     } else {
       command.count = rarely() ? random_.pick({0U, 1001U}) : random_.between<std::uint32_t>(1, 3);
     }
+    if (!scenario_.has("start-options")) return;
+    command.options.wafers = rarely() ? 26 : random_.pick({0U, 1U, 7U, 12U, 25U});
+    command.options.due_in_ms = time_span();
+    if (random_.chance(0.2)) command.options.due_in_ms *= -1;
+    // The checkers need the lot's name before the reply arrives.
+    if (!command.lot.empty()) command.options.step = random_.between<std::uint16_t>(0, 4);
   }
   void fill(dispatch::ReleasePlan& command) {
     // Occasionally use an invalid plan name, so that the command is rejected. Always do so if the
@@ -96,7 +103,7 @@ class CommandGenerator {
   }
   void fill(dispatch::ChangeModel& command) {
     command.model = book_.model;
-    edit_ = edit_model(command.model, random_);
+    edit_ = edit_model(scenario_, command.model, random_);
     if (command.model == book_.model) edit_.clear();
   }
   void fill(dispatch::SetStation& command) {
@@ -146,6 +153,33 @@ class CommandGenerator {
     command.sha256.assign(rarely() ? 0 : dispatch::limits::kDigestDigits, 'a');
     command.reason = reason();
   }
+  void fill(dispatch::SkipStep& command) {
+    const Lot& target = resting_lot();
+    command = {target.id, rarely() ? random_.between<std::uint16_t>(0, 9) : target.step, reason()};
+  }
+  void fill(dispatch::DedicateLot& command) {
+    const Lot& target = lot([](const Lot&) { return true; });
+    command = {target.id, target.step, "", reason()};
+    command.step += random_.between<std::uint16_t>(0, 2);
+    if (!book_.active.contains(target.id) || random_.chance(0.25)) return;
+    const stations::Route& route = book_.route_of(target);
+    if (command.step <= route.steps.size())
+      command.station = tool_for(book_.model.recipe_at(route, command.step));
+  }
+  void fill(dispatch::QualifyTool& command) {
+    const stations::Recipe& recipe = random_.pick(book_.model.recipes);
+    command = {tool_for(recipe), rarely() ? "unknown" : recipe.name, random_.chance(0.5), reason()};
+    if (const auto* const order = pending_order())
+      command = {order->station, order->recipe, false, reason()};
+  }
+  void fill(dispatch::CompletePm& command) {
+    command = {name_in(book_.model.stations), "unknown", reason()};
+    for (const dispatch::BookStation& station : book_.stations) {
+      const auto& plans = book_.family_of(station).pm_plans;
+      if (plans.empty() || !random_.chance(station.pm.due_plan.empty() ? 0.3 : 0.9)) continue;
+      command = {station.name, name_in(plans), reason()};
+    }
+  }
 
  private:
   bool rarely() { return random_.chance(0.06); }
@@ -157,6 +191,13 @@ class CommandGenerator {
 
   std::string name_in(const auto& parts) {
     return parts.empty() || rarely() ? random_.pick({"", "unknown"}) : random_.pick(parts).name;
+  }
+
+  std::string tool_for(const stations::Recipe& recipe) {
+    std::vector<stations::Station> tools = book_.model.stations;
+    if (!rarely())
+      std::erase_if(tools, [&](const auto& tool) { return tool.family != recipe.family; });
+    return name_in(tools);
   }
 
   std::string new_name(const char* prefix) {
@@ -223,6 +264,7 @@ class CommandGenerator {
     }
   }
 
+  const Scenario& scenario_;
   const dispatch::Book& book_;
   Random random_;
   Lot no_lot_;
@@ -238,9 +280,9 @@ std::vector<std::string> command_names() {
   return names;
 }
 
-GeneratedCommand generate_command(std::string_view name, const dispatch::Book& book,
-                                  Random random) {
-  CommandGenerator generator(book, random);
+GeneratedCommand generate_command(const Scenario& scenario, std::string_view name,
+                                  const dispatch::Book& book, Random random) {
+  CommandGenerator generator(scenario, book, random);
   GeneratedCommand generated;
   for_each_command([&]<typename Command>(Command command) {
     if (name != Command::kCommand) return;

@@ -22,6 +22,7 @@ struct GeneratedCommand {
 /// Generates a command for the plant's current state. Most generated commands are valid, and some
 /// use boundary values.
 /// Requires: `name` is in command_names().
-GeneratedCommand generate_command(std::string_view name, const dispatch::Book& book, Random random);
+GeneratedCommand generate_command(const Scenario& scenario, std::string_view name,
+                                  const dispatch::Book& book, Random random);
 
 }  // namespace cohort::plant_sim

@@ -133,6 +133,7 @@ PhysicalJob Floor::prepare(const stations::Job& job, const dispatch::Book& book,
 
 stations::StartReply Floor::start(const PhysicalJob& physical) {
   poll();
+  on_request(physical);
   const stations::Job& job = physical.job;
   Tool& station = tool(job.station);
   if (keys_without_carrier_.contains(job.key)) {
@@ -161,6 +162,7 @@ stations::StartReply Floor::start(const PhysicalJob& physical) {
 
 PhysicalJob* Floor::enqueue(const PhysicalJob& physical) {
   poll();
+  on_request(physical);
   const stations::Job& job = physical.job;
   if (keys_without_carrier_.contains(job.key) || !plan_job(tool(job.station).model, {}, job))
     return nullptr;
@@ -236,7 +238,9 @@ bool Floor::take_out(const std::string& lot, const std::string& key) {
     cancel(*job);
     if (job->state != JobState::kRunning) continue;
     if (!tool(job->job.station).is_failed) return false;
-    abort_job(job->job.station);
+    Machine& machine = tool(job->job.station).machines().front();
+    if (!job->is_move() && machine.open_job(job->run_key) != nullptr)
+      machine.end_early(job->run_key, JobState::kAborted, 0, clock());
     end(*job, JobState::kAborted, context_.now());
   }
   keys_without_carrier_.insert(key);

@@ -105,6 +105,8 @@ class Floor {
   /// Returns all process and transfer jobs, ordered by start time.
   const std::deque<PhysicalJob>& jobs() const { return jobs_; }
 
+  /// Called for each start request that reaches a station, even if it is then refused.
+  std::function<void(const PhysicalJob&)> on_request;
   std::function<void(const PhysicalJob&)> on_start;
   std::function<void(const PhysicalJob&)> on_end;
 

@@ -10,9 +10,11 @@ constexpr Duration kMaxStockerLag = seconds(60);
 
 Judge::Judge(Context& context, Floor& floor, Cluster& cluster)
     : context_(context), floor_(floor), cluster_(cluster), wafers_(context), commands_(context) {
+  floor.on_request = [this](const PhysicalJob& job) { tools_.on_request(job, cluster_.book()); };
   floor.on_start = [this](const PhysicalJob& job) {
     wafers_.on_start(job, cluster_.book());
     commands_.on_start(job);
+    tools_.on_start(job, cluster_.book());
   };
   floor.on_end = [this](const PhysicalJob& job) { wafers_.on_end(job); };
 }
@@ -29,12 +31,18 @@ std::uint64_t Judge::on_command(const dispatch::Command& command) {
   }
   const std::uint64_t id = commands_.on_command(command, book);
   wafers_.on_command(id, command, book);
+  tools_.on_command(id, command, book);
   return id;
 }
 
 void Judge::on_answer(std::uint64_t id, const Result<wire::Message>& answer) {
-  if (!answer && is_refusal(answer.error())) wafers_.on_refusal(id);
-  commands_.on_answer(id, answer);
+  if (!answer && is_refusal(answer.error())) {
+    wafers_.on_refusal(id);
+    tools_.on_refusal(id);
+  }
+  if (!commands_.on_answer(id, answer)) return;
+  wafers_.on_confirmation(id);
+  tools_.on_confirmation(id, cluster_.book());
 }
 
 void Judge::on_data_loss(Duration since) {
@@ -42,6 +50,7 @@ void Judge::on_data_loss(Duration since) {
   expected_alarms_.clear();
   shelved_.clear();
   commands_.on_data_loss();
+  tools_.on_data_loss();
   wafers_.observe(cluster_.book());
   // Third-party tools keep no job history for the plant to recover from.
   const bool lacks_records =
@@ -69,6 +78,7 @@ void Judge::check(bool is_calm) {
   check_storage();
   check_questions(book);
   wafers_.observe(book);
+  tools_.observe(book);
   commands_.check(book);
   evidence_.check_links(book);
   if (!is_calm) return;

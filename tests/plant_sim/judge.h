@@ -10,6 +10,7 @@
 #include "tests/plant_sim/cluster.h"
 #include "tests/plant_sim/command_judge.h"
 #include "tests/plant_sim/evidence_judge.h"
+#include "tests/plant_sim/tool_judge.h"
 #include "tests/plant_sim/wafer_judge.h"
 
 namespace cohort::plant_sim {
@@ -54,6 +55,7 @@ class Judge {
   Cluster& cluster_;
   WaferJudge wafers_;
   CommandJudge commands_;
+  ToolJudge tools_{context_};
   EvidenceJudge evidence_{context_, floor_, cluster_};
   scheduling::LogPosition checked_position_;
   std::set<std::string> excused_;

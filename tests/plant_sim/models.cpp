@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "stations/model/limits.h"
+#include "tests/plant_sim/rule_generator.h"
 
 namespace cohort::plant_sim {
 
@@ -33,7 +34,7 @@ class PlantGenerator {
  public:
   explicit PlantGenerator(const Scenario& scenario) : scenario_(scenario) {}
 
-  PlantFile generate() {
+  PlantFile generate(std::uint32_t level) {
     add_layout();
     add_tools("TRK", EquipmentKind::kTrack);
     add_tools("SCN", EquipmentKind::kScanner);
@@ -43,6 +44,8 @@ class PlantGenerator {
     add_transport();
     add_products();
     add_materials();
+    if (level >= services::dispatch::limits::kLevelOfLargePlants) add_many_stations();
+    if (level >= services::dispatch::limits::kLevelOfProcessRules) add_process_rules();
     file_.policy = static_cast<services::dispatch::Policy>(
         stream("policy").index(stations::kPolicyNames.size()));
     return file_;
@@ -167,6 +170,30 @@ class PlantGenerator {
     model_.resists.push_back(std::move(resist));
   }
 
+  void add_many_stations() {
+    if (!scenario_.has("many-stations")) return;
+    Random random = stream("many-stations");
+    const std::size_t count = stations::limits::kMaxLegacyStations + 1 + random.index(8);
+    while (model_.stations.size() < count) {
+      model_.stations.push_back(
+          {name(fmt::format("T{}", model_.stations.size())), random.pick(model_.recipes).family});
+    }
+    // Move the vehicles and stockers to the end, so that the highest indices are in use.
+    std::vector<stations::Station> transport;
+    for (stations::Station& station : std::exchange(model_.stations, {})) {
+      const bool is_tool = station.family <= model_.recipes.back().family;
+      (is_tool ? model_.stations : transport).push_back(std::move(station));
+    }
+    model_.stations.insert(model_.stations.end(), transport.begin(), transport.end());
+  }
+
+  void add_process_rules() {
+    for (const std::string_view feature : kRuleFeatures) {
+      Random random = stream(feature);
+      if (scenario_.has(feature)) generate_rules(feature, model_, random);
+    }
+  }
+
   const Scenario& scenario_;
   PlantFile file_;
   PlantModel& model_ = file_.model;
@@ -185,6 +212,8 @@ void remove_one(std::vector<T>& list, Random& random) {
 
 void remove_station(PlantModel& model, Random& random) {
   const std::size_t removed = random.index(model.stations.size());
+  for (stations::Recipe& recipe : model.recipes)
+    std::erase(recipe.qualified_tools, model.stations[removed].name);
   model.stations.erase(model.stations.begin() + std::ptrdiff_t(removed));
   for (stations::Resist& resist : model.resists) {
     std::erase_if(resist.bottles, [&](const auto& bottle) { return bottle.station == removed; });
@@ -250,8 +279,8 @@ const std::map<std::string, Edit> kEdits = {
 
 }  // namespace
 
-PlantFile generate_plant(const Scenario& scenario) {
-  return PlantGenerator(scenario).generate();
+PlantFile generate_plant(const Scenario& scenario, std::uint32_t level) {
+  return PlantGenerator(scenario).generate(level);
 }
 
 std::vector<std::string> edit_names() {
@@ -261,7 +290,14 @@ std::vector<std::string> edit_names() {
   return names;
 }
 
-std::string edit_model(PlantModel& model, Random& random) {
+std::string edit_model(const Scenario& scenario, PlantModel& model, Random& random) {
+  if (scenario.seed >= kFirstRuleSeed) {
+    const std::string_view feature = random.pick(kRuleFeatures);
+    if (scenario.has(feature) && random.chance(0.6)) {
+      generate_rules(feature, model, random);
+      return std::string(feature);
+    }
+  }
   const auto& [name, edit] = random.pick(kEdits);
   edit(model, random);
   return name;

@@ -34,7 +34,7 @@ void People::act(const Event& event) {
                          event.name == "split" || event.name == "experiment";
   if (adds_lots && book.active.size() + book.plan.size() >= kMaxWip) return;
   if (contains(command_names(), event.name)) {
-    last_command_ = generate_command(event.name, book, random);
+    last_command_ = generate_command(context_.scenario, event.name, book, random);
     send(*last_command_, random);
   } else if (event.name == "repeat") {
     if (!last_command_) return;
@@ -56,12 +56,21 @@ void People::run_experiment(Random random) {
   const std::string child = fmt::format("X{}", random.between(10'000, 99'999));
   const auto merge_step = static_cast<std::uint16_t>(lot.step + random.between(1, 2));
   const auto later_step = static_cast<std::uint16_t>(merge_step + 1);
-  const std::vector<dispatch::Command> commands = {
+  std::vector<dispatch::Command> commands = {
       dispatch::HoldLot{lot.id, "<merge>", merge_step},
       dispatch::SplitLot{lot.id, 0, child, "<experiment>", {lot.wafers.back().slot}},
       dispatch::ExpediteLot{child, dispatch::Priority::kHot, stations::kPlantMinute},
       dispatch::HoldLot{child, "<review>", later_step},
       dispatch::HoldLot{lot.id, "<review>", static_cast<std::uint16_t>(later_step + 1)}};
+  const stations::PlantModel& model = cluster_.book().model;
+  const stations::Route& route = cluster_.book().route_of(lot);
+  if (context_.scenario.has("dedication") && merge_step <= route.steps.size()) {
+    const auto tools = std::views::reverse(model.stations);
+    const auto tool = std::ranges::find(tools, model.recipe_at(route, merge_step).family,
+                                        &stations::Station::family);
+    if (tool != tools.end())
+      commands.emplace_back(dispatch::DedicateLot{child, merge_step, tool->name, "<experiment>"});
+  }
   Duration delay{0};
   for (const dispatch::Command& command : commands) {
     context_.after(delay += millis(40), [=, this] { send({command}, random); });

@@ -36,6 +36,17 @@ struct PromiseBuilder {
     const bool is_new = !knows_lot(before, name);
     promises.push_back({"", [=](const Book& book) { return is_new && knows_lot(book, name); }});
   }
+  /// Expects the lot to run no step before `step` on this pass.
+  void expect_reached(const std::string& name, std::uint16_t pass, int step) {
+    expect_lot(name, [=](const Lot& lot) { return lot.pass > pass || lot.step >= step; });
+    promises.push_back({"", nullptr, [=](const PhysicalJob& physical) {
+                          const stations::Job& job = physical.job;
+                          const auto index = static_cast<std::size_t>(
+                              std::ranges::find(job.lots, name) - job.lots.begin());
+                          return !physical.is_move() && index < job.lots.size() &&
+                                 job.pass_of(index) == pass && job.step < step;
+                        }});
+  }
   /// Expects the wafers specified in the command to be removed from the lot. Returns the wafer
   /// count.
   std::size_t expect_removed(const auto& command) {
@@ -52,8 +63,38 @@ struct PromiseBuilder {
   }
 
   void operator()(const dispatch::ReleaseLots& command) {
-    if (!command.lot.empty()) expect_new(command.lot);
     for (const wire::Message& lot : answer.list("lots")) expect_new(lot.text("name"));
+    if (command.lot.empty()) return;
+    expect_new(command.lot);
+    const dispatch::ReleaseLots::Options options = command.options;
+    expect_lot(command.lot, [=](const Lot& lot) {
+      return lot.priority == command.priority &&
+             (options.wafers == 0 || lot.wafers.size() == options.wafers) &&
+             (options.due_in_ms == 0 || lot.due_ms == lot.released_ms + options.due_in_ms);
+    });
+    expect_reached(command.lot, 0, options.step);
+  }
+  void operator()(const dispatch::SkipStep& command) {
+    if (!before.active.contains(command.lot)) return;
+    expect_reached(command.lot, before.active.at(command.lot).pass, command.step + 1);
+  }
+  void operator()(const dispatch::QualifyTool& command) {
+    const auto is_kept = [=](const Book& book) {
+      const auto* const station = book.station(command.station);
+      const auto recipe =
+          std::ranges::find(book.model.recipes, command.recipe, &stations::Recipe::name);
+      if (station == nullptr || recipe == book.model.recipes.end()) return true;
+      const auto decision = station->qualifications.find(command.recipe);
+      const bool is_listed =
+          recipe->qualified_tools.empty() || contains(recipe->qualified_tools, command.station);
+      return command.is_qualified == (decision == station->qualifications.end()
+                                          ? is_listed
+                                          : decision->second.is_qualified);
+    };
+    promises.push_back({subject, is_kept, [=](const PhysicalJob& job) {
+                          return !command.is_qualified && job.job.station == command.station &&
+                                 job.job.recipe == command.recipe;
+                        }});
   }
   void operator()(const dispatch::CancelLot& command) {
     if (before.active.contains(command.lot)) expect_ended(command.lot);
@@ -165,6 +206,10 @@ struct PromiseBuilder {
 
 }  // namespace
 
+std::string qualification_subject(const std::string& station, const std::string& recipe) {
+  return fmt::format("qualification {} {}", station, recipe);
+}
+
 std::vector<std::string> subjects_of(const dispatch::Command& command) {
   std::vector<std::string> subjects;
   const auto add = [&](const char* kind, const std::string& name) {
@@ -182,6 +227,8 @@ std::vector<std::string> subjects_of(const dispatch::Command& command) {
         if constexpr (requires { each.model; }) add("plant", "model");
         if constexpr (std::same_as<Command, dispatch::SetStation>) add("station", each.station);
         if constexpr (std::same_as<Command, dispatch::SetRecipe>) add("recipe", each.recipe);
+        if constexpr (std::same_as<Command, dispatch::QualifyTool>)
+          subjects.push_back(qualification_subject(each.station, each.recipe));
       },
       command);
   return subjects;

@@ -23,6 +23,8 @@ struct Promise {
   std::function<bool(const PhysicalJob&)> forbids = nullptr;
 };
 
+/// Returns the subject for a tool's qualification for a recipe.
+std::string qualification_subject(const std::string& station, const std::string& recipe);
 /// Lists the entities that a command modifies, such as "lot A-001" or "station ETC1".
 std::vector<std::string> subjects_of(const dispatch::Command& command);
 

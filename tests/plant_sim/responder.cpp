@@ -67,9 +67,9 @@ void Responder::follow_advice(const std::string& text) {
   const std::size_t start = text.find("cohort ");
   if (start == std::string::npos) return;
   std::istringstream advice(text.substr(start, text.find_first_of(",;)`", start) - start));
-  std::array<std::string, 6> words;
+  std::array<std::string, 7> words;
   for (std::string& word : words) advice >> word;
-  const auto& [program, noun, verb, target, value, option] = words;
+  const auto& [program, noun, verb, target, value, option, flag] = words;
   const std::string command = noun + " " + verb;
   if (command == "stations set") {
     const auto state = dispatch::parse<dispatch::EquipmentState>(value);
@@ -79,6 +79,13 @@ void Responder::follow_advice(const std::string& text) {
   } else if (command == "recipes set") {
     const auto state = dispatch::parse<dispatch::RecipeState>(value);
     if (state) send(dispatch::SetRecipe{target, *state, kAdvised});
+  } else if (command == "stations qualify") {
+    send(dispatch::QualifyTool{target, value, true, kAdvised});
+  } else if (command == "stations complete-pm") {
+    send(dispatch::CompletePm{target, value, kAdvised});
+  } else if (command == "lots dedicate" && value == "--step" && flag == "--clear") {
+    send(
+        dispatch::DedicateLot{target, static_cast<std::uint16_t>(std::stoi(option)), "", kAdvised});
   } else if (command == "transport level") {
     send(dispatch::SetVehicleLevel{target, value});
   } else if (command == "materials pass-reticle") {

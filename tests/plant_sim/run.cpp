@@ -163,8 +163,12 @@ class Run {
       }
       // The previous release does not count outages towards queue times.
       judge_.wafers().forget_timers();
+      await_level(kNewestLevel);
+      const stations::PlantModel model = generate_plant(context_.scenario).model;
+      if (model != file_.model) people_.send({dispatch::ChangeModel{model}}, {0, ""});
+    } else {
+      await_level(context_.options.level);
     }
-    await_level(context_.options.level);
     if (context_.scenario.has("charts") && context_.options.level == kNewestLevel) {
       charts_.save_chart();
       run_for(seconds(3));
@@ -231,6 +235,7 @@ class Run {
           is_audited_ = true;
           if (!lots) return context_.fail("history", "cannot read the lots: {}", lots.error().text);
           judge_.wafers().check_histories(*lots);
+          judge_.wafers().check_violation_count(cluster_.book().counters.queue_limits_exceeded);
           judge_.evidence().check_histories(*lots);
           records_.check_runs(*lots);
         }));
@@ -239,7 +244,9 @@ class Run {
   }
 
   Context context_;
-  PlantFile file_ = generate_plant(context_.scenario);
+  PlantFile file_ =
+      generate_plant(context_.scenario,
+                     context_.scenario.has("upgrade") ? kNewestLevel - 1 : context_.options.level);
   Floor floor_{context_, file_.model};
   Cluster cluster_{context_, floor_, file_};
   Judge judge_{context_, floor_, cluster_};
@@ -268,6 +275,17 @@ std::vector<std::string> required_counts(std::uint64_t first_seed, std::uint64_t
   const bool has_dialects = first_seed >= kFirstDialectSeed;
   const bool is_full = !has_dialects || seed_count >= kMinFullCampaignSeeds;
   std::vector<std::string> names;
+  if (first_seed >= kFirstRuleSeed) {
+    names = {"batch limits checked",   "cascaded jobs",         "counted limits checked",
+             "dedications checked",    "PM plans checked",      "qualifications checked",
+             "setup changes",          "skipped steps checked", "timed waits checked",
+             "wafers reworked by rule"};
+    for (const std::string& name : People::event_names()) {
+      if (first_seed_with(name) == kFirstRuleSeed) names.push_back("command " + name);
+    }
+    if (!is_full) return names;
+    for (const auto name : kRuleFeatures) names.push_back(fmt::format("edit {}", name));
+  }
   for (const std::string& name : Faults::names()) {
     if (Faults::needs_dialects(name) ? has_dialects : is_full) names.push_back("fault " + name);
   }
@@ -278,14 +296,17 @@ std::vector<std::string> required_counts(std::uint64_t first_seed, std::uint64_t
   if (!is_full) return names;
   if (first_seed >= kFirstChartSeed)
     names.insert(names.end(), {"chart holds", "notes signed", "runs checked"});
-  for (const std::string& pair : feature_pairs(kFeatures)) {
-    if (first_seed < kFirstChartSeed && (pair.contains("charts") || pair.contains("records")))
-      continue;
-    if (has_dialects || !pair.contains("dialects")) names.push_back(pair);
-  }
+  std::vector<std::string> features = feature_names();
+  // Plants with many stations are too rare to meet every other feature.
+  std::erase_if(features, [=](const std::string& name) {
+    return first_seed < first_seed_with(name) || name == "many-stations";
+  });
+  std::ranges::copy(feature_pairs(features), std::back_inserter(names));
   names.insert(names.end(), {"lot steps", "archive entries", "wafers checked", "MES requests",
                              "responses to alarms"});
-  for (const std::string& name : People::event_names()) names.push_back("command " + name);
+  for (const std::string& name : People::event_names()) {
+    if (first_seed_with(name) == 0) names.push_back("command " + name);
+  }
   for (const std::string& name : edit_names()) names.push_back("edit " + name);
   for (const auto name : stations::kPolicyNames) names.push_back(fmt::format("policy {}", name));
   return names;

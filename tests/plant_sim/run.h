@@ -36,8 +36,8 @@ struct RunResult {
 RunResult run_scenario(const Scenario& scenario, const RunOptions& options);
 
 /// Lists the coverage counters that must be nonzero after a campaign: commands, model edits,
-/// faults, dispatch rules, feature pairs and traits. A campaign of fewer than 150 dialect seeds
-/// need only cover the dialects.
+/// faults, dispatch rules, feature pairs and traits. A campaign of fewer than 150 seeds with
+/// dialects or process rules need only cover those.
 std::vector<std::string> required_counts(std::uint64_t first_seed, std::uint64_t seed_count);
 
 }  // namespace cohort::plant_sim

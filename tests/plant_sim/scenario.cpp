@@ -19,6 +19,13 @@ constexpr int kMaxHosts = 5;
 constexpr std::int64_t kMaxEventTimeMs = 3'600'000;
 constexpr std::size_t kMaxEvents = 10'000;
 
+constexpr auto kBasicFeatures = std::to_array<std::string_view>(
+    {"batches", "max-batches", "test-wafers", "load-ports", "stockers", "transfer-controller",
+     "blocks", "reticles", "resist", "queue-times", "metrology", "long-names", "third-party-tools",
+     "small-book", "operators", "mes", "witness", "upgrade"});
+constexpr auto kRuleCommands =
+    std::to_array<std::string_view>({"skip-step", "dedicate", "qualify", "complete-pm"});
+
 /// Adds random events drawn from only a few event types, which makes rare combinations of those
 /// types more likely.
 void add_events(Random random, std::vector<std::string> names, int count, int length_ms,
@@ -44,7 +51,8 @@ std::vector<std::string> fault_names(bool for_dialects) {
 }
 
 void add_dialects(Random random, int length_ms, Scenario& scenario) {
-  if (!random.chance(0.8)) return;
+  // Dialect tools keep no job records, so they limit what can be checked after a restore.
+  if (!random.chance(scenario.seed < kFirstRuleSeed ? 0.8 : 0.4)) return;
   scenario.features.emplace("dialects");
   if (random.chance(0.7)) scenario.features.emplace("metrology");
   const std::vector<std::string> names = fault_names(true);
@@ -52,6 +60,19 @@ void add_dialects(Random random, int length_ms, Scenario& scenario) {
     scenario.events.push_back({random.duration_ms(0, length_ms), random.pick(names),
                                random.between<std::uint64_t>(0, 999'999)});
   }
+}
+
+void add_process_rules(Random random, int length_ms, Scenario& scenario) {
+  const double share = random.pick({0.2, 0.5, 0.8});
+  for (const std::string_view feature : kRuleFeatures) {
+    if (random.chance(share)) scenario.features.emplace(feature);
+  }
+  if (scenario.has("batch-limits")) scenario.features.emplace("batches");
+  if (random.chance(0.5)) scenario.features.emplace("start-options");
+  if (random.chance(0.05)) scenario.features.emplace("many-stations");
+  std::vector<std::string> names(kRuleCommands.begin(), kRuleCommands.end());
+  names.insert(names.end(), {"rework", "experiment", "change-plant"});
+  add_events({scenario.seed, "rule commands"}, names, random.between(5, 30), length_ms, scenario);
 }
 
 /// Parses one line. Returns a description of the expected syntax on error, or an empty string on
@@ -65,7 +86,8 @@ std::string parse_line(const std::string& keyword, std::istream& in, Scenario& s
   }
   if (keyword == "features") {
     for (std::string feature; in >> feature; scenario.features.insert(feature)) {
-      if (!contains(kFeatures, feature)) return fmt::format("{}", fmt::join(kFeatures, ", "));
+      if (!contains(feature_names(), feature))
+        return fmt::format("{}", fmt::join(feature_names(), ", "));
     }
     return "";
   }
@@ -91,8 +113,18 @@ void sort_events(std::vector<Event>& events) {
 
 }  // namespace
 
+const std::vector<std::string>& feature_names() {
+  static const std::vector<std::string> kNames = [] {
+    std::vector<std::string> names(kBasicFeatures.begin(), kBasicFeatures.end());
+    names.insert(names.end(), {"dialects", "charts", "records", "start-options", "many-stations"});
+    names.insert(names.end(), kRuleFeatures.begin(), kRuleFeatures.end());
+    return names;
+  }();
+  return kNames;
+}
+
 bool Scenario::has(std::string_view feature) const {
-  COHORT_ASSERT(contains(kFeatures, feature), "the feature exists");
+  COHORT_ASSERT(contains(feature_names(), feature), "the feature exists");
   return features.contains(feature);
 }
 
@@ -109,8 +141,7 @@ Scenario generate_scenario(std::uint64_t seed) {
   Scenario scenario;
   scenario.seed = seed;
   scenario.hosts = random.pick<std::uint16_t>({2, 2, 2, 3, 3, 3, 3, 3, 4, 5});
-  for (const std::string_view feature : kFeatures) {
-    if (feature == "dialects" || feature == "charts" || feature == "records") continue;
+  for (const std::string_view feature : kBasicFeatures) {
     const bool is_slow = feature == "max-batches" || feature == "upgrade";
     if (random.chance(is_slow ? 0.15 : 0.4)) scenario.features.emplace(feature);
   }
@@ -119,31 +150,38 @@ Scenario generate_scenario(std::uint64_t seed) {
     scenario.events.push_back({millis(i < 2 ? i : random.between(0, length_ms)), "release",
                                random.between<std::uint64_t>(0, 999'999)});
   }
-  add_events({seed, "commands"}, People::event_names(), random.between(10, 120), length_ms,
-             scenario);
+  std::vector<std::string> commands = People::event_names();
+  std::erase_if(commands, [](const std::string& name) { return contains(kRuleCommands, name); });
+  add_events({seed, "commands"}, commands, random.between(10, 120), length_ms, scenario);
   add_events({seed, "faults"}, fault_names(false), random.between(0, 10), length_ms, scenario);
   if (seed >= kFirstDialectSeed) add_dialects({seed, "dialects"}, length_ms, scenario);
   if (seed >= kFirstChartSeed && Random(seed, "charts").chance(0.5))
     scenario.features.emplace("charts");
   if (seed >= kFirstChartSeed && Random(seed, "records").chance(0.25))
     scenario.features.emplace("records");
+  if (seed >= kFirstRuleSeed) add_process_rules({seed, "rules"}, length_ms, scenario);
   sort_events(scenario.events);
   return scenario;
 }
 
 std::vector<std::string> ingredient_names() {
-  std::vector<std::string> names(kFeatures.begin(), kFeatures.end());
+  std::vector<std::string> names = feature_names();
   std::ranges::copy(People::event_names(), std::back_inserter(names));
   std::ranges::copy(Faults::names(), std::back_inserter(names));
   return names;
 }
 
+std::uint64_t first_seed_with(const std::string& ingredient) {
+  if (ingredient == "dialects" || contains(fault_names(true), ingredient)) return kFirstDialectSeed;
+  if (ingredient == "charts" || ingredient == "records") return kFirstChartSeed;
+  if (contains(kBasicFeatures, ingredient)) return 0;
+  return contains(feature_names(), ingredient) || contains(kRuleCommands, ingredient)
+             ? kFirstRuleSeed
+             : 0;
+}
+
 std::uint64_t find_seed(std::uint64_t first, const std::vector<std::string>& ingredients) {
-  for (const std::string& name : ingredients) {
-    if (name == "charts" || name == "records") first = std::max(first, kFirstChartSeed);
-    if (name == "dialects" || contains(fault_names(true), name))
-      first = std::max(first, kFirstDialectSeed);
-  }
+  for (const std::string& name : ingredients) first = std::max(first, first_seed_with(name));
   for (std::uint64_t seed = first;; ++seed) {
     const Scenario scenario = generate_scenario(seed);
     const auto occurs = [&](const std::string& name) {

@@ -13,33 +13,20 @@
 
 namespace cohort::plant_sim {
 
-/// Optional plant features. Each seed enables a random subset.
-inline constexpr auto kFeatures = std::to_array<std::string_view>({"batches",
-                                                                   "max-batches",
-                                                                   "test-wafers",
-                                                                   "load-ports",
-                                                                   "stockers",
-                                                                   "transfer-controller",
-                                                                   "blocks",
-                                                                   "reticles",
-                                                                   "resist",
-                                                                   "queue-times",
-                                                                   "metrology",
-                                                                   "long-names",
-                                                                   "third-party-tools",
-                                                                   "small-book",
-                                                                   "operators",
-                                                                   "mes",
-                                                                   "witness",
-                                                                   "upgrade",
-                                                                   "dialects",
-                                                                   "charts",
-                                                                   "records"});
+/// The features that add process rules to the model, in the order in which they are applied.
+inline constexpr auto kRuleFeatures = std::to_array<std::string_view>(
+    {"dedication", "rework-loops", "sampling", "qualification", "setups", "batch-limits",
+     "cascading", "pm", "timed-waits", "counted-limits"});
+
+/// Lists the optional plant features. Each seed enables a random subset.
+const std::vector<std::string>& feature_names();
 
 /// The first seed that can have the feature `dialects`. Most later seeds have it.
 inline constexpr std::uint64_t kFirstDialectSeed = 3'000'001;
 /// The first seed that can have the features `charts` and `records`.
 inline constexpr std::uint64_t kFirstChartSeed = 4'000'001;
+/// The first seed that can have process rules, their commands, `start-options` and `many-stations`.
+inline constexpr std::uint64_t kFirstRuleSeed = 5'000'001;
 
 /// A command or a fault. `choice` seeds the selection of its target and values from the plant's
 /// state, so an event remains valid when other events are removed.
@@ -57,7 +44,7 @@ struct Scenario {
   std::vector<Event> events;  ///< Events, sorted by time.
   bool operator==(const Scenario&) const = default;
 
-  /// Returns true if the feature is enabled. Requires: `feature` is in kFeatures.
+  /// Returns true if the feature is enabled. Requires: `feature` is in feature_names().
   bool has(std::string_view feature) const;
   bool has_event(std::string_view name) const;
   bool may_lose_data() const { return has_event("restore") || has_event("forced-view"); }
@@ -70,6 +57,8 @@ Scenario generate_scenario(std::uint64_t seed);
 
 /// Lists all features, commands and faults.
 std::vector<std::string> ingredient_names();
+/// Returns the first seed that can have a feature, command or fault.
+std::uint64_t first_seed_with(const std::string& ingredient);
 /// Returns the lowest seed, starting at `first`, whose scenario contains all the given features,
 /// commands and faults.
 /// Requires: all names are in ingredient_names(), and there are few enough to occur in one

@@ -32,7 +32,8 @@ class PlantScenarioTest : public QObject {
   void everyCommandOfScheduling_isGenerated() {
     std::set<std::string> generated;
     for (std::uint64_t seed = 1; seed <= 50; ++seed) {
-      for (const Event& event : generate_scenario(seed).events) generated.insert(event.name);
+      for (const Event& event : generate_scenario(kFirstRuleSeed + seed).events)
+        generated.insert(event.name);
     }
     // The scheduling service's error message for an unknown command lists all valid commands.
     const auto refusal = QString::fromStdString(services::scheduling::command_of({}).error().text);

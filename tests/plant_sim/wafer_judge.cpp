@@ -4,21 +4,98 @@ namespace cohort::plant_sim {
 
 using services::scheduling::LotDetail;
 
-bool WaferJudge::Wafer::go_to(std::uint16_t step) {
-  if (step == next_step) return true;
-  const auto request =
-      std::ranges::find_if(requested_steps, [&](const auto& each) { return each.second == step; });
-  if (request == requested_steps.end()) return false;
-  requested_steps.erase(request);
-  next_step = step;
-  timers.clear();
-  return true;
+std::ptrdiff_t WaferJudge::Wafer::run_count(std::uint16_t step) const {
+  return std::ranges::count(steps, step, [](const PhysicalJob* job) { return job->job.step; });
 }
 
 WaferJudge::Wafer& WaferJudge::wafer(const std::string& name) {
   const auto [entry, is_new] = wafers_.try_emplace(name);
-  if (is_new) entry->second.changed_at = context_.now();
-  return entry->second;
+  Wafer& each = entry->second;
+  if (!is_new) return each;
+  each.changed_at = context_.now();
+  each.position.last.lot = name.substr(0, name.rfind('.'));
+  for (const auto& [id, start] : start_steps_) {
+    if (start.lot != each.position.last.lot) continue;
+    each.position.requests[id] = {start};
+    each.first_step = std::max(each.first_step, start.step);
+  }
+  return each;
+}
+
+void WaferJudge::observe_route(Wafer& each, const stations::Route& route) {
+  std::vector<stations::Route>& routes = each.position.routes;
+  if (!routes.empty() && routes.back().step_rules == route.step_rules) return;
+  routes.push_back(route);
+  if (routes.size() == 1) return;
+  each.has_route_changed = true;
+  each.changed_at = context_.now();
+  each.dedications.forget_all();
+  if (each.is_recovering) each.is_followed = false;
+}
+
+PlantTime WaferJudge::go_to(const std::string& name, std::uint16_t step, const std::string& place) {
+  Wafer& each = wafer(name);
+  RoutePosition& position = each.position;
+  NextSteps next = position.next_steps();
+  std::set<std::uint16_t> valid;
+  for (const RoutePath& path : next.paths) valid.insert(path.step);
+  std::erase_if(next.paths, [=](const RoutePath& path) { return path.step != step; });
+  if (next.paths.empty()) {
+    context_.fail("route", "wafer {} reaches step {} at {}, but needs step {}", name, step, place,
+                  fmt::join(valid, " or "));
+    return 0;
+  }
+  const std::uint16_t last = position.last.step;
+  const bool may_be_at_limit =
+      each.has_route_changed || each.has_extra_reworks ||
+      each.run_count(last) > position.routes.back().rule_at(last).rework.max_reworks;
+  if (!may_be_at_limit || each.steps.empty() || each.held_at < each.steps.back()->sent_at)
+    std::erase_if(next.paths, std::mem_fn(&RoutePath::omits_rework));
+  if (next.paths.empty()) {
+    context_.fail(
+        "rework",
+        "wafer {} failed inspection step {}, but was neither reworked nor held at the limit", name,
+        last);
+    return 0;
+  }
+  const RoutePath path = std::ranges::min(
+      next.paths, {}, [](const RoutePath& candidate) { return candidate.requests.size(); });
+  if (path.requests.empty() && step <= last) context_.count("wafers reworked by rule");
+  for (const std::uint64_t id : path.requests) position.requests.erase(id);
+  position.open_step = step;
+  std::erase_if(each.timers, [&](const QueueTimer& timer) {
+    return path.is_redirected || timer.limit.from_step >= step ||
+           next.skipped.contains(timer.limit.to_step);
+  });
+  for (const std::uint16_t skipped : next.skipped)
+    each.dedications.on_step(position.routes.back(), skipped, "");
+  position.routes.erase(position.routes.begin(), position.routes.end() - 1);
+  return std::ranges::min(next.paths, {}, &RoutePath::wait_ms).wait_ms;
+}
+
+void WaferJudge::check_rules(const std::string& name, const stations::Job& job,
+                             const stations::Route& route, PlantTime wait_ms) {
+  const Wafer& each = wafer(name);
+  if (wait_ms > 0 && !each.steps.empty()) {
+    context_.count("timed waits checked");
+    const Duration until = each.steps.back()->ended_at + true_duration(wait_ms);
+    if (context_.now() + kClockTolerance < until) {
+      context_.fail("timed-wait", "wafer {} starts step {}, but must wait until {} ms", name,
+                    job.step, to_millis(until));
+    }
+  }
+  if (const std::string tool = each.dedications.tool_for(job.step); !tool.empty()) {
+    context_.count("dedications checked");
+    if (tool != job.station && !each.dedications.is_requested(job.step, job.station)) {
+      context_.fail("dedication", "{} starts step {} of wafer {}, which is dedicated to {}",
+                    job.station, job.step, name, tool);
+    }
+  }
+  const stations::ReworkLoop& loop = route.rule_at(job.step).rework;
+  if (loop.to_step != 0 && !each.has_route_changed && each.run_count(job.step) > loop.max_reworks) {
+    context_.fail("rework", "wafer {} returns to step {} more than {} times", name, job.step,
+                  loop.max_reworks);
+  }
 }
 
 void WaferJudge::on_start(const PhysicalJob& job, const dispatch::Book& book) {
@@ -26,6 +103,7 @@ void WaferJudge::on_start(const PhysicalJob& job, const dispatch::Book& book) {
   for (const Carrier& carrier : job.carriers) {
     for (const std::string& name : carrier.wafers) {
       Wafer& each = wafer(name);
+      if (!carrier.route.steps.empty()) observe_route(each, carrier.route);
       if (!each.is_followed) continue;
       if (each.running != nullptr) {
         context_.fail("location", "{} starts with wafer {}, which is still in {}", job.job.station,
@@ -56,14 +134,13 @@ void WaferJudge::start_step(const std::string& name, const PhysicalJob& job,
                             const stations::Route& route) {
   Wafer& each = wafer(name);
   const std::uint16_t step = job.job.step;
-  if (!each.go_to(step)) {
-    context_.fail("route", "{} starts step {} of wafer {}, which needs step {}", job.job.station,
-                  step, name, each.next_step);
-  }
+  check_rules(name, job.job, route, go_to(name, step, job.job.station));
+  each.is_recovering = each.is_late = false;
   for (const QueueTimer& timer : each.timers) {
     const bool is_late = context_.now() > timer.deadline + kClockTolerance;
-    const bool applies = timer.limit.to_step == step && contains(route.queue_limits, timer.limit);
-    if (applies && is_late) each.exceeded = timer;
+    if (!is_late || timer.limit.to_step != step) continue;
+    if (contains(route.queue_limits, timer.limit)) each.exceeded = timer;
+    if (contains(route.counted_limits, timer.limit)) each.is_late = true;
   }
   std::erase_if(each.timers, [&](const QueueTimer& timer) { return timer.limit.to_step == step; });
 }
@@ -79,20 +156,62 @@ void WaferJudge::on_end(const PhysicalJob& job) {
   const bool completed = job.state == stations::JobState::kCompleted;
   if (completed && !job.job.to_port.empty() && job.sent_at > data_lost_at_)
     ports_[job.job.lots.front()] = job.job.to_port;
-  for (const Carrier& carrier : job.carriers) {
+  for (std::size_t carrier = 0; carrier < job.carriers.size(); ++carrier) {
     if (completed && !job.is_move()) context_.count("lot steps");
-    for (const std::string& name : carrier.wafers) {
+    for (const std::string& name : job.carriers[carrier].wafers) {
       Wafer& each = wafer(name);
       const bool was_running = each.running == &job;
       if (was_running) each.running = nullptr;
       if (job.is_move() && was_running) each.area = completed ? job.job.to : job.job.from;
-      if (job.is_move() || !completed) continue;
-      each.steps.push_back(&job);
-      each.next_step = job.job.step + 1;
-      for (const stations::QueueLimit& limit : carrier.route.queue_limits) {
-        if (limit.from_step != job.job.step) continue;
-        each.timers.push_back({limit, job.ended_at, job.ended_at + true_duration(limit.limit_ms)});
-      }
+      if (!job.is_move() && completed) complete_step(each, job, carrier);
+    }
+  }
+}
+
+void WaferJudge::complete_step(Wafer& each, const PhysicalJob& job, std::size_t carrier) {
+  const std::string& lot = job.carriers[carrier].lot;
+  const stations::Route& route = job.carriers[carrier].route;
+  each.steps.push_back(&job);
+  each.position.last = {lot, job.job.pass_of(carrier), job.job.step};
+  each.position.open_step = 0;
+  if (each.position.routes.size() == 1)
+    each.dedications.on_step(route, job.job.step, job.job.station);
+  if (each.is_late) counted_violations_.emplace(job.job.key, lot);
+  for (const auto* const limits : {&route.queue_limits, &route.counted_limits}) {
+    for (const stations::QueueLimit& limit : *limits) {
+      if (limit.from_step != job.job.step) continue;
+      each.timers.push_back({limit, job.ended_at, job.ended_at + true_duration(limit.limit_ms)});
+    }
+  }
+}
+
+void WaferJudge::record_lot_command(std::uint64_t id, const dispatch::Command& command,
+                                    const dispatch::Book& book, const std::string& lot) {
+  if (!book.active.contains(lot)) return;
+  const dispatch::Lot& before = book.active.at(lot);
+  for (const std::string& name : wafer_names(book, before)) {
+    Wafer& each = wafer(name);
+    each.changed_at = context_.now();
+    if (const auto* skip = std::get_if<dispatch::SkipStep>(&command)) {
+      each.position.requests[id] = {{lot, before.pass, skip->step}, true};
+    } else if (const auto* rework = std::get_if<dispatch::ReworkLot>(&command)) {
+      each.position.requests[id] = {{.step = rework->to_step}};
+      each.has_extra_reworks = true;
+    } else if (const auto* reroute = std::get_if<dispatch::ChangeRoute>(&command)) {
+      if (reroute->next_step == 0) continue;
+      each.position.requests[id] = {{.step = reroute->next_step}};
+      each.timers.clear();
+      if (before.route == 0) continue;
+      each.has_route_changed = true;
+      each.dedications.forget_all();
+    } else if (const auto* dedicate = std::get_if<dispatch::DedicateLot>(&command)) {
+      const std::uint16_t source = book.route_of(before).rule_at(dedicate->step).same_tool_as;
+      each.dedications.on_command(id, *dedicate, before.step <= source);
+    } else if (std::holds_alternative<dispatch::MergeLot>(command)) {
+      each.has_extra_reworks = true;
+      each.dedications.forget_before(before.step);
+    } else if (std::holds_alternative<dispatch::ScrapWafers>(command)) {
+      each.may_be_scrapped |= book.level < dispatch::kLevelOfGenealogy;
     }
   }
 }
@@ -100,22 +219,16 @@ void WaferJudge::on_end(const PhysicalJob& job) {
 void WaferJudge::on_command(std::uint64_t id, const dispatch::Command& command,
                             const dispatch::Book& book) {
   observe(book);
-  const auto change = [&](const std::string& lot, std::uint16_t next_step = 0) {
-    if (!book.active.contains(lot)) return;
-    for (const std::string& name : wafer_names(book, book.active.at(lot))) {
-      Wafer& each = wafer(name);
-      each.changed_at = context_.now();
-      each.may_be_scrapped |= book.level < dispatch::kLevelOfGenealogy &&
-                              std::holds_alternative<dispatch::ScrapWafers>(command);
-      if (next_step == 0) continue;
-      each.requested_steps.emplace(id, next_step);
-      if (std::holds_alternative<dispatch::ChangeRoute>(command)) each.timers.clear();
-    }
-  };
+  const auto change = [&](const std::string& lot) { record_lot_command(id, command, book, lot); };
   if (const auto* split = std::get_if<dispatch::SplitLot>(&command)) change(split->lot);
   if (const auto* scrap = std::get_if<dispatch::ScrapWafers>(&command)) change(scrap->lot);
-  if (const auto* to = std::get_if<dispatch::ReworkLot>(&command)) change(to->lot, to->to_step);
-  if (const auto* to = std::get_if<dispatch::ChangeRoute>(&command)) change(to->lot, to->next_step);
+  if (const auto* rework = std::get_if<dispatch::ReworkLot>(&command)) change(rework->lot);
+  if (const auto* reroute = std::get_if<dispatch::ChangeRoute>(&command)) change(reroute->lot);
+  if (const auto* skip = std::get_if<dispatch::SkipStep>(&command)) change(skip->lot);
+  if (const auto* dedicate = std::get_if<dispatch::DedicateLot>(&command)) change(dedicate->lot);
+  if (const auto* start = std::get_if<dispatch::ReleaseLots>(&command)) {
+    if (start->options.step != 0) start_steps_[id] = {start->lot, 0, start->options.step};
+  }
   if (const auto* resolve = std::get_if<dispatch::ResolveLot>(&command)) {
     ports_.erase(resolve->lot);
     // When an operator resolves a step as not done, the lot starts a new pass, just as it does for
@@ -136,7 +249,15 @@ void WaferJudge::on_command(std::uint64_t id, const dispatch::Command& command,
 }
 
 void WaferJudge::on_refusal(std::uint64_t id) {
-  for (auto& [name, each] : wafers_) each.requested_steps.erase(id);
+  start_steps_.erase(id);
+  for (auto& [name, each] : wafers_) {
+    each.position.requests.erase(id);
+    each.dedications.on_refusal(id);
+  }
+}
+
+void WaferJudge::on_confirmation(std::uint64_t id) {
+  for (auto& [name, each] : wafers_) each.dedications.on_confirmation(id);
 }
 
 void WaferJudge::observe(const dispatch::Book& book) {
@@ -144,9 +265,11 @@ void WaferJudge::observe(const dispatch::Book& book) {
     // Hold reasons from the command generator start with '<'.
     const bool is_held = std::ranges::any_of(
         lot.holds, [](const dispatch::Hold& hold) { return !hold.reason.starts_with('<'); });
-    if (!observed_lots_.insert(id).second && !is_held) continue;
+    const stations::Route& route = book.route_of(lot);
+    if (std::exchange(observed_routes_[id], route) == route && !is_held) continue;
     for (const std::string& name : wafer_names(book, lot)) {
       Wafer& each = wafer(name);
+      observe_route(each, route);
       if (is_held) each.held_at = context_.now();
     }
   }
@@ -160,6 +283,7 @@ void WaferJudge::on_data_loss(Duration since) {
   data_lost_at_ = context_.now();
   for (auto& [name, each] : wafers_) {
     if (each.changed_at >= since) each.is_followed = false;
+    each.is_recovering = true;
     // The plant does not read the vehicles' job histories, so operators return carriers to their
     // recorded locations.
     each.area.clear();
@@ -178,6 +302,20 @@ std::string WaferJudge::area_of(const dispatch::Book& book, const dispatch::Lot&
   return wafer(wafer_names(book, lot).front()).area;
 }
 
+void WaferJudge::check_skips(const std::string& name, std::span<const LotDetail::Step> history) {
+  const Wafer& each = wafer(name);
+  std::int64_t next = each.first_step;
+  for (const LotDetail::Step& step : history) {
+    if (step.step > next && !each.has_route_changed)
+      context_.fail("history", "wafer {} skipped step {} without a record", name, next);
+    if (step.station.empty() == step.skip_reason.empty())
+      context_.fail("history", "step {} of wafer {} needs either a tool or a skip reason",
+                    step.step, name);
+    if (step.station.empty()) context_.count("skipped steps checked");
+    next = step.step + 1;
+  }
+}
+
 void WaferJudge::check_steps(const std::string& name, const LotDetail& lot,
                              std::int64_t step_count) {
   const Wafer& each = wafer(name);
@@ -191,14 +329,16 @@ void WaferJudge::check_steps(const std::string& name, const LotDetail& lot,
   }
   const auto group = std::ranges::find_if(
       lot.wafer_groups, [&](const auto& candidate) { return contains(candidate.wafers, name); });
-  for (const LotDetail::Step& step :
-       group == lot.wafer_groups.end() ? lot.history : group->history) {
+  auto history = group == lot.wafer_groups.end() ? lot.history : group->history;
+  if (group == lot.wafer_groups.end()) history.resize(static_cast<std::size_t>(step_count));
+  check_skips(name, history);
+  for (const LotDetail::Step& step : history) {
+    if (step.station.empty()) continue;
     const bool is_excused =
         may_lack_records_ && step.station == "unknown" && shown.size() < real.size();
     const std::string& tool = is_excused ? each.steps[shown.size()]->job.station : step.station;
     shown.push_back(fmt::format("{}@{}", step.step, tool));
   }
-  if (group == lot.wafer_groups.end()) shown.resize(static_cast<std::size_t>(step_count));
   if (real != shown) {
     context_.fail("history", "wafer {} had the steps [{}], but lot {} shows [{}]", name,
                   fmt::join(real, " "), lot.lot, fmt::join(shown, " "));
@@ -210,11 +350,15 @@ void WaferJudge::check_finished(const std::string& name, const std::string& lot)
   Wafer& each = wafer(name);
   if (!each.is_followed) return;
   check_held(name);
-  const auto step_out = static_cast<std::uint16_t>(each.route_length + 1);
-  if (!each.go_to(step_out)) {
-    context_.fail("route", "lot {} is finished, but wafer {} needs step {}", lot, name,
-                  each.next_step);
-  }
+  go_to(name, static_cast<std::uint16_t>(each.route_length + 1), "the exit in lot " + lot);
+}
+
+void WaferJudge::check_violation_count(std::uint64_t reported) {
+  if (context_.scenario.may_lose_data()) return;
+  if (!counted_violations_.empty()) context_.count("counted limits checked");
+  if (reported >= counted_violations_.size()) return;
+  context_.fail("queue-time", "{} steps violated a counted limit, but the plant reports {}",
+                counted_violations_.size(), reported);
 }
 
 void WaferJudge::check_histories(const std::vector<LotDetail>& lots) {

@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "platform/base/instrument.h"
 #include "sensors/api.h"
 
 namespace cohort::services::scheduling {
@@ -88,6 +89,7 @@ sensors::Run describe_run(const dispatch::Book& book, const dispatch::Order& ord
   for (const std::string& name : order.lots) {
     const dispatch::Lot* const lot = book.lot(name);
     run.lots.push_back({name, lot == nullptr ? "" : format_slots(*lot)});
+    if (COHORT_MUTANT("run_lists_one_lot")) break;
   }
   std::int64_t values = 0;
   for (const dispatch::LotValues& group : result.values) values += std::ssize(group.values);

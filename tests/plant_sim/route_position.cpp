@@ -1,0 +1,69 @@
+#include "tests/plant_sim/route_position.h"
+
+#include "stations/model/lot_draws.h"
+
+namespace cohort::plant_sim {
+
+namespace {
+
+stations::LotDraws draws_at(const LotStep& at) {
+  return {stations::LotDraws::key_of(at.lot), at.pass, at.step};
+}
+
+struct PathSearch {
+  const RoutePosition& position;
+  NextSteps found = {};
+
+  /// Records that the lot can wait for `step`, and follows a request to skip that step.
+  void stop_at(std::uint16_t step, RoutePath path) {
+    path.step = step;
+    found.paths.push_back(path);
+    for (const auto& [id, request] : position.requests) {
+      if (!request.is_skip || request.target.step != step || path.requests.contains(id)) continue;
+      RoutePath longer = path;
+      longer.requests.insert(id);
+      for (const stations::Route& route : position.routes) skip(route, request.target, longer);
+    }
+  }
+
+  void skip(const stations::Route& route, const LotStep& at, const RoutePath& path) {
+    found.skipped.insert(at.step);
+    leave(route, at, false, path);
+  }
+
+  void leave(const stations::Route& route, LotStep at, bool was_run, RoutePath path) {
+    path.wait_ms += route.rule_at(at.step).wait_after_ms;
+    for (const auto& [inspection, rule] : route.step_rules) {
+      const bool ends_rework_route =
+          rule.rework.route_steps > 0 && inspection + rule.rework.route_steps == at.step;
+      if (ends_rework_route) return stop_at(rule.rework.to_step, path);
+    }
+    const stations::ReworkLoop& loop = route.rule_at(at.step).rework;
+    if (was_run && draws_at(at).is_reworked(loop.rate_ppm)) {
+      stop_at(loop.route_steps == 0 ? loop.to_step : at.step + 1, path);
+      path.omits_rework = true;
+    }
+    for (int i = 0; i < loop.route_steps; ++i) found.skipped.insert(++at.step);
+    ++at.step;
+    if (draws_at(at).is_sampled(route.rule_at(at.step).sampling_ppm)) return stop_at(at.step, path);
+    skip(route, at, path);
+  }
+};
+
+}  // namespace
+
+NextSteps RoutePosition::next_steps() const {
+  PathSearch search{*this};
+  if (open_step != 0) {
+    search.stop_at(open_step, {});
+  } else {
+    for (const stations::Route& route : routes) search.leave(route, last, true, {});
+  }
+  for (const auto& [id, request] : requests) {
+    if (request.is_skip) continue;
+    search.stop_at(request.target.step, {.requests = {id}, .is_redirected = true});
+  }
+  return search.found;
+}
+
+}  // namespace cohort::plant_sim

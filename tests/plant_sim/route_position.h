@@ -1,0 +1,54 @@
+/// A reference model of the steps that a wafer may run next (docs/protocol/process-rules.md).
+/// It shares only the hash function with the plant. More than one step can be valid, because the
+/// time at which a command or a model edit took effect is unknown.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "stations/model/plant_model.h"
+
+namespace cohort::plant_sim {
+
+/// A step of a lot on one pass.
+struct LotStep {
+  std::string lot = {};
+  std::uint16_t pass = 0;
+  std::uint16_t step = 0;
+};
+
+/// A command that skips a step, or sends the lot to it.
+struct StepRequest {
+  LotStep target;
+  bool is_skip = false;
+};
+
+/// One way to get from a wafer's last step to its next.
+struct RoutePath {
+  std::uint16_t step = 0;  ///< The next step.
+  stations::PlantTime wait_ms = 0;
+  std::set<std::uint64_t> requests = {};  ///< IDs of the commands that the path needs.
+  bool is_redirected = false;             ///< True if one of these commands is not a skip.
+  bool omits_rework = false;  ///< True if the path is valid only at a rework loop's limit.
+};
+
+struct NextSteps {
+  std::vector<RoutePath> paths;
+  std::set<std::uint16_t> skipped;  ///< Steps that at least one path skips.
+};
+
+struct RoutePosition {
+  LotStep last;  ///< The last completed step; step zero for a new wafer.
+  /// A later step that was started and may be repeated; zero if there is none.
+  std::uint16_t open_step = 0;
+  /// Versions of the route that the wafer has been on since it last started a step.
+  std::vector<stations::Route> routes;
+  /// Commands that were not refused, keyed by ID. Each can be used once.
+  std::map<std::uint64_t, StepRequest> requests;
+
+  NextSteps next_steps() const;
+};
+
+}  // namespace cohort::plant_sim

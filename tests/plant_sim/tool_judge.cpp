@@ -1,0 +1,195 @@
+#include "tests/plant_sim/tool_judge.h"
+
+#include "tests/plant_sim/wafer_judge.h"
+
+namespace cohort::plant_sim {
+
+namespace {
+
+/// Returns true if the lot may interrupt a tool's minimum run at the given time.
+bool may_force_setup(const dispatch::Book& book, const dispatch::Lot& lot, PlantTime at_ms) {
+  const bool has_limit =
+      std::ranges::any_of(book.route_of(lot).queue_limits, [&](const stations::QueueLimit& limit) {
+        return limit.from_step < lot.step && lot.step <= limit.to_step;
+      });
+  const int max_wait_hours = lot.priority == dispatch::Priority::kNormal ? 24 : 4;
+  const PlantTime since_ms = lot.history.empty() ? lot.released_ms : lot.history.back().started_ms;
+  return has_limit || !lot.ports.at.empty() ||
+         at_ms - since_ms >= max_wait_hours * stations::kPlantHour;
+}
+
+}  // namespace
+
+void ToolJudge::reset_log(const stations::Station& station, const dispatch::Book& book) {
+  ToolLog log{station_model(book.model, station), book.counters.orders_created + 1};
+  for (const stations::PmPlan& plan : log.model.family.pm_plans) {
+    // Staggering delays the first PM by less than one period.
+    log.pm_due[plan.name] = (plan.by_wafers ? 0 : book.now_ms) + plan.first + plan.period;
+  }
+  logs_.insert_or_assign(station.name, std::move(log));
+}
+
+void ToolJudge::observe(const dispatch::Book& book) {
+  if (logs_.empty() || book.model != model_) {
+    model_ = book.model;
+    std::erase_if(logs_, [this](const auto& entry) {
+      const stations::Station* const station = model_.station(entry.first);
+      if (station == nullptr) return true;
+      const stations::StationModel now = station_model(model_, *station);
+      return now.family != entry.second.model.family || now.recipes != entry.second.model.recipes;
+    });
+    for (const stations::Station& station : model_.stations) {
+      if (!logs_.contains(station.name)) reset_log(station, book);
+    }
+  }
+  for (const auto& [id, lot] : book.active) {
+    if (const auto* const station = model_.station(lot.question.station)) reset_log(*station, book);
+  }
+  for (const auto& [id, sign_off] : sign_offs_) {
+    if (!logs_.contains(sign_off.station)) continue;
+    ToolLog& log = logs_.at(sign_off.station);
+    for (const stations::PmPlan& plan : log.model.family.pm_plans) {
+      if (plan.name != sign_off.plan) continue;
+      const std::int64_t due = (plan.by_wafers ? log.wafers : book.now_ms) + plan.period;
+      log.pm_due[plan.name] = std::max(log.pm_due[plan.name], due);
+    }
+  }
+}
+
+void ToolJudge::on_command(std::uint64_t id, const dispatch::Command& command,
+                           const dispatch::Book& book) {
+  observe(book);
+  if (const auto* sign_off = std::get_if<dispatch::CompletePm>(&command))
+    sign_offs_[id] = *sign_off;
+  const auto* const qualify = std::get_if<dispatch::QualifyTool>(&command);
+  if (qualify != nullptr && qualify->is_qualified) qualifications_[id] = *qualify;
+}
+
+void ToolJudge::on_refusal(std::uint64_t id) {
+  sign_offs_.erase(id);
+  qualifications_.erase(id);
+}
+
+void ToolJudge::on_confirmation(std::uint64_t id, const dispatch::Book& book) {
+  observe(book);
+  sign_offs_.erase(id);
+}
+
+ToolJudge::ToolLog* ToolJudge::find_log(const PhysicalJob& job, const dispatch::Book& book) {
+  if (job.is_move() || !book.orders.contains(job.order)) return nullptr;
+  observe(book);
+  const auto found = logs_.find(job.job.station);
+  if (found == logs_.end() || job.order < found->second.first_order) return nullptr;
+  return found->second.model.recipe(job.job.recipe) == nullptr ? nullptr : &found->second;
+}
+
+void ToolJudge::on_request(const PhysicalJob& job, const dispatch::Book& book) {
+  const ToolLog* const log = find_log(job, book);
+  if (log == nullptr) return;
+  const stations::Recipe& recipe = *log->model.recipe(job.job.recipe);
+  check_qualification(job.job, recipe);
+  check_batch(book.orders.at(job.order), recipe);
+  check_cascade(*log, job, book);
+}
+
+void ToolJudge::on_start(const PhysicalJob& job, const dispatch::Book& book) {
+  ToolLog* const log = find_log(job, book);
+  if (log == nullptr) return;
+  check_setup(*log, job, book);
+  check_pm(*log, book.orders.at(job.order));
+  for (const Carrier& carrier : job.carriers) log->wafers += std::ssize(carrier.wafers);
+  if (!log->jobs.empty() && log->jobs.back()->state == stations::JobState::kRunning)
+    context_.count("cascaded jobs");
+  log->jobs.push_back(&job);
+}
+
+/// Checks the plant file's list. The checker `start` covers tools that a person has disqualified.
+void ToolJudge::check_qualification(const stations::Job& job, const stations::Recipe& recipe) {
+  if (recipe.qualified_tools.empty()) return;
+  context_.count("qualifications checked");
+  if (contains(recipe.qualified_tools, job.station)) return;
+  for (const auto& [id, qualify] : qualifications_) {
+    if (qualify.station == job.station && qualify.recipe == job.recipe) return;
+  }
+  context_.fail("qualification", "{} receives job {}, but is not qualified for {}", job.station,
+                job.key, job.recipe);
+}
+
+void ToolJudge::check_batch(const dispatch::Order& order, const stations::Recipe& recipe) {
+  if (recipe.min_batch_lots == 0 && recipe.max_batch_lots == 0) return;
+  context_.count("batch limits checked");
+  const std::size_t size = order.lots.size();
+  if (recipe.max_batch_lots != 0 && size > recipe.max_batch_lots) {
+    context_.fail("batch", "{} receives {} lots; the maximum for {} is {}", order.station, size,
+                  recipe.name, recipe.max_batch_lots);
+  }
+  if (recipe.min_batch_lots != 0 && order.short_batch != (size < recipe.min_batch_lots)) {
+    context_.fail("batch", "{} lots at {} count as a {} batch; the minimum is {}", size,
+                  order.station, order.short_batch ? "partial" : "full", recipe.min_batch_lots);
+  }
+}
+
+void ToolJudge::check_cascade(const ToolLog& log, const PhysicalJob& job,
+                              const dispatch::Book& book) {
+  const auto fail = [&](const char* problem) {
+    context_.fail("cascade", "{} is busy and receives job {}, {}", job.job.station, job.job.key,
+                  problem);
+  };
+  std::vector<const PhysicalJob*> inside;
+  for (const PhysicalJob* const other : log.jobs) {
+    if (other->job.key == job.job.key) return;
+    if (other->state == stations::JobState::kRunning && book.orders.contains(other->order))
+      inside.push_back(other);
+  }
+  if (inside.empty()) return;
+  if (inside.size() > 1) return fail("which is its third");
+  const PhysicalJob& first = *inside.front();
+  const PlantTime interval_ms = log.model.recipe(first.job.recipe)->cascade_ms;
+  if (interval_ms == 0) return fail("but the running recipe does not cascade");
+  if (context_.now() + kClockTolerance < first.sent_at + true_duration(interval_ms))
+    return fail("before the cascade interval has passed");
+  if (!first.supplies.reticle.empty() && !job.supplies.reticle.empty())
+    return fail("and both jobs use a reticle");
+  const std::string& setup = log.model.recipe(job.job.recipe)->setup;
+  if (!setup.empty() && !log.setup.empty() && setup != log.setup) fail("which needs another setup");
+}
+
+void ToolJudge::check_setup(ToolLog& log, const PhysicalJob& job, const dispatch::Book& book) {
+  const std::string& setup = log.model.recipe(job.job.recipe)->setup;
+  if (!setup.empty() && !log.setup.empty() && setup != log.setup) {
+    const dispatch::Order& order = book.orders.at(job.order);
+    const bool is_forced = std::ranges::any_of(order.lots, [&](const std::string& lot) {
+      return may_force_setup(book, book.active.at(lot), order.created_ms);
+    });
+    if (log.lots_to_run > 0 && !is_forced) {
+      context_.fail("setup", "{} changes from {} to {}, {} lots before the end of its minimum run",
+                    job.job.station, log.setup, setup, log.lots_to_run);
+    }
+    context_.count("setup changes");
+    log.lots_to_run = log.model.family.setup_table.min_run_lots;
+  }
+  if (!setup.empty()) log.setup = setup;
+  log.lots_to_run -= std::ssize(job.job.lots);
+}
+
+void ToolJudge::check_pm(ToolLog& log, const dispatch::Order& order) {
+  Duration idle_since{0};
+  for (const PhysicalJob* const job : log.jobs) {
+    const bool is_running = job->state == stations::JobState::kRunning;
+    idle_since = std::max(idle_since, is_running ? context_.now() : job->ended_at);
+  }
+  for (const stations::PmPlan& plan : log.model.family.pm_plans) {
+    const std::int64_t usage = plan.by_wafers ? log.wafers : order.created_ms;
+    std::int64_t& due = log.pm_due[plan.name];
+    // A PM without sign-off is visible only as idle time.
+    const bool was_idle =
+        context_.now() + kClockTolerance >= idle_since + true_duration(plan.length_ms);
+    if (!plan.needs_sign_off && was_idle) due = std::max(due, usage + plan.period);
+    context_.count("PM plans checked");
+    if (usage < due) continue;
+    context_.fail("pm", "{} gets order {} at {} {}, but PM {} was due by {}", order.station,
+                  order.id, usage, plan.by_wafers ? "wafers" : "ms", plan.name, due);
+  }
+}
+
+}  // namespace cohort::plant_sim
