@@ -8,6 +8,7 @@ cohort_add_library(dispatch_rules LAYER services
 
 # Converts a plant model to the fab model.
 cohort_add_library(plant_fab LAYER services
-  SOURCES plant_fab.cpp plant_fab.h plant_setups.cpp plant_setups.h
+  SOURCES plant_fab.cpp plant_fab.h plant_setups.cpp plant_setups.h plant_route_rules.cpp plant_route_rules.h
+    transfer_times.cpp transfer_times.h
   DEPS base dispatch_rules stations
   EXTERNAL fmt::fmt)

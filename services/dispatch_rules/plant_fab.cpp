@@ -8,7 +8,9 @@
 #include <tuple>
 #include <utility>
 
+#include "services/dispatch_rules/plant_route_rules.h"
 #include "services/dispatch_rules/plant_setups.h"
+#include "services/dispatch_rules/transfer_times.h"
 #include "stations/model/passage.h"
 
 namespace cohort::services::simulation {
@@ -20,61 +22,90 @@ using stations::Product;
 using stations::Recipe;
 
 constexpr std::uint16_t kWafers = kWafersPerLot;  ///< Wafers per started lot.
-constexpr std::uint8_t kPriority = 10;
 /// Default target cycle time, as a multiple of the raw process time.
 constexpr Ms kFlowFactor = 3;
 
-/// A transfer between two areas. Lots with the same step and areas can share a vehicle.
-struct Move {
-  std::uint32_t step = 0;  ///< Index into Fab::steps.
-  std::size_t from = 0;
-  std::size_t to = 0;
-  std::uint32_t weekly_lots = 0;
+/// How a fab represents the plant's transfers.
+enum class Transfers : std::uint8_t {
+  kVehicles,  ///< As steps of the vehicle group.
+  kDelay,     ///< As Fab::transport.
+  kScripted,  ///< Not at all; the vehicle group has no steps.
 };
+
+std::vector<ProductRoute> current_routes(const PlantModel& model) {
+  std::vector<ProductRoute> routes;
+  routes.reserve(model.products.size());
+  for (const Product& product : model.products) {
+    routes.push_back({&product, &model.route_of(product)});
+  }
+  return routes;
+}
+
+Maintenance maintenance_of(const stations::PmPlan& plan) {
+  std::int64_t period = plan.period;
+  if (plan.needs_sign_off) {
+    // The period restarts at the sign-off, which follows a whole lot and the PM itself.
+    period = plan.by_wafers ? (period + kWafers - 1) / kWafers * kWafers : period + plan.length_ms;
+  }
+  return {plan.by_wafers, period, plan.first, {.mean = plan.length_ms, .half = 0}};
+}
 
 class FabBuilder {
  public:
-  explicit FabBuilder(const PlantModel& model)
-      : model_(model), group_of_(model.families.size(), kNoGroup), setups_(model) {}
+  FabBuilder(const PlantModel& model, Transfers transfers)
+      : model_(model), transfers_(transfers), setups_(model), transfer_times_(model) {
+    plant_.groups.assign(model.families.size(), kNoGroup);
+  }
 
-  PlantFab make(bool planned_only) {
-    add_vehicles();
-    for (std::size_t at = 0; at < model_.families.size(); ++at) add_family(at);
-    for (const Product& product : model_.products) {
-      if (product.weekly_lots > 0 || !planned_only) add_product(product);
+  PlantFab make(std::span<const ProductRoute> routes) {
+    if (transfers_ == Transfers::kDelay) {
+      add_transfer_delay(routes);
+    } else {
+      add_vehicles();
     }
-    add_empty_travel();
+    for (std::size_t at = 0; at < model_.families.size(); ++at) add_family(at);
+    for (const auto& [product, route] : routes) add_route(*product, *route);
     setups_.add_changeovers(fab_);
     check_reticles();
-    return PlantFab{std::move(fab_), std::move(left_out_), std::move(group_of_)};
+    check_qualifications();
+    return std::move(plant_);
   }
 
  private:
+  std::size_t area_of(const stations::Route& route, std::uint16_t number) const {
+    if (number == 0) return 0;
+    if (number == stations::step_out(route)) return model_.layout.areas.size() - 1;
+    return model_.families[model_.recipe_at(route, number).family].area;
+  }
   std::uint16_t stations_of(std::size_t family) const {
     return static_cast<std::uint16_t>(
         std::ranges::count(model_.stations, family, &stations::Station::family));
   }
 
   void add_vehicles();
+  void add_transfer_delay(std::span<const ProductRoute> routes);
   void add_family(std::size_t number);
-  void add_product(const Product& product);
-  void add_move(const Product& product, std::uint16_t number, std::size_t from, std::size_t to);
-  void add_step(const Product& product, std::uint16_t number, bool has_deadline);
+  void add_route(const Product& product, const stations::Route& route);
+  void add_lot_type(const Product& product);
+  void add_move(const Product& product, const stations::Route& route, std::uint16_t number);
+  void add_step(const Product& product, const stations::Route& route, std::uint16_t number);
+  void add_wait(const Product& product, const stations::Route& route, std::uint16_t number);
   /// Returns the product that `product` shares batches with at this step.
-  const Product& partner_of(const Product& product, std::uint16_t number) const;
+  const Product& partner_of(const Product& product, std::uint16_t number, std::size_t recipe) const;
   void add_queue_times(const stations::Route& route, const std::vector<std::uint32_t>& steps);
-  void add_empty_travel();
   void check_reticles();
+  void check_qualifications();
 
   const PlantModel& model_;
-  Fab fab_;
-  std::vector<std::string> left_out_;
-  std::vector<std::uint16_t> group_of_;  ///< Tool group index of each family.
+  Transfers transfers_;
+  PlantFab plant_;
+  Fab& fab_ = plant_.fab;
   PlantSetups setups_;
+  TransferTimes transfer_times_;
   std::uint16_t vehicles_ = 0;  ///< Index of the vehicle group.
   std::uint32_t carried_ = 1;   ///< Vehicle capacity, in lots.
-  std::vector<Move> moves_;
-  std::map<std::size_t, std::uint16_t> routes_;  ///< Model route -> first fab route built from it.
+  /// Model route -> first fab route built from it.
+  std::map<const stations::Route*, std::uint16_t> routes_;
   /// Batch compatibility key -> first step with that key.
   std::map<std::tuple<std::uint16_t, std::size_t, std::size_t, std::string>, std::uint32_t> alike_;
 };
@@ -90,7 +121,7 @@ void FabBuilder::add_vehicles() {
     const Family& family = model_.families[at];
     const std::uint16_t stations = stations_of(at);
     if (!stations::moves_carriers(family.kind) || stations == 0) continue;
-    group_of_[at] = vehicles_;
+    plant_.groups[at] = vehicles_;
     group.name = group.tools == 0 ? family.name : "vehicles";
     group.tools = static_cast<std::uint16_t>(group.tools + stations * family.jobs_at_once());
     group.load = family.load_ms;
@@ -101,6 +132,22 @@ void FabBuilder::add_vehicles() {
   fab_.vehicles = vehicles_;
 }
 
+void FabBuilder::add_transfer_delay(std::span<const ProductRoute> routes) {
+  Ms sum = 0;
+  std::int64_t count = 0;
+  for (const auto& [product, route] : routes) {
+    for (std::uint16_t number = 1; number <= route->steps.size(); ++number) {
+      sum += product->weekly_lots *
+             transfer_times_.total_ms(area_of(*route, number - 1U), area_of(*route, number));
+      count += product->weekly_lots;
+    }
+  }
+  fab_.transport.mean = sum / std::max<std::int64_t>(1, count);
+  plant_.left_out.push_back(fmt::format(
+      "vehicles are not simulated for routes with process rules; each transfer takes {:.1f} min",
+      static_cast<double>(fab_.transport.mean) / kMinute));
+}
+
 void FabBuilder::add_family(std::size_t number) {
   const Family& family = model_.families[number];
   const std::uint16_t stations = stations_of(number);
@@ -109,7 +156,9 @@ void FabBuilder::add_family(std::size_t number) {
   group.name = family.name;
   group.tools = stations;
   group.kind = family.lots_most > 1 ? GroupKind::kBatch : GroupKind::kSingle;
-  group.transport = false;
+  group.transport = transfers_ == Transfers::kDelay;
+  group.same_setup_first = family.setup_table.same_setup_first;
+  if (transfers_ == Transfers::kScripted) group.slots_per_lot = kWafers;
   group.load = family.load_ms;
   group.unload = family.unload_ms;
   if (family.breakdowns.between_ms > 0) {
@@ -117,6 +166,9 @@ void FabBuilder::add_family(std::size_t number) {
                         .between = family.breakdowns.between_ms,
                         .repair = std::max(kMinute, family.breakdowns.repair_ms),
                         .repair_half_width = family.breakdowns.repair_ms / 2};
+    if (family.breakdowns.has_exponential_repairs) {
+      group.breakdowns.repair_half_width = Distribution::kExponential;
+    }
   }
   for (const stations::Maintenance& plan : family.maintenance) {
     group.maintenance.push_back({.by_wafers = false,
@@ -124,37 +176,49 @@ void FabBuilder::add_family(std::size_t number) {
                                  .first = plan.every_ms / 2,
                                  .length = {.mean = plan.length_ms, .half = 0}});
   }
-  const bool changes = family.setup != stations::SetupTimes();
+  for (const stations::PmPlan& plan : family.pm_plans) {
+    group.maintenance.push_back(maintenance_of(plan));
+  }
+  const bool changes =
+      family.setup != stations::SetupTimes() || !family.setup_table.changes.empty();
   if (changes && group.kind == GroupKind::kBatch) {
-    left_out_.push_back(
+    plant_.left_out.push_back(
         fmt::format("family {}: setup times are not simulated for batch tools", family.name));
   }
-  group_of_[number] = static_cast<std::uint16_t>(fab_.groups.size());
+  plant_.groups[number] = static_cast<std::uint16_t>(fab_.groups.size());
   fab_.groups.push_back(std::move(group));
 }
 
-void FabBuilder::add_product(const Product& product) {
-  const stations::Route& route = model_.route_of(product);
+void FabBuilder::add_route(const Product& product, const stations::Route& route) {
   const auto first = static_cast<std::uint32_t>(fab_.steps.size());
-  const auto count = static_cast<std::uint16_t>(route.steps.size());
   std::vector<std::uint32_t> steps = {kNoStep};  // Step numbers start at 1.
-  std::size_t area = 0;
-  for (std::uint16_t number = 1; number <= count; ++number) {
-    const std::size_t next = model_.families[model_.recipe_at(route, number).family].area;
-    add_move(product, number, std::exchange(area, next), next);
+  for (std::uint16_t number = 1;; ++number) {
+    if (transfers_ == Transfers::kVehicles) add_move(product, route, number);
     steps.push_back(static_cast<std::uint32_t>(fab_.steps.size()));
-    const bool has_deadline = std::ranges::any_of(route.queue_limits, [number](const auto& limit) {
-      return limit.from_step < number && number <= limit.to_step;
-    });
-    add_step(product, number, has_deadline);
+    if (number == stations::step_out(route)) break;
+    add_step(product, route, number);
+    if (transfers_ == Transfers::kDelay) add_wait(product, route, number);
   }
-  add_move(product, stations::step_out(route), area, model_.layout.areas.size() - 1);
   fab_.steps.back().last = true;
-  add_queue_times(route, steps);
+  if (transfers_ == Transfers::kDelay) {
+    add_route_rules(route, steps, plant_);
+  } else {
+    add_queue_times(route, steps);
+  }
+  add_lot_type(product);
+  const auto number = static_cast<std::uint16_t>(fab_.routes.size());
+  fab_.routes.push_back({.name = product.name,
+                         .first = first,
+                         .steps = static_cast<std::uint32_t>(fab_.steps.size()) - first,
+                         .like = routes_.try_emplace(&route, number).first->second});
+}
+
+void FabBuilder::add_lot_type(const Product& product) {
+  const stations::Route& route = model_.route_of(product);
   LotType type;
   type.name = product.name;
   type.route = static_cast<std::uint16_t>(fab_.routes.size());
-  type.priority = kPriority;
+  type.priority = kPlantPriority;
   type.wafers = kWafers;
   if (product.weekly_lots > 0) {
     type.between.mean = stations::kPlantWeek / product.weekly_lots;
@@ -167,33 +231,46 @@ void FabBuilder::add_product(const Product& product) {
   type.due_after =
       product.cycle_ms != 0 ? product.cycle_ms : kFlowFactor * model_.work_from(route, 1);
   fab_.lots.push_back(std::move(type));
-  const auto number = static_cast<std::uint16_t>(fab_.routes.size());
-  fab_.routes.push_back({.name = product.name,
-                         .first = first,
-                         .steps = static_cast<std::uint32_t>(fab_.steps.size()) - first,
-                         .like = routes_.try_emplace(product.route, number).first->second});
 }
 
-void FabBuilder::add_move(const Product& product, std::uint16_t number, std::size_t from,
-                          std::size_t to) {
+/// Adds the transfer to a step. Lots with the same step and areas can share a vehicle.
+void FabBuilder::add_move(const Product& product, const stations::Route& route,
+                          std::uint16_t number) {
+  const std::size_t from = area_of(route, number - 1U);
+  const std::size_t to = area_of(route, number);
   const auto at = static_cast<std::uint32_t>(fab_.steps.size());
   Step step;
   step.name = fmt::format("transfer to {} for {}", model_.layout.areas[to], product.name);
   step.group = vehicles_;
-  step.process.mean = model_.layout.travel_time(model_.layout.areas[from], model_.layout.areas[to]);
+  step.process.mean = transfer_times_.travel_ms(from, to);
   step.min_batch_wafers = kWafers;
   step.max_batch_wafers = static_cast<std::uint16_t>(carried_ * kWafers);
   const auto [first, is_new] = alike_.try_emplace({number, from, to, "move"}, at);
   if (!is_new) step.batch_with = first->second;
   fab_.steps.push_back(std::move(step));
-  moves_.push_back({.step = at, .from = from, .to = to, .weekly_lots = product.weekly_lots});
 }
 
-const Product& FabBuilder::partner_of(const Product& product, std::uint16_t number) const {
+void FabBuilder::add_wait(const Product& product, const stations::Route& route,
+                          std::uint16_t number) {
+  const Ms wait_ms = route.rule_at(number).wait_after_ms;
+  if (wait_ms == 0) return;
+  if (fab_.groups.back().kind != GroupKind::kWait) {
+    ToolGroup& group = fab_.groups.emplace_back();
+    group.name = "timed waits";
+    group.kind = GroupKind::kWait;
+    group.transport = false;
+  }
+  Step& step = fab_.steps.emplace_back();
+  step.name = fmt::format("wait after step {} of {}", number, product.name);
+  step.group = static_cast<std::uint16_t>(fab_.groups.size() - 1);
+  step.process.mean = std::max(wait_ms, fab_.transport.mean);  // The transfer overlaps the wait.
+}
+
+const Product& FabBuilder::partner_of(const Product& product, std::uint16_t number,
+                                      std::size_t recipe) const {
   // NOLINTNEXTLINE(bugprone-return-const-ref-from-parameter): products belong to the model
   if (!product.is_test_wafers) return product;
   const Product* partner = &product;
-  const std::size_t recipe = model_.route_of(product).steps[number - 1u];
   for (const Product& other : model_.products) {
     const stations::Route& route = model_.route_of(other);
     const bool is_present = number <= route.steps.size() && route.steps[number - 1u] == recipe;
@@ -203,23 +280,31 @@ const Product& FabBuilder::partner_of(const Product& product, std::uint16_t numb
   return *partner;
 }
 
-void FabBuilder::add_step(const Product& product, std::uint16_t number, bool has_deadline) {
-  const std::size_t place = model_.route_of(product).steps[number - 1u];
+void FabBuilder::add_step(const Product& product, const stations::Route& route,
+                          std::uint16_t number) {
+  const std::size_t place = route.steps[number - 1u];
   const Recipe& recipe = model_.recipes[place];
   const auto at = static_cast<std::uint32_t>(fab_.steps.size());
   Step step;
   step.name = fmt::format("{} of {}", recipe.name, product.name);
-  step.group = group_of_[recipe.family];
-  step.process.mean = recipe.process_ms;
+  step.group = plant_.groups[recipe.family];
+  step.process = {.mean = recipe.process_ms, .half = recipe.spread_ms};
   if (fab_.groups[step.group].kind != GroupKind::kBatch) {
+    step.interval = recipe.cascade_ms;
+    if (step.interval > 0) fab_.groups[step.group].kind = GroupKind::kCascading;
     step.setup = setups_.setup_for(fab_, step.group, place, product);
     fab_.steps.push_back(std::move(step));
     return;
   }
-  const std::uint32_t lots = model_.families[recipe.family].lots_most;
-  step.max_batch_wafers = static_cast<std::uint16_t>(lots * kWafers);
-  step.min_batch_wafers = has_deadline ? kWafers : step.max_batch_wafers;
-  const std::string mixed = recipe.mixes_products ? "" : partner_of(product, number).name;
+  const bool has_deadline = std::ranges::any_of(route.queue_limits, [number](const auto& limit) {
+    return limit.from_step < number && number <= limit.to_step;
+  });
+  const std::uint32_t max_lots =
+      recipe.max_batch_lots > 0 ? recipe.max_batch_lots : model_.families[recipe.family].lots_most;
+  const std::uint32_t min_lots = recipe.min_batch_lots > 0 ? recipe.min_batch_lots : max_lots;
+  step.max_batch_wafers = static_cast<std::uint16_t>(max_lots * kWafers);
+  step.min_batch_wafers = static_cast<std::uint16_t>((has_deadline ? 1 : min_lots) * kWafers);
+  const std::string mixed = recipe.mixes_products ? "" : partner_of(product, number, place).name;
   const auto [first, is_new] =
       alike_.try_emplace({number, place, step.min_batch_wafers, mixed}, at);
   if (!is_new) step.batch_with = first->second;
@@ -239,25 +324,15 @@ void FabBuilder::add_queue_times(const stations::Route& route,
   }
 }
 
-/// Adds the mean empty travel time to each transfer. A vehicle starts from its previous drop-off
-/// location, so each area is weighted by the number of lots delivered there.
-void FabBuilder::add_empty_travel() {
-  std::vector<Ms> brought(model_.layout.areas.size());
-  Ms all = 0;
-  for (const Move& move : moves_) {
-    brought[move.to] += move.weekly_lots;
-    all += move.weekly_lots;
-  }
-  if (all == 0) return;
-  std::vector<Ms> empty(model_.layout.areas.size());
-  for (std::size_t to = 0; to < empty.size(); ++to) {
-    for (std::size_t from = 0; from < empty.size(); ++from) {
-      if (brought[from] == 0) continue;
-      empty[to] += brought[from] *
-                   model_.layout.travel_time(model_.layout.areas[from], model_.layout.areas[to]);
-    }
-  }
-  for (const Move& move : moves_) fab_.steps[move.step].process.mean += empty[move.from] / all;
+void FabBuilder::check_qualifications() {
+  const auto count = std::ranges::count_if(model_.recipes, [this](const Recipe& recipe) {
+    return !recipe.qualified_tools.empty() &&
+           recipe.qualified_tools.size() < stations_of(recipe.family);
+  });
+  if (count == 0) return;
+  plant_.left_out.push_back(fmt::format(
+      "qualified_tools ({} of {} recipes): the simulation assumes that all tools are qualified",
+      count, model_.recipes.size()));
 }
 
 void FabBuilder::check_reticles() {
@@ -268,7 +343,7 @@ void FabBuilder::check_reticles() {
   for (const auto& [recipe, count] : reticles) {
     const std::size_t family = model_.recipes[recipe].family;
     if (count >= stations_of(family)) continue;
-    left_out_.push_back(fmt::format(
+    plant_.left_out.push_back(fmt::format(
         "recipe {}: {} reticles for {} stations; the simulation assumes unlimited reticles",
         model_.recipes[recipe].name, count, stations_of(family)));
   }
@@ -282,13 +357,23 @@ Result<PlantFab> fab_of(const PlantModel& model) {
         Errc::kInvalidArgument,
         "the plant file has no planned starts; set weekly_lots for at least one product");
   }
-  PlantFab made = FabBuilder(model).make(true);
+  std::vector<ProductRoute> routes = current_routes(model);
+  std::erase_if(routes, [](const ProductRoute& each) { return each.product->weekly_lots == 0; });
+  const bool has_route_rules = std::ranges::any_of(routes, [](const ProductRoute& each) {
+    return !each.route->step_rules.empty() || !each.route->counted_limits.empty();
+  });
+  PlantFab made =
+      FabBuilder(model, has_route_rules ? Transfers::kDelay : Transfers::kVehicles).make(routes);
   if (auto valid = check(made.fab); !valid) return std::unexpected(valid.error());
   return made;
 }
 
 PlantFab live_fab_of(const PlantModel& model) {
-  return FabBuilder(model).make(false);
+  return FabBuilder(model, Transfers::kVehicles).make(current_routes(model));
+}
+
+PlantFab forecast_fab_of(const PlantModel& model, std::span<const ProductRoute> routes) {
+  return FabBuilder(model, Transfers::kScripted).make(routes);
 }
 
 }  // namespace cohort::services::simulation

@@ -2,6 +2,7 @@
 /// tools wait for a full batch unless a queue timer is running, and vehicles transfer the lots.
 #pragma once
 
+#include <span>
 #include <string>
 #include <vector>
 
@@ -18,14 +19,30 @@ struct PlantFab {
   std::vector<std::uint16_t> groups;  ///< Group of each family, or kNoGroup.
 };
 
-/// Builds the fab to simulate.
+/// Priority of a plant's normal lots. Hot and super-hot lots have the next two values.
+inline constexpr std::uint8_t kPlantPriority = 10;
+
+/// Builds the fab to simulate. If a route has step rules or counted limits, the fab has no
+/// vehicles, and every transfer takes the plant's mean transfer time.
 /// Requires: a valid model.
 /// Errors: kInvalidArgument (no planned starts), kLimit.
 Result<PlantFab> fab_of(const stations::PlantModel& model);
 
 /// Builds the fab for live dispatching, including products without planned starts. Routes are in
-/// product order.
+/// product order, with a transfer before each step and after the last. Step rules are ignored.
 /// Requires: a valid model.
 PlantFab live_fab_of(const stations::PlantModel& model);
+
+/// A product of a model, and the current or an earlier version of its route.
+struct ProductRoute {
+  const stations::Product* product = nullptr;
+  const stations::Route* route = nullptr;
+};
+
+/// Builds the fab for a forecast, with one fab step per route step. Transfers and step rules are
+/// left to the forecast's PlantScript. A group's PMs are its family's `maintenance`, then its
+/// `pm_plans`. `left_out` does not apply.
+/// Requires: a valid model.
+PlantFab forecast_fab_of(const stations::PlantModel& model, std::span<const ProductRoute> routes);
 
 }  // namespace cohort::services::simulation

@@ -14,6 +14,13 @@ constexpr std::size_t kAny = std::numeric_limits<std::size_t>::max();
 std::uint16_t PlantSetups::setup_for(Fab& fab, std::uint16_t group, std::size_t recipe,
                                      const stations::Product& product) {
   const std::size_t family = model_.recipes[recipe].family;
+  if (const std::string& name = model_.recipes[recipe].setup; !name.empty()) {
+    const auto [known, is_new] =
+        named_.try_emplace({family, name}, static_cast<std::uint16_t>(fab.setups.size()));
+    if (is_new)
+      fab.setups.push_back({name, group, model_.families[family].setup_table.min_run_lots});
+    return known->second;
+  }
   const stations::SetupTimes& times = model_.families[family].setup;
   if (times == stations::SetupTimes()) return 0;
   // Use a separate setup for each product or recipe only if switching between them requires setup
@@ -33,6 +40,16 @@ std::uint16_t PlantSetups::setup_for(Fab& fab, std::uint16_t group, std::size_t 
 }
 
 void PlantSetups::add_changeovers(Fab& fab) const {
+  for (std::size_t family = 0; family < model_.families.size(); ++family) {
+    for (const stations::SetupChange& change : model_.families[family].setup_table.changes) {
+      const auto from = named_.find({family, change.from});
+      const auto to = named_.find({family, change.to});
+      if (to == named_.end() || (from == named_.end() && !change.from.empty())) continue;
+      fab.changeovers.push_back({.from = change.from.empty() ? std::uint16_t{0} : from->second,
+                                 .to = to->second,
+                                 .length = change.time_ms});
+    }
+  }
   for (const auto& [key, to] : setups_) {
     const auto& [family, recipe, product] = key;
     const stations::SetupTimes& times = model_.families[family].setup;

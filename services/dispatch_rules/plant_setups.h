@@ -1,5 +1,5 @@
 /// Derives a fab's setups and setup times from a plant model. In the model, the setup time depends
-/// on whether the product, the recipe or both change.
+/// on the family's setup table, or on whether the product, the recipe or both change.
 #pragma once
 
 #include <cstdint>
@@ -30,6 +30,8 @@ class PlantSetups {
 
   const stations::PlantModel& model_;
   std::map<Key, std::uint16_t> setups_;
+  /// The setups that recipes name, by family and name.
+  std::map<std::pair<std::size_t, std::string>, std::uint16_t> named_;
 };
 
 }  // namespace cohort::services::simulation

@@ -68,9 +68,10 @@ std::string OfflinePlant::key_of(std::uint64_t order) {
 }
 
 OfflinePlant::OfflinePlant(const PlanOptions& options) : book_(options.model, options.policy) {
-  // Plants of the first release do not have this rule. With the others a plan stays as it was
-  // there.
-  if (options.policy == dispatch::Policy::kPlannedClock) {
+  // Plans that the first release can make keep its results.
+  if (options.policy == dispatch::Policy::kPlannedClock ||
+      stations::has_process_rules(options.model) ||
+      stations::exceeds_legacy_limits(options.model)) {
     book_.apply(dispatch::UseLevel{kNewestLevel}, 0);
   }
   for (const stations::Station& station : options.model.stations) {
@@ -81,44 +82,76 @@ OfflinePlant::OfflinePlant(const PlanOptions& options) : book_(options.model, op
     }
     const auto machine = machines_.emplace(station.name, stations::Machine(model));
     machine.first->second.begin_upkeep(0, options.seed);
+    machine_events_.set(station.name, machine.first->second.next_event());
   }
+  plan_sign_offs({});
 }
 
 Result<dispatch::Applied> OfflinePlant::command(const Command& command) {
   dispatch::Applied applied = book_.apply(command, now_ms_);
   if (watcher_) watcher_(book_, applied);
+  plan_sign_offs(applied.changed);
   if (auto carried = carry_out(applied.orders); !carried) return std::unexpected(carried.error());
   return applied;
 }
 
-Result<bool> OfflinePlant::next() {
-  std::optional<PlantTime> at = book_.next_tick();
-  const auto consider = [&at](std::optional<PlantTime> event) {
-    if (event && (!at || *event < *at)) at = event;
+void OfflinePlant::plan_sign_offs(const dispatch::ChangedRows& changed) {
+  const dispatch::Book& book = book_.book();
+  const auto plan_sign_off = [&](const dispatch::BookStation& station) {
+    const auto& plans = book.family_of(station).pm_plans;
+    if (plans.empty()) return;
+    const auto plan = std::ranges::find(plans, station.pm.due_plan, &stations::PmPlan::name);
+    const bool is_needed = station.pm.started_ms && plan != plans.end() && plan->needs_sign_off;
+    sign_offs_.set(station.name, is_needed ? std::optional(*station.pm.started_ms + plan->length_ms)
+                                           : std::nullopt);
   };
-  for (const auto& [name, machine] : machines_) {
-    consider(machine.next_event());
-    if (move_of(machine) != nullptr) consider(machine.next_area(now_ms_));
-  }
-  for (const auto& [name, fleet] : fleets_) consider(fleet.next_event());
-  if (!at) return false;
-  now_ms_ = std::max(now_ms_, *at);
-  std::vector<Command> changes;
+  if (changed.all) std::ranges::for_each(book.stations, plan_sign_off);
+  for (const std::size_t index : changed.stations) plan_sign_off(book.stations[index]);
+}
+
+std::vector<stations::EquipmentEvent> OfflinePlant::advance_stations(
+    std::vector<Command>& changes) {
   std::vector<stations::EquipmentEvent> completed;
-  for (auto& [name, machine] : machines_) {
+  for (const std::string& name : machine_events_.due(now_ms_)) {
+    stations::Machine& machine = machines_.at(name);
     for (stations::EquipmentEvent& event : machine.advance(now_ms_)) {
       if (event.kind == stations::EquipmentEvent::Kind::kCompleted) {
         completed.push_back(std::move(event));
+        on_blocks_.erase(name);
       } else {
         changes.push_back(condition_of(name, event));
       }
     }
+    machine_events_.set(name, machine.next_event());
   }
-  for (auto& [name, fleet] : fleets_) {
+  for (const std::string& name : fleet_events_.due(now_ms_)) {
+    stations::Fleet& fleet = fleets_.at(name);
     for (stations::EquipmentEvent& event : fleet.advance(now_ms_)) {
       completed.push_back(std::move(event));
     }
+    fleet_events_.set(name, fleet.next_event());
   }
+  for (const std::string& name : sign_offs_.due(now_ms_)) {
+    changes.emplace_back(
+        dispatch::CompletePm{name, book_.book().station(name)->pm.due_plan, "simulated"});
+    sign_offs_.set(name, std::nullopt);
+  }
+  return completed;
+}
+
+Result<bool> OfflinePlant::next(std::optional<PlantTime> until_ms) {
+  std::optional<PlantTime> at = book_.next_tick();
+  const auto consider = [&at](std::optional<PlantTime> event) {
+    if (event && (!at || *event < *at)) at = event;
+  };
+  consider(until_ms);
+  for (const Agenda* agenda : {&machine_events_, &fleet_events_, &sign_offs_})
+    consider(agenda->next_ms());
+  for (const std::string& name : on_blocks_) consider(machines_.at(name).next_area(now_ms_));
+  if (!at) return false;
+  now_ms_ = std::max(now_ms_, *at);
+  std::vector<Command> changes;
+  const std::vector<stations::EquipmentEvent> completed = advance_stations(changes);
   free_blocks();
   // Stations that are down come first: no order goes there.
   if (changes.empty() && completed.empty()) changes.push_back(dispatch::Tick{});
@@ -144,7 +177,8 @@ bool OfflinePlant::runs(std::uint64_t order) const {
 }
 
 void OfflinePlant::free_blocks() {
-  for (const auto& [name, machine] : machines_) {
+  for (const std::string& name : on_blocks_) {
+    const stations::Machine& machine = machines_.at(name);
     const dispatch::Order* const order = move_of(machine);
     if (order == nullptr) continue;
     const std::span way(order->move.way);
@@ -155,7 +189,11 @@ void OfflinePlant::free_blocks() {
 }
 
 bool OfflinePlant::stands() const {
-  return running_.empty() && book_.book().plan.empty() && now_ms_ - worked_ms_ > kStandsMost;
+  const dispatch::Book& book = book_.book();
+  return running_.empty() && book.plan.empty() && now_ms_ - worked_ms_ > kStandsMost &&
+         std::ranges::none_of(book.active, [this](const auto& entry) {
+           return entry.second.flow.wait_until_ms > now_ms_;
+         });
 }
 
 Result<void> OfflinePlant::complete(const stations::EquipmentEvent& event) {
@@ -176,29 +214,48 @@ Result<void> OfflinePlant::complete(const stations::EquipmentEvent& event) {
 
 Result<void> OfflinePlant::carry_out(const std::vector<dispatch::Order>& orders) {
   for (const dispatch::Order& order : orders) {
+    if (!book_.book().orders.contains(order.id)) continue;  // The order has been recalled.
     if (!way_.ask(order.id, stations::blocks_of(order.move.way)))
       continue;  // it departs when others have left
     const auto started = start(order);
     if (!started) return std::unexpected(started.error());
-    if (!*started) {
+    if (*started) continue;
+    // The book may not know of an outage yet, and an outage delays a cascading tool's next lot.
+    const auto machine = machines_.find(order.station);
+    const bool may_wait =
+        machine != machines_.end() &&
+        (machine->second.outage() || book_.book().station(order.station)->next_order == order.id);
+    if (!may_wait) {
       return make_error(Errc::kRefused, fmt::format("job {}: {} is busy", order.id, order.station));
     }
+    departing_.push_back(order.id);
   }
   return {};
 }
 
-Result<bool> OfflinePlant::start(const dispatch::Order& order) {
-  const std::string key = key_of(order.id);
-  const stations::Job job = dispatch::job_of(book_.book(), order, key);
+stations::StartReply OfflinePlant::start_job(const dispatch::Order& order, PlantTime at_ms) {
+  const stations::Job job = dispatch::job_of(book_.book(), order, key_of(order.id));
+  const auto start_on = [&](auto& station, Agenda& events) {
+    stations::StartReply reply = station.start(job, at_ms);
+    events.set(order.station, station.next_event());
+    return reply;
+  };
   const auto fleet = fleets_.find(order.station);
-  const stations::StartReply reply = fleet == fleets_.end()
-                                         ? machines_.at(order.station).start(job, now_ms_)
-                                         : fleet->second.start(job, now_ms_);
+  stations::StartReply reply = fleet == fleets_.end()
+                                   ? start_on(machines_.at(order.station), machine_events_)
+                                   : start_on(fleet->second, fleet_events_);
+  if (reply.outcome != stations::StartOutcome::kStarted) return reply;
+  running_[job.key] = order.id;
+  if (!stations::blocks_of(order.move.way).empty()) on_blocks_.insert(order.station);
+  return reply;
+}
+
+Result<bool> OfflinePlant::start(const dispatch::Order& order) {
+  const stations::StartReply reply = start_job(order, now_ms_);
   if (reply.outcome == stations::StartOutcome::kRefusedBusy) return false;
   if (reply.outcome != stations::StartOutcome::kStarted) {
     return make_error(Errc::kRefused, fmt::format("job {}: {}", order.id, reply.reason));
   }
-  running_[key] = order.id;
   // It may make room somewhere, and lead to orders by that.
   if (const auto told = command(dispatch::OrderStarted{order.id}); !told) {
     return std::unexpected(told.error());

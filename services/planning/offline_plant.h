@@ -12,6 +12,7 @@
 #include "platform/base/result.h"
 #include "services/dispatch/plant_book.h"
 #include "services/dispatch/report.h"
+#include "services/planning/agenda.h"
 #include "services/transport/blocks/right_of_way.h"
 #include "stations/simulated/fleet.h"
 #include "stations/simulated/machine.h"
@@ -49,9 +50,12 @@ Result<PlanResult> run_plan(const PlanOptions& options);
 struct PlantCut {
   dispatch::PlantBook book;
   stations::PlantTime now_ms = 0;
+
+  /// Returns the time at which a station that is down is expected to be up again.
+  stations::PlantTime expected_up_ms(const dispatch::BookStation& station) const;
 };
 
-/// The plant of run_plan(), step by step.
+/// The plant of run_plan(), step by step. PMs are signed off after their planned length.
 class OfflinePlant {
  public:
   explicit OfflinePlant(const PlanOptions& options);
@@ -65,8 +69,9 @@ class OfflinePlant {
   /// would not start an order. A command that the book refuses is in `applied.refused`.
   Result<dispatch::Applied> command(const dispatch::Command& command);
 
-  /// Goes on to the next event; false: there is none.
-  Result<bool> next();
+  /// Advances to the next event, or to `until_ms` if that is earlier. Returns false if there is
+  /// neither.
+  Result<bool> next(std::optional<stations::PlantTime> until_ms = std::nullopt);
 
   /// From now on the station is down for so long; what is on it goes on afterwards.
   /// Errors: kInvalidArgument: the plant has no such station, or it sends vehicles of its own.
@@ -97,6 +102,11 @@ class OfflinePlant {
   bool runs(std::uint64_t order) const;
   /// False: the station is busy, or down.
   Result<bool> start(const dispatch::Order& order);
+  stations::StartReply start_job(const dispatch::Order& order, stations::PlantTime at_ms);
+  /// Advances the stations whose events are due. Returns their completed jobs, and adds their
+  /// other reports to `changes`.
+  std::vector<stations::EquipmentEvent> advance_stations(std::vector<dispatch::Command>& changes);
+  void plan_sign_offs(const dispatch::ChangedRows& changed);
   /// The move that runs at a vehicle; null: none, or one over no blocks.
   const dispatch::Order* move_of(const stations::Machine& vehicle) const;
   /// What vehicles have left is free for others.
@@ -110,6 +120,10 @@ class OfflinePlant {
   std::map<std::string, std::uint64_t> running_;   ///< order of a job, by key
   transport::RightOfWay way_;                      ///< of the vehicles
   std::vector<std::uint64_t> departing_;           ///< orders that have their whole way
+  std::set<std::string> on_blocks_;  ///< Vehicles whose current transfer uses track blocks.
+  Agenda machine_events_;
+  Agenda fleet_events_;
+  Agenda sign_offs_;
   stations::PlantTime now_ms_ = 0;
   stations::PlantTime worked_ms_ = 0;  ///< when a job completed last
   Watcher watcher_;

@@ -29,6 +29,11 @@ PlantTime typical_outage(const stations::Family& family, Condition condition) {
 
 }  // namespace
 
+PlantTime PlantCut::expected_up_ms(const dispatch::BookStation& station) const {
+  const PlantTime usual = typical_outage(book.book().family_of(station), station.condition);
+  return std::max(now_ms + stations::kPlantMinute, station.reported_ms + usual);
+}
+
 Result<OfflinePlant> OfflinePlant::go_on(const PlantCut& cut, std::uint64_t seed) {
   OfflinePlant plant(cut);
   const dispatch::Book& book = plant.book_.book();
@@ -38,14 +43,17 @@ Result<OfflinePlant> OfflinePlant::go_on(const PlantCut& cut, std::uint64_t seed
     if (auto taken = plant.take_order(order); !taken) return std::unexpected(taken.error());
   }
   for (const dispatch::BookStation& station : book.stations) {
-    if (station.condition == Condition::kUp) continue;
     const auto machine = plant.machines_.find(station.name);
     if (machine == plant.machines_.end()) continue;
-    const PlantTime usual = typical_outage(book.family_of(station), station.condition);
-    const PlantTime until =
-        std::max(plant.now_ms_ + stations::kPlantMinute, station.reported_ms + usual);
-    machine->second.fail({stations::Downtime::kFailure, station.reported_ms, until});
+    if (station.condition != Condition::kUp) {
+      machine->second.fail(
+          {stations::Downtime::kFailure, station.reported_ms, cut.expected_up_ms(station)});
+    }
+    // The first of two jobs may be overdue, and so have ended when the second was restored.
+    plant.machine_events_.set(station.name,
+                              station.next_order != 0 ? cut.now_ms : machine->second.next_event());
   }
+  plant.plan_sign_offs({});
   if (auto departed = plant.let_depart(); !departed) return std::unexpected(departed.error());
   return plant;
 }
@@ -70,17 +78,11 @@ Result<void> OfflinePlant::take_order(const dispatch::Order& order) {
   const bool moves = order.kind == dispatch::OrderKind::kMove;
   const PlantTime started_ms =
       moves ? order.created_ms : book_.book().active.at(order.lots.front()).since_ms;
-  const std::string key = key_of(order.id);
-  const stations::Job job = dispatch::job_of(book_.book(), order, key);
-  const auto fleet = fleets_.find(order.station);
-  const stations::StartReply reply = fleet == fleets_.end()
-                                         ? machines_.at(order.station).start(job, started_ms)
-                                         : fleet->second.start(job, started_ms);
+  const stations::StartReply reply = start_job(order, started_ms);
   if (reply.outcome != stations::StartOutcome::kStarted) {
     return make_error(Errc::kRefused, fmt::format("job {}: {}", order.id, reply.reason));
   }
-  running_[key] = order.id;
-  if (!moves || fleet != fleets_.end()) return {};
+  if (!moves || fleets_.contains(order.station)) return {};
   const std::span way(order.move.way);
   const std::size_t behind =
       stations::stretches_behind(way, machines_.at(order.station).areas_reached(now_ms_));
@@ -101,6 +103,7 @@ Result<void> OfflinePlant::take_down(const std::string& station, PlantTime lengt
   if (before) until = std::max(until, before->until_ms.value_or(until));
   machine->second.repair(now_ms_);
   machine->second.fail({stations::Downtime::kFailure, now_ms_, until});
+  machine_events_.set(station, machine->second.next_event());
   const auto reported = command(dispatch::StationCondition{station, Condition::kFailed, now_ms_});
   if (!reported) return std::unexpected(reported.error());
   return {};
