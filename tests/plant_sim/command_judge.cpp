@@ -26,8 +26,10 @@ std::vector<std::string> affected_subjects(const dispatch::Command& command,
       subjects.push_back(qualification_subject(station.name, recipe.name));
   }
   for (const stations::Recipe& recipe : book.model.recipes) {
-    if (std::ranges::count(edit->model.recipes, recipe.name, &stations::Recipe::name) > 0) continue;
-    subjects.push_back("recipe " + recipe.name);
+    const auto kept = std::ranges::find(edit->model.recipes, recipe.name, &stations::Recipe::name);
+    const bool is_removed = kept == edit->model.recipes.end();
+    if (is_removed) subjects.push_back("recipe " + recipe.name);
+    if (!is_removed && kept->qualified_tools == recipe.qualified_tools) continue;
     for (const stations::Station& station : book.model.stations)
       subjects.push_back(qualification_subject(station.name, recipe.name));
   }
@@ -71,6 +73,12 @@ std::uint64_t CommandJudge::on_command(const dispatch::Command& command,
   return last_id_;
 }
 
+bool CommandJudge::matches(const Hold& hold, const dispatch::Hold& shown) const {
+  // A future hold that is in effect becomes an immediate hold when a loop sends the lot back.
+  const bool may_be_converted = shown.at_step == 0 && context_.scenario.has("rework-loops");
+  return shown.reason.contains(hold.reason) && (shown.at_step == hold.at_step || may_be_converted);
+}
+
 void CommandJudge::end_holds(const dispatch::Command& command, const dispatch::Book& book) {
   const auto* const release = std::get_if<dispatch::ReleaseHold>(&command);
   const auto* const reroute = std::get_if<dispatch::ChangeRoute>(&command);
@@ -78,8 +86,7 @@ void CommandJudge::end_holds(const dispatch::Command& command, const dispatch::B
   if (lot == nullptr) return;
   for (Hold& hold : holds_) {
     const auto is_released = [&](const dispatch::Hold& shown) {
-      return (release->hold == 0 || release->hold == shown.number) &&
-             shown.reason.contains(hold.reason) && shown.at_step == hold.at_step;
+      return (release->hold == 0 || release->hold == shown.number) && matches(hold, shown);
     };
     // A route change invalidates future holds, because they refer to steps of the old route.
     if (release ? std::ranges::none_of(lot->holds, is_released) : hold.at_step == 0) continue;
@@ -178,7 +185,7 @@ void CommandJudge::check_holds(const dispatch::Book& book) {
       if (!lots.contains(wafer)) return false;
       return is_over(lots[wafer]->state) ||
              std::ranges::none_of(lots[wafer]->holds, [&](const dispatch::Hold& shown) {
-               return shown.reason.contains(hold.reason) && shown.at_step == hold.at_step;
+               return matches(hold, shown);
              });
     });
     if (lost == hold.wafers.end()) {

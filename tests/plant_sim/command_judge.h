@@ -58,6 +58,7 @@ class CommandJudge {
   };
 
   bool is_pending(const std::string& subject) const;
+  bool matches(const Hold& hold, const dispatch::Hold& shown) const;
   void end_holds(const dispatch::Command& command, const dispatch::Book& book);
   void confirm(const Pending& pending, const wire::Message& answer);
   void check_refusal(const Pending& pending, const Error& error);

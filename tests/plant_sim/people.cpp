@@ -106,6 +106,12 @@ void People::send(GeneratedCommand generated, Random random) {
   if (program == nullptr || judge_.commands().conflicts(command, cluster_.book())) return;
   auto* const resolve = std::get_if<dispatch::ResolveLot>(&command);
   if (resolve != nullptr && !inspect(*resolve)) return;
+  // Skipping a step that is in doubt declares that it was not done, so inspect the lot first.
+  if (const auto* const skip = std::get_if<dispatch::SkipStep>(&command)) {
+    const dispatch::Lot* const lot = cluster_.book().lot(skip->lot);
+    dispatch::ResolveLot outcome{skip->lot, false, ""};
+    if (lot != nullptr && lot->question.order != 0 && (!inspect(outcome) || outcome.done)) return;
+  }
 
   const std::uint64_t id = judge_.on_command(command);
   const std::string name = scheduling::message_of(command).text("command");

@@ -32,16 +32,16 @@ struct PathSearch {
   }
 
   void leave(const stations::Route& route, LotStep at, bool was_run, RoutePath path) {
+    const stations::ReworkLoop& loop = route.rule_at(at.step).rework;
+    if (was_run && draws_at(at).is_reworked(loop.rate_ppm)) {
+      stop_at(loop.route_steps == 0 ? loop.to_step : at.step + 1, path);
+      path.omits_rework = true;
+    }
     path.wait_ms += route.rule_at(at.step).wait_after_ms;
     for (const auto& [inspection, rule] : route.step_rules) {
       const bool ends_rework_route =
           rule.rework.route_steps > 0 && inspection + rule.rework.route_steps == at.step;
       if (ends_rework_route) return stop_at(rule.rework.to_step, path);
-    }
-    const stations::ReworkLoop& loop = route.rule_at(at.step).rework;
-    if (was_run && draws_at(at).is_reworked(loop.rate_ppm)) {
-      stop_at(loop.route_steps == 0 ? loop.to_step : at.step + 1, path);
-      path.omits_rework = true;
     }
     for (int i = 0; i < loop.route_steps; ++i) found.skipped.insert(++at.step);
     ++at.step;

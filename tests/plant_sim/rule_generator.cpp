@@ -34,7 +34,9 @@ void set_setups(PlantModel& model, Random& random) {
   for (Recipe& recipe : model.recipes) {
     stations::Family& family = model.families[recipe.family];
     stations::SetupTable& table = family.setup_table;
-    recipe.setup = random.chance(0.2) ? "" : "S" + std::to_string(table.changes.size());
+    recipe.setup = family.lots_most > 1 || random.chance(0.2)
+                       ? ""
+                       : "S" + std::to_string(table.changes.size());
     if (recipe.setup.empty()) continue;
     family.setup = {};
     const char* const from = table.changes.empty() || random.chance(0.5) ? "" : "S0";
@@ -58,6 +60,7 @@ void set_cascades(PlantModel& model, Random& random) {
   for (Recipe& recipe : model.recipes) {
     recipe.cascade_ms = recipe.spread_ms = 0;
     if (model.families[recipe.family].lots_most > 1 || random.chance(0.5)) continue;
+    model.families[recipe.family].setup = {};
     // The longer interval exceeds the checkers' clock tolerance.
     recipe.cascade_ms = random.pick({2, 14}) * kPlantMinute;
     recipe.process_ms = recipe.cascade_ms + 8 * kPlantMinute;
@@ -99,8 +102,9 @@ void set_dedications(PlantModel& model, Random& random) {
 void set_sampling(PlantModel& model, Random& random) {
   for (Route& route : model.routes) {
     for (std::uint16_t step = 1; step <= last_step(route); ++step) {
-      route.step_rules[step].sampling_ppm =
-          random.chance(0.35) ? random.pick({1U, 300'000U, 700'000U}) : kAlwaysPpm;
+      route.step_rules[step].sampling_ppm = route.rework_origin(step) == 0 && random.chance(0.35)
+                                                ? random.pick({1U, 300'000U, 700'000U})
+                                                : kAlwaysPpm;
     }
   }
 }
@@ -123,7 +127,7 @@ void set_rework_loops(PlantModel& model, Random& random) {
 
 void set_timed_waits(PlantModel& model, Random& random) {
   for (Route& route : model.routes) {
-    for (std::uint16_t step = 1; step <= last_step(route); ++step) {
+    for (std::uint16_t step = 1; step < last_step(route); ++step) {
       route.step_rules[step].wait_after_ms = random.pick({0, 0, 0, 0, 1, 20, 40}) * kPlantMinute;
     }
   }

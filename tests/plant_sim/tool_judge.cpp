@@ -148,8 +148,8 @@ void ToolJudge::check_cascade(const ToolLog& log, const PhysicalJob& job,
   if (interval_ms == 0) return fail("but the running recipe does not cascade");
   if (context_.now() + kClockTolerance < first.sent_at + true_duration(interval_ms))
     return fail("before the cascade interval has passed");
-  if (!first.supplies.reticle.empty() && !job.supplies.reticle.empty())
-    return fail("and both jobs use a reticle");
+  if (!first.supplies.reticle.empty() || !job.supplies.reticle.empty())
+    return fail("and one of the jobs uses a reticle");
   const std::string& setup = log.model.recipe(job.job.recipe)->setup;
   if (!setup.empty() && !log.setup.empty() && setup != log.setup) fail("which needs another setup");
 }

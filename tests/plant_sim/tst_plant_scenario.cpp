@@ -21,6 +21,22 @@ class PlantScenarioTest : public QObject {
     }
   }
 
+  void ruleFeatures_addValidRules_onlyAtTheirLevel() {
+    for (const std::string_view feature : kRuleFeatures) {
+      int plants_with_rules = 0;
+      for (std::uint64_t seed = 1; seed <= 50; ++seed) {
+        Scenario scenario = generate_scenario(seed);
+        scenario.features.insert({"batches", "many-stations", std::string(feature)});
+        const stations::PlantModel model = generate_plant(scenario).model;
+        QVERIFY(check_model(model) && exceeds_legacy_limits(model));
+        if (has_process_rules(model)) ++plants_with_rules;
+        const stations::PlantModel legacy = generate_plant(scenario, 3).model;
+        QVERIFY(!has_process_rules(legacy) && !exceeds_legacy_limits(legacy));
+      }
+      QVERIFY2(plants_with_rules > 25, std::string(feature).c_str());
+    }
+  }
+
   void generatedProfiles_areValid() {
     for (std::uint64_t seed = 1; seed <= 500; ++seed) {
       const auto file = stations::parse_profile_file(

@@ -91,11 +91,15 @@ void WaferJudge::check_rules(const std::string& name, const stations::Job& job,
                     job.station, job.step, name, tool);
     }
   }
-  const stations::ReworkLoop& loop = route.rule_at(job.step).rework;
-  if (loop.to_step != 0 && !each.has_route_changed && each.run_count(job.step) > loop.max_reworks) {
-    context_.fail("rework", "wafer {} returns to step {} more than {} times", name, job.step,
-                  loop.max_reworks);
+  if (route.rule_at(job.step).rework.to_step == 0 || each.has_route_changed) return;
+  int max_returns = 0;  // Enclosing loops also repeat the step.
+  for (const auto& [inspection, rule] : route.step_rules) {
+    if (rule.rework.to_step <= job.step && job.step <= inspection)
+      max_returns += rule.rework.max_reworks;
   }
+  if (each.run_count(job.step) <= max_returns) return;
+  context_.fail("rework", "wafer {} returns to step {} more than {} times", name, job.step,
+                max_returns);
 }
 
 void WaferJudge::on_start(const PhysicalJob& job, const dispatch::Book& book) {
