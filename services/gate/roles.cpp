@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <array>
 
+#include "platform/base/levels.h"
+
 namespace cohort::services::operators {
 
 namespace {
@@ -47,6 +49,11 @@ constexpr auto kPermissions = std::to_array<Permission>({
     {"scheduling", "withdraw-move", kFloor, kDangerous, "by_force"},
     {"scheduling", "vehicle-level", kFloorAndCare},
     {"scheduling", "change-plant", kEngineering, kDangerous},
+    {"scheduling", "start", kFloor},
+    {"scheduling", "skip-step", kEngineering},
+    {"scheduling", "dedicate", kEngineering},
+    {"scheduling", "qualify", kEngineering},
+    {"scheduling", "complete-pm", kCare},
     {"emulsion", "download-recipe", kEngineering},
     {"processing", "download-recipe", kEngineering},
     {"emulsion", "decide-carrier", kFloor},
@@ -138,6 +145,15 @@ const Permission* permission_for(std::string_view service, std::string_view comm
     return row.service == service && row.command == command;
   });
   return found == kPermissions.end() ? nullptr : &*found;
+}
+
+std::uint32_t first_level_of(std::string_view service, std::string_view command) {
+  constexpr std::string_view kProcessRuleCommands[] = {"start", "skip-step", "dedicate", "qualify",
+                                                       "complete-pm"};
+  const bool is_new =
+      service == "recorder" || service == "charts" ||
+      (service == "scheduling" && std::ranges::count(kProcessRuleCommands, command) > 0);
+  return is_new ? 4 : kFirstLevel;
 }
 
 Result<void> check_roles(Roles roles, std::string_view service, std::string_view command) {

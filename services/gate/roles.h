@@ -62,6 +62,9 @@ std::span<const Permission> permissions();
 std::string command_of(std::string_view service, const wire::Message& change);
 /// Null: no role may.
 const Permission* permission_for(std::string_view service, std::string_view command);
+/// Returns the level below which a command must be refused as unknown, because members of releases
+/// 0.1 and 0.2 refuse it that way. Returns kFirstLevel for the commands of those releases.
+std::uint32_t first_level_of(std::string_view service, std::string_view command);
 /// Errors: kRefused; the text says which role is needed.
 Result<void> check_roles(Roles roles, std::string_view service, std::string_view command);
 

@@ -20,6 +20,7 @@
 #include "services/dispatch/types/command.h"
 #include "services/dispatch/types/plant_report.h"
 #include "services/gate/api.h"
+#include "services/scheduling/lists.h"
 #include "services/scheduling/rows.h"
 
 namespace cohort::services::scheduling {
@@ -31,14 +32,21 @@ inline constexpr std::uint8_t kArchiveEntry = 18;  ///< Entry for archive transf
 
 // ---- commands
 
+/// Message name of a dispatch::ReleaseLots that has options. Releases 0.1 and 0.2 refuse this name;
+/// under the usual name they would start the lots and ignore the options.
+inline constexpr const char* kStartCommand = "start";
+
 /// Encodes a command as {command, fields...}; see services/dispatch/types/command.h. If the caller
 /// adds {seen: "waiting at S3"}, the command is refused once the lot has moved on. The special
 /// message {command: "tell"} only posts all active lots as news.
 client::Message message_of(const dispatch::Command& command);
-/// Decodes a command. `level` selects the wording of errors. Errors: kInvalidArgument, with the
-/// field and its allowed values.
+/// Decodes a command. `level` selects the known commands and the wording of errors. Errors:
+/// kInvalidArgument, with the field and its allowed values.
 Result<dispatch::Command> command_of(const client::Message& message,
                                      std::uint32_t level = kNewestLevel);
+
+/// Checks that every host understands an encoded command or query. Errors: kRefused.
+task::Task<Result<void>> check_supported(client::Process& process, client::Message request);
 
 /// Sends a command, through the operators service if the plant has one. The reply is {ok, lots},
 /// with the names of new lots or the number of planned lots. Errors: kUnknownGroup (scheduling is
@@ -51,35 +59,6 @@ task::Task<Result<client::Message>> command(client::Process& process, dispatch::
 /// Empty parameter struct for queries without parameters.
 struct NoParameters {
   static void fields(auto&, auto&) {}
-};
-
-struct Lots {
-  static constexpr const char* kQuestion = "lots";
-  /// Maximum lots per reply. Release 0.1 returns at most 100.
-  static constexpr std::int64_t kMaxLots = 1000;
-  struct Question {
-    std::string state;      ///< State filter. Empty matches all states.
-    bool in_plant = false;  ///< Excludes closed lots.
-    bool recent = false;    ///< Excludes archived lots, which makes polling cheap.
-    std::int64_t offset = 0;
-    std::int64_t limit = 100;
-
-    static void fields(auto& io, auto& x) {
-      io.unless_default("state", x.state), io.unless_default("in_plant", x.in_plant);
-      io.unless_default("recent", x.recent);
-      io("offset", x.offset), io("limit", x.limit);
-    }
-  };
-  std::int64_t total = 0;
-  std::vector<LotRow> lots;
-  /// Number of closed lots. Set only if the query has `in_plant` set.
-  std::optional<std::int64_t> over;
-  std::int64_t plant_time_ms = 0;
-
-  static void fields(auto& io, auto& x) {
-    io("total", x.total), io("lots", x.lots), io("over", x.over);
-    io("plant_time_ms", x.plant_time_ms);
-  }
 };
 
 struct Why {
@@ -140,7 +119,10 @@ struct LotDetail : LotRow {
     std::vector<WaferValue> wafer_values = {};
     std::int64_t missing_values = 0;  ///< Number of expected values that did not arrive.
     std::int64_t omitted_values = 0;  ///< Number of values left out because of a size limit.
+    std::string skip_reason = {};
     bool operator==(const Step&) const = default;
+    /// Returns true if no tool ran the step. `order` is then zero, and `key` is empty.
+    bool is_skipped() const { return station.empty(); }
     static void fields(auto& io, auto& x) {
       io("step", x.step), io("station", x.station), io("order", x.order), io("key", x.key);
       io("started_ms", x.started_ms), io("completed_ms", x.completed_ms);
@@ -148,6 +130,7 @@ struct LotDetail : LotRow {
       io("measured", x.measured), io.unless_default("wafer_values", x.wafer_values);
       io.unless_default("missing_values", x.missing_values);
       io.unless_default("omitted_values", x.omitted_values);
+      io.unless_default("skip_reason", x.skip_reason);
     }
   };
   struct Undone {  ///< An order that was reported as not executed.
@@ -185,6 +168,23 @@ struct LotDetail : LotRow {
       io("history_size", x.history_size), io("at_ms", x.at_ms), io("reason", x.reason);
     }
   };
+  /// The tool that must run a step.
+  struct Dedication {
+    std::int64_t step = 0;
+    std::string station;
+    bool operator==(const Dedication&) const = default;
+    static void fields(auto& io, auto& x) { io("step", x.step), io("station", x.station); }
+  };
+  /// The number of times that the lot has taken the rework loop of an inspection step.
+  struct Rework {
+    std::int64_t step = 0;
+    std::int64_t count = 0;
+    std::optional<std::int64_t> limit;  ///< Unset for a closed lot.
+    bool operator==(const Rework&) const = default;
+    static void fields(auto& io, auto& x) {
+      io("step", x.step), io("count", x.count), io("limit", x.limit);
+    }
+  };
   std::string why;
   std::vector<Hold> holds;
   std::vector<Slot> wafer_slots;  ///< The name `slots` is avoided because it is a Qt macro.
@@ -192,12 +192,15 @@ struct LotDetail : LotRow {
   std::vector<Undone> undone;
   std::vector<WaferGroup> wafer_groups;
   std::vector<Scrap> scraps;
+  std::vector<Dedication> dedications;
+  std::vector<Rework> reworks;
   std::int64_t plant_time_ms = 0;
 
   static void fields(auto& io, auto& x) {
     io("lot", x.lot), io("why", x.why), LotRow::fields(io, x), io.unless_default("holds", x.holds);
     io("slots", x.wafer_slots), io("history", x.history), io.unless_default("undone", x.undone);
     io.unless_default("wafer_groups", x.wafer_groups), io.unless_default("scraps", x.scraps);
+    io.unless_default("dedications", x.dedications), io.unless_default("reworks", x.reworks);
     io("plant_time_ms", x.plant_time_ms);
   }
 };
@@ -207,14 +210,47 @@ struct Report : dispatch::PlantReport {
   using Question = NoParameters;
 };
 
-struct Stations {
-  static constexpr const char* kQuestion = "stations";
-  using Question = NoParameters;
-  std::vector<StationRow> stations;
+/// A station with its PM counters and qualifications. For a transfer controller, the row is that of
+/// the first vehicle.
+struct StationDetail : StationRow {
+  static constexpr const char* kQuestion = "station";
+  struct Question {
+    std::string station;
+    static void fields(auto& io, auto& x) { io("station", x.station); }
+  };
+  /// A PM plan. Either the two times or the two wafer counts are set.
+  struct Pm {
+    std::string plan;
+    std::optional<std::int64_t> period_ms;
+    std::optional<std::int64_t> due_ms;
+    std::optional<std::int64_t> period_wafers;
+    std::optional<std::int64_t> wafers_left;  ///< Zero or negative if the PM is due.
+    std::optional<std::int64_t> started_ms;   ///< Set while the PM is in progress.
+    bool needs_sign_off = false;
+    static void fields(auto& io, auto& x) {
+      io("plan", x.plan), io("period_ms", x.period_ms), io("due_ms", x.due_ms);
+      io("period_wafers", x.period_wafers), io("wafers_left", x.wafers_left);
+      io("started_ms", x.started_ms), io("needs_sign_off", x.needs_sign_off);
+    }
+  };
+  struct Qualification {
+    std::string recipe;
+    bool qualified = false;
+    std::optional<std::int64_t> since_ms;  ///< Set if a user has overridden the plant file.
+    std::string reason;
+    static void fields(auto& io, auto& x) {
+      io("recipe", x.recipe), io("qualified", x.qualified), io("since_ms", x.since_ms);
+      io.unless_default("reason", x.reason);
+    }
+  };
+  std::int64_t lots_to_run = 0;  ///< Number of lots to run before the setup may change.
+  std::vector<Pm> pm;
+  std::vector<Qualification> qualifications;  ///< One per recipe of the station's family.
   std::int64_t plant_time_ms = 0;
 
   static void fields(auto& io, auto& x) {
-    io("stations", x.stations), io("plant_time_ms", x.plant_time_ms);
+    StationRow::fields(io, x), io.unless_default("lots_to_run", x.lots_to_run), io("pm", x.pm);
+    io("qualifications", x.qualifications), io("plant_time_ms", x.plant_time_ms);
   }
 };
 
@@ -251,34 +287,6 @@ struct Materials {
 
   static void fields(auto& io, auto& x) {
     io("reticles", x.reticles), io("bottles", x.bottles), io("plant_time_ms", x.plant_time_ms);
-  }
-};
-
-/// The outstanding orders, up to 100.
-struct Orders {
-  static constexpr const char* kQuestion = "orders";
-  using Question = NoParameters;
-  struct Row {
-    std::int64_t order = 0;
-    std::string key;
-    std::string kind;
-    std::string station;
-    std::int64_t step = 0;
-    std::vector<std::string> lots;
-    std::int64_t since_ms = 0;
-    bool started = false;
-    bool out = false;
-    static void fields(auto& io, auto& x) {
-      io("order", x.order), io("key", x.key), io("kind", x.kind), io("station", x.station);
-      io("step", x.step), io.each("lots", "name", x.lots), io("since_ms", x.since_ms);
-      io("started", x.started), io.unless_default("out", x.out);
-    }
-  };
-  std::vector<Row> orders;
-  std::int64_t plant_time_ms = 0;
-
-  static void fields(auto& io, auto& x) {
-    io("orders", x.orders), io("plant_time_ms", x.plant_time_ms);
   }
 };
 
@@ -354,18 +362,7 @@ struct Transport {
       io.unless_default("overdue", x.overdue);
     }
   };
-  struct Waiting {  ///< A lot waiting for a vehicle. Only the 100 longest-waiting lots are listed.
-    std::string lot;
-    std::string from;
-    std::string to;
-    std::int64_t since_ms = 0;
-    std::optional<std::int64_t> deadline_ms;
-    bool late = false;
-    static void fields(auto& io, auto& x) {
-      io("lot", x.lot), io("from", x.from), io("to", x.to), io("since_ms", x.since_ms);
-      io("deadline_ms", x.deadline_ms), io.unless_default("late", x.late);
-    }
-  };
+  using Waiting = WaitingLots::Row;
   struct Stocker {
     std::string station;
     std::int64_t places = 0;
@@ -378,13 +375,15 @@ struct Transport {
   };
   std::vector<Vehicle> vehicles;
   std::vector<Move> moves;
-  std::vector<Waiting> waiting;
+  std::vector<Waiting> waiting;  ///< The first page of WaitingLots.
   std::vector<Stocker> stockers;
   std::int64_t plant_time_ms = 0;
+  std::int64_t waiting_omitted = 0;  ///< Number of waiting lots on the later pages.
 
   static void fields(auto& io, auto& x) {
     io("vehicles", x.vehicles), io("moves", x.moves), io("waiting", x.waiting);
     io("stockers", x.stockers), io("plant_time_ms", x.plant_time_ms);
+    io.unless_default("waiting_omitted", x.waiting_omitted);
   }
 };
 

@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <cmath>
 
+#include "platform/tools/plant_level.h"
 #include "services/dispatch/book/book_codec.h"
 #include "services/dispatch/types/limits.h"
 #include "services/dispatch/types/replicated_texts.h"
+#include "services/gate/roles.h"
 #include "services/gate/service_call.h"
 #include "services/scheduling/api.h"
 #include "stations/model/limits.h"
@@ -87,7 +89,10 @@ struct CommandReader {
     if (from.has(name)) (*this)(name, value.emplace());
   }
   void unless_default(std::string_view name, auto& value) {
-    if (from.has(name)) (*this)(name, value);
+    // Below this level, all members must ignore what the older ones do not read.
+    const bool is_ignored = level < dispatch::limits::kLevelOfProcessRules && name != "priority" &&
+                            from.text("command") == dispatch::ReleaseLots::kCommand;
+    if (from.has(name) && !is_ignored) (*this)(name, value);
   }
   void thousandths(std::string_view name, std::int64_t& value) {
     constexpr double kMost = 1e9;
@@ -125,6 +130,18 @@ struct CommandReader {
   }
 };
 
+/// Returns the first level at which the members answer a request correctly. Releases 0.1 and 0.2
+/// ignore the parameters that they do not know.
+std::uint32_t required_level(const Message& request) {
+  const std::string query = request.text("question");
+  if (query.empty()) return operators::first_level_of(kGroup, request.text("command"));
+  if (query == Foresight::kQuestion) return required_level(request.message("change"));
+  bool is_new = query == StationDetail::kQuestion || query == WaitingLots::kQuestion;
+  if (query == Stations::kQuestion || query == Orders::kQuestion) is_new = request.size() > 1;
+  if (query == Lots::kQuestion) is_new = wire::from_message<WipFilter>(request) != WipFilter();
+  return is_new ? dispatch::limits::kLevelOfLargePlants : kFirstLevel;
+}
+
 }  // namespace
 
 Message message_of(const Command& command) {
@@ -138,6 +155,10 @@ Message message_of(const Command& command) {
         }
       },
       command);
+  const auto* const start = std::get_if<dispatch::ReleaseLots>(&command);
+  if (start != nullptr && start->options != dispatch::ReleaseLots::Options()) {
+    message.set("command", kStartCommand);
+  }
   return message;
 }
 
@@ -145,19 +166,22 @@ Result<Command> command_of(const Message& message, std::uint32_t level) {
   const std::string name = message.text("command");
   std::optional<Result<Command>> read;
   std::string names;
-  const auto consider = [&]<typename Part>(std::type_identity<Part>) {
-    if constexpr (requires { Part::kCommand; }) {
-      names += fmt::format("{}{}", names.empty() ? "" : ", ", Part::kCommand);
-      if (name != Part::kCommand) return;
-      Part part;
-      CommandReader io{message, level};
-      Part::fields(io, part);
-      read = io.fault ? Result<Command>(std::unexpected(*io.fault)) : Command(std::move(part));
-    }
+  const auto consider_as = [&]<typename Part>(std::type_identity<Part>, const char* known) {
+    if (level < operators::first_level_of(kGroup, known)) return;
+    names += fmt::format("{}{}", names.empty() ? "" : ", ", known);
+    if (name != known) return;
+    Part part;
+    CommandReader io{message, level};
+    Part::fields(io, part);
+    read = io.fault ? Result<Command>(std::unexpected(*io.fault)) : Command(std::move(part));
+  };
+  const auto consider = [&]<typename Part>(std::type_identity<Part> type) {
+    if constexpr (requires { Part::kCommand; }) consider_as(type, Part::kCommand);
   };
   [&]<typename... Parts>(std::type_identity<std::variant<Parts...>>) {
     (consider(std::type_identity<Parts>{}), ...);
   }(std::type_identity<Command>{});
+  consider_as(std::type_identity<dispatch::ReleaseLots>{}, kStartCommand);
   if (read) return std::move(*read);
   return make_error(Errc::kInvalidArgument,
                     dispatch::format_text<dispatch::texts::kUnknownCommand>(level, name, names));
@@ -174,17 +198,33 @@ Result<void> check_reason(const Command& command) {
   return std::visit(check, command);
 }
 
+task::Task<Result<void>> check_supported(client::Process& process, Message request) {
+  const std::uint32_t required = required_level(request);
+  if (required == kFirstLevel) co_return Result<void>();
+  const std::uint32_t level = co_await tools::plant_level(process);
+  if (level >= required) co_return Result<void>();
+  co_return make_error(Errc::kRefused,
+                       fmt::format("this command or option needs level {}, but the plant is at "
+                                   "level {}; upgrade every host first (see cohort sites)",
+                                   required, level));
+}
+
 task::Task<Result<Message>> command(client::Process& process, Command given,
                                     operators::Person person) {
   if (const Result<void> sound = check_reason(given); !sound) {
     co_return std::unexpected(sound.error());
   }
-  co_return co_await operators::command_service(process, kGroup, kUpdateEntry, message_of(given),
+  Message message = message_of(given);
+  const Result<void> supported = co_await check_supported(process, message);
+  if (!supported) co_return std::unexpected(supported.error());
+  co_return co_await operators::command_service(process, kGroup, kUpdateEntry, std::move(message),
                                                 std::move(person));
 }
 
 task::Task<Result<Message>> read(client::Process& process, Message question) {
-  return operators::read_service(process, kGroup, kReadEntry, std::move(question));
+  const Result<void> supported = co_await check_supported(process, question);
+  if (!supported) co_return std::unexpected(supported.error());
+  co_return co_await operators::read_service(process, kGroup, kReadEntry, std::move(question));
 }
 
 task::Task<Result<Lots>> ask_all_lots(client::Process& process, Lots::Question question) {

@@ -15,6 +15,7 @@ struct LotRow {
   std::string product;
   std::string state;  ///< Name of a dispatch::LotState.
   std::int64_t step = 0;
+  /// Number of steps that tools have completed, at most `step` - 1. Excludes skipped steps.
   std::int64_t steps_done = 0;
   std::int64_t pass = 0;  ///< Rework count.
   std::string priority;
@@ -34,6 +35,9 @@ struct LotRow {
   std::optional<std::int64_t> finished_ms;  ///< Time at which the lot was closed; unset until then.
   std::string hold_reason;
   bool outcome_unknown = false;
+  std::int64_t steps_skipped = 0;  ///< Number of skipped steps in all passes.
+  std::int64_t wait_until_ms = 0;  ///< End of the current timed wait; zero if there is none.
+  bool operator==(const LotRow&) const = default;
 
   static void fields(auto& io, auto& x) {
     io("lot", x.lot), io("product", x.product), io("state", x.state), io("step", x.step);
@@ -46,6 +50,23 @@ struct LotRow {
     io.unless_default("station", x.station), io("finished_ms", x.finished_ms);
     io.unless_default("hold_reason", x.hold_reason);
     io.unless_default("outcome_unknown", x.outcome_unknown);
+    io.unless_default("steps_skipped", x.steps_skipped);
+    io.unless_default("wait_until_ms", x.wait_until_ms);
+  }
+};
+
+/// The second job in a cascading tool.
+struct NextJob {
+  std::int64_t order = 0;
+  std::int64_t step = 0;
+  std::vector<std::string> lots;
+  std::string product;
+  std::int64_t since_ms = 0;
+  bool operator==(const NextJob&) const = default;
+
+  static void fields(auto& io, auto& x) {
+    io("order", x.order), io("step", x.step), io.each("lots", "name", x.lots);
+    io("product", x.product), io("since_ms", x.since_ms);
   }
 };
 
@@ -66,6 +87,10 @@ struct StationRow {
   std::optional<std::int64_t> since_ms;
   bool out = false;
   std::optional<std::int64_t> waiting;  ///< Queue length. Omitted from news items.
+  std::optional<NextJob> next_job = {};
+  std::string setup = {};   ///< Current named setup.
+  std::string pm_due = {};  ///< The PM plan that is due or in progress.
+  bool operator==(const StationRow&) const = default;
 
   static void fields(auto& io, auto& x) {
     io("station", x.station), io("family", x.family), io("kind", x.kind), io("area", x.area);
@@ -73,9 +98,11 @@ struct StationRow {
     io.unless_default("state_reason", x.state_reason), io.unless_default("remark", x.remark);
     io("order", x.order), io.unless_default("step", x.step), io.each("lots", "name", x.lots);
     io.unless_default("product", x.product), io("since_ms", x.since_ms);
-    io.unless_default("out", x.out), io("waiting", x.waiting);
+    io.unless_default("out", x.out), io("waiting", x.waiting), io("next_job", x.next_job);
+    io.unless_default("setup", x.setup), io.unless_default("pm_due", x.pm_due);
   }
 };
+
 /// A news item about a lot. See services/news/api.h for the fields of each subject.
 struct LotNews {
   std::string lot;

@@ -29,6 +29,10 @@ client::Message refusal(std::string_view text) {
   return answer;
 }
 
+RowCursor cursor_of(const SchedulingState& state) {
+  return {state.position().life, state.position().position};
+}
+
 task::Task<void> take_start(Driver* driver, client::Delivery delivery) {
   const auto report =
       station_service::parse_message<station_service::StartReport>(delivery.message);
@@ -247,6 +251,7 @@ client::Message SchedulingService::execute(const dispatch::Command& command,
   archive_.enqueue(state_.take_archived());
   journal_.append(command, at_ms);
   past_cuts_.update(state_.book().book());
+  row_log_.record(state_.book().book(), cursor_of(state_), applied.changed);
   post_changes(command, before ? &*before : nullptr, applied);
   driver_.on_command(applied.changed);
   if (file_waits_ && std::holds_alternative<dispatch::UseLevel>(command)) compare_plant_file();
@@ -294,6 +299,20 @@ void SchedulingService::post_all() {
   for (NewsItem& item : posted_.all(state_.book().book())) {
     member_.post(std::move(item.subject), std::move(item.body));
   }
+  if (posted_.has_next_part() && !std::exchange(is_posting_parts_, true)) {
+    member_.process().scheduler().spawn(post_remaining_parts());
+  }
+}
+
+task::Task<void> SchedulingService::post_remaining_parts() {
+  while (true) {
+    co_await member_.process().scheduler().sleep_for(PostedRows::kPartInterval);
+    if (member_.process().closed() || !member_.oldest() || !posted_.has_next_part()) break;
+    for (NewsItem& item : posted_.next_part(state_.book().book())) {
+      member_.post(std::move(item.subject), std::move(item.body));
+    }
+  }
+  is_posting_parts_ = false;
 }
 
 dispatch::PlantTime SchedulingService::plant_now() const {
@@ -322,6 +341,13 @@ client::Message SchedulingService::answer(const client::Message& question) const
     const auto asked = wire::from_message<PastCut::Question>(question);
     return wire::to_message(
         past_cuts_.answer(state_.book().book(), asked.value_or(PastCut::Question())));
+  }
+  if (what == RowUpdate::kQuestion) {
+    const auto asked = wire::from_message<RowUpdate::Question>(question);
+    RowUpdate update = row_log_.answer(state_.book().book(), cursor_of(state_),
+                                       asked.value_or(RowUpdate::Question()));
+    update.plant_time_ms = plant_now();
+    return wire::to_message(update);
   }
   const bool has_past = state_.book().book().archive.entries > 0;
   const LotArchive* const past = has_past ? archive_.archive() : nullptr;

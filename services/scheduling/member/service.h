@@ -81,6 +81,7 @@ class SchedulingService {
   void post_changes(const dispatch::Command& command, const dispatch::Order* before,
                     const dispatch::Applied& applied);
   void post_all();
+  task::Task<void> post_remaining_parts();
   std::optional<std::vector<news::Standing>> standing() const;
 
   task::Task<bool> take_condition(tools::NewsItem item);
@@ -131,6 +132,8 @@ class SchedulingService {
   ObstacleWatch obstacles_;
   StallWatch stalls_;
   PostedRows posted_;
+  bool is_posting_parts_ = false;
+  RowLog row_log_;
   PastCuts past_cuts_;
   bool file_waits_ = false;   ///< the changed plant file is taken once all hosts are new
   std::string file_refusal_;  ///< why a plant file that came with a start is not taken; empty: none

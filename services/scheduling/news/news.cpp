@@ -1,6 +1,7 @@
 #include "services/scheduling/news/news.h"
 
 #include <algorithm>
+#include <numeric>
 #include <set>
 
 #include "services/dispatch/rules/queue_time.h"
@@ -131,12 +132,6 @@ NewsItem warning_news(const Book& book, const dispatch::Warning& warning, bool i
   return item_of(news::kLotQueueTime, body);
 }
 
-std::string_view reason_of(const std::map<std::string, dispatch::Obstacle>& obstacles,
-                           const dispatch::BookStation& station) {
-  const auto found = obstacles.find(station.name);
-  return found == obstacles.end() ? std::string_view() : found->second.reason;
-}
-
 /// Adds as many rows to `body` as will fit (at least one) and advances `from`.
 template <typename Rows>
 void take_rows(const Rows& rows, std::size_t& from, wire::Message& body) {
@@ -195,41 +190,30 @@ std::vector<news::Standing> standing_of(const Book& book) {
 
 void PostedRows::add_lot(const Book& book, const std::string& name, Rows& rows) {
   const Lot* const lot = book.lot(name);
-  if (book.active.contains(name)) {
-    Lot& posted = lots_[name];
-    if (posted == *lot) return;
-    posted = *lot;
-  } else if (lots_.erase(name) == 0 || lot == nullptr) {
-    return;
-  }
-  rows.emplace_back("changed", wire::to_message(row_of(book, *lot)));
+  const bool is_active = book.active.contains(name);
+  if (!is_active && (lots_.erase(name) == 0 || lot == nullptr)) return;
+  const LotRow row = row_of(book, *lot);
+  if (is_active && std::exchange(lots_[name], row) == row) return;
+  rows.emplace_back("changed", wire::to_message(row));
 }
 
 void PostedRows::add_stations(const Book& book, const dispatch::ChangedRows& changed, Rows& rows) {
-  std::set<std::size_t> indices;
-  if (changed.all) {
-    for (std::size_t index = 0; index < book.stations.size(); ++index) indices.insert(index);
-  } else {
-    indices.insert(changed.stations.begin(), changed.stations.end());
-  }
-  const bool has_new_obstacles = obstacles_ != book.obstacles;
-  for (const auto* const obstacles : {&std::as_const(obstacles_), &book.obstacles}) {
-    if (!has_new_obstacles) break;
-    for (const auto& [name, obstacle] : *obstacles) {
-      const auto entries = book.stations.named(name);
-      indices.insert(entries.begin(), entries.end());
-    }
-  }
+  if (!has_next_part() || next_station_ > book.stations.size())
+    next_station_ = book.stations.size();
   stations_.resize(book.stations.size());
-  for (const std::size_t index : indices) {
-    const dispatch::BookStation& station = book.stations[index];
-    const bool is_same = stations_[index] == station &&
-                         reason_of(obstacles_, station) == reason_of(book.obstacles, station);
-    if (is_same) continue;
-    stations_[index] = station;
-    rows.emplace_back("changed_stations", wire::to_message(row_of(book, station)));
+  std::vector<std::size_t> indices = changed.stations;
+  if (changed.all) {
+    indices.resize(stations_.size());
+    std::iota(indices.begin(), indices.end(), std::size_t{0});
   }
-  if (has_new_obstacles) obstacles_ = book.obstacles;
+  remarks_.add_changed(book, indices);
+  for (const std::size_t index : indices) {
+    // Readers take the first station after the start of a snapshot as the end of its lots.
+    if (index >= next_station_) continue;
+    const StationRow row = row_of(book, book.stations[index]);
+    if (std::exchange(stations_[index], row) == row) continue;
+    rows.emplace_back("changed_stations", wire::to_message(row));
+  }
 }
 
 PostedRows::Rows PostedRows::changed_rows(const Book& book, const dispatch::ChangedRows& changed) {
@@ -258,13 +242,37 @@ void PostedRows::add_changes(const Book& book, const dispatch::ChangedRows& chan
 
 std::vector<NewsItem> PostedRows::all(const Book& book) {
   lots_.clear();
-  stations_.clear();
-  const Rows rows = changed_rows(book, dispatch::ChangedRows());
+  pending_lots_.clear();
+  for (const auto& [name, lot] : book.active) {
+    lots_.try_emplace(name);
+    pending_lots_.push_back(name);
+  }
+  stations_.assign(book.stations.size(), {});
+  next_station_ = 0;
+  std::vector<std::size_t> ignored;
+  remarks_.add_changed(book, ignored);
+  std::vector<NewsItem> items = next_part(book);
+  items.front().body.set("first", true);
+  return items;
+}
+
+std::vector<NewsItem> PostedRows::next_part(const Book& book) {
+  Rows rows;
+  for (; !pending_lots_.empty() && rows.size() < kRowsPerPart; pending_lots_.pop_front()) {
+    const auto posted = lots_.find(pending_lots_.front());
+    if (posted == lots_.end()) continue;
+    posted->second = row_of(book, book.active.at(posted->first));
+    rows.emplace_back("changed", wire::to_message(posted->second));
+  }
+  for (; next_station_ < stations_.size() && rows.size() < kRowsPerPart; ++next_station_) {
+    stations_[next_station_] = row_of(book, book.stations[next_station_]);
+    rows.emplace_back("changed_stations", wire::to_message(stations_[next_station_]));
+  }
   std::vector<NewsItem> items;
   std::size_t from = 0;
   do {
     wire::Message body;
-    body.set("first", items.empty()).set("plant_time_ms", book.now_ms);
+    body.set("first", false).set("plant_time_ms", book.now_ms);
     take_rows(rows, from, body);
     items.push_back({news::kLotsSnapshot, std::move(body)});
   } while (from < rows.size());

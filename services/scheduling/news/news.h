@@ -2,6 +2,7 @@
 /// (services/news/api.h). Performs no I/O.
 #pragma once
 
+#include <deque>
 #include <map>
 #include <optional>
 #include <string>
@@ -11,6 +12,7 @@
 #include "platform/wire/message.h"
 #include "services/dispatch/plant_book.h"
 #include "services/news/api.h"
+#include "services/scheduling/queries/row_log.h"
 
 namespace cohort::services::scheduling {
 
@@ -36,12 +38,20 @@ NewsItem file_refusal_news(const std::string& refusal);
 /// The last posted state of the active lots and the stations.
 class PostedRows {
  public:
+  /// Size and interval of the parts of a snapshot. Posting a large plant at once would overrun the
+  /// news service's back issues, and delay the jobs that a new oldest member has to resend.
+  static constexpr std::size_t kRowsPerPart = 500;
+  static constexpr Duration kPartInterval = millis(50);
+
   /// Attaches the changed rows to a command's news items, and creates extra items if the rows do
   /// not fit. Must be called after every command.
   void add_changes(const dispatch::Book& book, const dispatch::ChangedRows& changed,
                    std::vector<NewsItem>& items);
-  /// Returns news items with all stations and active lots, whether or not they have changed.
+  /// Starts a snapshot of all active lots, followed by all stations, and returns its first part.
   std::vector<NewsItem> all(const dispatch::Book& book);
+  bool has_next_part() const { return !pending_lots_.empty() || next_station_ < stations_.size(); }
+  /// Returns the next part of the snapshot, with the rows as they are now.
+  std::vector<NewsItem> next_part(const dispatch::Book& book);
 
  private:
   /// Pairs of a message field name and a row for that field.
@@ -50,9 +60,11 @@ class PostedRows {
   void add_lot(const dispatch::Book& book, const std::string& name, Rows& rows);
   void add_stations(const dispatch::Book& book, const dispatch::ChangedRows& changed, Rows& rows);
 
-  std::map<std::string, dispatch::Lot> lots_;
-  std::vector<dispatch::BookStation> stations_;
-  std::map<std::string, dispatch::Obstacle> obstacles_;
+  std::map<std::string, LotRow> lots_;
+  std::vector<StationRow> stations_;
+  RemarkTracker remarks_;
+  std::deque<std::string> pending_lots_;  ///< Lots that the snapshot has yet to post.
+  std::size_t next_station_ = 0;          ///< First station that the snapshot has yet to post.
 };
 
 }  // namespace cohort::services::scheduling

@@ -6,10 +6,13 @@
 #include "platform/base/instrument.h"
 #include "platform/base/text.h"
 #include "platform/wire/message_fields.h"
-#include "services/dispatch/stalls.h"
 
 namespace cohort::services::scheduling {
 namespace {
+
+std::string stall_name(const dispatch::Stall& stall) {
+  return "plant." + stall.kind + "." + stall.source;
+}
 
 /// Builds the alarm for a stall. The text omits lot names so that it does not change as the queue
 /// grows. If the text is too long, the cause is truncated and the suggested command is kept intact.
@@ -17,12 +20,63 @@ news::PlantAlarm stall_alarm(const dispatch::Stall& stall) {
   constexpr std::size_t kMaxTextBytes = 256;
   constexpr std::size_t kMaxAdviceBytes = 200;
   const std::string advice = cut_text("; run: " + stall.command, kMaxAdviceBytes);
-  return {.alarm = "plant." + stall.kind + "." + stall.source,
+  return {.alarm = stall_name(stall),
           .source = stall.source,
           .text = cut_text("blocks lots: " + stall.cause, kMaxTextBytes - advice.size()) + advice};
 }
 
+void add_sign_off_alarms(const dispatch::Book& book, std::vector<news::PlantAlarm>& alarms) {
+  for (std::size_t family = 0; family < book.model.families.size(); ++family) {
+    for (const stations::PmPlan& plan : book.model.families[family].pm_plans) {
+      if (!plan.needs_sign_off) continue;
+      for (const std::size_t index : book.stations.of_family(family)) {
+        const dispatch::BookStation& tool = book.stations[index];
+        if (!tool.pm.started_ms || tool.pm.due_plan != plan.name) continue;
+        alarms.push_back(
+            {.alarm = "plant.pm-sign-off." + tool.name,
+             .source = tool.name,
+             .text = "is down until its PM is signed off; run: cohort stations complete-pm " +
+                     tool.name + " " + plan.name + " --reason TEXT",
+             .priority = 3});
+      }
+    }
+  }
+}
+
 }  // namespace
+
+void StallWatch::search_next_lots(const dispatch::Book& book, dispatch::StallFinder& finder) {
+  const dispatch::LotTable::Map& lots = book.active.all();
+  std::size_t count = last_searched_ ? std::min(kLotsPerScan, lots.size()) : lots.size();
+  if (!last_searched_) last_searched_.emplace();
+  for (auto lot = lots.upper_bound(*last_searched_); count > 0; --count, ++lot) {
+    if (lot == lots.end()) lot = lots.begin();
+    last_searched_ = lot->first;
+    const auto stall = finder.find(lot->second);
+    if (!stall) continue;
+    std::set<std::string>& blocked = blocked_lots_[stall_name(*stall)];
+    blocked.insert(lot->first);
+    if (blocked.size() > kLotsPerScan) blocked.erase(std::prev(blocked.end()));
+  }
+}
+
+std::vector<news::PlantAlarm> StallWatch::find_alarms(const dispatch::Book& book) {
+  dispatch::StallFinder finder(book);
+  search_next_lots(book, finder);
+  std::vector<news::PlantAlarm> alarms;
+  for (auto& [name, lots] : blocked_lots_) {
+    for (; !lots.empty(); lots.erase(lots.begin())) {
+      const auto lot = book.active.find(*lots.begin());
+      const auto stall = lot == book.active.end() ? std::nullopt : finder.find(lot->second);
+      if (!stall || stall_name(*stall) != name) continue;
+      alarms.push_back(stall_alarm(*stall));
+      break;
+    }
+  }
+  std::erase_if(blocked_lots_, [](const auto& entry) { return entry.second.empty(); });
+  add_sign_off_alarms(book, alarms);
+  return alarms;
+}
 
 void StallWatch::update(const dispatch::Book& book, MonotonicTime now,
                         std::vector<NewsItem>& items) {
@@ -30,8 +84,8 @@ void StallWatch::update(const dispatch::Book& book, MonotonicTime now,
   if (COHORT_MUTANT("no_stall_alarm")) return;
   next_scan_ = now + kScanInterval;
   std::map<std::string, Entry> previous = std::exchange(entries_, {});
-  for (const dispatch::Stall& stall : dispatch::find_stalls(book)) {
-    Entry entry{stall_alarm(stall), now};
+  for (news::PlantAlarm& alarm : find_alarms(book)) {
+    Entry entry{std::move(alarm), now};
     const auto before = previous.extract(entry.alarm.alarm);
     if (before) entry.since = before.mapped().since;
     entry.is_raised = now - entry.since >= kAlarmDelay;

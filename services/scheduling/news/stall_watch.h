@@ -1,12 +1,15 @@
 /// Raises an alarm for each condition that blocks lots until an operator intervenes
-/// (dispatch/stalls.h). Every member tracks these conditions, so the alarms survive a failover.
+/// (dispatch/stalls.h), and for each PM that waits for sign-off. Every member tracks these
+/// conditions, so the alarms survive a failover.
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "platform/base/time.h"
+#include "services/dispatch/stalls.h"
 #include "services/news/api.h"
 #include "services/scheduling/news/news.h"
 
@@ -16,6 +19,10 @@ class StallWatch {
  public:
   static constexpr Duration kScanInterval = seconds(2);
   static constexpr Duration kAlarmDelay = seconds(30);
+  /// Number of lots that a scan searches for new stalls, taking the lots in turn. A stall can begin
+  /// without any change to the lot, for example when a bottle expires. The first scan covers all
+  /// lots, so that a restart does not clear alarms.
+  static constexpr std::size_t kLotsPerScan = 500;
 
   /// Scans the book if a scan is due, and appends the alarms that were raised, changed or cleared.
   void update(const dispatch::Book& book, MonotonicTime now, std::vector<NewsItem>& items);
@@ -29,7 +36,13 @@ class StallWatch {
     MonotonicTime since;
     bool is_raised = false;
   };
-  std::map<std::string, Entry> entries_;  ///< Tracked stalls, keyed by alarm name.
+  void search_next_lots(const dispatch::Book& book, dispatch::StallFinder& finder);
+  std::vector<news::PlantAlarm> find_alarms(const dispatch::Book& book);
+
+  /// The lots that were found blocked, keyed by alarm name. One of them is enough to confirm it.
+  std::map<std::string, std::set<std::string>> blocked_lots_;
+  std::optional<std::string> last_searched_;  ///< Unset before the first scan.
+  std::map<std::string, Entry> entries_;      ///< Tracked stalls, keyed by alarm name.
   MonotonicTime next_scan_ = {};
 };
 

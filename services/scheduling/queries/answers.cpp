@@ -16,6 +16,7 @@
 #include "services/dispatch/types/limits.h"
 #include "services/dispatch/types/replicated_texts.h"
 #include "services/scheduling/driver/requests.h"
+#include "services/scheduling/queries/list_answers.h"
 #include "services/scheduling/queries/lot_answers.h"
 #include "services/station_service/api.h"
 #include "stations/model/recipe_text.h"
@@ -24,9 +25,7 @@ namespace cohort::services::scheduling {
 
 namespace {
 
-constexpr std::size_t kOrdersPerAnswer = 100;
 constexpr std::size_t kRecipesPerAnswer = 50;
-constexpr std::size_t kWaitingPerAnswer = 100;
 
 using dispatch::Book;
 using dispatch::Lot;
@@ -38,28 +37,6 @@ std::unexpected<Error> no_such(std::string text) {
 
 std::string text_of(auto word) {
   return std::string(dispatch::to_string(word));
-}
-
-Stations station_list(const Book& book) {
-  Stations answer;
-  const std::vector<std::size_t> lengths = dispatch::queue_lengths(book);
-  for (const dispatch::BookStation& station : book.stations) {
-    StationRow& row = answer.stations.emplace_back(row_of(book, station));
-    row.waiting = static_cast<std::int64_t>(lengths[answer.stations.size() - 1]);
-  }
-  return answer;
-}
-
-Orders order_list(const SchedulingState& state) {
-  const Book& book = state.book().book();
-  Orders answer;
-  for (const auto& [number, order] : book.orders) {
-    if (answer.orders.size() == kOrdersPerAnswer) break;
-    answer.orders.push_back({static_cast<std::int64_t>(number), state.key_of(number),
-                             text_of(order.kind), order.station, order.step, order.lots,
-                             order.created_ms, order.started, dispatch::leads_out(book, order)});
-  }
-  return answer;
 }
 
 Materials materials(const Book& book) {
@@ -142,22 +119,6 @@ void describe_vehicle(const Book& book, const dispatch::BookStation& station, Tr
   row.moves = static_cast<std::int64_t>(station.jobs);
 }
 
-std::vector<Transport::Waiting> waiting_lots(const Book& book) {
-  std::vector<const Lot*> lots;
-  for (const auto& [id, lot] : book.active) {
-    if (lot.state == dispatch::LotState::kAwaitingMove) lots.push_back(&lot);
-  }
-  std::ranges::sort(lots, {}, [](const Lot* lot) { return std::pair(lot->since_ms, lot->serial); });
-  if (lots.size() > kWaitingPerAnswer) lots.resize(kWaitingPerAnswer);
-  std::vector<Transport::Waiting> rows;
-  for (const Lot* const lot : lots) {
-    const auto deadline = dispatch::arrival_deadline(book, *lot);
-    rows.push_back({lot->id, lot->area, book.next_area(*lot), lot->since_ms, deadline,
-                    deadline && book.now_ms > *deadline});
-  }
-  return rows;
-}
-
 Transport transport(const Book& book) {
   Transport answer;
   for (const dispatch::BookStation& station : book.stations) {
@@ -173,7 +134,9 @@ Transport transport(const Book& book) {
     if (order.kind == dispatch::OrderKind::kMove)
       answer.moves.push_back(describe_move(book, order));
   }
-  answer.waiting = waiting_lots(book);
+  WaitingLots page = *list_waiting(book, {});
+  answer.waiting_omitted = page.total - std::ssize(page.waiting);
+  answer.waiting = std::move(page.waiting);
   return answer;
 }
 
@@ -221,16 +184,22 @@ Message answer_from(const SchedulingState& state, const Message& question,
   if (what == LotDetail::kQuestion) return said(show_lot(lots, question.text("lot")));
   if (what == Why::kQuestion) return said(why_lot(lots, question.text("lot")));
   if (what == Report::kQuestion) return wire::to_message(dispatch::report_of(book));
-  if (what == Stations::kQuestion) return wire::to_message(station_list(book));
-  if (what == Orders::kQuestion) return wire::to_message(order_list(state));
+  if (what == Stations::kQuestion)
+    return said(list_stations(book, question_of<Stations>(question)));
+  if (what == StationDetail::kQuestion) return said(show_station(book, question.text("station")));
+  if (what == WaitingLots::kQuestion)
+    return said(list_waiting(book, question_of<WaitingLots>(question)));
+  if (what == Orders::kQuestion) return said(list_orders(state, question_of<Orders>(question)));
   if (what == Transport::kQuestion) return wire::to_message(transport(book));
   if (what == Materials::kQuestion) return wire::to_message(materials(book));
   if (what == Recipes::kQuestion) return said(recipe_list(book, question_of<Recipes>(question)));
   if (what == Cut::kQuestion) return wire::to_message(cut_of(book));
-  return Message().set("error",
-                       fmt::format("unknown query '{}'; allowed: lots, lot, why, report, stations, "
-                                   "orders, materials, recipes, transport, consequence, cut, state",
-                                   what));
+  return Message().set(
+      "error",
+      fmt::format(
+          "unknown query '{}'; allowed: lots, lot, why, report, stations, "
+          "station, orders, waiting, rows, materials, recipes, transport, consequence, cut, state",
+          what));
 }
 
 Message foresee(const dispatch::PlantBook& book, const Message& question,
@@ -263,7 +232,10 @@ LotRow row_of(const Book& book, const Lot& lot) {
   row.product = lot.product;
   row.state = text_of(lot.state);
   row.step = lot.step;
-  row.steps_done = lot.step - 1;
+  row.steps_skipped = lot.flow.skipped_steps;
+  const auto recorded = static_cast<std::int64_t>(lot.earlier.steps + lot.history.size());
+  row.steps_done = std::min(row.step - 1, recorded - row.steps_skipped);
+  row.wait_until_ms = lot.flow.wait_until_ms;
   row.pass = lot.pass;
   row.priority = text_of(lot.priority);
   row.due_ms = lot.due_ms;
@@ -307,6 +279,13 @@ StationRow row_of(const Book& book, const dispatch::BookStation& station) {
   const auto obstacle = book.obstacles.find(station.name);
   if (obstacle != book.obstacles.end())
     row.remark = "keeps lots waiting: " + obstacle->second.reason;
+  row.setup = station.tooling.setup;
+  row.pm_due = station.pm.due_plan;
+  if (const auto next = book.orders.find(station.next_order); next != book.orders.end()) {
+    const dispatch::Order& job = next->second;
+    row.next_job = {static_cast<std::int64_t>(job.id), job.step, job.lots, job.product,
+                    job.created_ms};
+  }
   const auto found = book.orders.find(station.order);
   if (found == book.orders.end()) return row;
   const dispatch::Order& order = found->second;

@@ -10,6 +10,7 @@
 #include "services/dispatch/report.h"
 #include "services/dispatch/rules/wafers.h"
 #include "services/scheduling/queries/answers.h"
+#include "services/scheduling/queries/list_answers.h"
 #include "services/scheduling/storage/wafer_history.h"
 
 namespace cohort::services::scheduling {
@@ -23,14 +24,23 @@ std::unexpected<Error> no_such_lot(std::string text) {
   return make_error(Errc::kInvalidArgument, std::move(text));
 }
 
+bool is_wip_only(const Lots::Question& question) {
+  return question.in_plant || question.wip != WipFilter();
+}
+
+bool includes_archive(const Lots::Question& question) {
+  return !is_wip_only(question) && !question.recent;
+}
+
 /// Returns the book's lots that match the query, in start order.
 std::vector<const Lot*> matching_lots(const Book& book, const Lots::Question& question,
                                       LotArchive::State state) {
   std::vector<const Lot*> matching;
   for (const auto* part : {&book.active, &book.past}) {
-    if (question.in_plant && part == &book.past) continue;
+    if (is_wip_only(question) && part == &book.past) continue;
     for (const auto& [name, lot] : *part) {
-      if (!state || lot.state == *state) matching.push_back(&lot);
+      if (state && lot.state != *state) continue;
+      if (passes_filter(book, lot, question.wip)) matching.push_back(&lot);
     }
   }
   std::ranges::sort(matching, {}, &Lot::serial);
@@ -110,12 +120,13 @@ class DetailRows {
       rows[i] = {done.step,
                  done.station,
                  static_cast<std::int64_t>(done.order),
-                 sources_.state.key_of(done.order),
+                 done.is_skipped() ? std::string() : sources_.state.key_of(done.order),
                  done.started_ms,
                  done.completed_ms,
                  done.short_batch,
                  pass,
                  done.measured};
+      rows[i].skip_reason = done.skip_reason;
       add_values(done.values, rows[i]);
     }
     return rows;
@@ -178,10 +189,16 @@ Result<Lots> list_lots(const LotSources& sources, const Lots::Question& question
     return no_such_lot(fmt::format("unknown lot state '{}'; allowed: {}", question.state,
                                    dispatch::all_words<dispatch::LotState>()));
   }
+  if (auto valid = check_filter(book, question.wip); !valid) return std::unexpected(valid.error());
+  if (state && dispatch::is_over(*state) && question.wip != WipFilter()) {
+    return no_such_lot(fmt::format(
+        "cannot filter {} lots: the product, priority, area and family filters apply only to WIP",
+        question.state));
+  }
   const std::vector<const Lot*> lots = matching_lots(book, question, state);
   const std::int64_t limit = std::clamp<std::int64_t>(question.limit, 1, Lots::kMaxLots);
-  const std::int64_t offset = std::max<std::int64_t>(0, question.offset);
-  const bool has_past = sources.archive != nullptr && !question.in_plant && !question.recent;
+  const std::int64_t offset = std::clamp<std::int64_t>(question.offset, 0, INT64_MAX - limit);
+  const bool has_past = sources.archive != nullptr && includes_archive(question);
   Lots answer;
   answer.total = std::ssize(lots) + (has_past ? sources.archive->count(state) : 0);
   std::vector<LotRef> page;
@@ -227,6 +244,13 @@ Result<LotDetail> show_lot(const LotSources& sources, const std::string& name) {
   for (const dispatch::Wafer& wafer : lot.wafers) {
     answer.wafer_slots.push_back({wafer.slot, rows.wafer_name(wafer)});
   }
+  for (const auto& [step, tool] : lot.flow.dedications) answer.dedications.push_back({step, tool});
+  for (const auto& [step, count] : lot.flow.reworks) {
+    answer.reworks.push_back({step, count, std::nullopt});
+    if (dispatch::is_over(lot.state)) continue;
+    answer.reworks.back().limit =
+        state.book().book().route_of(lot).rule_at(step).rework.max_reworks;
+  }
   const auto steps = full_history(sources.archive, lot);
   if (!steps) return std::unexpected(steps.error());
   answer.history = rows.steps(*steps);
@@ -242,7 +266,10 @@ bool needs_archive(const SchedulingState& state, const wire::Message& question) 
   const Book& book = state.book().book();
   if (book.archive.entries == 0) return false;
   const std::string what = question.text("question");
-  if (what == Lots::kQuestion) return !question.flag("in_plant") && !question.flag("recent");
+  if (what == Lots::kQuestion) {
+    return includes_archive(
+        wire::from_message<Lots::Question>(question).value_or(Lots::Question()));
+  }
   if (what != LotDetail::kQuestion && what != Why::kQuestion) return false;
   const Lot* const lot = book.lot(question.text("lot"));
   if (lot == nullptr) return true;
