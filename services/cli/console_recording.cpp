@@ -71,7 +71,8 @@ json lot_row(const std::string& name, const Message& lot) {
   for (const char* text : {"state", "priority", "carrier", "parent", "into", "route"}) {
     if (!lot.text(text).empty()) row[text] = lot.text(text);
   }
-  for (const char* number : {"due_ms", "deadline_ms", "since_ms", "steps", "pass", "wafers"}) {
+  for (const char* number :
+       {"due_ms", "deadline_ms", "since_ms", "steps", "pass", "wafers", "wait_until_ms"}) {
     if (lot.integer(number) != 0) row[number] = lot.integer(number);
   }
   for (const char* flag : {"out", "outcome_unknown"}) {
@@ -87,6 +88,8 @@ json station_row(const Message& station) {
   row["since_ms"] = station.integer(station.has("since_ms") ? "since_ms" : "state_since_ms");
   row["lots"] = json::array();
   for (const Message& lot : station.list("lots")) row["lots"].push_back(lot.text("name"));
+  const Message second_job = station.message("next_job");
+  for (const Message& lot : second_job.list("lots")) row["second_lots"].push_back(lot.text("name"));
   return row;
 }
 

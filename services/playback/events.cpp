@@ -59,7 +59,10 @@ static_assert(kActionRows.size() == kActionCount);
 
 std::optional<std::size_t> parse_action(const wire::Message& body) {
   const std::string service = body.text("service");
-  const std::string command = body.text("command");
+  std::string command = body.text("command");
+  if (service == scheduling::kGroup && command == scheduling::kStartCommand) {
+    command = dispatch::ReleaseLots::kCommand;
+  }
   std::optional<std::size_t> first;
   for (std::size_t action = 0; action < kActionCount; ++action) {
     const ActionRow& row = kActionRows.at(action);

@@ -9,7 +9,7 @@ namespace cohort::services::shift {
 
 LotTracker::LotTracker(const recorder::Moment& start) {
   if (start.unknown().lots) return;
-  for (const auto& [name, row] : start.lots()) apply_row(row, /*is_snapshot=*/true);
+  for (const auto& [name, row] : start.lots()) apply_row(row);
   // A snapshot can span several entries, and lists all lots before the first station.
   is_in_snapshot_ = start.stations().empty();
   is_known_ = !is_in_snapshot_;
@@ -24,7 +24,7 @@ bool LotTracker::apply(const recorder::Entry& entry) {
   }
   if (entry.subject == news::kLotStepFinished) count_track_out(body);
   bool is_complete = true;
-  for (const wire::Message& row : body.list("changed")) is_complete &= apply_row(row, is_snapshot);
+  for (const wire::Message& row : body.list("changed")) is_complete &= apply_row(row);
   if (entry.subject == news::kLotFinished) close(body.text("lot"), "finished", entry.plant_ms);
   if (entry.subject == news::kLotCancelled) close(body.text("lot"), body.text("state"), 0);
   if (is_snapshot && is_in_snapshot_ && body.has("changed_stations")) is_complete &= end_snapshot();
@@ -40,7 +40,7 @@ void LotTracker::count_track_out(const wire::Message& body) {
   }
 }
 
-bool LotTracker::apply_row(const wire::Message& row, bool is_snapshot) {
+bool LotTracker::apply_row(const wire::Message& row) {
   const std::string name = row.text("lot");
   const std::string state = row.text("state");
   const bool is_new = !lots_.contains(name);
@@ -49,8 +49,8 @@ bool LotTracker::apply_row(const wire::Message& row, bool is_snapshot) {
   bool is_complete = true;
   if (is_known_ && is_new) {
     ++(row.has("parent") ? totals_.splits : totals_.starts);
-  } else if (is_known_ && (is_snapshot || lot.outcome_unknown)) {
-    is_complete = recover_move(lot, row, is_snapshot);
+  } else if (is_known_ && (!lot.is_confirmed || lot.outcome_unknown)) {
+    is_complete = recover_move(lot, row);
   }
   lot.step = row.integer("step");
   lot.skipped_steps = row.integer("steps_skipped");
@@ -66,9 +66,9 @@ bool LotTracker::apply_row(const wire::Message& row, bool is_snapshot) {
   return is_complete;
 }
 
-bool LotTracker::recover_move(const Lot& lot, const wire::Message& row, bool is_snapshot) {
+bool LotTracker::recover_move(const Lot& lot, const wire::Message& row) {
   if (row.integer("pass") != lot.pass) {
-    if (is_snapshot) return false;  // A rework may or may not have followed a move.
+    if (!lot.is_confirmed) return false;  // A rework may or may not have followed a move.
     ++totals_.moves;
     return true;
   }

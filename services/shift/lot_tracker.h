@@ -31,15 +31,15 @@ class LotTracker {
     std::int64_t pass = 0;
     std::int64_t due_ms = 0;
     bool outcome_unknown = false;
-    bool is_confirmed = true;  ///< False until the lot appears in the snapshot being read.
+    bool is_confirmed = true;  ///< False from the start of a snapshot until the lot's next row.
     std::optional<std::size_t> hold = {};  ///< Index into holds_.
   };
 
   void count_track_out(const wire::Message& body);
-  bool apply_row(const wire::Message& row, bool is_snapshot);
+  bool apply_row(const wire::Message& row);
   /// Counts a move that has no track-out: the news was lost, or a user resolved the step as done.
   /// Returns false if the row does not show how many moves there were.
-  bool recover_move(const Lot& lot, const wire::Message& row, bool is_snapshot);
+  bool recover_move(const Lot& lot, const wire::Message& row);
   void update_hold(Lot& lot, const wire::Message& row);
   void close(const std::string& name, const std::string& state, std::int64_t at_ms);
   bool end_snapshot();

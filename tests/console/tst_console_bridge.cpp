@@ -48,6 +48,34 @@ class TstConsoleBridge : public QObject {
     QVERIFY(queue.take().isEmpty());
   }
 
+  void lotCache_followsChangesAndSnapshots() {
+    namespace scheduling = cohort::services::scheduling;
+    const auto row = [](const char* name, int startMs, bool isClosed = false) {
+      scheduling::LotRow lot;
+      lot.lot = name;
+      lot.released_ms = startMs;
+      if (isClosed) lot.finished_ms = 9;
+      return lot;
+    };
+    scheduling::RowFollower follower;
+    LotCache cache;
+    const auto apply = [&](bool isSnapshot, std::vector<scheduling::LotRow> rows) {
+      scheduling::RowUpdate update;
+      update.is_snapshot = isSnapshot;
+      update.lots = std::move(rows);
+      cache.apply(follower.apply(std::move(update)));
+      QString names;  // Closed lots are in lower case.
+      for (const Lot& lot : cache.all())
+        names += lot.finishedMs == 0 ? lot.name : lot.name.toLower();
+      return names;
+    };
+    QCOMPARE(apply(true, {row("A", 3), row("B", 2), row("C", 4)}), u"BAC");
+    QCOMPARE(apply(false, {row("B", 2, true), row("C", 1)}), u"CbA");
+    QCOMPARE(apply(true, {row("C", 1), row("D", 5)}), u"CbD");
+    cache.addCompleted(row("A", 3, true));
+    QCOMPARE(apply(true, {row("B", 2)}), u"Ba");  // The plant was restored from a backup.
+  }
+
   void productionNews_waitsForTheNextTable() {
     Conflation queue;
     PlantEvent trackIn = news(1);
@@ -225,4 +253,5 @@ class TstConsoleBridge : public QObject {
 };
 
 QTEST_GUILESS_MAIN(TstConsoleBridge)
+#include "console/bridge/live/lot_cache.h"
 #include "tst_console_bridge.moc"

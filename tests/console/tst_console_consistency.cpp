@@ -244,7 +244,7 @@ class TstConsoleConsistency : public QObject {
     QCOMPARE(flowFigures(state).last().value, dash);
     QCOMPARE(screenNotes(state, {}, Zone::kUtc).value(QStringLiteral("lots")),
              QStringLiteral("WIP 2"));
-    for (const Cell& total : stationRows(state).first().cells.mid(8, 3)) QCOMPARE(total.text, dash);
+    for (const Cell& total : stationRows(state).first().cells.mid(7, 4)) QCOMPARE(total.text, dash);
     const ProductionSeries moves = productionAround(state, kStartMs, kStartMs).series.first();
     QVERIFY(moves.value == dash && std::isnan(moves.values.first()));
     for (const FlowFigure& figure : flowFigures({})) QCOMPARE(figure.value, dash);

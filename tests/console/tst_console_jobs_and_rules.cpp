@@ -67,10 +67,10 @@ class TstConsoleJobsAndRules : public QObject {
     QCOMPARE(text("ETC1"), u"Jobs completed: 0 since 13:30");
   }
 
-  void moves_countLotsButNoSkippedSteps() {
+  void batch_isOneMovePerLot() {
     PlantState state = *fold(plantWith({}));
-    state.news = {postingAt(90, "lot.released"), postingAt(1, "lot.step-finished", "lots=A-1, A-2"),
-                  postingAt(1, "lot.step-skipped", "lot=A-1")};
+    state.news = {postingAt(90, "lot.released"),
+                  postingAt(1, "lot.step-finished", "lots=A-1, A-2")};
     QCOMPARE(productionAround(state, kStartMs, kStartMs).series.first().value, u"2");
   }
 
@@ -117,15 +117,19 @@ class TstConsoleJobsAndRules : public QObject {
     }
     PlantState state = *fold(plantWith({}));
     state.plant.fab = fabInfoFrom(model);
-    state.news = {postingAt(5, "lot.step-skipped", "lot=A-1;step=1;reason=not sampled")};
+    LotDetails details;
+    details.lot = QStringLiteral("A-1");
+    details.done = {{1, 0, {}, kHourMs, kHourMs, false, {}, QStringLiteral("not sampled")}};
+    details.dedications = {{2, QStringLiteral("ETC2")}};
     Lot shown = lot("A-1", 9);
     shown.steps = 4;
-    const QList<StepProgress> steps = routeProgress(state, shown, {});
+    const QList<StepProgress> steps = routeProgress(state, shown, details);
     QCOMPARE(steps.first().kind, StepProgress::Kind::kSkipped);
     QStringList remarks;
     for (const StepProgress& step : steps) remarks += step.remark;
     QCOMPARE(remarks.join(u'|'),
-             u"skipped: not sampled||sampled (25.0 % of lots), then wait 1.0 h|rework only");
+             u"skipped: not sampled|dedicated to ETC2|sampled (25.0 % of lots), then wait 1.0 "
+             u"h|rework only");
   }
 
   void ruleCommands_areDescribed() {

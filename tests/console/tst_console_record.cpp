@@ -193,7 +193,7 @@ class TstConsoleRecord : public QObject {
     plant.postState("ETC1", "standby", 10, 10);
     plant.postState("ETC1", "scheduled-down", 20, 20);
     plant.postState("ETC2", "standby", 25, 30);
-    plant.news->app->kill();
+    plant.plant.kill(*plant.news->app);
     plant.plant.run(seconds(10));
     plant.startNews();
     plant.plant.run(seconds(10));

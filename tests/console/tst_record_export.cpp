@@ -165,6 +165,11 @@ class TstRecordExport : public QObject {
     QTest::newRow("scheduling split") << kSplitLot;
     QTest::newRow("scheduling merge") << kMergeLots;
     QTest::newRow("scheduling scrap") << kScrapWafers;
+    QTest::newRow("scheduling start") << kReleaseLots;
+    QTest::newRow("scheduling skip-step") << kSkipStep;
+    QTest::newRow("scheduling dedicate") << kDedicateLot;
+    QTest::newRow("scheduling qualify") << kQualifyTool;
+    QTest::newRow("scheduling complete-pm") << kCompletePm;
   }
   void commands_areTheConsolesActions() {
     QFETCH(console::CommandAction, action);

@@ -33,6 +33,7 @@ Lot lotFrom(const services::scheduling::LotRow& row) {
   lot.route = textFrom(row.route);
   lot.isLeaving = row.out;
   lot.outcomeUnknown = row.outcome_unknown;
+  lot.waitUntilMs = row.wait_until_ms;
   return lot;
 }
 

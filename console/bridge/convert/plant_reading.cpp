@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 
+#include "console/models/common/translate.h"
 #include "services/news/api.h"
 #include "services/station_service/api.h"
 
@@ -134,7 +135,7 @@ NewsRow newsRowFrom(const services::recorder::Entry& entry) {
 }
 
 Figures figuresFrom(const services::scheduling::Report& report,
-                    const services::scheduling::Stations& stations) {
+                    const std::vector<services::scheduling::StationRow>& stations) {
   Figures figures;
   figures.plantMs = report.now_ms;
   figures.released = int(report.released);
@@ -148,8 +149,8 @@ Figures figuresFrom(const services::scheduling::Report& report,
   figures.refused = int(report.duplicates_refused);
   std::map<std::string_view, const services::dispatch::StationReport*> totals;
   for (const auto& station : report.stations) totals.emplace(station.station, &station);
-  figures.stations.reserve(std::ssize(stations.stations));
-  for (const services::scheduling::StationRow& row : stations.stations) {
+  figures.stations.reserve(std::ssize(stations));
+  for (const services::scheduling::StationRow& row : stations) {
     StationState station;
     station.name = textFrom(row.station);
     station.kind = textFrom(row.kind);
@@ -163,6 +164,10 @@ Figures figuresFrom(const services::scheduling::Report& report,
     station.stateSinceMs = row.state_since_ms;
     station.reason = textFrom(row.state_reason);
     station.remark = textFrom(row.remark);
+    if (row.remark.empty() && !row.pm_due.empty() && row.state == "productive") {
+      station.remark = tr("PM due: %1").arg(textFrom(row.pm_due));
+    }
+    if (row.next_job) station.secondLots = namesFrom(row.next_job->lots);
     if (const auto* const used = totals[row.station]) {
       station.jobs = int(used->jobs);
       station.utilisation = used->utilisation;

@@ -29,7 +29,7 @@ NewsRow newsRowFrom(const services::recorder::Entry& entry);
 
 /// From the report and the list of stations; takeovers come from the station services.
 Figures figuresFrom(const services::scheduling::Report& report,
-                    const services::scheduling::Stations& stations);
+                    const std::vector<services::scheduling::StationRow>& stations);
 /// What moves carriers and what keeps them.
 void addTransport(const services::scheduling::Transport& answer, Figures& figures);
 PlantAlarm alarmFrom(const services::alarms::AlarmRow& row);

@@ -25,7 +25,11 @@ LotDetails lotDetailsFrom(const scheduling::LotDetail& detail) {
   }
   for (const auto& step : detail.history) {
     details.done.append({int(step.step), int(step.pass.value_or(0)), textFrom(step.station),
-                         step.started_ms, step.completed_ms, step.short_batch, step.measured});
+                         step.started_ms, step.completed_ms, step.short_batch, step.measured,
+                         textFrom(step.skip_reason)});
+  }
+  for (const auto& [step, station] : detail.dedications) {
+    details.dedications.insert(int(step), textFrom(station));
   }
   return details;
 }

@@ -1,7 +1,5 @@
 #include "console/bridge/history/record_conversion.h"
 
-#include <algorithm>
-
 #include "console/bridge/convert/plant_reading.h"
 #include "console/models/common/translate.h"
 #include "services/playback/events.h"
@@ -76,16 +74,6 @@ scheduling::Report recordedReport(const client::Message& moment) {
   return report;
 }
 
-/// Estimates queue lengths by counting the lots waiting in each area. The record does not store
-/// queue lengths.
-void countWaitingLots(const LotList& lots, Figures& figures) {
-  for (StationState& station : figures.stations) {
-    station.waiting = int(std::count_if(lots.cbegin(), lots.cend(), [&station](const Lot& lot) {
-      return lot.stage == LotStage::kWaiting && !lot.area.isEmpty() && lot.area == station.area;
-    }));
-  }
-}
-
 }  // namespace
 
 QList<PlantEvent> eventsFrom(const recorder::Entry& entry) {
@@ -109,9 +97,8 @@ Result<QList<PlantEvent>> eventsOfMoment(const client::Message& moment) {
   const qint64 atMs = moment.integer("at_ns") / kNsPerMs;
   QList<PlantEvent> events = recordedEvents(atMs, playback::events_of_snapshot(moment));
   LotTable table{lotsFrom(*lots), {}};
-  Figures figures = figuresFrom(recordedReport(moment), *stations);
+  Figures figures = figuresFrom(recordedReport(moment), stations->stations);
   figures.totalsUnknown = true;
-  countWaitingLots(table.lots, figures);
   events.append({atMs, table});
   events.append({atMs, figures});
   events.append({atMs, alarmsFrom(*alarms)});

@@ -208,7 +208,7 @@ task::Task<void> LiveSession::pollStationServices() {
     takeovers_ = takeovers;
     tell(table);
     co_await sleepUntilNextPoll(host_.scheduler(),
-                                scaledPeriod(millis(kPollMs), table.requests.size()));
+                                millis(kPollMs) * periodFactor(table.requests.size()));
   }
 }
 

@@ -65,6 +65,7 @@ class LiveSession {
   task::Task<void> watchLinks();
   task::Task<void> pollScheduling();
   task::Task<void> readOlderLots();
+  task::Task<void> readArchivedLots(std::vector<std::string> names);
   task::Task<void> lookAhead();
   task::Task<Forecaster::PastCuts> pastCuts();
   task::Task<void> readRecord();

@@ -24,38 +24,64 @@ task::Task<Result<Answer>> withTimeout(task::Scheduler& scheduler,
   co_return make_error(Errc::kTimedOut, "the scheduling service did not respond");
 }
 
+/// Fetches the report without its stations. Members of releases 0.1 and 0.2 include them anyway.
+task::Task<Result<scheduling::Report>> readTotals(client::Process& process) {
+  client::Message question;
+  question.set("question", scheduling::Report::kQuestion).set("totals_only", true);
+  const auto answer = co_await scheduling::read(process, std::move(question));
+  if (!answer) co_return std::unexpected(answer.error());
+  co_return wire::from_message<scheduling::Report>(*answer);
+}
+
 }  // namespace
 
 task::Task<void> LiveSession::pollScheduling() {
   client::Process& process = host_.process();
   task::Scheduler& scheduler = host_.scheduler();
-  scheduling::Lots::Question recent;
-  recent.recent = true;
   const auto start = [&scheduler](auto query) {
     return startQuery(scheduler, withTimeout(scheduler, std::move(query)));
   };
-  while (!host_.stopping()) {
-    const auto reportQuery = start(scheduling::ask<scheduling::Report>(process));
-    const auto stationsQuery = start(scheduling::ask<scheduling::Stations>(process));
+  scheduling::RowFollower rows;
+  scheduling::Report report;
+  for (std::int64_t poll = 0; !host_.stopping(); ++poll) {
+    const bool wantsStations = poll % periodFactor(std::ssize(report.stations)) == 0;
+    const auto reportQuery =
+        start(wantsStations ? scheduling::ask<scheduling::Report>(process) : readTotals(process));
     const auto transportQuery = start(scheduling::ask<scheduling::Transport>(process));
-    const auto lotsQuery = start(scheduling::ask_all_lots(process, recent));
-    const auto report = co_await reportQuery.wait();
-    const auto stations = co_await stationsQuery.wait();
+    const auto changes = co_await rows.update(process);
+    auto totals = co_await reportQuery.wait();
     const auto transport = co_await transportQuery.wait();
-    if (report && stations && transport) {
-      Figures figures = figuresFrom(*report, *stations);
+    if (changes && totals && transport) {
+      if (!wantsStations) totals->stations = std::move(report.stations);
+      report = std::move(*totals);
+      Figures figures = figuresFrom(report, rows.stations());
       addTransport(*transport, figures);
       figures.takeovers = takeovers_;
       tell(figures);
     }
-    const auto lots = co_await lotsQuery.wait();
-    if (lots) {
-      lots_.takeRecent(*lots);
-      tell(LotTable{lotsFrom(lots_.all()), {}});
+    if (changes) {
+      lots_.apply(*changes);
+      tell(LotTable{lots_.all(), {}});
+      if (!changes->removed_lots.empty()) scheduler.spawn(readArchivedLots(changes->removed_lots));
+    } else if (changes.error().code == Errc::kNotServing) {
+      tell(LotTable{{}, textFrom(changes.error().text)});
     }
-    const bool starts = !lots && lots.error().code == Errc::kNotServing;
-    if (starts) tell(LotTable{{}, QString::fromStdString(lots.error().text)});
     co_await sleepUntilNextPoll(scheduler, millis(kPollMs));
+  }
+}
+
+/// Loads the final rows of lots that were closed and archived between two polls.
+task::Task<void> LiveSession::readArchivedLots(std::vector<std::string> names) {
+  while (!names.empty() && !host_.stopping()) {
+    const scheduling::LotDetail::Question question{names.back()};
+    const auto lot = co_await withTimeout(
+        host_.scheduler(), scheduling::ask<scheduling::LotDetail>(host_.process(), question));
+    if (lot) lots_.addCompleted(*lot);
+    if (lot || lot.error().code == Errc::kRefused) {  // A restored plant may not know the lot.
+      names.pop_back();
+    } else {
+      co_await sleepUntilNextPoll(host_.scheduler(), millis(kPollMs));
+    }
   }
 }
 
@@ -71,7 +97,7 @@ task::Task<void> LiveSession::readOlderLots() {
       co_await sleepUntilNextPoll(host_.scheduler(), millis(kPollMs));
       continue;
     }
-    if (begun) lots_.takeOlder(*page);
+    for (const scheduling::LotRow& lot : page->lots) lots_.addCompleted(lot);
     if (begun && page->lots.empty()) co_return;
     constexpr auto kLimit = std::int64_t{LotCache::kMaxCompletedLots};
     question.offset = begun ? question.offset + std::ssize(page->lots)

@@ -1,38 +1,43 @@
 #include "console/bridge/live/lot_cache.h"
 
-#include <algorithm>
+#include "console/bridge/convert/lot_conversion.h"
 
 namespace cohort::console {
 
 using services::scheduling::LotRow;
-using services::scheduling::Lots;
 
-void LotCache::takeRecent(const Lots& answer) {
-  active_.clear();
-  for (const LotRow& lot : answer.lots) {
-    (lot.finished_ms ? completed_ : active_)[{lot.released_ms, lot.lot}] = lot;
-  }
-  while (completed_.size() > kMaxCompletedLots) completed_.erase(completed_.begin());
+void LotCache::apply(const services::scheduling::RowFollower::Changes& changes) {
+  for (const std::string& name : changes.removed_lots) remove(name);
+  for (const LotRow& row : changes.lots) put(row);
 }
 
-void LotCache::takeOlder(const Lots& answer) {
-  for (const LotRow& lot : answer.lots) {
-    if (lot.finished_ms && completed_.size() < kMaxCompletedLots)
-      completed_.emplace(Key{lot.released_ms, lot.lot}, lot);
-  }
+void LotCache::addCompleted(const LotRow& row) {
+  if (row.finished_ms && !startTimes_.contains(row.lot)) put(row);
 }
 
-Lots LotCache::all() const {
-  Lots all;
-  auto over = completed_.begin();
-  const auto add_completed = [&] { all.lots.push_back((over++)->second); };
-  for (const auto& [place, lot] : active_) {
-    while (over != completed_.end() && over->first < place) add_completed();
-    all.lots.push_back(lot);
-  }
-  while (over != completed_.end()) add_completed();
-  all.total = static_cast<std::int64_t>(all.lots.size());
-  return all;
+void LotCache::put(const LotRow& row) {
+  remove(row.lot);  // A merge or a restore can change the start time.
+  const Key key{row.released_ms, row.lot};
+  lots_[key] = lotFrom(row);
+  startTimes_[row.lot] = row.released_ms;
+  if (row.finished_ms) completed_.insert(key);
+  if (completed_.size() > kMaxCompletedLots) remove(completed_.begin()->second);
+}
+
+void LotCache::remove(const std::string& name) {
+  list_.reset();
+  const auto start = startTimes_.extract(name);
+  if (!start) return;
+  const Key key{start.mapped(), name};
+  lots_.erase(key);
+  completed_.erase(key);
+}
+
+const LotList& LotCache::all() {
+  if (list_) return *list_;
+  list_.emplace();
+  for (const auto& [key, lot] : lots_) list_->append(lot);
+  return *list_;
 }
 
 }  // namespace cohort::console

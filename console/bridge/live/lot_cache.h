@@ -3,10 +3,13 @@
 
 #include <cstddef>
 #include <map>
+#include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
-#include "services/scheduling/api.h"
+#include "console/models/state/lot_list.h"
+#include "services/scheduling/row_follower.h"
 
 namespace cohort::console {
 
@@ -15,18 +18,22 @@ class LotCache {
   /// Maximum number of completed lots. The oldest are dropped first.
   static constexpr std::size_t kMaxCompletedLots = 20'000;
 
-  /// Updates the active and the recently completed lots.
-  void takeRecent(const services::scheduling::Lots& answer);
-  /// Adds lots that were completed before the session began.
-  void takeOlder(const services::scheduling::Lots& answer);
-  /// Returns all lots in start order.
-  services::scheduling::Lots all() const;
+  void apply(const services::scheduling::RowFollower::Changes& changes);
+  /// Adds a lot from the archive. Ignores a lot that is in WIP.
+  void addCompleted(const services::scheduling::LotRow& row);
+  /// Returns all lots in start order. The list is rebuilt only after a change.
+  const LotList& all();
 
  private:
   using Key = std::pair<std::int64_t, std::string>;  ///< Start time and lot name.
 
-  std::map<Key, services::scheduling::LotRow> completed_;
-  std::map<Key, services::scheduling::LotRow> active_;
+  void put(const services::scheduling::LotRow& row);
+  void remove(const std::string& name);
+
+  std::map<Key, Lot> lots_;
+  std::map<std::string, std::int64_t> startTimes_;  ///< Keyed by lot name.
+  std::set<Key> completed_;
+  std::optional<LotList> list_;
 };
 
 }  // namespace cohort::console

@@ -91,7 +91,7 @@ task::Task<void> SensorReader::run() {
       for (bool more = true; more && !host_.stopping();) more = co_await readOn(tails_[at]);
     }
     co_await sleepUntilNextPoll(host_.scheduler(),
-                                scaledPeriod(kPeriod, sensorCount_, kMaxSensorsPerPeriod));
+                                kPeriod * periodFactor(sensorCount_, kMaxSensorsPerPeriod));
   }
 }
 

@@ -15,11 +15,10 @@ inline auto sleepUntilNextPoll(task::Scheduler& scheduler, Duration period) {
   return scheduler.sleep_until(now + period - (now - origin) % period);
 }
 
-/// Returns a multiple of `period` for a query whose reply has `rows` rows, so that the cost of
-/// polling does not grow with the plant.
-inline Duration scaledPeriod(Duration period, std::int64_t rows,
-                             std::int64_t maxRowsPerPeriod = 200) {
-  return period * (1 + rows / maxRowsPerPeriod);
+/// Returns the number of periods between two queries for a list of `rows` rows, chosen so that the
+/// cost of polling does not grow with the plant.
+inline std::int64_t periodFactor(std::int64_t rows, std::int64_t maxRowsPerPeriod = 200) {
+  return 1 + rows / maxRowsPerPeriod;
 }
 
 /// Starts a query without waiting for its reply. Requires: the query does not refer to its caller.

@@ -39,13 +39,13 @@ QString unavailableStationsText(const QStringList& down, const QStringList& unus
   return parts.join(QStringLiteral(", "));
 }
 
-}  // namespace
-
 bool isQueued(const Lot& lot, qint64 nowMs) {
   if (lot.waitUntilMs > nowMs) return false;
   return lot.word == QStringLiteral("waiting") ||
          (lot.word.isEmpty() && lot.stage == LotStage::kWaiting);
 }
+
+}  // namespace
 
 QString stepText(const PlantState& state, const Lot& lot) {
   if (lot.isLeaving) return tr("exit");

@@ -17,8 +17,6 @@ QString finalStatusText(const Lot& lot);
 /// Returns the expected track-out in plant time, or zero if the lot is not being processed or the
 /// duration is unknown.
 qint64 jobEndMs(const PlantState& state, const Lot& lot, const PlannedJobIndex& jobs);
-/// Returns true if the lot is ready for its step and waits for a tool.
-bool isQueued(const Lot& lot, qint64 nowMs);
 /// Returns the area of the lot's next step, or the exit area.
 QString nextArea(const FabInfo& fab, const Lot& lot);
 

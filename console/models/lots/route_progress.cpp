@@ -19,12 +19,6 @@ using StepKind = StepProgress::Kind;
 QList<LotStepDone> stepsFromNews(const PlantState& state, const QString& lot) {
   QList<LotStepDone> done;
   for (const NewsRow& row : state.news) {
-    if (row.subject == u"lot.step-skipped" && isAboutLot(row, lot)) {
-      LotStepDone& skipped = done.emplace_back();
-      skipped.step = fieldOf(row, "step").toInt();
-      skipped.beginMs = skipped.endMs = fieldOf(row, "plant_time_ms").toLongLong();
-      skipped.skipReason = fieldOf(row, "reason");
-    }
     const bool ends = row.subject == QStringLiteral("lot.step-finished");
     if ((!ends && row.subject != QStringLiteral("lot.step-started")) || !isAboutLot(row, lot))
       continue;
@@ -118,6 +112,9 @@ QList<StepProgress> routeProgress(const PlantState& state, const Lot& lot,
       if (works) next.endMs = jobEndMs(state, lot, jobs);
     }
     next.isLate = lot.dueMs != 0 && next.endMs > lot.dueMs;
+    if (details.dedications.contains(step)) {
+      remarks += tr("dedicated to %1").arg(details.dedications.value(step));
+    }
     remarks.removeAll(QString());
     next.remark = remarks.join(QStringLiteral(", "));
     course.append(next);

@@ -31,7 +31,7 @@ QString commanded(const NewsFields& n) {
   if (what == QStringLiteral("release-hold")) return tr("release hold on %1").arg(lot);
   if (what == QStringLiteral("cancel")) return tr("cancel %1").arg(lot);
   if (what == QStringLiteral("expedite")) return tr("change the priority of %1").arg(lot);
-  if (what == QStringLiteral("release")) {
+  if (what == u"release" || (what == u"start" && n.has("product"))) {
     return tr("start lots of %1").arg(n.name("product"));
   }
   if (what == QStringLiteral("release-plan")) {

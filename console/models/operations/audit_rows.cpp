@@ -58,7 +58,8 @@ QString genericActionText(const AuditRow& row) {
 }
 
 QString lotActionText(const AuditRow& row) {
-  if (row.command == QLatin1String("release")) return tr("Start lots: %1").arg(row.what);
+  if (row.command == u"release" || row.command == u"start")
+    return tr("Start lots: %1").arg(row.what);
   static const QHash<QString, const char*> kActs = {
       {QStringLiteral("hold"), "Hold lot %1"},
       {QStringLiteral("release-hold"), "Release hold on lot %1"},

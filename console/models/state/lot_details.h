@@ -2,6 +2,7 @@
 /// history_question.h.
 #pragma once
 
+#include <QMap>
 #include <optional>
 
 #include "console/models/state/plant_state.h"
@@ -38,7 +39,8 @@ struct LotDetails {
   QList<LotHold> holds;
   QList<std::pair<int, QString>> wafers;  ///< Slot and wafer name, sorted by slot.
   QList<LotStepDone> done;
-  QList<NewsRow> news;  ///< Postings from the plant's record, oldest first.
+  QList<NewsRow> news;                  ///< Postings from the plant's record, oldest first.
+  QMap<int, QString> dedications = {};  ///< Required tool, by step.
   bool operator==(const LotDetails&) const = default;
 };
 

@@ -171,7 +171,7 @@ struct Figures {
   int takeovers = 0;
   QList<StationState> stations;
   /// True if the figures come from the plant's record, which does not store partial batches,
-  /// refusals, failovers or the stations' totals.
+  /// refusals, failovers or the stations' totals and queue lengths.
   bool totalsUnknown = false;
   bool operator==(const Figures&) const = default;
 };

@@ -177,13 +177,14 @@ QString stationSentence(const PlantState& state, const StationState& station) {
 QList<StationFact> stationFacts(const PlantState& state, const StationState& station, Zone zone) {
   const QString why = station.remark.isEmpty() ? station.reason : station.remark;
   const QString stranded = strandedText(station);
-  return {
-      {tr("State"), sinceText(state, station, zone)},
-      {tr("Reason"), orDash(stranded.isEmpty() ? why : stranded)},
-      {tr("Lots"), orDash(jobText(state, station))},
-      {tr("Job end"), orDash(doneText(state, station, zone))},
-      {tr("Queue"), station.places > 0 ? QStringLiteral("–") : QString::number(station.waiting)},
-      {tr("Totals"), state.figures.totalsUnknown ? tr("not recorded") : recordText(station)}};
+  return {{tr("State"), sinceText(state, station, zone)},
+          {tr("Reason"), orDash(stranded.isEmpty() ? why : stranded)},
+          {tr("Lots"), orDash(jobText(state, station))},
+          {tr("Job end"), orDash(doneText(state, station, zone))},
+          {tr("Queue"), station.places > 0 || state.figures.totalsUnknown
+                            ? QStringLiteral("–")
+                            : QString::number(station.waiting)},
+          {tr("Totals"), state.figures.totalsUnknown ? tr("not recorded") : recordText(station)}};
 }
 
 QList<Column> stationColumns() {
@@ -223,7 +224,7 @@ QList<TableRow> stationRows(const PlantState& state) {
         {station.name,
          {cellOf(station.name), cellOf(station.area), cellOf(station.kind), word, loadCell(station),
           cellOf(station.step > 0 ? tr("S%1").arg(station.step) : none, station.step),
-          cellOf(left == 0 ? none : minutesText(left), left), numberCell(station.waiting),
+          cellOf(left == 0 ? none : minutesText(left), left), total(numberCell(station.waiting)),
           total(numberCell(station.jobs)), shareCell(station.utilisation),
           shareCell(1 - station.downShare),
           cellOf(station.remark.isEmpty() ? station.reason : station.remark)}});

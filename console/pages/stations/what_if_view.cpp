@@ -156,7 +156,8 @@ void WhatIfView::showError(const QString& fault) {
 void WhatIfView::showAnswer(const WhatIf& answer, const Snapshot& snapshot) {
   title_->setText(tr("%1 down for %2, starting at %3")
                       .arg(answer.question.station, lengthText(answer.question.downMs),
-                           planTimeText(*snapshot.state, answer.plantMs, snapshot.zone)));
+                           planTimeText(*snapshot.state, answer.plantMs, snapshot.zone)) +
+                  omissionsSuffix(answer.omissions));
   const QString delay = answer.lots.isEmpty() ? tr("unknown")
                                               : tr("mean %1\nmax %2")
                                                     .arg(lengthText(answer.meanDelayMs),
