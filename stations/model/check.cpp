@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "stations/model/fault_text.h"
@@ -11,6 +12,24 @@
 
 namespace cohort::stations {
 namespace {
+
+/// Implements shortest_way(). `travel_ms` receives two area indexes.
+PlantTime sum_way(const PlantModel& model, const Route& route, std::uint16_t from_step,
+                  std::uint16_t to_step, const auto& travel_ms) {
+  PlantTime way = 0;
+  std::size_t area = model.families[model.recipe_at(route, from_step).family].area;
+  for (std::uint16_t step = from_step; step < to_step;) {
+    const StepRule& rule = route.rule_at(step);
+    if (step + rule.rework.route_steps < to_step) step += rule.rework.route_steps;
+    const Recipe& recipe = model.recipe_at(route, ++step);
+    const Family& family = model.families[recipe.family];
+    // The lot is transferred during the wait.
+    way += std::max(rule.wait_after_ms, travel_ms(area, family.area));
+    area = family.area;
+    if (step < to_step) way += family.load_ms + recipe.process_ms + family.unload_ms;
+  }
+  return way;
+}
 
 class Checker {
  public:
@@ -236,10 +255,20 @@ class Checker {
       return;
     }
     if (!faults_.empty()) return;  // the way through a faulty plant has no length
-    const PlantTime least = shortest_way(model_, route, limit.from_step, limit.to_step);
+    const PlantTime least =
+        sum_way(model_, route, limit.from_step, limit.to_step,
+                [this](std::size_t from, std::size_t to) { return travel_ms(from, to); });
     if (limit.limit_ms >= least) return;
     fault("routes", place, "queue_limits", fault_text::kQueueLimitTooShort, limit.from_step,
           limit.to_step, least / kPlantMinute);
+  }
+
+  /// Returns a cached travel time, because long limits repeat the same transfers many times.
+  PlantTime travel_ms(std::size_t from, std::size_t to) {
+    const Layout& layout = model_.layout;
+    const auto [entry, is_new] = travel_times_.try_emplace({from, to});
+    if (is_new) entry->second = layout.travel_time(layout.areas[from], layout.areas[to]);
+    return entry->second;
   }
 
   void check_products() {
@@ -258,28 +287,16 @@ class Checker {
   const PlantModel& model_;
   bool is_legacy_;  ///< True to apply the limits of release 0.2.
   std::vector<ModelFault> faults_;
+  std::map<std::pair<std::size_t, std::size_t>, PlantTime> travel_times_;
 };
 
 }  // namespace
 
 PlantTime shortest_way(const PlantModel& model, const Route& route, std::uint16_t from_step,
                        std::uint16_t to_step) {
-  PlantTime way = 0;
-  for (std::uint16_t step = from_step; step < to_step;) {
-    const StepRule& rule = route.rule_at(step);
-    const bool skips_rework_route = step + rule.rework.route_steps < to_step;
-    const auto next =
-        static_cast<std::uint16_t>(step + 1 + (skips_rework_route ? rule.rework.route_steps : 0));
-    // The lot is transferred during the wait.
-    way += std::max(rule.wait_after_ms, model.layout.travel_time(model.area_at(route, step),
-                                                                 model.area_at(route, next)));
-    if (next == to_step) break;
-    const Recipe& recipe = model.recipe_at(route, next);
-    const Family& family = model.families[recipe.family];
-    way += family.load_ms + recipe.process_ms + family.unload_ms;
-    step = next;
-  }
-  return way;
+  return sum_way(model, route, from_step, to_step, [&model](std::size_t from, std::size_t to) {
+    return model.layout.travel_time(model.layout.areas[from], model.layout.areas[to]);
+  });
 }
 
 std::vector<ModelFault> faults_of(const PlantModel& model) {

@@ -60,7 +60,7 @@ add_test(NAME bench_dispatch COMMAND cohort-dispatch-bench --decisions 200)
 set_tests_properties(bench_core bench_scale bench_secs bench_dispatch PROPERTIES LABELS unit TIMEOUT 120)
 if(NOT COHORT_SANITIZE)
   add_test(NAME large_plant COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/large-plant --programs ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}
-    --tools 140 --lots 60 --rate 70 --seconds 0)
+    --factor 3600 --kill-every 3 --idle-seconds 0.5)
   set_tests_properties(large_plant PROPERTIES LABELS lab TIMEOUT 600)
 endif()
 
