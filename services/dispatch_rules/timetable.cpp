@@ -46,6 +46,11 @@ Ms Timetable::usual_wait(std::uint16_t group) const {
   return waits_[group].mean_ms();
 }
 
+void Timetable::restore(std::span<const LearnedWait> waits) {
+  std::ranges::copy(waits, waits_.begin());
+  add_up();
+}
+
 void Timetable::new_day() {
   for (LearnedWait& wait : waits_) wait.fade();
   add_up();

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
 #include <vector>
 
 #include "services/dispatch_rules/fab.h"
@@ -38,6 +39,9 @@ class Timetable {
 
   /// Records the queue time of a normal-priority lot at the group.
   void learn(std::uint16_t group, Ms waited) { waits_[group].learn(waited); }
+
+  /// Replaces the learned queue times with those of a running plant, unless there are none.
+  void restore(std::span<const LearnedWait> waits);
 
   /// Decays older samples and rebuilds the timetable. Call once per day.
   void new_day();

@@ -21,6 +21,12 @@ struct StationDown {
   stations::PlantTime length_ms = 0;  ///< Duration of the outage, which starts immediately.
 };
 
+/// A lot that is started during the run, and that the plant knows nothing about until then.
+struct LotStart {
+  stations::PlantTime at_ms = 0;
+  dispatch::ReleaseLots command;  ///< The start of one named lot.
+};
+
 struct ForecastOptions {
   /// Duration to simulate. If zero, the run continues until all lots finish, up to one year.
   stations::PlantTime length_ms = 0;
@@ -30,7 +36,14 @@ struct ForecastOptions {
   std::vector<dispatch::Command> commands;  ///< Commands to apply before the run.
   bool current_wip_only = false;            ///< Ends the run when the current WIP has finished.
   std::stop_token stop = {};                ///< Cancels the run.
+  std::vector<LotStart> starts = {};        ///< Additional starts after the cut, sorted by time.
+  /// Lead of the simulated stations' clock over plant time. With the right value and their seed, a
+  /// large plant's forecast has the stations' own breakdowns (stations::BreakdownCalendar).
+  stations::PlantTime station_clock_offset_ms = 0;
 };
+
+/// Number of jobs whose steps a large plant's forecast records.
+inline constexpr std::uint64_t kMaxRecordedJobs = 5'000;
 
 struct ForecastLot {
   std::string lot;
@@ -39,12 +52,25 @@ struct ForecastLot {
   stations::PlantTime due_ms = 0;
   /// Finish time; unset if the lot does not finish during the run.
   std::optional<stations::PlantTime> finished_ms;
-  std::vector<dispatch::StepRecord> steps = {};  ///< Steps completed during the run.
+  /// Steps that tools completed during the run; see kMaxRecordedJobs.
+  std::vector<dispatch::StepRecord> steps = {};
+  std::uint32_t moves = 0;            ///< Number of steps that tools completed during the run.
+  stations::PlantTime queued_ms = 0;  ///< Time in tool queues, without transfers and timed waits.
+  stations::PlantTime on_tool_ms = 0;
 };
 
+/// Returns true if the plant is too large to forecast by running its book: it has more than 64
+/// stations, or its WIP and planned lots have at least 50,000 steps left.
+bool is_large_plant(const PlantCut& cut);
+
+/// Returns a short phrase for each feature of the plant that run_forecast() leaves out. The list is
+/// empty unless the plant is large.
+std::vector<std::string> forecast_omissions(const PlantCut& cut);
+
 /// Simulates one run. Returns the current WIP and the lots started during the run, sorted by name.
-/// Has no side effects. Errors: kInvalidArgument (unknown station), kRefused (refused command),
-/// kClosed (cancelled), and those of OfflinePlant::go_on.
+/// Large plants run on the simulation engine.
+/// Has no side effects. Errors: kInvalidArgument (unknown station, invalid start), kLimit, kRefused
+/// (refused command), kClosed (cancelled), and those of OfflinePlant::go_on.
 Result<std::vector<ForecastLot>> run_forecast(const PlantCut& cut, const ForecastOptions& options,
                                               std::uint64_t seed);
 

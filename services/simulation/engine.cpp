@@ -46,7 +46,7 @@ void Engine::handle(const Event& event) {
   const std::uint32_t id = event.id;
   switch (event.what) {
     case kLotArrival:
-      return enqueue(id);
+      return script_ == nullptr ? enqueue(id) : enqueue_scripted(id, now_);
     case kWaited:
       return finish_step(id);
     case kBatchCompletion:
@@ -58,7 +58,7 @@ void Engine::handle(const Event& event) {
     case kUp: {
       // Ignore the event if the downtime has been extended.
       if (tools_[id].down_until > now_) return;
-      dispatcher_.set_tool_up(id, true);
+      dispatcher_.set_tool_up(id, tools_[id].capacity > 0);
       offer(id);
       return execute(dispatcher_.next_start(now_));
     }
@@ -76,6 +76,10 @@ void Engine::handle(const Event& event) {
       return events_.push(now_, kOffShift, id);
     case kOffShift:
       return end_shift(static_cast<std::uint16_t>(id));
+    case kWaitLimit:
+      return dispatcher_.mark_pending(static_cast<std::uint16_t>(id));
+    case kScriptedBreakdown:
+      return break_down_scripted(id);
     default:
       break;
   }
@@ -138,6 +142,7 @@ void Engine::go_to(std::uint32_t id, std::uint32_t step, bool transport) {
 }
 
 void Engine::finish_step(std::uint32_t id) {
+  if (script_ != nullptr) return follow_script(id, script_->on_track_out(id, now_));
   Lot& lot = lots_[id];
   if (lot.place >= Place::kRework) return scrap_or_rework(id);
   const StepPlan& done = steps_[lot.step];
@@ -246,7 +251,10 @@ void Engine::begins(const Start& start) {
   result_.lot_steps += start.lots.size();
   if (tool.inside++ == 0) tool.busy_from = tool.up_time(now_);
   Rng& rng = start.lots.size() == 1 ? first.rng : batch_rngs_[step.group];
-  const JobTimes times = draw_times(rng, first.step, wafers);
+  const JobTimes times =
+      script_ == nullptr
+          ? draw_times(rng, first.step, wafers)
+          : JobTimes{script_->on_track_in(start.lots, start.tool, now_), step.interval};
   tool.lots = next;
   first.is_unloaded = false;
   first.completes = completion(start.tool, step, start.changeover, times);

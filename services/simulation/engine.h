@@ -13,6 +13,7 @@
 #include "services/simulation/dispatcher/dispatcher.h"
 #include "services/simulation/event_queue.h"
 #include "services/simulation/fab_lots.h"
+#include "services/simulation/plant_script.h"
 #include "services/simulation/release_streams.h"
 #include "services/simulation/result.h"
 #include "services/simulation/step_plan.h"
@@ -39,6 +40,10 @@ class Engine {
   /// Requires: the fab has passed check() and outlives the engine; the run lasts at most kMaxDays
   /// days.
   Engine(const Fab& fab, const RunOptions& options);
+  /// Continues a running plant. The script collects the results; result() does not apply.
+  /// Requires: the fab comes from forecast_fab_of(), and the script outlives the engine.
+  Engine(const Fab& fab, const RunOptions& options, const StartingState& state,
+         PlantScript& script);
 
   /// Advances to the given day or the end of the run, whichever is earlier.
   /// Errors: kLimit if WIP exceeds the limit; the text names the group with the longest queue.
@@ -51,17 +56,19 @@ class Engine {
 
  private:
   enum EventKind : std::uint32_t {
-    kLotArrival,       ///< Lot `id` arrives at the queue of its next step.
-    kWaited,           ///< Lot `id` finishes a delay step.
-    kBatchCompletion,  ///< The batch whose first lot is `id` completes.
-    kMayEnter,         ///< Tool `id` can accept its next lot.
-    kUp,               ///< Tool `id` comes back up.
-    kToolBreakdown,    ///< Tool `id` breaks down.
-    kLotStart,         ///< A lot of type `id` starts.
-    kQueueTimeout,     ///< Lot `id` exceeds its queue-time limit.
-    kDeferredPm,       ///< The deferred PM of tool `id` is retried.
-    kShiftEnd,         ///< The working hours of group `id` end.
-    kOffShift,         ///< The tools of group `id` pause until the next shift.
+    kLotArrival,         ///< Lot `id` arrives at the queue of its next step.
+    kWaited,             ///< Lot `id` finishes a delay step.
+    kBatchCompletion,    ///< The batch whose first lot is `id` completes.
+    kMayEnter,           ///< Tool `id` can accept its next lot.
+    kUp,                 ///< Tool `id` comes back up.
+    kToolBreakdown,      ///< Tool `id` breaks down.
+    kLotStart,           ///< A lot of type `id` starts.
+    kQueueTimeout,       ///< Lot `id` exceeds its queue-time limit.
+    kDeferredPm,         ///< The deferred PM of tool `id` is retried.
+    kShiftEnd,           ///< The working hours of group `id` end.
+    kOffShift,           ///< The tools of group `id` pause until the next shift.
+    kWaitLimit,          ///< A lot at group `id` reaches PlantConstraints::wait_limit().
+    kScriptedBreakdown,  ///< Tool `id` breaks down as the script says.
     kMaintenance,  ///< PM is due on tool `id`. The event code is kMaintenance plus the PM index.
   };
 
@@ -89,9 +96,17 @@ class Engine {
     Ms up_time(Ms now) const { return std::max(now, down_until) - lost; }
   };
 
+  Engine(const Fab& fab, const RunOptions& options, PlantScript* script);
   void plan_tools();
   void plan_maintenance(std::uint32_t tool, std::uint16_t place);
   void place_initial_lots();
+
+  void restore_tool(std::uint32_t id, const StartingState::Tool& given);
+  void follow_script(std::uint32_t id, const NextStep& next);
+  void enqueue_scripted(std::uint32_t id, Ms since);
+  /// Returns false if the engine must draw the tool's breakdowns itself.
+  bool plan_scripted_breakdown(std::uint32_t tool, Ms from);
+  void break_down_scripted(std::uint32_t tool);
 
   void handle(const Event& event);
   void dispatch_pending();
@@ -140,6 +155,7 @@ class Engine {
   Error wip_limit_error() const;
 
   const Fab* fab_;
+  PlantScript* script_;  ///< Null unless the run continues a running plant.
   RunOptions options_;
   bool is_live_;                    ///< True if Fab::vehicles is set.
   bool always_dispatches_ = false;  ///< True if dispatching runs after every event.

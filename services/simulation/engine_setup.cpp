@@ -20,15 +20,17 @@ std::size_t tools_of(const Fab& fab) {
 
 }  // namespace
 
-Engine::Engine(const Fab& fab, const RunOptions& options)
+Engine::Engine(const Fab& fab, const RunOptions& options, PlantScript* script)
     : fab_(&fab),
+      script_(script),
       options_(options),
       is_live_(fab.vehicles != kNoGroup),
       end_(options.days * kDay),
       dispatcher_(fab, {.rule = options.rule,
                         .seed = options.seed,
-                        .respects_queue_times = options.queue_times != QueueTimes::kCount ||
-                                                enforces_queue_times(fab)}),
+                        .respects_queue_times =
+                            options.queue_times != QueueTimes::kCount || enforces_queue_times(fab),
+                        .constraints = script}),
       events_(tools_of(fab)),
       crews_(fab, options.measured_from * kDay, end_),
       steps_(plan_steps(fab, options.queue_times)),
@@ -46,6 +48,9 @@ Engine::Engine(const Fab& fab, const RunOptions& options)
   always_dispatches_ = is_live_ || admission_ || dispatcher_.uses_lookahead();
   plan_tools();
   deferred_pm_.resize(tools_.size());
+}
+
+Engine::Engine(const Fab& fab, const RunOptions& options) : Engine(fab, options, nullptr) {
   place_initial_lots();
   for (std::uint32_t type = 0; type < fab.lots.size(); ++type) {
     if (const auto first = releases_.plan(type)) events_.push(*first, kLotStart, type);
@@ -72,11 +77,11 @@ void Engine::plan_tools() {
           place + (place < original_tools ? first_stream : (number + 1U) * kMaxTools);
       tool.breakdowns = Rng(mix64(breakdowns + stream));
       tool.upkeep = Rng(mix64(upkeep + stream));
-      if (group.breakdowns.first > 0) {
+      if (group.breakdowns.first > 0 && !plan_scripted_breakdown(id, 0)) {
         const Distribution first{group.breakdowns.first, group.breakdowns.between_half_width};
         events_.push(group.shifts.after(0, draw(tool.breakdowns, first)), kToolBreakdown, id);
       }
-      plan_maintenance(id, place);
+      if (script_ == nullptr) plan_maintenance(id, place);
     }
     first_stream += original_tools;
   }

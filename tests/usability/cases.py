@@ -67,6 +67,7 @@ ARGUMENT_CASES = {
                                    Case("cohort --config {plant} history import {path}",
                                         only(INPUT, "unreadable", "empty") | {"binary": "UTF-8"}, 1)],
     "cohort simulate --report": [Case(SIMULATE + " --report {path}", OUTPUT, 1)],
+    "cohort simulate --starts": [Case("cohort --config {plant} simulate --live --starts {path}")],
     "cohort simulate --tables": [Case(SIMULATE + " --tables {path}", OUTPUT_FOLDER, 1)],
     "cohort simulate --write-plant": [Case(SIMULATE + " --write-plant {path}", OUTPUT, 1)],
     "cohort-check files": [Case("cohort-check {path}", HISTORY)],

@@ -28,6 +28,7 @@ std::string outlook_json(const std::vector<LotEstimate>& lots, const planning::P
   nlohmann::ordered_json json = {{"plant_time_ms", cut.now_ms}, {"seeds", seeds}};
   json["past_ranges"]["lots"] = back_test.lots;
   if (back_test.lots > 0) json["past_ranges"]["held"] = back_test.held;
+  json["left_out"] = planning::forecast_omissions(cut);
   json["lots"] = nlohmann::ordered_json::array();
   for (const LotEstimate& lot : lots) {
     nlohmann::ordered_json& row = json["lots"].emplace_back();
@@ -72,6 +73,7 @@ void print(const Context& context, const std::vector<LotEstimate>& lots,
   context.line(count_text(std::ssize(lots), "lot", "lots") + ", plant time " +
                plant_text(cut.now_ms));
   context.line(format_back_test(back_test));
+  print_omissions(cut, *context.printer);
   if (any_blocked) context.line("lots without an ETA are blocked; see cohort lots why LOT");
 }
 

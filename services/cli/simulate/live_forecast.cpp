@@ -1,5 +1,7 @@
 #include "services/cli/simulate/live_forecast.h"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <atomic>
 #include <optional>
@@ -48,6 +50,12 @@ Result<ForecastRuns> run_forecasts(const planning::PlantCut& cut,
   return futures;
 }
 
+void print_omissions(const planning::PlantCut& cut, Printer& printer) {
+  const std::vector<std::string> omissions = planning::forecast_omissions(cut);
+  if (!omissions.empty())
+    printer.line(fmt::format("Not simulated: {}", fmt::join(omissions, "; ")));
+}
+
 task::Task<planning::Backtest> run_back_test(Context context) {
   constexpr std::uint32_t kBackTestSeeds = 3;
   std::vector<planning::PastForecast> views;
@@ -62,7 +70,7 @@ task::Task<planning::Backtest> run_back_test(Context context) {
     view.at_ms = std::max(past->plant_time_ms, book->book().now_ms);
     for (const auto& lot : past->finished) view.finished_ms[lot.lot] = lot.finished_ms;
     const planning::PlantCut cut{std::move(*book), view.at_ms};
-    const auto futures = run_forecasts(cut, {}, kBackTestSeeds);
+    const auto futures = run_forecasts(cut, {}, planning::is_large_plant(cut) ? 1 : kBackTestSeeds);
     if (!futures) continue;
     view.lots = planning::compute_etas(*futures);
     views.push_back(std::move(view));

@@ -1,25 +1,37 @@
 /// The command line of `cohort simulate`.
 #include <CLI/CLI.hpp>
+#include <cmath>
 #include <memory>
 
+#include "platform/config/files.h"
 #include "services/cli/commands.h"
 #include "services/cli/option_rules.h"
 #include "services/cli/simulate/model_study.h"
 #include "services/cli/simulate/outcome_text.h"
 #include "services/cli/simulate/run_request.h"
+#include "services/cli/simulate/start_list.h"
 #include "services/cli/simulate/what_if.h"
 
 namespace cohort::cli {
 
 namespace {
 
-WhatIf what_if(const SimulateOptions& options) {
-  WhatIf parsed;
+Result<void> prepare_what_if(const SimulateOptions& options, WhatIf& parsed) {
   parsed.days = options.length().value_or(parsed.days);
   parsed.seeds = options.seeds.value_or(parsed.seeds);
   parsed.with = options.with;
   parsed.policies = options.compared;
-  return parsed;
+  parsed.station_clock_offset_ms =
+      std::llround(options.station_clock_offset_hours * stations::kPlantHour);
+  if (!options.starts.empty()) {
+    auto text = config::read_text_file(options.starts);
+    if (!text) return std::unexpected(text.error());
+    auto starts = parse_start_list(std::move(*text), options.starts);
+    if (!starts) return std::unexpected(starts.error());
+    parsed.starts = std::move(*starts);
+  }
+  const auto cases = build_cases(parsed);
+  return cases ? Result<void>() : std::unexpected(cases.error());
 }
 
 /// Checks that at most one fab source is given, and rejects options that are incompatible with
@@ -63,6 +75,16 @@ void add_sources(CLI::App* command, const std::shared_ptr<SimulateOptions>& opti
       ->check(CLI::IsMember({"point", "comma"}));
   command->add_flag("--live", options->live,
                     "start from the running plant's current state (default: 14 days, 10 seeds)");
+  command
+      ->add_option("--starts", options->starts,
+                   "with --live, start the lots in this table instead of the weekly lots")
+      ->type_name("FILE.csv");
+  command
+      ->add_option("--station-clock-offset", options->station_clock_offset_hours,
+                   "with --live, the lead of the simulated stations' clock over plant time, to "
+                   "reproduce a large plant's breakdowns (default 0)")
+      ->type_name("HOURS")
+      ->check(CLI::Range(-100'000.0, 100'000.0));
 }
 
 void add_questions(CLI::App* command, const std::shared_ptr<SimulateOptions>& options) {
@@ -121,7 +143,8 @@ void add_option_rules(const CLI::App& command, Invocation& invocation) {
       rules.ignored_with(option, mode);
     }
   }
-  for (const char* const option : {"--site", "--socket", "--timeout"})
+  for (const char* const option :
+       {"--site", "--socket", "--timeout", "--starts", "--station-clock-offset"})
     rules.needs(option, "--live");
   rules.ignored_with("--rule", "--compare")
       .ignored_with("--json", "--write-plant")
@@ -214,12 +237,12 @@ void add_simulate_command(CLI::App& app, Invocation& invocation) {
     validate_fab_source(*command);
     validate_question(*command);
     if (options->live) {
-      invocation.prepare = [options](Invocation&, const config::PlantFile&) -> Result<void> {
-        const auto cases = build_cases(what_if(*options));
-        return cases ? Result<void>() : std::unexpected(cases.error());
+      const auto request = std::make_shared<WhatIf>();
+      invocation.prepare = [options, request](Invocation&, const config::PlantFile&) {
+        return prepare_what_if(*options, *request);
       };
-      invocation.run = [options](Context context) {
-        return simulate_live(std::move(context), what_if(*options));
+      invocation.run = [request](Context context) {
+        return simulate_live(std::move(context), *request);
       };
       return;
     }

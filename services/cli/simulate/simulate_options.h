@@ -24,6 +24,8 @@ struct SimulateOptions {
   std::vector<std::string> compared;
   std::vector<std::string> with;
   std::vector<std::string> rates;
+  std::string starts;  ///< Path of the list of lot starts for --live.
+  double station_clock_offset_hours = 0;
   std::uint32_t candidates = 8;
   SimulationFiles files;
   bool capacity = false;

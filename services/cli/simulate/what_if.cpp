@@ -90,6 +90,9 @@ Result<void> parse_scenario(const std::string& text, planning::ForecastOptions& 
 struct CaseMetrics {
   std::string name;
   Estimate finished;
+  Estimate moves;
+  Estimate mean_queue;          ///< Time average of the number of lots in tool queues.
+  Estimate mean_outside_tools;  ///< Time average of the WIP that is not on a tool.
   Estimate cycle_hours;
   /// Fraction of lots delivered on time, among those that are completed or past due.
   Estimate on_time;
@@ -150,6 +153,24 @@ CaseMetrics compute_case_metrics(const std::string& name, const ForecastRuns& fu
   return metrics;
 }
 
+void add_flow_metrics(const ForecastRuns& futures, PlantTime begin, PlantTime end,
+                      CaseMetrics& metrics) {
+  const auto total = [&futures](PlantTime divisor, const auto& value_of) {
+    std::vector<double> sums;
+    for (const std::vector<ForecastLot>& future : futures) {
+      std::int64_t sum = 0;
+      for (const ForecastLot& lot : future) sum += value_of(lot);
+      sums.push_back(static_cast<double>(sum) / static_cast<double>(divisor));
+    }
+    return estimate_of(sums);
+  };
+  metrics.moves = total(1, [](const ForecastLot& lot) { return lot.moves; });
+  metrics.mean_queue = total(end - begin, [](const ForecastLot& lot) { return lot.queued_ms; });
+  metrics.mean_outside_tools = total(end - begin, [begin, end](const ForecastLot& lot) {
+    return lot.finished_ms.value_or(end) - std::clamp(lot.released_ms, begin, end) - lot.on_tool_ms;
+  });
+}
+
 /// Estimates the relative change in cycle time, paired by seed.
 Estimate cycle_time_change(const CaseMetrics& first, const CaseMetrics& other) {
   const std::vector<double>& before = first.samples.cycles;
@@ -177,12 +198,18 @@ std::vector<std::string> newly_late(const CaseMetrics& before, const CaseMetrics
 // ---- Output
 
 std::string json_text(const std::vector<CaseMetrics>& cases, const WhatIf& request,
-                      PlantTime now_ms) {
-  ordered_json json = {{"plant_time_ms", now_ms}, {"days", request.days}, {"seeds", request.seeds}};
+                      const planning::PlantCut& cut) {
+  ordered_json json = {
+      {"plant_time_ms", cut.now_ms}, {"days", request.days}, {"seeds", request.seeds}};
+  json["left_out"] = planning::forecast_omissions(cut);
+  if (request.starts) json["future_starts"] = request.starts->size();
   for (const CaseMetrics& metrics : cases) {
     ordered_json& row = json["cases"].emplace_back();
     row["case"] = metrics.name;
     row["finished"] = json_of(metrics.finished);
+    row["moves"] = json_of(metrics.moves);
+    row["mean_queue"] = json_of(metrics.mean_queue);
+    row["mean_outside_tools"] = json_of(metrics.mean_outside_tools);
     row["cycle_time_hours"] = json_of(metrics.cycle_hours);
     row["on_time"] = json_of(metrics.on_time);
     row["late"] = json_of(metrics.late);
@@ -197,9 +224,14 @@ std::string json_text(const std::vector<CaseMetrics>& cases, const WhatIf& reque
 
 void print(const std::vector<CaseMetrics>& cases, const WhatIf& request,
            const planning::PlantCut& cut, Printer& printer) {
-  printer.line(fmt::format(
-      "{} days from plant time {}, {}; starts continue as planned in the plant file", request.days,
-      plant_text(cut.now_ms), count_text(request.seeds, "seed", "seeds")));
+  const std::string starts =
+      request.starts ? count_text(std::ssize(*request.starts), "future start", "future starts") +
+                           " in --starts"
+                     : "starts continue as planned in the plant file";
+  printer.line(fmt::format("{} days from plant time {}, {}; {}", request.days,
+                           plant_text(cut.now_ms), count_text(request.seeds, "seed", "seeds"),
+                           starts));
+  print_omissions(cut, printer);
   std::string setting = fmt::format("Current dispatch rule: {}", to_string(cut.book.book().policy));
   if (!request.policies.empty() && !request.with.empty()) {
     setting += fmt::format("; applied to all cases: {}", fmt::join(request.with, ", "));
@@ -251,7 +283,9 @@ std::string validate_live_rule(const std::string& rule) {
 Result<std::vector<WhatIfCase>> build_cases(const WhatIf& request) {
   planning::ForecastOptions base;
   base.length_ms = request.days * kPlantDay;
-  base.continue_starts = true;
+  base.continue_starts = !request.starts;
+  if (request.starts) base.starts = *request.starts;
+  base.station_clock_offset_ms = request.station_clock_offset_ms;
   planning::ForecastOptions changed = base;
   std::string name;
   for (const std::string& text : request.with) {
@@ -270,19 +304,25 @@ Result<std::vector<WhatIfCase>> build_cases(const WhatIf& request) {
 }
 
 task::Task<Exit> simulate_live(Context context, WhatIf request) {
-  const auto cases = build_cases(request);
-  if (!cases) co_return failed(context, cases.error(), false);
   const auto cut = co_await fetch_plant_state(context);
   if (!cut) co_return failed_at(context, services::scheduling::kGroup, cut.error(), false);
+  if (request.starts) {
+    auto& starts = *request.starts;
+    starts.erase(starts.begin(),
+                 std::ranges::upper_bound(starts, cut->now_ms, {}, &planning::LotStart::at_ms));
+  }
+  const auto cases = build_cases(request);
+  if (!cases) co_return failed(context, cases.error(), false);
   std::vector<CaseMetrics> metrics;
   for (const WhatIfCase& each : *cases) {
     const auto futures = run_forecasts(*cut, each.options, request.seeds);
     if (!futures) co_return failed(context, futures.error(), false);
-    metrics.push_back(
-        compute_case_metrics(each.name, *futures, cut->now_ms + each.options.length_ms));
+    const PlantTime end = cut->now_ms + each.options.length_ms;
+    metrics.push_back(compute_case_metrics(each.name, *futures, end));
+    add_flow_metrics(*futures, cut->now_ms, end, metrics.back());
   }
   if (context.json) {
-    context.line(json_text(metrics, request, cut->now_ms));
+    context.line(json_text(metrics, request, *cut));
   } else {
     print(metrics, request, *cut, *context.printer);
     if (cut->book.book().active.empty()) {

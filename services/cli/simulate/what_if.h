@@ -18,6 +18,9 @@ struct WhatIf {
   std::uint32_t seeds = 10;
   std::vector<std::string> with;      ///< Changes such as "station Me down 8h" or "start 20 Pa".
   std::vector<std::string> policies;  ///< Dispatch rules to compare; empty for the current rule.
+  /// The starts that replace the plant file's weekly starts, sorted by time.
+  std::optional<std::vector<services::planning::LotStart>> starts = {};
+  stations::PlantTime station_clock_offset_ms = 0;
 };
 
 struct WhatIfCase {

@@ -1,0 +1,298 @@
+#include "services/planning/engine/lot_script.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "stations/model/lot_draws.h"
+
+namespace cohort::services::planning {
+
+using simulation::NextStep;
+using simulation::StartingState;
+using stations::LotDraws;
+
+LotScript::LotScript(const ForecastFab& fab, ToolCalendars& calendars,
+                     stations::PlantTime origin_ms, Ms length)
+    : fab_(fab),
+      calendars_(calendars),
+      origin_ms_(origin_ms),
+      length_(length),
+      transfers_(fab.book.model),
+      upstream_(fab.plant.fab) {}
+
+// ---- adding lots
+
+LotScript::Lot& LotScript::add_lot(ForecastLot result, std::uint32_t route_version,
+                                   dispatch::Priority priority) {
+  Lot& lot = lots_.emplace_back();
+  lot.key = LotDraws::key_of(result.lot);
+  lot.route = fab_.route_of(result.product, route_version);
+  lot.first_step = fab_.plant.fab.routes[lot.route].first;
+  lot.last_step = static_cast<std::uint16_t>(fab_.plant.fab.routes[lot.route].steps);
+  lot.priority = priority;
+  lot.wait_from = result.released_ms - origin_ms_;
+  details_.emplace_back().result = std::move(result);
+  return lot;
+}
+
+StartingState::Lot LotScript::starting_state(Lot& lot, std::size_t wafers) {
+  const ForecastLot& result = details_of(lot).result;
+  return {.released = result.released_ms - origin_ms_,
+          .due = result.due_ms - origin_ms_,
+          .wafers = static_cast<std::uint16_t>(wafers),
+          .priority = static_cast<std::uint8_t>(simulation::kPlantPriority +
+                                                std::to_underlying(lot.priority))};
+}
+
+StartingState::Lot LotScript::add_wip(const dispatch::Lot& source) {
+  using dispatch::LotState;
+  Lot& lot = add_lot({source.id, source.product, source.released_ms, source.due_ms, std::nullopt},
+                     source.route, source.priority);
+  lot.step = source.step;
+  lot.pass = source.pass;
+  if (!source.history.empty()) lot.wait_from = source.history.back().completed_ms - origin_ms_;
+  for (const dispatch::Hold& hold : source.holds) lot.hold_at = std::min(lot.hold_at, hold.at_step);
+  if (source.state == LotState::kHeld || lot.hold_at <= lot.step) lot.hold_at = 0;
+  LotDetails& details = details_of(lot);
+  details.reworks = source.flow.reworks;
+  details.timers = source.timers;
+  lot.has_timers = !source.timers.empty();
+  for (const auto& [step, name] : source.flow.dedications) {
+    constexpr std::uint16_t kRemovedTool = simulation::kAnyTool - 1;
+    const auto tool = fab_.find_tool(name);
+    details.dedications[step] = tool ? index_in_group(*tool) : kRemovedTool;
+    lot.has_manual_dedications |= fab_.routes[lot.route].route->rule_at(step).same_tool_as == 0;
+  }
+
+  StartingState::Lot state = starting_state(lot, source.wafers.size());
+  if (source.state == LotState::kReserved || source.state == LotState::kProcessing) {
+    set_upstream_of(lot, lot.step + 1);
+    return state;
+  }
+  Ms arrival = source.since_ms - origin_ms_;
+  if (source.state != LotState::kWaiting) {
+    const auto& areas = fab_.book.model.layout.areas;
+    const auto area =
+        static_cast<std::size_t>(std::ranges::find(areas, source.area) - areas.begin());
+    const Ms departure = source.state == LotState::kMoving ? arrival : 0;
+    arrival = std::max<Ms>(0, departure + transfer_ms(lot, area));
+  }
+  state.next = send(lot, arrival, source.flow.wait_until_ms - origin_ms_);
+  return state;
+}
+
+StartingState::Lot LotScript::add_start(const LotStart& start, bool is_planned) {
+  const dispatch::ReleaseLots& command = start.command;
+  const auto [wafers, due_in_ms, step] = command.options;
+  const Ms cycle_ms =
+      due_in_ms != 0 ? due_in_ms : fab_.plant.fab.lots[fab_.route_of(command.product, 0)].due_after;
+  Lot& lot =
+      add_lot({command.lot, command.product, start.at_ms, start.at_ms + cycle_ms, std::nullopt}, 0,
+              command.priority);
+  StartingState::Lot state = starting_state(lot, wafers != 0 ? wafers : simulation::kWafersPerLot);
+  if (step != 0) lot.step = step;
+  const Ms wait = step != 0 ? 0 : skip_unsampled_steps(lot);
+  const Ms now = std::max<Ms>(0, state.released);
+  state.next = send(lot, now + transfer_ms(lot, 0), now + wait);
+  if (!is_planned) set_upstream_of(lot, 0);
+  return state;
+}
+
+// ---- results
+
+bool LotScript::have_ended(std::size_t count) const {
+  return std::ranges::all_of(std::span(lots_).first(count),
+                             [](const Lot& lot) { return lot.phase == Phase::kEnded; });
+}
+
+std::vector<ForecastLot> LotScript::take_results(Ms end) {
+  std::vector<ForecastLot> results;
+  for (Lot& lot : lots_) {
+    ForecastLot& result = details_of(lot).result;
+    if (result.released_ms > origin_ms_ + end && !result.finished_ms) continue;
+    enter(lot, Phase::kEnded, end);
+    result.moves = lot.moves;
+    result.queued_ms = lot.queued;
+    result.on_tool_ms = lot.on_tool;
+    results.push_back(std::move(result));
+  }
+  std::ranges::sort(results, {}, &ForecastLot::lot);
+  return results;
+}
+
+void LotScript::enter(Lot& lot, Phase phase, Ms now) const {
+  const Ms spent = std::max<Ms>(0, std::min(now, length_) - std::max<Ms>(0, lot.since));
+  if (lot.phase == Phase::kQueued) lot.queued += spent;
+  if (lot.phase == Phase::kOnTool) lot.on_tool += spent;
+  lot.phase = phase;
+  lot.since = now;
+}
+
+// ---- the engine's questions and events
+
+std::uint16_t LotScript::index_in_group(std::uint32_t tool) const {
+  return static_cast<std::uint16_t>(tool - fab_.first_tools[fab_.tools[tool]->family]);
+}
+
+bool LotScript::is_qualified(std::uint32_t tool, std::uint32_t step) const {
+  const ForecastFab::Step& given = fab_.steps[step];
+  return !given.is_restricted || fab_.qualified[given.recipe][index_in_group(tool)];
+}
+
+Ms LotScript::wait_limit(std::uint32_t lot) const {
+  const bool is_hot = lots_[lot].priority != dispatch::Priority::kNormal;
+  return lots_[lot].wait_from +
+         (is_hot ? dispatch::limits::kMaxHotLotWait : dispatch::limits::kMaxWait);
+}
+
+bool LotScript::skips_batch_wait(std::uint32_t lot) const {
+  return lots_[lot].priority == dispatch::Priority::kSuperHot;
+}
+
+std::optional<LotScript::Breakdown> LotScript::next_breakdown(std::uint32_t tool, Ms from) {
+  const auto next = calendars_.find(tool, from);
+  return next && next->down < from ? calendars_.find(tool, next->up) : next;
+}
+
+void LotScript::on_arrival(simulation::Arrival& arrival, Ms now) {
+  Lot& lot = lots_[arrival.lot];
+  enter(lot, Phase::kQueued, now);
+  set_upstream_of(lot, lot.step + 1);
+  if (lot.has_manual_dedications || step_of(lot).rule.same_tool_as != 0) {
+    const auto& dedications = details_of(lot).dedications;
+    if (const auto tool = dedications.find(lot.step); tool != dedications.end())
+      arrival.tool = tool->second;
+  }
+  if (lot.has_timers) {
+    const auto first =
+        std::ranges::min(details_of(lot).timers, {}, &dispatch::QueueTimer::until_ms);
+    arrival.deadline = std::max<Ms>(1, first.until_ms - origin_ms_);
+  }
+}
+
+Ms LotScript::on_track_in(std::span<const std::uint32_t> lots, std::uint32_t tool, Ms now) {
+  ++job_count_;
+  for (const std::uint32_t id : lots) {
+    Lot& lot = lots_[id];
+    enter(lot, Phase::kOnTool, now);
+    lot.job = job_count_;
+    lot.tool = tool;
+  }
+  const Lot& first = lots_[lots.front()];
+  const ForecastFab::Step& step = step_of(first);
+  return LotDraws(first.key, first.pass, first.step).process_ms(step.in_tool_ms, step.spread_ms);
+}
+
+NextStep LotScript::on_track_out(std::uint32_t id, Ms now) {
+  Lot& lot = lots_[id];
+  if (now <= length_) ++lot.moves;
+  if (now <= length_ && lot.job <= kMaxRecordedJobs) {
+    details_of(lot).result.steps.push_back({.step = lot.step,
+                                            .order = lot.job,
+                                            .station = fab_.tools[lot.tool]->name,
+                                            .started_ms = origin_ms_ + lot.since,
+                                            .completed_ms = origin_ms_ + now,
+                                            .pass = lot.pass});
+  }
+  enter(lot, Phase::kInTransit, now);
+  lot.wait_from = now;
+  const ForecastFab::Step& done = step_of(lot);
+  const std::uint16_t number = lot.step;
+  if (done.dedicates) dedicate(lot, index_in_group(lot.tool));
+  const Ms wait = leave_step(lot);
+  if (lot.has_timers || done.starts_limit) update_timers(lot, number, now);
+  return send(lot, now + transfer_ms(lot, done.area), now + wait);
+}
+
+// ---- routing
+
+void LotScript::set_upstream_of(Lot& lot, int step) {
+  const auto position = static_cast<std::uint16_t>(step);
+  upstream_.move(lot.route, std::exchange(lot.upstream_of, position), position);
+}
+
+Ms LotScript::transfer_ms(const Lot& lot, std::size_t from_area) {
+  const std::size_t exit = fab_.book.model.layout.areas.size() - 1;
+  return transfers_.total_ms(from_area, lot.step > lot.last_step ? exit : step_of(lot).area);
+}
+
+void LotScript::dedicate(const Lot& lot, std::uint16_t tool) {
+  for (std::uint16_t later = lot.step + 1U; later <= lot.last_step; ++later) {
+    if (fab_.steps[lot.first_step + later - 1].rule.same_tool_as != lot.step) continue;
+    details_of(lot).dedications[later] = tool;
+  }
+}
+
+void LotScript::update_timers(Lot& lot, std::uint16_t completed_step, Ms now) {
+  std::vector<dispatch::QueueTimer>& timers = details_of(lot).timers;
+  for (const stations::QueueLimit& limit : fab_.routes[lot.route].route->queue_limits) {
+    if (limit.from_step != completed_step) continue;
+    timers.push_back({limit.from_step, limit.to_step, origin_ms_ + now + limit.limit_ms});
+  }
+  std::erase_if(timers, [&](const dispatch::QueueTimer& timer) {
+    return timer.to_step == completed_step || timer.to_step < lot.step ||
+           timer.from_step >= lot.step;
+  });
+  lot.has_timers = !timers.empty();
+}
+
+Ms LotScript::leave_step(Lot& lot) {
+  const ForecastFab::Step& done = step_of(lot);
+  const stations::ReworkLoop& loop = done.rule.rework;
+  if (loop.rate_ppm > 0 && LotDraws(lot.key, lot.pass, lot.step).is_reworked(loop.rate_ppm)) {
+    if (++details_of(lot).reworks[lot.step] > loop.max_reworks) {
+      lot.hold_at = 0;
+    } else if (loop.route_steps > 0) {
+      ++lot.step;
+    } else {
+      ++lot.pass;
+      lot.step = loop.to_step;
+    }
+    return 0;
+  }
+  if (done.returns_to != 0) {
+    ++lot.pass;
+    lot.step = done.returns_to;
+    return done.rule.wait_after_ms;
+  }
+  const Ms wait = step_forward(lot);
+  return wait + skip_unsampled_steps(lot);
+}
+
+Ms LotScript::step_forward(Lot& lot) {
+  const stations::StepRule& rule = step_of(lot).rule;
+  ++lot.step;
+  for (std::uint16_t i = 0; i < rule.rework.route_steps; ++i, ++lot.step) {
+    if (step_of(lot).dedicates) dedicate(lot, simulation::kAnyTool);
+  }
+  return rule.wait_after_ms;
+}
+
+Ms LotScript::skip_unsampled_steps(Lot& lot) {
+  Ms wait = 0;
+  while (lot.step <= lot.last_step) {
+    const std::uint32_t rate_ppm = step_of(lot).rule.sampling_ppm;
+    if (rate_ppm == stations::kAlwaysPpm ||
+        LotDraws(lot.key, lot.pass, lot.step).is_sampled(rate_ppm))
+      break;
+    if (step_of(lot).dedicates) dedicate(lot, simulation::kAnyTool);
+    wait += step_forward(lot);
+  }
+  return wait;
+}
+
+NextStep LotScript::send(Lot& lot, Ms arrival, Ms ready) {
+  const bool is_held = lot.step >= lot.hold_at;
+  const bool is_done = lot.step > lot.last_step;
+  if (!is_held && !is_done && step_of(lot).is_released) {
+    set_upstream_of(lot, lot.step);
+    return {lot.fab_step(), std::max(arrival, ready)};
+  }
+  if (is_done && !is_held && arrival <= length_)
+    details_of(lot).result.finished_ms = origin_ms_ + arrival;
+  set_upstream_of(lot, 0);
+  lot.phase = Phase::kEnded;
+  return {};
+}
+
+}  // namespace cohort::services::planning

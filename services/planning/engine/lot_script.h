@@ -1,0 +1,108 @@
+/// Routes a plant's lots through the engine by the book's rules (docs/protocol/process-rules.md),
+/// with the plant's own draws, and records their progress.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <vector>
+
+#include "services/dispatch_rules/transfer_times.h"
+#include "services/planning/engine/tool_states.h"
+#include "services/planning/engine/upstream_lots.h"
+
+namespace cohort::services::planning {
+
+class LotScript final : public simulation::PlantScript {
+ public:
+  /// Records what happens within `length` of the cut, which was taken at `origin_ms`.
+  /// Requires: `fab` and `calendars` outlive the script.
+  LotScript(const ForecastFab& fab, ToolCalendars& calendars, stations::PlantTime origin_ms,
+            Ms length);
+
+  /// Adds a lot of the cut. Lots get consecutive IDs. A lot in a job also needs on_track_in().
+  simulation::StartingState::Lot add_wip(const dispatch::Lot& source);
+  /// Adds a future lot. Batches wait for it before its start only if it `is_planned`.
+  simulation::StartingState::Lot add_start(const LotStart& start, bool is_planned);
+
+  std::uint32_t fab_step(std::uint32_t lot) const { return lots_[lot].fab_step(); }
+  /// Returns true if each of the first `count` lots is finished or blocked.
+  bool have_ended(std::size_t count) const;
+  /// Returns the lots that were started by `end`, sorted by name. Call once, after the run.
+  std::vector<ForecastLot> take_results(Ms end);
+
+  bool is_qualified(std::uint32_t tool, std::uint32_t step) const override;
+  Ms wait_limit(std::uint32_t lot) const override;
+  bool skips_batch_wait(std::uint32_t lot) const override;
+  bool expects_partners(std::uint32_t step) const override { return upstream_.any_before(step); }
+  void on_arrival(simulation::Arrival& arrival, Ms now) override;
+  Ms on_track_in(std::span<const std::uint32_t> lots, std::uint32_t tool, Ms now) override;
+  simulation::NextStep on_track_out(std::uint32_t id, Ms now) override;
+  std::optional<Breakdown> next_breakdown(std::uint32_t tool, Ms from) override;
+
+ private:
+  static constexpr std::uint16_t kNoHold = 0xffff;
+  enum class Phase : std::uint8_t { kInTransit, kQueued, kOnTool, kEnded };
+
+  /// The part of a lot's state that every step uses.
+  struct Lot {
+    std::uint64_t key = 0;  ///< See stations::LotDraws::key_of().
+    Ms since = 0;           ///< Start of the current phase.
+    Ms wait_from = 0;       ///< Time from which the wait limit counts.
+    Ms queued = 0;
+    Ms on_tool = 0;
+    std::uint32_t first_step = 0;  ///< The route's first fab step.
+    std::uint32_t moves = 0;
+    std::uint32_t job = 0;
+    std::uint32_t tool = 0;
+    std::uint16_t route = 0;
+    std::uint16_t last_step = 0;
+    std::uint16_t step = 1;
+    std::uint16_t pass = 0;
+    std::uint16_t hold_at = kNoHold;  ///< The lot is blocked once it reaches this step.
+    std::uint16_t upstream_of = 0;    ///< Its position in `upstream_`.
+    dispatch::Priority priority = dispatch::Priority::kNormal;
+    Phase phase = Phase::kInTransit;
+    bool has_timers = false;
+    bool has_manual_dedications = false;
+
+    std::uint32_t fab_step() const { return first_step + step - 1; }
+  };
+  struct LotDetails {
+    std::map<std::uint16_t, std::uint16_t> dedications;  ///< Tool within its group, by step.
+    std::map<std::uint16_t, std::uint16_t> reworks;
+    std::vector<dispatch::QueueTimer> timers;
+    ForecastLot result;
+  };
+
+  Lot& add_lot(ForecastLot result, std::uint32_t route_version, dispatch::Priority priority);
+  simulation::StartingState::Lot starting_state(Lot& lot, std::size_t wafers);
+  LotDetails& details_of(const Lot& lot) {
+    return details_[static_cast<std::size_t>(&lot - lots_.data())];
+  }
+  const ForecastFab::Step& step_of(const Lot& lot) const { return fab_.steps[lot.fab_step()]; }
+  std::uint16_t index_in_group(std::uint32_t tool) const;
+  Ms transfer_ms(const Lot& lot, std::size_t from_area);
+
+  void enter(Lot& lot, Phase phase, Ms now) const;
+  void set_upstream_of(Lot& lot, int step);
+  void dedicate(const Lot& lot, std::uint16_t tool);
+  void update_timers(Lot& lot, std::uint16_t completed_step, Ms now);
+  /// Advance the lot to the next step that it runs. Return the timed waits on the way.
+  Ms leave_step(Lot& lot);
+  Ms step_forward(Lot& lot);
+  Ms skip_unsampled_steps(Lot& lot);
+  /// Sends the lot to its current step, where it arrives at `arrival` and may start at `ready`.
+  simulation::NextStep send(Lot& lot, Ms arrival, Ms ready);
+
+  const ForecastFab& fab_;
+  ToolCalendars& calendars_;
+  stations::PlantTime origin_ms_;
+  Ms length_;
+  simulation::TransferTimes transfers_;
+  UpstreamLots upstream_;
+  std::vector<Lot> lots_;
+  std::vector<LotDetails> details_;
+  std::uint32_t job_count_ = 0;
+};
+
+}  // namespace cohort::services::planning

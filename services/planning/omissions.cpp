@@ -1,0 +1,57 @@
+/// Lists the features of a large plant that its forecast leaves out.
+#include <algorithm>
+
+#include "services/planning/forecast.h"
+
+namespace cohort::services::planning {
+namespace {
+
+bool has_batch_dedication(const dispatch::Book& book) {
+  const auto is_batch_step = [&book](const stations::Route& route, std::uint16_t step) {
+    return book.model.families[book.model.recipe_at(route, step).family].lots_most > 1;
+  };
+  for (const stations::Route& route : book.model.routes) {
+    for (const auto& [step, rule] : route.step_rules) {
+      if (rule.same_tool_as != 0 && is_batch_step(route, step)) return true;
+    }
+  }
+  for (const auto& [id, lot] : book.active) {
+    for (const auto& [step, tool] : lot.flow.dedications) {
+      if (step >= lot.step && is_batch_step(book.route_of(lot), step)) return true;
+    }
+  }
+  return false;
+}
+
+bool has_batch_setups(const stations::Family& family) {
+  return family.lots_most > 1 &&
+         (family.setup != stations::SetupTimes() || family.setup_table != stations::SetupTable());
+}
+
+}  // namespace
+
+std::vector<std::string> forecast_omissions(const PlantCut& cut) {
+  if (!is_large_plant(cut)) return {};
+  using std::ranges::any_of;
+  const dispatch::Book& book = cut.book.book();
+  const stations::PlantModel& model = book.model;
+  std::vector<std::string> omissions = {"waiting for vehicles"};
+  const auto add = [&omissions](const char* feature, bool is_used) {
+    if (is_used) omissions.emplace_back(feature);
+  };
+  add("track blocks",
+      any_of(model.layout.paths, [](const auto& path) { return !path.block.empty(); }));
+  add("stocker capacity",
+      any_of(model.families, [](const auto& family) { return family.places > 0; }));
+  add("load ports", !book.families_with_ports.empty());
+  add("reticles", !model.reticles.empty());
+  add("resist", !model.resists.empty());
+  add("test wafer rules", any_of(model.products, &stations::Product::is_test_wafers));
+  add("setups of batch tools", any_of(model.families, has_batch_setups));
+  add("dedication of batch tools", has_batch_dedication(book));
+  add("holds after queue-time violations",
+      any_of(model.routes, [](const auto& route) { return !route.queue_limits.empty(); }));
+  return omissions;
+}
+
+}  // namespace cohort::services::planning
