@@ -172,6 +172,17 @@ Result<std::string> consequence_of(const PlantBook& book, const Command& command
     told.insert(moved->lot);
     lines.push_back(change_of_route(before.book(), *moved));
   }
+  if (const auto* const skip = std::get_if<SkipStep>(&command)) {
+    told.insert(skip->lot);
+    lines.push_back(fmt::format("lot {} will skip {}; next: {}", skip->lot,
+                                next_of(before.book(), *before.book().lot(skip->lot)),
+                                next_of(after.book(), *after.book().lot(skip->lot))));
+  }
+  if (const auto* const dedicate = std::get_if<DedicateLot>(&command)) {
+    told.insert(dedicate->lot);
+    lines.push_back(fmt::format("lot {} will run step S{} on {}", dedicate->lot, dedicate->step,
+                                dedicate->station.empty() ? "any tool" : dedicate->station));
+  }
   if (to != nullptr) {
     lines = moved_limits(before.book().model, after.book().model);
     add_versions(before.book(), after.book(), told, lines);

@@ -9,6 +9,7 @@
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/model_change.h"
 #include "services/dispatch/types/limits.h"
+#include "stations/model/check.h"
 
 namespace cohort::services::dispatch {
 namespace {
@@ -19,6 +20,17 @@ std::unexpected<Error> corrupt(fmt::format_string<Args...> text, Args&&... args)
                     "plant book: " + fmt::format(text, std::forward<Args>(args)...));
 }
 
+bool has_valid_flow(const stations::Route& route, const LotFlow& flow) {
+  const auto exists = [&route](std::size_t step) {
+    return step >= 1 && step <= route.steps.size();
+  };
+  const auto key = [](const auto& entry) { return entry.first; };
+  return std::ranges::all_of(flow.dedications, exists, key) &&
+         std::ranges::all_of(flow.reworks, exists, key) &&
+         std::ranges::all_of(flow.counted_timers, exists, &QueueTimer::from_step) &&
+         std::ranges::all_of(flow.counted_timers, exists, &QueueTimer::to_step);
+}
+
 Result<void> check_active(const Book& book, const Lot& lot) {
   const bool has_route = book.model.product(lot.product) != nullptr &&
                          (lot.route == 0 || book.earlier_routes.contains(lot.route));
@@ -26,6 +38,9 @@ Result<void> check_active(const Book& book, const Lot& lot) {
       lot.step > stations::step_out(book.route_of(lot))) {
     return corrupt("lot {}: product {}, area {} or step {} is not in the model", lot.id,
                    lot.product, lot.area, lot.step);
+  }
+  if (!has_valid_flow(book.route_of(lot), lot.flow)) {
+    return corrupt("lot {}: a dedication, rework count or timer has an invalid step", lot.id);
   }
   if (is_over(lot.state)) return corrupt("lot {} is closed but listed as active", lot.id);
   if (book.past.contains(lot.id))
@@ -65,7 +80,9 @@ Result<void> check_active(const Book& book, const Lot& lot) {
 }
 
 Result<void> check_order(const Book& book, const Order& order) {
-  const auto has_it = [&](std::size_t index) { return book.stations[index].order == order.id; };
+  const auto has_it = [&](std::size_t index) {
+    return book.stations[index].order == order.id || book.stations[index].next_order == order.id;
+  };
   if (std::ranges::count_if(book.stations.named(order.station), has_it) != 1) {
     return corrupt("job {} is not assigned to station {}", order.id, order.station);
   }
@@ -102,6 +119,10 @@ Result<void> check_stations(const Book& book) {
     if (station.order != 0 && !book.orders.contains(station.order)) {
       return corrupt("station {}: job {} does not exist", station.name, station.order);
     }
+    const bool has_first = station.order != 0 && station.order != station.next_order;
+    if (station.next_order != 0 && (!has_first || !book.orders.contains(station.next_order))) {
+      return corrupt("station {}: invalid second job {}", station.name, station.next_order);
+    }
   }
   return {};
 }
@@ -109,7 +130,7 @@ Result<void> check_stations(const Book& book) {
 /// Its references lead somewhere: to what a sound model has.
 Result<void> check_earlier_routes(const Book& book) {
   for (const auto& [number, earlier] : book.earlier_routes) {
-    const auto& [name, steps, queue_limits] = earlier.route;
+    const auto& [name, steps, queue_limits, counted_limits, step_rules] = earlier.route;
     const bool has_recipes = std::ranges::all_of(
         steps, [&book](std::size_t recipe) { return recipe < book.model.recipes.size(); });
     const bool has_steps =
@@ -117,7 +138,8 @@ Result<void> check_earlier_routes(const Book& book) {
           return limit.from_step >= 1 && limit.from_step < limit.to_step &&
                  limit.to_step <= steps.size();
         });
-    if (number == 0 || steps.empty() || !has_recipes || !has_steps) {
+    if (number == 0 || steps.empty() || !has_recipes || !has_steps ||
+        !stations::has_valid_rules(earlier.route)) {
       return corrupt("version {} of route {} has invalid steps or queue-time limits", number, name);
     }
   }

@@ -2,14 +2,16 @@
 
 #include <algorithm>
 #include <iterator>
-#include <type_traits>
 
 #include "platform/base/assert.h"
 #include "platform/base/instrument.h"
 #include "services/dispatch/book/book_codec.h"
 #include "services/dispatch/queues/planned_clock.h"
+#include "services/dispatch/rules/command_scope.h"
+#include "services/dispatch/rules/eligibility.h"
 #include "services/dispatch/rules/holds.h"
 #include "services/dispatch/rules/load_ports.h"
+#include "services/dispatch/rules/lot_flow.h"
 #include "services/dispatch/rules/lots.h"
 #include "services/dispatch/rules/materials.h"
 #include "services/dispatch/rules/model_change.h"
@@ -23,6 +25,7 @@
 #include "services/dispatch/rules/release_plan.h"
 #include "services/dispatch/rules/routes.h"
 #include "services/dispatch/rules/station_states.h"
+#include "services/dispatch/rules/tool_usage.h"
 #include "services/dispatch/rules/wafers.h"
 #include "services/dispatch/stalls.h"
 #include "services/dispatch/types/limits.h"
@@ -83,31 +86,20 @@ std::optional<PlantTime> tick_of(const Book& book, const Queues& queues) {
 void break_gridlock(Change& change) {
   const Book& book = change.book;
   if (!book.orders.empty() || book.level < kLevelOfBoundedWaits) return;
+  const std::vector<const Lot*> expired = change.queues.expired_waits(book.now_ms);
+  if (expired.empty() || change.queues.has_timed_waits()) return;
   const bool will_retry = std::ranges::any_of(book.stations, [&book](const BookStation& station) {
     return station.paused_until_ms > book.now_ms;
   });
   if (will_retry || COHORT_MUTANT("gridlock_stays")) return;
   StallFinder stalls(book);
-  for (const Lot* const lot : change.queues.expired_waits(book.now_ms)) {
+  for (const Lot* const lot : expired) {
     if (stalls.find(*lot)) continue;
     change.queues.exempt_from_gate(lot);
     dispatch_jobs(change);
     change.queues.exempt_from_gate(nullptr);
     if (!book.orders.empty()) return;
   }
-}
-
-/// Orders and the time change only what the queues follow; what people and stations say may matter
-/// to any decision.
-bool may_change_anything(const Command& command) {
-  return std::visit(
-      []<typename Part>(const Part&) {
-        return !std::is_same_v<Part, Tick> && !std::is_same_v<Part, OrderStarted> &&
-               !std::is_same_v<Part, OrderDone> && !std::is_same_v<Part, OrderFailed> &&
-               !std::is_same_v<Part, PermitStart> && !std::is_same_v<Part, ReturnPermit> &&
-               !std::is_same_v<Part, OrderWaits> && !std::is_same_v<Part, CarriersRefused>;
-      },
-      command);
 }
 
 }  // namespace
@@ -137,10 +129,14 @@ Applied PlantBook::apply(const Command& command, PlantTime at_ms) {
   const auto done =
       std::visit([&change](const auto& part) { return carry_out(change, part); }, command);
   if (!done) applied.refused = done.error();
-  if (may_change_anything(command)) queues_.candidates().mark_all();
+  if (scope_of(command, book_.level).kind == CommandScope::Kind::kPlant) {
+    queues_.candidates().mark_all();
+  }
   decay_waits(book_);  // the command may have changed the policy, the level or the families
   release_due(change);
-  review_orders(change, command, may_change_anything(command));
+  review_orders(change, command);
+  advance_tools(change);
+  end_timed_waits(change);
   // Must follow everything that can end an order.
   if (has_surplus_entries_ || std::holds_alternative<ChangeModel>(command)) {
     drop_surplus_entries(book_);

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "services/dispatch/book/pm_schedule.h"
 #include "services/dispatch/book/stockers.h"
 #include "services/dispatch/rules/materials.h"
 #include "services/dispatch/rules/moves.h"
@@ -29,6 +30,14 @@ bool is_in_planned_maintenance(const Book& book, const BookStation& station) {
 }
 
 std::optional<Stall> station_stall(const Book& book, const BookStation& station) {
+  const stations::PmPlan* const plan = running_pm(book, station);
+  if (plan != nullptr && !station.decided && station.condition != Condition::kFailed) {
+    if (!plan->needs_sign_off) return std::nullopt;
+    return Stall{
+        "pm", station.name,
+        fmt::format("{} is down for PM {} and there is no alternative", station.name, plan->name),
+        fmt::format("cohort stations complete-pm {} {} --reason TEXT", station.name, plan->name)};
+  }
   if (!station.decided && (station.is_up() || is_in_planned_maintenance(book, station))) {
     return std::nullopt;
   }
@@ -145,15 +154,52 @@ std::optional<Stall> resist_stall(const Book& book, const BookStation& track, st
           : fmt::format("cohort materials add-bottle NAME --resist {} --ml N", resist->name)};
 }
 
+/// Returns a stall if the tool to which the lot's step is dedicated cannot run it.
+std::optional<Stall> dedication_stall(const Book& book, const Lot& lot, std::uint16_t step,
+                                      const std::string& name) {
+  const stations::Recipe& recipe = book.model.recipe_at(book.route_of(lot), step);
+  const BookStation* const tool = book.station(name);
+  std::string problem;
+  if (tool == nullptr || tool->family != recipe.family) {
+    problem = "not a tool of family " + book.model.families[recipe.family].name;
+  } else if (!is_qualified(*tool, recipe)) {
+    problem = "not qualified for " + recipe.name;
+  } else if (station_stall(book, *tool)) {
+    problem = to_string(tool->decided.value_or(tool->log.state));
+  } else {
+    return std::nullopt;
+  }
+  return Stall{
+      "dedication", name,
+      fmt::format("step {} of lot {} is dedicated to {}, which is {}", step, lot.id, name, problem),
+      fmt::format("cohort lots dedicate {} --step {} --clear --reason TEXT", lot.id, step)};
+}
+
+std::optional<Stall> qualification_stall(const Book& book, const stations::Recipe& recipe) {
+  const auto tools = book.stations.of_family(recipe.family);
+  const auto qualifies = [&](std::size_t index) {
+    return is_qualified(book.stations[index], recipe);
+  };
+  if (tools.empty() || std::ranges::any_of(tools, qualifies)) return std::nullopt;
+  // Prefer a tool that a person has disqualified to one that never was qualified.
+  const std::size_t advised = std::ranges::max(tools, {}, [&](std::size_t index) {
+    return book.stations[index].qualifications.contains(recipe.name);
+  });
+  return Stall{"qualification", recipe.name, "no tool is qualified for recipe " + recipe.name,
+               fmt::format("cohort stations qualify {} {} --reason TEXT",
+                           book.stations[advised].name, recipe.name)};
+}
+
 /// Returns a stall if no permitted tool can run the recipe. If `only_tool` is not empty, only that
 /// tool is considered.
-std::optional<Stall> tools_stall(const Book& book, const Lot& lot, std::size_t recipe,
+std::optional<Stall> tools_stall(const Book& book, const Lot& lot, std::uint16_t step,
                                  const std::string& only_tool) {
+  const std::size_t recipe = book.route_of(lot).steps[step - 1u];
   std::optional<Stall> found;
   std::pair<bool, bool> found_rank;
-  for (const BookStation& tool : book.stations) {
-    if (tool.family != book.model.recipes[recipe].family) continue;
-    if (only_tool.empty() ? !may_visit(book, tool, lot) : tool.name != only_tool) continue;
+  for (const std::size_t index : book.stations.of_family(book.model.recipes[recipe].family)) {
+    const BookStation& tool = book.stations[index];
+    if (only_tool.empty() ? !may_visit(book, tool, lot, step) : tool.name != only_tool) continue;
     std::optional<Stall> stall = station_stall(book, tool);
     // Report the tool that is easiest to make available: prefer a tool that is in service, then one
     // that needs no repair.
@@ -208,14 +254,19 @@ std::optional<Stall> StallFinder::find_at_step(const Lot& lot, std::uint16_t ste
   const std::size_t recipe = book_.route_of(lot).steps[step - 1u];
   const bool has_arrived = step == lot.step && lot.state == LotState::kWaiting;
   const std::string tool = has_arrived ? lot.ports.at : std::string();
+  const std::string* const dedicated = dedicated_tool(lot, step);
+  const auto find_stall = [&] {
+    std::optional<Stall> stall = recipe_stall(book_, book_.model.recipes[recipe]);
+    if (!stall) stall = reticle_stall(book_, recipe);
+    if (!stall && dedicated != nullptr) stall = dedication_stall(book_, lot, step, *dedicated);
+    if (!stall) stall = qualification_stall(book_, book_.model.recipes[recipe]);
+    return stall ? stall : tools_stall(book_, lot, step, tool);
+  };
+  if (dedicated != nullptr) return find_stall();
   const std::uint64_t serial = book_.product_of(lot).is_test_wafers ? lot.serial : 0;
   const auto [entry, is_new] = steps_.try_emplace({recipe, lot.wafers.size(), tool, serial});
-  std::optional<Stall>& stall = entry->second;
-  if (!is_new) return stall;
-  stall = recipe_stall(book_, book_.model.recipes[recipe]);
-  if (!stall) stall = reticle_stall(book_, recipe);
-  if (!stall) stall = tools_stall(book_, lot, recipe, tool);
-  return stall;
+  if (is_new) entry->second = find_stall();
+  return entry->second;
 }
 
 std::vector<Stall> find_stalls(const Book& book) {

@@ -14,7 +14,8 @@ namespace cohort::services::dispatch {
 
 /// A condition that blocks lots.
 struct Stall {
-  /// Stall type: "recipe", "reticle", "resist", "station", "vehicle", "full-stocker" or "ports".
+  /// Stall type: "recipe", "reticle", "resist", "station", "vehicle", "full-stocker", "ports",
+  /// "dedication", "qualification" or "pm".
   std::string kind;
   std::string source;  ///< name of the recipe, material or station
   std::string cause;

@@ -60,6 +60,9 @@ std::string why_ordered(const Book& book, const Lot& lot) {
 std::string why_one_station(const Book& book, const Queues& queues, const BookStation& station,
                             const Lot& lot) {
   const std::string& name = station.name;
+  if (!is_qualified(station, book.recipe_of(lot))) {
+    return fmt::format("{} is not qualified for {}", name, book.recipe_of(lot).name);
+  }
   if (!may_visit(book, station, lot)) {
     return fmt::format("{} is excluded (a test wafer lot visits each tool once)", name);
   }
@@ -84,7 +87,11 @@ std::string why_one_station(const Book& book, const Queues& queues, const BookSt
   }
   const auto supplies = supplies_for(book, station, book.recipe_of(lot), lot.wafers.size());
   if (!supplies) return fmt::format("{} cannot begin: {}", name, supplies.error().text);
-  const std::uint32_t size = book.family_of(station).lots_most;
+  if (is_held_by_min_run(book, station, lot)) {
+    return fmt::format("{} is completing its minimum run of setup {} (lots left: {})", name,
+                       station.tooling.setup, station.lots_to_run);
+  }
+  const std::size_t size = min_batch_size(book, book.recipe_of(lot));
   if (size > 1) {
     const BatchOutlook outlook = batch_outlook(book, queues, station, lot);
     return fmt::format("{} is waiting for a batch of {}: {} waiting, {} more expected", name, size,
@@ -94,6 +101,10 @@ std::string why_one_station(const Book& book, const Queues& queues, const BookSt
 }
 
 std::string why_waiting(const Book& book, const Lot& lot) {
+  if (lot.flow.wait_until_ms != 0) {
+    return fmt::format("is in a timed wait at {} before step S{}, until {}{}", lot.area, lot.step,
+                       format_plant_time(lot.flow.wait_until_ms), queue_time_text(book, lot));
+  }
   if (const std::string recipe = recipe_obstacle(book, lot); !recipe.empty()) {
     return fmt::format("has been waiting at {} for step S{} since {}: {}{}", lot.area, lot.step,
                        format_plant_time(lot.since_ms), recipe, queue_time_text(book, lot));
@@ -102,9 +113,12 @@ std::string why_waiting(const Book& book, const Lot& lot) {
   const Queues queues(book);
   std::vector<std::string> reasons;
   if (!lot.ports.at.empty()) reasons.push_back(port_text(book, lot));
-  for (const BookStation& station : book.stations) {
-    const bool is_other_tool = !lot.ports.at.empty() && lot.ports.at != station.name;
-    if (station.family != family || is_other_tool) continue;
+  const std::string* const dedicated = dedicated_tool(lot, lot.step);
+  if (dedicated != nullptr) reasons.push_back("dedicated to " + *dedicated);
+  const std::string& only_tool = dedicated != nullptr ? *dedicated : lot.ports.at;
+  for (const std::size_t index : book.stations.of_family(family)) {
+    const BookStation& station = book.stations[index];
+    if (!only_tool.empty() && only_tool != station.name) continue;
     reasons.push_back(why_one_station(book, queues, station, lot));
   }
   if (reasons.empty()) reasons.push_back("no tool can run this step");

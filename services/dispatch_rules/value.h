@@ -60,13 +60,6 @@ std::int64_t value_of(Rule rule, const Lot& lot, std::int64_t now) {
   }
 }
 
-/// Returns true if the planned-clock rule is allowed to switch an additional tool to a setup.
-/// `lots` is the number of queued lots that need the setup, and `tools` is the number of available
-/// tools that already have it.
-constexpr bool justifies_changeover(std::size_t lots, std::size_t tools) {
-  return lots >= 2 * tools;
-}
-
 /// Returns true if a lot may enter a queue-time zone: either the zone is empty, or the transit time
 /// plus the work of all lots ahead fits within `limit_ms`.
 ///

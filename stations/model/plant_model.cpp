@@ -43,6 +43,11 @@ std::uint16_t Route::rework_origin(std::uint16_t step) const {
   return 0;
 }
 
+PlantTime Route::mean_per_lot(std::uint16_t step, PlantTime time_ms) const {
+  const std::uint32_t rate_ppm = rework_origin(step) == 0 ? rule_at(step).sampling_ppm : 0;
+  return (time_ms / kAlwaysPpm * rate_ppm) + (time_ms % kAlwaysPpm * rate_ppm / kAlwaysPpm);
+}
+
 bool has_process_rules(const PlantModel& model) {
   const auto in_family = [](const Family& family) {
     return family.setup_table != SetupTable() || !family.pm_plans.empty() ||
@@ -77,13 +82,17 @@ const std::string& PlantModel::area_at(const Route& route, std::uint16_t step) c
   return layout.areas[families[recipe_at(route, step).family].area];
 }
 
+PlantTime PlantModel::work_at(const Route& route, std::uint16_t step) const {
+  if (route.rework_origin(step) != 0) return 0;
+  const Recipe& recipe = recipe_at(route, step);
+  const Family& family = families[recipe.family];
+  return route.mean_per_lot(step, family.load_ms + recipe.process_ms + family.unload_ms) +
+         route.rule_at(step).wait_after_ms;
+}
+
 PlantTime PlantModel::work_from(const Route& route, std::uint16_t step) const {
   PlantTime work = 0;
-  for (std::size_t at = step; at <= route.steps.size(); ++at) {
-    const Recipe& recipe = recipes[route.steps[at - 1]];
-    const Family& family = families[recipe.family];
-    work += family.load_ms + recipe.process_ms + family.unload_ms;
-  }
+  for (std::uint16_t at = step; at < step_out(route); ++at) work += work_at(route, at);
   return work;
 }
 

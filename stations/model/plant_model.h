@@ -155,6 +155,8 @@ struct Route {
   const StepRule& rule_at(std::uint16_t step) const;
   /// Returns the inspection step whose rework route contains `step`, or zero if there is none.
   std::uint16_t rework_origin(std::uint16_t step) const;
+  /// Scales a time by the fraction of lots that run the step, ignoring rework.
+  PlantTime mean_per_lot(std::uint16_t step, PlantTime time_ms) const;
 };
 
 struct Product {
@@ -190,6 +192,8 @@ struct PlantModel {
   /// The area of the step; of the step after the last: the way out.
   const std::string& area_at(const Route& route, std::uint16_t step) const;
   std::uint32_t weekly_lots() const;
+  /// Returns the mean time that a step and the wait after it take, without queues and setups.
+  PlantTime work_at(const Route& route, std::uint16_t step) const;
   /// Of a lot alone from this step to the end, without ways and set-ups.
   PlantTime work_from(const Route& route, std::uint16_t step) const;
 };

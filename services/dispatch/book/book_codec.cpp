@@ -4,7 +4,7 @@
 
 #include <limits>
 #include "platform/wire/byte_fields.h"
-#include "services/dispatch/book/book_fields.h"
+#include "services/dispatch/book/process_rule_fields.h"
 #include "services/dispatch/types/limits.h"
 #include "stations/model/limits.h"
 
@@ -15,6 +15,8 @@ namespace {
 constexpr std::uint8_t kFirstBookVersion = 6;
 /// Begins with the level, and has behind it what that brings: written from level 2 on.
 constexpr std::uint8_t kBookVersion = 7;
+/// Adds the process rules. A new plant can have them in its model before it has reached level 4.
+constexpr std::uint8_t kProcessRulesVersion = 8;
 constexpr std::uint8_t kContentVersion = 1;  ///< of an archive's entries
 
 /// Names are limited when a command is validated, not when stored data is read: books below
@@ -201,8 +203,10 @@ Bytes encode_book(const Book& book) {
   wire::ByteWriter io(out);
   const bool has_more =
       book.level > kFirstLevel || book.archive != ArchiveState() || !book.bodies.empty();
-  if (has_more) {
-    io(kBookVersion, book.level, book);
+  const bool has_rules =
+      book.level >= limits::kLevelOfProcessRules || stations::has_process_rules(book.model);
+  if (has_more || has_rules) {
+    io(has_rules ? kProcessRulesVersion : kBookVersion, book.level, book);
     start_fields(io, book);
     if (book.level >= kLevelOfAttachments) attachment_fields(io, book.attachments);
     later_book_fields(io, book);
@@ -210,6 +214,7 @@ Bytes encode_book(const Book& book) {
     write_archives(io, book);
     if (book.level >= kLevelOfGenealogy) genealogy_fields(io, book);
     if (book.level >= kLevelOfWaferValues) write_book_values(io, book);
+    if (has_rules) process_rule_fields(io, book);
     const bool has_usual_waits = !book.waits.usual_ms.empty();
     if (!book.bodies.empty() || has_usual_waits) approved_bodies(io, book);
     if (has_usual_waits) io(at_most(stations::limits::kFamilies, book.waits.usual_ms));
@@ -222,10 +227,10 @@ Bytes encode_book(const Book& book) {
 Result<Book> decode_book(ByteView bytes) {
   wire::Decoder in(bytes);
   const std::uint8_t version = in.u8();
-  if (version < kFirstBookVersion || version > kBookVersion) {
+  if (version < kFirstBookVersion || version > kProcessRulesVersion) {
     return make_error(Errc::kVersion,
-                      fmt::format("unsupported plant book version {}; supported: {} and {}",
-                                  version, kFirstBookVersion, kBookVersion));
+                      fmt::format("unsupported plant book version {}; supported: {} to {}", version,
+                                  kFirstBookVersion, kProcessRulesVersion));
   }
   Book book;
   wire::ByteReader io = stored_data_reader(in);
@@ -239,6 +244,7 @@ Result<Book> decode_book(ByteView bytes) {
     read_archives(in, book);
     if (book.level >= kLevelOfGenealogy) genealogy_fields(io, book);
     if (book.level >= kLevelOfWaferValues) read_book_values(in, book);
+    if (version >= kProcessRulesVersion) process_rule_fields(io, book);
     if (in.left() > 0) approved_bodies(io, book);
     if (in.left() > 0) io(at_most(stations::limits::kFamilies, book.waits.usual_ms));
   }

@@ -115,6 +115,7 @@ void fields(auto& io, Of<Hold> auto& x) {
 void fields(auto& io, Of<StepRecord> auto& x) {
   io(step(x.step), x.order, x.station, x.started_ms, x.completed_ms, x.short_batch);
   io(at_most(limits::kPassesPerLot, x.pass), x.measured);
+  if (x.is_skipped()) io(reason(x.skip_reason));
 }
 void fields(auto& io, Of<MeasuredWafer> auto& x) {
   io(x.wafer, x.value);

@@ -1,7 +1,7 @@
 // Binary encoding of commands and plant models.
 #include <limits>
 
-#include "services/dispatch/book/book_fields.h"
+#include "services/dispatch/book/process_rule_fields.h"
 
 namespace cohort::services::dispatch {
 
@@ -12,6 +12,7 @@ namespace {
 /// Lengths are validated later, when the command is applied to the book.
 template <typename Io>
 struct UnnamedFields {
+  static constexpr bool kIsBinary = true;
   Io& io;
 
   void operator()(std::string_view, auto& value) {
@@ -52,11 +53,35 @@ bool has_large_model(const Command& command) {
   return change != nullptr && stations::exceeds_legacy_limits(change->model);
 }
 
+bool has_process_rules(const Command& command) {
+  if (const auto* const change = std::get_if<ChangeModel>(&command)) {
+    return stations::has_process_rules(change->model);
+  }
+  const auto* const start = std::get_if<ReleaseLots>(&command);
+  return start != nullptr && start->options != ReleaseLots::Options();
+}
+
+/// Lists the fields that level 4 appends to a released command, if any of them is set.
+void appended_fields(auto io, Of<Command> auto& command) {
+  if (auto* const done = std::get_if<OrderDone>(&command)) {
+    io(at_most(kMaxValueGroups, done->values));
+  } else if (auto* const change = std::get_if<ChangeModel>(&command)) {
+    process_rule_fields(io, change->model);
+  } else if (auto* const start = std::get_if<ReleaseLots>(&command)) {
+    io(start->options.wafers, start->options.due_in_ms, start->options.step);
+  }
+}
+
+bool has_appended_fields(const Command& command) {
+  return has_wafer_values(command) || has_process_rules(command);
+}
+
 }  // namespace
 
 std::uint32_t level_of(const Command& command) {
   if (has_wafer_values(command)) return kLevelOfWaferValues;
   if (has_large_model(command)) return limits::kLevelOfLargePlants;
+  if (has_process_rules(command)) return limits::kLevelOfProcessRules;
   return std::visit(
       []<typename Part>(const Part&) {
         if constexpr (requires { Part::kLevel; }) return Part::kLevel;
@@ -67,14 +92,18 @@ std::uint32_t level_of(const Command& command) {
 
 Bytes encode_model(const stations::PlantModel& model) {
   wire::Encoder out;
-  wire::ByteWriter{out}(model);
+  wire::ByteWriter io(out);
+  io(model);
+  if (stations::has_process_rules(model)) process_rule_fields(io, model);
   return out.take();
 }
 
 Result<stations::PlantModel> decode_model(ByteView bytes) {
   wire::Decoder in(bytes);
   stations::PlantModel model;
-  wire::ByteReader{in}(model);
+  wire::ByteReader io(in);
+  io(model);
+  if (in.left() > 0) process_rule_fields(io, model);
   if (auto finished = in.finish(); !finished) return std::unexpected(finished.error());
   return model;
 }
@@ -85,7 +114,7 @@ Bytes encode_command(const Command& command) {
   wire::ByteWriter io(out);
   UnnamedFields named{io};
   std::visit([&named]<typename Part>(const Part& part) { Part::fields(named, part); }, command);
-  if (has_wafer_values(command)) io(at_most(kMaxValueGroups, std::get<OrderDone>(command).values));
+  if (has_appended_fields(command)) appended_fields(io, command);
   return out.take();
 }
 
@@ -96,9 +125,9 @@ Result<Command> decode_command(ByteView bytes) {
   if (kind >= kKinds) in.fail("unknown command type");
   Command command;
   take_command(wire::ByteReader(in), kind, command, std::make_index_sequence<kKinds>{});
-  if (auto* const done = std::get_if<OrderDone>(&command); done != nullptr && in.left() > 0) {
-    wire::ByteReader{in}(at_most(kMaxValueGroups, done->values));
-    if (done->values.empty()) in.fail("empty list of wafer values");
+  if (in.left() > 0) {
+    appended_fields(wire::ByteReader(in), command);
+    if (!has_appended_fields(command)) in.fail("unexpected bytes after the command");
   }
   if (auto finished = in.finish(); !finished) return std::unexpected(finished.error());
   return command;

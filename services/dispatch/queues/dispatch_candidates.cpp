@@ -15,6 +15,10 @@ std::vector<bool> families_of(const stations::PlantModel& model, const auto& mat
   return families;
 }
 
+bool has_room(const BookStation& station, PlantTime now) {
+  return station.order == 0 || (station.can_cascade() && station.cascade_from_ms <= now);
+}
+
 }  // namespace
 
 DispatchCandidates::DispatchCandidates(const Book& book)
@@ -39,13 +43,14 @@ DispatchCandidates::DispatchCandidates(const Book& book)
     const bool is_vehicle = stations::moves_carriers(family.kind);
     queue_of_.push_back(is_vehicle ? model.families.size() : station.family);
     queues_[queue_of_.back()].insert(index);
-    if (family.lots_most > 1) batches_.insert(index);
+    if (family.lots_most > 1 || family.setup_table.min_run_lots > 0) batches_.insert(index);
     if (reticles[station.family]) with_reticles_.insert(index);
     if ((is_vehicle && has_places) || resists[station.family]) always_.insert(index);
     all_.insert(index);
     if (station.paused_until_ms > 0) paused_.insert(index);
-    if (station.order == 0) idle_.insert(index);
+    if (has_room(station, book.now_ms)) idle_.insert(index);
     if (station.order != 0) with_orders_.emplace(station.order, index);
+    if (station.next_order != 0) with_orders_.emplace(station.next_order, index);
   }
   open_ = all_;
   for (const stations::Route& route : model.routes) {
@@ -57,6 +62,15 @@ DispatchCandidates::DispatchCandidates(const Book& book)
 
 void DispatchCandidates::mark_checked(std::size_t index) {
   if (!always_.contains(index)) open_.erase(index);
+}
+
+void DispatchCandidates::on_station_edited(std::size_t index, const BookStation& station,
+                                           PlantTime now) {
+  if (station.order == 0) return;
+  if (uses_family_setups_ && !station.tooling.setup.empty()) mark_family_of(index);
+  if (!has_room(station, now)) return idle_.erase(index);
+  idle_.insert(index);
+  open_.insert(index);
 }
 
 void DispatchCandidates::on_order_issued(std::size_t index, std::uint64_t order) {

@@ -45,7 +45,11 @@ class DispatchCandidates {
   /// Marks the stations at the entrance of a queue-time zone as candidates. Called when downstream
   /// load or capacity has changed.
   void on_gate_changed() { open_.insert(entrances_); }
-  /// Marks all stations as candidates. Called after an operator command or a station report.
+  /// Marks the stations that share a queue with this one.
+  void mark_family_of(std::size_t index) { on_queue_changed(queue_of_[index]); }
+  /// Updates a station that may have become ready for a second job, or changed its setup.
+  void on_station_edited(std::size_t index, const BookStation& station, PlantTime now);
+  /// Marks all stations as candidates.
   void mark_all() { open_ = all_; }
 
   // ---- orders
@@ -60,12 +64,12 @@ class DispatchCandidates {
   void on_station_changed(std::size_t index);
 
   IndexSet all_;
-  IndexSet idle_;                 ///< Stations without an order.
+  IndexSet idle_;                 ///< Stations with room for an order.
   IndexSet open_;                 ///< Stations that must be checked for work when they are idle.
   IndexSet paused_;               ///< Stations that may be in their retry delay.
   std::vector<IndexSet> queues_;  ///< Stations that serve each queue.
   std::vector<std::size_t> queue_of_;  ///< Queue index of each station.
-  IndexSet batches_;                   ///< Batch tools.
+  IndexSet batches_;                   ///< Batch tools, and tools with minimum runs.
   IndexSet entrances_;                 ///< Stations at the entrance of a queue-time zone.
   IndexSet with_reticles_;             ///< Stations that share reticles.
   /// Stations that depend on untracked state: tools on resist, vehicles on free places.

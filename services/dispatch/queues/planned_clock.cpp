@@ -81,10 +81,10 @@ std::vector<PlantTime> mean_waits(const Book& book) {
 std::vector<PlantTime> timetable_of(const Book& book, const stations::Route& route) {
   const std::vector<PlantTime> waits = mean_waits(book);
   std::vector<PlantTime> arrivals = {0, 0};
-  for (const std::size_t step : route.steps) {
-    const stations::Recipe& recipe = book.model.recipes[step];
-    const PlantTime waited = waits.empty() ? 0 : waits[recipe.family];
-    arrivals.push_back(arrivals.back() + work_of(book.model, recipe) + waited);
+  for (std::uint16_t step = 1; step < stations::step_out(route); ++step) {
+    const PlantTime waited = waits.empty() ? 0 : waits[book.model.recipe_at(route, step).family];
+    arrivals.push_back(arrivals.back() + book.model.work_at(route, step) +
+                       route.mean_per_lot(step, waited));
   }
   return arrivals;
 }

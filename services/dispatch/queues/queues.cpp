@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "platform/base/instrument.h"
+#include "services/dispatch/book/pm_schedule.h"
 #include "services/dispatch/queues/planned_clock.h"
 #include "services/dispatch/types/limits.h"
 #include "stations/model/passage.h"
@@ -57,10 +58,8 @@ Stream new_stream(const Book& book, const stations::Product& product,
   }
   stream.work_left.resize(stream.at.size());
   for (std::size_t step = route.steps.size(); step > 0; --step) {
-    const stations::Recipe& recipe = book.model.recipes[route.steps[step - 1]];
-    const stations::Family& family = book.model.families[recipe.family];
     stream.work_left[step] =
-        stream.work_left[step + 1] + family.load_ms + recipe.process_ms + family.unload_ms;
+        stream.work_left[step + 1] + book.model.work_at(route, static_cast<std::uint16_t>(step));
   }
   return stream;
 }
@@ -92,6 +91,8 @@ void Queues::update(Book& book) {
   }
   for (const std::size_t index : edits.indices) {
     update_tool(book, index);
+    update_timer(book, index);
+    indexes_.candidates.on_station_edited(index, book.stations[index], book.now_ms);
     indexes_.changed.stations.push_back(index);
   }
   const auto limit = indexes_.wait_limits.lower_bound({indexes_.updated_ms + 1, 0});
@@ -118,20 +119,30 @@ void Queues::rebuild(const Book& book) {
   indexes_.places = PlaceIndex(book);
   if (has_gate(book)) indexes_.gate = std::make_unique<AdmissionGate>(book);
   index_model(book);
-  update_stations(book);
+  for (std::size_t index = 0; index < book.stations.size(); ++index) {
+    on_state_changed(book, index);
+    update_timer(book, index);
+  }
   for (const auto& [name, lot] : book.active) add(book, lot);
   indexes_.plan_fingerprint = {book.plan.size() + 1, 0};
   update_plan(book);
   update_timetables(book);
 }
 
-void Queues::update_stations(const Book& book) {
-  indexes_.silent.clear();
-  for (std::size_t at = 0; at < book.stations.size(); ++at) {
-    if (book.stations[at].condition == Condition::kSilent) indexes_.silent.push_back(at);
-    if (indexes_.gate) indexes_.gate->update_station(book, at);
+void Queues::on_state_changed(const Book& book, std::size_t index) {
+  indexes_.silent.erase(index);
+  if (book.stations[index].condition == Condition::kSilent) indexes_.silent.insert(index);
+  update_station(book, index);
+  indexes_.candidates.mark_family_of(index);
+}
+
+void Queues::update_timer(const Book& book, std::size_t index) {
+  const BookStation& tool = book.stations[index];
+  std::optional<PlantTime> next = next_pm_event(book, tool);
+  if (tool.can_cascade() && tool.cascade_from_ms > book.now_ms) {
+    next = std::min(tool.cascade_from_ms, next.value_or(tool.cascade_from_ms));
   }
-  indexes_.candidates.mark_all();
+  indexes_.timers.set(index, next);
 }
 
 void Queues::update_station(const Book& book, std::size_t index) {
@@ -194,6 +205,11 @@ void Queues::add(const Book& book, const Lot& lot) {
   entry.step = lot.step;
   entry.state = lot.state;
   entry.serial = lot.serial;
+  entry.wait_until_ms = lot.flow.wait_until_ms;
+  if (entry.wait_until_ms != 0) {
+    indexes_.timed_waits.emplace(std::pair(entry.wait_until_ms, lot.serial), &lot);
+    if (lot.state == LotState::kWaiting) entry.state = LotState::kMoving;
+  }
   entry.timers = lot.timers;
   for (const QueueTimer& timer : lot.timers) {
     indexes_.warnings.emplace(std::pair(timer.warn_ms, lot.serial), &lot);
@@ -207,12 +223,12 @@ void Queues::add(const Book& book, const Lot& lot) {
   if (!is_counted(lot.state)) return;
   entry.stream.second = product_index(book, lot.product);
   Stream& stream = stream_of(book, lot, entry);
-  count(stream, lot.step, lot.state, 1);
+  count(stream, lot.step, entry.state, 1);
   if (indexes_.gate && lot.route == 0) {
-    entry.position = indexes_.gate->position_of(entry.stream.second, lot.step, lot.state);
+    entry.position = indexes_.gate->position_of(entry.stream.second, lot.step, entry.state);
     if (indexes_.gate->add(entry.position)) indexes_.candidates.on_gate_changed();
   }
-  if (waits(lot.state)) add_waiting(book, lot, stream, entry);
+  if (waits(entry.state)) add_waiting(book, lot, stream, entry);
 }
 
 void Queues::add_places(const Book& book, const Lot& lot, Entry& entry) {
@@ -255,8 +271,9 @@ void Queues::add_waiting(const Book& book, const Lot& lot, const Stream& stream,
       if (indexes_.passages.contains(&limit)) continue;
       indexes_.passages.emplace(&limit, stations::passage_time(book.model, *stream.route, limit));
     }
+    const stations::Family& family = book.model.families[entry.queue];
     const bool may_be_delayed =
-        waiting.starts_queue_timer || book.model.families[entry.queue].lots_most > 1;
+        waiting.starts_queue_timer || family.lots_most > 1 || family.setup_table.min_run_lots > 0;
     if (may_be_delayed && book.level >= kLevelOfBoundedWaits) {
       const bool is_hot = lot.priority != Priority::kNormal;
       // A lot at the gate may be blocking other lots, so a hold must not restart its wait.
@@ -286,6 +303,7 @@ void Queues::remove(const Book& book, const std::string& name) {
     indexes_.warnings.erase(std::pair(timer.warn_ms, entry.serial));
     indexes_.ends.erase(std::pair(timer.until_ms, entry.serial));
   }
+  indexes_.timed_waits.erase(std::pair(entry.wait_until_ms, entry.serial));
   indexes_.long_histories.erase(name);
   const std::uint32_t route = entry.stream.first;
   if (route != 0 && --indexes_.route_lots.at(route) == 0) indexes_.route_lots.erase(route);
@@ -348,16 +366,15 @@ std::vector<const Lot*> Queues::until(const Deadlines& deadlines, PlantTime last
 }
 
 std::optional<PlantTime> Queues::next_deadline(PlantTime now) const {
-  std::optional<PlantTime> next;
-  const auto warning = indexes_.warnings.lower_bound({now + 1, 0});
-  if (warning != indexes_.warnings.end()) next = warning->first.first;
-  const auto end = indexes_.ends.lower_bound({now, 0});
-  if (end != indexes_.ends.end())
-    next = std::min(end->first.first + 1, next.value_or(end->first.first + 1));
-  const auto limit = indexes_.wait_limits.lower_bound({now + 1, 0});
-  if (limit != indexes_.wait_limits.end()) {
-    next = std::min(limit->first.first, next.value_or(limit->first.first));
+  std::optional<PlantTime> next = indexes_.timers.next_after(now);
+  const auto consider = [&next](PlantTime at) { next = std::min(at, next.value_or(at)); };
+  for (const Deadlines* const times :
+       {&indexes_.warnings, &indexes_.wait_limits, &indexes_.timed_waits}) {
+    const auto first = times->lower_bound({now + 1, 0});
+    if (first != times->end()) consider(first->first.first);
   }
+  const auto end = indexes_.ends.lower_bound({now, 0});
+  if (end != indexes_.ends.end()) consider(end->first.first + 1);
   return next;
 }
 

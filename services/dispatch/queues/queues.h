@@ -18,6 +18,7 @@
 #include "services/dispatch/queues/admission_gate.h"
 #include "services/dispatch/queues/dispatch_candidates.h"
 #include "services/dispatch/queues/place_index.h"
+#include "services/dispatch/queues/tool_timers.h"
 
 namespace cohort::services::dispatch {
 
@@ -52,8 +53,8 @@ struct WaitingLot {
   const Stream* stream = nullptr;
   std::size_t recipe = 0;  ///< Recipe of the next step. Zero if the lot is waiting for a vehicle.
   PlantTime deadline_ms = kNoDeadline;  ///< Earliest queue-time deadline.
-  /// Time limit that applies while the lot waits for a batch to fill or for the queue-time gate to
-  /// open.
+  /// Time limit that applies while the lot waits for a batch to fill, a minimum run to end or
+  /// the queue-time gate to open.
   PlantTime wait_limit_ms = kNoDeadline;
   PlantTime due_ms = 0;
   PlantTime since_ms = 0;
@@ -103,8 +104,8 @@ class Queues {
   std::vector<const Lot*> warned(PlantTime now) const { return until(indexes_.warnings, now); }
   /// Returns the lots that have exceeded a queue-time limit.
   std::vector<const Lot*> overdue(PlantTime now) const { return until(indexes_.ends, now - 1); }
-  /// Returns the next time at which a lot is added to the result of warned(), overdue() or
-  /// expired_waits().
+  /// Returns the next time at which the result of warned(), overdue(), expired_waits(),
+  /// ended_timed_waits() or due_tools() grows.
   std::optional<PlantTime> next_deadline(PlantTime now) const;
   /// Returns false if the gate prevents the lot from entering a queue-time zone.
   /// Requires: the lot is waiting.
@@ -119,16 +120,24 @@ class Queues {
   void exempt_from_gate(const Lot* lot);
   bool is_exempt_from_gate(const Lot& lot) const { return indexes_.gate_exemption == &lot; }
 
+  // ---- timed waits, during which a lot counts as in transit
+  bool has_timed_waits() const { return !indexes_.timed_waits.empty(); }
+  std::vector<const Lot*> ended_timed_waits(PlantTime now) const {
+    return until(indexes_.timed_waits, now);
+  }
+
   // ---- stations, by index in Book::stations
   DispatchCandidates& candidates() { return indexes_.candidates; }
   const DispatchCandidates& candidates() const { return indexes_.candidates; }
   PlaceIndex& places() { return indexes_.places; }
   const PlaceIndex& places() const { return indexes_.places; }
-  const std::vector<std::size_t>& silent() const { return indexes_.silent; }
-  /// Updates the indexes after a station's state has changed.
+  const std::set<std::size_t>& silent() const { return indexes_.silent; }
+  /// Returns the tools that have reached a PM event or the end of a cascade interval.
+  std::vector<std::size_t> due_tools(PlantTime now) const { return indexes_.timers.due(now); }
+  /// Updates the indexes after a job has started or ended at a station.
   void update_station(const Book& book, std::size_t index);
-  /// Updates the indexes after the condition of one or more stations has changed.
-  void update_stations(const Book& book);
+  /// Updates the indexes after a station has gone down or come up.
+  void on_state_changed(const Book& book, std::size_t index);
 
   // ---- data derived from the model
   const std::set<BatchKind>& kinds(std::size_t family) const { return indexes_.kinds[family]; }
@@ -146,6 +155,7 @@ class Queues {
     std::uint16_t step = 0;
     LotState state = LotState::kHeld;
     std::uint64_t serial = 0;
+    PlantTime wait_until_ms = 0;
     std::vector<QueueTimer> timers;  ///< The lot's active queue timers.
     std::size_t queue = 0;           ///< Index of the lot's queue, if it is waiting.
     std::size_t index = 0;           ///< Position of the lot in its queue.
@@ -164,7 +174,8 @@ class Queues {
     Policy policy = Policy::kFifo;
     std::uint32_t steps_kept = 0;
     DispatchCandidates candidates;
-    std::vector<std::size_t> silent;  ///< Indices of unresponsive stations, in ascending order.
+    std::set<std::size_t> silent;  ///< Indices of unresponsive stations.
+    ToolTimers timers;
     PlaceIndex places;
     ChangedRows changed;
     std::vector<std::set<BatchKind>> kinds;
@@ -179,6 +190,7 @@ class Queues {
     Deadlines warnings;
     Deadlines ends;
     Deadlines wait_limits;
+    Deadlines timed_waits;
     PlantTime updated_ms = 0;  ///< Plant time of the last update().
     const Lot* gate_exemption = nullptr;
     std::set<std::string> long_histories;
@@ -203,6 +215,7 @@ class Queues {
   void remove(const Book& book, const std::string& name);
   void leave_queue(const Book& book, const Entry& entry);
   void add_places(const Book& book, const Lot& lot, Entry& entry);
+  void update_timer(const Book& book, std::size_t index);
   void update_tool(const Book& book, std::size_t index);
   /// Marks the stations that may have been waiting for a lot to leave this step.
   void on_step_left(const Book& book, const Stream& stream, std::uint16_t step);

@@ -12,13 +12,10 @@
 #include "services/dispatch/rules/queue_time.h"
 #include "services/dispatch/rules/recipe_states.h"
 #include "services/dispatch/rules/rules.h"
+#include "services/dispatch_rules/choice.h"
 
 namespace cohort::services::dispatch {
 namespace {
-
-std::size_t full_size(const Book& book, const BookStation& station) {
-  return book.family_of(station).lots_most;
-}
 
 /// The lots that a batch is made of; test wafer lots ride along.
 bool is_main(const BatchKind& kind, const stations::Product& product) {
@@ -78,6 +75,8 @@ void add_waiting(const Book& book, const Queues& queues, const BookStation& stat
                rank_of(book, station, lot) < rank_of(book, station, *queue.rider)) {
       queue.rider = &lot;
     }
+  } else if (!may_visit(book, station, lot)) {
+    return;
   } else if (!is_main(kind, product)) {
     queue.other_mains = true;
   } else if (passes_gate(book, queues, lot) && recipe_obstacle(book, *lot.lot).empty()) {
@@ -131,72 +130,76 @@ bool waits_for_nobody(const Book& book, const WaitingLot& lot) {
 
 struct Candidate {
   BatchKind kind;
-  std::vector<RankedLot> lots;  ///< in their order
-  bool is_full = false;
+  Queue queue;
+  std::vector<WaitingLot> lots = {};  ///< The main lots and the rider.
 };
 
-/// Whether the lots of a batch that is not full wait for others.
-bool waits_for_partners(const Book& book, const Queues& queues, const BookStation& station,
-                        const Candidate& candidate, Queue& queue) {
-  const bool hurries = std::ranges::any_of(candidate.lots, [&book](const RankedLot& each) {
-    if (book.now_ms >= each.lot->wait_limit_ms && !COHORT_MUTANT("batch_waits_forever"))
-      return true;
-    return each.lot->deadline_ms != WaitingLot::kNoDeadline || waits_for_nobody(book, *each.lot);
-  });
-  if (hurries || !can_receive_more(book, station)) return false;
-  const Places* const stocker = queues.places().stocker(candidate.lots.front().lot->lot->area);
-  if (stocker != nullptr && stocker->is_closed()) return false;
-  add_all_expected(book, queues, candidate.kind, queue);
-  const bool rider_waits = queue.main.empty() && queue.other_mains;
-  return rider_waits || queue.main_expected > 0 ||
-         (queue.rider == nullptr && queue.riders_expected > 0);
-}
-
-std::optional<Candidate> candidate_of(const Book& book, const Queues& queues,
-                                      const BookStation& station, const BatchKind& kind,
-                                      Alike lots) {
-  Queue queue = queue_of(book, queues, station, kind, lots);
-  Candidate candidate{.kind = kind, .lots = {}, .is_full = false};
-  const auto take = [&](const WaitingLot* lot) {
-    candidate.lots.push_back({rank_of(book, station, *lot), lot});
-  };
-  std::ranges::for_each(queue.main, take);
-  if (queue.rider != nullptr) take(queue.rider);
-  if (candidate.lots.empty()) return std::nullopt;
-  keep_first(candidate.lots, full_size(book, station));
-  candidate.is_full = candidate.lots.size() == full_size(book, station);
-  if (!candidate.is_full && waits_for_partners(book, queues, station, candidate, queue))
-    return std::nullopt;
+Candidate candidate_of(const Book& book, const Queues& queues, const BookStation& station,
+                       const BatchKind& kind, Alike lots) {
+  Candidate candidate{kind, queue_of(book, queues, station, kind, lots)};
+  for (const WaitingLot* const lot : candidate.queue.main) candidate.lots.push_back(*lot);
+  if (candidate.queue.rider != nullptr) candidate.lots.push_back(*candidate.queue.rider);
   return candidate;
 }
 
-bool better(const Book& book, const Candidate& left, const Candidate& right) {
-  const auto is_first = [&book](const Candidate& candidate) {
-    return waits_for_nobody(book, *candidate.lots.front().lot);
-  };
-  if (is_first(left) != is_first(right)) return is_first(left);
-  if (left.is_full != right.is_full) return left.is_full;
-  return left.lots.front().rank < right.lots.front().rank;
+/// A tool of the book as a simulation::BatchTool. Sizes are in lots.
+struct BatchView : LotRanking {
+  const Queues& queues;
+
+  simulation::BatchSize batch_size(const Candidate& batch) const {
+    const stations::Recipe& recipe = book.model.recipes[batch.kind.recipe];
+    return {batch.lots.size(), min_batch_size(book, recipe), max_batch_size(book, recipe)};
+  }
+  bool is_partial(const Candidate& batch) const {
+    return batch.lots.size() < batch_size(batch).min;
+  }
+  static std::size_t size_of(const WaitingLot& /*lot*/) { return 1; }
+  bool may_run_partial(const Candidate& batch) const;
+  static bool holds_back(const Candidate& /*batch*/) { return false; }
+  auto batch_rank(const Candidate& batch, const WaitingLot& best) const {
+    return std::tuple(!waits_for_nobody(book, best), is_partial(batch), rank(best));
+  }
+};
+
+bool BatchView::may_run_partial(const Candidate& batch) const {
+  const bool hurries = std::ranges::any_of(batch.lots, [this](const WaitingLot& lot) {
+    if (book.now_ms >= lot.wait_limit_ms && !COHORT_MUTANT("batch_waits_forever")) return true;
+    return lot.deadline_ms != WaitingLot::kNoDeadline || waits_for_nobody(book, lot);
+  });
+  if (hurries || !can_receive_more(book, station)) return true;
+  const std::string& area = simulation::find_best(batch.lots, *this)->lot->area;
+  const Places* const stocker = queues.places().stocker(area);
+  if (stocker != nullptr && stocker->is_closed()) return true;
+  Queue queue = batch.queue;
+  add_all_expected(book, queues, batch.kind, queue);
+  const bool rider_waits = queue.main.empty() && queue.other_mains;
+  return !rider_waits && queue.main_expected == 0 &&
+         (queue.rider != nullptr || queue.riders_expected == 0);
 }
 
-std::string product_of(const Candidate& batch) {
+std::string product_of(const std::vector<WaitingLot>& lots) {
   std::string product;
-  for (const RankedLot& each : batch.lots) {
-    const stations::Product& own = *each.lot->stream->product;
+  for (const WaitingLot& lot : lots) {
+    const stations::Product& own = *lot.stream->product;
     if (own.is_test_wafers) continue;
     if (!product.empty() && product != own.name) return std::string(stations::kMixedProduct);
     product = own.name;
   }
-  return product.empty() ? batch.lots.front().lot->lot->product : product;
+  return product.empty() ? lots.front().lot->product : product;
 }
 
-Order job_of(const Book& book, const Candidate& batch) {
+Order job_of(const BatchView& tool, Candidate batch) {
   Order job;
   job.step = batch.kind.step;
-  job.recipe = book.model.recipes[batch.kind.recipe].name;
-  job.product = product_of(batch);
-  job.short_batch = !batch.is_full;
-  for (const RankedLot& each : batch.lots) job.lots.push_back(each.lot->lot->id);
+  job.recipe = tool.book.model.recipes[batch.kind.recipe].name;
+  job.short_batch = tool.is_partial(batch);
+  std::vector<WaitingLot> taken;
+  simulation::fill_batch(batch, tool, [&](const WaitingLot* lot) {
+    taken.push_back(*lot);
+    job.lots.push_back(lot->lot->id);
+    batch.lots.erase(batch.lots.begin() + (lot - batch.lots.data()));
+  });
+  job.product = product_of(taken);
   return job;
 }
 
@@ -218,18 +221,28 @@ bool are_alike(const WaitingLot* left, const WaitingLot* right) {
 std::optional<Order> choose_batch(const Book& book, const Queues& queues,
                                   const BookStation& station) {
   const std::vector<const WaitingLot*> waiting = sorted(queues.waiting(station.family));
-  std::optional<Candidate> best;
+  std::vector<Candidate> candidates;
   for (auto first = waiting.begin(); first != waiting.end();) {
     const auto end = std::find_if(first, waiting.end(),
                                   [&](const WaitingLot* lot) { return !are_alike(*first, lot); });
     const Alike lots(std::exchange(first, end), end);
     if (decision_on(book, book.model.recipes[lots.front()->recipe]) != nullptr) continue;
     for (const BatchKind& kind : kinds_of(book, queues, lots)) {
-      auto candidate = candidate_of(book, queues, station, kind, lots);
-      if (candidate && (!best || better(book, *candidate, *best))) best = std::move(candidate);
+      candidates.push_back(candidate_of(book, queues, station, kind, lots));
     }
   }
-  return best ? std::optional(job_of(book, *best)) : std::nullopt;
+  const BatchView tool{{book, station}, queues};
+  Candidate* const best = simulation::choose_batch(candidates, tool);
+  return best == nullptr ? std::nullopt : std::optional(job_of(tool, std::move(*best)));
+}
+
+std::size_t max_batch_size(const Book& book, const stations::Recipe& recipe) {
+  const bool has_own = recipe.max_batch_lots != 0 && !COHORT_MUTANT("max_batch_ignored");
+  return has_own ? recipe.max_batch_lots : book.model.families[recipe.family].lots_most;
+}
+
+std::size_t min_batch_size(const Book& book, const stations::Recipe& recipe) {
+  return recipe.min_batch_lots != 0 ? recipe.min_batch_lots : max_batch_size(book, recipe);
 }
 
 BatchOutlook batch_outlook(const Book& book, const Queues& queues, const BookStation& station,

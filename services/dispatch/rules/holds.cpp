@@ -8,6 +8,7 @@
 #include "platform/base/instrument.h"
 #include "platform/base/text.h"
 #include "services/dispatch/rules/load_ports.h"
+#include "services/dispatch/rules/lot_flow.h"
 #include "services/dispatch/rules/lots.h"
 #include "services/dispatch/rules/obstacles.h"
 #include "services/dispatch/rules/permits.h"
@@ -43,13 +44,6 @@ std::uint32_t meant_hold(const Book& book, const Lot& lot) {
   return book.level > kFirstLevel ? begun : 0;
 }
 
-/// A held lot goes on if none of its holds is left that has begun.
-void let_go(const Book& book, Lot& lot) {
-  if (lot.state != LotState::kHeld || must_hold(lot)) return;
-  lot.state = lot.held_in;
-  lot.since_ms = book.now_ms;
-}
-
 void remember_undone(Lot& lot, std::uint64_t order) {
   if (lot.undone.size() == limits::kUndonePerLot) lot.undone.erase(lot.undone.begin());
   lot.undone.push_back(order);
@@ -73,14 +67,8 @@ void count_as_done(Book& book, Lot& lot, const OpenQuestion& question,
   // The job's times are unknown, so queue times assume the latest start and the earliest end.
   run_timers(book, lot, book.now_ms,
              COHORT_MUTANT("resolve_restarts_queue_time") ? book.now_ms : details.earliest_ms);
-  ++lot.step;
+  leave_step(book, lot);
   lot.held_in = LotState::kAwaitingMove;
-}
-
-/// Removes and returns the details. A question opened below kLevelOfPermits has none.
-QuestionDetails take_details(Book& book, const Lot& lot) {
-  const auto node = book.recovery.questions.extract(lot.id);
-  return node.empty() ? QuestionDetails{book.now_ms} : node.mapped();
 }
 
 /// A tool refuses a step that it has started on the same pass, even if that job was aborted.
@@ -101,6 +89,23 @@ void finish_at_exit(Change& change, Lot& lot) {
 }
 
 }  // namespace
+
+void let_go(const Book& book, Lot& lot) {
+  if (lot.state != LotState::kHeld || must_hold(lot)) return;
+  lot.state = lot.held_in;
+  lot.since_ms = book.now_ms;
+}
+
+QuestionDetails close_question(Book& book, Lot& lot) {
+  const std::uint32_t number = std::exchange(lot.question, {}).hold;
+  // A question opened below kLevelOfPermits has no details.
+  const auto node = book.recovery.questions.extract(lot.id);
+  const QuestionDetails details = node.empty() ? QuestionDetails{book.now_ms} : node.mapped();
+  if (!details.shares_hold) {
+    std::erase_if(lot.holds, [number](const Hold& hold) { return hold.number == number; });
+  }
+  return details;
+}
 
 void queue_for_next_step(const Book& book, Lot& lot) {
   const bool is_there = !book.is_done(lot) && is_in_place(book, lot);
@@ -234,7 +239,8 @@ Result<void> carry_out(Change& change, const ResolveLot& resolve) {
     return invalid<texts::kBadLotLocation>(book, lot.id, resolve.at,
                                            fmt::join(book.model.layout.areas, ", "));
   }
-  OpenQuestion question = std::exchange(lot.question, {});
+  OpenQuestion question = lot.question;
+  const QuestionDetails details = close_question(book, lot);
   const bool was_done = was_found ? resolve.at == question.to : resolve.done;
   if (!was_done) remember_undone(lot, question.order);
   const bool was_moved = !question.to.empty();
@@ -244,10 +250,6 @@ Result<void> carry_out(Change& change, const ResolveLot& resolve) {
   if (was_found && !was_done && resolve.at != lot.area) leave_ports(book, lot);
   if (was_found) question.to = resolve.at;
   const bool done = resolve.done || was_found;
-  const QuestionDetails details = take_details(book, lot);
-  if (!details.shares_hold) {
-    std::erase_if(lot.holds, [&](const Hold& hold) { return hold.number == question.hold; });
-  }
   if (done) count_as_done(book, lot, question, details);
   if (!done && !was_moved) allow_repeated_step(book, lot, details);
   if (done && lot.held_in == LotState::kWaiting && book.is_done(lot)) {
@@ -259,26 +261,6 @@ Result<void> carry_out(Change& change, const ResolveLot& resolve) {
   }
   hold_if_in_doubt(change, lot);
   let_go(book, lot);
-  return {};
-}
-
-Result<void> carry_out(Change& change, const ReworkLot& rework) {
-  const Book& book = change.book;
-  const auto found = find_idle(change.book, rework.lot, rework.reason);
-  if (!found) return std::unexpected(found.error());
-  Lot& lot = **found;
-  if (rework.to_step < 1 || rework.to_step >= lot.step) {
-    return invalid<texts::kBadReworkStep>(book, lot.id, lot.step);
-  }
-  const std::size_t steps = book.route_of(lot).steps.size();
-  if (lot.pass == limits::kPassesPerLot ||
-      lot.earlier.steps + lot.history.size() + steps > limits::kStepsDone) {
-    return limit_exceeded<texts::kReworkLimit>(book, lot.id, lot.pass);
-  }
-  ++lot.pass;
-  lot.step = rework.to_step;
-  std::erase_if(lot.timers, [&](const QueueTimer& timer) { return timer.from_step >= lot.step; });
-  queue_for_next_step(book, lot);
   return {};
 }
 

@@ -1,4 +1,4 @@
-/// Handles lot holds, rework, and orders whose outcome is unknown. Private to this library.
+/// Handles lot holds, and orders whose outcome is unknown. Private to this library.
 #pragma once
 
 #include <string>
@@ -10,7 +10,6 @@ namespace cohort::services::dispatch {
 Result<void> carry_out(Change& change, const HoldLot& hold);
 Result<void> carry_out(Change& change, const ReleaseHold& release);
 Result<void> carry_out(Change& change, const ResolveLot& resolve);
-Result<void> carry_out(Change& change, const ReworkLot& rework);
 
 /// Adds a hold to the lot and returns the hold's number.
 std::uint32_t add_hold(const Book& book, Lot& lot, const std::string& reason,
@@ -26,6 +25,10 @@ bool is_kept_at_exit(const Book& book, const Lot& lot);
 /// changing the lot's state.
 void open_question(Book& book, Lot& lot, OpenQuestion question, const std::string& reason,
                    QuestionDetails details);
+/// Removes the lot's OpenQuestion and its hold, without changing the lot's state.
+QuestionDetails close_question(Book& book, Lot& lot);
+/// Resumes a held lot if none of its holds is in effect.
+void let_go(const Book& book, Lot& lot);
 /// Holds the lot until an operator reports the outcome of its order.
 void hold_for_resolve(Change& change, Lot& lot, const Order& order, const std::string& reason);
 

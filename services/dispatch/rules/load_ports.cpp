@@ -33,6 +33,7 @@ std::string tool_obstacle(const Book& book, const BookStation& tool) {
       tool.log.state == EquipmentState::kStandby || tool.log.state == EquipmentState::kProductive;
   if (!is_up) return fmt::format("is {}", to_string(tool.log.state));
   if (tool.decided) return fmt::format("will be {}", to_string(*tool.decided));
+  if (!tool.pm.due_plan.empty()) return "is due for PM " + tool.pm.due_plan;
   return tool.paused_until_ms > book.now_ms ? format_text<texts::kToolRejectedJob>(book.level) : "";
 }
 bool can_work(const Book& book, const BookStation& tool) {
@@ -51,7 +52,7 @@ bool needs_port(const Book& book, const Lot& lot) {
 
 /// Returns true if the tool has a partial batch waiting for the lot's step.
 bool has_open_batch(const Book& book, const BookStation& tool, const Lot& lot) {
-  const std::uint32_t size = book.family_of(tool).lots_most;
+  const auto size = static_cast<std::ptrdiff_t>(max_batch_size(book, book.recipe_of(lot)));
   if (size < 2) return false;
   const auto partners = std::ranges::count_if(tool.ports.taken, [&](const auto& port) {
     const Lot& other = book.active.at(port.second);
@@ -75,7 +76,7 @@ const BookStation* best_tool(const Book& book, const Lot& lot) {
                           tool.name != lot.ports.at && may_visit(book, tool, lot);
     if (!can_take) continue;
     const PlantTime setup =
-        stations::setup_time(book.family_of(tool).setup, tool.tooling, recipe.name, lot.product);
+        stations::setup_time(book.family_of(tool), tool.tooling, recipe, lot.product);
     const std::tuple rank(!has_open_batch(book, tool, lot), tool.ports.taken.size(), setup);
     if (best != nullptr && best_rank <= rank) continue;
     best = &tool;
@@ -257,6 +258,7 @@ std::string ports_obstacle(const Book& book, const Lot& lot) {
         tool.name + " " +
         (obstacle.empty() ? fmt::format("is occupied by {}", fmt::join(lots, " and ")) : obstacle));
   }
+  if (reasons.empty()) return "no qualified tool may run its step";
   return fmt::format("{}", fmt::join(reasons, ", "));
 }
 

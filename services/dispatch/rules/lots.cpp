@@ -8,6 +8,7 @@
 #include "platform/base/assert.h"
 #include "platform/base/instrument.h"
 #include "services/dispatch/rules/load_ports.h"
+#include "services/dispatch/rules/lot_flow.h"
 #include "services/dispatch/rules/recovery.h"
 #include "services/dispatch/rules/release_plan.h"
 #include "services/dispatch/rules/rules.h"
@@ -15,6 +16,28 @@
 #include "services/dispatch/types/limits.h"
 
 namespace cohort::services::dispatch {
+namespace {
+
+Result<void> check_start_options(const Book& book, const ReleaseLots& release) {
+  const auto& [wafers, due_in_ms, step] = release.options;
+  if (wafers > limits::kWafersPerLot) {
+    return invalid("cannot start a lot of {} wafers; allowed: 1 to {}", wafers,
+                   limits::kWafersPerLot);
+  }
+  if (due_in_ms < -limits::kPlanAhead || due_in_ms > limits::kPlanAhead) {
+    return invalid("the due date must be within {} weeks of now",
+                   limits::kPlanAhead / stations::kPlantWeek);
+  }
+  const stations::Route& route = book.model.route_of(*book.model.product(release.product));
+  if (step > route.steps.size() || route.rework_origin(step) != 0) {
+    return invalid(
+        "cannot start a lot at step {} of route {}; allowed: 1 to {}, except rework steps", step,
+        route.name, route.steps.size());
+  }
+  return {};
+}
+
+}  // namespace
 
 Result<void> carry_out(Change& change, const ReleaseLots& release) {
   Book& book = change.book;
@@ -32,10 +55,11 @@ Result<void> carry_out(Change& change, const ReleaseLots& release) {
     if (release.count != 1) return invalid<texts::kNameNeedsSingleLot>(book);
     if (auto fresh = check_new_lot(book, release.lot); !fresh) return fresh;
   }
+  if (auto valid = check_start_options(book, release); !valid) return valid;
   if (auto room = check_capacity(book, release.count); !room) return room;
   for (std::uint32_t i = 0; i < release.count; ++i) {
     const std::string name = release.lot.empty() ? next_name(book, release.product) : release.lot;
-    release_lot(change, name, release.product, book.now_ms);
+    release_lot(change, name, release.product, book.now_ms, release.options);
     book.active.at(name).priority = release.priority;
   }
   return {};
@@ -161,8 +185,8 @@ std::string next_name(Book& book, const std::string& product) {
   }
 }
 
-void release_lot(Change& change, const std::string& id, const std::string& product,
-                 PlantTime at_ms) {
+void release_lot(Change& change, const std::string& id, const std::string& product, PlantTime at_ms,
+                 const ReleaseLots::Options& options) {
   Book& book = change.book;
   Lot lot;
   lot.id = id;
@@ -173,6 +197,14 @@ void release_lot(Change& change, const std::string& id, const std::string& produ
   lot.area = book.model.layout.entry();
   lot.released_ms = lot.since_ms = at_ms;
   lot.due_ms = at_ms + planned_cycle(book.model, *book.model.product(product));
+  if (options.due_in_ms != 0) lot.due_ms = at_ms + options.due_in_ms;
+  if (options.wafers != 0) lot.wafers.resize(options.wafers);
+  if (options.step == 0) {
+    skip_unsampled_steps(book, lot);
+  } else {
+    lot.step = options.step;
+    lot.earlier.last_step = static_cast<std::uint16_t>(options.step - 1);
+  }
   const bool fresh = book.active.emplace(id, std::move(lot)).second;
   COHORT_ASSERT(fresh, "lot names must be unique");
   change.applied.released.push_back(id);

@@ -27,8 +27,8 @@ std::string generated_name(const Book& book, std::string_view stem, std::string_
 /// Generates the next unused lot name for the product.
 std::string next_name(Book& book, const std::string& product);
 
-void release_lot(Change& change, const std::string& id, const std::string& product,
-                 PlantTime at_ms);
+void release_lot(Change& change, const std::string& id, const std::string& product, PlantTime at_ms,
+                 const ReleaseLots::Options& options = {});
 /// Applies a state transition. Requires: the event is legal in the lot's state.
 void enter(const Book& book, Lot& lot, LotEvent event, PlantTime at_ms);
 /// Closes a lot in response to an operator command. Invalidates `lot`.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "platform/base/instrument.h"
+#include "services/dispatch/rules/eligibility.h"
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/materials.h"
 #include "services/dispatch/rules/routes.h"
@@ -44,9 +45,9 @@ Result<void> keeps_lot(const Book& book, const stations::PlantModel& model,
 }
 
 /// Queue times that the route no longer has end.
-void drop_timers(const stations::Route& route, Lot& lot) {
-  std::erase_if(lot.timers, [&route](const QueueTimer& timer) {
-    return std::ranges::none_of(route.queue_limits, [&timer](const stations::QueueLimit& limit) {
+void drop_timers(const std::vector<stations::QueueLimit>& known, std::vector<QueueTimer>& timers) {
+  std::erase_if(timers, [&known](const QueueTimer& timer) {
+    return std::ranges::none_of(known, [&timer](const stations::QueueLimit& limit) {
       return limit.from_step == timer.from_step && limit.to_step == timer.to_step;
     });
   });
@@ -246,9 +247,11 @@ Result<void> carry_out(Change& change, const ChangeModel& to) {
   });
   for (auto& [id, lot] : book.active) {
     lot.route = versions.by_lot.at(id);
-    drop_timers(book.route_of(lot), lot);
+    drop_timers(book.route_of(lot).queue_limits, lot.timers);
+    drop_timers(book.route_of(lot).counted_limits, lot.flow.counted_timers);
   }
   if (book.level >= kLevelOfValidation) {
+    drop_stale_qualifications(book);
     reset_levels_of_tools(book);
     share_controller_states(book);
     return_stranded_materials(book);

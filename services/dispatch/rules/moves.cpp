@@ -18,6 +18,18 @@
 namespace cohort::services::dispatch {
 namespace {
 
+struct RankedLot {
+  Rank rank;
+  const WaitingLot* lot = nullptr;
+};
+
+/// Keeps the `count` best lots, in rank order.
+void keep_first(std::vector<RankedLot>& lots, std::size_t count) {
+  const auto end = lots.begin() + static_cast<std::ptrdiff_t>(std::min(count, lots.size()));
+  std::ranges::partial_sort(lots, end, {}, &RankedLot::rank);
+  lots.erase(end, lots.end());
+}
+
 /// Its place among the lots that wait for a vehicle.
 Rank rank_for_move(const Book& book, const BookStation& vehicle, const WaitingLot& lot) {
   Rank rank = rank_of(book, vehicle, lot);

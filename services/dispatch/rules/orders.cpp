@@ -7,6 +7,7 @@
 #include "services/dispatch/queues/planned_clock.h"
 #include "services/dispatch/rules/holds.h"
 #include "services/dispatch/rules/load_ports.h"
+#include "services/dispatch/rules/lot_flow.h"
 #include "services/dispatch/rules/lots.h"
 #include "services/dispatch/rules/materials.h"
 #include "services/dispatch/rules/measurements.h"
@@ -16,6 +17,7 @@
 #include "services/dispatch/rules/recovery.h"
 #include "services/dispatch/rules/rules.h"
 #include "services/dispatch/rules/station_states.h"
+#include "services/dispatch/rules/tool_usage.h"
 #include "services/dispatch/types/limits.h"
 
 namespace cohort::services::dispatch {
@@ -59,7 +61,7 @@ void issue_order(Change& change, std::size_t index, Order order) {
     lot.order = order.id;
     enter(book, lot, is_step ? LotEvent::kStepOrdered : LotEvent::kMoveOrdered, book.now_ms);
   }
-  station.order = order.id;
+  (station.order == 0 ? station.order : station.next_order) = order.id;
   change.queues.candidates().on_order_issued(index, order.id);
   if (order.short_batch) {
     ++book.counters.short_batches;
@@ -127,7 +129,7 @@ void complete_step(Book& book, Lot& lot, const Order& order, const OrderDone& do
   const PlantTime started_ms = latest_start(book, order, done);
   hold_if_resist_expired(book, lot, order, started_ms);
   run_timers(book, lot, started_ms, done.completed_ms);
-  ++lot.step;
+  leave_step(book, lot);
   enter(book, lot, LotEvent::kStepDone, done.completed_ms);
 }
 
@@ -145,6 +147,19 @@ void complete_move(Change& change, Lot& lot, const Order& order, PlantTime at_ms
   COHORT_ASSERT(check_history(lot).has_value(), "a finished lot must have completed every step");
   lot.finished_ms = at_ms;
   change.applied.finished.push_back(lot.id);
+}
+
+/// Counts a job against its tool if it may have run although no start was reported.
+void record_unreported_start(Change& change, const Order& order) {
+  if (!order.started) record_track_in(change.book, station_of(change, order.id), order);
+}
+
+void close_unfinished_order(Change& change, std::uint64_t id) {
+  BookStation& station = station_of(change, id);
+  if (overlapping_job(change.book, station, id) == nullptr) {
+    update_equipment_state(change.book, station, change.book.now_ms, false);
+  }
+  close_order(change, id);
 }
 
 }  // namespace
@@ -174,7 +189,7 @@ void close_order(Change& change, std::uint64_t id) {
   Book& book = change.book;
   const auto found = book.orders.find(id);
   const std::size_t index = change.queues.candidates().station_with(id);
-  book.stations.edit(index).order = 0;
+  release_station(book, book.stations.edit(index), id);
   change.queues.candidates().on_order_closed(id);
   change.queues.update_station(book, index);
   for (const std::string& lot : found->second.lots) book.active.at(lot).order = 0;
@@ -192,6 +207,7 @@ Result<void> carry_out(Change& change, const OrderStarted& started) {
     return {};
   }
   order.started = true;
+  record_track_in(book, station_of(change, order.id), order);
   if (order.start.state == StartState::kPermitted) {
     order.start.latest_ms = std::min(order.start.latest_ms, book.now_ms);
   }
@@ -220,6 +236,7 @@ Result<void> carry_out(Change& change, const OrderDone& done) {
   if (*found == nullptr) return {};
   book.now_ms = std::max(book.now_ms, done.completed_ms);
   const Order order = **found;
+  record_unreported_start(change, order);
   const bool is_step = order.kind == OrderKind::kStep;
   for (const std::string& id : order.lots) {
     Lot& lot = book.active.at(id);
@@ -229,9 +246,19 @@ Result<void> carry_out(Change& change, const OrderDone& done) {
   }
   BookStation& station = station_of(change, order.id);
   ++station.jobs;
-  station.busy_ms += done.completed_ms - done.started_ms;
-  record_work(book, station, done.started_ms, done.completed_ms);
-  clear_obstacle(book, order.station);
+  if (const Order* const other = overlapping_job(book, station, order.id)) {
+    // The overlap is counted when the other job completes.
+    const PlantTime overlap_from_ms = std::max(other->created_ms, other->start.earliest_ms);
+    station.busy_ms +=
+        std::clamp(overlap_from_ms, done.started_ms, done.completed_ms) - done.started_ms;
+  } else {
+    station.busy_ms += done.completed_ms - done.started_ms;
+    record_work(book, station, done.started_ms, done.completed_ms);
+  }
+  const Obstacle* const obstacle = obstacle_at(book, order.station);
+  if (obstacle != nullptr && (station.next_order == 0 || obstacle->lots == order.lots)) {
+    clear_obstacle(book, order.station);
+  }
   if (is_step) {
     station.tooling.recipe = order.recipe;
     station.tooling.product = order.product;
@@ -255,6 +282,7 @@ Result<void> carry_out(Change& change, const OrderFailed& failed) {
   // If the station has reported a start, the wafers may have been processed, so an operator must
   // resolve the outcome.
   const bool never_started = failed.never_started && !order.started;
+  if (!never_started) record_unreported_start(change, order);
   for (const std::string& id : order.lots) {
     Lot& lot = book.active.at(id);
     if (never_started) {
@@ -278,8 +306,7 @@ Result<void> carry_out(Change& change, const OrderFailed& failed) {
     change.queues.candidates().on_paused(change.queues.candidates().station_with(order.id));
   }
   if (!failed.position.empty()) station.tooling.position = failed.position;
-  update_equipment_state(book, station, book.now_ms, false);
-  close_order(change, order.id);
+  close_unfinished_order(change, order.id);
   return {};
 }
 
@@ -296,11 +323,11 @@ Result<void> carry_out(Change& change, const OrderRejected& rejected) {
 void recall_order(Change& change, const Order& order) {
   for (const std::string& id : order.lots) requeue_lot(change, change.book.active.at(id), order);
   return_supplies(change.book, order.supplies);
-  update_equipment_state(change.book, station_of(change, order.id), change.book.now_ms, false);
-  close_order(change, order.id);
+  close_unfinished_order(change, order.id);
 }
 
 void abandon_order(Change& change, const Order& order, std::string_view cause) {
+  record_unreported_start(change, order);
   for (const std::string& id : order.lots) {
     hold_for_resolve(
         change, change.book.active.at(id), order,
@@ -308,8 +335,7 @@ void abandon_order(Change& change, const Order& order, std::string_view cause) {
                     order.id, order.station, cause, id));
   }
   ++change.book.counters.orders_failed;
-  update_equipment_state(change.book, station_of(change, order.id), change.book.now_ms, false);
-  close_order(change, order.id);
+  close_unfinished_order(change, order.id);
 }
 
 }  // namespace cohort::services::dispatch

@@ -6,6 +6,8 @@
 #include <utility>
 
 #include "platform/base/instrument.h"
+#include "services/dispatch/rules/command_scope.h"
+#include "services/dispatch/rules/eligibility.h"
 #include "services/dispatch/rules/moves.h"
 #include "services/dispatch/rules/orders.h"
 #include "services/dispatch/rules/queue_time.h"
@@ -52,6 +54,11 @@ bool is_start_allowed(Change& change, const Order& order) {
   const bool is_recipe_blocked =
       order.kind == OrderKind::kStep && book.recipes.contains(order.recipe);
   if (is_recipe_blocked && !COHORT_MUTANT("start_ignores_recipe")) return false;
+  if (order.kind == OrderKind::kStep &&
+      !is_qualified(*book.station(order.station),
+                    book.recipe_of(book.active.at(order.lots.front())))) {
+    return false;
+  }
   return station_keeps_order(change, order) && has_usable_supplies(book, order) &&
          std::ranges::all_of(order.lots, [&book](const std::string& id) {
            return lot_may_start(book, book.active.at(id));
@@ -77,6 +84,10 @@ bool forbids_start(const Command& command, const Order& order) {
   }
   if (const auto* set = std::get_if<SetRecipe>(&command)) {
     return set->recipe == order.recipe && set->state != RecipeState::kReleased;
+  }
+  if (const auto* qualify = std::get_if<QualifyTool>(&command)) {
+    return qualify->station == order.station && qualify->recipe == order.recipe &&
+           !qualify->is_qualified;
   }
   if (const auto* decide = std::get_if<DecideReticle>(&command)) {
     return decide->reticle == order.supplies.reticle && !decide->is_fit;
@@ -121,6 +132,26 @@ void reclaim_lots(Change& change, Order& order) {
   }
 }
 
+void add_orders_of_family(const Book& book, std::size_t family, std::set<std::uint64_t>& ids) {
+  for (const std::size_t index : book.stations.of_family(family)) {
+    const BookStation& station = book.stations[index];
+    if (station.order != 0) ids.insert(station.order);
+    if (station.next_order != 0) ids.insert(station.next_order);
+  }
+}
+
+/// Requires: the command was accepted.
+void add_orders_in_scope(const Book& book, const CommandScope& scope,
+                         std::set<std::uint64_t>& ids) {
+  if (scope.kind == CommandScope::Kind::kPlant) {
+    for (const auto& [id, order] : book.orders) ids.insert(id);
+  } else if (scope.kind == CommandScope::Kind::kFamily) {
+    add_orders_of_family(book, book.station(scope.name)->family, ids);
+  } else if (const Lot* const lot = book.lot(scope.name); lot != nullptr && lot->order != 0) {
+    ids.insert(lot->order);
+  }
+}
+
 }  // namespace
 
 Result<void> carry_out(Change& change, const PermitStart& permit) {
@@ -157,18 +188,26 @@ Result<void> carry_out(Change& change, const ReturnPermit& returned) {
   return {};
 }
 
-void review_orders(Change& change, const Command& command, bool check_all) {
+void recall_blocked_orders(Change& change, const std::set<std::size_t>& families) {
+  std::set<std::uint64_t> ids;
+  for (const std::size_t family : families) add_orders_of_family(change.book, family, ids);
+  for (const std::uint64_t id : ids) recall_if_blocked(change, change.book.orders.at(id));
+}
+
+void review_orders(Change& change, const Command& command) {
   Book& book = change.book;
   if (book.level < kLevelOfPermits) return;
   const bool is_accepted = !change.applied.refused;
-  if (check_all && is_accepted) update_recovery(change, command);
+  const CommandScope scope = scope_of(command, book.level);
+  const bool has_scope = is_accepted && scope.kind != CommandScope::Kind::kRoutine;
+  if (has_scope) update_recovery(change, command);
   change.queues.update(book);
   std::set<std::uint64_t> ids;
   for (const Lot* const lot : change.queues.overdue(book.now_ms)) {
     if (lot->order != 0) ids.insert(lot->order);
   }
-  if (check_all && is_accepted) {
-    for (const auto& [id, order] : book.orders) ids.insert(id);
+  if (has_scope) {
+    add_orders_in_scope(book, scope, ids);
     warn_of_abandoned_starts(change, command);
   }
   const auto* const set = std::get_if<SetStation>(&command);

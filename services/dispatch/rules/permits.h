@@ -22,8 +22,10 @@ Result<void> carry_out(Change& change, const PermitStart& permit);
 Result<void> carry_out(Change& change, const ReturnPermit& returned);
 
 /// Revalidates outstanding orders after a command or a clock advance, and fills in
-/// Applied::may_start. If `check_all` is false, only orders whose queue-time limit has expired are
-/// checked.
-void review_orders(Change& change, const Command& command, bool check_all);
+/// Applied::may_start. Checks the orders in the command's scope, and those whose queue-time limit
+/// has expired.
+void review_orders(Change& change, const Command& command);
+/// Revalidates the orders of these families.
+void recall_blocked_orders(Change& change, const std::set<std::size_t>& families);
 
 }  // namespace cohort::services::dispatch

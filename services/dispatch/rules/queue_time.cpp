@@ -46,6 +46,19 @@ void exceeded(Book& book, Lot& lot, const QueueTimer& timer) {
       fmt::format("queue time from step {} to step {} exceeded", timer.from_step, timer.to_step));
 }
 
+void run_counted_timers(Book& book, Lot& lot, PlantTime started_ms, PlantTime completed_ms) {
+  std::erase_if(lot.flow.counted_timers, [&](const QueueTimer& timer) {
+    if (timer.to_step != lot.step) return false;
+    if (started_ms > timer.until_ms) ++book.counters.queue_limits_exceeded;
+    return true;
+  });
+  for (const QueueLimit& limit : book.route_of(lot).counted_limits) {
+    if (limit.from_step != lot.step) continue;
+    lot.flow.counted_timers.push_back(
+        {limit.from_step, limit.to_step, completed_ms + limit.limit_ms});
+  }
+}
+
 }  // namespace
 
 bool is_exceeded(const Lot& lot, const QueueTimer& timer, PlantTime now) {
@@ -71,6 +84,7 @@ bool may_enter(const Book& book, const Queues& queues, const WaitingLot& lot) {
 }
 
 void run_timers(Book& book, Lot& lot, PlantTime started_ms, PlantTime completed_ms) {
+  run_counted_timers(book, lot, started_ms, completed_ms);
   const std::uint16_t step = lot.step;
   for (const QueueTimer& timer : lot.timers) {
     if (timer.to_step == step && started_ms > timer.until_ms) exceeded(book, lot, timer);

@@ -200,6 +200,13 @@ std::string recorded_tool(const Book& book, const Lot& lot) {
   return lost != nullptr && is_next_step(*lost, lot) ? lost->station : kUnknownStation;
 }
 
+bool is_unrecorded_step_in_doubt(const Book& book, const Lot& lot) {
+  const auto details = book.recovery.questions.find(lot.id);
+  if (lot.question.order == 0 || details == book.recovery.questions.end()) return false;
+  const LostStep* const lost = next_lost_step(book, lot);
+  return details->second.is_from_recovery && (lost == nullptr || !is_next_step(*lost, lot));
+}
+
 Result<void> check_verified(const Book& book, const Lot& lot) {
   const std::string tool = find_tool_for(book, lot, ToolCheck::kPending);
   if (tool.empty() || COHORT_MUTANT("unverified_lot_changed")) return {};

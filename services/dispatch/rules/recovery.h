@@ -46,6 +46,9 @@ void update_recovery(Change& change, const Command& command);
 /// Returns the name of the tool that has a job record for the lot's next step, or "unknown".
 std::string recorded_tool(const Book& book, const Lot& lot);
 
+/// Returns true if recovery has questioned the lot's next step, but no tool has a record of it.
+bool is_unrecorded_step_in_doubt(const Book& book, const Lot& lot);
+
 /// Checks that the lot can be closed, split, merged or rerouted. Fails if unread tool records might
 /// contain additional steps for the lot.
 Result<void> check_verified(const Book& book, const Lot& lot);

@@ -71,6 +71,10 @@ std::string obstacle_to(const Book& book, const Lot& lot,
 
 bool has_same_steps(const Route& left, const std::vector<RecipeMapping>& mappings,
                     const Route& right) {
+  // A lot must not find itself on a rework route, or off one, because of an edit.
+  for (std::uint16_t step = 1; step < stations::step_out(left); ++step) {
+    if (left.rework_origin(step) != right.rework_origin(step)) return false;
+  }
   return std::ranges::equal(left.steps, right.steps, [&mappings](std::size_t from, std::size_t to) {
     return mappings[from].place == to;
   });
@@ -111,17 +115,16 @@ std::uint16_t counterpart(const Route& old_route, std::uint16_t step, const Rout
 
 /// Maps active queue timers to the matching steps of the new route, and drops those without a
 /// matching limit.
-void remap_timers(Lot& lot, const Route& old_route, const Route& new_route,
-                  std::uint16_t next_step) {
-  for (const QueueTimer& timer : std::exchange(lot.timers, {})) {
-    const auto same =
-        std::ranges::find_if(new_route.queue_limits, [&](const stations::QueueLimit& limit) {
-          return limit.from_step < next_step && limit.to_step >= next_step &&
-                 new_route.steps[limit.from_step - 1u] == old_route.steps[timer.from_step - 1u] &&
-                 new_route.steps[limit.to_step - 1u] == old_route.steps[timer.to_step - 1u];
-        });
-    if (same == new_route.queue_limits.end()) continue;
-    lot.timers.push_back({same->from_step, same->to_step, timer.until_ms, timer.warn_ms});
+void remap_timers(std::vector<QueueTimer>& timers, const std::vector<stations::QueueLimit>& known,
+                  const Route& old_route, const Route& new_route, std::uint16_t next_step) {
+  for (const QueueTimer& timer : std::exchange(timers, {})) {
+    const auto same = std::ranges::find_if(known, [&](const stations::QueueLimit& limit) {
+      return limit.from_step < next_step && limit.to_step >= next_step &&
+             new_route.steps[limit.from_step - 1u] == old_route.steps[timer.from_step - 1u] &&
+             new_route.steps[limit.to_step - 1u] == old_route.steps[timer.to_step - 1u];
+    });
+    if (same == known.end()) continue;
+    timers.push_back({same->from_step, same->to_step, timer.until_ms, timer.warn_ms});
   }
 }
 
@@ -134,6 +137,31 @@ void remap_holds(Lot& lot, const Route& old_route, const Route& new_route,
       hold.at_step = counterpart(old_route, hold.at_step, new_route, next_step);
     else
       hold.at_step = 0;
+  }
+}
+
+/// Maps values by step to the new route. The n-th remaining use of a recipe matches its n-th use
+/// from `next_step` on, and completed steps are matched in the same way backwards.
+template <typename Value>
+void remap_by_step(std::map<std::uint16_t, Value>& values, const Route& old_route, int old_step,
+                   const Route& new_route, int next_step) {
+  const auto recipe_at = [](const Route& route, int step) {
+    return route.steps[static_cast<std::size_t>(step - 1)];
+  };
+  for (auto& [step, value] : std::exchange(values, {})) {
+    const int direction = step >= old_step ? 1 : -1;
+    const int offset = std::min(direction, 0);
+    const std::size_t recipe = recipe_at(old_route, step);
+    int other_uses = 0;
+    for (int at = old_step + offset; at != step; at += direction) {
+      if (recipe_at(old_route, at) == recipe) ++other_uses;
+    }
+    for (int at = next_step + offset; at >= 1 && at < stations::step_out(new_route);
+         at += direction) {
+      if (recipe_at(new_route, at) != recipe || other_uses-- > 0) continue;
+      values.emplace(static_cast<std::uint16_t>(at), std::move(value));
+      break;
+    }
   }
 }
 
@@ -175,6 +203,11 @@ Result<void> check_model_supported(const Book& book, const PlantModel& model) {
         "cannot have more than {} stations or families until every host is upgraded; to list the "
         "remaining hosts, run: cohort sites",
         stations::limits::kMaxLegacyStations);
+  }
+  if (book.level < limits::kLevelOfProcessRules && stations::has_process_rules(model)) {
+    return refused(
+        "cannot use process rules, such as sampling or PM plans, until every host is upgraded; to "
+        "list the remaining hosts, run: cohort sites");
   }
   if (book.level >= kLevelOfVersions) return {};
   const RouteAssignment after = assign_routes(book, model);
@@ -284,7 +317,11 @@ Result<void> carry_out(Change& change, const ChangeRoute& to) {
     return limit_exceeded<texts::kReworkLimit>(book, lot.id, lot.pass);
   }
   const Route& old_route = book.route_of(lot);
-  remap_timers(lot, old_route, new_route, to.next_step);
+  remap_timers(lot.timers, new_route.queue_limits, old_route, new_route, to.next_step);
+  remap_timers(lot.flow.counted_timers, new_route.counted_limits, old_route, new_route,
+               to.next_step);
+  remap_by_step(lot.flow.dedications, old_route, lot.step, new_route, to.next_step);
+  remap_by_step(lot.flow.reworks, old_route, lot.step, new_route, to.next_step);
   remap_holds(lot, old_route, new_route, to.next_step);
   lot.route = 0;
   lot.step = to.next_step;

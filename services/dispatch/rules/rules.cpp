@@ -11,6 +11,7 @@
 #include "services/dispatch/rules/moves.h"
 #include "services/dispatch/rules/queue_time.h"
 #include "services/dispatch/rules/recipe_states.h"
+#include "services/dispatch_rules/choice.h"
 #include "services/dispatch_rules/value.h"
 
 namespace cohort::services::dispatch {
@@ -18,13 +19,22 @@ namespace {
 
 constexpr PlantTime kFlowFactor = 3;
 
-/// Longer than any plant lives: before a lot's timetable, so to say.
-constexpr PlantTime kEver = PlantTime{1} << 50;
+/// Rank penalty for a setup change; larger than any value of a dispatch rule.
+constexpr PlantTime kSetupPenalty = PlantTime{1} << 56;
 
 PlantTime setup_of(const Book& book, const BookStation& station, const WaitingLot& lot) {
   if (lot.lot->state != LotState::kWaiting) return 0;
-  return stations::setup_time(book.family_of(station).setup, station.tooling,
-                              book.model.recipes[lot.recipe].name, lot.stream->product->name);
+  return stations::setup_time(book.family_of(station), station.tooling,
+                              book.model.recipes[lot.recipe], lot.stream->product->name);
+}
+
+/// A change between named setups counts even if it takes no time.
+bool changes_setup(const Book& book, const stations::Tooling& tooling, const WaitingLot& lot) {
+  if (lot.lot->state != LotState::kWaiting) return false;
+  const stations::Recipe& recipe = book.model.recipes[lot.recipe];
+  if (!recipe.setup.empty()) return recipe.setup != tooling.setup;
+  return stations::setup_time(book.model.families[recipe.family], tooling, recipe,
+                              lot.stream->product->name) > 0;
 }
 
 /// The policies are rules that simulated fabs have too.
@@ -55,107 +65,108 @@ struct AskedLot {
     return next < lot.stream->work_left.size() ? lot.stream->work_left[next] : 0;
   }
   std::int64_t step() const { return lot.step; }
-  /// The only station for a step does not change its set-up as long as lots wait for the present
-  /// one: there is none beside it that they could go to.
-  PlantTime planned_arrival() const {
-    const bool keeps_setup =
-        book.level >= kLevelOfWholeClock && book.stations_of(station.family) == 1;
-    const PlantTime planned = lot.released_ms + lot.stream->timetable[lot.step];
-    return planned + (keeps_setup && changeover() > 0 ? kEver : 0);
-  }
+  PlantTime planned_arrival() const { return lot.released_ms + lot.stream->timetable[lot.step]; }
 };
 
-/// By the planned clock a station changes its set-up only for enough lots. What is urgent waits for
-/// no others.
-class Changeovers {
- public:
-  Changeovers(const Book& book, const Queues& queues, const BookStation& station)
-      : book_(book), queues_(queues), station_(station) {}
+bool prefers_same_setup(const Book& book, const BookStation& station) {
+  if (book.family_of(station).setup_table.same_setup_first) return true;
+  return book.policy == Policy::kPlannedClock && book.level >= kLevelOfWholeClock &&
+         simulation::keeps_setup(rule_of(book.policy), book.stations_of(station.family));
+}
 
-  bool are_worth_it(const WaitingLot& lot) {
-    if (book_.policy != Policy::kPlannedClock || book_.level < kLevelOfWholeClock) return true;
-    if (lot.priority != Priority::kNormal || lot.deadline_ms != WaitingLot::kNoDeadline)
-      return true;
-    if (setup_of(book_, station_, lot) == 0) return true;
-    std::size_t wafers = 0;
-    if (book_.level >= kLevelOfBoundedWaits) {
-      // No other station can take a lot from this station's load port.
-      if (!lot.lot->ports.at.empty() && !COHORT_MUTANT("changeover_ignores_ports")) return true;
-      // A cached answer must hold for every lot that shares it: members list lots in different
-      // orders.
-      if (lot.stream->product->is_test_wafers) {
-        return simulation::justifies_changeover(lots_for(lot), stations_for(lot));
-      }
-      wafers = lot.lot->wafers.size();
-    }
-    const auto [known, is_new] = known_.try_emplace({lot.recipe, lot.stream->product, wafers});
-    if (is_new) {
-      known->second = simulation::justifies_changeover(lots_for(lot), stations_for(lot));
-    }
-    return known->second;
+/// A tool of the book as a simulation::SingleLotTool.
+class SingleLotView : public LotRanking {
+ public:
+  SingleLotView(const LotRanking& ranking, const Queues& queues)
+      : LotRanking(ranking), queues_(queues) {}
+
+  bool admits(const WaitingLot& lot) const {
+    return may_visit(book, station, lot) && can_reach(book, station, lot) &&
+           passes_gate(book, queues_, lot) && recipe_obstacle(book, *lot.lot).empty();
+  }
+  bool has_materials(const WaitingLot& lot) const {
+    const auto taken = supplies(station, lot);
+    return taken && (station.order == 0 || taken->reticle.empty());
+  }
+  bool needs_setup(const WaitingLot& lot) const {
+    return changes_setup(book, station.tooling, lot);
+  }
+  bool is_in_min_run(const WaitingLot& lot) const {
+    return book.now_ms < lot.wait_limit_ms && is_held_by_min_run(book, station, *lot.lot);
+  }
+  bool must_drain(const WaitingLot& /*lot*/) const { return station.order != 0; }
+  bool may_defer_setup(const WaitingLot& lot) const;
+  simulation::SetupDemand setup_demand(const WaitingLot& lot) const;
+
+  Result<Supplies> supplies(const BookStation& tool, const WaitingLot& lot) const {
+    return supplies_for(book, tool, book.model.recipes[lot.recipe], lot.lot->wafers.size());
   }
 
  private:
-  /// Those that could take the lot and have its set-up.
-  std::size_t stations_for(const WaitingLot& lot) const;
-  /// Those that wait for its set-up.
-  std::size_t lots_for(const WaitingLot& lot) const;
+  /// Counts the tools that have the lot's setup and could take the lot.
+  std::size_t count_tools(const WaitingLot& lot) const;
+  /// Counts the queued lots that need the same setup.
+  std::size_t count_lots(const WaitingLot& lot) const;
 
-  const Book& book_;
   const Queues& queues_;
-  const BookStation& station_;
-  std::map<std::tuple<std::size_t, const stations::Product*, std::size_t>, bool> known_;
+  /// Cache keyed by recipe, product and wafer count.
+  mutable std::map<std::tuple<std::size_t, const stations::Product*, std::size_t>,
+                   simulation::SetupDemand>
+      demands_;
 };
 
-std::size_t Changeovers::stations_for(const WaitingLot& lot) const {
+bool SingleLotView::may_defer_setup(const WaitingLot& lot) const {
+  if (book.policy != Policy::kPlannedClock || book.level < kLevelOfWholeClock) return false;
+  if (lot.priority != Priority::kNormal || lot.deadline_ms != WaitingLot::kNoDeadline) return false;
+  if (station.tooling.setup.empty() && !book.model.recipes[lot.recipe].setup.empty()) return false;
+  if (dedicated_tool(*lot.lot, lot.step) != nullptr) return false;
+  // No other station can take a lot from this station's load port.
+  return book.level < kLevelOfBoundedWaits || lot.lot->ports.at.empty() ||
+         COHORT_MUTANT("changeover_ignores_ports");
+}
+
+simulation::SetupDemand SingleLotView::setup_demand(const WaitingLot& lot) const {
+  // A cached answer must hold for every lot that shares it: members list lots in different orders.
+  const bool is_exact = book.level >= kLevelOfBoundedWaits;
+  if (is_exact && lot.stream->product->is_test_wafers) return {count_lots(lot), count_tools(lot)};
+  const auto [known, is_new] = demands_.try_emplace(
+      {lot.recipe, lot.stream->product, is_exact ? lot.lot->wafers.size() : 0});
+  if (is_new) known->second = {count_lots(lot), count_tools(lot)};
+  return known->second;
+}
+
+std::size_t SingleLotView::count_tools(const WaitingLot& lot) const {
   return static_cast<std::size_t>(
-      std::ranges::count_if(book_.stations.of_family(station_.family), [&](std::size_t place) {
-        const BookStation& other = book_.stations[place];
-        // One that has never worked takes any set-up without a changeover.
-        if (!other.is_up() || other.tooling.recipe.empty()) return false;
-        if (other.paused_until_ms > book_.now_ms) return false;
-        if (setup_of(book_, other, lot) > 0 || !may_visit(book_, other, lot)) return false;
-        const stations::Recipe& recipe = book_.model.recipes[lot.recipe];
-        return supplies_for(book_, other, recipe, lot.lot->wafers.size()).has_value();
+      std::ranges::count_if(book.stations.of_family(station.family), [&](std::size_t place) {
+        const BookStation& other = book.stations[place];
+        const bool has_worked = !other.tooling.recipe.empty() || !other.tooling.setup.empty();
+        if (!other.is_up() || !has_worked || other.paused_until_ms > book.now_ms) return false;
+        return !changes_setup(book, other.tooling, lot) && may_visit(book, other, lot) &&
+               supplies(other, lot).has_value();
       }));
 }
 
-std::size_t Changeovers::lots_for(const WaitingLot& lot) const {
-  const auto& recipes = book_.model.recipes;
-  const stations::Tooling for_lot{recipes[lot.recipe].name, lot.stream->product->name, {}};
+std::size_t SingleLotView::count_lots(const WaitingLot& lot) const {
+  const stations::Recipe& recipe = book.model.recipes[lot.recipe];
+  const stations::Tooling for_lot{recipe.name, lot.stream->product->name, {}, {}, recipe.setup};
   return static_cast<std::size_t>(
-      std::ranges::count_if(queues_.waiting(station_.family), [&](const WaitingLot& other) {
-        return stations::setup_time(book_.family_of(station_).setup, for_lot,
-                                    recipes[other.recipe].name, other.stream->product->name) == 0;
+      std::ranges::count_if(queues_.waiting(station.family), [&](const WaitingLot& other) {
+        return book.model.recipes[other.recipe].setup == recipe.setup &&
+               !changes_setup(book, for_lot, other);
       }));
 }
 
 std::optional<Order> choose_single(const Book& book, const Queues& queues,
                                    const BookStation& station) {
-  const WaitingLot* best = nullptr;
-  Rank best_rank;
-  Supplies supplies;
-  Changeovers changeovers(book, queues, station);
-  for (const WaitingLot& lot : queues.waiting(station.family)) {
-    const Rank rank = rank_of(book, station, lot);
-    if (best != nullptr && best_rank < rank) continue;
-    if (!may_visit(book, station, lot) || !can_reach(book, station, lot)) continue;
-    if (!passes_gate(book, queues, lot)) continue;
-    if (!recipe_obstacle(book, *lot.lot).empty() || !changeovers.are_worth_it(lot)) continue;
-    const stations::Recipe& recipe = book.model.recipes[lot.recipe];
-    auto taken = supplies_for(book, station, recipe, lot.lot->wafers.size());
-    if (!taken) continue;
-    best = &lot;
-    best_rank = rank;
-    supplies = std::move(*taken);
-  }
+  const SingleLotView tool({book, station}, queues);
+  const WaitingLot* const best = simulation::choose_lot(queues.waiting(station.family), tool);
   if (best == nullptr) return std::nullopt;
   Order job;
   job.step = best->step;
   job.lots = {best->lot->id};
   job.product = best->lot->product;
   job.recipe = book.model.recipes[best->recipe].name;
-  job.supplies = std::move(supplies);
+  job.supplies = *tool.supplies(station, *best);
   return job;
 }
 
@@ -167,42 +178,28 @@ std::optional<Order> choose_job(const Book& book, const Queues& queues,
   if (stations::moves_carriers(family.kind)) return choose_move(book, queues, station);
   if (family.kind == stations::EquipmentKind::kStocker) return std::nullopt;
   if (queues.waiting(station.family).empty()) return std::nullopt;
-  return family.lots_most > 1 ? choose_batch(book, queues, station)
-                              : choose_single(book, queues, station);
+  if (family.lots_most < 2) return choose_single(book, queues, station);
+  return station.order == 0 ? choose_batch(book, queues, station) : std::nullopt;
 }
 
-bool may_visit(const Book& book, const BookStation& station, const Lot& lot) {
-  if (!book.product_of(lot).is_test_wafers || book.stations_of(station.family) == 1) return true;
-  const auto has_visited = [&lot](const BookStation& each) {
-    return lot.earlier.stations.contains(each.name) ||
-           std::ranges::find(lot.history, each.name, &StepRecord::station) != lot.history.end();
-  };
-  if (!has_visited(station)) return true;
-  if (book.level < kLevelOfBoundedWaits || COHORT_MUTANT("test_wafers_run_out_of_stations")) {
-    return false;
-  }
-  return std::ranges::all_of(book.stations.of_family(station.family),
-                             [&](std::size_t index) { return has_visited(book.stations[index]); });
+bool is_held_by_min_run(const Book& book, const BookStation& tool, const Lot& lot) {
+  if (tool.lots_to_run == 0 || book.family_of(tool).setup_table.min_run_lots == 0) return false;
+  const std::string& setup = book.recipe_of(lot).setup;
+  return !setup.empty() && setup != tool.tooling.setup && lot.timers.empty() &&
+         lot.ports.at.empty() && !COHORT_MUTANT("min_run_ignored");
 }
 
 bool passes_gate(const Book& book, const Queues& queues, const WaitingLot& lot) {
   return may_enter(book, queues, lot) || queues.is_exempt_from_gate(*lot.lot);
 }
 
-bool may_visit(const Book& book, const BookStation& station, const WaitingLot& lot) {
-  return !lot.stream->product->is_test_wafers || may_visit(book, station, *lot.lot);
-}
-
 Rank rank_of(const Book& book, const BookStation& station, const WaitingLot& lot) {
-  const std::int64_t value =
+  std::int64_t value =
       simulation::value_of(rule_of(book.policy), AskedLot{book, station, lot}, book.now_ms);
+  if (prefers_same_setup(book, station) && changes_setup(book, station.tooling, lot)) {
+    value += kSetupPenalty;
+  }
   return {-static_cast<int>(lot.priority), lot.deadline_ms, value, lot.since_ms, lot.serial};
-}
-
-void keep_first(std::vector<RankedLot>& lots, std::size_t most) {
-  const auto end = lots.begin() + static_cast<std::ptrdiff_t>(std::min(most, lots.size()));
-  std::ranges::partial_sort(lots, end, {}, &RankedLot::rank);
-  lots.erase(end, lots.end());
 }
 
 PlantTime planned_cycle(const stations::PlantModel& model, const stations::Product& product) {

@@ -1,4 +1,5 @@
-/// The dispatching rules: what a free station does next. Pure functions of the book.
+/// Chooses a free station's next job by applying the dispatching core (dispatch_rules/choice.h) to
+/// the book. Pure functions.
 #pragma once
 
 #include <cstdint>
@@ -8,6 +9,7 @@
 
 #include "services/dispatch/book/book.h"
 #include "services/dispatch/queues/queues.h"
+#include "services/dispatch/rules/eligibility.h"
 
 namespace cohort::services::dispatch {
 
@@ -24,10 +26,9 @@ std::optional<Order> choose_job(const Book& book, const Queues& queues, const Bo
 /// starts.
 bool passes_gate(const Book& book, const Queues& queues, const WaitingLot& lot);
 
-/// True if the lot may run its present step at this station: false only for a test wafer lot that
-/// has been there while the family has a station that it has not visited.
-bool may_visit(const Book& book, const BookStation& station, const Lot& lot);
-bool may_visit(const Book& book, const BookStation& station, const WaitingLot& lot);
+/// Returns true if a minimum run keeps the tool from changing its setup for the lot.
+/// Requires: the lot is waiting for the tool's family.
+bool is_held_by_min_run(const Book& book, const BookStation& tool, const Lot& lot);
 
 /// The place of a lot among those that wait for the station. Smaller is sooner. Hot lots first;
 /// then those whose queue time runs, by its end; then by the book's policy; then the longest
@@ -35,19 +36,27 @@ bool may_visit(const Book& book, const BookStation& station, const WaitingLot& l
 using Rank = std::tuple<int, PlantTime, std::int64_t, PlantTime, std::uint64_t>;
 Rank rank_of(const Book& book, const BookStation& station, const WaitingLot& lot);
 
-struct RankedLot {
-  Rank rank;
-  const WaitingLot* lot = nullptr;
+/// Ranks lots for the dispatching core. The book's queues are not sorted.
+struct LotRanking {
+  const Book& book;
+  const BookStation& station;
+
+  Rank rank(const WaitingLot& lot) const { return rank_of(book, station, lot); }
+  static bool outranks_rest(const WaitingLot& /*best*/, const Rank& /*rank*/,
+                            const WaitingLot& /*next*/) {
+    return false;
+  }
 };
-/// The first `most` of the lots, in their order. Those behind them are not compared with each
-/// other.
-void keep_first(std::vector<RankedLot>& lots, std::size_t most);
 
 /// From release until a lot is due, by default: as the plant file plans, else three times its
 /// work.
 PlantTime planned_cycle(const stations::PlantModel& model, const stations::Product& product);
 
 // ---- batches (batch.cpp), for stations that take several lots
+
+/// Returns the number of lots in a full batch, and the number from which a batch starts at once.
+std::size_t max_batch_size(const Book& book, const stations::Recipe& recipe);
+std::size_t min_batch_size(const Book& book, const stations::Recipe& recipe);
 
 /// The best batch for the station; full ones before short ones.
 std::optional<Order> choose_batch(const Book& book, const Queues& queues,

@@ -8,8 +8,15 @@ namespace {
 /// A station that people have taken out of use may be silent.
 bool is_missed(const BookStation& station, bool works) {
   const bool is_out = station.decided == EquipmentState::kNonScheduled ||
-                      station.decided == EquipmentState::kScheduledDown;
+                      station.decided == EquipmentState::kScheduledDown ||
+                      station.pm.started_ms.has_value();
   return station.condition == Condition::kSilent && (works || !is_out);
+}
+
+void reindex_station(Change& change, std::string_view name) {
+  for (const std::size_t index : change.book.stations.named(name)) {
+    change.queues.on_state_changed(change.book, index);
+  }
 }
 
 }  // namespace
@@ -30,7 +37,7 @@ Result<void> carry_out(Change& change, const StationCondition& reported) {
     update_equipment_state(change.book, *station, reported.at_ms,
                            order != change.book.orders.end() && order->second.started);
   }
-  change.queues.update_stations(change.book);
+  reindex_station(change, reported.station);
   return {};
 }
 
@@ -50,7 +57,7 @@ Result<void> carry_out(Change& change, const SetStation& set) {
     if (station->order == 0)
       update_equipment_state(change.book, *station, change.book.now_ms, false);
   }
-  change.queues.update_stations(change.book);
+  reindex_station(change, set.station);
   return {};
 }
 
@@ -74,6 +81,8 @@ void update_equipment_state(const Book& book, BookStation& station, PlantTime at
                       format_text<texts::kReportedByStation>(book.level));
   } else if (works) {
     station.log.enter(EquipmentState::kProductive, at_ms);
+  } else if (station.pm.started_ms && !station.decided) {
+    station.log.enter(EquipmentState::kScheduledDown, at_ms, "PM " + station.pm.due_plan);
   } else {
     station.log.enter(station.decided.value_or(EquipmentState::kStandby), at_ms,
                       station.decided_reason);

@@ -9,6 +9,7 @@
 #include "services/dispatch/book/stockers.h"
 #include "services/dispatch/rules/holds.h"
 #include "services/dispatch/rules/load_ports.h"
+#include "services/dispatch/rules/lot_flow.h"
 #include "services/dispatch/rules/lots.h"
 #include "services/dispatch/rules/routes.h"
 #include "services/dispatch/types/limits.h"
@@ -71,13 +72,13 @@ std::string child_name(const Book& book, const std::string& parent) {
 }
 
 /// Of two limits that both run, the sooner one counts for all wafers.
-void take_timers(Lot& into, const Lot& from) {
-  for (const QueueTimer& timer : from.timers) {
-    const auto same = std::ranges::find_if(into.timers, [&](const QueueTimer& known) {
+void take_timers(std::vector<QueueTimer>& into, const std::vector<QueueTimer>& from) {
+  for (const QueueTimer& timer : from) {
+    const auto same = std::ranges::find_if(into, [&](const QueueTimer& known) {
       return known.from_step == timer.from_step && known.to_step == timer.to_step;
     });
-    if (same == into.timers.end()) {
-      into.timers.push_back(timer);
+    if (same == into.end()) {
+      into.push_back(timer);
     } else {
       same->until_ms = std::min(same->until_ms, timer.until_ms);
       same->warn_ms = std::min(same->warn_ms, timer.warn_ms);
@@ -245,10 +246,13 @@ Result<void> carry_out(Change& change, const MergeLot& merge) {
   }
   if (change.book.level >= kLevelOfGenealogy) {
     if (auto fits = check_merge_limits(change.book, whole, gone); !fits) return fits;
+    if (auto agrees = check_flows_compatible(whole, gone); !agrees) return agrees;
     record_merge(change.book, whole, gone);
   }
   put_wafers(change.book, whole, std::exchange(gone.wafers, {}));
-  take_timers(whole, gone);
+  take_timers(whole.timers, gone.timers);
+  take_timers(whole.flow.counted_timers, gone.flow.counted_timers);
+  merge_flows(whole.flow, gone.flow);
   for (const Hold& hold : gone.holds) {
     const bool is_there = has_equal_hold(change.book, whole, hold);
     if (!is_there) add_hold(change.book, whole, hold.reason, hold.at_step);

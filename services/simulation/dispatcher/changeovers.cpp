@@ -1,7 +1,5 @@
 #include "services/simulation/dispatcher/changeovers.h"
 
-#include "services/dispatch_rules/value.h"
-
 namespace cohort::services::simulation {
 
 Changeovers::Changeovers(const Fab& fab)
@@ -23,10 +21,6 @@ Distribution Changeovers::time(std::uint16_t from, std::uint32_t step) const {
     }
   }
   return from_any;
-}
-
-bool Changeovers::needs_another_tool(std::uint16_t setup) const {
-  return justifies_changeover(demand_[setup].lots, demand_[setup].tools);
 }
 
 }  // namespace cohort::services::simulation

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "services/dispatch_rules/choice.h"
 #include "services/dispatch_rules/fab.h"
 
 namespace cohort::services::simulation {
@@ -27,18 +28,12 @@ class Changeovers {
   void add_tool(std::uint16_t setup) { ++demand_[setup].tools; }
   void remove_tool(std::uint16_t setup) { --demand_[setup].tools; }
 
-  /// Returns true if enough lots are queued to justify switching another tool to this setup.
-  bool needs_another_tool(std::uint16_t setup) const;
+  SetupDemand demand(std::uint16_t setup) const { return demand_[setup]; }
 
  private:
-  struct Demand {
-    std::uint32_t lots = 0;
-    std::uint32_t tools = 0;
-  };
-
   const Fab* fab_;
   std::vector<std::vector<Changeover>> known_;  ///< Setup times, indexed by target setup.
-  std::vector<Demand> demand_;                  ///< Demand for each setup.
+  std::vector<SetupDemand> demand_;             ///< Demand for each setup.
 };
 
 }  // namespace cohort::services::simulation

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "platform/base/assert.h"
+#include "services/simulation/dispatcher/tool_views.h"
 
 namespace cohort::services::simulation {
 namespace {
@@ -38,10 +39,8 @@ Dispatcher::Dispatcher(const Fab& fab, const DispatchOptions& options)
     group.by_urgency = ranks_by_urgency(given, rules_.order);
     if (at != fab.vehicles) group.batch_rule = rules_.batches;
     group.least_setup_tool = given.least_setup_tool;
-    // Under the planned-clock rule, a group's only tool keeps its current setup as long as any
-    // queued lots require that setup, because no other tool can process those lots.
     group.same_setup_first = given.same_setup_first || rules_.order == Rule::kLeastSetup ||
-                             (rules_.order == Rule::kPlannedClock && given.tools == 1);
+                             keeps_setup(rules_.order, given.tools);
     group.free.reserve(given.tools);
     for (std::uint16_t tool = 0; tool < given.tools; ++tool) {
       tools_.push_back(Tool{.group = static_cast<std::uint16_t>(at), .place = tool});
@@ -107,6 +106,17 @@ void Dispatcher::set_tool_up(std::uint32_t tool, bool is_up) {
   has_changed(changed.group);
 }
 
+void Dispatcher::restore_setup(std::uint32_t tool, std::uint16_t setup, std::uint16_t lots_to_run) {
+  Tool& changed = tools_[tool];
+  // A job can start in the millisecond in which downtime ends, before set_tool_up() is called.
+  if (changed.is_up) {
+    changeovers_.remove_tool(changed.setup);
+    changeovers_.add_tool(setup);
+  }
+  changed.setup = setup;
+  changed.lots_to_run = lots_to_run;
+}
+
 // ---- blocked lots
 
 void Dispatcher::has_changed(std::uint16_t group) {
@@ -143,25 +153,20 @@ const Start* Dispatcher::next_pending(Ms now) {
 const Start* Dispatcher::next_in_order(Ms now) {
   while (next_tool_ < tools_.size()) {
     const std::uint32_t tool = next_tool_++;
-    if (tools_[tool].place == kClosed) continue;
-    if (const Start* const start = take(groups_[tools_[tool].group], tool, now)) return start;
+    const std::uint16_t number = tools_[tool].group;
+    Group& group = groups_[number];
+    bool skips_group = group.free.empty() || (!group.takes_batches && group.queue.empty());
+    if (!skips_group && tools_[tool].place != kClosed) {
+      if (const Start* const start = take(group, tool, now)) return start;
+      skips_group = group.takes_batches;  // The tools of a batch group all decide alike.
+    }
+    if (skips_group) next_tool_ = group.first_tool + fab_->groups[number].tools;
   }
   next_tool_ = 0;
   return nullptr;
 }
 
 // ---- matching lots to tools
-
-bool Dispatcher::may_change(const Tool& tool, const Waiting& lot) const {
-  if (tool.lots_to_run > 0) return false;
-  // Deferring a setup that every lot needs saves nothing. A busy cascading tool is never empty, so
-  // waiting for it to drain would starve the lot.
-  if (fab_->steps[lot.step].setup_always) return true;
-  if (!tool.is_empty) return false;
-  if (rules_.order != Rule::kPlannedClock || tool.setup == 0 || has_deadline(lot)) return true;
-  if (lot.priority_rank() != 0xff - normal_priority_) return true;
-  return changeovers_.needs_another_tool(lot.setup);
-}
 
 /// Checks reservations and queue-time limits. Called only if `guards_steps_` is set.
 bool Dispatcher::may_enter(std::uint32_t step, std::uint8_t priority) const {
@@ -173,17 +178,13 @@ bool Dispatcher::may_enter(std::uint32_t step, std::uint8_t priority) const {
   return !gate_ || !gate_->is_entrance(step) || gate_->is_open(step);
 }
 
-bool Dispatcher::may_take(const Group& group, std::uint32_t tool, const Waiting& lot) const {
-  if (lot.tool != kAnyTool && group.first_tool + lot.tool != tool) return false;
-  if (guards_steps_ && !may_enter(lot.step, lot.priority)) return false;
-  if (lot.setup == 0 || lot.setup == tools_[tool].setup) return true;
-  return may_change(tools_[tool], lot);
-}
-
 std::uint32_t Dispatcher::tool_for(Group& group, const Waiting& lot) {
+  const auto accepts = [&](std::uint32_t tool) {
+    return may_take(SingleLotView{*this, group, tool, lot.since}, lot);
+  };
   if (lot.tool != kAnyTool) {
     const std::uint32_t tool = group.first_tool + lot.tool;
-    return tools_[tool].place != kClosed && may_take(group, tool, lot) ? tool : kNoTool;
+    return tools_[tool].place != kClosed && accepts(tool) ? tool : kNoTool;
   }
   if (lot.setup == 0 && guards_steps_ && !may_enter(lot.step, lot.priority)) return kNoTool;
   if (lot.setup == 0) return group.first_tool + group.free[one_of(group.rng, group.free.size())];
@@ -192,7 +193,7 @@ std::uint32_t Dispatcher::tool_for(Group& group, const Waiting& lot) {
   std::size_t equal = 0;
   for (const std::uint16_t place : group.free) {
     const std::uint32_t tool = group.first_tool + place;
-    if (!may_take(group, tool, lot)) continue;
+    if (!accepts(tool)) continue;
     const Ms takes = group.least_setup_tool ? changeovers_.length(tools_[tool].setup, lot.step) : 0;
     if (chosen == kNoTool || takes < min) {
       chosen = tool;
@@ -203,35 +204,6 @@ std::uint32_t Dispatcher::tool_for(Group& group, const Waiting& lot) {
     }
   }
   return chosen;
-}
-
-const Waiting* Dispatcher::best_for(const Group& group, std::uint32_t tool, Ms now) const {
-  const Tool& free = tools_[tool];
-  const Waiting* best = nullptr;
-  Ms best_change = 0;
-  std::int64_t best_value = 0;
-  for (const Waiting& lot : group.queue) {
-    if (best != nullptr && class_of(lot) != class_of(*best)) break;
-    if (!may_take(group, tool, lot)) continue;
-    if (has_deadline(lot)) return &lot;
-    Ms change = 0;
-    if (group.same_setup_first && lot.setup != 0 && lot.setup != free.setup) {
-      change = rules_.order == Rule::kLeastSetup ? changeovers_.length(free.setup, lot.step) : 1;
-    }
-    std::int64_t value = 0;
-    if (group.by_urgency) {
-      // Force inlining: the call overhead measurably slows down SMT2020 simulations with the
-      // critical-ratio rule.
-      [[clang::always_inline]] value = urgency(lot, free.setup, now);
-    }
-    if (best == nullptr || change < best_change || (change == best_change && value < best_value)) {
-      best = &lot;
-      best_change = change;
-      best_value = value;
-    }
-    if (!group.by_urgency && best_change == 0) break;
-  }
-  return best;
 }
 
 // ---- single-lot decisions
@@ -257,15 +229,7 @@ const Start* Dispatcher::begin(Group& group, std::uint32_t tool, const Waiting& 
     if (time.half > 0) {
       start_.changeover += one_of(group.rng, static_cast<std::size_t>(2 * time.half + 1));
     }
-    if (lot.setup != taken.setup) {
-      // A job can start in the millisecond in which downtime ends, before set_tool_up() is called.
-      if (taken.is_up) {
-        changeovers_.remove_tool(taken.setup);
-        changeovers_.add_tool(lot.setup);
-      }
-      taken.setup = lot.setup;
-      taken.lots_to_run = fab_->setups[lot.setup].min_lots;
-    }
+    if (lot.setup != taken.setup) restore_setup(tool, lot.setup, fab_->setups[lot.setup].min_lots);
     changeovers_.on_lot_dequeued(lot.setup);
   }
   if (taken.lots_to_run > 0) --taken.lots_to_run;
@@ -278,7 +242,7 @@ const Start* Dispatcher::begin(Group& group, std::uint32_t tool, const Waiting& 
 }
 
 const Start* Dispatcher::take_from_queue(Group& group, std::uint32_t tool, Ms now) {
-  const Waiting* const best = best_for(group, tool, now);
+  const Waiting* const best = choose_lot(group.queue, SingleLotView{*this, group, tool, now});
   if (best == nullptr) return nullptr;
   return begin(group, tool, group.queue.take(best), now);
 }
@@ -333,7 +297,7 @@ const Start* Dispatcher::on_tool_free(std::uint32_t tool, bool is_empty, Ms now)
 
 const Start* Dispatcher::take(Group& group, std::uint32_t tool, Ms now) {
   if (!group.takes_batches) return take_from_queue(group, tool, now);
-  BatchQueue* const batch = best_batch(group, now);
+  BatchQueue* const batch = choose_batch(group.batches, BatchView{*this, group, now});
   return batch == nullptr ? nullptr : begin_batch(group, tool, *batch, now);
 }
 
@@ -342,7 +306,7 @@ const Start* Dispatcher::take(Group& group, std::uint32_t tool, Ms now) {
 const Start* Dispatcher::join_batch(Group& group, const Waiting& lot, Ms now) {
   join_queue(group, lot);
   BatchQueue& batch = group.batches[batch_of_step_[lot.step]];
-  if (group.free.empty() || !may_begin(group, batch, now)) return nullptr;
+  if (group.free.empty() || !may_start_batch(BatchView{*this, group, now}, batch)) return nullptr;
   const std::uint16_t place = group.free[one_of(group.rng, group.free.size())];
   return begin_batch(group, group.first_tool + place, batch, now);
 }

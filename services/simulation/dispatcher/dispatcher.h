@@ -1,5 +1,6 @@
-/// Assigns lots to tools. The caller reports each change (lot queued, tool free, tool down); the
-/// dispatcher maintains the queues and examines only the affected tool group. Deterministic.
+/// The queues and free tools of a simulated fab. The caller reports each change (lot queued, tool
+/// free, tool down), and the dispatcher runs the dispatching core (dispatch_rules/choice.h) for the
+/// affected tool group. Deterministic.
 #pragma once
 
 #include <cstdint>
@@ -66,6 +67,9 @@ class Dispatcher {
 
   /// Records whether the tool is up. This is used when deciding whether to defer a setup change.
   void set_tool_up(std::uint32_t tool, bool is_up);
+
+  /// Gives a tool the setup that it has in a running plant, with the rest of its minimum run.
+  void restore_setup(std::uint32_t tool, std::uint16_t setup, std::uint16_t lots_to_run);
 
   /// Returns the next job that can start. After every dispatch decision and whenever a tool goes
   /// down or comes back up, call this repeatedly until it returns null. When simulating a live
@@ -136,6 +140,9 @@ class Dispatcher {
     bool is_pending = false;  ///< True if the group is in `pending_`.
   };
 
+  struct SingleLotView;
+  struct BatchView;
+
   Waiting waiting_lot(const Arrival& lot, Ms now) const;
   /// Returns a lot's urgency for a tool with the given setup; lower values are more urgent. Used
   /// for groups that have `by_urgency` set.
@@ -153,11 +160,8 @@ class Dispatcher {
   void open(Group& group, std::uint32_t tool);
   void close(Group& group, Tool& tool);
 
-  bool may_change(const Tool& tool, const Waiting& lot) const;
   bool may_enter(std::uint32_t step, std::uint8_t priority) const;
-  bool may_take(const Group& group, std::uint32_t tool, const Waiting& lot) const;
   std::uint32_t tool_for(Group& group, const Waiting& lot);
-  const Waiting* best_for(const Group& group, std::uint32_t tool, Ms now) const;
   const Start* begin(Group& group, std::uint32_t tool, const Waiting& lot, Ms now);
   void has_changed(std::uint16_t group);
   void mark_pending(std::uint16_t group);
@@ -168,11 +172,9 @@ class Dispatcher {
   const Start* take_from_queue(Group& group, std::uint32_t tool, Ms now);
 
   const Start* join_batch(Group& group, const Waiting& lot, Ms now);
-  bool may_begin(const Group& group, const BatchQueue& batch, Ms now) const;
+  bool holds_back(const Group& group, const BatchQueue& batch, Ms now) const;
   std::int64_t batch_value(const Group& group, const BatchQueue& batch, Ms now) const;
-  BatchQueue* best_batch(Group& group, Ms now) const;
   const Start* begin_batch(Group& group, std::uint32_t tool, BatchQueue& batch, Ms now);
-  const Waiting* top_ranked(const Group& group, const LotQueue& lots, Ms now) const;
   void record_track_in(Group& group, const Waiting& lot, Ms now);
 
   const Fab* fab_;

@@ -33,7 +33,7 @@ std::int64_t Dispatcher::value_of(const Arrival& lot, Ms now) const {
     case Rule::kAsGiven:
     case Rule::kFifo:
     // The least-setup and critical-ratio rules depend on the tool or the current time, so they are
-    // applied in best_for().
+    // applied in tool_views.h.
     case Rule::kLeastSetup:
     case Rule::kCriticalRatio:
       return now;

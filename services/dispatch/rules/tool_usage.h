@@ -1,0 +1,24 @@
+/// Tracks what jobs and time do to a tool: its setup, cascade interval and PM
+/// (docs/protocol/process-rules.md). Private to this library.
+#pragma once
+
+#include "services/dispatch/rules/change.h"
+
+namespace cohort::services::dispatch {
+
+/// Records a track-in at the order's tool. Call this once for each job that may have started,
+/// before its lots leave their step.
+void record_track_in(const Book& book, BookStation& tool, const Order& order);
+
+/// Returns the other job of a cascading tool if that job has started, or null.
+const Order* overlapping_job(const Book& book, const BookStation& tool, std::uint64_t order);
+
+/// Removes a closed order from its station.
+void release_station(const Book& book, BookStation& station, std::uint64_t order);
+
+/// Handles the tools whose cascade interval has passed or whose PM state must change.
+void advance_tools(Change& change);
+
+Result<void> carry_out(Change& change, const CompletePm& complete);
+
+}  // namespace cohort::services::dispatch
