@@ -130,9 +130,9 @@ Result<Lot*> find_skippable(Book& book, const SkipStep& skip) {
   auto lot = find_active(book, skip.lot);
   if (!lot) return lot;
   if (!is_unrecorded_step_in_doubt(book, **lot)) return find_idle(book, skip.lot, skip.reason);
-  return check_reason(book, skip.reason)
-      .and_then([&] { return check_verified(book, **lot); })
-      .and_then([&lot] { return lot; });
+  if (auto valid = check_reason(book, skip.reason); !valid) return std::unexpected(valid.error());
+  if (auto valid = check_verified(book, **lot); !valid) return std::unexpected(valid.error());
+  return lot;
 }
 
 }  // namespace

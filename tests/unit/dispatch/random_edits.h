@@ -26,6 +26,37 @@ class RandomEdits {
     return model;
   }
 
+  /// Returns the model with a process rule added or removed.
+  stations::PlantModel edit_process_rules(stations::PlantModel model) {
+    constexpr stations::PlantTime kHour = stations::kPlantHour;
+    stations::Route& route = pick(model.routes);
+    stations::Recipe& recipe = pick(model.recipes);
+    stations::Family& family = model.families[recipe.family];
+    const auto step = static_cast<std::uint16_t>(1 + index_in(route.steps));
+    const auto earlier = static_cast<std::uint16_t>(1 + random_.below(step));
+    const auto count = one_of<std::uint16_t>({0, 1, 2});
+    const auto choice = random_.below(14);
+    if (choice == 0) route.step_rules[step].sampling_ppm = 500'000;
+    if (choice == 1) route.step_rules[step].same_tool_as = earlier;
+    if (choice == 2) route.step_rules[step].wait_after_ms = one_of({kHour / 6, 3 * kHour});
+    if (choice == 3) route.step_rules[step].rework = {earlier, count, 400'000, 2};
+    if (choice == 4) route.step_rules.erase(step);
+    if (choice == 5) route.counted_limits.push_back({earlier, step, kHour});
+    if (choice == 6) recipe.qualified_tools = {pick(model.stations).name};
+    if (choice == 7) recipe.min_batch_lots = recipe.max_batch_lots = count;
+    if (choice == 8) family.pm_plans = {{"pm", true, 90, 20, kHour, random_.chance(0.5)}};
+    if (choice == 9) family.pm_plans = {{"pm", false, count * 9 * kHour, 0, kHour, count == 1}};
+    if (choice < 10) return model;
+    family.setup = {};
+    if (choice < 12) {
+      recipe.cascade_ms = count * stations::kPlantMinute;
+    } else {
+      recipe.setup = one_of({"X", "Y"});
+      family.setup_table = {{{"", recipe.setup, kHour}}, count, random_.chance(0.5)};
+    }
+    return model;
+  }
+
   template <typename T>
   T one_of(std::initializer_list<T> values) {
     return values.begin()[index_in(values)];

@@ -22,10 +22,14 @@ class Workload {
   explicit Workload(std::uint64_t seed)
       : plant(seed % 2 == 0 ? test::bay() : test::mini_fab(), seed),
         edits_(mix64(seed)),
-        random_(~seed) {
+        random_(~seed),
+        has_process_rules_(seed % 5 < 3) {
     apply(UseLevel{kNewestLevel});
     apply(KeepArchive{{4, 2, services::dispatch::limits::kYear}});
     for (int i = 0; i < 25; ++i) apply(ChangeModel{edits_.edit(book().model)});
+    for (int i = 0; has_process_rules_ && i < 30; ++i) {
+      apply(ChangeModel{edits_.edit_process_rules(book().model)});
+    }
     if (seed % 3 == 0) return;
     for (const stations::Station& station : book().model.stations) {
       apply(SetLoadPorts{station.name, edits_.one_of<std::uint8_t>({1, 2, 4})});
@@ -62,6 +66,15 @@ class Workload {
         CarriersRefused{lot.order, lot.ports.ahead, text},
         ApproveBody{edits_.pick(model.recipes).name, edits_.new_name(), stations::BodyFormat::kText,
                     number, std::string(64, 'a'), text, text}};
+    if (has_process_rules_ && random_.chance(0.2)) {
+      const std::string& tool = edits_.pick(model.stations).name;
+      return edits_.one_of<Command>(
+          {SkipStep{lot.id, lot.step, text}, DedicateLot{lot.id, number, tool, text},
+           DedicateLot{lot.id, lot.step, tool, text}, CompletePm{tool, "pm", text},
+           QualifyTool{tool, edits_.pick(model.recipes).name, random_.chance(0.5), text},
+           ReleaseLots{product, 1, "", Priority::kHot, {number, edits_.boundary_number(), number}},
+           ChangeModel{edits_.edit_process_rules(model)}});
+    }
     if (random_.chance(0.2)) return edits_.pick(boundaries);
     return random_.chance(0.12) ? ChangeModel{edits_.edit(model)} : plant.next();
   }
@@ -71,6 +84,11 @@ class Workload {
     std::vector<std::string> word;
     for (const QString& each : QString::fromStdString(stall.command).split(' ')) {
       word.push_back(each.toStdString());
+    }
+    if (word[2] == "qualify") return QualifyTool{word[3], word[4], true, "ok"};
+    if (word[2] == "complete-pm") return CompletePm{word[3], word[4], "ok"};
+    if (word[2] == "dedicate") {
+      return DedicateLot{word[3], static_cast<std::uint16_t>(std::stoul(word[5])), "", "ok"};
     }
     if (word[1] == "stations") return SetStation{word[3], *parse<EquipmentState>(word[4]), "ok"};
     if (word[1] == "recipes") return SetRecipe{word[3], *parse<RecipeState>(word[4]), "ok"};
@@ -85,18 +103,25 @@ class Workload {
   /// Returns the next recovery command: a report from a healthy station, a clock tick, or an
   /// operator action recommended by an alarm.
   std::optional<Command> next_recovery_step() {
-    if (!book().orders.empty()) return OrderDone{book().orders.begin()->first, plant.at, plant.at};
+    if (!book().orders.empty()) {
+      acted_ms_ = plant.at;
+      return OrderDone{book().orders.begin()->first, plant.at, plant.at};
+    }
     for (const BookStation& station : book().stations) {
       if (station.condition != Condition::kMaintenance) continue;
       return StationCondition{station.name, Condition::kUp, plant.at};
     }
-    if (const auto tick = plant.book.next_tick()) {
+    // PM plans make the clock tick forever, so people act after some days without a job.
+    const auto tick = plant.book.next_tick();
+    if (tick && (!book().plan.empty() || plant.at < acted_ms_ + (72 * stations::kPlantHour))) {
       plant.at = *tick;
       return Tick{};
     }
     if (const auto stalls = find_stalls(book()); !stalls.empty()) return advised(stalls.front());
     for (const auto& [id, lot] : book().active) {
-      if (lot.state != LotState::kHeld) return std::nullopt;
+      if (lot.state == LotState::kHeld) continue;
+      plant.at = tick.value_or(plant.at);
+      return tick ? std::optional<Command>(Tick{}) : std::nullopt;
     }
     const Lot& held = book().active.begin()->second;
     if (held.question.order != 0) return ResolveLot{held.id, true, "ok"};
@@ -116,6 +141,8 @@ class Workload {
  private:
   test::RandomEdits edits_;
   Rng random_;
+  bool has_process_rules_;
+  PlantTime acted_ms_ = 0;  ///< Time of the last job during the recovery.
 };
 
 /// Returns the name of a lot or station that has changed but is not listed, or an empty string.
@@ -181,7 +208,7 @@ class TstBookProperties : public QObject {
     int full_scans = 0;
     constexpr int kCommands = 600;
     for (int i = 0; i < kCommands; ++i) {
-      // Other commands recheck every station, which would hide a missed update.
+      // Some commands recheck every station, which would hide a missed update.
       Command command = run.next();
       const PlantTime now = run.book().now_ms;
       while (i % 4 != 0 && !is_job_report(command)) command = run.plant.next();

@@ -1,0 +1,296 @@
+// Goal: the book follows docs/protocol/process-rules.md.
+// Method: a line with one family of two tools, whose transfers complete at once.
+#include <fmt/format.h>
+
+#include <QtTest>
+
+#include "services/dispatch/plant_book.h"
+#include "services/dispatch/report.h"
+#include "services/dispatch/stalls.h"
+
+using namespace cohort;
+using namespace cohort::services::dispatch;
+
+namespace {
+
+using stations::kPlantHour;
+using stations::kPlantMinute;
+
+/// Returns a model whose route has the steps r1 to r4, all on the tools A and B.
+stations::PlantModel line_model() {
+  stations::PlantModel model;
+  model.layout = {{"In", "Fab", "Out"}, {{0, 1, 1000, false, ""}, {1, 2, 1000, false, ""}}};
+  model.families.resize(2);
+  model.families[0].name = "etch";
+  model.families[0].kind = stations::EquipmentKind::kEtcher;
+  model.families[0].area = 1;
+  model.families[1].name = "cart";
+  model.families[1].kind = stations::EquipmentKind::kTransporter;
+  model.stations = {{"A", 0}, {"B", 0}, {"V", 1}};
+  for (const char* name : {"r1", "r2", "r3", "r4"}) {
+    model.recipes.push_back({name, 0, kPlantHour, false, {}, {}});
+  }
+  model.routes = {{"route", {0, 1, 2, 3}, {}}};
+  model.products = {{"P"}};
+  return model;
+}
+
+class RuleLine {
+ public:
+  explicit RuleLine(const stations::PlantModel& model) : plant(model, Policy::kFifo) {
+    apply(UseLevel{kNewestLevel});
+  }
+
+  const Book& book() const { return plant.book(); }
+  const Lot& lot(const char* name) const { return *book().lot(name); }
+
+  /// Applies a command and the transfers that follow. Returns false if the command was refused.
+  bool apply(const Command& command) {
+    const bool is_accepted = !plant.apply(*decode_command(encode_command(command)), now).refused;
+    while (const std::uint64_t move = book().station("V")->order) {
+      plant.apply(OrderDone{move, now, now}, now);
+    }
+    return is_accepted;
+  }
+  void start(const char* name, std::uint16_t step = 0) {
+    apply(ReleaseLots{"P", 1, name, Priority::kNormal, {.step = step}});
+  }
+  void finish(const char* name) { apply(OrderDone{lot(name).order, now, now}); }
+  void advance_to(PlantTime time) {
+    now = time;
+    apply(Tick{});
+  }
+  void take_down(const char* tool) { apply(SetStation{tool, EquipmentState::kEngineering, "x"}); }
+
+  std::string tool_of(const char* name) const {
+    return lot(name).order == 0 ? "none" : book().orders.at(lot(name).order).station;
+  }
+  /// Runs the lot until it stops. Returns its steps, with the skipped ones in parentheses.
+  std::string run(const char* name) {
+    while (lot(name).order != 0) finish(name);
+    std::string text;
+    for (const StepRecord& done : lot(name).history) {
+      text += done.is_skipped() ? fmt::format("({})", done.step) : std::to_string(done.step);
+    }
+    return text;
+  }
+  std::string advice() const {
+    const std::vector<Stall> stalls = find_stalls(book());
+    return stalls.empty() ? "none" : stalls.front().command;
+  }
+
+  PlantBook plant;
+  PlantTime now = 0;
+};
+
+}  // namespace
+
+class TstProcessRules : public QObject {
+  Q_OBJECT
+ private slots:
+  void qualification_selectsToolAndRecallsJob() {
+    auto model = line_model();
+    model.recipes[0].qualified_tools = {"B"};
+    RuleLine line(model);
+    line.start("L");
+    QCOMPARE(line.tool_of("L"), "B");
+    QVERIFY(line.apply(QualifyTool{"B", "r1", false, "particles"}));
+    QCOMPARE(line.tool_of("L"), "none");
+    QCOMPARE(line.advice(), "cohort stations qualify B r1 --reason TEXT");
+    QVERIFY(!line.apply(QualifyTool{"V", "r1", true, "x"}));
+    QVERIFY(line.apply(QualifyTool{"A", "r1", true, "passed"}));
+    QCOMPARE(line.tool_of("L"), "A");
+  }
+
+  void dedication_waitsForTheToolUntilCleared() {
+    auto model = line_model();
+    model.routes[0].step_rules[2].same_tool_as = 1;
+    RuleLine line(model);
+    line.start("L");
+    line.apply(OrderStarted{line.lot("L").order});
+    line.take_down("A");
+    line.finish("L");
+    QCOMPARE(line.tool_of("L"), "none");
+    QCOMPARE(line.advice(), "cohort lots dedicate L --step 2 --clear --reason TEXT");
+    QVERIFY(line.apply(SplitLot{"L", 5, "M", "x"}));
+    QCOMPARE(line.tool_of("M"), "none");
+    QVERIFY(line.apply(DedicateLot{"L", 4, "A", "x"}));
+    QVERIFY(line.apply(DedicateLot{"M", 4, "B", "x"}));
+    QVERIFY(!line.apply(MergeLot{"M", "L", "x"}));
+    QVERIFY(line.apply(DedicateLot{"L", 2, "", "overlay is not critical"}));
+    QCOMPARE(line.tool_of("L"), "B");
+  }
+
+  void routeChange_movesDedicationWithItsStep() {
+    auto model = line_model();
+    RuleLine line(model);
+    line.start("L");
+    line.apply(HoldLot{"L", "x"});
+    line.apply(DedicateLot{"L", 3, "B", "x"});
+    model.routes[0].steps = {0, 1, 1, 2, 3};
+    QVERIFY(line.apply(ChangeModel{model}));
+    QVERIFY(line.apply(ChangeRoute{"L", 1, "x"}));
+    QVERIFY((line.lot("L").flow.dedications == std::map<std::uint16_t, std::string>{{4, "B"}}));
+  }
+
+  void sampling_runsTheGivenFraction() {
+    auto model = line_model();
+    model.routes[0].step_rules[1].sampling_ppm = 300'000;
+    RuleLine line(model);
+    line.apply(ReleaseLots{"P", 1000, ""});
+    const auto sampled = std::ranges::count_if(
+        line.book().active, [](const auto& each) { return each.second.step == 1; });
+    QVERIFY2(sampled > 255 && sampled < 345, "expected 300, within three standard deviations");
+  }
+
+  void skipStep_recordsReasonAndEndsQueueTime() {
+    auto model = line_model();
+    model.routes[0].queue_limits = {{1, 2, kPlantHour}};
+    RuleLine line(model);
+    line.start("L");
+    QVERIFY(!line.apply(SkipStep{"L", 1, "already dispatched"}));
+    line.apply(HoldLot{"L", "x", 2});
+    line.finish("L");
+    QVERIFY(line.apply(SkipStep{"L", 2, "tool is down"}));
+    QVERIFY(!line.apply(SkipStep{"L", 2, "tool is down"}));
+    QCOMPARE(line.lot("L").history.back().skip_reason, "tool is down");
+    QVERIFY(line.lot("L").timers.empty());
+    QCOMPARE(line.lot("L").state, LotState::kHeld);
+    line.apply(ReleaseHold{"L"});
+    QCOMPARE(line.run("L"), "1(2)34");
+  }
+
+  void rework_runsItsRouteUpToTheLimit() {
+    auto model = line_model();
+    model.routes[0].step_rules[2].rework = {1, 1, stations::kAlwaysPpm, 2};
+    RuleLine line(model);
+    line.start("L");
+    QCOMPARE(line.run("L"), "12312312(3)");
+    QCOMPARE(line.lot("L").state, LotState::kHeld);
+    QVERIFY(!line.apply(ReworkLot{"L", 1, "x"}));
+    model.routes[0].step_rules[2].rework = {1, 1, 0, 3};
+    line.apply(ChangeModel{model});
+    QVERIFY(line.apply(ReworkLot{"L", 3, "x"}));
+    line.apply(ReleaseHold{"L"});
+    QCOMPARE(line.run("L"), "12312312(3)312(3)4");
+  }
+
+  void timedWaits_addUpAndViolateCountedLimit() {
+    auto model = line_model();
+    model.routes[0].step_rules[1].wait_after_ms = kPlantHour;
+    model.routes[0].step_rules[2] = {.sampling_ppm = 1, .wait_after_ms = kPlantHour};
+    model.routes[0].counted_limits = {{1, 3, kPlantHour}};
+    RuleLine line(model);
+    line.start("L");
+    QCOMPARE(line.run("L"), "1(2)");
+    line.advance_to((2 * kPlantHour) - 1);
+    QCOMPARE(line.tool_of("L"), "none");
+    QVERIFY(line.plant.next_tick() == 2 * kPlantHour);
+    line.advance_to(2 * kPlantHour);
+    QCOMPARE(line.run("L"), "1(2)34");
+    QCOMPARE(line.book().counters.queue_limits_exceeded, 1U);
+  }
+
+  void minimumRun_delaysOtherSetupsForADay() {
+    auto model = line_model();
+    model.families[0].setup_table = {{{"", "X", kPlantHour}, {"", "Y", kPlantHour}}, 3};
+    model.recipes[0].setup = "X";
+    model.recipes[1].setup = "Y";
+    RuleLine line(model);
+    line.take_down("B");
+    line.start("L");
+    QCOMPARE(line.run("L"), "1");
+    line.start("M");
+    QCOMPARE(line.run("M"), "1");
+    RuleLine patient = line;
+    patient.advance_to(24 * kPlantHour);
+    QCOMPARE(patient.tool_of("L"), "A");
+    line.start("N");
+    line.finish("N");
+    QCOMPARE(line.tool_of("L"), "A");
+  }
+
+  void batch_startsAtMinimumAndStopsAtMaximum() {
+    auto model = line_model();
+    model.families[0].lots_most = 6;
+    model.recipes[0].min_batch_lots = 2;
+    model.recipes[0].max_batch_lots = 3;
+    RuleLine line(model);
+    line.take_down("B");
+    line.apply(ReleaseLots{"P", 7, ""});
+    const auto job = [&line] { return line.book().orders.at(line.book().station("A")->order); };
+    QCOMPARE(job().lots.size(), 2U);
+    QVERIFY(!job().short_batch);
+    line.finish("P-001");
+    QCOMPARE(job().lots.size(), 3U);
+  }
+
+  void cascading_admitsOneFollowerAfterTheInterval() {
+    auto model = line_model();
+    model.recipes[3].cascade_ms = 20 * kPlantMinute;
+    model.recipes[2].setup = "X";
+    RuleLine line(model);
+    line.take_down("B");
+    line.start("L", 4);
+    line.start("other-setup", 3);
+    line.start("M", 4);
+    line.start("N", 4);
+    line.apply(OrderStarted{line.lot("L").order});
+    QCOMPARE(line.tool_of("M"), "none");
+    QVERIFY(line.plant.next_tick() == 20 * kPlantMinute);
+    line.advance_to(20 * kPlantMinute);
+    QCOMPARE(line.tool_of("M"), "A");
+    line.apply(OrderStarted{line.lot("M").order});
+    line.advance_to(kPlantHour);
+    QCOMPARE(line.tool_of("N"), "none");
+    line.apply(OrderDone{line.lot("L").order, 0, kPlantHour});
+    QCOMPARE(line.tool_of("N"), "A");
+    QCOMPARE(line.book().station("A")->log.state, EquipmentState::kProductive);
+    line.apply(OrderDone{line.lot("M").order, 20 * kPlantMinute, 80 * kPlantMinute});
+    QCOMPARE(line.book().station("A")->busy_ms, 80 * kPlantMinute);
+  }
+
+  void pmByWafers_waitsForSignOff() {
+    auto model = line_model();
+    model.families[0].pm_plans = {{"clean", true, 50, 50, kPlantHour, true}};
+    RuleLine line(model);
+    line.take_down("B");
+    line.start("L");
+    QVERIFY(!line.apply(CompletePm{"A", "clean", "the tool is busy"}));
+    QCOMPARE(line.run("L"), "12");
+    line.advance_to(9 * kPlantHour);
+    QCOMPARE(line.book().station("A")->log.state, EquipmentState::kScheduledDown);
+    QCOMPARE(line.advice(), "cohort stations complete-pm A clean --reason TEXT");
+    QVERIFY(line.apply(CompletePm{"A", "clean", "done"}));
+    QCOMPARE(line.run("L"), "1234");
+  }
+
+  void pmByTime_isStaggeredAndEndsByItself() {
+    auto model = line_model();
+    model.families[0].pm_plans = {
+        {"daily", false, 24 * kPlantHour, 2 * kPlantHour, kPlantHour, false}};
+    RuleLine line(model);
+    std::string downs;
+    for (int i = 0; i < 6; ++i) {
+      line.advance_to(line.plant.next_tick().value_or(0));
+      downs += fmt::format(" {}", line.now / kPlantHour);
+      for (const BookStation& tool : line.book().stations) downs += tool.is_up() ? "" : tool.name;
+    }
+    QCOMPARE(downs, " 2A 3 14B 15 26A 27");
+  }
+
+  void startOptions_areAppliedAndNeedLevel4() {
+    RuleLine line(line_model());
+    const ReleaseLots start{"P", 1, "L", Priority::kHot, {7, -kPlantHour, 3}};
+    QCOMPARE(level_of(start), 4U);
+    QVERIFY(line.apply(start));
+    QCOMPARE(line.lot("L").wafers.size(), 7U);
+    QCOMPARE(line.lot("L").due_ms, -kPlantHour);
+    QCOMPARE(line.run("L"), "34");
+    QVERIFY(!line.apply(ReleaseLots{"P", 1, "", Priority::kHot, {.wafers = 26}}));
+    QVERIFY(!line.apply(ReleaseLots{"P", 1, "", Priority::kHot, {.step = 5}}));
+  }
+};
+
+QTEST_GUILESS_MAIN(TstProcessRules)
+#include "tst_process_rules.moc"
