@@ -297,6 +297,9 @@ class Equipment {
   /// and what is awaited waits until the link is kept again. Until the first call, and always with
   /// a station whose link does not stay, the link is there as long as there is work.
   virtual void keep_link(bool /*is_kept*/) {}
+  /// True keeps a link that is not persistent open for a while after its last use. Changing to
+  /// false closes an idle link at once.
+  virtual void set_linger(bool /*lingers*/) {}
   virtual void listen(StationHandlers /*handlers*/) {}
   /// How it is talked to, until the next call. Null: the plant file does not say, and the station
   /// has not been reached yet.

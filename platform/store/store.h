@@ -5,6 +5,7 @@
 
 #include <functional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "platform/base/bytes.h"
@@ -34,6 +35,15 @@ class Store {
   /// could be wrong.
   /// Errors (to `done`): kIo, kLimit (a record beyond kRecordBytes). Blocks: never.
   virtual void append(Bytes record, Done done) = 0;
+
+  /// Appends several records, with one disk sync if the store supports it. Calls `done` once.
+  /// Requires: `records` is not empty.
+  virtual void append_all(std::vector<Bytes> records, Done done) {
+    for (std::size_t index = 0; index + 1 < records.size(); ++index) {
+      append(std::move(records[index]), [](const Result<void>&) {});  // The last one fails too.
+    }
+    append(std::move(records.back()), std::move(done));
+  }
 
   /// Replaces all records by these in one atomic step, ordered with the appends before and after it
   /// (a checkpoint). `done` as for append.

@@ -19,6 +19,7 @@ struct CoordinatorCohort::Parts : std::enable_shared_from_this<CoordinatorCohort
   Parts(client::Process& process, Options opts)
       : tooling(process),
         options(std::move(opts)),
+        pending(options.affinity),
         described(process, "requests", [this] { return describe(); }) {}
 
   Tooling tooling;

@@ -12,6 +12,7 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "platform/client/process.h"
 #include "platform/tools/group_rpc.h"
@@ -48,6 +49,19 @@ using OnRequest = std::function<void(const client::Delivery& request)>;
 using OnTakeover = std::function<void(const client::Delivery& request, ProcessId failed,
                                       ProcessId successor, std::uint64_t view)>;
 
+/// Selects coordinators by resource, for resources that serve one member at a time. All pending
+/// requests for a resource have the same coordinator, also after a failover. A resource without
+/// pending requests stays with its holder, unless another member has far fewer requests.
+/// Requires: requests and results are totally ordered, and both functions give the same result at
+/// all members.
+struct Affinity {
+  /// Returns the resource that a request needs, or an empty string to select by the caller's site.
+  std::function<std::string(const client::Delivery& request)> resource_of = nullptr;
+  /// Returns the one of `members` that holds the resource.
+  std::function<ProcessId(const std::string& resource, const std::vector<ProcessId>& members)>
+      holder_of = nullptr;
+};
+
 /// A coordinator-cohort entry of a group. The table of pending requests is replicated state, so add
 /// it to the StateTransfer as a domain. A member that joined after a request takes part in it only
 /// if all participants are gone; then the current members choose a coordinator by the same rule. So
@@ -65,6 +79,7 @@ class CoordinatorCohort {
     /// The order of the replies with copies. kTotal orders all results; kCausal is cheaper if
     /// results of different requests commute.
     client::Order result_order = client::Order::kTotal;
+    Affinity affinity = {};  ///< Optional; set both functions or neither.
   };
   CoordinatorCohort(client::Process& process, Options options);
   ~CoordinatorCohort();

@@ -165,6 +165,7 @@ struct NewsSubscription::Parts : std::enable_shared_from_this<NewsSubscription::
   std::shared_ptr<NewsHub> hub;
   std::string pattern;
   std::uint32_t back_issues = 0;
+  NewsOptions options;
   std::function<void(const NewsItem&)> on_item;
   std::uint64_t number = 0;  ///< number of the subscription
   GroupId group;             ///< the service that has enrolled it, or is about to
@@ -175,6 +176,7 @@ struct NewsSubscription::Parts : std::enable_shared_from_this<NewsSubscription::
   client::Process::Subscription views;
 
   void take(const client::Message& message);
+  void take_item(const NewsItem& item);
   void note_taken(const NewsItem& item) const;
   void acknowledge();
   void turn_to(GroupId service);
@@ -184,10 +186,18 @@ struct NewsSubscription::Parts : std::enable_shared_from_this<NewsSubscription::
 };
 
 void NewsSubscription::Parts::take(const client::Message& message) {
-  const NewsItem item = item_of(message);
   if (message.group("group") != group) return;  // from an earlier service
-  if (item.number <= last) {                    // a repetition by another member of the service
+  if (!message.has("items")) return take_item(item_of(message));
+  for (const client::Message& item : message.list("items")) {
+    if (!dropped) take_item(item_of(item));
+  }
+}
+
+void NewsSubscription::Parts::take_item(const NewsItem& item) {
+  if (item.number <= last) {  // a repetition by another member of the service
     COHORT_PROBE("news.came_again");
+    // That member may have started so far back that repetitions fill its window.
+    if (options.after && ++since_acknowledgement >= news_protocol::kAcknowledgeEvery) acknowledge();
     return;
   }
   last = item.number;
@@ -211,6 +221,7 @@ void NewsSubscription::Parts::acknowledge() {
   since_acknowledgement = 0;
   client::Message message;
   message.set("subscription", number).set("number", last);
+  if (options.is_batched) message.set("batched", true);
   client::Tooling::Outgoing outgoing;
   outgoing.to.groups.push_back(group);
   outgoing.entry = news_protocol::kAcknowledgeEntry;
@@ -240,6 +251,8 @@ void NewsSubscription::Parts::turn_to(GroupId service) {
 client::Message NewsSubscription::Parts::enrolment() const {
   client::Message request;
   request.set("subscription", number).set("pattern", pattern).set("back_issues", back_issues);
+  if (options.is_batched) request.set("batched", true);
+  if (options.after) request.set("after", group == options.group ? *options.after : 0);
   return request;
 }
 
@@ -248,12 +261,12 @@ task::Task<Result<void>> NewsSubscription::Parts::enrol(std::shared_ptr<Parts> p
     const auto group = co_await NewsHub::find_group(parts->hub);
     if (!group) co_return std::unexpected(group.error());
     parts->turn_to(*group);
-    CallOptions options;
-    options.order = client::Order::kTotal;
+    CallOptions call_options;
+    call_options.order = client::Order::kTotal;
     client::Destinations to;
     to.groups.push_back(*group);
     auto replies = co_await call(parts->hub->process(), std::move(to),
-                                 news_protocol::kSubscribeEntry, parts->enrolment(), options);
+                                 news_protocol::kSubscribeEntry, parts->enrolment(), call_options);
     if (replies && !replies->front().message.flag("ok", true)) {
       co_return make_error(Errc::kRefused, replies->front().message.text("error"));
     }
@@ -276,6 +289,7 @@ task::Task<Result<void>> NewsSubscription::Parts::enrol(std::shared_ptr<Parts> p
 
 task::Task<void> NewsSubscription::Parts::enrol_again(std::shared_ptr<Parts> parts) {
   parts->back_issues = news_protocol::kBackIssues;  // everything that the next service has received
+  parts->options.group = {};
   const auto enrolled = co_await enrol(parts);
   static_cast<void>(enrolled);  // fails only if the session is over
 }
@@ -283,7 +297,13 @@ task::Task<void> NewsSubscription::Parts::enrol_again(std::shared_ptr<Parts> par
 NewsSubscription::NewsSubscription(client::Process& process, std::string pattern,
                                    std::uint32_t back_issues,
                                    std::function<void(const NewsItem&)> on_item)
+    : NewsSubscription(process, std::move(pattern), back_issues, {}, std::move(on_item)) {}
+
+NewsSubscription::NewsSubscription(client::Process& process, std::string pattern,
+                                   std::uint32_t back_issues, NewsOptions options,
+                                   std::function<void(const NewsItem&)> on_item)
     : parts_(std::make_shared<Parts>()) {
+  parts_->options = options;
   parts_->hub = NewsHub::of(process);
   parts_->pattern = std::move(pattern);
   parts_->back_issues = back_issues;

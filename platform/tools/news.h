@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "platform/client/process.h"
@@ -40,6 +41,17 @@ void use_news_of(client::Process& process, std::string group);
 Result<void> post_news(client::Process& process, std::string subject, client::Message body,
                        WallTime posted);
 
+/// Optional settings of a subscription. Members of releases 0.1 and 0.2 ignore them.
+struct NewsOptions {
+  /// True if postings may be delayed by up to 100 ms, so that one message carries several.
+  bool is_batched = false;
+  /// Number of the posting after which to start, instead of with the back issues. This reaches
+  /// further back (docs/protocol/news.md). Earlier back issues may still arrive after a failover.
+  std::optional<std::uint64_t> after = std::nullopt;
+  /// The service that assigned that number. Any other service starts with its oldest posting.
+  GroupId group = {};
+};
+
 /// Receives each later posting that matches its pattern, once and in the order of posting, even if
 /// members of the service fail (guarantee W1). With `back_issues` it first receives the last N
 /// earlier ones. If all members have failed, it enrols with the next service and receives
@@ -48,6 +60,8 @@ class NewsSubscription {
  public:
   NewsSubscription(client::Process& process, std::string pattern, std::uint32_t back_issues,
                    std::function<void(const NewsItem&)> on_item);
+  NewsSubscription(client::Process& process, std::string pattern, std::uint32_t back_issues,
+                   NewsOptions options, std::function<void(const NewsItem&)> on_item);
   ~NewsSubscription();
   /// Enrols, after waiting until the news service exists. Errors: kRefused (the pattern, or too
   /// many subscriptions), kClosed. Costs: 1 ABCAST, and a reply from each member.

@@ -70,10 +70,9 @@ void NewsBoard::acknowledge(Key key, std::uint64_t number) {
 
 const NewsBoard::Posting* NewsBoard::next_after(std::uint64_t number,
                                                 const std::string& pattern) const {
-  for (const Posting& each : postings_) {
-    if (each.number > number && protocol::matches(pattern, each.subject)) return &each;
-  }
-  return nullptr;
+  auto each = std::ranges::upper_bound(postings_, number, {}, &Posting::number);
+  while (each != postings_.end() && !protocol::matches(pattern, each->subject)) ++each;
+  return each == postings_.end() ? nullptr : &*each;
 }
 
 std::uint64_t NewsBoard::dropped_after(std::uint64_t number) const {

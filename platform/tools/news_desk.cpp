@@ -1,6 +1,7 @@
 #include "platform/tools/news_desk.h"
 
 #include <algorithm>
+#include <deque>
 #include <map>
 #include <optional>
 #include <utility>
@@ -10,6 +11,7 @@
 #include "platform/client/tooling.h"
 #include "platform/tools/described.h"
 #include "platform/tools/group_rpc.h"
+#include "platform/tools/news_backlog.h"
 #include "platform/tools/news_protocol.h"
 
 namespace cohort::tools {
@@ -25,6 +27,21 @@ namespace {
 /// delay the others.
 constexpr std::size_t kUnacknowledged = 4 * protocol::kAcknowledgeEvery;
 constexpr std::size_t kReadBytes = 32 * 1024;
+constexpr Duration kNewsBatchInterval = millis(100);
+
+/// A subscription's NewsOptions. They are not replicated, so a member that joins may lack them.
+struct SubscriberHints {
+  bool is_batched = false;
+  std::optional<std::uint64_t> acknowledged;  ///< Replaces the board's value, which starts later.
+};
+
+/// The progress of a subscription at the member that serves it.
+struct SendCursor {
+  std::uint64_t position = 0;  ///< Number of the last posting that was sent or skipped.
+  std::uint64_t missed = 0;    ///< Number of dropped postings not yet reported.
+  std::deque<std::uint64_t> unacknowledged;
+  MonotonicTime next_batch_at = {};
+};
 
 NewsBoard::Key key_of(const Delivery& delivery) {
   return {delivery.sender, static_cast<std::uint64_t>(delivery.message.integer("subscription"))};
@@ -68,10 +85,12 @@ struct NewsDesk::Parts : std::enable_shared_from_this<NewsDesk::Parts> {
   Described described;
   GroupId group;
   NewsBoard board;
-  /// For each subscription that this member serves, the last number sent.
-  std::map<NewsBoard::Key, std::uint64_t> served;
+  NewsBacklog backlog{board};
+  std::map<NewsBoard::Key, SubscriberHints> hints;
+  std::map<NewsBoard::Key, SendCursor> served;
   std::vector<client::Process::Subscription> watches;
   bool waits_for_room = false;
+  MonotonicTime serve_at = kNever;  ///< Time at which delayed batches are sent.
 
   Message on_post(const Delivery& delivery);
   Message take(ProcessId poster, const Message& message);
@@ -84,7 +103,10 @@ struct NewsDesk::Parts : std::enable_shared_from_this<NewsDesk::Parts> {
 
   void serve_all();
   void serve(NewsBoard::Key key, const NewsBoard::Subscription& subscription);
-  bool send(NewsBoard::Key key, const NewsBoard::Posting& posting, std::uint64_t missed);
+  void serve_later(MonotonicTime at);
+  /// Sends one message. Returns false if there is nothing to send, or no room.
+  bool send_next(NewsBoard::Key key, const std::string& pattern, bool is_batched,
+                 SendCursor& cursor);
   static task::Task<void> serve_when_room(std::shared_ptr<Parts> parts);
   void note_posting(const NewsBoard::Posting& posting) const;
   Message describe() const;
@@ -119,7 +141,7 @@ Message NewsDesk::Parts::take(ProcessId poster, const Message& message) {
   posting.poster = poster;
   posting.subject = message.text("subject");
   posting.body = message.message("body").encode();
-  const Result<std::uint64_t> posted = board.post(std::move(posting));
+  const Result<std::uint64_t> posted = backlog.post(std::move(posting));
   if (!posted) {
     if (log) log("posting from " + to_string(poster) + " refused: " + posted.error().text);
     return refused(posted.error());
@@ -135,6 +157,12 @@ Message NewsDesk::Parts::on_subscribe(const Delivery& delivery) {
   const Result<std::uint64_t> enrolled = board.subscribe(
       key_of(delivery), delivery.message.text("pattern"), static_cast<std::uint64_t>(back_issues));
   if (!enrolled) return refused(enrolled.error());
+  SubscriberHints& hint = hints[key_of(delivery)];
+  hint.is_batched = delivery.message.flag("batched");
+  if (delivery.message.has("after") && !hint.acknowledged) {
+    const auto after = static_cast<std::uint64_t>(delivery.message.integer("after"));
+    hint.acknowledged = std::min(after, board.last_number());
+  }
   served.erase(key_of(delivery));
   serve_all();
   Message answer;
@@ -144,6 +172,7 @@ Message NewsDesk::Parts::on_subscribe(const Delivery& delivery) {
 
 void NewsDesk::Parts::on_unsubscribe(const Delivery& delivery) {
   board.unsubscribe(key_of(delivery));
+  hints.erase(key_of(delivery));
   served.erase(key_of(delivery));
 }
 
@@ -151,13 +180,22 @@ void NewsDesk::Parts::on_acknowledge(const Delivery& delivery) {
   const std::int64_t number = delivery.message.integer("number");
   if (number > 0) board.acknowledge(key_of(delivery), static_cast<std::uint64_t>(number));
   const auto found = board.subscriptions().find(key_of(delivery));
-  if (found != board.subscriptions().end()) serve(found->first, found->second);
+  if (found == board.subscriptions().end()) return;
+  SubscriberHints& hint = hints[found->first];
+  hint.is_batched = delivery.message.flag("batched");
+  if (hint.acknowledged && number > 0) {
+    hint.acknowledged =
+        std::clamp(static_cast<std::uint64_t>(number), *hint.acknowledged, board.last_number());
+  }
+  serve(found->first, found->second);
 }
 
 void NewsDesk::Parts::on_view(const client::ViewChange& change) {
   if (change.view.group != group) return;
   if (!tooling.is_member(group)) {
     board = {};
+    backlog.clear();
+    hints.clear();
     served.clear();
     return;
   }
@@ -166,7 +204,9 @@ void NewsDesk::Parts::on_view(const client::ViewChange& change) {
 
 void NewsDesk::Parts::forget(const std::function<bool(ProcessId)>& gone) {
   board.remove_subscribers(gone);
-  std::erase_if(served, [&gone](const auto& row) { return gone(row.first.first); });
+  const auto is_gone = [&gone](const auto& row) { return gone(row.first.first); };
+  std::erase_if(served, is_gone);
+  std::erase_if(hints, is_gone);
 }
 
 void NewsDesk::Parts::serve_all() {
@@ -182,29 +222,73 @@ void NewsDesk::Parts::serve(NewsBoard::Key key, const NewsBoard::Subscription& s
   }
   // For a subscription taken over from another member, everything after the last acknowledgement is
   // sent again.
-  const auto [place, is_new] = served.try_emplace(key, subscription.acknowledged);
-  std::uint64_t& sent = place->second;
-  if (is_new && COHORT_MUTANT("news_goes_on_from_the_last")) sent = board.last_number();
-  if (is_new && subscription.acknowledged < board.last_number()) COHORT_PROBE("news.sent_again");
-  std::size_t outstanding =
-      board.count_between(subscription.acknowledged, sent, subscription.pattern);
-  while (outstanding < kUnacknowledged) {
-    const NewsBoard::Posting* const posting = board.next_after(sent, subscription.pattern);
-    if (posting == nullptr || !send(key, *posting, board.dropped_after(sent))) return;
-    sent = posting->number;
-    ++outstanding;
+  const SubscriberHints& hint = hints[key];
+  const std::uint64_t acknowledged = hint.acknowledged.value_or(subscription.acknowledged);
+  const auto [place, is_new] = served.try_emplace(key);
+  SendCursor& cursor = place->second;
+  cursor.position = std::max(cursor.position, acknowledged);
+  if (is_new && COHORT_MUTANT("news_goes_on_from_the_last")) cursor.position = board.last_number();
+  if (is_new && acknowledged < board.last_number()) COHORT_PROBE("news.sent_again");
+  std::deque<std::uint64_t>& window = cursor.unacknowledged;
+  while (!window.empty() && window.front() <= acknowledged) window.pop_front();
+  while (window.size() < kUnacknowledged && cursor.position < board.last_number()) {
+    const bool is_partial = board.last_number() - cursor.position < protocol::kAcknowledgeEvery;
+    if (hint.is_batched && is_partial && tooling.scheduler().now() < cursor.next_batch_at) {
+      return serve_later(cursor.next_batch_at);
+    }
+    if (!send_next(key, subscription.pattern, hint.is_batched, cursor)) return;
   }
 }
 
-bool NewsDesk::Parts::send(NewsBoard::Key key, const NewsBoard::Posting& posting,
-                           std::uint64_t missed) {
-  Message message = message_of(posting);
+void NewsDesk::Parts::serve_later(MonotonicTime at) {
+  if (serve_at <= at) return;
+  serve_at = at;
+  tooling.scheduler().call_at(at, [weak = weak_from_this(), at] {
+    const auto parts = weak.lock();
+    if (!parts || parts->serve_at != at || parts->tooling.closed()) return;
+    parts->serve_at = kNever;
+    parts->serve_all();
+  });
+}
+
+bool NewsDesk::Parts::send_next(NewsBoard::Key key, const std::string& pattern, bool is_batched,
+                                SendCursor& cursor) {
+  const std::uint64_t dropped = backlog.dropped_after(cursor.position);
+  cursor.missed += dropped;
+  cursor.position += dropped;
+  const std::size_t max_count = is_batched ? kUnacknowledged - cursor.unacknowledged.size() : 1;
+  Message::List items;
+  std::vector<std::uint64_t> numbers;
+  for (std::size_t bytes = 0; items.size() < max_count && bytes < kReadBytes;) {
+    const NewsBoard::Posting* const posting =
+        backlog.next_after(numbers.empty() ? cursor.position : numbers.back(), pattern);
+    if (posting == nullptr) break;
+    items.push_back(message_of(*posting));
+    numbers.push_back(posting->number);
+    bytes += posting->body.size();
+  }
+  if (items.empty()) {
+    cursor.position = board.last_number();
+    return false;
+  }
+  if (cursor.missed > 0) items.front().set("missed", cursor.missed);
+  Message message;
+  if (is_batched) {
+    message.set("items", std::move(items));
+  } else {
+    message = std::move(items.front());
+  }
   message.set("subscription", key.second).set("group", group);
-  if (missed > 0) message.set("missed", missed);
   client::Tooling::Outgoing outgoing;
   outgoing.to.processes.push_back(key.first);
   outgoing.entry = protocol::kItemEntry;
-  if (tooling.send(outgoing, message)) return true;
+  if (tooling.send(outgoing, message)) {
+    cursor.position = numbers.back();
+    cursor.missed = 0;
+    cursor.unacknowledged.insert(cursor.unacknowledged.end(), numbers.begin(), numbers.end());
+    cursor.next_batch_at = tooling.scheduler().now() + kNewsBatchInterval;
+    return true;
+  }
   if (!std::exchange(waits_for_room, true)) {
     tooling.scheduler().spawn(serve_when_room(shared_from_this()));
   }
@@ -336,6 +420,8 @@ Bytes NewsDesk::encode_state() const {
 }
 
 Result<void> NewsDesk::decode_state(ByteView state) {
+  parts_->backlog.clear();
+  parts_->hints.clear();
   return parts_->board.decode(state);
 }
 

@@ -22,11 +22,13 @@ namespace cohort::tools::news_protocol {
 inline constexpr std::uint8_t kPostEntry = 16;
 /// ABCAST to the group: {subscription (the subscriber's own number), pattern, back_issues} ->
 /// {number}, the last posting before the enrolment. Postings may arrive before this reply.
+/// Optional: `batched` and `after` (NewsOptions).
 inline constexpr std::uint8_t kSubscribeEntry = 17;
 /// ABCAST to the group: {subscription}. No reply. Not needed if the subscriber fails.
 inline constexpr std::uint8_t kUnsubscribeEntry = 18;
 /// CBCAST to the group: {subscription, number}: the subscriber has handled all postings up to that
-/// number. Due after at most kAcknowledgeEvery postings. No reply.
+/// number. Due after at most kAcknowledgeEvery postings. No reply. It repeats `batched`, for
+/// members that have joined since the enrolment.
 inline constexpr std::uint8_t kAcknowledgeEntry = 19;
 /// CBCAST to the group: {pattern, last (at most kBackIssues), offset} -> {number, items: list of
 /// postings, the newest last, as many as fit one message; `next_offset` if there are more}.
@@ -34,7 +36,8 @@ inline constexpr std::uint8_t kReadEntry = 20;
 
 /// CBCAST from the serving member to the subscriber: {group, subscription, number, subject,
 /// posted_ns, poster, body, missed}. `missed` is the number of earlier postings that were dropped
-/// before they could be sent; absent: none.
+/// before they could be sent; absent: none. A batched subscription gets {group, subscription,
+/// items: list of the other fields}.
 inline constexpr std::uint8_t kItemEntry = 12;
 
 inline constexpr std::size_t kAcknowledgeEvery = 32;

@@ -11,6 +11,10 @@ namespace cohort::tools {
 
 namespace {
 
+/// A holder is overloaded if it has this many requests, and a quarter, more than another member.
+/// The margin keeps resources from moving with random fluctuations.
+constexpr std::size_t kLoadMargin = 16;
+
 bool lists(const std::vector<ProcessId>& members, ProcessId process) {
   return std::find(members.begin(), members.end(), process) != members.end();
 }
@@ -86,12 +90,54 @@ ProcessId pick_coordinator(ProcessId caller, const std::vector<ProcessId>& candi
   return candidates[caller.site().value % candidates.size()];
 }
 
+std::string PendingRequests::resource_of(const PendingRequest& pending) const {
+  return affinity_.resource_of ? affinity_.resource_of(pending.request) : std::string();
+}
+
+ProcessId PendingRequests::select(const std::string& resource, ProcessId holder,
+                                  const std::vector<ProcessId>& candidates) const {
+  const auto busy = resources_.find(resource);
+  if (busy != resources_.end()) return busy->second.coordinator;
+  const auto load = [this](ProcessId member) {
+    return loads_.contains(member) ? loads_.at(member) : 0;
+  };
+  const ProcessId least = *std::ranges::min_element(candidates, {}, load);
+  return load(holder) >= load(least) + (load(least) / 4) + kLoadMargin ? least : holder;
+}
+
+void PendingRequests::index(const PendingRequest& pending) {
+  const std::string name = resource_of(pending);
+  if (name.empty()) return;
+  Resource& resource = resources_[name];
+  resource.coordinator = pending.coordinator;
+  ++resource.requests;
+  ++loads_[pending.coordinator];
+}
+
+void PendingRequests::unindex(const PendingRequest& pending) {
+  const std::string name = resource_of(pending);
+  if (name.empty()) return;
+  if (--resources_.at(name).requests == 0) resources_.erase(name);
+  if (--loads_.at(pending.coordinator) == 0) loads_.erase(pending.coordinator);
+}
+
+void PendingRequests::clear() {
+  requests_.clear();
+  resources_.clear();
+  loads_.clear();
+}
+
 const PendingRequest& PendingRequests::add(client::Delivery request) {
   const client::MessageId id = request.id;
   PendingRequest pending;
   pending.participants = request.view.members;
-  pending.coordinator = pick_coordinator(request.sender, pending.participants);
   pending.request = std::move(request);
+  const std::vector<ProcessId>& members = pending.participants;
+  const std::string resource = resource_of(pending);
+  pending.coordinator = resource.empty()
+                            ? pick_coordinator(pending.request.sender, members)
+                            : select(resource, affinity_.holder_of(resource, members), members);
+  index(pending);
   const auto [place, is_new] = requests_.emplace(id, std::move(pending));
   COHORT_ASSERT(is_new, "a request was delivered twice");
   return place->second;
@@ -105,21 +151,34 @@ const PendingRequest* PendingRequests::find(const client::MessageId& request) co
 std::optional<PendingRequest> PendingRequests::finish(const client::MessageId& request) {
   auto found = requests_.extract(request);
   if (found.empty()) return std::nullopt;
+  unindex(found.mapped());
   return std::move(found.mapped());
 }
 
 std::vector<Takeover> PendingRequests::on_view(const std::vector<ProcessId>& members) {
-  std::vector<Takeover> takeovers;
+  // The members that take part in all requests for a resource: those of its oldest request.
+  std::map<std::string, std::vector<ProcessId>> common;
   for (auto& [id, pending] : requests_) {
     // A participant that has left is not one again when it returns, because its caller no longer
     // waits for it.
     std::erase_if(pending.participants, [&](ProcessId each) { return !lists(members, each); });
     if (lists(members, pending.coordinator)) continue;
-    std::vector<ProcessId> candidates = pending.participants;
+    unindex(pending);
+    std::vector<ProcessId>& shared = common[resource_of(pending)];
+    const std::size_t count = pending.participants.size();
+    if (shared.empty() || (count > 0 && count < shared.size())) shared = pending.participants;
+  }
+  std::vector<Takeover> takeovers;
+  for (auto& [id, pending] : requests_) {
+    if (lists(members, pending.coordinator)) continue;
+    const std::string resource = resource_of(pending);
+    std::vector<ProcessId> candidates = resource.empty() ? pending.participants : common[resource];
     if (candidates.empty()) COHORT_PROBE("cc.all_participants_gone");
     if (candidates.empty()) candidates = members;
     pending.failed = pending.coordinator;
-    pending.coordinator = pick_coordinator(pending.request.sender, candidates);
+    pending.coordinator = resource.empty() ? pick_coordinator(pending.request.sender, candidates)
+                                           : select(resource, candidates.front(), candidates);
+    index(pending);
     ++pending.takeovers;
     takeovers.push_back({id, pending.failed, pending.coordinator});
   }
@@ -143,7 +202,9 @@ Result<void> PendingRequests::decode(ByteView bytes) {
     requests.emplace(id, std::move(pending));
   }
   if (auto done = in.finish(); !done) return done;
+  clear();
   requests_ = std::move(requests);
+  for (const auto& [id, pending] : requests_) index(pending);
   return {};
 }
 

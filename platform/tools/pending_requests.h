@@ -6,9 +6,12 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <string>
+#include <utility>
 #include <vector>
 
 #include "platform/client/process.h"
+#include "platform/tools/coordinator_cohort.h"
 
 namespace cohort::tools {
 
@@ -35,6 +38,9 @@ struct Takeover {
 
 class PendingRequests {
  public:
+  PendingRequests() = default;
+  explicit PendingRequests(Affinity affinity) : affinity_(std::move(affinity)) {}
+
   /// A request was delivered. Requires: it is not pending already; its view has members.
   const PendingRequest& add(client::Delivery request);
   const PendingRequest* find(const client::MessageId& request) const;
@@ -49,14 +55,30 @@ class PendingRequests {
 
   std::size_t size() const { return requests_.size(); }
   const std::map<client::MessageId, PendingRequest>& all() const { return requests_; }
-  void clear() { requests_.clear(); }
+  void clear();
 
   Bytes encode() const;
   /// Errors: kMalformed; then the table is unchanged.
   Result<void> decode(ByteView bytes);
 
  private:
+  struct Resource {
+    ProcessId coordinator;
+    std::size_t requests = 0;
+  };
+  std::string resource_of(const PendingRequest& pending) const;
+  /// Returns the resource's coordinator if it has one. Otherwise returns `holder`, or the least
+  /// loaded candidate if the holder is overloaded.
+  ProcessId select(const std::string& resource, ProcessId holder,
+                   const std::vector<ProcessId>& candidates) const;
+  void index(const PendingRequest& pending);
+  void unindex(const PendingRequest& pending);
+
+  Affinity affinity_;
   std::map<client::MessageId, PendingRequest> requests_;
+  // Indexes over the requests that need a resource; they are not transferred.
+  std::map<std::string, Resource> resources_;
+  std::map<ProcessId, std::size_t> loads_;
 };
 
 }  // namespace cohort::tools

@@ -91,8 +91,11 @@ task::Task<Result<void>> NewsFollower::start() {
     }
     parts->moved.pulse();
   };
+  tools::NewsOptions options;
+  options.is_batched = parts_->options.hand_in_all != nullptr;
+  if (parts_->options.reads_backlog) options.after = 0;
   parts_->subscription = std::make_unique<tools::NewsSubscription>(
-      process, parts_->options.pattern, parts_->options.back_issues, take);
+      process, parts_->options.pattern, parts_->options.back_issues, options, take);
   process.scheduler().spawn(follow(parts_));
   co_return co_await parts_->subscription->enrol();
 }

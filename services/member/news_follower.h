@@ -24,6 +24,8 @@ class NewsFollower {
     std::function<task::Task<bool>(tools::NewsItem)> hand_in;
     /// Or the oldest of those that wait, at most kTogether, in their order.
     std::function<task::Task<bool>(std::vector<tools::NewsItem>)> hand_in_all = nullptr;
+    /// True to start with all postings that the news service still has.
+    bool reads_backlog = false;
   };
   static constexpr std::size_t kTogether = 100;
   /// Requires: the member outlives the follower.

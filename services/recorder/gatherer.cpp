@@ -15,7 +15,7 @@ namespace cohort::services::recorder {
 
 namespace {
 
-constexpr std::uint32_t kBackIssues = 1000;  ///< all that the news keep
+constexpr std::uint32_t kBackIssues = 1000;  ///< For news members that ignore NewsOptions.
 constexpr Duration kRetryPause = millis(200);
 /// Between two updates: what comes meanwhile goes together.
 constexpr Duration kGatherTime = millis(100);
@@ -109,16 +109,23 @@ task::Task<void> Gatherer::hand_in_all() {
       co_await moved_.wait();
       continue;
     }
+    const MonotonicTime began = process.scheduler().now();
     const bool taken = co_await hand_in_some();
-    co_await process.scheduler().sleep_for(taken ? kGatherTime : kRetryPause);
+    // The news service already batches at this interval, so a full pause would double the delay.
+    const MonotonicTime next =
+        taken ? began + kGatherTime : process.scheduler().now() + kRetryPause;
+    co_await process.scheduler().sleep_until(next);
   }
 }
 
 void Gatherer::subscribe() {
   last_number_ = known_service_ = 0;
   ++news_service_;
+  const tools::NewsOptions options{
+      .is_batched = true, .after = state_.last_news(), .group = state_.news_group()};
   subscription_ = std::make_unique<tools::NewsSubscription>(
-      member_.process(), "*", kBackIssues, [this](const tools::NewsItem& item) { take(item); });
+      member_.process(), "*", kBackIssues, options,
+      [this](const tools::NewsItem& item) { take(item); });
 }
 
 task::Task<void> Gatherer::enrol() {

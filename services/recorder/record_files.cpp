@@ -90,6 +90,7 @@ void RecordFiles::begin(const Item& state) {
   const ChapterName name = name_of(state);
   Result<RecordState> begins = RecordState::decode(state.bytes);
   COHORT_ASSERT(begins.has_value(), "a record file must begin with a snapshot");
+  commit();
   store_.reset();  // what it was given is written before it goes
   Result<std::unique_ptr<store::Store>> store = shelf_.open(name);
   if (!store) return (*on_failure_)(store.error());
@@ -114,10 +115,22 @@ void RecordFiles::begin(const Item& state) {
 
 void RecordFiles::add(const Item& entry) {
   COHORT_ASSERT(store_ && entry.number == last_ + 1, "entries must be consecutive");
-  store_->append(entry.bytes, done());
+  uncommitted_.push_back(entry.bytes);
+  if (!defers_commit_) commit();
   newest_.entries.push_back(entry.bytes);
   ++last_;
   digest_ = digest_after(digest_, entry.bytes);
+}
+
+void RecordFiles::commit_together(const std::function<void()>& calls) {
+  defers_commit_ = true;
+  calls();
+  defers_commit_ = false;
+  commit();
+}
+
+void RecordFiles::commit() {
+  if (!uncommitted_.empty()) store_->append_all(std::exchange(uncommitted_, {}), done());
 }
 
 void RecordFiles::drop_oldest() {

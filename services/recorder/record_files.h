@@ -61,6 +61,8 @@ class RecordFiles {
   void begin(const Item& state);
   /// Requires: a chapter has begun, and the entry's number is last() + 1.
   void add(const Item& entry);
+  /// Runs `calls`, and commits the entries that they add together.
+  void commit_together(const std::function<void()>& calls);
   /// Forgets entries that the other members never had. Ensures: last() <= number.
   void cut_after(std::uint64_t number);
 
@@ -73,6 +75,7 @@ class RecordFiles {
   Result<Chapter> read_file(const ChapterName& name);
   Result<void> open(const ChapterName& name);
   void replace();
+  void commit();
   store::Store::Done done() const;
   void drop_oldest();
   void measure();
@@ -83,6 +86,8 @@ class RecordFiles {
   ChapterName name_;  ///< of the newest
   std::unique_ptr<store::Store> store_;
   Chapter newest_;
+  std::vector<Bytes> uncommitted_;
+  bool defers_commit_ = false;
   std::uint64_t last_ = 0;
   std::uint64_t digest_ = 0;
   ChapterName read_name_;  ///< of the last older one that was read

@@ -49,7 +49,9 @@ class RecordState {
   bool is_new_news_service(GroupId group) const;
   /// The next number of the present news service counts, whatever was taken from it before.
   void forget_news() { last_news_ = 0; }
-  /// Likewise for site views.
+  GroupId news_group() const { return news_group_; }
+  std::uint64_t last_news() const { return last_news_; }
+  /// Does for site views what take_news() does for news.
   std::optional<std::uint64_t> take_site_view(std::uint64_t view);
   std::uint64_t last_site_view() const { return last_site_view_; }
   /// Remembers a note's ID. Returns false if the note is a duplicate of a recent one.

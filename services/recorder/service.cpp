@@ -79,7 +79,11 @@ task::Task<Result<void>> RecorderService::start() {
 // ---- the record
 
 client::Message RecorderService::apply(const client::Delivery& delivery) {
-  const client::Message& change = delivery.message;
+  files_.commit_together([&] { apply_items(delivery.message); });
+  return {};
+}
+
+void RecorderService::apply_items(const client::Message& change) {
   if (change.flag("renumbered")) state_.forget_news();
   for (const client::Message& item : change.list("items")) {
     const std::string kind = item.text("kind");
@@ -94,7 +98,6 @@ client::Message RecorderService::apply(const client::Delivery& delivery) {
     if (missed && *missed > 0) add_hole(change, item, "site views came and went", *missed);
     if (missed) add(kSiteView, change, item);
   }
-  return {};
 }
 
 void RecorderService::apply_news(const client::Message& change, const client::Message& item) {

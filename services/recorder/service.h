@@ -40,6 +40,7 @@ class RecorderService {
  private:
   tools::LoggedGroup::Options logged();
   client::Message apply(const client::Delivery& delivery);
+  void apply_items(const client::Message& change);
   void apply_news(const client::Message& change, const client::Message& item);
   void add(std::string subject, const client::Message& change, const client::Message& item);
   void add_hole(const client::Message& change, const client::Message& item, std::string_view reason,

@@ -27,6 +27,7 @@ bool may_have_forgotten(const stations::JobStatus& status, const Order& order,
 
 task::Task<std::optional<client::Message>> Moves::reserve_path(Order order,
                                                                stations::Equipment* vehicle) {
+  if (order.at.empty() && order.way.empty()) co_return std::nullopt;  // A controller routes it.
   task::Scheduler& scheduler = parts_.member.process().scheduler();
   while (!parts_.member.process().closed() &&
          parts_.permits.interest_in(order) == Interest::kWanted) {

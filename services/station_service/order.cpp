@@ -177,6 +177,7 @@ Result<Order> order_of(const wire::Message& message) {
   order.tell_start = message.flag("tell_start");
   order.watchers = message.group("watchers");
   order.permit_memory_ns = message.integer("permit_memory_ns");
+  order.is_cascaded = message.flag("cascaded");
   order.was_sent = message.flag("again");
   return order;
 }
@@ -196,6 +197,7 @@ wire::Message to_message(const Order& order) {
   if (order.watchers.valid()) message.set("watchers", order.watchers);
   if (order.needs_permit) message.set("permit", true);
   if (order.permit_memory_ns != 0) message.set("permit_memory_ns", order.permit_memory_ns);
+  if (order.is_cascaded) message.set("cascaded", true);
   if (order.was_sent) message.set("again", true);
   if (!order.recipe_text.empty()) message.set("recipe_text", order.recipe_text);
   if (!order.bodies.empty()) message.set("bodies", to_rows(order.bodies));

@@ -36,6 +36,7 @@ struct Order : stations::Job {
   GroupId watchers;              ///< that hear why the job does not begin; invalid: none
   bool was_sent = false;         ///< perhaps to members that have gone since: it may have begun
   bool needs_permit = false;     ///< scheduling must permit each start
+  bool is_cascaded = false;      ///< True if the job follows another one that is still in the tool.
   /// Identity of the station's memory at an earlier permit; zero if there was none.
   std::int64_t permit_memory_ns = 0;
   bool operator==(const Order&) const = default;
@@ -58,8 +59,8 @@ wire::Message::List to_rows(const std::vector<ToolBody>& bodies);
 void describe(const Order& order, wire::Message& body);
 
 /// As bytes (platform/wire/byte_fields.h): without the recipe's text and bodies, the carriers,
-/// the load ports, the watchers, `was_sent` and the permit. Only the acting member needs them,
-/// and has the request itself.
+/// the load ports, the watchers, `was_sent`, `is_cascaded` and the permit. Only the acting member
+/// needs them, and has the request itself.
 void fields(auto& io, wire::Of<Order> auto& x) {
   io(x.number, x.key, x.kind, x.station, x.step, x.product, wire::at_most(kLotsPerOrder, x.lots));
   io(wire::at_most(kLotsPerOrder, x.passes), x.from, x.to, x.stocker, x.at);

@@ -167,6 +167,13 @@ bool OrderTable::has_job(const std::string& station, const std::string& lot) con
   });
 }
 
+bool OrderTable::has_earlier_job(const Order& order) const {
+  return std::ranges::any_of(orders_at(order.station).running, [&](const std::string& key) {
+    const OrderRow& row = rows_.at(key);
+    return row.order.number < order.number && row.coordinator.valid();
+  });
+}
+
 bool OrderTable::may_be_half_prepared(const Order& order) const {
   const StationOrders& orders = orders_at(order.station);
   const auto is_other_job = [&order](const std::string& key) { return key != order.key; };

@@ -99,6 +99,8 @@ class OrderTable {
   const ExpectedCarriers& carriers() const { return carriers_; }
   /// An order that is not over has this lot at the station.
   bool has_job(const std::string& station, const std::string& lot) const;
+  /// Returns true if a member coordinates an earlier order at the same station.
+  bool has_earlier_job(const Order& order) const;
   /// Returns true if the order's station may still have the setup of a job that never started. Only
   /// the completion of the station's previous job rules this out.
   bool may_be_half_prepared(const Order& order) const;

@@ -21,8 +21,9 @@ constexpr Duration kPermitStatusRetryDelay = millis(200);
 task::Task<Result<PermitReply>> call_scheduling(client::Process& process, PermitRequest request) {
   const Result<client::GroupView> view = co_await process.look_up(kSchedulingGroup);
   if (!view) co_return std::unexpected(view.error());
+  if (view->members.empty()) co_return make_error(Errc::kUnknownGroup, "scheduling has no members");
   client::Destinations to;
-  to.groups.push_back(view->group);
+  to.processes.push_back(view->members.front());
   tools::CallOptions options;
   options.timeout = kPermitLifetime;
   client::Message message = wire::to_message(request);

@@ -34,6 +34,9 @@ constexpr Duration kUnexpectedAlarmTimeout = seconds(600);
 /// Number of lost readings between consecutive log entries.
 constexpr std::uint64_t kLostPerLog = 100'000;
 
+/// Smaller services release idle links at once, so that people can connect to simulated stations.
+constexpr std::size_t kMinLingeringLinks = 65;
+
 const char* condition_name(std::uint8_t condition) {
   return condition == stations::kConditionUp       ? "up"
          : condition == stations::kConditionFailed ? "failed"
@@ -102,6 +105,7 @@ struct PersistentLinks::Parts : std::enable_shared_from_this<PersistentLinks::Pa
     std::optional<MonotonicTime> unexpected_at;
     /// True if this member has raised the unexpected-message alarm since acquiring the link.
     bool has_raised_unexpected = false;
+    bool lingers = false;
   };
 
   Parts(ServiceMember& owner, Options settings) : member(owner), options(std::move(settings)) {}
@@ -118,6 +122,10 @@ struct PersistentLinks::Parts : std::enable_shared_from_this<PersistentLinks::Pa
   bool check_lease();
   /// Acquires or releases the link. Returns true if the relay has to be updated.
   bool update_link(const std::string& name, Link& link);
+  bool owns(const std::string& name) const {
+    return is_running() &&
+           link_owner(options.table, member.view().members, name) == member.process().id();
+  }
   void update_relay() const;
   void update();
   void update(const std::string& name);
@@ -236,6 +244,10 @@ bool PersistentLinks::Parts::check_lease() {
 }
 
 bool PersistentLinks::Parts::update_link(const std::string& name, Link& link) {
+  if (link.lingers && !(may_keep_links && owns(name))) {
+    link.lingers = false;
+    link.station->set_linger(false);
+  }
   if (connects_per_order(*link.station)) {
     link.is_owned.reset();  // The station has no persistent link.
     return false;
@@ -358,7 +370,10 @@ void PersistentLinks::start() {
 }
 
 void PersistentLinks::set_station(const std::string& name, stations::Equipment* station) {
-  if (const auto old = parts_->links.extract(name)) old.mapped().station->keep_link(false);
+  if (const auto old = parts_->links.extract(name)) {
+    old.mapped().station->set_linger(false);
+    old.mapped().station->keep_link(false);
+  }
   if (station == nullptr) return;
   parts_->links[name].station = station;
   parts_->listen_to(name);
@@ -371,6 +386,17 @@ void PersistentLinks::update() {
 
 void PersistentLinks::update(const std::string& station) {
   parts_->update(station);
+}
+
+void PersistentLinks::linger(const std::string& station) {
+  const auto link = parts_->links.find(station);
+  if (link == parts_->links.end() || parts_->links.size() < kMinLingeringLinks) return;
+  link->second.lingers = true;
+  link->second.station->set_linger(true);
+}
+
+bool PersistentLinks::may_linger_elsewhere(const std::string& station) const {
+  return parts_->links.size() >= kMinLingeringLinks && !parts_->owns(station);
 }
 
 bool PersistentLinks::connects_per_order(const stations::Equipment& station) {

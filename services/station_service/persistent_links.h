@@ -49,6 +49,11 @@ class PersistentLinks {
   void update();
   /// Updates the ownership of one link. Call when one of the station's orders changes.
   void update(const std::string& station);
+  /// In a large plant, keeps a link that is not persistent open between jobs, until another member
+  /// owns the station. Requires: this member has announced a job at the station, at level 4.
+  void linger(const std::string& station);
+  /// Returns true if another member may hold such a link until this one announces its job.
+  bool may_linger_elsewhere(const std::string& station) const;
   /// Returns true if the station uses one connection per order, so any member may query it. Returns
   /// false while the link type is unknown.
   static bool connects_per_order(const stations::Equipment& station);

@@ -16,7 +16,8 @@
 /// gives its recipes to), bodies (approved ones of the recipe: list of {tool, format, size,
 /// sha256}, each for one kind of tool), out (true: the move leads out of the plant), tell_start,
 /// watchers (a group; absent: none), again (true: it may have been sent before, and the members
-/// that had it may have gone), permit (true: each start needs a permit, see permit_client.h)}.
+/// that had it may have gone), permit (true: each start needs a permit, see permit_client.h),
+/// cascaded (true: an earlier job is still in the tool)}.
 ///
 /// The reply is an OrderResult (messages.h). Clients include api.h instead of this header.
 #pragma once
@@ -61,8 +62,8 @@ inline constexpr std::uint8_t kUpdateEntry = 18;
 inline constexpr std::uint8_t kReadEntry = 19;
 
 /// CBCAST from the coordinator to the caller of an order with tell_start, once the station runs the
-/// job: {order, key, started_ms, remark (about the station, for people; may be absent)}. For
-/// people; lost with the coordinator.
+/// job: {order, key, started_ms, remark (about the station, for people; may be absent)}. A caller
+/// that resends a running order gets it too.
 inline constexpr std::uint8_t kStartedEntry = 20;
 
 /// CBCAST from the coordinator of an order with watchers to that group, while the station does not
@@ -83,7 +84,7 @@ inline constexpr const char* kStockerObstacle = "stocker: ";
 /// "download-recipe" and "decide-carrier"), and the reply also has {ok, error}.
 inline constexpr std::uint8_t kRecipeEntry = 21;
 
-/// CBCAST of a PermitRequest to scheduling, whose oldest member sends a PermitReply.
+/// CBCAST of a PermitRequest to scheduling's oldest member, which sends a PermitReply.
 inline constexpr std::uint8_t kPermitEntry = 23;
 /// Maximum time from the request for a permit until the start is sent.
 inline constexpr Duration kPermitLifetime = seconds(5);

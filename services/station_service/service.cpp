@@ -11,6 +11,7 @@
 #include "services/station_service/equipment_calls.h"
 #include "services/station_service/order_results.h"
 #include "services/transport/api.h"
+#include "stations/host/tool_profile.h"
 
 namespace cohort::services::station_service {
 
@@ -27,20 +28,39 @@ bool is_noted_as_started(const stations::ToolNotes& notes, const std::string& ke
   });
 }
 
+/// Orders without permits may reach members of release 0.2, which select by the caller's site.
+tools::Affinity station_affinity(const OrderTable& table) {
+  return {[](const client::Delivery& request) {
+            const bool applies =
+                request.message.flag("permit") && request.order == client::Order::kTotal;
+            return applies ? request.message.text("station") : std::string();
+          },
+          [&table](const std::string& station, const std::vector<ProcessId>& members) {
+            return link_owner(table, members, station);
+          }};
+}
+
+/// Remote commands and a profile's own `undo` steps act on the whole tool, not on one job.
+bool can_overlap_jobs(const stations::Equipment& tool) {
+  const stations::ToolProfile* const profile = tool.profile();
+  return profile == nullptr || (profile->job.by != stations::JobMethod::kRemoteCommand &&
+                                !profile->steps.contains("undo"));
+}
+
 }  // namespace
 
 StationService::StationService(client::Process& process, Options options)
     : options_(std::move(options)),
-      orders_(
-          process,
-          {.request_entry = kOrderEntry,
-           .result_entry = kResultEntry,
-           .action = [this](tools::Computation c) { return act(std::move(c)); },
-           .apply = [this](const client::Delivery& request,
-                           const client::Message& result) { apply_result(request, result); },
-           .on_takeover =
-               [this](const client::Delivery& request, ProcessId failed, ProcessId successor,
-                      std::uint64_t view) { apply_takeover(request, failed, successor, view); }}),
+      orders_(process,
+              {.request_entry = kOrderEntry,
+               .result_entry = kResultEntry,
+               .action = [this](tools::Computation c) { return act(std::move(c)); },
+               .apply = [this](const client::Delivery& request,
+                               const client::Message& result) { apply_result(request, result); },
+               .on_takeover =
+                   [this](const client::Delivery& request, ProcessId failed, ProcessId successor,
+                          std::uint64_t view) { apply_takeover(request, failed, successor, view); },
+               .affinity = station_affinity(table_)}),
       changes_(process,
                {.update_entry = kUpdateEntry,
                 .read_entry = kReadEntry,
@@ -56,6 +76,7 @@ StationService::StationService(client::Process& process, Options options)
                   : nullptr),
       member_(process, options_.member, domains()),
       reports_(member_),
+      starts_(member_),
       permits_(process, table_, [this](const std::string& key) { order_changed(key); }),
       records_(process, table_, options_.stations, options_.stockers),
       links_(member_, {.stations = options_.stations,
@@ -140,14 +161,17 @@ task::Task<client::Message> StationService::act(tools::Computation computation) 
   if (row != nullptr && row->done) co_return row->result;
   reports_.begin(*order);
   permits_.track(*order);
-  client::Message outcome = co_await run(*order, computation.request.sender, computation.takeovers);
+  if (order->tell_start && starts_.add_caller(order->key, computation.request.sender)) {
+    reports_.started(order->key);
+  }
+  client::Message outcome = co_await run(*order, computation.takeovers);
   permits_.untrack(*order);
   reports_.finish(order->key);
+  starts_.finish(order->key);
   co_return result_of(*order, std::move(outcome), computation.takeovers);
 }
 
-task::Task<client::Message> StationService::run(Order order, ProcessId caller,
-                                                std::uint32_t takeovers) {
+task::Task<client::Message> StationService::run(Order order, std::uint32_t takeovers) {
   Result<void> connected = co_await directory_.resolve(order.station);
   if (connected) connected = co_await directory_.resolve(order.stocker);
   if (!connected) {
@@ -162,6 +186,8 @@ task::Task<client::Message> StationService::run(Order order, ProcessId caller,
   co_await pause_at(kBeforeAct, order);
   std::optional<client::Message> over = co_await take_turn(order, station->second);
   if (over) co_return std::move(*over);
+  if (order.needs_permit) links_.linger(order.station);
+  if (order.is_cascaded && !can_overlap_jobs(*station->second)) co_await wait_for_empty_tool(order);
   const bool shares_blocks = moves_.has_value() && order.kind == "move";
   if (shares_blocks) {
     std::optional<client::Message> refusal = co_await moves_->reserve_path(order, station->second);
@@ -181,7 +207,7 @@ task::Task<client::Message> StationService::run(Order order, ProcessId caller,
   }
   if (takeovers > 0) tell_takeover(order, stations::to_string(started->status.state));
   const MonotonicTime started_at = member_.process().scheduler().now();
-  tell_start(order, caller, *started);
+  tell_start(order, *started);
   reports_.started(order.key);
   co_await pause_at(kAfterStart, order);
   stations::JobStatus status;
@@ -243,7 +269,8 @@ task::Task<client::Message> StationService::end_of(Order order, stations::Equipm
 task::Task<std::optional<client::Message>> StationService::take_turn(Order order,
                                                                      stations::Equipment* station) {
   std::optional<std::int64_t> since = order.permit_memory_ns;
-  if (since == 0 && PersistentLinks::connects_per_order(*station)) {
+  if (since == 0 && PersistentLinks::connects_per_order(*station) &&
+      !(order.needs_permit && links_.may_linger_elsewhere(order.station))) {
     std::function<bool()> goes_on = [this, order] { return is_worth_asking(order); };
     since = co_await memory_since(member_.process(), *station, order.key, std::move(goes_on),
                                   hindrances_of(order));
@@ -361,6 +388,13 @@ task::Task<void> StationService::wait_for_room(Order order) {
   }
 }
 
+task::Task<void> StationService::wait_for_empty_tool(Order order) {
+  while (!member_.process().closed() && table_.has_earlier_job(order) &&
+         permits_.interest_in(order) == Interest::kWanted) {
+    co_await member_.process().scheduler().sleep_for(kRoomPollInterval);
+  }
+}
+
 bool StationService::announce(const Order& order, std::int64_t memory_since_ns) {
   Order told = order;  // the others have the recipe in the request
   told.recipe_text.clear();
@@ -416,18 +450,13 @@ task::Task<void> StationService::pause_at(std::string_view phase, Order order) {
   co_await member_.process().scheduler().sleep_for(kDrillPause);
 }
 
-void StationService::tell_start(const Order& order, ProcessId caller, const Started& started) {
+void StationService::tell_start(const Order& order, const Started& started) {
   if (!started.remark.empty()) {
     member_.log(fmt::format("job {}: {}", order.key, started.remark));
   }
-  if (!order.tell_start) return;
-  const client::Message message = wire::to_message(
-      StartReport{order.number, order.key, started.status.started_ms, started.remark});
-  client::Destinations to;
-  to.processes.push_back(caller);
-  const Result<void> sent =
-      member_.process().multicast(client::Order::kCausal, std::move(to), kStartedEntry, message);
-  if (!sent) member_.log(fmt::format("cannot report a job start: {}", sent.error().text));
+  starts_.started(order.key,
+                  wire::to_message(StartReport{order.number, order.key, started.status.started_ms,
+                                               started.remark}));
 }
 
 client::Message StationService::result_of(const Order& order, client::Message outcome,

@@ -25,6 +25,7 @@
 #include "services/station_service/recipe_desk.h"
 #include "services/station_service/record_server.h"
 #include "services/station_service/shared_notes.h"
+#include "services/station_service/start_reports.h"
 #include "services/station_service/station_directory.h"
 #include "services/transport/blocks/blocks.h"
 #include "stations/equipment.h"
@@ -58,7 +59,7 @@ class StationService {
  private:
   /// The coordinator's work on one order, from its acceptance to its result.
   task::Task<client::Message> act(tools::Computation computation);
-  task::Task<client::Message> run(Order order, ProcessId caller, std::uint32_t takeovers);
+  task::Task<client::Message> run(Order order, std::uint32_t takeovers);
   /// What became of an announcement: this computation acts, or the order is done, or the session is
   /// over.
   enum class Claim : std::uint8_t { kActs, kDone, kClosed };
@@ -68,6 +69,8 @@ class StationService {
   task::Task<void> announce_memory(Order order, std::int64_t memory_since_ns);
   /// Waits until the table has room for the order, and reports the wait as an obstacle.
   task::Task<void> wait_for_room(Order order);
+  /// Waits until the tool has no earlier job, or the order is no longer wanted.
+  task::Task<void> wait_for_empty_tool(Order order);
   bool announce(const Order& order, std::int64_t memory_since_ns);
   StartTerms terms_of(const Order& order);
   /// Reports what is in the order's way.
@@ -79,7 +82,7 @@ class StationService {
   task::Task<void> pause_at(std::string_view phase, Order order);
   /// Once the station has reported on an order that another member had.
   void tell_takeover(const Order& order, std::string_view station_says);
-  void tell_start(const Order& order, ProcessId caller, const Started& started);
+  void tell_start(const Order& order, const Started& started);
 
   /// Its station may have heard of it. A withdrawn order that it has not received needs no answer
   /// of it.
@@ -113,6 +116,7 @@ class StationService {
   std::unique_ptr<transport::Blocks> blocks_;  ///< null: its stations share none
   ServiceMember member_;
   ObstacleReports reports_;
+  StartReports starts_;
   PermitClient permits_;
   RecordServer records_;
   std::map<std::string, MonotonicTime> linked_at_;  ///< time of each station's newest link

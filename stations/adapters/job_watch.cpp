@@ -108,7 +108,23 @@ Result<JobSnapshot> JobWatch::parse_status(const std::string& key, const Message
   return ledger_.update_remote_job(key, is_idle, link_.io().now());
 }
 
+void JobWatch::read_transfer(const std::string& key, const OnSnapshot& done) {
+  link_.ask(transfer_query(key), [this, key, done](const ToolLink::Reply& reply) {
+    if (!reply && reply.error().code != Errc::kRefused) return done(std::unexpected(reply.error()));
+    Result<JobSnapshot> snapshot = parse_job_reply(*link_.profile(), key, reply);
+    if (!snapshot) {  // Controllers of releases 0.1 and 0.2 reject the query.
+      has_transfer_objects_ = false;
+      return read_status(key, done);
+    }
+    JobStatus& status = snapshot->status;
+    if (status.state == JobState::kAborted) status.state = JobState::kWithdrawn;
+    status.memory_since_ns = link_.memory().since_ns;
+    done(std::move(snapshot));
+  });
+}
+
 void JobWatch::read_status(const std::string& key, const OnSnapshot& done) {
+  if (has_transfer_objects_) return read_transfer(key, done);
   const auto deliver = [this, done](Result<JobSnapshot> snapshot) {
     if (!snapshot) handlers_.on_malformed(snapshot.error().text);
     if (snapshot) snapshot->status.memory_since_ns = link_.memory().since_ns;
@@ -226,7 +242,15 @@ const JobStatus* JobWatch::cached_status(const std::string& key) const {
 }
 
 void JobWatch::link_up() {
-  is_spool_drained_ = !link_.profile()->link.persistent;
+  const ToolProfile& profile = *link_.profile();
+  is_spool_drained_ = !profile.link.persistent;
+  has_transfer_objects_ = is_controller_ && is_cohort_station(profile) &&
+                          !profile.link.persistent && profile.job.poll == Duration(0);
+  if (has_transfer_objects_) {
+    // A rejection is harmless: the report exists already, or every event polls all transfers.
+    for (const Message& each : transfer_report_requests())
+      link_.ask(each, [](const ToolLink::Reply&) {});
+  }
   poll_all();
 }
 
@@ -424,7 +448,11 @@ void JobWatch::report_end(JobStatus status) {
 
 // ---- events
 
-void JobWatch::on_event(const ToolEvent& event) {
+void JobWatch::on_event(const ToolEvent& event, const std::string& transfer) {
+  if (has_transfer_objects_ && polls_.contains(transfer)) {
+    cached_.reset();
+    return poll_job(transfer);
+  }
   const std::string key = ledger_.on_event(event, link_.io().now());
   if (is_controller_) return poll_all();  // The event could refer to any transfer.
   const bool is_job_change = event.means == Meaning::kJobStarted ||
@@ -438,7 +466,12 @@ void JobWatch::on_event(const ToolEvent& event) {
     const bool is_first = !schedule.end_event_at && !schedule.end;
     if (may_be_end && is_first && (key.empty() || key == awaited)) schedule.end_event_at = now;
   }
-  if (is_job_change && !key.empty()) return poll_job(key);
+  if (is_job_change && !key.empty()) {
+    // Cohort's stations send a burst of events at the end, and one reply covers them all.
+    const bool is_covered =
+        is_cohort_station(*link_.profile()) && polls_.contains(key) && polls_.at(key).is_polling;
+    return is_covered ? schedule_poll(key, now + kEventPollDelay) : poll_job(key);
+  }
   for (const auto& [awaited, schedule] : polls_) {
     if (may_matter) schedule_poll(awaited, now + kEventPollDelay);
     // An unnamed value is foreign if the job is still queued, so find that out at once. One query

@@ -60,7 +60,8 @@ class JobWatch {
   /// Signals that all spooled messages have arrived on this link. Until then, the result of a job
   /// that the tool has deleted cannot be determined.
   void on_spool_drained();
-  void on_event(const ToolEvent& event);
+  /// Handles an event. `transfer` is the result of reported_transfer() for a controller.
+  void on_event(const ToolEvent& event, const std::string& transfer);
 
  private:
   struct CachedStatus {
@@ -96,6 +97,8 @@ class JobWatch {
   bool uses_remote_commands() const;
   secs::Message status_query(const std::string& key) const;
   Result<JobSnapshot> parse_status(const std::string& key, const secs::Message& reply);
+  /// Queries one transfer, and falls back to the list if the controller cannot answer that.
+  void read_transfer(const std::string& key, const OnSnapshot& done);
   /// Reads the job's status, and runs `recover` if the status is inconclusive.
   void inspect(const std::string& key, const OnSnapshot& done);
   bool may_still_end(const JobStatus& status) const;
@@ -127,7 +130,8 @@ class JobWatch {
   Duration queue_timeout_;
   Handlers handlers_;
   hsms::Timer timer_;
-  SharedQuery transfer_list_;  ///< A controller reports all its transfers in one reply.
+  SharedQuery transfer_list_;          ///< A controller reports all its transfers in one reply.
+  bool has_transfer_objects_ = false;  ///< True if transfers can be queried one by one.
   std::uint64_t last_id_ = 0;
   std::optional<CachedStatus> cached_;
   std::map<std::uint64_t, Waiter> waiters_;

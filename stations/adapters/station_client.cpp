@@ -262,7 +262,7 @@ void StationClient::State::on_told(const Message& message, gem::Acknowledge ackn
     if (const auto event = parse_tool_event(*link.profile(), message)) {
       on_event(*event);
       reactions.on_event(*event, message);
-      jobs.on_event(*event);
+      jobs.on_event(*event, options.is_controller ? reported_transfer(message) : std::string());
       link.on_event(*event);
     }
   }
@@ -349,12 +349,14 @@ void StationClient::State::start_transfer(const Job& job, const Started& done) {
       tell_strange(text);
       return done(make_error(Errc::kOutcomeUnknown, text));
     }
-    jobs.query(key, [given = *outcome, done](Result<JobStatus> status) {
+    const auto then = [given = *outcome, done](Result<JobStatus> status) {
       // It has answered: a repeated question gets the rest.
       if (!status) return done(make_error(Errc::kOutcomeUnknown, status.error().text));
       const std::string reason = fmt::format("controller reply: {}", to_string(given));
       done(StartReply{given, reason, std::move(*status)});
-    });
+    };
+    if (is_cohort_station(*link.profile())) return jobs.started(key, then);
+    jobs.query(key, then);
   });
 }
 
@@ -484,6 +486,10 @@ void StationClient::set_address(const std::string& address, std::uint16_t port) 
 
 void StationClient::keep_link(bool is_kept) {
   state_->link.keep(is_kept);
+}
+
+void StationClient::set_linger(bool lingers) {
+  state_->link.set_linger(lingers);
 }
 
 void StationClient::listen(StationHandlers handlers) {

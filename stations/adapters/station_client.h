@@ -62,6 +62,7 @@ class StationClient final : public Equipment, public NoteSource {
   void stop_waiting(std::uint64_t id) override;
   bool read_records(std::function<void(Result<StationRecords>)> done) override;
   void keep_link(bool is_kept) override;
+  void set_linger(bool lingers) override;
   void listen(StationHandlers handlers) override;
   const ToolProfile* profile() const override;
   void look_at_materials(const Job& job, std::function<void(Result<Materials>)> done) override;

@@ -27,6 +27,8 @@ constexpr std::size_t kMaxEarlyMessages = 1'000;
 /// Buffered messages are acknowledged after this delay, because some tools do not answer requests
 /// until their own messages have been acknowledged.
 constexpr Duration kEarlyAckDelay = seconds(1);
+/// Idle timeout of a lingering link. Beyond it, link tests cost more than a new connection.
+constexpr Duration kLingerTimeout = seconds(60);
 constexpr const char* kOwnedElsewhere = "another member of the service owns the station's link";
 
 hsms::Timers timers_of(const LinkRules& rules) {
@@ -97,6 +99,15 @@ bool ToolLink::has_work() const {
 /// Keeps the link open during identification, even if no call is waiting any more.
 bool ToolLink::may_idle() const {
   return link_ && stage_ != Stage::kIdentifying && !has_work();
+}
+
+MonotonicTime ToolLink::idle_deadline() const {
+  return idle_since_ + (lingers_ && is_up() ? kLingerTimeout : options_.idle);
+}
+
+void ToolLink::set_linger(bool lingers) {
+  if (std::exchange(lingers_, lingers) && !lingers) idle_since_ -= options_.idle;
+  set_timer();
 }
 
 void ToolLink::keep(bool is_owner) {
@@ -397,7 +408,7 @@ void ToolLink::retry() {
 void ToolLink::set_timer() {
   MonotonicTime next = kNever;
   for (const PendingCall& each : waiting_) next = std::min(next, each.deadline);
-  if (may_idle()) next = std::min(next, idle_since_ + options_.idle);
+  if (may_idle()) next = std::min(next, idle_deadline());
   timer_.set(next);
 }
 
@@ -416,7 +427,7 @@ void ToolLink::on_timer() {
                          "the station cannot be reached; nothing was sent (" + reason + ")"));
     if (!*alive) return;
   }
-  if (may_idle() && now >= idle_since_ + options_.idle) {
+  if (may_idle() && now >= idle_deadline()) {
     link_.reset();
     stage_ = Stage::kDown;
     retry_timer_.cancel();

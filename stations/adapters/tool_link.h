@@ -69,6 +69,8 @@ class ToolLink {
 
   /// Implements Equipment::keep_link().
   void keep(bool is_owner);
+  /// Implements Equipment::set_linger().
+  void set_linger(bool lingers);
   /// Closes the link and sets the address for future connections.
   void set_address(const std::string& address, std::uint16_t port);
   /// Opens the link if there is pending work.
@@ -98,6 +100,7 @@ class ToolLink {
   bool has_work() const;
   bool is_owned_elsewhere() const;
   bool may_idle() const;
+  MonotonicTime idle_deadline() const;
   void open();
   void drop(const std::string& reason);
   void on_ready(bool is_ready, const std::string& reason);
@@ -132,6 +135,7 @@ class ToolLink {
   /// True if no request is waiting for the link, which allows a longer retry interval.
   bool is_background_ = false;
   bool is_taking_over_ = false;  ///< True until the first attempt as the new owner has ended.
+  bool lingers_ = false;
   std::string down_reason_;
   MonotonicTime idle_since_{};
   std::deque<PendingCall> waiting_;

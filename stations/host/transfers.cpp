@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "stations/gem/commands.h"
+#include "stations/gem/objects.h"
 #include "stations/transfer_ids.h"
 
 namespace cohort::stations {
@@ -117,6 +118,32 @@ std::optional<JobStatus> transfer_status(const Item& transfers, const std::strin
     status.completed_ms = *completed;
   }
   return status;
+}
+
+secs::Message transfer_query(const std::string& key) {
+  return {14, 1, true, gem::question_of(kTransferType, key)};
+}
+
+/// The report has the ID of its only variable.
+std::vector<secs::Message> transfer_report_requests() {
+  const auto request = [](std::uint8_t function, std::uint64_t id) {
+    const Item row = Item::list({Item::identifier(id), Item::list({Item::identifier(kCommandId)})});
+    return secs::Message{2, function, true, Item::list({Item::u1(0), Item::list({row})})};
+  };
+  return {request(33, kCommandId), request(35, kTransferCompleted),
+          request(35, kTransferCancelCompleted)};
+}
+
+std::string reported_transfer(const secs::Message& event) {
+  const Item* const reports = event.item ? event.item->at(2) : nullptr;
+  if (reports == nullptr) return {};
+  for (const Item& report : reports->items()) {
+    const Item* const value = report.at(1) == nullptr ? nullptr : report.at(1)->at(0);
+    if (value != nullptr && report.at(0)->unsigned_integer() == kCommandId) {
+      return std::string(value->text().value_or(""));
+    }
+  }
+  return {};
 }
 
 }  // namespace cohort::stations

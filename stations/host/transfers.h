@@ -4,6 +4,7 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "stations/equipment.h"
 #include "stations/host/tool_profile.h"
@@ -22,5 +23,14 @@ std::optional<StartOutcome> transfer_outcome(const secs::Item& answer);
 /// Finds a job's status in the value of TransferRules::list, or returns nullopt if the value is
 /// malformed. Only Cohort's own controllers also list finished transfers.
 std::optional<JobStatus> transfer_status(const secs::Item& transfers, const std::string& key);
+
+// ---- Cohort's own controllers
+
+/// Builds the status query for one transfer (S14F1).
+secs::Message transfer_query(const std::string& key);
+/// Builds the requests that add COMMANDID to the events at the end of a transfer.
+std::vector<secs::Message> transfer_report_requests();
+/// Returns the COMMANDID from such an event (S6F11), or an empty string if it has none.
+std::string reported_transfer(const secs::Message& event);
 
 }  // namespace cohort::stations

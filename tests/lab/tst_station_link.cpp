@@ -122,6 +122,20 @@ class TstStationLink : public QObject {
     QCOMPARE(query(lab, *second, "9-9")->state, JobState::kUnknown);
   }
 
+  void lingeringLink_staysOpenUntilReleased() {
+    Lab lab;
+    QVERIFY(lab.open());
+    auto first = lab.client("Me");
+    auto second = lab.client("Me");
+    first->set_linger(true);
+    QVERIFY(query(lab, *first, "1-1"));
+    const MonotonicTime long_idle = net::Runtime::now() + millis(150);
+    QVERIFY(lab.run_until([&] { return net::Runtime::now() > long_idle; }));
+    QVERIFY(first->is_up());
+    first->set_linger(false);
+    QVERIFY(query(lab, *second, "1-1"));
+  }
+
   void jobThatTheStationCannotDo_isRefused_withTheReason() {
     Lab lab;
     QVERIFY(lab.open(1'000));

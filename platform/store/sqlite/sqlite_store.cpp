@@ -164,6 +164,10 @@ Result<std::vector<Bytes>> SqliteStore::read_all() {
 void SqliteStore::append(Bytes record, Done done) {
   std::vector<Bytes> records;
   records.push_back(std::move(record));
+  append_all(std::move(records), std::move(done));
+}
+
+void SqliteStore::append_all(std::vector<Bytes> records, Done done) {
   parts_->hand_over({false, {}, std::move(records), std::move(done)});
 }
 

@@ -33,6 +33,7 @@ class SqliteStore final : public Store {
 
   Result<std::vector<Bytes>> read_all() override;
   void append(Bytes record, Done done) override;
+  void append_all(std::vector<Bytes> records, Done done) override;
   void replace_all(std::vector<Bytes> records, Done done) override;
   void append_to(const std::string& log, Bytes record, Done done) override;
   Result<std::vector<Bytes>> read_log(const std::string& log) override;

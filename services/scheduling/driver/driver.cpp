@@ -26,8 +26,8 @@ constexpr Duration kTickPeriod = millis(20);
 constexpr Duration kTickAtLeast = seconds(1);
 constexpr Duration kOrderWatchInterval = seconds(2);
 constexpr Duration kLevelPeriod = millis(500);
-/// No job of the plant lasts longer; an answer that takes longer was lost: the order is sent again.
-constexpr dispatch::PlantTime kLongestJob = 8 * stations::kPlantHour;
+/// An order is resent if it has no result after this time, or twice its planned time if longer.
+constexpr dispatch::PlantTime kMinResultTimeout = 8 * stations::kPlantHour;
 constexpr Duration kAnswerMargin = seconds(10);
 
 /// Returns the run of a step, or nothing if the job did not complete.
@@ -72,7 +72,7 @@ Driver::Driver(ServiceMember& member, SchedulingState& state, Journal& journal,
       context_(std::make_shared<DriverContext>(
           DriverContext{member.process(), state, [this] { return drives(); },
                         [this](dispatch::Command command) { return hand_in(std::move(command)); },
-                        [this] { return make_durable(); }})),
+                        [this] { return journal_.durable(); }})),
       permits_(std::make_shared<PermitServer>(context_)),
       stockers_(std::make_shared<StockerSync>(context_)) {
   member.process().bind_task(
@@ -124,7 +124,8 @@ void Driver::look() {
   }
 }
 
-void Driver::on_command(const dispatch::ChangedRows& changed) {
+void Driver::on_command(const dispatch::Command& command, const dispatch::ChangedRows& changed) {
+  notices_.on_command(command);
   carrier_notices_.on_command(changed);
   look();
 }
@@ -164,23 +165,34 @@ bool Driver::is_known(const std::string& station, const std::string& obstacle) c
 void Driver::tell_all(const dispatch::Command& command) {
   client::Destinations to;
   to.groups.push_back(member_.group());
-  const Result<void> sent = member_.process().multicast(
-      client::Order::kTotal, std::move(to), kUpdateEntry, internal_change(command, plant_now()));
+  const Result<void> sent = member_.process().multicast(client::Order::kTotal, std::move(to),
+                                                        kUpdateEntry, timed_change(command));
   if (!sent) member_.log("cannot send a job status update: " + sent.error().text);
+}
+
+client::Message Driver::timed_change(const dispatch::Command& command) {
+  time_sent_at_ = member_.process().scheduler().now();
+  sent_time_ms_ = plant_now();
+  return internal_change(command, sent_time_ms_);
+}
+
+bool Driver::needs_tick() const {
+  const Duration idle = member_.process().scheduler().now() - time_sent_at_;
+  // Also in an empty plant: a lot is released at the time of the last tick.
+  if (idle >= kTickAtLeast) return true;
+  const std::optional<dispatch::PlantTime> next = state_.book().next_tick();
+  if (!next || *next > plant_now()) return false;
+  // A command in flight may already carry the time.
+  return sent_time_ms_ < *next || idle >= kTickPeriod;
 }
 
 task::Task<void> Driver::tick(std::shared_ptr<Shared> shared) {
   task::Scheduler& scheduler = member_.process().scheduler();
-  MonotonicTime last = scheduler.now();
+  time_sent_at_ = scheduler.now();
   while (!shared->stopped && !member_.process().closed()) {
     if (state_.is_open()) plant_now();  // also of another driver's time, to go on with it
     if (drives()) {
-      const std::optional<dispatch::PlantTime> next = state_.book().next_tick();
-      const bool due = next && *next <= plant_now();
-      // Also in an empty plant: a lot is released at the time of the last tick.
-      const bool old = scheduler.now() - last >= kTickAtLeast;
-      if (due || old) {
-        last = scheduler.now();
+      if (needs_tick()) {
         dispatch::Command tick_now = dispatch::Tick{};
         const bool handed_in = co_await hand_in(std::move(tick_now));
         if (!handed_in) co_await scheduler.sleep_for(kRetryPause);
@@ -225,7 +237,7 @@ task::Task<void> Driver::carry_out(std::shared_ptr<Shared> shared, std::uint64_t
 /// and held by all members.
 task::Task<bool> Driver::attempt(std::uint64_t number) {
   client::Process& process = member_.process();
-  const bool durable = co_await make_durable();
+  const bool durable = co_await journal_.durable();
   if (!durable) co_return false;
   const auto found = state_.book().book().orders.find(number);
   if (found == state_.book().book().orders.end()) co_return true;
@@ -249,7 +261,9 @@ task::Task<bool> Driver::attempt(std::uint64_t number) {
   request.set("watchers", member_.group());
   const bool is_repeated = !shared_->sent.insert(number).second;
   if (is_repeated && dispatch::may_have_begun(order)) request.set("again", true);
-  const auto longest = static_cast<std::int64_t>(static_cast<double>(kLongestJob) /
+  const dispatch::PlantTime timeout_ms =
+      std::max(kMinResultTimeout, 2 * max_planned_time(state_.book().book(), order));
+  const auto longest = static_cast<std::int64_t>(static_cast<double>(timeout_ms) /
                                                  std::max(1e-6, state_.clock().factor()));
   const Duration timeout = kAnswerMargin + millis(longest);
   const Result<client::Message> result =
@@ -285,12 +299,6 @@ task::Task<bool> Driver::attempt(std::uint64_t number) {
   co_return handed_in;
 }
 
-task::Task<bool> Driver::make_durable() {
-  const Result<void> flushed = co_await member_.process().flush();  // the disk works meanwhile
-  if (!flushed) co_return false;
-  co_return co_await journal_.durable();
-}
-
 task::Task<void> Driver::watch_orders(std::shared_ptr<Shared> shared) {
   task::Scheduler& scheduler = member_.process().scheduler();
   while (!shared->stopped && !member_.process().closed()) {
@@ -306,8 +314,7 @@ task::Task<void> Driver::watch_orders(std::shared_ptr<Shared> shared) {
 }
 
 task::Task<bool> Driver::hand_in(dispatch::Command command) {
-  const Result<client::Message> answer =
-      co_await changes_.update(internal_change(command, plant_now()));
+  const Result<client::Message> answer = co_await changes_.update(timed_change(command));
   co_return answer.has_value();
 }
 

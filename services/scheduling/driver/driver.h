@@ -38,7 +38,7 @@ class Driver {
   /// The book or the view has changed: sends what is not under way yet.
   void look();
   /// Acts on the changes of a command. Must be called after every command.
-  void on_command(const dispatch::ChangedRows& changed);
+  void on_command(const dispatch::Command& command, const dispatch::ChangedRows& changed);
   /// An owner said that the station has begun with the order. `remark`: on the station, for people.
   void order_started(std::uint64_t order, std::string remark);
 
@@ -74,8 +74,9 @@ class Driver {
   /// Of what people only want to know: it may get lost.
   void tell_all(const dispatch::Command& command);
   task::Task<bool> hand_in(dispatch::Command command);
-  /// Waits until everything applied here is held by all members and is on disk.
-  task::Task<bool> make_durable();
+  /// Builds the update for a command, with the current plant time.
+  client::Message timed_change(const dispatch::Command& command);
+  bool needs_tick() const;
   task::Task<void> watch_orders(std::shared_ptr<Shared> shared);
 
   ServiceMember& member_;
@@ -88,6 +89,8 @@ class Driver {
   std::shared_ptr<PermitServer> permits_;
   std::shared_ptr<StockerSync> stockers_;
   OrderAlarms alarms_;
+  MonotonicTime time_sent_at_ = {};  ///< When a command last carried the plant time.
+  dispatch::PlantTime sent_time_ms_ = 0;
   mutable SteadyTime time_;  ///< each look is remembered
   std::shared_ptr<Shared> shared_ = std::make_shared<Shared>();
 };

@@ -33,20 +33,11 @@ std::string set_down_advice(const std::string& station) {
 }
 
 /// Returns true once the order has taken twice its planned time plus one hour.
-bool is_order_overdue(const dispatch::Book& book, const dispatch::BookStation& station,
-                      const dispatch::Order& order) {
-  const stations::Family& family = book.family_of(station);
-  const stations::Layout& layout = book.model.layout;
-  dispatch::PlantTime planned = family.load_ms + family.unload_ms;
-  if (order.kind == dispatch::OrderKind::kStep) {
-    planned += std::max({family.setup.both_ms, family.setup.recipe_ms, family.setup.product_ms});
-    planned += book.recipe_of(book.active.at(order.lots.front())).process_ms;
-  } else if (!dispatch::may_have_begun(order) && order.move.withdrawal.empty()) {
-    return false;  // Only the vehicle that blocks the path gets an alarm, not the waiting vehicle.
-  } else if (layout.has(order.from) && layout.has(order.to)) {
-    planned += layout.travel_time(dispatch::position_of(book, station), order.from);
-    planned += layout.travel_time(order.from, order.to);
-  }
+bool is_order_overdue(const dispatch::Book& book, const dispatch::Order& order) {
+  // Only the vehicle that blocks the path gets an alarm, not the waiting vehicle.
+  const bool is_waiting = !dispatch::may_have_begun(order) && order.move.withdrawal.empty();
+  if (order.kind != dispatch::OrderKind::kStep && is_waiting) return false;
+  const dispatch::PlantTime planned = max_planned_time(book, order);
   const dispatch::PlantTime since = std::max(order.created_ms, order.start.earliest_ms);
   return book.now_ms - since > 2 * planned + stations::kPlantHour;
 }
@@ -71,7 +62,7 @@ std::optional<news::PlantAlarm> alarm_for_order(const dispatch::Book& book,
     }
   } else if (!station.is_up()) {
     cause = fmt::format("the station is {}", dispatch::to_string(station.log.state));
-  } else if (!is_order_overdue(book, station, order)) {
+  } else if (!is_order_overdue(book, order)) {
     return std::nullopt;
   }
   if (dispatch::is_stranded(book, station)) {

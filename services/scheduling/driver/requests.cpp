@@ -10,6 +10,7 @@
 #include "services/dispatch/book/stockers.h"
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/measurements.h"
+#include "services/dispatch/rules/moves.h"
 #include "services/dispatch/rules/permits.h"
 #include "services/dispatch/rules/recipe_states.h"
 #include "services/dispatch/rules/wafers.h"
@@ -124,6 +125,25 @@ const dispatch::BookStation* stocker_for(const dispatch::Book& book, const dispa
   return stocker == nullptr || dispatch::is_given_up(book, *stocker) ? nullptr : stocker;
 }
 
+dispatch::PlantTime max_planned_time(const dispatch::Book& book, const dispatch::Order& order) {
+  const dispatch::BookStation& station = *book.station(order.station);
+  const stations::Family& family = book.family_of(station);
+  const dispatch::PlantTime handling_ms = family.load_ms + family.unload_ms;
+  if (order.kind != dispatch::OrderKind::kStep) {
+    const stations::Layout& layout = book.model.layout;
+    if (!layout.has(order.from) || !layout.has(order.to)) return handling_ms;
+    return handling_ms + layout.travel_time(dispatch::position_of(book, station), order.from) +
+           layout.travel_time(order.from, order.to);
+  }
+  const stations::Recipe& recipe = book.recipe_of(book.active.at(order.lots.front()));
+  dispatch::PlantTime setup_ms =
+      std::max({family.setup.both_ms, family.setup.recipe_ms, family.setup.product_ms});
+  for (const stations::SetupChange& change : family.setup_table.changes) {
+    if (change.to == recipe.setup) setup_ms = std::max(setup_ms, change.time_ms);
+  }
+  return handling_ms + setup_ms + recipe.process_ms + recipe.spread_ms;
+}
+
 dispatch::Command outcome_of(const dispatch::Book& book, const dispatch::Order& order,
                              const station_service::OrderResult& result, dispatch::PlantTime now_ms,
                              double clock_factor) {
@@ -182,8 +202,9 @@ station_service::Order request_of(const dispatch::Book& book, const dispatch::Or
     request.carriers = carriers_at(book, station, request.lots);
   }
   request.leads_out = dispatch::leads_out(book, order);
-  request.tell_start = is_step;
   request.needs_permit = order.start.state != dispatch::StartState::kUntracked;
+  request.tell_start = is_step && !(request.needs_permit && order.started);
+  request.is_cascaded = station.next_order == order.id;
   if (!COHORT_MUTANT("restart_forgets_tool_memory")) {
     request.permit_memory_ns = order.start.memory_since_ns;
   }

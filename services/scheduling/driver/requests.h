@@ -23,6 +23,9 @@ station_service::Order request_of(const dispatch::Book& book, const dispatch::Or
 /// Returns the stocker that the order's lots enter or leave, or null if there is none to wait for.
 const dispatch::BookStation* stocker_for(const dispatch::Book& book, const dispatch::Order& order);
 
+/// Returns the planned duration of an open order, assuming the longest setup and process time.
+dispatch::PlantTime max_planned_time(const dispatch::Book& book, const dispatch::Order& order);
+
 /// Converts a station service's result, received at `now_ms`, to the command that ends the order.
 dispatch::Command outcome_of(const dispatch::Book& book, const dispatch::Order& order,
                              const station_service::OrderResult& result, dispatch::PlantTime now_ms,

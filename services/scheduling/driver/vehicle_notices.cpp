@@ -37,6 +37,7 @@ const dispatch::Order* withdrawn_move(const dispatch::Book& book,
 
 struct VehicleNotices::Shared {
   bool stopped = false;
+  bool is_current = false;                      ///< True if nothing is left to send.
   std::set<std::uint64_t> withdrawn;            ///< sent
   std::optional<std::vector<std::string>> out;  ///< as last sent
 };
@@ -56,6 +57,17 @@ void VehicleNotices::start() {
   member_.process().scheduler().spawn(run(shared_));
 }
 
+void VehicleNotices::on_command(const dispatch::Command& command) {
+  using namespace dispatch;
+  // Only these commands withdraw a transfer or change a vehicle's level.
+  if (std::holds_alternative<WithdrawMove>(command) ||
+      std::holds_alternative<SetStation>(command) ||
+      std::holds_alternative<SetVehicleLevel>(command) ||
+      std::holds_alternative<ChangeModel>(command)) {
+    shared_->is_current = false;
+  }
+}
+
 client::Message VehicleNotices::withdrawal_of(const dispatch::Order& order) const {
   return to_message(station_service::WithdrawOrder{
       request_of(state_.book().book(), order, state_.key_of(order.id))});
@@ -67,6 +79,9 @@ task::Task<void> VehicleNotices::run(std::shared_ptr<Shared> shared) {
     if (!drives_()) {
       shared->withdrawn.clear();
       shared->out.reset();
+      shared->is_current = false;
+    } else if (shared->is_current) {
+      std::erase_if(shared->withdrawn, [&](std::uint64_t id) { return !book.orders.contains(id); });
     } else if (const dispatch::Order* const order = withdrawn_move(book, shared->withdrawn)) {
       const std::uint64_t number = order->id;
       client::Message change = withdrawal_of(*order);
@@ -79,6 +94,8 @@ task::Task<void> VehicleNotices::run(std::shared_ptr<Shared> shared) {
       const bool told = co_await tell(std::move(change));
       if (shared->stopped) co_return;
       if (told) shared->out = std::move(out);
+    } else {
+      shared->is_current = true;
     }
     co_await member_.process().scheduler().sleep_for(kLookPeriod);
   }

@@ -23,6 +23,8 @@ class VehicleNotices {
   VehicleNotices& operator=(const VehicleNotices&) = delete;
 
   void start();
+  /// Must be called after every command.
+  void on_command(const dispatch::Command& command);
 
  private:
   struct Shared;

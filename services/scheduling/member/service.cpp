@@ -20,7 +20,6 @@ namespace cohort::services::scheduling {
 
 namespace {
 
-constexpr std::uint32_t kConditionsReadAgain = 100;
 constexpr Duration kObstaclePeriod = seconds(1);
 
 client::Message refusal(std::string_view text) {
@@ -67,12 +66,13 @@ SchedulingService::SchedulingService(client::Process& process, Options options, 
       archive_(member_, state_, changes_, archive, options_.archive),
       bodies_(member_, state_, bodies),
       driver_(member_, state_, journal_, changes_),
-      conditions_(member_, {.pattern = sensors::protocol::kStationCondition,
-                            .back_issues = kConditionsReadAgain,
-                            .wants = {},
-                            .hand_in = [this](tools::NewsItem item) {
-                              return take_condition(std::move(item));
-                            }}) {
+      conditions_(
+          member_,
+          {.pattern = sensors::protocol::kStationCondition,
+           .back_issues = news::kMaxItems,
+           .wants = {},
+           .hand_in = [this](tools::NewsItem item) { return take_condition(std::move(item)); },
+           .reads_backlog = true}) {
   if (options_.member.closed) {
     gate_.guard(operators::Seal::hashed(options_.member.credentials).key());
   }
@@ -166,9 +166,18 @@ task::Task<void> SchedulingService::watch_obstacles() {
 task::Task<bool> SchedulingService::take_condition(tools::NewsItem item) {
   if (!state_.is_open()) co_return false;
   const auto condition = dispatch::parse<dispatch::Condition>(item.body.text("condition"));
-  dispatch::Command command = dispatch::StationCondition{
-      item.body.text("station"), condition.value_or(dispatch::Condition::kUp),
-      driver_.plant_at(item.posted)};
+  const dispatch::StationCondition report{item.body.text("station"),
+                                          condition.value_or(dispatch::Condition::kUp),
+                                          driver_.plant_at(item.posted)};
+  // A new oldest member replays all reports that it has received, and most are in the book already.
+  const dispatch::BookStation* const station = state_.book().book().station(report.station);
+  if (station != nullptr &&
+      (report.at_ms < station->reported_ms ||
+       (report.at_ms == station->reported_ms && report.condition == station->condition))) {
+    co_await member_.process().scheduler().sleep_for(Duration(1));  // Lets other tasks run.
+    co_return true;
+  }
+  const dispatch::Command command = report;
   const Result<client::Message> answer =
       co_await changes_.update(internal_change(command, state_.book().book().now_ms));
   co_return answer.has_value();
@@ -253,7 +262,7 @@ client::Message SchedulingService::execute(const dispatch::Command& command,
   past_cuts_.update(state_.book().book());
   row_log_.record(state_.book().book(), cursor_of(state_), applied.changed);
   post_changes(command, before ? &*before : nullptr, applied);
-  driver_.on_command(applied.changed);
+  driver_.on_command(command, applied.changed);
   if (file_waits_ && std::holds_alternative<dispatch::UseLevel>(command)) compare_plant_file();
   if (std::holds_alternative<dispatch::ChangeModel>(command)) {
     const std::string refused = applied.refused ? applied.refused->text : std::string();
@@ -355,6 +364,9 @@ client::Message SchedulingService::answer(const client::Message& question) const
                            : what == Foresight::kQuestion
                                ? foresee(state_.book(), question, plant_now())
                                : answer_from(state_, question, past);
+  // The digest encodes the whole book, so health checks do not get it.
+  if (what == State::kQuestion && question.flag("digest"))
+    answer.set("digest", state_.book().digest());
   return answer.set("plant_time_ms", plant_now());
 }
 
@@ -374,8 +386,6 @@ State SchedulingService::describe_state() const {
     row.life = reported->second.life;
     row.position = reported->second.position;
   }
-  // The digest encodes the whole book, and clients poll this answer during a start.
-  if (answer.open) answer.digest = state_.book().digest();
   return answer;
 }
 

@@ -14,8 +14,13 @@ namespace {
 constexpr Duration kBackupFlushDelay = millis(200);
 constexpr Duration kBatchRetryDelay = millis(10);
 constexpr Duration kCheckpointPollInterval = millis(500);
-/// A large book gets fewer checkpoints, so that they cost at most this much per record.
-constexpr std::size_t kCheckpointBytesPerRecord = 2048;
+/// A checkpoint is at most this many times as large as the records that it replaces, plus the
+/// allowance.
+constexpr std::size_t kCheckpointRatio = 8;
+constexpr std::size_t kCheckpointAllowanceBytes = std::size_t{256} * 1024;
+/// With this many open jobs, batches are spaced by kCommitInterval so that jobs share disk syncs.
+constexpr std::size_t kGroupCommitJobs = 64;
+constexpr Duration kCommitInterval = millis(15);
 
 }  // namespace
 
@@ -94,7 +99,10 @@ void Journal::checkpoint_legacy() {
 
 void Journal::append(const dispatch::Command& command, dispatch::PlantTime at_ms) {
   if (state_.log_tail().is_active || state_.book().book().level >= kLevelOfGroupLog) {
-    append_record(encode_command_record(state_, command, at_ms));
+    // These are sent again after a restart, and any job that they create waits for durable().
+    const bool is_repeatable = std::holds_alternative<dispatch::Tick>(command) ||
+                               std::holds_alternative<dispatch::OrderStarted>(command);
+    append_record(encode_command_record(state_, command, at_ms), !is_repeatable || !is_busy());
   } else {
     legacy_.append(state_, command, at_ms);
   }
@@ -104,10 +112,15 @@ void Journal::append_restart_info() {
   append_record(encode_restart_record(state_));
 }
 
-void Journal::append_record(Bytes record) {
+bool Journal::is_busy() const {
+  return state_.book().book().orders.size() >= kGroupCommitJobs;
+}
+
+void Journal::append_record(Bytes record, bool is_urgent) {
+  logged_bytes_ += record.size();
   state_.log_tail().is_active = true;
   state_.log_tail().pending.push_back(std::move(record));
-  if (is_oldest() || !checkpoint_length_) request_flush();
+  if ((is_urgent && is_oldest()) || !checkpoint_length_) request_flush();
 }
 
 std::uint64_t Journal::request_flush() {
@@ -117,9 +130,13 @@ std::uint64_t Journal::request_flush() {
 }
 
 task::Task<bool> Journal::durable() {
+  // Records that arrive during the flush are not waited for.
+  std::uint64_t length = state_.log_tail().is_active ? request_flush() : 0;
+  const Result<void> flushed = co_await process_.flush();
+  if (!flushed) co_return false;
   if (!state_.log_tail().is_active) co_return co_await legacy_.durable();
   if (COHORT_MUTANT("order_before_durable")) co_return true;
-  const std::uint64_t length = request_flush();
+  if (length == 0) length = request_flush();
   while (durable_length_ < length && !process_.closed()) co_await changed_.wait();
   co_return durable_length_ >= length;
 }
@@ -150,6 +167,7 @@ task::Task<void> Journal::write_batches() {
       continue;
     }
     if (!is_oldest()) co_await process_.scheduler().sleep_for(kBackupFlushDelay);
+    const MonotonicTime next_batch_at = process_.scheduler().now() + kCommitInterval;
     LogBatch batch = make_batch(state_.log_tail());
     const Result<client::Message> written = co_await batches_.update(std::move(batch.message));
     if (!written) {  // no member has finished its first checkpoint
@@ -157,19 +175,22 @@ task::Task<void> Journal::write_batches() {
       continue;
     }
     durable_length_ = batch.end;
+    const bool has_clients = !answers_.empty();
     while (!answers_.empty() && answers_.front().log_length <= durable_length_) {
       batches_.answer(answers_.front().asker, answers_.front().answer);
       answers_.pop_front();
     }
     changed_.pulse();
+    // A pause would slow down a client that sends its commands one by one.
+    if (is_busy() && !has_clients) co_await process_.scheduler().sleep_until(next_batch_at);
   }
 }
 
 bool Journal::is_checkpoint_due() const {
   if (!checkpoint_length_) return true;
-  const std::uint64_t interval = std::max<std::uint64_t>(options_.min_checkpoint_records,
-                                                         state_bytes_ / kCheckpointBytesPerRecord);
-  if (state_.log_tail().length() - *checkpoint_length_ < interval) return false;
+  if (state_.log_tail().length() - *checkpoint_length_ < options_.min_checkpoint_records)
+    return false;
+  if (state_bytes_ > (kCheckpointRatio * logged_bytes_) + kCheckpointAllowanceBytes) return false;
   return COHORT_MUTANT("checkpoint_before_archive") || options_.sync_archive();
 }
 
@@ -178,10 +199,13 @@ task::Task<void> Journal::write_checkpoints() {
   while (!process_.closed()) {
     if (is_checkpoint_due()) {
       const std::uint64_t length = state_.log_tail().length();
+      const std::size_t bytes = logged_bytes_;
       const Result<void> written = co_await group_.checkpoint();
       if (written) checkpoint_length_ = length;
+      if (written) logged_bytes_ -= bytes;
       if (!written) options_.log("cannot write a checkpoint: " + written.error().text);
     }
+    if (is_oldest() && !state_.log_tail().pending.empty()) request_flush();
     if (checkpoint_length_ && !legacy_.is_empty()) {
       request_flush();
       // A durable batch proves that every later restart finds the group log.

@@ -58,7 +58,8 @@ class Journal {
   /// Returns true if the disks are too far behind to accept commands. Equal at all members.
   bool is_backlogged() const { return state_.log_tail().pending.size() >= kMaxBacklog; }
 
-  /// Waits until everything applied so far is durable. Returns false if the member must stop.
+  /// Waits until everything applied so far is held by all members and durable. Returns false if the
+  /// member must stop.
   task::Task<bool> durable();
   /// Returns `answer` if it may be sent now. Otherwise sends it once everything applied so far is
   /// durable.
@@ -75,7 +76,9 @@ class Journal {
   tools::LoggedGroup::Options group_options();
   void on_restart_step(const tools::RestartStep& step);
   client::Message on_batch(const client::Delivery& batch);
-  void append_record(Bytes record);
+  void append_record(Bytes record, bool is_urgent = true);
+  /// Returns true if so many jobs are open that more records will follow shortly.
+  bool is_busy() const;
   std::uint64_t request_flush();
   bool is_oldest() const;
   bool is_checkpoint_due() const;
@@ -96,6 +99,7 @@ class Journal {
   std::uint64_t durable_length_ = 0;
   std::optional<std::uint64_t> checkpoint_length_;  ///< no value until this member logs
   std::size_t state_bytes_ = 0;                     ///< size of the state when last encoded
+  std::size_t logged_bytes_ = 0;  ///< size of the records since the last checkpoint
 };
 
 }  // namespace cohort::services::scheduling

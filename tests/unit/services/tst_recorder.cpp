@@ -200,7 +200,7 @@ class TstRecorder : public QObject {
     plant.post(40);
     QVERIFY(plant.comes_whole());
     for (std::uint16_t site = 1; site <= 3; ++site) plant.kill(site);
-    plant.post(40);  // the news keep them
+    plant.post(2'500);  // More than the back issues.
     plant.plant.run(seconds(2));
     for (const std::uint16_t site : std::vector<std::uint16_t>{3, 1, 2}) plant.open(site);
     QVERIFY(plant.comes_whole());

@@ -7,6 +7,7 @@
 
 #include "ledger_service.h"
 #include "platform/base/limits.h"
+#include "platform/base/rng.h"
 #include "platform/tools/pending_requests.h"
 
 using namespace cohort;
@@ -45,6 +46,20 @@ client::Delivery request_of(std::uint16_t site, std::uint64_t number,
 
 ProcessId member_at(std::uint16_t site) {
   return ProcessId::make({SiteId{site}, Incarnation{1}}, 1);
+}
+
+tools::PendingRequests table_with_affinity() {
+  return tools::PendingRequests(
+      {[](const client::Delivery& request) { return request.message.text("resource"); },
+       [](const std::string&, const std::vector<ProcessId>& members) { return members.back(); }});
+}
+
+ProcessId add_request(tools::PendingRequests& table, std::uint64_t number, std::uint64_t resource,
+                      const std::vector<ProcessId>& members) {
+  client::Delivery request =
+      request_of(static_cast<std::uint16_t>(1 + (number % 3)), number, members);
+  request.message.set("resource", std::to_string(resource));
+  return table.add(std::move(request)).coordinator;
 }
 
 }  // namespace
@@ -250,6 +265,47 @@ class TstCoordinatorCohort : public QObject {
     QVERIFY(tools::pick_coordinator(member_at(4), members) == member_at(2));
     QVERIFY(tools::pick_coordinator(member_at(5), members) == member_at(3));
     QVERIFY(tools::pick_coordinator(member_at(6), members) == member_at(1));
+  }
+
+  void resources_stayWithTheirHolder_untilItIsOverloaded() {
+    tools::PendingRequests table = table_with_affinity();
+    std::map<ProcessId, int> loads;
+    for (std::uint64_t number = 1; number <= 900; ++number) {
+      ++loads[add_request(table, number, number, {member_at(1), member_at(2), member_at(3)})];
+      if (number == 16) QCOMPARE(loads[member_at(3)], 16);
+    }
+    QVERIFY(loads[member_at(1)] > 250 && loads[member_at(2)] > 250);
+  }
+
+  void requestsForOneResource_shareACoordinator_throughJoinsAndFailures() {
+    Rng random(1);
+    tools::PendingRequests table = table_with_affinity();
+    tools::PendingRequests joiner = table_with_affinity();
+    std::vector<ProcessId> members{member_at(1), member_at(2), member_at(3)};
+    for (std::uint16_t number = 4; number < 1'500; ++number) {
+      const std::uint64_t resource = random.next() % 80;
+      QCOMPARE(add_request(table, number, resource, members),
+               add_request(joiner, number, resource, members));
+      if (table.size() > 120) {
+        const auto id =
+            std::next(table.all().begin(), static_cast<int>(random.next() % 120))->first;
+        QVERIFY(table.finish(id) && joiner.finish(id));
+      }
+      if (number % 50 != 0) continue;
+      members.erase(members.begin() + static_cast<int>(random.next() % 3));
+      QCOMPARE(table.on_view(members).size(), joiner.on_view(members).size());
+      QVERIFY(table.encode() == joiner.encode());
+      std::map<std::string, ProcessId> coordinators;
+      for (const auto& [id, pending] : table.all()) {
+        const std::string name = pending.request.message.text("resource");
+        QCOMPARE(coordinators.emplace(name, pending.coordinator).first->second,
+                 pending.coordinator);
+        QVERIFY(std::ranges::count(pending.participants.empty() ? members : pending.participants,
+                                   pending.coordinator) == 1);
+      }
+      members.push_back(member_at(number));
+      QVERIFY(joiner.decode(table.encode()));
+    }
   }
 
   void table_encodedAndDecoded_isTheSame() {

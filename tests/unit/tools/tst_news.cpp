@@ -36,11 +36,13 @@ task::Task<void> start(std::shared_ptr<Server> server) {
 }
 
 struct Reader {
-  Reader(App& owner, std::string pattern, std::uint32_t back_issues)
+  Reader(App& owner, std::string pattern, std::uint32_t back_issues, tools::NewsOptions options)
       : app(owner),
-        subscription(owner.process(), std::move(pattern), back_issues,
+        subscription(owner.process(), std::move(pattern), back_issues, options,
                      [this](const tools::NewsItem& item) { take(item); }) {}
   void take(const tools::NewsItem& item) {
+    missed += item.missed;
+    arrivals.insert(app.scheduler().now());
     if (item.subject == tools::kNewsLost) lost += item.body.integer("postings");
     if (item.subject.starts_with("test.")) {
       items.push_back(item.subject + " " + std::to_string(item.body.integer("n")));
@@ -50,6 +52,8 @@ struct Reader {
   std::vector<std::string> items;
   std::int64_t lost = 0;  ///< postings, as far as it was told
   bool enrolled = false;
+  std::uint64_t missed = 0;
+  std::set<MonotonicTime> arrivals;
   tools::NewsSubscription subscription;
 };
 
@@ -87,9 +91,10 @@ class TstNews : public QObject {
     return server;
   }
   std::shared_ptr<Reader> read(std::uint16_t site, std::string pattern,
-                               std::uint32_t back_issues = 0) {
+                               std::uint32_t back_issues = 0, tools::NewsOptions options = {}) {
     App& app = plant_->open(site, "reader");
-    const auto reader = app.keep(std::make_shared<Reader>(app, std::move(pattern), back_issues));
+    const auto reader =
+        app.keep(std::make_shared<Reader>(app, std::move(pattern), back_issues, options));
     app.spawn(enrol(reader));
     return reader;
   }
@@ -100,6 +105,13 @@ class TstNews : public QObject {
     App& app = plant_->open(site, "poster");
     app.spawn(post(app, std::move(subject), count));
     return app;
+  }
+  void write_burst(const std::string& subject, int count) {
+    for (int i = 0; i < count; ++i) {
+      QVERIFY(
+          tools::post_news(servers_[2]->app.process(), subject, client::Message().set("n", i), {}));
+    }
+    plant_->run(seconds(3));
   }
 
  private slots:
@@ -139,6 +151,44 @@ class TstNews : public QObject {
     for (std::size_t i = 0; i < 5'000; ++i) {
       QCOMPARE(reader->items[i + 1], "test.a " + std::to_string(i));
     }
+  }
+
+  void batchedSubscriber_getsEverythingInFewMessages_acrossAFailover() {
+    const auto batched = read(4, "test.*", 0, {.is_batched = true});
+    const auto plain = read(4, "test.*");
+    QVERIFY(enrolled(batched) && enrolled(plain));
+    write(2, "test.a", 200);
+    plant_->run(millis(555));
+    plant_->kill(servers_[0]->app);
+    plant_->run(seconds(3));
+    QCOMPARE(plain->items.size(), 200U);
+    QCOMPARE(batched->items, plain->items);
+    QVERIFY(batched->arrivals.size() < 30 && plain->arrivals.size() > 150);
+  }
+
+  void backlog_hasALimit_andOnlyRealLossesAreReported() {
+    const auto sparse = read(4, "test.rare");
+    QVERIFY(enrolled(sparse));
+    write_burst("test.a", 11'500);
+    write_burst("test.rare", 1);
+    QCOMPARE(sparse->items.size(), 1U);
+    QCOMPARE(sparse->missed, 0U);
+    const auto late = read(4, "test.*", 0, {.is_batched = true, .after = 0});
+    QVERIFY(plant_->run_until([&] { return late->items.size() == 11'000; }));
+    QCOMPARE(late->items.back(), std::string("test.rare 0"));
+    QCOMPARE(late->missed, late->subscription.last() - 11'000);
+  }
+
+  void failoverToAMemberWithALongerBacklog_doesNotStallTheSubscriber() {
+    write_burst("test.a", 300);
+    write_burst("other", 995);
+    const auto joiner = serve(4);
+    QVERIFY(plant_->run_until([&] { return joiner->up; }));
+    const auto reader = read(4, "test.*", 0, {.after = 0});
+    QVERIFY(plant_->run_until([&] { return !reader->items.empty(); }));
+    plant_->kill(joiner->app);
+    write_burst("test.b", 1);
+    QCOMPARE(reader->items.back(), std::string("test.b 0"));
   }
 
   void postingThatIsTooLong_isRefused_andTold() {

@@ -1,0 +1,136 @@
+// Goal: overlapping jobs at one tool run once each over one member's link, whichever member fails,
+// and group commit loses no permit.
+// Method: run the scheduling and station services on three sites in virtual time.
+#include <QtTest>
+
+#include "scheduling_hosts.h"
+#include "services/station_service/station_owner.h"
+
+using namespace cohort;
+using namespace cohort::services::dispatch;
+using stations::kPlantMinute;
+
+namespace {
+
+/// The Mini-Fab, reduced to its first lithography step at the tool Me and its copies.
+struct LithoBay {
+  static constexpr double kFactor = 6'000;
+
+  explicit LithoBay(PlantTime process_ms, PlantTime cascade_ms, int copies = 0) {
+    stations::PlantModel& model = hosts.options.model;
+    for (stations::Route& route : model.routes) route.steps = {route.steps.at(2)};
+    stations::Recipe& recipe = model.recipes[model.routes.front().steps.front()];
+    recipe.process_ms = process_ms;
+    recipe.cascade_ms = cascade_ms;
+    for (stations::Family& family : model.families) family.maintenance.clear();
+    for (int copy = 0; copy < copies; ++copy) {
+      stations::Station station = *model.station("Me");
+      station.name += std::to_string(copy);
+      model.stations.push_back(station);
+    }
+    for (const stations::Station& station : model.stations) {
+      const std::string owner = services::station_service::owner_of(model.family_of(station).kind);
+      (owner == "transport" ? vehicles : tools).add(station_model(model, station));
+      owned[owner].push_back(station.name);
+    }
+    hosts.options.clock_factor = kFactor;
+    tools.profile.link.persistent = true;
+    test::add_station_member(hosts.plant, vehicles, 3, "transport", owned["transport"], false);
+    for (const std::uint16_t site : test::SchedulingHosts::kAll) add_member(site);
+    if (!hosts.serve()) qFatal("the plant does not start");
+  }
+  void add_member(std::uint16_t site) {
+    members[site] =
+        test::add_station_member(hosts.plant, tools, site, "emulsion", owned["emulsion"], false);
+    QVERIFY(until([&] { return members[site]->up(); }));
+  }
+  bool until(const std::function<bool()>& is_met) {
+    return hosts.plant.run_until(is_met, seconds(120));
+  }
+  bool has_started(std::uint64_t jobs) {
+    return until([&] { return tools.at("Me").jobs_started() == jobs; });
+  }
+  bool finishes() {
+    return until([this] { return hosts.book().active.empty(); });
+  }
+
+  test::SchedulingHosts hosts;
+  test::Machines tools{hosts.plant, kFactor};
+  test::Machines vehicles{hosts.plant, kFactor};
+  std::map<std::string, std::vector<std::string>> owned;
+  std::map<std::uint16_t, std::shared_ptr<test::StationMember>> members;
+};
+
+}  // namespace
+
+class TstConcurrentJobs : public QObject {
+  Q_OBJECT
+
+ private slots:
+  void cascade_survivesAFailover_data() {
+    QTest::addColumn<bool>("killsDriver");
+    QTest::addColumn<uint>("jobs");
+    QTest::newRow("driver, before it learns of the first start") << true << 1U;
+    QTest::newRow("driver, with two jobs") << true << 2U;
+    QTest::newRow("coordinator, with one job") << false << 1U;
+    QTest::newRow("coordinator, with two jobs") << false << 2U;
+  }
+  void cascade_survivesAFailover() {
+    QFETCH(bool, killsDriver);
+    QFETCH(uint, jobs);
+    LithoBay bay(400 * kPlantMinute, 200 * kPlantMinute);
+    QVERIFY(bay.hosts.command(ReleaseLots{"Pa", 3, ""}));
+    QVERIFY(bay.has_started(jobs));
+    if (killsDriver) {
+      bay.hosts.kill_member(1);
+    } else {
+      bay.hosts.plant.kill(*bay.members[1]->app);
+      bay.add_member(1);
+    }
+    QVERIFY(bay.has_started(jobs + 1));
+    QCOMPARE(bay.tools.at("Me").jobs_inside().size(), 2U);
+    const auto running = bay.members[3]->service->table().running();
+    QCOMPARE(running.front()->coordinator, running.back()->coordinator);
+    QVERIFY(bay.finishes());
+    QCOMPARE(bay.tools.at("Me").jobs_started(), 3U);
+    QCOMPARE(bay.tools.at("Me").duplicates_refused(), 0U);
+    QCOMPARE(bay.tools.strangers, 0);
+  }
+
+  void toolWithRemoteCommands_getsOneJobAtATime() {
+    LithoBay bay(400 * kPlantMinute, 200 * kPlantMinute);
+    bay.tools.profile.job.by = stations::JobMethod::kRemoteCommand;
+    QVERIFY(bay.hosts.command(ReleaseLots{"Pa", 2, ""}));
+    QVERIFY(bay.has_started(2));
+    QCOMPARE(bay.tools.at("Me").jobs_inside().size(), 1U);
+    QVERIFY(bay.finishes());
+  }
+
+  void longJob_isNotResent() {
+    LithoBay bay(30 * stations::kPlantHour, 0);
+    QVERIFY(bay.hosts.start_lot("L"));
+    QVERIFY(bay.finishes());
+    QVERIFY(!bay.hosts.members[1]->said_something_with("resending job"));
+  }
+
+  void busyPlant_spreadsItsJobs_andLosesNoPermitInAPowerFailure() {
+    LithoBay bay(100 * stations::kPlantHour, 0, 69);
+    QVERIFY(bay.hosts.command(ReleaseLots{"Pa", 70, ""}));
+    const auto has_job = [&](const std::string& tool) {
+      return bay.tools.at(tool).jobs_started() == 1;
+    };
+    QVERIFY(bay.until([&] { return std::ranges::all_of(bay.owned["emulsion"], has_job); }));
+    std::set<ProcessId> coordinators;
+    for (const auto* row : bay.members[3]->service->table().running())
+      coordinators.insert(row->coordinator);
+    QCOMPARE(coordinators.size(), 3U);
+    QCOMPARE(bay.tools.strangers, 0);
+    QVERIFY(bay.hosts.restart());
+    QCOMPARE(bay.hosts.book().orders.size(), 70U);
+    for (const auto& [id, order] : bay.hosts.book().orders)
+      QVERIFY(order.start.state == StartState::kPermitted);
+  }
+};
+
+QTEST_GUILESS_MAIN(TstConcurrentJobs)
+#include "tst_concurrent_jobs.moc"
