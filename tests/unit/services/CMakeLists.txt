@@ -8,6 +8,8 @@ cohort_add_test(tst_job_starts LABEL unit SOURCES tst_job_starts.cpp
   DEPS mini_fab scheduling dispatch station_service stations secs wire base)
 cohort_add_test(tst_dead_stations LABEL unit SOURCES tst_dead_stations.cpp service_plant.h
   DEPS mini_fab scheduling dispatch station_service store core client tools stations wire task base)
+cohort_add_test(tst_concurrent_jobs LABEL unit SOURCES tst_concurrent_jobs.cpp scheduling_hosts.h
+  DEPS mini_fab scheduling dispatch station_service store core client tools stations wire task base)
 cohort_add_test(tst_station_service LABEL unit
   SOURCES tst_station_service.cpp service_plant.h
   DEPS mini_fab station_service core client tools stations wire task base)
