@@ -229,10 +229,12 @@ Cause members_of(const std::string& service, std::size_t members, std::uint32_t 
 }
 
 bool may_change_holds(std::string_view subject, const wire::Message& body) {
-  const wire::Message::List changed = body.list("changed");
-  return subject == news::kLotSentBack ||
-         std::ranges::any_of(changed,
-                             [](const wire::Message& lot) { return lot.text("state") == "held"; });
+  if (subject == news::kLotSentBack) return true;
+  // This runs for every news item, so avoid the copy that Message::list() makes.
+  const auto* const changed = std::get_if<wire::Message::List>(body.find("changed"));
+  return changed != nullptr && std::ranges::any_of(*changed, [](const wire::Message& lot) {
+           return lot.text("state") == "held";
+         });
 }
 
 std::string given_up_at(const std::string& service, std::int64_t site) {

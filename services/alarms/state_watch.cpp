@@ -14,6 +14,7 @@
 #include "services/charts/api.h"
 #include "services/clock/api.h"
 #include "services/gate/api.h"
+#include "services/gate/local_reads.h"
 #include "services/gateways/api.h"
 #include "services/gateways/forwarding/api.h"
 #include "services/remote_execution/api.h"
@@ -51,6 +52,7 @@ struct StateWatch::Impl {
   std::uint32_t level = kFirstLevel;
   bool has_polled = false;
   ConditionTracker tracker;
+  scheduling::RowFollower rows{scheduling::RowFollower::Scope::kStationsOnly};
   std::set<std::string> due;
   MonotonicTime all_due{};
   std::map<std::string, std::map<ProcessId, news::Statement>> reports;  ///< Keyed by service.
@@ -76,6 +78,7 @@ struct StateWatch::Impl {
 void StateWatch::Impl::reset() {
   has_polled = false;
   tracker = {};
+  rows.reset();
   all_due = {};
   reports.clear();
   missed.clear();
@@ -191,10 +194,10 @@ task::Task<void> StateWatch::Impl::poll_stations(std::shared_ptr<Impl> impl) {
       impl->options.table->alarms(),
       [](const auto& each) { return each.second.active && each.first.starts_with("station."); });
   if (!is_any_active || impl->is_stopped) co_return;
-  const auto answer = co_await scheduling::ask<scheduling::Stations>(impl->member.process());
-  if (impl->is_stopped || !answer) co_return;
+  const auto changes = co_await impl->rows.update(impl->member.process());
+  if (impl->is_stopped || !changes || !changes->is_snapshot) co_return;
   std::set<std::string> stations;
-  for (const scheduling::StationRow& row : answer->stations) stations.insert(row.station);
+  for (const scheduling::StationRow& row : impl->rows.stations()) stations.insert(row.station);
   impl->tracker.set_stations(std::move(stations));
 }
 
@@ -232,6 +235,7 @@ StateWatch::~StateWatch() {
 }
 
 void StateWatch::start() {
+  operators::prefer_local_reads(impl_->member.process());
   impl_->member.process().scheduler().spawn(Impl::run(impl_));
 }
 

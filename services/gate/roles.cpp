@@ -53,7 +53,7 @@ constexpr auto kPermissions = std::to_array<Permission>({
     {"scheduling", "skip-step", kEngineering},
     {"scheduling", "dedicate", kEngineering},
     {"scheduling", "qualify", kEngineering},
-    {"scheduling", "complete-pm", kCare},
+    {"scheduling", "complete-pm", Role::kEngineer | Role::kMaintainer},
     {"emulsion", "download-recipe", kEngineering},
     {"processing", "download-recipe", kEngineering},
     {"emulsion", "decide-carrier", kFloor},

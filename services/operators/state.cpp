@@ -73,11 +73,6 @@ std::string some_words_of(const wire::Message& change) {
   return words;
 }
 
-/// Older members refuse the commands of these services, and all members must decide alike.
-std::int64_t first_level_with_commands(std::string_view service) {
-  return service == "recorder" || service == "charts" ? 4 : 0;
-}
-
 }  // namespace
 
 wire::Message refusal(const Error& why) {
@@ -220,7 +215,8 @@ Result<void> OperatorsState::admit(const Asked& asked) const {
     return make_error(Errc::kLimit,
                       fmt::format("too many commands in progress ({}); try again later", open));
   }
-  if (asked.level < first_level_with_commands(asked.event.service)) {
+  if (std::max<std::int64_t>(asked.level, kFirstLevel) <
+      first_level_of(asked.event.service, asked.event.command)) {
     return make_error(Errc::kRefused, fmt::format("'{}' of {} is not a user command",
                                                   asked.event.command, asked.event.service));
   }

@@ -16,6 +16,13 @@ void add_lot(Lineage& lineage, const std::string& name) {
   lineage.lots.push_back(name);
 }
 
+void add_orders(Lineage& lineage, const std::vector<LotDetail::Step>& history) {
+  for (const LotDetail::Step& step : history) {
+    // A skipped step has order zero, which order_number() also returns for imported runs.
+    if (!step.is_skipped()) lineage.orders.insert(step.order);
+  }
+}
+
 }  // namespace
 
 task::Task<Lineage> find_lineage(client::Process& process, std::string lot) {
@@ -25,10 +32,10 @@ task::Task<Lineage> find_lineage(client::Process& process, std::string lot) {
   auto detail = co_await scheduling::ask<LotDetail>(process, query);
   if (detail) {
     add_lot(lineage, detail->parent);
-    for (const LotDetail::Step& step : detail->history) lineage.orders.insert(step.order);
+    add_orders(lineage, detail->history);
     for (const LotDetail::WaferGroup& group : detail->wafer_groups) {
       for (const std::string& merged : group.lots) add_lot(lineage, merged);
-      for (const LotDetail::Step& step : group.history) lineage.orders.insert(step.order);
+      add_orders(lineage, group.history);
     }
   }
   lineage.is_unknown = !detail && detail.error().code == Errc::kRefused;

@@ -21,6 +21,7 @@
 #include "services/dispatch/types/plant_report.h"
 #include "services/gate/api.h"
 #include "services/scheduling/lists.h"
+#include "services/scheduling/row_follower.h"
 #include "services/scheduling/rows.h"
 
 namespace cohort::services::scheduling {
@@ -207,7 +208,10 @@ struct LotDetail : LotRow {
 
 struct Report : dispatch::PlantReport {
   static constexpr const char* kQuestion = "report";
-  using Question = NoParameters;
+  struct Question {
+    bool totals_only = false;  ///< Allows the member to omit the stations.
+    static void fields(auto& io, auto& x) { io.unless_default("totals_only", x.totals_only); }
+  };
 };
 
 /// A station with its PM counters and qualifications. For a transfer controller, the row is that of
@@ -501,7 +505,7 @@ task::Task<Result<Answer>> ask(client::Process& process) {
   return ask<Answer>(process, typename Answer::Question());
 }
 
-/// Fetches all pages of a lot query and combines them into one reply.
+/// Fetches all pages of a lot query, starting at its offset, and combines them into one reply.
 task::Task<Result<Lots>> ask_all_lots(client::Process& process, Lots::Question question);
 
 }  // namespace cohort::services::scheduling

@@ -231,12 +231,12 @@ task::Task<Result<Lots>> ask_all_lots(client::Process& process, Lots::Question q
   std::vector<LotRow> lots;
   question.limit = Lots::kMaxLots;
   while (true) {
-    question.offset = static_cast<std::int64_t>(lots.size());
     Result<Lots> page = co_await ask<Lots>(process, question);
     if (!page) co_return page;
+    question.offset += std::ssize(page->lots);
     const bool is_last = page->lots.empty();
     std::ranges::move(page->lots, std::back_inserter(lots));
-    if (is_last || static_cast<std::int64_t>(lots.size()) >= page->total) {
+    if (is_last || question.offset >= page->total) {
       page->lots = std::move(lots);
       co_return page;
     }

@@ -3,6 +3,7 @@
 
 #include "services/cli/arguments.h"
 #include "services/cli/commands.h"
+#include "services/cli/equipment/station_lists.h"
 #include "services/cli/lots/scheduling_calls.h"
 #include "services/emulsion/api.h"
 #include "services/processing/api.h"
@@ -16,18 +17,6 @@ namespace {
 namespace dispatch = services::dispatch;
 namespace scheduling = services::scheduling;
 using wire::Message;
-
-void print_present(const Context& context, const scheduling::Stations& answer) {
-  Table table("STATION|KIND|AREA|STATE|>JOB|STEP|LOTS|>SINCE|>QUEUE|NOTE");
-  for (const scheduling::StationRow& station : answer.stations) {
-    const std::string why = station.state_reason.empty() ? "" : ": " + station.state_reason;
-    table.row({station.station, station.kind, station.area, station.state + why,
-               cell(station.order), step_cell(station.step, station.out), cell(station.lots),
-               plant_cell(station.since_ms), cell(station.waiting), cell(station.remark)});
-  }
-  context.printer->table(table);
-  context.line("plant time " + plant_cell(answer.plant_time_ms));
-}
 
 constexpr const char* kStationServices[] = {
     services::emulsion::kGroup, services::processing::kGroup, services::transport::kGroup};
@@ -216,18 +205,36 @@ void add_carrier(CLI::App& stations, Invocation& invocation) {
   });
 }
 
+void add_qualification_and_pm(CLI::App& stations, Invocation& invocation) {
+  for (const bool is_qualified : {true, false}) {
+    BookChange<dispatch::QualifyTool> change(
+        stations, invocation, is_qualified ? "qualify" : "disqualify",
+        is_qualified ? "Allow a tool to run a recipe"
+                     : "Stop dispatching a recipe to a tool; a running job is completed",
+        [](const auto& x) {
+          return x.station + (x.is_qualified ? " is" : " is not") + " qualified for " + x.recipe;
+        });
+    change.given->is_qualified = is_qualified;
+    change.app->add_option("STATION", change.given->station, "station name")->required();
+    change.app->add_option("RECIPE", change.given->recipe, "recipe name")->required();
+    change.add_reason();
+  }
+  BookChange<dispatch::CompletePm> pm(
+      stations, invocation, "complete-pm", "Sign off a PM and restart its counter",
+      [](const auto& x) { return "PM " + x.plan + " signed off for " + x.station; });
+  pm.app->add_option("STATION", pm.given->station, "station name")->required();
+  pm.app->add_option("PLAN", pm.given->plan, "PM plan, as listed by cohort stations show")
+      ->required();
+  pm.add_reason();
+}
+
 }  // namespace
 
 void add_station_commands(CLI::App& app, Invocation& invocation) {
   CLI::App* const stations =
       app.add_subcommand("stations", "List the stations and their current jobs");
   stations->require_subcommand(0, 1);
-  stations->callback([&invocation] {
-    if (invocation.run) return;
-    invocation.run = [](Context context) {
-      return show<scheduling::Stations>(context, {}, print_present);
-    };
-  });
+  add_station_lists(*stations, invocation);
   BookChange<dispatch::SetStation> set(
       *stations, invocation, "set",
       "Set a station's state after its current job (unscheduled-down applies immediately)",
@@ -241,6 +248,7 @@ void add_station_commands(CLI::App& app, Invocation& invocation) {
       "standby (accepts jobs), engineering, scheduled-down, unscheduled-down or non-scheduled")
       ->required();
   set.add_reason();
+  add_qualification_and_pm(*stations, invocation);
   add_carrier(*stations, invocation);
   stations
       ->add_subcommand("times",

@@ -6,6 +6,7 @@
 #include "services/cli/lots/scheduling_calls.h"
 #include "services/cli/simulate/what_if.h"
 #include "services/dispatch/types/limits.h"
+#include "stations/model/limits.h"
 
 namespace cohort::cli {
 
@@ -44,6 +45,22 @@ task::Task<Exit> plan_week(Context context, dispatch::ReleasePlan plan, bool con
   co_return co_await change_book(context, std::move(command), std::move(done));
 }
 
+CLI::Option* add_step_option(CLI::App* app, std::uint16_t& step, const char* description) {
+  return app->add_option("--step", step, description)
+      ->type_name("N")
+      ->check(CLI::Range(1, static_cast<int>(stations::limits::kStepsPerRoute)));
+}
+
+void add_start_options(CLI::App* app, dispatch::ReleaseLots::Options& options) {
+  app->add_option("--wafers", options.wafers, "number of wafers in each lot (default 25)")
+      ->type_name("N")
+      ->check(CLI::Range(1, static_cast<int>(dispatch::limits::kWafersPerLot)));
+  add_hours(app, "--due-in", options.due_in_ms,
+            "plant hours until the lots are due; negative if overdue (default: the product's cycle "
+            "time)");
+  add_step_option(app, options.step, "first step, if the earlier steps were done elsewhere");
+}
+
 void add_starts(CLI::App& lots, Invocation& invocation) {
   const BookChange<dispatch::ReleaseLots> now(lots, invocation, "start",
                                               "Start lots of a product now",
@@ -61,6 +78,15 @@ void add_starts(CLI::App& lots, Invocation& invocation) {
   add_enum_option<dispatch::Priority>(now.app, "--priority", now.given->priority,
                                       "normal, hot or super-hot")
       ->type_name("WORD");
+  add_start_options(now.app, now.given->options);
+  now.app->callback([&invocation, app = now.app, given = now.given] {
+    // Zero would select the product's cycle time.
+    if (app->count("--due-in") > 0 && given->options.due_in_ms == 0) given->options.due_in_ms = 1;
+    invocation.changes = invocation.foresees = true;
+    invocation.run = [given](Context context) {
+      return change_book(std::move(context), *given, "started:");
+    };
+  });
 
   const BookChange<dispatch::ReleasePlan> week(
       lots, invocation, "start-week", "Plan one week of lot starts",
@@ -177,6 +203,25 @@ void add_dispatch_controls(CLI::App& lots, Invocation& invocation) {
       ->required();
 }
 
+void add_step_overrides(CLI::App& lots, Invocation& invocation) {
+  auto skip = add<dispatch::SkipStep>(lots, invocation, "Skip the next step of an idle lot");
+  add_step_option(skip.app, skip.given->step, "the step to skip; must be the lot's next step")
+      ->required();
+  skip.add_reason();
+  auto dedicate = add<dispatch::DedicateLot>(
+      lots, invocation, "Set or clear the tool that must run one step of a lot");
+  add_step_option(dedicate.app, dedicate.given->step, "a step that has not been dispatched")
+      ->required();
+  CLI::App* const tool = dedicate.app->add_option_group("tool");
+  tool->add_option("--station", dedicate.given->station, "the required tool")
+      ->check(require_text)
+      ->type_name("NAME");
+  const std::string any_tool = "allow any qualified tool";
+  tool->add_flag("--clear", any_tool)->disable_flag_override();
+  tool->require_option(1);
+  dedicate.add_reason();
+}
+
 void add_slots(CLI::App* app, std::vector<std::uint8_t>& slots) {
   app->add_option_function<std::vector<int>>(
          "--slots",
@@ -254,6 +299,7 @@ void add_lot_changes(CLI::App& lots, Invocation& invocation) {
   add_starts(lots, invocation);
   add_holds(lots, invocation);
   add_dispatch_controls(lots, invocation);
+  add_step_overrides(lots, invocation);
   add_genealogy(lots, invocation);
 }
 

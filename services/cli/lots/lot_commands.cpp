@@ -1,5 +1,6 @@
 /// lots: what they are, and what they wait for.
 #include <algorithm>
+#include <map>
 
 #include "services/cli/commands.h"
 #include "services/cli/lots/scheduling_calls.h"
@@ -16,6 +17,8 @@ struct ListOptions {
   std::string state;
   bool all = false;
   std::size_t last = 0;  ///< only these; 0: all
+  scheduling::WipFilter wip;
+  scheduling::Page page;
 };
 
 void print_lots(const Context& context, const scheduling::Lots& answer) {
@@ -41,9 +44,17 @@ task::Task<Exit> list_lots(Context context, ListOptions options) {
   scheduling::Lots::Question question;
   question.state = options.state;
   // Programs get every lot that there was, people those that they can still do something about.
-  question.in_plant = !context.json && !options.all && options.state.empty();
-  auto answer = co_await scheduling::ask_all_lots(context.process(), question);
+  question.in_plant = !context.json && !options.all && options.state.empty() &&
+                      options.wip == scheduling::WipFilter();
+  question.wip = options.wip;
+  question.offset = options.page.offset;
+  question.limit = options.page.limit;
+  services::operators::prefer_local_reads(context.process());
+  auto query = question.limit > 0 ? scheduling::ask<scheduling::Lots>(context.process(), question)
+                                  : scheduling::ask_all_lots(context.process(), question);
+  auto answer = co_await std::move(query);
   if (!answer) co_return failed_at(context, scheduling::kGroup, answer.error(), false);
+  const std::int64_t fetched = std::ssize(answer->lots);
   if (question.in_plant && !answer->over) {  // a service of the first release lists every lot
     const auto is_over = [](const LotRow& lot) { return lot.finished_ms.has_value(); };
     answer->over = static_cast<std::int64_t>(std::erase_if(answer->lots, is_over));
@@ -54,6 +65,7 @@ task::Task<Exit> list_lots(Context context, ListOptions options) {
   }
   if (context.json) context.line(wire::to_message(*answer).to_json());
   if (!context.json) print_lots(context, *answer);
+  if (!context.json) print_page_note(context, question.offset, fetched, answer->total);
   co_return Exit::kOk;
 }
 
@@ -77,13 +89,37 @@ void print_lot_steps(const Context& context,
                      const std::vector<scheduling::LotDetail::Step>& steps) {
   Table table("STEP|>PASS|STATION|>JOB|>TRACK-IN|>TRACK-OUT|PARTIAL BATCH|>MEASURED");
   for (const auto& step : steps) {
+    if (step.is_skipped()) {
+      const std::string none(kNothing);
+      table.row({step_cell(step.step), cell(step.pass), "(skipped)", none, none,
+                 plant_cell(step.completed_ms), none, none});
+      continue;
+    }
     table.row({step_cell(step.step), cell(step.pass), step.station, cell(step.order),
                plant_cell(step.started_ms), plant_cell(step.completed_ms),
                step.short_batch ? "yes" : "no",
                step.measured ? number_text(*step.measured) : std::string(kNothing)});
   }
   if (!table.empty()) context.printer->table(table);
+  std::map<std::string, std::vector<std::string>> skipped;
+  for (const auto& step : steps) {
+    if (step.is_skipped()) skipped[step.skip_reason].push_back(step_cell(step.step));
+  }
+  for (const auto& [reason, names] : skipped)
+    context.line(harmless("skipped " + cell(names) + ": " + reason));
   for (const auto& step : steps) print_wafer_values(context, step);
+}
+
+void print_process_rules(const Context& context, const scheduling::LotDetail& lot) {
+  if (lot.wait_until_ms > lot.plant_time_ms)
+    context.line("timed wait until " + plant_cell(lot.wait_until_ms));
+  for (const auto& [step, station] : lot.dedications) {
+    context.line(harmless("dedicated tool for " + step_cell(step) + ": " + station));
+  }
+  for (const auto& [step, count, limit] : lot.reworks) {
+    context.line("reworks after " + step_cell(step) + ": " + cell(count) +
+                 (limit ? " (limit " + cell(limit) + ")" : ""));
+  }
 }
 
 void print_lot(const Context& context, const scheduling::LotDetail& lot) {
@@ -105,6 +141,7 @@ void print_lot(const Context& context, const scheduling::LotDetail& lot) {
     const std::string when = hold.step > 0 ? ", from step " + step_cell(hold.step) : "";
     context.line(harmless("hold " + cell(hold.hold) + when + ": " + hold.reason));
   }
+  print_process_rules(context, lot);
   for (const auto& undone : lot.undone) {
     context.line("job " + cell(undone.order) + " was reported as not done");
   }
@@ -153,7 +190,16 @@ void add_lot_commands(CLI::App& app, Invocation& invocation) {
   list->add_option("--last", options->last, "only the N most recently started lots")
       ->type_name("N")
       ->check(CLI::PositiveNumber);
-  OptionRules(*list, invocation).ignored_with("--all", "--state");
+  add_filter_option(*list, "--product", options->wip.product, "only WIP of this product");
+  add_filter_option(*list, "--priority", options->wip.priority, "only WIP with this priority");
+  add_filter_option(*list, "--area", options->wip.area, "only WIP in this area");
+  add_filter_option(*list, "--family", options->wip.family,
+                    "only WIP whose current or next step uses this tool family");
+  add_page_options(*list, options->page, "all");
+  for (const char* option : {"--offset", "--limit"}) list->get_option(option)->excludes("--last");
+  for (const char* filter : {"--state", "--product", "--priority", "--area", "--family"}) {
+    OptionRules(*list, invocation).ignored_with("--all", filter);
+  }
   list->callback([&invocation, options] {
     invocation.run = [options](Context context) { return list_lots(context, *options); };
   });

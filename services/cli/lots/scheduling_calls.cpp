@@ -37,6 +37,29 @@ task::Task<Exit> change_book(Context context, services::dispatch::Command comman
   co_return Exit::kOk;
 }
 
+void add_page_options(CLI::App& command, scheduling::Page& page, const std::string& default_limit) {
+  command.add_option("--offset", page.offset, "skip the first N rows")
+      ->type_name("N")
+      ->check(CLI::Range(0, 1'000'000'000));
+  command.add_option("--limit", page.limit, "show at most N rows (default: " + default_limit + ")")
+      ->type_name("N")
+      ->check(CLI::Range(std::int64_t{1}, scheduling::Page::kMaxLimit));
+}
+
+void add_filter_option(CLI::App& command, const std::string& name, std::string& value,
+                       const char* description) {
+  command.add_option(name, value, description)->check(require_text)->type_name("NAME");
+}
+
+void print_page_note(const Context& context, std::int64_t offset, std::int64_t shown,
+                     std::int64_t total) {
+  if (shown >= total) return;
+  if (shown == 0) return context.line("the list ends at row " + cell(total));
+  const std::int64_t end = offset + shown;
+  context.line("rows " + cell(offset + 1) + " to " + cell(end) + " of " + cell(total) +
+               (end < total ? "; use --offset " + cell(end) + " for the next page" : ""));
+}
+
 std::string require_text(const std::string& value) {
   return value.empty() ? "the value is empty" : "";
 }
@@ -49,10 +72,11 @@ std::string require_positive(const std::string& value) {
 CLI::Option* add_hours(CLI::App* app, const std::string& name, std::int64_t& ms,
                        const char* description) {
   constexpr double kMsPerHour = 3'600'000;
-  return app
-      ->add_option_function<double>(
-          name, [&ms](double hours) { ms = std::llround(hours * kMsPerHour); }, description)
-      ->type_name("HOURS");
+  const auto store = [name, &ms](double hours) {
+    if (!(std::abs(hours) < 1e12)) throw CLI::ValidationError(name, "the value is out of range");
+    ms = std::llround(hours * kMsPerHour);
+  };
+  return app->add_option_function<double>(name, store, description)->type_name("HOURS");
 }
 
 std::string cell(const std::string& text) {

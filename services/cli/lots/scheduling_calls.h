@@ -12,6 +12,7 @@
 #include "services/cli/context.h"
 #include "services/cli/invocation.h"
 #include "services/cli/words.h"
+#include "services/gate/local_reads.h"
 #include "services/scheduling/api.h"
 
 namespace cohort::cli {
@@ -25,6 +26,28 @@ task::Task<Exit> show(Context context, typename Answer::Question question,
   if (!answer) co_return failed_at(context, services::scheduling::kGroup, answer.error(), false);
   if (context.json) context.line(wire::to_message(*answer).to_json());
   if (!context.json) print(context, *answer);
+  co_return Exit::kOk;
+}
+
+/// Adds --offset and --limit. `default_limit` describes the default in the help text.
+void add_page_options(CLI::App& command, services::scheduling::Page& page,
+                      const std::string& default_limit);
+/// Adds an option that filters a list.
+void add_filter_option(CLI::App& command, const std::string& name, std::string& value,
+                       const char* description);
+/// Prints which rows were shown and how to get the next ones, unless all rows were shown.
+void print_page_note(const Context& context, std::int64_t offset, std::int64_t shown,
+                     std::int64_t total);
+
+/// Works like show() for one page of a list. `print` also receives the page's offset.
+template <typename Answer, void (*print)(const Context&, const Answer&, std::int64_t)>
+task::Task<Exit> show_page(Context context, typename Answer::Question question) {
+  services::operators::prefer_local_reads(context.process());
+  const Result<Answer> answer =
+      co_await services::scheduling::ask<Answer>(context.process(), question);
+  if (!answer) co_return failed_at(context, services::scheduling::kGroup, answer.error(), false);
+  if (context.json) context.line(wire::to_message(*answer).to_json());
+  if (!context.json) print(context, *answer, question.offset);
   co_return Exit::kOk;
 }
 

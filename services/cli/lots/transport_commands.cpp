@@ -1,4 +1,5 @@
-/// transport: list, withdraw, level.
+/// transport: list, waiting, withdraw, level.
+#include "services/cli/command.h"
 #include "services/cli/commands.h"
 #include "services/cli/lots/scheduling_calls.h"
 #include "services/station_service/api.h"
@@ -45,6 +46,22 @@ void print_moves(const Context& context, const Transport& answer) {
   }
   if (table.empty()) return context.line("no transfers");
   context.printer->table(table);
+  if (answer.waiting_omitted == 0) return;
+  context.line(count_text(answer.waiting_omitted, "more waiting lot", "more waiting lots") +
+               " not shown; use cohort transport waiting --offset " + cell(answer.waiting.size()));
+}
+
+void print_waiting_lots(const Context& context, const scheduling::WaitingLots& answer,
+                        std::int64_t offset) {
+  Table table("LOT|FROM|TO|>SINCE|>DUE|NOTE");
+  for (const scheduling::WaitingLots::Row& lot : answer.waiting) {
+    table.row({lot.lot, lot.from, lot.to, plant_cell(lot.since_ms), plant_cell(lot.deadline_ms),
+               lot.late ? "OVERDUE" : ""});
+  }
+  if (!table.empty()) context.printer->table(table);
+  context.line(count_text(answer.total, "lot", "lots") + " waiting for a vehicle, plant time " +
+               plant_cell(answer.plant_time_ms));
+  print_page_note(context, offset, std::ssize(answer.waiting), answer.total);
 }
 
 void print_blocks(const Context& context, const Message::List& blocks) {
@@ -85,6 +102,12 @@ void add_transport_commands(CLI::App& app, Invocation& invocation) {
   transport->require_subcommand(0, 1);
   transport->add_subcommand("list", "List vehicles, transfers and blocks (default)")
       ->callback([&invocation] { invocation.run = list_transport; });
+  const auto waiting = add_command(*transport, invocation, "waiting",
+                                   "List the lots that wait for a vehicle, longest wait first",
+                                   show_page<scheduling::WaitingLots, print_waiting_lots>);
+  add_filter_option(*waiting.app, "--from", waiting.options.from, "only lots in this area");
+  add_filter_option(*waiting.app, "--to", waiting.options.to, "only lots bound for this area");
+  add_page_options(*waiting.app, waiting.options, cell(scheduling::Page::kDefaultLimit));
 
   BookChange<dispatch::WithdrawMove> withdraw(
       *transport, invocation, "withdraw",

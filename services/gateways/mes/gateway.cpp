@@ -7,6 +7,7 @@
 
 #include "platform/tools/plant_level.h"
 #include "services/alarms/api.h"
+#include "services/gate/local_reads.h"
 #include "services/gateways/mes/gateway_answers.h"
 #include "services/gateways/mes/metrics.h"
 #include "services/gateways/mes/problem.h"
@@ -28,6 +29,7 @@ MesGateway::MesGateway(client::Process& process, Options options)
 task::Task<Result<void>> MesGateway::start() {
   const Result<GroupId> joined = co_await member_.join();
   if (!joined) co_return std::unexpected(joined.error());
+  operators::prefer_local_reads(process_);
   process_.scheduler().spawn(user_.stay_logged_in());
   co_return Result<void>();
 }
@@ -38,7 +40,7 @@ const std::map<std::string, MesGateway::Serve, std::less<>>& MesGateway::operati
       {"getHealth", &MesGateway::get_health},
       {"getMetrics", &MesGateway::get_metrics},
       {"listServices", &MesGateway::list_services},
-      {"listLots", &MesGateway::list_lots},
+      {"listLots", &MesGateway::list<scheduling::Lots>},
       {"getLot", &MesGateway::get_lot},
       {"createLot", &MesGateway::create_lot},
       {"holdLot", &MesGateway::change_lot},
@@ -47,7 +49,16 @@ const std::map<std::string, MesGateway::Serve, std::less<>>& MesGateway::operati
       {"scrapLot", &MesGateway::change_lot},
       {"mergeLot", &MesGateway::change_lot},
       {"splitLot", &MesGateway::split_lot},
-      {"listStations", &MesGateway::list_stations},
+      {"skipStep", &MesGateway::change_lot},
+      {"dedicateLot", &MesGateway::change_lot},
+      {"clearDedication", &MesGateway::change_lot},
+      {"listStations", &MesGateway::list<scheduling::Stations>},
+      {"getStation", &MesGateway::get_station},
+      {"qualifyStation", &MesGateway::change_station},
+      {"disqualifyStation", &MesGateway::change_station},
+      {"completePm", &MesGateway::change_station},
+      {"listJobs", &MesGateway::list_jobs},
+      {"listWaitingLots", &MesGateway::list<scheduling::WaitingLots>},
       {"listAlarms", &MesGateway::list_alarms},
       {"acknowledgeAlarm", &MesGateway::acknowledge_alarm}};
   return kOperations;
@@ -190,7 +201,7 @@ task::Task<HttpResponse> MesGateway::get_health(Call call) {
 }
 
 task::Task<HttpResponse> MesGateway::get_metrics(Call) {
-  const scheduling::NoParameters question;
+  const scheduling::Report::Question question;
   const auto report = co_await ask_scheduling<scheduling::Report>(question);
   const Message services = co_await service_list();
   // If scheduling does not answer, its number of members shows that.
@@ -204,12 +215,19 @@ task::Task<HttpResponse> MesGateway::list_services(Call call) {
   co_return described(call.operation, 200, services);
 }
 
-task::Task<HttpResponse> MesGateway::list_lots(Call call) {
-  const auto question = wire::from_message<scheduling::Lots::Question>(call.said);
+template <typename Answer>
+task::Task<HttpResponse> MesGateway::list(Call call) {
+  const auto question = wire::from_message<typename Answer::Question>(call.said);
   if (!question) co_return problem(400, "malformed", question.error().text);
-  const auto lots = co_await ask_scheduling<scheduling::Lots>(*question);
-  if (!lots) co_return unanswered(lots.error(), 422);
-  co_return described(call.operation, 200, *lots);
+  const auto page = co_await ask_scheduling<Answer>(*question);
+  if (!page) co_return unanswered(page.error(), 422);
+  co_return described(call.operation, 200, *page);
+}
+
+task::Task<HttpResponse> MesGateway::list_jobs(Call call) {
+  // Without a limit, older members would answer with the first page and no total.
+  if (!call.said.has("limit")) call.said.set("limit", scheduling::Page::kDefaultLimit);
+  return list<scheduling::Orders>(std::move(call));
 }
 
 task::Task<HttpResponse> MesGateway::get_lot(Call call) {
@@ -218,11 +236,13 @@ task::Task<HttpResponse> MesGateway::get_lot(Call call) {
   co_return described(call.operation, 200, *lot);
 }
 
-task::Task<HttpResponse> MesGateway::list_stations(Call call) {
-  const scheduling::NoParameters question;
-  const auto stations = co_await ask_scheduling<scheduling::Stations>(question);
-  if (!stations) co_return problem(stations.error());
-  co_return described(call.operation, 200, *stations);
+task::Task<HttpResponse> MesGateway::get_station(Call call) {
+  scheduling::StationDetail::Question question;
+  question.station = call.said.text("station");
+  const auto station = co_await ask_scheduling<scheduling::StationDetail>(std::move(question));
+  if (station) co_return described(call.operation, 200, *station);
+  const std::uint32_t level = co_await tools::plant_level(process_);
+  co_return unanswered(station.error(), level < dispatch::limits::kLevelOfProcessRules ? 422 : 404);
 }
 
 task::Task<HttpResponse> MesGateway::list_alarms(Call call) {

@@ -66,13 +66,17 @@ class MesGateway {
   task::Task<HttpResponse> get_health(Call call);
   task::Task<HttpResponse> get_metrics(Call call);
   task::Task<HttpResponse> list_services(Call call);
-  task::Task<HttpResponse> list_lots(Call call);
+  /// Answers with a scheduling query whose parameters are those of the request.
+  template <typename Answer>
+  task::Task<HttpResponse> list(Call call);
   task::Task<HttpResponse> get_lot(Call call);
   task::Task<HttpResponse> create_lot(Call call);
   task::Task<HttpResponse> change_lot(Call call);
   task::Task<HttpResponse> release_hold(Call call);
   task::Task<HttpResponse> split_lot(Call call);
-  task::Task<HttpResponse> list_stations(Call call);
+  task::Task<HttpResponse> list_jobs(Call call);
+  task::Task<HttpResponse> get_station(Call call);
+  task::Task<HttpResponse> change_station(Call call);
   task::Task<HttpResponse> list_alarms(Call call);
   task::Task<HttpResponse> acknowledge_alarm(Call call);
 
@@ -82,6 +86,8 @@ class MesGateway {
   template <typename Answer>
   task::Task<Result<Answer>> ask_scheduling(typename Answer::Question question);
   task::Task<Result<scheduling::LotDetail>> ask_lot(std::string lot);
+  /// Returns the response to a refusal that was caused by the login or the service's state.
+  task::Task<std::optional<HttpResponse>> refused_by_plant(Error refusal, bool was_logged_in);
   task::Task<wire::Message> service_list();
   /// Why no command would be taken now; empty: it would.
   task::Task<std::string> why_not_serving();

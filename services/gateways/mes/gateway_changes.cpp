@@ -35,6 +35,8 @@ task::Task<Result<Message>> send_command(client::Process& process, dispatch::Com
   if (auto valid = scheduling::check_reason(command); !valid)
     co_return std::unexpected(valid.error());
   Message message = scheduling::message_of(command);
+  const Result<void> supported = co_await scheduling::check_supported(process, message);
+  if (!supported) co_return std::unexpected(supported.error());
   if (request_id) message.set(dispatch::kRequestIdField, *request_id);
   co_return co_await operators::command_service(
       process, scheduling::kGroup, scheduling::kUpdateEntry, std::move(message), std::move(person));
@@ -59,6 +61,11 @@ task::Task<HttpResponse> MesGateway::create_lot(Call call) {
   release.priority = dispatch::parse<dispatch::Priority>(call.said.text("priority"))
                          .value_or(dispatch::Priority::kNormal);
   release.lot = call.said.text("lot");
+  release.options.wafers = static_cast<std::uint32_t>(call.said.integer("wafers"));
+  release.options.step = static_cast<std::uint16_t>(call.said.integer("step"));
+  release.options.due_in_ms = call.said.integer("due_in_ms");
+  // Zero would select the product's cycle time.
+  if (call.said.has("due_in_ms") && release.options.due_in_ms == 0) release.options.due_in_ms = 1;
   if (release.lot.empty() && call.key.empty()) {
     co_return problem(400, "malformed",
                       "specify a lot name or send an Idempotency-Key, so that the request can be "
@@ -92,6 +99,11 @@ task::Task<HttpResponse> MesGateway::change_lot(Call call) {
   dispatch::Command command = dispatch::CancelLot{lot, reason};
   if (call.operation.id == "holdLot") command = dispatch::HoldLot{lot, reason};
   if (call.operation.id == "scrapLot") command = dispatch::ScrapWafers{lot, 0, reason};
+  const auto step = static_cast<std::uint16_t>(call.said.integer("step"));
+  if (call.operation.id == "skipStep") command = dispatch::SkipStep{lot, step, reason};
+  if (call.operation.id == "dedicateLot" || call.operation.id == "clearDedication") {
+    command = dispatch::DedicateLot{lot, step, call.said.text("station"), reason};
+  }
   if (call.operation.id == "mergeLot") {
     command = dispatch::MergeLot{lot, call.said.text("into"), reason};
   }
@@ -136,11 +148,8 @@ task::Task<HttpResponse> MesGateway::carry_out(Call call, dispatch::Command comm
       body.set("may_start_at", job.text("station"));
     co_return described(call.operation, done_status, body);
   }
-  const bool was_known = known && !user_.is_to_log_in(done.error());
-  std::optional<HttpResponse> stranger = co_await refused_as_stranger(was_known);
-  if (stranger) co_return std::move(*stranger);
-  const std::string why_not = co_await why_not_serving();
-  if (!why_not.empty()) co_return problem(503, "unavailable", why_not);
+  std::optional<HttpResponse> refused = co_await refused_by_plant(done.error(), known);
+  if (refused) co_return std::move(*refused);
   // The lot's state is needed to distinguish a duplicate request from a conflict.
   if (!now && now.error().code != Errc::kRefused) co_return problem(now.error());
   NameOwner owner = call.request_id ? NameOwner::kOtherRequest : NameOwner::kUnknown;
@@ -152,6 +161,40 @@ task::Task<HttpResponse> MesGateway::carry_out(Call call, dispatch::Command comm
   const bool creates = std::holds_alternative<dispatch::ReleaseLots>(command) ||
                        std::holds_alternative<dispatch::SplitLot>(command);
   co_return now || creates ? problem(done.error()) : problem(404, "not-found", now.error().text);
+}
+
+task::Task<HttpResponse> MesGateway::change_station(Call call) {
+  if (call.key.empty()) {
+    co_return problem(400, "malformed",
+                      "send an Idempotency-Key, so that the request can be repeated safely if the "
+                      "response is lost");
+  }
+  const std::string station = call.said.text("station");
+  const std::string reason = signed_by(call.said.text("reason"), call.account);
+  dispatch::Command command = dispatch::CompletePm{station, call.said.text("plan"), reason};
+  if (call.operation.id != "completePm") {
+    command = dispatch::QualifyTool{station, call.said.text("recipe"),
+                                    call.operation.id == "qualifyStation", reason};
+  }
+  const operators::Person person = user_.person().because(call.said.text("reason"));
+  const Result<Message> done =
+      co_await in_time(process_, send_command(process_, command, call.request_id, person));
+  if (!done && done.error().code != Errc::kRefused) co_return problem(done.error());
+  HttpResponse current = co_await get_station(std::move(call));
+  if (done || current.status == 404) co_return current;
+  const std::optional<HttpResponse> refused =
+      co_await refused_by_plant(done.error(), person.logged_in());
+  co_return refused.value_or(problem(done.error()));
+}
+
+task::Task<std::optional<HttpResponse>> MesGateway::refused_by_plant(Error refusal,
+                                                                     bool was_logged_in) {
+  const bool was_known = was_logged_in && !user_.is_to_log_in(refusal);
+  std::optional<HttpResponse> stranger = co_await refused_as_stranger(was_known);
+  if (stranger) co_return stranger;
+  const std::string why_not = co_await why_not_serving();
+  if (why_not.empty()) co_return std::nullopt;
+  co_return problem(503, "unavailable", why_not);
 }
 
 task::Task<HttpResponse> MesGateway::acknowledge_alarm(Call call) {

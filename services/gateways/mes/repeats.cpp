@@ -37,7 +37,11 @@ struct IsSoAlready {
     // A lot may have been made hot since; that it was asked for as hot, and is not, is news.
     const bool is_as_hot = release.priority == dispatch::Priority::kNormal ||
                            lot.priority == dispatch::to_string(release.priority);
-    return may_be_own_lot() && lot.parent.empty() && lot.product == release.product && is_as_hot;
+    const auto& [wafers, due_in_ms, step] = release.options;
+    const bool has_options = (wafers == 0 || lot.wafers == wafers) && lot.step >= step &&
+                             (due_in_ms == 0 || lot.due_ms == lot.released_ms + due_in_ms);
+    return may_be_own_lot() && lot.parent.empty() && has_options &&
+           lot.product == release.product && is_as_hot;
   }
   bool operator()(const dispatch::HoldLot& hold) const {
     return !lot.finished_ms && std::ranges::any_of(lot.holds, [&](const auto& known) {
@@ -56,6 +60,11 @@ struct IsSoAlready {
   bool operator()(const dispatch::SplitLot& split) const {
     const bool has_same_size = lot.wafers == split.wafers || COHORT_MUTANT("mes_repeat_by_name");
     return may_be_own_lot() && lot.parent == split.lot && has_same_size;
+  }
+  bool operator()(const dispatch::SkipStep& skip) const {
+    return lot.step != skip.step && std::ranges::any_of(lot.history, [&skip](const auto& done) {
+             return done.step == skip.step && done.skip_reason == skip.reason;
+           });
   }
   bool operator()(const auto&) const { return false; }
 };

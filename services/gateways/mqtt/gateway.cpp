@@ -4,7 +4,9 @@
 
 #include <nlohmann/json.hpp>
 
+#include "services/gate/local_reads.h"
 #include "services/gateways/mqtt/protocol.h"
+#include "services/news/api.h"
 
 namespace cohort::services::gateways {
 namespace {
@@ -13,6 +15,8 @@ constexpr std::uint32_t kBackIssues = 1000;
 constexpr Duration kStep = millis(200);
 constexpr int kStepsPerRefresh = 5;
 constexpr int kStepsPerEcho = 25;
+/// Alarms are read when news reports a change, and at this interval in case news was lost.
+constexpr Duration kAlarmCheckInterval = seconds(10);
 
 std::string to_payload(const NewsMark& mark) {
   return fmt::format(R"({{"number":{},"posted_ns":{}}})", mark.number, mark.posted_ns);
@@ -54,11 +58,14 @@ task::Task<Result<void>> MqttGateway::start() {
   const Result<GroupId> joined = co_await member_.join();
   if (!joined) co_return std::unexpected(joined.error());
   client::Process& process = member_.process();
-  subscription_ = std::make_unique<tools::NewsSubscription>(process, "*", kBackIssues,
-                                                            [this](const tools::NewsItem& item) {
-                                                              tail_.add(item);
-                                                              if (up_) publish_news();
-                                                            });
+  operators::prefer_local_reads(process);
+  subscription_ = std::make_unique<tools::NewsSubscription>(
+      process, "*", kBackIssues, [this](const tools::NewsItem& item) {
+        tail_.add(item);
+        if (item.subject == news::kAlarmChanged || item.subject == news::kAlarmsSnapshot)
+          alarms_due_ = {};
+        if (up_) publish_news();
+      });
   process.scheduler().spawn(run());
   co_return co_await subscription_->enrol();
 }
@@ -86,7 +93,10 @@ task::Task<void> MqttGateway::run() {
     if (!up_ && !echo_.empty() && step % kStepsPerEcho == 0) {
       publish(prefix_ + topics::kEcho, echo_, false);
     }
-    if (up_ && step % kStepsPerRefresh == 0) co_await refresh();
+    if (up_ && step % kStepsPerRefresh == 0) {
+      co_await refresh_rows();
+      if (process.scheduler().now() >= alarms_due_) co_await refresh_alarms();
+    }
     co_await process.scheduler().sleep_for(kStep);
   }
 }
@@ -136,6 +146,8 @@ void MqttGateway::on_message(const std::string& topic, const std::string& payloa
 
 void MqttGateway::begin() {
   up_ = true;
+  needs_all_rows_ = true;
+  alarms_due_ = {};
   broker_.unsubscribe(prefix_ + "/+/+");
   say_online();
   broker_.subscribe(prefix_ + topics::kStatus);
@@ -178,20 +190,37 @@ void MqttGateway::publish_news() {
   if (last) publish(prefix_ + topics::kMark, to_payload(*last), true);
 }
 
-task::Task<void> MqttGateway::refresh() {
-  const auto lots = co_await state_.lots();
-  publish_state(topics::kLots, lots);
-  const auto stations = co_await state_.stations();
-  publish_state(topics::kStations, stations);
-  const auto alarms = co_await state_.alarms();
-  publish_state(topics::kAlarms, alarms);
+task::Task<void> MqttGateway::refresh_rows() {
+  const bool wants_all = std::exchange(needs_all_rows_, false);
+  auto rows = co_await state_.rows(wants_all);
+  if (!rows) co_return;
+  if (!may_publish()) {
+    needs_all_rows_ = true;
+  } else if (rows->is_complete) {
+    publish_retained(retained_.update(prefix_ + topics::kLots, std::move(rows->lots)));
+    publish_retained(retained_.update(prefix_ + topics::kStations, std::move(rows->stations)));
+  } else {
+    publish_retained(retained_.change(rows->lots));
+    publish_retained(retained_.change(rows->stations));
+  }
 }
 
-void MqttGateway::publish_state(const char* part, const Result<Retained::Topics>& present) {
-  if (!present || !up_ || !member_.process().may_act()) return;  // the next refresh will do it
-  for (const auto& [topic, payload] : retained_.update(prefix_ + part, *present)) {
-    publish(topic, payload, true);
+task::Task<void> MqttGateway::refresh_alarms() {
+  alarms_due_ = member_.process().scheduler().now() + kAlarmCheckInterval;
+  auto present = co_await state_.alarms();
+  if (present && may_publish()) {
+    publish_retained(retained_.update(prefix_ + topics::kAlarms, std::move(*present)));
+  } else {
+    alarms_due_ = {};
   }
+}
+
+bool MqttGateway::may_publish() const {
+  return up_ && member_.process().may_act();
+}
+
+void MqttGateway::publish_retained(const Retained::Messages& messages) {
+  for (const auto& [topic, payload] : messages) publish(topic, payload, true);
 }
 
 bool MqttGateway::publish(const std::string& topic, const std::string& payload, bool retain,

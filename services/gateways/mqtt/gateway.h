@@ -48,8 +48,10 @@ class MqttGateway {
 
   void say_online();
   void publish_news();
-  task::Task<void> refresh();
-  void publish_state(const char* part, const Result<Retained::Topics>& present);
+  task::Task<void> refresh_rows();
+  task::Task<void> refresh_alarms();
+  bool may_publish() const;
+  void publish_retained(const Retained::Messages& messages);
   /// `mark`: of news. False: the connection is lost; once it is back everything is compared anew.
   bool publish(const std::string& topic, const std::string& payload, bool retain,
                std::optional<NewsMark> mark = std::nullopt);
@@ -65,6 +67,8 @@ class MqttGateway {
   bool up_ = false;   ///< connected, and the broker has said what it has
   std::string echo_;  ///< shows that it has
   std::uint64_t connections_ = 0;
+  bool needs_all_rows_ = true;  ///< True if the broker may lack an earlier change of the rows.
+  MonotonicTime alarms_due_ = {};
   std::optional<NewsMark> mark_at_broker_;
   std::deque<std::optional<NewsMark>> unconfirmed_;  ///< every publication, in order
   std::string last_fault_;                           ///< logged once

@@ -3,7 +3,6 @@
 #include "platform/task/timeout.h"
 #include "services/alarms/api.h"
 #include "services/gateways/mqtt/protocol.h"
-#include "services/scheduling/api.h"
 
 namespace cohort::services::gateways {
 namespace {
@@ -36,35 +35,27 @@ std::string topic_of_lot(std::string_view name) {
   return topic_word(std::move(word));
 }
 
-task::Task<Result<Retained::Topics>> PlantState::lots() {
-  Retained::Topics topics;
-  scheduling::Lots::Question question;
-  question.in_plant = true;
-  std::int64_t total = 0;
-  do {
-    const auto answer =
-        co_await in_time(process_, scheduling::ask<scheduling::Lots>(process_, question));
-    if (!answer) co_return std::unexpected(answer.error());
-    total = answer->total;
-    if (answer->lots.empty()) break;
-    for (const scheduling::LotRow& lot : answer->lots) {
-      ++question.offset;
-      if (lot.finished_ms) continue;  // a service of the first release lists every lot
-      topics[prefix_ + topics::kLots + topic_of_lot(lot.lot)] = wire::to_message(lot).to_json();
-    }
-  } while (question.offset < total);
-  co_return topics;
-}
-
-task::Task<Result<Retained::Topics>> PlantState::stations() {
-  const auto answer = co_await in_time(process_, scheduling::ask<scheduling::Stations>(process_));
-  if (!answer) co_return std::unexpected(answer.error());
-  Retained::Topics topics;
-  for (const scheduling::StationRow& station : answer->stations) {
-    topics[prefix_ + topics::kStations + topic_word(station.station)] =
-        wire::to_message(station).to_json();
+task::Task<Result<PlantState::Rows>> PlantState::rows(bool wants_all) {
+  if (wants_all) follower_.reset();
+  const auto changes = co_await follower_.update(process_);
+  if (!changes) co_return std::unexpected(changes.error());
+  Rows rows;
+  rows.is_complete = changes->is_snapshot;
+  for (const std::string& lot : changes->removed_lots) {
+    rows.lots[prefix_ + topics::kLots + topic_of_lot(lot)] = "";
   }
-  co_return topics;
+  for (const scheduling::LotRow& lot : changes->lots) {
+    rows.lots[prefix_ + topics::kLots + topic_of_lot(lot.lot)] =
+        lot.finished_ms ? "" : wire::to_message(lot).to_json();
+  }
+  const std::vector<scheduling::StationRow>& all = follower_.stations();
+  for (const std::size_t index : changes->stations) {
+    // The topic of a transfer controller shows its last vehicle.
+    if (index + 1 < all.size() && all[index + 1].station == all[index].station) continue;
+    rows.stations[prefix_ + topics::kStations + topic_word(all[index].station)] =
+        wire::to_message(all[index]).to_json();
+  }
+  co_return rows;
 }
 
 task::Task<Result<Retained::Topics>> PlantState::alarms() {

@@ -5,6 +5,7 @@
 
 #include "platform/client/process.h"
 #include "services/gateways/mqtt/retained.h"
+#include "services/scheduling/api.h"
 
 namespace cohort::services::gateways {
 
@@ -14,14 +15,22 @@ class PlantState {
   PlantState(client::Process& process, std::string prefix)
       : process_(process), prefix_(std::move(prefix)) {}
 
-  /// Errors: those of the services; then the broker may keep what it has.
-  task::Task<Result<Retained::Topics>> lots();  ///< those in the plant
-  task::Task<Result<Retained::Topics>> stations();
+  /// The topics of the WIP and the stations.
+  struct Rows {
+    /// False if only the changed topics are listed. An empty payload then removes a topic.
+    bool is_complete = false;
+    Retained::Topics lots;
+    Retained::Topics stations;
+  };
+  /// Reads the changes since the previous call, or all topics if `wants_all` is set.
+  /// Errors: those of the services; the broker then keeps its topics.
+  task::Task<Result<Rows>> rows(bool wants_all);
   task::Task<Result<Retained::Topics>> alarms();
 
  private:
   client::Process& process_;
   std::string prefix_;
+  scheduling::RowFollower follower_;
 };
 
 /// Without what has a meaning in topics.

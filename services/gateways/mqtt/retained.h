@@ -18,24 +18,26 @@ class Retained {
   /// The broker has it.
   void found(const std::string& topic, const std::string& payload) { known_[topic] = payload; }
 
-  /// The messages to publish for the topics that begin with `prefix`; an empty payload removes one.
-  /// It is taken as published then.
-  std::vector<std::pair<std::string, std::string>> update(const std::string& prefix,
-                                                          const Topics& present) {
-    std::vector<std::pair<std::string, std::string>> changes;
-    for (auto at = known_.lower_bound(prefix);
-         at != known_.end() && at->first.starts_with(prefix);) {
-      const bool gone = !present.contains(at->first);
-      if (gone) changes.emplace_back(at->first, "");
-      at = gone ? known_.erase(at) : std::next(at);
+  using Messages = std::vector<std::pair<std::string, std::string>>;
+
+  /// Returns the messages that replace all topics under `prefix` with `present`, and records them
+  /// as published. An empty payload removes a topic.
+  Messages update(const std::string& prefix, Topics present) {
+    for (auto at = known_.lower_bound(prefix); at != known_.end() && at->first.starts_with(prefix);
+         ++at) {
+      present.try_emplace(at->first);
     }
-    for (const auto& [topic, payload] : present) {
-      std::string& known = known_[topic];
-      if (known == payload) continue;
-      known = payload;
-      changes.emplace_back(topic, payload);
+    return change(present);
+  }
+  /// Works like update(), but keeps the topics that are not listed.
+  Messages change(const Topics& changed) {
+    Messages messages;
+    for (const auto& [topic, payload] : changed) {
+      const bool differs = payload.empty() ? known_.erase(topic) > 0
+                                           : std::exchange(known_[topic], payload) != payload;
+      if (differs) messages.emplace_back(topic, payload);
     }
-    return changes;
+    return messages;
   }
 
  private:

@@ -8,6 +8,7 @@
 #include "platform/base/time_text.h"
 #include "services/dispatch/rules/recipe_states.h"
 #include "services/dispatch/rules/routes.h"
+#include "services/scheduling/queries/list_answers.h"
 
 namespace cohort::services::scheduling {
 
@@ -42,6 +43,9 @@ void add_lot(Values& values, const Book& book, const std::string& id, const std:
       .set(prefix + "area", lot->area);
   values.set(prefix + "wafers in slots", fmt::format("{}", fmt::join(slots, " ")));
   values.set(prefix + "holds", holds_text(*lot)).set(prefix + "end", lot->end_reason);
+  for (const auto& [step, tool] : lot->flow.dedications) {
+    values.set(fmt::format("{}tool for step {}", prefix, step), tool);
+  }
 }
 
 /// A visitor with one overload per user command. A missing overload is a compile error.
@@ -62,6 +66,27 @@ struct Describe {
   Values operator()(const dispatch::ScrapWafers& command) const { return lot(command.lot); }
   Values operator()(const dispatch::ReworkLot& command) const { return lot(command.lot); }
   Values operator()(const dispatch::ExpediteLot& command) const { return lot(command.lot); }
+  Values operator()(const dispatch::SkipStep& command) const { return lot(command.lot); }
+  Values operator()(const dispatch::DedicateLot& command) const { return lot(command.lot); }
+  Values operator()(const dispatch::QualifyTool& command) const {
+    Values values;
+    const StationDetail tool = show_station(book, command.station).value_or(StationDetail());
+    for (const StationDetail::Qualification& each : tool.qualifications) {
+      if (each.recipe != command.recipe) continue;
+      values.set("qualified", each.qualified ? "yes" : "no").set("reason", each.reason);
+    }
+    return values;
+  }
+  Values operator()(const dispatch::CompletePm& command) const {
+    Values values;
+    const StationDetail tool = show_station(book, command.station).value_or(StationDetail());
+    for (const StationDetail::Pm& pm : tool.pm) {
+      if (pm.plan != command.plan) continue;
+      if (pm.due_ms) values.set("PM due", format_plant_time(*pm.due_ms, /*with_seconds=*/true));
+      if (pm.wafers_left) values.set("wafers until PM", std::to_string(*pm.wafers_left));
+    }
+    return values.set("state", tool.state);
+  }
   Values operator()(const dispatch::ChangeRoute& command) const {
     Values values = lot(command.lot);
     const auto found = book.active.find(command.lot);
@@ -183,6 +208,65 @@ std::string minutes(stations::PlantTime ms) {
   return fmt::format("{} min", static_cast<double>(ms) / stations::kPlantMinute);
 }
 
+// Process rules are listed only if they are set, because older members do not list them.
+
+std::string percent_text(std::uint32_t ppm) {
+  return fmt::format("{} %", 100.0 * ppm / stations::kAlwaysPpm);
+}
+
+void add_process_rules(Values& values, const std::string& name, const stations::Family& family) {
+  const stations::SetupTable& setups = family.setup_table;
+  for (const auto& [from, to, time_ms] : setups.changes) {
+    values.set(fmt::format("{}setup {}to {}", name, from.empty() ? "" : from + " ", to),
+               minutes(time_ms));
+  }
+  if (setups.min_run_lots != 0)
+    values.set(name + "minimum run", std::to_string(setups.min_run_lots));
+  if (setups.same_setup_first) values.set(name + "same setup first", "yes");
+  if (family.breakdowns.has_exponential_repairs) values.set(name + "exponential repairs", "yes");
+  for (const stations::PmPlan& plan : family.pm_plans) {
+    const auto amount = [&plan](std::int64_t value) {
+      return plan.by_wafers ? fmt::format("{} wafers", value) : minutes(value);
+    };
+    values.set(
+        name + "PM " + plan.name,
+        fmt::format("{} every {}, first after {}{}", minutes(plan.length_ms), amount(plan.period),
+                    amount(plan.first), plan.needs_sign_off ? ", with sign-off" : ""));
+  }
+}
+
+void add_process_rules(Values& values, const std::string& name, const stations::Recipe& recipe) {
+  values.set(name + "qualified tools", fmt::format("{}", fmt::join(recipe.qualified_tools, " ")));
+  values.set(name + "required setup", recipe.setup);
+  if (recipe.cascade_ms != 0) values.set(name + "cascade interval", minutes(recipe.cascade_ms));
+  if (recipe.spread_ms != 0) values.set(name + "time spread", minutes(recipe.spread_ms));
+  if (recipe.min_batch_lots != 0)
+    values.set(name + "minimum batch", std::to_string(recipe.min_batch_lots));
+  if (recipe.max_batch_lots != 0)
+    values.set(name + "maximum batch", std::to_string(recipe.max_batch_lots));
+}
+
+void add_process_rules(Values& values, const stations::Route& route) {
+  for (const stations::QueueLimit& limit : route.counted_limits) {
+    values.set(fmt::format("route {} counted time from step {} to {}", route.name, limit.from_step,
+                           limit.to_step),
+               minutes(limit.limit_ms));
+  }
+  for (const auto& [step, rule] : route.step_rules) {
+    const std::string name = fmt::format("route {} step {} ", route.name, step);
+    if (rule.sampling_ppm != stations::kAlwaysPpm)
+      values.set(name + "sampling", percent_text(rule.sampling_ppm));
+    if (rule.same_tool_as != 0)
+      values.set(name + "same tool as", std::to_string(rule.same_tool_as));
+    if (rule.wait_after_ms != 0) values.set(name + "wait", minutes(rule.wait_after_ms));
+    if (rule.rework.to_step == 0) continue;
+    const auto& [to_step, route_steps, rate_ppm, max_reworks] = rule.rework;
+    values.set(name + "rework",
+               fmt::format("to step {}, route steps {}, rate {}, limit {}", to_step, route_steps,
+                           percent_text(rate_ppm), max_reworks));
+  }
+}
+
 void add_layout(Values& values, const stations::Layout& layout) {
   values.set("areas", fmt::format("{}", fmt::join(layout.areas, " ")));
   for (const stations::Path& path : layout.paths) {
@@ -210,6 +294,7 @@ void add_family(Values& values, const stations::PlantModel& model, const station
   }
   values.set(name + "breakdowns", minutes(family.breakdowns.repair_ms) + " every " +
                                       minutes(family.breakdowns.between_ms));
+  add_process_rules(values, name, family);
 }
 
 void add_recipe(Values& values, const stations::PlantModel& model, const stations::Recipe& recipe) {
@@ -220,6 +305,7 @@ void add_recipe(Values& values, const stations::PlantModel& model, const station
   for (const stations::RecipeParameter& parameter : recipe.parameters) {
     values.set(name + parameter.name, fmt::format("{}", parameter.value));
   }
+  add_process_rules(values, name, recipe);
   if (!recipe.measures) return;
   const auto& [measured, unit, low, high] = *recipe.measures;
   values.set(name + "measures", fmt::format("{} in {}, {} to {}", measured, unit, low, high));
@@ -235,6 +321,7 @@ void add_route(Values& values, const stations::PlantModel& model, const stations
         fmt::format("route {} time from step {} to {}", route.name, limit.from_step, limit.to_step),
         minutes(limit.limit_ms));
   }
+  add_process_rules(values, route);
 }
 
 std::string recipes_text(const stations::PlantModel& model, const std::vector<std::size_t>& named) {

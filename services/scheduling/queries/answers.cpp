@@ -183,7 +183,11 @@ Message answer_from(const SchedulingState& state, const Message& question,
   if (what == Lots::kQuestion) return said(list_lots(lots, question_of<Lots>(question)));
   if (what == LotDetail::kQuestion) return said(show_lot(lots, question.text("lot")));
   if (what == Why::kQuestion) return said(why_lot(lots, question.text("lot")));
-  if (what == Report::kQuestion) return wire::to_message(dispatch::report_of(book));
+  if (what == Report::kQuestion) {
+    dispatch::PlantReport report = dispatch::report_of(book);
+    if (question_of<Report>(question).totals_only) report.stations.clear();
+    return wire::to_message(report);
+  }
   if (what == Stations::kQuestion)
     return said(list_stations(book, question_of<Stations>(question)));
   if (what == StationDetail::kQuestion) return said(show_station(book, question.text("station")));

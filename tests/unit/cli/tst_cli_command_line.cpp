@@ -81,13 +81,26 @@ class TstCliCommandLine : public QObject {
       QTest::newRow(line) << line << false << false;
     }
     for (const char* line :
-         {"lots release Pa --count 3", "lots release-week", "lots release-week --lots 12",
-          "lots hold Pa-1 --reason dirty", "lots release-hold Pa-1",
-          "lots cancel Pa-1 --reason broken", "lots expedite Pa-1 --due-in 4",
+         {"lots release Pa --count 3",
+          "lots release-week",
+          "lots release-week --lots 12",
+          "lots hold Pa-1 --reason dirty",
+          "lots release-hold Pa-1",
+          "lots cancel Pa-1 --reason broken",
+          "lots expedite Pa-1 --due-in 4",
           "lots change-route Pa-1 --next-step 4 --reason new",
+          "lots start Pa --wafers 5 --due-in -2.5 --step 3",
+          "lots skip-step Pa-1 --step 2 --reason x",
+          "lots dedicate Pa-1 --step 5 --station Ma --reason x",
+          "lots dedicate Pa-1 --step 5 --clear --reason x",
+          "stations qualify Ma r --reason x",
+          "stations disqualify Ma r --reason x",
+          "stations complete-pm Ma p --reason x",
           "sites add 4 10.0.0.4:7401 --second [fd00::4]:7401 --name delta --witness --reason new",
-          "sites address 2 10.0.0.9:7401 --reason moved", "settings set lease_ms 700 --reason slow",
-          "services start emulsion@alpha", "services spread emulsion 2"}) {
+          "sites address 2 10.0.0.9:7401 --reason moved",
+          "settings set lease_ms 700 --reason slow",
+          "services start emulsion@alpha",
+          "services spread emulsion 2"}) {
       QTest::newRow(line) << line << true << false;
     }
     for (const char* line : {"services stop emulsion@alpha", "services kill emulsion@alpha",
@@ -120,6 +133,10 @@ class TstCliCommandLine : public QObject {
     row("etch", "cohort --help");
     row("views", "cohort views --help");
     row("lots hold Pa-1", "cohort lots hold --help");
+    row("lots start Pa --wafers 0", "cohort lots start --help");
+    row("lots start Pa --due-in nan", "cohort lots start --help");
+    row("lots dedicate Pa-1 --step 5 --reason x", "cohort lots dedicate --help");
+    row("stations --limit 1001", "cohort stations list --help");
     row("lots expedite Pa-1", "cohort lots expedite --help");
     row("lots release", "cohort lots start --help");
     row("lots release Pa --count 0", "cohort lots start --help");

@@ -81,6 +81,7 @@ class TstMesGateway : public QObject {
   std::vector<std::shared_ptr<SchedulingMember>> schedulers_;
   std::vector<std::shared_ptr<OperatorsMember>> operators_;
   bool has_operators_ = false;
+  stations::PlantModel model_;
   Accounts accounts_ = accounts();
 
   /// `places`: the sites that are to have a member.
@@ -95,7 +96,7 @@ class TstMesGateway : public QObject {
     options.member = test::options_of(member, *plant_, "scheduling", site);
     options.member.closed = has_operators_;
     options.member.sites = std::move(places);
-    options.model = test::mini_fab();
+    options.model = model_;
     member->service = app->keep(std::make_shared<services::scheduling::SchedulingService>(
         app->process(), std::move(options), *log));
     app->spawn(test::start_member(member));
@@ -130,11 +131,12 @@ class TstMesGateway : public QObject {
     gateways_.push_back(member);
   }
 
-  void set_up(bool with_scheduling = true, double requests_per_second = 1000) {
+  void set_up(bool with_scheduling = true, double requests_per_second = 1000,
+              std::uint32_t level = kNewestLevel) {
     gateways_.clear();
     schedulers_.clear();
     operators_.clear();
-    plant_ = std::make_unique<test::Plant>(std::uint16_t{3});
+    plant_ = std::make_unique<test::Plant>(std::uint16_t{3}, level);
     for (std::uint16_t site = 1; has_operators_ && site <= 3; ++site) add_operators(site);
     for (std::uint16_t site = 1; with_scheduling && site <= 3; ++site) add_scheduler(site);
     add_gateway(1, requests_per_second);
@@ -182,7 +184,8 @@ class TstMesGateway : public QObject {
       const auto operation = document.find(asked.method, asked.path);
       schema = operation->described->at("responses").at(std::to_string(status));
       if (schema.contains("$ref"))
-        schema = document.content().at("/components/responses/Lot"_json_pointer);
+        schema = document.content().at(
+            json::json_pointer(schema.at("$ref").get<std::string>().substr(1)));
       schema = schema.at("content").at("application/json").at("schema");
     }
     const auto sound = document.check(schema, body, "the answer");
@@ -209,7 +212,106 @@ class TstMesGateway : public QObject {
     post(0, "", {}, {{"product", "Pa"}, {"lot", "on-vehicle"}}, 201);
   }
 
+  json list(std::vector<std::string> path, const decltype(HttpRequest::query)& query,
+            int status = 200) {
+    path.insert(path.begin(), "v1");
+    HttpRequest asked = request("GET", std::move(path));
+    asked.query = query;
+    return expect(0, asked, status);
+  }
+
+  json change_station(const std::string& key, const std::string& station, const std::string& what,
+                      const json& body, int status) {
+    HttpRequest keyed = request("POST", {"v1", "stations", station, what}, body.dump());
+    keyed.key = key;
+    return expect(0, keyed, status);
+  }
+
  private slots:
+  void init() { model_ = test::mini_fab(); }
+
+  void lists_areFilteredAndPaged() {
+    set_up_with_busy_vehicle();
+    const json lot = post(0, "", {}, {{"product", "Pb"}, {"lot", "B1"}, {"priority", "hot"}}, 201);
+    post(0, "", {}, {{"product", "Pb"}, {"lot", "B2"}}, 201);
+    json page = list({"lots"}, {{"product", "Pb"}, {"offset", "1"}});
+    QVERIFY(page["total"] == 2 && page["lots"].size() == 1 && page["lots"][0]["lot"] == "B2");
+    QVERIFY(list({"lots"}, {{"priority", "hot"}, {"area", lot.at("area")}})["total"] == 1);
+    const std::string furnaces = list({"stations", "Ma"}, {})["family"];
+    const json stepper = list({"stations", "Me"}, {});
+    QVERIFY(list({"lots"}, {{"family", furnaces}})["total"] == 3);
+    for (const char* filter : {"family", "area"}) {
+      QVERIFY(list({"lots"}, {{filter, stepper.at(filter)}})["total"] == 0);
+      QVERIFY(list({"stations"}, {{filter, stepper.at(filter)}})["total"] == 1);
+    }
+    page = list({"stations"}, {{"family", furnaces}, {"limit", "1"}});
+    QVERIFY(page["total"] == 2 && page["stations"].size() == 1);
+    QVERIFY(list({"stations"}, {{"state", "engineering"}})["total"] == 0);
+    QVERIFY(list({"jobs"}, {{"kind", "move"}})["total"] == 1);
+    QVERIFY(list({"jobs"}, {{"kind", "step"}})["total"] == 0);
+    QVERIFY(list({"jobs"}, {{"station", "Ma"}})["total"] == 0);
+    QVERIFY(list({"jobs"}, {{"family", furnaces}})["total"] == 0);
+    QVERIFY(list({"transport", "waiting"}, {{"from", lot.at("area")}})["total"] == 2);
+    QVERIFY(list({"transport", "waiting"}, {{"to", lot.at("area")}})["total"] == 0);
+    for (const char* path : {"lots", "stations", "jobs"}) list({path}, {{"family", "typo"}}, 422);
+    list({"lots"}, {{"product", "Pb"}, {"state", "finished"}}, 422);
+  }
+
+  void processRules_ofALot_areChangedAndShown() {
+    set_up_with_busy_vehicle();
+    json start = {{"product", "Pa"}, {"lot", "L"}, {"wafers", 7}, {"step", 2}, {"due_in_ms", -9}};
+    json lot = post(0, "", {}, start, 201);
+    QVERIFY(lot["wafers"] == 7 && lot["step"] == 2 && lot["due_ms"] < lot["released_ms"]);
+    post(1, "", {}, start, 200);
+    start["wafers"] = 8;
+    post(1, "", {}, start, 409);
+    for (int repeat = 0; repeat < 2; ++repeat) {
+      lot = change("L", "skip-step", {{"step", 2}, {"reason", "x"}}, 200);
+      QVERIFY(lot["step"] == 3 && lot["steps_done"] == 0);
+      QVERIFY(lot["history"].back()["skip_reason"] == "x (host)");
+      lot = change("L", "dedicate", {{"step", 5}, {"station", "Mb"}, {"reason", "x"}}, 200);
+      QVERIFY(lot["dedications"][0]["station"] == "Mb");
+    }
+    change("L", "skip-step", {{"step", 4}, {"reason", "x"}}, 409);
+    for (int repeat = 0; repeat < 2; ++repeat) {
+      lot = change("L", "clear-dedication", {{"step", 5}, {"reason", "x"}}, 200);
+      QVERIFY(!lot.contains("dedications"));
+    }
+  }
+
+  void processRules_ofAStation_areChangedAndShown() {
+    model_.families[model_.station("Me")->family].pm_plans = {{"lamp", true, 500, 100, 60'000}};
+    set_up_with_busy_vehicle();
+    json tool = list({"stations", "Me"}, {});
+    QVERIFY(tool["pm"][0]["wafers_left"] == 100);
+    const json recipe = {{"recipe", tool["qualifications"][0]["recipe"]}, {"reason", "x"}};
+    const auto qualified_after = [&](const char* key, const char* what) -> json {
+      return change_station(key, "Me", what, recipe, 200)["qualifications"][0]["qualified"];
+    };
+    QVERIFY(qualified_after("a", "disqualify") == false);
+    QVERIFY(qualified_after("b", "qualify") == true);
+    QVERIFY(qualified_after("a", "disqualify") == true);  // A late repeat has no effect.
+    const json pm = {{"plan", "lamp"}, {"reason", "x"}};
+    QVERIFY(change_station("c", "Me", "complete-pm", pm, 200)["pm"][0]["wafers_left"] == 500);
+    change_station("", "Me", "complete-pm", pm, 400);
+    change_station("d", "Ma", "complete-pm", pm, 409);
+    change_station("e", "Mx", "complete-pm", pm, 404);
+  }
+
+  void newRequests_belowLevel4_askForTheUpgrade() {
+    set_up(true, 1000, 3);
+    post(0, "", {}, {{"product", "Pa"}, {"lot", "L"}}, 201);
+    list({"stations"}, {});
+    for (const json& refusal :
+         {post(0, "a", {}, {{"product", "Pa"}, {"wafers", 7}}, 409),
+          change("L", "skip-step", {{"step", 1}, {"reason", "x"}}, 409),
+          change_station("b", "Me", "complete-pm", {{"plan", "p"}, {"reason", "x"}}, 409),
+          list({"lots"}, {{"product", "Pa"}}, 422), list({"stations"}, {{"limit", "1"}}, 422),
+          list({"stations", "Me"}, {}, 422), list({"jobs"}, {}, 422)}) {
+      QVERIFY(refusal.value("detail", "").contains("upgrade every host"));
+    }
+  }
+
   void newRequest_forATakenName_isAConflict() {
     set_up_with_busy_vehicle();
     const json lot = {{"product", "Pa"}, {"lot", "L1"}};

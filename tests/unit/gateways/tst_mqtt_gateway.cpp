@@ -87,6 +87,9 @@ class TstMqttGateway : public QObject {
     QVERIFY(changes[0] == std::pair(std::string("p/lots/L1"), std::string()));
     QVERIFY(changes[1] == std::pair(std::string("p/lots/L3"), std::string("new")));
     QVERIFY(retained.update("p/lots/", {{"p/lots/L2", "same"}, {"p/lots/L3", "new"}}).empty());
+    const auto removed = retained.change({{"p/lots/L1", ""}, {"p/lots/L2", ""}});
+    QVERIFY(removed == Retained::Messages({{"p/lots/L2", ""}}));
+    QVERIFY(retained.change({{"p/lots/L3", "new"}}).empty());
   }
 
   void lotsWhoseNamesDifferInASlash_haveTopicsOfTheirOwn() {

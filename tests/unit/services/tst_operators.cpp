@@ -103,6 +103,11 @@ const std::map<std::string, std::string> kMatrix = {
     {"scheduling merge", "-oe-a"},
     {"scheduling rework", "--e-a"},
     {"scheduling change-route", "--e-a"},
+    {"scheduling start", "-oe-a"},
+    {"scheduling skip-step", "--e-a"},
+    {"scheduling dedicate", "--e-a"},
+    {"scheduling qualify", "--e-a"},
+    {"scheduling complete-pm", "--ema"},
     {"scheduling expedite", "-oe-a"},
     {"scheduling set-station", "-oema"},
     {"scheduling set-recipe", "--e-a"},
@@ -278,6 +283,18 @@ class TstOperators : public QObject {
     }
     const auto rows = std::ranges::count(permissions(), "scheduling", &Permission::service);
     QCOMPARE(count, static_cast<std::size_t>(rows));
+  }
+
+  void processRuleCommands_areUnknownBelowLevel4() {
+    for (const char* command : {"start", "skip-step", "dedicate", "qualify", "complete-pm"}) {
+      Desk desk;
+      desk.level = 3;
+      QVERIFY(is_refused(desk.say({}, "scheduling", named(command)), "is no command of people"));
+      const auto decoded = services::scheduling::command_of(named(command), 3);
+      QVERIFY(!decoded && decoded.error().text.ends_with("change-route, approve-recipe"));
+      desk.level = 4;
+      QVERIFY(desk.say({}, "scheduling", named(command)).has("number"));
+    }
   }
 
   void plant_isOpen_untilItHasAUser() {

@@ -35,6 +35,11 @@ class RecordedBook {
     record(items);
   }
   void tell_all() { record(posted_.all(book_.book())); }
+  bool post_next_part() {
+    if (!posted_.has_next_part()) return false;
+    record(posted_.next_part(book_.book()));
+    return true;
+  }
 
   const dispatch::Book& book() const { return book_.book(); }
   const Moment& moment() const { return state_.moment(); }
@@ -114,6 +119,22 @@ class TstRecord : public QObject {
         QVERIFY2(plant.is_right(), qPrintable(QString("seed %1, command %2").arg(seed).arg(i)));
       }
     }
+  }
+
+  void largeSnapshot_comesInParts_andIncludesTheChangesInBetween() {
+    Rng random(1);
+    RecordedBook plant;
+    for (int i = 0; i < 12; ++i) plant.apply(dispatch::ReleaseLots{"A", 100, ""}, 0);
+    plant.tell_all();
+    QCOMPARE(plant.moment().lots().size(), scheduling::PostedRows::kRowsPerPart);
+    plant.apply(dispatch::CancelLot{"A-999", "not posted yet"}, 0);
+    QCOMPARE(plant.moment().lots().at("A-999").text("state"), "cancelled");
+    while (plant.moment().stations().empty()) {
+      for (int i = 0; i < 30; ++i) plant.apply(test::some_command(plant.book(), random), i);
+      QVERIFY(plant.post_next_part());
+    }
+    QVERIFY(!plant.post_next_part());
+    QVERIFY(plant.is_right());
   }
 
   void everyMoment_isReadAsItWas_overTheBordersOfFiles() {

@@ -356,6 +356,25 @@ void add_scheduling(std::vector<Row>& rows) {
   add({}, ChangeModel{model}, {"product " + model.products.front().name + " lots a week: *"});
 }
 
+void add_process_rules(std::vector<Row>& rows) {
+  std::vector<Command> before = held_at_second_step("A1");
+  before.emplace_back(UseLevel{4});
+  const auto add = [&](const Command& command, std::vector<std::string> expected) {
+    rows.push_back({scheduling::kGroup, scheduling::message_of(command),
+                    scheduling_changes(before, command), std::move(expected)});
+    before.push_back(command);
+  };
+  add(SkipStep{"A1", 2, "done by hand"}, {"step: 2 -> 3"});
+  add(ReleaseLots{"A", 1, "A2", Priority::kNormal, {2, -kHour, 1}}, {"wafers in slots: - -> 1 2"});
+  add(DedicateLot{"A2", 1, "TRK2", "trial"}, {"tool for step 1: - -> TRK2"});
+  add(QualifyTool{"TRK1", "coat-12", false, "streaks"}, {"qualified: yes -> no"});
+  stations::PlantModel model = lithography();
+  stations::Family& tracks = model.families[model.station("TRK1")->family];
+  tracks.pm_plans = {{"nozzle", true, 500, 100, kHour}};
+  add(ChangeModel{model}, {"family " + tracks.name + " PM nozzle: - -> 60 min every 500 wafers*"});
+  add(CompletePm{"TRK1", "nozzle", "replaced"}, {"wafers until PM: 100 -> 500"});
+}
+
 void add_sensors(std::vector<Row>& rows) {
   using Request = sensors::ChangeRequest;
   const auto add = [&rows](const std::vector<Request>& before, const Request& request,
@@ -418,6 +437,7 @@ void add_charts(std::vector<Row>& rows) {
 std::vector<Row> all_commands() {
   std::vector<Row> rows;
   add_scheduling(rows);
+  add_process_rules(rows);
   add_sensors(rows);
   add_charts(rows);
   const std::pair<const char*, const char*> of_alarms[] = {

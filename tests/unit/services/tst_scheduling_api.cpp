@@ -54,6 +54,33 @@ class TstSchedulingApi : public QObject {
     }
   }
 
+  void longWaitingList_reportsWhatItOmits() {
+    scheduling::SchedulingState state(
+        dispatch::PlantBook(test::mini_fab(), dispatch::Policy::kFifo));
+    for (int i = 0; i < 2; ++i) state.apply(dispatch::ReleaseLots{"Pa", 60, ""}, 0);
+    wire::Message question = wire::Message().set("question", "transport");
+    QCOMPARE(scheduling::answer_from(state, question).integer("waiting_omitted"), 19);
+    question.set("question", "waiting").set("offset", 100);
+    const auto rest = scheduling::answer_from(state, question).list("waiting");
+    QCOMPARE(rest.size(), 19U);
+    QCOMPARE(rest.back().text("lot"), "Pa-120");
+    for (const char* list : {"lots", "stations", "orders", "waiting"}) {
+      question.set("question", list).set("offset", INT64_MAX).set("limit", INT64_MAX);
+      const wire::Message page = scheduling::answer_from(state, question);
+      QVERIFY(page.list(list).empty() && page.integer("total") > 0);
+    }
+  }
+
+  void startOptions_cannotSplitOldAndNewMembers() {
+    const dispatch::ReleaseLots start{"Pa", 1, "L", {}, {3, -5, 2}};
+    wire::Message message = scheduling::message_of(start);
+    QVERIFY(std::get<dispatch::ReleaseLots>(*scheduling::command_of(message)).options ==
+            start.options);
+    QVERIFY(!scheduling::command_of(message, 3));
+    const auto plain = scheduling::command_of(message.set("command", "release"), 3);
+    QVERIFY(std::get<dispatch::ReleaseLots>(*plain).options == dispatch::ReleaseLots::Options());
+  }
+
   void userCommands_surviveRoundTrip() {
     test::RandomPlant plant(test::bay(), 9);
     int people = 0;

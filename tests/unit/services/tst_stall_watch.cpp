@@ -46,6 +46,47 @@ class TstStallWatch : public QObject {
     QVERIFY(!update(160).at(0).body.flag("set"));
     QVERIFY(watch.standing().empty());
   }
+
+  void largePlant_keepsItsAlarm_whileOtherLotsAreSearched() {
+    dispatch::PlantBook book(test::mini_fab(), dispatch::Policy::kFifo);
+    book.apply(dispatch::UseLevel{4}, 0);
+    for (int i = 0; i < 12; ++i) book.apply(dispatch::ReleaseLots{"Pa", 100, ""}, 0);
+    book.apply(dispatch::ReleaseLots{"Pa", 1, "last", {}, {.step = 3}}, 0);
+    scheduling::StallWatch watch;
+    std::vector<scheduling::NewsItem> items;
+    watch.update(book.book(), MonotonicTime(), items);
+    book.apply(dispatch::SetStation{"Me", dispatch::EquipmentState::kEngineering, "test"}, 0);
+    for (int s = 2; s < 60; s += 2) watch.update(book.book(), MonotonicTime() + seconds(s), items);
+    QCOMPARE(items.size(), 1U);
+    QCOMPARE(items[0].body.text("alarm"), "plant.station.Me");
+
+    scheduling::StallWatch restarted;
+    restarted.update(book.book(), MonotonicTime(), items);
+    QCOMPARE(restarted.standing().size(), 1U);
+  }
+
+  void pmWithoutLots_raisesALowPriorityAlarm_onlyIfItNeedsSignOff() {
+    constexpr auto kHour = stations::kPlantHour;
+    for (const bool needs_sign_off : {true, false}) {
+      stations::PlantModel model = test::mini_fab();
+      dispatch::PlantBook book(model, dispatch::Policy::kFifo);
+      model.families[model.station("Me")->family].pm_plans = {
+          {"lamp", false, 9 * kHour, kHour, kHour, needs_sign_off}};
+      book.apply(dispatch::UseLevel{4}, 0);
+      QVERIFY(!book.apply(dispatch::ChangeModel{model}, 0).refused);
+      book.apply(dispatch::Tick{}, kHour);
+      scheduling::StallWatch watch;
+      std::vector<scheduling::NewsItem> items;
+      for (const int s : {0, 30}) watch.update(book.book(), MonotonicTime() + seconds(s), items);
+      QCOMPARE(items.size(), needs_sign_off ? 1U : 0U);
+      if (!needs_sign_off) continue;
+      QCOMPARE(items[0].body.integer("priority"), 3);
+      QVERIFY(items[0].body.text("text").ends_with("complete-pm Me lamp --reason TEXT"));
+      book.apply(dispatch::CompletePm{"Me", "lamp", "done"}, kHour);
+      watch.update(book.book(), MonotonicTime() + seconds(32), items);
+      QVERIFY(!items.at(1).body.flag("set"));
+    }
+  }
 };
 
 QTEST_GUILESS_MAIN(TstStallWatch)

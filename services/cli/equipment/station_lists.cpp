@@ -1,0 +1,117 @@
+#include "services/cli/equipment/station_lists.h"
+
+#include "services/cli/lots/scheduling_calls.h"
+
+namespace cohort::cli {
+
+namespace {
+
+namespace scheduling = services::scheduling;
+using scheduling::StationDetail;
+
+std::string station_note(const scheduling::StationRow& station) {
+  std::vector<std::string> notes;
+  if (!station.remark.empty()) notes.push_back(station.remark);
+  if (!station.pm_due.empty()) notes.push_back("PM " + station.pm_due + " due");
+  if (!station.setup.empty()) notes.push_back("setup " + station.setup);
+  return cell(notes);
+}
+
+void print_station_rows(const Context& context, const std::vector<scheduling::StationRow>& rows) {
+  Table table("STATION|KIND|AREA|STATE|>JOB|STEP|LOTS|>SINCE|>QUEUE|NOTE");
+  for (const scheduling::StationRow& station : rows) {
+    const std::string why = station.state_reason.empty() ? "" : ": " + station.state_reason;
+    table.row({station.station, station.kind, station.area, station.state + why,
+               cell(station.order), step_cell(station.step, station.out), cell(station.lots),
+               plant_cell(station.since_ms), cell(station.waiting), station_note(station)});
+    if (const auto& job = station.next_job) {
+      table.row({station.station, "", "", "", cell(job->order), step_cell(job->step),
+                 cell(job->lots), plant_cell(job->since_ms), "", "second job"});
+    }
+  }
+  if (table.empty()) return context.line("no stations");
+  context.printer->table(table);
+}
+
+void print_station_page(const Context& context, const scheduling::Stations& answer,
+                        std::int64_t offset) {
+  print_station_rows(context, answer.stations);
+  context.line("plant time " + plant_cell(answer.plant_time_ms));
+  print_page_note(context, offset, std::ssize(answer.stations), answer.total.value_or(0));
+}
+
+void print_job_page(const Context& context, const scheduling::Orders& answer, std::int64_t offset) {
+  Table table(">JOB|KIND|STATION|STEP|LOTS|>SINCE|STARTED");
+  for (const scheduling::Orders::Row& job : answer.orders) {
+    table.row({cell(job.order), job.kind, job.station, step_cell(job.step, job.out), cell(job.lots),
+               plant_cell(job.since_ms), text_of(job.started)});
+  }
+  if (!table.empty()) context.printer->table(table);
+  const std::int64_t total = answer.total.value_or(0);
+  context.line(count_text(total, "job", "jobs") + ", plant time " +
+               plant_cell(answer.plant_time_ms));
+  print_page_note(context, offset, std::ssize(answer.orders), total);
+}
+
+std::string pm_due_cell(const StationDetail::Pm& pm) {
+  if (!pm.wafers_left) return plant_cell(pm.due_ms);
+  return *pm.wafers_left > 0 ? "in " + count_text(*pm.wafers_left, "wafer", "wafers") : "now";
+}
+
+void print_station_detail(const Context& context, const StationDetail& station) {
+  print_station_rows(context, {station});
+  context.line(harmless("family: " + station.family));
+  if (station.lots_to_run > 0)
+    context.line("lots to run before the next setup change: " + cell(station.lots_to_run));
+  Table plans("PM PLAN|>EVERY|>DUE|>STARTED|SIGN-OFF");
+  for (const StationDetail::Pm& pm : station.pm) {
+    plans.row({pm.plan,
+               pm.period_ms ? length_text(*pm.period_ms)
+                            : count_text(pm.period_wafers.value_or(0), "wafer", "wafers"),
+               pm_due_cell(pm), plant_cell(pm.started_ms),
+               pm.needs_sign_off ? "required" : "automatic"});
+  }
+  Table recipes("RECIPE|QUALIFIED|>CHANGED|REASON");
+  for (const StationDetail::Qualification& each : station.qualifications) {
+    recipes.row(
+        {each.recipe, text_of(each.qualified), plant_cell(each.since_ms), cell(each.reason)});
+  }
+  for (const Table* const table : {&plans, &recipes}) {
+    if (table->empty()) continue;
+    context.line("");
+    context.printer->table(*table);
+  }
+  context.line("plant time " + plant_cell(station.plant_time_ms));
+}
+
+task::Task<Exit> show_station_detail(Context context, StationDetail::Question question) {
+  return show<StationDetail>(std::move(context), std::move(question), print_station_detail);
+}
+
+}  // namespace
+
+void add_station_lists(CLI::App& stations, Invocation& invocation) {
+  const auto list = add_command(stations, invocation, "list", "List the stations (default)",
+                                show_page<scheduling::Stations, print_station_page>);
+  add_filter_option(*list.app, "--family", list.options.family, "only stations of this family");
+  add_filter_option(*list.app, "--area", list.options.area, "only stations in this area");
+  add_filter_option(*list.app, "--state", list.options.state,
+                    "only stations in this state, for example unscheduled-down");
+  add_page_options(*list.app, list.options, "all");
+
+  const auto detail =
+      add_command(stations, invocation, "show",
+                  "Show a station's setup, PM counters and qualifications", show_station_detail);
+  detail->add_option("STATION", detail.options.station, "station name")->required();
+
+  const auto jobs =
+      add_command(stations, invocation, "jobs", "List the outstanding jobs, oldest first",
+                  show_page<scheduling::Orders, print_job_page>);
+  add_filter_option(*jobs.app, "--station", jobs.options.station, "only jobs of this station");
+  add_filter_option(*jobs.app, "--family", jobs.options.family, "only jobs of this family");
+  add_filter_option(*jobs.app, "--kind", jobs.options.kind, "step, or move for transfers");
+  jobs.options.limit = scheduling::Page::kDefaultLimit;
+  add_page_options(*jobs.app, jobs.options, cell(jobs.options.limit));
+}
+
+}  // namespace cohort::cli
