@@ -51,7 +51,7 @@ class TstConsoleJobsAndRules : public QObject {
   void jobCount_coversOnlyUnbrokenNews() {
     PlantState state = *fold(plantWith({}));
     const auto text = [&state](const char* station) {
-      return dayText(state, dayOf(state, QLatin1String(station), {}), Zone::kUtc)
+      return daySummary(state, dayOf(state, QLatin1String(station), {}), Zone::kUtc)
           .section(u',', 0, 0);
     };
     QCOMPARE(text("ETC1"), u"Jobs completed: unknown");

@@ -24,15 +24,6 @@ task::Task<Result<Answer>> withTimeout(task::Scheduler& scheduler,
   co_return make_error(Errc::kTimedOut, "the scheduling service did not respond");
 }
 
-/// Fetches the report without its stations. Members of releases 0.1 and 0.2 include them anyway.
-task::Task<Result<scheduling::Report>> readTotals(client::Process& process) {
-  client::Message question;
-  question.set("question", scheduling::Report::kQuestion).set("totals_only", true);
-  const auto answer = co_await scheduling::read(process, std::move(question));
-  if (!answer) co_return std::unexpected(answer.error());
-  co_return wire::from_message<scheduling::Report>(*answer);
-}
-
 }  // namespace
 
 task::Task<void> LiveSession::pollScheduling() {
@@ -44,15 +35,15 @@ task::Task<void> LiveSession::pollScheduling() {
   scheduling::RowFollower rows;
   scheduling::Report report;
   for (std::int64_t poll = 0; !host_.stopping(); ++poll) {
-    const bool wantsStations = poll % periodFactor(std::ssize(report.stations)) == 0;
-    const auto reportQuery =
-        start(wantsStations ? scheduling::ask<scheduling::Report>(process) : readTotals(process));
+    scheduling::Report::Question question;
+    question.totals_only = poll % periodFactor(std::ssize(report.stations)) != 0;
+    const auto reportQuery = start(scheduling::ask<scheduling::Report>(process, question));
     const auto transportQuery = start(scheduling::ask<scheduling::Transport>(process));
     const auto changes = co_await rows.update(process);
     auto totals = co_await reportQuery.wait();
     const auto transport = co_await transportQuery.wait();
     if (changes && totals && transport) {
-      if (!wantsStations) totals->stations = std::move(report.stations);
+      if (question.totals_only) totals->stations = std::move(report.stations);
       report = std::move(*totals);
       Figures figures = figuresFrom(report, rows.stations());
       addTransport(*transport, figures);

@@ -54,7 +54,7 @@ StationDay dayOf(const PlantState& state, const QString& station, QList<StatePer
   return day;
 }
 
-QString dayText(const PlantState& state, const StationDay& day, Zone zone) {
+QString daySummary(const PlantState& state, const StationDay& day, Zone zone) {
   QString availability = day.available ? percentText(*day.available) : tr("unknown");
   if (day.available && day.unknownMs >= kMinuteMs) {
     availability += tr(" (state unknown for %1)").arg(minutesText(int(day.unknownMs / kMinuteMs)));

@@ -38,7 +38,7 @@ struct StationDay {
 /// Summarizes the current plant day. `periods` may be empty or cover only part of the day.
 StationDay dayOf(const PlantState& state, const QString& station, QList<StatePeriod> periods);
 /// Returns a text such as "Jobs completed: 4, availability 95.0 %", which states what is unknown.
-QString dayText(const PlantState& state, const StationDay& day, Zone zone);
+QString daySummary(const PlantState& state, const StationDay& day, Zone zone);
 /// Builds the request for the state changes that dayOf() needs. The requested time span advances in
 /// whole minutes.
 StationStatesQuery stationStatesQuery(const PlantState& state, const QString& station,

@@ -152,7 +152,7 @@ void StationPane::showDay() {
   dayIsStale_ = stale;
   const StationDay day = dayOf(*snapshot_.state, station_, periods_);
   day_->setDay(day, stale);
-  const QString text = dayText(*snapshot_.state, day, snapshot_.zone);
+  const QString text = daySummary(*snapshot_.state, day, snapshot_.zone);
   dayText_->setText(text);
   day_->setAccessibleName(text);
 }
