@@ -176,6 +176,8 @@ struct Step {
   bool setup_always = false;
   /// Fraction of lots that survive this step; the others are scrapped. Applied after rework.
   std::uint32_t yield = kWhole;
+  /// In a forecast, the work by which the running plant ranks lots at this step; otherwise -1.
+  Ms ranked_work = -1;
 };
 
 struct Route {

@@ -179,8 +179,7 @@ void FabBuilder::add_family(std::size_t number) {
   for (const stations::PmPlan& plan : family.pm_plans) {
     group.maintenance.push_back(maintenance_of(plan));
   }
-  const bool changes =
-      family.setup != stations::SetupTimes() || !family.setup_table.changes.empty();
+  const bool changes = family.setup != stations::SetupTimes();
   if (changes && group.kind == GroupKind::kBatch) {
     plant_.left_out.push_back(
         fmt::format("family {}: setup times are not simulated for batch tools", family.name));
@@ -289,6 +288,8 @@ void FabBuilder::add_step(const Product& product, const stations::Route& route,
   step.name = fmt::format("{} of {}", recipe.name, product.name);
   step.group = plant_.groups[recipe.family];
   step.process = {.mean = recipe.process_ms, .half = recipe.spread_ms};
+  step.share = static_cast<std::uint32_t>(route.mean_per_lot(number, kWhole));
+  if (transfers_ == Transfers::kScripted) step.ranked_work = model_.work_at(route, number);
   if (fab_.groups[step.group].kind != GroupKind::kBatch) {
     step.interval = recipe.cascade_ms;
     if (step.interval > 0) fab_.groups[step.group].kind = GroupKind::kCascading;

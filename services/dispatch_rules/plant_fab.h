@@ -29,7 +29,8 @@ inline constexpr std::uint8_t kPlantPriority = 10;
 Result<PlantFab> fab_of(const stations::PlantModel& model);
 
 /// Builds the fab for live dispatching, including products without planned starts. Routes are in
-/// product order, with a transfer before each step and after the last. Step rules are ignored.
+/// product order, with a transfer before each step and after the last. Of the step rules,
+/// only the sampling rates are converted.
 /// Requires: a valid model.
 PlantFab live_fab_of(const stations::PlantModel& model);
 

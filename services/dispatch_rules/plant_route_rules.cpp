@@ -42,8 +42,7 @@ struct RouteRuleConverter {
     const std::uint64_t rate = std::uint64_t{inspection.share} * loop.rate_ppm / kWhole;
     const std::uint64_t reworks = 2 * rate < kWhole ? rate * kWhole / (kWhole - rate) : kWhole;
     for (std::uint32_t at = steps[number + 1U]; at < steps[number + loop.route_steps + 1U]; ++at) {
-      Step& step = plant.fab.steps[at];
-      step.share = static_cast<std::uint32_t>(step.share * reworks / kWhole);
+      plant.fab.steps[at].share = static_cast<std::uint32_t>(reworks);
     }
   }
 
@@ -73,10 +72,9 @@ void add_route_rules(const stations::Route& route, std::span<const std::uint32_t
                      PlantFab& plant) {
   const RouteRuleConverter converter{route, steps, plant};
   for (const auto& [number, rule] : route.step_rules) {
-    plant.fab.steps[steps[number]].share = rule.sampling_ppm;
     if (rule.same_tool_as != 0) converter.add_dedication(rule.same_tool_as, number);
+    converter.add_rework(number, rule.rework);
   }
-  for (const auto& [number, rule] : route.step_rules) converter.add_rework(number, rule.rework);
   converter.add_limits();
 }
 

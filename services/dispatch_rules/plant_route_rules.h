@@ -1,4 +1,4 @@
-/// Converts the sampling, rework, dedication and counted limits of a plant's route.
+/// Converts the rework, dedication and counted limits of a plant's route.
 #pragma once
 
 #include <cstdint>

@@ -32,7 +32,8 @@ Timetable::Timetable(const Fab& fab)
   for (std::size_t at = fab.steps.size(); at-- > 0;) {
     const Step& step = fab.steps[at];
     if (step.group != fab.vehicles) {
-      step_work_[at] = expected_ms(fab, step, wafers_[at]);
+      step_work_[at] =
+          step.ranked_work >= 0 ? step.ranked_work : expected_ms(fab, step, wafers_[at]);
       work_after_[at] = step.last ? 0 : work_left_[at + 1];
     } else if (!step.last) {
       step_work_[at] = step_work_[at + 1];
@@ -66,8 +67,13 @@ void Timetable::add_up() {
                         : expected_ms(*fab_, step, wafers_[at]) +
                               expected_transport_ms(*fab_, static_cast<std::uint32_t>(at));
     const auto scale_by_share = [&step](Ms length) { return length * step.share / kWhole; };
-    work_left_[at] = scale_by_share(work) + (step.last ? 0 : work_left_[at + 1]);
-    usual_[at] = scale_by_share(work + usual_wait(step.group)) + (step.last ? 0 : usual_[at + 1]);
+    const Ms wait = usual_wait(step.group);
+    const bool is_given = step.ranked_work >= 0;
+    work_left_[at] = is_given ? step.ranked_work : scale_by_share(work);
+    usual_[at] = is_given ? step.ranked_work + scale_by_share(wait) : scale_by_share(work + wait);
+    if (step.last) continue;
+    work_left_[at] += work_left_[at + 1];
+    usual_[at] += usual_[at + 1];
   }
 }
 

@@ -25,6 +25,8 @@ Result<void> validate_starts(const dispatch::Book& book, std::span<const LotStar
       problem = fmt::format("the plant has no product '{}'", lot.product);
     } else if (lot.options.step > book.model.route_of(*product).steps.size()) {
       problem = fmt::format("its route has no step {}", lot.options.step);
+    } else if (book.model.route_of(*product).rework_origin(lot.options.step) != 0) {
+      problem = fmt::format("step {} is only for rework", lot.options.step);
     } else if (book.active.contains(lot.lot) || !names.insert(lot.lot).second) {
       problem = "another lot has the same name";
     }

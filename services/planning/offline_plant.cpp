@@ -220,7 +220,7 @@ Result<void> OfflinePlant::carry_out(const std::vector<dispatch::Order>& orders)
     const auto started = start(order);
     if (!started) return std::unexpected(started.error());
     if (*started) continue;
-    // The book may not know of an outage yet, and an outage delays a cascading tool's next lot.
+    // The book may not know of an outage yet, and a cascading tool may have to drain first.
     const auto machine = machines_.find(order.station);
     const bool may_wait =
         machine != machines_.end() &&

@@ -53,6 +53,8 @@ struct PlantCut {
 
   /// Returns the time at which a station that is down is expected to be up again.
   stations::PlantTime expected_up_ms(const dispatch::BookStation& station) const;
+  /// Returns a station's tooling before its current jobs, as far as the book still shows it.
+  stations::Tooling tooling_before_jobs(const dispatch::BookStation& station) const;
 };
 
 /// The plant of run_plan(), step by step. PMs are signed off after their planned length.
@@ -93,7 +95,8 @@ class OfflinePlant {
  private:
   explicit OfflinePlant(const PlantCut& cut)
       : book_(cut.book), now_ms_(cut.now_ms), worked_ms_(cut.now_ms) {}
-  void take_station(const dispatch::BookStation& station, std::uint64_t seed);
+  void take_station(const dispatch::BookStation& station, stations::Tooling tooling,
+                    std::uint64_t seed);
   Result<void> take_order(const dispatch::Order& order);
 
   Result<void> carry_out(const std::vector<dispatch::Order>& orders);

@@ -24,8 +24,7 @@ bool has_batch_dedication(const dispatch::Book& book) {
 }
 
 bool has_batch_setups(const stations::Family& family) {
-  return family.lots_most > 1 &&
-         (family.setup != stations::SetupTimes() || family.setup_table != stations::SetupTable());
+  return family.lots_most > 1 && family.setup != stations::SetupTimes();
 }
 
 }  // namespace

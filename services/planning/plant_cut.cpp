@@ -34,10 +34,27 @@ PlantTime PlantCut::expected_up_ms(const dispatch::BookStation& station) const {
   return std::max(now_ms + stations::kPlantMinute, station.reported_ms + usual);
 }
 
+stations::Tooling PlantCut::tooling_before_jobs(const dispatch::BookStation& station) const {
+  stations::Tooling tooling = station.tooling;
+  const dispatch::Book& state = book.book();
+  if (tooling.setup.empty() || station.order == 0 || !state.orders.at(station.order).started)
+    return tooling;
+  // The book records a setup at track-in, but a recipe only at track-out.
+  const auto last = std::ranges::find(state.model.recipes, tooling.recipe, &stations::Recipe::name);
+  if (last == state.model.recipes.end()) {
+    tooling.setup.clear();
+  } else if (!last->setup.empty()) {
+    tooling.setup = last->setup;
+  }
+  return tooling;
+}
+
 Result<OfflinePlant> OfflinePlant::go_on(const PlantCut& cut, std::uint64_t seed) {
   OfflinePlant plant(cut);
   const dispatch::Book& book = plant.book_.book();
-  for (const dispatch::BookStation& station : book.stations) plant.take_station(station, seed);
+  for (const dispatch::BookStation& station : book.stations) {
+    plant.take_station(station, cut.tooling_before_jobs(station), seed);
+  }
   for (const auto& [id, order] : book.orders) {
     if (order.lots.empty()) continue;  // Skip stranded vehicles, which need operator action.
     if (auto taken = plant.take_order(order); !taken) return std::unexpected(taken.error());
@@ -58,7 +75,8 @@ Result<OfflinePlant> OfflinePlant::go_on(const PlantCut& cut, std::uint64_t seed
   return plant;
 }
 
-void OfflinePlant::take_station(const dispatch::BookStation& station, std::uint64_t seed) {
+void OfflinePlant::take_station(const dispatch::BookStation& station, stations::Tooling tooling,
+                                std::uint64_t seed) {
   const stations::PlantModel& plant = book_.book().model;
   const stations::StationModel model = stations::station_model(plant, *plant.station(station.name));
   if (model.family.kind == stations::EquipmentKind::kTransferController) {
@@ -66,7 +84,7 @@ void OfflinePlant::take_station(const dispatch::BookStation& station, std::uint6
     return;
   }
   const auto machine =
-      machines_.emplace(station.name, stations::Machine(model, station.tooling)).first;
+      machines_.emplace(station.name, stations::Machine(model, std::move(tooling))).first;
   machine->second.begin_upkeep(now_ms_, seed);
 }
 

@@ -1,6 +1,6 @@
 # Queues and dispatch decisions of a simulated fab.
 cohort_add_library(dispatcher LAYER services
-  SOURCES dispatcher/batch_decisions.cpp dispatcher/changeovers.cpp dispatcher/changeovers.h dispatcher/dispatcher.cpp dispatcher/dispatcher.h dispatcher/dispatcher_days.cpp dispatcher/dispatcher_order.cpp dispatcher/tool_views.h
+  SOURCES dispatcher/batch_decisions.cpp dispatcher/changeovers.cpp dispatcher/changeovers.h dispatcher/dispatcher.cpp dispatcher/dispatcher.h dispatcher/dispatcher_days.cpp dispatcher/dispatcher_order.cpp dispatcher/plant_constraints.h dispatcher/tool_views.h
   DEPS base dispatch_rules)
 
 cohort_add_library(simulation LAYER services

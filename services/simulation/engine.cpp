@@ -53,7 +53,7 @@ void Engine::handle(const Event& event) {
       return completes(id);
     case kMayEnter: {
       const Ms at = tools_[id].enter_at + tools_[id].lost;
-      return at > now_ ? events_.push(at, kMayEnter, id) : offer(id);
+      return at > now_ && script_ == nullptr ? events_.push(at, kMayEnter, id) : offer(id);
     }
     case kUp: {
       // Ignore the event if the downtime has been extended.
@@ -300,6 +300,11 @@ Ms Engine::completion(std::uint32_t id, const StepPlan& step, Ms changeover,
   // If a lot enters while the tool is being set up for the previous lot, it waits inside the tool.
   if (changeover > 0) tool.ready_at = std::max(up + step.load, tool.ready_at) + changeover;
   const Ms completes = std::max(up + step.load, tool.ready_at) + process - step.load;
+  if (script_ != nullptr) {
+    tool.enter_at = interval > 0 ? now_ + interval : kMaxTime;
+    if (interval > 0) events_.push(tool.enter_at, kMayEnter, id);
+    return completes;
+  }
   tool.enter_at = interval > 0 ? up + interval : completes;
   events_.push(tool.enter_at + tool.lost, kMayEnter, id);
   return completes;
@@ -347,7 +352,9 @@ void Engine::unload(std::uint32_t id) {
 void Engine::offer(std::uint32_t id) {
   const Tool& tool = tools_[id];
   if (tool.down_until > now_ || tool.maintenance > 0 || tool.inside >= tool.capacity) return;
-  if (tool.up_time(now_) < tool.enter_at) return;
+  const bool is_early = script_ == nullptr ? tool.up_time(now_) < tool.enter_at
+                                           : tool.inside > 0 && now_ < tool.enter_at;
+  if (is_early) return;
   execute(dispatcher_.on_tool_free(id, tool.inside == 0, now_));
 }
 

@@ -77,8 +77,9 @@ class Engine {
 
   struct Tool {
     Ms down_until = 0;
-    Ms lost = 0;         ///< Total downtime, including the time remaining until `down_until`.
-    Ms enter_at = 0;     ///< Uptime at which the next lot may enter.
+    Ms lost = 0;  ///< Total downtime, including the time remaining until `down_until`.
+    /// Uptime at which the next lot may enter. Under a script, which follows the plant, clock time.
+    Ms enter_at = 0;
     Ms ready_at = 0;     ///< Uptime at which the latest setup ends.
     Ms busy_from = 0;    ///< Uptime at which the tool became busy.
     Ms maintenance = 0;  ///< Length of the PM that starts once the tool is empty.

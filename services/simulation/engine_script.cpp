@@ -58,8 +58,8 @@ void Engine::restore_tool(std::uint32_t id, const StartingState::Tool& given) {
     if (!plans[at].by_wafers) events_.push(due, kMaintenance + at, id);
     counters_.push_back(due);
   }
-  tool.enter_at = given.next_entry;
-  if (tool.enter_at > 0) events_.push(tool.enter_at, kMayEnter, id);
+  tool.enter_at = given.next_entry.value_or(kMaxTime);
+  if (given.next_entry > 0) events_.push(tool.enter_at, kMayEnter, id);
   offer(id);
 }
 

@@ -39,7 +39,7 @@ struct StartingState {
     std::uint16_t setup = 0;
     std::uint16_t lots_to_run = 0;
     Ms down_for = 0;
-    Ms next_entry = 0;  ///< Uptime until a second lot may enter a cascading tool.
+    std::optional<Ms> next_entry;  ///< Time from which a lot may follow the jobs into the tool.
     /// Time or wafer count until each of the group's PMs; zero or less if it is due.
     std::vector<std::int64_t> pm_due_in;
     std::vector<Job> jobs;

@@ -80,17 +80,18 @@ void add_job(const PlantCut& cut, const ForecastFab& fab, const dispatch::Order&
   const dispatch::Lot& first = book.active.at(order.lots.front());
   const stations::Recipe& recipe = book.recipe_of(first);
   if (tool.jobs.empty()) {
-    job.time_left +=
-        stations::setup_time(book.family_of(station), station.tooling, recipe, order.product);
+    job.time_left += stations::setup_time(book.family_of(station), cut.tooling_before_jobs(station),
+                                          recipe, order.product);
   }
   const bool is_up = station.condition == dispatch::Condition::kUp;
   const Ms worked =
       order.started ? std::max<Ms>(0, (is_up ? cut.now_ms : station.reported_ms) - first.since_ms)
                     : 0;
   job.time_left = std::max<Ms>(0, job.time_left - worked);
-  tool.next_entry = recipe.cascade_ms > 0
-                        ? std::clamp<Ms>(recipe.cascade_ms - worked, 0, job.time_left)
-                        : job.time_left;
+  tool.next_entry.reset();
+  if (recipe.cascade_ms > 0) {
+    tool.next_entry = recipe.cascade_ms - (order.started ? cut.now_ms - first.since_ms : 0);
+  }
 
   const std::uint16_t setup = fab.plant.fab.steps[job.step].setup;
   if (setup != 0 && std::exchange(tool.setup, setup) != setup) {

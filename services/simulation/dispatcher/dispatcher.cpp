@@ -16,10 +16,20 @@ bool ranks_by_urgency(const ToolGroup& group, Rule rule) {
   return changes_with_time(rule) || (rule == Rule::kAsGiven && group.critical_ratio);
 }
 
+std::vector<std::uint16_t> find_gated_groups(const Fab& fab) {
+  std::vector<std::uint16_t> groups;
+  for (const Step& step : fab.steps) {
+    if (step.queue_time.until == kNoStep || std::ranges::count(groups, step.group) > 0) continue;
+    groups.push_back(step.group);
+  }
+  return groups;
+}
+
 }  // namespace
 
 Dispatcher::Dispatcher(const Fab& fab, const DispatchOptions& options)
     : fab_(&fab),
+      constraints_(options.constraints),
       rules_(options.rule),
       is_live_(fab.vehicles != kNoGroup),
       class_bits_(is_live_ ? 55U : 56U),
@@ -50,7 +60,8 @@ Dispatcher::Dispatcher(const Fab& fab, const DispatchOptions& options)
   if (rules_.order == Rule::kPlannedClock && (is_live_ || options.respects_queue_times)) {
     gate_.emplace(fab);
   }
-  if (is_live_) occupancy_.emplace(fab);
+  if (is_live_ && has_queue_time_limits(fab)) occupancy_.emplace(fab);
+  if (constraints_ != nullptr) gated_groups_ = find_gated_groups(fab);
   if (is_only_simulated(rules_.order)) indices_.emplace(fab, rules_);
   if (uses_lookahead() || rules_.order == Rule::kShortestNextQueue) {
     lookahead_.emplace(fab, rules_.reserves);
@@ -134,14 +145,29 @@ void Dispatcher::mark_pending(std::uint16_t number) {
   pending_.push_back(number);
 }
 
+const Start* Dispatcher::take_any(Group& group, Ms now) {
+  if (!group.takes_batches && group.queue.empty()) return nullptr;
+  if (constraints_ == nullptr || group.free.size() == 1) {
+    for (const std::uint16_t place : group.free) {
+      if (const Start* const start = take(group, group.first_tool + place, now)) return start;
+    }
+    return nullptr;
+  }
+  // A running plant asks its tools in index order.
+  std::size_t left = group.free.size();
+  for (std::uint32_t tool = group.first_tool; left > 0; ++tool) {
+    if (tools_[tool].place == kClosed) continue;
+    if (const Start* const start = take(group, tool, now)) return start;
+    --left;
+  }
+  return nullptr;
+}
+
 const Start* Dispatcher::next_pending(Ms now) {
   while (!pending_.empty()) {
     Group& group = groups_[pending_.back()];
-    for (const std::uint16_t place : group.free) {
-      const Start* const start = take(group, group.first_tool + place, now);
-      // Leave the group in `pending_` so that it is checked again.
-      if (start != nullptr) return start;
-    }
+    // Leave the group in `pending_` so that it is checked again.
+    if (const Start* const start = take_any(group, now)) return start;
     group.is_pending = false;
     pending_.pop_back();
   }
@@ -264,7 +290,8 @@ const Start* Dispatcher::on_lot_queued(const Arrival& arrival, Ms now) {
   if (gate_) gate_->waits(lot.step);
   if (lookahead_) mark_pending(lookahead_->waits(lot));
   if (is_live_) {
-    occupancy_->waits(lot.lot, lot.step);
+    if (occupancy_) occupancy_->waits(lot.lot, lot.step);
+    if (constraints_ != nullptr) mark_pending(fab_->steps[lot.step].group);
     join_queue(group, lot);
     return nullptr;
   }
@@ -292,12 +319,13 @@ const Start* Dispatcher::on_tool_free(std::uint32_t tool, bool is_empty, Ms now)
   // to do for a group without setups.
   if (was_free && !group.has_setups) return nullptr;
   open(group, tool);
+  if (constraints_ != nullptr) mark_pending(free.group);
   return is_live_ ? nullptr : take(group, tool, now);
 }
 
 const Start* Dispatcher::take(Group& group, std::uint32_t tool, Ms now) {
   if (!group.takes_batches) return take_from_queue(group, tool, now);
-  BatchQueue* const batch = choose_batch(group.batches, BatchView{*this, group, now});
+  BatchQueue* const batch = choose_batch(group.batches, BatchView{*this, group, now, tool});
   return batch == nullptr ? nullptr : begin_batch(group, tool, *batch, now);
 }
 

@@ -19,6 +19,7 @@
 #include "services/dispatch_rules/timetable.h"
 #include "services/dispatch_rules/value.h"
 #include "services/simulation/dispatcher/changeovers.h"
+#include "services/simulation/dispatcher/plant_constraints.h"
 
 namespace cohort::services::simulation {
 
@@ -37,6 +38,8 @@ struct DispatchOptions {
   /// lots to a queue-time zone only if they can leave it in time. Always enabled when simulating a
   /// live plant.
   bool respects_queue_times = false;
+  /// Set for the forecast of a running plant. Must outlive the dispatcher.
+  const PlantConstraints* constraints = nullptr;
 };
 
 class Dispatcher {
@@ -70,12 +73,20 @@ class Dispatcher {
 
   /// Gives a tool the setup that it has in a running plant, with the rest of its minimum run.
   void restore_setup(std::uint32_t tool, std::uint16_t setup, std::uint16_t lots_to_run);
+  void restore_waits(std::span<const LearnedWait> waits) { timetable_.restore(waits); }
+
+  /// Returns true if a free tool of the group may leave a lot queued until its wait limit.
+  bool may_hold_back(std::uint16_t group) const {
+    return groups_[group].takes_batches || groups_[group].has_setups;
+  }
+  /// Makes next_start() examine the group again.
+  void mark_pending(std::uint16_t group);
 
   /// Returns the next job that can start. After every dispatch decision and whenever a tool goes
   /// down or comes back up, call this repeatedly until it returns null. When simulating a live
   /// plant, only this method returns jobs; the other methods return null.
   const Start* next_start(Ms now) {
-    if (is_live_) return next_in_order(now);
+    if (is_live_ && constraints_ == nullptr) return next_in_order(now);
     return pending_.empty() ? nullptr : next_pending(now);
   }
 
@@ -164,8 +175,8 @@ class Dispatcher {
   std::uint32_t tool_for(Group& group, const Waiting& lot);
   const Start* begin(Group& group, std::uint32_t tool, const Waiting& lot, Ms now);
   void has_changed(std::uint16_t group);
-  void mark_pending(std::uint16_t group);
   const Start* next_pending(Ms now);
+  const Start* take_any(Group& group, Ms now);
   const Start* next_in_order(Ms now);
   void join_queue(Group& group, const Waiting& lot);
   const Start* take(Group& group, std::uint32_t tool, Ms now);
@@ -178,6 +189,7 @@ class Dispatcher {
   void record_track_in(Group& group, const Waiting& lot, Ms now);
 
   const Fab* fab_;
+  const PlantConstraints* constraints_;
   RuleSet rules_;
   bool is_live_ = false;      ///< True if Fab::vehicles is set.
   unsigned class_bits_ = 56;  ///< Bit offset of the priority class in Waiting::order.
@@ -197,6 +209,8 @@ class Dispatcher {
   Ms next_check_ = 0;                   ///< Time at which waiting batches are next checked.
   std::uint32_t next_tool_ = 0;         ///< Cursor of next_in_order().
   std::vector<std::uint16_t> pending_;  ///< Groups to re-examine.
+  /// In a forecast, the groups at which queue-time limits start. Any event may open their gates.
+  std::vector<std::uint16_t> gated_groups_;
   std::vector<std::uint16_t> batch_of_step_;
   std::vector<std::uint32_t> chosen_;  ///< Storage for the lot IDs in `start_`.
   Start start_;

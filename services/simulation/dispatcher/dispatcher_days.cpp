@@ -4,6 +4,7 @@
 namespace cohort::services::simulation {
 
 void Dispatcher::advance_time(Ms now) {
+  for (const std::uint16_t group : gated_groups_) mark_pending(group);
   // Interval at which waiting batches are rechecked. If an expected lot is delayed, it may no
   // longer be worth waiting for.
   constexpr Ms kCheckInterval = 5 * kMinute;

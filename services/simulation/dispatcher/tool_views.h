@@ -37,18 +37,22 @@ struct Dispatcher::SingleLotView {
 
   bool admits(const Waiting& lot) const {
     if (lot.tool != kAnyTool && group.first_tool + lot.tool != index) return false;
+    if (owner.constraints_ != nullptr && !owner.constraints_->is_qualified(index, lot.step))
+      return false;
     return !owner.guards_steps_ || owner.may_enter(lot.step, lot.priority);
   }
   bool has_materials(const Waiting& /*lot*/) const { return true; }
   bool needs_setup(const Waiting& lot) const { return lot.setup != 0 && lot.setup != tool.setup; }
   bool is_in_min_run(const Waiting& lot) const {
-    return tool.lots_to_run > 0 && !owner.has_deadline(lot);
+    return tool.lots_to_run > 0 && !owner.has_deadline(lot) &&
+           (owner.constraints_ == nullptr || now < owner.constraints_->wait_limit(lot.lot));
   }
   // Deferring a setup that every lot needs saves nothing, and a busy tool would never drain.
   bool must_drain(const Waiting& lot) const {
     return !tool.is_empty && !owner.fab_->steps[lot.step].setup_always;
   }
   bool may_defer_setup(const Waiting& lot) const {
+    if (owner.constraints_ != nullptr && lot.tool != kAnyTool) return false;
     return owner.rules_.order == Rule::kPlannedClock && tool.setup != 0 &&
            !owner.has_deadline(lot) && lot.priority_rank() == 0xff - owner.normal_priority_ &&
            !owner.fab_->steps[lot.step].setup_always;
@@ -63,6 +67,8 @@ struct Dispatcher::BatchView {
   const Dispatcher& owner;
   const Group& group;
   Ms now;
+  std::uint32_t tool = kNoTool;  ///< Needed only to choose a batch in a forecast.
+  const PlantConstraints* constraints = owner.constraints_;
 
   std::int64_t rank(const Waiting& lot) const {
     return group.by_urgency ? owner.urgency(lot, 0, now) : 0;
@@ -77,8 +83,18 @@ struct Dispatcher::BatchView {
     return {batch.wafers, step.min_batch_wafers, step.max_batch_wafers};
   }
   std::size_t size_of(const Waiting& lot) const { return lot.wafers; }
-  bool may_run_partial(const BatchQueue& /*batch*/) const { return false; }
-  bool holds_back(const BatchQueue& batch) const { return owner.holds_back(group, batch, now); }
+  bool may_run_partial(const BatchQueue& batch) const {
+    if (constraints == nullptr) return false;
+    const auto is_urgent = [this](const Waiting& lot) {
+      return now >= constraints->wait_limit(lot.lot) || owner.has_deadline(lot) ||
+             constraints->skips_batch_wait(lot.lot);
+    };
+    return std::ranges::any_of(batch.lots, is_urgent) || !constraints->expects_partners(batch.step);
+  }
+  bool holds_back(const BatchQueue& batch) const {
+    if (constraints != nullptr && !constraints->is_qualified(tool, batch.step)) return true;
+    return owner.holds_back(group, batch, now);
+  }
   auto batch_rank(const BatchQueue& batch, const Waiting& best) const {
     std::pair<std::int64_t, std::int64_t> value;
     if (!owner.has_deadline(best) && best.priority_rank() != 0) {
@@ -86,7 +102,9 @@ struct Dispatcher::BatchView {
     }
     std::pair<Ms, std::uint32_t> tie_break;
     if (owner.is_live_) tie_break = {best.since, best.lot};
-    return std::tuple(owner.class_of(best), value, best.order, tie_break);
+    const bool goes_first = constraints != nullptr && constraints->skips_batch_wait(best.lot);
+    const bool is_partial = batch.wafers < batch_size(batch).min;
+    return std::tuple(!goes_first, is_partial, owner.class_of(best), value, best.order, tie_break);
   }
 };
 

@@ -10,5 +10,6 @@ target_compile_definitions(tst_cli_command_line PRIVATE COHORT_SOURCE_DIR="${PRO
 cohort_add_test(tst_store_forecast LABEL unit SOURCES tst_store_forecast.cpp DEPS base sensors cli)
 cohort_add_test(tst_named_archive LABEL unit SOURCES tst_named_archive.cpp DEPS base sensors cli)
 cohort_add_test(tst_due_dates LABEL unit SOURCES tst_due_dates.cpp DEPS base mini_fab planning dispatch stations cli)
+cohort_add_test(tst_start_list LABEL unit SOURCES tst_start_list.cpp DEPS base mini_fab planning dispatch stations cli)
 cohort_add_test(tst_replications LABEL unit SOURCES tst_replications.cpp DEPS base mini_fab plant_fab simulation simulation_study cli)
 cohort_add_test(tst_best_cases LABEL unit SOURCES tst_best_cases.cpp DEPS base cli)
