@@ -8,7 +8,7 @@ add_subdirectory(zone)
 cohort_add_library(sensors LAYER sensors
   SOURCES query/aggregates.cpp query/answers.cpp api.h protocol/changes.h store/digest.cpp store/digest.h store/event.cpp store/event.h store/limits.h protocol/members.h protocol/measurements.h
           store/memory_store.cpp store/memory_store.h modbus/device.cpp modbus/device.h query/questions.h store/reading.cpp store/reading.h
-          store/removal.h store/retention.h store/store.cpp store/store.h store/taken.h query/window.cpp store/withdrawal.h
+          store/removal.h store/retention.h store/slices.cpp store/slices.h store/store.cpp store/store.h store/taken.h query/window.cpp store/withdrawal.h
           runs/run_pages.h runs/queries.h runs/run.cpp runs/run.h runs/run_record.cpp runs/run_record.h runs/run_search.cpp runs/run_summary.cpp
   DEPS base wire task aggregate)
 # The way to the plant's store, for programs that are its clients.

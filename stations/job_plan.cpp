@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "stations/model/limits.h"
+#include "stations/model/lot_draws.h"
 #include "stations/model/way.h"
 
 namespace cohort::stations {
@@ -82,9 +83,9 @@ Result<JobPlan> plan_step(const StationModel& station, const Tooling& tooling, c
   if (job.product == kMixedProduct && !recipe->mixes_products) {
     return invalid(station, fmt::format("recipe {} does not allow mixed products", recipe->name));
   }
-  return JobPlan{station.family.load_ms,
-                 setup_time(station.family.setup, tooling, job.recipe, job.product),
-                 recipe->process_ms, station.family.unload_ms};
+  const LotDraws draws(LotDraws::key_of(job.lots.front()), job.pass_of(0), job.step);
+  return JobPlan{station.family.load_ms, setup_time(station.family, tooling, *recipe, job.product),
+                 draws.process_ms(recipe->process_ms, recipe->spread_ms), station.family.unload_ms};
 }
 
 }  // namespace
@@ -153,7 +154,10 @@ Tooling tooling_after(const StationModel& station, const Tooling& tooling, const
     }
     return next;
   }
-  return Tooling{job.recipe, job.product, tooling.position};
+  const Recipe* const recipe = station.recipe(job.recipe);
+  const bool names_setup = recipe != nullptr && !recipe->setup.empty();
+  return Tooling{
+      job.recipe, job.product, tooling.position, {}, names_setup ? recipe->setup : tooling.setup};
 }
 
 }  // namespace cohort::stations

@@ -28,6 +28,10 @@ inline constexpr std::uint64_t kVehicles = 215;
 /// Unfinished transfers, in the SEMI E82 format.
 inline constexpr std::uint64_t kActiveTransfers = 216;
 
+/// Object type with which S14F1 queries one transfer by its COMMANDID. The attributes are those of
+/// a job (station_words.h). Controllers of releases 0.1 and 0.2 do not have this type.
+inline constexpr const char* kTransferType = "Transfer";
+
 // ---- alarms, in addition to the station alarm for the failure of all vehicles
 /// Base ID of the vehicle failure alarms. Add the vehicle number, starting at 1.
 inline constexpr std::uint64_t kVehicleAlarm = 10;

@@ -266,15 +266,17 @@ Result<std::vector<Event>> Catalogue::events(WallTime from, WallTime to, const E
                                              std::optional<SensorId> sensor,
                                              std::size_t limit) const {
   const std::string sql = fmt::format(
-      "{} WHERE from_ns <= ? AND to_ns >= ? AND ((1 << kind) & ?) {} {} {} "
-      "ORDER BY from_ns, event.id LIMIT ?",
+      "{} WHERE from_ns <= ? AND to_ns >= ? AND ((1 << kind) & ?) {} {} {} {} "
+      "ORDER BY from_ns, event.id LIMIT ? OFFSET ?",
       kSelect, filter.kinds == std::vector{kRunRecord} ? "AND kind = 32" : "",
-      sensor ? "AND event.sensor = ?" : "", filter.station.empty() ? "" : "AND event.station = ?");
+      sensor ? "AND event.sensor = ?" : "", filter.station.empty() ? "" : "AND event.station = ?",
+      filter.min_start.ns > 0 ? "AND from_ns >= ?" : "");
   Statement rows = database_.prepare(sql);
   rows.bind(to.ns).bind(from.ns).bind(mask_of(filter));
   if (sensor) rows.bind(std::int64_t{sensor->value});
   if (!filter.station.empty()) rows.bind(filter.station);
-  rows.bind(static_cast<std::int64_t>(limit));
+  if (filter.min_start.ns > 0) rows.bind(filter.min_start.ns);
+  rows.bind(static_cast<std::int64_t>(limit)).bind(std::int64_t{filter.offset});
   std::vector<Event> found;
   while (rows.step()) found.push_back(event_of(rows));
   if (auto ok = rows.finish(); !ok) return std::unexpected(ok.error());
@@ -296,11 +298,17 @@ Result<Event> Catalogue::gap_of(SensorId sensor, const Gap& gap) const {
 
 // ---- events, and how many of them are kept
 
+void EventKeeper::add_to_digests(const Event& event) {
+  const HourDigest digest = digest_of(event);
+  hours_[hour_of(event.from)] += digest;
+  slices_.add(event.from, digest);
+}
+
 Result<void> EventKeeper::load(const Database& database) {
   Statement rows = database.prepare(fmt::format("{} ORDER BY from_ns", kSelect));
   while (rows.step()) {
     const Event event = event_of(rows);
-    hours_[hour_of(event.from)] += digest_of(event);
+    add_to_digests(event);
     ++kept_.at(static_cast<std::size_t>(retention_of(event.kind)));
   }
   return rows.finish();
@@ -312,11 +320,15 @@ Result<void> EventKeeper::add(const Database& database, const EventChange& chang
   if (retention == Retention::kRuns && kept_.at(static_cast<std::size_t>(retention)) == 0) {
     if (auto ok = database.run(kRunIndexes); !ok) return ok;
   }
-  Statement insert = database.prepare(
-      "INSERT INTO event(from_ns, to_ns, kind, sensor, station, who, text, value) "
-      "SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8 WHERE NOT EXISTS(SELECT 1 FROM event WHERE "
-      "from_ns = ?1 AND sensor IS ?4 AND to_ns = ?2 AND kind = ?3 AND station = ?5 AND "
-      "who = ?6 AND text = ?7 AND value IS ?8)");
+  if (!insert_) {
+    insert_ = database.prepare(
+        "INSERT INTO event(from_ns, to_ns, kind, sensor, station, who, text, value) "
+        "SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8 WHERE NOT EXISTS(SELECT 1 FROM event WHERE "
+        "from_ns = ?1 AND sensor IS ?4 AND to_ns = ?2 AND kind = ?3 AND station = ?5 AND "
+        "who = ?6 AND text = ?7 AND value IS ?8)");
+  }
+  Statement& insert = *insert_;
+  insert.reset();
   insert.bind(event.from.ns).bind(event.to.ns).bind(static_cast<std::int64_t>(event.kind));
   if (change.sensor) insert.bind(std::int64_t{change.sensor->value});
   if (!change.sensor) insert.bind_null();
@@ -325,7 +337,7 @@ Result<void> EventKeeper::add(const Database& database, const EventChange& chang
   const std::int64_t before = database.total_changes();
   insert.step();
   if (auto ok = insert.finish(); !ok || database.total_changes() == before) return ok;
-  hours_[hour_of(event.from)] += digest_of(event);
+  add_to_digests(event);
   if (++kept_.at(static_cast<std::size_t>(retention)) <= max_records(retention)) return {};
   return drop_first(database, retention);
 }

@@ -25,13 +25,17 @@ class EventKeeper {
   Result<void> add(const Database& database, const EventChange& change);
 
   const HourDigests& hours() const { return hours_; }
+  const SliceRing& slices() const { return slices_; }
   /// Events that began before may have gone.
   WallTime kept_from() const { return kept_from_; }
 
  private:
   Result<void> drop_first(const Database& database, Retention retention);
+  void add_to_digests(const Event& event);
 
+  std::optional<Statement> insert_;  ///< Prepared on first use.
   HourDigests hours_;
+  SliceRing slices_;
   std::array<std::int64_t, 3> kept_{};  ///< Record counts, indexed by Retention.
   WallTime kept_from_;
 };
@@ -65,6 +69,7 @@ class Catalogue {
   Result<void> keep_withdrawn(std::int64_t number);
   /// Of the events.
   const HourDigests& event_hours() const { return events_.hours(); }
+  SliceSums event_slices() const { return events_.slices().sums(); }
   Result<void> keep_duplicates(const SensorStates& states);
 
   /// `sensor`: that the filter names.

@@ -88,7 +88,7 @@ struct SqliteStore::Parts {
   std::deque<Change> queue;
   std::map<SensorId, Event> dropped;  ///< what the queue could not hold, one stretch a sensor
   SensorStates states;                ///< as of the last batch on disk, and of every declare()
-  Tails tails;                        ///< on disk, perhaps in no chunk yet
+  std::shared_ptr<SharedTails> tails;
   std::vector<std::int64_t> volumes;
   std::int64_t withdrawn_on_disk = 0;
   std::optional<Error> failure;
@@ -131,17 +131,9 @@ std::vector<Change> SqliteStore::Parts::take() {
 
 /// What the readers see; the mutex is held.
 void SqliteStore::Parts::take_over(const StoreWriter& writer, const Written& written) {
-  for (const auto& [sensor, state] : writer.states()) states[sensor] = state;
+  for (const SensorId sensor : written.changed) states[sensor] = writer.states().at(sensor);
   volumes = writer.volumes();
   withdrawn_on_disk = writer.withdrawn();
-  if (written.is_sealed) {
-    tails.clear();
-    return;
-  }
-  for (const auto& [sensor, reading] : written.taken) {
-    std::vector<Reading>& tail = tails[sensor];
-    tail.insert(std::ranges::upper_bound(tail, reading.time, {}, &Reading::time), reading);
-  }
 }
 
 void SqliteStore::Parts::run(std::optional<StoreWriter> writer) {
@@ -210,6 +202,7 @@ Result<void> SqliteStore::Parts::write_again(std::optional<StoreWriter>& writer,
     }
     trouble.reset();
     take_over(*writer, {});
+    for (const auto& [sensor, state] : writer->states()) states[sensor] = state;
     tails = writer->tails();
     return {};
   }
@@ -256,7 +249,8 @@ Result<void> SqliteStore::Parts::enqueue(Change change) {
     }
   }
   queue.push_back(std::move(change));
-  changed.notify_all();
+  // The writer waits only for the first change and for a full batch.
+  if (queue.size() == 1 || queue.size() == limits::kBatchReadings) changed.notify_all();
   if (lost) {
     return make_error(Errc::kLimit, "the disk cannot keep up: dropped the oldest of " +
                                         std::to_string(limits::kQueuedReadings) +
@@ -410,8 +404,9 @@ Result<void> SqliteStore::visit_runs(SensorId sensor, WallTime from, WallTime to
   {
     const std::lock_guard lock(parts_->mutex);
     volumes = parts_->volumes;
-    const auto found = parts_->tails.find(sensor);
-    if (found != parts_->tails.end()) {
+    const std::lock_guard tails_lock(parts_->tails->mutex);
+    const auto found = parts_->tails->readings.find(sensor);
+    if (found != parts_->tails->readings.end()) {
       const auto first = std::ranges::lower_bound(found->second, from, {}, &Reading::time);
       const auto last = std::ranges::upper_bound(found->second, to, {}, &Reading::time);
       if (first < last) tail.assign(first, last);

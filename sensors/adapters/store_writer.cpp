@@ -22,6 +22,7 @@ std::int64_t readings_in(const std::map<SensorId, Stored>& stored) {
 }
 
 bool holds(const std::vector<Reading>& readings, WallTime time) {
+  if (readings.empty() || readings.back().time < time) return false;
   return std::ranges::binary_search(readings, time, {}, &Reading::time);
 }
 
@@ -66,7 +67,7 @@ Result<void> StoreWriter::load(const std::vector<std::int64_t>& volumes) {
     auto stored = volume->stored();
     if (!stored) return std::unexpected(stored.error());
     count(*stored);
-    auto hours = volume->hours(states_);
+    auto hours = volume->hours(states_, slices_);
     if (!hours) return std::unexpected(hours.error());
     if (auto ok = find_places(number, *volume); !ok) return ok;
     full_.push_back({number, std::move(*volume), std::move(*stored), std::move(*hours)});
@@ -76,18 +77,20 @@ Result<void> StoreWriter::load(const std::vector<std::int64_t>& volumes) {
   count(*stored);
   in_volume_ = readings_in(*stored);
   if (auto ok = find_places(number_, volume_); !ok) return ok;
-  auto hours = volume_.hours(states_);
+  auto hours = volume_.hours(states_, slices_);
   if (!hours) return std::unexpected(hours.error());
   hours_ = std::move(*hours);
   if (auto ok = load_newest(); !ok) return ok;
   auto tails = volume_.replay();
   if (!tails) return std::unexpected(tails.error());
-  for (const auto& [sensor, tail] : *tails) {
+  for (auto& [sensor, tail] : *tails) {
     for (const Reading& reading : tail) {
       if (const auto taken = take({sensor, reading}); !taken) {
         return std::unexpected(taken.error());
       }
     }
+    publish_staged();
+    tail = std::vector<Reading>();
   }
   return {};
 }
@@ -147,55 +150,86 @@ std::vector<std::int64_t> StoreWriter::volumes() const {
   return volumes;
 }
 
+void StoreWriter::update_states(const Change& change, Written& written) {
+  if (const auto* const declared = std::get_if<DeclareChange>(&change)) {
+    states_[declared->sensor].info = declared->info;
+    written.changed.push_back(declared->sensor);
+  } else if (const auto* const progress = std::get_if<ProgressChange>(&change)) {
+    for (const auto& [sensor, each] : progress->progress) {
+      SensorState& state = states_.at(sensor);
+      state.progress = each;
+      if (each.newest) state.newest = each.newest;
+      written.changed.push_back(sensor);
+    }
+  }
+}
+
 Result<Written> StoreWriter::write(const std::vector<Change>& batch) {
   std::vector<Change> others;
+  std::vector<ReadingChange> added;
   Written written;
   for (const Change& change : batch) {
     const auto* const reading = std::get_if<ReadingChange>(&change);
     if (reading == nullptr) {
-      others.push_back(change);
-      const auto* const declared = std::get_if<DeclareChange>(&change);
-      if (declared != nullptr) states_[declared->sensor].info = declared->info;
-      const auto* const progress = std::get_if<ProgressChange>(&change);
-      if (progress != nullptr) {
-        for (const auto& [sensor, each] : progress->progress) {
-          SensorState& state = states_.at(sensor);
-          state.progress = each;
-          if (each.newest) state.newest = each.newest;
-        }
-      }
+      if (!std::holds_alternative<ProgressChange>(change)) others.push_back(change);
+      update_states(change, written);
       continue;
     }
     const auto taken = take(*reading);
     if (!taken) return std::unexpected(taken.error());
-    if (*taken) written.taken.push_back(*reading);
+    if (*taken) added.push_back(*reading);
+    written.changed.push_back(reading->sensor);
   }
   if (auto ok = catalogue_.apply(others); !ok) return std::unexpected(ok.error());
   begin(StoreWork::kAppending);
-  if (auto ok = volume_.append(written.taken); !ok) return std::unexpected(ok.error());
-  written.is_sealed = is_full();
-  if (written.is_sealed) {
+  if (auto ok = volume_.append(added); !ok) return std::unexpected(ok.error());
+  publish_staged();
+  if (is_full()) {
     begin(StoreWork::kSealing);
     if (auto ok = seal(); !ok) return std::unexpected(ok.error());
   }
   if (const auto* const last =
           batch.empty() ? nullptr : std::get_if<WithdrawChange>(&batch.back())) {
     if (auto ok = withdraw(last->withdrawal); !ok) return std::unexpected(ok.error());
-    written.is_sealed = true;
   }
+  if (std::exchange(has_recounted_, false)) {
+    for (const auto& [sensor, state] : states_) written.changed.push_back(sensor);
+  }
+  std::ranges::sort(written.changed);
+  written.changed.erase(std::ranges::unique(written.changed).begin(), written.changed.end());
   begin(StoreWork::kNothing);
   return written;
 }
 
-/// Adds the reading to the tails and the states; false: there is one of that moment already.
+void StoreWriter::publish_staged() {
+  const std::lock_guard lock(tails_->mutex);
+  for (const auto& [sensor, readings] : std::exchange(staged_, {})) {
+    if (readings.empty()) continue;
+    std::vector<Reading>& tail = tails_->readings[sensor];
+    // All tails grow at the same time, so doubling them could waste half of the store's memory.
+    const std::size_t size = tail.size() + readings.size();
+    if (size > tail.capacity()) tail.reserve(size + (size / 4));
+    for (const Reading& reading : readings) {
+      const bool is_last = tail.empty() || tail.back().time < reading.time;
+      tail.insert(
+          is_last ? tail.end() : std::ranges::upper_bound(tail, reading.time, {}, &Reading::time),
+          reading);
+    }
+    max_tail_size_ = std::max(max_tail_size_, size);
+  }
+}
+
+/// Stages a reading and updates its sensor's state. Returns false if its time is already taken.
 Result<bool> StoreWriter::take(const ReadingChange& change) {
   const Reading& reading = change.reading;
   const auto found = states_.find(change.sensor);
   COHORT_ASSERT(found != states_.end(), "the sensor must have been declared");
   SensorState& state = found->second;
-  std::vector<Reading>& tail = tails_[change.sensor];
-  const auto place = std::ranges::lower_bound(tail, reading.time, {}, &Reading::time);
-  bool is_taken = place != tail.end() && place->time == reading.time;
+  std::vector<Reading>& staged = staged_[change.sensor];
+  const auto place = std::ranges::lower_bound(staged, reading.time, {}, &Reading::time);
+  const auto tail = tails_->readings.find(change.sensor);
+  bool is_taken = (place != staged.end() && place->time == reading.time) ||
+                  (tail != tails_->readings.end() && holds(tail->second, reading.time));
   const auto sealed_to = sealed_to_.find(change.sensor);
   if (!is_taken && sealed_to != sealed_to_.end() && reading.time <= sealed_to->second) {
     const auto stored = is_in_chunks(change.sensor, reading.time);
@@ -206,9 +240,11 @@ Result<bool> StoreWriter::take(const ReadingChange& change) {
     ++state.duplicates;
     return false;
   }
-  tail.insert(place, reading);
+  staged.insert(place, reading);
   ++in_tails_;
-  hours_[hour_of(reading.time)] += digest_of(state.info.name, reading);
+  const HourDigest digest = digest_of(state.info.name, reading);
+  hours_[hour_of(reading.time)] += digest;
+  slices_.add(reading.time, digest);
   ++state.readings;
   if (!reading.usable()) ++state.bad;
   state.time_error_max_ns = std::max(state.time_error_max_ns, reading.time_error_ns);
@@ -244,20 +280,22 @@ Result<void> StoreWriter::read_chunk(std::int64_t volume, std::int64_t chunk) {
 
 bool StoreWriter::is_full() const {
   if (begins_early_ && in_tails_ > 0) return true;
-  const auto is_long = [this](const auto& each) { return each.second.size() >= size_.sealed_at; };
-  return std::ranges::any_of(tails_, is_long) || in_tails_ >= size_.readings_kept / kVolumes;
+  return max_tail_size_ >= size_.sealed_at || in_tails_ >= size_.readings_kept / kVolumes;
 }
 
 Result<void> StoreWriter::seal() {
-  std::erase_if(tails_, [](const auto& each) { return each.second.empty(); });
-  if (auto ok = volume_.seal(tails_); !ok) return ok;
+  if (auto ok = volume_.seal(tails_->readings); !ok) return ok;
   if (auto ok = find_places(number_, volume_); !ok) return ok;
   if (auto ok = catalogue_.keep_duplicates(states_); !ok) return ok;
-  for (const auto& [sensor, tail] : tails_) {
+  for (const auto& [sensor, tail] : tails_->readings) {
     WallTime& last = sealed_to_[sensor];
     last = std::max(last, tail.back().time);
   }
-  tails_.clear();
+  {
+    const std::lock_guard lock(tails_->mutex);
+    tails_->readings.clear();
+  }
+  max_tail_size_ = 0;
   in_volume_ += std::exchange(in_tails_, 0);
   const bool begins_early = std::exchange(begins_early_, false);
   if (in_volume_ < size_.readings_kept / kVolumes && !begins_early) return {};
@@ -320,6 +358,7 @@ Result<void> StoreWriter::drop_oldest() {
   Full oldest = std::move(full_.front());
   full_.erase(full_.begin());
   places_.erase(oldest.number);
+  has_recounted_ = true;
   for (const auto& [sensor, held] : oldest.stored) states_.at(sensor).readings -= held.readings;
   return catalogue_.drop_volume(oldest.number, oldest.stored);
 }
@@ -331,6 +370,7 @@ StoreDigest StoreWriter::digest() const {
   };
   for (const Full& full : full_) add(full.hours);
   add(hours_);
+  digest.recent = {slices_.sums(), catalogue_.event_slices()};
   return digest;
 }
 

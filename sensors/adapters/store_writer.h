@@ -6,6 +6,8 @@
 #include <filesystem>
 #include <functional>
 #include <map>
+#include <memory>
+#include <mutex>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -22,8 +24,14 @@ struct StoreSize {
 
 /// The effect of one batch, for threads that read beside it.
 struct Written {
-  std::vector<ReadingChange> taken;  ///< without those whose moment was taken
-  bool is_sealed = false;            ///< all that was in the tails is in chunks now
+  std::vector<SensorId> changed;  ///< Sensors whose state has changed.
+};
+
+/// The readings that are on disk but in no chunk yet. Only the writer changes them, so it can read
+/// them without the lock.
+struct SharedTails {
+  std::mutex mutex;
+  Tails readings;
 };
 
 class StoreWriter {
@@ -42,7 +50,7 @@ class StoreWriter {
 
   std::int64_t withdrawn() const { return catalogue_.withdrawn(); }
   const SensorStates& states() const { return states_; }
-  const Tails& tails() const { return tails_; }
+  const std::shared_ptr<SharedTails>& tails() const { return tails_; }
   std::vector<std::int64_t> volumes() const;
   StoreDigest digest() const;
 
@@ -65,6 +73,8 @@ class StoreWriter {
   Result<std::optional<Reading>> newest_until(SensorId sensor, WallTime until);
   void count(const std::map<SensorId, Stored>& stored);
   Result<bool> take(const ReadingChange& change);
+  void publish_staged();
+  void update_states(const Change& change, Written& written);
   Result<bool> is_in_chunks(SensorId sensor, WallTime time);
   Result<void> read_chunk(std::int64_t volume, std::int64_t chunk);
   Result<void> find_places(std::int64_t number, const Volume& volume);
@@ -84,7 +94,11 @@ class StoreWriter {
   std::int64_t number_ = 0;
   std::vector<Full> full_;
   SensorStates states_;
-  Tails tails_;
+  std::shared_ptr<SharedTails> tails_ = std::make_shared<SharedTails>();
+  Tails staged_;  ///< The current batch's readings, which become visible once they are on disk.
+  std::size_t max_tail_size_ = 0;
+  bool has_recounted_ = false;  ///< True if a deletion may have changed the state of any sensor.
+  SliceRing slices_;
   HourDigests hours_;  ///< of volume_ and the tails
   std::int64_t in_tails_ = 0;
   std::int64_t in_volume_ = 0;

@@ -133,7 +133,7 @@ Result<std::map<SensorId, Stored>> Volume::stored() const {
   return found;
 }
 
-Result<HourDigests> Volume::hours(const SensorStates& sensors) const {
+Result<HourDigests> Volume::hours(const SensorStates& sensors, SliceRing& slices) const {
   HourDigests hours;
   Statement rows = database_.prepare("SELECT sensor, bytes FROM chunk");
   while (rows.step()) {
@@ -141,7 +141,9 @@ Result<HourDigests> Volume::hours(const SensorStates& sensors) const {
     const auto readings = codec::decode_chunk(rows.bytes(1));
     if (!readings || sensor == sensors.end()) continue;
     for (const Reading& reading : *readings) {
-      hours[hour_of(reading.time)] += digest_of(sensor->second.info.name, reading);
+      const HourDigest digest = digest_of(sensor->second.info.name, reading);
+      hours[hour_of(reading.time)] += digest;
+      slices.add(reading.time, digest);
     }
   }
   if (auto ok = rows.finish(); !ok) return std::unexpected(ok.error());

@@ -42,8 +42,9 @@ class Volume {
 
   // ---- what a start finds
   Result<std::map<SensorId, Stored>> stored() const;
-  /// Of the readings in chunks; a damaged one counts as empty. Reads them all.
-  Result<HourDigests> hours(const SensorStates& sensors) const;
+  /// Of the readings in chunks; a damaged one counts as empty. Reads them all, and also adds them
+  /// to `slices`.
+  Result<HourDigests> hours(const SensorStates& sensors, SliceRing& slices) const;
   /// What is in no chunk yet.
   Result<Tails> replay() const;
 

@@ -49,6 +49,7 @@ Result<void> StoreWriter::withdraw(const Withdrawal& withdrawal) {
 /// Requires: all readings are sealed in chunks.
 Result<void> StoreWriter::recount() {
   read_ = {};
+  has_recounted_ = true;
   sealed_to_.clear();
   for (auto& [sensor, state] : states_) {
     state.readings = 0;

@@ -26,29 +26,42 @@ std::int64_t horizon(const std::vector<MemberDigest>& all) {
   return hour;
 }
 
-/// Hours that both stores keep completely, and in which the other one has other contents.
-std::vector<std::int64_t> differences(const MemberDigest& own, const MemberDigest& other,
-                                      std::int64_t last) {
-  std::vector<std::int64_t> hours;
+/// Returns the first request for each hour in which the other store may have data that this one
+/// lacks.
+std::vector<PageQuery> differences(const MemberDigest& own, const MemberDigest& other,
+                                   std::int64_t last) {
+  std::vector<PageQuery> requests;
   const WallTime from = std::max(own.kept_from, other.kept_from);
   for (const auto& [hour, digest] : other.hours) {
-    if (hour > last || (from.ns > 0 && hour <= hour_of(from))) continue;
-    const auto here = own.hours.find(hour);
-    if (here == own.hours.end() || here->second != digest) hours.push_back(hour);
+    const auto found = own.hours.find(hour);
+    const HourDigest here = found == own.hours.end() ? HourDigest() : found->second;
+    if (hour < 0 || hour > last || here == digest) continue;
+    PageQuery request;
+    request.hour = hour;
+    const bool is_partly_deleted = from.ns > 0 && hour <= hour_of(from);
+    const bool differs_only_in_slices =
+        here.sum - own.recent.sum_of_hour(hour) == digest.sum - other.recent.sum_of_hour(hour);
+    if (is_partly_deleted || differs_only_in_slices) {
+      request.reading_slices =
+          differing_slices(own.recent.readings, other.recent.readings, hour, from);
+      request.event_slices = differing_slices(own.recent.events, other.recent.events, hour, from);
+      if (request.reading_slices.is_empty() && request.event_slices.is_empty()) continue;
+    }
+    requests.push_back(std::move(request));
   }
-  return hours;
+  return requests;
 }
 
-/// Events that began in the hour. True: there are more.
+/// Adds the next events that began in the requested slices. Returns true if there are more.
 Result<bool> add_events(const Store& store, const PageQuery& question, Batch& page) {
-  const WallTime from{question.hour * kHourNs};
-  const WallTime to{from.ns + kHourNs - 1};
-  // The answer also has events that began earlier and last into the hour: skip them.
-  const auto found = store.events(from, to, {}, limits::kGapsKept + limits::kEventsKept);
+  const WallTime from = question.event_slices.from(question.hour);
+  // EventFilter::offset would not count the gaps that the store reports for damaged chunks.
+  const auto found = store.events(from, question.event_slices.to(question.hour),
+                                  {.min_start = from}, question.events + limits::kBatchEvents + 1);
   if (!found) return std::unexpected(found.error());
   std::uint64_t number = 0;
   for (const Event& event : *found) {
-    if (event.from < from || number++ < question.events) continue;
+    if (number++ < question.events) continue;
     if (page.events.size() == limits::kBatchEvents) return true;
     page.events.push_back(event);
   }
@@ -57,14 +70,14 @@ Result<bool> add_events(const Store& store, const PageQuery& question, Batch& pa
 
 /// Adds the missing readings and events. Errors: kIo, kCorrupt: the store is broken.
 Result<void> add_page(Store& store, const Batch& page) {
-  const auto known = store.sensors();
+  auto ids = store.sensors();
   for (const SensorInfo& info : page.sensors) {
-    if (known.contains(info.name)) continue;
+    if (ids.contains(info.name)) continue;
     const auto id = store.declare(info);
+    if (id) ids.emplace(info.name, *id);
     const Result<void> declared = id ? Result<void>() : std::unexpected(id.error());
     if (is_broken(declared)) return declared;
   }
-  const auto ids = store.sensors();
   for (const SensorReadings& all : page.readings) {
     const auto id = ids.find(all.sensor);
     if (id == ids.end()) continue;  // this store has no room for another sensor
@@ -79,8 +92,8 @@ Result<void> add_page(Store& store, const Batch& page) {
 }
 
 task::Task<Result<void>> fetch_runs(client::Process& process, Store& store, ProcessId member,
-                                    std::int64_t hour) {
-  for (RunPageQuery query{hour, 0};; query.offset += RunPage::kMaxRecords) {
+                                    std::int64_t hour, SliceRange slices) {
+  for (RunPageQuery query{hour, 0, slices};; query.offset += RunPage::kMaxRecords) {
     client::Destinations to;
     to.processes.push_back(member);
     client::Message request = wire::to_message(query);
@@ -101,14 +114,15 @@ task::Task<Result<void>> fetch_runs(client::Process& process, Store& store, Proc
 Result<PageAnswer> read_page(const Store& store, const PageQuery& question) {
   PageAnswer answer;
   PageQuery next = question;
-  const WallTime from{question.hour * kHourNs};
-  const WallTime to{from.ns + kHourNs - 1};
+  const WallTime from = question.reading_slices.from(question.hour);
+  const WallTime to = question.reading_slices.to(question.hour);
   if (question.sensor.empty()) {
     const auto more = add_events(store, question, answer.page);
     if (!more) return std::unexpected(more.error());
     next.events += answer.page.events.size();
     if (*more) answer.next = next;
   }
+  if (question.reading_slices.is_empty()) return answer;
   const auto sensors = store.sensors();
   std::size_t left = limits::kBatchReadings;
   for (auto at = sensors.lower_bound(question.sensor); at != sensors.end() && !answer.next; ++at) {
@@ -202,9 +216,9 @@ task::Task<Result<std::uint64_t>> CatchUp::compare() {
     for (const MemberDigest& other : *all) {
       more = more || other.more;
       if (other.member == own->member) continue;
-      for (const std::int64_t hour : differences(*own, other, last)) {
-        if (!fetched_.emplace(hour, other.hours.at(hour).sum).second) continue;
-        const Result<std::uint64_t> fetched = co_await fetch(other.member, hour);
+      for (const PageQuery& request : differences(*own, other, last)) {
+        if (!fetched_.emplace(request.hour, other.hours.at(request.hour).sum).second) continue;
+        const Result<std::uint64_t> fetched = co_await fetch(other.member, request);
         if (!fetched) co_return fetched;
         got += *fetched;
       }
@@ -214,11 +228,10 @@ task::Task<Result<std::uint64_t>> CatchUp::compare() {
   co_return got;
 }
 
-task::Task<Result<std::uint64_t>> CatchUp::fetch(ProcessId from, std::int64_t hour) {
+task::Task<Result<std::uint64_t>> CatchUp::fetch(ProcessId from, PageQuery question) {
   const Result<StoreDigest> before = co_await digest_of(process_, store_);
   if (!before) co_return std::unexpected(before.error());
-  PageQuery question;
-  question.hour = hour;
+  const std::int64_t hour = question.hour;
   Result<StoreDigest> now = *before;
   for (bool more = true; more;) {
     client::Destinations to;
@@ -235,7 +248,8 @@ task::Task<Result<std::uint64_t>> CatchUp::fetch(ProcessId from, std::int64_t ho
     }
     if (auto ok = add_page(store_, answer->page); !ok) co_return std::unexpected(ok.error());
     if (replies->front().message.flag(RunPage::kAvailableFlag)) {
-      const Result<void> fetched = co_await fetch_runs(process_, store_, from, hour);
+      const Result<void> fetched =
+          co_await fetch_runs(process_, store_, from, hour, question.event_slices);
       if (!fetched) co_return std::unexpected(fetched.error());
     }
     // Waits for the disk, so that the store's queue does not overflow.

@@ -1,5 +1,5 @@
 /// Completes a member's store: compares the digests of all hours with the other members', at one
-/// place in the order of all batches, and fetches hours that differ, page by page.
+/// place in the order of all batches, and fetches the parts that differ, page by page.
 #pragma once
 
 #include <functional>
@@ -35,7 +35,7 @@ class CatchUp {
   task::Task<void> run();
   task::Task<Result<void>> until_equal();
   task::Task<Result<std::uint64_t>> compare();
-  task::Task<Result<std::uint64_t>> fetch(ProcessId from, std::int64_t hour);
+  task::Task<Result<std::uint64_t>> fetch(ProcessId from, PageQuery question);
 
   client::Process& process_;
   Store& store_;

@@ -416,6 +416,7 @@ task::Task<void> SensorService::answer_digest(client::Delivery request) {
     if (digest.more) break;
     digest.hours.insert(*at);
   }
+  if (!digest.hours.empty()) digest.recent = all->recent;
   answer(process_, request, wire::to_message(digest));
 }
 
@@ -435,7 +436,7 @@ task::Task<void> SensorService::answer_page(client::Delivery request) {
   page->withdrawn = book_.withdrawn();
   client::Message reply = wire::to_message(*page);
   if (!page->next) {
-    const auto runs = execute(store_, RunPageQuery{asked->hour, 0});
+    const auto runs = execute(store_, RunPageQuery{asked->hour, 0, asked->event_slices});
     if (!runs) co_return answer(process_, request, std::unexpected(runs.error()));
     if (!runs->records.empty()) reply.set(RunPage::kAvailableFlag, true);
   }

@@ -10,6 +10,7 @@
 #include "sensors/store/digest.h"
 #include "sensors/store/event.h"
 #include "sensors/store/reading.h"
+#include "sensors/store/slices.h"
 
 namespace cohort::sensors {
 
@@ -151,6 +152,7 @@ struct MemberDigest {
   HourDigests hours;   ///< Hourly digests, limited to limits::kHoursPerAnswer entries.
   bool more = false;   ///< True if digests for later hours are available.
   StoreUsage room = {};
+  RecentSlices recent = {};  ///< Empty from releases 0.1 and 0.2.
   bool operator==(const MemberDigest&) const = default;
 
   static void pack(auto& io, auto& x) {
@@ -162,6 +164,7 @@ struct MemberDigest {
   }
   static void fields(auto& io, auto& x) {
     io.packed("digest", [&x](auto& all) { pack(all, x); });
+    io.unless_default("recent", x.recent);
   }
 };
 
@@ -172,10 +175,15 @@ struct PageQuery {
   /// Sensor at which to resume, starting with its first reading later than `after`.
   std::string sensor;
   WallTime after;
+  /// The wanted parts of the hour. Releases 0.1 and 0.2 ignore these and send all of it.
+  SliceRange reading_slices = {};
+  SliceRange event_slices = {};
   bool operator==(const PageQuery&) const = default;
 
   static void fields(auto& io, auto& x) {
     io("hour", x.hour), io("events", x.events), io("sensor", x.sensor), io("after", x.after);
+    io.unless_default("reading_slices", x.reading_slices);
+    io.unless_default("event_slices", x.event_slices);
   }
 };
 

@@ -28,11 +28,14 @@ struct RunPageQuery {
   using Answer = RunPage;
   std::int64_t hour = 0;
   std::uint64_t offset = 0;  ///< Number of records already received.
+  SliceRange slices = {};
 
-  static void fields(auto& io, auto& x) { io("hour", x.hour), io("offset", x.offset); }
+  static void fields(auto& io, auto& x) {
+    io("hour", x.hour), io("offset", x.offset), io.unless_default("slices", x.slices);
+  }
 };
 
-/// Returns a page of the records that start in the hour.
+/// Returns a page of the records that start in the given slices of the hour.
 /// Errors: kInvalidArgument for an invalid hour; any error of the store.
 Result<RunPage> execute(const StoreView& store, const RunPageQuery& query);
 

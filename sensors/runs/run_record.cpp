@@ -91,17 +91,14 @@ Result<RunPage> execute(const StoreView& store, const RunPageQuery& query) {
   if (query.hour < 0 || query.hour > limits::kTimeNs / kHourNs) {
     return make_error(Errc::kInvalidArgument, "the requested hour must be between 1970 and 2100");
   }
-  const WallTime from{query.hour * kHourNs};
-  auto records = store.events(from, {from.ns + kHourNs - 1}, {{kRunRecord}}, kMaxRuns);
+  const EventFilter filter{
+      .kinds = {kRunRecord},
+      .min_start = query.slices.from(query.hour),
+      .offset = static_cast<std::uint32_t>(std::min<std::uint64_t>(query.offset, kMaxRuns))};
+  auto records =
+      store.events(filter.min_start, query.slices.to(query.hour), filter, RunPage::kMaxRecords);
   if (!records) return std::unexpected(records.error());
-  RunPage page;
-  std::uint64_t index = 0;
-  for (Event& record : *records) {
-    if (record.from < from || index++ < query.offset) continue;
-    if (page.records.size() == RunPage::kMaxRecords) break;
-    page.records.push_back(std::move(record));
-  }
-  return page;
+  return RunPage{std::move(*records)};
 }
 
 }  // namespace cohort::sensors

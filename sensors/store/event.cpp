@@ -44,7 +44,8 @@ bool matches(const Event& event, const EventFilter& filter) {
   const bool is_wanted = filter.kinds.empty()
                              ? event.kind != kRunRecord
                              : std::ranges::find(filter.kinds, event.kind) != filter.kinds.end();
-  return is_wanted && (filter.station.empty() || filter.station == event.station) &&
+  return is_wanted && event.from >= filter.min_start &&
+         (filter.station.empty() || filter.station == event.station) &&
          (filter.sensor.empty() || filter.sensor == event.sensor);
 }
 

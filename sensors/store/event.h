@@ -57,6 +57,9 @@ struct EventFilter {
   std::vector<EventKind> kinds = {};
   std::string station = {};  ///< its own events and those of its sensors
   std::string sensor = {};
+  // These two are for copying between stores, and are not sent in queries.
+  WallTime min_start = {};   ///< Excludes events that began earlier.
+  std::uint32_t offset = 0;  ///< Number of matching events to skip.
 };
 
 bool matches(const Event& event, const EventFilter& filter);

@@ -95,12 +95,19 @@ Result<void> MemoryStore::withdraw(const Withdrawal& withdrawal) {
 
 std::future<Result<StoreDigest>> MemoryStore::digest() {
   StoreDigest digest;
+  SliceRing readings;
+  SliceRing events;
+  const auto add = [&digest](SliceRing& slices, WallTime time, const HourDigest& one) {
+    digest.hours[hour_of(time)] += one;
+    slices.add(time, one);
+  };
   for (const auto& [sensor, history] : histories_) {
     for (const auto& [time, reading] : history.readings) {
-      digest.hours[hour_of(time)] += digest_of(history.state.info.name, reading);
+      add(readings, time, digest_of(history.state.info.name, reading));
     }
   }
-  for (const Event& event : events_) digest.hours[hour_of(event.from)] += digest_of(event);
+  for (const Event& event : events_) add(events, event.from, digest_of(event));
+  digest.recent = {readings.sums(), events.sums()};
   digest.kept_from = kept_from_;
   std::promise<Result<StoreDigest>> done;
   done.set_value(std::move(digest));
@@ -133,6 +140,7 @@ Result<std::vector<Event>> MemoryStore::events(WallTime from, WallTime to,
     if (event.from > to || event.to < from || !matches(event, filter)) continue;
     found.insert(std::ranges::upper_bound(found, event.from, {}, &Event::from), event);
   }
+  found.erase(found.begin(), std::ranges::next(found.begin(), filter.offset, found.end()));
   if (found.size() > limit) found.resize(limit);
   return found;
 }

@@ -13,6 +13,7 @@
 #include "sensors/store/digest.h"
 #include "sensors/store/event.h"
 #include "sensors/store/reading.h"
+#include "sensors/store/slices.h"
 #include "sensors/store/withdrawal.h"
 
 namespace cohort::sensors {
@@ -37,6 +38,7 @@ struct StoreDigest {
   HourDigests hours;
   /// Readings before it may have been dropped for want of room; so may events.
   WallTime kept_from;
+  RecentSlices recent = {};
 };
 
 /// What the store knows of a sensor without reading its history.

@@ -175,7 +175,7 @@ int main(int argc, char** argv) {
   app.add_option("--station", line.stations, "names of the stations in the plant file");
   app.add_flag("--all", line.all, "simulate every station in the plant file")
       ->excludes("--station");
-  app.add_option("--seed", line.seed, "random seed for sensor noise");
+  app.add_option("--seed", line.seed, "random seed for sensor noise and breakdowns");
   app.add_flag("--without-recipes", line.without_recipes,
                "disable recipe management (stream 7), as on many older tools");
   app.add_flag("--verbose", line.verbose, "also log to the terminal");

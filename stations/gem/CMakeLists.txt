@@ -10,5 +10,6 @@ cohort_add_library(gem LAYER gem
   DEPS base secs
   EXTERNAL fmt::fmt)
 cohort_add_library(gem_adapters LAYER gem_adapters
-  SOURCES adapters/equipment_link.cpp adapters/equipment_link.h adapters/host_link.cpp adapters/host_link.h adapters/kept_items.cpp adapters/kept_items.h
-  DEPS base sqlite net secs hsms hsms_adapters gem)
+  SOURCES adapters/commit_queue.cpp adapters/commit_queue.h adapters/equipment_link.cpp adapters/equipment_link.h adapters/host_link.cpp adapters/host_link.h adapters/kept_items.cpp adapters/kept_items.h
+  DEPS base sqlite net secs hsms hsms_adapters gem
+  EXTERNAL Boost::headers Threads::Threads)

@@ -132,6 +132,7 @@ Item Item::boolean(bool value) {
 Item Item::integers(Format format, const std::vector<std::int64_t>& values) {
   const std::size_t each = element_bytes(format);
   Bytes elements;
+  elements.reserve(values.size() * each);
   for (const std::int64_t value : values) {
     const std::size_t bits = 8 * each - (is_signed(format) ? 1 : 0);
     const std::int64_t rest = value >> std::min<std::size_t>(bits, 63);
@@ -145,6 +146,7 @@ Item Item::unsigned_integers(Format format, const std::vector<std::uint64_t>& va
   COHORT_ASSERT(is_unsigned(format), "the format must be an unsigned integer type");
   const std::size_t each = element_bytes(format);
   Bytes elements;
+  elements.reserve(values.size() * each);
   for (const std::uint64_t value : values) {
     COHORT_ASSERT(each == 8 || value >> (8 * each) == 0, "the value must fit the format");
     append_big_endian(elements, value, each);
@@ -156,6 +158,7 @@ Item Item::reals(Format format, const std::vector<double>& values) {
   COHORT_ASSERT(format == Format::kF4 || format == Format::kF8,
                 "the format must be a floating-point type");
   Bytes elements;
+  elements.reserve(values.size() * element_bytes(format));
   for (const double value : values) {
     const std::uint64_t bits = format == Format::kF8
                                    ? std::bit_cast<std::uint64_t>(value)

@@ -35,7 +35,7 @@ void print_text(std::string& out, ByteView bytes) {
       is_quoted = !is_quoted;
     }
     if (is_quoted) {
-      out.append(bytes.begin(), bytes.begin() + static_cast<std::ptrdiff_t>(readable));
+      for (const std::uint8_t byte : bytes.first(readable)) out += static_cast<char>(byte);
     } else {
       out += fmt::format(" 0x{:02X}", bytes.front());
     }
@@ -75,13 +75,12 @@ void print_element(std::string& out, const Item& item, std::size_t index) {
 }
 
 void print(std::string& out, const Item& item, std::size_t depth) {
-  const std::string indent(2 * depth, ' ');
-  out += indent + "<" + std::string(to_string(item.format()));
+  out.append(2 * depth, ' ').append("<").append(to_string(item.format()));
   if (item.is_list()) {
     out += fmt::format(" [{}]", item.size());
     if (item.size() > 0) out += '\n';
     for (const Item& each : item.items()) print(out, each, depth + 1);
-    out += item.size() > 0 ? indent + ">\n" : ">\n";
+    out.append(item.size() > 0 ? 2 * depth : 0, ' ').append(">\n");
     return;
   }
   if (item.text()) {

@@ -16,7 +16,7 @@ Fleet::Fleet(const StationModel& controller)
 
 StartReply Fleet::start(const Job& job, PlantTime now) {
   for (Machine& vehicle : vehicles_) {
-    if (vehicle.query(job.key).state != JobState::kUnknown) return vehicle.start(job, now);
+    if (vehicle.record(job.key) != nullptr) return vehicle.start(job, now);
   }
   if (is_paused_) {
     return {StartOutcome::kRefusedBusy, "the controller is paused", query(job.key)};
@@ -43,9 +43,8 @@ JobStatus Fleet::query(const std::string& key) const {
 }
 
 const Machine* Fleet::vehicle_of(const std::string& key) const {
-  const auto found = std::ranges::find_if(vehicles_, [&key](const Machine& vehicle) {
-    return vehicle.query(key).state != JobState::kUnknown;
-  });
+  const auto found = std::ranges::find_if(
+      vehicles_, [&key](const Machine& vehicle) { return vehicle.record(key) != nullptr; });
   return found == vehicles_.end() ? nullptr : &*found;
 }
 

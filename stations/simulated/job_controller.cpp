@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "stations/gem/gem300/event_names.h"
 #include "stations/model/recipe_text.h"
 #include "stations/simulated/memory_log.h"
 #include "stations/station_words.h"
@@ -14,14 +15,6 @@ namespace cohort::stations {
 
 using gem::JobTrigger;
 using gem::ObjectError;
-
-namespace {
-
-gem::Outcome log_failure() {
-  return {ObjectError::kBusy, "the station cannot write its job records"};
-}
-
-}  // namespace
 
 JobController::JobController(Machine& machine, gem::Equipment& equipment, gem::Gem300& gem300,
                              Hooks hooks)
@@ -72,8 +65,8 @@ gem::Outcome JobController::queue(const Job& job) {
 /// Checks the recipe, loads the carriers and starts the job. A job that cannot start is passed
 /// directly to the machine for rejection, because the machine counts duplicate requests.
 gem::Outcome JobController::start(const Job& job, bool starts_itself) {
-  const bool may_start = machine_.running() == nullptr && !machine_.outage() &&
-                         machine_.query(job.key).state == JobState::kUnknown;
+  const bool may_start =
+      machine_.can_accept(job) && machine_.query(job.key).state == JobState::kUnknown;
   if (may_start && gem300_.jobs.find(job.key) != nullptr) {
     return {ObjectError::kInUse, fmt::format("job {} is waiting for a control job", job.key)};
   }
@@ -99,22 +92,15 @@ gem::Outcome JobController::submit(const Job& job, bool starts_itself) {
   Job remembered = job;
   remembered.carriers.clear();
   const StartReply reply = machine_.start(remembered, at_);
-  if (!keep(reply, job.key)) return log_failure();
-  if (reply.outcome == StartOutcome::kStarted && !starts_itself && machine_.await_start(job.key) &&
-      !hooks_.keep(memory_log::aside_line(*machine_.open_job(job.key)))) {
-    return log_failure();
+  if (reply.outcome == StartOutcome::kStarted) {
+    hooks_.keep(memory_log::started_line(*machine_.last_started()));
+    if (!starts_itself && machine_.await_start(job.key)) {
+      hooks_.keep(memory_log::aside_line(*machine_.open_job(job.key)));
+    }
+  } else if (reply.outcome == StartOutcome::kRefusedDuplicate) {
+    hooks_.keep(memory_log::refused_line(job.key));
   }
   return {to_error(reply.outcome), reply.reason};
-}
-
-/// Persists a job start or a duplicate start request before it is reported. Returns false on a disk
-/// error, after which the station must not report anything further.
-bool JobController::keep(const StartReply& reply, const std::string& key) {
-  if (reply.outcome == StartOutcome::kStarted) {
-    return hooks_.keep(memory_log::started_line(*machine_.last_started()));
-  }
-  const bool is_duplicate = reply.outcome == StartOutcome::kRefusedDuplicate;
-  return !is_duplicate || hooks_.keep(memory_log::refused_line(key));
 }
 
 /// Starts the next job of the executing control job. Aborts the job if the machine rejects it.
@@ -122,7 +108,7 @@ void JobController::begin_next(MonotonicTime now) {
   gem300_.control_jobs.look();
   const auto next = gem300_.control_jobs.next_job();
   const auto found = std::ranges::find(waiting_, next.value_or(""), &Job::key);
-  if (found == waiting_.end() || machine_.running() != nullptr || machine_.outage()) return;
+  if (found == waiting_.end() || !machine_.can_accept(*found)) return;
   const Job job = std::move(*found);
   waiting_.erase(found);
   const bool starts_itself = gem300_.jobs.find(job.key)->request.starts_itself;
@@ -171,10 +157,10 @@ gem::Outcome JobController::obey(const gem::ProcessJob& job, JobTrigger command)
 
 /// Pauses after the current wafer, or immediately if no wafer is in process.
 gem::Outcome JobController::pause(const JobRecord& record) {
-  if (&record != machine_.running()) return {};  // The job is already suspended.
+  if (!machine_.is_inside(record)) return {};  // The job is already suspended.
   const PlantTime worked = machine_.worked(record, at_);
   machine_.set_aside(record.job.key, handling_.next_pause(record, worked));
-  if (!hooks_.keep(memory_log::aside_line(record))) return log_failure();
+  hooks_.keep(memory_log::aside_line(record));
   return {};
 }
 
@@ -185,7 +171,7 @@ gem::Outcome JobController::take_up(const gem::ProcessJob& job, bool starts) {
     return {ObjectError::kBusy,
             machine_.outage() ? "the station is down" : "another job is running"};
   }
-  if (!hooks_.keep(memory_log::taken_up_line(job.request.id, starts, at_))) return log_failure();
+  hooks_.keep(memory_log::taken_up_line(job.request.id, starts, at_));
   return {};
 }
 
@@ -196,7 +182,7 @@ gem::Outcome JobController::end(const JobRecord& record, JobState how) {
   const PlantTime until = how == JobState::kStopped ? handling_.next_pause(record, worked) : worked;
   const PlantTime process_ms = std::max<PlantTime>(0, until - record.before_process());
   auto event = machine_.end_early(key, how, process_ms, at_);
-  if (!hooks_.keep(memory_log::ended_line(key, how, process_ms, at_))) return log_failure();
+  hooks_.keep(memory_log::ended_line(key, how, process_ms, at_));
   if (event) ended_.push_back(std::move(*event));
   return {};
 }
@@ -218,7 +204,7 @@ void JobController::update_job(const std::string& key, MonotonicTime now) {
   handling_.follow(record, machine_.worked(record, at_), now);
   updating_.clear();
   if (std::exchange(is_pause_due_, false)) pause_at_event(record);
-  if (&record == machine_.running()) return;
+  if (machine_.is_inside(record)) return;
   const gem::JobState state = gem300_.jobs.find(key)->state;
   if (state == gem::JobState::kPausing) {
     static_cast<void>(gem300_.jobs.change(key, JobTrigger::kHavePaused));
@@ -231,7 +217,7 @@ void JobController::pause_at_event(const JobRecord& record) {
   // The job has already ended.
   if (!gem300_.jobs.change(record.job.key, JobTrigger::kPause).is_done()) return;
   machine_.set_aside(record.job.key, machine_.worked(record, at_));
-  static_cast<void>(hooks_.keep(memory_log::aside_line(record)));
+  hooks_.keep(memory_log::aside_line(record));
 }
 
 void JobController::on_event(std::uint64_t event) {
@@ -268,12 +254,31 @@ void JobController::finish(const EquipmentEvent& event, MonotonicTime now) {
                             : gem::Outcome{});
 }
 
+/// Returns true if a wafer event can have an effect. Otherwise the wafers' states are updated only
+/// when the host sends a message or the job changes phase.
+bool JobController::needs_wafer_steps(const JobRecord& record) const {
+  const gem::ProcessJob* const job = gem300_.jobs.find(record.job.key);
+  if (job != nullptr && !job->request.pause_events.empty()) return true;
+  if (record.aside_ms || record.end != JobState::kCompleted) return true;
+  return std::ranges::any_of(gem::kSubstrateEventNames, [this](const gem::EventName& event) {
+    return equipment_.reports().is_enabled(gem::kSubstrateEvents + event.transition);
+  });
+}
+
 std::optional<PlantTime> JobController::next_step(PlantTime at) const {
-  const JobRecord* const record = machine_.running();
-  if (record == nullptr || machine_.outage()) return std::nullopt;
-  const PlantTime worked = machine_.worked(*record, at);
-  const auto end = handling_.end_of_step(*record, worked);
-  return end ? std::optional(at + *end - worked) : std::nullopt;
+  std::optional<PlantTime> next;
+  if (machine_.outage()) return next;
+  for (const JobRecord* const record : machine_.jobs_inside()) {
+    const PlantTime worked = machine_.worked(*record, at);
+    auto end = handling_.end_of_step(*record, worked);
+    if (!end) continue;
+    if (worked >= record->before_process() && !needs_wafer_steps(*record)) {
+      end = std::max(*end, record->before_process() + record->plan.process);
+    }
+    const PlantTime step = at + *end - worked;
+    next = std::min(step, next.value_or(step));
+  }
+  return next;
 }
 
 // ---- status for the host

@@ -26,9 +26,8 @@ enum class ProcessState : std::uint8_t {
 class JobController {
  public:
   struct Hooks {
-    /// Appends a line to the machine's log on disk before the host gets its reply. Returns false on
-    /// a disk error.
-    std::function<bool(const std::string& line)> keep;
+    /// Appends a line to the machine's log. No further message may be sent until it is on disk.
+    std::function<void(const std::string& line)> keep;
     std::function<void(const std::string& text)> log;
     std::function<bool()> waits_for_control_jobs;
   };
@@ -55,13 +54,13 @@ class JobController {
   gem::Outcome start(const Job& job, bool starts_itself);
   gem::Outcome check_recipe(const Job& job) const;
   gem::Outcome submit(const Job& job, bool starts_itself);
-  bool keep(const StartReply& reply, const std::string& key);
   void begin_next(MonotonicTime now);
   gem::Outcome obey(const gem::ProcessJob& job, gem::JobTrigger command);
   gem::Outcome pause(const JobRecord& record);
   gem::Outcome take_up(const gem::ProcessJob& job, bool starts);
   gem::Outcome end(const JobRecord& record, JobState how);
   gem::NamedValues attributes_of(const std::string& key, const JobStatus& status) const;
+  bool needs_wafer_steps(const JobRecord& record) const;
   void restore_job(const JobRecord& record);
   void update_job(const std::string& key, MonotonicTime now);
   void pause_at_event(const JobRecord& record);

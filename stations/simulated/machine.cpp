@@ -46,11 +46,12 @@ Result<void> Machine::restore(const JobRecord& record) {
   if (const auto duplicate = duplicate_reason(record.job)) {
     return make_error(Errc::kCorrupt, *duplicate);
   }
-  if (running_ && record.started_ms < running()->off_machine()) {
+  std::vector<EquipmentEvent> already_reported;
+  unload_until(record.started_ms, already_reported);
+  if (inside_.size() > (record.is_follower ? 1U : 0U)) {
     return make_error(Errc::kCorrupt,
                       fmt::format("job {} started before the previous job ended", record.job.key));
   }
-  if (running_) static_cast<void>(clear());  // it was reported in that life
   remember(record);
   return {};
 }
@@ -64,6 +65,16 @@ void Machine::restore_summary(const EarlierJobs& earlier) {
   forgotten_ = earlier.started - std::min<std::uint64_t>(earlier.started, records_.size());
   duplicates_refused_ = earlier.duplicates_refused;
   tooling_ = earlier.tooling;
+}
+
+bool Machine::can_accept(const Job& job) const {
+  if (outage_ || inside_.size() > 1) return false;
+  if (inside_.empty()) return true;
+  const Recipe* const leading = station_.recipe(running()->job.recipe);
+  const Recipe* const recipe = station_.recipe(job.recipe);
+  if (leading == nullptr || leading->cascade_ms == 0 || recipe == nullptr) return false;
+  if (!recipe->setup.empty()) return recipe->setup == tooling_.setup;
+  return setup_time(station_.family, tooling_, *recipe, job.product) == 0;
 }
 
 StartReply Machine::start(const Job& job, PlantTime now) {
@@ -82,14 +93,18 @@ StartReply Machine::start(const Job& job, PlantTime now) {
                   fmt::format("station {} is {} and cannot accept jobs", station_.name,
                               fails ? "down" : "in maintenance"));
   }
-  if (running_ && now < running()->off_machine()) {
+  unload_until(now, late_);
+  if (!can_accept(job)) {
     return refuse(job, StartOutcome::kRefusedBusy,
                   fmt::format("station {} is busy with job {}", station_.name, running()->job.key));
   }
-  if (running_) {
-    if (auto event = clear()) late_.push_back(std::move(*event));
+  JobRecord record{job, now, *plan, measure(station_, job, drifts_)};
+  if (const JobRecord* const leader = running()) {
+    record.is_follower = true;
+    // Waiting for the leader's setup counts as loading, so that the setup is reported only once.
+    record.plan.load = std::max(plan->load, leader->before_process() - worked(*leader, now));
   }
-  remember(JobRecord{job, now, *plan, measure(station_, job, drifts_)});
+  remember(std::move(record));
   return StartReply{StartOutcome::kStarted, {}, query(job.key)};
 }
 
@@ -147,9 +162,11 @@ bool Machine::fail(const Outage& outage) {
 
 bool Machine::repair(PlantTime now) {
   if (!outage_) return false;
-  if (running_ && running()->off_machine() > outage_->since_ms) {
-    records_[*running_].stood_ms += now - outage_->since_ms;
+  for (const std::size_t index : inside_) {
+    JobRecord& record = records_[index];
+    if (record.off_machine() > outage_->since_ms) record.stood_ms += now - outage_->since_ms;
   }
+  if (upkeep_) upkeep_->resume(std::max(now, outage_->until_ms.value_or(now)));
   outage_.reset();
   idle_since_ = std::max(idle_since_, now);
   return true;
@@ -157,7 +174,7 @@ bool Machine::repair(PlantTime now) {
 
 bool Machine::withdraw(const std::string& key, PlantTime now) {
   if (!station_.moves() || running() == nullptr || running()->job.key != key) return false;
-  JobRecord& record = records_[*running_];
+  JobRecord& record = records_[inside_.front()];
   const PlantTime arrival = record.plan.load - station_.family.load_ms;
   if (record.end == JobState::kWithdrawn || worked(record, now) >= arrival) return false;
   record.plan = JobPlan{arrival, 0, 0, 0};
@@ -197,7 +214,7 @@ std::vector<EquipmentEvent> Machine::advance(PlantTime now) {
   std::vector<EquipmentEvent> events = std::exchange(late_, {});
   for (auto next = next_event(); next && *next <= now; next = next_event()) {
     if (running_until() == next) {
-      if (auto event = clear()) events.push_back(std::move(*event));
+      unload_until(*next, events);
       continue;
     }
     EquipmentEvent event;
@@ -215,10 +232,19 @@ std::vector<EquipmentEvent> Machine::advance(PlantTime now) {
   return events;
 }
 
-std::optional<EquipmentEvent> Machine::clear() {
-  const std::size_t record = *std::exchange(running_, std::nullopt);
-  idle_since_ = records_[record].off_machine();
-  return records_[record].aside_ms ? std::nullopt : std::optional(close(record));
+std::size_t Machine::next_to_leave() const {
+  return std::ranges::min(inside_, {},
+                          [this](std::size_t index) { return records_[index].off_machine(); });
+}
+
+void Machine::unload_until(PlantTime now, std::vector<EquipmentEvent>& completions) {
+  while (!inside_.empty()) {
+    const std::size_t index = next_to_leave();
+    if (records_[index].off_machine() > now) return;
+    std::erase(inside_, index);
+    idle_since_ = records_[index].off_machine();
+    if (!records_[index].aside_ms) completions.push_back(close(index));
+  }
 }
 
 EquipmentEvent Machine::close(std::size_t record) {
@@ -239,10 +265,11 @@ std::optional<Outage> Machine::next_outage() const {
   return Outage{Downtime::kFailure, std::max(idle_since_, *failure)};
 }
 
-/// When the machine is free of the job on it; none: it stands, or there is none.
+/// Returns when the next job leaves, or nullopt if the machine is empty or an outage has stopped
+/// it.
 std::optional<PlantTime> Machine::running_until() const {
   if (running() == nullptr) return std::nullopt;
-  const PlantTime end = running()->off_machine();
+  const PlantTime end = records_[next_to_leave()].off_machine();
   const bool stands = outage_ && end > outage_->since_ms;
   return stands ? std::nullopt : std::optional(end);
 }
@@ -275,7 +302,19 @@ MachineMoment Machine::moment(PlantTime now) const {
 }
 
 const JobRecord* Machine::running() const {
-  return running_ ? &records_[*running_] : nullptr;
+  return inside_.empty() ? nullptr : &records_[inside_.front()];
+}
+
+std::vector<const JobRecord*> Machine::jobs_inside() const {
+  std::vector<const JobRecord*> jobs;
+  jobs.reserve(inside_.size());
+  for (const std::size_t index : inside_) jobs.push_back(&records_[index]);
+  return jobs;
+}
+
+bool Machine::is_inside(const JobRecord& record) const {
+  return std::ranges::any_of(inside_,
+                             [&](std::size_t index) { return &records_[index] == &record; });
 }
 
 const JobRecord* Machine::last_started() const {
@@ -312,8 +351,8 @@ void Machine::remember(JobRecord record) {
         lot_steps_.emplace(record.job.lots[lot], record.job.step, record.job.pass_of(lot)).second;
     COHORT_ASSERT(fresh || carries(), "a lot's step must not start twice");
   }
-  running_ = records_.size();
-  open_.push_back(*running_);
+  inside_.push_back(records_.size());
+  open_.push_back(records_.size());
   records_.push_back(std::move(record));
 }
 
@@ -325,6 +364,7 @@ void Machine::forget_older_half() {
   for (std::size_t i = 0; i < records_.size(); ++i) {
     const Job& job = records_[i].job;
     if (is_open(i)) open.push_back(kept.size());
+    std::ranges::replace(inside_, i, kept.size());
     if (is_open(i) || i >= records_.size() / 2) {
       kept.push_back(std::move(records_[i]));
       continue;

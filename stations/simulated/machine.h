@@ -5,7 +5,7 @@
 /// jobs, and refuses to start any of them again, also after the death of the caller. A job can
 /// stand aside, its wafers in their carriers, until its host lets it go on: meanwhile the machine
 /// is free for others. Pure: the plant time is handed in; never goes back. Invariants: one job at a
-/// time; a key is in the memory before "started" is reported.
+/// time, or two in a cascade; a key is in the memory before "started" is reported.
 #pragma once
 
 #include <map>
@@ -35,6 +35,7 @@ struct JobRecord {
   /// It stands aside once it has been worked on for so long.
   std::optional<PlantTime> aside_ms = std::nullopt;
   bool awaits_start = false;  ///< after its set-up it stands aside until its host starts it
+  bool is_follower = false;   ///< True if the job entered while another one was inside.
 
   PlantTime before_process() const { return plan.load + plan.setup; }
   /// When the machine is free of it.
@@ -80,6 +81,9 @@ class Machine {
   /// still known.
   void restore_summary(const EarlierJobs& earlier);
 
+  /// Returns true if the machine is up and is either empty or lets the job follow a cascading one.
+  /// The host is responsible for the cascade interval. Requires: advance() is up to date.
+  bool can_accept(const Job& job) const;
   /// Never fails: refusals are outcomes.
   StartReply start(const Job& job, PlantTime now);
   JobStatus query(const std::string& key) const;
@@ -105,8 +109,7 @@ class Machine {
 
   // ---- a host's commands. Requires: advance(now) has been called.
 
-  /// The job on the machine stands aside once it has been worked on for so long. False: another one
-  /// is on it, or none.
+  /// Suspends a job once it has been worked on for `worked_ms`. Returns false if it is not inside.
   bool set_aside(const std::string& key, PlantTime worked_ms);
   /// After its set-up the job stands aside until take_up() starts it. False: as set_aside().
   bool await_start(const std::string& key);
@@ -146,8 +149,11 @@ class Machine {
   std::optional<PlantTime> next_event() const;
 
   MachineMoment moment(PlantTime now) const;
-  /// Null: idle.
+  /// Returns the oldest job inside the machine, or null if it is idle.
   const JobRecord* running() const;
+  /// Returns the jobs inside the machine, oldest first.
+  std::vector<const JobRecord*> jobs_inside() const;
+  bool is_inside(const JobRecord& record) const;
   /// The record of the last job started; null: none yet.
   const JobRecord* last_started() const;
   /// Of the jobs that it remembers, oldest first.
@@ -168,8 +174,10 @@ class Machine {
   void forget_older_half();
   bool is_open(std::size_t record) const;
   JobRecord* changeable(const std::string& key);
-  /// The job on the machine has ended there. Empty: it stands aside.
-  std::optional<EquipmentEvent> clear();
+  /// Returns the index of the job that leaves the machine first. Requires: a job is inside.
+  std::size_t next_to_leave() const;
+  /// Removes the jobs that have ended or been suspended by `now`, and appends their completions.
+  void unload_until(PlantTime now, std::vector<EquipmentEvent>& completions);
   EquipmentEvent close(std::size_t record);
   BakeTrace baked(const JobRecord& record) const;
   std::optional<PlantTime> running_until() const;
@@ -183,9 +191,9 @@ class Machine {
   std::set<LotStep> lot_steps_;
   std::map<std::string, std::uint32_t> refusals_;  ///< duplicates refused, by key
   std::uint64_t duplicates_refused_ = 0;
-  std::vector<std::size_t> open_;       ///< records_ that are not over
-  std::optional<std::size_t> running_;  ///< of them the one on the machine
-  std::vector<EquipmentEvent> late_;    ///< over before advance() was called for them
+  std::vector<std::size_t> open_;     ///< records_ that are not over
+  std::vector<std::size_t> inside_;   ///< The open jobs inside the machine, at most two.
+  std::vector<EquipmentEvent> late_;  ///< over before advance() was called for them
   Tooling tooling_;
   std::vector<Waypoint> waypoints_;  ///< of a vehicle's last job
   std::optional<Outage> outage_;

@@ -33,25 +33,26 @@ std::vector<std::string> Machine::open_jobs() const {
 }
 
 bool Machine::set_aside(const std::string& key, PlantTime worked_ms) {
-  if (running() == nullptr || running()->job.key != key) return false;
-  JobRecord& record = records_[*running_];
-  record.aside_ms = std::min(worked_ms, record.aside_ms.value_or(record.plan.total()));
+  JobRecord* const record = changeable(key);
+  if (record == nullptr || !is_inside(*record)) return false;
+  record->aside_ms = std::min(worked_ms, record->aside_ms.value_or(record->plan.total()));
   return true;
 }
 
 bool Machine::await_start(const std::string& key) {
-  if (running() == nullptr || !set_aside(key, running()->before_process())) return false;
-  records_[*running_].awaits_start = true;
+  JobRecord* const record = changeable(key);
+  if (record == nullptr || !set_aside(key, record->before_process())) return false;
+  record->awaits_start = true;
   return true;
 }
 
 bool Machine::take_up(const std::string& key, bool starts, PlantTime now) {
   JobRecord* const record = changeable(key);
   if (record == nullptr || !record->aside_ms) return false;
-  if (record != running()) {
-    if (running_ || outage_) return false;
+  if (!is_inside(*record)) {
+    if (!inside_.empty() || outage_) return false;
     record->stood_ms = now - record->started_ms - *record->aside_ms;
-    running_ = by_key_.at(key);
+    inside_.push_back(by_key_.at(key));
     tooling_ = tooling_after(station_, tooling_, record->job);
   }
   if (starts) record->awaits_start = false;
@@ -74,7 +75,7 @@ std::optional<EquipmentEvent> Machine::end_early(const std::string& key, JobStat
   record->end = end;
   record->aside_ms.reset();
   record->awaits_start = false;
-  if (record == running()) return std::nullopt;
+  if (is_inside(*record)) return std::nullopt;
   plan.process = processed;
   plan.unload = 0;
   record->stood_ms = now - record->started_ms - plan.total();

@@ -21,6 +21,7 @@ Result<JobRecord> record_from(FieldReader& fields) {
   record.plan.process = fields.integer("process_ms", 0, kTimeMost);
   record.plan.unload = fields.integer("unload_ms", 0, kTimeMost);
   if (fields.has("measured")) record.measured = fields.real("measured");
+  record.is_follower = fields.has("follower") && fields.boolean("follower");
   if (auto finished = fields.finish(); !finished) return std::unexpected(finished.error());
   if (!job) return std::unexpected(job.error());
   record.job = std::move(*job);
@@ -96,6 +97,7 @@ Result<void> restore_beginning(FieldReader& fields, Machine& machine, Restored& 
   earlier.tooling.recipe = fields.text("recipe", limits::kNameBytes);
   earlier.tooling.product = fields.text("product", limits::kNameBytes);
   earlier.tooling.position = fields.text("position", limits::kNameBytes);
+  if (fields.has("setup")) earlier.tooling.setup = fields.text("setup", limits::kNameBytes);
   earlier.tooling.carriers =
       fields.texts("carriers", limits::kPlacesPerStocker, limits::kNameBytes);
   if (auto finished = fields.finish(); !finished) return finished;
@@ -152,6 +154,7 @@ std::string started_line(const JobRecord& record) {
                       {"process_ms", record.plan.process},
                       {"unload_ms", record.plan.unload}};
   if (record.measured) line["measured"] = *record.measured;
+  if (record.is_follower) line["follower"] = true;
   return json::print_line(line);
 }
 
@@ -208,15 +211,16 @@ std::string repaired_line(PlantTime at_ms) {
 std::string beginning(const Machine& machine, WallTime since, const PlantClock& clock,
                       PlantTime now) {
   const EarlierJobs earlier = machine.summary();
-  std::string lines = json::print_line({{"record", "earlier"},
-                                        {"since_ns", since.ns},
-                                        {"started", earlier.started},
-                                        {"refused", earlier.duplicates_refused},
-                                        {"recipe", earlier.tooling.recipe},
-                                        {"product", earlier.tooling.product},
-                                        {"position", earlier.tooling.position},
-                                        {"carriers", earlier.tooling.carriers}}) +
-                      "\n" + clock_line(clock);
+  nlohmann::json summary{{"record", "earlier"},
+                         {"since_ns", since.ns},
+                         {"started", earlier.started},
+                         {"refused", earlier.duplicates_refused},
+                         {"recipe", earlier.tooling.recipe},
+                         {"product", earlier.tooling.product},
+                         {"position", earlier.tooling.position},
+                         {"carriers", earlier.tooling.carriers}};
+  if (!earlier.tooling.setup.empty()) summary["setup"] = earlier.tooling.setup;
+  std::string lines = json::print_line(summary) + "\n" + clock_line(clock);
   if (const double off = machine.plate_off(now); off != 0) lines += "\n" + plate_line(off, now);
   return lines;
 }

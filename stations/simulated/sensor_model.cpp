@@ -41,6 +41,7 @@ double process_level(const SensorTable& sensor, const Recipe* recipe) {
 std::vector<Reading> sense(const StationModel& station, const MachineMoment& moment, PlantTime now,
                            std::uint64_t seed) {
   std::vector<Reading> readings;
+  readings.reserve(sensors_of(station.family.kind).size());
   const double turn = static_cast<double>(now) / static_cast<double>(4 * kPlantHour);
   const Rng station_noise = Rng(seed ^ static_cast<std::uint64_t>(now)).fork(station.name);
   const Recipe* const recipe = station.recipe(moment.recipe);

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "stations/model/equipment_tables.h"
+#include "stations/station_words.h"
 
 namespace cohort::stations {
 
@@ -105,6 +106,13 @@ TransferDesk::TransferDesk(gem::Equipment& equipment, Fleet& fleet, Hooks hooks)
   variables.add(gem::Event{kControllerPausing, "TSCPauseInitiated"});
   variables.add(gem::Event{kControllerPaused, "TSCPauseCompleted"});
   variables.add(gem::Event{kControllerAuto, "TSCAutoCompleted"});
+  gem::ObjectKind objects;
+  objects.look_up = [this](const std::string& key) -> std::optional<gem::NamedValues> {
+    const JobStatus status = fleet_.query(key);
+    if (status.state == JobState::kUnknown) return std::nullopt;
+    return to_attributes(status);
+  };
+  equipment.objects.add(kTransferType, std::move(objects));
   const auto add = [&equipment](const char* name, auto command) {
     equipment.commands.add(name, std::move(command));
   };
@@ -138,7 +146,7 @@ CommandResult TransferDesk::transfer(const gem::Parameters& parameters) {
     case StartOutcome::kRefusedInvalid:
       return {CommandCode::kBadParameter, {"TRANSFERINFO"}};
   }
-  if (!hooks_.keep(job.key, std::nullopt)) return {CommandCode::kNotNow};
+  hooks_.keep(job.key, std::nullopt);
   tell(kTransferInitiated, job.key, job.lots.front());
   return {CommandCode::kWillFinishLater};
 }
@@ -152,7 +160,7 @@ CommandResult TransferDesk::end_early(const gem::Parameters& parameters, std::ui
     tell(failed, key);
     return {CommandCode::kNotNow};
   }
-  if (!hooks_.keep(key, now)) return {CommandCode::kNotNow};
+  hooks_.keep(key, now);
   return {CommandCode::kWillFinishLater};
 }
 
@@ -198,7 +206,7 @@ CommandResult TransferDesk::set_down(const gem::Parameters& parameters, bool is_
   bool has_changed = false;
   for (std::size_t vehicle = first; vehicle < end; ++vehicle) {
     if (!(is_down ? vehicles[vehicle].fail(now) : vehicles[vehicle].repair(now))) continue;
-    if (!hooks_.keep_outage(vehicle)) return {CommandCode::kNotNow};
+    hooks_.keep_outage(vehicle);
     has_changed = true;
     tell_outage(vehicle);
   }

@@ -32,12 +32,12 @@ class TransferDesk {
  public:
   struct Hooks {
     std::function<PlantTime()> now;  ///< also lets the fleet go on until then
-    /// The fleet's new facts are to be kept before the host gets them: a job begun, or withdrawn at
-    /// that time. False: that failed.
-    std::function<bool(const std::string& key, std::optional<PlantTime> withdrawn_ms)> keep;
+    /// Records that a job has started or was withdrawn. No further message may be sent until the
+    /// record is on disk.
+    std::function<void(const std::string& key, std::optional<PlantTime> withdrawn_ms)> keep;
     std::function<void(gem::Effects effects)> carry_out;
     /// The same for a vehicle, from 0, that has gone down or up.
-    std::function<bool(std::size_t vehicle)> keep_outage;
+    std::function<void(std::size_t vehicle)> keep_outage;
     /// On every side that has add_vehicles().
     std::function<void(std::uint64_t alarm, bool is_set)> change_alarm;
   };

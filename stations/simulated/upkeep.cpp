@@ -16,7 +16,19 @@ Upkeep::Upkeep(const Family& family, std::string_view station, std::uint64_t see
     const auto first = static_cast<PlantTime>(share * static_cast<double>(plan.every_ms));
     tasks_.push_back({plan, from_ms + first});
   }
-  if (breakdowns_.between_ms > 0) failure_ms_ = from_ms + draw_distance();
+  if (breakdowns_.between_ms <= 0) return;
+  if (breakdowns_.has_exponential_repairs) {
+    calendar_.emplace(breakdowns_, station, seed);
+    resume(from_ms);
+  } else {
+    failure_ms_ = from_ms + draw_distance();
+  }
+}
+
+void Upkeep::resume(PlantTime now) {
+  if (!calendar_) return;
+  calendar_->skip_to(now);
+  failure_ms_ = std::max({failure_ms_, calendar_->down_ms(), now});
 }
 
 /// Exponential, in whole minutes: no machine rounds it in another way.
@@ -42,6 +54,11 @@ Outage Upkeep::begin(Downtime why, PlantTime now) {
     COHORT_ASSERT(task != tasks_.end(), "maintenance requires a scheduled task");
     const PlantTime until = now + task->plan.length_ms;
     task->due_ms = until + task->plan.every_ms;
+    return {why, now, until};
+  }
+  if (calendar_) {
+    const PlantTime until = std::max(now, calendar_->up_ms());
+    resume(until);
     return {why, now, until};
   }
   // Between half and one and a half times the mean.

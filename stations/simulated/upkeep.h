@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "platform/base/rng.h"
+#include "stations/model/breakdown_calendar.h"
 #include "stations/model/plant_model.h"
 #include "stations/outage.h"
 
@@ -25,6 +26,9 @@ class Upkeep {
 
   /// The outage that begins now, with its end; the next one of its kind comes after it.
   Outage begin(Downtime why, PlantTime now);
+  /// Records that the station is up from `now`, which skips calendar breakdowns that are over by
+  /// then.
+  void resume(PlantTime now);
 
  private:
   struct Task {
@@ -36,6 +40,7 @@ class Upkeep {
   Breakdowns breakdowns_;
   std::vector<Task> tasks_;
   Rng random_;
+  std::optional<BreakdownCalendar> calendar_;  ///< Set if repair times are exponential.
   PlantTime failure_ms_ = 0;
 };
 

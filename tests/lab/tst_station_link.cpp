@@ -318,7 +318,7 @@ class TstStationLink : public QObject {
     QVERIFY(lab.open());
     Machine machine(lab.station);
     const auto second =
-        MemoryFile::open(lab.folder.filePath("Me/memory.jsonl").toStdString(), machine);
+        MemoryFile::open(lab.folder.filePath("Me/memory.jsonl").toStdString(), machine, nullptr);
     QVERIFY(!second.has_value());
     QVERIFY(second.error().text.find("another process") != std::string::npos);
   }
@@ -329,7 +329,10 @@ class TstStationLink : public QObject {
     const StationModel station = test::mini_fab_station("Me");
     for (std::size_t life = 1; life <= 4; ++life) {
       Machine machine(station);
-      auto memory = MemoryFile::open(path, machine);
+      if (life == 4) std::filesystem::rename(path, path.string() + ".new");
+      net::Runtime runtime;
+      auto memory =
+          MemoryFile::open(path, machine, std::make_shared<gem::CommitQueue>(runtime, nullptr));
       QVERIFY2(memory.has_value(), memory ? "" : memory.error().text.c_str());
       const PlantTime now = 100 * kPlantHour * static_cast<PlantTime>(life);
       machine.advance(now);
@@ -337,12 +340,11 @@ class TstStationLink : public QObject {
       QCOMPARE(machine.records().size(), std::min<std::size_t>(life - 1, 1));
       const std::string number = std::to_string(life);
       QCOMPARE(machine.start(job(number, "L" + number), now).outcome, StartOutcome::kStarted);
-      QVERIFY(memory->append(memory_log::started_line(*machine.last_started())).has_value());
+      memory->append(memory_log::started_line(*machine.last_started()));
       machine.advance(now + kPlantHour * 50);
       const PlantClock clock(WallTime{1}, 0, 1);
       const std::string lines = memory_log::beginning(machine, WallTime{7}, clock, now);
-      QVERIFY(memory->start_anew(lines).has_value());
-      if (life == 3) std::filesystem::rename(path, path.string() + ".new");
+      memory->start_anew(lines);
     }
     QCOMPARE(QDir(folder.path()).entryList(QDir::Files),
              QStringList({"memory-earlier.jsonl", "memory.jsonl"}));

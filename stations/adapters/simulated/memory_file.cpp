@@ -48,10 +48,9 @@ Result<void> sync_folder(const std::filesystem::path& file) {
   return synced;
 }
 
-}  // namespace
-
-Result<memory_log::Restored> MemoryFile::restore_earlier(Machine& machine) const {
-  const std::filesystem::path path = earlier_than(path_);
+Result<memory_log::Restored> restore_earlier(const std::filesystem::path& current,
+                                             Machine& machine) {
+  const std::filesystem::path path = earlier_than(current);
   std::error_code none;
   if (!std::filesystem::exists(path, none)) return memory_log::Restored();
   const int descriptor = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
@@ -65,21 +64,40 @@ Result<memory_log::Restored> MemoryFile::restore_earlier(Machine& machine) const
                     fmt::format("{}: {}", path.string(), restored.error().text));
 }
 
-Result<MemoryFile> MemoryFile::open(const std::filesystem::path& path, Machine& machine) {
+}  // namespace
+
+struct MemoryFile::File final : gem::Committable {
+  File(int opened, std::filesystem::path name) : descriptor(opened), path(std::move(name)) {}
+  File(const File&) = delete;
+  File& operator=(const File&) = delete;
+  ~File() override { ::close(descriptor); }
+
+  Result<void> write(std::string_view left) const;
+  Result<void> commit() override;
+  Result<void> rotate(std::string_view beginning);
+
+  int descriptor;
+  std::filesystem::path path;
+};
+
+Result<MemoryFile> MemoryFile::open(const std::filesystem::path& path, Machine& machine,
+                                    std::shared_ptr<gem::CommitQueue> commits) {
   std::error_code failed;
   std::filesystem::create_directories(path.parent_path(), failed);
-  // The last life may have ended between the two steps of start_anew().
+  // The last life may have ended between the two steps of rotate().
   if (!std::filesystem::exists(path, failed)) {
     std::filesystem::rename(next_after(path), path, failed);
   }
   const int descriptor = ::open(path.c_str(), O_RDWR | O_CREAT | O_APPEND | O_CLOEXEC, 0640);
   if (descriptor < 0) return io_error(path, "open");
-  MemoryFile file(descriptor, path);
+  MemoryFile file;
+  file.file_ = std::make_shared<File>(descriptor, path);
+  file.commits_ = std::move(commits);
   if (::flock(descriptor, LOCK_EX | LOCK_NB) != 0) {
     return make_error(Errc::kIo, fmt::format("{}: another process is already running this station",
                                              path.string()));
   }
-  auto earlier = file.restore_earlier(machine);
+  auto earlier = restore_earlier(path, machine);
   if (!earlier) return std::unexpected(earlier.error());
   const auto text = read_all(descriptor, path);
   if (!text) return std::unexpected(text.error());
@@ -97,49 +115,52 @@ Result<MemoryFile> MemoryFile::open(const std::filesystem::path& path, Machine& 
   return file;
 }
 
-MemoryFile::MemoryFile(MemoryFile&& other) noexcept
-    : descriptor_(std::exchange(other.descriptor_, -1)),
-      path_(std::move(other.path_)),
-      bytes_(other.bytes_),
-      restored_(std::move(other.restored_)) {}
-
-MemoryFile::~MemoryFile() {
-  if (descriptor_ >= 0) ::close(descriptor_);
+void MemoryFile::append(std::string line) {
+  line += '\n';
+  bytes_ += line.size();
+  commits_->write(file_, [file = file_, text = std::move(line)] { return file->write(text); });
 }
 
-Result<void> MemoryFile::append(std::string_view line) {
-  std::string bytes(line);
-  bytes.push_back('\n');
-  std::string_view left = bytes;
+void MemoryFile::start_anew(std::string beginning) {
+  beginning += '\n';
+  bytes_ = beginning.size();
+  commits_->write(file_,
+                  [file = file_, text = std::move(beginning)] { return file->rotate(text); });
+}
+
+Result<void> MemoryFile::File::write(std::string_view left) const {
   while (!left.empty()) {
-    const ssize_t count = ::write(descriptor_, left.data(), left.size());
+    const ssize_t count = ::write(descriptor, left.data(), left.size());
     if (count < 0 && errno == EINTR) continue;
-    if (count < 0) return io_error(path_, "append");
+    if (count < 0) return io_error(path, "append");
     left.remove_prefix(static_cast<std::size_t>(count));
   }
-  if (::fdatasync(descriptor_) != 0) return io_error(path_, "write to disk");
-  bytes_ += bytes.size();
   return {};
 }
 
-Result<void> MemoryFile::start_anew(std::string_view beginning) {
-  const std::filesystem::path next = next_after(path_);
-  const int descriptor =
-      ::open(next.c_str(), O_RDWR | O_CREAT | O_TRUNC | O_APPEND | O_CLOEXEC, 0640);
-  if (descriptor < 0) return io_error(next, "open");
-  MemoryFile anew(descriptor, next);
-  if (::flock(descriptor, LOCK_EX | LOCK_NB) != 0) return io_error(next, "lock");
-  if (auto begun = anew.append(beginning); !begun) return begun;
+Result<void> MemoryFile::File::commit() {
+  if (::fdatasync(descriptor) != 0) return io_error(path, "write to disk");
+  return {};
+}
+
+Result<void> MemoryFile::File::rotate(std::string_view beginning) {
+  if (auto committed = commit(); !committed) return committed;
+  const std::filesystem::path next = next_after(path);
+  const int opened = ::open(next.c_str(), O_RDWR | O_CREAT | O_TRUNC | O_APPEND | O_CLOEXEC, 0640);
+  if (opened < 0) return io_error(next, "open");
+  File anew(opened, next);
+  if (::flock(opened, LOCK_EX | LOCK_NB) != 0) return io_error(next, "lock");
+  if (auto written = anew.write(beginning); !written) return written;
+  if (auto committed = anew.commit(); !committed) return committed;
   std::error_code failed;
-  std::filesystem::rename(path_, earlier_than(path_), failed);
-  if (!failed) std::filesystem::rename(next, path_, failed);
+  std::filesystem::rename(path, earlier_than(path), failed);
+  if (!failed) std::filesystem::rename(next, path, failed);
   if (failed) {
     return make_error(
-        Errc::kIo, fmt::format("{}: cannot rotate the file: {}", path_.string(), failed.message()));
+        Errc::kIo, fmt::format("{}: cannot rotate the file: {}", path.string(), failed.message()));
   }
-  std::swap(descriptor_, anew.descriptor_);
-  bytes_ = anew.bytes_;
-  return sync_folder(path_);
+  std::swap(descriptor, anew.descriptor);
+  return sync_folder(path);
 }
 
 }  // namespace cohort::stations

@@ -3,43 +3,41 @@
 #pragma once
 
 #include <filesystem>
-#include <string_view>
+#include <memory>
+#include <string>
 
 #include "platform/base/result.h"
+#include "stations/gem/adapters/commit_queue.h"
 #include "stations/simulated/memory_log.h"
 
 namespace cohort::stations {
 
-/// Movable, closes its file. One process at a time: the file is locked.
+/// Locks the file against other processes. All writes go through a commit queue, which reports
+/// their completion and errors.
 class MemoryFile {
  public:
   /// Opens or creates the file (and its folder), gives its contents, and what was before, to the
   /// machine and cuts off an unfinished last line.
   /// Errors: kIo (cannot be opened, read or locked: another process runs this station), kCorrupt
   /// (the text names the file and the line; the file stays as it is).
-  static Result<MemoryFile> open(const std::filesystem::path& path, Machine& machine);
-  MemoryFile(MemoryFile&& other) noexcept;
-  MemoryFile& operator=(MemoryFile&& other) = delete;
-  ~MemoryFile();
+  static Result<MemoryFile> open(const std::filesystem::path& path, Machine& machine,
+                                 std::shared_ptr<gem::CommitQueue> commits);
 
   const memory_log::Restored& restored() const { return restored_; }
 
-  /// Appends one line. Ensures: it is on disk. Errors: kIo: what is on disk is unknown, so the
-  /// station has to stop. Blocks: for the disk.
-  Result<void> append(std::string_view line);
+  void append(std::string line);
 
   bool is_longer_than(std::size_t bytes) const { return bytes_ > bytes; }
   /// Goes on in a new file that begins with these lines (memory_log::beginning). Of the older ones
-  /// only the last stays. Errors and blocking: as append().
-  Result<void> start_anew(std::string_view beginning);
+  /// only the last stays.
+  void start_anew(std::string beginning);
 
  private:
-  MemoryFile(int descriptor, std::filesystem::path path)
-      : descriptor_(descriptor), path_(std::move(path)) {}
-  Result<memory_log::Restored> restore_earlier(Machine& machine) const;
+  struct File;
+  MemoryFile() = default;
 
-  int descriptor_ = -1;
-  std::filesystem::path path_;
+  std::shared_ptr<File> file_;  ///< Used only by the queue's threads after open().
+  std::shared_ptr<gem::CommitQueue> commits_;
   std::size_t bytes_ = 0;
   memory_log::Restored restored_;
 };

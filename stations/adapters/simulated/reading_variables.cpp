@@ -68,7 +68,7 @@ void add_reading_variables(gem::Equipment& side, const StationModel& station,
     add(id, known[i].sensor, known[i].unit,
         [sensors = reader.sensors, i] { return real(sensors()[i].value); });
     add(id + 1, known[i].sensor + " error", known[i].unit,
-        [sensors = reader.sensors, i] { return real(sensors()[i].error); });
+        [error = known[i].error] { return real(error); });
   }
   add_sensor_limits(side, station.family.kind);
   add_standard_data(side);

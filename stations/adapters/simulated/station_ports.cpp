@@ -9,7 +9,8 @@ namespace cohort::stations {
 namespace {
 
 gem::EquipmentLinkOptions link_options(const ServerOptions& options, std::uint16_t port,
-                                       const char* whose) {
+                                       const char* whose,
+                                       const std::shared_ptr<gem::CommitQueue>& commits) {
   gem::EquipmentLinkOptions link;
   link.link.address = options.address;
   link.link.port = port;
@@ -17,15 +18,18 @@ gem::EquipmentLinkOptions link_options(const ServerOptions& options, std::uint16
   link.on_remark = [log = options.log, whose](const std::string& text) {
     if (log) log(fmt::format("{}: {}", whose, text));
   };
-  link.on_failure = options.on_failure;
+  link.commits = commits;
   return link;
 }
 
 }  // namespace
 
 Result<StationPorts> open_ports(net::Runtime& runtime, const ServerOptions& options,
-                                gem::Equipment& host_side, gem::Equipment& data_side) {
-  gem::EquipmentLinkOptions host_link = link_options(options, options.port, "host");
+                                gem::Equipment& host_side, gem::Equipment& data_side,
+                                const std::shared_ptr<gem::CommitQueue>& commits,
+                                std::function<void()> after_host_message) {
+  gem::EquipmentLinkOptions host_link = link_options(options, options.port, "host", commits);
+  host_link.after_message = std::move(after_host_message);
   host_link.link.session.device = options.device;
   host_link.ids_above = options.ids_above;
   if (options.log_message) {
@@ -37,7 +41,8 @@ Result<StationPorts> open_ports(net::Runtime& runtime, const ServerOptions& opti
   if (!host) return std::unexpected(host.error());
   const int data_port = options.port == 0 ? 0 : options.port + options.readings_port;
   auto data = gem::EquipmentLink::open(
-      runtime, data_side, link_options(options, static_cast<std::uint16_t>(data_port), "data"));
+      runtime, data_side,
+      link_options(options, static_cast<std::uint16_t>(data_port), "data", commits));
   if (!data) return std::unexpected(data.error());
   return StationPorts{std::move(*host), std::move(*data)};
 }

@@ -17,6 +17,8 @@ struct StationPorts {
 
 /// Each port has its own equipment's side, which outlives it. Errors: kIo (address in use, file).
 Result<StationPorts> open_ports(net::Runtime& runtime, const ServerOptions& options,
-                                gem::Equipment& host_side, gem::Equipment& data_side);
+                                gem::Equipment& host_side, gem::Equipment& data_side,
+                                const std::shared_ptr<gem::CommitQueue>& commits,
+                                std::function<void()> after_host_message = nullptr);
 
 }  // namespace cohort::stations

@@ -34,12 +34,14 @@ gem::Settings settings(const ServerOptions& options) {
 Result<std::unique_ptr<StationServer>> StationServer::open(net::Runtime& runtime,
                                                            ServerOptions options) {
   auto machine = std::make_unique<Machine>(options.station);
-  auto memory = MemoryFile::open(options.memory, *machine);
+  const auto commits = std::make_shared<gem::CommitQueue>(runtime, options.on_failure);
+  auto memory = MemoryFile::open(options.memory, *machine, commits);
   if (!memory) return std::unexpected(memory.error());
-  std::unique_ptr<StationServer> server(
-      new StationServer(runtime, std::move(options), std::move(machine), std::move(*memory)));
-  if (auto started = server->start_clock(); !started) return std::unexpected(started.error());
-  auto ports = open_ports(runtime, server->options_, server->host_side_, server->data_side_);
+  std::unique_ptr<StationServer> server(new StationServer(
+      runtime, std::move(options), std::move(machine), commits, std::move(*memory)));
+  server->start_clock();
+  auto ports = open_ports(runtime, server->options_, server->host_side_, server->data_side_,
+                          commits, [self = server.get()] { self->advance(); });
   if (!ports) return std::unexpected(ports.error());
   server->ports_ = std::move(*ports);
   server->advance();
@@ -47,9 +49,11 @@ Result<std::unique_ptr<StationServer>> StationServer::open(net::Runtime& runtime
 }
 
 StationServer::StationServer(net::Runtime& runtime, ServerOptions options,
-                             std::unique_ptr<Machine> machine, MemoryFile memory)
+                             std::unique_ptr<Machine> machine,
+                             std::shared_ptr<gem::CommitQueue> commits, MemoryFile memory)
     : options_(std::move(options)),
       machine_(std::move(machine)),
+      commits_(std::move(commits)),
       memory_(std::move(memory)),
       clock_(WallTime{}, 0, 1),
       completion_(runtime, [this] { advance(); }),
@@ -68,16 +72,13 @@ StationServer::StationServer(net::Runtime& runtime, ServerOptions options,
         gem::Variable{kCarriers, "Carriers", "", [this] { return carriers(); }});
   }
   host_side_.constants.add({kJobsAwaitControlJob, "JobsAwaitControlJob", "", 0, 1, 0});
-  host_side_.before_message = [this] {
-    advance();
-    completion_.set_in(Duration(0));  // what the message changes is seen at once
-  };
+  host_side_.before_message = [this] { advance(); };
   follow_outage(machine_->outage());
 }
 
 JobController::Hooks StationServer::hooks() {
   JobController::Hooks hooks;
-  hooks.keep = [this](const std::string& line) { return keep(line); };
+  hooks.keep = [this](const std::string& line) { memory_.append(line); };
   hooks.log = [this](const std::string& text) { log(text); };
   hooks.waits_for_control_jobs = [this] {
     return host_side_.constants.value(kJobsAwaitControlJob) == 1;
@@ -162,10 +163,7 @@ gem::CommandResult StationServer::withdraw(const gem::Parameters& parameters) {
   advance();
   const PlantTime at = now();
   if (!machine_->withdraw(std::string(*key), at)) return {gem::CommandCode::kAlreadySo};
-  if (auto kept = memory_.append(memory_log::withdrawn_line(*key, at)); !kept) {
-    options_.on_failure(kept.error());
-    return {gem::CommandCode::kNotNow};
-  }
+  memory_.append(memory_log::withdrawn_line(*key, at));
   log(fmt::format("job {} withdrawn", *key));
   advance();
   return {};
@@ -176,7 +174,7 @@ gem::CommandResult StationServer::set_down(bool is_down) {
   const PlantTime at = now();
   const bool changed = is_down ? machine_->fail(at) : machine_->repair(at);
   if (!changed) return {gem::CommandCode::kAlreadySo};
-  if (!keep_outage(machine_->outage(), at)) return {gem::CommandCode::kNotNow};
+  keep_outage(machine_->outage(), at);
   advance();
   return {};
 }
@@ -186,18 +184,12 @@ bool StationServer::has_failed() const {
 }
 
 /// Down or up again: on the disk before any host gets to know it.
-bool StationServer::keep_outage(const std::optional<Outage>& outage, PlantTime at) {
-  const auto kept =
-      memory_.append(outage ? memory_log::down_line(*outage) : memory_log::repaired_line(at));
-  if (!kept) {
-    options_.on_failure(kept.error());
-    return false;
-  }
+void StationServer::keep_outage(const std::optional<Outage>& outage, PlantTime at) {
+  memory_.append(outage ? memory_log::down_line(*outage) : memory_log::repaired_line(at));
   const bool fails = outage && outage->why == Downtime::kFailure;
   log(!outage ? "back up" : fails ? "down" : "in maintenance");
   follow_outage(outage);
   if (fails != std::exchange(is_failure_told_, fails)) tell_failure(fails);
-  return true;
 }
 
 void StationServer::follow_outage(const std::optional<Outage>& outage) {
@@ -211,10 +203,7 @@ gem::CommandResult StationServer::set_drift(bool drifts) {
   if (options_.station.family.kind == EquipmentKind::kTrack) {
     const PlantTime at = advance();
     const double off = drifts ? kPlateDrift : 0;
-    if (auto kept = memory_.append(memory_log::plate_line(off, at)); !kept) {
-      options_.on_failure(kept.error());
-      return {gem::CommandCode::kNotNow};
-    }
+    memory_.append(memory_log::plate_line(off, at));
     machine_->set_plate_off(off, at);
     log(fmt::format("bake plate temperature offset: {} degC", off));
     return {};
@@ -243,7 +232,7 @@ std::vector<Reading> StationServer::readings() const {
 
 /// The clock goes on as if it had run all the time, also after a restart, and never back: a job
 /// that was on the machine is finished when it would have been.
-Result<void> StationServer::start_clock() {
+void StationServer::start_clock() {
   const WallTime wall = net::Runtime::wall_now();
   PlantTime plant = 0;
   if (memory_.restored().clock) plant = memory_.restored().clock->at(wall);
@@ -255,21 +244,14 @@ Result<void> StationServer::start_clock() {
   clock_started_ = net::Runtime::now();
   is_failure_told_ = has_failed();
   machine_->begin_upkeep(plant, options_.seed);
-  return memory_.append(memory_log::clock_line(clock_));
-}
-
-bool StationServer::keep(const std::string& line) {
-  const auto kept = memory_.append(line);
-  if (!kept) options_.on_failure(kept.error());
-  return kept.has_value();
+  memory_.append(memory_log::clock_line(clock_));
 }
 
 /// Between two jobs: what is under way needs the lines about it.
 void StationServer::keep_memory_short(PlantTime at) {
   const bool is_long = memory_.is_longer_than(options_.memory_file_bytes);
   if (!is_long || !machine_->open_jobs().empty() || machine_->outage()) return;
-  const auto kept = memory_.start_anew(memory_log::beginning(*machine_, memory_since_, clock_, at));
-  if (!kept) options_.on_failure(kept.error());
+  memory_.start_anew(memory_log::beginning(*machine_, memory_since_, clock_, at));
 }
 
 /// Step by step, however late: at each of them a host may have wanted a pause.
@@ -292,7 +274,7 @@ void StationServer::look(PlantTime at) {
     if (event.kind == EquipmentEvent::Kind::kCompleted) {
       desk_.finish(event, net::Runtime::now());
     } else {
-      static_cast<void>(keep_outage(event.outage, event.at_ms));
+      keep_outage(event.outage, event.at_ms);
     }
   }
   desk_.follow(at, net::Runtime::now());
@@ -332,7 +314,8 @@ PlantTime StationServer::now() const {
 }
 
 void StationServer::log(std::string text) const {
-  if (options_.log) options_.log(std::move(text));
+  // The log must not report a job that a crash could still undo.
+  if (options_.log) commits_->after_commit([this, line = std::move(text)] { options_.log(line); });
 }
 
 }  // namespace cohort::stations

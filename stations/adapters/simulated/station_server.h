@@ -35,15 +35,15 @@ class StationServer {
 
  private:
   StationServer(net::Runtime& runtime, ServerOptions options, std::unique_ptr<Machine> machine,
-                MemoryFile memory);
-  Result<void> start_clock();
+                std::shared_ptr<gem::CommitQueue> commits, MemoryFile memory);
+  void start_clock();
   void add_variables(gem::Equipment& equipment);
   /// The commands FAIL and REPAIR, and the alarm that goes with them; DRIFT and CALIBRATE if it
   /// measures or bakes.
   void add_failure(gem::Equipment& equipment);
   gem::CommandResult set_down(bool is_down);
   bool has_failed() const;
-  bool keep_outage(const std::optional<Outage>& outage, PlantTime at);
+  void keep_outage(const std::optional<Outage>& outage, PlantTime at);
   void follow_outage(const std::optional<Outage>& outage);
   void tell_failure(bool is_down);
   /// Of a vehicle: its position and its way, and the command WITHDRAW.
@@ -54,12 +54,11 @@ class StationServer {
   std::uint8_t condition() const;
   gem::CommandResult set_drift(bool drifts);
   JobController::Hooks hooks();
-  bool keep(const std::string& line);
   /// The machine and its jobs at a moment that is not later than now.
   void look(PlantTime at);
   void tell_process_state();
-  /// Reports all events until now, which it returns.
   void keep_memory_short(PlantTime at);
+  /// Reports all events up to the current time, and returns that time.
   PlantTime advance();
   void set_timer(PlantTime at);
   std::vector<Reading> readings() const;
@@ -69,6 +68,7 @@ class StationServer {
 
   ServerOptions options_;
   std::unique_ptr<Machine> machine_;
+  std::shared_ptr<gem::CommitQueue> commits_;
   MemoryFile memory_;
   PlantClock clock_;
   WallTime memory_since_{};

@@ -16,7 +16,8 @@ Result<std::unique_ptr<TransferServer>> TransferServer::open(net::Runtime& runti
                                                              ServerOptions options) {
   std::unique_ptr<TransferServer> server(new TransferServer(runtime, std::move(options)));
   if (auto restored = server->restore(); !restored) return std::unexpected(restored.error());
-  auto ports = open_ports(runtime, server->options_, server->host_side_, server->data_side_);
+  auto ports = open_ports(runtime, server->options_, server->host_side_, server->data_side_,
+                          server->commits_);
   if (!ports) return std::unexpected(ports.error());
   server->ports_ = std::move(*ports);
   server->tell_alarms();
@@ -27,6 +28,7 @@ Result<std::unique_ptr<TransferServer>> TransferServer::open(net::Runtime& runti
 TransferServer::TransferServer(net::Runtime& runtime, ServerOptions options)
     : options_(std::move(options)),
       fleet_(options_.station),
+      commits_(std::make_shared<gem::CommitQueue>(runtime, options_.on_failure)),
       clock_(WallTime{}, 0, 1),
       completion_(runtime, [this] { advance(); }),
       host_side_(station_settings(options_)),
@@ -34,12 +36,12 @@ TransferServer::TransferServer(net::Runtime& runtime, ServerOptions options)
   TransferDesk::Hooks hooks;
   hooks.now = [this] { return advance(); };
   hooks.keep = [this](const std::string& key, std::optional<PlantTime> withdrawn_ms) {
-    return keep(key, withdrawn_ms);
+    keep(key, withdrawn_ms);
   };
   hooks.carry_out = [this](gem::Effects effects) {
     if (ports_.host) ports_.host->carry_out(std::move(effects));
   };
-  hooks.keep_outage = [this](std::size_t vehicle) { return keep_outage(vehicle); };
+  hooks.keep_outage = [this](std::size_t vehicle) { keep_outage(vehicle); };
   hooks.change_alarm = [this](std::uint64_t alarm, bool is_set) { change_alarm(alarm, is_set); };
   desk_ = std::make_unique<TransferDesk>(host_side_, fleet_, std::move(hooks));
   for (gem::Equipment* const side : {&host_side_, &data_side_}) {
@@ -74,7 +76,7 @@ Result<void> TransferServer::restore() {
     std::filesystem::path path = options_.memory;
     path.replace_filename(fmt::format("vehicle-{}.jsonl", number + 1));
     Machine& vehicle = fleet_.vehicles()[number];
-    auto memory = MemoryFile::open(path, vehicle);
+    auto memory = MemoryFile::open(path, vehicle, commits_);
     if (!memory) return std::unexpected(memory.error());
     const memory_log::Restored& restored = memory->restored();
     if (restored.clock) plant = std::max(plant, restored.clock->at(wall));
@@ -88,9 +90,7 @@ Result<void> TransferServer::restore() {
   }
   clock_ = PlantClock(wall, plant, options_.clock_factor);
   clock_started_ = net::Runtime::now();
-  for (MemoryFile& memory : memories_) {
-    if (auto kept = memory.append(memory_log::clock_line(clock_)); !kept) return kept;
-  }
+  for (MemoryFile& memory : memories_) memory.append(memory_log::clock_line(clock_));
   return {};
 }
 
@@ -108,31 +108,22 @@ void TransferServer::change_alarm(std::uint64_t alarm, bool is_set) {
 }
 
 /// Down or up again: on the disk before any host gets to know it.
-bool TransferServer::keep_outage(std::size_t vehicle) {
+void TransferServer::keep_outage(std::size_t vehicle) {
   const std::optional<Outage>& outage = fleet_.vehicles()[vehicle].outage();
+  memories_[vehicle].append(outage ? memory_log::down_line(*outage)
+                                   : memory_log::repaired_line(now()));
   log(fmt::format("vehicle {} {}", vehicle + 1, outage ? "is down" : "is back up"));
-  const Result<void> kept = memories_[vehicle].append(outage ? memory_log::down_line(*outage)
-                                                             : memory_log::repaired_line(now()));
-  if (!kept) options_.on_failure(kept.error());
   advance();  // what is on it ends at another time
-  return kept.has_value();
 }
 
-bool TransferServer::keep(const std::string& key, std::optional<PlantTime> withdrawn_ms) {
-  const auto& vehicles = fleet_.vehicles();
-  for (std::size_t number = 0; number < vehicles.size(); ++number) {
-    if (vehicles[number].query(key).state == JobState::kUnknown) continue;
-    const std::string line = withdrawn_ms
-                                 ? memory_log::withdrawn_line(key, *withdrawn_ms)
-                                 : memory_log::started_line(*vehicles[number].last_started());
-    log(fmt::format("transfer {}: {} by vehicle {}", key, withdrawn_ms ? "cancelled" : "started",
-                    number + 1));
-    const Result<void> kept = memories_[number].append(line);
-    if (!kept) options_.on_failure(kept.error());
-    advance();
-    return kept.has_value();
-  }
-  return false;
+void TransferServer::keep(const std::string& key, std::optional<PlantTime> withdrawn_ms) {
+  const Machine* const vehicle = fleet_.vehicle_of(key);
+  const auto number = static_cast<std::size_t>(vehicle - fleet_.vehicles().data());
+  memories_[number].append(withdrawn_ms ? memory_log::withdrawn_line(key, *withdrawn_ms)
+                                        : memory_log::started_line(*vehicle->last_started()));
+  log(fmt::format("transfer {}: {} by vehicle {}", key, withdrawn_ms ? "cancelled" : "started",
+                  number + 1));
+  advance();
 }
 
 /// As a station's.
@@ -142,9 +133,7 @@ void TransferServer::keep_memories_short(PlantTime at) {
     const bool is_at_rest = vehicle.running() == nullptr && !vehicle.outage();
     const bool is_long = memories_[number].is_longer_than(options_.memory_file_bytes);
     if (!is_long || !is_at_rest) continue;
-    const auto kept =
-        memories_[number].start_anew(memory_log::beginning(vehicle, memory_since_, clock_, at));
-    if (!kept) options_.on_failure(kept.error());
+    memories_[number].start_anew(memory_log::beginning(vehicle, memory_since_, clock_, at));
   }
 }
 
@@ -171,7 +160,7 @@ PlantTime TransferServer::now() const {
 }
 
 void TransferServer::log(const std::string& text) const {
-  if (options_.log) options_.log(text);
+  if (options_.log) commits_->after_commit([this, text] { options_.log(text); });
 }
 
 }  // namespace cohort::stations

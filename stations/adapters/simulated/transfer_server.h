@@ -36,8 +36,8 @@ class TransferServer {
   std::vector<Reading> readings() const;
   void tell_alarms();
   void change_alarm(std::uint64_t alarm, bool is_set);
-  bool keep_outage(std::size_t vehicle);
-  bool keep(const std::string& key, std::optional<PlantTime> withdrawn_ms);
+  void keep_outage(std::size_t vehicle);
+  void keep(const std::string& key, std::optional<PlantTime> withdrawn_ms);
   void keep_memories_short(PlantTime at);
   PlantTime advance();
   PlantTime now() const;
@@ -45,6 +45,7 @@ class TransferServer {
 
   ServerOptions options_;
   Fleet fleet_;
+  std::shared_ptr<gem::CommitQueue> commits_;
   std::vector<MemoryFile> memories_;  ///< of the vehicles, in their order
   PlantClock clock_;
   WallTime memory_since_{};

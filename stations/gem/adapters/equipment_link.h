@@ -13,6 +13,8 @@
 
 namespace cohort::gem {
 
+class CommitQueue;
+
 struct EquipmentLinkOptions {
   hsms::LinkOptions link;      ///< its session is one of equipment
   std::filesystem::path kept;  ///< a file for what the host sets
@@ -24,6 +26,11 @@ struct EquipmentLinkOptions {
   std::function<void(bool leaves, const secs::Message& message)> on_traffic = nullptr;
   /// What the host has set cannot be kept: the equipment has to stop, or it would forget it.
   std::function<void(const Error& error)> on_failure;
+  /// Queue whose writes must be on disk before any later message is sent. If null, the link creates
+  /// its own; otherwise the queue reports disk errors instead of `on_failure`.
+  std::shared_ptr<CommitQueue> commits = nullptr;
+  /// Optional callback that runs after each primary message from the host has been handled.
+  std::function<void()> after_message = nullptr;
 };
 
 /// Single-threaded, on the runtime's loop.
@@ -36,7 +43,7 @@ class EquipmentLink {
   ~EquipmentLink();
 
   /// Carries out what the equipment's own functions return: raise(), change_alarm() ...
-  void carry_out(const Effects& effects);
+  void carry_out(Effects effects);
 
   bool is_selected() const;
   std::uint16_t port() const;

@@ -6,8 +6,8 @@ namespace cohort::gem {
 
 namespace {
 
-constexpr const char* kSetUp =
-    "PRAGMA synchronous = FULL;"
+constexpr const char* kBegin =
+    "PRAGMA synchronous = FULL; BEGIN;"
     "CREATE TABLE IF NOT EXISTS items (name TEXT PRIMARY KEY, value BLOB NOT NULL) STRICT;";
 
 }  // namespace
@@ -17,20 +17,18 @@ std::unexpected<Error> KeptItems::failure(Errc code, const std::string& doing,
   return make_error(code, file_.string() + ": cannot " + doing + ": " + cause.text);
 }
 
-Result<std::unique_ptr<KeptItems>> KeptItems::open(const std::filesystem::path& file) {
-  std::error_code ignored;
-  std::filesystem::create_directories(file.parent_path(), ignored);
-  std::unique_ptr<KeptItems> kept(new KeptItems(file));
-  Result<void> done = kept->database_.open(file, sqlite::Access::kCreate);
-  if (done) done = kept->database_.run(kSetUp);
-  if (done) return kept;
-  const Error& cause = done.error();
-  return kept->failure(cause.code, cause.code == Errc::kCorrupt ? "read" : "open", cause);
-}
-
 Result<std::map<std::string, secs::Item>> KeptItems::read() const {
+  std::error_code ignored;
+  std::filesystem::create_directories(file_.parent_path(), ignored);
+  sqlite::Connection database;
+  if (auto opened = database.open(file_, sqlite::Access::kCreate); !opened) {
+    return failure(opened.error().code, "open", opened.error());
+  }
+  const auto tables = database.integer("SELECT count(*) FROM sqlite_master");
+  if (!tables) return failure(tables.error().code, "read", tables.error());
   std::map<std::string, secs::Item> all;
-  sqlite::Statement select = database_.prepare("SELECT name, value FROM items");
+  if (*tables == 0) return all;
+  sqlite::Statement select = database.prepare("SELECT name, value FROM items");
   while (select.step()) {
     const std::string name = select.text(0);
     auto item = secs::decode(select.view(1));
@@ -45,14 +43,28 @@ Result<std::map<std::string, secs::Item>> KeptItems::read() const {
 }
 
 Result<void> KeptItems::keep(const std::string& name, const std::optional<secs::Item>& value) {
-  sqlite::Statement change = database_.prepare(
-      value ? "INSERT INTO items VALUES (?1, ?2) ON CONFLICT DO UPDATE SET value = ?2"
-            : "DELETE FROM items WHERE name = ?1");
+  if (!transaction_) {
+    Result<void> begun = transaction_.emplace().open(file_, sqlite::Access::kCreate);
+    if (begun) begun = transaction_->run(kBegin);
+    if (!begun) return failure(Errc::kIo, "save '" + name + "'", begun.error());
+  }
+  sqlite::Statement change =
+      transaction_->prepare(value ? "INSERT INTO items VALUES (?1, ?2) ON CONFLICT DO UPDATE SET "
+                                    "value = ?2 WHERE value <> ?2"
+                                  : "DELETE FROM items WHERE name = ?1");
   change.bind(name);
   if (value) change.bind(encode(*value));
   if (auto done = change.run(); !done) {
     return failure(Errc::kIo, "save '" + name + "'", done.error());
   }
+  return {};
+}
+
+Result<void> KeptItems::commit() {
+  if (!transaction_) return {};
+  const Result<void> committed = transaction_->run("COMMIT");
+  transaction_.reset();
+  if (!committed) return failure(Errc::kIo, "save the host's settings", committed.error());
   return {};
 }
 

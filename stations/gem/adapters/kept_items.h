@@ -3,32 +3,35 @@
 
 #include <filesystem>
 #include <map>
-#include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "platform/base/result.h"
 #include "platform/sqlite/connection.h"
+#include "stations/gem/adapters/commit_queue.h"
 #include "stations/secs/item.h"
 
 namespace cohort::gem {
 
-class KeptItems {
+/// The database is open only during a read or a transaction, because changes are rare and an idle
+/// SQLite connection takes more memory than the rest of a simulated tool.
+class KeptItems final : public Committable {
  public:
-  /// Opens or creates the file, with its folder. Errors: kIo, kCorrupt (names the file).
-  static Result<std::unique_ptr<KeptItems>> open(const std::filesystem::path& file);
+  explicit KeptItems(std::filesystem::path file) : file_(std::move(file)) {}
 
-  /// Errors: kCorrupt (names the item).
+  /// Reads all committed items. Creates the file and its folder if they are missing.
+  /// Errors: kIo, kCorrupt (names the file).
   Result<std::map<std::string, secs::Item>> read() const;
-  /// Keeps it, or forgets it. Ensures: it is on disk. Errors: kIo. Blocks: for the disk.
+  /// Sets or deletes an item as part of the next commit. Errors: kIo.
   Result<void> keep(const std::string& name, const std::optional<secs::Item>& value);
+  Result<void> commit() override;
 
  private:
-  explicit KeptItems(std::filesystem::path file) : file_(std::move(file)) {}
   std::unexpected<Error> failure(Errc code, const std::string& doing, const Error& cause) const;
 
   std::filesystem::path file_;
-  sqlite::Connection database_;
+  std::optional<sqlite::Connection> transaction_;
 };
 
 }  // namespace cohort::gem

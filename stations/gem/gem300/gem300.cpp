@@ -177,9 +177,11 @@ void Gem300::add_substrate_events() {
   gem::add_events(equipment_, kSubstrateEvents, kSubstrateEventNames, wafer);
   substrates.on_change = [this, first = wafer.front()](const Substrate& now,
                                                        std::uint8_t transition) {
-    equipment_.note(kSubstrateEvents + transition,
-                    values_from(first, {Item::ascii(now.id), Item::ascii(now.lot), u1(now.place),
-                                        u1(now.state)}));
+    const std::uint64_t event = kSubstrateEvents + transition;
+    // A lot raises 175 of these events, so avoid building values that no report needs.
+    if (!equipment_.reports().is_enabled(event)) return equipment_.note(event);
+    equipment_.note(event, values_from(first, {Item::ascii(now.id), Item::ascii(now.lot),
+                                               u1(now.place), u1(now.state)}));
   };
 }
 

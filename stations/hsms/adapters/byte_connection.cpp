@@ -11,7 +11,9 @@ namespace cohort::hsms {
 using boost::system::error_code;
 
 namespace {
-constexpr std::size_t kReadBytes = 16 * 1024;
+// Most links carry only short messages, so the read buffer grows on demand.
+constexpr std::size_t kInitialReadBytes = 1024;
+constexpr std::size_t kMaxReadBytes = 16 * 1024;
 constexpr std::size_t kUnsentBytesMost = 64 * 1024 * 1024;
 }  // namespace
 
@@ -26,7 +28,7 @@ std::shared_ptr<ByteConnection> ByteConnection::open(Socket socket, Handlers han
 }
 
 ByteConnection::ByteConnection(Socket socket, Handlers handlers)
-    : socket_(std::move(socket)), handlers_(std::move(handlers)), in_(kReadBytes) {}
+    : socket_(std::move(socket)), handlers_(std::move(handlers)), in_(kInitialReadBytes) {}
 
 void ByteConnection::read() {
   socket_.async_read_some(boost::asio::buffer(in_),
@@ -39,6 +41,7 @@ void ByteConnection::read() {
                               return;
                             }
                             self->handlers_.on_bytes(ByteView(self->in_).first(bytes));
+                            if (bytes == self->in_.size()) self->in_.resize(kMaxReadBytes);
                             if (self->is_open_ && !self->is_closing_) self->read();
                           });
 }

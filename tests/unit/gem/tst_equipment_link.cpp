@@ -37,11 +37,14 @@ gem::Settings settings() {
 
 /// One life of a piece of equipment with one event.
 struct Life {
-  Life(net::Runtime& runtime, const std::filesystem::path& file) : equipment(settings()) {
+  Life(net::Runtime& runtime, const std::filesystem::path& file,
+       std::shared_ptr<gem::CommitQueue> commits = nullptr)
+      : equipment(settings()) {
     equipment.variables.add(gem::Event{kEvent, "Started"});
     gem::EquipmentLinkOptions options;
     options.link.port = 0;
     options.kept = file;
+    options.commits = std::move(commits);
     options.on_failure = [this](const Error& error) { failure = error.text; };
     auto opened = gem::EquipmentLink::open(runtime, equipment, std::move(options));
     if (!opened) failure = opened.error().text;
@@ -71,6 +74,24 @@ struct Host {
   std::vector<std::string> told;
 };
 
+/// A file whose commits block until `disk` is set or destroyed.
+struct SlowFile final : gem::Committable {
+  explicit SlowFile(std::promise<void>& disk) : ready(disk.get_future()) {}
+  Result<void> commit() override {
+    ready.wait();
+    ++commits;
+    return {};
+  }
+  static Result<void> change() { return {}; }
+
+  std::future<void> ready;
+  int commits = 0;
+};
+
+Message enable_all_events() {
+  return {2, 37, true, Item::list({Item::boolean(true), Item::list({})})};
+}
+
 }  // namespace
 
 class TstEquipmentLink : public QObject {
@@ -88,8 +109,73 @@ class TstEquipmentLink : public QObject {
         run_until(runtime_, [&] { return life.equipment.communication().is_established(); });
     QVERIFY(met);
   }
+  bool is_answered(const Host& host, const Message& request) {
+    std::optional<bool> answered;
+    host.link->ask(request, [&](const Result<Message>& reply) { answered = reply.has_value(); });
+    return run_until(runtime_, [&] { return answered.has_value(); }) && *answered;
+  }
 
  private slots:
+  void slowDisk_delaysOnlyItsOwnReplies_andWritesShareACommit() {
+    const auto commits = std::make_shared<gem::CommitQueue>(runtime_, nullptr);
+    const Life slow(runtime_, file("slow.db"), commits);
+    const Life fast(runtime_, file("fast.db"));
+    Host slow_host(runtime_, slow.link->port());
+    Host fast_host(runtime_, fast.link->port());
+    meet(slow);
+    meet(fast);
+    std::promise<void> disk;
+    const auto records = std::make_shared<SlowFile>(disk);
+    for (int i = 0; i < 10; ++i) commits->write(records, SlowFile::change);
+    std::optional<std::size_t> saved_at_reply;
+    slow_host.link->ask(enable_all_events(), [&](const Result<Message>&) {
+      saved_at_reply = gem::KeptItems(file("slow.db")).read()->size();
+    });
+    QVERIFY(run_until(runtime_, [&] { return slow.equipment.reports().is_enabled(kEvent); }));
+    QVERIFY(is_answered(fast_host, enable_all_events()));
+    QVERIFY(!saved_at_reply);
+    disk.set_value();
+    QVERIFY(run_until(runtime_, [&] { return saved_at_reply.has_value(); }));
+    QCOMPARE(*saved_at_reply, 1U);
+    QCOMPARE(records->commits, 2);
+  }
+
+  void eventWaitingForTheDisk_isSpooledIfTheLinkIsLost() {
+    const auto commits = std::make_shared<gem::CommitQueue>(runtime_, nullptr);
+    Life life(runtime_, file("spool.db"), commits);
+    Host first(runtime_, life.link->port());
+    meet(life);
+    QVERIFY(is_answered(first, enable_all_events()));
+    QVERIFY(is_answered(first, {2, 43, true, Item::list({Item::list({Item::u1(6), Item()})})}));
+    std::promise<void> disk;
+    commits->write(std::make_shared<SlowFile>(disk), SlowFile::change);
+    life.link->carry_out(life.equipment.raise(kEvent));
+    first.link.reset();
+    QVERIFY(run_until(runtime_, [&] { return !life.link->is_selected(); }));
+    Host second(runtime_, life.link->port());
+    QVERIFY(run_until(runtime_, [&] { return life.link->is_selected(); }));
+    disk.set_value();
+    meet(life);
+    QVERIFY(second.told == std::vector<std::string>{"S1F13"});
+    QVERIFY(is_answered(second, {6, 23, true, Item::u1(0)}));
+    QVERIFY(run_until(runtime_, [&] { return second.told.back() == "S6F11"; }));
+  }
+
+  void failedWrite_isReportedAndNeverConfirmed() {
+    Life life(runtime_, file("lost.db"));
+    Host host(runtime_, life.link->port());
+    meet(life);
+    std::filesystem::remove(file("lost.db"));
+    std::filesystem::create_directory(file("lost.db"));
+    std::optional<bool> confirmed;
+    host.link->ask(enable_all_events(),
+                   [&](const Result<Message>& reply) { confirmed = reply.has_value(); });
+    QVERIFY(run_until(runtime_, [&] { return life.failure.contains("lost.db"); }));
+    life.link.reset();
+    QVERIFY(run_until(runtime_, [&] { return confirmed.has_value(); }));
+    QVERIFY(!*confirmed);
+  }
+
   void eventThatAHostHasEnabled_isToldAfterARestart() {
     {
       Life life(runtime_, file("kept.db"));
@@ -113,11 +199,13 @@ class TstEquipmentLink : public QObject {
 
   void damagedFile_isNamed_andNothingBegins() {
     {
-      const auto kept = gem::KeptItems::open(file("damaged.db"));
-      QVERIFY((*kept)->keep("reports", Item::u1(1)));
-      QVERIFY((*kept)->keep("alarms", Item::list({})));
-      QVERIFY((*kept)->keep("alarms", std::nullopt));
-      QCOMPARE((*kept)->read()->size(), 1u);
+      gem::KeptItems kept(file("damaged.db"));
+      QVERIFY(kept.read()->empty());
+      QVERIFY(kept.keep("reports", Item::u1(1)));
+      QVERIFY(kept.keep("alarms", Item::list({})));
+      QVERIFY(kept.keep("alarms", std::nullopt));
+      QVERIFY(kept.commit());
+      QCOMPARE(kept.read()->size(), 1u);
     }
     const Life wrong(runtime_, file("damaged.db"));
     QVERIFY(!wrong.link);

@@ -68,6 +68,34 @@ class TstSensorService : public QObject {
     QCOMPARE(plant.readings(3), plant.readings(1));
   }
 
+  void rejoiningMember_fetchesOnlyTheMissingPartOfAnHour_data() {
+    QTest::addColumn<bool>("is_recent");
+    QTest::newRow("recent hour") << true;
+    QTest::newRow("displaced slice") << false;
+  }
+  void rejoiningMember_fetchesOnlyTheMissingPartOfAnHour() {
+    QFETCH(bool, is_recent);
+    StoredPlant plant;
+    SensorId sensor;
+    const auto at = [](std::int64_t second) { return WallTime{kHourNs + seconds(second).count()}; };
+    for (std::uint16_t site = 1; site <= 3; ++site) {
+      Store& store = plant.stores[site];
+      sensor = store.declare({"Lab.flow", "Lab", "flow", "l/min"}).value();
+      Reading reading;
+      for (std::int64_t second = 0; second < 600; ++second) {
+        reading.time = at(second);
+        if (site != 3 || second < 305 || second >= 325) store.append(sensor, reading).value();
+      }
+      reading.time.ns = at(310).ns + (kSliceNs * std::int64_t{kMaxSlices});
+      if (!is_recent) store.append(sensor, reading).value();
+      if (site != 3) store.append_gap(sensor, {at(20), at(310), "link down"}).value();
+      plant.open(site);
+      plant.run(seconds(3));
+    }
+    QVERIFY(plant.becomes_equal());
+    QCOMPARE(plant.stores[3].state(sensor).duplicates, is_recent ? 10U : 580U);
+  }
+
   void limits_thatPeopleSet_raiseAlarmsEverywhere_andOutliveAllMembers() {
     StoredPlant plant;
     for (std::uint16_t site = 1; site <= 3; ++site) plant.open(site);

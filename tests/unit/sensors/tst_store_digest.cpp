@@ -71,7 +71,9 @@ class TstStoreDigest : public QObject {
     QCOMPARE(total(hours).readings, std::uint64_t{4'000});
     QVERIFY(digest_of(*first).hours == hours);
     QVERIFY(digest_of(*second).hours == hours);
+    QVERIFY(digest_of(*second).recent == digest_of(model).recent);
     second.reset();
+    QVERIFY(digest_of(*open("second.db", 0)).recent == digest_of(model).recent);
     QVERIFY(digest_of(*open("second.db", 0)).hours == hours);
   }
 
@@ -92,6 +94,10 @@ class TstStoreDigest : public QObject {
       QCOMPARE(after.at(hour) == digest, hour != 3 && hour != 5);
     }
     QCOMPARE(after.at(5).events, std::uint64_t{1});
+    const RecentSlices recent = digest_of(*store).recent;
+    QCOMPARE(recent.sum_of_hour(7), after.at(7).sum);
+    QVERIFY(differing_slices({}, recent.events, 5, {}) == (SliceRange{0, 1}));
+    QVERIFY(differing_slices({}, recent.events, 5, {5 * kHourNs + 2}).is_empty());
   }
 
   void readingsThatWentForWantOfRoom_areNoLongerCompared() {

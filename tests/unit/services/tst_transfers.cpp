@@ -68,16 +68,13 @@ struct Controller {
       go_on();
       return now;
     };
-    hooks.keep = [this](const std::string& key, std::optional<PlantTime>) {
-      kept.push_back(key);
-      return true;
-    };
+    hooks.keep = [this](const std::string& key, std::optional<PlantTime>) { kept.push_back(key); };
     hooks.carry_out = [this](const gem::Effects& effects) {
       for (const gem::Effect& effect : effects) {
         if (const auto* sent = std::get_if<gem::Send>(&effect)) told.push_back(sent->message);
       }
     };
-    hooks.keep_outage = [](std::size_t) { return true; };
+    hooks.keep_outage = [](std::size_t) {};
     hooks.change_alarm = [this](std::uint64_t alarm, bool is_set) {
       static_cast<void>(equipment.alarms.change(alarm, is_set));
     };

@@ -28,9 +28,10 @@ gem::Settings settings() {
 /// A tool that takes 10 minutes to load, 55 to process and 10 to unload. It starts at time `from`,
 /// restored from the log in `saved`.
 struct Tool {
-  explicit Tool(const std::string& saved = "", PlantTime from = 0)
+  explicit Tool(const std::string& saved = "", PlantTime from = 0,
+                StationModel model = test::mini_fab_station("Me"))
       : now(from),
-        machine(test::mini_fab_station("Me")),
+        machine(std::move(model)),
         equipment(settings()),
         gem300(equipment),
         controller(machine, equipment, gem300, hooks()) {
@@ -48,10 +49,7 @@ struct Tool {
   }
   JobController::Hooks hooks() {
     JobController::Hooks hooks;
-    hooks.keep = [this](const std::string& line) {
-      memory += line + "\n";
-      return true;
-    };
+    hooks.keep = [this](const std::string& line) { memory += line + "\n"; };
     hooks.log = [](const std::string&) {};
     hooks.waits_for_control_jobs = [this] { return waits_for_control_jobs; };
     return hooks;
@@ -140,6 +138,46 @@ class TstJobController : public QObject {
     QCOMPARE(tool.machine.query("J1").state, JobState::kCompleted);
     QCOMPARE(tool.state("J1"), gem::JobState::kNone);
     QCOMPARE(tool.command("J1", "START").error, ObjectError::kUnknownObject);
+  }
+
+  void cascadingJobs_progressAndAbortIndependently() {
+    StationModel model = test::mini_fab_station("Me");
+    for (Recipe& recipe : model.recipes) recipe.cascade_ms = 20 * kPlantMinute;
+    Tool tool("", 0, model);
+    for (const char* const lot : {"L1", "L2", "L3"}) tool.announce(lot);
+    QVERIFY(tool.create(request("J1", "L1")).is_done());
+    tool.advance_by(20);
+    QVERIFY(tool.create(request("J2", "L2")).is_done());
+    QCOMPARE(tool.create(request("J3", "L3")).error, ObjectError::kBusy);
+    tool.advance_by(11);
+    QCOMPARE(tool.wafers_in(SubstrateState::kInProcess), std::size_t{2});
+    QVERIFY(tool.command("J2", "ABORT").is_done());
+    tool.advance_by(10);
+    QVERIFY(tool.create(request("J3", "L3")).is_done());
+    Tool restarted(tool.memory, tool.now, model);
+    for (Tool* const each : {&tool, &restarted}) {
+      each->advance_by(34);
+      QCOMPARE(each->machine.query("J1").state, JobState::kCompleted);
+      QCOMPARE(each->machine.query("J2").state, JobState::kAborted);
+      QCOMPARE(each->state("J3"), gem::JobState::kProcessing);
+    }
+  }
+
+  void waferSteps_areTimedOnlyIfTheirEventsHaveAnEffect() {
+    for (const bool pauses : {false, true}) {
+      Tool tool;
+      tool.announce("L1");
+      gem::JobRequest job = request("J1", "L1");
+      if (pauses) job.pause_events = {gem::kSubstrateEvents + 12};
+      QVERIFY(tool.create(job).is_done());
+      tool.advance_by(11);
+      const PlantTime first_wafer = (10 * kPlantMinute) + (55 * kPlantMinute / 25);
+      QCOMPARE(tool.controller.next_step(tool.now), first_wafer);
+      tool.ask(2, 37, Item::list({Item::boolean(false), Item::list({})}));
+      QCOMPARE(tool.controller.next_step(tool.now), pauses ? first_wafer : 65 * kPlantMinute);
+      tool.advance_by(21);
+      QCOMPARE(tool.wafers_in(SubstrateState::kProcessed), std::size_t{pauses ? 1U : 10U});
+    }
   }
 
   void pause_takesEffectBetweenWafers() {
