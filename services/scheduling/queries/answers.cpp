@@ -119,17 +119,39 @@ void describe_vehicle(const Book& book, const dispatch::BookStation& station, Tr
   row.moves = static_cast<std::int64_t>(station.jobs);
 }
 
+/// Describes all stockers in one pass over the lots.
+std::vector<Transport::Stocker> describe_stockers(const Book& book) {
+  std::vector<Transport::Stocker> rows;
+  std::multimap<std::string_view, std::size_t> by_area;
+  for (const dispatch::BookStation& station : book.stations) {
+    const stations::Family& family = book.family_of(station);
+    if (family.kind != stations::EquipmentKind::kStocker) continue;
+    by_area.emplace(book.model.layout.areas[family.area], rows.size());
+    rows.push_back({station.name, static_cast<std::int64_t>(family.places), 0, {}});
+  }
+  if (rows.empty()) return rows;
+  for (const auto& [id, lot] : book.active) {
+    const bool is_inbound = lot.state == dispatch::LotState::kMoving;
+    if (!is_inbound && !dispatch::waits_inside(lot)) continue;
+    const std::string& area = is_inbound ? book.orders.at(lot.order).to : lot.area;
+    for (auto [at, end] = by_area.equal_range(area); at != end; ++at) {
+      if (is_inbound) {
+        ++rows[at->second].coming;
+      } else {
+        rows[at->second].lots.push_back(id);
+      }
+    }
+  }
+  return rows;
+}
+
 Transport transport(const Book& book) {
   Transport answer;
   for (const dispatch::BookStation& station : book.stations) {
     const stations::EquipmentKind kind = book.family_of(station).kind;
     if (stations::moves_carriers(kind)) describe_vehicle(book, station, answer);
-    if (kind != stations::EquipmentKind::kStocker) continue;
-    const dispatch::Places places = dispatch::places_of(book, station);
-    answer.stockers.push_back({station.name, static_cast<std::int64_t>(places.all),
-                               static_cast<std::int64_t>(places.coming),
-                               dispatch::lots_in(book, station)});
   }
+  answer.stockers = describe_stockers(book);
   for (const auto& [number, order] : book.orders) {
     if (order.kind == dispatch::OrderKind::kMove)
       answer.moves.push_back(describe_move(book, order));

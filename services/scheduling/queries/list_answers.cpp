@@ -7,6 +7,7 @@
 #include <span>
 
 #include "services/dispatch/report.h"
+#include "services/dispatch/rules/eligibility.h"
 #include "services/dispatch/rules/moves.h"
 #include "services/scheduling/queries/answers.h"
 
@@ -110,11 +111,9 @@ Result<StationDetail> show_station(const Book& book, const std::string& name) {
     if (recipe.family != station.family) continue;
     StationDetail::Qualification& row = answer.qualifications.emplace_back();
     row.recipe = recipe.name;
-    row.qualified =
-        recipe.qualified_tools.empty() || std::ranges::count(recipe.qualified_tools, name) > 0;
+    row.qualified = dispatch::is_qualified(station, recipe);
     const auto decision = station.qualifications.find(recipe.name);
     if (decision == station.qualifications.end()) continue;
-    row.qualified = decision->second.is_qualified;
     row.since_ms = decision->second.since_ms;
     row.reason = decision->second.reason;
   }
