@@ -14,8 +14,17 @@ std::optional<services::gateways::HttpRequest> mes_request(const dispatch::Comma
   nlohmann::json body = nlohmann::json::parse(message.to_json());
   body.erase("command");
   std::vector<std::string> path = {"v1", "lots"};
-  if (name == "release" && message.has("lot")) {
+  if ((name == "release" || name == scheduling::kStartCommand) && message.has("lot")) {
     body.erase("count");
+  } else if (name == "skip-step" || name == "dedicate") {
+    const bool clears = name == "dedicate" && message.text("station").empty();
+    path.insert(path.end(), {message.text("lot"), clears ? "clear-dedication" : name});
+    body.erase("lot");
+    if (clears) body.erase("station");
+  } else if (name == "complete-pm" || (name == "qualify" && body.value("qualified", false))) {
+    path = {"v1", "stations", message.text("station"), name};
+    body.erase("station");
+    body.erase("qualified");
   } else {
     const bool has_route = name == "cancel" || name == "merge" || name == "split" ||
                            name == "hold" || (name == "scrap" && !message.has("wafers"));

@@ -283,6 +283,7 @@ std::vector<std::string> required_counts(std::uint64_t first_seed, std::uint64_t
     for (const std::string& name : People::event_names()) {
       if (first_seed_with(name) == kFirstRuleSeed) names.push_back("command " + name);
     }
+    names.emplace_back("command start");
     if (!is_full) return names;
     for (const auto name : kRuleFeatures) names.push_back(fmt::format("edit {}", name));
   }
