@@ -261,8 +261,12 @@ Bytes encode_content(const ArchiveContent& content) {
   const auto* const past = std::get_if<ArchivedLot>(&content);
   const auto* const steps = steps_in(content);
   const ValuesByStep values = steps == nullptr ? ValuesByStep() : collect_values(*steps);
-  if (past != nullptr && (!past->lot.genealogy.empty() || !values.empty())) io(past->lot.genealogy);
-  if (!values.empty()) io(at_most(limits::kStepsDone, values));
+  // Each optional part is written if it, or a later one, is not empty.
+  const bool has_flow = past != nullptr && past->lot.flow != LotFlow();
+  const bool has_values = has_flow || !values.empty();
+  if (past != nullptr && (has_values || !past->lot.genealogy.empty())) io(past->lot.genealogy);
+  if (has_values) io(at_most(limits::kStepsDone, values));
+  if (has_flow) io(past->lot.flow);
   return out.take();
 }
 
@@ -283,8 +287,9 @@ Result<ArchiveContent> decode_content(ByteView bytes) {
   auto* const past = std::get_if<ArchivedLot>(&content);
   if (past != nullptr && in.left() > 0) io(past->lot.genealogy);
   if (auto* const steps = steps_in(content); steps != nullptr && in.left() > 0) {
-    if (read_values(in, *steps) == 0) in.fail("empty list of wafer values");
+    if (read_values(in, *steps) == 0 && in.left() == 0) in.fail("empty list of wafer values");
   }
+  if (past != nullptr && in.left() > 0) io(past->lot.flow);
   if (auto finished = in.finish(); !finished) return std::unexpected(finished.error());
   return content;
 }

@@ -173,6 +173,8 @@ class TstProcessRules : public QObject {
     QVERIFY(line.apply(ReworkLot{"L", 3, "x"}));
     line.apply(ReleaseHold{"L"});
     QCOMPARE(line.run("L"), "12312312(3)312(3)4");
+    const auto archived = decode_content(encode_content(ArchivedLot{line.lot("L")}));
+    QVERIFY(archived && std::get<ArchivedLot>(*archived).lot == line.lot("L"));
   }
 
   void timedWaits_addUpAndViolateCountedLimit() {
