@@ -9,6 +9,7 @@
 
 #include "console/bridge/convert/plant_reading.h"
 #include "console/bridge/history/record_conversion.h"
+#include "console/bridge/live/lot_cache.h"
 #include "console/bridge/recording/recorded_source.h"
 #include "console/bridge/recording/recording_file.h"
 #include "console/models/feed/recording.h"
@@ -253,5 +254,4 @@ class TstConsoleBridge : public QObject {
 };
 
 QTEST_GUILESS_MAIN(TstConsoleBridge)
-#include "console/bridge/live/lot_cache.h"
 #include "tst_console_bridge.moc"

@@ -7,6 +7,7 @@
 #include <QtTest/QTest>
 
 #include "console/bridge/convert/plant_reading.h"
+#include "console/bridge/history/station_states.h"
 #include "services/news/api.h"
 #include "services/news/service/service.h"
 #include "services/recorder/service.h"
@@ -256,5 +257,4 @@ class TstConsoleRecord : public QObject {
 };
 
 QTEST_GUILESS_MAIN(TstConsoleRecord)
-#include "console/bridge/history/station_states.h"
 #include "tst_console_record.moc"

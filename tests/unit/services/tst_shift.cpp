@@ -2,6 +2,7 @@
 // Method: record the news of a real plant book, then compare reports with the book's own counters.
 #include <QtTest>
 
+#include "platform/tools/news.h"
 #include "random_commands.h"
 #include "services/dispatch/report.h"
 #include "services/news/api.h"
@@ -306,5 +307,4 @@ class TstShift : public QObject {
 };
 
 QTEST_GUILESS_MAIN(TstShift)
-#include "platform/tools/news.h"
 #include "tst_shift.moc"
