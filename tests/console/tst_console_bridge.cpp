@@ -50,7 +50,6 @@ class TstConsoleBridge : public QObject {
   }
 
   void lotCache_followsChangesAndSnapshots() {
-    namespace scheduling = cohort::services::scheduling;
     const auto row = [](const char* name, int startMs, bool isClosed = false) {
       scheduling::LotRow lot;
       lot.lot = name;
@@ -75,6 +74,23 @@ class TstConsoleBridge : public QObject {
     QCOMPARE(apply(true, {row("C", 1), row("D", 5)}), u"CbD");
     cache.addCompleted(row("A", 3, true));
     QCOMPARE(apply(true, {row("B", 2)}), u"Ba");  // The plant was restored from a backup.
+  }
+
+  void transferController_isOneStationWithAllItsLots() {
+    std::vector<scheduling::StationRow> rows(4);
+    scheduling::Report report;
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+      const bool isBusy = i == 1 || i == 2;
+      rows[i].station = report.stations.emplace_back().station = "OHT1";
+      report.stations.back().jobs = i;
+      rows[i].state = isBusy ? "productive" : "standby";
+      if (isBusy) rows[i].lots = std::vector{std::to_string(i)};
+    }
+    const QList<StationState> stations = figuresFrom(report, rows).stations;
+    QCOMPARE(stations.size(), 1);
+    QCOMPARE(stations.first().state, u"productive");
+    QCOMPARE(stations.first().lots.join(u' '), u"1 2");
+    QCOMPARE(stations.first().jobs, 6);
   }
 
   void productionNews_waitsForTheNextTable() {

@@ -346,6 +346,21 @@ class TstConsoleConsistency : public QObject {
     QVERIFY(paint(2) != paint(3));
   }
 
+  void smallTile_showsNameAndState_despiteClearedAlarm() {
+    const auto paint = [](const char* name, StationWork work) {
+      QImage image(24, 24, QImage::Format_RGB32);
+      QPainter painter(&image);
+      TileData tile;
+      tile.work = work;
+      tile.mark = CellMark::kPriority2;
+      tile.frame = CellFrame::kReturned;
+      paintTile(painter, image.rect(), QLatin1String(name), tile, {TileForm::kMark});
+      return image.copy();
+    };
+    QVERIFY(paint("TRK1", StationWork::kIdle) != paint("TRK2", StationWork::kIdle));
+    QVERIFY(paint("TRK1", StationWork::kIdle) != paint("TRK1", StationWork::kWorking));
+  }
+
   void holdDialog_followsLotToCompletion() {
     Lot shown = lot("A-1", 9);
     CommandDraft draft;

@@ -2,7 +2,6 @@
 
 #include <QHash>
 #include <algorithm>
-#include <map>
 
 #include "console/models/common/translate.h"
 #include "services/news/api.h"
@@ -42,6 +41,50 @@ QString valueText(const wire::Message::Value& value) {
     }
   };
   return std::visit(Words{}, value);
+}
+
+StationState stationFrom(const services::scheduling::StationRow& row) {
+  StationState station;
+  station.name = textFrom(row.station);
+  station.kind = textFrom(row.kind);
+  station.area = textFrom(row.area);
+  station.state = textFrom(row.state);
+  station.step = int(row.step);
+  if (row.lots) station.lots = namesFrom(*row.lots);
+  station.product = textFrom(row.product);
+  station.sinceMs = row.since_ms.value_or(0);
+  station.waiting = int(row.waiting.value_or(0));
+  station.stateSinceMs = row.state_since_ms;
+  station.reason = textFrom(row.state_reason);
+  station.remark = textFrom(row.remark);
+  if (row.remark.empty() && !row.pm_due.empty() && row.state == "productive") {
+    station.remark = tr("PM due: %1").arg(textFrom(row.pm_due));
+  }
+  if (row.next_job) station.secondLots = namesFrom(row.next_job->lots);
+  return station;
+}
+
+/// Adds another vehicle to the entry of its transfer controller.
+void addVehicle(const StationState& vehicle, StationState& controller) {
+  const bool isFirstBusy = controller.lots.isEmpty() && !vehicle.lots.isEmpty();
+  if (isFirstBusy) {
+    controller = vehicle;
+    return;
+  }
+  if (vehicle.lots.isEmpty()) return;
+  controller.lots += vehicle.lots;
+  controller.step = 0;
+}
+
+/// Sets a station's totals from its reports. A transfer controller has one report per vehicle.
+void setTotals(const std::vector<const services::dispatch::StationReport*>& reports,
+               StationState& station) {
+  for (const auto* const report : reports) {
+    station.jobs += int(report->jobs);
+    station.failures = std::max(station.failures, int(report->failures));
+    station.utilisation += report->utilisation / double(reports.size());
+    station.downShare += (1 - report->reliability.availability) / double(reports.size());
+  }
 }
 
 }  // namespace
@@ -147,45 +190,30 @@ Figures figuresFrom(const services::scheduling::Report& report,
   figures.meanCycleMs = report.mean_cycle_ms;
   figures.shortBatches = int(report.short_batches);
   figures.refused = int(report.duplicates_refused);
-  std::map<std::string_view, const services::dispatch::StationReport*> totals;
-  for (const auto& station : report.stations) totals.emplace(station.station, &station);
-  figures.stations.reserve(std::ssize(stations));
+  QList<StationState>& list = figures.stations;
+  list.reserve(std::ssize(stations));
   for (const services::scheduling::StationRow& row : stations) {
-    StationState station;
-    station.name = textFrom(row.station);
-    station.kind = textFrom(row.kind);
-    station.area = textFrom(row.area);
-    station.state = textFrom(row.state);
-    station.step = int(row.step);
-    if (row.lots) station.lots = namesFrom(*row.lots);
-    station.product = textFrom(row.product);
-    station.sinceMs = row.since_ms.value_or(0);
-    station.waiting = int(row.waiting.value_or(0));
-    station.stateSinceMs = row.state_since_ms;
-    station.reason = textFrom(row.state_reason);
-    station.remark = textFrom(row.remark);
-    if (row.remark.empty() && !row.pm_due.empty() && row.state == "productive") {
-      station.remark = tr("PM due: %1").arg(textFrom(row.pm_due));
+    StationState station = stationFrom(row);
+    if (!list.isEmpty() && list.last().name == station.name) {
+      addVehicle(station, list.last());
+    } else {
+      list.append(std::move(station));
     }
-    if (row.next_job) station.secondLots = namesFrom(row.next_job->lots);
-    if (const auto* const used = totals[row.station]) {
-      station.jobs = int(used->jobs);
-      station.utilisation = used->utilisation;
-      station.failures = int(used->failures);
-      station.downShare = 1 - used->reliability.availability;
-    }
-    figures.stations.append(station);
   }
+  QHash<QString, std::vector<const services::dispatch::StationReport*>> reports;
+  for (const auto& station : report.stations)
+    reports[textFrom(station.station)].push_back(&station);
+  for (StationState& station : list) setTotals(reports[station.name], station);
   return figures;
 }
 
 void addTransport(const services::scheduling::Transport& answer, Figures& figures) {
-  QHash<QString, qsizetype> firstRows;
-  for (qsizetype row = figures.stations.size(); row-- > 0;) {
-    firstRows.insert(figures.stations.at(row).name, row);
+  QHash<QString, qsizetype> rows;
+  for (qsizetype row = 0; row < figures.stations.size(); ++row) {
+    rows.insert(figures.stations.at(row).name, row);
   }
   const auto find = [&](const std::string& name) {
-    return figures.stations.begin() + firstRows.value(textFrom(name), figures.stations.size());
+    return figures.stations.begin() + rows.value(textFrom(name), figures.stations.size());
   };
   for (const auto& row : answer.stockers) {
     const auto stocker = find(row.station);
@@ -207,9 +235,10 @@ void addTransport(const services::scheduling::Transport& answer, Figures& figure
       vehicle->stranded += namesFrom(row.lots);
       continue;
     }
+    vehicle->late = vehicle->late || row.late;
+    if (vehicle->lots.size() > std::ssize(row.lots)) continue;  // It has several transfers.
     vehicle->from = textFrom(row.from);
     vehicle->to = textFrom(row.to);
-    vehicle->late = row.late;
   }
 }
 

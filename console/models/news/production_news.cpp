@@ -69,6 +69,7 @@ QString stationsNow(const QString& list) {
     end = match.capturedEnd();
   }
   if (!parts.isEmpty()) parts.last() += list.mid(end);
+  parts.removeDuplicates();  // A transfer controller has one row per vehicle.
   return parts.isEmpty() ? list : parts.join(QStringLiteral(", "));
 }
 

@@ -129,9 +129,9 @@ QWidget* LotsPage::makeStations() {
 void LotsPage::makeCommands() {
   const QList<std::pair<CommandAction, QString>> acts = {
       {CommandAction::kHoldLot, tr("Hold…")},
-      {CommandAction::kResumeLot, tr("Release hold…")},
       {CommandAction::kExpediteLot, tr("Priority…")},
       {CommandAction::kCancelLot, tr("Cancel lot…")},
+      {CommandAction::kResumeLot, tr("Release hold…")},
       {CommandAction::kScrapWafers, tr("Scrap…")},
       {CommandAction::kMergeLots, tr("Merge…")},
       {CommandAction::kSplitLot, tr("Split…")},

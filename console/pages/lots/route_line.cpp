@@ -195,7 +195,8 @@ void RouteLine::paintTexts(QPainter& painter, const QRect& row, const StepProgre
   if (step.remark.isEmpty()) return;
   painter.setFont(textFont());
   painter.setPen(stale_ ? theme().staleInk : theme().muted);
-  line.translate(0, kRowHeight - 3);
+  line.translate(0, fontMetrics().lineSpacing());
+  line.setLeft(line.left() + kGap);
   draw(line, Qt::AlignLeft, step.remark);
 }
 

@@ -202,10 +202,32 @@ void paintName(QPainter& painter, const QRect& place, const QString& name, const
            tileInk(facts, style, idle ? theme().muted : theme().text));
 }
 
-/// Paints a tile without text, so that hundreds of tiles can be read at a glance.
-void paintSquare(QPainter& painter, const QRect& place, const TileData& facts,
+/// Paints a name such as "TRK12" on two lines, omitting a line that does not fit.
+void paintSmallName(QPainter& painter, const QRect& place, const QString& name, const QColor& ink) {
+  constexpr int kFontSize = 9;
+  QFont font = textFont();
+  font.setPixelSize(kFontSize);
+  painter.setFont(font);
+  painter.setPen(ink);
+  qsizetype split = name.size();
+  while (split > 0 && name.at(split - 1).isDigit()) --split;
+  QStringList lines{name.left(split), name.mid(split)};
+  if (place.height() < 2 * painter.fontMetrics().height()) lines.removeFirst();
+  lines.removeIf([&](const QString& line) {
+    return line.isEmpty() || painter.fontMetrics().horizontalAdvance(line) > place.width() - 2;
+  });
+  painter.drawText(place, Qt::AlignCenter, lines.join(u'\n'));
+}
+
+/// Paints the smallest form of a tile. An active alarm covers the tile, whereas a cleared alarm
+/// takes only a corner, so that the station's state stays visible.
+void paintSquare(QPainter& painter, QRect place, const QString& name, const TileData& facts,
                  const TileStyle& style) {
+  const bool isIdle = facts.work == StationWork::kIdle;
+  paintSmallName(painter, place, name,
+                 tileInk(facts, style, isIdle ? theme().muted : theme().text));
   if (facts.mark == CellMark::kNone) return;
+  if (facts.frame == CellFrame::kReturned) place.setBottomLeft(place.center());
   const double size = std::min(1.0, double(place.width() - 2) / kMarkSize);
   painter.save();
   painter.fillRect(place, theme().surface);
@@ -226,7 +248,7 @@ void paintTile(QPainter& painter, const QRect& place, const QString& name, const
   paintBackground(painter, place, facts, style);
   if (style.form == TileForm::kFacts) paintFacts(painter, place, name, facts, style);
   if (style.form == TileForm::kName) paintName(painter, place, name, facts, style);
-  if (style.form == TileForm::kMark) paintSquare(painter, place, facts, style);
+  if (style.form == TileForm::kMark) paintSquare(painter, place, name, facts, style);
   if (style.focused) paintFocus(painter, place);
   painter.restore();
 }

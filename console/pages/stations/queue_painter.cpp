@@ -180,14 +180,15 @@ void paintArea(QPainter& painter, const AreaLayout& place, const PlanArea& area,
     const QRect mark(heading.right() - kMarkSize + 1, heading.top(), kMarkSize, heading.height());
     paintMark(painter, mark, facts.mark, CellFrame::kPlain, style.stale);
     heading.setRight(mark.left() - 4);
-  } else if (style.form == TileForm::kMark && facts.waiting > 0) {
-    const QString waiting = QString::number(facts.waiting);
-    const int number = QFontMetrics(numberFont()).horizontalAdvance(waiting) + 4;
+  } else if (const int lots = style.isExit ? facts.finished : facts.waiting;
+             style.form == TileForm::kMark && lots > 0) {
+    const QString count = QString::number(lots);
+    const int number = QFontMetrics(numberFont()).horizontalAdvance(count) + 4;
     const int name = QFontMetrics(strongFont()).horizontalAdvance(area.name);
     if (name + number <= heading.width()) {
       // Draw the lot count only if it fits beside the area name. The queue strip indicates the
       // queue length in either case.
-      drawElidedText(painter, heading, waiting, numberFont(), style.stale ? t.staleInk : t.muted,
+      drawElidedText(painter, heading, count, numberFont(), style.stale ? t.staleInk : t.muted,
                      Qt::AlignRight);
     }
   }

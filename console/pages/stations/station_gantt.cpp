@@ -243,7 +243,8 @@ void StationGantt::paintRow(QPainter& painter, int row) const {
     painter.fillRect(QRect(0, top, kNames - 2, rowHeight() - 1), theme().selection);
     painter.setFont(strongFont());
   }
-  painter.drawText(name, Qt::AlignVCenter | Qt::AlignLeft, track.station);
+  painter.drawText(name, Qt::AlignVCenter | Qt::AlignLeft,
+                   painter.fontMetrics().elidedText(track.station, Qt::ElideMiddle, name.width()));
   const bool firstOfArea = row == 0 || tracks_.at(row - 1).area != track.area;
   if (firstOfArea || row == verticalScrollBar()->value()) {
     painter.setFont(textFont());
@@ -255,6 +256,12 @@ void StationGantt::paintRow(QPainter& painter, int row) const {
   const double unknownWidth =
       std::min<double>(xOf(track.knownFromMs), viewport()->width()) - kNames;
   if (unknownWidth >= 1) paintHatch(painter, QRectF(kNames, top, unknownWidth, rowHeight()));
+  if (const QList<PlannedJob>& jobs = snapshot_.state->outlook.jobs;
+      jobs.size() >= kMaxPlannedJobs) {
+    const double left = std::max<double>(xOf(jobs.last().beginMs), kNames);
+    const double width = viewport()->width() - left;
+    if (width >= 1) paintHatch(painter, QRectF(left, top, width, rowHeight()));
+  }
   for (qsizetype at = 0; at < track.bars.size(); ++at) {
     const QRectF place = placeOf(track.bars.at(at), row);
     // On a cascading tool, the next bar covers the end of this one.
