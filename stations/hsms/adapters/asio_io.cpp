@@ -1,5 +1,7 @@
 #include "stations/hsms/adapters/asio_io.h"
 
+#include <poll.h>
+
 #include <utility>
 
 #include "platform/net/dial.h"
@@ -75,6 +77,7 @@ class TcpListener final : public Io::Socket {
     if (!error) std::ignore = acceptor.set_option(ip::tcp::acceptor::reuse_address(true), error);
     if (!error) std::ignore = acceptor.bind(at, error);
     if (!error) std::ignore = acceptor.listen(ip::tcp::acceptor::max_listen_connections, error);
+    if (!error) std::ignore = acceptor.non_blocking(true, error);
     if (error) return error;
     net::close_on_exec(acceptor.native_handle());
     accept(state_);
@@ -99,12 +102,26 @@ class TcpListener final : public Io::Socket {
     return !error && parse_address(peer) == remote.address();
   }
 
+  /// Replaces a connection that the peer has already closed with the next one in the backlog. After
+  /// a stall, serving abandoned attempts in turn would make every new attempt time out as well.
+  static void skip_abandoned(ip::tcp::acceptor& acceptor, ip::tcp::socket& socket) {
+    for (int left = ip::tcp::acceptor::max_listen_connections; left > 0; --left) {
+      pollfd closed{socket.native_handle(), POLLRDHUP, 0};
+      if (::poll(&closed, 1, 0) <= 0) return;
+      boost::system::error_code error;
+      ip::tcp::socket next = acceptor.accept(error);
+      if (error) return;
+      socket = std::move(next);
+    }
+  }
+
   static void accept(const std::shared_ptr<State>& state) {
     state->acceptor.async_accept(
         [weak = std::weak_ptr(state)](const boost::system::error_code& error,
                                       ip::tcp::socket socket) {
           const auto self = weak.lock();
           if (!self || error == boost::asio::error::operation_aborted) return;
+          if (!error) skip_abandoned(self->acceptor, socket);
           if (!error && (self->peer.empty() || is_from(socket, self->peer))) {
             self->on_accepted(std::make_unique<TcpStream>(std::move(socket)));
           }

@@ -117,6 +117,16 @@ class TstHsmsLink : public QObject {
   }
 
  private slots:
+  void abandonedAttemptsInTheBacklog_areSkipped() {
+    const Echo equipment(runtime_);
+    const Bytes select_request{0, 0, 0, 10, 0xff, 0xff, 0, 0, 0, 1, 0, 0, 0, 1};
+    for (int i = 0; i < 20; ++i) stranger(equipment.link->port(), select_request).close();
+    const tcp::socket waiting = stranger(equipment.link->port(), select_request);
+    QVERIFY(run_until(runtime_, [&] { return waiting.available() > 0; }));
+    QCOMPARE(equipment.selections, 1);
+    QVERIFY(equipment.link->is_selected());
+  }
+
   void hostAndEquipment_talk_andTheLinkComesBackAThousandTimes() {
     Echo equipment(runtime_);
     for (int i = 0; i < 1000; ++i) {
