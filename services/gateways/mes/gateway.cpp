@@ -237,10 +237,18 @@ task::Task<HttpResponse> MesGateway::get_lot(Call call) {
 }
 
 task::Task<HttpResponse> MesGateway::get_station(Call call) {
+  return describe_station(std::move(call), {});
+}
+
+task::Task<HttpResponse> MesGateway::describe_station(Call call, Message::List may_start) {
   scheduling::StationDetail::Question question;
   question.station = call.said.text("station");
   const auto station = co_await ask_scheduling<scheduling::StationDetail>(std::move(question));
-  if (station) co_return described(call.operation, 200, *station);
+  if (station) {
+    Message body = wire::to_message(*station);
+    if (!may_start.empty()) body.set("may_start", std::move(may_start));
+    co_return described(call.operation, 200, body);
+  }
   const std::uint32_t level = co_await tools::plant_level(process_);
   co_return unanswered(station.error(), level < dispatch::limits::kLevelOfProcessRules ? 422 : 404);
 }

@@ -88,6 +88,8 @@ class MesGateway {
   task::Task<Result<scheduling::LotDetail>> ask_lot(std::string lot);
   /// Returns the response to a refusal that was caused by the login or the service's state.
   task::Task<std::optional<HttpResponse>> refused_by_plant(Error refusal, bool was_logged_in);
+  /// `may_start` lists the jobs that a command came too late to stop.
+  task::Task<HttpResponse> describe_station(Call call, wire::Message::List may_start);
   task::Task<wire::Message> service_list();
   /// Why no command would be taken now; empty: it would.
   task::Task<std::string> why_not_serving();

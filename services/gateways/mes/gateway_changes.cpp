@@ -180,7 +180,8 @@ task::Task<HttpResponse> MesGateway::change_station(Call call) {
   const Result<Message> done =
       co_await in_time(process_, send_command(process_, command, call.request_id, person));
   if (!done && done.error().code != Errc::kRefused) co_return problem(done.error());
-  HttpResponse current = co_await get_station(std::move(call));
+  Message::List may_start = done ? done->list("may_start") : Message::List();
+  HttpResponse current = co_await describe_station(std::move(call), std::move(may_start));
   if (done || current.status == 404) co_return current;
   const std::optional<HttpResponse> refused =
       co_await refused_by_plant(done.error(), person.logged_in());

@@ -66,6 +66,12 @@ struct IsSoAlready {
              return done.step == skip.step && done.skip_reason == skip.reason;
            });
   }
+  bool operator()(const dispatch::DedicateLot& dedicate) const {
+    const auto known = std::ranges::find(lot.dedications, std::int64_t{dedicate.step},
+                                         &scheduling::LotDetail::Dedication::step);
+    if (known != lot.dedications.end()) return known->station == dedicate.station;
+    return dedicate.station.empty() && !lot.finished_ms && dedicate.step <= lot.steps;
+  }
   bool operator()(const auto&) const { return false; }
 };
 

@@ -107,6 +107,34 @@ class TstWaferHistory : public QObject {
     }
     QCOMPARE(shown == plant.truth, level == 4);
   }
+
+  void skippedStep_isShownAndNotCounted_evenFromTheArchive() {
+    TracedPlant plant;
+    plant.apply(dispatch::UseLevel{4});
+    plant.apply(dispatch::KeepArchive{{1, 2, dispatch::limits::kYear}});
+    for (const char* name : {"K", "L"}) {
+      plant.apply(dispatch::ReleaseLots{"A", 1, name});
+      plant.apply(dispatch::HoldLot{name, "test", 2});
+      plant.finish_orders();
+      plant.apply(dispatch::SkipStep{name, 2, "not needed"});
+      plant.apply(dispatch::ReleaseHold{name, 0});
+      plant.apply(dispatch::HoldLot{name, "test", 5});
+      plant.finish_orders();
+      plant.apply(dispatch::CancelLot{name, "test"});
+    }
+    plant.apply(dispatch::Tick{});
+    QVERIFY(plant.book().lot("K") == nullptr);
+
+    const QTemporaryDir folder;
+    const auto archive = scheduling::LotArchiveFile::open(folder.filePath("lots.db").toStdString());
+    QVERIFY(archive && (*archive)->add(plant.state.take_archived()));
+    const auto lot = scheduling::show_lot({plant.state, archive->get()}, "K").value();
+    QCOMPARE(lot.history.size(), 4U);
+    QVERIFY(lot.history[1].is_skipped() && lot.history[1].key.empty());
+    QCOMPARE(lot.history[1].skip_reason, "not needed");
+    QCOMPARE(lot.steps_done, 3);
+    QCOMPARE(lot.steps_skipped, 1);
+  }
 };
 
 QTEST_GUILESS_MAIN(TstWaferHistory)
