@@ -21,7 +21,7 @@ struct ListOptions {
   scheduling::Page page;
 };
 
-void print_lots(const Context& context, const scheduling::Lots& answer) {
+void print_lots(const Context& context, const scheduling::Lots& answer, bool is_page) {
   Table table(
       "LOT|PRODUCT|>WAFERS|CARRIER|STATE|STEP|>MOVES|PRIORITY|>DUE|STATION|AREA|>STARTED|>ENDED|"
       "HOLD REASON");
@@ -32,7 +32,7 @@ void print_lots(const Context& context, const scheduling::Lots& answer) {
                plant_cell(lot.finished_ms), cell(lot.hold_reason)});
   }
   if (!table.empty()) context.printer->table(table);
-  context.line(count_text(static_cast<std::int64_t>(answer.lots.size()), "lot", "lots") +
+  context.line(count_text(is_page ? answer.total : std::ssize(answer.lots), "lot", "lots") +
                (answer.over ? " in WIP" : "") + ", plant time " + plant_cell(answer.plant_time_ms));
   if (answer.over.value_or(0) > 0) {
     context.line(count_text(*answer.over, "completed or closed lot", "completed or closed lots") +
@@ -64,7 +64,7 @@ task::Task<Exit> list_lots(Context context, ListOptions options) {
                        answer->lots.end() - static_cast<std::ptrdiff_t>(options.last));
   }
   if (context.json) context.line(wire::to_message(*answer).to_json());
-  if (!context.json) print_lots(context, *answer);
+  if (!context.json) print_lots(context, *answer, fetched < answer->total);
   if (!context.json) print_page_note(context, question.offset, fetched, answer->total);
   co_return Exit::kOk;
 }
