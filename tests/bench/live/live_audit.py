@@ -108,5 +108,5 @@ def check_lot(visits: list[Visit], jobs: list[Job], detail: Any) -> Iterator[str
     for (before, after), visit in zip(itertools.pairwise(history), visits[1:]):
         if after["started_ms"] - before["completed_ms"] < visit.wait_before_ms - 1:
             yield f"step {visit.step} started during its timed wait"
-    if detail["holds"]:
+    if detail.get("holds"):
         yield f"on hold: {detail['holds']}"

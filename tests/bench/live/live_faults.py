@@ -63,9 +63,10 @@ def isolate_site(plant: LivePlant, turn: int) -> str:
     members = [f"{service}-{site}" for service in SERVICES]
     port = plant.config["sites"][0]["port"]
     with packet_filter(*(f"ip {address} 127.0.0.{site} tcp {end} {port} drop" for address in ("saddr", "daddr") for end in ("sport", "dport"))):
-        until(f"site {site} is excluded", lambda: len(plant.query("--site", str(other), "sites")[0]["members"]) < len(SITES), TIMEOUT_S, 0.3)
+        until(f"site {site} is excluded", lambda: site not in plant.view(other), TIMEOUT_S, 0.3)
     until(f"the members of site {site} have exited", lambda: set(members) <= set(plant.exited()))
     plant.stop(members)
+    until(f"site {site} has rejoined", lambda: site in plant.view(other), TIMEOUT_S, 0.1)
     return f"cut off site {site}"
 
 

@@ -53,8 +53,13 @@ class LivePlant(Plant):
             self.start("stations", "cohort-station", "--all")
         if sites := [site for site in SITES if f"daemon-{site}" not in self.running]:
             self.start_daemons(sites)
-        for service in SERVICES:
-            self.start_services([service], [site for site in SITES if f"{service}-{site}" not in self.running])
+            self.start_services([service for service in SERVICES if all(f"{service}-{site}" not in self.running for site in sites)], sites)
+        for site in SITES:
+            self.start_services([service for service in SERVICES if f"{service}-{site}" not in self.running], [site])
+
+    def view(self, site: int) -> list[int]:
+        """Returns the sites in the given site's view."""
+        return [member["site"] for member in self.query("--site", str(site), "sites")[0]["members"]]
 
     def wait_for_readings(self) -> None:
         carriers = {family["name"] for family in self.config["fab"]["families"] if "vehicles" in family}
