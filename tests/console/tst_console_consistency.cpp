@@ -293,6 +293,10 @@ class TstConsoleConsistency : public QObject {
     emit bench.source.answered({bench.source.questions.last().number, {}, states});
     QCOMPARE(lane->accessibleName(),
              u"Jobs completed: 0 since 12:00, availability 50.0 % (state unknown for 2.0 h)");
+    figures.plantMs += kHourMs;
+    figures.stations[1].stateSinceMs = figures.plantMs;
+    bench.window.apply({heardAt(80, figures)});
+    QVERIFY(lane->accessibleName().endsWith(u"66.7 % (state unknown for 2.0 h)"));
   }
 
   void schedule_marksUnknownTime() {
@@ -308,6 +312,19 @@ class TstConsoleConsistency : public QObject {
     };
     QVERIFY(picture(5) == picture(6));
     QVERIFY(picture(5) != picture(1));
+  }
+
+  void schedule_zoomsByKey() {
+    Bench bench;
+    bench.window.resize(1920, 1080);
+    bench.window.apply(plantWith({}));
+    bench.window.goTo(QStringLiteral("lots"));
+    QVERIFY(QTest::qWaitForWindowActive(&bench.window));
+    auto* const schedule = bench.window.page(QStringLiteral("lots"))->findChild<StationGantt*>();
+    schedule->setFocus();
+    const QImage before = schedule->grab().toImage();
+    QTest::keyClick(schedule, Qt::Key_Minus);
+    QVERIFY(schedule->grab().toImage() != before);
   }
 
   void jobPastItsExpectedEnd_hasNoTimeLeft() {
@@ -516,6 +533,7 @@ class TstConsoleConsistency : public QObject {
     QVERIFY(offers("incidents", "station.ETC1.1", "Acknowledge"));
     PlantAlarm acknowledged = breakdown(60);
     acknowledged.state = PlantAlarmState::kAcknowledged;
+    acknowledged.acknowledgedBy = QStringLiteral("anna");
     bench.window.apply({alarmsAt(80, {acknowledged})});
     QVERIFY(!offers("incidents", "station.ETC1.1", "Acknowledge"));
     QVERIFY(!offers("incidents", "station.ETC1.1", "Show related"));

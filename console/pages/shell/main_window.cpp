@@ -260,8 +260,8 @@ void MainWindow::refresh() {
   strips_.alarms->present(live, snapshot_.past.has_value());
   strips_.state->present(snapshot_);
   strips_.command->present(live);
-  // The state banner shares the line, and gives up room only for the result of a command.
-  strips_.command->setVisible(strips_.state->isHidden() || strips_.command->showsCommand());
+  // The banner of a past state needs the whole line, and shares it only with a command result.
+  strips_.command->setVisible(!snapshot_.past || strips_.command->showsCommand());
   strips_.status->present(snapshot_, source_->lagMs());
   for (const Screen& screen : std::as_const(screens_)) screen.page->follow(snapshot_);
   rail_->present(snapshot_);

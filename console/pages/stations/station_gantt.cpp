@@ -310,6 +310,14 @@ void StationGantt::paintBar(QPainter& painter, const PlanBar& bar, const QRectF&
   painter.drawText(text, int(Qt::AlignVCenter | Qt::AlignLeft), label);
 }
 
+/// Claims the zoom keys, which the window also binds for the History screen.
+bool StationGantt::event(QEvent* event) {
+  if (event->type() != QEvent::ShortcutOverride) return QAbstractScrollArea::event(event);
+  const int key = static_cast<QKeyEvent*>(event)->key();
+  event->setAccepted(key == Qt::Key_Plus || key == Qt::Key_Minus);
+  return event->isAccepted();
+}
+
 void StationGantt::keyPressEvent(QKeyEvent* event) {
   switch (event->key()) {
     case Qt::Key_Left:

@@ -38,6 +38,7 @@ class StationGantt : public QAbstractScrollArea {
   void lotPicked(const QString& lot);
 
  protected:
+  bool event(QEvent* event) override;
   void paintEvent(QPaintEvent* event) override;
   void resizeEvent(QResizeEvent* event) override;
   void keyPressEvent(QKeyEvent* event) override;

@@ -49,6 +49,20 @@ TimeSpan trendSpan(const Snapshot& snapshot) {
   return {(to - length) * kNsPerMs, to * kNsPerMs};
 }
 
+/// Returns the state period that ended between two consecutive live snapshots, if any. The record
+/// also has this period, but is read only once a minute.
+std::optional<StatePeriod> endedPeriod(const Snapshot& before, const Snapshot& now,
+                                       const QString& station) {
+  const bool areConsecutive = before.shell == ShellState::kLive && now.shell == ShellState::kLive &&
+                              now.nowMs - before.nowMs <= 2 * now.state->plant.periodMs;
+  if (!areConsecutive) return std::nullopt;
+  const StationState* const old = findStation(*before.state, station);
+  const StationState* const current = findStation(*now.state, station);
+  if (old == nullptr || current == nullptr) return std::nullopt;
+  if (old->stateSinceMs == 0 || current->stateSinceMs <= old->stateSinceMs) return std::nullopt;
+  return StatePeriod{{old->stateSinceMs, current->stateSinceMs}, old->state, old->reason};
+}
+
 }  // namespace
 
 StationPane::StationPane(QWidget* parent)
@@ -124,6 +138,7 @@ void StationPane::setStation(const QString& station) {
 }
 
 void StationPane::present(const Snapshot& snapshot) {
+  if (const auto ended = endedPeriod(snapshot_, snapshot, station_)) periods_.append(*ended);
   snapshot_ = snapshot;
   if (station_.isEmpty()) return;
   showFacts();
