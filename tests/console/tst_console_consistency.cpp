@@ -25,6 +25,7 @@
 #include "console/models/lots/flow_figures.h"
 #include "console/models/lots/late_lots.h"
 #include "console/models/lots/lot_tables.h"
+#include "console/models/shell/missed_text.h"
 #include "console/models/shell/screen_notes.h"
 #include "console/models/shell/time_marks.h"
 #include "console/models/state/plan_time.h"
@@ -220,6 +221,17 @@ class TstConsoleConsistency : public QObject {
     QVERIFY(advice("site 1: connection refused").contains(u"log of cohortd"));
     QVERIFY(advice("it asked to leave").contains(u"was shut down"));
     QVERIFY(advice("site 1: silent").startsWith(u"Check the power"));
+  }
+
+  void missedFailure_endsWhenTheHostReturns() {
+    EarlierRead read;
+    read.missed.toMs = kStartMs + 100;
+    read.missed.sites = read.missed.absent = {3};
+    QList<PlantEvent> events = healthy() + gammaFails("silent");
+    events += heardAt(100, read);
+    QVERIFY(missedText(*fold(events), Zone::kUtc).contains(u"gamma failed and is still down"));
+    events += heardAt(200, SitesChange{3, {{1, 1}, {2, 1}, {3, 2}}, {}});
+    QVERIFY(missedText(*fold(events), Zone::kUtc).contains(u"gamma failed and recovered"));
   }
 
   void releasedHold_isClosed() {

@@ -16,7 +16,9 @@ QStringList missedParts(const PlantState& state) {
   const MissedEvents& missed = state.missed;
   QStringList parts;
   for (const int site : missed.sites) {
-    const bool isGone = missed.absent.contains(site);
+    const SiteState* const now = findSite(state, site);
+    const bool hasReturned = now != nullptr && now->inView && now->sinceMs > missed.toMs;
+    const bool isGone = missed.absent.contains(site) && !hasReturned;
     parts += (isGone ? tr("%1 failed and is still down") : tr("%1 failed and recovered"))
                  .arg(siteName(state, site));
   }
