@@ -67,6 +67,17 @@ class TstConsoleJobsAndRules : public QObject {
     QCOMPARE(text("ETC1"), u"Jobs completed: 0 since 13:30");
   }
 
+  void newsRestart_isDetectedWithoutItsFirstPosting() {
+    NewsRow before = postingAt(300, "lot.released");
+    NewsRow after = postingAt(60, "lot.released");
+    before.number = 90'000;
+    after.number = 400;
+    const PlantStatePtr state =
+        fold(plantWith({}) << heardAt(60, NewsItem{before}) << heardAt(61, NewsItem{after}));
+    QCOMPARE(state->news.size(), 2);
+    QCOMPARE(dayOf(*state, QStringLiteral("ETC1"), {}).knownFromMs, kPlantNowMs - kHourMs);
+  }
+
   void batch_isOneMovePerLot() {
     PlantState state = *fold(plantWith({}));
     state.news = {postingAt(90, "lot.released"),

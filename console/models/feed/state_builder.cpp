@@ -197,7 +197,11 @@ void StateBuilder::on(const NewsItem& item, qint64 atMs) {
   const quint64 last = state_.news.isEmpty()           ? 0
                        : state_.news.last().gapTo != 0 ? state_.news.last().gapTo
                                                        : state_.news.last().number;
-  const bool anew = item.row.number == 1 && last > 1 && !isKnown(state_.news, item.row);
+  // A restarted news service numbers its postings from 1. In a busy plant, the first ones are gone
+  // before the console has reconnected, so only a posting's time reveals the restart.
+  const bool isLater = last > 0 && item.row.atMs > state_.news.last().atMs + kSetBackMs;
+  const bool anew = item.row.number < last && (item.row.number == 1 || isLater) &&
+                    !isKnown(state_.news, item.row);
   if (item.row.number <= last && !anew) return;
   if (!anew && last != 0 && item.row.number > last + 1) {
     NewsRow gap;

@@ -109,7 +109,9 @@ void Plan::addPast() {
   const QList<NewsRow>& news = state_.news;
   qint64 knownFromMs = news.isEmpty() ? plantNowMs(state_) : plantAtUtc(state_, news.first().atMs);
   for (auto row = news.crbegin(); row != news.crend(); ++row) {
-    if (isNewsGap(*row)) knownFromMs = std::max(knownFromMs, plantAtUtc(state_, row->atMs));
+    const bool followsRestart = row + 1 != news.crend() && row[1].number > row->number;
+    if (isNewsGap(*row) || followsRestart)
+      knownFromMs = std::max(knownFromMs, plantAtUtc(state_, row->atMs));
     const bool ends = row->subject == u"lot.step-finished";
     if (!ends && row->subject != u"lot.step-started") continue;
     const QString station = fieldOf(*row, "station");
