@@ -115,7 +115,7 @@ Result<void> play(const std::filesystem::path& profile, stations::ServerOptions&
 
 /// Starts one station. Returns the process's exit status if that fails, and otherwise zero.
 int start(cohort::client::Loop& loop, const stations::FabFile& fab, const config::Station& station,
-          const CommandLine& line, RunningStation& running) {
+          const CommandLine& line, cohort::MonotonicTime clock_origin, RunningStation& running) {
   const auto folder = fab.plant.plant.data_directory / "stations" / station.name;
   const std::size_t log_bytes = config::limit_of_files(fab.plant, LogFile::kBytes);
   auto log =
@@ -126,6 +126,7 @@ int start(cohort::client::Loop& loop, const stations::FabFile& fab, const config
   running.log = std::move(*log);
   running.messages = std::move(*messages);
   stations::ServerOptions options = server_options(fab, station, line);
+  options.clock_origin = clock_origin;
   if (const auto played = play(station.profile, options); !played) {
     return fail(kExitUsage, played.error().text);
   }
@@ -149,9 +150,11 @@ int serve(const stations::FabFile& fab, const CommandLine& line) {
   const std::set<std::string> names(line.stations.begin(), line.stations.end());
   cohort::client::Loop loop;
   std::deque<RunningStation> running;
+  const cohort::MonotonicTime origin = cohort::net::Runtime::now();
   for (const config::Station& station : fab.plant.stations) {
     if (!line.all && !names.contains(station.name)) continue;
-    if (const int code = start(loop, fab, station, line, running.emplace_back())) return code;
+    const int code = start(loop, fab, station, line, origin, running.emplace_back());
+    if (code != 0) return code;
   }
   if (running.empty()) return fail(kExitUsage, line.config + ": the plant has no stations");
   loop.on_terminate([&running, &loop] {

@@ -29,6 +29,7 @@ struct Lab {
   std::uint16_t port = test::free_port();
   std::unique_ptr<StationServer> server;
   bool manages_recipes = true;
+  std::optional<MonotonicTime> clock_origin;
   std::size_t messages_of_stream_7 = 0;  ///< that came to the station
 
   /// Opens the station, also again on its port; false: it said why it does not open.
@@ -39,6 +40,7 @@ struct Lab {
     options.port = port;
     options.memory = folder.filePath("Me/memory.jsonl").toStdString();
     options.clock_factor = factor;
+    options.clock_origin = clock_origin;
     options.manages_recipes = manages_recipes;
     options.log_message = [this](const std::string& text) {
       if (text.starts_with("< S7")) ++messages_of_stream_7;
@@ -311,6 +313,16 @@ class TstStationLink : public QObject {
     lab.server.reset();
     QVERIFY(lab.run_until([&] { return failed.has_value(); }));
     QCOMPARE(*failed, Errc::kOutcomeUnknown);
+  }
+
+  void clockOrigin_appliesOnlyToANewStation() {
+    Lab lab;
+    for (const int hours : {1, 5}) {
+      lab.server.reset();
+      lab.clock_origin = net::Runtime::now() - std::chrono::hours(hours) - seconds(1);
+      QVERIFY(lab.open(1));
+      QCOMPARE(lab.server->clock().at(net::Runtime::wall_now()) / kPlantHour, 1);
+    }
   }
 
   void memory_inUse_refusesASecondProcess() {

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <functional>
+#include <optional>
 #include <string>
 
 #include "platform/base/result.h"
@@ -22,6 +23,9 @@ struct ServerOptions {
   /// Of the memory's newest file; then it goes on in another one (memory_file.h).
   std::size_t memory_file_bytes = limits::kMemoryFileBytes;
   double clock_factor = 1;
+  /// Plant time zero for a tool without job records; by default, when it opens. Tools that share an
+  /// origin keep their breakdown calendars aligned, however long each takes to open.
+  std::optional<MonotonicTime> clock_origin;
   /// What its first host meets, if the station plays a tool of another maker.
   std::uint16_t device = 0;
   std::string model;            ///< empty: its kind

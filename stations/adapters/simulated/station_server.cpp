@@ -233,7 +233,9 @@ std::vector<Reading> StationServer::readings() const {
 /// The clock goes on as if it had run all the time, also after a restart, and never back: a job
 /// that was on the machine is finished when it would have been.
 void StationServer::start_clock() {
-  const WallTime wall = net::Runtime::wall_now();
+  const MonotonicTime opened = net::Runtime::now();
+  clock_started_ = memory_.restored().clock ? opened : options_.clock_origin.value_or(opened);
+  const WallTime wall{net::Runtime::wall_now().ns - (opened - clock_started_).count()};
   PlantTime plant = 0;
   if (memory_.restored().clock) plant = memory_.restored().clock->at(wall);
   if (machine_->last_started() != nullptr) {
@@ -241,7 +243,6 @@ void StationServer::start_clock() {
   }
   clock_ = PlantClock(wall, plant, options_.clock_factor);
   memory_since_ = memory_.restored().since.ns == 0 ? wall : memory_.restored().since;
-  clock_started_ = net::Runtime::now();
   is_failure_told_ = has_failed();
   machine_->begin_upkeep(plant, options_.seed);
   memory_.append(memory_log::clock_line(clock_));
