@@ -50,7 +50,11 @@ class LivePlant(Plant):
     def start_missing(self) -> None:
         """Starts every process that is not running."""
         if "stations" not in self.running:
+            last = self.config["stations"][-1]
+            log = self.path("data", "stations", f"{last['name']}{last['count']}", "station.log")
+            before = read(log).rpartition("listens on")[0]
             self.start("stations", "cohort-station", "--all")
+            until("the stations are listening", lambda: read(log).rpartition("listens on")[0] not in ("", before), TIMEOUT_S, 0.2)
         if sites := [site for site in SITES if f"daemon-{site}" not in self.running]:
             self.start_daemons(sites)
             self.start_services([service for service in SERVICES if all(f"{service}-{site}" not in self.running for site in sites)], sites)
