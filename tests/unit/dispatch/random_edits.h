@@ -26,6 +26,24 @@ class RandomEdits {
     return model;
   }
 
+  template <typename T>
+  T one_of(std::initializer_list<T> values) {
+    return values.begin()[index_in(values)];
+  }
+  std::size_t index_in(const auto& list) { return random_.below(list.size()); }
+  auto& pick(auto& list) { return list[index_in(list)]; }
+  /// Returns an unused name. Half of the generated names have the maximum length.
+  std::string new_name() {
+    const std::string number = std::to_string(++name_count_);
+    const std::size_t padding =
+        random_.chance(0.5) ? 1 : stations::limits::kNameBytes - number.size();
+    return std::string(padding, 'n') + number;
+  }
+  std::int64_t boundary_number() {
+    using Limits = std::numeric_limits<std::int64_t>;
+    return one_of<std::int64_t>({Limits::min(), -1, 0, 1, 100'000, Limits::max()});
+  }
+
   /// Returns the model with a process rule added or removed.
   stations::PlantModel edit_process_rules(stations::PlantModel model) {
     constexpr stations::PlantTime kHour = stations::kPlantHour;
@@ -55,24 +73,6 @@ class RandomEdits {
       family.setup_table = {{{"", recipe.setup, kHour}}, count, random_.chance(0.5)};
     }
     return model;
-  }
-
-  template <typename T>
-  T one_of(std::initializer_list<T> values) {
-    return values.begin()[index_in(values)];
-  }
-  std::size_t index_in(const auto& list) { return random_.below(list.size()); }
-  auto& pick(auto& list) { return list[index_in(list)]; }
-  /// Returns an unused name. Half of the generated names have the maximum length.
-  std::string new_name() {
-    const std::string number = std::to_string(++name_count_);
-    const std::size_t padding =
-        random_.chance(0.5) ? 1 : stations::limits::kNameBytes - number.size();
-    return std::string(padding, 'n') + number;
-  }
-  std::int64_t boundary_number() {
-    using Limits = std::numeric_limits<std::int64_t>;
-    return one_of<std::int64_t>({Limits::min(), -1, 0, 1, 100'000, Limits::max()});
   }
 
  private:
