@@ -63,7 +63,10 @@ void ForecastFab::add_steps(const stations::Route& route) {
   }
   for (const auto& [number, rule] : route.step_rules) {
     steps[first + number - 1].rule = rule;
-    if (rule.same_tool_as != 0) steps[first + rule.same_tool_as - 1].dedicates = true;
+    if (rule.same_tool_as != 0) {
+      steps[first + rule.same_tool_as - 1].dedicates = true;
+      dedicated_steps[first + rule.same_tool_as - 1].push_back(number);
+    }
     if (rule.rework.route_steps > 0) {
       steps[first + number - 1 + rule.rework.route_steps].returns_to = rule.rework.to_step;
     }

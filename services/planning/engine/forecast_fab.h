@@ -46,6 +46,8 @@ struct ForecastFab {
   std::map<std::pair<std::string, std::uint32_t>, std::uint16_t> route_numbers;
   simulation::PlantFab plant;
   std::vector<Step> steps;
+  /// For each fab step that dedicates, the numbers of the steps that need its tool.
+  std::map<std::size_t, std::vector<std::uint16_t>> dedicated_steps;
   std::vector<const dispatch::BookStation*> tools;  ///< In the engine's order; null for vehicles.
   std::vector<std::uint32_t> first_tools;           ///< The first tool of each family.
   /// For each recipe, whether each tool of its family is qualified. Empty if all are.

@@ -157,6 +157,8 @@ std::optional<LotScript::Breakdown> LotScript::next_breakdown(std::uint32_t tool
 void LotScript::on_arrival(simulation::Arrival& arrival, Ms now) {
   Lot& lot = lots_[arrival.lot];
   enter(lot, Phase::kQueued, now);
+  // At a queue-time gate, the wait counts from the previous track-out.
+  if (!step_of(lot).starts_limit) lot.wait_from = now;
   set_upstream_of(lot, lot.step + 1);
   if (lot.has_manual_dedications || step_of(lot).rule.same_tool_as != 0) {
     const auto& dedications = details_of(lot).dedications;
@@ -217,8 +219,7 @@ Ms LotScript::transfer_ms(const Lot& lot, std::size_t from_area) {
 }
 
 void LotScript::dedicate(const Lot& lot, std::uint16_t tool) {
-  for (std::uint16_t later = lot.step + 1U; later <= lot.last_step; ++later) {
-    if (fab_.steps[lot.first_step + later - 1].rule.same_tool_as != lot.step) continue;
+  for (const std::uint16_t later : fab_.dedicated_steps.at(lot.fab_step())) {
     details_of(lot).dedications[later] = tool;
   }
 }

@@ -280,7 +280,10 @@ void Dispatcher::join_queue(Group& group, const Waiting& lot) {
     batch.wafers += lot.wafers;
   } else {
     if (lot.setup != 0) changeovers_.on_lot_queued(lot.setup);
-    is_live_ ? group.queue.insert_by_wait(lot) : group.queue.insert(lot);
+    // insert() is faster, and gives the same order if the lot goes last.
+    const bool may_tie =
+        is_live_ && !group.queue.empty() && group.queue.end()[-1].order >= lot.order;
+    may_tie ? group.queue.insert_by_wait(lot) : group.queue.insert(lot);
   }
 }
 

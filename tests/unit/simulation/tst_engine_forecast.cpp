@@ -83,7 +83,9 @@ planning::PlantCut cut_after(sim::Ms time, dispatch::Policy policy = dispatch::P
   bool is_running = plant.command(dispatch::ReleasePlan{.seed = 1}).has_value();
   while (is_running && plant.now_ms() < time) is_running = plant.next(time).value_or(false);
   QTest::qVerify(is_running, "the plant runs", "", __FILE__, __LINE__);
-  return {plant.book(), plant.now_ms()};
+  dispatch::Book book = plant.book().book();
+  book.past = {};  // A live plant's cut has no closed lots.
+  return {dispatch::PlantBook(std::move(book)), plant.now_ms()};
 }
 
 sim::Ms total_of(const ForecastLots& lots, auto member) {
