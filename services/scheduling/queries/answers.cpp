@@ -259,8 +259,7 @@ LotRow row_of(const Book& book, const Lot& lot) {
   row.state = text_of(lot.state);
   row.step = lot.step;
   row.steps_skipped = lot.flow.skipped_steps;
-  const auto recorded = static_cast<std::int64_t>(lot.earlier.steps + lot.history.size());
-  row.steps_done = std::min(row.step - 1, recorded - row.steps_skipped);
+  row.steps_done = std::max<std::int64_t>(0, row.step - 1 - row.steps_skipped);
   row.wait_until_ms = lot.flow.wait_until_ms;
   row.pass = lot.pass;
   row.priority = text_of(lot.priority);

@@ -267,7 +267,7 @@ class TstMesGateway : public QObject {
     post(1, "", {}, start, 409);
     for (int repeat = 0; repeat < 2; ++repeat) {
       lot = change("L", "skip-step", {{"step", 2}, {"reason", "x"}}, 200);
-      QVERIFY(lot["step"] == 3 && lot["steps_done"] == 0);
+      QVERIFY(lot["step"] == 3 && lot["steps_done"] == 1);
       QVERIFY(lot["history"].back()["skip_reason"] == "x (host)");
       lot = change("L", "dedicate", {{"step", 5}, {"station", "Mb"}, {"reason", "x"}}, 200);
       QVERIFY(lot["dedications"][0]["station"] == "Mb");

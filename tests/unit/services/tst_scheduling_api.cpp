@@ -59,10 +59,11 @@ class TstSchedulingApi : public QObject {
         dispatch::PlantBook(test::mini_fab(), dispatch::Policy::kFifo));
     for (int i = 0; i < 2; ++i) state.apply(dispatch::ReleaseLots{"Pa", 60, ""}, 0);
     wire::Message question = wire::Message().set("question", "transport");
-    QCOMPARE(scheduling::answer_from(state, question).integer("waiting_omitted"), 19);
+    // The vehicle has taken three lots.
+    QCOMPARE(scheduling::answer_from(state, question).integer("waiting_omitted"), 17);
     question.set("question", "waiting").set("offset", 100);
     const auto rest = scheduling::answer_from(state, question).list("waiting");
-    QCOMPARE(rest.size(), 19U);
+    QCOMPARE(rest.size(), 17U);
     QCOMPARE(rest.back().text("lot"), "Pa-120");
     for (const char* list : {"lots", "stations", "orders", "waiting"}) {
       question.set("question", list).set("offset", INT64_MAX).set("limit", INT64_MAX);
