@@ -20,6 +20,8 @@ namespace {
 /// A drill without a kill ends by itself.
 constexpr Duration kDrillPause = seconds(30);
 constexpr Duration kAnnouncePause = millis(50);
+/// Time for the previous owner to close its link, because a station refuses a second host.
+constexpr Duration kLinkHandoverDelay = millis(20);
 constexpr Duration kRoomPollInterval = millis(500);
 
 bool is_noted_as_started(const stations::ToolNotes& notes, const std::string& key) {
@@ -269,8 +271,8 @@ task::Task<client::Message> StationService::end_of(Order order, stations::Equipm
 task::Task<std::optional<client::Message>> StationService::take_turn(Order order,
                                                                      stations::Equipment* station) {
   std::optional<std::int64_t> since = order.permit_memory_ns;
-  if (since == 0 && PersistentLinks::connects_per_order(*station) &&
-      !(order.needs_permit && links_.may_linger_elsewhere(order.station))) {
+  const bool takes_link = order.needs_permit && links_.may_linger_elsewhere(order.station);
+  if (since == 0 && PersistentLinks::connects_per_order(*station) && !takes_link) {
     std::function<bool()> goes_on = [this, order] { return is_worth_asking(order); };
     since = co_await memory_since(member_.process(), *station, order.key, std::move(goes_on),
                                   hindrances_of(order));
@@ -280,6 +282,7 @@ task::Task<std::optional<client::Message>> StationService::take_turn(Order order
   if (claim == Claim::kDone) co_return table_.find(order.key)->result;
   if (claim == Claim::kClosed)
     co_return refused_result("the connection to the site daemon is closed");
+  if (takes_link) co_await member_.process().scheduler().sleep_for(kLinkHandoverDelay);
   co_return std::nullopt;
 }
 

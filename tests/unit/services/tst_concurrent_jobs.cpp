@@ -22,7 +22,7 @@ struct LithoBay {
     stations::Recipe& recipe = model.recipes[model.routes.front().steps.front()];
     recipe.process_ms = process_ms;
     recipe.cascade_ms = cascade_ms;
-    for (stations::Family& family : model.families) family.maintenance.clear();
+    model.families[recipe.family].setup = {};
     for (int copy = 0; copy < copies; ++copy) {
       stations::Station station = *model.station("Me");
       station.name += std::to_string(copy);

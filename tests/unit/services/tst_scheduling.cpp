@@ -183,7 +183,12 @@ class TstScheduling : public QObject {
     for (const auto& [name, machine] : machines_->all()) {
       QCOMPARE(machine.duplicates_refused(), std::uint64_t{0});
     }
-    plant_->run(seconds(1));
+    QVERIFY(plant_->run_until([this] {
+      return std::ranges::all_of(schedulers_, [this](const auto& member) {
+        return !member->app->alive() ||
+               member->service->state().position() == a_scheduler()->service->state().position();
+      });
+    }));
     const std::uint64_t digest = a_scheduler()->service->state().book().digest();
     for (const auto& member : schedulers_) {
       if (!member->app->alive()) continue;
