@@ -392,6 +392,7 @@ void FabReader::note_model_faults(Reader& fab) {
     const bool stands_there = place != places_.end();
     Reader& reader = stands_there ? place->second : fab;
     const std::string& key = stands_there ? fault.key : fault.list;
+    if (key == "queue_limits" && reader.has_fault_below(reader.full_key("step_rules"))) continue;
     if (!reader.has_fault(key)) reader.fault(key, fault.what, fault.allowed);
   }
 }

@@ -63,6 +63,21 @@ class StarterPlantTest(unittest.TestCase):
             self.assertIn(f"warning: service '{service}' is missing, so {stations} will", self.run_command("cohort plant check my-plant.toml").stderr)
             self.assertEqual(self.missing_services(), [service])
 
+    def test_unlisted_setup_is_reported(self) -> None:
+        self.file.write_text(self.file.read_text().replace("minutes = 75", 'minutes = 75, setup = "CF4"'))
+        self.assertIn("setup 'CF4' of recipe etch-oxide takes no time", self.run_command("cohort plant check my-plant.toml").stderr)
+
+    def test_conversion_writes_files_only_on_success(self) -> None:
+        self.assertIn("already a live plant", self.run_command("cohort plant convert my-plant.toml --output live.toml", 2).stderr)
+        self.run_command("cohort simulate my-plant.toml --write-plant model.toml")
+        convert = "cohort plant convert model.toml --output live.toml "
+        for options, status in (("--strict", 2), ("--lots ./live.toml", 2), ("--lots model.toml", 2), ("--lots missing/lots.csv", 1)):
+            self.run_command(convert + options, status)
+            self.assertFalse((self.folder / "live.toml").exists())
+        summary = json.loads(self.run_command(convert + "--lots lots.csv --days 7 --json").stdout)
+        self.assertEqual(summary["starts"], len((self.folder / "lots.csv").read_text().splitlines()) - 1)
+        self.run_command("cohort plant check --strict live.toml")
+
     def test_plant_without_services_is_valid_and_only_needed_services_are_reported(self):
         text = self.file.read_text().replace('kind = "track"', 'kind = "etcher"')
         self.file.write_text(text[text.index("[plant]"):])

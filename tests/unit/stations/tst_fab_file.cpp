@@ -121,8 +121,8 @@ class TstFabFile : public QObject {
     row("a name twice", with("name = \"Pb\"", "name = \"Pa\""),
         "key 'fab.products[2].name': 'Pa' is a duplicate; allowed: a unique name");
     row("unknown key", with("minutes = 225", "minutes = 225\nspeed = 1"),
-        "key 'fab.recipes[1].speed': is unknown; allowed: family, measures, minutes, "
-        "mixes_products, name, parameters");
+        "key 'fab.recipes[1].speed': is unknown; allowed: cascade_minutes, family, max_lots, "
+        "measures, min_lots, minutes, mixes_products, name, parameters");
     row("unknown parameter", with("minutes = 225", "minutes = 225\nparameters = { spin = 1 }"),
         "key 'fab.recipes[1].parameters.spin': is unknown; allowed: flow, temperature");
     row("parameter out of range",
