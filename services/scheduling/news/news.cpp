@@ -8,6 +8,7 @@
 #include "services/dispatch/types/limits.h"
 #include "services/news/api.h"
 #include "services/scheduling/queries/answers.h"
+#include "services/scheduling/queries/stranded_vehicles.h"
 
 namespace cohort::services::scheduling {
 
@@ -207,6 +208,7 @@ void PostedRows::add_stations(const Book& book, const dispatch::ChangedRows& cha
     std::iota(indices.begin(), indices.end(), std::size_t{0});
   }
   remarks_.add_changed(book, indices);
+  add_stranded_vehicles(book, changed.lots, indices);
   for (const std::size_t index : indices) {
     // Readers take the first station after the start of a snapshot as the end of its lots.
     if (index >= next_station_) continue;

@@ -6,6 +6,7 @@
 
 #include "services/dispatch/report.h"
 #include "services/scheduling/queries/answers.h"
+#include "services/scheduling/queries/stranded_vehicles.h"
 
 namespace cohort::services::scheduling {
 namespace {
@@ -64,6 +65,7 @@ void RemarkTracker::add_changed(const dispatch::Book& book, std::vector<std::siz
 
 void RowLog::record(const dispatch::Book& book, RowCursor now, dispatch::ChangedRows changed) {
   remarks_.add_changed(book, changed.stations);
+  add_stranded_vehicles(book, changed.lots, changed.stations);
   const bool has_gap = std::exchange(end_, now) != RowCursor{now.life, now.position - 1};
   if (changed.all || has_gap) {
     entries_.clear();
