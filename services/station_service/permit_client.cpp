@@ -17,6 +17,11 @@ constexpr Duration kClosedPollInterval = seconds(1);
 /// The wait for a permit's status is limited, because the job may be running unattended.
 constexpr Duration kPermitStatusTimeout = seconds(30);
 constexpr Duration kPermitStatusRetryDelay = millis(200);
+/// Without a limit, a burst of requests could all time out in scheduling's queue, again and again.
+constexpr std::size_t kMaxPermitRequests = 16;
+/// The wait for a free slot counts against the permit's lifetime.
+constexpr Duration kMaxPermitSlotWait = seconds(1);
+constexpr Duration kPermitSlotPollInterval = millis(20);
 
 task::Task<Result<PermitReply>> call_scheduling(client::Process& process, PermitRequest request) {
   const Result<client::GroupView> view = co_await process.look_up(kSchedulingGroup);
@@ -54,6 +59,7 @@ struct PermitClient::State {
   std::function<void(const std::string& key)> on_closed;
   std::map<std::string, Tracked> orders = {};
   bool stopped = false;
+  std::size_t permit_requests = 0;  ///< Number of requests in flight.
   /// True once the scheduling service is known to support kPermitEntry.
   bool has_seen_permits = false;
 };
@@ -114,8 +120,17 @@ void PermitClient::untrack(const Order& order) {
 }
 
 task::Task<Result<void>> PermitClient::acquire(Order order, std::int64_t memory_since_ns) {
+  task::Scheduler& scheduler = state_->process.scheduler();
+  const MonotonicTime deadline = scheduler.now() + kMaxPermitSlotWait;
+  while (state_->permit_requests >= kMaxPermitRequests) {
+    co_await scheduler.sleep_for(kPermitSlotPollInterval);
+    if (scheduler.now() < deadline) continue;
+    co_return make_error(Errc::kLimit, "waiting for a start permit: scheduling is busy");
+  }
   PermitRequest request{"permit", order.number, order.key, memory_since_ns};
+  ++state_->permit_requests;
   const auto answer = co_await call_scheduling(state_->process, std::move(request));
+  --state_->permit_requests;
   if (!answer) {
     co_return make_error(answer.error().code,
                          "no start permit from scheduling: " + answer.error().text);

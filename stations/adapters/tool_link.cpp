@@ -29,15 +29,22 @@ constexpr std::size_t kMaxEarlyMessages = 1'000;
 constexpr Duration kEarlyAckDelay = seconds(1);
 /// Idle timeout of a lingering link. Beyond it, link tests cost more than a new connection.
 constexpr Duration kLingerTimeout = seconds(60);
+/// Link test interval and T6 of a lingering link. Its station may share a process with hundreds of
+/// others, whose links would all break in one slow moment.
+constexpr Duration kLingerTestInterval = seconds(10);
 constexpr const char* kOwnedElsewhere = "another member of the service owns the station's link";
 
-hsms::Timers timers_of(const LinkRules& rules) {
+hsms::Timers timers_of(const LinkRules& rules, bool lingers) {
   hsms::Timers timers;
   timers.reply = rules.reply;
   timers.separation = rules.separation;
   timers.control = rules.control;
   timers.byte = rules.intercharacter;
   timers.linktest = rules.linktest;
+  if (lingers && !rules.persistent && rules.linktest > Duration(0)) {
+    timers.control = std::max(rules.control, kLingerTestInterval);
+    timers.linktest = std::max(rules.linktest, kLingerTestInterval);
+  }
   return timers;
 }
 
@@ -106,7 +113,9 @@ MonotonicTime ToolLink::idle_deadline() const {
 }
 
 void ToolLink::set_linger(bool lingers) {
-  if (std::exchange(lingers_, lingers) && !lingers) idle_since_ -= options_.idle;
+  if (std::exchange(lingers_, lingers) == lingers) return;
+  if (!lingers) idle_since_ -= options_.idle;
+  if (link_ && profile_) link_->set_timers(timers_of(profile_->link, lingers_));
   set_timer();
 }
 
@@ -144,7 +153,7 @@ void ToolLink::open() {
   link_options.address = options_.address;
   link_options.port = options_.port;
   link_options.session.timers = initial_timers(options_, is_background_);
-  if (profile_) link_options.session.timers = timers_of(profile_->link);
+  if (profile_) link_options.session.timers = timers_of(profile_->link, lingers_);
   if (profile_) link_options.session.device = profile_->link.device;
   const bool is_passive = profile_ && profile_->link.tool_connects;
   if (is_passive) {
@@ -256,7 +265,7 @@ void ToolLink::on_model() {
 
 void ToolLink::go_online() {
   if (is_owned_elsewhere()) return drop(kOwnedElsewhere);
-  link_->set_timers(timers_of(profile_->link));
+  link_->set_timers(timers_of(profile_->link, lingers_));
   if (!profile_->requests_online) return run_connect_steps();
   link_->ask({1, 17, true}, [this, alive = is_alive_](const Reply& reply) {
     if (*alive && stage_ == Stage::kIdentifying) on_online(reply);

@@ -29,6 +29,7 @@ constexpr Duration kLevelPeriod = millis(500);
 /// An order is resent if it has no result after this time, or twice its planned time if longer.
 constexpr dispatch::PlantTime kMinResultTimeout = 8 * stations::kPlantHour;
 constexpr Duration kAnswerMargin = seconds(10);
+constexpr std::size_t kMaxObstaclesInFlight = 8;
 
 /// Returns the run of a step, or nothing if the job did not complete.
 std::optional<sensors::Run> completed_run(const Driver& driver, const SchedulingState& state,
@@ -125,6 +126,11 @@ void Driver::look() {
 }
 
 void Driver::on_command(const dispatch::Command& command, const dispatch::ChangedRows& changed) {
+  if (const auto* const waits = std::get_if<dispatch::OrderWaits>(&command)) {
+    const auto own = obstacles_in_flight_.find(waits->order);
+    if (own != obstacles_in_flight_.end()) obstacles_in_flight_.erase(own);
+    send_obstacles();
+  }
   notices_.on_command(command);
   carrier_notices_.on_command(changed);
   look();
@@ -132,21 +138,32 @@ void Driver::on_command(const dispatch::Command& command, const dispatch::Change
 
 void Driver::order_started(std::uint64_t order, std::string remark) {
   if (!drives()) return;
+  pending_obstacles_.erase(order);
   remark.resize(std::min(remark.size(), dispatch::limits::kReasonBytes));
   tell_all(dispatch::OrderStarted{order, std::move(remark)});
 }
 
 void Driver::order_waits(std::uint64_t number, std::string reason) {
+  if (!drives() || !state_.book().book().orders.contains(number)) return;
+  pending_obstacles_[number] = cut_text(std::move(reason), dispatch::limits::kReasonBytes);
+  send_obstacles();
+}
+
+void Driver::send_obstacles() {
   const dispatch::Book& book = state_.book().book();
-  const auto order = book.orders.find(number);
-  if (!drives() || order == book.orders.end()) return;
-  if (!dispatch::supports_obstacles(book, order->second)) return;
-  reason = cut_text(std::move(reason), dispatch::limits::kReasonBytes);
-  // The job's start may be on its way to the book, and would clear the known obstacle.
-  const bool is_starting =
-      !order->second.started && order->second.start.state == dispatch::StartState::kPermitted;
-  if (!is_starting && is_known(order->second.station, reason)) return;
-  tell_all(dispatch::OrderWaits{number, std::move(reason)});
+  while (!pending_obstacles_.empty() && obstacles_in_flight_.size() < kMaxObstaclesInFlight) {
+    const auto [number, reason] = *pending_obstacles_.begin();
+    pending_obstacles_.erase(number);
+    const auto found = book.orders.find(number);
+    if (found == book.orders.end() || !dispatch::supports_obstacles(book, found->second)) continue;
+    const dispatch::Order& order = found->second;
+    // The job's start, or an earlier report, may be on its way to the book.
+    const bool may_change =
+        (!order.started && order.start.state == dispatch::StartState::kPermitted) ||
+        (reason.empty() && obstacles_in_flight_.contains(number));
+    if (!may_change && is_known(order.station, reason)) continue;
+    if (tell_all(dispatch::OrderWaits{number, reason})) obstacles_in_flight_.insert(number);
+  }
 }
 
 void Driver::carriers_refused(std::uint64_t move, std::string tool, std::string reason) {
@@ -162,12 +179,13 @@ bool Driver::is_known(const std::string& station, const std::string& obstacle) c
   return obstacle == (known == nullptr ? "" : known->reason);
 }
 
-void Driver::tell_all(const dispatch::Command& command) {
+bool Driver::tell_all(const dispatch::Command& command) {
   client::Destinations to;
   to.groups.push_back(member_.group());
   const Result<void> sent = member_.process().multicast(client::Order::kTotal, std::move(to),
                                                         kUpdateEntry, timed_change(command));
   if (!sent) member_.log("cannot send a job status update: " + sent.error().text);
+  return sent.has_value();
 }
 
 client::Message Driver::timed_change(const dispatch::Command& command) {

@@ -7,6 +7,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <set>
 
@@ -71,8 +72,10 @@ class Driver {
   task::Task<void> follow_level(std::shared_ptr<Shared> shared);
   task::Task<void> carry_out(std::shared_ptr<Shared> shared, std::uint64_t order);
   task::Task<bool> attempt(std::uint64_t order);
-  /// Of what people only want to know: it may get lost.
-  void tell_all(const dispatch::Command& command);
+  /// Sends a command without waiting for it. Returns false if it cannot be sent.
+  bool tell_all(const dispatch::Command& command);
+  /// Sends a few of the pending obstacles, so that a flood of them cannot delay the permits.
+  void send_obstacles();
   task::Task<bool> hand_in(dispatch::Command command);
   /// Builds the update for a command, with the current plant time.
   client::Message timed_change(const dispatch::Command& command);
@@ -89,6 +92,8 @@ class Driver {
   std::shared_ptr<PermitServer> permits_;
   std::shared_ptr<StockerSync> stockers_;
   OrderAlarms alarms_;
+  std::map<std::uint64_t, std::string> pending_obstacles_;  ///< The latest report of each order.
+  std::multiset<std::uint64_t> obstacles_in_flight_;        ///< Order numbers.
   MonotonicTime time_sent_at_ = {};  ///< When a command last carried the plant time.
   dispatch::PlantTime sent_time_ms_ = 0;
   mutable SteadyTime time_;  ///< each look is remembered

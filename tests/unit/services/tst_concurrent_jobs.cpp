@@ -4,7 +4,7 @@
 #include <QtTest>
 
 #include "scheduling_hosts.h"
-#include "services/station_service/station_owner.h"
+#include "services/station_service/api.h"
 
 using namespace cohort;
 using namespace cohort::services::dispatch;
@@ -104,6 +104,27 @@ class TstConcurrentJobs : public QObject {
     QVERIFY(bay.has_started(2));
     QCOMPARE(bay.tools.at("Me").jobs_inside().size(), 1U);
     QVERIFY(bay.finishes());
+  }
+
+  void floodOfObstacles_takesFewCommands_andTheLastOneCounts() {
+    namespace service = services::station_service;
+    LithoBay bay(30 * stations::kPlantHour, 0);
+    QVERIFY(bay.hosts.start_lot("L"));
+    QVERIFY(bay.has_started(1));
+    bay.hosts.plant.run(millis(100));
+    const std::uint64_t before = bay.hosts.state().position().position;
+    client::Destinations to;
+    to.processes.push_back(bay.hosts.members[1]->app->process().id());
+    service::ObstacleReport report;
+    report.order = bay.hosts.book().station("Me")->order;
+    for (int count = 1; count <= 500; ++count) {
+      report.reason = std::to_string(count);
+      QVERIFY(bay.members[2]->app->process().multicast(
+          client::Order::kCausal, to, service::kWaitsEntry, wire::to_message(report)));
+    }
+    bay.hosts.plant.run(seconds(1));
+    QCOMPARE(bay.hosts.book().obstacles.at("Me").reason, std::string("500"));
+    QVERIFY(bay.hosts.state().position().position - before < 100);
   }
 
   void longJob_isNotResent() {
