@@ -21,6 +21,9 @@ Result<void> prepare_what_if(const SimulateOptions& options, WhatIf& parsed) {
   parsed.seeds = options.seeds.value_or(parsed.seeds);
   parsed.with = options.with;
   parsed.policies = options.compared;
+  if (std::isnan(options.station_clock_offset_hours)) {
+    return make_error(Errc::kInvalidArgument, "--station-clock-offset must be a number of hours");
+  }
   parsed.station_clock_offset_ms =
       std::llround(options.station_clock_offset_hours * stations::kPlantHour);
   if (!options.starts.empty()) {
