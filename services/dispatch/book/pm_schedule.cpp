@@ -65,9 +65,10 @@ PmCounter& counter_of(BookStation& tool, const PmPlan& plan) {
   return *std::ranges::find(tool.pm.counters, plan.name, &PmCounter::plan);
 }
 
+/// A PM waits for a failed or silent tool, so that it does not hide the outage and its alarms.
 bool can_start_pm(const BookStation& tool) {
   return !tool.pm.due_plan.empty() && !tool.pm.started_ms && tool.order == 0 &&
-         tool.condition != Condition::kFailed;
+         tool.condition != Condition::kFailed && tool.condition != Condition::kSilent;
 }
 
 }  // namespace

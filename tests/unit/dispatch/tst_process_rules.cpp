@@ -281,6 +281,19 @@ class TstProcessRules : public QObject {
     QCOMPARE(downs, " 2A 3 14B 15 26A 27");
   }
 
+  void pm_waitsForTheEndOfAnOutage() {
+    auto model = line_model();
+    model.families[0].pm_plans = {{"daily", false, 24 * kPlantHour, kPlantHour, kPlantHour, false}};
+    for (const Condition condition : {Condition::kFailed, Condition::kSilent}) {
+      RuleLine line(model);
+      QVERIFY(line.apply(StationCondition{"A", condition, 0}));
+      line.advance_to(kPlantHour);
+      QCOMPARE(line.book().station("A")->log.state, EquipmentState::kUnscheduledDown);
+      QVERIFY(line.apply(StationCondition{"A", Condition::kUp, kPlantHour}));
+      QCOMPARE(line.book().station("A")->log.state, EquipmentState::kScheduledDown);
+    }
+  }
+
   void startOptions_areAppliedAndNeedLevel4() {
     RuleLine line(line_model());
     const ReleaseLots start{"P", 1, "L", Priority::kHot, {7, -kPlantHour, 3}};
