@@ -179,8 +179,14 @@ void EvidenceJudge::check_values(const scheduling::LotDetail::Step& step, const 
   const Dialect& dialect = cluster_.dialects().tool(job.job.station).dialect();
   const bool has_names =
       dialect.has(Trait::kValuesByCarrier, Trait::kValuesByWaferId, Trait::kNestedValues);
-  // An operator's run overwrites the results, and its unnamed values are ambiguous.
-  const bool is_alone = outcome.is_undisturbed && !dialect.has(Trait::kOperatorRuns) &&
+  const bool is_cascaded = context_.scenario.has("cascading") &&
+                           std::ranges::any_of(floor_.jobs(), [&job](const PhysicalJob& other) {
+                             return &other != &job && other.job.station == job.job.station &&
+                                    other.sent_at < job.ended_at && job.sent_at < other.ended_at;
+                           });
+  // A second job or an operator's run overwrites the results, and makes unnamed values ambiguous.
+  const bool is_alone = outcome.is_undisturbed && !is_cascaded &&
+                        !dialect.has(Trait::kOperatorRuns) &&
                         !context_.scenario.has_event("operator-run");
   if (step.missing_values > 0 && (has_names ? outcome.has_all_events : is_alone)) {
     context_.fail("needless-hold", "job {} lacks {} values that {} has reported", step.key,

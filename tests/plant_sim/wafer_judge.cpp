@@ -103,6 +103,7 @@ void WaferJudge::check_rules(const std::string& name, const stations::Job& job,
 }
 
 void WaferJudge::on_start(const PhysicalJob& job, const dispatch::Book& book) {
+  if (observed_model_ != book.model) observe(book);
   if (job.is_move()) check_port(job, book);
   for (const Carrier& carrier : job.carriers) {
     for (const std::string& name : carrier.wafers) {
@@ -273,10 +274,15 @@ void WaferJudge::observe(const dispatch::Book& book) {
     if (std::exchange(observed_routes_[id], route) == route && !is_held) continue;
     for (const std::string& name : wafer_names(book, lot)) {
       Wafer& each = wafer(name);
+      // The lot may have started just before a model edit.
+      const stations::Product* const product = observed_model_.product(lot.product);
+      if (each.position.routes.empty() && product != nullptr)
+        observe_route(each, observed_model_.route_of(*product));
       observe_route(each, route);
       if (is_held) each.held_at = context_.now();
     }
   }
+  if (observed_model_ != book.model) observed_model_ = book.model;
 }
 
 void WaferJudge::on_data_loss(Duration since) {

@@ -101,6 +101,7 @@ class WaferJudge {
   Context& context_;
   std::map<std::string, Wafer> wafers_;
   std::map<std::string, std::string> ports_;  ///< Current load port of each lot that is on a port.
+  stations::PlantModel observed_model_;
   std::map<std::string, stations::Route> observed_routes_;  ///< Keyed by lot.
   std::map<std::uint64_t, LotStep> start_steps_;  ///< Requested start steps, keyed by command ID.
   /// Job keys and lots of the completed steps that violated a counted limit.
