@@ -30,7 +30,7 @@ class TstRowFollower : public QObject {
     for (std::uint64_t seed = 1; seed <= 10; ++seed) {
       test::RandomPlant plant(test::bay(), seed);
       plant.book.apply(dispatch::UseLevel{seed % 2 == 0 ? 4U : 3U}, 0);
-      plant.book.apply(dispatch::KeepArchive{{1, 4, dispatch::limits::kYear}}, 0);
+      QVERIFY(!plant.book.apply(dispatch::KeepArchive{{2, 4, dispatch::limits::kYear}}, 0).refused);
       const dispatch::Book& book = plant.book.book();
       scheduling::RowLog log;
       RowFollower follower;

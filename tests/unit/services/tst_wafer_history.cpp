@@ -111,8 +111,8 @@ class TstWaferHistory : public QObject {
   void skippedStep_isShownAndNotCounted_evenFromTheArchive() {
     TracedPlant plant;
     plant.apply(dispatch::UseLevel{4});
-    plant.apply(dispatch::KeepArchive{{1, 2, dispatch::limits::kYear}});
-    for (const char* name : {"K", "L"}) {
+    plant.apply(dispatch::KeepArchive{{2, 2, dispatch::limits::kYear}});
+    for (const char* name : {"K", "L", "M"}) {
       plant.apply(dispatch::ReleaseLots{"A", 1, name});
       plant.apply(dispatch::HoldLot{name, "test", 2});
       plant.finish_orders();
