@@ -321,10 +321,11 @@ Result<void> EventKeeper::add(const Database& database, const EventChange& chang
     if (auto ok = database.run(kRunIndexes); !ok) return ok;
   }
   if (!insert_) {
+    // The unary plus rules out the partial indexes, for which SQLite would replan on every call.
     insert_ = database.prepare(
         "INSERT INTO event(from_ns, to_ns, kind, sensor, station, who, text, value) "
         "SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8 WHERE NOT EXISTS(SELECT 1 FROM event WHERE "
-        "from_ns = ?1 AND sensor IS ?4 AND to_ns = ?2 AND kind = ?3 AND station = ?5 AND "
+        "from_ns = ?1 AND sensor IS ?4 AND to_ns = ?2 AND +kind = ?3 AND station = ?5 AND "
         "who = ?6 AND text = ?7 AND value IS ?8)");
   }
   Statement& insert = *insert_;

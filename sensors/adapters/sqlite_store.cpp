@@ -138,13 +138,15 @@ void SqliteStore::Parts::take_over(const StoreWriter& writer, const Written& wri
 
 void SqliteStore::Parts::run(std::optional<StoreWriter> writer) {
   std::unique_lock lock(mutex);
+  bool has_backlog = false;  // Changes left over from a batch have already waited once.
   while (true) {
     changed.wait(lock, [this] { return stopping || !queue.empty(); });
     if (queue.empty()) return;
-    changed.wait_for(lock, kGather, [this] {
-      return stopping || hurry || queue.size() >= limits::kBatchReadings;
+    changed.wait_for(lock, kGather, [this, has_backlog] {
+      return stopping || has_backlog || hurry || queue.size() >= limits::kBatchReadings;
     });
     const std::vector<Change> batch = take();
+    has_backlog = !queue.empty();
     busy = true;
     lock.unlock();
     const auto written = write(*writer, batch);
