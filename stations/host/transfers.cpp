@@ -130,8 +130,12 @@ std::vector<secs::Message> transfer_report_requests() {
     const Item row = Item::list({Item::identifier(id), Item::list({Item::identifier(kCommandId)})});
     return secs::Message{2, function, true, Item::list({Item::u1(0), Item::list({row})})};
   };
+  // Linking a report disables its event, so the events must be enabled afterwards.
+  const Item events = Item::list(
+      {Item::identifier(kTransferCompleted), Item::identifier(kTransferCancelCompleted)});
   return {request(33, kCommandId), request(35, kTransferCompleted),
-          request(35, kTransferCancelCompleted)};
+          request(35, kTransferCancelCompleted),
+          secs::Message{2, 37, true, Item::list({Item::boolean(true), events})}};
 }
 
 std::string reported_transfer(const secs::Message& event) {
