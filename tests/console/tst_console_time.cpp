@@ -220,7 +220,7 @@ class TstConsoleTime : public QObject {
 
   void comparison_listsDifferences() {
     Window w;
-    QVERIFY(!w.window.time()->bar()->first()->isEnabled());
+    QVERIFY(w.window.time()->bar()->first()->isHidden());
     w.clickAt(kStartMs + 300'000);
     w.record.answerLast(40);
     QTest::mouseClick(w.window.time()->bar()->first(), Qt::LeftButton);

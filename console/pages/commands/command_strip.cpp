@@ -8,6 +8,7 @@
 #include "console/models/shell/missed_text.h"
 #include "console/pages/common/click_guard.h"
 #include "console/pages/common/elided_label.h"
+#include "console/pages/common/hidden_space.h"
 #include "console/pages/style/theme.h"
 
 namespace cohort::console {
@@ -26,9 +27,7 @@ CommandStrip::CommandStrip(QWidget* parent)
     button->setFixedHeight(kButtonHeight - 2);
     button->setAutoDefault(false);
     button->setFocusPolicy(Qt::TabFocus);
-    QSizePolicy policy = button->sizePolicy();
-    policy.setRetainSizeWhenHidden(true);
-    button->setSizePolicy(policy);
+    keepSpaceWhenHidden(button);
     button->hide();
   }
   show_->setToolTip(tr("Show the incidents from this period, including closed ones."));

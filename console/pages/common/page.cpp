@@ -16,6 +16,7 @@
 #include "console/pages/common/click_guard.h"
 #include "console/pages/common/data_table.h"
 #include "console/pages/common/elided_label.h"
+#include "console/pages/common/hidden_space.h"
 #include "console/pages/common/list_with_detail.h"
 #include "console/pages/style/theme.h"
 
@@ -116,6 +117,8 @@ void Page::addListWithDetail(QWidget* list, DetailPane* detail) {
     return button;
   };
   evidence_ = addButton(tr("Evidence…"));
+  evidence_->setToolTip(tr("Export a report on the selected row (Ctrl+E)"));
+  keepSpaceWhenHidden(evidence_);
   connect(evidence_, &QPushButton::clicked, this, &Page::evidenceWanted);
   QPushButton* const button = addButton(tr("Details"));
   button->setCheckable(true);
@@ -201,13 +204,7 @@ void Page::setApplicable(QPushButton* button, bool isApplicable) {
 }
 
 void Page::updateCommandButtons() {
-  if (evidence_ != nullptr) {
-    const bool isChosen = !selectedId().isEmpty();
-    if (!isChosen && evidence_->hasFocus()) returnFocus();
-    evidence_->setEnabled(isChosen);
-    evidence_->setToolTip(isChosen ? tr("Export a report on the selected row (Ctrl+E)")
-                                   : tr("Select a row first."));
-  }
+  if (evidence_ != nullptr) setApplicable(evidence_, !selectedId().isEmpty());
   for (const auto& [action, button] : std::as_const(commandButtons_)) {
     const QString refused = commandRefused(state(), snapshot_.shell, action);
     const QVariant own = button->property("refused");

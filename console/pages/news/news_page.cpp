@@ -14,6 +14,7 @@
 #include "console/models/feed/state_builder.h"
 #include "console/models/news/news_text.h"
 #include "console/pages/common/data_table.h"
+#include "console/pages/common/hidden_space.h"
 #include "console/pages/common/narrow_columns.h"
 #include "console/pages/common/splitter_moves.h"
 #include "console/pages/style/theme.h"
@@ -69,6 +70,7 @@ NewsPage::NewsPage(QWidget* parent)
   follow_->setAutoDefault(false);
   follow_->setFocusPolicy(Qt::TabFocus);
   fixWidth(follow_, {followText(kNewsKept), followText(0)});
+  keepSpaceWhenHidden(follow_);
   connect(follow_, &QPushButton::clicked, this, &NewsPage::followLatest);
   headerSlot()->addWidget(follow_);
   chosen_ = new QLabel(this);
@@ -195,10 +197,8 @@ void NewsPage::refreshFollow() {
   const QList<NewsRow>& news = news_.items();
   for (auto row = news.crbegin(); row != news.crend() && row->number > lastSeen_; ++row) ++unseen;
   follow_->setText(following_ ? followText(0) : unseen == 0 ? tr("Follow ↓") : followText(unseen));
-  follow_->setEnabled(!following_);
-  follow_->setToolTip(following_
-                          ? tr("The list scrolls to new postings until you interact with it.")
-                          : tr("Scroll to the newest posting and follow new ones (End)"));
+  setApplicable(follow_, !following_);
+  follow_->setToolTip(tr("Scroll to the newest posting and follow new ones (End)"));
 }
 
 void NewsPage::setSubject(const QString& subject) {

@@ -6,6 +6,7 @@
 #include <QPainter>
 #include <QPushButton>
 
+#include "console/pages/common/hidden_space.h"
 #include "console/pages/style/theme.h"
 
 namespace cohort::console {
@@ -40,6 +41,7 @@ TimeBar::TimeBar(bool recorded, QWidget* parent)
   field_->setFixedSize(kTypedTimeWidth, kButtonHeight);
   row->addWidget(field_);
   for (QPushButton* button : {first_, second_}) {
+    keepSpaceWhenHidden(button);
     button->setAutoDefault(false);
     button->setFocusPolicy(Qt::TabFocus);
     button->setFixedSize(button->sizeHint().width(), kButtonHeight);

@@ -243,11 +243,8 @@ void TimelineController::drawLive(const Snapshot& snapshot) {
     text = wanted_ ? tr("loading…") : tr("live");
   }
   bar_->setMoment(text);
-  const QString reason = shown_ ? QString() : tr("Already showing live data.");
-  for (QPushButton* button : {bar_->first(), bar_->second()}) {
-    button->setEnabled(shown_.has_value());
-    button->setToolTip(reason);
-  }
+  for (QPushButton* button : {bar_->first(), bar_->second()})
+    button->setVisible(shown_.has_value());
 }
 
 void TimelineController::present(Snapshot& snapshot) {

@@ -30,6 +30,50 @@ config::PlantFile plant() {
   return file;
 }
 
+void add_query_rows() {
+  for (const char* line : {"sites",
+                           "groups",
+                           "views emulsion",
+                           "members emulsion",
+                           "why-left beta",
+                           "news",
+                           "news --last 5 --subject lot.*",
+                           "news subjects",
+                           "logs",
+                           "services output emulsion@alpha --bytes 100",
+                           "lots",
+                           "lots list --state waiting",
+                           "lots --state waiting",
+                           "lots --all",
+                           "lots --last 3",
+                           "history events --last 3",
+                           "--site alpha audit --last 4 --json",
+                           "users",
+                           "transport",
+                           "lots show Pa-1",
+                           "lots why Pa-1",
+                           "services",
+                           "services list",
+                           "stations",
+                           "report",
+                           "history",
+                           "history list --name flow --station Ma",
+                           "history plot Ma.flow --span 30m --width 50",
+                           "history at 5m Ma.flow Mb.flow",
+                           "history aggregate Ma.flow --function count,delta --step 1m",
+                           "history lot Pa-1",
+                           "history carrier C1 --from 2h",
+                           "history step 3 --station Ma",
+                           "history events --kind alarm --station Ma",
+                           "sites --json",
+                           "settings",
+                           "--socket /run/c.sock sites",
+                           "--site alpha sites",
+                           "history interval Ma.flow Mb.flow --from -5m --to now"}) {
+    QTest::newRow(line) << line << false << false;
+  }
+}
+
 }  // namespace
 
 class TstCliCommandLine : public QObject {
@@ -39,47 +83,7 @@ class TstCliCommandLine : public QObject {
     QTest::addColumn<QString>("line");
     QTest::addColumn<bool>("changes");
     QTest::addColumn<bool>("asks");
-    for (const char* line : {"sites",
-                             "groups",
-                             "views emulsion",
-                             "members emulsion",
-                             "why-left beta",
-                             "news",
-                             "news --last 5 --subject lot.*",
-                             "news subjects",
-                             "logs",
-                             "services output emulsion@alpha --bytes 100",
-                             "lots",
-                             "lots list --state waiting",
-                             "lots --state waiting",
-                             "lots --all",
-                             "lots --last 3",
-                             "history events --last 3",
-                             "--site alpha audit --last 4 --json",
-                             "users",
-                             "transport",
-                             "lots show Pa-1",
-                             "lots why Pa-1",
-                             "services",
-                             "services list",
-                             "stations",
-                             "report",
-                             "history",
-                             "history list --name flow --station Ma",
-                             "history plot Ma.flow --span 30m --width 50",
-                             "history at 5m Ma.flow Mb.flow",
-                             "history aggregate Ma.flow --function count,delta --step 1m",
-                             "history lot Pa-1",
-                             "history carrier C1 --from 2h",
-                             "history step 3 --station Ma",
-                             "history events --kind alarm --station Ma",
-                             "sites --json",
-                             "settings",
-                             "--socket /run/c.sock sites",
-                             "--site alpha sites",
-                             "history interval Ma.flow Mb.flow --from -5m --to now"}) {
-      QTest::newRow(line) << line << false << false;
-    }
+    add_query_rows();
     for (const char* line :
          {"lots release Pa --count 3",
           "lots release-week",
