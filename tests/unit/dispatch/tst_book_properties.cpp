@@ -104,14 +104,14 @@ class Workload {
   /// operator action recommended by an alarm.
   std::optional<Command> next_recovery_step() {
     if (!book().orders.empty()) {
-      acted_ms_ = plant.at;
+      if (book().orders.begin()->second.kind == OrderKind::kStep) acted_ms_ = plant.at;
       return OrderDone{book().orders.begin()->first, plant.at, plant.at};
     }
     for (const BookStation& station : book().stations) {
       if (station.condition != Condition::kMaintenance) continue;
       return StationCondition{station.name, Condition::kUp, plant.at};
     }
-    // PM plans make the clock tick forever, so people act after some days without a job.
+    // PM plans make the clock tick forever, so people act after some days without a step.
     const auto tick = plant.book.next_tick();
     if (tick && (!book().plan.empty() || plant.at < acted_ms_ + (72 * stations::kPlantHour))) {
       plant.at = *tick;
@@ -142,7 +142,7 @@ class Workload {
   test::RandomEdits edits_;
   Rng random_;
   bool has_process_rules_;
-  PlantTime acted_ms_ = 0;  ///< Time of the last job during the recovery.
+  PlantTime acted_ms_ = 0;  ///< Time of the last step during the recovery.
 };
 
 /// Returns the name of a lot or station that has changed but is not listed, or an empty string.
