@@ -474,7 +474,7 @@ class TstConsoleConsistency : public QObject {
     for (int width = 0; width < 200; ++width) {
       const QString label = fitLotLabel(QStringLiteral("LOGIC-208 +2"), metrics, width);
       QCOMPARE_LE(metrics.horizontalAdvance(label), width);
-      QCOMPARE(label.contains(u"208"), width >= metrics.horizontalAdvance(QStringLiteral("…208")));
+      QCOMPARE(label.contains(u"208"), width >= metrics.horizontalAdvance(QStringLiteral("208")));
     }
   }
 

@@ -18,7 +18,9 @@ inline QString fitLotLabel(const QString& label, const QFontMetrics& metrics, in
     const QString tail = QChar(0x2026) + label.mid(cut);
     if (metrics.horizontalAdvance(tail) <= width) return tail;
   }
-  return suffix < 0 ? QString() : fitLotLabel(label.left(suffix), metrics, width);
+  if (suffix >= 0) return fitLotLabel(label.left(suffix), metrics, width);
+  const QString number = label.right(kMinNameLength);  // There is no room for the ellipsis.
+  return metrics.horizontalAdvance(number) <= width ? number : QString();
 }
 
 }  // namespace cohort::console
