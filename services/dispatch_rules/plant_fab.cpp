@@ -136,7 +136,7 @@ void FabBuilder::add_transfer_delay(std::span<const ProductRoute> routes) {
   Ms sum = 0;
   std::int64_t count = 0;
   for (const auto& [product, route] : routes) {
-    for (std::uint16_t number = 1; number <= route->steps.size(); ++number) {
+    for (std::uint16_t number = 1; number < stations::step_out(*route); ++number) {
       sum += product->weekly_lots *
              transfer_times_.total_ms(area_of(*route, number - 1U), area_of(*route, number));
       count += product->weekly_lots;

@@ -27,7 +27,12 @@ Result<std::map<std::string, secs::Item>> KeptItems::read() const {
   const auto tables = database.integer("SELECT count(*) FROM sqlite_master");
   if (!tables) return failure(tables.error().code, "read", tables.error());
   std::map<std::string, secs::Item> all;
-  if (*tables == 0) return all;
+  if (*tables == 0) {
+    // Create the table now, so that a file that cannot be written is reported at start-up.
+    Result<void> created = database.run(kBegin);
+    if (created) created = database.run("COMMIT");
+    if (!created) return failure(created.error().code, "create", created.error());
+  }
   sqlite::Statement select = database.prepare("SELECT name, value FROM items");
   while (select.step()) {
     const std::string name = select.text(0);
