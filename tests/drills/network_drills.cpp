@@ -1,4 +1,5 @@
 // Links that carry nothing for a while: between sites, and between a service and a station.
+#include "services/emulsion/api.h"
 #include "services/scheduling/api.h"
 #include "tests/drills/drill.h"
 #include "tests/drills/own_network.h"
@@ -16,14 +17,19 @@ constexpr SecsMessage kJobAlert{16, 7};  ///< the job is complete
 
 // ---- between sites
 
-/// An order is coordinated where scheduling's oldest member is: this must not be the site that the
-/// drill looks from.
+/// In a small plant, the oldest emulsion member coordinates the first jobs. Makes sure that it is
+/// not at the site that the drill is connected to.
 task::Task<Result<void>> move_the_coordinator_away(Bench* bench) {
   const SiteId here = bench->runner().plant().sites.front().number;
-  const auto oldest = co_await bench->observer.oldest_member(services::scheduling::kGroup);
-  if (!oldest) co_return std::unexpected(oldest.error());
-  if (*oldest != here) co_return Result<void>();
-  co_return co_await bench->disturbances.kill_member(here, services::scheduling::kGroup);
+  // Moving the scheduling driver too lets the partition hit both roles.
+  for (const char* service : {services::scheduling::kGroup, services::emulsion::kGroup}) {
+    const auto oldest = co_await bench->observer.oldest_member(service);
+    if (!oldest) co_return std::unexpected(oldest.error());
+    if (*oldest != here) continue;
+    const Result<void> killed = co_await bench->disturbances.kill_member(here, service);
+    if (!killed) co_return killed;
+  }
+  co_return Result<void>();
 }
 
 struct Minority {
