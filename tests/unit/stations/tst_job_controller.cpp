@@ -14,7 +14,6 @@ using namespace cohort::stations;
 using gem::ObjectError;
 using gem::SubstrateState;
 using secs::Item;
-using secs::Message;
 
 namespace {
 
