@@ -56,8 +56,9 @@ struct SliceRange {
   bool operator==(const SliceRange&) const = default;
 
   bool is_empty() const { return begin >= end; }
-  /// Return the first and last nanosecond of the range.
+  /// Returns the first nanosecond of the range.
   WallTime from(std::int64_t hour) const { return {(hour * kHourNs) + (begin * kSliceNs)}; }
+  /// Returns the last nanosecond of the range.
   WallTime to(std::int64_t hour) const { return {(hour * kHourNs) + (end * kSliceNs) - 1}; }
 
   static void fields(auto& io, auto& x) { io("begin", x.begin), io("end", x.end); }

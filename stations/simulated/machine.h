@@ -109,7 +109,7 @@ class Machine {
 
   // ---- a host's commands. Requires: advance(now) has been called.
 
-  /// Suspends a job once it has been worked on for `worked_ms`. Returns false if it is not inside.
+  /// Suspends a job after `worked_ms` of work. Returns false if the job is not in the tool.
   bool set_aside(const std::string& key, PlantTime worked_ms);
   /// After its set-up the job stands aside until take_up() starts it. False: as set_aside().
   bool await_start(const std::string& key);

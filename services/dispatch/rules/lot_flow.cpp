@@ -16,7 +16,8 @@ stations::LotDraws draws_of(const Lot& lot) {
   return {stations::LotDraws::key_of(lot.id), lot.pass, lot.step};
 }
 
-/// Dedicates the steps that depend on the lot's current step. An empty name frees them.
+/// Assigns `tool` to the later steps that must use the same tool as the lot's current step.
+/// If `tool` is empty, removes those dedications.
 void update_dedications(const stations::Route& route, Lot& lot, const std::string& tool) {
   for (auto each = route.step_rules.upper_bound(lot.step); each != route.step_rules.end(); ++each) {
     if (each->second.same_tool_as != lot.step) continue;
