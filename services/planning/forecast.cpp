@@ -53,6 +53,11 @@ bool is_large_plant(const PlantCut& cut) {
   constexpr std::size_t kLargePlantSteps = 50'000;
   const dispatch::Book& book = cut.book.book();
   if (stations::exceeds_legacy_limits(book.model)) return true;
+  // Plants that release 0.2 can run keep all its scenarios, such as a vehicle outage.
+  if (!stations::has_process_rules(book.model) &&
+      book.active.size() + book.plan.size() <= dispatch::limits::kMaxLegacyActiveLots) {
+    return false;
+  }
   std::size_t steps = 0;
   for (const auto& [id, lot] : book.active) steps += book.route_of(lot).steps.size() + 1 - lot.step;
   for (const dispatch::PlannedLot& lot : book.plan) {

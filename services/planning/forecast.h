@@ -60,7 +60,7 @@ struct ForecastLot {
 };
 
 /// Returns true if the plant is too large to forecast by running its book: it has more than 64
-/// stations, or its WIP and planned lots have at least 50,000 steps left.
+/// stations, or it has at least 50,000 steps left and either process rules or over 2,000 lots.
 bool is_large_plant(const PlantCut& cut);
 
 /// Returns a short phrase for each feature of the plant that run_forecast() leaves out. The list is

@@ -59,6 +59,18 @@ class TstForecast : public QObject {
   Q_OBJECT
 
  private slots:
+  void plantWithinReleasedLimits_isForecastByTheBook() {
+    namespace dispatch = cohort::services::dispatch;
+    auto model = cohort::test::mini_fab();
+    for (auto& route : model.routes) route.steps.resize(100, 0);
+    dispatch::PlantBook book(model, dispatch::Policy::kFifo);
+    book.apply(dispatch::UseLevel{cohort::kNewestLevel}, 0);
+    for (const bool is_large : {false, false, true}) {
+      QVERIFY(!book.apply(dispatch::ReleaseLots{"Pa", 1000, ""}, 0).refused);
+      QCOMPARE(cohort::services::planning::is_large_plant({book}), is_large);
+    }
+  }
+
   void forecastFromAnyHour_matchesTheRun() {
     OfflinePlant plant = started_week(test::mini_fab());
     std::vector<PlantCut> cuts;
