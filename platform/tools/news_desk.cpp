@@ -127,7 +127,7 @@ Message NewsDesk::Parts::on_post(const Delivery& delivery) {
   if (!delivery.message.has("postings")) {
     answer = take(delivery.sender, delivery.message);
   } else {
-    for (const Message& posting : delivery.message.list("postings")) {
+    for (const Message& posting : delivery.message.list_ref("postings")) {
       answer = take(delivery.sender, posting);
     }
   }
@@ -140,7 +140,7 @@ Message NewsDesk::Parts::take(ProcessId poster, const Message& message) {
   posting.posted_ns = message.integer("posted_ns");
   posting.poster = poster;
   posting.subject = message.text("subject");
-  posting.body = message.message("body").encode();
+  posting.body = message.message_ref("body").encode();
   const Result<std::uint64_t> posted = backlog.post(std::move(posting));
   if (!posted) {
     if (log) log("posting from " + to_string(poster) + " refused: " + posted.error().text);

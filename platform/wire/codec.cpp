@@ -42,8 +42,7 @@ void Encoder::bytes(ByteView value) {
 }
 
 void Encoder::text(std::string_view value) {
-  varint(value.size());
-  out_.insert(out_.end(), value.begin(), value.end());
+  bytes({reinterpret_cast<const std::uint8_t*>(value.data()), value.size()});
 }
 
 void Encoder::site_life(SiteLife life) {

@@ -1,6 +1,7 @@
 #include "platform/wire/message.h"
 
 #include <algorithm>
+#include <tuple>
 
 #include "platform/base/assert.h"
 #include "platform/base/limits.h"
@@ -21,6 +22,21 @@ T value_or(const Message::Value* value, T fallback) {
 }
 
 template <typename T>
+const T& value_or_empty(const Message::Value* value) {
+  static const T kEmpty;
+  const T* held = std::get_if<T>(value);
+  return held == nullptr ? kEmpty : *held;
+}
+
+template <typename T, typename... Args>
+T& append_field(Fields& fields, std::string_view name, Args&&... args) {
+  auto& field = fields.emplace_back(
+      std::piecewise_construct, std::forward_as_tuple(name),
+      std::forward_as_tuple(std::in_place_type<T>, std::forward<Args>(args)...));
+  return *std::get_if<T>(&field.second);
+}
+
+template <typename T>
 Message& put(Message& self, Fields& fields, std::string_view name, T value) {
   COHORT_ASSERT(!name.empty() && name.size() <= limits::kNameBytes,
                 "a field name must be 1 to kNameBytes bytes long");
@@ -32,7 +48,11 @@ Message& put(Message& self, Fields& fields, std::string_view name, T value) {
   }
   COHORT_ASSERT(fields.size() < limits::kMessageFields,
                 "a message must not exceed kMessageFields fields");
-  fields.emplace_back(std::string(name), std::move(value));
+  std::string key(name);  // `name` may point into a field that is about to move.
+  // Most messages have either one field or several, so skip the small reallocations.
+  constexpr std::size_t kTypicalFields = 6;
+  if (fields.size() == 1) fields.reserve(kTypicalFields);
+  fields.emplace_back(std::move(key), std::move(value));
   return self;
 }
 
@@ -67,50 +87,52 @@ void write_message(Out& out, const Message& message) {
   }
 }
 
-void read_message(Decoder& in, Message& message, std::size_t depth);
-
-void read_list(Decoder& in, Message::List& list, std::size_t depth) {
-  const std::size_t count = in.count(in.left());
-  for (std::size_t i = 0; i < count && !in.failed(); ++i) {
-    read_message(in, list.emplace_back(), depth);
-  }
+std::string_view read_text(Decoder& in, std::size_t limit) {
+  const ByteView bytes = in.bytes(limit);
+  return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
 }
 
-void read_value(Decoder& in, Message& message, std::string_view name, std::size_t depth) {
+}  // namespace
+
+// These are defined here so that every program gets fully optimized versions. Of an inline
+// function, the linker may choose the copy from a lightly optimized library (cmake/Layers.cmake).
+Message::Message(const Message& other) = default;
+Message& Message::operator=(const Message& other) = default;
+Message& Message::operator=(Message&& other) noexcept = default;
+Message::~Message() = default;
+
+void Message::read_field(Decoder& in, std::string_view name, std::size_t depth) {
   switch (in.u8()) {
     case 0:
-      message.set(name, in.boolean());
+      append_field<bool>(fields_, name, in.boolean());
       return;
     case 1:
-      message.set(name, in.zigzag());
+      append_field<std::int64_t>(fields_, name, in.zigzag());
       return;
     case 2:
-      message.set(name, in.real());
+      append_field<double>(fields_, name, in.real());
       return;
     case 3:
-      message.set(name, std::string_view(in.text(in.left())));
+      append_field<std::string>(fields_, name, read_text(in, in.left()));
       return;
     case 4: {
       const ByteView view = in.bytes(in.left());
-      message.set(name, Bytes(view.begin(), view.end()));
+      append_field<Bytes>(fields_, name, view.begin(), view.end());
       return;
     }
     case 5:
-      message.set(name, in.process());
+      append_field<ProcessId>(fields_, name, in.process());
       return;
     case 6:
-      message.set(name, in.group());
+      append_field<GroupId>(fields_, name, in.group());
       return;
-    case 7: {
-      Message inner;
-      read_message(in, inner, depth + 1);
-      message.set(name, std::move(inner));
+    case 7:
+      append_field<Message>(fields_, name).read(in, depth + 1);
       return;
-    }
     case 8: {
-      Message::List list;
-      read_list(in, list, depth + 1);
-      message.set(name, std::move(list));
+      List& items = append_field<List>(fields_, name);
+      const std::size_t count = in.count(in.left());
+      while (items.size() < count && !in.failed()) items.emplace_back().read(in, depth + 1);
       return;
     }
     default:
@@ -119,23 +141,22 @@ void read_value(Decoder& in, Message& message, std::string_view name, std::size_
   }
 }
 
-void read_message(Decoder& in, Message& message, std::size_t depth) {
+void Message::read(Decoder& in, std::size_t depth) {
   if (depth > limits::kMessageDepth) {
     in.fail("a message is nested too deep");
     return;
   }
   const std::size_t count = in.count(limits::kMessageFields);
+  fields_.reserve(count);
   for (std::size_t i = 0; i < count && !in.failed(); ++i) {
-    const std::string name = in.text(limits::kNameBytes);
-    if (name.empty() || message.has(name)) {
+    const std::string_view name = read_text(in, limits::kNameBytes);
+    if (name.empty() || has(name)) {
       in.fail("a field has no name or the name of another field");
       return;
     }
-    read_value(in, message, name, depth);
+    read_field(in, name, depth);
   }
 }
-
-}  // namespace
 
 Message& Message::set(std::string_view name, bool value) {
   return put(*this, fields_, name, value);
@@ -171,7 +192,8 @@ void Message::erase(std::string_view name) {
 
 const Message::Value* Message::find(std::string_view name) const {
   for (const auto& [key, value] : fields_) {
-    if (key == name) return &value;
+    // Keys are never empty, and most differ in their length or first character.
+    if (key.size() == name.size() && key.front() == name.front() && key == name) return &value;
   }
   return nullptr;
 }
@@ -186,7 +208,8 @@ double Message::real(std::string_view name, double fallback) const {
   return value_or<double>(find(name), fallback);
 }
 std::string Message::text(std::string_view name, std::string_view fallback) const {
-  return value_or<std::string>(find(name), std::string(fallback));
+  const std::string* const held = std::get_if<std::string>(find(name));
+  return held == nullptr ? std::string(fallback) : *held;
 }
 Bytes Message::bytes(std::string_view name) const {
   return value_or<Bytes>(find(name), {});
@@ -202,6 +225,12 @@ Message Message::message(std::string_view name) const {
 }
 Message::List Message::list(std::string_view name) const {
   return value_or<List>(find(name), {});
+}
+const Message& Message::message_ref(std::string_view name) const& {
+  return value_or_empty<Message>(find(name));
+}
+const Message::List& Message::list_ref(std::string_view name) const& {
+  return value_or_empty<List>(find(name));
 }
 
 Bytes Message::encode() const {
@@ -223,7 +252,7 @@ std::size_t Message::encoded_size() const {
 Result<Message> Message::decode(ByteView bytes) {
   Decoder in(bytes);
   Message message;
-  read_message(in, message, 1);
+  message.read(in, 1);
   if (auto done = in.finish(); !done) return std::unexpected(done.error());
   return message;
 }

@@ -16,6 +16,7 @@
 
 namespace cohort::wire {
 
+class Decoder;
 class Encoder;
 
 class Message {
@@ -24,6 +25,13 @@ class Message {
   /// The index of the alternative is the type's number on the wire.
   using Value = std::variant<bool, std::int64_t, double, std::string, Bytes, ProcessId, GroupId,
                              Message, List>;
+
+  Message() = default;
+  Message(const Message& other);
+  Message(Message&& other) noexcept = default;
+  Message& operator=(const Message& other);
+  Message& operator=(Message&& other) noexcept;
+  ~Message();
 
   /// Sets or replaces the field `name`.
   /// Requires: `name` has 1 to limits::kNameBytes bytes; at most limits::kMessageFields fields.
@@ -63,6 +71,12 @@ class Message {
   GroupId group(std::string_view name) const;
   Message message(std::string_view name) const;
   List list(std::string_view name) const;
+  /// Return the same as message() and list(), without a copy. The reference is valid until this
+  /// message is modified.
+  const Message& message_ref(std::string_view name) const&;
+  const List& list_ref(std::string_view name) const&;
+  void message_ref(std::string_view name) const&& = delete;
+  void list_ref(std::string_view name) const&& = delete;
 
   /// The field's value; null if it is absent.
   const Value* find(std::string_view name) const;
@@ -87,6 +101,9 @@ class Message {
   bool operator==(const Message&) const = default;
 
  private:
+  void read(Decoder& in, std::size_t depth);
+  void read_field(Decoder& in, std::string_view name, std::size_t depth);
+
   std::vector<std::pair<std::string, Value>> fields_;
 };
 

@@ -86,8 +86,8 @@ void Moment::apply(const Entry& entry) {
     alarms_.clear();
     unknown_.alarms = false;
   }
-  take_lots(body.list("changed"));
-  for (const wire::Message& row : body.list("changed_stations")) {
+  take_lots(body.list_ref("changed"));
+  for (const wire::Message& row : body.list_ref("changed_stations")) {
     stations_[row.text("station")] = row;
   }
   if (entry.subject == news::kAlarmsSnapshot || entry.subject == news::kAlarmChanged) {

@@ -85,7 +85,7 @@ client::Message RecorderService::apply(const client::Delivery& delivery) {
 
 void RecorderService::apply_items(const client::Message& change) {
   if (change.flag("renumbered")) state_.forget_news();
-  for (const client::Message& item : change.list("items")) {
+  for (const client::Message& item : change.list_ref("items")) {
     const std::string kind = item.text("kind");
     if (kind == kNewsItem) apply_news(change, item);
     if (kind == kServicesItem) add(kServicesSnapshot, change, item);
