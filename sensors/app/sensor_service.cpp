@@ -19,6 +19,8 @@ constexpr Duration kSendAgain = millis(200);
 constexpr Duration kLevelPeriod = seconds(1);
 /// The most stations and Modbus devices that a plant file of release 0.2 can have.
 constexpr std::size_t kMaxLegacySources = 128;
+/// Batch interval with more sources than that. Each batch costs every member a transaction.
+constexpr Duration kLargePlantBatchInterval = millis(250);
 
 client::Destinations to_group(GroupId group) {
   client::Destinations to;
@@ -340,7 +342,8 @@ task::Task<void> SensorService::send() {
       has_announced_level = announced.has_value();
     }
     if (outbox_.waiting() < limits::kBatchReadings) {
-      co_await process_.scheduler().sleep_for(kGather);
+      const bool is_large = options_.stations.size() > kMaxLegacySources;
+      co_await process_.scheduler().sleep_for(is_large ? kLargePlantBatchInterval : kGather);
     }
     look_at_store();
     look_at_devices();

@@ -87,10 +87,19 @@ void Intake::halt(const std::string& station, const std::string& reason) {
   Station& halted = stations_[station];
   halted.speaker = {};
   halted.halted = clipped_reason(reason);
-  for (auto& [name, stream] : streams_) {
-    if (stream.info.station != station || !stream.interrupted.empty()) continue;
-    stream.interrupted = halted.halted;
+  for (Stream* const stream : streams_of(station)) {
+    if (stream->interrupted.empty()) stream->interrupted = halted.halted;
   }
+}
+
+std::vector<Intake::Stream*> Intake::streams_of(const std::string& station) {
+  std::vector<Stream*> streams;
+  for (const std::string& sensor : sensors_by_station_[station]) {
+    const auto found = streams_.find(sensor);
+    if (found != streams_.end() && found->second.info.station == station)
+      streams.push_back(&found->second);
+  }
+  return streams;
 }
 
 void Intake::take_link(ProcessId from, const LinkChange& link, WallTime sent) {
@@ -112,9 +121,8 @@ void Intake::take_link(ProcessId from, const LinkChange& link, WallTime sent) {
   last_sent_.clear();
   station.halted.clear();
   // Its streams were heard by the clock of another collector, which may have been wrong.
-  for (auto& [name, stream] : streams_) {
-    const bool is_ended = stream.info.station == link.station && !stream.interrupted.empty();
-    if (is_ended) stream.heard.ns = std::max<std::int64_t>(0, sent.ns - 1);
+  for (Stream* const stream : streams_of(link.station)) {
+    if (!stream->interrupted.empty()) stream->heard.ns = std::max<std::int64_t>(0, sent.ns - 1);
   }
 }
 

@@ -129,6 +129,7 @@ class Intake {
   void halt(const std::string& station, const std::string& reason);
   void take_link(ProcessId from, const LinkChange& link, WallTime sent);
   Result<void> tell_views(WallTime now);
+  std::vector<Stream*> streams_of(const std::string& station);
   Result<void> declare(const SensorInfo& info);
   Result<void> store_readings(ProcessId from, const SensorReadings& all, WallTime sent);
   Result<void> store_reading(Stream& stream, SensorId sensor, const Reading& reading,

@@ -109,6 +109,7 @@ Result<void> Intake::adopt(Intake read) {
   fresh_ = std::move(read.fresh_);
   streams_ = std::move(read.streams_);
   for (const auto& [name, stream] : std::map(streams_)) {
+    sensors_by_station_[stream.info.station].insert(name);  // Even if this store rejects it.
     if (auto ok = declare(stream.info); is_broken(ok)) return ok;
   }
   return store_progress();
