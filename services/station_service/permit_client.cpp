@@ -14,6 +14,8 @@ namespace cohort::services::station_service {
 namespace {
 
 constexpr Duration kClosedPollInterval = seconds(1);
+/// Maximum number of orders that one poll asks about. Further orders take turns.
+constexpr std::size_t kMaxOrdersPerPoll = 64;
 /// The wait for a permit's status is limited, because the job may be running unattended.
 constexpr Duration kPermitStatusTimeout = seconds(30);
 constexpr Duration kPermitStatusRetryDelay = millis(200);
@@ -53,11 +55,13 @@ struct PermitClient::State {
   };
 
   void apply_answer(const PermitReply::Row& answer);
+  PermitRequest next_check();
   static task::Task<void> poll(std::shared_ptr<State> state);
 
   client::Process& process;
   std::function<void(const std::string& key)> on_closed;
   std::map<std::string, Tracked> orders = {};
+  std::string next_to_check = {};  ///< Key at which the next poll starts.
   bool stopped = false;
   std::size_t permit_requests = 0;  ///< Number of requests in flight.
   /// True once the scheduling service is known to support kPermitEntry.
@@ -75,14 +79,22 @@ void PermitClient::State::apply_answer(const PermitReply::Row& answer) {
   on_closed(answer.key);
 }
 
+PermitRequest PermitClient::State::next_check() {
+  PermitRequest request{"check"};
+  auto next = orders.lower_bound(next_to_check);
+  for (; next != orders.end() && request.orders.size() < kMaxOrdersPerPoll; ++next) {
+    const auto& [key, order] = *next;
+    if (order.is_closed || process.scheduler().now() < order.poll_from) continue;
+    request.orders.push_back({order.number, key, order.stocker});
+  }
+  next_to_check = next == orders.end() ? "" : next->first;
+  return request;
+}
+
 task::Task<void> PermitClient::State::poll(std::shared_ptr<State> state) {
   task::Scheduler& scheduler = state->process.scheduler();
   while (!state->stopped && !state->process.closed()) {
-    PermitRequest request{"check"};
-    for (const auto& [key, order] : state->orders) {
-      if (order.is_closed || scheduler.now() < order.poll_from) continue;
-      request.orders.push_back({order.number, key, order.stocker});
-    }
+    PermitRequest request = state->next_check();
     if (state->has_seen_permits && !request.orders.empty()) {
       const auto answer = co_await call_scheduling(state->process, std::move(request));
       const PermitReply reply = answer.value_or(PermitReply());

@@ -42,11 +42,21 @@ tools::Affinity station_affinity(const OrderTable& table) {
           }};
 }
 
-/// Remote commands and a profile's own `undo` steps act on the whole tool, not on one job.
+/// Returns true if the event ends a job or carries values, without saying whose.
+bool is_anonymous_result(const stations::EventRule& event) {
+  using enum stations::Meaning;
+  if (event.fields.job) return false;
+  if (event.means == kMeasured) return !event.fields.carrier && !event.fields.wafer;
+  return event.means == kJobComplete || event.means == kJobStopped || event.means == kJobAborted;
+}
+
+/// Returns false if any of the tool's messages could refer to either of two jobs.
 bool can_overlap_jobs(const stations::Equipment& tool) {
   const stations::ToolProfile* const profile = tool.profile();
-  return profile == nullptr || (profile->job.by != stations::JobMethod::kRemoteCommand &&
-                                !profile->steps.contains("undo"));
+  if (profile == nullptr) return true;
+  return profile->job.by != stations::JobMethod::kRemoteCommand &&
+         !profile->steps.contains("undo") && !profile->steps.contains("results") &&
+         std::ranges::none_of(profile->events, is_anonymous_result);
 }
 
 }  // namespace
@@ -139,8 +149,10 @@ void StationService::orders_changed() {
 
 void StationService::order_changed(const std::string& key) {
   moved_.notify(key);
-  if (const OrderRow* const row = table_.find(key)) links_.update(row->order.station);
-  if (blocks_) blocks_->look();
+  const OrderRow* const row = table_.find(key);
+  if (row != nullptr) links_.update(row->order.station);
+  const bool may_use_blocks = row == nullptr || !row->order.at.empty() || !row->order.way.empty();
+  if (blocks_ && may_use_blocks) blocks_->look();
 }
 
 task::Task<Result<void>> StationService::start() {

@@ -31,6 +31,7 @@ struct StationDirectory::State {
   bool is_destroyed = false;
   /// False until the first reply arrives, and while a link replacement is deferred.
   bool is_current = false;
+  bool is_settled = false;  ///< True if the links match `latest`, with nothing left to retry.
   StationConnections latest;
   std::set<std::string> removed;        ///< Stations that the service no longer controls.
   std::map<std::string, Error> errors;  ///< Errors from the last update, by station.
@@ -72,9 +73,14 @@ void StationDirectory::State::update_links() {
     if (!logged.contains(station.name)) options.member.log(error.text);
     errors.emplace(station.name, error);
   }
+  is_settled = is_current && errors.empty();
   for (const auto& [name, equipment] : options.stations) {
-    if (controlled.contains(name) || busy.contains(name)) continue;
-    if (removed.insert(name).second) options.links.set_station(name, nullptr);
+    if (controlled.contains(name)) continue;
+    if (busy.contains(name)) {
+      is_settled = false;
+    } else if (removed.insert(name).second) {
+      options.links.set_station(name, nullptr);
+    }
   }
 }
 
@@ -90,6 +96,7 @@ task::Task<bool> StationDirectory::State::try_refresh(std::shared_ptr<State> sta
   if (!reply) co_return true;  // Below level 4, the scheduling service rejects this query.
   auto answer = wire::from_message<StationConnections>(*reply);
   if (!answer) co_return false;
+  if (answer->digest == digest && state->is_settled) co_return true;
   if (answer->digest != digest) state->latest = std::move(*answer);
   state->update_links();
   co_return true;

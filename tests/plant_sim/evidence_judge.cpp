@@ -12,6 +12,7 @@ namespace {
 /// Time that both ends may need to notice a broken link and to replace it.
 constexpr Duration kRelinkTime = seconds(10);
 constexpr Duration kMaxUnlinkedTime = seconds(30);
+constexpr Duration kProfileT3 = seconds(3);
 constexpr double kValueTolerance = 1e-6;
 
 bool is_stopped_by_plant(const dispatch::Lot* lot) {
@@ -142,7 +143,10 @@ void EvidenceJudge::check_step(const scheduling::LotDetail::Step& step) {
   }
   const Duration recorded = true_duration(step.completed_ms - step.started_ms);
   const Duration actual = job.ended_at - job.sent_at;
-  if (outcome.is_undisturbed && !outcome.is_held && recorded + kClockTolerance < actual) {
+  // Without events, a job is dated by the last poll that found it running.
+  const bool may_miss_poll = dialect.has(Trait::kNoEvents) && dialect.has(Trait::kSlowReplies);
+  const Duration tolerance = kClockTolerance + (may_miss_poll ? kProfileT3 : Duration(0));
+  if (outcome.is_undisturbed && !outcome.is_held && recorded + tolerance < actual) {
     context_.fail("job-times", "job {} took {} ms at {}, but the history shows {} ms", step.key,
                   to_millis(actual), step.station, to_millis(recorded));
   }
@@ -179,14 +183,8 @@ void EvidenceJudge::check_values(const scheduling::LotDetail::Step& step, const 
   const Dialect& dialect = cluster_.dialects().tool(job.job.station).dialect();
   const bool has_names =
       dialect.has(Trait::kValuesByCarrier, Trait::kValuesByWaferId, Trait::kNestedValues);
-  const bool is_cascaded = context_.scenario.has("cascading") &&
-                           std::ranges::any_of(floor_.jobs(), [&job](const PhysicalJob& other) {
-                             return &other != &job && other.job.station == job.job.station &&
-                                    other.sent_at < job.ended_at && job.sent_at < other.ended_at;
-                           });
-  // A second job or an operator's run overwrites the results, and makes unnamed values ambiguous.
-  const bool is_alone = outcome.is_undisturbed && !is_cascaded &&
-                        !dialect.has(Trait::kOperatorRuns) &&
+  // An operator's run overwrites the results, and its unnamed values are ambiguous.
+  const bool is_alone = outcome.is_undisturbed && !dialect.has(Trait::kOperatorRuns) &&
                         !context_.scenario.has_event("operator-run");
   if (step.missing_values > 0 && (has_names ? outcome.has_all_events : is_alone)) {
     context_.fail("needless-hold", "job {} lacks {} values that {} has reported", step.key,

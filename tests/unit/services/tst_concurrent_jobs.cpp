@@ -97,13 +97,21 @@ class TstConcurrentJobs : public QObject {
     QCOMPARE(bay.tools.strangers, 0);
   }
 
-  void toolWithRemoteCommands_getsOneJobAtATime() {
-    LithoBay bay(400 * kPlantMinute, 200 * kPlantMinute);
-    bay.tools.profile.job.by = stations::JobMethod::kRemoteCommand;
-    QVERIFY(bay.hosts.command(ReleaseLots{"Pa", 2, ""}));
-    QVERIFY(bay.has_started(2));
-    QCOMPARE(bay.tools.at("Me").jobs_inside().size(), 1U);
-    QVERIFY(bay.finishes());
+  void toolWithAmbiguousMessages_getsOneJobAtATime() {
+    std::vector profiles(4, stations::cohort_profile());
+    profiles[0].job.by = stations::JobMethod::kRemoteCommand;
+    profiles[1].steps["results"] = {};
+    profiles[2].events.push_back({.means = stations::Meaning::kJobComplete});
+    profiles[3].events.push_back({.means = stations::Meaning::kMeasured});
+    for (stations::ToolProfile& profile : profiles) {
+      LithoBay bay(400 * kPlantMinute, 200 * kPlantMinute);
+      profile.link.persistent = true;
+      bay.tools.profile = profile;
+      QVERIFY(bay.hosts.command(ReleaseLots{"Pa", 2, ""}));
+      QVERIFY(bay.has_started(2));
+      QCOMPARE(bay.tools.at("Me").jobs_inside().size(), 1U);
+      QVERIFY(bay.finishes());
+    }
   }
 
   void floodOfObstacles_takesFewCommands_andTheLastOneCounts() {
