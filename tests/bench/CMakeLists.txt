@@ -61,7 +61,7 @@ add_test(NAME large_plant_audit COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/live/test_li
 set_tests_properties(large_plant_audit bench_core bench_scale bench_secs bench_dispatch PROPERTIES LABELS unit TIMEOUT 120)
 if(NOT COHORT_SANITIZE)
   add_test(NAME large_plant COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/large-plant --programs ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}
-    --factor 3600 --kill-every 3 --idle-seconds 0.5)
+    --factor 3600 --kill-every 3 --kill-stations --idle-seconds 0.5)
   set_tests_properties(large_plant PROPERTIES LABELS lab TIMEOUT 600)
 endif()
 

@@ -110,3 +110,14 @@ def check_lot(visits: list[Visit], jobs: list[Job], detail: Any) -> Iterator[str
             yield f"step {visit.step} started during its timed wait"
     if detail.get("holds"):
         yield f"on hold: {detail['holds']}"
+
+
+def check_track_outs(details: list[Any], entries: list[Any]) -> Iterator[str]:
+    """Yields the steps that do not have exactly one `lot.step-finished` entry in the record. Skips those whose entries have expired."""
+    counts = collections.Counter(entry["body"]["order"] for entry in entries)
+    from_ms = entries[0]["plant_ms"] if entries else 0
+    for detail in details:
+        for step in completed_steps(detail):
+            count = counts[int(step["key"].rpartition("-")[2])]
+            if count > 1 or (count == 0 and step["completed_ms"] > from_ms):
+                yield f"the record has {count} track-outs of job {step['key']}"

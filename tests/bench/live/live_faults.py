@@ -78,6 +78,6 @@ def reset_station_links(plant: LivePlant, _: int) -> str:
     return "reset the active station links"
 
 
-def fault_cycle(can_cut_links: bool) -> list[Fault]:
+def fault_cycle(can_cut_links: bool, kills_stations: bool) -> list[Fault]:
     links: list[Fault] = [reset_station_links, kill_member, isolate_site] if can_cut_links else []
-    return [kill_member, kill_site, *links, kill_stations]
+    return [kill_member, kill_site, *links, *[kill_stations] * kills_stations]

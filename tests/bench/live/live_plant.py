@@ -47,6 +47,11 @@ class LivePlant(Plant):
         """Runs a read-only command, retrying through failovers."""
         return until(f"`cohort {' '.join(words)}` succeeds", lambda: self.client.ask("--timeout", "30", *words), TIMEOUT_S, 0.5)
 
+    def read_record(self, subject: str) -> list[Any]:
+        """Returns all retained entries with the given subject."""
+        output = self.client.do("--json", "--timeout", str(TIMEOUT_S), "record", "list", "--subject", subject, "--last", "1000000")
+        return [json.loads(line) for line in output.splitlines()]
+
     def start_missing(self) -> None:
         """Starts every process that is not running."""
         if "stations" not in self.running:

@@ -6,7 +6,7 @@ import unittest
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "lab"))
-from live_audit import Job, check_lot, expected_visits  # noqa: E402
+from live_audit import Job, check_lot, check_track_outs, expected_visits  # noqa: E402
 
 ROUTE = {"steps": ["a", "b", "a"], "step_rules": [{"step": 2, "sampling_percent": 0, "wait_after_minutes": 1}, {"step": 3, "same_tool_as": 1}]}
 FIRST = Job(0, 1, "A-1", "k-1", 0, 10_000)
@@ -28,6 +28,12 @@ class LiveAuditTest(unittest.TestCase):
 
     def test_wrong_history_fails(self) -> None:
         self.assertIn("the history has", problems([FIRST, LAST], [FIRST, dataclasses.replace(LAST, key="k-9")]))
+
+    def test_missing_and_repeated_track_outs_fail(self) -> None:
+        details = [{"history": [{"station": "A-1", "key": f"k-{order}", "completed_ms": order} for order in (1, 2, 3)]}]
+        for orders, expected in (([1, 2, 3], 0), ([2, 3], 0), ([1, 3], 1), ([1, 2, 2, 3], 1), ([], 3)):
+            entries = [{"plant_ms": order, "body": {"order": order}} for order in orders]
+            self.assertEqual(len(list(check_track_outs(details, entries))), expected)
 
     def test_broken_rules_fail(self) -> None:
         for job, expected in ((dataclasses.replace(LAST, station="A-2"), "dedicated"), (dataclasses.replace(LAST, start_ms=60_000), "timed wait")):
