@@ -157,6 +157,10 @@ Result<void> post_news(client::Process& process, std::string subject, client::Me
   return NewsHub::of(process)->post(std::move(posting));
 }
 
+std::size_t queued_postings(client::Process& process) {
+  return NewsHub::of(process)->queued();
+}
+
 void use_news_of(client::Process& process, std::string group) {
   NewsHub::of(process)->use_group_of(std::move(group));
 }
@@ -188,7 +192,7 @@ struct NewsSubscription::Parts : std::enable_shared_from_this<NewsSubscription::
 void NewsSubscription::Parts::take(const client::Message& message) {
   if (message.group("group") != group) return;  // from an earlier service
   if (!message.has("items")) return take_item(item_of(message));
-  for (const client::Message& item : message.list("items")) {
+  for (const client::Message& item : message.list_ref("items")) {
     if (!dropped) take_item(item_of(item));
   }
 }

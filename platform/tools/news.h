@@ -41,6 +41,9 @@ void use_news_of(client::Process& process, std::string group);
 Result<void> post_news(client::Process& process, std::string subject, client::Message body,
                        WallTime posted);
 
+/// Returns the number of this process's postings that have not been multicast yet.
+std::size_t queued_postings(client::Process& process);
+
 /// Optional settings of a subscription. Members of releases 0.1 and 0.2 ignore them.
 struct NewsOptions {
   /// True if postings may be delayed by up to 100 ms, so that one message carries several.

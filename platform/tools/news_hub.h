@@ -23,6 +23,7 @@ class NewsHub : public std::enable_shared_from_this<NewsHub> {
 
   /// Errors: kLimit, kClosed.
   Result<void> post(client::Message posting);
+  std::size_t queued() const { return postings_.size(); }
   /// One that cannot be posted at all.
   void note_lost(const client::Message& posting);
 

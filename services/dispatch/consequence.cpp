@@ -156,8 +156,12 @@ bool has_moved_on(const Lot& lot, const std::string& seen) {
 }
 
 Result<std::string> consequence_of(const PlantBook& book, const Command& command, PlantTime at_ms) {
-  PlantBook before = book;
-  before.apply(Tick{}, at_ms);  // what the time alone leads to is not the command's doing
+  // The effects of time alone are not consequences of the command.
+  std::optional<PlantBook> advanced;
+  if (const auto due = book.next_tick(); due && *due <= at_ms) {
+    advanced.emplace(book).apply(Tick{}, at_ms);
+  }
+  const PlantBook& before = advanced ? *advanced : book;
   PlantBook after = before;
   const Applied applied = after.apply(command, at_ms);
   if (applied.refused) return std::unexpected(*applied.refused);

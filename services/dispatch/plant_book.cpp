@@ -92,7 +92,7 @@ void break_gridlock(Change& change) {
     return station.paused_until_ms > book.now_ms;
   });
   if (will_retry || COHORT_MUTANT("gridlock_stays")) return;
-  StallFinder stalls(book);
+  StallFinder stalls(book, change.queues);
   for (const Lot* const lot : expired) {
     if (stalls.find(*lot)) continue;
     change.queues.exempt_from_gate(lot);
@@ -145,7 +145,7 @@ Applied PlantBook::apply(const Command& command, PlantTime at_ms) {
   divert_carriers(change);
   dispatch_jobs(change);
   break_gridlock(change);
-  drop_obstacles(book_);
+  drop_obstacles(change);
   queues_.update(book_);
   drop_routes_without_lots(book_, queues_);
   compare_warnings(change);
@@ -154,7 +154,12 @@ Applied PlantBook::apply(const Command& command, PlantTime at_ms) {
 }
 
 std::optional<PlantTime> PlantBook::next_tick() const {
-  return queues_.is_initialized() ? tick_of(book_, queues_) : tick_of(book_, Queues(book_));
+  return tick_of(book_, queues());
+}
+
+const Queues& PlantBook::queues() const {
+  if (!queues_.is_initialized()) queues_.rebuild(book_);
+  return queues_;
 }
 
 Bytes PlantBook::encode() const {

@@ -34,6 +34,8 @@ class PlantBook {
   std::optional<PlantTime> next_tick() const;
 
   const Book& book() const { return book_; }
+  /// Returns the indexes over the book. Builds them on first use, so it is not thread-safe.
+  const Queues& queues() const;
   /// No lot planned or in the plant.
   bool empty() const { return book_.plan.empty() && book_.active.empty(); }
 
@@ -46,7 +48,7 @@ class PlantBook {
 
  private:
   Book book_;
-  Queues queues_;                     ///< follow the book after each command
+  mutable Queues queues_;             ///< follow the book after each command
   bool has_surplus_entries_ = false;  ///< cached result of has_surplus_entries()
 };
 

@@ -38,30 +38,40 @@ void count_lots(const Book& book, PlantReport& report) {
   report.started = report.released - report.split;
   report.cancelled_only = report.cancelled - report.merged - report.scrapped;
   report.in_progress = book.active.size();
-  report.held = static_cast<std::uint64_t>(
-      std::count_if(book.active.begin(), book.active.end(),
-                    [](const auto& entry) { return entry.second.state == LotState::kHeld; }));
 }
 
-void set_window(const Book& book, PlantReport& report) {
+void set_window(const Book& book, const Queues& queues, PlantReport& report) {
   PlantTime first = book.now_ms;
   PlantTime last = book.archive.past.last_closed_ms;
   const bool has_past = book.archive.past.finished + book.archive.past.cancelled > 0;
   if (has_past) first = book.archive.past.first_released_ms;
-  for (const auto* lots : {&book.active, &book.past}) {
-    for (const auto& [id, lot] : *lots) {
-      first = std::min(first, lot.released_ms);
-      last = std::max(last, lot.finished_ms);
-    }
+  if (!book.active.empty()) first = std::min(first, *queues.start_times().begin());
+  for (const auto& [id, lot] : book.past) {
+    first = std::min(first, lot.released_ms);
+    last = std::max(last, lot.finished_ms);
   }
   report.from_ms = first;
   const bool empty = book.plan.empty() && book.active.empty() && (has_past || !book.past.empty());
   report.to_ms = empty ? last : book.now_ms;
 }
 
+/// Counts the waiting lots of each tool. A test wafer lot counts only where it has not run yet.
+void count_tool_queues(const Book& book, const Queues::Lots& lots,
+                       std::span<const std::size_t> tools, std::vector<std::size_t>& lengths) {
+  for (const std::size_t index : tools) lengths[index] = lots.size();
+  if (std::ranges::none_of(book.model.products, &stations::Product::is_test_wafers)) return;
+  for (const WaitingLot& each : lots) {
+    if (!each.stream->product->is_test_wafers) continue;
+    for (const std::size_t index : tools) {
+      if (!may_visit(book, book.stations[index], *each.lot)) --lengths[index];
+    }
+  }
+}
+
 }  // namespace
 
-PlantReport report_of(const Book& book) {
+PlantReport totals_of(const PlantBook& plant) {
+  const Book& book = plant.book();
   PlantReport report;
   report.now_ms = book.now_ms;
   report.planned = book.plan.size();
@@ -73,7 +83,14 @@ PlantReport report_of(const Book& book) {
   report.orders_done = book.counters.orders_done;
   report.orders_failed = book.counters.orders_failed;
   count_lots(book, report);
-  set_window(book, report);
+  report.held = plant.queues().held().size();
+  set_window(book, plant.queues(), report);
+  return report;
+}
+
+PlantReport report_of(const PlantBook& plant) {
+  const Book& book = plant.book();
+  PlantReport report = totals_of(plant);
   const double window = static_cast<double>(std::max<PlantTime>(1, report.to_ms - report.from_ms));
   for (const BookStation& station : book.stations) {
     StationReport& row = report.stations.emplace_back();
@@ -108,30 +125,22 @@ PlantTime busy_between(const Book& book, std::string_view station, PlantTime fro
   return busy;
 }
 
-std::vector<std::size_t> queue_lengths(const Book& book) {
-  std::vector<std::size_t> lengths(book.stations.size());
-  std::vector<std::size_t> by_family(book.model.families.size());
-  std::map<std::string_view, std::size_t> by_area;
+std::vector<std::size_t> queue_lengths(const PlantBook& plant) {
+  const Book& book = plant.book();
+  const Queues& queues = plant.queues();
   std::size_t awaiting_move = 0;
-  for (const auto& [id, lot] : book.active) {
-    if (waits_inside(lot)) ++by_area[lot.area];
-    if (lot.state == LotState::kAwaitingMove) ++awaiting_move;
-    if (lot.state != LotState::kWaiting) continue;
-    const std::size_t family = book.recipe_of(lot).family;
-    if (!book.product_of(lot).is_test_wafers) {
-      ++by_family[family];
-      continue;
-    }
-    for (const std::size_t index : book.stations.of_family(family)) {
-      if (may_visit(book, book.stations[index], lot)) ++lengths[index];
-    }
-  }
-  for (std::size_t index = 0; index < lengths.size(); ++index) {
-    const stations::Family& family = book.family_of(book.stations[index]);
-    lengths[index] += by_family[book.stations[index].family];
-    if (stations::moves_carriers(family.kind)) lengths[index] = awaiting_move;
-    if (family.kind == stations::EquipmentKind::kStocker) {
-      lengths[index] = by_area[book.model.layout.areas[family.area]];
+  for (const auto& [family, lots] : queues.awaiting_move()) awaiting_move += lots->size();
+  std::vector<std::size_t> lengths(book.stations.size());
+  for (std::size_t number = 0; number < book.model.families.size(); ++number) {
+    const stations::Family& family = book.model.families[number];
+    const auto entries = book.stations.of_family(number);
+    if (stations::moves_carriers(family.kind)) {
+      for (const std::size_t index : entries) lengths[index] = awaiting_move;
+    } else if (family.kind == stations::EquipmentKind::kStocker) {
+      const std::string& area = book.model.layout.areas[family.area];
+      for (const std::size_t index : entries) lengths[index] = queues.places().stocker(area)->taken;
+    } else {
+      count_tool_queues(book, queues.waiting(number), entries, lengths);
     }
   }
   return lengths;

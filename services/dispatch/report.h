@@ -5,12 +5,14 @@
 #include <string>
 #include <vector>
 
-#include "services/dispatch/book/book.h"
+#include "services/dispatch/plant_book.h"
 #include "services/dispatch/types/plant_report.h"
 
 namespace cohort::services::dispatch {
 
-PlantReport report_of(const Book& book);
+PlantReport report_of(const PlantBook& plant);
+/// Returns the report without its rows for stations.
+PlantReport totals_of(const PlantBook& plant);
 
 /// Busy time of a machine's finished jobs inside [from_ms, to_ms), from the lots' histories: for a
 /// utilisation while lots keep coming, without the start and the end of a run.
@@ -19,10 +21,10 @@ PlantTime busy_between(const Book& book, std::string_view station, PlantTime fro
 
 /// Returns the number of waiting lots for each entry of Book::stations: those that a tool can run,
 /// that need a vehicle, or that are inside a stocker.
-std::vector<std::size_t> queue_lengths(const Book& book);
+std::vector<std::size_t> queue_lengths(const PlantBook& plant);
 
 /// The reason for the lot's place and what it waits for; for people, on one line.
 /// Requires: the lot is in the book.
-std::string why(const Book& book, const Lot& lot);
+std::string why(const PlantBook& plant, const Lot& lot);
 
 }  // namespace cohort::services::dispatch

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "services/dispatch/book/pm_schedule.h"
@@ -67,11 +68,13 @@ std::optional<Stall> vehicle_stall(const Book& book, const BookStation& vehicle)
 
 std::optional<Stall> transport_stall(const Book& book) {
   std::optional<Stall> found;
-  for (const BookStation& station : book.stations) {
-    if (!stations::moves_carriers(book.family_of(station).kind)) continue;
-    std::optional<Stall> stall = vehicle_stall(book, station);
-    if (!stall) return std::nullopt;
-    if (!found || station.condition == Condition::kUp) found = std::move(stall);
+  for (std::size_t family = 0; family < book.model.families.size(); ++family) {
+    if (!stations::moves_carriers(book.model.families[family].kind)) continue;
+    for (const std::size_t index : book.stations.of_family(family)) {
+      std::optional<Stall> stall = vehicle_stall(book, book.stations[index]);
+      if (!stall) return std::nullopt;
+      if (!found || book.stations[index].condition == Condition::kUp) found = std::move(stall);
+    }
   }
   return found;
 }
@@ -99,10 +102,12 @@ std::optional<Stall> ports_stall(const Book& book, const BookStation& tool) {
   return Stall{"ports", tool.name, "held lots occupy all load ports of " + tool.name, *command};
 }
 
-std::optional<Stall> stocker_stall(const Book& book, const BookStation& stocker) {
-  std::vector<std::string> held = lots_in(book, stocker);
-  std::erase_if(
-      held, [&book](const std::string& id) { return book.active.at(id).state != LotState::kHeld; });
+std::optional<Stall> stocker_stall(const Book& book, const Queues& queues,
+                                   const std::string& area) {
+  const BookStation& stocker = *stocker_at(book, area);
+  std::vector<std::string> held;
+  std::ranges::set_intersection(queues.places().stored_lots(area), queues.held(),
+                                std::back_inserter(held));
   const auto command = release_command(book, held);
   if (!command || held.size() < book.family_of(stocker).places) return std::nullopt;
   return Stall{"full-stocker", stocker.name,
@@ -216,13 +221,12 @@ std::optional<Stall> tools_stall(const Book& book, const Lot& lot, std::uint16_t
 
 }  // namespace
 
-StallFinder::StallFinder(const Book& book) : book_(book), vehicles_(transport_stall(book)) {
-  for (const BookStation& station : book.stations) {
-    const stations::Family& family = book.family_of(station);
-    if (family.kind != stations::EquipmentKind::kStocker) continue;
-    const std::string& area = book.model.layout.areas[family.area];
-    if (room_at(book, area) != 0u) continue;
-    if (auto stall = stocker_stall(book, station)) stockers_.emplace(area, std::move(*stall));
+StallFinder::StallFinder(const Book& book, const Queues& queues)
+    : book_(book), vehicles_(transport_stall(book)) {
+  for (const std::string& area : book.model.layout.areas) {
+    const Places* const places = queues.places().stocker(area);
+    if (places == nullptr || places->free() > 0) continue;
+    if (auto stall = stocker_stall(book, queues, area)) stockers_.emplace(area, std::move(*stall));
   }
 }
 
@@ -270,7 +274,7 @@ std::optional<Stall> StallFinder::find_at_step(const Lot& lot, std::uint16_t ste
 }
 
 std::vector<Stall> find_stalls(const Book& book) {
-  StallFinder finder(book);
+  StallFinder finder(book, Queues(book));
   std::vector<Stall> stalls;
   for (const auto& [id, lot] : book.active) {
     const std::optional<Stall> stall = finder.find(lot);

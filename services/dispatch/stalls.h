@@ -8,7 +8,7 @@
 #include <tuple>
 #include <vector>
 
-#include "services/dispatch/book/book.h"
+#include "services/dispatch/queues/queues.h"
 
 namespace cohort::services::dispatch {
 
@@ -31,7 +31,7 @@ std::vector<Stall> find_stalls(const Book& book);
 /// between calls.
 class StallFinder {
  public:
-  explicit StallFinder(const Book& book);
+  StallFinder(const Book& book, const Queues& queues);
 
   /// Returns the condition that blocks the lot's next transfer, its next step, or a later step that
   /// must start within a queue-time limit.

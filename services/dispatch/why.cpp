@@ -100,7 +100,7 @@ std::string why_one_station(const Book& book, const Queues& queues, const BookSt
   return fmt::format("{} is idle", name);
 }
 
-std::string why_waiting(const Book& book, const Lot& lot) {
+std::string why_waiting(const Book& book, const Queues& queues, const Lot& lot) {
   if (lot.flow.wait_until_ms != 0) {
     return fmt::format("is in a timed wait at {} before step S{}, until {}{}", lot.area, lot.step,
                        format_plant_time(lot.flow.wait_until_ms), queue_time_text(book, lot));
@@ -110,7 +110,6 @@ std::string why_waiting(const Book& book, const Lot& lot) {
                        format_plant_time(lot.since_ms), recipe, queue_time_text(book, lot));
   }
   const std::size_t family = book.recipe_of(lot).family;
-  const Queues queues(book);
   std::vector<std::string> reasons;
   if (!lot.ports.at.empty()) reasons.push_back(port_text(book, lot));
   const std::string* const dedicated = dedicated_tool(lot, lot.step);
@@ -127,22 +126,24 @@ std::string why_waiting(const Book& book, const Lot& lot) {
                      queue_time_text(book, lot));
 }
 
-std::string why_awaiting_move(const Book& book, const Lot& lot) {
-  if (room_at(book, book.next_area(lot)) == 0u) {
+std::string why_awaiting_move(const Book& book, const Queues& queues, const Lot& lot) {
+  const Places* const places = queues.places().stocker(book.next_area(lot));
+  if (places != nullptr && places->free() == 0) {
     const BookStation& stocker = *stocker_at(book, book.next_area(lot));
     return fmt::format("is waiting at {} for stocker space: {} at {} is full (capacity {}){}",
-                       lot.area, stocker.name, book.next_area(lot), places_of(book, stocker).all,
+                       lot.area, stocker.name, book.next_area(lot), places->all,
                        queue_time_text(book, lot));
   }
   if (const std::string ports = ports_obstacle(book, lot); !ports.empty()) {
     return fmt::format("has been waiting at {} for a load port since {}: {}{}", lot.area,
                        format_plant_time(lot.since_ms), ports, queue_time_text(book, lot));
   }
-  const auto ahead = std::count_if(book.active.begin(), book.active.end(), [&](const auto& entry) {
-    const Lot& other = entry.second;
-    return other.state == LotState::kAwaitingMove &&
-           std::pair(other.since_ms, other.serial) < std::pair(lot.since_ms, lot.serial);
-  });
+  std::ptrdiff_t ahead = 0;
+  for (const auto& [family, lots] : queues.awaiting_move()) {
+    ahead += std::ranges::count_if(*lots, [&lot](const WaitingLot& other) {
+      return std::pair(other.since_ms, other.serial) < std::pair(lot.since_ms, lot.serial);
+    });
+  }
   const std::string port = port_text(book, lot);
   return fmt::format(
       "has been waiting at {} for a transfer to {} since {}: queue position {}{}{}{}", lot.area,
@@ -152,14 +153,15 @@ std::string why_awaiting_move(const Book& book, const Lot& lot) {
 
 }  // namespace
 
-std::string why(const Book& book, const Lot& lot) {
+std::string why(const PlantBook& plant, const Lot& lot) {
+  const Book& book = plant.book();
   std::string words;
   switch (lot.state) {
     case LotState::kAwaitingMove:
-      words = why_awaiting_move(book, lot);
+      words = why_awaiting_move(book, plant.queues(), lot);
       break;
     case LotState::kWaiting:
-      words = why_waiting(book, lot);
+      words = why_waiting(book, plant.queues(), lot);
       break;
     case LotState::kMoving:
     case LotState::kReserved:

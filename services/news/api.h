@@ -42,6 +42,10 @@ inline constexpr std::int64_t kMaxItems = 1000;  ///< Number of items that the s
 task::Task<Result<std::vector<Item>>> read(client::Process& process, std::string pattern,
                                            std::int64_t last);
 
+/// Field that identifies an event of the scheduling service, so that it is posted only once despite
+/// a failover.
+inline constexpr const char* kEventIdField = "event_id";
+
 /// Lot started: {lot, product}
 inline constexpr const char* kLotReleased = "lot.released";
 /// Track-in: {order, station, step, lots, plant_time_ms}

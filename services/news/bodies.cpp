@@ -7,6 +7,7 @@
 
 #include "platform/base/text.h"
 #include "platform/tools/news_protocol.h"
+#include "services/news/api.h"
 
 namespace cohort::services::news {
 
@@ -118,7 +119,7 @@ client::Message fitting(client::Message body) {
 client::Message for_people(const client::Message& body) {
   client::Message rest = body;
   for (const char* table :
-       {"changed", "changed_stations", "processes", "services", "alarms", "first"}) {
+       {"changed", "changed_stations", "processes", "services", "alarms", "first", kEventIdField}) {
     rest.erase(table);
   }
   say_members(rest);

@@ -39,7 +39,7 @@ Result<void> plan_week(OfflinePlant& plant, const PlanOptions& options, std::uin
 
 PlanResult result_of(const dispatch::PlantBook& book, PlantTime last_release) {
   PlanResult result;
-  result.report = dispatch::report_of(book.book());
+  result.report = dispatch::report_of(book);
   result.short_batches = book.book().short_batches;
   result.digest = book.digest();
   const PlantTime from = last_release / 4;

@@ -16,8 +16,8 @@ struct LotRow {
   std::string state;  ///< Name of a dispatch::LotState.
   std::int64_t step = 0;
   /// Number of steps that tools have completed, at most `step` - 1. Excludes skipped steps.
-  std::int64_t steps_done = 0;
-  std::int64_t pass = 0;  ///< Rework count.
+  std::int64_t steps_done = 0;  ///< Number of steps before `step` that were not skipped.
+  std::int64_t pass = 0;        ///< Rework count.
   std::string priority;
   std::int64_t due_ms = 0;
   std::int64_t wafers = 0;

@@ -129,8 +129,12 @@ std::set<std::string> Judge::stocker_differences(const dispatch::Book& book) {
     Tool& stocker = floor_.tool(station.name);
     if (!stocker.model.stores() || stocker.is_failed || station.decided) continue;
     const std::vector<std::string>& real = stocker.machines().front().carriers();
-    const std::vector<std::string> booked = lots_in(book, station);
-    for (const auto* const lots : {&real, &booked}) {
+    const std::string& area = book.model.layout.areas[book.family_of(station).area];
+    std::vector<std::string> booked;
+    for (const auto& [id, lot] : book.active) {
+      if (lot.area == area && waits_inside(lot)) booked.push_back(id);
+    }
+    for (const auto* const lots : {&real, &std::as_const(booked)}) {
       for (const std::string& lot : *lots) {
         const bool in_transit = book.active.contains(lot) && book.active.at(lot).order != 0;
         if (in_transit || contains(real, lot) == contains(booked, lot)) continue;

@@ -35,14 +35,14 @@ bool RecordJudge::check_notes() {
   Program* const terminal = people_.terminal(random_);
   if (terminal == nullptr || context_.now() < next_read_) return false;
   next_read_ = context_.now() + seconds(5);
-  recorder::ListingQuery query;
-  query.subject = recorder::kShiftNote;
-  const std::int64_t max_entries = std::ssize(is_confirmed_) + 1;
-  terminal->scheduler.spawn(when_done(
-      recorder::read_entries(*terminal->process, query, max_entries), [this](const auto& entries) {
-        if (!entries) return context_.trace("cannot read the notes: {}", entries.error().text);
-        compare_notes(*entries);
-      }));
+  terminal->scheduler.spawn(
+      when_done(recorder::read_entries(*terminal->process, {}, recorder::kMaxEntries),
+                [this](const auto& entries) {
+                  if (!entries)
+                    return context_.trace("cannot read the notes: {}", entries.error().text);
+                  compare_notes(*entries);
+                  collect_events(*entries);
+                }));
   return false;
 }
 
@@ -50,6 +50,7 @@ void RecordJudge::compare_notes(const std::vector<recorder::Entry>& entries) {
   are_notes_checked_ = true;
   std::set<std::string> recorded;
   for (const recorder::Entry& entry : entries) {
+    if (entry.subject != recorder::kShiftNote) continue;
     const std::string text = entry.body.text("text");
     if (!is_confirmed_.contains(text)) context_.fail("notes", "{:.10} was never signed", text);
     if (!recorded.insert(text).second) context_.fail("notes", "{:.10} is recorded twice", text);
@@ -57,6 +58,23 @@ void RecordJudge::compare_notes(const std::vector<recorder::Entry>& entries) {
   if (context_.scenario.may_lose_data()) return;
   for (const auto& [text, is_confirmed] : is_confirmed_) {
     if (is_confirmed && !recorded.contains(text)) context_.fail("notes", "{:.10} is lost", text);
+  }
+}
+
+void RecordJudge::collect_events(const std::vector<recorder::Entry>& entries) {
+  if (context_.scenario.may_lose_data()) return;
+  if (std::ranges::count(entries, recorder::kHole, &recorder::Entry::subject) > 0) return;
+  track_outs_.emplace();
+  std::int64_t last_id = 0;
+  for (const recorder::Entry& entry : entries) {
+    const std::int64_t id = entry.body.integer(services::news::kEventIdField);
+    if (id == 0) continue;
+    if (std::exchange(last_id, id) >= id) {
+      context_.fail("events", "event {} ({}) is repeated or out of order", id, entry.subject);
+    }
+    if (entry.subject == services::news::kLotStepFinished) {
+      track_outs_->insert(entry.body.integer("order"));
+    }
   }
 }
 
@@ -70,6 +88,12 @@ void RecordJudge::check_runs(const std::vector<scheduling::LotDetail>& lots) {
   const bool expects_runs = !judge_.has_resolved_lots() && !context_.scenario.may_lose_data();
   for (const PhysicalJob& job : floor_.jobs()) {
     if (job.state != stations::JobState::kCompleted) continue;
+    const std::string& key = job.job.key;
+    if (track_outs_ && expects_runs && job.sent_at > *started_at_ &&
+        keys_in_history.contains(key) &&
+        !track_outs_->contains(std::stoll(key.substr(key.rfind('-') + 1)))) {
+      context_.fail("events", "the track-out of job {} is not in the record", key);
+    }
     const auto run = cluster_.runs().find(job.job.key);
     if (run == cluster_.runs().end()) {
       const bool was_recording = job.sent_at > std::max(*started_at_, sensors_last_down_);

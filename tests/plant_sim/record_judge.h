@@ -1,5 +1,6 @@
-/// The feature `records` and its checkers `notes` and `runs` (guarantees G46 and G47). Signs
-/// handover notes during the faults, and compares the recorded runs with the tools' jobs.
+/// The feature `records` and its checkers `notes`, `runs` and `events` (guarantees G46, G47 and
+/// G59). Signs handover notes during the faults, and compares the recorded runs and track-outs with
+/// the tools' jobs.
 #pragma once
 
 #include "services/recorder/api.h"
@@ -16,13 +17,14 @@ class RecordJudge {
   void start() { started_at_ = context_.now(); }
   /// Signs a note at random, unless `is_calm`.
   void poll(bool is_calm);
-  /// Starts reading the notes back if necessary. Returns true once they have been checked.
+  /// Starts reading the record if necessary. Returns true once its notes have been checked.
   bool check_notes();
   void check_runs(const std::vector<scheduling::LotDetail>& lots);
 
  private:
   void sign_note();
   void compare_notes(const std::vector<services::recorder::Entry>& entries);
+  void collect_events(const std::vector<services::recorder::Entry>& entries);
 
   Context& context_;
   Floor& floor_;
@@ -32,6 +34,8 @@ class RecordJudge {
   Random random_{context_.scenario.seed, "notes"};
   std::optional<Duration> started_at_;
   std::map<std::string, bool> is_confirmed_;  ///< Keyed by the note's text.
+  /// Numbers of the orders with a recorded track-out. Unset if the record reports a gap.
+  std::optional<std::set<std::int64_t>> track_outs_;
   Duration next_note_{0};
   Duration next_read_{0};
   bool are_notes_checked_ = false;

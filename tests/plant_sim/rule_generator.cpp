@@ -78,9 +78,8 @@ void set_pm_plans(PlantModel& model, Random& random) {
   for (stations::Family& family : model.families) family.pm_plans.clear();
   for (const char* name : {"clean", "calibrate", "overhaul"}) {
     stations::PmPlan plan{name, random.chance(0.5)};
-    // Other stall alarms need 150 plant minutes between two PMs to become active.
     plan.period =
-        plan.by_wafers ? random.pick({50, 60, 110}) : random.pick({240, 400}) * kPlantMinute;
+        plan.by_wafers ? random.pick({50, 60, 110}) : random.pick({150, 400}) * kPlantMinute;
     plan.first = plan.period / random.between(1, 3);
     plan.length_ms = random.pick({5, 25}) * kPlantMinute;
     plan.needs_sign_off = random.chance(0.5);

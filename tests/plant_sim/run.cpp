@@ -211,7 +211,8 @@ class Run {
     const dispatch::Book& book = cluster_.book();
     std::string first = "planned lots do not start";
     for (const auto& [id, lot] : std::views::reverse(book.active.all())) {
-      first = fmt::format("lot {} does not finish: {}", id, why(book, lot));
+      first = fmt::format("lot {} does not finish: {}", id,
+                          why(services::dispatch::PlantBook(book), lot));
       context_.trace("{}", first);
     }
     for (const auto& alarm : people_.alarms())

@@ -118,6 +118,10 @@ class StationTable {
   /// Returns entries for modification. Do not write to them after the next take_changes().
   BookStation& edit(std::size_t index);
   std::span<BookStation> edit_all();
+  /// Reports a station as changed, for data that the book keeps elsewhere, such as its obstacle.
+  void mark_changed(std::string_view name) {
+    for (const std::size_t index : named(name)) edit(index);
+  }
 
   struct Changes {
     bool all = true;                   ///< True if any entry may have changed or moved.

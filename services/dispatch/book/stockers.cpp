@@ -19,31 +19,4 @@ const BookStation* stocker_at(const Book& book, std::string_view area) {
   return first == book.stations.size() ? nullptr : &book.stations[first];
 }
 
-std::vector<std::string> lots_in(const Book& book, const BookStation& stocker) {
-  const std::string& area = book.model.layout.areas[book.family_of(stocker).area];
-  std::vector<std::string> lots;
-  for (const auto& [id, lot] : book.active) {
-    if (lot.area == area && waits_inside(lot)) lots.push_back(id);
-  }
-  return lots;
-}
-
-Places places_of(const Book& book, const BookStation& stocker) {
-  const stations::Family& family = book.family_of(stocker);
-  const std::string& area = book.model.layout.areas[family.area];
-  Places places;
-  places.all = family.places;
-  places.taken = lots_in(book, stocker).size();
-  for (const auto& [id, lot] : book.active) {
-    if (lot.state == LotState::kMoving && book.orders.at(lot.order).to == area) ++places.coming;
-  }
-  return places;
-}
-
-std::optional<std::size_t> room_at(const Book& book, std::string_view area) {
-  const BookStation* const stocker = stocker_at(book, area);
-  if (stocker == nullptr) return std::nullopt;
-  return places_of(book, *stocker).free();
-}
-
 }  // namespace cohort::services::dispatch

@@ -6,10 +6,7 @@
 #pragma once
 
 #include <algorithm>
-#include <optional>
-#include <string>
 #include <string_view>
-#include <vector>
 
 #include "services/dispatch/book/book.h"
 
@@ -21,9 +18,6 @@ const BookStation* stocker_at(const Book& book, std::string_view area);
 /// Returns true if the lot occupies a place in the stocker of its area, if there is one.
 bool waits_inside(const Lot& lot);
 
-/// What is in it, by name: all that wait for the area's stations.
-std::vector<std::string> lots_in(const Book& book, const BookStation& stocker);
-
 struct Places {
   std::size_t all = 0;
   std::size_t taken = 0;   ///< by lots that are there
@@ -32,10 +26,5 @@ struct Places {
   /// Returns true if no lot can arrive until one of the stored lots starts its step.
   bool is_closed() const { return free() == 0 && coming == 0; }
 };
-/// Requires: a stocker.
-Places places_of(const Book& book, const BookStation& stocker);
-
-/// How many more lots may be moved to the area; none: as many as there are.
-std::optional<std::size_t> room_at(const Book& book, std::string_view area);
 
 }  // namespace cohort::services::dispatch

@@ -10,6 +10,7 @@ PlaceIndex::PlaceIndex(const Book& book) : is_open_(book.stations.size()) {
     if (station == nullptr) continue;
     stocker_by_area_.emplace(area, stockers_.size());
     stockers_.push_back({.all = book.family_of(*station).places});
+    stored_lots_.emplace_back();
   }
   for (const stations::Family& family : book.model.families) {
     families_.push_back({.stocker = find_stocker(book.model.layout.areas[family.area]),
@@ -38,12 +39,16 @@ PlaceIndex::Claim PlaceIndex::add(const Book& book, const Lot& lot) {
   if (stockers_.empty()) return claim;
   if (claim.is_inbound) claim.stocker = find_stocker(book.orders.at(lot.order).to);
   if (waits_inside(lot)) claim.stocker = find_stocker(lot.area);
-  if (claim.stocker != kNone) ++count_of(claim);
+  if (claim.stocker == kNone) return claim;
+  ++count_of(claim);
+  if (!claim.is_inbound) stored_lots_[claim.stocker].insert(lot.id);
   return claim;
 }
 
-void PlaceIndex::remove(const Claim& claim) {
-  if (claim.stocker != kNone) --count_of(claim);
+void PlaceIndex::remove(const std::string& lot, const Claim& claim) {
+  if (claim.stocker == kNone) return;
+  --count_of(claim);
+  if (!claim.is_inbound) stored_lots_[claim.stocker].erase(lot);
 }
 
 bool PlaceIndex::is_closed(const Claim& claim) const {

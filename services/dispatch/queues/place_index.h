@@ -29,9 +29,13 @@ class PlaceIndex {
 
   /// Returns the occupancy of the area's stocker, or null if the area has none.
   const Places* stocker(std::string_view area) const;
+  /// Returns the lots in the area's stocker. Requires: the area has one.
+  const std::set<std::string>& stored_lots(std::string_view area) const {
+    return stored_lots_[find_stocker(area)];
+  }
   /// Counts the lot's stocker place. Pass the result to remove() when the lot changes.
   Claim add(const Book& book, const Lot& lot);
-  void remove(const Claim& claim);
+  void remove(const std::string& lot, const Claim& claim);
   /// Returns true if the claim is for a stocker at which no more lots can arrive.
   bool is_closed(const Claim& claim) const;
 
@@ -58,6 +62,7 @@ class PlaceIndex {
   std::size_t& count_of(const Claim& claim);
 
   std::vector<Places> stockers_;
+  std::vector<std::set<std::string>> stored_lots_;  ///< In the order of `stockers_`.
   std::map<std::string, std::size_t, std::less<>> stocker_by_area_;
   std::vector<FamilyPlaces> families_;
   std::vector<bool> is_open_;  ///< By station: true if it is in service and has a free port.

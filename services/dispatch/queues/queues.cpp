@@ -87,6 +87,7 @@ void Queues::update(Book& book) {
     remove(book, name);
     const auto lot = lots.find(name);
     if (lot != lots.end()) add(book, lot->second);
+    indexes_.obstacles.on_lot_changed(name);
     indexes_.changed.lots.push_back(std::move(name));
   }
   for (const std::size_t index : edits.indices) {
@@ -94,13 +95,18 @@ void Queues::update(Book& book) {
     update_timer(book, index);
     indexes_.candidates.on_station_edited(index, book.stations[index], book.now_ms);
     indexes_.changed.stations.push_back(index);
+    const std::string& name = book.stations[index].name;
+    if (book.obstacles.contains(name)) indexes_.obstacles.mark(name);
   }
   const auto limit = indexes_.wait_limits.lower_bound({indexes_.updated_ms + 1, 0});
   if (limit != indexes_.wait_limits.end() && limit->first.first <= book.now_ms) {
     indexes_.candidates.on_partners_changed();
   }
   indexes_.updated_ms = book.now_ms;
-  update_plan(book);
+  if (std::exchange(indexes_.lots_released, book.counters.lots_released) !=
+      book.counters.lots_released) {
+    indexes_.candidates.on_partners_changed();
+  }
   update_timetables(book);
 }
 
@@ -124,8 +130,9 @@ void Queues::rebuild(const Book& book) {
     update_timer(book, index);
   }
   for (const auto& [name, lot] : book.active) add(book, lot);
-  indexes_.plan_fingerprint = {book.plan.size() + 1, 0};
-  update_plan(book);
+  for (const auto& [station, obstacle] : book.obstacles) indexes_.obstacles.mark(station);
+  indexes_.planned.resize(book.model.products.size());
+  for (const PlannedLot& lot : book.plan) ++indexes_.planned[product_index(book, lot.product)];
   update_timetables(book);
 }
 
@@ -177,12 +184,9 @@ void Queues::index_model(const Book& book) {
   }
 }
 
-void Queues::update_plan(const Book& book) {
-  const std::pair seen(book.plan.size(), book.counters.lots_released);
-  if (std::exchange(indexes_.plan_fingerprint, seen) == seen) return;
-  indexes_.planned.assign(book.model.products.size(), 0);
-  for (const PlannedLot& planned : book.plan)
-    ++indexes_.planned[product_index(book, planned.product)];
+void Queues::on_plan_changed(const Book& book, const std::string& product, bool is_added) {
+  std::size_t& count = indexes_.planned[product_index(book, product)];
+  count = is_added ? count + 1 : count - 1;
   indexes_.candidates.on_partners_changed();
 }
 
@@ -205,6 +209,8 @@ void Queues::add(const Book& book, const Lot& lot) {
   entry.step = lot.step;
   entry.state = lot.state;
   entry.serial = lot.serial;
+  entry.start_time = indexes_.start_times.insert(lot.released_ms);
+  if (lot.state == LotState::kHeld) indexes_.held.insert(lot.id);
   entry.wait_until_ms = lot.flow.wait_until_ms;
   if (entry.wait_until_ms != 0) {
     indexes_.timed_waits.emplace(std::pair(entry.wait_until_ms, lot.serial), &lot);
@@ -305,9 +311,11 @@ void Queues::remove(const Book& book, const std::string& name) {
   }
   indexes_.timed_waits.erase(std::pair(entry.wait_until_ms, entry.serial));
   indexes_.long_histories.erase(name);
+  indexes_.held.erase(name);
+  indexes_.start_times.erase(entry.start_time);
   const std::uint32_t route = entry.stream.first;
   if (route != 0 && --indexes_.route_lots.at(route) == 0) indexes_.route_lots.erase(route);
-  indexes_.places.remove(entry.place);
+  indexes_.places.remove(name, entry.place);
   if (indexes_.places.is_closed(entry.place)) indexes_.candidates.on_partners_changed();
   if (is_counted(entry.state)) {
     if (waits(entry.state)) leave_queue(book, entry);

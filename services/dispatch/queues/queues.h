@@ -17,6 +17,7 @@
 #include "services/dispatch/book/book.h"
 #include "services/dispatch/queues/admission_gate.h"
 #include "services/dispatch/queues/dispatch_candidates.h"
+#include "services/dispatch/queues/obstacle_index.h"
 #include "services/dispatch/queues/place_index.h"
 #include "services/dispatch/queues/tool_timers.h"
 
@@ -77,6 +78,8 @@ class Queues {
   Queues& operator=(const Queues& other);
   ~Queues() = default;
 
+  /// Discards the indexes and indexes the whole book.
+  void rebuild(const Book& book);
   /// Applies the book's changes since the previous call.
   void update(Book& book);
   /// Returns false until a book has been indexed.
@@ -94,10 +97,16 @@ class Queues {
   }
   /// Returns the names of the lots whose history exceeds the retention limit (archive.h).
   const std::set<std::string>& with_long_history() const { return indexes_.long_histories; }
+  /// Returns the names of the lots that are on hold.
+  const std::set<std::string>& held() const { return indexes_.held; }
+  /// Returns the start times of the active lots.
+  const std::multiset<PlantTime>& start_times() const { return indexes_.start_times; }
   using Streams = std::map<std::pair<std::uint32_t, std::size_t>, Stream>;
   const Streams& streams() const { return indexes_.streams; }
   /// Returns the number of planned lots per product.
   const std::vector<std::size_t>& planned() const { return indexes_.planned; }
+  /// Updates planned() after a lot has been added to or removed from the plan.
+  void on_plan_changed(const Book& book, const std::string& product, bool is_added);
 
   // ---- queue-time limits
   /// Returns the lots that have reached a queue-time warning.
@@ -131,6 +140,7 @@ class Queues {
   const DispatchCandidates& candidates() const { return indexes_.candidates; }
   PlaceIndex& places() { return indexes_.places; }
   const PlaceIndex& places() const { return indexes_.places; }
+  ObstacleIndex& obstacles() { return indexes_.obstacles; }
   const std::set<std::size_t>& silent() const { return indexes_.silent; }
   /// Returns the tools that have reached a PM event or the end of a cascade interval.
   std::vector<std::size_t> due_tools(PlantTime now) const { return indexes_.timers.due(now); }
@@ -156,6 +166,7 @@ class Queues {
     LotState state = LotState::kHeld;
     std::uint64_t serial = 0;
     PlantTime wait_until_ms = 0;
+    std::multiset<PlantTime>::const_iterator start_time;
     std::vector<QueueTimer> timers;  ///< The lot's active queue timers.
     std::size_t queue = 0;           ///< Index of the lot's queue, if it is waiting.
     std::size_t index = 0;           ///< Position of the lot in its queue.
@@ -177,6 +188,7 @@ class Queues {
     std::set<std::size_t> silent;  ///< Indices of unresponsive stations.
     ToolTimers timers;
     PlaceIndex places;
+    ObstacleIndex obstacles;
     ChangedRows changed;
     std::vector<std::set<BatchKind>> kinds;
     std::vector<PlantTime> work_shares;
@@ -194,20 +206,19 @@ class Queues {
     PlantTime updated_ms = 0;  ///< Plant time of the last update().
     const Lot* gate_exemption = nullptr;
     std::set<std::string> long_histories;
+    std::set<std::string> held;
+    std::multiset<PlantTime> start_times;
     Streams streams;
     std::vector<std::size_t> planned;
-    /// A fingerprint of the plan: its size and the number of started lots.
-    std::pair<std::size_t, std::uint64_t> plan_fingerprint;
-    std::vector<PlantTime> waits;  ///< Queue times on which the timetables are based.
+    std::uint64_t lots_released = 0;  ///< Value of the book's counter at the last update().
+    std::vector<PlantTime> waits;     ///< Queue times on which the timetables are based.
     /// The admission gate; null if the dispatch rule does not use one.
     std::unique_ptr<AdmissionGate> gate;
   };
 
   static std::vector<const Lot*> until(const Deadlines& deadlines, PlantTime last);
 
-  void rebuild(const Book& book);
   void index_model(const Book& book);
-  void update_plan(const Book& book);
   void update_timetables(const Book& book);
   void add(const Book& book, const Lot& lot);
   Stream& stream_of(const Book& book, const Lot& lot, const Entry& entry);

@@ -70,6 +70,7 @@ Result<void> carry_out(Change& change, const CancelLot& cancel) {
   if (auto reason = check_reason(book, cancel.reason); !reason) return reason;
   const auto planned = std::ranges::find(book.plan, cancel.lot, &PlannedLot::lot);
   if (planned != book.plan.end()) {
+    change.queues.on_plan_changed(book, planned->product, false);
     book.plan.erase(planned);
     return {};
   }

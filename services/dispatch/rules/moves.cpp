@@ -87,6 +87,7 @@ void strand(Change& change, Order& order) {
     lot.order = 0;
   }
   order.move.stranded = std::exchange(order.lots, {});
+  change.book.stations.mark_changed(order.station);
 }
 
 /// One carrier takes the lots that go the same way to the same step, as many as it holds.
@@ -167,8 +168,9 @@ bool is_late(const Book& book, const Order& order) {
 bool is_stranded(const Book& book, const BookStation& vehicle) {
   if (vehicle.order == 0 || !book.orders.at(vehicle.order).lots.empty()) return false;
   return COHORT_MUTANT("advice_is_refused") ||
-         std::ranges::all_of(book.orders, [&](const auto& entry) {
-           return entry.second.station != vehicle.name || entry.second.lots.empty();
+         std::ranges::all_of(book.stations.named(vehicle.name), [&book](std::size_t index) {
+           const std::uint64_t order = book.stations[index].order;
+           return order == 0 || book.orders.at(order).lots.empty();
          });
 }
 

@@ -39,10 +39,11 @@ void record_obstacle(Book& book, const Order& order, const std::string& reason) 
   Obstacle& obstacle = book.obstacles[order.station];
   obstacle.reason = cut_text(reason, limits::kReasonBytes);
   obstacle.lots = order.lots;
+  book.stations.mark_changed(order.station);
 }
 
 void clear_obstacle(Book& book, const std::string& station) {
-  book.obstacles.erase(station);
+  if (book.obstacles.erase(station) > 0) book.stations.mark_changed(station);
 }
 
 namespace {
@@ -64,10 +65,24 @@ bool blocks_lots(const Book& book, const std::string& station, const Obstacle& o
   });
 }
 
-void drop_obstacles(Book& book) {
-  std::erase_if(book.obstacles, [&book](const auto& entry) {
-    return !blocks_lots(book, entry.first, entry.second) && !is_in_retry_delay(book, entry.first);
-  });
+void drop_obstacles(Change& change) {
+  Book& book = change.book;
+  if (book.obstacles.empty()) return;
+  change.queues.update(book);
+  ObstacleIndex& index = change.queues.obstacles();
+  for (const std::string& station : index.take_marked()) {
+    const Obstacle* const obstacle = obstacle_at(book, station);
+    if (obstacle == nullptr) continue;
+    if (blocks_lots(book, station, *obstacle)) {
+      for (const std::string& lot : obstacle->lots) {
+        if (book.active.contains(lot)) index.watch(station, lot);
+      }
+    } else if (is_in_retry_delay(book, station)) {
+      index.mark(station);  // The delay ends without a change to the station.
+    } else {
+      clear_obstacle(book, station);
+    }
+  }
 }
 
 void cancel_retry_delay(Book& book, const std::string& lot) {
@@ -82,6 +97,7 @@ void cancel_retry_delay(Book& book, const std::string& lot) {
       continue;
     }
     book.stations.edit(*idle).paused_until_ms = 0;
+    book.stations.mark_changed(station);
     entry = book.obstacles.erase(entry);
   }
 }
@@ -117,6 +133,8 @@ Result<void> carry_out(Change& change, const CarriersRefused& report) {
     Obstacle& obstacle = book.obstacles[report.station];
     obstacle.reason = cut_text(report.reason, limits::kReasonBytes);
     obstacle.lots = move->second.lots;
+    book.stations.mark_changed(report.station);
+    change.queues.obstacles().mark(report.station);  // Also if there is no such station.
   }
   return {};
 }

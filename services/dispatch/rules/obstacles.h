@@ -25,7 +25,7 @@ void record_obstacle(Book& book, const Order& order, const std::string& reason);
 void clear_obstacle(Book& book, const std::string& station);
 /// Removes obstacles that no longer block a lot. An obstacle is kept during the station's retry
 /// delay, even if the rejected lots are on hold, because it explains why other lots are waiting.
-void drop_obstacles(Book& book);
+void drop_obstacles(Change& change);
 /// Cancels the retry delay of the stations that rejected this lot. Called when the lot's hold is
 /// released.
 void cancel_retry_delay(Book& book, const std::string& lot);

@@ -242,6 +242,7 @@ Result<void> carry_out(Change& change, const OrderDone& done) {
     Lot& lot = book.active.at(id);
     if (is_step) complete_step(book, lot, order, done);
     if (!is_step) complete_move(change, lot, order, done.completed_ms);
+    if (!is_over(lot.state)) hold_if_in_doubt(change, lot);
     apply_pending_holds(change, lot);
   }
   BookStation& station = station_of(change, order.id);

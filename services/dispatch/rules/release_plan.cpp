@@ -53,6 +53,7 @@ Result<void> carry_out(Change& change, const ReleasePlan& plan) {
   for (const PlannedStart& start : starts) {
     const auto place = std::ranges::upper_bound(book.plan, start.at_ms, {}, &PlannedLot::at_ms);
     book.plan.insert(place, {start.at_ms, next_name(book, start.product), start.product});
+    change.queues.on_plan_changed(book, start.product, true);
   }
   change.applied.planned = static_cast<std::uint32_t>(starts.size());
   return {};
@@ -63,6 +64,7 @@ void release_due(Change& change) {
   while (!plan.empty() && plan.front().at_ms <= change.book.now_ms) {
     const PlannedLot due = std::move(plan.front());
     plan.pop_front();
+    change.queues.on_plan_changed(change.book, due.product, false);
     release_lot(change, due.lot, due.product, due.at_ms);
   }
 }

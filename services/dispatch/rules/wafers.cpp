@@ -143,8 +143,10 @@ void record_split(Book& book, Lot& parent, Lot& child) {
 }
 
 /// Leaves the new carrier of a split outside a full stocker. Requires: `child` is not in the book.
-void wait_for_stocker_place(const Book& book, Lot& child) {
-  if (room_at(book, child.area) != 0u || COHORT_MUTANT("split_overfills_stocker")) return;
+void wait_for_stocker_place(Change& change, Lot& child) {
+  change.queues.update(change.book);
+  const Places* const places = change.queues.places().stocker(child.area);
+  if (places == nullptr || places->free() > 0 || COHORT_MUTANT("split_overfills_stocker")) return;
   (child.state == LotState::kHeld ? child.held_in : child.state) = LotState::kAwaitingMove;
 }
 
@@ -210,7 +212,7 @@ Result<void> carry_out(Change& change, const SplitLot& split) {
   request_move_if_needed(book, child);
   if (book.level >= kLevelOfGenealogy) {
     record_split(book, lot, child);
-    wait_for_stocker_place(book, child);
+    wait_for_stocker_place(change, child);
   }
   if (child.state == LotState::kHeld) change.applied.held.push_back(name);
   inherit_steps(change, child, lot);

@@ -7,6 +7,7 @@
 
 #include "platform/base/text.h"
 #include "platform/tools/coordinator_cohort.h"
+#include "services/dispatch/rules/command_scope.h"
 #include "services/dispatch/rules/obstacles.h"
 #include "services/dispatch/rules/permits.h"
 #include "services/dispatch/types/limits.h"
@@ -63,11 +64,11 @@ client::Message internal_change(const dispatch::Command& command, dispatch::Plan
 }
 
 Driver::Driver(ServiceMember& member, SchedulingState& state, Journal& journal,
-               tools::ReplicatedData& changes)
+               CommandSender& sender)
     : member_(member),
       state_(state),
       journal_(journal),
-      changes_(changes),
+      sender_(sender),
       notices_(member, state, [this] { return drives(); }),
       carrier_notices_(member, state, [this] { return drives(); }),
       context_(std::make_shared<DriverContext>(
@@ -131,6 +132,11 @@ void Driver::on_command(const dispatch::Command& command, const dispatch::Change
     if (own != obstacles_in_flight_.end()) obstacles_in_flight_.erase(own);
     send_obstacles();
   }
+  using Scope = dispatch::CommandScope::Kind;
+  const Scope scope = dispatch::scope_of(command, state_.book().book().level).kind;
+  if (scope == Scope::kPlant || std::holds_alternative<dispatch::SetStation>(command)) {
+    context_->have_tools_changed = true;
+  }
   notices_.on_command(command);
   carrier_notices_.on_command(changed);
   look();
@@ -180,12 +186,7 @@ bool Driver::is_known(const std::string& station, const std::string& obstacle) c
 }
 
 bool Driver::tell_all(const dispatch::Command& command) {
-  client::Destinations to;
-  to.groups.push_back(member_.group());
-  const Result<void> sent = member_.process().multicast(client::Order::kTotal, std::move(to),
-                                                        kUpdateEntry, timed_change(command));
-  if (!sent) member_.log("cannot send a job status update: " + sent.error().text);
-  return sent.has_value();
+  return sender_.send(timed_change(command));
 }
 
 client::Message Driver::timed_change(const dispatch::Command& command) {
@@ -332,8 +333,7 @@ task::Task<void> Driver::watch_orders(std::shared_ptr<Shared> shared) {
 }
 
 task::Task<bool> Driver::hand_in(dispatch::Command command) {
-  const Result<client::Message> answer = co_await changes_.update(timed_change(command));
-  co_return answer.has_value();
+  co_return co_await sender_.apply(timed_change(command));
 }
 
 }  // namespace cohort::services::scheduling

@@ -12,9 +12,9 @@
 #include <set>
 
 #include "platform/client/process.h"
-#include "platform/tools/replicated_data.h"
 #include "services/member/service_member.h"
 #include "services/scheduling/driver/carrier_notices.h"
+#include "services/scheduling/driver/command_sender.h"
 #include "services/scheduling/driver/order_alarms.h"
 #include "services/scheduling/driver/permit_server.h"
 #include "services/scheduling/driver/steady_time.h"
@@ -28,8 +28,7 @@ namespace cohort::services::scheduling {
 class Driver {
  public:
   /// Requires: all outlive the driver.
-  Driver(ServiceMember& member, SchedulingState& state, Journal& journal,
-         tools::ReplicatedData& changes);
+  Driver(ServiceMember& member, SchedulingState& state, Journal& journal, CommandSender& sender);
   ~Driver();
   Driver(const Driver&) = delete;
   Driver& operator=(const Driver&) = delete;
@@ -85,7 +84,7 @@ class Driver {
   ServiceMember& member_;
   SchedulingState& state_;
   Journal& journal_;
-  tools::ReplicatedData& changes_;
+  CommandSender& sender_;
   VehicleNotices notices_;
   CarrierNotices carrier_notices_;
   std::shared_ptr<DriverContext> context_;

@@ -18,6 +18,8 @@ struct DriverContext {
   std::function<task::Task<bool>(dispatch::Command)> submit;
   std::function<task::Task<bool>()> make_durable;
   bool stopped = false;
+  /// Set when a command may have added tools, or has made their job records due for a check.
+  bool have_tools_changed = true;
 
   const dispatch::Book& book() const { return state.book().book(); }
   MonotonicTime now() const { return process.scheduler().now(); }

@@ -94,6 +94,19 @@ std::optional<news::PlantAlarm> alarm_for_restore(const dispatch::Book& book, do
 
 }  // namespace
 
+std::set<std::size_t> OrderAlarms::select_stations(const dispatch::Book& book) {
+  std::set<std::size_t> indices;
+  for (const std::string& name : std::exchange(stalled_stations_, {})) {
+    const auto entries = book.stations.named(name);
+    indices.insert(entries.begin(), entries.end());
+  }
+  const std::size_t total = book.stations.size();
+  const std::size_t first = next_station_.value_or(0);
+  next_station_ = first + (next_station_ ? std::min(kStationsPerScan, total) : total);
+  for (std::size_t each = first; each < *next_station_; ++each) indices.insert(each % total);
+  return indices;
+}
+
 std::vector<news::PlantAlarm> OrderAlarms::update(
     const dispatch::Book& book, const std::map<std::string, std::string>& stocker_faults,
     double clock_factor, MonotonicTime now) {
@@ -103,8 +116,12 @@ std::vector<news::PlantAlarm> OrderAlarms::update(
     Cause& cause = current[alarm->alarm];
     if (cause.order == 0 || order < cause.order) cause = {*alarm, order, now};
   };
-  for (const dispatch::BookStation& station : book.stations) {
-    if (station.order != 0) add(alarm_for_order(book, station), station.order);
+  for (const std::size_t index : select_stations(book)) {
+    const dispatch::BookStation& station = book.stations[index];
+    if (station.order == 0) continue;
+    const auto alarm = alarm_for_order(book, station);
+    if (alarm) stalled_stations_.insert(station.name);
+    add(alarm, station.order);
   }
   for (const auto& [name, fault] : stocker_faults) {
     const std::string cause = fmt::format("cannot update the inventory of {}: {}", name, fault);

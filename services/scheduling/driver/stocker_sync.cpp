@@ -28,8 +28,9 @@ const dispatch::BookStation* stocker_in_use(const dispatch::Book& book, const st
 /// Returns the next correction to the stocker's inventory. Removals come before additions, to free
 /// up space.
 std::optional<station_service::InventoryChange> next_correction(
-    const dispatch::Book& book, const dispatch::BookStation& stocker,
+    const dispatch::PlantBook& plant, const dispatch::BookStation& stocker,
     const stations::StationRecords& records) {
+  const dispatch::Book& book = plant.book();
   const std::string& area = book.model.layout.areas[book.family_of(stocker).area];
   // For a lot in transit, the order's coordinator notifies the stocker.
   const auto is_in_transit = [&](const std::string& id) {
@@ -38,8 +39,7 @@ std::optional<station_service::InventoryChange> next_correction(
     if (lot->state == dispatch::LotState::kReserved) return lot->area == area;
     return book.orders.at(lot->order).to == area;
   };
-  const std::vector<std::string> booked = dispatch::lots_in(book, stocker);
-  std::set<std::string> missing(booked.begin(), booked.end());
+  std::set<std::string> missing = plant.queues().places().stored_lots(area);
   const std::string key = fmt::format("inventory-{}", records.jobs_started + 1);
   for (const std::string& lot : records.stored_lots) {
     if (missing.erase(lot) == 0 && !is_in_transit(lot)) return {{stocker.name, key, lot, false}};
@@ -58,13 +58,15 @@ void StockerSync::update() {
   std::erase_if(stockers_, [&book](const auto& entry) {
     return !entry.second.is_running && stocker_in_use(book, entry.first) == nullptr;
   });
-  for (const dispatch::BookStation& station : book.stations) {
-    const bool is_stocker = book.family_of(station).kind == stations::EquipmentKind::kStocker;
-    if (!is_stocker || stocker_in_use(book, station.name) == nullptr) continue;
+  const dispatch::PlaceIndex& places = context_->state.book().queues().places();
+  for (const std::string& area : book.model.layout.areas) {
+    if (places.stocker(area) == nullptr) continue;
+    const dispatch::BookStation& station = *dispatch::stocker_at(book, area);
+    if (dispatch::is_given_up(book, station)) continue;
     Stocker& stocker = stockers_[station.name];
-    std::vector<std::string> lots = dispatch::lots_in(book, station);
+    const std::set<std::string>& lots = places.stored_lots(area);
     if (stocker.is_running || (lots == stocker.lots && context_->now() < stocker.due)) continue;
-    stocker.lots = std::move(lots);
+    stocker.lots = lots;
     stocker.is_running = true;
     context_->process.scheduler().spawn(run(shared_from_this(), station.name));
   }
@@ -96,7 +98,7 @@ task::Task<Result<void>> StockerSync::synchronize(std::string name) {
     if (!*records || !context_->is_active()) break;
     const dispatch::BookStation* const stocker = stocker_in_use(context_->book(), name);
     if (stocker == nullptr) break;
-    const auto correction = next_correction(context_->book(), *stocker, **records);
+    const auto correction = next_correction(context_->state.book(), *stocker, **records);
     if (!correction) break;
     const Result<void> changed = co_await station_service::change_inventory(process, *correction);
     if (!changed) co_return changed;

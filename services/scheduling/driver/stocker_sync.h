@@ -4,9 +4,9 @@
 
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <utility>
-#include <vector>
 
 #include "services/scheduling/driver/driver_context.h"
 
@@ -24,7 +24,7 @@ class StockerSync : public std::enable_shared_from_this<StockerSync> {
 
  private:
   struct Stocker {
-    std::vector<std::string> lots;  ///< Inventory recorded in the book at the last comparison.
+    std::set<std::string> lots;  ///< Inventory recorded in the book at the last comparison.
     MonotonicTime due{};
     bool is_running = false;
     std::string fault;

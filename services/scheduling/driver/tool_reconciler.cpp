@@ -52,6 +52,7 @@ task::Task<void> reconcile_tool(std::shared_ptr<DriverContext> context, std::str
     co_await context->process.scheduler().sleep_for(delay);
   }
   running->erase(name);
+  context->have_tools_changed = true;
 }
 
 /// Stores the start time of a tool's job records in the book. Without this baseline, a restore
@@ -89,6 +90,10 @@ task::Task<void> reconcile_tools(std::shared_ptr<DriverContext> context) {
   const auto running = std::make_shared<std::set<std::string>>();
   std::set<std::string> asked_for_baseline;
   while (!context->stopped && !context->process.closed()) {
+    if (!std::exchange(context->have_tools_changed, false)) {
+      co_await scheduler.sleep_for(kNewToolPollInterval);
+      continue;
+    }
     // Rebuilding the set drops removed stations, which may be added again.
     const std::set<std::string> asked_before = std::exchange(asked_for_baseline, {});
     for (const dispatch::BookStation& station : context->book().stations) {

@@ -221,11 +221,14 @@ void SchedulingService::compare_plant_file() {
 task::Task<void> SchedulingService::keep_load_ports() {
   client::Process& process = member_.process();
   while (!process.closed()) {
+    if (!state_.is_open() || !member_.oldest() || std::exchange(are_load_ports_current_, true)) {
+      co_await process.scheduler().sleep_for(kLoadPortsPeriod);
+      continue;
+    }
     const auto load_ports = with_applied_ports(state_.book().book(), options_.load_ports);
     for (const auto& [station, ports] : load_ports) {
       const dispatch::Book& book = state_.book().book();
-      const bool may_set =
-          state_.is_open() && member_.oldest() && book.level >= dispatch::SetLoadPorts::kLevel;
+      const bool may_set = book.level >= dispatch::SetLoadPorts::kLevel;
       const dispatch::BookStation* const tool = may_set ? book.station(station) : nullptr;
       if (tool == nullptr || tool->ports.count == ports) continue;
       client::Message change = internal_change(dispatch::SetLoadPorts{station, ports}, plant_now());

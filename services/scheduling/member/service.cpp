@@ -7,6 +7,7 @@
 
 #include "platform/tools/group_rpc.h"
 #include "sensors/api.h"
+#include "services/dispatch/rules/command_scope.h"
 #include "services/dispatch/types/replicated_texts.h"
 #include "services/gate/seal.h"
 #include "services/news/api.h"
@@ -65,7 +66,9 @@ SchedulingService::SchedulingService(client::Process& process, Options options, 
       member_(process, options_.member, journal_.group()),
       archive_(member_, state_, changes_, archive, options_.archive),
       bodies_(member_, state_, bodies),
-      driver_(member_, state_, journal_, changes_),
+      publisher_(member_, state_),
+      sender_(member_, state_, changes_, publisher_),
+      driver_(member_, state_, journal_, sender_),
       conditions_(
           member_,
           {.pattern = sensors::protocol::kStationCondition,
@@ -93,7 +96,7 @@ SchedulingService::SchedulingService(client::Process& process, Options options, 
   member_.stand_by([this] { return standing(); });
   member_.on_view = [this](const client::ViewChange& change) {
     state_.comparison().keep_members(change.view.members);
-    if (!has_posted_) post_all();
+    publisher_.on_view();
     driver_.look();
     conditions_.on_view();
   };
@@ -155,7 +158,7 @@ task::Task<void> SchedulingService::watch_obstacles() {
     const bool is_open = state_.is_open();
     auto items = is_open ? obstacles_.update(state_.book().book(), process.scheduler().now())
                          : std::vector<NewsItem>();
-    if (is_open) stalls_.update(state_.book().book(), process.scheduler().now(), items);
+    if (is_open) stalls_.update(state_.book(), process.scheduler().now(), items);
     for (NewsItem& item : items) {
       if (member_.oldest()) member_.post(std::move(item.subject), std::move(item.body));
     }
@@ -192,7 +195,7 @@ std::optional<client::Message> SchedulingService::apply_change(const client::Del
   if (assembly && from_member) return apply_assembly(delivery);
   if (!state_.is_open()) return not_yet();
   if (from_member && command == "stamp") return apply_stamp(delivery.message);
-  if (from_member) return apply_command(delivery.message, true);
+  if (from_member) return apply_member_change(delivery.message);
   if (journal_.is_backlogged()) {
     return refusal("scheduling cannot write its log; check the disks with cohort sites disk")
         .set("not_yet", true);
@@ -204,9 +207,17 @@ std::optional<client::Message> SchedulingService::apply_change(const client::Del
   return journal_.answer_when_durable(delivery, std::move(result));
 }
 
+client::Message SchedulingService::apply_member_change(const client::Message& change) {
+  publisher_.confirm(change.integer(kPostedEndField));
+  if (!change.has(kBatchField)) return apply_command(change, true);
+  for (const client::Message& part : change.list_ref(kBatchField)) apply_command(part, true);
+  return accepted({});
+}
+
 client::Message SchedulingService::apply_outside_command(const client::Message& change) {
+  publisher_.follow();
   if (change.text("command") == "tell") {
-    post_all();
+    publisher_.publish_snapshot();
     return accepted({});
   }
   if (auto early = check_attachments(state_.book().book(), change)) return std::move(*early);
@@ -221,9 +232,7 @@ client::Message SchedulingService::apply_outside_command(const client::Message& 
       apply_command(internal_change(attachment, 0), true);
     }
   }
-  if (member_.oldest()) {
-    member_.post(news::kCommandDone, news::command_done(kGroup, change, answer));
-  }
+  publisher_.publish({news::kCommandDone, news::command_done(kGroup, change, answer)});
   return answer;
 }
 
@@ -255,13 +264,21 @@ client::Message SchedulingService::apply_command(const client::Message& change, 
 
 client::Message SchedulingService::execute(const dispatch::Command& command,
                                            dispatch::PlantTime at_ms, bool from_member) {
+  publisher_.follow();
   const std::optional<dispatch::Order> before = order_named(state_.book().book(), command);
   const dispatch::Applied applied = state_.apply(command, at_ms);
   archive_.enqueue(state_.take_archived());
   journal_.append(command, at_ms);
   past_cuts_.update(state_.book().book());
-  row_log_.record(state_.book().book(), cursor_of(state_), applied.changed);
-  post_changes(command, before ? &*before : nullptr, applied);
+  row_log_.record(cursor_of(state_), applied.changed);
+  publisher_.publish(news_of(state_.book().book(), command, before ? &*before : nullptr, applied),
+                     applied.changed);
+  if (std::holds_alternative<dispatch::ChangeModel>(command)) publisher_.publish_snapshot();
+  if (dispatch::scope_of(command, state_.book().book().level).kind ==
+      dispatch::CommandScope::Kind::kPlant) {
+    are_load_ports_current_ = false;
+    connections_digest_.reset();
+  }
   driver_.on_command(command, applied.changed);
   if (file_waits_ && std::holds_alternative<dispatch::UseLevel>(command)) compare_plant_file();
   if (std::holds_alternative<dispatch::ChangeModel>(command)) {
@@ -273,21 +290,10 @@ client::Message SchedulingService::execute(const dispatch::Command& command,
   return applied.refused ? refusal(applied.refused->text) : accepted(applied);
 }
 
-void SchedulingService::post_changes(const dispatch::Command& command,
-                                     const dispatch::Order* before,
-                                     const dispatch::Applied& applied) {
-  if (!member_.oldest()) return;
-  const dispatch::Book& book = state_.book().book();
-  std::vector<NewsItem> items = news_of(book, command, before, applied);
-  if (has_posted_) posted_.add_changes(book, applied.changed, items);
-  for (NewsItem& item : items) member_.post(std::move(item.subject), std::move(item.body));
-  if (!has_posted_ || std::holds_alternative<dispatch::ChangeModel>(command)) post_all();
-}
-
 std::optional<std::vector<news::Standing>> SchedulingService::standing() const {
   if (!state_.is_open()) return std::nullopt;
   if (!member_.oldest()) return archive_.standing();
-  std::vector<news::Standing> all = standing_of(state_.book().book());
+  std::vector<news::Standing> all = standing_of(state_.book());
   std::ranges::move(driver_.standing(), std::back_inserter(all));
   std::ranges::move(archive_.standing(), std::back_inserter(all));
   std::ranges::move(obstacles_.standing(), std::back_inserter(all));
@@ -300,28 +306,6 @@ std::optional<std::vector<news::Standing>> SchedulingService::standing() const {
     all.push_back({news::PlantAlarm::kSubject, wire::to_message(alarm)});
   }
   return all;
-}
-
-void SchedulingService::post_all() {
-  if (!member_.oldest() || !state_.is_open()) return;
-  has_posted_ = true;
-  for (NewsItem& item : posted_.all(state_.book().book())) {
-    member_.post(std::move(item.subject), std::move(item.body));
-  }
-  if (posted_.has_next_part() && !std::exchange(is_posting_parts_, true)) {
-    member_.process().scheduler().spawn(post_remaining_parts());
-  }
-}
-
-task::Task<void> SchedulingService::post_remaining_parts() {
-  while (true) {
-    co_await member_.process().scheduler().sleep_for(PostedRows::kPartInterval);
-    if (member_.process().closed() || !member_.oldest() || !posted_.has_next_part()) break;
-    for (NewsItem& item : posted_.next_part(state_.book().book())) {
-      member_.post(std::move(item.subject), std::move(item.body));
-    }
-  }
-  is_posting_parts_ = false;
 }
 
 dispatch::PlantTime SchedulingService::plant_now() const {
@@ -345,7 +329,14 @@ std::optional<client::Message> SchedulingService::take_question(const client::De
 client::Message SchedulingService::answer(const client::Message& question) const {
   const std::string what = question.text("question");
   if (!state_.is_open() && what != State::kQuestion) return not_yet();
-  if (auto known = answer_connections(state_.book().book(), question)) return std::move(*known);
+  using station_service::StationConnections;
+  if (what == StationConnections::kQuestion && connections_digest_ == question.integer("digest")) {
+    return wire::to_message(StationConnections{.digest = question.integer("digest")});
+  }
+  if (auto connections = answer_connections(state_.book().book(), question)) {
+    connections_digest_ = connections->integer("digest");
+    return std::move(*connections);
+  }
   if (what == PastCut::kQuestion) {
     const auto asked = wire::from_message<PastCut::Question>(question);
     return wire::to_message(
@@ -353,8 +344,8 @@ client::Message SchedulingService::answer(const client::Message& question) const
   }
   if (what == RowUpdate::kQuestion) {
     const auto asked = wire::from_message<RowUpdate::Question>(question);
-    RowUpdate update = row_log_.answer(state_.book().book(), cursor_of(state_),
-                                       asked.value_or(RowUpdate::Question()));
+    RowUpdate update =
+        row_log_.answer(state_.book(), cursor_of(state_), asked.value_or(RowUpdate::Question()));
     update.plant_time_ms = plant_now();
     return wire::to_message(update);
   }

@@ -20,10 +20,11 @@
 #include "services/news/api.h"
 #include "services/scheduling/api.h"
 #include "services/scheduling/driver/driver.h"
-#include "services/scheduling/news/news.h"
 #include "services/scheduling/news/obstacle_watch.h"
+#include "services/scheduling/news/publisher.h"
 #include "services/scheduling/news/stall_watch.h"
 #include "services/scheduling/queries/past_cuts.h"
+#include "services/scheduling/queries/row_log.h"
 #include "services/scheduling/state/journal.h"
 #include "services/scheduling/state/state.h"
 #include "services/scheduling/storage/archive_replicator.h"
@@ -65,6 +66,7 @@ class SchedulingService {
 
  private:
   std::optional<client::Message> apply_change(const client::Delivery& delivery);
+  client::Message apply_member_change(const client::Message& change);
   client::Message apply_command(const client::Message& change, bool from_member);
   /// Applies a parsed command to the book, logs it, and acts on the result.
   client::Message execute(const dispatch::Command& command, dispatch::PlantTime at_ms,
@@ -77,11 +79,6 @@ class SchedulingService {
   client::Message answer(const client::Message& question) const;
   State describe_state() const;
   dispatch::PlantTime plant_now() const;
-  /// To the news, by the oldest member alone: what a command has changed, or all lots.
-  void post_changes(const dispatch::Command& command, const dispatch::Order* before,
-                    const dispatch::Applied& applied);
-  void post_all();
-  task::Task<void> post_remaining_parts();
   std::optional<std::vector<news::Standing>> standing() const;
 
   task::Task<bool> take_condition(tools::NewsItem item);
@@ -127,17 +124,19 @@ class SchedulingService {
   ServiceMember member_;
   ArchiveReplicator archive_;
   BodyReplicator bodies_;
+  Publisher publisher_;
+  CommandSender sender_;
   Driver driver_;
   NewsFollower conditions_;  ///< that the stations report
   ObstacleWatch obstacles_;
   StallWatch stalls_;
-  PostedRows posted_;
-  bool is_posting_parts_ = false;
   RowLog row_log_;
   PastCuts past_cuts_;
   bool file_waits_ = false;   ///< the changed plant file is taken once all hosts are new
   std::string file_refusal_;  ///< why a plant file that came with a start is not taken; empty: none
-  bool has_posted_ = false;   ///< this member posts the changes of lots and stations
+  // These spare the pollers a pass over all stations, until a command may have reconfigured any.
+  bool are_load_ports_current_ = false;
+  mutable std::optional<std::int64_t> connections_digest_;
   /// True if another starting member has reported a much later time than this host has.
   bool is_clock_behind_ = false;
 };

@@ -70,7 +70,7 @@ struct Describe {
   Values operator()(const dispatch::DedicateLot& command) const { return lot(command.lot); }
   Values operator()(const dispatch::QualifyTool& command) const {
     Values values;
-    const StationDetail tool = show_station(book, command.station).value_or(StationDetail());
+    const StationDetail tool = describe_station(book, command.station).value_or(StationDetail());
     for (const StationDetail::Qualification& each : tool.qualifications) {
       if (each.recipe != command.recipe) continue;
       values.set("qualified", each.qualified ? "yes" : "no").set("reason", each.reason);
@@ -79,7 +79,7 @@ struct Describe {
   }
   Values operator()(const dispatch::CompletePm& command) const {
     Values values;
-    const StationDetail tool = show_station(book, command.station).value_or(StationDetail());
+    const StationDetail tool = describe_station(book, command.station).value_or(StationDetail());
     for (const StationDetail::Pm& pm : tool.pm) {
       if (pm.plan != command.plan) continue;
       if (pm.due_ms) values.set("PM due", format_plant_time(*pm.due_ms, /*with_seconds=*/true));

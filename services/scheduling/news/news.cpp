@@ -8,7 +8,6 @@
 #include "services/dispatch/types/limits.h"
 #include "services/news/api.h"
 #include "services/scheduling/queries/answers.h"
-#include "services/scheduling/queries/stranded_vehicles.h"
 
 namespace cohort::services::scheduling {
 
@@ -177,14 +176,13 @@ NewsItem file_refusal_news(const std::string& refusal) {
   return {news::kPlantFileRefused, news::fitting(std::move(body))};
 }
 
-std::vector<news::Standing> standing_of(const Book& book) {
+std::vector<news::Standing> standing_of(const dispatch::PlantBook& plant) {
+  const Book& book = plant.book();
   std::vector<news::Standing> all;
   const auto add = [&all](NewsItem item) {
     all.push_back({std::move(item.subject), news::fitting(std::move(item.body))});
   };
-  for (const auto& [name, lot] : book.active) {
-    if (lot.state == dispatch::LotState::kHeld) add(hold_news(lot));
-  }
+  for (const std::string& name : plant.queues().held()) add(hold_news(book.active.at(name)));
   for (const dispatch::Warning& warning : book.warnings) add(warning_news(book, warning, true));
   return all;
 }
@@ -207,8 +205,6 @@ void PostedRows::add_stations(const Book& book, const dispatch::ChangedRows& cha
     indices.resize(stations_.size());
     std::iota(indices.begin(), indices.end(), std::size_t{0});
   }
-  remarks_.add_changed(book, indices);
-  add_stranded_vehicles(book, changed.lots, indices);
   for (const std::size_t index : indices) {
     // Readers take the first station after the start of a snapshot as the end of its lots.
     if (index >= next_station_) continue;
@@ -251,8 +247,6 @@ std::vector<NewsItem> PostedRows::all(const Book& book) {
   }
   stations_.assign(book.stations.size(), {});
   next_station_ = 0;
-  std::vector<std::size_t> ignored;
-  remarks_.add_changed(book, ignored);
   std::vector<NewsItem> items = next_part(book);
   items.front().body.set("first", true);
   return items;

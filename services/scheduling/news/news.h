@@ -12,7 +12,7 @@
 #include "platform/wire/message.h"
 #include "services/dispatch/plant_book.h"
 #include "services/news/api.h"
-#include "services/scheduling/queries/row_log.h"
+#include "services/scheduling/api.h"
 
 namespace cohort::services::scheduling {
 
@@ -30,7 +30,7 @@ std::vector<NewsItem> news_of(const dispatch::Book& book, const dispatch::Comman
                               const dispatch::Order* order, const dispatch::Applied& applied);
 
 /// Returns the news for all conditions that are still active: held lots and warnings.
-std::vector<news::Standing> standing_of(const dispatch::Book& book);
+std::vector<news::Standing> standing_of(const dispatch::PlantBook& plant);
 /// Builds the news item reporting that the plant file was rejected at startup. An empty `refusal`
 /// clears the alarm.
 NewsItem file_refusal_news(const std::string& refusal);
@@ -62,7 +62,6 @@ class PostedRows {
 
   std::map<std::string, LotRow> lots_;
   std::vector<StationRow> stations_;
-  RemarkTracker remarks_;
   std::deque<std::string> pending_lots_;  ///< Lots that the snapshot has yet to post.
   std::size_t next_station_ = 0;          ///< First station that the snapshot has yet to post.
 };

@@ -60,8 +60,9 @@ void StallWatch::search_next_lots(const dispatch::Book& book, dispatch::StallFin
   }
 }
 
-std::vector<news::PlantAlarm> StallWatch::find_alarms(const dispatch::Book& book) {
-  dispatch::StallFinder finder(book);
+std::vector<news::PlantAlarm> StallWatch::find_alarms(const dispatch::PlantBook& plant) {
+  const dispatch::Book& book = plant.book();
+  dispatch::StallFinder finder(book, plant.queues());
   search_next_lots(book, finder);
   std::vector<news::PlantAlarm> alarms;
   for (auto& [name, lots] : blocked_lots_) {
@@ -78,16 +79,33 @@ std::vector<news::PlantAlarm> StallWatch::find_alarms(const dispatch::Book& book
   return alarms;
 }
 
-void StallWatch::update(const dispatch::Book& book, MonotonicTime now,
+void StallWatch::update_suspended(const dispatch::Book& book) {
+  std::erase_if(suspended_, [&book](const auto& stall) {
+    const auto lot = book.active.find(stall.second.lot);
+    return lot == book.active.end() || lot->second.since_ms != stall.second.lot_since_ms;
+  });
+  // The time without the stall does not count towards the delay.
+  for (auto& [name, entry] : suspended_) entry.since = entry.since + kScanInterval;
+}
+
+void StallWatch::update(const dispatch::PlantBook& plant, MonotonicTime now,
                         std::vector<NewsItem>& items) {
+  const dispatch::Book& book = plant.book();
   if (book.level < dispatch::kLevelOfBoundedWaits || now < next_scan_) return;
   if (COHORT_MUTANT("no_stall_alarm")) return;
   next_scan_ = now + kScanInterval;
+  update_suspended(book);
   std::map<std::string, Entry> previous = std::exchange(entries_, {});
-  for (news::PlantAlarm& alarm : find_alarms(book)) {
+  for (news::PlantAlarm& alarm : find_alarms(plant)) {
     Entry entry{std::move(alarm), now};
     const auto before = previous.extract(entry.alarm.alarm);
     if (before) entry.since = before.mapped().since;
+    if (const auto earlier = suspended_.extract(entry.alarm.alarm))
+      entry.since = earlier.mapped().since;
+    if (const auto lots = blocked_lots_.find(entry.alarm.alarm); lots != blocked_lots_.end()) {
+      entry.lot = *lots->second.begin();
+      entry.lot_since_ms = book.active.at(entry.lot).since_ms;
+    }
     entry.is_raised = now - entry.since >= kAlarmDelay;
     const bool is_posted =
         before && before.mapped().is_raised && before.mapped().alarm == entry.alarm;
@@ -101,6 +119,7 @@ void StallWatch::update(const dispatch::Book& book, MonotonicTime now,
     if (entry.is_raised)
       items.push_back({news::PlantAlarm::kSubject, wire::to_message(entry.alarm)});
   }
+  suspended_.merge(previous);
 }
 
 std::vector<news::Standing> StallWatch::standing() const {

@@ -25,7 +25,7 @@ class StallWatch {
   static constexpr std::size_t kLotsPerScan = 500;
 
   /// Scans the book if a scan is due, and appends the alarms that were raised, changed or cleared.
-  void update(const dispatch::Book& book, MonotonicTime now, std::vector<NewsItem>& items);
+  void update(const dispatch::PlantBook& plant, MonotonicTime now, std::vector<NewsItem>& items);
   /// Returns the current alarms. Sets `is_open` on those whose cause has lasted less than
   /// kAlarmDelay.
   std::vector<news::Standing> standing() const;
@@ -35,14 +35,20 @@ class StallWatch {
     news::PlantAlarm alarm;
     MonotonicTime since;
     bool is_raised = false;
+    std::string lot = {};                  ///< One of the blocked lots, if any.
+    dispatch::PlantTime lot_since_ms = 0;  ///< Time at which that lot entered its state.
   };
+  void update_suspended(const dispatch::Book& book);
   void search_next_lots(const dispatch::Book& book, dispatch::StallFinder& finder);
-  std::vector<news::PlantAlarm> find_alarms(const dispatch::Book& book);
+  std::vector<news::PlantAlarm> find_alarms(const dispatch::PlantBook& plant);
 
   /// The lots that were found blocked, keyed by alarm name. One of them is enough to confirm it.
   std::map<std::string, std::set<std::string>> blocked_lots_;
   std::optional<std::string> last_searched_;  ///< Unset before the first scan.
   std::map<std::string, Entry> entries_;      ///< Tracked stalls, keyed by alarm name.
+  /// Stalls that have ended although their lot has not moved. Recurring events, such as a PM, can
+  /// hide a stall for a while, and must not restart its alarm delay.
+  std::map<std::string, Entry> suspended_;
   MonotonicTime next_scan_ = {};
 };
 

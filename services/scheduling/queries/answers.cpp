@@ -119,44 +119,33 @@ void describe_vehicle(const Book& book, const dispatch::BookStation& station, Tr
   row.moves = static_cast<std::int64_t>(station.jobs);
 }
 
-/// Describes all stockers in one pass over the lots.
-std::vector<Transport::Stocker> describe_stockers(const Book& book) {
-  std::vector<Transport::Stocker> rows;
-  std::multimap<std::string_view, std::size_t> by_area;
-  for (const dispatch::BookStation& station : book.stations) {
-    const stations::Family& family = book.family_of(station);
-    if (family.kind != stations::EquipmentKind::kStocker) continue;
-    by_area.emplace(book.model.layout.areas[family.area], rows.size());
-    rows.push_back({station.name, static_cast<std::int64_t>(family.places), 0, {}});
-  }
-  if (rows.empty()) return rows;
-  for (const auto& [id, lot] : book.active) {
-    const bool is_inbound = lot.state == dispatch::LotState::kMoving;
-    if (!is_inbound && !dispatch::waits_inside(lot)) continue;
-    const std::string& area = is_inbound ? book.orders.at(lot.order).to : lot.area;
-    for (auto [at, end] = by_area.equal_range(area); at != end; ++at) {
-      if (is_inbound) {
-        ++rows[at->second].coming;
-      } else {
-        rows[at->second].lots.push_back(id);
-      }
-    }
-  }
-  return rows;
+Transport::Stocker describe_stocker(const dispatch::PlantBook& plant,
+                                    const dispatch::BookStation& station) {
+  const stations::Family& family = plant.book().family_of(station);
+  const std::string& area = plant.book().model.layout.areas[family.area];
+  const dispatch::PlaceIndex& places = plant.queues().places();
+  const std::set<std::string>& lots = places.stored_lots(area);
+  return {station.name,
+          static_cast<std::int64_t>(family.places),
+          static_cast<std::int64_t>(places.stocker(area)->coming),
+          {lots.begin(), lots.end()}};
 }
 
-Transport transport(const Book& book) {
+Transport transport(const dispatch::PlantBook& plant) {
+  const Book& book = plant.book();
   Transport answer;
   for (const dispatch::BookStation& station : book.stations) {
     const stations::EquipmentKind kind = book.family_of(station).kind;
     if (stations::moves_carriers(kind)) describe_vehicle(book, station, answer);
+    if (kind == stations::EquipmentKind::kStocker) {
+      answer.stockers.push_back(describe_stocker(plant, station));
+    }
   }
-  answer.stockers = describe_stockers(book);
   for (const auto& [number, order] : book.orders) {
     if (order.kind == dispatch::OrderKind::kMove)
       answer.moves.push_back(describe_move(book, order));
   }
-  WaitingLots page = *list_waiting(book, {});
+  WaitingLots page = *list_waiting(plant, {});
   answer.waiting_omitted = page.total - std::ssize(page.waiting);
   answer.waiting = std::move(page.waiting);
   return answer;
@@ -206,17 +195,18 @@ Message answer_from(const SchedulingState& state, const Message& question,
   if (what == LotDetail::kQuestion) return said(show_lot(lots, question.text("lot")));
   if (what == Why::kQuestion) return said(why_lot(lots, question.text("lot")));
   if (what == Report::kQuestion) {
-    dispatch::PlantReport report = dispatch::report_of(book);
-    if (question_of<Report>(question).totals_only) report.stations.clear();
-    return wire::to_message(report);
+    return wire::to_message(question_of<Report>(question).totals_only
+                                ? dispatch::totals_of(state.book())
+                                : dispatch::report_of(state.book()));
   }
   if (what == Stations::kQuestion)
-    return said(list_stations(book, question_of<Stations>(question)));
-  if (what == StationDetail::kQuestion) return said(show_station(book, question.text("station")));
+    return said(list_stations(state.book(), question_of<Stations>(question)));
+  if (what == StationDetail::kQuestion)
+    return said(show_station(state.book(), question.text("station")));
   if (what == WaitingLots::kQuestion)
-    return said(list_waiting(book, question_of<WaitingLots>(question)));
+    return said(list_waiting(state.book(), question_of<WaitingLots>(question)));
   if (what == Orders::kQuestion) return said(list_orders(state, question_of<Orders>(question)));
-  if (what == Transport::kQuestion) return wire::to_message(transport(book));
+  if (what == Transport::kQuestion) return wire::to_message(transport(state.book()));
   if (what == Materials::kQuestion) return wire::to_message(materials(book));
   if (what == Recipes::kQuestion) return said(recipe_list(book, question_of<Recipes>(question)));
   if (what == Cut::kQuestion) return wire::to_message(cut_of(book));

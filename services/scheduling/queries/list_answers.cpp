@@ -69,7 +69,9 @@ StationDetail::Pm describe_pm(const dispatch::PmState& state, const stations::Pm
 
 }  // namespace
 
-Result<Stations> list_stations(const Book& book, const Stations::Question& question) {
+Result<Stations> list_stations(const dispatch::PlantBook& plant,
+                               const Stations::Question& question) {
+  const Book& book = plant.book();
   FilterCheck check;
   check.one_of("family", question.family, book.model.families, &stations::Family::name);
   check.one_of("area", question.area, book.model.layout.areas);
@@ -86,7 +88,7 @@ Result<Stations> list_stations(const Book& book, const Stations::Question& quest
   }
   Stations answer;
   answer.total = std::ssize(matching);
-  const std::vector<std::size_t> lengths = dispatch::queue_lengths(book);
+  const std::vector<std::size_t> lengths = dispatch::queue_lengths(plant);
   for (const std::size_t index : select_page(matching, question, std::ssize(matching))) {
     StationRow& row = answer.stations.emplace_back(row_of(book, book.stations[index]));
     row.waiting = static_cast<std::int64_t>(lengths[index]);
@@ -94,7 +96,15 @@ Result<Stations> list_stations(const Book& book, const Stations::Question& quest
   return answer;
 }
 
-Result<StationDetail> show_station(const Book& book, const std::string& name) {
+Result<StationDetail> show_station(const dispatch::PlantBook& plant, const std::string& name) {
+  Result<StationDetail> answer = describe_station(plant.book(), name);
+  if (!answer) return answer;
+  const std::size_t index = plant.book().stations.named(name).front();
+  answer->waiting = static_cast<std::int64_t>(dispatch::queue_lengths(plant)[index]);
+  return answer;
+}
+
+Result<StationDetail> describe_station(const Book& book, const std::string& name) {
   const auto entries = book.stations.named(name);
   if (entries.empty()) {
     return make_error(Errc::kInvalidArgument, fmt::format("station '{}' is unknown", name));
@@ -102,7 +112,6 @@ Result<StationDetail> show_station(const Book& book, const std::string& name) {
   const dispatch::BookStation& station = book.stations[entries.front()];
   StationDetail answer;
   static_cast<StationRow&>(answer) = row_of(book, station);
-  answer.waiting = static_cast<std::int64_t>(dispatch::queue_lengths(book)[entries.front()]);
   answer.lots_to_run = station.lots_to_run;
   for (const stations::PmPlan& plan : book.family_of(station).pm_plans) {
     answer.pm.push_back(describe_pm(station.pm, plan));
@@ -146,16 +155,19 @@ Result<Orders> list_orders(const SchedulingState& state, const Orders::Question&
   return answer;
 }
 
-Result<WaitingLots> list_waiting(const Book& book, const WaitingLots::Question& question) {
+Result<WaitingLots> list_waiting(const dispatch::PlantBook& plant,
+                                 const WaitingLots::Question& question) {
+  const Book& book = plant.book();
   FilterCheck check;
   check.one_of("area", question.from, book.model.layout.areas);
   check.one_of("area", question.to, book.model.layout.areas);
   if (!check.result) return std::unexpected(check.result.error());
   std::vector<const dispatch::Lot*> matching;
-  for (const auto& [id, lot] : book.active) {
-    if (lot.state == dispatch::LotState::kAwaitingMove && passes(question.from, lot.area) &&
-        passes(question.to, book.next_area(lot))) {
-      matching.push_back(&lot);
+  for (const auto& [family, lots] : plant.queues().awaiting_move()) {
+    for (const dispatch::WaitingLot& each : *lots) {
+      if (passes(question.from, each.lot->area) && passes(question.to, book.next_area(*each.lot))) {
+        matching.push_back(each.lot);
+      }
     }
   }
   std::ranges::sort(matching, {},

@@ -8,10 +8,14 @@ namespace cohort::services::scheduling {
 
 // Errors: kInvalidArgument (a filter names something that the plant does not have).
 
-Result<Stations> list_stations(const dispatch::Book& book, const Stations::Question& question);
-Result<StationDetail> show_station(const dispatch::Book& book, const std::string& name);
+Result<Stations> list_stations(const dispatch::PlantBook& plant,
+                               const Stations::Question& question);
+Result<StationDetail> show_station(const dispatch::PlantBook& plant, const std::string& name);
+/// Returns the same as show_station(), without the queue length.
+Result<StationDetail> describe_station(const dispatch::Book& book, const std::string& name);
 Result<Orders> list_orders(const SchedulingState& state, const Orders::Question& question);
-Result<WaitingLots> list_waiting(const dispatch::Book& book, const WaitingLots::Question& question);
+Result<WaitingLots> list_waiting(const dispatch::PlantBook& plant,
+                                 const WaitingLots::Question& question);
 Result<void> check_filter(const dispatch::Book& book, const WipFilter& filter);
 
 /// Returns true if the lot passes the filter. Requires: the lot is active, or the filter is empty.

@@ -226,7 +226,7 @@ Result<Lots> list_lots(const LotSources& sources, const Lots::Question& question
 Result<Why> why_lot(const LotSources& sources, const std::string& name) {
   const auto lot = find_lot(sources, name);
   if (!lot) return std::unexpected(lot.error());
-  return Why{lot->id, dispatch::why(sources.state.book().book(), *lot)};
+  return Why{lot->id, dispatch::why(sources.state.book(), *lot)};
 }
 
 Result<LotDetail> show_lot(const LotSources& sources, const std::string& name) {
@@ -237,7 +237,7 @@ Result<LotDetail> show_lot(const LotSources& sources, const std::string& name) {
   DetailRows rows(sources, lot);
   LotDetail answer;
   static_cast<LotRow&>(answer) = row_of(state.book().book(), lot);
-  answer.why = dispatch::why(state.book().book(), lot);
+  answer.why = dispatch::why(state.book(), lot);
   for (const dispatch::Hold& hold : lot.holds) {
     answer.holds.push_back({hold.number, hold.reason, hold.at_step});
   }

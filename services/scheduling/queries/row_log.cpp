@@ -6,27 +6,9 @@
 
 #include "services/dispatch/report.h"
 #include "services/scheduling/queries/answers.h"
-#include "services/scheduling/queries/stranded_vehicles.h"
 
 namespace cohort::services::scheduling {
 namespace {
-
-/// Updates `known` to `current`, and appends the stations whose entries differed.
-template <typename Map>
-void add_differences(const dispatch::Book& book, const Map& current, Map& known,
-                     std::vector<std::size_t>& indices) {
-  if (known == current) return;
-  const auto add_missing = [&](const Map& from, const Map& other) {
-    for (const auto& [name, value] : from) {
-      const auto found = other.find(name);
-      if (found != other.end() && found->second == value) continue;
-      std::ranges::copy(book.stations.named(name), std::back_inserter(indices));
-    }
-  };
-  add_missing(current, known);
-  add_missing(known, current);
-  known = current;
-}
 
 std::size_t row_count(const dispatch::ChangedRows& changed) {
   return changed.lots.size() + changed.stations.size();
@@ -48,8 +30,8 @@ void add_lot_page(const dispatch::Book& book, const std::string& after, RowUpdat
   }
 }
 
-void add_queue_lengths(const dispatch::Book& book, RowUpdate& update) {
-  const std::vector<std::size_t> lengths = dispatch::queue_lengths(book);
+void add_queue_lengths(const dispatch::PlantBook& plant, RowUpdate& update) {
+  const std::vector<std::size_t> lengths = dispatch::queue_lengths(plant);
   for (std::size_t index = 0; index < lengths.size(); ++index) {
     if (index > 0 && lengths[index] == lengths[index - 1]) continue;
     update.queues.push_back({index, static_cast<std::int64_t>(lengths[index])});
@@ -58,14 +40,7 @@ void add_queue_lengths(const dispatch::Book& book, RowUpdate& update) {
 
 }  // namespace
 
-void RemarkTracker::add_changed(const dispatch::Book& book, std::vector<std::size_t>& indices) {
-  add_differences(book, book.obstacles, obstacles_, indices);
-  add_differences(book, book.remarks, remarks_, indices);
-}
-
-void RowLog::record(const dispatch::Book& book, RowCursor now, dispatch::ChangedRows changed) {
-  remarks_.add_changed(book, changed.stations);
-  add_stranded_vehicles(book, changed.lots, changed.stations);
+void RowLog::record(RowCursor now, dispatch::ChangedRows changed) {
   const bool has_gap = std::exchange(end_, now) != RowCursor{now.life, now.position - 1};
   if (changed.all || has_gap) {
     entries_.clear();
@@ -82,8 +57,9 @@ void RowLog::record(const dispatch::Book& book, RowCursor now, dispatch::Changed
   }
 }
 
-RowUpdate RowLog::answer(const dispatch::Book& book, RowCursor now,
+RowUpdate RowLog::answer(const dispatch::PlantBook& plant, RowCursor now,
                          const RowUpdate::Question& question) const {
+  const dispatch::Book& book = plant.book();
   RowUpdate update;
   update.cursor = now;
   const std::optional<RowCursor>& since = question.since;
@@ -100,7 +76,7 @@ RowUpdate RowLog::answer(const dispatch::Book& book, RowCursor now,
   }
   const bool is_unchanged =
       update.lots.empty() && update.removed_lots.empty() && update.stations.empty();
-  if (!is_unchanged && !question.stations_only) add_queue_lengths(book, update);
+  if (!is_unchanged && !question.stations_only) add_queue_lengths(plant, update);
   return update;
 }
 

@@ -3,26 +3,12 @@
 #pragma once
 
 #include <deque>
-#include <map>
 #include <optional>
-#include <string>
-#include <vector>
 
-#include "services/dispatch/book/book.h"
+#include "services/dispatch/plant_book.h"
 #include "services/scheduling/row_follower.h"
 
 namespace cohort::services::scheduling {
-
-/// Detects changes of StationRow::remark, which dispatch::ChangedRows does not report.
-class RemarkTracker {
- public:
-  /// Appends the indices of the stations whose remark has changed since the previous call.
-  void add_changed(const dispatch::Book& book, std::vector<std::size_t>& indices);
-
- private:
-  std::map<std::string, dispatch::Obstacle> obstacles_;
-  std::map<std::string, std::string> remarks_;
-};
 
 class RowLog {
  public:
@@ -30,9 +16,9 @@ class RowLog {
   static constexpr std::size_t kMaxChanges = 10'000;
 
   /// Records the command that led to `now`.
-  void record(const dispatch::Book& book, RowCursor now, dispatch::ChangedRows changed);
+  void record(RowCursor now, dispatch::ChangedRows changed);
   /// Answers a query from the book, which is at `now`.
-  RowUpdate answer(const dispatch::Book& book, RowCursor now,
+  RowUpdate answer(const dispatch::PlantBook& plant, RowCursor now,
                    const RowUpdate::Question& question) const;
 
  private:
@@ -47,7 +33,6 @@ class RowLog {
   std::size_t change_count_ = 0;
   std::uint64_t start_ = 0;  ///< The log has every change after this position, up to `end_`.
   std::optional<RowCursor> end_;
-  RemarkTracker remarks_;
 };
 
 }  // namespace cohort::services::scheduling

@@ -18,8 +18,7 @@ constexpr Duration kCheckpointPollInterval = millis(500);
 /// allowance.
 constexpr std::size_t kCheckpointRatio = 8;
 constexpr std::size_t kCheckpointAllowanceBytes = std::size_t{256} * 1024;
-/// With this many open jobs, batches are spaced by kCommitInterval so that jobs share disk syncs.
-constexpr std::size_t kGroupCommitJobs = 64;
+/// Minimum time between the batches of a busy plant, so that jobs share disk syncs.
 constexpr Duration kCommitInterval = millis(15);
 
 }  // namespace
@@ -102,7 +101,8 @@ void Journal::append(const dispatch::Command& command, dispatch::PlantTime at_ms
     // These are sent again after a restart, and any job that they create waits for durable().
     const bool is_repeatable = std::holds_alternative<dispatch::Tick>(command) ||
                                std::holds_alternative<dispatch::OrderStarted>(command);
-    append_record(encode_command_record(state_, command, at_ms), !is_repeatable || !is_busy());
+    append_record(encode_command_record(state_, command, at_ms),
+                  !is_repeatable || !state_.is_busy());
   } else {
     legacy_.append(state_, command, at_ms);
   }
@@ -110,10 +110,6 @@ void Journal::append(const dispatch::Command& command, dispatch::PlantTime at_ms
 
 void Journal::append_restart_info() {
   append_record(encode_restart_record(state_));
-}
-
-bool Journal::is_busy() const {
-  return state_.book().book().orders.size() >= kGroupCommitJobs;
 }
 
 void Journal::append_record(Bytes record, bool is_urgent) {
@@ -182,7 +178,7 @@ task::Task<void> Journal::write_batches() {
     }
     changed_.pulse();
     // A pause would slow down a client that sends its commands one by one.
-    if (is_busy() && !has_clients) co_await process_.scheduler().sleep_until(next_batch_at);
+    if (state_.is_busy() && !has_clients) co_await process_.scheduler().sleep_until(next_batch_at);
   }
 }
 

@@ -77,8 +77,6 @@ class Journal {
   void on_restart_step(const tools::RestartStep& step);
   client::Message on_batch(const client::Delivery& batch);
   void append_record(Bytes record, bool is_urgent = true);
-  /// Returns true if so many jobs are open that more records will follow shortly.
-  bool is_busy() const;
   std::uint64_t request_flush();
   bool is_oldest() const;
   bool is_checkpoint_due() const;

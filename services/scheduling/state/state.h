@@ -36,6 +36,7 @@ struct LogTail {
 class SchedulingState {
  public:
   static constexpr std::size_t kLives = 1000;
+  static constexpr std::size_t kMinBusyJobs = 64;
 
   explicit SchedulingState(dispatch::PlantBook empty);
 
@@ -68,6 +69,9 @@ class SchedulingState {
   /// What has left the book since the last call, for the archive.
   std::vector<dispatch::ArchiveEntry> take_archived() { return std::exchange(archived_, {}); }
   const dispatch::PlantBook& book() const { return book_; }
+  /// Returns true if so many jobs are open that the next command will follow shortly. Commands,
+  /// log records and postings are then sent in batches, which requires level 4.
+  bool is_busy() const { return log_tail_.is_active && book_.book().orders.size() >= kMinBusyJobs; }
   LogPosition position() const { return position_; }
   const stations::PlantClock& clock() const { return clock_; }
   /// Unique in the plant and the same for ever: the key prefix of the life that created the order,

@@ -131,7 +131,7 @@ class Workload {
   std::string describe_lots() const {
     std::string text;
     for (const auto& [id, lot] : book().active) {
-      if (lot.state != LotState::kHeld) text += "\n" + why(book(), lot);
+      if (lot.state != LotState::kHeld) text += "\n" + why(PlantBook(book()), lot);
     }
     return text;
   }

@@ -90,7 +90,7 @@ class TstEquipmentState : public QObject {
     plant.tell("Mb", Condition::kMaintenance, kHour);
     plant.apply(Tick{}, 3 * kHour);
     QCOMPARE(plant.where(), std::string());
-    const std::string words = why(plant.book.book(), *plant.book.book().lot("L"));
+    const std::string words = why(plant.book, *plant.book.book().lot("L"));
     QVERIFY2(words.find("Ma has been unscheduled-down") != std::string::npos, words.c_str());
     plant.tell("Mb", Condition::kUp, 4 * kHour);
     QCOMPARE(plant.where(), std::string("Mb"));

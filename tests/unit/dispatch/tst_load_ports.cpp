@@ -62,7 +62,7 @@ class World {
     return applied;
   }
   const Lot& lot(const std::string& id) const { return book.book().active.at(id); }
-  std::string why_of(const std::string& id) const { return why(book.book(), lot(id)); }
+  std::string why_of(const std::string& id) const { return why(book, lot(id)); }
 
   /// Completes the lot's current order.
   void finish(const std::string& id) { end(lot(id).order, 0); }

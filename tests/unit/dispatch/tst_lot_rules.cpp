@@ -181,7 +181,7 @@ class TstLotRules : public QObject {
     QCOMPARE(lot.due_ms == kHour, fab.is_new);
     QCOMPARE(std::ranges::equal(lot.wafers, lot.wafers, {}, &Wafer::slot, &Wafer::number),
              fab.is_new);
-    const PlantReport report = report_of(fab.book());
+    const PlantReport report = report_of(PlantBook(fab.book()));
     QCOMPARE(report.released, 2U);
     QCOMPARE(report.cancelled, 1U);
     QCOMPARE(report.started, fab.is_new ? 1U : 2U);

@@ -54,7 +54,7 @@ struct Plant {
     }
     QVERIFY2(check_invariants(book.book()).has_value(), "the book's invariants");
   }
-  std::string why_not(const std::string& id) const { return why(book.book(), lot(id)); }
+  std::string why_not(const std::string& id) const { return why(book, lot(id)); }
   bool says(const std::string& id, const char* words) const {
     return why_not(id).find(words) != std::string::npos;
   }

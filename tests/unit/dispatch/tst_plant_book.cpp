@@ -349,7 +349,7 @@ class TstPlantBook : public QObject {
     PlantBook book = empty_book();
     book.apply(ReleasePlan{}, 0);
     const auto words = [&book](const std::string& id) {
-      return QString::fromStdString(why(book.book(), lot_of(book, id)));
+      return QString::fromStdString(why(book, lot_of(book, id)));
     };
     const std::string first = book.book().active.begin()->first;
     QVERIFY(words(first).contains("is in transit from Source to C1 on T1"));

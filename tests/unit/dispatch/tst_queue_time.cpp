@@ -72,7 +72,7 @@ class TstQueueTime : public QObject {
     QVERIFY(book.apply(Tick{}, minutes(136) - 1).warned.empty());
     const std::vector<Warning> warning{{Warning::Kind::kQueueTime, "L", 1, 2}};
     QVERIFY(book.apply(Tick{}, minutes(136)).warned == warning);
-    const std::string words = why(book.book(), lot_of(book));
+    const std::string words = why(book, lot_of(book));
     QVERIFY2(
         words.find("over 80 % of the allowed queue time from step S1 to S2") != std::string::npos,
         words.c_str());
@@ -80,7 +80,7 @@ class TstQueueTime : public QObject {
     QVERIFY(book.apply(OrderDone{3, minutes(40), minutes(140), 0}, minutes(140)).warned.empty());
     QCOMPARE(lot_of(book).state, LotState::kReserved);
     QVERIFY(book.apply(OrderStarted{4}, minutes(141)).calmed == warning);
-    QVERIFY(why(book.book(), lot_of(book)).find("80 %") == std::string::npos);
+    QVERIFY(why(book, lot_of(book)).find("80 %") == std::string::npos);
     QVERIFY(book.apply(OrderDone{4, minutes(141), minutes(170), 0}, minutes(170)).calmed.empty());
   }
 
@@ -140,7 +140,7 @@ class TstQueueTime : public QObject {
     for (int i = 0; i < 12; ++i) put(book, "S" + std::to_string(i), 2, LotState::kWaiting);
     QVERIFY(!may_enter(book, Queues(book), *book.lot("L")));
     QVERIFY(!choose_job(book, Queues(book), *book.station("TRK1")).has_value());
-    const QString words = QString::fromStdString(why(book, *book.lot("L")));
+    const QString words = QString::fromStdString(why(PlantBook(book), *book.lot("L")));
     QVERIFY2(words.contains("would exceed its next queue-time limit"), qPrintable(words));
     for (auto& [id, lot] : book.active) {
       if (id != "L") lot.state = LotState::kHeld;

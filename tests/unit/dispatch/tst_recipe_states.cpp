@@ -32,7 +32,7 @@ struct Floor {
     for (const auto& [id, order] : orders) say(OrderDone{id, now - 1, now, 0});
   }
   const Lot& lot() const { return *book.book().lot("L"); }
-  std::string words() const { return why(book.book(), lot()); }
+  std::string words() const { return why(book, lot()); }
 };
 
 ApproveBody approval(const char* tool, char digit) {

@@ -67,8 +67,9 @@ class TstStockers : public QObject {
     QVERIFY((floor.move()->lots == std::vector<std::string>{"waits"}));  // one place, one lot
     floor.put("held", LotState::kHeld, "Anneal").held_in = LotState::kWaiting;
     QVERIFY(!floor.move().has_value());
-    QVERIFY(why(floor.book, waits).find("STK at Anneal is full") != std::string::npos);
-    QCOMPARE(queue_lengths(floor.book)[floor.book.stations.named("STK").front()], std::size_t{2});
+    QVERIFY(why(PlantBook(floor.book), waits).find("STK at Anneal is full") != std::string::npos);
+    QCOMPARE(queue_lengths(PlantBook(floor.book))[floor.book.stations.named("STK").front()],
+             std::size_t{2});
     floor.put("other", LotState::kAwaitingMove, "Source").step = 1;
     QVERIFY((floor.move()->lots == std::vector<std::string>{"other"}));
   }

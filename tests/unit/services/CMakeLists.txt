@@ -38,6 +38,9 @@ cohort_add_test(tst_scheduling_restart LABEL unit
 cohort_add_test(tst_row_follower LABEL unit
   SOURCES tst_row_follower.cpp scheduling_hosts.h service_plant.h
   DEPS mini_fab scheduling dispatch station_service news_service store core client tools stations wire task base)
+cohort_add_test(tst_event_failover LABEL unit
+  SOURCES tst_event_failover.cpp scheduling_hosts.h service_plant.h
+  DEPS mini_fab scheduling dispatch station_service news_service store core client tools stations wire task base)
 cohort_add_test(tst_scheduling_log LABEL unit
   SOURCES tst_scheduling_log.cpp scheduling_hosts.h service_plant.h
   DEPS mini_fab scheduling dispatch station_service news_service store core client tools stations wire task base)

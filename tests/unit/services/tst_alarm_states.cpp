@@ -156,7 +156,7 @@ class TstAlarmStates : public QObject {
         const dispatch::Command command = plant.next();
         plant.book.apply(command, plant.at);
         if (people.chance(0.2)) continue;  // Skip this poll.
-        follower.poll(scheduling::standing_of(plant.book.book()));
+        follower.poll(scheduling::standing_of(plant.book));
         const auto holds = holds_of(plant.book.book());
         QCOMPARE(active(follower.table, ".held"), holds);
         QCOMPARE(active(follower.table).size(), holds.size() + plant.book.book().warnings.size());

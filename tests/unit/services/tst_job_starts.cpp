@@ -239,6 +239,17 @@ class TstJobStarts : public QObject {
     QCOMPARE(bay.lot().state, LotState::kMoving);
   }
 
+  void lostStepBehindARunningJob_isQuestioned_whenThatJobEnds() {
+    Bay bay;
+    bay.run_to(1);
+    bay.permit();
+    bay.apply(HoldLot{"L", "inspection"});
+    bay.apply(BeginRecovery{2});
+    bay.reconcile("SCN1", {{1, "b", "L", "A", 2}});
+    bay.apply(OrderDone{bay.lot().order, bay.now, bay.now});
+    QCOMPARE(bay.lot().question.station, "SCN1");
+  }
+
   void toolAddedSinceTheBackup_isCheckedToo() {
     Bay bay;
     bay.apply(BeginRecovery{2});

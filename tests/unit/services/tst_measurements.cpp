@@ -319,7 +319,8 @@ class TstMeasurements : public QObject {
         gauge.apply(OrderFailed{gauge.lot().order, false, "link lost"});
         gauge.apply(ReleaseLots{"A", 1, "M"});
         gauge.deliver();
-        QCOMPARE(why(gauge.book(), gauge.lot("M")).contains("unresolved: link lost"), level == 4);
+        QCOMPARE(why(PlantBook(gauge.book()), gauge.lot("M")).contains("unresolved: link lost"),
+                 level == 4);
         gauge.apply(ResolveLot{"L", true, "checked"});
         gauge.deliver();
         QCOMPARE(gauge.lot("M").state == LotState::kReserved, level == 4);

@@ -31,7 +31,7 @@ struct Plant {
   std::uint64_t order() const { return book.book().orders.begin()->first; }
   Applied apply(const Command& command) { return book.apply(command, now); }
   QString why() const {
-    return QString::fromStdString(services::dispatch::why(book.book(), *book.book().lot("L")));
+    return QString::fromStdString(services::dispatch::why(book, *book.book().lot("L")));
   }
   bool has_obstacle() const { return book.book().obstacles.contains("Ma"); }
 };
@@ -64,7 +64,7 @@ class TestObstacles : public QObject {
     QVERIFY(book.book().obstacles.empty());  // Vehicle obstacles require level 3.
     book.apply(UseLevel{3}, 0);
     book.apply(OrderWaits{move, "it cannot be reached"}, 0);
-    const std::string words = services::dispatch::why(book.book(), *book.book().lot("L"));
+    const std::string words = services::dispatch::why(book, *book.book().lot("L"));
     QVERIFY2(words.contains("cannot start: it cannot be reached"), words.c_str());
     book.apply(OrderDone{move, 0, 0}, 0);
     QVERIFY(book.book().obstacles.empty());
@@ -81,9 +81,7 @@ class TestObstacles : public QObject {
     book.apply(CarriersRefused{move, other, kReason}, 0);  // A stale report from another tool.
     QVERIFY(book.book().obstacles.empty());
     book.apply(CarriersRefused{move, tool, kReason}, 0);
-    const auto why = [&book] {
-      return services::dispatch::why(book.book(), *book.book().lot("L"));
-    };
+    const auto why = [&book] { return services::dispatch::why(book, *book.book().lot("L")); };
     QVERIFY2(why().contains(tool + " rejected the carrier: " + kReason), why().c_str());
     ObstacleWatch watch;
     QVERIFY(watch.update(book.book(), at(0)).empty());
@@ -118,8 +116,7 @@ class TestObstacles : public QObject {
     plant.apply(OrderFailed{plant.order(), true, kReason});
     plant.apply(ReleaseLots{"Pa", 1, "L2"});
     plant.apply(OrderDone{plant.order(), 0, 0});  // Complete the transfer.
-    const std::string words =
-        services::dispatch::why(plant.book.book(), *plant.book.book().lot("L2"));
+    const std::string words = services::dispatch::why(plant.book, *plant.book.book().lot("L2"));
     QVERIFY2(words.contains("Ma could not start a job (retry at 0 d 00:10): " + kReason),
              words.c_str());
     QVERIFY(ObstacleWatch().update(plant.book.book(), at(100)).empty());

@@ -2,6 +2,7 @@
 // Method: compare them after random commands, and across failovers of three in-memory hosts.
 #include <QtTest>
 
+#include "services/dispatch/rules/obstacles.h"
 #include "services/scheduling/queries/answers.h"
 #include "services/scheduling/queries/list_answers.h"
 #include "unit/dispatch/random_plant.h"
@@ -18,7 +19,7 @@ bool mirrors(const RowFollower& follower, const dispatch::Book& book) {
   std::map<std::string, scheduling::LotRow> lots;
   for (const auto& [name, lot] : book.active) lots[name] = scheduling::row_of(book, lot);
   return follower.lots() == lots &&
-         follower.stations() == scheduling::list_stations(book, {})->stations;
+         follower.stations() == scheduling::list_stations(dispatch::PlantBook(book), {})->stations;
 }
 
 }  // namespace
@@ -40,9 +41,13 @@ class TstRowFollower : public QObject {
         if (now.position % 13 == 0 && !book.orders.empty()) {
           command = dispatch::OrderWaits{book.orders.begin()->first, "door open"};
         }
-        log.record(book, now, plant.book.apply(command, plant.at).changed);
+        log.record(now, plant.book.apply(command, plant.at).changed);
+        for (const auto& [station, obstacle] : book.obstacles) {
+          QVERIFY(dispatch::blocks_lots(book, station, obstacle) ||
+                  book.station(station)->paused_until_ms > book.now_ms);
+        }
         if (now.position % seed != 0) continue;
-        const auto changes = follower.apply(log.answer(book, now, {follower.cursor(), ""}));
+        const auto changes = follower.apply(log.answer(plant.book, now, {follower.cursor(), ""}));
         if (!changes.is_snapshot) ++incremental;
         QVERIFY2(mirrors(follower, book),
                  qPrintable(QString("seed %1, command %2").arg(seed).arg(now.position)));
@@ -55,10 +60,9 @@ class TstRowFollower : public QObject {
     const dispatch::PlantBook plant(test::bay(), dispatch::Policy::kFifo);
     scheduling::RowLog log;
     const scheduling::RowCursor now{1, scheduling::RowLog::kMaxChanges + 5};
-    for (std::uint64_t at = 1; at <= now.position; ++at)
-      log.record(plant.book(), {1, at}, {false, {}, {0}});
+    for (std::uint64_t at = 1; at <= now.position; ++at) log.record({1, at}, {false, {}, {0}});
     const auto is_snapshot = [&](scheduling::RowCursor since) {
-      return log.answer(plant.book(), now, {since, ""}).is_snapshot;
+      return log.answer(plant, now, {since, ""}).is_snapshot;
     };
     QVERIFY(!is_snapshot({1, 5}) && !is_snapshot(now));
     QVERIFY(is_snapshot({1, 4}) && is_snapshot({2, 5}) && is_snapshot({1, now.position + 1}));

@@ -77,7 +77,7 @@ struct ShiftPlant {
 using Counters = QMap<QString, qint64>;
 
 Counters read_counters(const dispatch::Book& book) {
-  const dispatch::PlantReport report = dispatch::report_of(book);
+  const dispatch::PlantReport report = dispatch::report_of(dispatch::PlantBook(book));
   Counters counters{{"starts", 0},
                     {"outs", qint64(report.finished)},
                     {"splits", 0},

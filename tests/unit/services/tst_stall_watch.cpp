@@ -24,7 +24,7 @@ class TstStallWatch : public QObject {
     scheduling::StallWatch watch;
     const auto update = [&](int at_s) {
       std::vector<scheduling::NewsItem> items;
-      watch.update(book.book(), MonotonicTime() + seconds(at_s), items);
+      watch.update(book, MonotonicTime() + seconds(at_s), items);
       return items;
     };
     QVERIFY(update(0).empty() && update(60).empty());
@@ -54,15 +54,36 @@ class TstStallWatch : public QObject {
     book.apply(dispatch::ReleaseLots{"Pa", 1, "last", {}, {.step = 3}}, 0);
     scheduling::StallWatch watch;
     std::vector<scheduling::NewsItem> items;
-    watch.update(book.book(), MonotonicTime(), items);
+    watch.update(book, MonotonicTime(), items);
     book.apply(dispatch::SetStation{"Me", dispatch::EquipmentState::kEngineering, "test"}, 0);
-    for (int s = 2; s < 60; s += 2) watch.update(book.book(), MonotonicTime() + seconds(s), items);
+    for (int s = 2; s < 60; s += 2) watch.update(book, MonotonicTime() + seconds(s), items);
     QCOMPARE(items.size(), 1U);
     QCOMPARE(items[0].body.text("alarm"), "plant.station.Me");
 
     scheduling::StallWatch restarted;
-    restarted.update(book.book(), MonotonicTime(), items);
+    restarted.update(book, MonotonicTime(), items);
     QCOMPARE(restarted.standing().size(), 1U);
+  }
+
+  void interruptedStall_resumesItsDelay_whileTheLotWaits() {
+    using State = dispatch::EquipmentState;
+    dispatch::PlantBook book(test::mini_fab(), dispatch::Policy::kFifo);
+    book.apply(dispatch::UseLevel{4}, 0);
+    book.apply(dispatch::ReleaseLots{"Pa", 10, ""}, 0);  // Keeps the vehicle busy.
+    book.apply(dispatch::ReleaseLots{"Pa", 1, "last", {}, {.step = 3}}, 0);
+    scheduling::StallWatch watch;
+    std::vector<scheduling::NewsItem> items;
+    int now_s = 0;
+    for (const State state : {State::kEngineering, State::kStandby, State::kEngineering}) {
+      QVERIFY(items.empty());
+      QVERIFY(!book.apply(dispatch::SetStation{"Me", state, "test"}, 0).refused);
+      for (int scan = 0; scan < 10; ++scan, now_s += 2) {
+        watch.update(book, MonotonicTime() + seconds(now_s), items);
+        QVERIFY(now_s >= 50 || items.empty());
+      }
+    }
+    QCOMPARE(items.size(), 1U);
+    QCOMPARE(items[0].body.text("alarm"), "plant.station.Me");
   }
 
   void pmWithoutLots_raisesALowPriorityAlarm_onlyIfItNeedsSignOff() {
@@ -77,13 +98,13 @@ class TstStallWatch : public QObject {
       book.apply(dispatch::Tick{}, kHour);
       scheduling::StallWatch watch;
       std::vector<scheduling::NewsItem> items;
-      for (const int s : {0, 30}) watch.update(book.book(), MonotonicTime() + seconds(s), items);
+      for (const int s : {0, 30}) watch.update(book, MonotonicTime() + seconds(s), items);
       QCOMPARE(items.size(), needs_sign_off ? 1U : 0U);
       if (!needs_sign_off) continue;
       QCOMPARE(items[0].body.integer("priority"), 3);
       QVERIFY(items[0].body.text("text").ends_with("complete-pm Me lamp --reason TEXT"));
       book.apply(dispatch::CompletePm{"Me", "lamp", "done"}, kHour);
-      watch.update(book.book(), MonotonicTime() + seconds(32), items);
+      watch.update(book, MonotonicTime() + seconds(32), items);
       QVERIFY(!items.at(1).body.flag("set"));
     }
   }

@@ -58,6 +58,7 @@ void measure(test::CostBook& book) {
     COHORT_ASSERT(done, "the daemon answers");
   });
   meter.measure("NewsSubscription::last", [&] { static_cast<void>(subscription.last()); });
+  meter.measure("queued_postings", [&] { tools::queued_postings(reader.process()); });
   meter.measure("use_news_of",
                 [&] { tools::use_news_of(plant.open(1, "another").process(), "other news"); });
   meter.measure("post_news", [&] {
