@@ -10,7 +10,7 @@
 
 namespace cohort::services::scheduling {
 
-/// Field of an update that holds a list of updates.
+/// Name of the message field that holds a batch of commands.
 inline constexpr const char* kBatchField = "batch";
 
 class CommandSender {

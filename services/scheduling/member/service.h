@@ -134,7 +134,7 @@ class SchedulingService {
   PastCuts past_cuts_;
   bool file_waits_ = false;   ///< the changed plant file is taken once all hosts are new
   std::string file_refusal_;  ///< why a plant file that came with a start is not taken; empty: none
-  // These spare the pollers a pass over all stations, until a command may have reconfigured any.
+  // Cached results of scans over all stations. Reset by any command that may reconfigure a station.
   bool are_load_ports_current_ = false;
   mutable std::optional<std::int64_t> connections_digest_;
   /// True if another starting member has reported a much later time than this host has.
