@@ -38,7 +38,8 @@ PlantTime Floor::clock() const {
 void Floor::install(const stations::PlantModel& model) {
   if (model == model_) return;
   poll();
-  model_ = model;
+  const bool is_undo = contains(earlier_models_, model);
+  earlier_models_.push_back(std::exchange(model_, model));
   for (const stations::Station& station : model.stations) {
     const auto [entry, is_new] = tools_.try_emplace(station.name);
     Tool& tool = entry->second;
@@ -54,7 +55,12 @@ void Floor::install(const stations::PlantModel& model) {
     tool.has_dialect = processes && context_.scenario.has("dialects");
     tool.is_third_party |= tool.has_dialect;
     tool.model = std::move(next);
-    rebuild(tool, !is_new && (same_kind || (processes && processed)));
+    const bool keep_memory = !is_new && (same_kind || (processes && processed));
+    if (is_undo && !keep_memory) {
+      context_.trace("floor: {} is reinstalled without its job records", station.name);
+      tool.is_reinstalled = true;
+    }
+    rebuild(tool, keep_memory);
   }
 }
 

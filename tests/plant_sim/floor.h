@@ -56,6 +56,9 @@ struct Tool {
   /// discards finished jobs.
   bool is_third_party = false;
   bool has_dialect = false;  ///< True for a third-party tool that is reached through SECS/GEM.
+  /// True if a model edit replaced the tool and was then undone, for example by a power failure
+  /// before it was durable. The plant may then expect job records that the tool no longer has.
+  bool is_reinstalled = false;
   bool is_reachable = true;
   bool is_failed = false;
   /// If true, the tool stays down until an alarm requests its repair.
@@ -116,6 +119,7 @@ class Floor {
 
   Context& context_;
   stations::PlantModel model_;
+  std::vector<stations::PlantModel> earlier_models_;
   std::map<std::string, Tool> tools_;
   std::deque<PhysicalJob> jobs_;
   std::vector<PhysicalJob*> running_;

@@ -112,6 +112,7 @@ void Judge::check_questions(const dispatch::Book& book) {
   for (const auto& [id, lot] : book.active) {
     const std::string& station = lot.question.station;
     if (lot.question.order == 0 || excused_.contains(station)) continue;
+    if (floor_.tool(station).is_reinstalled) continue;
     if (floor_.tool(station).is_third_party) third_party_orders_.insert(lot.question.order);
     const std::string evidence = third_party_orders_.contains(lot.question.order)
                                      ? evidence_.evidence_for(lot.question.order)

@@ -186,6 +186,9 @@ void Cluster::start_scheduling(Program& program) {
     options.archive.steps = 2;
     options.min_checkpoint_records = 40;
   }
+  if (context_.scenario.has("batched-updates")) {
+    options.min_busy_jobs = Random(context_.scenario.seed, "busy").between<std::size_t>(0, 4);
+  }
   options.on_failure = [&program](const Error&) { program.must_exit = true; };
   auto& journal = program.keep(open_journal(files_[program.site], program.scheduler));
   auto& archive = program.keep(open_archive(files_[program.site], program.scheduler));

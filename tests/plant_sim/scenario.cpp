@@ -116,7 +116,8 @@ void sort_events(std::vector<Event>& events) {
 const std::vector<std::string>& feature_names() {
   static const std::vector<std::string> kNames = [] {
     std::vector<std::string> names(kBasicFeatures.begin(), kBasicFeatures.end());
-    names.insert(names.end(), {"dialects", "charts", "records", "start-options", "many-stations"});
+    names.insert(names.end(), {"dialects", "charts", "records", "start-options", "many-stations",
+                               "batched-updates"});
     names.insert(names.end(), kRuleFeatures.begin(), kRuleFeatures.end());
     return names;
   }();
@@ -160,6 +161,8 @@ Scenario generate_scenario(std::uint64_t seed) {
   if (seed >= kFirstChartSeed && Random(seed, "records").chance(0.25))
     scenario.features.emplace("records");
   if (seed >= kFirstRuleSeed) add_process_rules({seed, "rules"}, length_ms, scenario);
+  if (seed >= kFirstBatchedSeed && Random(seed, "batched").chance(0.3))
+    scenario.features.emplace("batched-updates");
   sort_events(scenario.events);
   return scenario;
 }
@@ -174,6 +177,7 @@ std::vector<std::string> ingredient_names() {
 std::uint64_t first_seed_with(const std::string& ingredient) {
   if (ingredient == "dialects" || contains(fault_names(true), ingredient)) return kFirstDialectSeed;
   if (ingredient == "charts" || ingredient == "records") return kFirstChartSeed;
+  if (ingredient == "batched-updates") return kFirstBatchedSeed;
   if (contains(kBasicFeatures, ingredient)) return 0;
   return contains(feature_names(), ingredient) || contains(kRuleCommands, ingredient)
              ? kFirstRuleSeed

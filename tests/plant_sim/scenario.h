@@ -27,6 +27,8 @@ inline constexpr std::uint64_t kFirstDialectSeed = 3'000'001;
 inline constexpr std::uint64_t kFirstChartSeed = 4'000'001;
 /// The first seed that can have process rules, their commands, `start-options` and `many-stations`.
 inline constexpr std::uint64_t kFirstRuleSeed = 5'000'001;
+/// The first seed that can have the feature `batched-updates`.
+inline constexpr std::uint64_t kFirstBatchedSeed = 5'200'001;
 
 /// A command or a fault. `choice` seeds the selection of its target and values from the plant's
 /// state, so an event remains valid when other events are removed.

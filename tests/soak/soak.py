@@ -14,7 +14,7 @@ from record import ALL, CLOCK, FAB, PLANT, REAL, ROOT, SIMULATED, Step, append, 
 
 RELEASES = ("0.1", "0.2")
 #: The plant simulator's lower seeds are for tests and debugging, or lack some features.
-FIRST_PLANT_SEED = 5_100_001
+FIRST_PLANT_SEED = 5_200_001
 #: Small plants of which every order is tried: its name, and the words for cohort-sim explore.
 SCOPES = {
     "1 multicast": "--multicasts 1 --no-crash",

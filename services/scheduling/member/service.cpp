@@ -57,7 +57,7 @@ SchedulingService::SchedulingService(client::Process& process, Options options, 
                                      LotArchive* archive, BodyStore* bodies)
     : options_(std::move(options)),
       stored_(dispatch::PlantBook(options_.model, options_.policy)),
-      state_(dispatch::PlantBook(options_.model, options_.policy)),
+      state_(dispatch::PlantBook(options_.model, options_.policy), options_.min_busy_jobs),
       journal_(process, state_, store, journal_options()),
       changes_(process,
                {.update_entry = kUpdateEntry,

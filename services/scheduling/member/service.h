@@ -52,6 +52,8 @@ class SchedulingService {
     dispatch::ArchiveRules archive = {dispatch::limits::kLotsOverKept, dispatch::limits::kStepsKept,
                                       10 * dispatch::limits::kYear};
     std::function<void(const Error&)> on_failure;  ///< the disk failed: stop the process
+    /// Number of open jobs from which commands, log records and postings are sent in batches.
+    std::size_t min_busy_jobs = SchedulingState::kMinBusyJobs;
   };
   /// Requires: before process.connect(); process, store, archive and bodies outlive the service.
   /// Without an archive the book keeps every lot. The store holds the log below level 4.

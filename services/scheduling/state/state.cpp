@@ -11,7 +11,8 @@
 
 namespace cohort::services::scheduling {
 
-SchedulingState::SchedulingState(dispatch::PlantBook empty) : book_(std::move(empty)) {}
+SchedulingState::SchedulingState(dispatch::PlantBook empty, std::size_t min_busy_jobs)
+    : book_(std::move(empty)), min_busy_jobs_(min_busy_jobs) {}
 
 Result<bool> SchedulingState::offer(ProcessId sender, std::uint64_t part, std::uint64_t parts,
                                     ByteView bytes) {
@@ -129,7 +130,7 @@ Bytes SchedulingState::encode() const {
 Result<void> SchedulingState::decode(ByteView bytes) {
   wire::Decoder in(bytes);
   const ByteView snapshot = in.bytes(LogComparison::kLogBytes);
-  SchedulingState next(book_);
+  SchedulingState next(book_, min_busy_jobs_);
   wire::ByteReader io(in);
   describe(io, next);
   next.log_tail_.is_active = in.left() > 0;

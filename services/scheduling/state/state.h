@@ -38,7 +38,8 @@ class SchedulingState {
   static constexpr std::size_t kLives = 1000;
   static constexpr std::size_t kMinBusyJobs = 64;
 
-  explicit SchedulingState(dispatch::PlantBook empty);
+  /// `min_busy_jobs` is the threshold of is_busy(). It is local to this member.
+  explicit SchedulingState(dispatch::PlantBook empty, std::size_t min_busy_jobs = kMinBusyJobs);
 
   // ---- after a start: the longest log wins
   LogComparison& comparison() { return comparison_; }
@@ -71,7 +72,9 @@ class SchedulingState {
   const dispatch::PlantBook& book() const { return book_; }
   /// Returns true if so many jobs are open that the next command will follow shortly. Commands,
   /// log records and postings are then sent in batches, which requires level 4.
-  bool is_busy() const { return log_tail_.is_active && book_.book().orders.size() >= kMinBusyJobs; }
+  bool is_busy() const {
+    return log_tail_.is_active && book_.book().orders.size() >= min_busy_jobs_;
+  }
   LogPosition position() const { return position_; }
   const stations::PlantClock& clock() const { return clock_; }
   /// Unique in the plant and the same for ever: the key prefix of the life that created the order,
@@ -104,6 +107,7 @@ class SchedulingState {
   double clock_factor_ = 1;
   LogComparison comparison_;
   LogTail log_tail_;
+  std::size_t min_busy_jobs_;
 };
 
 }  // namespace cohort::services::scheduling
