@@ -68,6 +68,12 @@ void Judge::on_alarms(const services::alarms::Alarms& alarms, Duration asked_at)
   }
 }
 
+void Judge::observe_holds() {
+  const scheduling::SchedulingState* const state = cluster_.live_state();
+  if (!state || std::exchange(observed_position_, state->position()) == state->position()) return;
+  wafers_.observe_holds(state->book().book());
+}
+
 void Judge::check(bool is_calm) {
   const scheduling::SchedulingState* const state = cluster_.live_state();
   if (state == nullptr ||

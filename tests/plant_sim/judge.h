@@ -37,6 +37,8 @@ class Judge {
   void on_unshelve(const std::string& alarm) { shelved_.erase(alarm); }
   void on_alarms(const services::alarms::Alarms& alarms, Duration asked_at);
 
+  /// Records holds, which may be released again before the next periodic check.
+  void observe_holds();
   /// Runs the periodic checks. `is_calm` is true once all faults have ended.
   void check(bool is_calm);
   /// Checks that the stored book can be decoded and is consistent across members.
@@ -58,6 +60,7 @@ class Judge {
   ToolJudge tools_{context_};
   EvidenceJudge evidence_{context_, floor_, cluster_};
   scheduling::LogPosition checked_position_;
+  scheduling::LogPosition observed_position_;
   std::set<std::string> excused_;
   /// Unresolved orders at third-party tools, which a model edit may later replace.
   std::set<std::uint64_t> third_party_orders_;

@@ -92,6 +92,7 @@ class Run {
       context_.after(kPollInterval, [&is_due] { is_due = true; });
       while (!is_due) {
         context_.world.step();
+        judge_.observe_holds();
         charts_.observe_holds();
       }
       poll();

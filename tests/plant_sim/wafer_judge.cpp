@@ -265,13 +265,20 @@ void WaferJudge::on_confirmation(std::uint64_t id) {
   for (auto& [name, each] : wafers_) each.dedications.on_confirmation(id);
 }
 
-void WaferJudge::observe(const dispatch::Book& book) {
+void WaferJudge::observe_holds(const dispatch::Book& book) {
+  // Hold reasons from the command generator start with '<'.
+  const auto is_generated = [](const dispatch::Hold& hold) { return hold.reason.starts_with('<'); };
   for (const auto& [id, lot] : book.active) {
-    // Hold reasons from the command generator start with '<'.
-    const bool is_held = std::ranges::any_of(
-        lot.holds, [](const dispatch::Hold& hold) { return !hold.reason.starts_with('<'); });
+    if (std::ranges::all_of(lot.holds, is_generated)) continue;
+    for (const std::string& name : wafer_names(book, lot)) wafer(name).held_at = context_.now();
+  }
+}
+
+void WaferJudge::observe(const dispatch::Book& book) {
+  observe_holds(book);
+  for (const auto& [id, lot] : book.active) {
     const stations::Route& route = book.route_of(lot);
-    if (std::exchange(observed_routes_[id], route) == route && !is_held) continue;
+    if (std::exchange(observed_routes_[id], route) == route && lot.holds.empty()) continue;
     for (const std::string& name : wafer_names(book, lot)) {
       Wafer& each = wafer(name);
       // The lot may have started just before a model edit.
@@ -279,7 +286,6 @@ void WaferJudge::observe(const dispatch::Book& book) {
       if (each.position.routes.empty() && product != nullptr)
         observe_route(each, observed_model_.route_of(*product));
       observe_route(each, route);
-      if (is_held) each.held_at = context_.now();
     }
   }
   if (observed_model_ != book.model) observed_model_ = book.model;

@@ -31,6 +31,8 @@ class WaferJudge {
   void on_confirmation(std::uint64_t id);
   /// Records new wafers, route edits and automatic holds.
   void observe(const dispatch::Book& book);
+  /// Records which wafers the plant has put on hold.
+  void observe_holds(const dispatch::Book& book);
   /// Stops tracking wafers that operators started, split, merged or rerouted after `since`, because
   /// the plant may have lost those commands and no tool has a record of them.
   void on_data_loss(Duration since);
