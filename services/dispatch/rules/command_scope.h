@@ -33,6 +33,9 @@ inline CommandScope scope_of(const Command& command, std::uint32_t level) {
     if (level < limits::kLevelOfLargePlants) return {};
     if constexpr (OneOf<Part, StationCondition, SetStation, QualifyTool, CompletePm>) {
       return {Kind::kFamily, part.station};
+    } else if constexpr (std::is_same_v<Part, ReconcileTool>) {
+      // A restart reconciles every tool, and usually finds nothing.
+      if (part.is_complete && part.lost_steps.empty()) return {Kind::kRoutine};
     } else if constexpr (requires { part.lot; }) {
       return {Kind::kLot, part.lot};
     }

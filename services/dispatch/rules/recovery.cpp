@@ -31,9 +31,18 @@ bool is_next_step(const LostStep& lost, const Lot& lot) {
 /// Returns an empty string if there is none.
 std::string find_tool_for(const Book& book, const Lot& lot, ToolCheck check) {
   if (!book.recovery.unverified.contains(lot.id) || book.is_done(lot)) return {};
-  for (const auto& [name, tool] : book.recovery.tools) {
-    const BookStation* const station = tool.check == check ? book.station(name) : nullptr;
-    if (station != nullptr && station->family == book.recipe_of(lot).family) return name;
+  std::string first;
+  for (const std::size_t index : book.stations.of_family(book.recipe_of(lot).family)) {
+    const auto tool = book.recovery.tools.find(book.stations[index].name);
+    if (tool == book.recovery.tools.end() || tool->second.check != check) continue;
+    if (first.empty() || tool->first < first) first = tool->first;
+  }
+  return first;
+}
+
+std::string find_pending_tool(const Recovery& recovery) {
+  for (const auto& [name, tool] : recovery.tools) {
+    if (tool.check == ToolCheck::kPending) return name;
   }
   return {};
 }
@@ -103,11 +112,11 @@ ReconcileTool compare_records(const Book& book, const std::string& tool,
     lost.push_back(&job);
     result.lost_steps.push_back({job.lot, job.pass, job.step, {}, tool});
   }
+  if (lost.empty()) return result;
   // If the tool's job list is full and even its oldest job is missing from the book, earlier jobs
   // may be missing too.
   const bool is_full = records.steps.size() == stations::kMaxRecordedSteps;
-  if (is_full && !lost.empty() && lost.front() == &records.steps.front())
-    result.is_complete = false;
+  if (is_full && lost.front() == &records.steps.front()) result.is_complete = false;
   for (const auto& [id, lot] : book.active) {
     if (!book.recovery.unverified.contains(id)) continue;
     const auto job = std::ranges::find_if(
@@ -133,9 +142,7 @@ std::string find_awaited_tool(const Book& book, const Order& order, bool any_fam
   if (own != recovery.tools.end() && own->second.check == ToolCheck::kPending) return order.station;
   for (const std::string& id : order.lots) {
     if (!recovery.unverified.contains(id)) continue;
-    for (const auto& [name, tool] : recovery.tools) {
-      if (any_family && tool.check == ToolCheck::kPending) return name;
-    }
+    if (any_family) return find_pending_tool(recovery);
     if (order.kind == OrderKind::kMove) continue;
     std::string tool = find_tool_for(book, book.active.at(id), ToolCheck::kPending);
     if (!tool.empty()) return tool;
@@ -179,7 +186,13 @@ Result<void> carry_out(Change& change, const ReconcileTool& reconcile) {
     book.recovery.restored_ms = book.now_ms;
     book.recovery.example = reconcile.lost_steps.front();
   }
-  for (const auto& [id, lot] : std::as_const(book.active)) {
+  std::set<std::string> affected;
+  if (tool.check == ToolCheck::kRecordsMissing)
+    affected.insert(book.recovery.unverified.begin(), book.recovery.unverified.end());
+  for (const LostStep& lost : reconcile.lost_steps) affected.insert(lost.lot);
+  for (const std::string& id : affected) {
+    if (!book.active.contains(id)) continue;
+    const Lot& lot = std::as_const(book.active).at(id);
     if (lot.order == 0 && is_in_doubt(book, lot)) hold_if_in_doubt(change, book.active.at(id));
   }
   return {};
