@@ -56,8 +56,8 @@ struct Tool {
   /// discards finished jobs.
   bool is_third_party = false;
   bool has_dialect = false;  ///< True for a third-party tool that is reached through SECS/GEM.
-  /// True if a model edit replaced the tool and was then undone, for example by a power failure
-  /// before it was durable. The plant may then expect job records that the tool no longer has.
+  /// True if the tool lost its job records when a model edit was undone, for example by a power
+  /// failure. The plant may still expect those records.
   bool is_reinstalled = false;
   bool is_reachable = true;
   bool is_failed = false;

@@ -52,7 +52,7 @@ class SchedulingService {
     dispatch::ArchiveRules archive = {dispatch::limits::kLotsOverKept, dispatch::limits::kStepsKept,
                                       10 * dispatch::limits::kYear};
     std::function<void(const Error&)> on_failure;  ///< the disk failed: stop the process
-    /// Number of open jobs from which commands, log records and postings are sent in batches.
+    /// Minimum number of open jobs for batching commands, log records and postings.
     std::size_t min_busy_jobs = SchedulingState::kMinBusyJobs;
   };
   /// Requires: before process.connect(); process, store, archive and bodies outlive the service.
