@@ -86,6 +86,17 @@ void set_pm_plans(PlantModel& model, Random& random) {
     const Recipe& recipe = model.recipes[random.pick(random.pick(model.routes).steps)];
     model.families[recipe.family].pm_plans.push_back(std::move(plan));
   }
+  // The simulated operator waits for the sign-off alarm, which takes 160 plant minutes. Two such
+  // PMs with a shorter period would alternate and keep the tool down forever.
+  const auto is_timed_sign_off = [](const stations::PmPlan& plan) {
+    return plan.needs_sign_off && !plan.by_wafers;
+  };
+  for (stations::Family& family : model.families) {
+    if (std::ranges::count_if(family.pm_plans, is_timed_sign_off) < 2) continue;
+    for (stations::PmPlan& plan : family.pm_plans) {
+      if (is_timed_sign_off(plan)) plan.period = 400 * kPlantMinute;
+    }
+  }
 }
 
 void set_dedications(PlantModel& model, Random& random) {
