@@ -17,6 +17,7 @@ struct PathSearch {
   /// Records that the lot can wait for `step`, and follows a request to skip that step.
   void stop_at(std::uint16_t step, RoutePath path) {
     path.step = step;
+    path.min_step = std::min(path.min_step, step);
     found.paths.push_back(path);
     for (const auto& [id, request] : position.requests) {
       if (!request.is_skip || request.target.step != step || path.requests.contains(id)) continue;

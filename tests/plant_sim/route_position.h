@@ -28,6 +28,8 @@ struct StepRequest {
 /// One way to get from a wafer's last step to its next.
 struct RoutePath {
   std::uint16_t step = 0;  ///< The next step.
+  /// The earliest step on the path. It precedes `step` if a reworked step is then skipped.
+  std::uint16_t min_step = UINT16_MAX;
   stations::PlantTime wait_ms = 0;
   std::set<std::uint64_t> requests = {};  ///< IDs of the commands that the path needs.
   bool is_redirected = false;             ///< True if one of these commands is not a skip.

@@ -63,8 +63,9 @@ PlantTime WaferJudge::go_to(const std::string& name, std::uint16_t step, const s
   if (path.requests.empty() && step <= last) context_.count("wafers reworked by rule");
   for (const std::uint64_t id : path.requests) position.requests.erase(id);
   position.open_step = step;
+  const std::uint16_t min_step = std::ranges::min(next.paths, {}, &RoutePath::min_step).min_step;
   std::erase_if(each.timers, [&](const QueueTimer& timer) {
-    return path.is_redirected || timer.limit.from_step >= step ||
+    return path.is_redirected || timer.limit.from_step >= min_step ||
            next.skipped.contains(timer.limit.to_step);
   });
   for (const std::uint16_t skipped : next.skipped)
