@@ -160,6 +160,23 @@ class TstProcessRules : public QObject {
     QCOMPARE(line.run("L"), "1(2)34");
   }
 
+  void skipAfterRework_doesNotRestoreQueueTime() {
+    auto model = line_model();
+    model.routes[0].queue_limits = {{1, 2, kPlantHour}};
+    model.routes[0].counted_limits = {{1, 3, kPlantHour}};
+    RuleLine line(model);
+    line.start("L");
+    line.apply(HoldLot{"L", "x", 2});
+    line.finish("L");
+    QVERIFY(!line.lot("L").timers.empty());
+    QVERIFY(!line.lot("L").flow.counted_timers.empty());
+    QVERIFY(line.apply(ReworkLot{"L", 1, "x"}));
+    line.apply(HoldLot{"L", "recall the job"});
+    QVERIFY(line.apply(SkipStep{"L", 1, "x"}));
+    QVERIFY(line.lot("L").timers.empty());
+    QVERIFY(line.lot("L").flow.counted_timers.empty());
+  }
+
   void rework_runsItsRouteUpToTheLimit() {
     auto model = line_model();
     model.routes[0].step_rules[2].rework = {1, 1, stations::kAlwaysPpm, 2};
