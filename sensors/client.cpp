@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "platform/base/feature_table.h"
 #include "platform/tools/group_rpc.h"
 #include "platform/tools/plant_level.h"
 #include "platform/wire/replicated_text.h"
@@ -102,7 +103,7 @@ task::Task<Result<void>> all_answered(client::Process& process) {
 task::Task<Result<wire::Message>> send_with_level(client::Process& process, ClientOptions options,
                                                   wire::Message change) {
   const std::int64_t level = co_await tools::plant_level(process);
-  if (level >= wire::kLevelOfRevisedTexts) change.set("level", level);
+  if (FeatureSet(level).has(feature::kRevisedTexts)) change.set("level", level);
   co_return co_await options.send_change(protocol::kChange, std::move(change));
 }
 
@@ -124,8 +125,8 @@ task::Task<Result<void>> check_units_supported(client::Process& process,
                                                std::vector<SensorInfo> sensors) {
   const auto unitless = std::ranges::find(sensors, std::string(), &SensorInfo::unit);
   if (unitless == sensors.end()) co_return Result<void>{};
-  const std::uint32_t level = co_await tools::plant_level(process);
-  if (level >= kLevelOfOptionalUnits) co_return Result<void>{};
+  const FeatureSet features = co_await tools::plant_features(process);
+  if (features.has(feature::kOptionalUnits)) co_return Result<void>{};
   co_return make_error(
       Errc::kRefused,
       "sensor '" + unitless->name +

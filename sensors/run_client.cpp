@@ -5,6 +5,7 @@
 #include <span>
 #include <utility>
 
+#include "platform/base/feature_table.h"
 #include "platform/tools/group_rpc.h"
 #include "platform/tools/plant_level.h"
 
@@ -54,8 +55,8 @@ task::Task<Result<void>> import_runs(client::Process& process, RunBatch batch) {
 }
 
 task::Task<Result<void>> check_runs_supported(client::Process& process) {
-  const std::uint32_t level = co_await tools::plant_level(process);
-  if (level >= kLevelOfRuns) co_return Result<void>{};
+  const FeatureSet features = co_await tools::plant_features(process);
+  if (features.has(feature::kRuns)) co_return Result<void>{};
   co_return make_error(Errc::kRefused,
                        "runs are not available until all hosts are upgraded; see 'cohort sites'");
 }

@@ -13,10 +13,8 @@ class Process;
 
 namespace cohort::sensors {
 
-inline constexpr std::uint32_t kLevelOfOptionalUnits = 4;
-
 /// Checks that all members can store these sensors.
-/// Errors: kRefused if a sensor has no unit and the plant is below kLevelOfOptionalUnits.
+/// Errors: kRefused if a sensor has no unit and the plant lacks feature::kOptionalUnits.
 task::Task<Result<void>> check_units_supported(client::Process& process,
                                                std::vector<SensorInfo> sensors);
 

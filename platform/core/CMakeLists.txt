@@ -2,7 +2,7 @@ set(sources
   agreed_cursor.cpp agreed_cursor.h client.h client_backlog.cpp client_backlog.h
   client_changes.cpp client_changes.h client_deliveries.cpp client_deliveries.h client_logs.cpp client_logs.h
   client_multicasts.cpp client_multicasts.h client_port.cpp client_port.h client_requests.cpp client_requests.h
-  client_sessions.cpp client_sessions.h client_transfers.cpp client_transfers.h context.h cut.cpp cut.h data_plane.cpp
+  client_sessions.cpp client_sessions.h client_transfers.cpp client_transfers.h context.cpp context.h cut.cpp cut.h data_plane.cpp
   data_plane.h flow.cpp flow.h flow_limits.h fragments.cpp fragments.h
   CUT delivery.cpp delivery.h durable_log.cpp durable_log.h effect.h end_of_view.cpp end_of_view.h epochs.cpp epochs.h
   failure_detector.cpp failure_detector.h CUT group_table.cpp group_table.h group_tables.cpp group_tables.h held.h input.h inspector.cpp

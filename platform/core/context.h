@@ -33,9 +33,7 @@ struct Context {
   wire::NewestMarkers markers;
 
   /// What a view or a frame of this level carries of them.
-  wire::NewestMarkers markers_at(std::uint32_t of) const {
-    return of >= wire::kLevelOfCarriedMarkers ? markers : wire::NewestMarkers{};
-  }
+  wire::NewestMarkers markers_at(std::uint32_t of) const;
 
   void trace(std::string text) { effects.push_back(Trace{std::move(text)}); }
 

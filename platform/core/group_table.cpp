@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "platform/base/limits.h"
 #include "platform/wire/codec.h"
@@ -45,7 +46,8 @@ std::uint64_t GroupTable::first_group(std::uint64_t formed_view, std::uint32_t l
   const std::uint64_t before = formed_view - 1;
   const std::uint64_t overrides = wire::overrides_before(before) % kOverrides;
   // The first release begins at 1 again, and all members have to give the same numbers.
-  if (overrides == 0 || level < 2 || COHORT_MUTANT("override_numbers_again")) {
+  if (overrides == 0 || !FeatureSet(level).has(feature::kForcedViewGroupNumbers) ||
+      COHORT_MUTANT("override_numbers_again")) {
     return (before << kGroupBits) + 1;
   }
   COHORT_PROBE("group.numbers_after_an_override");

@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "platform/core/cut.h"
 
@@ -104,7 +105,7 @@ wire::ViewValue NextView::value(const BallotPlan& plan, Votes& votes) const {
   if (plan.forming) return value;
   // If the lease is shortened, members keep using the old duration until they receive the new one.
   const bool shorter = timers_of(value.plant).lease < context_.timers.lease;
-  if (shorter && value.level >= 2) {
+  if (shorter && FeatureSet(value.level).has(feature::kFormerLeases)) {
     value.former_lease_ms = static_cast<std::uint32_t>(to_millis(context_.timers.lease));
   }
   for (const SiteLife& member : plan.basis.members) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 
 namespace cohort::core {
@@ -134,7 +135,7 @@ void ViewForming::send_former_view(SiteId to, const wire::Status& status) {
   value.plant = basis_.plant;
   value.level = basis_.level;
   value.markers = context_.markers_at(value.level);
-  if (value.level >= 2) {
+  if (FeatureSet(value.level).has(feature::kFormerLeases)) {
     value.former_lease_ms = static_cast<std::uint32_t>(to_millis(leases_.former()));
   }
   sessions_.send_unnumbered(to, Channel::kControl, wire::FormerView{std::move(value)});

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "platform/base/limits.h"
 #include "platform/core/cut.h"
@@ -221,7 +222,9 @@ void ViewProposer::choose_value() {
 /// A plant that is formed anew waits for the leases that its last view names. Processes of removed
 /// sites may still have a longer one, from before an operator lowered it.
 void ViewProposer::record_longer_lease() {
-  if (value_.level < 2 || COHORT_MUTANT("next_view_forgets_lease")) return;
+  if (!FeatureSet(value_.level).has(feature::kFormerLeases) ||
+      COHORT_MUTANT("next_view_forgets_lease"))
+    return;
   // Times of settling are rounded up to a millisecond.
   Duration longest = settled_before() - context_.now - limits::kLeaseMargin - millis(1);
   for (const wire::Removal& removal : value_.removed) {

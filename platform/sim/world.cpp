@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "platform/base/assert.h"
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 
 namespace cohort::sim {
@@ -75,7 +76,8 @@ void World::on_durable(const wire::MessageId& id) {
     if (there->view_log().empty()) blank.insert(site);
   }
   durable_watch_.on_durable(id, view, disks, blank);
-  if (level_ < wire::kLevelOfCarriedMarkers) restart_watch_.on_durable_in_old_release(view);
+  if (!FeatureSet(level_).has(feature::kCarriedMarkers))
+    restart_watch_.on_durable_in_old_release(view);
 }
 
 void World::on_site_started(SiteId site) {

@@ -1,7 +1,7 @@
 #include "platform/tools/news.h"
 
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
-#include "platform/base/levels.h"
 #include "platform/tools/group_rpc.h"
 #include "platform/tools/monitoring.h"
 #include "platform/tools/news_hub.h"
@@ -14,8 +14,6 @@ namespace {
 
 /// The pause before the next attempt to find the service.
 constexpr Duration kRetry = millis(250);
-/// How often a plant that has old hosts is asked whether it still has.
-constexpr Duration kLevelPeriod = seconds(10);
 
 NewsItem item_of(const client::Message& message) {
   NewsItem item;
@@ -102,13 +100,9 @@ void NewsHub::send() {
 }
 
 task::Task<std::size_t> NewsHub::postings_per_message(std::shared_ptr<NewsHub> hub) {
-  const MonotonicTime now = hub->tooling_.scheduler().now();
-  const bool matters = hub->postings_.size() > 1 && hub->level_ <= kFirstLevel;
-  if (matters && now >= hub->ask_level_at_) {
-    hub->ask_level_at_ = now + kLevelPeriod;
-    hub->level_ = co_await plant_level(hub->process_);
-  }
-  co_return hub->level_ > kFirstLevel ? PostingQueue::kPostingsPerMessage : 1;
+  if (hub->postings_.size() <= 1) co_return 1;
+  const FeatureSet features = co_await plant_features(hub->process_);
+  co_return features.has(feature::kBatchedPostings) ? PostingQueue::kPostingsPerMessage : 1;
 }
 
 task::Task<void> NewsHub::send_postings(std::shared_ptr<NewsHub> hub) {

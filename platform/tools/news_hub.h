@@ -54,8 +54,6 @@ class NewsHub : public std::enable_shared_from_this<NewsHub> {
   GroupId group_;
   PostingQueue postings_;
   bool sending_ = false;
-  std::uint32_t level_ = 0;  ///< of the plant, as last heard
-  MonotonicTime ask_level_at_{};
   std::map<std::uint64_t, Take> subscriptions_;
   std::uint64_t next_subscription_ = 1;
 };

@@ -28,8 +28,6 @@ struct GroupLogMarker {
   bool operator==(const GroupLogMarker&) const = default;
 };
 
-/// First level at which views and ballot replies carry markers (base/levels.h).
-inline constexpr std::uint32_t kLevelOfCarriedMarkers = 3;
 /// Maximum number of markers kept per group. Several are needed because the newest marker may never
 /// have taken effect.
 inline constexpr std::size_t kMaxCarriedMarkers = 8;

@@ -167,7 +167,7 @@ struct WedgeAnswer {
   Report report;
   std::optional<Acceptance> accepted;
   PlantRecord plant = {};      ///< the sender's newest plant record, if a first view is formed
-  NewestMarkers markers = {};  ///< only from kLevelOfCarriedMarkers on
+  NewestMarkers markers = {};  ///< only with feature::kCarriedMarkers
 };
 struct WedgeRefusal {
   std::uint64_t view = 0;

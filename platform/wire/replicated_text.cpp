@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "platform/base/feature_table.h"
+
 namespace cohort::wire {
 
 std::optional<std::string> reword(std::string_view text, std::string_view from,
@@ -32,7 +34,7 @@ std::optional<std::string> reword(std::string_view text, std::string_view from,
 
 std::string reword_for_level(const std::string& text, std::int64_t level,
                              std::span<const ReplicatedText> table) {
-  if (level >= kLevelOfRevisedTexts) return text;
+  if (FeatureSet(level).has(feature::kRevisedTexts)) return text;
   for (const ReplicatedText& entry : table) {
     if (const auto legacy = reword(text, entry.current, entry.legacy)) return *legacy;
   }

@@ -13,12 +13,10 @@
 
 namespace cohort::wire {
 
-inline constexpr std::uint32_t kLevelOfRevisedTexts = 4;
-
 /// Two format strings that take the same arguments.
 struct ReplicatedText {
   std::string_view current;
-  std::string_view legacy;  ///< Wording below kLevelOfRevisedTexts. Must never change.
+  std::string_view legacy;  ///< Wording without feature::kRevisedTexts. Must never change.
 };
 
 /// Converts `text` from the format `from` to the format `to`, or returns nullopt if it does not

@@ -153,7 +153,7 @@ struct ViewValue {
   /// A longer lease of earlier views, which members may use until they have this view, and removed
   /// sites until it is over. 0: there is none. Only from level 2 on.
   std::uint32_t former_lease_ms = 0;
-  NewestMarkers markers;  ///< of all voters; only from kLevelOfCarriedMarkers on
+  NewestMarkers markers;  ///< of all voters; only with feature::kCarriedMarkers
   bool operator==(const ViewValue&) const = default;
 };
 

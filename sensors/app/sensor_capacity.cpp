@@ -1,6 +1,7 @@
 // The part of SensorService that reports dropped readings and frees the slots of unused sensors.
 #include <fmt/format.h>
 
+#include "platform/base/feature_table.h"
 #include "sensors/api.h"
 #include "sensors/app/sensor_service.h"
 #include "sensors/unit_support.h"
@@ -22,7 +23,7 @@ void SensorService::report_rejected_sensors(const Batch& batch) {
     if (intake_.knows(readings.sensor)) continue;
     const SensorInfo* const info = outbox_.resend_description(readings.sensor);
     if (info == nullptr) continue;
-    if (info->unit.empty() && level_ < kLevelOfOptionalUnits) {
+    if (info->unit.empty() && !features_.has(feature::kOptionalUnits)) {
       report_drop(info->station, info->name + " has no unit; add a unit or upgrade all hosts");
     } else {
       report_drop(info->station,

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "platform/base/feature_table.h"
 #include "platform/tools/group_rpc.h"
 #include "platform/tools/plant_level.h"
 #include "platform/wire/replicated_text.h"
@@ -15,8 +16,6 @@ namespace cohort::sensors {
 namespace {
 
 constexpr Duration kSendAgain = millis(200);
-/// Interval between checks of the plant's level while some hosts run an older release.
-constexpr Duration kLevelPeriod = seconds(1);
 /// The most stations and Modbus devices that a plant file of release 0.2 can have.
 constexpr std::size_t kMaxLegacySources = 128;
 /// Batch interval with more sources than that. Each batch costs every member a transaction.
@@ -139,7 +138,7 @@ task::Task<Result<void>> SensorService::start() {
 }
 
 task::Task<Result<void>> SensorService::announce_stations() {
-  const bool allows_many = level_ >= limits::kLevelOfManySensors;
+  const bool allows_many = features_.has(feature::kManySensors);
   if (!allows_many && options_.stations.size() > kMaxLegacySources) {
     member_.log("waiting for level 4 before collecting from this many stations");
     co_return Result<void>();
@@ -330,14 +329,10 @@ std::vector<services::news::Standing> SensorService::standing() const {
 // ---- messages of this member
 
 task::Task<void> SensorService::send() {
-  MonotonicTime look_at{};
   bool has_announced_level = false;
   while (!process_.closed()) {
-    if (level_ < wire::kLevelOfRevisedTexts && process_.scheduler().now() >= look_at) {
-      level_ = co_await tools::plant_level(process_);
-      look_at = process_.scheduler().now() + kLevelPeriod;
-    }
-    if (level_ >= limits::kLevelOfManySensors && !has_announced_level) {
+    features_ = co_await tools::plant_features(process_);
+    if (features_.has(feature::kManySensors) && !has_announced_level) {
       const Result<void> announced = co_await announce_stations();
       has_announced_level = announced.has_value();
     }
@@ -352,13 +347,13 @@ task::Task<void> SensorService::send() {
     }
     if (outbox_.empty()) continue;
     Batch batch = outbox_.take(options_.member.wall_now());
-    if (level_ < kLevelOfOptionalUnits) {
+    if (!features_.has(feature::kOptionalUnits)) {
       std::erase_if(batch.sensors, [](const SensorInfo& info) { return info.unit.empty(); });
     }
     client::Message message;
     message.set("batch", wire::pack(batch));
-    if (level_ > kFirstLevel) message.set("follow_clocks", true);
-    if (level_ >= wire::kLevelOfRevisedTexts) message.set("revised_texts", true);
+    if (features_.has(feature::kClockCorrections)) message.set("follow_clocks", true);
+    if (features_.has(feature::kRevisedTexts)) message.set("revised_texts", true);
     while (!process_.closed()) {
       // A batch that is sent twice is stored once.
       const auto sent = co_await process_.multicast_numbered(

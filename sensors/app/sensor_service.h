@@ -109,8 +109,8 @@ class SensorService {
   SilenceWatch silence_;
   DropAlarms drop_alarms_;
   SensorRemoval position_;  ///< The current view and write count; identical on all members.
-  std::uint32_t level_ = kFirstLevel;  ///< The plant's level when it was last polled.
-  std::string trouble_;                ///< of the store, as last reported
+  FeatureSet features_;     ///< The plant's features when the current batch was started.
+  std::string trouble_;     ///< of the store, as last reported
   bool is_whole_ = false;
   bool has_told_ = false;  ///< the limits that are passed, as the oldest member
   bool is_broken_ = false;

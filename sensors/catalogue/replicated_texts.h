@@ -9,18 +9,19 @@
 #include <string>
 #include <utility>
 
+#include "platform/base/feature_table.h"
 #include "platform/wire/replicated_text.h"
 
 namespace cohort::sensors {
 
-using wire::kLevelOfRevisedTexts;
 using wire::ReplicatedText;
 
 /// Formats a message using the wording for compatibility level `level`. The legacy and current
 /// format strings are both checked at compile time.
 template <const ReplicatedText& Text, typename... Args>
 std::string format_text(std::int64_t level, Args&&... args) {
-  if (level < kLevelOfRevisedTexts) return fmt::format(Text.legacy, std::forward<Args>(args)...);
+  if (!FeatureSet(level).has(feature::kRevisedTexts))
+    return fmt::format(Text.legacy, std::forward<Args>(args)...);
   return fmt::format(Text.current, std::forward<Args>(args)...);
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "platform/base/feature_table.h"
 #include "sensors/catalogue/replicated_texts.h"
 #include "sensors/catalogue/values.h"
 #include "sensors/runs/run_record.h"
@@ -44,7 +45,7 @@ Result<std::string> changed(const Change& change, SensorRegister& next) {
 Result<void> check_legacy_unit(const Change& change, bool is_known) {
   const bool registers =
       change.is_logged() && change.kind != Kind::kLimits && change.kind != Kind::kWithdraw;
-  if (change.level >= kLevelOfOptionalUnits || (is_known && !registers)) return {};
+  if (FeatureSet(change.level).has(feature::kOptionalUnits) || (is_known && !registers)) return {};
   if (!change.described.unit.empty() || !check_info(change.described)) return {};
   return make_error(Errc::kInvalidArgument, "the sensor's unit must not be empty");
 }
@@ -149,11 +150,11 @@ Result<void> CatalogueBook::withdraw(Change& change) {
         change.level, clipped_reason((*import)->text), event.text);
     const WallTime imported_at = (*import)->at;
     withdrawal = withdrawals_.withdraw_import(change.import, change.at);
-    if (change.level >= kLevelOfSensorRemoval) removes_unused_sensors_ = true;
+    if (FeatureSet(change.level).has(feature::kSensorRemoval)) removes_unused_sensors_ = true;
     // It is an event of the readings' time, as the import is.
     event.from = std::ranges::min(withdrawal.stretches, {}, &ReadingRange::from).from;
     event.to = std::ranges::max(withdrawal.stretches, {}, &ReadingRange::to).to;
-    if (change.level >= kLevelOfRuns) {
+    if (FeatureSet(change.level).has(feature::kRuns)) {
       look_for_breakage(withdraw_runs(store_, imported_at, std::max(event.to, change.at)));
     }
   } else {

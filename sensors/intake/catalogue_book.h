@@ -35,7 +35,7 @@ class CatalogueBook {
 
   /// The number of the last withdrawal of readings.
   std::int64_t withdrawn() const { return withdrawals_.newest(); }
-  /// Returns true once an import has been withdrawn at kLevelOfSensorRemoval or higher. Until then,
+  /// Returns true once an import has been withdrawn with feature::kSensorRemoval. Until then,
   /// unused sensors are kept, so that an upgrade alone does not change the sensor list.
   bool removes_unused_sensors() const { return removes_unused_sensors_; }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "platform/base/feature_table.h"
 #include "sensors/catalogue/replicated_texts.h"
 
 namespace cohort::sensors {
@@ -36,8 +37,8 @@ Intake::Intake(Store& store) : store_(store), ids_(store.sensors()) {
 }
 
 void Intake::use_revised_texts() {
-  if (level_ == wire::kLevelOfRevisedTexts) return;
-  level_ = wire::kLevelOfRevisedTexts;
+  if (level_ == feature::kRevisedTexts.level) return;
+  level_ = feature::kRevisedTexts.level;
   const auto revise = [](std::string& text) { text = clipped_reason(revise_pending_text(text)); };
   for (Event& event : views_) revise(event.text);
   for (auto& [name, station] : stations_) revise(station.halted);
@@ -47,13 +48,13 @@ void Intake::use_revised_texts() {
 std::size_t Intake::max_sensors() const {
   // After a restart, the store can show the level before any member has announced it.
   const bool is_large =
-      level_ >= limits::kLevelOfManySensors || streams_.size() > limits::kMaxLegacySensors;
+      FeatureSet(level_).has(feature::kManySensors) || streams_.size() > limits::kMaxLegacySensors;
   return is_large ? limits::kSensors : limits::kMaxLegacySensors;
 }
 
 void Intake::add_stations(const std::vector<std::string>& stations) {
   const std::size_t max_stations =
-      level_ >= limits::kLevelOfManySensors ? limits::kStations : limits::kMaxLegacySensors;
+      FeatureSet(level_).has(feature::kManySensors) ? limits::kStations : limits::kMaxLegacySensors;
   for (const std::string& station : stations) {
     if (shares_.size() < max_stations) shares_.try_emplace(station);
   }

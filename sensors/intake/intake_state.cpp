@@ -1,6 +1,7 @@
 // How members share the stations out, and what those that join are given of the intake.
 #include <algorithm>
 
+#include "platform/base/feature_table.h"
 #include "platform/wire/replicated_text.h"
 #include "sensors/intake/intake.h"
 
@@ -87,7 +88,7 @@ Result<void> Intake::decode_state(ByteView state) {
   io.list(cohort::limits::kMembersPerGroup, members), pack(io, read);
   if (in.left() > 0) {
     io(read.level_);
-    io.check(read.level_ == wire::kLevelOfRevisedTexts, "invalid text level");
+    io.check(read.level_ == feature::kRevisedTexts.level, "invalid text level");
   }
   if (auto ok = in.finish(); !ok) return ok;
   for (const auto& [member, is_whole] : members) {

@@ -11,7 +11,6 @@
 
 namespace cohort::sensors {
 
-inline constexpr std::uint32_t kLevelOfRuns = 4;
 /// Number of runs that a store keeps. The oldest are deleted first.
 inline constexpr std::size_t kMaxRuns = 100'000;
 inline constexpr std::size_t kMaxLotsPerRun = 24;

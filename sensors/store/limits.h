@@ -18,7 +18,6 @@ inline constexpr std::int64_t kGapsKept = 100'000;
 inline constexpr std::int64_t kEventsKept = 100'000;  ///< beside the gaps
 /// Maximum number of sensors, and of stations, in releases 0.1 and 0.2.
 inline constexpr std::size_t kMaxLegacySensors = 1'024;
-inline constexpr std::uint32_t kLevelOfManySensors = 4;
 /// Maximum number of sensors that people have added, renamed, rescaled or retired.
 inline constexpr std::size_t kMaxRegisteredSensors = 1'024;
 inline constexpr std::size_t kMaxNewSensorsPerImport = 1'024;

@@ -9,8 +9,6 @@
 
 namespace cohort::sensors {
 
-inline constexpr std::uint32_t kLevelOfSensorRemoval = 4;
-
 /// Maximum number of sensor names in one store, including those of removed sensors.
 inline constexpr std::size_t kMaxStoredSensors = 65'536;
 

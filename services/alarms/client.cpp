@@ -1,5 +1,6 @@
 #include <fmt/chrono.h>
 
+#include "platform/base/feature_table.h"
 #include "platform/tools/plant_level.h"
 #include "services/alarms/api.h"
 #include "services/alarms/legacy_sight.h"
@@ -32,8 +33,8 @@ task::Task<Result<client::Message>> command(client::Process& process, AlarmChang
     if (!sound) co_return std::unexpected(sound.error());
   }
   if (!person.seen().empty() || !change.seen.empty()) {
-    const std::uint32_t level = co_await tools::plant_level(process);
-    if (level < kLevelOfUtcSights) {
+    const FeatureSet features = co_await tools::plant_features(process);
+    if (!features.has(feature::kUtcSights)) {
       person = person.seeing(to_legacy_sight(person.seen()));
       change.seen = to_legacy_sight(change.seen);
     }

@@ -7,9 +7,6 @@
 
 namespace cohort::services::alarms {
 
-/// First plant level at which members expect the time in UTC.
-inline constexpr std::uint32_t kLevelOfUtcSights = 4;
-
 /// Converts the time in a result of sight_of() to this host's zone. Returns other texts unchanged.
 std::string to_legacy_sight(const std::string& sight);
 

@@ -8,7 +8,7 @@
 #include <set>
 #include <utility>
 
-#include "platform/base/levels.h"
+#include "platform/base/feature_table.h"
 #include "platform/tools/plant_level.h"
 #include "sensors/api.h"
 #include "services/charts/api.h"
@@ -24,13 +24,10 @@ namespace cohort::services::alarms {
 
 namespace {
 
-/// Minimum polling intervals for a service and for the plant's compatibility level, respectively.
-/// The level is polled during upgrades.
+/// Minimum interval between two polls of a service.
 constexpr Duration kMinPollInterval = millis(250);
-constexpr Duration kLevelPollInterval = seconds(1);
 /// Maximum number of alarm changes (causes) per update.
 constexpr std::size_t kMaxCausesPerUpdate = 100;
-constexpr std::uint32_t kLevelOfKeptShelves = 4;
 
 std::set<std::string> all_watchers() {
   return {std::string(kSites),        std::string(kServices),
@@ -49,7 +46,7 @@ struct StateWatch::Impl {
   ServiceMember& member;
   Options options;
   bool is_stopped = false;
-  std::uint32_t level = kFirstLevel;
+  FeatureSet features;
   bool has_polled = false;
   ConditionTracker tracker;
   scheduling::RowFollower rows{scheduling::RowFollower::Scope::kStationsOnly};
@@ -94,13 +91,13 @@ task::Task<void> StateWatch::Impl::run(std::shared_ptr<Impl> impl) {
   while (!impl->is_stopped && !process.closed()) {
     if (!impl->member.oldest()) {
       impl->reset();
-    } else if (impl->level <= kFirstLevel) {
-      impl->level = co_await tools::plant_level(process);
+    } else if (!impl->features.has(feature::kPolledAlarms)) {
+      impl->features = co_await tools::plant_features(process);
       if (impl->is_stopped) co_return;
-      if (impl->level <= kFirstLevel) {
+      if (!impl->features.has(feature::kPolledAlarms)) {
         // At compatibility level 1, alarms are driven only by news events.
         impl->has_polled = true;
-        co_await process.scheduler().sleep_for(kLevelPollInterval);
+        co_await process.scheduler().sleep_for(kMinPollInterval);
       }
       continue;
     } else {
@@ -133,9 +130,10 @@ task::Task<void> StateWatch::Impl::poll(std::shared_ptr<Impl> impl) {
 }
 
 task::Task<void> StateWatch::Impl::poll_sites(std::shared_ptr<Impl> impl) {
+  impl->features = co_await tools::plant_features(impl->member.process());
+  if (impl->is_stopped) co_return;
   const Result<client::Message> plant = co_await impl->member.process().inspect("sites");
   if (impl->is_stopped || !plant || !plant->flag("serving")) co_return;
-  impl->level = std::max(impl->level, static_cast<std::uint32_t>(plant->integer("level")));
   std::set<std::int64_t> present;
   for (const client::Message& member : plant->list("members"))
     present.insert(member.integer("site"));
@@ -211,7 +209,8 @@ task::Task<void> StateWatch::Impl::ask(std::shared_ptr<Impl> impl, std::string s
 
 task::Task<void> StateWatch::Impl::compare(std::shared_ptr<Impl> impl) {
   const AlarmTable& table = *impl->options.table;
-  if (impl->level >= kLevelOfKeptShelves && !table.keeps_shelves() && !table.alarms().empty()) {
+  if (impl->features.has(feature::kKeptShelves) && !table.keeps_shelves() &&
+      !table.alarms().empty()) {
     // Send an empty update to apply the new rules to alarms that were raised before the upgrade.
     std::vector<Cause> none;
     const bool taken = co_await impl->options.hand_in(std::move(none));
@@ -256,8 +255,8 @@ bool StateWatch::decides(const std::string& alarm) const {
 }
 
 Rules StateWatch::rules() const {
-  if (impl_->level >= kLevelOfKeptShelves) return Rules::kKeptShelves;
-  return impl_->level > kFirstLevel ? Rules::kPresent : Rules::kFirstRelease;
+  if (impl_->features.has(feature::kKeptShelves)) return Rules::kKeptShelves;
+  return impl_->features.has(feature::kPolledAlarms) ? Rules::kPresent : Rules::kFirstRelease;
 }
 
 }  // namespace cohort::services::alarms

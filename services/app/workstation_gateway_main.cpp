@@ -1,5 +1,6 @@
 // cohort-workstation-gateway: connects remote consoles and commands to one site. It is a separate
 // process so that network load on its port cannot delay the daemon's heartbeats.
+#include "platform/base/feature_table.h"
 #include "platform/config/workstations.h"
 #include "platform/tools/plant_level.h"
 #include "services/app/member_main.h"
@@ -9,7 +10,6 @@
 namespace {
 
 using namespace cohort;
-using services::operators::kLevelOfWorkstations;
 
 class WorkstationGateway {
  public:
@@ -27,31 +27,29 @@ class WorkstationGateway {
                  .log = [this](const std::string& text) { member_.log(text); }}) {}
 
   task::Task<Result<GroupId>> start() {
-    level_ = co_await tools::plant_level(process_);
+    const FeatureSet features = co_await tools::plant_features(process_);
+    is_enabled_ = features.has(feature::kWorkstations);
     const Result<void> listening = server_.listen();
     if (!listening) co_return std::unexpected(listening.error());
-    process_.scheduler().spawn(poll_level());
+    process_.scheduler().spawn(await_upgrade());
     co_return co_await member_.join();
   }
 
  private:
-  task::Task<void> poll_level() {
-    while (level_ < kLevelOfWorkstations && !process_.closed()) {
-      co_await process_.scheduler().sleep_for(seconds(1));
-      level_ = co_await tools::plant_level(process_);
-    }
+  task::Task<void> await_upgrade() {
+    is_enabled_ = co_await tools::until_plant_has(process_, feature::kWorkstations);
   }
 
   Result<void> check_ready() const {
     if (!process_.may_act()) {
       return make_error(Errc::kNotServing, "the site is not serving (no quorum)");
     }
-    if (level_ >= kLevelOfWorkstations) return {};
+    if (is_enabled_) return {};
     return make_error(Errc::kVersion, "workstations cannot connect until all hosts are upgraded");
   }
 
   client::Process& process_;
-  std::uint32_t level_ = 0;
+  bool is_enabled_ = false;
   services::ServiceMember member_;
   services::workstation::Server server_;
 };

@@ -15,7 +15,6 @@ inline constexpr std::uint8_t kUpdateEntry = 16;
 /// Entry for ChartsQuery.
 inline constexpr std::uint8_t kReadEntry = 17;
 
-inline constexpr std::uint32_t kLevelOfCharts = 4;
 inline constexpr std::size_t kMaxCharts = 200;
 inline constexpr std::size_t kMaxNameLength = 40;
 /// Maximum length of a sensor name, recipe, step, run name or unit in a saved chart.

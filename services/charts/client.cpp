@@ -1,3 +1,4 @@
+#include "platform/base/feature_table.h"
 #include "platform/tools/plant_level.h"
 #include "services/charts/api.h"
 #include "services/gate/service_call.h"
@@ -12,8 +13,8 @@ std::string format_state(const ChartStatus& status) {
 
 task::Task<Result<wire::Message>> save(client::Process& process, SaveChart command,
                                        operators::Person person) {
-  const std::uint32_t level = co_await tools::plant_level(process);
-  if (level < kLevelOfCharts) {
+  const FeatureSet features = co_await tools::plant_features(process);
+  if (!features.has(feature::kCharts)) {
     co_return make_error(Errc::kRefused, "charts cannot be saved until all hosts are upgraded");
   }
   co_return co_await operators::command_service(process, kGroup, kUpdateEntry, to_update(command),

@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "platform/base/assert.h"
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "services/dispatch/book/book_codec.h"
 #include "services/dispatch/queues/planned_clock.h"
@@ -85,7 +86,7 @@ std::optional<PlantTime> tick_of(const Book& book, const Queues& queues) {
 /// passes_gate()).
 void break_gridlock(Change& change) {
   const Book& book = change.book;
-  if (!book.orders.empty() || book.level < kLevelOfBoundedWaits) return;
+  if (!book.orders.empty() || !book.rules().has(feature::kBoundedWaits)) return;
   const std::vector<const Lot*> expired = change.queues.expired_waits(book.now_ms);
   if (expired.empty() || change.queues.has_timed_waits()) return;
   const bool will_retry = std::ranges::any_of(book.stations, [&book](const BookStation& station) {

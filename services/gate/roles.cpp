@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/levels.h"
 
 namespace cohort::services::operators {
@@ -150,10 +151,11 @@ const Permission* permission_for(std::string_view service, std::string_view comm
 std::uint32_t first_level_of(std::string_view service, std::string_view command) {
   constexpr std::string_view kProcessRuleCommands[] = {"start", "skip-step", "dedicate", "qualify",
                                                        "complete-pm"};
-  const bool is_new =
-      service == "recorder" || service == "charts" ||
-      (service == "scheduling" && std::ranges::count(kProcessRuleCommands, command) > 0);
-  return is_new ? 4 : kFirstLevel;
+  if (service == "recorder") return feature::kHandoverNotes.level;
+  if (service == "charts") return feature::kCharts.level;
+  const bool needs_rules =
+      service == "scheduling" && std::ranges::count(kProcessRuleCommands, command) > 0;
+  return needs_rules ? feature::kProcessRules.level : kFirstLevel;
 }
 
 Result<void> check_roles(Roles roles, std::string_view service, std::string_view command) {

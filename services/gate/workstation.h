@@ -8,7 +8,5 @@ namespace cohort::services::operators {
 
 /// Envelope field that the gateway sets to the name in the workstation's certificate.
 inline constexpr std::string_view kWorkstationField = "workstation";
-/// First plant level at which all members of the operators service check that field.
-inline constexpr std::uint32_t kLevelOfWorkstations = 4;
 
 }  // namespace cohort::services::operators

@@ -4,6 +4,7 @@
 
 #include <utility>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "platform/client/tooling.h"
 #include "platform/tools/plant_level.h"
@@ -61,8 +62,8 @@ task::Task<void> check_supervisor(client::Process& process, std::shared_ptr<Supe
   if (!link->detector.count_miss(activity) || COHORT_MUTANT("hung_supervisor_stays")) co_return;
   ++link->hung_checks;
   if (link->hung_checks == 1) {
-    const std::uint32_t level = co_await tools::plant_level(process);
-    if (link->member == nullptr || level < kLevelOfHangAlarms) co_return;
+    const FeatureSet features = co_await tools::plant_features(process);
+    if (link->member == nullptr || !features.has(feature::kHangAlarms)) co_return;
     link->member->post(hang_alarm(restart::kGroup, options.site));
   } else if (link->hung_checks == 1 + kChecksBeforeKill && options.kill_supervisor) {
     link->member->log(

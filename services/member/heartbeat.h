@@ -13,8 +13,6 @@
 
 namespace cohort::services {
 
-inline constexpr std::uint32_t kLevelOfHangAlarms = 4;
-
 struct Heartbeat {
   std::uint64_t unix_pid = 0;  ///< Process ID of the sender.
   bool has_joined = false;

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "platform/base/levels.h"
+#include "platform/base/feature_table.h"
 #include "platform/tools/asker.h"
 #include "platform/tools/plant_level.h"
 #include "services/gate/api.h"
@@ -146,7 +146,7 @@ task::Task<client::Message> OperatorsService::act(tools::Computation computation
   const Result<client::Message> decoded = client::Message::decode(bytes);
   if (!decoded) co_return refusal(decoded.error());
   const client::Message body = *decoded;
-  co_await look_for_level();
+  level_ = co_await tools::plant_level(member_.process());
   const bool again = computation.role == tools::Role::kTakeover;
   const Result<client::Message> verdict = co_await ask(computation.request, body);
   // A member that has just joined takes requests before its group keeps a log.
@@ -158,20 +158,16 @@ task::Task<client::Message> OperatorsService::act(tools::Computation computation
   if (verdict->has("answer")) co_return verdict->message("answer");
   client::Message answer = co_await pass_on(*verdict, body, again);
   client::Message outcome;
-  const bool in_full = level_ > kFirstLevel;
+  const bool in_full = FeatureSet(level_).has(feature::kFullAuditRecords);
   if (in_full && answer.has("changes")) outcome.set("changes", answer.list("changes"));
   answer.erase("changes");
   outcome.set("change", "outcome").set("number", verdict->integer("number"));
   outcome.set("outcome", outcome_of(answer)).set("answer", answer);
   outcome.set("at_ns", options_.member.wall_now().ns);
-  if (level_ > std::int64_t{kFirstLevel}) outcome.set("level", level_);
+  if (in_full) outcome.set("level", level_);
   const Result<client::Message> noted = co_await changes_.update(seal_.close(outcome));
   if (!noted) member_.log("cannot record a command's outcome: " + noted.error().text);
   co_return answer;
-}
-
-task::Task<void> OperatorsService::look_for_level() {
-  if (level_ < kNewestLevel) level_ = co_await tools::plant_level(member_.process());
 }
 
 task::Task<Result<client::Message>> OperatorsService::ask(client::Delivery request,
@@ -183,7 +179,7 @@ task::Task<Result<client::Message>> OperatorsService::ask(client::Delivery reque
   ask.set("minutes", options_.session_minutes).set("second_person", options_.second_person);
   ask.set("group", to.group).set("process", to.process).set("envelope", request.message);
   if (!to.obstacle.empty()) ask.set("obstacle", to.obstacle);
-  if (level_ > kFirstLevel) ask.set("level", level_);
+  if (FeatureSet(level_).has(feature::kFullAuditRecords)) ask.set("level", level_);
   Result<client::Message> verdict = co_await changes_.update(seal_.close(ask));
   const bool is_in_the_way =
       verdict && !to.obstacle.empty() && verdict->text("error") == to.obstacle;
@@ -204,7 +200,7 @@ task::Task<client::Message> OperatorsService::pass_on(client::Message verdict, c
   }
   const auto number = static_cast<std::uint64_t>(verdict.integer("number"));
   client::Message command = passed_on(change, verdict.process("series"), number);
-  if (level_ > kFirstLevel) command.set("tell_changes", true);
+  if (FeatureSet(level_).has(feature::kFullAuditRecords)) command.set("tell_changes", true);
   client::Message sealed = seal_.close(command);
   Address to;
   to.group = verdict.group("group");

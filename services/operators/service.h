@@ -48,8 +48,6 @@ class OperatorsService {
   task::Task<client::Message> act(tools::Computation computation);
   task::Task<Result<client::Message>> ask(client::Delivery request, client::Message body);
   task::Task<client::Message> pass_on(client::Message verdict, client::Message body, bool again);
-  /// From level 2 on records have all values (docs/protocol/upgrades.md).
-  task::Task<void> look_for_level();
 
   Options options_;
   Seal seal_;

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "platform/base/dated.h"
+#include "platform/base/feature_table.h"
 #include "platform/base/levels.h"
 #include "platform/wire/values.h"
 #include "services/gate/api.h"
@@ -110,7 +111,8 @@ wire::Message OperatorsState::forget_people() {
 
 wire::Message OperatorsState::apply(const wire::Message& change) {
   const WallTime at{change.integer("at_ns")};
-  const bool is_set_back = is_dated_ahead(now_, at) && change.integer("level") > kFirstLevel;
+  const bool is_set_back = is_dated_ahead(now_, at) &&
+                           FeatureSet(change.integer("level")).has(feature::kClockCorrections);
   if (is_set_back) follow_clock_back(at, std::chrono::minutes(change.integer("minutes")));
   now_ = std::max(now_, at);
   dated_ = now_;
@@ -142,7 +144,7 @@ wire::Message OperatorsState::ask(const wire::Message& change) {
   Asked asked;
   asked.event.from = change.text("from");
   asked.level = change.integer("level");
-  asked.event.in_full = asked.level > kFirstLevel;
+  asked.event.in_full = FeatureSet(asked.level).has(feature::kFullAuditRecords);
   if (const auto known = open(envelope, asked); !known) return refuse(asked, known.error());
   if (const auto allowed = admit(asked); !allowed) return refuse(asked, allowed.error());
   if (change.has("obstacle")) return refuse(asked, {Errc::kRefused, change.text("obstacle")});
@@ -192,7 +194,8 @@ Result<void> OperatorsState::open(const wire::Message& envelope, Asked& asked) {
       asked.event.in_full ? reason_in(service, asked.change) : asked.change.text("reason");
   asked.event.seen = body->text("seen");
   if (people_.empty()) {
-    if (asked.level < kLevelOfWorkstations || !envelope.has(kWorkstationField)) return {};
+    if (!FeatureSet(asked.level).has(feature::kWorkstations) || !envelope.has(kWorkstationField))
+      return {};
     return make_error(Errc::kRefused,
                       "commands from a workstation require a login, but the plant has no users; "
                       "run cohort users add on a host");

@@ -178,7 +178,6 @@ inline constexpr std::int64_t kMaxEntries = 1'000'000;
 task::Task<Result<std::vector<Entry>>> read_entries(client::Process& process, ListingQuery question,
                                                     std::int64_t max);
 
-inline constexpr std::uint32_t kLevelOfNotes = 4;
 inline constexpr std::size_t kMaxNoteCharacters = 2'000;
 
 /// A note for the next shift.

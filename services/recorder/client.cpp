@@ -2,6 +2,7 @@
 #include <iterator>
 #include <ranges>
 
+#include "platform/base/feature_table.h"
 #include "platform/tools/group_rpc.h"
 #include "platform/tools/plant_level.h"
 #include "services/gate/limits.h"
@@ -77,7 +78,7 @@ task::Task<Result<std::vector<Entry>>> read_entries(client::Process& process, Li
 }
 
 Result<void> validate_note(const ShiftNote& note, std::uint32_t level) {
-  if (level < kLevelOfNotes) {
+  if (!FeatureSet(level).has(feature::kHandoverNotes)) {
     return make_error(Errc::kRefused,
                       "handover notes require version 0.3 on every host; finish the upgrade first");
   }

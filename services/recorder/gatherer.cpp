@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "platform/base/levels.h"
+#include "platform/base/feature_table.h"
 #include "platform/tools/plant_level.h"
 #include "services/alarms/api.h"
 #include "services/gate/gate.h"
@@ -156,8 +156,8 @@ task::Task<bool> Gatherer::hand_in_some() {
   const WallTime now = member_.options().wall_now();
   change.set("taken_ns", now.ns);
   if (state_.was_ahead(now)) {  // members of an old release would keep the record's time
-    const std::uint32_t level = co_await tools::plant_level(member_.process());
-    if (level > kFirstLevel) change.set("may_go_back", true);
+    const FeatureSet features = co_await tools::plant_features(member_.process());
+    if (features.has(feature::kClockCorrections)) change.set("may_go_back", true);
   }
   change.set("clock_factor", options_.clock_factor).set("group", group_);
   change.set("renumbered", renumbered_).set("items", std::move(items));

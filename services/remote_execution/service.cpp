@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "platform/base/levels.h"
+#include "platform/base/feature_table.h"
 #include "platform/tools/group_rpc.h"
 #include "platform/tools/plant_level.h"
 #include "services/gate/seal.h"
@@ -89,8 +89,8 @@ task::Task<void> RemoteExecution::watch_disk() {
     co_await process.scheduler().sleep_for(kDiskPeriod);
     if (!has_seen_disk_) {
       // At the first level, only a posting can clear an alarm left over from before a restart.
-      const std::uint32_t level = co_await tools::plant_level(process);
-      if (level > kFirstLevel) disk_.assume_healthy();
+      const FeatureSet features = co_await tools::plant_features(process);
+      if (features.has(feature::kPolledAlarms)) disk_.assume_healthy();
     }
     const std::optional<store::Outlook> outlook = runner_.outlook();
     has_seen_disk_ = true;

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "platform/tools/plant_level.h"
 #include "services/member/heartbeat.h"
@@ -27,8 +28,8 @@ task::Task<void> Watchdog::run() {
     clear_expired_alarms();
     const std::vector<std::string> killed = kill_hung_members();
     if (killed.empty()) continue;
-    const std::uint32_t level = co_await tools::plant_level(process);
-    if (level < kLevelOfHangAlarms) continue;
+    const FeatureSet features = co_await tools::plant_features(process);
+    if (!features.has(feature::kHangAlarms)) continue;
     for (const std::string& service : killed) {
       alarm_ends_[service] = process.scheduler().now() + kAlarmDuration;
       member_.post(hang_alarm(service, member_.options().site));

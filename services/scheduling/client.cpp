@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "platform/base/feature_table.h"
 #include "platform/tools/plant_level.h"
 #include "services/dispatch/book/book_codec.h"
 #include "services/dispatch/types/limits.h"
@@ -90,7 +91,7 @@ struct CommandReader {
   }
   void unless_default(std::string_view name, auto& value) {
     // Below this level, all members must ignore what the older ones do not read.
-    const bool is_ignored = level < dispatch::limits::kLevelOfProcessRules && name != "priority" &&
+    const bool is_ignored = !FeatureSet(level).has(feature::kProcessRules) && name != "priority" &&
                             from.text("command") == dispatch::ReleaseLots::kCommand;
     if (from.has(name) && !is_ignored) (*this)(name, value);
   }
@@ -139,7 +140,7 @@ std::uint32_t required_level(const Message& request) {
   bool is_new = query == StationDetail::kQuestion || query == WaitingLots::kQuestion;
   if (query == Stations::kQuestion || query == Orders::kQuestion) is_new = request.size() > 1;
   if (query == Lots::kQuestion) is_new = wire::from_message<WipFilter>(request) != WipFilter();
-  return is_new ? dispatch::limits::kLevelOfLargePlants : kFirstLevel;
+  return is_new ? feature::kLargePlants.level : kFirstLevel;
 }
 
 }  // namespace

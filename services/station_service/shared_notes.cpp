@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "platform/base/levels.h"
+#include "platform/base/feature_table.h"
 #include "platform/task/one_shot.h"
 #include "platform/tools/plant_level.h"
 #include "services/station_service/note_fields.h"
@@ -16,10 +16,6 @@ namespace cohort::services::station_service {
 namespace {
 
 constexpr Duration kNotesRetryDelay = millis(200);
-/// Minimum level for tool notes. Members that support only lower levels cannot decode a table that
-/// contains notes.
-constexpr std::uint32_t kLevelOfNotes = 3;
-constexpr std::uint32_t kLevelOfNoteDetails = 4;
 
 }  // namespace
 
@@ -49,7 +45,6 @@ struct SharedNotes::Shared {
 
   Parts parts;
   bool stopped = false;
-  std::uint32_t level = kFirstLevel;
   std::map<std::string, Tool> tools;
 };
 
@@ -93,11 +88,12 @@ task::Task<void> SharedNotes::Shared::send(std::shared_ptr<Shared> shared, std::
 }
 
 task::Task<bool> SharedNotes::Shared::replicate(std::string station) {
-  if (level < kLevelOfNoteDetails) level = co_await tools::plant_level(process());
+  const FeatureSet features = co_await tools::plant_features(process());
   while (!stopped && !process().closed()) {
-    if (level < kLevelOfNotes) co_return true;
+    if (!features.has(feature::kToolNotes)) co_return true;
     const stations::ToolNotes& all = tools[station].sent;
-    const stations::ToolNotes notes = level < kLevelOfNoteDetails ? all.without_details() : all;
+    const stations::ToolNotes notes =
+        features.has(feature::kToolNoteDetails) ? all : all.without_details();
     if (notes.empty()) co_return true;
     client::Message change = to_message(notes);
     change.set("change", "heard").set("station", station);

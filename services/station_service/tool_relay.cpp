@@ -7,14 +7,13 @@
 #include <deque>
 #include <utility>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "platform/tools/plant_level.h"
 
 namespace cohort::services::station_service {
 namespace {
 
-constexpr std::uint32_t kLevelOfRelay = 4;
-constexpr Duration kRelayLevelInterval = seconds(1);
 constexpr std::size_t kRelayChunkBytes = std::size_t{32} * 1024;
 /// Connections are paced, so that a large recipe leaves room for the member's other multicasts.
 constexpr std::size_t kRelayBurstBytes = 4 * kRelayChunkBytes;
@@ -87,7 +86,7 @@ struct ToolRelay::State : std::enable_shared_from_this<State> {
   hsms::Timer burst_timer;
   bool is_burst_scheduled = false;
   bool has_asked_level = false;
-  bool is_enabled = false;  ///< True once the plant has reached kLevelOfRelay.
+  bool is_enabled = false;  ///< True once the plant has feature::kToolRelay.
   bool is_stopped = false;
   std::vector<ProcessId> members;
   std::map<std::string, ProcessId> owners;
@@ -142,16 +141,12 @@ class ToolRelay::State::ForwardedStream final : public hsms::Stream {
 
 task::Task<void> ToolRelay::State::await_level(std::weak_ptr<State> weak,
                                                client::Process& process) {
-  while (!weak.expired() && !process.closed()) {
-    const std::uint32_t level = co_await tools::plant_level(process);
-    if (const auto state = weak.lock(); state && level >= kLevelOfRelay) {
-      state->is_enabled = true;
-      for (Listener* const each : state->listeners) each->socket.reset();
-      state->update_sockets();
-      co_return;
-    }
-    co_await process.scheduler().sleep_for(kRelayLevelInterval);
-  }
+  const bool is_upgraded = co_await tools::until_plant_has(process, feature::kToolRelay);
+  const auto state = weak.lock();
+  if (!state || !is_upgraded) co_return;
+  state->is_enabled = true;
+  for (Listener* const each : state->listeners) each->socket.reset();
+  state->update_sockets();
 }
 
 void ToolRelay::State::update_sockets() {

@@ -39,7 +39,8 @@ add_test(NAME plant_sim_charts COMMAND cohort-plant-sim run --with charts --coun
 add_test(NAME plant_sim_records COMMAND cohort-plant-sim run --with records --count 10 --keep-going)
 add_test(NAME plant_sim_rules COMMAND cohort-plant-sim run --seed 5000001 --count 20 --keep-going --coverage)
 add_test(NAME plant_sim_batched COMMAND cohort-plant-sim run --with batched-updates --count 10 --keep-going)
-set_tests_properties(plant_sim_seeds plant_sim_batched plant_sim_rules plant_sim_dialects plant_sim_charts plant_sim_records PROPERTIES LABELS sim TIMEOUT 1200 PROCESSORS 2)
+add_test(NAME plant_sim_upgrades COMMAND cohort-plant-sim run --with upgrade --seed 5300001 --count 8 --keep-going)
+set_tests_properties(plant_sim_seeds plant_sim_upgrades plant_sim_batched plant_sim_rules plant_sim_dialects plant_sim_charts plant_sim_records PROPERTIES LABELS sim TIMEOUT 1200 PROCESSORS 2)
 
 # A mutant's seed must pass without the mutant, and fail with it.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS mutants.tsv)

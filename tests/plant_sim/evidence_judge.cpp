@@ -2,6 +2,7 @@
 
 #include <cmath>
 
+#include "platform/base/feature_table.h"
 #include "services/station_service/api.h"
 #include "tests/plant_sim/wafer_judge.h"
 
@@ -29,7 +30,7 @@ bool is_stopped_by_plant(const dispatch::Lot* lot) {
 void EvidenceJudge::observe(const dispatch::Book& book) {
   if (!context_.scenario.has("dialects")) return;
   on_host_fault(cluster_.is_complete() ? cluster_.last_exit() : context_.now());
-  if (book.level < kNewestLevel) last_old_level_ = context_.now();
+  if (!book.rules().has(feature::kPermits)) last_old_level_ = context_.now();
   std::set<std::string> open;
   for (const auto& [id, order] : book.orders) open.insert(cluster_.state().key_of(id));
   std::set<std::string> unresolved;
@@ -101,7 +102,7 @@ std::string EvidenceJudge::evidence_for(std::uint64_t order) const {
 
 void EvidenceJudge::check_links(const dispatch::Book& book) {
   const Duration now = context_.now();
-  if (!context_.scenario.has("dialects") || book.level < kNewestLevel) return;
+  if (!context_.scenario.has("dialects") || !book.rules().has(feature::kPermits)) return;
   floor_.install(book.model);
   const auto earlier = std::exchange(unlinked_since_, {});
   for (const auto& [name, family] : book.model.stations) {

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "platform/base/feature_table.h"
 #include "stations/model/limits.h"
 #include "tests/plant_sim/rule_generator.h"
 
@@ -44,8 +45,8 @@ class PlantGenerator {
     add_transport();
     add_products();
     add_materials();
-    if (level >= services::dispatch::limits::kLevelOfLargePlants) add_many_stations();
-    if (level >= services::dispatch::limits::kLevelOfProcessRules) add_process_rules();
+    if (FeatureSet(level).has(feature::kLargePlants)) add_many_stations();
+    if (FeatureSet(level).has(feature::kProcessRules)) add_process_rules();
     file_.policy = static_cast<services::dispatch::Policy>(
         stream("policy").index(stations::kPolicyNames.size()));
     return file_;

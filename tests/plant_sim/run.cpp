@@ -1,5 +1,6 @@
 #include "tests/plant_sim/run.h"
 
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "platform/tools/news.h"
 #include "sensors/api.h"
@@ -24,6 +25,11 @@ constexpr Duration kDrainTimeout = seconds(10'000);
 /// Time after which the sensor service reports a station as unresponsive.
 constexpr Duration kSilenceTimeout = seconds(10);
 
+std::uint32_t initial_level(const Scenario& scenario, const RunOptions& run) {
+  const bool upgrades = scenario.has("upgrade") && run.level == kNewestLevel;
+  return upgrades ? scenario.level_before_upgrade() : run.level;
+}
+
 sim::Options world_options(const Scenario& scenario, const RunOptions& run) {
   sim::Options options;
   options.seed = scenario.seed;
@@ -33,7 +39,7 @@ sim::Options world_options(const Scenario& scenario, const RunOptions& run) {
       std::chrono::microseconds(Random(scenario.seed, "network").pick({100, 100, 1000}));
   options.client_delay = std::chrono::microseconds(50);
   options.first_release = scenario.has("upgrade") || run.level < kNewestLevel;
-  options.old_level = std::min(run.level, kNewestLevel - 1);
+  options.old_level = initial_level(scenario, run);
   options.long_run = true;
   return options;
 }
@@ -153,28 +159,30 @@ class Run {
 
   void start() {
     if (context_.scenario.has("upgrade") && context_.options.level == kNewestLevel) {
-      await_level(kNewestLevel - 1);
+      const std::uint32_t old_level = context_.scenario.level_before_upgrade();
+      await_level(old_level);
       for (const auto& [id, site] : context_.world.sites()) {
         start_lots(1, 1);
         run_for(seconds(1));
         context_.trace("host {}: upgrade", id.value);
         site->upgrade();
         run_for(seconds(2));
-        await_level(kNewestLevel - 1);
+        await_level(old_level);
       }
-      // The previous release does not count outages towards queue times.
-      judge_.wafers().forget_timers();
+      // Release 0.2 does not count outages towards queue times.
+      if (!FeatureSet(old_level).has(feature::kRestartInfo)) judge_.wafers().forget_timers();
       await_level(kNewestLevel);
       const stations::PlantModel model = generate_plant(context_.scenario).model;
       if (model != file_.model) people_.send({dispatch::ChangeModel{model}}, {0, ""});
     } else {
       await_level(context_.options.level);
     }
-    if (context_.scenario.has("charts") && context_.options.level == kNewestLevel) {
+    if (context_.scenario.has("charts") &&
+        FeatureSet(context_.options.level).has(feature::kCharts)) {
       charts_.save_chart();
       run_for(seconds(3));
     }
-    if (context_.scenario.has("records") && context_.options.level == kNewestLevel)
+    if (context_.scenario.has("records") && FeatureSet(context_.options.level).has(feature::kRuns))
       records_.start();
     if (context_.scenario.has("max-batches")) start_lots(0, stations::limits::kLotsPerJob);
   }
@@ -247,8 +255,7 @@ class Run {
 
   Context context_;
   PlantFile file_ =
-      generate_plant(context_.scenario,
-                     context_.scenario.has("upgrade") ? kNewestLevel - 1 : context_.options.level);
+      generate_plant(context_.scenario, initial_level(context_.scenario, context_.options));
   Floor floor_{context_, file_.model};
   Cluster cluster_{context_, floor_, file_};
   Judge judge_{context_, floor_, cluster_};

@@ -137,6 +137,10 @@ bool Scenario::may_lose_tool_records() const {
   return has_event("tool-forgets") || has_event("tool-dies") || has_event("change-plant");
 }
 
+std::uint32_t Scenario::level_before_upgrade() const {
+  return seed >= kFirstLevel4UpgradeSeed && Random(seed, "old release").chance(0.7) ? 4 : 3;
+}
+
 Scenario generate_scenario(std::uint64_t seed) {
   Random random(seed, "scenario");
   Scenario scenario;

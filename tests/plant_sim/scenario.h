@@ -29,6 +29,8 @@ inline constexpr std::uint64_t kFirstChartSeed = 4'000'001;
 inline constexpr std::uint64_t kFirstRuleSeed = 5'000'001;
 /// The first seed that can have the feature `batched-updates`.
 inline constexpr std::uint64_t kFirstBatchedSeed = 5'200'001;
+/// The first seed whose `upgrade` can start from release 0.3.
+inline constexpr std::uint64_t kFirstLevel4UpgradeSeed = 5'300'001;
 
 /// A command or a fault. `choice` seeds the selection of its target and values from the plant's
 /// state, so an event remains valid when other events are removed.
@@ -53,6 +55,8 @@ struct Scenario {
   /// Returns true if a tool's job history may become unavailable before the plant reads it, because
   /// the tool loses the history, fails or is removed.
   bool may_lose_tool_records() const;
+  /// Returns the level at which the feature `upgrade` starts: that of release 0.2 or 0.3.
+  std::uint32_t level_before_upgrade() const;
 };
 
 Scenario generate_scenario(std::uint64_t seed);

@@ -1,5 +1,7 @@
 #include "tests/plant_sim/wafer_judge.h"
 
+#include "platform/base/feature_table.h"
+
 namespace cohort::plant_sim {
 
 using services::scheduling::LotDetail;
@@ -217,7 +219,7 @@ void WaferJudge::record_lot_command(std::uint64_t id, const dispatch::Command& c
       each.has_extra_reworks = true;
       each.dedications.forget_before(before.step);
     } else if (std::holds_alternative<dispatch::ScrapWafers>(command)) {
-      each.may_be_scrapped |= book.level < dispatch::kLevelOfGenealogy;
+      each.may_be_scrapped |= !book.rules().has(feature::kGenealogy);
     }
   }
 }

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "platform/base/feature_table.h"
+#include "platform/tools/plant_level.h"
 #include "services/cli/arguments.h"
 #include "services/cli/option_rules.h"
 #include "services/cli/words.h"
@@ -244,10 +246,8 @@ task::Task<Exit> change_history(Context context, ChangeRequest change, std::stri
 }
 
 task::Task<Result<void>> check_level(Context context, std::string what) {
-  constexpr std::int64_t kNeeded = 2;
-  const auto plant = co_await context.process().inspect("sites");
-  if (!plant) co_return std::unexpected(plant.error());
-  if (plant->integer("level") >= kNeeded) co_return Result<void>{};
+  const FeatureSet features = co_await tools::plant_features(context.process());
+  if (features.has(feature::kWithdrawnReadings)) co_return Result<void>{};
   co_return make_error(Errc::kRefused, what +
                                            " only after all hosts are upgraded; run cohort sites "
                                            "to find the hosts with an older release");

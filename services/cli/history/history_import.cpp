@@ -7,6 +7,7 @@
 #include <map>
 
 #include "platform/base/dated.h"
+#include "platform/base/feature_table.h"
 #include "platform/tools/plant_level.h"
 #include "sensors/unit_support.h"
 #include "services/cli/commands.h"
@@ -243,8 +244,8 @@ task::Task<Result<Outcome>> reconcile_import(Context context, ImportedFiles* fil
 /// Refuses an import that would exceed the sensor limit of the older releases in the plant.
 task::Task<Result<void>> check_legacy_limit(Context context, std::size_t sensor_count) {
   if (sensor_count <= sensors::limits::kMaxLegacySensors) co_return Result<void>();
-  const std::uint32_t level = co_await tools::plant_level(context.process());
-  if (level >= sensors::limits::kLevelOfManySensors) co_return Result<void>();
+  const FeatureSet features = co_await tools::plant_features(context.process());
+  if (features.has(feature::kManySensors)) co_return Result<void>();
   co_return make_error(Errc::kLimit,
                        fmt::format("too many new sensors: the limit is {} until every host is "
                                    "upgraded; select fewer with --columns",

@@ -3,6 +3,7 @@
 
 #include <set>
 
+#include "platform/base/feature_table.h"
 #include "platform/tools/plant_level.h"
 #include "sensors/config/modbus_file.h"
 #include "sensors/config/time_server_file.h"
@@ -153,8 +154,8 @@ task::Task<Exit> apply(Context context) {
   if (context.dry_run) co_return foreseen(context, foresight->consequence, foresight->seen);
   Message message = scheduling::message_of(change);
   std::string result = "plant file applied; " + foresight->consequence;
-  const std::uint32_t level = co_await tools::plant_level(context.process());
-  if (level >= services::dispatch::kLevelOfAttachments) {
+  const FeatureSet features = co_await tools::plant_features(context.process());
+  if (features.has(feature::kAttachments)) {
     message.set(services::dispatch::kConnectionsField, encode_connections(context.plant(), *model));
   } else {
     result += "\nUntil all hosts are upgraded, adding a station requires restarting its service.";

@@ -133,38 +133,6 @@ struct ApprovedBody {
 
 // ---- the book
 
-/// From this level on a lot stays on the version of its route that it began with.
-inline constexpr std::uint32_t kLevelOfVersions = 2;
-/// Lots' names may have dots and slashes.
-inline constexpr std::uint32_t kLevelOfLotNames = 2;
-/// The policy planned-clock decides all that it decides in simulated fabs; below it only orders
-/// lots.
-inline constexpr std::uint32_t kLevelOfWholeClock = 3;
-/// There are the policies behind planned-clock.
-inline constexpr std::uint32_t kLevelOfMorePolicies = 3;
-/// Vehicles have obstacles too.
-inline constexpr std::uint32_t kLevelOfVehicleObstacles = 3;
-
-/// Carriers are brought to the load ports of tools.
-inline constexpr std::uint32_t kLevelOfLoadPorts = 3;
-/// Moves name the carriers of their lots.
-inline constexpr std::uint32_t kLevelOfMovedCarriers = 3;
-/// A station that is not tried again yet has its reason as long, and is tried at once if a person
-/// lets the lot go on.
-inline constexpr std::uint32_t kLevelOfPauseReasons = 3;
-
-/// Generated names fit the name limit; model edits, times and amounts are fully validated.
-inline constexpr std::uint32_t kLevelOfValidation = 4;
-/// Merges keep what was asked for either lot; splits, merges and scraps are recorded.
-inline constexpr std::uint32_t kLevelOfGenealogy = 4;
-/// Reticles and bottles can be taken out while in use; bottles are opened in order of expiry.
-inline constexpr std::uint32_t kLevelOfMaterialRemoval = 4;
-/// Every wait of a lot without an order has a bound or an alarm (stalls.h).
-inline constexpr std::uint32_t kLevelOfBoundedWaits = 4;
-/// The retry delay after a failed job has a reason, and ends when one of the job's lots is
-/// resolved.
-inline constexpr std::uint32_t kLevelOfResolvedDelays = 4;
-
 /// A version of a route that the plant file no longer has, while lots are on it.
 struct EarlierRoute {
   stations::Route route;   ///< of recipes of the present model
@@ -178,7 +146,8 @@ using simulation::LearnedWait;
 struct FamilyWaits {
   std::vector<LearnedWait> of_families;  ///< of the model
   PlantTime faded_ms = 0;                ///< last
-  /// Their means at that time, which today's timetables go by. Below kLevelOfWholeClock: none.
+  /// Their means at that time, which today's timetables go by. Without feature::kFullPlannedClock:
+  /// none.
   std::vector<PlantTime> usual_ms;
   bool operator==(const FamilyWaits&) const = default;
 };
@@ -204,7 +173,7 @@ struct Warning {
   auto operator<=>(const Warning&) const = default;
 };
 
-/// Totals since the plant reached kLevelOfGenealogy.
+/// Totals since the plant gained feature::kGenealogy.
 struct GenealogyCounters {
   std::uint64_t lots_split = 0;
   std::uint64_t lots_merged = 0;
@@ -265,6 +234,9 @@ struct Book {
   ArchiveState archive;
   Attachments attachments;
   bool operator==(const Book&) const = default;
+
+  /// Returns the rule set that the book follows at its level.
+  FeatureSet rules() const { return FeatureSet(level); }
 
   /// Null: there is none of this name.
   const Lot* lot(std::string_view id) const;

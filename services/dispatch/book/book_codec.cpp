@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <limits>
+#include "platform/base/feature_table.h"
 #include "platform/wire/byte_fields.h"
 #include "services/dispatch/book/process_rule_fields.h"
 #include "services/dispatch/types/limits.h"
@@ -19,8 +20,8 @@ constexpr std::uint8_t kBookVersion = 7;
 constexpr std::uint8_t kProcessRulesVersion = 8;
 constexpr std::uint8_t kContentVersion = 1;  ///< of an archive's entries
 
-/// Names are limited when a command is validated, not when stored data is read: books below
-/// kLevelOfValidation can contain longer ones.
+/// Names are limited when a command is validated, not when stored data is read: books without
+/// feature::kValidation can contain longer ones.
 wire::ByteReader stored_data_reader(wire::Decoder& in) {
   return wire::ByteReader(in, std::numeric_limits<std::uint32_t>::max());
 }
@@ -201,19 +202,19 @@ void take_content(wire::ByteReader io, std::size_t kind, ArchiveContent& content
 Bytes encode_book(const Book& book) {
   wire::Encoder out;
   wire::ByteWriter io(out);
-  const bool has_more =
-      book.level > kFirstLevel || book.archive != ArchiveState() || !book.bodies.empty();
+  const bool has_more = book.rules().has(feature::kStoredLevel) || book.archive != ArchiveState() ||
+                        !book.bodies.empty();
   const bool has_rules =
-      book.level >= limits::kLevelOfProcessRules || stations::has_process_rules(book.model);
+      book.rules().has(feature::kProcessRules) || stations::has_process_rules(book.model);
   if (has_more || has_rules) {
     io(has_rules ? kProcessRulesVersion : kBookVersion, book.level, book);
     start_fields(io, book);
-    if (book.level >= kLevelOfAttachments) attachment_fields(io, book.attachments);
+    if (book.rules().has(feature::kAttachments)) attachment_fields(io, book.attachments);
     later_book_fields(io, book);
-    if (book.level >= kLevelOfLoadPorts) io(port_records(book));
+    if (book.rules().has(feature::kLoadPorts)) io(port_records(book));
     write_archives(io, book);
-    if (book.level >= kLevelOfGenealogy) genealogy_fields(io, book);
-    if (book.level >= kLevelOfWaferValues) write_book_values(io, book);
+    if (book.rules().has(feature::kGenealogy)) genealogy_fields(io, book);
+    if (book.rules().has(feature::kWaferValues)) write_book_values(io, book);
     if (has_rules) process_rule_fields(io, book);
     const bool has_usual_waits = !book.waits.usual_ms.empty();
     if (!book.bodies.empty() || has_usual_waits) approved_bodies(io, book);
@@ -238,12 +239,12 @@ Result<Book> decode_book(ByteView bytes) {
   io(book);
   if (version > kFirstBookVersion) {
     start_fields(io, book);
-    if (book.level >= kLevelOfAttachments) attachment_fields(io, book.attachments);
+    if (book.rules().has(feature::kAttachments)) attachment_fields(io, book.attachments);
     later_book_fields(io, book);
-    if (book.level >= kLevelOfLoadPorts) take_port_records(in, book);
+    if (book.rules().has(feature::kLoadPorts)) take_port_records(in, book);
     read_archives(in, book);
-    if (book.level >= kLevelOfGenealogy) genealogy_fields(io, book);
-    if (book.level >= kLevelOfWaferValues) read_book_values(in, book);
+    if (book.rules().has(feature::kGenealogy)) genealogy_fields(io, book);
+    if (book.rules().has(feature::kWaferValues)) read_book_values(in, book);
     if (version >= kProcessRulesVersion) process_rule_fields(io, book);
     if (in.left() > 0) approved_bodies(io, book);
     if (in.left() > 0) io(at_most(stations::limits::kFamilies, book.waits.usual_ms));

@@ -1,6 +1,7 @@
 // Binary encoding of commands and plant models.
 #include <limits>
 
+#include "platform/base/feature_table.h"
 #include "services/dispatch/book/process_rule_fields.h"
 
 namespace cohort::services::dispatch {
@@ -79,12 +80,12 @@ bool has_appended_fields(const Command& command) {
 }  // namespace
 
 std::uint32_t level_of(const Command& command) {
-  if (has_wafer_values(command)) return kLevelOfWaferValues;
-  if (has_large_model(command)) return limits::kLevelOfLargePlants;
-  if (has_process_rules(command)) return limits::kLevelOfProcessRules;
+  if (has_wafer_values(command)) return feature::kWaferValues.level;
+  if (has_large_model(command)) return feature::kLargePlants.level;
+  if (has_process_rules(command)) return feature::kProcessRules.level;
   return std::visit(
       []<typename Part>(const Part&) {
-        if constexpr (requires { Part::kLevel; }) return Part::kLevel;
+        if constexpr (requires { Part::kFeature; }) return Part::kFeature.level;
         return kFirstLevel;
       },
       command);

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "platform/base/feature_table.h"
+
 namespace cohort::services::dispatch {
 namespace {
 
@@ -14,7 +16,7 @@ PlantTime work_of(const stations::PlantModel& model, const stations::Recipe& rec
 
 /// Derives initial queue-time estimates from each family's mean process time. As in the simulator,
 /// the process time is averaged over all product steps. Below compatibility level
-/// kLevelOfWholeClock, it is averaged over the recipes instead.
+/// feature::kFullPlannedClock, it is averaged over the recipes instead.
 std::vector<LearnedWait> initial_waits(const Book& book) {
   const stations::PlantModel& model = book.model;
   std::vector<PlantTime> work(model.families.size());
@@ -23,7 +25,7 @@ std::vector<LearnedWait> initial_waits(const Book& book) {
     work[recipe.family] += work_of(model, recipe);
     ++steps[recipe.family];
   };
-  if (book.level < kLevelOfWholeClock) {
+  if (!book.rules().has(feature::kFullPlannedClock)) {
     std::ranges::for_each(model.recipes, add);
   } else {
     for (const stations::Product& product : model.products) {
@@ -48,7 +50,7 @@ std::vector<PlantTime> means_of(const std::vector<LearnedWait>& waits) {
 }  // namespace
 
 bool learns_waits(const Book& book) {
-  return book.policy == Policy::kPlannedClock && book.level > kFirstLevel;
+  return book.policy == Policy::kPlannedClock && book.rules().has(feature::kPlannedClock);
 }
 
 void decay_waits(Book& book) {
@@ -65,7 +67,8 @@ void decay_waits(Book& book) {
     for (LearnedWait& wait : waits.of_families) wait.fade();
     is_new_day = true;
   }
-  if (is_new_day && book.level >= kLevelOfWholeClock) waits.usual_ms = means_of(waits.of_families);
+  if (is_new_day && book.rules().has(feature::kFullPlannedClock))
+    waits.usual_ms = means_of(waits.of_families);
 }
 
 void learn_wait(Book& book, const Lot& lot) {
@@ -75,7 +78,8 @@ void learn_wait(Book& book, const Lot& lot) {
 }
 
 std::vector<PlantTime> mean_waits(const Book& book) {
-  return book.level < kLevelOfWholeClock ? means_of(book.waits.of_families) : book.waits.usual_ms;
+  return book.rules().has(feature::kFullPlannedClock) ? book.waits.usual_ms
+                                                      : means_of(book.waits.of_families);
 }
 
 std::vector<PlantTime> timetable_of(const Book& book, const stations::Route& route) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "services/dispatch/book/pm_schedule.h"
 #include "services/dispatch/queues/planned_clock.h"
@@ -36,7 +37,7 @@ void count(Stream& stream, std::uint16_t step, LotState state, std::uint32_t cha
 
 /// Returns true if the rule is planned-clock and a route has a queue-time limit.
 bool has_gate(const Book& book) {
-  return book.policy == Policy::kPlannedClock && book.level >= kLevelOfWholeClock &&
+  return book.policy == Policy::kPlannedClock && book.rules().has(feature::kFullPlannedClock) &&
          std::ranges::any_of(book.model.routes, [](const stations::Route& route) {
            return !route.queue_limits.empty();
          });
@@ -280,7 +281,7 @@ void Queues::add_waiting(const Book& book, const Lot& lot, const Stream& stream,
     const stations::Family& family = book.model.families[entry.queue];
     const bool may_be_delayed =
         waiting.starts_queue_timer || family.lots_most > 1 || family.setup_table.min_run_lots > 0;
-    if (may_be_delayed && book.level >= kLevelOfBoundedWaits) {
+    if (may_be_delayed && book.rules().has(feature::kBoundedWaits)) {
       const bool is_hot = lot.priority != Priority::kNormal;
       // A lot at the gate may be blocking other lots, so a hold must not restart its wait.
       const bool includes_holds =

@@ -1,12 +1,13 @@
 #include "services/dispatch/types/attachments.h"
+#include "platform/base/feature_table.h"
 
 #include "services/dispatch/rules/change.h"
 
 namespace cohort::services::dispatch {
 
 Result<void> carry_out(Change& change, const SetConnections& command) {
-  if (change.book.level < kLevelOfAttachments) {
-    return refused("storing station addresses requires level {}", kLevelOfAttachments);
+  if (!change.book.rules().has(feature::kAttachments)) {
+    return refused("storing station addresses requires level {}", feature::kAttachments.level);
   }
   if (command.connections.size() > Attachments::kMaxConnectionsBytes) {
     return limit_exceeded("the station addresses exceed {} bytes",
@@ -18,8 +19,8 @@ Result<void> carry_out(Change& change, const SetConnections& command) {
 }
 
 Result<void> carry_out(Change& change, const RecordRequest& command) {
-  if (change.book.level < kLevelOfAttachments) {
-    return refused("storing request ids requires level {}", kLevelOfAttachments);
+  if (!change.book.rules().has(feature::kAttachments)) {
+    return refused("storing request ids requires level {}", feature::kAttachments.level);
   }
   std::deque<std::int64_t>& ids = change.book.attachments.request_ids;
   ids.push_back(command.id);

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "services/dispatch/book/stockers.h"
 #include "services/dispatch/rules/load_ports.h"
@@ -50,7 +51,7 @@ std::set<BatchKind> kinds_of(const Book& book, const Queues& queues, Alike lots)
                  }));
   }
   // Test wafers run alone at a step that no other product has.
-  if (kinds.empty() && book.level >= kLevelOfBoundedWaits &&
+  if (kinds.empty() && book.rules().has(feature::kBoundedWaits) &&
       !COHORT_MUTANT("test_wafers_need_product")) {
     kinds.insert({step, recipe, {}});
   }
@@ -125,7 +126,7 @@ void add_all_expected(const Book& book, const Queues& queues, const BatchKind& k
 /// A super-hot lot does not wait for partners while a station is free for it; in the first release
 /// it does.
 bool waits_for_nobody(const Book& book, const WaitingLot& lot) {
-  return book.level > kFirstLevel && lot.priority == Priority::kSuperHot;
+  return book.rules().has(feature::kSuperHotBatches) && lot.priority == Priority::kSuperHot;
 }
 
 struct Candidate {

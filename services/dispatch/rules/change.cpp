@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/text.h"
 #include "services/dispatch/types/limits.h"
 
@@ -26,7 +27,7 @@ bool is_lot_name(std::string_view text) {
 }
 
 Result<void> check_reason(const Book& book, std::string_view reason) {
-  if (book.level > kFirstLevel && !reason.empty()) {
+  if (book.rules().has(feature::kUnicodeReasons) && !reason.empty()) {
     const std::size_t characters = characters_in(reason);
     if (characters <= limits::kReasonCharacters &&
         reason.size() <= limits::kMaxEncodedReasonBytes) {

@@ -5,6 +5,7 @@
 #include <type_traits>
 #include <variant>
 
+#include "platform/base/feature_table.h"
 #include "services/dispatch/types/command.h"
 
 namespace cohort::services::dispatch {
@@ -30,7 +31,7 @@ inline CommandScope scope_of(const Command& command, std::uint32_t level) {
                         OrderWaits, CarriersRefused, RecordRequest>) {
       return {Kind::kRoutine};
     }
-    if (level < limits::kLevelOfLargePlants) return {};
+    if (!FeatureSet(level).has(feature::kLargePlants)) return {};
     if constexpr (OneOf<Part, StationCondition, SetStation, QualifyTool, CompletePm>) {
       return {Kind::kFamily, part.station};
     } else if constexpr (std::is_same_v<Part, ReconcileTool>) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "services/dispatch/rules/lots.h"
 
@@ -15,7 +16,8 @@ bool admits_test_wafers(const Book& book, const BookStation& tool, const Lot& lo
            std::ranges::find(lot.history, each.name, &StepRecord::station) != lot.history.end();
   };
   if (book.stations_of(tool.family) == 1 || !has_visited(tool)) return true;
-  if (book.level < kLevelOfBoundedWaits || COHORT_MUTANT("test_wafers_run_out_of_stations")) {
+  if (!book.rules().has(feature::kBoundedWaits) ||
+      COHORT_MUTANT("test_wafers_run_out_of_stations")) {
     return false;
   }
   return std::ranges::all_of(book.stations.of_family(tool.family), [&](std::size_t index) {

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "platform/base/text.h"
 #include "services/dispatch/rules/load_ports.h"
@@ -22,7 +23,8 @@ namespace {
 /// Their reasons whole only as the first release says them: nobody reads that much in a refusal.
 std::string list_of_holds(const Book& book, const Lot& lot) {
   constexpr std::size_t kReadable = 40;
-  const std::size_t most = book.level > kFirstLevel ? kReadable : limits::kMaxEncodedReasonBytes;
+  const std::size_t most =
+      book.rules().has(feature::kUnicodeReasons) ? kReadable : limits::kMaxEncodedReasonBytes;
   std::string text;
   for (const Hold& hold : lot.holds) {
     text += fmt::format("{}{} ({})", text.empty() ? "" : ", ", hold.number,
@@ -41,7 +43,7 @@ std::uint32_t meant_hold(const Book& book, const Lot& lot) {
     if (begun != 0) return 0;
     begun = hold.number;
   }
-  return book.level > kFirstLevel ? begun : 0;
+  return book.rules().has(feature::kDefaultHold) ? begun : 0;
 }
 
 void remember_undone(Lot& lot, std::uint64_t order) {
@@ -73,7 +75,7 @@ void count_as_done(Book& book, Lot& lot, const OpenQuestion& question,
 
 /// A tool refuses a step that it has started on the same pass, even if that job was aborted.
 void allow_repeated_step(Book& book, Lot& lot, const QuestionDetails& details) {
-  if (book.level < kLevelOfPermits) return;
+  if (!book.rules().has(feature::kPermits)) return;
   const bool tool_may_know = !details.is_from_recovery || has_lost_steps(book, lot.id);
   if (details.is_from_recovery) mark_verified(book, lot.id);
   if (COHORT_MUTANT("aborted_step_not_repeatable")) return;
@@ -98,7 +100,7 @@ void let_go(const Book& book, Lot& lot) {
 
 QuestionDetails close_question(Book& book, Lot& lot) {
   const std::uint32_t number = std::exchange(lot.question, {}).hold;
-  // A question opened below kLevelOfPermits has no details.
+  // A question opened without feature::kPermits has no details.
   const auto node = book.recovery.questions.extract(lot.id);
   const QuestionDetails details = node.empty() ? QuestionDetails{book.now_ms} : node.mapped();
   if (!details.shares_hold) {
@@ -123,8 +125,9 @@ namespace {
 
 /// The first release may cut in the middle of a letter, and all members have to write the same.
 std::string cut_reason(const Book& book, std::string reason) {
-  return book.level > kFirstLevel ? cut_text(std::move(reason), limits::kMaxEncodedReasonBytes)
-                                  : reason.substr(0, limits::kReasonBytes);
+  return book.rules().has(feature::kUnicodeReasons)
+             ? cut_text(std::move(reason), limits::kMaxEncodedReasonBytes)
+             : reason.substr(0, limits::kReasonBytes);
 }
 
 }  // namespace
@@ -135,7 +138,7 @@ std::uint32_t add_hold(const Book& book, Lot& lot, const std::string& reason,
   if (lot.holds.size() == limits::kHoldsPerLot) {
     // The hold of an open question ends with `lots resolve`, so it takes no other reasons.
     const bool skips_last =
-        book.level >= kLevelOfLastingHolds && lot.holds.back().number == lot.question.hold;
+        book.rules().has(feature::kLastingHolds) && lot.holds.back().number == lot.question.hold;
     Hold& last = lot.holds[lot.holds.size() - (skips_last ? 2 : 1)];
     last.reason = cut_reason(book, reason + "; " + last.reason);
     last.at_step = std::min(last.at_step, at_step);
@@ -154,7 +157,7 @@ void apply_pending_holds(Change& change, Lot& lot) {
 }
 
 bool is_kept_at_exit(const Book& book, const Lot& lot) {
-  return book.level >= kLevelOfLastingHolds && must_hold(lot);
+  return book.rules().has(feature::kLastingHolds) && must_hold(lot);
 }
 
 void open_question(Book& book, Lot& lot, OpenQuestion question, const std::string& reason,
@@ -162,7 +165,7 @@ void open_question(Book& book, Lot& lot, OpenQuestion question, const std::strin
   details.shares_hold = lot.holds.size() == limits::kHoldsPerLot;
   question.hold = add_hold(book, lot, reason);
   lot.question = std::move(question);
-  if (book.level < kLevelOfPermits) return;
+  if (!book.rules().has(feature::kPermits)) return;
   auto& questions = book.recovery.questions;
   questions[lot.id] = details;
   if (questions.size() <= limits::kLotsActive) return;
@@ -221,7 +224,7 @@ Result<void> carry_out(Change& change, const ReleaseHold& release) {
   if (lot.state != LotState::kHeld) cancel_retry_delay(change.book, lot.id);
   const bool is_at_exit = lot.state == LotState::kAwaitingMove && book.is_done(lot) &&
                           lot.area == book.next_area(lot) && lot.ports.at.empty();
-  if (is_at_exit && book.level >= kLevelOfLastingHolds) finish_at_exit(change, lot);
+  if (is_at_exit && book.rules().has(feature::kLastingHolds)) finish_at_exit(change, lot);
   return {};
 }
 
@@ -244,7 +247,7 @@ Result<void> carry_out(Change& change, const ResolveLot& resolve) {
   const bool was_done = was_found ? resolve.at == question.to : resolve.done;
   if (!was_done) remember_undone(lot, question.order);
   const bool was_moved = !question.to.empty();
-  if (!was_moved && book.level >= kLevelOfResolvedDelays) cancel_retry_delay(book, lot.id);
+  if (!was_moved && book.rules().has(feature::kResolvedDelays)) cancel_retry_delay(book, lot.id);
   if (was_moved && was_done) arrive(book, lot);
   if (was_moved && !was_done) cancel_port_reservation(book, lot);
   if (was_found && !was_done && resolve.at != lot.area) leave_ports(book, lot);

@@ -6,6 +6,7 @@
 #include <ranges>
 
 #include "platform/base/assert.h"
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/lot_flow.h"
@@ -46,8 +47,9 @@ Result<void> carry_out(Change& change, const ReleaseLots& release) {
     return invalid<texts::kUnknownProduct>(book, release.product,
                                            fmt::join(names.begin(), names.end(), ", "));
   }
-  const std::uint32_t max_count =
-      change.book.level > kFirstLevel ? limits::kLotsPerRelease : limits::kLotsPerReleaseAtFirst;
+  const std::uint32_t max_count = change.book.rules().has(feature::kLargeStarts)
+                                      ? limits::kLotsPerRelease
+                                      : limits::kLotsPerReleaseAtFirst;
   if (release.count < 1 || release.count > max_count) {
     return invalid<texts::kBadLotCount>(book, release.count, max_count);
   }
@@ -82,7 +84,8 @@ Result<void> carry_out(Change& change, const CancelLot& cancel) {
   }
   const OpenQuestion& question = (*lot)->question;
   const bool history_is_open = question.order != 0 && question.to.empty();
-  if (history_is_open && book.level >= kLevelOfGenealogy && !COHORT_MUTANT("cancel_drops_step")) {
+  if (history_is_open && book.rules().has(feature::kGenealogy) &&
+      !COHORT_MUTANT("cancel_drops_step")) {
     return refused("the outcome of step {} of lot {} is unknown; first run: cohort lots resolve {}",
                    (*lot)->step, cancel.lot, cancel.lot);
   }
@@ -106,8 +109,8 @@ Result<void> carry_out(Change& change, const SetPolicy& set) {
   // Members on older releases do not support the newer dispatch rules. Reject those rules with the
   // same error message that the older members produce.
   Policy last = last_of(Policy());
-  if (change.book.level < kLevelOfMorePolicies) last = Policy::kPlannedClock;
-  if (change.book.level == kFirstLevel) last = Policy::kShortestRemaining;
+  if (!change.book.rules().has(feature::kMoreDispatchRules)) last = Policy::kPlannedClock;
+  if (!change.book.rules().has(feature::kPlannedClock)) last = Policy::kShortestRemaining;
   const auto policy = parse<Policy>(set.policy);
   if (!policy || *policy > last) {
     std::string known = all_words<Policy>();
@@ -148,7 +151,7 @@ bool is_name_used(const Book& book, const std::string& id) {
 }
 
 Result<void> check_new_lot(const Book& book, const std::string& id) {
-  const bool has_first_rule = book.level < kLevelOfLotNames;
+  const bool has_first_rule = !book.rules().has(feature::kLotNames);
   if (has_first_rule && !is_plain_name(id)) {
     return invalid("a lot's name is 1 to {} letters, digits, '-' or '_'", limits::kNameBytes);
   }
@@ -172,7 +175,7 @@ Result<void> check_capacity(const Book& book, std::size_t more_lots) {
 }
 
 std::string generated_name(const Book& book, std::string_view stem, std::string_view suffix) {
-  if (book.level >= kLevelOfValidation && !COHORT_MUTANT("long_automatic_name")) {
+  if (book.rules().has(feature::kValidation) && !COHORT_MUTANT("long_automatic_name")) {
     stem = stem.substr(0, limits::kNameBytes - suffix.size());
   }
   return fmt::format("{}{}", stem, suffix);

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "platform/base/time_text.h"
 #include "services/dispatch/rules/change.h"
@@ -76,13 +77,14 @@ std::int64_t required_microlitres(const BookBottle& bottle, const BookStation& s
 bool is_preferred(const Book& book, const BookStation& station, const BookBottle& bottle,
                   const BookBottle& other) {
   if (bottle.name == station.bottle) return true;
-  if (book.level < kLevelOfMaterialRemoval || COHORT_MUTANT("bottle_opened_by_name")) return false;
+  if (!book.rules().has(feature::kMaterialRemoval) || COHORT_MUTANT("bottle_opened_by_name"))
+    return false;
   if (other.name == station.bottle || bottle.expires_ms == 0) return false;
   return other.expires_ms == 0 || bottle.expires_ms < other.expires_ms;
 }
 
 bool locks_materials_in_use(const Book& book) {
-  return book.level < kLevelOfMaterialRemoval || COHORT_MUTANT("material_in_use_refused");
+  return !book.rules().has(feature::kMaterialRemoval) || COHORT_MUTANT("material_in_use_refused");
 }
 
 Result<Supplies> resist_for(const Book& book, const BookStation& station,
@@ -192,7 +194,7 @@ void return_stranded_materials(Book& book) {
 }
 
 std::optional<PlantTime> next_warm_up(const Book& book) {
-  if (book.level < kLevelOfBoundedWaits) return std::nullopt;
+  if (!book.rules().has(feature::kBoundedWaits)) return std::nullopt;
   std::optional<PlantTime> next;
   for (const auto& [name, bottle] : book.bottles) {
     if (bottle.station.empty() || bottle.warm_ms <= book.now_ms) continue;
@@ -237,7 +239,7 @@ Result<void> carry_out(Change& change, const AddBottle& add) {
   }
   const bool is_too_large =
       add.microlitres > limits::kMaxMicrolitres || add.expires_in_ms > limits::kMaxDuration;
-  if (is_too_large && book.level >= kLevelOfValidation) {
+  if (is_too_large && book.rules().has(feature::kValidation)) {
     return invalid("bottle {}: volume or expiry out of range; allowed: up to {} ml and {} years",
                    add.bottle, limits::kMaxMicrolitres / 1000,
                    limits::kMaxDuration / limits::kYear);
@@ -304,7 +306,7 @@ void use_reticle(Book& book, const Supplies& supplies) {
   const std::uint32_t most = book.model.reticles[place].lots_between_inspections;
   ++reticle->lots;
   const bool keeps_quarantine =
-      book.level >= kLevelOfMaterialRemoval && !COHORT_MUTANT("quarantine_ends_with_job");
+      book.rules().has(feature::kMaterialRemoval) && !COHORT_MUTANT("quarantine_ends_with_job");
   if (reticle->state == ReticleState::kQuarantined && keeps_quarantine) return;
   if (reticle->lots >= most && most > 0) reticle->state = ReticleState::kInspectionDue;
 }

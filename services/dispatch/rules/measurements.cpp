@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "services/dispatch/rules/holds.h"
 
@@ -92,7 +93,7 @@ void record_measurements(const Book& book, Lot& lot, const OrderDone& done) {
   record.measured = done.measured;
   std::string outside;
   std::string missing;
-  if (book.level >= kLevelOfWaferValues && !done.values.empty()) {
+  if (book.rules().has(feature::kWaferValues) && !done.values.empty()) {
     store_values(lot, done.values, record);
     outside = out_of_limits_reason(book, lot, done.values);
     missing = missing_values_reason(book, lot, done.values, done.measured.has_value());

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "services/dispatch/rules/eligibility.h"
 #include "services/dispatch/rules/load_ports.h"
@@ -16,7 +17,7 @@ namespace {
 /// The versions of routes that lots keep; before level 2 lots follow the step numbers of the new
 /// one, as the first release does.
 RouteAssignment versions_for(const Book& book, const stations::PlantModel& model) {
-  if (book.level >= kLevelOfVersions) return assign_routes(book, model);
+  if (book.rules().has(feature::kRouteVersions)) return assign_routes(book, model);
   RouteAssignment none;
   for (const auto& [id, lot] : book.active) none.by_lot[id] = 0;
   return none;
@@ -68,7 +69,7 @@ Result<void> keeps_lots(const Book& book, const stations::PlantModel& model,
     if (!first) first = kept.error();
   }
   if (!first) return {};
-  const bool names_all = book.level >= kLevelOfVersions && !more.empty();
+  const bool names_all = book.rules().has(feature::kRouteVersions) && !more.empty();
   if (names_all) first->text += format_text<texts::kOtherLotsAffected>(book.level, lots_text(more));
   return std::unexpected(*first);
 }
@@ -88,7 +89,7 @@ Result<void> may_change_to(const Book& book, const stations::PlantModel& model,
     if (first == nullptr) first = &planned;
   }
   if (first != nullptr) {
-    const bool names_all = book.level >= kLevelOfVersions && !more.empty();
+    const bool names_all = book.rules().has(feature::kRouteVersions) && !more.empty();
     return refused<texts::kProductPlanned>(
         book, first->lot, first->product,
         names_all ? format_text<texts::kOtherPlannedLotsAffected>(book.level) + lots_text(more)
@@ -205,7 +206,7 @@ void drop_surplus_entries(Book& book) {
 }
 
 void repair_stations(Book& book) {
-  if (book.level >= kLevelOfValidation) return;
+  if (book.rules().has(feature::kValidation)) return;
   clear_invalid_ports(book);
   std::vector<BookStation> entries = book.stations.all();
   for (const auto& [id, order] : book.orders) {
@@ -223,13 +224,13 @@ void repair_stations(Book& book) {
 
 Result<void> carry_out(Change& change, const ChangeModel& to) {
   Book& book = change.book;
-  if (auto sound = book.level >= kLevelOfValidation ? stations::check_model(to.model)
-                                                    : stations::check_model_legacy(to.model);
+  if (auto sound = book.rules().has(feature::kValidation) ? stations::check_model(to.model)
+                                                          : stations::check_model_legacy(to.model);
       !sound)
     return sound;
   RouteAssignment versions = versions_for(book, to.model);
   if (auto allowed = may_change_to(book, to.model, versions); !allowed) return allowed;
-  if (book.level >= kLevelOfValidation) {
+  if (book.rules().has(feature::kValidation)) {
     if (auto valid = validate_edit(book, to.model); !valid) return valid;
   }
   book.stations.assign(stations_for(to.model, book.stations));
@@ -250,7 +251,7 @@ Result<void> carry_out(Change& change, const ChangeModel& to) {
     drop_timers(book.route_of(lot).queue_limits, lot.timers);
     drop_timers(book.route_of(lot).counted_limits, lot.flow.counted_timers);
   }
-  if (book.level >= kLevelOfValidation) {
+  if (book.rules().has(feature::kValidation)) {
     drop_stale_qualifications(book);
     reset_levels_of_tools(book);
     share_controller_states(book);

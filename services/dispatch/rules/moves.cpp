@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "platform/base/assert.h"
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "platform/base/text.h"
 #include "platform/base/time_text.h"
@@ -69,7 +70,7 @@ std::vector<const WaitingLot*> companions_of(const Book& book, const Queues& que
       if (next_area(book, other) != next_area(book, first)) continue;
       const Destination destination = choose_destination(book, queues, *other.lot);
       // A lot with nowhere to go would displace the one that has to leave its load port.
-      const bool is_blocked = book.level >= kLevelOfBoundedWaits && destination.room == 0;
+      const bool is_blocked = book.rules().has(feature::kBoundedWaits) && destination.room == 0;
       if (destination.tool == tool && !is_blocked) companions.push_back(&other);
     }
   }
@@ -104,7 +105,8 @@ std::optional<Order> choose_move(const Book& book, const Queues& queues,
   move.to = next_area(book, *first.lot);
   move.recipe = fmt::format("move-{}-{}", move.from, move.to);
   // A vehicle cannot read a longer name back from its memory file.
-  if (book.level >= kLevelOfValidation) move.recipe = cut_text(move.recipe, limits::kNameBytes);
+  if (book.rules().has(feature::kValidation))
+    move.recipe = cut_text(move.recipe, limits::kNameBytes);
   const Destination destination = choose_destination(book, queues, lot);
   std::vector<RankedLot> together{first};
   const std::size_t most =

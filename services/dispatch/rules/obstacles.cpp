@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/text.h"
 #include "services/dispatch/types/limits.h"
 
@@ -15,8 +16,9 @@ bool waits_for(const Book& book, const std::string& station, const std::string& 
   const auto lot = book.active.find(id);
   if (lot == book.active.end()) return false;
   const bool is_vehicle = stations::moves_carriers(book.family_of(*book.station(station)).kind);
-  const LotState queued = is_vehicle && book.level >= kLevelOfBoundedWaits ? LotState::kAwaitingMove
-                                                                           : LotState::kWaiting;
+  const LotState queued = is_vehicle && book.rules().has(feature::kBoundedWaits)
+                              ? LotState::kAwaitingMove
+                              : LotState::kWaiting;
   if (lot->second.state == queued || lot->second.ports.ahead == station) return true;
   const auto order = book.orders.find(lot->second.order);
   return order != book.orders.end() && order->second.station == station;
@@ -30,8 +32,8 @@ const Obstacle* obstacle_at(const Book& book, std::string_view station) {
 }
 
 bool supports_obstacles(const Book& book, const Order& order) {
-  return book.level >=
-         (order.kind == OrderKind::kMove ? kLevelOfVehicleObstacles : OrderWaits::kLevel);
+  return book.rules().has(order.kind == OrderKind::kMove ? feature::kVehicleObstacles
+                                                         : feature::kToolObstacles);
 }
 
 void record_obstacle(Book& book, const Order& order, const std::string& reason) {
@@ -50,7 +52,7 @@ namespace {
 
 bool is_in_retry_delay(const Book& book, const std::string& station) {
   const BookStation* const found = book.station(station);
-  return book.level >= kLevelOfPauseReasons && found != nullptr &&
+  return book.rules().has(feature::kPauseReasons) && found != nullptr &&
          found->paused_until_ms > book.now_ms;
 }
 
@@ -86,7 +88,7 @@ void drop_obstacles(Change& change) {
 }
 
 void cancel_retry_delay(Book& book, const std::string& lot) {
-  if (book.level < kLevelOfPauseReasons) return;
+  if (!book.rules().has(feature::kPauseReasons)) return;
   for (auto entry = book.obstacles.begin(); entry != book.obstacles.end();) {
     const auto& [station, obstacle] = *entry;
     const auto entries = book.stations.named(station);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "platform/base/assert.h"
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "services/dispatch/queues/planned_clock.h"
 #include "services/dispatch/rules/holds.h"
@@ -47,7 +48,7 @@ void issue_order(Change& change, std::size_t index, Order order) {
   order.id = ++book.counters.orders_created;
   order.station = station.name;
   order.created_ms = book.now_ms;
-  if (book.level >= kLevelOfPermits) order.start.state = StartState::kNotSent;
+  if (book.rules().has(feature::kPermits)) order.start.state = StartState::kNotSent;
   if (!is_step) order.move = move_terms(book, station, order);
   take_supplies(book, station, order.supplies);
   if (!is_step) reserve_ports(book, order);
@@ -82,7 +83,7 @@ PlantTime latest_start(const Book& book, const Order& order, const OrderDone& do
 }
 
 void hold_if_resist_expired(const Book& book, Lot& lot, const Order& order, PlantTime started_ms) {
-  if (book.level < kLevelOfPermits) return;
+  if (!book.rules().has(feature::kPermits)) return;
   const auto bottle = book.bottles.find(order.supplies.bottle);
   if (bottle == book.bottles.end()) return;
   if (bottle->second.expires_ms == 0 || started_ms < bottle->second.expires_ms) return;
@@ -91,10 +92,10 @@ void hold_if_resist_expired(const Book& book, Lot& lot, const Order& order, Plan
       fmt::format("bottle {} may have expired before step {} started", bottle->first, order.step));
 }
 
-/// At plant levels below kLevelOfValidation, a long product name could produce a lot name that is
+/// Without feature::kValidation, a long product name could produce a lot name that is
 /// too long for the stations.
 void hold_if_name_too_long(const Book& book, Lot& lot) {
-  if (book.level < kLevelOfValidation || lot.id.size() <= limits::kNameBytes) return;
+  if (!book.rules().has(feature::kValidation) || lot.id.size() <= limits::kNameBytes) return;
   add_hold(book, lot,
            fmt::format("stations refuse names of more than {} bytes; start a new lot and run: "
                        "cohort lots cancel {}",
@@ -105,7 +106,7 @@ void hold_if_name_too_long(const Book& book, Lot& lot) {
 /// necessarily indicate one, because transfers can fail during normal operation.
 bool is_station_fault(const Book& book, const Order& order, const OrderFailed& failed) {
   if (order.kind == OrderKind::kStep) return true;
-  return book.level >= kLevelOfBoundedWaits && order.move.withdrawal.empty() &&
+  return book.rules().has(feature::kBoundedWaits) && order.move.withdrawal.empty() &&
          failed.position.empty();
 }
 
@@ -297,7 +298,7 @@ Result<void> carry_out(Change& change, const OrderFailed& failed) {
   if (never_started) {
     return_supplies(book, order.supplies);
     if (is_station_fault(book, order, failed)) record_obstacle(book, order, failed.reason);
-  } else if (order.kind == OrderKind::kStep && book.level >= kLevelOfResolvedDelays) {
+  } else if (order.kind == OrderKind::kStep && book.rules().has(feature::kResolvedDelays)) {
     record_obstacle(book, order, fmt::format("job {} is unresolved: {}", order.id, failed.reason));
   }
   ++book.counters.orders_failed;

@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "services/dispatch/rules/command_scope.h"
 #include "services/dispatch/rules/eligibility.h"
@@ -196,7 +197,7 @@ void recall_blocked_orders(Change& change, const std::set<std::size_t>& families
 
 void review_orders(Change& change, const Command& command) {
   Book& book = change.book;
-  if (book.level < kLevelOfPermits) return;
+  if (!book.rules().has(feature::kPermits)) return;
   const bool is_accepted = !change.applied.refused;
   const CommandScope scope = scope_of(command, book.level);
   const bool has_scope = is_accepted && scope.kind != CommandScope::Kind::kRoutine;

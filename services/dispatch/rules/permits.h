@@ -2,6 +2,7 @@
 /// longer allowed (docs/protocol/job-starts.md).
 #pragma once
 
+#include "platform/base/feature_table.h"
 #include "services/dispatch/rules/change.h"
 
 namespace cohort::services::dispatch {
@@ -13,7 +14,7 @@ inline bool may_have_begun(const Order& order) {
 /// Returns true if an operator has marked the station as down, in which case the plant stops
 /// waiting for the station to respond.
 inline bool is_given_up(const Book& book, const BookStation& station) {
-  return book.level >= kLevelOfPermits && station.decided == EquipmentState::kUnscheduledDown;
+  return book.rules().has(feature::kPermits) && station.decided == EquipmentState::kUnscheduledDown;
 }
 
 // ---- private to this library

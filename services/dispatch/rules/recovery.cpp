@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "services/dispatch/rules/holds.h"
 #include "services/dispatch/rules/permits.h"
@@ -127,7 +128,7 @@ ReconcileTool compare_records(const Book& book, const std::string& tool,
 }
 
 bool needs_baseline(const Book& book, const std::string& tool) {
-  if (book.level < kLevelOfPermits) return false;
+  if (!book.rules().has(feature::kPermits)) return false;
   if (const auto found = book.recovery.tools.find(tool); found != book.recovery.tools.end()) {
     const ToolRecovery& known = found->second;
     if (known.memory_since_ns != 0 || known.check == ToolCheck::kPending) return false;
@@ -153,7 +154,7 @@ std::string find_awaited_tool(const Book& book, const Order& order, bool any_fam
 Result<void> carry_out(Change& change, const BeginRecovery& begin) {
   const Book& book = change.book;
   Recovery& recovery = change.book.recovery;
-  if (book.level < kLevelOfPermits || recovery.life == begin.life) return {};
+  if (!book.rules().has(feature::kPermits) || recovery.life == begin.life) return {};
   recovery.life = begin.life;
   if (COHORT_MUTANT("restore_not_reconciled")) return {};
   recovery.unverified.clear();

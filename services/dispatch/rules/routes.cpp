@@ -8,6 +8,7 @@
 #include <set>
 #include <utility>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/time_text.h"
 #include "services/dispatch/rules/change.h"
 #include "services/dispatch/rules/holds.h"
@@ -198,18 +199,18 @@ RouteAssignment assign_routes(const Book& book, const PlantModel& model) {
 }
 
 Result<void> check_model_supported(const Book& book, const PlantModel& model) {
-  if (book.level < limits::kLevelOfLargePlants && stations::exceeds_legacy_limits(model)) {
+  if (!book.rules().has(feature::kLargePlants) && stations::exceeds_legacy_limits(model)) {
     return refused(
         "cannot have more than {} stations or families until every host is upgraded; to list the "
         "remaining hosts, run: cohort sites",
         stations::limits::kMaxLegacyStations);
   }
-  if (book.level < limits::kLevelOfProcessRules && stations::has_process_rules(model)) {
+  if (!book.rules().has(feature::kProcessRules) && stations::has_process_rules(model)) {
     return refused(
         "cannot use process rules, such as sampling or PM plans, until every host is upgraded; to "
         "list the remaining hosts, run: cohort sites");
   }
-  if (book.level >= kLevelOfVersions) return {};
+  if (book.rules().has(feature::kRouteVersions)) return {};
   const RouteAssignment after = assign_routes(book, model);
   std::vector<std::string> lots;
   for (const auto& [obstacle, stopped] : after.obstacles) {

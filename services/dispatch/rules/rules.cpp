@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/materials.h"
@@ -70,7 +71,7 @@ struct AskedLot {
 
 bool prefers_same_setup(const Book& book, const BookStation& station) {
   if (book.family_of(station).setup_table.same_setup_first) return true;
-  return book.policy == Policy::kPlannedClock && book.level >= kLevelOfWholeClock &&
+  return book.policy == Policy::kPlannedClock && book.rules().has(feature::kFullPlannedClock) &&
          simulation::keeps_setup(rule_of(book.policy), book.stations_of(station.family));
 }
 
@@ -116,18 +117,19 @@ class SingleLotView : public LotRanking {
 };
 
 bool SingleLotView::may_defer_setup(const WaitingLot& lot) const {
-  if (book.policy != Policy::kPlannedClock || book.level < kLevelOfWholeClock) return false;
+  if (book.policy != Policy::kPlannedClock || !book.rules().has(feature::kFullPlannedClock))
+    return false;
   if (lot.priority != Priority::kNormal || lot.deadline_ms != WaitingLot::kNoDeadline) return false;
   if (station.tooling.setup.empty() && !book.model.recipes[lot.recipe].setup.empty()) return false;
   if (dedicated_tool(*lot.lot, lot.step) != nullptr) return false;
   // No other station can take a lot from this station's load port.
-  return book.level < kLevelOfBoundedWaits || lot.lot->ports.at.empty() ||
+  return !book.rules().has(feature::kBoundedWaits) || lot.lot->ports.at.empty() ||
          COHORT_MUTANT("changeover_ignores_ports");
 }
 
 simulation::SetupDemand SingleLotView::setup_demand(const WaitingLot& lot) const {
   // A cached answer must hold for every lot that shares it: members list lots in different orders.
-  const bool is_exact = book.level >= kLevelOfBoundedWaits;
+  const bool is_exact = book.rules().has(feature::kBoundedWaits);
   if (is_exact && lot.stream->product->is_test_wafers) return {count_lots(lot), count_tools(lot)};
   const auto [known, is_new] = demands_.try_emplace(
       {lot.recipe, lot.stream->product, is_exact ? lot.lot->wafers.size() : 0});

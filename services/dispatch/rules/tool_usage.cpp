@@ -6,6 +6,7 @@
 #include <ranges>
 #include <utility>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "services/dispatch/book/pm_schedule.h"
 #include "services/dispatch/rules/permits.h"
@@ -14,7 +15,7 @@
 namespace cohort::services::dispatch {
 
 void record_track_in(const Book& book, BookStation& tool, const Order& order) {
-  if (order.kind != OrderKind::kStep || book.level < limits::kLevelOfProcessRules) return;
+  if (order.kind != OrderKind::kStep || !book.rules().has(feature::kProcessRules)) return;
   const stations::Family& family = book.family_of(tool);
   const stations::Recipe& recipe = book.recipe_of(book.active.at(order.lots.front()));
   if (!recipe.setup.empty() && recipe.setup != tool.tooling.setup) {

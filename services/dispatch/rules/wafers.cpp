@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "platform/base/assert.h"
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "services/dispatch/book/stockers.h"
 #include "services/dispatch/rules/holds.h"
@@ -49,7 +50,7 @@ Result<std::vector<Wafer>> take_wafers(const Book& book, Lot& lot, std::uint32_t
 void put_wafers(const Book& book, Lot& lot, std::vector<Wafer> wafers) {
   std::set<std::uint8_t> full;
   for (const Wafer& wafer : lot.wafers) full.insert(wafer.slot);
-  if (book.level >= kLevelOfGenealogy && !COHORT_MUTANT("merge_moves_slots")) {
+  if (book.rules().has(feature::kGenealogy) && !COHORT_MUTANT("merge_moves_slots")) {
     for (const Wafer& wafer : std::exchange(wafers, {})) {
       (full.insert(wafer.slot).second ? lot.wafers : wafers).push_back(wafer);
     }
@@ -91,7 +92,8 @@ std::uint32_t history_size(const Lot& lot) {
 }
 
 bool has_equal_hold(const Book& book, const Lot& lot, const Hold& hold) {
-  const bool ignores_step = book.level < kLevelOfGenealogy || COHORT_MUTANT("merge_drops_hold");
+  const bool ignores_step =
+      !book.rules().has(feature::kGenealogy) || COHORT_MUTANT("merge_drops_hold");
   return std::ranges::any_of(lot.holds, [&](const Hold& own) {
     return own.reason == hold.reason && (ignores_step || own.at_step == hold.at_step);
   });
@@ -210,7 +212,7 @@ Result<void> carry_out(Change& change, const SplitLot& split) {
   child.carrier = take_carrier(book);
   child.ports = {};
   request_move_if_needed(book, child);
-  if (book.level >= kLevelOfGenealogy) {
+  if (book.rules().has(feature::kGenealogy)) {
     record_split(book, lot, child);
     wait_for_stocker_place(change, child);
   }
@@ -246,7 +248,7 @@ Result<void> carry_out(Change& change, const MergeLot& merge) {
   if (wafers > limits::kWafersPerLot) {
     return limit_exceeded<texts::kTooManyWafers>(change.book, limits::kWafersPerLot, wafers);
   }
-  if (change.book.level >= kLevelOfGenealogy) {
+  if (change.book.rules().has(feature::kGenealogy)) {
     if (auto fits = check_merge_limits(change.book, whole, gone); !fits) return fits;
     if (auto agrees = check_flows_compatible(whole, gone); !agrees) return agrees;
     record_merge(change.book, whole, gone);
@@ -270,7 +272,8 @@ Result<void> carry_out(Change& change, const ScrapWafers& scrap) {
   Lot& lot = **found;
   const auto broken = take_wafers(change.book, lot, scrap.wafers, scrap.from_slots);
   if (!broken) return std::unexpected(broken.error());
-  if (change.book.level >= kLevelOfGenealogy) record_scrap(change.book, lot, *broken, scrap.reason);
+  if (change.book.rules().has(feature::kGenealogy))
+    record_scrap(change.book, lot, *broken, scrap.reason);
   if (lot.wafers.empty()) end_lot(change.book, lot, LotEvent::kScrap, scrap.reason);
   return {};
 }

@@ -6,11 +6,11 @@
 #include <deque>
 
 #include "platform/base/bytes.h"
+#include "platform/base/feature_table.h"
 #include "platform/base/result.h"
 
 namespace cohort::services::dispatch {
 
-inline constexpr std::uint32_t kLevelOfAttachments = 4;
 /// Optional fields of a command's message.
 inline constexpr const char* kRequestIdField = "request_id";
 inline constexpr const char* kConnectionsField = "connections";
@@ -33,7 +33,7 @@ struct SetConnections {
   Bytes connections;
   std::int64_t applied_ns = 0;
 
-  static constexpr std::uint32_t kLevel = kLevelOfAttachments;
+  static constexpr Feature kFeature = feature::kAttachments;
   static void fields(auto& io, auto& x) { io("connections", x.connections), io.own(x.applied_ns); }
 };
 
@@ -41,7 +41,7 @@ struct SetConnections {
 struct RecordRequest {
   std::int64_t id = 0;
 
-  static constexpr std::uint32_t kLevel = kLevelOfAttachments;
+  static constexpr Feature kFeature = feature::kAttachments;
   static void fields(auto& io, auto& x) { io.own(x.id); }
 };
 

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "platform/base/bytes.h"
+#include "platform/base/feature_table.h"
 #include "platform/base/levels.h"
 #include "platform/base/result.h"
 #include "services/dispatch/types/archive.h"
@@ -37,7 +38,7 @@ struct ReleaseLots {
   std::uint32_t count = 1;
   std::string lot;
   Priority priority = Priority::kNormal;
-  /// Optional settings, which need limits::kLevelOfProcessRules. Zero selects the default.
+  /// Optional settings, which need feature::kProcessRules. Zero selects the default.
   struct Options {
     std::uint32_t wafers = 0;
     PlantTime due_in_ms = 0;  ///< Negative for a lot that is already overdue.
@@ -115,7 +116,7 @@ struct OrderDone {
   PlantTime completed_ms = 0;
   std::uint32_t duplicates_refused = 0;  ///< by the station, of this order's starts
   std::optional<double> measured = std::nullopt;
-  /// Values by wafer, from kLevelOfWaferValues. Encoded after the other fields, and only if
+  /// Values by wafer, with feature::kWaferValues. Encoded after the other fields, and only if
   /// present.
   std::vector<LotValues> values = {};
 
@@ -140,7 +141,7 @@ struct OrderWaits {
   std::uint64_t order = 0;
   std::string reason;  ///< empty: the obstacle is gone
 
-  static constexpr std::uint32_t kLevel = 2;
+  static constexpr Feature kFeature = feature::kToolObstacles;
   static void fields(auto& io, auto& x) { io.own(x.order), io.own_text(x.reason); }
 };
 /// Time passes: planned lots are released, paused stations get orders.
@@ -237,7 +238,7 @@ struct ChangeRoute {
   std::string reason;
 
   static constexpr const char* kCommand = "change-route";
-  static constexpr std::uint32_t kLevel = 2;
+  static constexpr Feature kFeature = feature::kRouteVersions;
   static void fields(auto& io, auto& x) {
     io("lot", x.lot), io("step", x.next_step), io("reason", x.reason);
   }
@@ -346,7 +347,7 @@ struct ApproveBody {
   std::string who;  ///< set by the service operators
 
   static constexpr const char* kCommand = "approve-recipe";
-  static constexpr std::uint32_t kLevel = 2;
+  static constexpr Feature kFeature = feature::kRecipeApproval;
   static void fields(auto& io, auto& x) {
     io("recipe", x.recipe), io("tool", x.tool), io("format", x.format), io("size", x.size);
     io("sha256", x.sha256), io("reason", x.reason), io("who", x.who);
@@ -365,7 +366,7 @@ struct SetLoadPorts {
   std::string station;
   std::uint8_t ports = 0;  ///< 0: carriers are brought to its area
 
-  static constexpr std::uint32_t kLevel = 3;
+  static constexpr Feature kFeature = feature::kLoadPorts;
   static void fields(auto& io, auto& x) { io.own(x.station, x.ports); }
 };
 
@@ -376,7 +377,7 @@ struct CarriersRefused {
   std::string station;
   std::string reason;  ///< empty: it takes them
 
-  static constexpr std::uint32_t kLevel = 3;
+  static constexpr Feature kFeature = feature::kLoadPorts;
   static void fields(auto& io, auto& x) { io.own(x.move, x.station), io.own_text(x.reason); }
 };
 
@@ -388,14 +389,14 @@ struct PermitStart {
   std::int64_t memory_since_ns = 0;  ///< identity of the station's memory; zero if unknown
   PlantTime valid_ms = 0;            ///< maximum delay until the start reaches the station
 
-  static constexpr std::uint32_t kLevel = kLevelOfPermits;
+  static constexpr Feature kFeature = feature::kPermits;
   static void fields(auto& io, auto& x) { io.own(x.order, x.memory_since_ns, x.valid_ms); }
 };
 /// A report that the permitted start definitely did not happen.
 struct ReturnPermit {
   std::uint64_t order = 0;
 
-  static constexpr std::uint32_t kLevel = kLevelOfPermits;
+  static constexpr Feature kFeature = feature::kPermits;
   static void fields(auto& io, auto& x) { io.own(x.order); }
 };
 /// A refusal that needs a person's attention: the order fails unstarted, and its lots are held.
@@ -403,14 +404,14 @@ struct OrderRejected {
   std::uint64_t order = 0;
   std::string reason;
 
-  static constexpr std::uint32_t kLevel = kLevelOfPermits;
+  static constexpr Feature kFeature = feature::kPermits;
   static void fields(auto& io, auto& x) { io.own(x.order), io.own_text(x.reason); }
 };
 /// A report of a total restart, after which every tool's records must be read.
 struct BeginRecovery {
   std::uint64_t life = 0;
 
-  static constexpr std::uint32_t kLevel = kLevelOfPermits;
+  static constexpr Feature kFeature = feature::kPermits;
   static void fields(auto& io, auto& x) { io.own(x.life); }
 };
 /// The result of comparing one tool's records with the book.
@@ -421,7 +422,7 @@ struct ReconcileTool {
   std::uint64_t jobs_started = 0;
   std::vector<LostStep> lost_steps = {};
 
-  static constexpr std::uint32_t kLevel = kLevelOfPermits;
+  static constexpr Feature kFeature = feature::kPermits;
   static void fields(auto& io, auto& x) {
     auto steps = wire::at_most(kMaxLostSteps, x.lost_steps);
     io.own(x.station, x.is_complete, x.memory_since_ns, x.jobs_started, steps);
@@ -437,7 +438,7 @@ struct SkipStep {
   std::string reason;
 
   static constexpr const char* kCommand = "skip-step";
-  static constexpr std::uint32_t kLevel = limits::kLevelOfProcessRules;
+  static constexpr Feature kFeature = feature::kProcessRules;
   static void fields(auto& io, auto& x) {
     io("lot", x.lot), io("step", x.step), io("reason", x.reason);
   }
@@ -450,7 +451,7 @@ struct DedicateLot {
   std::string reason;
 
   static constexpr const char* kCommand = "dedicate";
-  static constexpr std::uint32_t kLevel = limits::kLevelOfProcessRules;
+  static constexpr Feature kFeature = feature::kProcessRules;
   static void fields(auto& io, auto& x) {
     io("lot", x.lot), io("step", x.step), io("station", x.station), io("reason", x.reason);
   }
@@ -463,7 +464,7 @@ struct QualifyTool {
   std::string reason;
 
   static constexpr const char* kCommand = "qualify";
-  static constexpr std::uint32_t kLevel = limits::kLevelOfProcessRules;
+  static constexpr Feature kFeature = feature::kProcessRules;
   static void fields(auto& io, auto& x) {
     io("station", x.station), io("recipe", x.recipe), io("qualified", x.is_qualified);
     io("reason", x.reason);
@@ -476,7 +477,7 @@ struct CompletePm {
   std::string reason;
 
   static constexpr const char* kCommand = "complete-pm";
-  static constexpr std::uint32_t kLevel = limits::kLevelOfProcessRules;
+  static constexpr Feature kFeature = feature::kProcessRules;
   static void fields(auto& io, auto& x) {
     io("station", x.station), io("plan", x.plan), io("reason", x.reason);
   }
@@ -492,8 +493,7 @@ using Command =
                  PermitStart, ReturnPermit, OrderRejected, BeginRecovery, ReconcileTool,
                  SetConnections, RecordRequest, SkipStep, DedicateLot, QualifyTool, CompletePm>;
 
-/// The level that a plant needs for the command: members of the first release do not know what says
-/// `kLevel = 2`.
+/// Returns the level that a plant needs for the command, from its `kFeature` and its fields.
 std::uint32_t level_of(const Command& command);
 
 Bytes encode_command(const Command& command);

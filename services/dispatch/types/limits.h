@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "platform/base/feature_table.h"
 #include "stations/model/limits.h"
 #include "stations/model/plant_time.h"
 
@@ -19,14 +20,10 @@ inline constexpr std::size_t kMaxLegacyActiveLots = 2'000;
 inline constexpr std::size_t kLotsInBook =
     20'000;  ///< with finished and cancelled ones, without archives
 
-/// Level from which a plant may have more lots, stations and families than release 0.2 can store.
-inline constexpr std::uint32_t kLevelOfLargePlants = 4;
 constexpr std::size_t max_active_lots(std::uint32_t level) {
-  return level >= kLevelOfLargePlants ? kLotsActive : kMaxLegacyActiveLots;
+  return FeatureSet(level).has(feature::kLargePlants) ? kLotsActive : kMaxLegacyActiveLots;
 }
 
-/// Level from which a plant may use docs/protocol/process-rules.md.
-inline constexpr std::uint32_t kLevelOfProcessRules = 4;
 /// Maximum number of qualifications that people have changed, in all tools together.
 inline constexpr std::size_t kMaxQualifications = 10'000;
 

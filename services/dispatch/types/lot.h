@@ -75,7 +75,7 @@ struct MeasuredWafer {
   bool operator==(const MeasuredWafer&) const = default;
 };
 
-/// A step's measurements by wafer. Empty below kLevelOfWaferValues.
+/// A step's measurements by wafer. Empty without feature::kWaferValues.
 struct StepValues {
   /// The lot's own values, then those of an unknown lot: up to LotValues::kMaxValues of each.
   std::vector<MeasuredWafer> wafers;

@@ -9,9 +9,6 @@
 
 namespace cohort::services::dispatch {
 
-/// The level from which the book stores and checks values by wafer.
-inline constexpr std::uint32_t kLevelOfWaferValues = 4;
-
 struct SlotValue {
   std::uint8_t slot = 0;  ///< Zero if the tool did not identify the slot.
   double value = 0;

@@ -8,17 +8,18 @@
 #include <string>
 #include <utility>
 
+#include "platform/base/feature_table.h"
 #include "platform/wire/replicated_text.h"
 
 namespace cohort::services::dispatch {
 
-using wire::kLevelOfRevisedTexts;
 using wire::ReplicatedText;
 
 /// Formats a text in the wording of `level`. Both format strings are checked at compile time.
 template <const ReplicatedText& Text, typename... Args>
 std::string format_text(std::int64_t level, Args&&... args) {
-  if (level < kLevelOfRevisedTexts) return fmt::format(Text.legacy, std::forward<Args>(args)...);
+  if (!FeatureSet(level).has(feature::kRevisedTexts))
+    return fmt::format(Text.legacy, std::forward<Args>(args)...);
   return fmt::format(Text.current, std::forward<Args>(args)...);
 }
 

@@ -9,22 +9,18 @@
 #include <set>
 #include <string>
 
+#include "platform/base/feature_table.h"
 #include "platform/wire/byte_fields.h"
 #include "services/dispatch/types/limits.h"
 #include "stations/model/plant_time.h"
 
 namespace cohort::services::dispatch {
 
-/// From this level on, jobs need a start permit and the book is reconciled with the stations.
-inline constexpr std::uint32_t kLevelOfPermits = 4;
-/// From this level on, neither a lot's final transfer nor `lots resolve` releases a hold placed by
-/// an operator.
-inline constexpr std::uint32_t kLevelOfLastingHolds = 4;
 /// Maximum number of lost steps that the book or a single command can contain.
 inline constexpr std::size_t kMaxLostSteps = 20'000;
 
 enum class StartState : std::uint8_t {
-  /// The order was created at a level below kLevelOfPermits, so its job may start at any time.
+  /// The order was created without feature::kPermits, so its job may start at any time.
   kUntracked,
   kNotSent,
   kPermitted,
@@ -117,7 +113,7 @@ void fields(auto& io, wire::Of<Recovery> auto& x) {
 /// Serializes or deserializes the book's start permits and recovery state. The book's orders must
 /// already be loaded.
 void start_fields(auto& io, auto& book) {
-  if (book.level < kLevelOfPermits) return;
+  if (!book.rules().has(feature::kPermits)) return;
   for (auto& [id, order] : book.orders) io(order.start);
   io(book.recovery);
 }

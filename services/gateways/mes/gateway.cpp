@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "platform/base/feature_table.h"
 #include "platform/tools/plant_level.h"
 #include "services/alarms/api.h"
 #include "services/gate/local_reads.h"
@@ -90,8 +91,8 @@ task::Task<HttpResponse> MesGateway::route(HttpRequest request) {
   if (!said) co_return problem(400, "malformed", said.error().text);
   Call call{*operation, std::move(*said), account->name, request.key};
   if (!call.key.empty()) {
-    const std::uint32_t level = co_await tools::plant_level(process_);
-    if (level >= dispatch::kLevelOfAttachments) {
+    const FeatureSet features = co_await tools::plant_features(process_);
+    if (features.has(feature::kAttachments)) {
       call.request_id = request_id_of(call.account, call.key, operation->id, call.said);
     }
   }
@@ -249,8 +250,8 @@ task::Task<HttpResponse> MesGateway::describe_station(Call call, Message::List m
     if (!may_start.empty()) body.set("may_start", std::move(may_start));
     co_return described(call.operation, 200, body);
   }
-  const std::uint32_t level = co_await tools::plant_level(process_);
-  co_return unanswered(station.error(), level < dispatch::limits::kLevelOfProcessRules ? 422 : 404);
+  const FeatureSet features = co_await tools::plant_features(process_);
+  co_return unanswered(station.error(), features.has(feature::kProcessRules) ? 404 : 422);
 }
 
 task::Task<HttpResponse> MesGateway::list_alarms(Call call) {

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "platform/base/feature_table.h"
 #include "platform/task/timeout.h"
 #include "platform/tools/plant_level.h"
 #include "services/alarms/api.h"
@@ -13,9 +14,6 @@
 
 namespace cohort::services::gateways {
 namespace {
-
-/// Older members would take NoticeTable::kRejected for a delivery time, and never retry.
-constexpr std::uint32_t kLevelOfRejections = 4;
 
 constexpr Duration kStep = seconds(1);
 constexpr Duration kPatience = seconds(10);
@@ -226,8 +224,9 @@ task::Task<bool> AlarmNotification::tell(std::size_t index) {
     member_.log(fmt::format("cannot deliver notification {} of rule {}: {}", number, rule.name,
                             sent.error().text));
     if (sent.error().code != Errc::kRefused) co_return false;
-    const std::uint32_t level = co_await tools::plant_level(member_.process());
-    if (level < kLevelOfRejections) co_return false;
+    const FeatureSet features = co_await tools::plant_features(member_.process());
+    // Older members would take NoticeTable::kRejected for a delivery time, and never retry.
+    if (!features.has(feature::kRejectedNotifications)) co_return false;
   }
   NoticeChange end{"end", rule.name};
   end.number = number;

@@ -5,8 +5,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/text.h"
 #include "platform/tools/coordinator_cohort.h"
+#include "platform/tools/plant_level.h"
 #include "services/dispatch/rules/command_scope.h"
 #include "services/dispatch/rules/obstacles.h"
 #include "services/dispatch/rules/permits.h"
@@ -175,7 +177,7 @@ void Driver::send_obstacles() {
 void Driver::carriers_refused(std::uint64_t move, std::string tool, std::string reason) {
   reason = cut_text(std::move(reason), dispatch::limits::kReasonBytes);
   const bool is_news = drives() && !is_known(tool, reason);
-  if (!is_news || state_.book().book().level < dispatch::CarriersRefused::kLevel) return;
+  if (!is_news || !state_.book().book().rules().has(feature::kLoadPorts)) return;
   tell_all(dispatch::CarriersRefused{move, std::move(tool), std::move(reason)});
 }
 
@@ -227,11 +229,9 @@ task::Task<void> Driver::follow_level(std::shared_ptr<Shared> shared) {
   client::Process& process = member_.process();
   while (!shared->stopped && !process.closed() && state_.book().book().level < kNewestLevel) {
     if (drives()) {
-      const Result<client::Message> sites = co_await process.inspect("sites");
+      const std::uint32_t known = co_await tools::plant_level(process);
       if (shared->stopped) co_return;
-      const std::int64_t known = sites ? sites->integer("level") : 0;
-      const auto level =
-          static_cast<std::uint32_t>(std::clamp<std::int64_t>(known, 0, kNewestLevel));
+      const std::uint32_t level = std::min(known, kNewestLevel);
       if (level > state_.book().book().level) {
         dispatch::Command use = dispatch::UseLevel{level};
         static_cast<void>(co_await hand_in(std::move(use)));
@@ -301,7 +301,7 @@ task::Task<bool> Driver::attempt(std::uint64_t number) {
     if (values) co_await send_measurements(&member_, std::move(*values));
   }
   if (order.kind == dispatch::OrderKind::kStep &&
-      state_.book().book().level >= sensors::kLevelOfRuns) {
+      state_.book().book().rules().has(feature::kRuns)) {
     auto run = completed_run(*this, state_, order, reply, member_.options().wall_now());
     if (run) co_await send_run(&member_, std::move(*run));
   }

@@ -4,6 +4,7 @@
 
 #include <functional>
 
+#include "platform/base/feature_table.h"
 #include "platform/client/process.h"
 #include "platform/task/task.h"
 #include "services/scheduling/state/state.h"
@@ -25,7 +26,7 @@ struct DriverContext {
   MonotonicTime now() const { return process.scheduler().now(); }
   /// Returns true if this member is the driver and the plant uses start permits.
   bool is_active() const {
-    return !stopped && !process.closed() && drives() && book().level >= dispatch::kLevelOfPermits;
+    return !stopped && !process.closed() && drives() && book().rules().has(feature::kPermits);
   }
   /// Returns true if the latest total restart has not yet been recorded in the book.
   bool needs_recovery() const { return book().recovery.life != state.position().life; }

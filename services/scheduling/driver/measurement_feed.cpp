@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "sensors/api.h"
 
@@ -43,7 +44,7 @@ std::optional<sensors::Measurements> measurements_of(const dispatch::Book& book,
                                                      const dispatch::Order& order,
                                                      const station_service::OrderResult& result,
                                                      dispatch::PlantTime plant_ms) {
-  if (book.level < dispatch::kLevelOfWaferValues) return std::nullopt;
+  if (!book.rules().has(feature::kWaferValues)) return std::nullopt;
   sensors::Measurements all{order.station, "value", "", {result.measured_ns}, plant_ms, {}};
   for (const dispatch::LotValues& group : result.values) {
     if (group.values.empty()) continue;

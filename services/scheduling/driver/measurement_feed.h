@@ -13,7 +13,7 @@
 namespace cohort::services::scheduling {
 
 /// Builds the message for the sensor history. Returns nothing if the result has no values or the
-/// book is below kLevelOfWaferValues. `plant_ms` is the plant time of `result.measured_ns`.
+/// book lacks feature::kWaferValues. `plant_ms` is the plant time of `result.measured_ns`.
 std::optional<sensors::Measurements> measurements_of(const dispatch::Book& book,
                                                      const dispatch::Order& order,
                                                      const station_service::OrderResult& result,

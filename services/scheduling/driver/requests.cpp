@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "platform/base/text.h"
 #include "services/dispatch/book/stockers.h"
@@ -97,7 +98,7 @@ void set_job_times(const dispatch::Book& book, const dispatch::Order& order,
   done.completed_ms = done.started_ms + std::min(elapsed, duration_ms);
 }
 
-/// Adds the holds that a book below kLevelOfWaferValues cannot derive from the job's mean.
+/// Adds the holds that a book without feature::kWaferValues cannot derive from the job's mean.
 void add_value_holds(const dispatch::Book& book, const dispatch::Order& order,
                      const station_service::OrderResult& result,
                      std::vector<dispatch::HoldLot>& holds) {
@@ -164,7 +165,7 @@ dispatch::Command outcome_of(const dispatch::Book& book, const dispatch::Order& 
   set_job_times(book, order, result, std::max(now_ms, book.now_ms), clock_factor, done);
   done.duplicates_refused = static_cast<std::uint32_t>(result.duplicates_refused);
   done.measured = result.measured;
-  if (book.level >= dispatch::kLevelOfWaferValues) done.values = result.values;
+  if (book.rules().has(feature::kWaferValues)) done.values = result.values;
   return done;
 }
 
@@ -198,7 +199,7 @@ station_service::Order request_of(const dispatch::Book& book, const dispatch::Or
     request.from_port = port_name(book, lot->ports.at, lot->id);
     request.to_port = port_name(book, lot->ports.ahead, lot->id);
   }
-  if (is_step || book.level >= dispatch::kLevelOfMovedCarriers) {
+  if (is_step || book.rules().has(feature::kMovedCarriers)) {
     request.carriers = carriers_at(book, station, request.lots);
   }
   request.leads_out = dispatch::leads_out(book, order);
@@ -243,7 +244,7 @@ std::vector<dispatch::HoldLot> holds_for_suspects(const dispatch::Book& book,
 std::vector<dispatch::HoldLot> holds_after(const dispatch::Book& book, const dispatch::Order& order,
                                            const station_service::OrderResult& result) {
   std::vector<dispatch::HoldLot> holds = holds_for_suspects(book, order, result);
-  if (book.level < dispatch::kLevelOfWaferValues) add_value_holds(book, order, result, holds);
+  if (!book.rules().has(feature::kWaferValues)) add_value_holds(book, order, result, holds);
   if (order.start.state != dispatch::StartState::kUntracked) return holds;
   if (!result.hold || !book.orders.contains(order.id)) return holds;
   const std::string reason = cut_text(result.reason, dispatch::limits::kReasonBytes);

@@ -44,7 +44,7 @@ std::vector<dispatch::HoldLot> holds_for_suspects(const dispatch::Book& book,
 
 /// All holds that follow from the result, given before the order's end: those, and one for each lot
 /// if a person has to see to the reason why the order was refused and outcome_of() does not hold
-/// the lots itself. Below kLevelOfWaferValues, this includes the holds for wafer values.
+/// the lots itself. Without feature::kWaferValues, this includes the holds for wafer values.
 std::vector<dispatch::HoldLot> holds_after(const dispatch::Book& book, const dispatch::Order& order,
                                            const station_service::OrderResult& result);
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "platform/base/feature_table.h"
 #include "platform/tools/plant_level.h"
 #include "services/dispatch/rules/routes.h"
 #include "services/scheduling/api.h"
@@ -84,8 +85,8 @@ void SchedulingService::assemble_once(MonotonicTime since_majority, std::uint32_
       [](const auto& left, const auto& right) { return left.second < right.second; });
   client::Message change;
   const bool has_book = comparison.adopted() || longest->second == LogPosition{};
-  if (is_restored || (has_book && level >= kLevelOfGroupLog)) {
-    change = make_resume(std::max(level, kLevelOfGroupLog));
+  if (is_restored || (has_book && FeatureSet(level).has(feature::kGroupLog))) {
+    change = make_resume(std::max(level, feature::kGroupLog.level));
   } else if (has_book) {
     change.set("command", "open").set("wall_ns", options_.member.wall_now().ns);
     change.set("clock_factor", options_.clock_factor);
@@ -162,7 +163,7 @@ client::Message SchedulingService::apply_assembly(const client::Delivery& delive
   } else if (change.real("clock_factor") > 0) {
     state_.open(WallTime{change.integer("wall_ns")}, change.real("clock_factor"),
                 change.integer("plant_time_ms"));
-    if (change.integer("level") >= kLevelOfRestartInfo) resume(change);
+    if (FeatureSet(change.integer("level")).has(feature::kRestartInfo)) resume(change);
     journal_.checkpoint_legacy();
     member_.log(fmt::format("scheduling ready: life {}, {} commands, WIP {}",
                             state_.position().life, state_.position().position,
@@ -228,7 +229,7 @@ task::Task<void> SchedulingService::keep_load_ports() {
     const auto load_ports = with_applied_ports(state_.book().book(), options_.load_ports);
     for (const auto& [station, ports] : load_ports) {
       const dispatch::Book& book = state_.book().book();
-      const bool may_set = book.level >= dispatch::SetLoadPorts::kLevel;
+      const bool may_set = book.rules().has(feature::kLoadPorts);
       const dispatch::BookStation* const tool = may_set ? book.station(station) : nullptr;
       if (tool == nullptr || tool->ports.count == ports) continue;
       client::Message change = internal_change(dispatch::SetLoadPorts{station, ports}, plant_now());

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "platform/base/feature_table.h"
 #include "platform/wire/history.h"
 #include "services/station_service/api.h"
 
@@ -41,7 +42,7 @@ bool has_connections(const wire::Message& change) {
 
 std::optional<wire::Message> check_attachments(const dispatch::Book& book,
                                                const wire::Message& change) {
-  if (book.level < dispatch::kLevelOfAttachments) return std::nullopt;
+  if (!book.rules().has(feature::kAttachments)) return std::nullopt;
   const auto& ids = book.attachments.request_ids;
   if (change.has(dispatch::kRequestIdField) &&
       std::ranges::find(ids, change.integer(dispatch::kRequestIdField)) != ids.end()) {
@@ -59,7 +60,7 @@ std::vector<dispatch::Command> attachment_commands(const SchedulingState& state,
                                                    const wire::Message& change) {
   const dispatch::Book& book = state.book().book();
   std::vector<dispatch::Command> commands;
-  if (book.level < dispatch::kLevelOfAttachments) return commands;
+  if (!book.rules().has(feature::kAttachments)) return commands;
   if (change.has(dispatch::kRequestIdField)) {
     commands.emplace_back(dispatch::RecordRequest{change.integer(dispatch::kRequestIdField)});
   }
@@ -73,7 +74,7 @@ std::vector<dispatch::Command> attachment_commands(const SchedulingState& state,
 std::optional<wire::Message> answer_connections(const dispatch::Book& book,
                                                 const wire::Message& question) {
   if (question.text("question") != StationConnections::kQuestion ||
-      book.level < dispatch::kLevelOfAttachments) {
+      !book.rules().has(feature::kAttachments)) {
     return std::nullopt;
   }
   auto applied = applied_connections(book);

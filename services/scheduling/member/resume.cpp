@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "platform/base/rng.h"
 #include "platform/wire/view_records.h"
@@ -119,7 +120,7 @@ client::Message SchedulingService::apply_stamp(const client::Message& stamp) {
 }
 
 bool SchedulingService::needs_stamp() const {
-  if (state_.book().book().level < kLevelOfRestartInfo) return false;
+  if (!state_.book().book().rules().has(feature::kRestartInfo)) return false;
   const std::optional<RestartInfo>& info = state_.restart_info();
   if (!info) return true;
   const Duration drift(options_.member.wall_now().ns - info->wall_at(plant_now()).ns);

@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "platform/task/one_shot.h"
 #include "platform/tools/news.h"
@@ -55,7 +56,7 @@ task::Task<void> read_back(client::Process& process, std::shared_ptr<ReadBack> r
 
 void Publisher::follow() {
   if (!state_.is_open() || std::exchange(is_following_, true)) return;
-  if (book().level >= kLevelOfEventIds) backup_.start_after(state_.position().position);
+  if (book().rules().has(feature::kEventIds)) backup_.start_after(state_.position().position);
 }
 
 void Publisher::on_view() {
@@ -64,7 +65,7 @@ void Publisher::on_view() {
 }
 
 void Publisher::publish(std::vector<NewsItem> events, const dispatch::ChangedRows& changed) {
-  const bool has_ids = book().level >= kLevelOfEventIds;
+  const bool has_ids = book().rules().has(feature::kEventIds);
   if (has_ids) backup_.assign_ids(state_.position().position, events);
   if (member_.oldest()) {
     if (has_snapshot_) rows_.add_changes(book(), changed, events);

@@ -13,7 +13,6 @@
 
 namespace cohort::services::scheduling {
 
-inline constexpr std::uint32_t kLevelOfEventIds = 4;
 /// Field of a member's update that carries Publisher::posted_end().
 inline constexpr const char* kPostedEndField = "posted";
 

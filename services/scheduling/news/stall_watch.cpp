@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "platform/base/text.h"
 #include "platform/wire/message_fields.h"
@@ -91,7 +92,7 @@ void StallWatch::update_suspended(const dispatch::Book& book) {
 void StallWatch::update(const dispatch::PlantBook& plant, MonotonicTime now,
                         std::vector<NewsItem>& items) {
   const dispatch::Book& book = plant.book();
-  if (book.level < dispatch::kLevelOfBoundedWaits || now < next_scan_) return;
+  if (!book.rules().has(feature::kBoundedWaits) || now < next_scan_) return;
   if (COHORT_MUTANT("no_stall_alarm")) return;
   next_scan_ = now + kScanInterval;
   update_suspended(book);

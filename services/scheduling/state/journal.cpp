@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "services/scheduling/state/log_records.h"
 
@@ -97,7 +98,7 @@ void Journal::checkpoint_legacy() {
 }
 
 void Journal::append(const dispatch::Command& command, dispatch::PlantTime at_ms) {
-  if (state_.log_tail().is_active || state_.book().book().level >= kLevelOfGroupLog) {
+  if (state_.log_tail().is_active || state_.book().book().rules().has(feature::kGroupLog)) {
     // These are sent again after a restart, and any job that they create waits for durable().
     const bool is_repeatable = std::holds_alternative<dispatch::Tick>(command) ||
                                std::holds_alternative<dispatch::OrderStarted>(command);

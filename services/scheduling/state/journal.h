@@ -20,7 +20,6 @@
 
 namespace cohort::services::scheduling {
 
-inline constexpr std::uint32_t kLevelOfGroupLog = 4;
 inline constexpr std::uint8_t kLogBatchEntry = 60;  ///< among members: a LogBatch
 
 class Journal {

@@ -12,8 +12,6 @@
 
 namespace cohort::services::scheduling {
 
-inline constexpr std::uint32_t kLevelOfRestartInfo = 4;
-
 struct RestartInfo {
   /// Prefix of new order keys; see make_key_tag().
   std::uint64_t key_tag = 0;

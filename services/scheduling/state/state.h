@@ -51,7 +51,7 @@ class SchedulingState {
   /// whichever is later.
   void open(WallTime wall, double clock_factor, dispatch::PlantTime at_ms = 0);
   bool is_open() const { return open_; }
-  /// No value below kLevelOfRestartInfo.
+  /// No value without feature::kRestartInfo.
   const std::optional<RestartInfo>& restart_info() const { return restart_info_; }
   /// Replaces the restart information. Its key tag applies to orders created from now on.
   void set_restart_info(const RestartInfo& info);

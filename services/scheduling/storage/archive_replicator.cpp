@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "platform/tools/group_rpc.h"
 #include "services/news/api.h"
@@ -18,9 +19,6 @@ namespace {
 constexpr Duration kPeriod = seconds(1);
 /// Target size of the entries in one reply. A single entry may exceed it.
 constexpr std::size_t kPageBytes = 256 * 1024;
-/// The first level that supports archiving.
-constexpr std::uint32_t kLevel = 2;
-constexpr std::uint32_t kLevelOfArchiveAlarm = 4;
 /// The alarm stays active for this many checks after a repair, so that even a quick repair is
 /// noticed.
 constexpr int kIncidentChecks = 30;
@@ -108,7 +106,7 @@ void ArchiveReplicator::report_incident(std::string text) {
 }
 
 void ArchiveReplicator::update_alarm() {
-  if (state_.book().book().level < kLevelOfArchiveAlarm) return;
+  if (!state_.book().book().rules().has(feature::kArchiveAlarm)) return;
   if (!incident_.empty() && is_complete() && ++incident_checks_ > kIncidentChecks)
     incident_.clear();
   std::string text = incident_;
@@ -333,7 +331,8 @@ task::Task<void> ArchiveReplicator::recover_oldest_entries() {
 
 task::Task<void> ArchiveReplicator::begin() {
   const dispatch::Book& book = state_.book().book();
-  if (!member_.oldest() || book.level < kLevel || book.archive.rules == rules_) co_return;
+  if (!member_.oldest() || !book.rules().has(feature::kLotArchive) || book.archive.rules == rules_)
+    co_return;
   const dispatch::Command command = dispatch::KeepArchive{rules_};
   const dispatch::PlantTime at_ms = state_.book().book().now_ms;
   const Result<client::Message> answer = co_await changes_.update(internal_change(command, at_ms));

@@ -1,3 +1,4 @@
+#include "platform/base/feature_table.h"
 #include "platform/wire/peer_protocol.h"
 
 #include <QtTest/QtTest>
@@ -100,7 +101,7 @@ std::vector<PeerFrame> samples() {
   frames.emplace_back(wire::WedgeAnswer{7, ballot, false, sample_report(),
                                         wire::Acceptance{ballot, sample_value()}});
   wire::ViewValue marked = sample_value();
-  marked.level = wire::kLevelOfCarriedMarkers;
+  marked.level = feature::kCarriedMarkers.level;
   wire::add_marker(marked.markers, "ledger", {{7, 2}, {SiteId{1}, SiteId{3}}, 0});
   frames.emplace_back(wire::WedgeAnswer{
       7, ballot, false, sample_report(), wire::Acceptance{ballot, marked}, {}, marked.markers});

@@ -2,6 +2,7 @@
 // port, regardless of faults and commands.
 // Method: run lots twice through a bay with few ports, and track the carriers in an independent
 // model.
+#include "platform/base/feature_table.h"
 #include "services/dispatch/rules/load_ports.h"
 
 #include <QtTest>
@@ -41,7 +42,7 @@ class World {
  public:
   explicit World(std::uint64_t seed = 1, std::uint8_t ports = 0)
       : book(bay(), Policy::kFifo), random_(seed) {
-    say(UseLevel{kLevelOfLoadPorts});
+    say(UseLevel{feature::kLoadPorts.level});
     for (const BookStation& station : std::vector(book.book().stations.all())) {
       const auto some = static_cast<std::uint8_t>(1 + random_.below(3));
       if (is_tool(book.book(), station)) say(SetLoadPorts{station.name, ports == 0 ? some : ports});
@@ -268,8 +269,8 @@ class TstLoadPorts : public QObject {
     PlantBook book(bay(), Policy::kFifo);
     book.apply(ReleaseLots{"A", 1, "L1"}, 0);
     QVERIFY(book.book().active.at("L1").ports == LotPorts());
-    QCOMPARE(level_of(SetLoadPorts{"TRK1", 2}), kLevelOfLoadPorts);
-    book.apply(UseLevel{kLevelOfLoadPorts}, 0);
+    QCOMPARE(level_of(SetLoadPorts{"TRK1", 2}), feature::kLoadPorts.level);
+    book.apply(UseLevel{feature::kLoadPorts.level}, 0);
     book.apply(SetLoadPorts{"TRK1", 2}, 0);  // TRK2 has no ports, so lots wait in the area.
     book.apply(OrderDone{1, 0, 0}, 0);
     QCOMPARE(book.book().active.at("L1").state, LotState::kReserved);

@@ -2,6 +2,7 @@
 // estimates.
 // Method: simulate weeks of production in the bundled example plants, encoding and decoding the
 // book mid-run.
+#include "platform/base/feature_table.h"
 #include "services/dispatch/queues/planned_clock.h"
 
 #include <QtTest>
@@ -74,11 +75,11 @@ class TstPlannedClock : public QObject {
 
   void newerRule_belowItsLevel_isRefusedWithLegacyText() {
     PlantBook book(test::mini_fab(), Policy::kFifo);
-    book.apply(dispatch::UseLevel{dispatch::kLevelOfMorePolicies - 1}, 0);
+    book.apply(dispatch::UseLevel{feature::kMoreDispatchRules.level - 1}, 0);
     const auto applied = book.apply(dispatch::SetPolicy{"slack"}, 0);
     QVERIFY(applied.refused);
     QVERIFY(applied.refused->text.ends_with("shortest-remaining, planned-clock"));
-    book.apply(dispatch::UseLevel{dispatch::kLevelOfMorePolicies}, 0);
+    book.apply(dispatch::UseLevel{feature::kMoreDispatchRules.level}, 0);
     QVERIFY(!book.apply(dispatch::SetPolicy{"operation-due"}, 0).refused);
     const auto again = PlantBook::decode(book.encode());
     QVERIFY(again);

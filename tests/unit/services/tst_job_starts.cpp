@@ -3,6 +3,7 @@
 // Method: test the book in isolation at plant levels 3 (old behavior) and 4.
 #include <QtTest>
 
+#include "platform/base/feature_table.h"
 #include "services/dispatch/plant_book.h"
 #include "services/dispatch/rules/permits.h"
 #include "services/dispatch/rules/recovery.h"
@@ -25,7 +26,8 @@ constexpr std::int64_t kMemory = 7;
 /// Fixture with the bay model and one lot, "L". Every command and state is also round-tripped
 /// through its encoding.
 struct Bay {
-  explicit Bay(std::uint32_t level = kLevelOfPermits, stations::PlantModel model = test::bay())
+  explicit Bay(std::uint32_t level = feature::kPermits.level,
+               stations::PlantModel model = test::bay())
       : plant(std::move(model), Policy::kFifo) {
     apply(UseLevel{level});
     apply(ReleaseLots{"A", 1, "L"});
@@ -110,7 +112,7 @@ class TstJobStarts : public QObject {
   void orderFromBeforeTheUpgrade_isNeverRecalled() {
     Bay bay(3);
     bay.run_to(1);
-    bay.apply(UseLevel{kLevelOfPermits});
+    bay.apply(UseLevel{feature::kPermits.level});
     QCOMPARE(bay.apply(HoldLot{"L", "stop"}).may_start.size(), 1U);
     QCOMPARE(bay.lot().state, LotState::kReserved);
   }
@@ -118,7 +120,7 @@ class TstJobStarts : public QObject {
   void expiredBottle_getsNoPermit() {
     stations::PlantModel model = test::bay();
     model.resists = {{"R", {model.routes.front().steps.front()}, 1, 0, {}}};
-    Bay bay(kLevelOfPermits, model);
+    Bay bay(feature::kPermits.level, model);
     bay.apply(AddBottle{"B", "R", 1000, kHour});
     bay.apply(PlaceBottle{"B", "TRK1"});
     bay.run_to(1);

@@ -13,7 +13,7 @@ cohort_add_test(tst_posting_queue LABEL unit SOURCES tst_posting_queue.cpp DEPS 
 foreach(test tst_semaphore_table tst_lock_table tst_transaction_store)
   cohort_add_test(${test} LABEL unit SOURCES ${test}.cpp DEPS tools client wire task base)
 endforeach()
-foreach(test tst_semaphores tst_configuration tst_quorum tst_action_ledger tst_bulletin_boards tst_scheduled_actions tst_described tst_logged_group tst_migration tst_monitoring tst_subgroups tst_join_gate tst_transactions tst_joint_transactions)
+foreach(test tst_semaphores tst_configuration tst_quorum tst_action_ledger tst_bulletin_boards tst_scheduled_actions tst_described tst_logged_group tst_migration tst_monitoring tst_subgroups tst_join_gate tst_transactions tst_joint_transactions tst_plant_level)
   cohort_add_test(
     ${test} LABEL unit
     SOURCES ${test}.cpp tool_house.h plant_harness.h

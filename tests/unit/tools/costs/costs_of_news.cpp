@@ -57,6 +57,16 @@ void measure(test::CostBook& book) {
     const bool done = plant.run_until([&level] { return level->has_value(); });
     COHORT_ASSERT(done, "the daemon answers");
   });
+  meter.measure("plant_features", [&] {
+    const auto features = test::begin(reader, tools::plant_features(reader.process()));
+    const bool done = plant.run_until([&features] { return features->has_value(); });
+    COHORT_ASSERT(done, "the features are known");
+  });
+  meter.measure("until_plant_has", [&] {
+    const auto has = test::begin(reader, tools::until_plant_has(reader.process(), {kNewestLevel}));
+    const bool done = plant.run_until([&has] { return has->has_value(); });
+    COHORT_ASSERT(done, "the plant has the newest level");
+  });
   meter.measure("NewsSubscription::last", [&] { static_cast<void>(subscription.last()); });
   meter.measure("queued_postings", [&] { tools::queued_postings(reader.process()); });
   meter.measure("use_news_of",
