@@ -3,3 +3,6 @@ cohort_add_library(clock_proof LAYER soak SOURCES clock_proof.cpp clock_proof.h 
 cohort_add_executable(cohort-clock-proof LAYER soak SOURCES clock_main.cpp
   DEPS clock_proof clock_adapters
   EXTERNAL CLI11::CLI11 fmt::fmt nlohmann_json::nlohmann_json)
+
+add_test(NAME release_gate COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/tst_gate)
+set_tests_properties(release_gate PROPERTIES LABELS tidy TIMEOUT 60)

@@ -1,72 +1,85 @@
-"""docs/soak.tsv: one line a step of a long proof (docs/testing.md "Long proofs")."""
+"""Reads and writes docs/soak.tsv, the latest result of each long proof (docs/testing.md, "Long proofs")."""
 import dataclasses
+import fcntl
+import hashlib
 import os
 import subprocess
-
-ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-FILE = os.path.join(ROOT, "docs", "soak.tsv")
-#: What a proof is about. A change elsewhere leaves what was proved as it is.
-# What the simulator is built of; the rest drives real sockets, files and disks.
-SIMULATED = ("platform", ":!platform/sim/app", ":!platform/config", ":!platform/log", ":!platform/net",
-             ":!platform/daemon", ":!platform/client/adapters", ":!platform/sqlite", ":!platform/store/sqlite", ":!platform/examples")
-REAL = ("platform", ":!platform/sim")  # real processes: the simulator only judges what they wrote down
-FAB = REAL + ("services", "stations", "deploy/driver", "tests/drills")
-PLANT = SIMULATED + ("services", "stations", "tests/plant_sim", ":!tests/plant_sim/mutants.tsv")
-
-CLOCK = ("sensors/clock", "sensors/reconcile")
-ALL = (".", ":!docs/soak.tsv")  # else writing a step down would outdate it
+from collections.abc import Sequence
+from pathlib import Path
 
 
 @dataclasses.dataclass
-class Step:
-    """One line; the fields are its columns."""
-    commit: str
+class Result:
+    """One row; the fields are its columns."""
     proof: str
-    part: str
-    runs: int
-    failed: int
-    skipped: int
-    seconds: float
-    figures: str
-    failures: str
-
-    def line(self):
-        fields = dataclasses.astuple(self)
-        return "\t".join(f"{x:.0f}" if isinstance(x, float) else str(x) or "-" for x in fields) + "\n"
+    variant: str
+    commit: str = ""
+    digest: str = ""  #: Identifies the contents of the tested files, committed or not.
+    passed: int = 0  #: Amount of work that has passed with this digest.
+    unit: str = ""
+    seconds: int = 0
+    next_seed: int = 0
+    last_step: str = ""
+    failures: str = ""
 
 
-HEAD = "\t".join(field.name for field in dataclasses.fields(Step)) + "\n"
+COLUMNS = dataclasses.fields(Result)
+HEADER = "\t".join(column.name for column in COLUMNS)
 
 
-def git(*words):
-    return subprocess.run(["git", "-C", ROOT, *words], capture_output=True, text=True, check=True).stdout.strip()
+class Unusable(Exception):
+    """A proof could not be run or recorded."""
 
 
-def code(paths):
-    """The last commit that changed what is proved; with a + where the working tree differs from it."""
-    changed = git("status", "--porcelain", "--", *paths)
-    return git("log", "-1", "--format=%h", "--", *paths) + ("+" if changed else "")
+class Record:
+    """The results in one checkout."""
 
+    def __init__(self, root: Path) -> None:
+        self.root = root
+        self.path = root / "docs/soak.tsv"
 
-def steps():
-    with open(FILE, encoding="utf-8") as file:
-        lines = file.read().splitlines()
-    if lines[0] + "\n" != HEAD:
-        raise SystemExit(f"{FILE}:1: these are not the columns that this program writes: {HEAD}")
-    return [_parse(number, line) for number, line in enumerate(lines[1:], 2)]
+    def commit(self, paths: Sequence[str]) -> str:
+        """Returns the current commit, followed by + if any of `paths` has uncommitted changes."""
+        return self._git("rev-parse", "--short=8", "HEAD") + ("+" if self._git("status", "--porcelain", "--", *paths) else "")
 
+    def digest(self, paths: Sequence[str]) -> str:
+        """Hashes the names and contents of the files that match the git pathspecs."""
+        digest = hashlib.sha256()
+        for name in sorted(self._git("ls-files", "-z", "--cached", "--others", "--exclude-standard", "--", *paths).split("\0")):
+            if (self.root / name).is_file():
+                digest.update(name.encode() + hashlib.sha256((self.root / name).read_bytes()).digest())
+        return digest.hexdigest()[:10]
 
-def _parse(number, line):
-    fields = line.split("\t")
-    try:
-        return Step(*fields[:3], *map(int, fields[3:6]), float(fields[6]), *fields[7:9])
-    except (ValueError, TypeError) as error:
-        raise SystemExit(f"{FILE}:{number}: not a step: {error}") from error
+    def find(self, proof: str, variant: str) -> Result:
+        """Returns the latest result, or an empty one if the proof has never run."""
+        return self._read().get((proof, variant), Result(proof, variant))
 
+    def store(self, result: Result) -> None:
+        """Replaces the result's row atomically. Different proofs may run at the same time."""
+        folder = os.open(self.path.parent, os.O_RDONLY)
+        try:
+            fcntl.flock(folder, fcntl.LOCK_EX)
+            results = self._read() | {(result.proof, result.variant): result}
+            rows = ["\t".join(" ".join(str(cell or "-").split()) for cell in dataclasses.astuple(results[key])) for key in sorted(results)]
+            temporary = self.path.with_suffix(".new")
+            temporary.write_text("\n".join([HEADER, *rows, ""]), encoding="utf-8")
+            temporary.replace(self.path)
+        finally:
+            os.close(folder)
 
-def append(step):
-    with open(FILE, "a", encoding="utf-8") as file:
-        file.write(step.line())
-    verdict = "nothing failed" if step.failed == 0 else f"FAILED: {step.failures}"
-    skipped = f", {step.skipped} skipped" if step.skipped else ""
-    print(f"{step.proof} {step.part}: {step.runs} runs{skipped} in {step.seconds:.0f} s, {verdict}; {step.figures}", flush=True)
+    def _read(self) -> dict[tuple[str, str], Result]:
+        lines = self.path.read_text(encoding="utf-8").splitlines()
+        if lines[:1] != [HEADER]:
+            raise Unusable(f"{self.path}:1: expected the columns {HEADER}")
+        results = {}
+        for number, line in enumerate(lines[1:], 2):
+            try:
+                cells = zip(COLUMNS, line.split("\t"), strict=True)
+                result = Result(*(column.type() if cell == "-" else column.type(cell) for column, cell in cells))
+            except ValueError as error:
+                raise Unusable(f"{self.path}:{number}: invalid row; restore it from git") from error
+            results[result.proof, result.variant] = result
+        return results
+
+    def _git(self, *words: str) -> str:
+        return subprocess.check_output(["git", *words], cwd=self.root, text=True).strip()
