@@ -31,6 +31,7 @@ include(Warnings)
 include(Unite)
 include(Precompile)
 include(Layers)
+include(Instrument)
 
 if(COHORT_CORE_ONLY)
   enable_testing()

@@ -17,7 +17,7 @@ cohort_add_library(stations LAYER stations
   DEPS base secs gem
   EXTERNAL fmt::fmt nlohmann_json::nlohmann_json)
 # A library of its own, so that the plant simulator can instrument it.
-cohort_add_library(tool_evidence LAYER stations
+cohort_add_library(tool_evidence LAYER stations INSTRUMENTED
   SOURCES host/attribution.cpp host/attribution.h host/job_ledger.cpp host/job_ledger.h
           host/job_values.cpp host/job_values.h host/subscription.cpp host/subscription.h
   DEPS base secs gem stations

@@ -7,7 +7,7 @@ set(sources
   CUT delivery.cpp delivery.h durable_log.cpp durable_log.h effect.h end_of_view.cpp end_of_view.h epochs.cpp epochs.h
   failure_detector.cpp failure_detector.h CUT group_table.cpp group_table.h group_tables.cpp group_tables.h held.h input.h inspector.cpp
   inspector.h log_reader.cpp log_reader.h long_answers.cpp long_answers.h multicast.cpp multicast.h CUT numbering.cpp numbering.h operator_requests.cpp operator_requests.h path_book.cpp path_book.h plant_changes.cpp plant_changes.h process_numbers.h
-  protocols_process.cpp protocols_process.h quorum.h
+  protocols_process.cpp protocols_process.h quorum.cpp quorum.h
   CUT router.cpp router.h sessions.cpp sessions.h stability.cpp stability.h state_digest.h state_fields.h
   CUT state_of_sites.cpp state_of_streams.cpp stream.h timers.cpp timers.h traffic.h total_order.cpp
   total_order.h upcalls.h)
@@ -16,4 +16,4 @@ set(sources_of_views
   CUT site_levels.cpp site_levels.h state_of_views.cpp view_acceptor.cpp view_acceptor.h view_basis.cpp view_basis.h
   view_change.cpp view_change.h view_closing.cpp view_closing.h view_forming.cpp view_forming.h CUT view_leases.cpp view_leases.h
   view_log.cpp view_log.h view_override.cpp view_override.h view_proposer.cpp view_proposer.h view_sender.cpp view_sender.h)
-cohort_add_library(core LAYER core SOURCES ${sources} ${sources_of_views} DEPS base wire)
+cohort_add_library(core LAYER core INSTRUMENTED SOURCES ${sources} ${sources_of_views} DEPS base wire)

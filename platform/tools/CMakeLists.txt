@@ -1,4 +1,4 @@
-cohort_add_library(tools LAYER tools
+cohort_add_library(tools LAYER tools INSTRUMENTED
   SOURCES action_ledger.cpp action_ledger.h action_table.cpp action_table.h coordinator_cohort.cpp coordinator_cohort.h group_rpc.cpp group_rpc.h news.cpp news.h news_backlog.h news_board.cpp news_board.h
     news_desk.cpp news_desk.h news_hub.h
     news_protocol.h CUT pending_requests.cpp pending_requests.h plant_level.cpp plant_level.h posting_queue.cpp posting_queue.h replicated_data.cpp replicated_data.h

@@ -1,4 +1,4 @@
-cohort_add_library(dispatch LAYER services
+cohort_add_library(dispatch LAYER services INSTRUMENTED
   SOURCES rules/archive.cpp types/archive.h rules/batch.cpp book/book.cpp book/book.h CUT book/book_codec.cpp book/book_codec.h book/book_fields.h CUT book/command_codec.cpp rules/change.cpp rules/change.h types/command.h consequence.cpp consequence.h
     types/equipment_state.cpp types/equipment_state.h rules/holds.cpp rules/holds.h invariants.cpp types/limits.h rules/load_ports.cpp rules/load_ports.h CUT types/lot.cpp types/lot.h book/lot_table.h rules/lots.cpp rules/lots.h
     rules/materials.cpp rules/materials.h rules/model_change.cpp rules/model_change.h rules/moves.cpp rules/moves.h rules/obstacles.cpp rules/obstacles.h rules/orders.cpp rules/orders.h queues/index_set.h CUT queues/planned_clock.cpp queues/planned_clock.h plant_book.cpp plant_book.h

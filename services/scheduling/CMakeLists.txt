@@ -1,4 +1,4 @@
-cohort_add_library(scheduling LAYER services
+cohort_add_library(scheduling LAYER services INSTRUMENTED
   SOURCES queries/answers.cpp queries/answers.h storage/archive_replicator.cpp storage/archive_replicator.h CUT member/assembly.cpp storage/body_replicator.cpp storage/body_replicator.h storage/body_store.h driver/carrier_notices.cpp driver/carrier_notices.h driver/driver.cpp driver/driver.h CUT state/journal.cpp state/journal.h
     state/log_comparison.cpp state/log_comparison.h queries/lot_answers.cpp queries/lot_answers.h storage/lot_archive.h news/news.cpp news/news.h
     news/obstacle_watch.cpp news/obstacle_watch.h queries/past_cuts.cpp queries/past_cuts.h CUT driver/requests.cpp driver/requests.h

@@ -15,7 +15,7 @@ PlantTime work_of(const stations::PlantModel& model, const stations::Recipe& rec
 }
 
 /// Derives initial queue-time estimates from each family's mean process time. As in the simulator,
-/// the process time is averaged over all product steps. Below compatibility level
+/// the process time is averaged over all product steps. Without
 /// feature::kFullPlannedClock, it is averaged over the recipes instead.
 std::vector<LearnedWait> initial_waits(const Book& book) {
   const stations::PlantModel& model = book.model;

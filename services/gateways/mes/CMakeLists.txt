@@ -3,7 +3,7 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS openapi.json)
 file(READ openapi.json openapi_text)
 configure_file(openapi_text.cpp.in openapi_text.cpp @ONLY)
 
-cohort_add_library(mes_gateway LAYER services COLD
+cohort_add_library(mes_gateway LAYER services COLD INSTRUMENTED
   SOURCES accounts.cpp accounts.h CUT api_document.cpp api_document.h CUT gateway.cpp gateway.h
     gateway_answers.h CUT gateway_changes.cpp http_message.h metrics.cpp metrics.h openapi_text.h ${CMAKE_CURRENT_BINARY_DIR}/openapi_text.cpp
     plant_user.cpp plant_user.h problem.cpp problem.h repeats.cpp repeats.h request_rate.h
