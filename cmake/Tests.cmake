@@ -25,19 +25,28 @@ function(cohort_add_test name)
     math(EXPR ARG_TIMEOUT "10 * ${ARG_TIMEOUT}")
   endif()
   add_test(NAME ${name} COMMAND ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/${name})
-  if(ARG_LABEL MATCHES "^(unit|console)$")
-    add_dependencies(unit-tests ${name})
-  endif()
+  cohort_label_needs(${ARG_LABEL} ${name})
   if(COHORT_PLATFORM_TESTS AND ARG_LABEL STREQUAL "unit")
     list(APPEND ARG_LABEL platform)
-    add_dependencies(platform-tests ${name})
+    cohort_label_needs(platform ${name})
   endif()
   set_tests_properties(${name} PROPERTIES LABELS "${ARG_LABEL}" TIMEOUT ${ARG_TIMEOUT}
     ENVIRONMENT "QT_QPA_PLATFORM=offscreen;XDG_RUNTIME_DIR=${PROJECT_BINARY_DIR}/xdg")
 endfunction()
 
-# The tests with the label unit or console, which tests/sanitizers/run builds.
-add_custom_target(unit-tests)
+# Adds the targets in `ARGN` to LABEL-tests, which builds what the tests with that label run.
+function(cohort_label_needs label)
+  if(NOT TARGET ${label}-tests)
+    add_custom_target(${label}-tests)
+  endif()
+  add_dependencies(${label}-tests ${ARGN})
+endfunction()
+
+# Registers a placeholder for a test whose prerequisite is missing, so that tests/run lists it with `remedy`.
+function(cohort_skip_test name label remedy)
+  add_test(NAME ${name} COMMAND ${CMAKE_COMMAND} -E echo "skipped: ${name}: ${remedy}")
+  set_tests_properties(${name} PROPERTIES LABELS ${label} SKIP_REGULAR_EXPRESSION "^skipped")
+endfunction()
 
 # The sources that include their own moc file get it. moc needs none of their headers for it, and would take
 # longer to read these than the compiler to compile the test.

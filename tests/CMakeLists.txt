@@ -16,7 +16,6 @@ cohort_add_precompiled(window_test WITH_CODE Qt6::Widgets Qt6::Test cohort_test_
 
 # Each folder of tests has its own list. Those of the platform have its name as a second label: tests/run begins
 # with them.
-add_custom_target(platform-tests)
 set(COHORT_PLATFORM_TESTS ON)
 foreach(folder base config wire core task store net client client_adapters tools daemon sim)
   add_subdirectory(unit/${folder})
@@ -26,6 +25,22 @@ foreach(folder secs hsms gem deploy dispatch simulation services gateways statio
         sensor_codec sensors charts cli)
   add_subdirectory(unit/${folder})
 endforeach()
-foreach(folder soak console sim plant_sim scenarios tidy lab drills deploy fuzz bench peers package release guides setup lint usability)
+foreach(folder soak console sim plant_sim scenarios tidy lab drills deploy fuzz bench peers package release guides setup lint report usability)
   add_subdirectory(${folder})
 endforeach()
+
+# The programs that scripts and other plain add_test() commands run, by label.
+cohort_label_needs(bench cohort-bench cohort-dispatch-bench cohort-secs-bench)
+cohort_label_needs(examples typed-programs)
+cohort_label_needs(faults cohort-lab)
+cohort_label_needs(fuzz cohort-fuzz-replay)
+cohort_label_needs(lab cohort-lab cohort-drills)
+cohort_label_needs(peers cohort-plant-first cohort cohort-secs influxql_peer table_sample)
+cohort_label_needs(plants cohort-drills)
+cohort_label_needs(sim cohort-sim cohort-plant-sim)
+if(NOT COHORT_SANITIZE AND NOT COHORT_COVERAGE)
+  cohort_label_needs(extended host-programs typed-programs)
+  cohort_label_needs(hosts host-programs)
+  cohort_label_needs(package host-programs)
+  cohort_label_needs(release host-programs cohort-false-clock scheduling-log)
+endif()

@@ -67,8 +67,8 @@ Result<void> enter_own_network() {
   const gid_t group = getegid();
   const int spaces = user == 0 ? CLONE_NEWNET : CLONE_NEWNET | CLONE_NEWUSER;
   if (unshare(spaces) != 0) {
-    return make_error(Errc::kIo,
-                      fmt::format("cannot create a network namespace: {}", std::strerror(errno)));
+    return make_error(Errc::kIo, fmt::format("cannot create a network namespace: {}; run as root",
+                                             std::strerror(errno)));
   }
   const bool is_mapped =
       user == 0 || (write_file("/proc/self/setgroups", "deny") &&

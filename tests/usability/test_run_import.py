@@ -109,7 +109,7 @@ class RunImport(unittest.TestCase):
         self.plant.stop(["sensors-1"])
         self.assertEqual(until("site 2 replies", lambda: self.plant.ask("history", "runs", "--last", "10000")), runs)
 
-    @unittest.skipUnless(METAL_ETCH.is_file(), "the metal-etch data set is not available")
+    @unittest.skipUnless(METAL_ETCH.is_file(), "set COHORT_TEST_DATA to a folder with metal-etch (docs/testing.md)")
     def test_metal_etch_faults(self) -> None:
         self.history(f"import {shlex.quote(str(METAL_ETCH))} --station LAM --run-column Run_Name --step-column 'Step Number' --label-column Fault_Name "
                      f"--ignore-columns Time_Step {START}")
@@ -124,4 +124,4 @@ class RunImport(unittest.TestCase):
 
 if __name__ == "__main__":
     enter_own_network()
-    unittest.main(argv=sys.argv[:1])
+    unittest.main(argv=sys.argv[:1], verbosity=2)

@@ -151,7 +151,7 @@ class TstHeapTrim : public QObject {
 
   void largeMessages_lieInLargePages_alsoAfterATrim() {
     if (kHeapIsSanitized) QSKIP("the heap is the sanitizer's");
-    if (!has_large_pages()) QSKIP("this kernel gives no large pages");
+    if (!has_large_pages()) QSKIP("enable transparent huge pages in the kernel");
     keep_freed_memory();
     for (int turn = 0; turn < 2; ++turn) {
       const std::vector<Bytes> messages(2, Bytes(limits::kPayloadBytes, 1));

@@ -174,7 +174,7 @@ class TstMosquittoBroker : public QObject {
     std::thread([&] {
       if (use_private_hosts_file(file_in(folder, "hosts"))) outcome = attempt(options);
     }).join();
-    if (outcome.empty()) QSKIP("a private hosts file requires the right to mount");
+    if (outcome.empty()) QSKIP("cannot mount a private hosts file; run as root");
     QVERIFY2(outcome == "up", outcome.c_str());
   }
 };

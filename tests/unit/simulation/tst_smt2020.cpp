@@ -88,7 +88,7 @@ std::filesystem::path testbed() {
 }
 
 constexpr const char* kNoData =
-    "COHORT_TEST_DATA names no folder with smt2020: the testbed was not simulated";
+    "set COHORT_TEST_DATA to a folder with the SMT2020 data (docs/testing.md)";
 
 Result<Fab> read_testbed(const char* name) {
   const auto files = read_folder(testbed() / name);
