@@ -18,6 +18,7 @@ Result<MosquittoOptions> options_of(const MqttSettings& settings) {
   options.host = settings.host;
   options.port = settings.port;
   options.client_id = settings.client_id;
+  options.fallback_client_id = settings.fallback_client_id;
   options.user = settings.user;
   options.authority = settings.authority;
   options.certificate = settings.certificate;

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 #include <mosquitto.h>
+#include <mqtt_protocol.h>
 
 #include <condition_variable>
 #include <mutex>
@@ -27,6 +28,14 @@ const char* or_null(const std::string& text) {
   return text.empty() ? nullptr : text.c_str();
 }
 
+/// Returns true if the client ID may be the cause of a refusal. A broker that ties IDs to accounts
+/// reports a wrong ID as a failed login.
+bool may_concern_client_id(int connack) {
+  return connack == CONNACK_REFUSED_IDENTIFIER_REJECTED ||
+         connack == CONNACK_REFUSED_BAD_USERNAME_PASSWORD ||
+         connack == CONNACK_REFUSED_NOT_AUTHORIZED;
+}
+
 }  // namespace
 
 /// What the loop and the thread share. `client` is touched under the lock, except by the thread,
@@ -45,7 +54,11 @@ struct MosquittoBroker::Session : std::enable_shared_from_this<MosquittoBroker::
 
   void run() {
     while (!is_stopping()) {
-      const std::string why = connect_once();
+      // Always start with the preferred ID, because another plant may share the fallback ID.
+      uses_fallback = false;
+      std::string why = connect_once(options.client_id);
+      uses_fallback = may_concern_client_id(connack) && !options.fallback_client_id.empty();
+      if (uses_fallback) why = connect_once(options.fallback_client_id);
       if (is_stopping()) return;
       tell([why](const Handlers& to) { to.on_down(why); });
       std::unique_lock lock(mutex);
@@ -54,10 +67,10 @@ struct MosquittoBroker::Session : std::enable_shared_from_this<MosquittoBroker::
   }
 
   /// One connection, from its beginning to its end: returns why it ended.
-  std::string connect_once() {
-    Client own(mosquitto_new(options.client_id.c_str(), true, this));
+  std::string connect_once(const std::string& client_id) {
+    connack = CONNACK_ACCEPTED;
+    Client own(mosquitto_new(client_id.c_str(), true, this));
     if (!own) return "out of memory";
-    refusal.clear();
     tls_error.clear();
     int code = prepare(own.get());
     if (code == MOSQ_ERR_SUCCESS) {
@@ -68,13 +81,13 @@ struct MosquittoBroker::Session : std::enable_shared_from_this<MosquittoBroker::
       const std::scoped_lock lock(mutex);
       client = own.get();
     }
-    while (code == MOSQ_ERR_SUCCESS && refusal.empty() && !is_stopping()) {
+    while (code == MOSQ_ERR_SUCCESS && connack == CONNACK_ACCEPTED && !is_stopping()) {
       code = mosquitto_loop(own.get(), kTurn_ms, 1);
     }
     const std::scoped_lock lock(mutex);
     client = nullptr;
     connected = false;
-    if (!refusal.empty()) return refusal;
+    if (connack != CONNACK_ACCEPTED) return mosquitto_connack_string(connack);
     return tls_error.empty() ? mosquitto_strerror(code) : "TLS: " + tls_error;
   }
 
@@ -112,9 +125,14 @@ struct MosquittoBroker::Session : std::enable_shared_from_this<MosquittoBroker::
   }
 
   void on_connected(int code) {
-    if (code != 0) {
-      refusal = mosquitto_connack_string(code);
-      return;
+    connack = code;
+    if (connack != CONNACK_ACCEPTED) return;
+    if (uses_fallback) {
+      const std::string text = fmt::format("the broker refused the client ID {}; using {} instead",
+                                           options.client_id, options.fallback_client_id);
+      tell([text](const Handlers& to) {
+        if (to.on_notice) to.on_notice(text);
+      });
     }
     {
       const std::scoped_lock lock(mutex);
@@ -155,8 +173,10 @@ struct MosquittoBroker::Session : std::enable_shared_from_this<MosquittoBroker::
   net::Runtime& runtime;
   const MosquittoOptions options;
   const Handlers handlers;
-  bool closed = false;    ///< of the loop's thread
-  std::string refusal;    ///< of the session's thread, as the next one
+  bool closed = false;  ///< of the loop's thread
+  // Only the session's thread uses the next three fields.
+  int connack = CONNACK_ACCEPTED;  ///< The broker's reply to the latest attempt, if any.
+  bool uses_fallback = false;
   std::string tls_error;  ///< what the library has said of certificates
   std::mutex mutex;
   std::condition_variable wake;

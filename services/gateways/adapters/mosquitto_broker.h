@@ -17,6 +17,8 @@ struct MosquittoOptions {
   std::uint16_t port = 1883;
   /// The same for all members: each new connection ends the one before.
   std::string client_id;
+  /// The ID to try whenever the broker refuses `client_id`. Empty if there is none.
+  std::string fallback_client_id = {};
   std::string user = {};  ///< empty: none
   std::string password = {};
   std::filesystem::path authority = {};    ///< PEM; empty: no TLS

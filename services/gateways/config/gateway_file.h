@@ -38,6 +38,8 @@ struct MqttSettings {
   std::uint16_t port = 1883;
   std::string prefix;  ///< of all topics
   std::string client_id = {};
+  /// The ID that release 0.2 used. Empty if it equals `client_id`, or if the file sets an ID.
+  std::string fallback_client_id = {};
   std::string user = {};
   std::filesystem::path password_file = {};  ///< absolute, as the others
   std::filesystem::path authority = {};      ///< empty: no TLS

@@ -54,6 +54,8 @@ MqttSettings read_mqtt(config::TableReader& reader, const config::PlantFile& pla
                  kPrefixRule);
   }
   mqtt.client_id = read_client_id(reader, plant, mqtt.prefix);
+  const std::string legacy_id = "cohort-" + plant.plant.name;
+  if (!reader.has("client_id") && mqtt.client_id != legacy_id) mqtt.fallback_client_id = legacy_id;
   read_login(reader, plant, mqtt.user, mqtt.password_file);
   mqtt.authority = file_of(reader, "authority", plant);
   mqtt.certificate = file_of(reader, "certificate", plant);

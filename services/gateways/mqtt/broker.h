@@ -17,6 +17,8 @@ class Broker {
     std::function<void(const std::string& why)> on_down;  ///< or could not be reached
     std::function<void(const std::string& topic, const std::string& payload)> on_message;
     std::function<void()> on_confirmed;  ///< the oldest publication that is not confirmed yet
+    /// Optional receiver of messages for the log.
+    std::function<void(const std::string& text)> on_notice = {};
   };
   virtual ~Broker() = default;
 

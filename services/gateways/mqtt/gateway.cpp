@@ -105,7 +105,7 @@ Broker::Handlers MqttGateway::handlers() {
   return {
       [this] { on_up(); }, [this](const std::string& why) { on_down(why); },
       [this](const std::string& topic, const std::string& payload) { on_message(topic, payload); },
-      [this] { on_confirmed(); }};
+      [this] { on_confirmed(); }, [this](const std::string& text) { member_.log(text); }};
 }
 
 void MqttGateway::on_up() {

@@ -85,6 +85,17 @@ class TstGatewayFile : public QObject {
     QCOMPARE(ids.size(), std::size_t{4});
   }
 
+  void mqttFallbackId_isSetOnlyForADerivedIdWithAChecksum() {
+    const auto fallback = [](const std::string& keys) {
+      const auto gateways =
+          read(kPlant + "[gateways.mes]\nport = 7480\n[gateways.mqtt]\nhost = 'b'\n" + keys);
+      return gateways.value().mqtt->fallback_client_id;
+    };
+    QCOMPARE(fallback("prefix = 'a'"), std::string("cohort-small"));
+    QVERIFY(fallback("").empty());
+    QVERIFY(fallback("prefix = 'a'\nclient_id = 'mine'").empty());
+  }
+
   void notificationFormat_followsTheUrl_unlessItIsSet() {
     const std::string rule =
         kPlant + "[gateways.mes]\nport = 7480\n[[gateways.notification.rules]]\nname = 'r'\n";

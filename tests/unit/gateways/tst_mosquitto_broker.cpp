@@ -1,5 +1,6 @@
 // Goal: over TLS the gateway talks to a broker of the authority that it trusts alone, and says what
-// is wrong with another one. Method: mosquitto itself, with certificates that the test makes.
+// is wrong with another one. A refused client ID is replaced by the fallback ID.
+// Method: mosquitto itself, with certificates that the test makes.
 #include "services/gateways/adapters/mosquitto_broker.h"
 
 #include <arpa/inet.h>
@@ -31,10 +32,11 @@ std::string file_in(const QTemporaryDir& folder, const char* name) {
 /// A broker that speaks TLS only, and only with clients that its authority has signed.
 class TlsMosquitto {
  public:
-  explicit TlsMosquitto(const QTemporaryDir& folder, const char* address = "127.0.0.1")
+  explicit TlsMosquitto(const QTemporaryDir& folder, const char* address = "127.0.0.1",
+                        const char* settings = "")
       : port_(test::free_port()) {
     std::ofstream(file_in(folder, "broker.conf"))
-        << "listener " << port_ << " " << address
+        << settings << "listener " << port_ << " " << address
         << "\nallow_anonymous true\nrequire_certificate true\n"
         << "user root\n"  // else it gives up its rights before it has read the files
         << "cafile " << file_in(folder, "authority.pem") << "\ncertfile "
@@ -61,12 +63,14 @@ class TlsMosquitto {
   QProcess process_;
 };
 
-/// What came of the first attempt to connect: "up", or why not.
+/// What came of the first attempt to connect: "up", or why not. Notices come first.
 std::string attempt(const MosquittoOptions& options) {
   net::Runtime runtime;
   MosquittoBroker broker(runtime, options);
   std::string outcome;
   Broker::Handlers handlers;
+  std::string notices;
+  handlers.on_notice = [&](const std::string& text) { notices += text + "\n"; };
   handlers.on_up = [&] { outcome = "up"; };
   handlers.on_down = [&](const std::string& why) { outcome = why; };
   handlers.on_confirmed = [] {};
@@ -77,7 +81,7 @@ std::string attempt(const MosquittoOptions& options) {
     runtime.context().poll();
     return !outcome.empty();
   };
-  return QTest::qWaitFor(ended, kPatience_ms) ? outcome : "nothing";
+  return QTest::qWaitFor(ended, kPatience_ms) ? notices + outcome : "nothing";
 }
 
 /// A port on 127.0.0.3 that ignores connection attempts, because its accept queue is full.
@@ -152,6 +156,28 @@ class TstMosquittoBroker : public QObject {
     QVERIFY2(nameless != "up" && !nameless.empty(), nameless.c_str());
     qInfo("untrusted: %s; for another name: %s; without its own: %s", untrusted.c_str(),
           misnamed.c_str(), nameless.c_str());
+  }
+
+  void fallbackClientId_isUsedOnlyAfterARefusal() {
+    QTemporaryDir folder;
+    net::Authority("the plant").write(folder.path().toStdString(), 1, "IP:127.0.0.1");
+    const TlsMosquitto broker(folder, "127.0.0.1", "clientid_prefixes good\n");
+    const auto connect_as = [&](const char* id, const char* fallback) {
+      return QString::fromStdString(attempt({.host = "127.0.0.1",
+                                             .port = broker.port(),
+                                             .client_id = id,
+                                             .fallback_client_id = fallback,
+                                             .authority = file_in(folder, "authority.pem"),
+                                             .certificate = file_in(folder, "site-1.pem"),
+                                             .key = file_in(folder, "site-1.key"),
+                                             .will_topic = "test/status",
+                                             .will = "gone"}));
+    };
+    QCOMPARE(connect_as("bad", "good"),
+             "the broker refused the client ID bad; using good instead\nup");
+    QCOMPARE(connect_as("good-1", "good-2"), "up");
+    QVERIFY(connect_as("bad", "").startsWith("Connection Refused"));
+    QVERIFY(connect_as("bad-1", "bad-2").startsWith("Connection Refused"));
   }
 
   void brokerWithSeveralAddresses_isReachedAtTheLast_andVerifiedByName() {
