@@ -20,6 +20,7 @@ std::string real_text(double value) {
 
 std::string csv_text(const std::string& cell, CsvOptions options) {
   std::string text = options.raw ? cell : guard_formula(cell);
+  if (options.guarded_cells != nullptr && text.size() != cell.size()) ++*options.guarded_cells;
   // Readers trim the spaces around an unquoted field.
   const bool needs_quotes = options.quote_all_text || text.starts_with(' ') ||
                             text.ends_with(' ') ||

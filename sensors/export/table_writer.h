@@ -36,6 +36,8 @@ struct CsvOptions {
   bool raw = false;              ///< Disables guard_formula() for headings and text cells.
   bool byte_order_mark = false;  ///< Makes Excel read the file as UTF-8.
   bool quote_all_text = false;   ///< Quotes text even where CSV does not require it.
+  /// Optional counter of the cells that guard_formula() changes. Must outlive the writer.
+  std::int64_t* guarded_cells = nullptr;
 };
 
 /// Formats one CSV line of text cells, including the line ending.

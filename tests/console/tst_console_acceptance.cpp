@@ -8,6 +8,7 @@
 #include <QPushButton>
 #include <QScrollBar>
 #include <QTest>
+#include <QToolTip>
 #include <array>
 
 #include "console/made_plant.h"
@@ -203,6 +204,8 @@ class TstConsoleAcceptance : public QObject {
                                    QItemSelectionModel::Select | QItemSelectionModel::Rows);
     QTest::keyClick(&table, Qt::Key_C, Qt::ControlModifier);
     QCOMPARE(QApplication::clipboard()->text(), QStringLiteral("name\tname\n'=1+1 =2\t-5\n"));
+    QVERIFY(QToolTip::text().contains(QStringLiteral("apostrophe to 1 cell ")));
+    QToolTip::hideText();
   }
 
   void runningJob_showsCoordinatorAndBackups() {

@@ -6,6 +6,7 @@
 #include <QApplication>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMessageBox>
 #include <QTemporaryDir>
 #include <QTest>
 #include <algorithm>
@@ -25,8 +26,9 @@ using namespace cohort::console::fixture;
 namespace {
 
 struct HistoryBench {
-  explicit HistoryBench(int readings = 3'000)
-      : source(plantWithReadings(readings)),
+  explicit HistoryBench(int readings = 3'000) : HistoryBench(plantWithReadings(readings)) {}
+  explicit HistoryBench(const QList<PlantEvent>& events)
+      : source(events),
         window(&source, &preferences, false, [this] { return source.nowMs(); }),
         page(qobject_cast<HistoryPage*>(window.page(QStringLiteral("history")))),
         trends(page->findChild<TrendView*>()) {
@@ -161,6 +163,7 @@ class TstConsoleHistory : public QObject {
     const QString all = folder.filePath(QStringLiteral("all.csv"));
     bench.page->exportTo(all, false);
     QTRY_COMPARE(contents(all).count('\n'), 3'001);
+    QVERIFY(bench.page->findChild<QMessageBox*>() == nullptr);
     const QString drawn = folder.filePath(QStringLiteral("drawn.jsonl"));
     bench.page->exportTo(drawn, true);
     QVERIFY(contents(drawn).startsWith("{\"sensor\":\"Ma.flow\""));
@@ -172,6 +175,17 @@ class TstConsoleHistory : public QObject {
     QVERIFY(std::any_of(labels.cbegin(), labels.cend(), [](const QLabel* label) {
       return label->text().startsWith(QStringLiteral("Could not write"));
     }));
+  }
+
+  void export_withGuardedCells_reportsTheirNumber() {
+    SensorInfo sensor = sensorNamed("Ma.flow");
+    sensor.quantity = QStringLiteral("+5V");
+    HistoryBench bench(plantWithReadings(30) << heardAt(3'000, SensorCatalogue{{sensor}}));
+    const QTemporaryDir folder;
+    bench.page->exportTo(folder.filePath(QStringLiteral("all.csv")), false);
+    QTRY_VERIFY(bench.page->findChild<QMessageBox*>() != nullptr);
+    const QString note = bench.page->findChild<QMessageBox*>()->informativeText();
+    QVERIFY2(note.contains(QStringLiteral("apostrophe to 30 cells")), qPrintable(note));
   }
 
   void overlayExport_containsBothRuns() {

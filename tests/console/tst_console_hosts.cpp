@@ -266,7 +266,9 @@ class TstConsoleHosts : public QObject {
   void auditCsv_escapesFormulas() {
     AuditRow row = auditRow(1, 10, "anna");
     row.reason = QStringLiteral("=HYPERLINK(\"x\"),\n2");
-    const QByteArray file = auditCsv(PlantState{}, {row});
+    std::int64_t guardedCells = 0;
+    const QByteArray file = auditCsv(PlantState{}, {row}, &guardedCells);
+    QCOMPARE(guardedCells, 1);
     QVERIFY(file.contains("\"'=HYPERLINK(\"\"x\"\"),\n2\""));
     QVERIFY(file.contains("\"Hold lot A-007\""));
   }
@@ -360,10 +362,12 @@ class TstConsoleHosts : public QObject {
     row.reason = QStringLiteral("\"><img src=x>");
     evidence.commands = {row};
     SensorInfo sensor;
-    sensor.name = QStringLiteral("a<b>");
+    sensor.name = QStringLiteral("-a<b>");
     evidence.plots = {
         {sensor, {{subject->atMs * kNsPerMs, 1}, {subject->atMs * kNsPerMs + 1, 2}}, {}}};
-    const QByteArray page = evidenceHtml(evidence);
+    std::int64_t guardedCells = 0;
+    const QByteArray page = evidenceHtml(evidence, &guardedCells);
+    QCOMPARE(guardedCells, 1);
     QVERIFY(page.contains("gamma") && page.contains("<svg") && page.contains("&lt;script&gt;"));
     QVERIFY(!page.contains("<script") && !page.contains("<img") && !page.contains("a<b>"));
   }

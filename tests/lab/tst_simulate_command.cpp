@@ -189,6 +189,13 @@ class TstSimulateCommand : public QObject {
     QVERIFY(text_of(out + "/groups.csv").contains(",'=2+5,"));
     QCOMPARE(simulate({"--sheets", sheets, "--tables", out, "--raw"}).status, 0);
     QVERIFY(text_of(out + "/groups.csv").contains(",=2+5,"));
+    for (QStringList words : {QStringList(), QStringList{"--capacity"}}) {
+      words += QStringList{"--sheets", sheets, "--tables", out};
+      const ProcessResult guarded = simulate(words);
+      QVERIFY(guarded.json()["guarded_cells"].toInt() > 0 && guarded.errors.contains("--raw"));
+      const ProcessResult raw = simulate(words << "--raw");
+      QVERIFY(raw.json()["guarded_cells"].toInt(-1) == 0 && !raw.errors.contains("--raw"));
+    }
   }
 
   void optionsWithoutEffect_warn_andFailWithStrict() {

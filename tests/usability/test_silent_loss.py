@@ -63,8 +63,10 @@ class SilentLossTest(unittest.TestCase):
         self.assertEqual(self.cohort(f"history aggregate {' '.join(names[:130])} {RANGE}").count("Rig.c"), 130)
         self.assertIn("the maximum is 64", self.cohort(f"history interval {' '.join(names[:65])} {RANGE}", 1))
         self.assertIn("the first 1 of 2 readings", self.cohort(f"history interval Rig.c0 Rig.c1 --limit 1 {RANGE}"))
-        for option, cell in (("", ",'+5V"), ("--raw", ",+5V")):
-            self.cohort(f"history export out.csv Rig.c0 {RANGE} {option}")
+        for option, cell, guarded in (("", ",'+5V", 1), ("--raw", ",+5V", 0)):
+            export = f"history export out.csv Rig.c0 {RANGE} {option}"
+            self.assertEqual(self.cohort(f"--strict {export}").count("apostrophe to 1 cell "), guarded)
+            self.assertRegex(self.cohort(f"--json {export}"), rf'"guarded_cells": ?{guarded}\b')
             self.assertIn(cell, (self.folder / "out.csv").read_text())
 
         self.plant.start_stations(["Furnace1"])

@@ -146,6 +146,8 @@ task::Task<Result<RunExport>> readRunExport(Past past, RunExportQuery query) {
                          "some of the runs were not found; use 'cohort history export'");
   }
   options.format = *format;
+  std::int64_t guardedCells = 0;
+  options.csv.guarded_cells = &guardedCells;
   if (query.layout == RunExportQuery::Layout::kWide)
     options.layout = run_review::ExportLayout::kWide;
   if (query.layout == RunExportQuery::Layout::kStatistics)
@@ -157,7 +159,7 @@ task::Task<Result<RunExport>> readRunExport(Past past, RunExportQuery query) {
   };
   const auto rows = co_await run_review::export_runs(past.store, options, &out);
   if (!rows) co_return std::unexpected(rows.error());
-  co_return RunExport{QByteArray::fromStdString(std::move(out).str())};
+  co_return RunExport{QByteArray::fromStdString(std::move(out).str()), guardedCells};
 }
 
 task::Task<Result<LotRuns>> readLotRuns(Past past, LotRunsQuery query) {

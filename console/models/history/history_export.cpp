@@ -38,7 +38,7 @@ QString HistoryFile::begin(const QString& name, Table table) {
   if (jobs_)
     columns.insert(columns.end(),
                    {{"run", Type::kText}, {"lot", Type::kText}, {"seconds", Type::kReal}});
-  writer_ = table::open_writer(*format, text_, columns);
+  writer_ = table::open_writer(*format, text_, columns, {.guarded_cells = &guardedCells_});
   return {};
 }
 

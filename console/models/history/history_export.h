@@ -40,6 +40,8 @@ class HistoryFile {
   bool flush();
   /// Call once, and last. Returns the same.
   bool finish();
+  /// Counts the cells that were guarded against evaluation as formulas.
+  std::int64_t guardedCells() const { return guardedCells_; }
 
  private:
   /// Writes a row, adding the run columns if there are any.
@@ -48,6 +50,7 @@ class HistoryFile {
   std::optional<QHash<QString, QList<LaneMark>>> jobs_;
   std::string run_;
   qint64 originNs_ = 0;
+  std::int64_t guardedCells_ = 0;
   QIODevice& to_;
   std::ostringstream text_;
   std::unique_ptr<table::Writer> writer_;

@@ -75,6 +75,7 @@ struct RunExportQuery {
 };
 struct RunExport {
   QByteArray contents;
+  qint64 guardedCells = 0;  ///< Number of cells guarded against evaluation as formulas.
 };
 
 struct LotRunsQuery {

@@ -65,7 +65,8 @@ struct Evidence {
 
 /// Renders the report as HTML5 without scripts or external resources. Escapes all text that comes
 /// from the plant or from users.
-QByteArray evidenceHtml(const Evidence& evidence);
+/// Adds the number of CSV cells guarded against formulas to `guardedCells` if it is not null.
+QByteArray evidenceHtml(const Evidence& evidence, std::int64_t* guardedCells = nullptr);
 /// Returns a file name such as "evidence-2026-12-22-042559-gamma-is-down.html".
 QString evidenceFileName(const EvidenceSubject& subject);
 

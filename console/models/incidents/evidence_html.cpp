@@ -186,7 +186,7 @@ QString plantOf(const Evidence& evidence) {
   return text + shown(stationColumns(), stationRows(plant), tr("No station data."));
 }
 
-QString readingsOf(const Evidence& evidence) {
+QString readingsOf(const Evidence& evidence, std::int64_t* guardedCells) {
   const qint64 atNs = evidence.subject.atMs * kNsPerMs;
   const TimeSpan span{atNs - kEvidenceMarginMs * kNsPerMs, atNs + kEvidenceMarginMs * kNsPerMs};
   QString text = heading(tr("Readings from 5 minutes before to 5 minutes after the incident"));
@@ -205,7 +205,7 @@ QString readingsOf(const Evidence& evidence) {
     text += evidencePicture(plot, span, evidence.subject.atMs, evidence.zone);
     text += QStringLiteral("<details><summary>%1</summary><pre>%2</pre></details>\n")
                 .arg(tr("%1 readings as CSV").arg(plot.samples.size()).toHtmlEscaped(),
-                     QString::fromUtf8(evidenceReadings(plot)).toHtmlEscaped());
+                     QString::fromUtf8(evidenceReadings(plot, guardedCells)).toHtmlEscaped());
   }
   return text;
 }
@@ -240,10 +240,11 @@ QString lotHistoryOf(const Evidence& evidence) {
   return text;
 }
 
-QString reportBodyOf(const Evidence& evidence) {
+QString reportBodyOf(const Evidence& evidence, std::int64_t* guardedCells) {
   if (evidence.subject.isIncident) {
     return beginningOf(evidence) + lotHistoryOf(evidence) + alarmsOf(evidence) +
-           commandsOf(evidence) + readingsOf(evidence) + plantOf(evidence) + newsOf(evidence);
+           commandsOf(evidence) + readingsOf(evidence, guardedCells) + plantOf(evidence) +
+           newsOf(evidence);
   }
   QString text;
   for (const QString& fact : evidence.subject.facts) text += line(fact);
@@ -252,14 +253,15 @@ QString reportBodyOf(const Evidence& evidence) {
 
 }  // namespace
 
-QByteArray evidenceHtml(const Evidence& evidence) {
+QByteArray evidenceHtml(const Evidence& evidence, std::int64_t* guardedCells) {
   const QString head =
       QStringLiteral(
           "<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">"
           "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src "
           "'unsafe-inline'\"><title>%1</title><style>%2</style></head><body>\n")
           .arg(evidence.subject.title.toHtmlEscaped(), QLatin1String(kStyle));
-  return (head + headOf(evidence) + reportBodyOf(evidence) + QStringLiteral("</body></html>\n"))
+  return (head + headOf(evidence) + reportBodyOf(evidence, guardedCells) +
+          QStringLiteral("</body></html>\n"))
       .toUtf8();
 }
 

@@ -90,14 +90,16 @@ QString evidencePicture(const EvidencePlot& plot, const TimeSpan& span, qint64 a
   return text + QStringLiteral("<path d=\"%1\"/></svg>").arg(path);
 }
 
-QByteArray evidenceReadings(const EvidencePlot& plot) {
+QByteArray evidenceReadings(const EvidencePlot& plot, std::int64_t* guardedCells) {
   QByteArray text = csvLine(
-      {QStringLiteral("time"), plot.sensor.name, QStringLiteral("error"), QStringLiteral("unit")});
+      {QStringLiteral("time"), plot.sensor.name, QStringLiteral("error"), QStringLiteral("unit")},
+      guardedCells);
   for (const Sample& one : plot.samples) {
     const QString time =
         QDateTime::fromMSecsSinceEpoch(one.atNs / kNsPerMs, Qt::UTC).toString(Qt::ISODateWithMs);
     text += time.toLatin1() + ',' + (one.usable() ? QByteArray::number(one.value, 'g', 12) : "") +
-            ',' + QByteArray::number(one.error, 'g', 6) + ',' + csvLine({plot.sensor.unit});
+            ',' + QByteArray::number(one.error, 'g', 6) + ',' +
+            csvLine({plot.sensor.unit}, guardedCells);
   }
   return text;
 }

@@ -7,7 +7,7 @@ namespace cohort::console {
 
 /// Renders an SVG plot with a marker at `atMs`. Requires: at least one usable sample in `span`.
 QString evidencePicture(const EvidencePlot& plot, const TimeSpan& span, qint64 atMs, Zone zone);
-/// Formats the time, value and error of each reading as CSV.
-QByteArray evidenceReadings(const EvidencePlot& plot);
+/// Formats the time, value and error of each reading as CSV. See auditCsv() for `guardedCells`.
+QByteArray evidenceReadings(const EvidencePlot& plot, std::int64_t* guardedCells);
 
 }  // namespace cohort::console

@@ -269,13 +269,15 @@ TimedFilter timedFilter(const QString& text, qint64 nowMs, Zone zone) {
   return filter;
 }
 
-QByteArray csvLine(const QStringList& cells) {
+QByteArray csvLine(const QStringList& cells, std::int64_t* guardedCells) {
   std::vector<std::string> texts;
   for (const QString& cell : cells) texts.push_back(cell.toStdString());
-  return QByteArray::fromStdString(table::csv_line(texts, {.quote_all_text = true}));
+  return QByteArray::fromStdString(
+      table::csv_line(texts, {.quote_all_text = true, .guarded_cells = guardedCells}));
 }
 
-QByteArray auditCsv(const PlantState& state, const QList<AuditRow>& rows) {
+QByteArray auditCsv(const PlantState& state, const QList<AuditRow>& rows,
+                    std::int64_t* guardedCells) {
   QByteArray text =
       csvLine({QStringLiteral("number"), QStringLiteral("time"), QStringLiteral("by"),
                QStringLiteral("act"), QStringLiteral("service"), QStringLiteral("command"),
@@ -284,9 +286,10 @@ QByteArray auditCsv(const PlantState& state, const QList<AuditRow>& rows) {
   for (const AuditRow& row : rows) {
     const QString time =
         QDateTime::fromMSecsSinceEpoch(row.atMs, Qt::UTC).toString(Qt::ISODateWithMs);
-    text += csvLine({QString::number(row.number), time, row.who, auditActionText(state, row),
-                     row.service, row.command, row.what, row.reason, auditChanges(row),
-                     auditOutcome(row), row.seen});
+    text += csvLine(
+        {QString::number(row.number), time, row.who, auditActionText(state, row), row.service,
+         row.command, row.what, row.reason, auditChanges(row), auditOutcome(row), row.seen},
+        guardedCells);
   }
   return text;
 }

@@ -54,9 +54,10 @@ struct TimedFilter {
 TimedFilter timedFilter(const QString& text, qint64 nowMs, Zone zone);
 
 /// Formats the rows as CSV (RFC 4180) with a header. Escapes cells that a spreadsheet would
-/// evaluate as formulas.
-QByteArray auditCsv(const PlantState& state, const QList<AuditRow>& rows);
+/// evaluate as formulas, and adds their number to `guardedCells` if it is not null.
+QByteArray auditCsv(const PlantState& state, const QList<AuditRow>& rows,
+                    std::int64_t* guardedCells = nullptr);
 /// Formats one CSV line, escaping cells in the same way as auditCsv().
-QByteArray csvLine(const QStringList& cells);
+QByteArray csvLine(const QStringList& cells, std::int64_t* guardedCells = nullptr);
 
 }  // namespace cohort::console

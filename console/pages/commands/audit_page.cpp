@@ -104,16 +104,18 @@ void AuditPage::show() {
                                          : tr("No commands yet."));
 }
 
-QString AuditPage::exportTo(const QString& path) const {
+void AuditPage::exportTo(const QString& path) {
   const QList<AuditRow> all = rowsInTimeRange();
   QList<AuditRow> shown;
   for (const QList<AuditRow>& group : groupAuditRows(all)) {
     if (rows_.rowOf(QString::number(group.first().number)) >= 0) shown.append(group);
   }
   QSaveFile file(path);
-  const bool written =
-      file.open(QIODevice::WriteOnly) && file.write(auditCsv(state(), shown)) >= 0 && file.commit();
-  return written ? QString() : file.errorString();
+  std::int64_t guardedCells = 0;
+  const bool written = file.open(QIODevice::WriteOnly) &&
+                       file.write(auditCsv(state(), shown, &guardedCells)) >= 0 && file.commit();
+  showWritten(this, tr("Audit trail"), path, written ? QString() : file.errorString(),
+              guardedCells);
 }
 
 void AuditPage::exportAs() {
@@ -121,9 +123,7 @@ void AuditPage::exportAs() {
                                  tr("CSV (*.csv)"));
   dialog->setAttribute(Qt::WA_DeleteOnClose);
   dialog->setAcceptMode(QFileDialog::AcceptSave);
-  connect(dialog, &QFileDialog::fileSelected, this, [this](const QString& path) {
-    showWritten(this, tr("Audit trail"), path, exportTo(path));
-  });
+  connect(dialog, &QFileDialog::fileSelected, this, &AuditPage::exportTo);
   dialog->open();
 }
 

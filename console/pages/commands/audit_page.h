@@ -17,8 +17,8 @@ class AuditPage : public Page {
   void focusMain() override;
   QList<Binding> keys() override;
   void take(const HistoryAnswer& answer);
-  /// Exports the filtered rows. Returns an error message, or an empty string on success.
-  QString exportTo(const QString& path) const;
+  /// Exports the filtered rows and shows the result.
+  void exportTo(const QString& path);
 
  signals:
   void asked(const HistoryQuestion& question);

@@ -6,12 +6,14 @@
 #include <QKeyEvent>
 #include <QPainter>
 #include <QScrollBar>
+#include <QToolTip>
 #include <algorithm>
 
 #include "console/models/common/sorted_index_model.h"
 #include "console/pages/common/cell_delegate.h"
 #include "console/pages/common/column_layout.h"
 #include "console/pages/common/column_widths.h"
+#include "console/pages/common/page.h"
 #include "console/pages/common/table_header.h"
 #include "console/pages/style/theme.h"
 #include "sensors/export/formula_guard.h"
@@ -21,12 +23,15 @@ namespace cohort::console {
 namespace {
 
 /// Formats a row so that a spreadsheet pastes each text into one cell and computes none.
-QString clipboardLine(QStringList cells) {
+QString clipboardLine(QStringList cells, qint64& guardedCells) {
   for (QString& cell : cells) {
     cell = cell.simplified();
     bool isNumber = false;
     cell.toDouble(&isNumber);
-    if (!isNumber) cell = QString::fromStdString(table::guard_formula(cell.toStdString()));
+    if (isNumber) continue;
+    const QString guarded = QString::fromStdString(table::guard_formula(cell.toStdString()));
+    if (guarded.size() > cell.size()) ++guardedCells;
+    cell = guarded;
   }
   return cells.join(QLatin1Char('\t')) + QLatin1Char('\n');
 }
@@ -296,13 +301,17 @@ void DataTable::keyPressEvent(QKeyEvent* event) {
 void DataTable::copySelection() const {
   QStringList titles;
   for (const Column& column : model_->columns()) titles.append(column.title);
-  QString text = clipboardLine(titles);
+  qint64 guardedCells = 0;
+  QString text = clipboardLine(titles, guardedCells);
   QModelIndexList selected = selectionModel()->selectedRows();
   std::sort(selected.begin(), selected.end());
   for (const QModelIndex& index : selected) {
-    text += clipboardLine(model_->textsAt(index.row()));
+    text += clipboardLine(model_->textsAt(index.row()), guardedCells);
   }
   QApplication::clipboard()->setText(text);
+  if (guardedCells > 0) {
+    QToolTip::showText(mapToGlobal(rect().center()), guardedCellsText(guardedCells), viewport());
+  }
 }
 
 }  // namespace cohort::console

@@ -244,12 +244,19 @@ void fixWidth(QPushButton* button, const QStringList& texts) {
   button->setFixedWidth(width);
 }
 
-void showWritten(QWidget* window, const QString& title, const QString& path, const QString& fault) {
+QString guardedCellsText(qint64 count) {
+  return tr("Added a leading apostrophe to %1 that a spreadsheet would treat as a formula.")
+      .arg(count == 1 ? tr("1 cell") : tr("%1 cells").arg(count));
+}
+
+void showWritten(QWidget* window, const QString& title, const QString& path, const QString& fault,
+                 qint64 guardedCells) {
   const bool written = fault.isEmpty();
   auto* box = new QMessageBox(
       written ? QMessageBox::Information : QMessageBox::Warning, title,
       written ? tr("Saved to %1").arg(path) : tr("Cannot write %1: %2").arg(path, fault),
       QMessageBox::Close, window);
+  if (written && guardedCells > 0) box->setInformativeText(guardedCellsText(guardedCells));
   box->setTextFormat(Qt::PlainText);
   box->setAttribute(Qt::WA_DeleteOnClose);
   box->open();

@@ -128,8 +128,12 @@ class Page : public QWidget {
 /// Gives the button the width of the longest of the texts that it will have.
 void fixWidth(QPushButton* button, const QStringList& texts);
 
-/// A box that says that the file is written, or why not. `fault`: empty if it is.
-void showWritten(QWidget* window, const QString& title, const QString& path, const QString& fault);
+/// Returns the note that `count` cells were guarded against evaluation as formulas.
+QString guardedCellsText(qint64 count);
+
+/// Shows the result of an export in a message box. `fault` is empty if the file was written.
+void showWritten(QWidget* window, const QString& title, const QString& path, const QString& fault,
+                 qint64 guardedCells = 0);
 
 /// Reserves the space of a hidden button, so that its neighbours do not move under the pointer.
 void keepSpaceWhenHidden(QPushButton* button, bool keepsSpace);

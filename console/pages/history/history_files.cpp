@@ -108,7 +108,10 @@ void HistoryPage::endExport(const QString& fault, qint64 readings) {
   const bool saved = fault.isEmpty() && exporting_->table.finish() && file.commit();
   const QString path = file.fileName();
   const QString why = fault.isEmpty() ? file.errorString() : fault;
+  const qint64 guardedCells = exporting_->table.guardedCells();
   exporting_.reset();
+  // The status line is too short for the note.
+  if (saved && guardedCells > 0) showWritten(this, tr("Export"), path, {}, guardedCells);
   say(!saved         ? tr("Could not write %1: %2").arg(path, why)
       : readings > 0 ? tr("Wrote %1 readings to %2").arg(readings).arg(path)
                      : tr("Wrote %1").arg(path));

@@ -182,13 +182,15 @@ void RunWindow::saveExport(const QString& path, const HistoryAnswer& answer) {
   export_->setEnabled(true);
   setWindowTitle(tr("Compare runs"));
   QString error = answer.fault;
+  qint64 guardedCells = 0;
   if (const auto* const exported = std::get_if<RunExport>(&answer.body)) {
     QSaveFile file(path);
     const bool saved =
         file.open(QIODevice::WriteOnly) && file.write(exported->contents) >= 0 && file.commit();
     if (!saved) error = file.errorString();
+    guardedCells = exported->guardedCells;
   }
-  showWritten(this, tr("Export"), path, error);
+  showWritten(this, tr("Export"), path, error, guardedCells);
 }
 
 }  // namespace cohort::console

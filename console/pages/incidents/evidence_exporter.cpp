@@ -97,9 +97,11 @@ void EvidenceExporter::offer(const Evidence& evidence) {
 void EvidenceExporter::write(const Evidence& evidence) {
   if (path_.isEmpty()) return;
   QSaveFile file(path_);
-  const bool written =
-      file.open(QIODevice::WriteOnly) && file.write(evidenceHtml(evidence)) >= 0 && file.commit();
-  showWritten(window_, tr("Evidence"), path_, written ? QString() : file.errorString());
+  std::int64_t guardedCells = 0;
+  const bool written = file.open(QIODevice::WriteOnly) &&
+                       file.write(evidenceHtml(evidence, &guardedCells)) >= 0 && file.commit();
+  showWritten(window_, tr("Evidence"), path_, written ? QString() : file.errorString(),
+              guardedCells);
   path_.clear();
 }
 

@@ -4,6 +4,7 @@
 #include "sensors/export/table_writer.h"
 #include "services/cli/arguments.h"
 #include "services/cli/commands.h"
+#include "services/cli/guard_note.h"
 #include "services/cli/history/history_client.h"
 #include "services/cli/history/run_selection.h"
 #include "services/cli/option_rules.h"
@@ -104,8 +105,6 @@ struct ExportCommandOptions : HistoryOptions {
   RunSelection selection;
   bool wide = false;
   bool statistics = false;
-
-  table::CsvOptions csv() const { return {.raw = raw, .byte_order_mark = is_for_excel}; }
 };
 using ExportOptionsPointer = std::shared_ptr<ExportCommandOptions>;
 
@@ -125,15 +124,15 @@ Result<void> check_export_options(const ExportCommandOptions& options) {
 }
 
 task::Task<Result<std::int64_t>> write_time_range(Context context, ExportOptionsPointer options,
-                                                  table::Format format, std::ostream* out) {
+                                                  table::Format format, table::CsvOptions csv,
+                                                  std::ostream* out) {
   const auto question = question_of(*options);
   if (!question) co_return std::unexpected(question.error());
   const auto sensors = co_await sensors_of(context, options);
   if (!sensors) co_return std::unexpected(sensors.error());
   const bool exports_readings = question->functions.empty();
   const auto writer = table::open_writer(
-      format, *out, exports_readings ? table::reading_columns() : columns_of(*question),
-      options->csv());
+      format, *out, exports_readings ? table::reading_columns() : columns_of(*question), csv);
   const TimeRange range{question->from, question->to};
   std::int64_t rows = 0;
   for (const std::string& sensor : *sensors) {
@@ -157,7 +156,8 @@ task::Task<Result<std::int64_t>> write_time_range(Context context, ExportOptions
 }
 
 task::Task<Result<std::int64_t>> write_runs(Context context, ExportOptionsPointer options,
-                                            table::Format format, std::ostream* out) {
+                                            table::Format format, table::CsvOptions csv,
+                                            std::ostream* out) {
   using enum services::run_review::ExportLayout;
   if (context.archive != nullptr && options->statistics) {
     co_return make_error(Errc::kInvalidArgument, "--statistics does not support --archive");
@@ -175,8 +175,8 @@ task::Task<Result<std::int64_t>> write_runs(Context context, ExportOptionsPointe
     return Result<void>();
   };
   const auto layout = options->statistics ? kStatistics : options->wide ? kWide : kLong;
-  const services::run_review::ExportOptions request{found->runs, options->sensors, layout,
-                                                    format,      options->csv(),   on_progress};
+  const services::run_review::ExportOptions request{found->runs, options->sensors, layout, format,
+                                                    csv,         on_progress};
   const auto rows = co_await services::run_review::export_runs(store_of(context), request, out);
   if (rows && *rows == 0) context.printer->problem("the selected runs have no readings");
   co_return rows;
@@ -194,15 +194,20 @@ task::Task<Exit> export_history(Context context, ExportOptionsPointer options) {
     context.printer->problem(file.error().text);
     co_return Exit::kRefused;
   }
+  std::int64_t guarded_cells = 0;
+  const table::CsvOptions csv{.raw = options->raw,
+                              .byte_order_mark = options->is_for_excel,
+                              .guarded_cells = &guarded_cells};
   const auto write = options->selection.is_empty() ? write_time_range : write_runs;
-  const Result<std::int64_t> rows = co_await write(context, options, *format, &file->stream());
+  const Result<std::int64_t> rows = co_await write(context, options, *format, csv, &file->stream());
   if (!rows) co_return failed(context, rows.error(), false);
   if (const Result<void> closed = file->commit(); !closed) {
     context.printer->problem(closed.error().text);
     co_return Exit::kRefused;
   }
+  report_guarded_cells(*context.printer, guarded_cells);
   wire::Message done;
-  done.set("file", options->file).set("rows", *rows);
+  done.set("file", options->file).set("rows", *rows).set("guarded_cells", guarded_cells);
   context.line(context.json ? done.to_json()
                             : count_text(*rows, "row", "rows") + " written to " + options->file);
   co_return Exit::kOk;

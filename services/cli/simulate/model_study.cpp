@@ -6,6 +6,7 @@
 #include <atomic>
 #include <csignal>
 
+#include "services/cli/guard_note.h"
 #include "services/cli/simulate/outcome_json.h"
 #include "services/cli/simulate/outcome_text.h"
 #include "services/cli/simulate/progress_line.h"
@@ -176,6 +177,11 @@ Result<Study> run_study(const StudyPlan& plan, std::size_t max_candidates, Progr
   return study;
 }
 
+/// Returns `count` if the command writes CSV files.
+std::optional<std::int64_t> if_csv(const SimulateOptions& options, std::int64_t count) {
+  return options.files.tables.empty() ? std::nullopt : std::optional(count);
+}
+
 Result<void> run_and_report(StudyPlan plan, const SimulateOptions& options,
                             const std::filesystem::path& config, bool as_json, Printer& printer) {
   std::signal(SIGINT, interrupt);
@@ -196,25 +202,24 @@ Result<void> run_and_report(StudyPlan plan, const SimulateOptions& options,
   if (study->outcomes.empty()) {
     return make_error(Errc::kRefused, "interrupted before a run was complete: no results");
   }
-  if (as_json) {
-    printer.line(study_json(*study, options.scraps));
-  } else {
-    print_study(plan.header.title, *study, options.all_groups, printer);
-  }
+  if (!as_json) print_study(plan.header.title, *study, options.all_groups, printer);
   constexpr const char* kPartial = "interrupted: the results cover only the completed runs";
   if (interrupted) plan.header.warnings.emplace_back(kPartial);
-  auto written = write_study(plan.header, *study, options.files);
+  std::int64_t guarded_cells = 0;
+  auto written = write_study(plan.header, *study, options.files, guarded_cells);
+  if (as_json) printer.line(study_json(*study, options.scraps, if_csv(options, guarded_cells)));
+  report_guarded_cells(printer, guarded_cells);
   return written && interrupted ? make_error(Errc::kRefused, kPartial) : written;
 }
 
 Result<void> report_capacity(const StudyPlan& plan, const SimulateOptions& options, bool as_json,
                              Printer& printer) {
-  if (as_json) {
-    printer.line(capacity_json(plan.model));
-  } else {
-    print_capacity(plan.header.title, plan.model, printer);
-  }
-  return write_capacity(plan.header, plan.model, options.files);
+  if (!as_json) print_capacity(plan.header.title, plan.model, printer);
+  std::int64_t guarded_cells = 0;
+  auto written = write_capacity(plan.header, plan.model, options.files, guarded_cells);
+  if (as_json) printer.line(capacity_json(plan.model, if_csv(options, guarded_cells)));
+  report_guarded_cells(printer, guarded_cells);
+  return written;
 }
 
 }  // namespace

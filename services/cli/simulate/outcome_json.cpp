@@ -128,11 +128,12 @@ void add_outcome(ordered_json& json, const Outcome& outcome, bool scraps) {
 
 }  // namespace
 
-std::string study_json(const Study& study, bool scraps) {
+std::string study_json(const Study& study, bool scraps, std::optional<std::int64_t> guarded_cells) {
   const Summary& first = study.outcomes.front().summary;
   ordered_json json = {{"days", first.days}, {"seeds", first.seeds}};
   if (first.warm_up > 0) json["warm_up_days"] = first.warm_up;
   json["warnings"] = run_warnings(study);
+  if (guarded_cells) json["guarded_cells"] = *guarded_cells;
   if (study.kind == Study::Kind::kSingle) {
     add_outcome(json, study.outcomes.front(), scraps);
     return json.dump();
@@ -148,10 +149,12 @@ std::string study_json(const Study& study, bool scraps) {
   return json.dump();
 }
 
-std::string capacity_json(const services::simulation::Scenario& scenario) {
+std::string capacity_json(const services::simulation::Scenario& scenario,
+                          std::optional<std::int64_t> guarded_cells) {
   const Capacity capacity = scenario.capacity();
   ordered_json json;
   add_start_rates(json, capacity);
+  if (guarded_cells) json["guarded_cells"] = *guarded_cells;
   json["bottleneck"] =
       capacity.max_factor() ? resource_json(capacity.resources.front()) : ordered_json();
   json["resources"] = ordered_json::array();

@@ -117,11 +117,11 @@ CsvRow capacity_row(const Capacity& capacity, const ResourceLoad& load) {
 
 /// Writes a table. The headings come from `sample`, because there may be no rows.
 Result<void> write_csv(const SimulationFiles& files, const char* name, const CsvRow& sample,
-                       const std::vector<CsvRow>& rows) {
+                       const std::vector<CsvRow>& rows, std::int64_t& guarded_cells) {
   auto file = config::OutputFile::create(files.tables / name);
   if (!file) return std::unexpected(file.error());
-  const auto writer =
-      table::open_writer(table::Format::kCsv, file->stream(), sample.columns, {.raw = files.raw});
+  const auto writer = table::open_writer(table::Format::kCsv, file->stream(), sample.columns,
+                                         {.raw = files.raw, .guarded_cells = &guarded_cells});
   for (const CsvRow& row : rows) writer->row(row.cells);
   writer->finish();
   return file->commit();
@@ -158,7 +158,7 @@ Result<void> prepare_outputs(const SimulationFiles& files, bool is_capacity,
 }
 
 Result<void> write_study(const ReportHeader& header, const services::simulation::Study& study,
-                         const SimulationFiles& files) {
+                         const SimulationFiles& files, std::int64_t& guarded_cells) {
   Result<void> written;
   if (!files.page.empty()) {
     written = config::write_file(files.page, report_page(header.title, header.warnings, study));
@@ -173,15 +173,15 @@ Result<void> write_study(const ReportHeader& header, const services::simulation:
       groups.push_back(group_row(outcome, group));
     summary.push_back(summary_row(outcome));
   }
-  written = write_csv(files, kLotsFile, lot_row({}, {}), lots);
-  if (written) written = write_csv(files, kGroupsFile, group_row({}, {}), groups);
-  if (written) written = write_csv(files, kSummaryFile, summary_row({}), summary);
+  written = write_csv(files, kLotsFile, lot_row({}, {}), lots, guarded_cells);
+  if (written) written = write_csv(files, kGroupsFile, group_row({}, {}), groups, guarded_cells);
+  if (written) written = write_csv(files, kSummaryFile, summary_row({}), summary, guarded_cells);
   return written;
 }
 
 Result<void> write_capacity(const ReportHeader& header,
                             const services::simulation::Scenario& scenario,
-                            const SimulationFiles& files) {
+                            const SimulationFiles& files, std::int64_t& guarded_cells) {
   Result<void> written;
   if (!files.page.empty()) {
     written =
@@ -192,7 +192,7 @@ Result<void> write_capacity(const ReportHeader& header,
   std::vector<CsvRow> rows;
   rows.reserve(capacity.resources.size());
   for (const ResourceLoad& load : capacity.resources) rows.push_back(capacity_row(capacity, load));
-  return write_csv(files, kCapacityFile, capacity_row({}, {}), rows);
+  return write_csv(files, kCapacityFile, capacity_row({}, {}), rows, guarded_cells);
 }
 
 Result<void> write_plant(const SimulatedFab& simulated, const std::filesystem::path& path) {

@@ -2,6 +2,7 @@
 /// with the file's name if it cannot be written.
 #pragma once
 
+#include <cstdint>
 #include <filesystem>
 #include <string>
 #include <vector>
@@ -30,13 +31,15 @@ struct ReportHeader {
 Result<void> prepare_outputs(const SimulationFiles& files, bool is_capacity,
                              const std::vector<std::filesystem::path>& inputs);
 
-/// Requires: prepare_outputs() has succeeded, as for write_capacity().
+/// Writes a study, and adds the number of cells guarded against formulas to `guarded_cells`.
+/// Requires: prepare_outputs() has succeeded.
 Result<void> write_study(const ReportHeader& header, const services::simulation::Study& study,
-                         const SimulationFiles& files);
+                         const SimulationFiles& files, std::int64_t& guarded_cells);
 
+/// Writes the capacity analysis, with the same contract as write_study().
 Result<void> write_capacity(const ReportHeader& header,
                             const services::simulation::Scenario& scenario,
-                            const SimulationFiles& files);
+                            const SimulationFiles& files, std::int64_t& guarded_cells);
 
 Result<void> write_plant(const SimulatedFab& simulated, const std::filesystem::path& path);
 

@@ -29,6 +29,15 @@ class TstFormulaGuard : public QObject {
     QVERIFY(write(Format::kJsonLines, {}).starts_with("{\"@a\":\"=A(1,2)\""));
   }
 
+  void csv_countsOnlyChangedCells() {
+    const std::vector<std::string> cells{"=1", "'=1", "-", "a,b", "'a"};
+    std::int64_t count = 0;
+    csv_line(cells, {.raw = true, .guarded_cells = &count});
+    QCOMPARE(count, 0);
+    csv_line(cells, {.guarded_cells = &count});
+    QCOMPARE(count, 2);
+  }
+
   void guard_isSafeAndReversible() {
     std::vector<std::string> texts{""};
     for (std::size_t i = 0; texts[i].size() < 4; ++i) {
