@@ -141,8 +141,8 @@ task::Task<Exit> remove_chart(Context context, ControlChartOptions options) {
 }
 
 template <typename Enum>
-void add_enum_option(CLI::App& command, const char* option, Enum& value,
-                     std::span<const std::string_view> names, const char* help) {
+void add_choice_option(CLI::App& command, const char* option, Enum& value,
+                       std::span<const std::string_view> names, const char* help) {
   const auto set = [&value, names](const std::string& name) {
     value = static_cast<Enum>(std::ranges::find(names, name) - names.begin());
   };
@@ -164,10 +164,10 @@ void add_definition_options(const ChartCommand& command) {
       ->required();
   add("--recipe", spec.source.recipe, "NAME", "recipe (default: that of the station's newest run)");
   add("--recipe-step", spec.source.step, "NAME", "recipe step (default: the whole run)");
-  add_enum_option(*command.app, "--type", spec.type, spc::kChartTypeNames,
-                  "chart type (default individuals)");
-  add_enum_option(*command.app, "--statistic", spec.statistic, spc::kStatisticNames,
-                  "value of each run on an individuals chart (default mean)");
+  add_choice_option(*command.app, "--type", spec.type, spc::kChartTypeNames,
+                    "chart type (default individuals)");
+  add_choice_option(*command.app, "--statistic", spec.statistic, spc::kStatisticNames,
+                    "value of each run on an individuals chart (default mean)");
   add("--baseline-start", options.baseline.first_run, "RUN",
       "first run of the baseline (default: the chart's first run)");
   add("--baseline-runs", options.baseline.run_count, "N", "length of the baseline (default 25)")
