@@ -50,14 +50,14 @@ def parse_toml(path: Path) -> Table:
         raise UsageError(f"{path}: {error}") from error
 
 
-def validate(path: Path, table: Table) -> None:
-    """Runs `cohort plant check`. Without that program, checks only the keys that deployment relies on."""
+def validate(path: Path, table: Table) -> list[str]:
+    """Runs `cohort plant check` and returns its warnings. Without that program, checks only the keys that deployment relies on."""
     built = Path(__file__).resolve().parents[1] / "build/release/bin/cohort"
     if program := shutil.which(built) or shutil.which("cohort"):
         checked = subprocess.run([program, "plant", "check", path], capture_output=True, errors="replace", check=False)
         if checked.returncode != 0:
             raise UsageError(checked.stderr.strip() or f"{program} plant check failed with status {checked.returncode}")
-        return
+        return [line.removeprefix("cohort: ") for line in checked.stderr.splitlines()]
     report_error(f"warning: {path} is only partly checked, because the cohort program is not installed on this machine")
     sections = {**table, "plant": [table.get("plant")], "sites": table.get("sites") or [None]}
     required: dict[str, dict[str, type]] = {
@@ -68,6 +68,7 @@ def validate(path: Path, table: Table) -> None:
             for key, kind in keys.items():
                 if not isinstance(entry, dict) or not isinstance(entry.get(key), kind):
                     raise UsageError(f"{path}: {section}.{key} is missing or has the wrong type")
+    return []
 
 
 def gateway_file_names(table: Table) -> Iterator[str]:
@@ -87,7 +88,7 @@ class Plant:
     def __init__(self, path: Path, ssh: list[str], user: str) -> None:
         self.path = path
         self.table = parse_toml(path)
-        validate(path, self.table)
+        self.warnings = validate(path, self.table)
         self.text = path.read_bytes()
         self.name: str = self.table["plant"]["name"]
         self.hosts = [Host(site, ssh, user) for site in self.table["sites"]]
