@@ -58,9 +58,8 @@ foreach(row IN LISTS rows)
   endif()
   if(NOT seed STREQUAL "-")
     add_test(NAME plant_sim_mutant_${mutant}_${checker}
-      COMMAND sh -c "\"$0\" replay \"$1\" && \"$0\" replay \"$1\" --mutant ${mutant}" $<TARGET_FILE:cohort-plant-sim> ${input})
-    set_tests_properties(plant_sim_mutant_${mutant}_${checker} PROPERTIES LABELS sim TIMEOUT 300
-      PASS_REGULAR_EXPRESSION "^passed: .*failed: ${checker}:")
+      COMMAND cohort-plant-sim detect ${input} --mutant ${mutant} --checker ${checker})
+    set_tests_properties(plant_sim_mutant_${mutant}_${checker} PROPERTIES LABELS sim TIMEOUT 600)
   endif()
 endforeach()
 target_compile_definitions(cohort-plant-sim PRIVATE "COHORT_PLANT_MUTANTS=${mutant_names}")

@@ -11,6 +11,7 @@
 #include <deque>
 #include <memory>
 
+#include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "platform/base/assert.h"
@@ -101,6 +102,24 @@ void run_seeds(const std::function<std::uint64_t()>& next_seed, std::uint64_t co
     kill(pid, SIGKILL);
     waitpid(pid, nullptr, 0);
   }
+}
+
+Result<std::uint32_t> detect_mutant(RunOptions options, std::string_view checker,
+                                    const std::function<RunResult(const RunOptions&)>& run) {
+  for (options.timing = 0; options.timing < kMaxTimings; ++options.timing) {
+    RunOptions without_mutant = options;
+    without_mutant.mutant.clear();
+    if (const RunResult result = run(without_mutant); !result.passed()) {
+      return make_error(Errc::kRefused,
+                        fmt::format("--timing {} fails without the mutant: {}: {}", options.timing,
+                                    result.checker, result.violation));
+    }
+    if (run(options).checker == checker) return options.timing;
+  }
+  return make_error(Errc::kRefused,
+                    fmt::format("checker '{}' missed {} in all {} timings; find a new seed "
+                                "(docs/plant-simulator.md#mutants)",
+                                checker, options.mutant, kMaxTimings));
 }
 
 Scenario shrink(Scenario scenario, const std::function<bool(const Scenario&)>& fails) {

@@ -27,6 +27,7 @@ struct Arguments {
   unsigned jobs = 2;
   unsigned seconds = 0;
   std::string file;
+  std::string checker;
   std::vector<std::string> ingredients;
   bool keep_going = false;
   bool require_coverage = false;
@@ -98,6 +99,18 @@ int replay(const Scenario& scenario, Arguments arguments) {
   return 0;
 }
 
+int print_detection(const Scenario& scenario, const Arguments& arguments) {
+  const Result<std::uint32_t> timing =
+      detect_mutant(arguments.run, arguments.checker,
+                    [&](const RunOptions& options) { return run_isolated(scenario, options); });
+  if (!timing) {
+    fmt::print("failed: {}\n", timing.error().text);
+    return kFailed;
+  }
+  fmt::print("detected with --timing {}\n", *timing);
+  return 0;
+}
+
 int print_shrunk(const Scenario& scenario, const RunOptions& options) {
   RunResult failure = run_isolated(scenario, options);
   if (failure.passed()) {
@@ -127,7 +140,8 @@ int main(int argc, char** argv) {
   CLI::App* const one = app.add_subcommand("replay", "Run one seed or scenario file");
   CLI::App* const reduce =
       app.add_subcommand("shrink", "Reduce a failing scenario to a minimal one");
-  for (CLI::App* const command : {run, one, reduce}) {
+  CLI::App* const detect = app.add_subcommand("detect", "Verify that a checker reports a mutant");
+  for (CLI::App* const command : {run, one, reduce, detect}) {
     auto* const seed = command->add_option("--seed", arguments.seed,
                                            "random seed (the first, if several are run)");
     seed->check(CLI::Range(std::uint64_t{0}, std::uint64_t{1} << 62));
@@ -137,7 +151,13 @@ int main(int argc, char** argv) {
         ->check(CLI::IsMember({COHORT_PLANT_MUTANTS}).description("NAME"));
     if (command == run) continue;
     command->add_option("FILE", arguments.file, "scenario file")->type_name("FILE")->excludes(seed);
+    if (command == detect) continue;
+    command->add_option("--timing", arguments.run.timing, "use another sequence of message delays");
   }
+  detect->get_option("--mutant")->required();
+  detect->add_option("--checker", arguments.checker, "checker that must fail")
+      ->required()
+      ->check([](const std::string& name) { return name.empty() ? "the name is empty" : ""; });
   run->add_option("--count", arguments.count, "number of seeds")->check(CLI::Range(1, 100'000'000));
   run->add_option("--with", arguments.ingredients,
                   "only seeds with these features, commands or faults")
@@ -160,5 +180,6 @@ int main(int argc, char** argv) {
     fmt::print(stderr, "cohort-plant-sim: {}\n", scenario.error().text);
     return kFailed;
   }
+  if (detect->parsed()) return print_detection(*scenario, arguments);
   return one->parsed() ? replay(*scenario, arguments) : print_shrunk(*scenario, arguments.run);
 }

@@ -32,7 +32,7 @@ std::uint32_t initial_level(const Scenario& scenario, const RunOptions& run) {
 
 sim::Options world_options(const Scenario& scenario, const RunOptions& run) {
   sim::Options options;
-  options.seed = scenario.seed;
+  options.seed = scenario.seed + run.timing;
   options.witness = scenario.has("witness");
   options.sites = scenario.hosts + (options.witness ? 1U : 0U);
   options.network.base = options.network.jitter =

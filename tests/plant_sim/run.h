@@ -18,6 +18,8 @@ struct RunOptions {
   std::uint32_t level = kNewestLevel;
   /// Name of the bug fix to disable for mutation testing (mutants.tsv), if any.
   std::string mutant = {};
+  /// Selects a different sequence of message delays for the same plant and events.
+  std::uint32_t timing = 0;
   std::function<void(const std::string& line)> trace = nullptr;
 };
 

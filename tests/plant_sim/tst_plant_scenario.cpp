@@ -88,6 +88,30 @@ class PlantScenarioTest : public QObject {
     }
   }
 
+  void detectMutant_triesTimingsUntilTheNamedCheckerFails() {
+    const auto run = [](const RunOptions& options) -> RunResult {
+      if (options.mutant.empty() || options.timing < 2) return {};
+      return {options.timing < 5 ? "liveness" : "route"};
+    };
+    QCOMPARE(detect_mutant({.mutant = "bug"}, "route", run).value(), 5U);
+    QVERIFY(!detect_mutant({.mutant = "bug"}, "hold", run));
+  }
+
+  void detectMutant_rejectsAFailureWithoutTheMutant() {
+    const auto timing = detect_mutant({.mutant = "bug"}, "route", [](const RunOptions& options) {
+      return RunResult{options.timing == 1 ? "route" : ""};
+    });
+    QVERIFY(!timing && timing.error().text.starts_with("--timing 1 fails without the mutant"));
+  }
+
+  void timing_changesTheRun_reproducibly() {
+    const Scenario scenario = parse_scenario("seed 1\nhosts 2\nat 0 release 1\n").value();
+    const RunResult result = run_scenario(scenario, {.timing = 1});
+    QVERIFY(result.passed());
+    QCOMPARE(run_scenario(scenario, {.timing = 1}).digest, result.digest);
+    QVERIFY(run_scenario(scenario, {}).digest != result.digest);
+  }
+
   void shrink_keepsOnlyWhatTheFailureNeeds() {
     Scenario scenario = generate_scenario(3);
     scenario.features.insert("resist");
