@@ -118,14 +118,14 @@ class Plant:
         for site in sites or self.sites:
             until(f"the daemon of site {site} answers", lambda: answers(self.site_path(site, "cohortd.sock")))
 
-    def start_services(self, services: Iterable[str], sites: Sequence[int]) -> None:
+    def start_services(self, services: Iterable[str], sites: Sequence[int], *options: str) -> None:
         """Starts the services directly instead of through remote execution, so that no others run."""
         begun = {}
         for service in services:
             for site in sites:
                 log = self.site_path(site, "log", service + ".log")
                 begun[service, site, log] = read(log).count("joined '")
-                self.start(f"{service}-{site}", "cohort-" + service, "--site", str(site))
+                self.start(f"{service}-{site}", "cohort-" + service, "--site", str(site), *options)
         for (service, site, log), before in begun.items():
             until(f"{service} of site {site} has joined its group; its log is {log}",
                   lambda: read(log).count("joined '") > before)

@@ -14,6 +14,7 @@ const variables = new Map([
   [32, { name: "StageTemperature", unit: "degC", read: () => F4(22) }],
   [40, { name: "Thickness", unit: "nm", read: () => F4(thickness) }],
   [41, { name: "MeasuredJob", unit: "", read: () => A(measured) }],
+  [42, { name: "MeasuredSlot", unit: "", read: () => U1(measuredSlot) }],
 ]);
 const events = new Map([[300, "WaferMeasured"], [301, "JobMeasured"]]);
 const recipes = new Map([["THK_49", "POINTS 49\nMODEL SIO2\n"]]);
@@ -22,7 +23,7 @@ const reports = new Map();
 const links = new Map();
 const enabled = new Set();
 const traces = new Map();
-let [thickness, measured, alarmsWanted, lampAges] = [0, "", false, false];
+let [thickness, measured, measuredSlot, alarmsWanted, lampAges] = [0, "", 0, false, false];
 
 const equipment = new HsmsPassiveCommunicator({ ip: "127.0.0.1", port: Number(options.port), deviceId: 7, isEquip: true });
 const gem = new Gem(equipment);
@@ -53,7 +54,7 @@ async function measure(name, job) {
     for (let slot = 1; slot <= SLOTS; slot++) {
       await pause(Number(options["wafer-s"]));
       appendFileSync(options.book, `${JSON.stringify({ carrier: material, slot, recipe: job.recipe, job: name, result: "good" })}\n`);
-      [thickness, measured] = [100 + slot / 10, name];
+      [thickness, measured, measuredSlot] = [100 + slot / 10, name, slot];
       happens(300);
     }
   }

@@ -7,7 +7,7 @@ PROGRAMS = ["cohortd", "cohort", "cohort-station", "cohort-secs", "cohort-plan",
             "cohort-clock", "cohort-operators", "cohort-mes-gateway", "cohort-history-gateway", "cohort-mqtt-gateway",
             "cohort-alarm-notification", "cohort-history-forwarding", "cohort-recorder", "cohort-remote-execution",
             "cohort-scheduling", "cohort-emulsion", "cohort-processing", "cohort-transport", "cohort-console", "cohort-demo",
-            "cohort-check"]
+            "cohort-check", "cohort-charts", "cohort-workstation-gateway"]
 SCRIPTS = ["deploy/demo", "deploy/setup", "deploy/accounts", "deploy/certificates", "deploy/hosts", "deploy/package", "deploy/build"]
 
 

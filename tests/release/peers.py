@@ -45,7 +45,7 @@ def columns():
 
 def start_broker(plant):
     with open(plant.path("broker.conf"), "w", encoding="utf-8") as file:
-        file.write(f"listener {BROKER} 127.0.0.1\nallow_anonymous true\nuser root\n")
+        file.write(f"listener {BROKER} 127.0.0.1\nallow_anonymous true\nuser root\nlog_type all\n")
     plant.launch("broker", ["mosquitto", "-c", plant.path("broker.conf")], PATH=plant.environment["PATH"] + ":/usr/sbin")
 
 
@@ -57,8 +57,23 @@ def retained(plant):
     return {topic: json.loads(text) for topic, text in topics.items()}
 
 
+def published(plant):
+    """Returns the QoS and retain flag of what the broker has received, by client ID and topic."""
+    with open(plant.path("broker.out"), encoding="utf-8", errors="replace") as log:
+        messages = re.findall(r"Received PUBLISH from (\S+) \(d\d, (q\d, r\d), m\d+, '([^']*)'", log.read())
+    clients = {}
+    for client, flags, topic in messages:
+        clients.setdefault(client, {})[topic] = flags
+    return clients
+
+
 def get(port, path, token):
-    request = urllib.request.Request(f"http://127.0.0.1:{port}{path}", headers={"Authorization": "Bearer " + token})
+    return send(port, "GET", path, None, {"Authorization": "Bearer " + token})
+
+
+def send(port, method, path, body, headers):
+    """Returns the status and the body of the response, or status 0 if there is none."""
+    request = urllib.request.Request(f"http://127.0.0.1:{port}{path}", body, headers, method=method)
     try:
         with urllib.request.urlopen(request, timeout=10) as answer:
             return answer.status, answer.read().decode()

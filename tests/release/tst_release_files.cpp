@@ -55,6 +55,7 @@ class TstReleaseFiles : public QObject {
     QTest::addColumn<QString>("commit");
     QTest::newRow("0.1") << "27fe7dc";
     QTest::newRow("0.2") << "0a4dde65";
+    QTest::newRow("0.3") << "3d414700";
   }
 
   void releasedSettings_arePreserved() {

@@ -20,7 +20,7 @@ namespace {
 using namespace cohort;
 using namespace cohort::services::dispatch;
 
-constexpr int kCommandsPerLog = 1800;
+constexpr int kCommandsPerLog = 2400;
 /// Number of commands after which a replay reloads the book, as a member does when it joins.
 constexpr int kReloadInterval = 97;
 

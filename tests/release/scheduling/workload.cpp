@@ -62,7 +62,7 @@ void add_material_remedies(const Book& book, std::vector<Command>& remedies) {
 Workload::Workload(const stations::PlantModel& model, std::string policy, std::uint64_t seed)
     : first_model_(model),
       policy_(std::move(policy)),
-      target_wip_(10 + 6 * (seed % 3)),
+      target_wip_(10 + 6 * (seed % 3) + model.stations.size() / 4),
       uses_load_ports_(seed % 2 == 0),
       plant_(model, seed),
       random_(Rng(seed).fork("workload")) {}
@@ -84,12 +84,15 @@ bool Workload::apply(const Command& command) {
 }
 
 std::optional<Command> Workload::propose() {
+  if (std::optional<Command> permit = permit_order()) return permit;
   const std::uint32_t percent = below(100);
   if (percent < 4) return start_lots();
   if (percent < 7) return disturb_order();
   if (percent < 12) return change_lot();
   if (percent < 16) return change_settings();
   if (percent < 32) return clear_disturbance();
+  if (percent >= 98) return disturb_start();
+  if (percent >= 94) return override_rule();
   if (percent >= 44) return advance_order();
   plant_.at = now_;
   const Command command = plant_.next();
@@ -106,7 +109,13 @@ std::optional<Command> Workload::start_lots() {
   const Priority priority = below(5) == 0 ? Priority(1 + below(2)) : Priority::kNormal;
   if (below(8) == 0) return ReleasePlan{"week", 2 + below(4), 0, below(3)};
   if (below(5) == 0) return ReleaseLots{product, 1, "8A/1." + std::to_string(below(4)), priority};
-  return ReleaseLots{product, 1 + below(4), "", priority};
+  ReleaseLots start{product, 1 + below(4), "", priority};
+  if (has_level4() && below(3) == 0) {
+    start.options = {.wafers = below(26),
+                     .due_in_ms = (PlantTime{below(12)} - 2) * kPlantHour,
+                     .step = static_cast<std::uint16_t>(below(5))};
+  }
+  return start;
 }
 
 std::optional<Command> Workload::advance_order() {
@@ -127,6 +136,7 @@ std::optional<Command> Workload::advance_order() {
   now_ = std::max(now_, due(first));
   OrderDone done{order.id, order.created_ms, now_};
   if (order.kind == OrderKind::kStep && below(2) == 0) done.measured = 394 + below(12);
+  if (has_level4() && done.measured && below(2) == 0) done.values = measure_wafers(order);
   return done;
 }
 
@@ -235,6 +245,10 @@ std::optional<Command> Workload::clear_disturbance() {
     } else if (lot.state == LotState::kHeld && !lot.holds.empty()) {
       remedies.emplace_back(ReleaseHold{id, pick(lot.holds).number});
     }
+    const Lot* const parent = lot.parent.empty() ? nullptr : state().lot(lot.parent);
+    if (parent != nullptr && parent->step == lot.step && lot.order == 0 && parent->order == 0) {
+      remedies.emplace_back(MergeLot{id, lot.parent, "rejoin"});
+    }
   }
   for (const auto& [recipe, decision] : state().recipes) {
     const bool is_withdrawn = decision.state == RecipeState::kWithdrawn;
@@ -243,12 +257,17 @@ std::optional<Command> Workload::clear_disturbance() {
   }
   add_station_remedies(state(), remedies);
   add_material_remedies(state(), remedies);
+  add_rule_remedies(remedies);
   return remedies.empty() ? std::nullopt : std::optional(pick(remedies));
 }
 
 /// Applies an edit to the initial model, so each edit also reverts the previous edit.
 Command Workload::edit_model() {
   stations::PlantModel model = first_model_;
+  if (has_level4() && below(3) == 0) {
+    edit_rules(model);
+    return ChangeModel{std::move(model)};
+  }
   stations::Route& route = model.routes[below(model.routes.size())];
   const auto step = route.steps.begin() + below(route.steps.size());
   switch (below(9)) {

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "platform/base/rng.h"
 #include "services/dispatch/plant_book.h"
@@ -40,6 +41,16 @@ class Workload {
   std::optional<Command> add_load_ports();
   std::optional<Command> clear_disturbance();
   Command edit_model();
+
+  // Level 4 (level4_commands.cpp).
+  bool has_level4() const { return state().level >= 4; }
+  std::optional<Command> permit_order();
+  std::optional<Command> disturb_start();
+  std::optional<Command> override_rule();
+  std::vector<services::dispatch::LotValues> measure_wafers(const services::dispatch::Order& order);
+  Command reconcile_tool(const std::string& tool);
+  void add_rule_remedies(std::vector<Command>& remedies);
+  void edit_rules(stations::PlantModel& model);
 
   const services::dispatch::Book& state() const { return plant_.book.book(); }
   std::uint32_t below(std::size_t bound) {
