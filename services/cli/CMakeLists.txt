@@ -7,8 +7,8 @@ cohort_add_library(cli_words LAYER services_cli COLD
 # Everything but main, so that tests can parse command lines.
 cohort_add_library(cli LAYER services_cli COLD UNIT_SIZE 20
   SOURCES
-    alarm_commands.cpp command.cpp command.h commands.h console_recording.cpp console_recording.h context.h invocation.cpp
-    invocation.h news_command.cpp option_rules.cpp option_rules.h output_path.h record_commands.cpp session.cpp
+    alarm_commands.cpp command.cpp command.h commands.h console_recording.cpp console_recording.h context.h guard_note.h
+    invocation.cpp invocation.h news_command.cpp option_rules.cpp option_rules.h output_path.h record_commands.cpp session.cpp
     shared_option_rules.cpp shared_option_rules.h shift_commands.cpp show.cpp show.h
     charts/chart_commands.cpp charts/chart_output.cpp charts/chart_output.h
     equipment/recipe_commands.cpp equipment/recipe_comparison.cpp equipment/recipe_comparison.h equipment/station_commands.cpp

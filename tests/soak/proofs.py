@@ -194,9 +194,9 @@ def load(options: argparse.Namespace, _: Result) -> Step:
     return Step(figures, [figures] if changes[0] else [], options.minutes)
 
 
-def upgrade(options: argparse.Namespace, progress: Result) -> Step:
+def upgrade(options: argparse.Namespace, script: str, progress: Result) -> Step:
     programs = ["--new", str(ROOT / build("release", "host-programs")), *(["--old", options.old] if options.old else [])]
-    return run_plant_script("tests/upgrade/run", "--release", progress.variant, *programs)
+    return run_plant_script(script, "--release", progress.variant, *programs)
 
 
 def limits(_: Result) -> Step:
@@ -244,8 +244,9 @@ def all_proofs(options: argparse.Namespace) -> list[Proof]:
         Proof("lab", (*PLATFORM, "tests/lab"), lab, options.times, "rounds"),
         Proof("load", (*PLATFORM, "tests/bench"), bind(load, options), options.minutes, "minutes"),
         Proof("drills", (*LIVE_PLANT, "tests/drills", "tests/peers"), drills, options.times, "rounds"),
-        *(Proof("upgrade", (*LIVE_PLANT, "tests/upgrade"), bind(upgrade, options), variant=release)
+        *(Proof("upgrade", (*LIVE_PLANT, "tests/upgrade"), bind(upgrade, options, "tests/upgrade/run"), variant=release)
           for release in RELEASES if options.release in (None, release)),
+        Proof("no_end_events", (*LIVE_PLANT, "tests/upgrade", "tests/deploy"), bind(upgrade, options, "tests/upgrade/no_end_events"), variant="0.2"),
         Proof("limits", (*LIVE_PLANT, "tests/soak/limits"), limits),
         Proof("debian13", ALL_CODE, debian13, len(DEBIAN_COMMANDS), "commands"),
     ]
