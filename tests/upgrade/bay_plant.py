@@ -74,7 +74,9 @@ class BayPlant(Plant):
             self.start_remote_execution(site)
         for site in self.sites:
             self.wait_for_services(site)
-        self.say("the plant is running the old release")
+        # A service joins its group before it accepts commands.
+        self.until("the plant is running the old release",
+                   lambda: all(self.try_ask_at(self.sites[0], *query) is not None for query in OutageMonitor.QUERIES.values()))
 
     # ---- queries
 
