@@ -60,10 +60,19 @@ struct MosquittoBroker::Session : std::enable_shared_from_this<MosquittoBroker::
       uses_fallback = may_concern_client_id(connack) && !options.fallback_client_id.empty();
       if (uses_fallback) why = connect_once(options.fallback_client_id);
       if (is_stopping()) return;
+      if (may_concern_client_id(connack)) why += describe_refused_ids();
       tell([why](const Handlers& to) { to.on_down(why); });
       std::unique_lock lock(mutex);
       wake.wait_for(lock, kRetry, [this] { return stopping; });
     }
+  }
+
+  std::string describe_refused_ids() const {
+    return fmt::format(
+        " Tried the client ID {}{} at {} port {}; check the broker's accounts and allowed IDs, or "
+        "set gateways.mqtt.client_id",
+        options.client_id, uses_fallback ? ", then " + options.fallback_client_id + "," : "",
+        options.host, options.port);
   }
 
   /// One connection, from its beginning to its end: returns why it ended.

@@ -176,8 +176,10 @@ class TstMosquittoBroker : public QObject {
     QCOMPARE(connect_as("bad", "good"),
              "the broker refused the client ID bad; using good instead\nup");
     QCOMPARE(connect_as("good-1", "good-2"), "up");
-    QVERIFY(connect_as("bad", "").startsWith("Connection Refused"));
-    QVERIFY(connect_as("bad-1", "bad-2").startsWith("Connection Refused"));
+    const QString refusal = connect_as("bad", "");
+    QVERIFY2(refusal.startsWith("Connection Refused") && refusal.contains("ID bad at 127.0.0.1"),
+             qPrintable(refusal));
+    QVERIFY(connect_as("bad-1", "bad-2").contains("ID bad-1, then bad-2, at 127.0.0.1"));
   }
 
   void brokerWithSeveralAddresses_isReachedAtTheLast_andVerifiedByName() {
