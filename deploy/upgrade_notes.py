@@ -99,8 +99,12 @@ def notes_for_0_3(plant: Plant, profiles: Profiles) -> Iterator[str]:
     yield "Keep the old key names until every host is upgraded. Most messages and some exit statuses change; scripts should use --json."
 
 
+def notes_for_0_4(_plant: Plant, _profiles: Profiles) -> Iterator[str]:
+    yield "Once the last host runs the new release, the plant cannot return to the old one. Take a backup first."
+
+
 #: The notes for hosts that are older than each version.
-NOTES: dict[Version, Callable[[Plant, Profiles], Iterator[str]]] = {(0, 3): notes_for_0_3}
+NOTES: dict[Version, Callable[[Plant, Profiles], Iterator[str]]] = {(0, 3): notes_for_0_3, (0, 4): notes_for_0_4}
 
 
 def report_upgrade_notes(plant: Plant) -> None:
