@@ -116,7 +116,7 @@ def protocol_seeds(options: argparse.Namespace, preset: str, count: int, progres
     sums = result["sums"]
     figures = (f"seeds {seeds}: {sums['events']} events, {sums['site_crashes']} site crashes, {sums['process_crashes']} process "
                f"crashes, {sums['partitions']} partitions")
-    failures = [f"{failure['seed']} ({failure['violations'][0]['property']})" for failure in result["failures"]]
+    failures = [f"seed {failure['seed']} ({failure['violations'][0]['property']})" for failure in result["failures"]]
     return Step(figures, failures, count if progress.unit == "seeds" else math.ceil(result["seconds"]), first + count)
 
 
@@ -129,7 +129,7 @@ def plant_seeds(options: argparse.Namespace, preset: str, count: int, totals: co
     totals.update(counts, seeds=count)
     (ROOT / f"build/{progress.proof}-coverage.txt").write_text("".join(f"{times:>9}  {name}\n" for name, times in sorted(totals.items())))
     missing = [f"no {name}" for name, times in counts.items() if times == 0]
-    failures = [f"{failure['seed']} ({failure['checker']})" for failure in result["failures"]]
+    failures = [f"seed {failure['seed']} ({failure['checker']})" for failure in result["failures"]]
     if preset == "release":  # A step under sanitizers is too small to cover everything.
         failures += missing
     figures = f"seeds {first}..{first + count - 1}: {counts['lot steps']} lot steps, {len(missing)} of {len(counts)} counts are zero"

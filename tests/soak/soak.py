@@ -13,8 +13,8 @@ GATE_SIZE = {"count": 2000, "minutes": 5, "times": 1, "seconds": 15}
 
 
 def positive(text: str) -> int:
-    if int(text) < 1:
-        raise ValueError(text)
+    if not text.isdecimal() or int(text) < 1:
+        raise argparse.ArgumentTypeError(f"'{text}' is not a whole number above zero")
     return int(text)
 
 
