@@ -1,4 +1,4 @@
-// The part of Workload that generates the commands of level 4.
+// Workload's generators for the commands added at level 4.
 #include <algorithm>
 #include <cstdint>
 #include <string>
@@ -12,7 +12,7 @@ using namespace services::dispatch;
 
 namespace {
 
-/// Time at which the stations began to keep job records, unless a test resets them.
+/// Start time of the stations' job records. Any other value simulates a reset of the records.
 constexpr std::int64_t kMemorySinceNs = 1'000;
 constexpr PlantTime kPermitValidMs = 5'000;
 
@@ -89,7 +89,7 @@ std::vector<LotValues> Workload::measure_wafers(const Order& order) {
   return all;
 }
 
-/// Reports a tool's job records, which occasionally are incomplete or contain a lost step.
+/// Reports a tool's job records, which are occasionally incomplete or contain a lost step.
 Command Workload::reconcile_tool(const std::string& tool) {
   ReconcileTool records{tool, below(15) > 0, kMemorySinceNs, state().counters.orders_done};
   if (!state().active.empty() && below(8) == 0) {

@@ -42,7 +42,7 @@ class Workload {
   std::optional<Command> clear_disturbance();
   Command edit_model();
 
-  // Level 4 (level4_commands.cpp).
+  // Generators for level 4, defined in level4_commands.cpp.
   bool has_level4() const { return state().level >= 4; }
   std::optional<Command> permit_order();
   std::optional<Command> disturb_start();

@@ -11,7 +11,7 @@ Type of() noexcept;
 template <typename Given, typename Wanted>
 constexpr bool gives = std::is_same_v<Given, Wanted> || std::is_convertible_v<Given, Wanted>;
 
-/// A field that gives and takes such values.
+/// True if the field can be read as a `Type`, and assigned one if `Type` is assignable.
 template <typename Field, typename Type>
 constexpr bool holds = std::is_convertible_v<Field, const Type&> &&
                        (!std::is_move_assignable_v<Type> || std::is_assignable_v<Field, Type>);
