@@ -1,4 +1,5 @@
 # Libraries and programs of services/.
+add_subdirectory(catalog)
 add_subdirectory(dispatch_rules)
 add_subdirectory(simulation)
 add_subdirectory(dispatch)
@@ -15,7 +16,7 @@ cohort_add_library(services_protocols LAYER services
     station_service/client.cpp scheduling/api.h scheduling/rows.h scheduling/lists.h scheduling/row_follower.cpp scheduling/row_follower.h scheduling/client.cpp recipes/api.h recipes/client.cpp alarms/api.h alarms/client.cpp alarms/legacy_sight.h clock/api.h clock/client.cpp
     gate/api.h CUT gate/client.cpp gate/question.h gate/local_reads.h gate/service_call.cpp gate/service_call.h gate/roles.cpp gate/roles.h gate/trail_reading.cpp gate/trail_reading.h recorder/api.h recorder/client.cpp sites/api.h sites/client.cpp
     gateways/forwarding/api.h gateways/api.h
-  DEPS base wire task client tools stations gate dispatch
+  DEPS base wire task client tools stations catalog gate dispatch
   EXTERNAL fmt::fmt)
 
 add_subdirectory(restart)
@@ -26,6 +27,7 @@ add_subdirectory(station_service)
 add_subdirectory(alarms)
 add_subdirectory(charts)
 add_subdirectory(charts/service)
+add_subdirectory(commands)
 add_subdirectory(clock)
 add_subdirectory(operators)
 add_subdirectory(recorder)

@@ -151,4 +151,27 @@ inline constexpr Feature kToolNoteDetails{4};
 /// Every member accepts connections from tools and relays them.
 inline constexpr Feature kToolRelay{4};
 
+// ---- Level 5 (unreleased): all services
+
+/// Replicated replies and records carry a cause.
+inline constexpr Feature kCauses{5};
+
+// ---- Level 5 (unreleased): scheduling
+
+/// A hold stores its kind and station.
+inline constexpr Feature kHoldKinds{5};
+/// A command that cannot take effect is refused.
+inline constexpr Feature kEffectiveCommands{5};
+/// Request IDs can be recorded and queried without a production command.
+inline constexpr Feature kRequestRecords{5};
+/// Clients can query the plant model and its route versions.
+inline constexpr Feature kModelQuery{5};
+
+// ---- Level 5 (unreleased): other services
+
+/// An alarm stores its kind, origin, station, lots and recommended command.
+inline constexpr Feature kAlarmFacts{5};
+/// An approval request stores a description and a preview of its command.
+inline constexpr Feature kApprovalPreviews{5};
+
 }  // namespace cohort::feature

@@ -1,5 +1,7 @@
 #include "platform/base/result.h"
 
+#include <array>
+
 namespace cohort {
 
 std::string_view to_string(Errc code) {
@@ -42,6 +44,17 @@ std::string_view to_string(Errc code) {
       return "no common version";
   }
   return "unknown error";
+}
+
+std::string cause_of(const Error& error) {
+  constexpr auto kGenericCauses = std::to_array<std::string_view>(
+      {"ok", "malformed", "limit-exceeded", "not-a-member", "group-unknown", "already-exists",
+       "refused", "no-reply", "timed-out", "outcome-unknown", "not-serving", "total-failure",
+       "closed", "io-error", "corrupt", "invalid-argument", "version-mismatch", "deadlock"});
+  static_assert(kGenericCauses.size() == static_cast<std::size_t>(kLastErrc) + 1);
+  if (!error.cause.empty()) return error.cause;
+  const auto index = static_cast<std::size_t>(error.code);
+  return std::string(index < kGenericCauses.size() ? kGenericCauses[index] : "unknown");
 }
 
 bool retryable(Errc code) {

@@ -43,13 +43,22 @@ bool retryable(Errc code);
 struct Error {
   Errc code = Errc::kOk;
   std::string text;  ///< what, where, why, and what to do; for people, not to be parsed
+  /// Stable identifier for programs, such as "lot-unknown". Empty if `code` says all that is known.
+  std::string cause = {};
 };
+
+/// Returns the error's cause, or else a generic one for its code, such as "invalid-argument".
+std::string cause_of(const Error& error);
 
 template <typename T>
 using Result = std::expected<T, Error>;
 
 inline std::unexpected<Error> make_error(Errc code, std::string text) {
   return std::unexpected<Error>(Error{code, std::move(text)});
+}
+
+inline std::unexpected<Error> make_error(Errc code, std::string text, std::string_view cause) {
+  return std::unexpected<Error>(Error{code, std::move(text), std::string(cause)});
 }
 
 }  // namespace cohort

@@ -38,7 +38,7 @@ cohort_add_library(cli LAYER services_cli COLD UNIT_SIZE 20
     users/audit_commands.cpp users/audit_rows.cpp users/audit_rows.h users/people_commands.cpp
   DEPS base config wire task client client_adapters tools aggregate table_files readings_import run_review sensors sensors_client cli_words
        services_protocols operators_service gate dispatch secs stations stations_config integration integration_adapters sensors_config gateways_config postgres_archive record playback shift
-       simulation simulation_report simulation_study fab_tables plant_fab planning simulation_config fab_sheets charts_client
+       simulation simulation_report simulation_study fab_tables plant_fab planning simulation_config fab_sheets charts_client commands
   EXTERNAL fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json)
 
 cohort_add_executable(cohort LAYER services_cli SOURCES main.cpp DEPS cli)

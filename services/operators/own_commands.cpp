@@ -80,9 +80,9 @@ wire::Values OperatorsState::values_of(const Asked& asked) const {
 // ---- second persons
 
 bool OperatorsState::is_approved(const Asked& asked) {
-  const Permission* const row = permission_for(asked.event.service, asked.event.command);
+  const catalog::Command* const row = permission_for(asked.event.service, asked.event.command);
   const bool dangerous =
-      row->dangerous && (row->dangerous_with.empty() || asked.change.flag(row->dangerous_with));
+      row->needs_approval && (row->approval_flag.empty() || asked.change.flag(row->approval_flag));
   if (people_.empty() || !dangerous) return true;
   std::erase_if(approvals_, [this](const auto& entry) { return entry.second.until <= now_; });
   const Bytes digest = sha256(asked.change.encode());

@@ -1,0 +1,356 @@
+// Commands that start and change lots.
+#include "services/catalog/tables.h"
+
+namespace cohort::services::catalog {
+namespace {
+
+Field step_field(std::string_view label, std::string_view help,
+                 Presence presence = Presence::kRequired) {
+  return {"step", "--step", label, help, FieldType::kStep, presence, Target::kNone, 1, kMaxStep};
+}
+
+Field priority_field(Presence presence) {
+  return choice_field("priority", "--priority", "Priority", "normal, hot or super-hot",
+                      {"normal", "hot", "super-hot"}, presence);
+}
+
+Field slots_field(Presence presence) {
+  return {.name = "slots",
+          .option = "--slots",
+          .label = "Slots",
+          .help = "carrier slots of the wafers, for example 3,7",
+          .type = FieldType::kSlots,
+          .presence = presence,
+          .min = 1,
+          .max = kMaxWafers};
+}
+
+void describe_starts(Table& table) {
+  table.push_back(
+      {.name = "lots start",
+       .alias = "release",
+       .message = "release",
+       .target = Target::kProduct,
+       .roles = Role::kOperator,
+       .summary = "Start lots of a product now",
+       .title = "Start lots of {product}",
+       .effect = "New lots are queued for their first step.",
+       .done = "started:",
+       .fields = {name_field("product", "PRODUCT", "Product", "the product, for example Pa",
+                             Target::kProduct),
+                  integer_field("count", "--count", "Lots", "number of lots (default 1)",
+                                kMaxLotsPerStart),
+                  {"lot", "--lot", "Lot name",
+                   "lot name, when starting a single lot (default: generated)", FieldType::kNewName,
+                   Presence::kOptional, Target::kLot},
+                  priority_field(Presence::kOptional),
+                  integer_field("wafers", "--wafers", "Wafers",
+                                "number of wafers in each lot (default 25)", kMaxWafers),
+                  {"due_in_ms", "--due-in", "Due in",
+                   "plant time until the lots are due; negative if overdue (default: the product's "
+                   "cycle time)",
+                   FieldType::kDuration},
+                  step_field("First step", "first step, if the earlier steps were done elsewhere",
+                             Presence::kOptional)},
+       .console = Form::kCustom,
+       .action = 3,
+       .route = "lots",
+       .operation = "createLot"});
+  // The message that `lots start` sends if it has options (scheduling::kStartCommand).
+  table.push_back({.name = "lots start-with-options",
+                   .message = "start",
+                   .target = Target::kProduct,
+                   .roles = Role::kOperator,
+                   .feature = feature::kProcessRules,
+                   .command_line = Form::kNone,
+                   .console = Form::kNone,
+                   .action = 3});
+  table.push_back(
+      {.name = "lots start-week",
+       .alias = "release-week",
+       .message = "release-plan",
+       .roles = Role::kOperator,
+       .summary = "Plan one week of lot starts",
+       .title = "Plan a week of lot starts",
+       .effect = "The weekly starts of each product are added to those already planned.",
+       .done = "lots planned:",
+       .fields = {integer_field(
+           "lots", "--lots", "Number of lots",
+           "plan only the first N lots (default: all weekly starts in the plant file)", 10'000)},
+       .action = 29,
+       .route = "start-week",
+       .operation = "startWeek"});
+}
+
+void describe_holds(Table& table) {
+  table.push_back(
+      {.name = "lots hold",
+       .message = "hold",
+       .target = Target::kLot,
+       .roles = Role::kOperator,
+       .summary = "Put a lot on hold before its next step",
+       .title = "Hold lot {lot}",
+       .effect = "Any running step will finish. The next step will not start until the hold is "
+                 "released.",
+       .done = "hold done: {lot}",
+       .fields = {lot_field(), reason_field(),
+                  checked_by_service(step_field(
+                      "Effective", "hold the lot when it reaches this step (default: now)",
+                      Presence::kOptional))},
+       .console = Form::kCustom,
+       .action = 4,
+       .route = "lots/{lot}/hold",
+       .operation = "holdLot"});
+  table.push_back(
+      {.name = "lots release-hold",
+       .message = "release-hold",
+       .target = Target::kLot,
+       .roles = Role::kOperator,
+       .summary = "Release a hold; the lot continues unless it has other holds",
+       .title = "Release hold on lot {lot}",
+       .effect = "The lot can be dispatched again immediately.",
+       .done = "release-hold done: {lot}",
+       .fields = {lot_field(),
+                  integer_field("hold", "--hold", "Hold",
+                                "hold number, if the lot has several (see cohort lots show)",
+                                UINT32_MAX),
+                  optional_reason_field()},
+       .console = Form::kCustom,
+       .action = 5,
+       .route = "lots/{lot}/release-hold",
+       .operation = "releaseHold"});
+}
+
+void describe_resolve(Table& table) {
+  table.push_back(
+      {.name = "lots resolve",
+       .message = "resolve",
+       .target = Target::kLot,
+       .roles = Role::kOperator,
+       .needs_approval = true,
+       .summary =
+           "Record the verified outcome of a lot's step or transfer when the outcome is unknown",
+       .title = "Resolve lot {lot}",
+       .effect = "The outcome of the last job is unknown. Inspect the wafers first.",
+       .done = "resolve done: {lot}",
+       .fields = {lot_field(),
+                  flag_field("done", "--done", "Done", "the step was completed", Presence::kOneOf),
+                  flag_field("not_done", "--not-done", "Not done",
+                             "the step was not run; dispatch it again", Presence::kOneOf),
+                  {"at", "--at", "Found in", "the lot was in transit and is now in this area",
+                   FieldType::kName, Presence::kOneOf, Target::kArea},
+                  reason_field("who verified the outcome, and how")},
+       .console = Form::kCustom,
+       .action = 16,
+       .route = "lots/{lot}/resolve",
+       .operation = "resolveLot"});
+}
+
+void describe_route_changes(Table& table) {
+  table.push_back(
+      {.name = "lots rework",
+       .message = "rework",
+       .target = Target::kLot,
+       .roles = Role::kEngineer,
+       .summary = "Rework a lot, starting at the given step",
+       .title = "Rework lot {lot}",
+       .effect = "The lot will repeat its route from the selected step.",
+       .done = "rework done: {lot}",
+       .fields = {lot_field(),
+                  checked_by_service(step_field("Rework from", "the first step to repeat")),
+                  reason_field()},
+       .console = Form::kCustom,
+       .action = 15,
+       .route = "lots/{lot}/rework",
+       .operation = "reworkLot"});
+  table.push_back({.name = "lots change-route",
+                   .message = "change-route",
+                   .target = Target::kLot,
+                   .roles = Role::kEngineer,
+                   .feature = feature::kRouteVersions,
+                   .summary = "Move a lot to the current version of its route",
+                   .title = "Change the route version of lot {lot}",
+                   .effect = "The lot will continue on the current version of its route.",
+                   .done = "change-route done: {lot}",
+                   .fields = {lot_field(),
+                              checked_by_service(integer_field(
+                                  "step", "--next-step", "Next step",
+                                  "step of the current route at which the lot continues",
+                                  kMaxStep + 1, Presence::kRequired)),
+                              reason_field()},
+                   .action = 30,
+                   .route = "lots/{lot}/change-route",
+                   .operation = "changeRoute"});
+}
+
+void describe_dispatch_controls(Table& table) {
+  table.push_back({.name = "lots expedite",
+                   .message = "expedite",
+                   .target = Target::kLot,
+                   .roles = Role::kOperator,
+                   .summary = "Set a lot's priority or due time",
+                   .title = "Change priority of lot {lot}",
+                   .effect = "Hot lots are dispatched before normal lots at every step.",
+                   .done = "expedite done: {lot}",
+                   .fields = {lot_field(),
+                              priority_field(Presence::kAnyOf),
+                              {"due_in_ms", "--due-in", "Due in", "plant time until the lot is due",
+                               FieldType::kDuration, Presence::kAnyOf},
+                              optional_reason_field()},
+                   .console = Form::kCustom,
+                   .action = 14,
+                   .route = "lots/{lot}/expedite",
+                   .operation = "expediteLot"});
+  table.push_back({.name = "lots cancel",
+                   .message = "cancel",
+                   .target = Target::kLot,
+                   .roles = Role::kOperator,
+                   .summary = "Cancel a lot and remove it from WIP",
+                   .title = "Cancel lot {lot}",
+                   .effect = "Cancelling cannot be undone.",
+                   .done = "cancel done: {lot}",
+                   .fields = {lot_field(), reason_field()},
+                   .action = 6,
+                   .route = "lots/{lot}/cancel",
+                   .operation = "cancelLot"});
+  table.push_back(
+      {.name = "lots dispatch-rule",
+       .alias = "policy",
+       .message = "policy",
+       .roles = Role::kEngineer,
+       .summary = "Set the dispatch rule that stations use to pick their next lot",
+       .title = "Set the dispatch rule",
+       .effect = "The rule applies to all stations, from their next job.",
+       .done = "dispatch rule: {policy}",
+       .fields = {checked_by_service(choice_field(
+           "policy", "RULE", "Rule",
+           "fifo, least-setup, last-step-first, first-step-first, earliest-due, critical-ratio, "
+           "shortest-remaining, planned-clock, slack, first-released, shortest-step or "
+           "operation-due",
+           {"fifo", "least-setup", "last-step-first", "first-step-first", "earliest-due",
+            "critical-ratio", "shortest-remaining", "planned-clock", "slack", "first-released",
+            "shortest-step", "operation-due"}))},
+       .action = 31,
+       .route = "dispatch-rule",
+       .operation = "setDispatchRule"});
+}
+
+void describe_step_overrides(Table& table) {
+  table.push_back(
+      {.name = "lots skip-step",
+       .message = "skip-step",
+       .target = Target::kLot,
+       .roles = Role::kEngineer,
+       .feature = feature::kProcessRules,
+       .summary = "Skip the next step of an idle lot",
+       .title = "Skip a step of lot {lot}",
+       .effect = "The lot's history will show the step as skipped.",
+       .done = "skip-step done: {lot}",
+       .fields = {lot_field(), step_field("Step", "the step to skip; must be the lot's next step"),
+                  reason_field()},
+       .action = 25,
+       .route = "lots/{lot}/skip-step",
+       .operation = "skipStep"});
+  const Field step = step_field("Step", "a step that has not been dispatched");
+  table.push_back({.name = "lots dedicate",
+                   .message = "dedicate",
+                   .target = Target::kLot,
+                   .roles = Role::kEngineer,
+                   .feature = feature::kProcessRules,
+                   .summary = "Set or clear the tool that must run one step of a lot",
+                   .title = "Change the dedication of lot {lot}",
+                   .effect = "A dedicated step waits for its tool, even if other tools are free.",
+                   .done = "dedicate done: {lot}",
+                   .fields = {lot_field(),
+                              step,
+                              {"station", "--station", "Tool", "the required tool",
+                               FieldType::kName, Presence::kOneOf, Target::kStation},
+                              flag_field("clear", "--clear", "Any tool", "allow any qualified tool",
+                                         Presence::kOneOf),
+                              reason_field()},
+                   .action = 26,
+                   .route = "lots/{lot}/dedicate",
+                   .operation = "dedicateLot"});
+  table.push_back({.name = "lots clear-dedication",
+                   .message = "dedicate",
+                   .target = Target::kLot,
+                   .roles = Role::kEngineer,
+                   .feature = feature::kProcessRules,
+                   .summary = "Allow any qualified tool to run one step of a lot",
+                   .fields = {lot_field(), step, reason_field()},
+                   .command_line = Form::kNone,
+                   .console = Form::kNone,
+                   .route = "lots/{lot}/clear-dedication",
+                   .operation = "clearDedication"});
+}
+
+void describe_genealogy(Table& table) {
+  table.push_back(
+      {.name = "lots split",
+       .message = "split",
+       .target = Target::kLot,
+       .roles = Role::kOperator,
+       .summary = "Split wafers off into a new lot",
+       .title = "Split lot {lot}",
+       .effect = "The wafers will form a new lot that inherits this lot's history.",
+       .done = "split done: {lot}",
+       .fields = {lot_field(),
+                  checked_by_service(
+                      integer_field("wafers", "--wafers", "Wafers (from last slot)",
+                                    "number of wafers to split off, starting from the last slot",
+                                    kMaxWafers, Presence::kOneOf)),
+                  slots_field(Presence::kOneOf),
+                  {"child", "--child", "New lot", "name of the new lot (default: generated)",
+                   FieldType::kNewName, Presence::kOptional, Target::kLot},
+                  reason_field()},
+       .action = 17,
+       .route = "lots/{lot}/split",
+       .operation = "splitLot"});
+  table.push_back(
+      {.name = "lots merge",
+       .message = "merge",
+       .target = Target::kLot,
+       .roles = Role::kOperator,
+       .summary = "Merge a lot into another lot that is waiting for the same step",
+       .title = "Merge lot {lot}",
+       .effect = "All wafers will be moved to the selected lot.",
+       .done = "merge done: {lot}",
+       .fields = {lot_field(),
+                  name_field("into", "--into", "Merge into", "destination lot", Target::kLot),
+                  reason_field()},
+       .console = Form::kCustom,
+       .action = 18,
+       .route = "lots/{lot}/merge",
+       .operation = "mergeLot"});
+  table.push_back(
+      {.name = "lots scrap",
+       .message = "scrap",
+       .target = Target::kLot,
+       .roles = Role::kEngineer,
+       .summary = "Scrap some or all of a lot's wafers",
+       .title = "Scrap wafers of lot {lot}",
+       .effect = "Scrapping cannot be undone.",
+       .done = "scrap done: {lot}",
+       .fields = {lot_field(),
+                  checked_by_service(integer_field("wafers", "--wafers", "Wafers (from last slot)",
+                                                   "number of wafers (default: all)", kMaxWafers)),
+                  slots_field(Presence::kOptional), reason_field()},
+       .console = Form::kCustom,
+       .action = 19,
+       .route = "lots/{lot}/scrap",
+       .operation = "scrapLot"});
+}
+
+}  // namespace
+
+void describe_lot_commands(Table& table) {
+  describe_starts(table);
+  describe_holds(table);
+  describe_resolve(table);
+  describe_route_changes(table);
+  describe_dispatch_controls(table);
+  describe_step_overrides(table);
+  describe_genealogy(table);
+}
+
+}  // namespace cohort::services::catalog
