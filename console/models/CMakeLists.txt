@@ -9,7 +9,9 @@ cohort_add_library(console_models
     operations/audit_rows.cpp
     common/axis_ticks.cpp
     shell/clock_text.cpp
+    operations/command_draft.cpp
     operations/command_text.cpp
+    common/markup.cpp
     feed/earlier_fold.cpp
     history/event_lanes.cpp
     state/fab_info.cpp

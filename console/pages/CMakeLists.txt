@@ -36,6 +36,7 @@ cohort_add_library(console_pages
     history/lane_painter.cpp
     hosts/lane_view.cpp
     shell/layout_saver.cpp
+    common/label.cpp
     common/list_with_detail.cpp
     commands/log_in_dialog.cpp
     commands/lot_fields.cpp

@@ -1,25 +1,9 @@
 /// The words around commands: what an act would do to the plant, before and after it is asked for.
 #pragma once
 
-#include "console/models/operations/lot_parameters.h"
-#include "console/models/state/plant_state.h"
+#include "console/models/operations/command_draft.h"
 
 namespace cohort::console {
-
-/// An act as an operator means it, before it is confirmed.
-struct CommandDraft {
-  CommandAction action = CommandAction::kStart;
-  QString target;  ///< service, lot, alarm, or product (kReleaseLots)
-  int site = 0;
-  /// Lots (kReleaseLots), minutes (kShelveAlarm, kTakeHostOut), the other host (kMoveService), or
-  /// members wanted (kSpreadService).
-  int count = 1;
-  quint64 viewSeen = 0;  ///< the group's view when the operator looked
-  QString seen;  ///< how the lot or alarm was when the operator looked, in its service's words
-  LotParameters terms;         ///< commands for lots only
-  QList<LotHold> holds;        ///< that the lot has, to choose from (kResumeLot)
-  bool isUnscheduled = false;  ///< True for unscheduled downtime, false for PM (kSetStationDown).
-};
 
 /// True for those that take several steps and are over when the last one is.
 bool isHostAction(CommandAction action);

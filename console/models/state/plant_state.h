@@ -7,6 +7,7 @@
 #pragma once
 
 #include <QList>
+#include <QMap>
 #include <QString>
 #include <QStringList>
 #include <memory>
@@ -197,38 +198,37 @@ struct SensorInfo {
   bool operator==(const SensorInfo&) const = default;
 };
 
-/// Each action has a row, in the same order, in services/playback/events.cpp.
-enum class CommandAction {
-  kStart,
-  kStop,
-  kKill,
-  kReleaseLots,
-  kHoldLot,
-  kResumeLot,
-  kCancelLot,
-  kAcknowledgeAlarm,
-  kShelveAlarm,
-  kUnshelveAlarm,
-  kSetStationDown,
-  kSetStationStandby,
-  kTakeVehicleOut,
-  kBringVehicleBack,
-  kExpediteLot,
-  kSendLotBack,
-  kResolveLot,
-  kSplitLot,
-  kMergeLots,
-  kScrapWafers,
-  kTakeHostOut,
-  kBringHostBack,
-  kMoveService,
-  kSpreadService,
-  kSignShiftNote,  ///< The command's target is the text of the note.
-  // The console displays the following commands, but does not send them.
-  kSkipStep,
-  kDedicateLot,
-  kQualifyTool,
-  kCompletePm
+/// A command's action number in the catalog (catalog::Command::action). Every number is a valid
+/// value; only the commands that hand-written code refers to have an enumerator.
+enum class CommandAction : int {
+  kStart = 0,
+  kStop = 1,
+  kKill = 2,
+  kReleaseLots = 3,
+  kHoldLot = 4,
+  kResumeLot = 5,
+  kCancelLot = 6,
+  kAcknowledgeAlarm = 7,
+  kShelveAlarm = 8,
+  kUnshelveAlarm = 9,
+  kSetStationDown = 10,
+  kSetStationStandby = 11,
+  kTakeVehicleOut = 12,
+  kBringVehicleBack = 13,
+  kExpediteLot = 14,
+  kSendLotBack = 15,
+  kResolveLot = 16,
+  kSplitLot = 17,
+  kMergeLots = 18,
+  kScrapWafers = 19,
+  kTakeHostOut = 20,
+  kBringHostBack = 21,
+  kMoveService = 22,
+  kSpreadService = 23,
+  kSignShiftNote = 24,  ///< The command's target is the text of the note.
+  kSaveChart = 43,
+  kAnnotate = 47,
+  kApprove = 48,
 };
 enum class CommandPhase { kSent, kAccepted, kReported, kRejected, kOutcomeUnknown };
 
@@ -245,10 +245,25 @@ struct CommandRecord {
   qint64 sentMs = 0;
   qint64 changedMs = 0;
   QString answer;  ///< the service's words
+  /// True if the command was refused because a second person must approve it.
+  bool needsApproval = false;
+  /// Arguments for repeating a command that needs approval. Recordings do not store them.
+  QMap<QString, QString> arguments = {};
   bool operator==(const CommandRecord&) const = default;
 };
 
-/// The user of this console, and the commands that its roles do not allow.
+/// A command under the two-person rule that its user has not yet repeated.
+struct ApprovalRequest {
+  qint64 number = 0;
+  QString user;
+  QString command;  ///< The command and its arguments, in words.
+  QString reason;
+  QString preview;   ///< The predicted effect; may be empty.
+  QString approver;  ///< Empty until the request is approved.
+  bool operator==(const ApprovalRequest&) const = default;
+};
+
+/// The user of this console, the commands that its roles do not allow, and open approval requests.
 struct PersonInfo {
   bool known = false;     ///< false: the plant has not answered yet
   bool hasUsers = false;  ///< false: the plant is open, everybody may command it
@@ -257,6 +272,7 @@ struct PersonInfo {
   qint64 untilMs = 0;     ///< when the session ends
   QList<std::pair<CommandAction, QString>>
       refusals;  ///< each with the reason, in the plant's words
+  QList<ApprovalRequest> approvals = {};
   bool operator==(const PersonInfo&) const = default;
 };
 

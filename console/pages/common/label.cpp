@@ -1,0 +1,50 @@
+#include "console/pages/common/label.h"
+
+#include <QFormLayout>
+#include <QMessageBox>
+#include <QToolTip>
+
+namespace cohort::console {
+
+Label::Label(const QString& text, QWidget* parent) : QLabel(parent) {
+  setText(text);
+}
+
+void Label::setText(const QString& text) {
+  setTextFormat(Qt::PlainText);
+  QLabel::setText(text);
+}
+
+void Label::setRichText(const Html& html) {
+  setTextFormat(Qt::RichText);
+  QLabel::setText(html.markup());
+}
+
+void setTip(QWidget* widget, const QString& text) {
+  widget->setToolTip(toolTipText(text));
+}
+
+void showTip(const QPoint& position, const QString& text, QWidget* widget) {
+  QToolTip::showText(position, toolTipText(text), widget);
+}
+
+void addFormRow(QFormLayout* form, const QString& label, QWidget* field) {
+  auto* const caption = new Label(buttonText(label), field->parentWidget());
+  caption->setBuddy(field);
+  form->addRow(caption, field);
+}
+
+void showMessage(QWidget* window, const QString& title, const QString& text, bool isWarning) {
+  auto* const box = new QMessageBox(isWarning ? QMessageBox::Warning : QMessageBox::Information,
+                                    title, {}, QMessageBox::Close, window);
+  box->setTextFormat(Qt::PlainText);
+  box->setText(text);
+  box->setAttribute(Qt::WA_DeleteOnClose);
+  box->open();
+}
+
+QString buttonText(QString text) {
+  return text.replace(QLatin1Char('&'), QStringLiteral("&&"));
+}
+
+}  // namespace cohort::console
