@@ -106,6 +106,37 @@ struct SessionQuery {
   static void fields(auto& io, auto& x) { io("session", x.session); }
 };
 
+/// A command that waits for a second person's approval, or has it and waits to be repeated.
+struct ApprovalRow {
+  std::uint64_t number = 0;  ///< The number to approve; also that of the request's audit record.
+  std::string who = {};      ///< The requester.
+  std::string service = {};
+  std::string command = {};  ///< The message name; see catalog::find_message().
+  std::string what = {};     ///< The command's fields, as in the audit trail.
+  std::string reason = {};   ///< The requester's reason.
+  /// The command's effect, one statement per line. The operators service obtains it from the plant,
+  /// not from the requester. Empty below level 5 and for commands that have no preview.
+  std::vector<std::string> preview = {};
+  std::string approved_by = {};  ///< Empty until the request is approved.
+  WallTime until = {};           ///< When the request or its approval expires.
+  bool operator==(const ApprovalRow&) const = default;
+  static void fields(auto& io, auto& x) {
+    io("number", x.number), io("who", x.who), io("service", x.service), io("command", x.command);
+    io("what", x.what), io("reason", x.reason), io.each("preview", "line", x.preview);
+    io("approved_by", x.approved_by), io("until_ns", x.until);
+  }
+};
+struct Approvals {
+  std::vector<ApprovalRow> approvals = {};  ///< Oldest first.
+  static void fields(auto& io, auto& x) { io("approvals", x.approvals); }
+};
+/// Query for the requests that have not expired. Members of releases 0.1 to 0.3 refuse it.
+struct ApprovalsQuery {
+  static constexpr std::string_view kQuestion = "approvals";
+  using Answer = Approvals;
+  static void fields(auto&, auto&) {}
+};
+
 /// A user-management command: "log-out", "approve" {number} or "change-password" {salt, key}; or,
 /// with {user}: "add-user" {roles, salt, key}, "set-roles" {roles}, "set-password" {salt, key},
 /// "disable-user", "enable-user" or "remove-user".

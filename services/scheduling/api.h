@@ -508,4 +508,27 @@ task::Task<Result<Answer>> ask(client::Process& process) {
 /// Fetches all pages of a lot query, starting at its offset, and combines them into one reply.
 task::Task<Result<Lots>> ask_all_lots(client::Process& process, Lots::Question question);
 
+/// The model that the plant runs, which may differ from any plant file.
+struct ModelVersions {
+  /// A superseded version of a route that lots are still on.
+  struct EarlierRoute {
+    std::int64_t version = 0;  ///< Matches LotRow::route_version.
+    std::string description;   ///< Matches LotRow::route.
+    stations::Route route;     ///< Its steps refer to the recipes of `model`.
+  };
+  stations::PlantModel model;
+  std::vector<EarlierRoute> earlier_routes;
+  std::uint64_t digest = 0;  ///< Identifies `model` and `earlier_routes`; never zero.
+  /// True if `digest` is the one that the caller knows. The two fields above it are then empty.
+  bool is_unchanged = false;
+  /// Minimum time between the calls of a client that polls. It is longer below level 5, where every
+  /// call transfers a Cut.
+  Duration poll_interval = {};
+};
+
+/// Fetches the plant's model, unless it still has `known_digest`. Works at every level.
+/// Errors: see command(); kMalformed, kVersion.
+task::Task<Result<ModelVersions>> ask_model(client::Process& process,
+                                            std::uint64_t known_digest = 0);
+
 }  // namespace cohort::services::scheduling

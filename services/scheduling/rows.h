@@ -37,6 +37,8 @@ struct LotRow {
   bool outcome_unknown = false;
   std::int64_t steps_skipped = 0;  ///< Number of skipped steps in all passes.
   std::int64_t wait_until_ms = 0;  ///< End of the current timed wait; zero if there is none.
+  /// Number of an earlier route version. Zero for the current one, and from releases 0.1 to 0.3.
+  std::int64_t route_version = 0;
   bool operator==(const LotRow&) const = default;
 
   static void fields(auto& io, auto& x) {
@@ -52,6 +54,7 @@ struct LotRow {
     io.unless_default("outcome_unknown", x.outcome_unknown);
     io.unless_default("steps_skipped", x.steps_skipped);
     io.unless_default("wait_until_ms", x.wait_until_ms);
+    io.unless_default("route_version", x.route_version);
   }
 };
 
