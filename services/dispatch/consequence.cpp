@@ -191,6 +191,7 @@ Result<std::string> consequence_of(const PlantBook& book, const Command& command
     lines = moved_limits(before.book().model, after.book().model);
     add_versions(before.book(), after.book(), told, lines);
   }
+  if (!applied.notice.empty()) lines.push_back(applied.notice);
   if (applied.planned > 0) lines.push_back(fmt::format("planned starts: {}", applied.planned));
   if (!applied.released.empty()) {
     lines.push_back(fmt::format("new lots: {}", fmt::join(applied.released, ", ")));

@@ -198,7 +198,8 @@ class Person {
 };
 
 /// Converts a reply with ok = false to an error with the same text: kOutcomeUnknown, kNotServing
-/// (not executed; retry later) or kRefused.
+/// (not executed; retry later) or kRefused. A refusal has a cause from services/catalog/causes.h if
+/// the service gave one, or if it can be derived from the text of a released version.
 Error refusal_of(const client::Message& answer);
 
 /// Sends a command through the operators service. Returns nullopt if the plant has no such service;

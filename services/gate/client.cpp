@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "platform/tools/coordinator_cohort.h"
+#include "services/catalog/released_texts.h"
 #include "services/gate/api.h"
 #include "services/gate/password.h"
 #include "services/gate/service_call.h"
@@ -56,7 +57,11 @@ Error refusal_of(const client::Message& answer) {
   const Errc code = answer.flag("unknown")   ? Errc::kOutcomeUnknown
                     : answer.flag("not_yet") ? Errc::kNotServing
                                              : Errc::kRefused;
-  return {code, answer.text("error")};
+  Error error{code, answer.text("error")};
+  if (code != Errc::kRefused) return error;
+  error.cause = answer.text("cause");
+  if (error.cause.empty()) error.cause = catalog::released_refusal_cause(error.text);
+  return error;
 }
 
 namespace {

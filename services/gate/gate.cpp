@@ -8,7 +8,7 @@ namespace cohort::services::operators {
 
 namespace {
 
-wire::Message refusal(std::string_view text) {
+wire::Message plain_refusal(std::string_view text) {
   wire::Message answer;
   answer.set("ok", false).set("error", text);
   return answer;
@@ -28,8 +28,12 @@ wire::Message passed_on(const wire::Message& change, ProcessId series, std::uint
   return command;
 }
 
+wire::Message refusal(const Error& error) {
+  return plain_refusal(error.text).set("cause", cause_of(error));
+}
+
 wire::Message come_through_operators() {
-  return refusal(
+  return plain_refusal(
              "commands must go through the operators service, which is not running; check cohort "
              "services")
       .set("not_yet", true);
@@ -44,7 +48,7 @@ wire::Message Gate::pass(const wire::Message& message, const Apply& apply) {
   const Result<wire::Message> command =
       is_closed() ? open_seal(message, key_) : wire::Message::decode(message.bytes("body"));
   if (!command) {
-    return refusal(
+    return plain_refusal(
         "the command is not signed with this plant's members.secret; restart all services after "
         "changing that file");
   }
@@ -57,15 +61,16 @@ wire::Message Gate::pass(const wire::Message& message, const Apply& apply) {
   }
   if (const auto known = answers_.find(number); known != answers_.end()) {
     const auto answer = wire::Message::decode(known->second);
-    return answer ? *answer : refusal(answer.error().text);
+    return answer ? *answer : refusal(answer.error());
   }
   if (number <= forgotten_) {
-    wire::Message unknown =
-        refusal("outcome unknown: the command is too old to check whether it was already executed");
+    wire::Message unknown = plain_refusal(
+        "outcome unknown: the command is too old to check whether it was already executed");
     return unknown.set("unknown", true);
   }
   wire::Message answer = apply(command->message("change"));
   if (!command->flag("tell_changes")) answer.erase("changes");
+  if (!command->flag("tell_cause")) answer.erase("cause");
   remember(number, answer);
   return answer;
 }

@@ -19,8 +19,12 @@ namespace cohort::services::operators {
 /// One command as operators passes it on. The number is its own in the series (of the process that
 /// began the group operators), and the same if it is sent again; 0: a service's own. With the field
 /// `tell_changes` its answer has the values that it changed, as `changes` (platform/wire/values.h):
-/// from level 2 on, because all members remember the same answer.
+/// from level 2 on, because all members remember the same answer. Likewise, a refusal keeps its
+/// `cause` only with the field `tell_cause` (feature::kCauses).
 wire::Message passed_on(const wire::Message& change, ProcessId series, std::uint64_t number);
+
+/// Returns the reply {ok: false, error, cause} to a refused command.
+wire::Message refusal(const Error& error);
 
 /// {ok: false, error}: the answer to a direct command while the door is closed.
 wire::Message come_through_operators();

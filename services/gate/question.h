@@ -88,7 +88,8 @@ client::Message answer_question(const client::Message& message, const Answer& an
     } else {
       if (answered) result = wire::to_message(*answered);
     }
-    if (!answered) result.set("error", answered.error().text);
+    if (!answered)
+      result.set("error", answered.error().text).set("cause", cause_of(answered.error()));
     return true;
   };
   if ((take(std::type_identity<Questions>{}) || ...)) return result;

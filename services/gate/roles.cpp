@@ -6,6 +6,7 @@
 #include <array>
 
 #include "platform/base/levels.h"
+#include "services/catalog/causes.h"
 
 namespace cohort::services::operators {
 
@@ -76,12 +77,14 @@ Result<void> check_roles(Roles roles, std::string_view service, std::string_view
   const catalog::Command* const row = permission_for(service, command);
   if (row == nullptr) {
     return make_error(Errc::kRefused,
-                      fmt::format("'{}' of {} is not a user command", command, service));
+                      fmt::format("'{}' of {} is not a user command", command, service),
+                      catalog::cause::kCommandUnknown);
   }
   if ((all_of(roles).bits() & row->roles.bits()) != 0) return {};
   return make_error(Errc::kRefused,
                     fmt::format("'{}' of {} needs the role {}, and you are {}", command, service,
-                                to_string(row->roles), to_string(roles)));
+                                to_string(row->roles), to_string(roles)),
+                    catalog::cause::kRoleRequired);
 }
 
 }  // namespace cohort::services::operators

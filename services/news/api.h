@@ -113,9 +113,9 @@ inline constexpr const char* kAlarmChanged = "alarm.changed";
 /// Snapshot of all alarms, split over several items: {first (true in the first item), alarms}
 inline constexpr const char* kAlarmsSnapshot = "alarm.all";
 
-/// Command executed or refused by a service: {service, command, ok, error (if not ok), who (with
-/// the operators service)}, plus the command's string and number fields. Remote execution adds
-/// {program, site}. Commands that fail authorization appear only in the audit trail.
+/// Command executed or refused by a service: {service, command, ok, error and cause (if not ok),
+/// who (with the operators service)}, plus the command's string and number fields. Remote execution
+/// adds {program, site}. Commands that fail authorization appear only in the audit trail.
 inline constexpr const char* kCommandDone = "command.done";
 
 /// Failover of a job from a failed coordinator. `station_says` is the job state that the station

@@ -89,6 +89,7 @@ client::Message command_done(std::string_view service, const client::Message& co
   body.set("ok", answer.flag("ok"));
   const std::string error = answer.text("error");
   if (!error.empty()) body.set("error", cut(error));
+  if (answer.has("cause")) body.set("cause", answer.text("cause"));
   for (const auto& [name, value] : command.fields()) {
     if (body.size() >= kFieldsMost || body.has(name) || name == "change") continue;
     if (const auto* text = std::get_if<std::string>(&value)) {

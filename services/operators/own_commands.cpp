@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "services/catalog/causes.h"
 #include "services/gate/api.h"
 #include "services/gate/limits.h"
 #include "services/gate/seal.h"
@@ -108,16 +109,19 @@ wire::Message OperatorsState::wait_for_approval(const Asked& asked) {
                         sha256(asked.change.encode()),
                         {},
                         {now_.ns + limits::kApprovalTime.count()}};
-  return refusal({Errc::kRefused, fmt::format("approval required: another authorized user must run "
-                                              "`cohort approve {}`; then repeat the command",
-                                              number)});
+  return refusal({Errc::kRefused,
+                  fmt::format("approval required: another authorized user must run "
+                              "`cohort approve {}`; then repeat the command",
+                              number),
+                  std::string(catalog::cause::kApprovalRequired)});
 }
 
 Result<void> OperatorsState::approve(const Asked& asked, std::uint64_t number) {
   const auto found = approvals_.find(number);
   if (found == approvals_.end() || found->second.until <= now_) {
     return make_error(Errc::kInvalidArgument,
-                      fmt::format("no approval request with number {} is pending", number));
+                      fmt::format("no approval request with number {} is pending", number),
+                      catalog::cause::kApprovalUnknown);
   }
   Approval& approval = found->second;
   if (people_.empty() || approval.who == asked.event.who) {

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "platform/base/dated.h"
+#include "services/catalog/causes.h"
 #include "services/gate/limits.h"
 #include "services/gate/password.h"
 #include "services/gate/seal.h"
@@ -15,6 +16,10 @@ namespace {
 
 std::unexpected<Error> refused(std::string text) {
   return make_error(Errc::kRefused, std::move(text));
+}
+
+std::unexpected<Error> login_required(std::string text) {
+  return make_error(Errc::kRefused, std::move(text), catalog::cause::kLoginRequired);
 }
 
 bool is_name(std::string_view name) {
@@ -235,15 +240,15 @@ Result<wire::Message> People::open(const Bytes& session, const wire::Message& se
                                    WallTime now) {
   const auto found = sessions_.find(session);
   if (found == sessions_.end())
-    return refused("you are no longer logged in; run cohort login USER");
+    return login_required("you are no longer logged in; run cohort login USER");
   if (found->second.until <= now) {
     sessions_.erase(found);
-    return refused("your session has expired; run cohort login USER");
+    return login_required("your session has expired; run cohort login USER");
   }
   Result<wire::Message> opened = open_seal(sealed, session);
   if (!opened) return opened;
   if (!found->second.serials.take(static_cast<std::uint64_t>(opened->integer("serial")))) {
-    return refused("duplicate command, or the clock was set back; log in again");
+    return login_required("duplicate command, or the clock was set back; log in again");
   }
   return opened;
 }

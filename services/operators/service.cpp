@@ -201,6 +201,7 @@ task::Task<client::Message> OperatorsService::pass_on(client::Message verdict, c
   const auto number = static_cast<std::uint64_t>(verdict.integer("number"));
   client::Message command = passed_on(change, verdict.process("series"), number);
   if (FeatureSet(level_).has(feature::kFullAuditRecords)) command.set("tell_changes", true);
+  if (FeatureSet(level_).has(feature::kCauses)) command.set("tell_cause", true);
   client::Message sealed = seal_.close(command);
   Address to;
   to.group = verdict.group("group");

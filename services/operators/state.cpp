@@ -8,6 +8,7 @@
 #include "platform/base/feature_table.h"
 #include "platform/base/levels.h"
 #include "platform/wire/values.h"
+#include "services/catalog/causes.h"
 #include "services/gate/api.h"
 #include "services/gate/limits.h"
 #include "services/gate/seal.h"
@@ -76,12 +77,6 @@ std::string some_words_of(const wire::Message& change) {
 
 }  // namespace
 
-wire::Message refusal(const Error& why) {
-  wire::Message answer;
-  answer.set("ok", false).set("error", why.text);
-  return answer;
-}
-
 wire::Message success() {
   wire::Message answer;
   answer.set("ok", true);
@@ -92,8 +87,10 @@ void OperatorsState::begin(ProcessId by, Bytes key) {
   if (!series_.valid()) series_ = by;
   dated_ = now_;
   key_ = std::move(key);
-  const wire::Message nobody_knows = refusal(
-      {Errc::kOutcomeUnknown, "all members of operators failed before they heard what came of it"});
+  // This reply is stored, so it has only the fields that members of every release write.
+  wire::Message nobody_knows;
+  nobody_knows.set("ok", false)
+      .set("error", "all members of operators failed before they heard what came of it");
   for (auto& [number, command] : commands_) {
     if (!command.over) finish(number, "unknown", nobody_knows);
   }
@@ -198,11 +195,13 @@ Result<void> OperatorsState::open(const wire::Message& envelope, Asked& asked) {
       return {};
     return make_error(Errc::kRefused,
                       "commands from a workstation require a login, but the plant has no users; "
-                      "run cohort users add on a host");
+                      "run cohort users add on a host",
+                      catalog::cause::kLoginRequired);
   }
   asked.session = envelope.bytes("session");
   if (asked.session.empty()) {
-    return make_error(Errc::kRefused, "login required; run cohort login USER");
+    return make_error(Errc::kRefused, "login required; run cohort login USER",
+                      catalog::cause::kLoginRequired);
   }
   const auto known = people_.sessions().find(asked.session);
   if (known != people_.sessions().end()) asked.event.who = known->second.user;
@@ -220,8 +219,10 @@ Result<void> OperatorsState::admit(const Asked& asked) const {
   }
   if (std::max<std::int64_t>(asked.level, kFirstLevel) <
       first_level_of(asked.event.service, asked.event.command)) {
-    return make_error(Errc::kRefused, fmt::format("'{}' of {} is not a user command",
-                                                  asked.event.command, asked.event.service));
+    return make_error(
+        Errc::kRefused,
+        fmt::format("'{}' of {} is not a user command", asked.event.command, asked.event.service),
+        catalog::cause::kCommandUnknown);
   }
   // Without users everyone may do everything that people can do at all.
   const Roles roles =
@@ -233,7 +234,7 @@ wire::Message OperatorsState::refuse(Asked& asked, const Error& why) {
   asked.event.event = "refused";
   asked.event.text = refusal_at_level(why.text, asked.level);
   trail_.append(asked.event, dated_);
-  return refusal({why.code, asked.event.text});
+  return refusal({why.code, asked.event.text, why.cause});
 }
 
 // ---- what came of it

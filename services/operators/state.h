@@ -10,6 +10,7 @@
 #include "platform/base/ids.h"
 #include "platform/wire/message.h"
 #include "platform/wire/values.h"
+#include "services/gate/gate.h"
 #include "services/operators/people.h"
 #include "services/operators/trail.h"
 
@@ -108,7 +109,6 @@ class OperatorsState {
   std::map<std::uint64_t, Approval> approvals_;  ///< by the record that refused
 };
 
-wire::Message refusal(const Error& why);
 wire::Message success();
 
 }  // namespace cohort::services::operators

@@ -36,6 +36,9 @@ inline constexpr std::uint8_t kArchiveEntry = 18;  ///< Entry for archive transf
 /// Message name of a dispatch::ReleaseLots that has options. Releases 0.1 and 0.2 refuse this name;
 /// under the usual name they would start the lots and ignore the options.
 inline constexpr const char* kStartCommand = "start";
+/// Name of the message {command, request_id}, which only records the ID. It needs
+/// feature::kRequestRecords.
+inline constexpr const char* kRecordRequestCommand = "record-request";
 
 /// Encodes a command as {command, fields...}; see services/dispatch/types/command.h. If the caller
 /// adds {seen: "waiting at S3"}, the command is refused once the lot has moved on. The special
@@ -49,11 +52,14 @@ Result<dispatch::Command> command_of(const client::Message& message,
 /// Checks that every host understands an encoded command or query. Errors: kRefused.
 task::Task<Result<void>> check_supported(client::Process& process, client::Message request);
 
-/// Sends a command, through the operators service if the plant has one. The reply is {ok, lots},
-/// with the names of new lots or the number of planned lots. Errors: kUnknownGroup (scheduling is
+/// Sends a command, through the operators service if the plant has one. The reply is {ok, lots,
+/// notice}: the names of new lots or the number of planned lots, and anything that delays the
+/// command's effect. A command with a `request_id` that is already recorded is not executed again.
+/// Errors: kUnknownGroup (scheduling is
 /// not running), kNotServing (still starting), kRefused with the reason, and those of call().
 task::Task<Result<client::Message>> command(client::Process& process, dispatch::Command given,
-                                            operators::Person person = {});
+                                            operators::Person person = {},
+                                            std::optional<std::int64_t> request_id = {});
 
 // ---- queries, named after their reply types
 
@@ -453,6 +459,18 @@ struct Foresight {
     io("consequence", x.consequence), io.unless_default("seen", x.seen);
     io.unless_default("changed", x.changed), io("plant_time_ms", x.plant_time_ms);
   }
+};
+
+/// Whether a request ID has been recorded. Needs feature::kRequestRecords.
+struct RequestStatus {
+  static constexpr const char* kQuestion = "request";
+  struct Question {
+    std::int64_t request_id = 0;
+    static void fields(auto& io, auto& x) { io(dispatch::kRequestIdField, x.request_id); }
+  };
+  bool is_recorded = false;
+
+  static void fields(auto& io, auto& x) { io("recorded", x.is_recorded); }
 };
 
 struct State {

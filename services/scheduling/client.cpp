@@ -5,6 +5,7 @@
 
 #include "platform/base/feature_table.h"
 #include "platform/tools/plant_level.h"
+#include "services/catalog/causes.h"
 #include "services/dispatch/book/book_codec.h"
 #include "services/dispatch/types/limits.h"
 #include "services/dispatch/types/replicated_texts.h"
@@ -185,14 +186,17 @@ Result<Command> command_of(const Message& message, std::uint32_t level) {
   consider_as(std::type_identity<dispatch::ReleaseLots>{}, kStartCommand);
   if (read) return std::move(*read);
   return make_error(Errc::kInvalidArgument,
-                    dispatch::format_text<dispatch::texts::kUnknownCommand>(level, name, names));
+                    dispatch::format_text<dispatch::texts::kUnknownCommand>(level, name, names),
+                    catalog::cause::kCommandUnknown);
 }
 
 Result<void> check_reason(const Command& command) {
   const auto check = []<typename Part>(const Part& part) -> Result<void> {
     if constexpr (requires { part.reason; }) {
-      return operators::check_characters("the reason", part.reason,
-                                         dispatch::limits::kReasonCharacters);
+      Result<void> valid = operators::check_characters("the reason", part.reason,
+                                                       dispatch::limits::kReasonCharacters);
+      if (!valid) valid.error().cause = catalog::cause::kReasonInvalid;
+      return valid;
     }
     return {};
   };
@@ -207,17 +211,20 @@ task::Task<Result<void>> check_supported(client::Process& process, Message reque
   co_return make_error(Errc::kRefused,
                        fmt::format("this command or option needs level {}, but the plant is at "
                                    "level {}; upgrade every host first (see cohort sites)",
-                                   required, level));
+                                   required, level),
+                       catalog::cause::kUpgradeRequired);
 }
 
 task::Task<Result<Message>> command(client::Process& process, Command given,
-                                    operators::Person person) {
+                                    operators::Person person,
+                                    std::optional<std::int64_t> request_id) {
   if (const Result<void> sound = check_reason(given); !sound) {
     co_return std::unexpected(sound.error());
   }
   Message message = message_of(given);
   const Result<void> supported = co_await check_supported(process, message);
   if (!supported) co_return std::unexpected(supported.error());
+  if (request_id) message.set(dispatch::kRequestIdField, *request_id);
   co_return co_await operators::command_service(process, kGroup, kUpdateEntry, std::move(message),
                                                 std::move(person));
 }

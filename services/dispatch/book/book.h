@@ -280,6 +280,8 @@ struct Applied {
   /// The command was refused; what the time alone led to has happened all the same.
   std::optional<Error> refused;
   ChangedRows changed;
+  /// Explanation of why an accepted command takes effect only later; normally empty.
+  std::string notice;
 };
 
 /// True for the last move of its lots.

@@ -1,7 +1,9 @@
 // Binary encoding of commands and plant models.
 #include <limits>
 
+#include "platform/base/assert.h"
 #include "platform/base/feature_table.h"
+#include "services/catalog/command.h"
 #include "services/dispatch/book/process_rule_fields.h"
 
 namespace cohort::services::dispatch {
@@ -85,6 +87,12 @@ std::uint32_t level_of(const Command& command) {
   if (has_process_rules(command)) return feature::kProcessRules.level;
   return std::visit(
       []<typename Part>(const Part&) {
+        if constexpr (requires { Part::kCommand; }) {
+          static const catalog::Command* const kDescription =
+              catalog::find_message("scheduling", Part::kCommand);
+          COHORT_ASSERT(kDescription != nullptr, "a user command must be in the catalog");
+          return kDescription->feature.level;
+        }
         if constexpr (requires { Part::kFeature; }) return Part::kFeature.level;
         return kFirstLevel;
       },

@@ -153,7 +153,7 @@ std::uint64_t next_digest(std::uint64_t before, ByteView content) {
 Result<void> carry_out(Change& change, const KeepArchive& keep) {
   ArchiveRules& rules = change.book.archive.rules;
   if (keep.rules.lots < 2 || keep.rules.steps < 2 || keep.rules.kept_ms <= 0) {
-    return invalid<texts::kBadRetention>(change.book);
+    return invalid<texts::kBadRetention>(cause::kInvalidArgument, change.book);
   }
   rules = keep.rules;
   return {};

@@ -7,10 +7,11 @@ namespace cohort::services::dispatch {
 
 Result<void> carry_out(Change& change, const SetConnections& command) {
   if (!change.book.rules().has(feature::kAttachments)) {
-    return refused("storing station addresses requires level {}", feature::kAttachments.level);
+    return refused(cause::kUpgradeRequired, "storing station addresses requires level {}",
+                   feature::kAttachments.level);
   }
   if (command.connections.size() > Attachments::kMaxConnectionsBytes) {
-    return limit_exceeded("the station addresses exceed {} bytes",
+    return limit_exceeded(cause::kLimitExceeded, "the station addresses exceed {} bytes",
                           Attachments::kMaxConnectionsBytes);
   }
   change.book.attachments.connections = command.connections;
@@ -20,7 +21,8 @@ Result<void> carry_out(Change& change, const SetConnections& command) {
 
 Result<void> carry_out(Change& change, const RecordRequest& command) {
   if (!change.book.rules().has(feature::kAttachments)) {
-    return refused("storing request ids requires level {}", feature::kAttachments.level);
+    return refused(cause::kUpgradeRequired, "storing request ids requires level {}",
+                   feature::kAttachments.level);
   }
   std::deque<std::int64_t>& ids = change.book.attachments.request_ids;
   ids.push_back(command.id);

@@ -33,11 +33,11 @@ Result<void> check_reason(const Book& book, std::string_view reason) {
         reason.size() <= limits::kMaxEncodedReasonBytes) {
       return {};
     }
-    return invalid("the reason has {} characters; allowed: 1 to {}", characters,
-                   limits::kReasonCharacters);
+    return invalid(cause::kReasonInvalid, "the reason has {} characters; allowed: 1 to {}",
+                   characters, limits::kReasonCharacters);
   }
   if (!reason.empty() && reason.size() <= limits::kReasonBytes) return {};
-  return invalid<texts::kReasonRequired>(book, limits::kReasonBytes);
+  return invalid<texts::kReasonRequired>(cause::kReasonInvalid, book, limits::kReasonBytes);
 }
 
 }  // namespace cohort::services::dispatch

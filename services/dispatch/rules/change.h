@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "platform/base/result.h"
+#include "services/catalog/causes.h"
 #include "services/dispatch/book/book.h"
 #include "services/dispatch/queues/queues.h"
 #include "services/dispatch/types/command.h"
@@ -27,32 +28,40 @@ inline Result<void> carry_out(Change&, const Tick&) {
   return {};
 }
 
+namespace cause = catalog::cause;
+
+// These functions build a refusal with one of the causes in services/catalog/causes.h.
 template <typename... Args>
-std::unexpected<Error> invalid(fmt::format_string<Args...> text, Args&&... args) {
-  return make_error(Errc::kInvalidArgument, fmt::format(text, std::forward<Args>(args)...));
+std::unexpected<Error> invalid(std::string_view cause, fmt::format_string<Args...> text,
+                               Args&&... args) {
+  return make_error(Errc::kInvalidArgument, fmt::format(text, std::forward<Args>(args)...), cause);
 }
 template <typename... Args>
-std::unexpected<Error> refused(fmt::format_string<Args...> text, Args&&... args) {
-  return make_error(Errc::kRefused, fmt::format(text, std::forward<Args>(args)...));
+std::unexpected<Error> refused(std::string_view cause, fmt::format_string<Args...> text,
+                               Args&&... args) {
+  return make_error(Errc::kRefused, fmt::format(text, std::forward<Args>(args)...), cause);
 }
 template <typename... Args>
-std::unexpected<Error> limit_exceeded(fmt::format_string<Args...> text, Args&&... args) {
-  return make_error(Errc::kLimit, fmt::format(text, std::forward<Args>(args)...));
+std::unexpected<Error> limit_exceeded(std::string_view cause, fmt::format_string<Args...> text,
+                                      Args&&... args) {
+  return make_error(Errc::kLimit, fmt::format(text, std::forward<Args>(args)...), cause);
 }
 
 /// Overloads that build an error whose wording depends on the book's level.
 template <const ReplicatedText& Text, typename... Args>
-std::unexpected<Error> invalid(const Book& book, Args&&... args) {
+std::unexpected<Error> invalid(std::string_view cause, const Book& book, Args&&... args) {
   return make_error(Errc::kInvalidArgument,
-                    format_text<Text>(book.level, std::forward<Args>(args)...));
+                    format_text<Text>(book.level, std::forward<Args>(args)...), cause);
 }
 template <const ReplicatedText& Text, typename... Args>
-std::unexpected<Error> refused(const Book& book, Args&&... args) {
-  return make_error(Errc::kRefused, format_text<Text>(book.level, std::forward<Args>(args)...));
+std::unexpected<Error> refused(std::string_view cause, const Book& book, Args&&... args) {
+  return make_error(Errc::kRefused, format_text<Text>(book.level, std::forward<Args>(args)...),
+                    cause);
 }
 template <const ReplicatedText& Text, typename... Args>
-std::unexpected<Error> limit_exceeded(const Book& book, Args&&... args) {
-  return make_error(Errc::kLimit, format_text<Text>(book.level, std::forward<Args>(args)...));
+std::unexpected<Error> limit_exceeded(std::string_view cause, const Book& book, Args&&... args) {
+  return make_error(Errc::kLimit, format_text<Text>(book.level, std::forward<Args>(args)...),
+                    cause);
 }
 
 /// Returns true for a name of valid length that consists of letters, digits, '-' and '_'.

@@ -33,10 +33,10 @@ const stations::Recipe* recipe_named(const Book& book, const std::string& name) 
 Result<const BookStation*> find_tool_of_family(const Book& book, const std::string& name,
                                                const stations::Recipe& recipe) {
   const BookStation* const tool = book.station(name);
-  if (tool == nullptr) return invalid("station '{}' is unknown", name);
+  if (tool == nullptr) return invalid(cause::kStationUnknown, "station '{}' is unknown", name);
   if (tool->family == recipe.family) return tool;
-  return invalid("{} cannot run recipe {}; choose a tool of family {}", name, recipe.name,
-                 book.model.families[recipe.family].name);
+  return invalid(cause::kStationUnsuitable, "{} cannot run recipe {}; choose a tool of family {}",
+                 name, recipe.name, book.model.families[recipe.family].name);
 }
 
 std::size_t count_qualifications(const Book& book) {
@@ -83,13 +83,15 @@ Result<void> carry_out(Change& change, const QualifyTool& qualify) {
   Book& book = change.book;
   if (auto reason = check_reason(book, qualify.reason); !reason) return reason;
   const stations::Recipe* const recipe = recipe_named(book, qualify.recipe);
-  if (recipe == nullptr) return invalid("recipe '{}' is unknown", qualify.recipe);
+  if (recipe == nullptr)
+    return invalid(cause::kRecipeUnknown, "recipe '{}' is unknown", qualify.recipe);
   const auto tool = find_tool_of_family(book, qualify.station, *recipe);
   if (!tool) return std::unexpected(tool.error());
   const auto& known = (*tool)->qualifications;
   const auto previous = known.find(recipe->name);
   if (previous == known.end() && count_qualifications(book) >= limits::kMaxQualifications) {
     return limit_exceeded(
+        cause::kLimitExceeded,
         "cannot override more than {} qualifications; reverse some, or use the plant file",
         limits::kMaxQualifications);
   }
@@ -118,16 +120,17 @@ Result<void> carry_out(Change& change, const DedicateLot& dedicate) {
   Lot& lot = **found;
   const stations::Route& route = book.route_of(lot);
   if (dedicate.step < 1 || dedicate.step > route.steps.size()) {
-    return invalid("lot {} has no step {}; allowed: 1 to {}", lot.id, dedicate.step,
-                   route.steps.size());
+    return invalid(cause::kStepInvalid, "lot {} has no step {}; allowed: 1 to {}", lot.id,
+                   dedicate.step, route.steps.size());
   }
   if (dedicate.step == lot.step && lot.order != 0 && waits_for_step(lot)) {
-    return refused("step {} of lot {} is already dispatched to {}", lot.step, lot.id,
-                   book.orders.at(lot.order).station);
+    return refused(cause::kLotBusy, "step {} of lot {} is already dispatched to {}", lot.step,
+                   lot.id, book.orders.at(lot.order).station);
   }
   if (dedicate.station.empty()) {
     if (lot.flow.dedications.erase(dedicate.step) > 0) return {};
-    return refused("step {} of lot {} has no dedicated tool", dedicate.step, lot.id);
+    return refused(cause::kDedicationUnknown, "step {} of lot {} has no dedicated tool",
+                   dedicate.step, lot.id);
   }
   const auto tool =
       find_tool_of_family(book, dedicate.station, book.model.recipe_at(route, dedicate.step));

@@ -189,13 +189,15 @@ Result<void> carry_out(Change& change, const HoldLot& hold) {
   const Book& book = change.book;
   const std::uint16_t last = stations::step_out(book.route_of(lot));
   if (hold.at_step != 0 && (hold.at_step <= lot.step || hold.at_step > last)) {
-    return invalid<texts::kBadHoldStep>(book, lot.id, lot.step, last);
+    return invalid<texts::kBadHoldStep>(cause::kStepInvalid, book, lot.id, lot.step, last);
   }
   if (std::ranges::find(lot.holds, hold.reason, &Hold::reason) != lot.holds.end()) {
-    return refused("lot {} already has a hold for this reason: {}", lot.id, hold.reason);
+    return refused(cause::kHoldExists, "lot {} already has a hold for this reason: {}", lot.id,
+                   hold.reason);
   }
   if (lot.holds.size() == limits::kHoldsPerLot) {
-    return limit_exceeded<texts::kTooManyHolds>(book, lot.id, limits::kHoldsPerLot);
+    return limit_exceeded<texts::kTooManyHolds>(cause::kHoldLimit, book, lot.id,
+                                                limits::kHoldsPerLot);
   }
   add_hold(change.book, lot, hold.reason, hold.at_step);
   if (!is_ordered(lot.state)) apply_pending_holds(change, lot);
@@ -208,17 +210,21 @@ Result<void> carry_out(Change& change, const ReleaseHold& release) {
   if (!found) return std::unexpected(found.error());
   Lot& lot = **found;
   if (lot.holds.empty()) {
-    return refused("lot {} is not on hold; it is {}", lot.id, to_string(lot.state));
+    return refused(cause::kLotNotHeld, "lot {} is not on hold; it is {}", lot.id,
+                   to_string(lot.state));
   }
   const std::uint32_t number = release.hold == 0 ? meant_hold(book, lot) : release.hold;
   if (number == 0) {
-    return refused<texts::kAmbiguousHold>(book, lot.id, lot.holds.size(), list_of_holds(book, lot));
+    return refused<texts::kAmbiguousHold>(cause::kHoldAmbiguous, book, lot.id, lot.holds.size(),
+                                          list_of_holds(book, lot));
   }
   if (lot.question.order != 0 && number == lot.question.hold) {
-    return refused<texts::kResolveFirst>(book, lot.question.order, lot.id, lot.question.station);
+    return refused<texts::kResolveFirst>(cause::kResolveRequired, book, lot.question.order, lot.id,
+                                         lot.question.station);
   }
   if (std::erase_if(lot.holds, [&](const Hold& hold) { return hold.number == number; }) == 0) {
-    return invalid<texts::kUnknownHold>(book, lot.id, number, list_of_holds(book, lot));
+    return invalid<texts::kUnknownHold>(cause::kHoldUnknown, book, lot.id, number,
+                                        list_of_holds(book, lot));
   }
   let_go(change.book, lot);
   if (lot.state != LotState::kHeld) cancel_retry_delay(change.book, lot.id);
@@ -235,11 +241,12 @@ Result<void> carry_out(Change& change, const ResolveLot& resolve) {
   if (!found) return std::unexpected(found.error());
   Lot& lot = **found;
   if (lot.question.order == 0) {
-    return refused<texts::kNothingToResolve>(book, resolve.lot, to_string(lot.state));
+    return refused<texts::kNothingToResolve>(cause::kNothingToResolve, book, resolve.lot,
+                                             to_string(lot.state));
   }
   const bool was_found = !resolve.at.empty();
   if (was_found && (lot.question.to.empty() || !book.model.layout.has(resolve.at))) {
-    return invalid<texts::kBadLotLocation>(book, lot.id, resolve.at,
+    return invalid<texts::kBadLotLocation>(cause::kAreaInvalid, book, lot.id, resolve.at,
                                            fmt::join(book.model.layout.areas, ", "));
   }
   OpenQuestion question = lot.question;

@@ -340,9 +340,10 @@ void update_ports(Book& book) {
 Result<void> carry_out(Change& change, const SetLoadPorts& set) {
   Book& book = change.book;
   const std::vector<BookStation*> entries = find_stations(book, set.station);
-  if (entries.empty()) return invalid("station '{}' is unknown", set.station);
+  if (entries.empty())
+    return invalid(cause::kStationUnknown, "station '{}' is unknown", set.station);
   if (!processes_lots(book, *entries.front())) {
-    return invalid<texts::kNotAProcessTool>(book, set.station);
+    return invalid<texts::kNotAProcessTool>(cause::kStationUnsuitable, book, set.station);
   }
   entries.front()->ports.count = set.ports;
   update_ports(book);

@@ -174,6 +174,7 @@ Result<void> check_flows_compatible(const Lot& into, const Lot& from) {
     const auto own = into.flow.dedications.find(step);
     if (step < into.step || own == into.flow.dedications.end() || own->second == tool) continue;
     return refused(
+        cause::kMergeMismatch,
         "cannot merge lots {0} and {1}: their step {2} is dedicated to {3} and {4}; to override, "
         "run: cohort lots dedicate {0} --step {2} --clear --reason TEXT",
         from.id, into.id, step, tool, own->second);
@@ -195,10 +196,11 @@ Result<void> carry_out(Change& change, const SkipStep& skip) {
   const auto found = find_skippable(book, skip);
   if (!found) return std::unexpected(found.error());
   Lot& lot = **found;
-  if (book.is_done(lot)) return refused("lot {} has no step left to skip", lot.id);
+  if (book.is_done(lot))
+    return refused(cause::kStepInvalid, "lot {} has no step left to skip", lot.id);
   if (skip.step != lot.step) {
-    return refused("cannot skip step {} of lot {}: its next step is {}", skip.step, lot.id,
-                   lot.step);
+    return refused(cause::kStepInvalid, "cannot skip step {} of lot {}: its next step is {}",
+                   skip.step, lot.id, lot.step);
   }
   if (lot.question.order != 0) close_question(book, lot);
   record_skip(book, lot, skip.reason);
@@ -217,10 +219,10 @@ Result<void> carry_out(Change& change, const ReworkLot& rework) {
   if (!found) return std::unexpected(found.error());
   Lot& lot = **found;
   if (rework.to_step < 1 || rework.to_step >= lot.step) {
-    return invalid<texts::kBadReworkStep>(book, lot.id, lot.step);
+    return invalid<texts::kBadReworkStep>(cause::kStepInvalid, book, lot.id, lot.step);
   }
   if (!has_room_for_pass(book, lot)) {
-    return limit_exceeded<texts::kReworkLimit>(book, lot.id, lot.pass);
+    return limit_exceeded<texts::kReworkLimit>(cause::kReworkLimit, book, lot.id, lot.pass);
   }
   std::vector<std::uint16_t> repeated_loops;
   for (const auto& [step, rule] : book.route_of(lot).step_rules) {
@@ -228,6 +230,7 @@ Result<void> carry_out(Change& change, const ReworkLot& rework) {
     if (rule.rework.to_step == 0 || last_step < rework.to_step || last_step >= lot.step) continue;
     if (is_at_rework_limit(lot, step, rule.rework)) {
       return limit_exceeded(
+          cause::kReworkLimit,
           "lot {} has reached the rework limit of {} at step {}; scrap the lot, or raise the limit "
           "in the plant file",
           lot.id, rule.rework.max_reworks, step);

@@ -22,16 +22,17 @@ namespace {
 Result<void> check_start_options(const Book& book, const ReleaseLots& release) {
   const auto& [wafers, due_in_ms, step] = release.options;
   if (wafers > limits::kWafersPerLot) {
-    return invalid("cannot start a lot of {} wafers; allowed: 1 to {}", wafers,
-                   limits::kWafersPerLot);
+    return invalid(cause::kWaferCountInvalid, "cannot start a lot of {} wafers; allowed: 1 to {}",
+                   wafers, limits::kWafersPerLot);
   }
   if (due_in_ms < -limits::kPlanAhead || due_in_ms > limits::kPlanAhead) {
-    return invalid("the due date must be within {} weeks of now",
+    return invalid(cause::kDueDateInvalid, "the due date must be within {} weeks of now",
                    limits::kPlanAhead / stations::kPlantWeek);
   }
   const stations::Route& route = book.model.route_of(*book.model.product(release.product));
   if (step > route.steps.size() || route.rework_origin(step) != 0) {
     return invalid(
+        cause::kStepInvalid,
         "cannot start a lot at step {} of route {}; allowed: 1 to {}, except rework steps", step,
         route.name, route.steps.size());
   }
@@ -44,17 +45,18 @@ Result<void> carry_out(Change& change, const ReleaseLots& release) {
   Book& book = change.book;
   if (book.model.product(release.product) == nullptr) {
     const auto names = book.model.products | std::views::transform(&stations::Product::name);
-    return invalid<texts::kUnknownProduct>(book, release.product,
+    return invalid<texts::kUnknownProduct>(cause::kProductUnknown, book, release.product,
                                            fmt::join(names.begin(), names.end(), ", "));
   }
   const std::uint32_t max_count = change.book.rules().has(feature::kLargeStarts)
                                       ? limits::kLotsPerRelease
                                       : limits::kLotsPerReleaseAtFirst;
   if (release.count < 1 || release.count > max_count) {
-    return invalid<texts::kBadLotCount>(book, release.count, max_count);
+    return invalid<texts::kBadLotCount>(cause::kLotCountInvalid, book, release.count, max_count);
   }
   if (!release.lot.empty()) {
-    if (release.count != 1) return invalid<texts::kNameNeedsSingleLot>(book);
+    if (release.count != 1)
+      return invalid<texts::kNameNeedsSingleLot>(cause::kLotCountInvalid, book);
     if (auto fresh = check_new_lot(book, release.lot); !fresh) return fresh;
   }
   if (auto valid = check_start_options(book, release); !valid) return valid;
@@ -79,14 +81,16 @@ Result<void> carry_out(Change& change, const CancelLot& cancel) {
   const auto lot = find_active(book, cancel.lot);
   if (!lot) return std::unexpected(lot.error());
   if (!next_state((*lot)->state, LotEvent::kCancel)) {
-    return refused("lot {} is {} and cannot be cancelled now; hold it, then cancel", cancel.lot,
+    return refused(cause::kLotBusy,
+                   "lot {} is {} and cannot be cancelled now; hold it, then cancel", cancel.lot,
                    to_string((*lot)->state));
   }
   const OpenQuestion& question = (*lot)->question;
   const bool history_is_open = question.order != 0 && question.to.empty();
   if (history_is_open && book.rules().has(feature::kGenealogy) &&
       !COHORT_MUTANT("cancel_drops_step")) {
-    return refused("the outcome of step {} of lot {} is unknown; first run: cohort lots resolve {}",
+    return refused(cause::kResolveRequired,
+                   "the outcome of step {} of lot {} is unknown; first run: cohort lots resolve {}",
                    (*lot)->step, cancel.lot, cancel.lot);
   }
   if (auto verified = check_verified(book, **lot); !verified) return verified;
@@ -98,7 +102,7 @@ Result<void> carry_out(Change& change, const ExpediteLot& expedite) {
   const auto lot = find_active(change.book, expedite.lot);
   if (!lot) return std::unexpected(lot.error());
   if (expedite.due_in_ms < 0 || expedite.due_in_ms > limits::kPlanAhead) {
-    return invalid<texts::kBadDueDate>(change.book);
+    return invalid<texts::kBadDueDate>(cause::kDueDateInvalid, change.book);
   }
   if (expedite.priority) (*lot)->priority = *expedite.priority;
   if (expedite.due_in_ms > 0) (*lot)->due_ms = change.book.now_ms + expedite.due_in_ms;
@@ -115,7 +119,7 @@ Result<void> carry_out(Change& change, const SetPolicy& set) {
   if (!policy || *policy > last) {
     std::string known = all_words<Policy>();
     known.resize(known.find(to_string(last)) + to_string(last).size());
-    return invalid<texts::kUnknownRule>(change.book, set.policy, known);
+    return invalid<texts::kUnknownRule>(cause::kRuleUnknown, change.book, set.policy, known);
   }
   change.book.policy = *policy;
   return {};
@@ -124,11 +128,13 @@ Result<void> carry_out(Change& change, const SetPolicy& set) {
 Result<Lot*> find_active(Book& book, const std::string& id) {
   if (const auto found = book.active.find(id); found != book.active.end()) return &found->second;
   if (const auto found = book.past.find(id); found != book.past.end()) {
-    return refused("lot {} is {}", id, to_string(found->second.state));
+    return refused(cause::kLotClosed, "lot {} is {}", id, to_string(found->second.state));
   }
-  if (is_retired_lot_name(book, id)) return refused<texts::kLotArchived>(book, id);
-  if (is_name_used(book, id)) return refused<texts::kLotNotStarted>(book, id);
-  return invalid("lot '{}' is unknown", id);
+  if (is_retired_lot_name(book, id))
+    return refused<texts::kLotArchived>(cause::kLotClosed, book, id);
+  if (is_name_used(book, id))
+    return refused<texts::kLotNotStarted>(cause::kLotNotStarted, book, id);
+  return invalid(cause::kLotUnknown, "lot '{}' is unknown", id);
 }
 
 Result<Lot*> find_idle(Book& book, const std::string& id, const std::string& reason) {
@@ -141,7 +147,7 @@ Result<Lot*> find_idle(Book& book, const std::string& id, const std::string& rea
   const bool is_working = is_ordered((*lot)->state);
   if (!is_working && (*lot)->question.order == 0) return lot;
   return refused<texts::kLotBusy>(
-      book, id,
+      cause::kLotBusy, book, id,
       is_working ? to_string((*lot)->state) : format_text<texts::kAwaitingResolve>(book.level));
 }
 
@@ -153,23 +159,26 @@ bool is_name_used(const Book& book, const std::string& id) {
 Result<void> check_new_lot(const Book& book, const std::string& id) {
   const bool has_first_rule = !book.rules().has(feature::kLotNames);
   if (has_first_rule && !is_plain_name(id)) {
-    return invalid("a lot's name is 1 to {} letters, digits, '-' or '_'", limits::kNameBytes);
+    return invalid(cause::kNameInvalid, "a lot's name is 1 to {} letters, digits, '-' or '_'",
+                   limits::kNameBytes);
   }
   if (!is_lot_name(id)) {
-    return invalid<texts::kBadLotName>(book, limits::kNameBytes);
+    return invalid<texts::kBadLotName>(cause::kNameInvalid, book, limits::kNameBytes);
   }
   if (!is_name_used(book, id)) return {};
-  return make_error(Errc::kAlreadyExists, format_text<texts::kLotExists>(book.level, id));
+  return make_error(Errc::kAlreadyExists, format_text<texts::kLotExists>(book.level, id),
+                    cause::kNameInUse);
 }
 
 Result<void> check_capacity(const Book& book, std::size_t more_lots) {
   const std::size_t ahead = book.plan.size() + book.active.size() + more_lots;
   if (ahead > limits::max_active_lots(book.level)) {
-    return limit_exceeded<texts::kWipLimit>(book, limits::max_active_lots(book.level));
+    return limit_exceeded<texts::kWipLimit>(cause::kWipLimit, book,
+                                            limits::max_active_lots(book.level));
   }
   const bool has_archives = book.archive.rules.lots > 0;
   if (!has_archives && ahead + book.past.size() > limits::kLotsInBook) {
-    return limit_exceeded<texts::kBookFull>(book, limits::kLotsInBook);
+    return limit_exceeded<texts::kBookFull>(cause::kWipLimit, book, limits::kLotsInBook);
   }
   return {};
 }

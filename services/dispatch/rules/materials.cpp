@@ -49,7 +49,7 @@ Result<std::string> reticle_for(const Book& book, const BookStation& station,
   }
   if (chosen != nullptr) return chosen->name;
   if (objections.empty()) return std::string();
-  return refused("{}", fmt::join(objections, ", "));
+  return refused(cause::kMaterialUnavailable, "{}", fmt::join(objections, ", "));
 }
 
 std::string objection(const Book& book, const BookBottle& bottle, std::int64_t microlitres) {
@@ -103,8 +103,9 @@ Result<Supplies> resist_for(const Book& book, const BookStation& station,
     }
   }
   if (chosen != nullptr) return Supplies{{}, chosen->name, need(*chosen)};
-  if (objections.empty()) return refused("no bottle of {} is loaded", resist.name);
-  return refused("{}", fmt::join(objections, ", "));
+  if (objections.empty())
+    return refused(cause::kMaterialUnavailable, "no bottle of {} is loaded", resist.name);
+  return refused(cause::kMaterialUnavailable, "{}", fmt::join(objections, ", "));
 }
 
 /// The order that uses the reticle or bottle at its station now; null: none.
@@ -167,12 +168,14 @@ Result<void> validate_materials(const Book& book, const stations::PlantModel& mo
     if (resist.microlitres_per_wafer < 0 || largest > limits::kMaxMicrolitres ||
         resist.warm_up_ms < 0 || resist.warm_up_ms > limits::kMaxDuration) {
       return invalid(
+          cause::kModelInvalid,
           "resist {}: amount or warm-up time out of range; allowed: 0 to {} ml, 0 to {} years",
           resist.name, limits::kMaxMicrolitres / 1000, limits::kMaxDuration / limits::kYear);
     }
   }
   if (bottle_names <= limits::kBottlesSeen) return {};
   return limit_exceeded(
+      cause::kLimitExceeded,
       "the plant would have {} bottles, more than {}; discard some first (cohort materials "
       "discard-bottle)",
       bottle_names, limits::kBottlesSeen);
@@ -215,11 +218,12 @@ Result<void> carry_out(Change& change, const DecideReticle& decide) {
   Book& book = change.book;
   if (auto reason = check_reason(book, decide.reason); !reason) return reason;
   const auto reticle = std::ranges::find(book.reticles, decide.reticle, &BookReticle::name);
-  if (reticle == book.reticles.end()) return invalid("reticle '{}' is unknown", decide.reticle);
+  if (reticle == book.reticles.end())
+    return invalid(cause::kReticleUnknown, "reticle '{}' is unknown", decide.reticle);
   const Order* const user = user_of(book, reticle->station, &Supplies::reticle, reticle->name);
   if (user != nullptr && locks_materials_in_use(book)) {
-    return refused("reticle {} is in use at {} by order {}", reticle->name, user->station,
-                   user->id);
+    return refused(cause::kMaterialInUse, "reticle {} is in use at {} by order {}", reticle->name,
+                   user->station, user->id);
   }
   // A reticle in use stays at its scanner until the order ends.
   const ReticleState fit = user == nullptr ? ReticleState::kStored : ReticleState::kOnStation;
@@ -233,23 +237,26 @@ Result<void> carry_out(Change& change, const DecideReticle& decide) {
 Result<void> carry_out(Change& change, const AddBottle& add) {
   Book& book = change.book;
   const auto resist = std::ranges::find(book.model.resists, add.resist, &stations::Resist::name);
-  if (resist == book.model.resists.end()) return invalid("resist '{}' is unknown", add.resist);
+  if (resist == book.model.resists.end())
+    return invalid(cause::kResistUnknown, "resist '{}' is unknown", add.resist);
   if (!is_plain_name(add.bottle) || add.microlitres <= 0 || add.expires_in_ms < 0) {
-    return invalid<texts::kBadBottle>(book, limits::kNameBytes);
+    return invalid<texts::kBadBottle>(cause::kBottleInvalid, book, limits::kNameBytes);
   }
   const bool is_too_large =
       add.microlitres > limits::kMaxMicrolitres || add.expires_in_ms > limits::kMaxDuration;
   if (is_too_large && book.rules().has(feature::kValidation)) {
-    return invalid("bottle {}: volume or expiry out of range; allowed: up to {} ml and {} years",
+    return invalid(cause::kBottleInvalid,
+                   "bottle {}: volume or expiry out of range; allowed: up to {} ml and {} years",
                    add.bottle, limits::kMaxMicrolitres / 1000,
                    limits::kMaxDuration / limits::kYear);
   }
   if (book.counters.bottles_seen.contains(add.bottle) || is_retired_bottle_name(book, add.bottle)) {
     return make_error(Errc::kAlreadyExists,
-                      fmt::format("the name {} was used for an earlier bottle", add.bottle));
+                      fmt::format("the name {} was used for an earlier bottle", add.bottle),
+                      cause::kNameInUse);
   }
   if (book.counters.bottles_seen.size() >= limits::kBottlesSeen) {
-    return limit_exceeded<texts::kTooManyBottles>(book);
+    return limit_exceeded<texts::kTooManyBottles>(cause::kLimitExceeded, book);
   }
   const PlantTime expires_ms = add.expires_in_ms > 0 ? book.now_ms + add.expires_in_ms : 0;
   book.counters.bottles_seen.insert(add.bottle);
@@ -261,11 +268,13 @@ Result<void> carry_out(Change& change, const AddBottle& add) {
 Result<void> carry_out(Change& change, const PlaceBottle& place) {
   Book& book = change.book;
   const auto found = book.bottles.find(place.bottle);
-  if (found == book.bottles.end()) return invalid("bottle '{}' is unknown", place.bottle);
+  if (found == book.bottles.end())
+    return invalid(cause::kBottleUnknown, "bottle '{}' is unknown", place.bottle);
   BookBottle& bottle = found->second;
   const Order* const user = user_of(book, bottle.station, &Supplies::bottle, bottle.name);
   if (user != nullptr && locks_materials_in_use(book)) {
-    return refused("bottle {} is in use at {} by order {}", bottle.name, user->station, user->id);
+    return refused(cause::kMaterialInUse, "bottle {} is in use at {} by order {}", bottle.name,
+                   user->station, user->id);
   }
   if (place.station.empty()) {
     book.bottles.erase(found);
@@ -273,10 +282,11 @@ Result<void> carry_out(Change& change, const PlaceBottle& place) {
   }
   const BookStation* const station = book.station(place.station);
   if (station == nullptr || book.family_of(*station).kind != stations::EquipmentKind::kTrack) {
-    return invalid("'{}' is not a track", place.station);
+    return invalid(cause::kStationUnsuitable, "'{}' is not a track", place.station);
   }
   if (bottle.expires_ms != 0 && book.now_ms >= bottle.expires_ms) {
-    return refused("bottle {} expired at {}", bottle.name, format_plant_time(bottle.expires_ms));
+    return refused(cause::kBottleExpired, "bottle {} expired at {}", bottle.name,
+                   format_plant_time(bottle.expires_ms));
   }
   bottle.station = place.station;
   return {};

@@ -26,21 +26,23 @@ RouteAssignment versions_for(const Book& book, const stations::PlantModel& model
 Result<void> keeps_lot(const Book& book, const stations::PlantModel& model,
                        const RouteAssignment& versions, const Lot& lot) {
   if (model.product(lot.product) == nullptr) {
-    return refused<texts::kProductInUse>(book, lot.id, lot.product);
+    return refused<texts::kProductInUse>(cause::kModelInUse, book, lot.id, lot.product);
   }
   const stations::Route& route = versions.route_of(model, lot);
   if (lot.step > stations::step_out(route)) {
-    return refused("lot {} is at step {}, which the change would remove", lot.id, lot.step);
+    return refused(cause::kModelInUse, "lot {} is at step {}, which the change would remove",
+                   lot.id, lot.step);
   }
   const std::string& next = model.area_at(route, lot.step);
   if (!model.layout.has(lot.area) || (waits_for_step(lot) && next != lot.area)) {
-    return refused<texts::kStepRelocated>(book, lot.id, lot.area, lot.step);
+    return refused<texts::kStepRelocated>(cause::kModelInUse, book, lot.id, lot.area, lot.step);
   }
   // The area to which the lot is, or may have been, moved; empty: none.
   const std::string& destination =
       lot.state == LotState::kMoving ? book.orders.at(lot.order).to : lot.question.to;
   if (!destination.empty() && next != destination) {
-    return refused<texts::kDestinationRelocated>(book, lot.id, destination, lot.step);
+    return refused<texts::kDestinationRelocated>(cause::kModelInUse, book, lot.id, destination,
+                                                 lot.step);
   }
   return {};
 }
@@ -58,7 +60,7 @@ void drop_timers(const std::vector<stations::QueueLimit>& known, std::vector<Que
 Result<void> keeps_lots(const Book& book, const stations::PlantModel& model,
                         const RouteAssignment& versions) {
   for (const auto& [obstacle, lots] : versions.obstacles) {
-    return refused<texts::kRouteBroken>(book, lots_text(lots), obstacle);
+    return refused<texts::kRouteBroken>(cause::kModelInUse, book, lots_text(lots), obstacle);
   }
   std::optional<Error> first;
   std::vector<std::string> more;
@@ -78,8 +80,8 @@ Result<void> may_change_to(const Book& book, const stations::PlantModel& model,
                            const RouteAssignment& versions) {
   if (auto kept = keeps_lots(book, model, versions); !kept) return kept;
   if (versions.earlier.size() > limits::kEarlierRoutes) {
-    return limit_exceeded<texts::kTooManyRouteVersions>(book, versions.earlier.size(),
-                                                        limits::kEarlierRoutes);
+    return limit_exceeded<texts::kTooManyRouteVersions>(
+        cause::kLimitExceeded, book, versions.earlier.size(), limits::kEarlierRoutes);
   }
   const PlannedLot* first = nullptr;
   std::vector<std::string> more;
@@ -91,7 +93,7 @@ Result<void> may_change_to(const Book& book, const stations::PlantModel& model,
   if (first != nullptr) {
     const bool names_all = book.rules().has(feature::kRouteVersions) && !more.empty();
     return refused<texts::kProductPlanned>(
-        book, first->lot, first->product,
+        cause::kModelInUse, book, first->lot, first->product,
         names_all ? format_text<texts::kOtherPlannedLotsAffected>(book.level) + lots_text(more)
                   : "");
   }
@@ -99,7 +101,7 @@ Result<void> may_change_to(const Book& book, const stations::PlantModel& model,
     const bool has_areas = order.kind == OrderKind::kStep ||
                            (model.layout.has(order.from) && model.layout.has(order.to));
     if (has_areas && model.station(order.station) != nullptr) continue;
-    return refused<texts::kStationInUse>(book, order.station, id);
+    return refused<texts::kStationInUse>(cause::kModelInUse, book, order.station, id);
   }
   return {};
 }
@@ -114,6 +116,7 @@ Result<void> validate_busy_stations(const Book& book, const stations::PlantModel
                           book.model.layout.areas[before.area] != model.layout.areas[after.area];
     if (before.kind == after.kind && !is_moved) continue;
     return refused(
+        cause::kModelInUse,
         "cannot change the kind or area of station {0} during job {1}; take it out of service "
         "(cohort stations set {0} non-scheduled) and apply the change when the job has ended",
         station.name, station.order);
@@ -124,7 +127,8 @@ Result<void> validate_busy_stations(const Book& book, const stations::PlantModel
 Result<void> validate_edit(const Book& book, const stations::PlantModel& model) {
   for (const stations::Product& product : model.products) {
     if (product.cycle_ms >= 0 && product.cycle_ms <= limits::kMaxDuration) continue;
-    return invalid("product {}: the cycle time is out of range; allowed: 0 to {} years",
+    return invalid(cause::kModelInvalid,
+                   "product {}: the cycle time is out of range; allowed: 0 to {} years",
                    product.name, limits::kMaxDuration / limits::kYear);
   }
   if (auto valid = validate_materials(book, model); !valid) return valid;

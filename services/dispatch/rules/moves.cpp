@@ -180,14 +180,15 @@ Result<void> carry_out(Change& change, const WithdrawMove& withdraw) {
   if (auto reason = check_reason(change.book, withdraw.reason); !reason) return reason;
   const auto found = change.book.orders.find(withdraw.order);
   if (found == change.book.orders.end() || found->second.kind != OrderKind::kMove) {
-    return invalid<texts::kNotATransfer>(change.book, withdraw.order);
+    return invalid<texts::kNotATransfer>(cause::kJobUnknown, change.book, withdraw.order);
   }
   Order& order = found->second;
   if (order.lots.empty()) {
-    return refused<texts::kAlreadyStranded>(change.book, order.id, order.station);
+    return refused<texts::kAlreadyStranded>(cause::kTransferWithdrawn, change.book, order.id,
+                                            order.station);
   }
   if (!order.move.withdrawal.empty() && !withdraw.by_force) {
-    return refused<texts::kAlreadyWithdrawn>(change.book, order.id,
+    return refused<texts::kAlreadyWithdrawn>(cause::kTransferWithdrawn, change.book, order.id,
                                              format_plant_time(order.move.withdrawn_ms));
   }
   order.move.withdrawal = withdraw.reason;
@@ -200,16 +201,18 @@ Result<void> carry_out(Change& change, const SetVehicleLevel& set) {
   Book& book = change.book;
   const auto level = parse<VehicleLevel>(set.level);
   if (!level) {
-    return invalid<texts::kUnknownVehicleLevel>(book, set.level, all_words<VehicleLevel>());
+    return invalid<texts::kUnknownVehicleLevel>(cause::kInvalidArgument, book, set.level,
+                                                all_words<VehicleLevel>());
   }
   const std::vector<BookStation*> entries = find_stations(book, set.vehicle);
   if (entries.empty() || !stations::moves_carriers(book.family_of(*entries.front()).kind)) {
-    return invalid<texts::kUnknownVehicle>(book, set.vehicle);
+    return invalid<texts::kUnknownVehicle>(cause::kStationUnknown, book, set.vehicle);
   }
   const bool is_out = *level < VehicleLevel::kRespected;
   for (const BookStation* const entry : entries) {
     if (!is_out || entry->order == 0 || book.orders.at(entry->order).lots.empty()) continue;
-    return refused<texts::kVehicleBusy>(book, entry->name, entry->order, entry->order);
+    return refused<texts::kVehicleBusy>(cause::kStationBusy, book, entry->name, entry->order,
+                                        entry->order);
   }
   for (BookStation* const entry : entries) {
     if (is_out && entry->order != 0) {

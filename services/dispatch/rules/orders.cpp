@@ -30,7 +30,7 @@ Result<Order*> find_order(Change& change, std::uint64_t id) {
   const auto found = change.book.orders.find(id);
   if (found != change.book.orders.end()) return &found->second;
   if (id == 0 || id > change.book.counters.orders_created) {
-    return invalid<texts::kUnknownJob>(change.book, id);
+    return invalid<texts::kUnknownJob>(cause::kJobUnknown, change.book, id);
   }
   change.applied.repeated = true;
   ++change.book.counters.results_repeated;
@@ -230,7 +230,8 @@ Result<void> carry_out(Change& change, const OrderStarted& started) {
 Result<void> carry_out(Change& change, const OrderDone& done) {
   Book& book = change.book;
   if (done.started_ms < 0 || done.completed_ms < done.started_ms) {
-    return invalid<texts::kBadJobTimes>(book, done.order, done.started_ms, done.completed_ms);
+    return invalid<texts::kBadJobTimes>(cause::kInvalidArgument, book, done.order, done.started_ms,
+                                        done.completed_ms);
   }
   const auto found = find_order(change, done.order);
   if (!found) return std::unexpected(found.error());

@@ -160,7 +160,8 @@ Result<void> carry_out(Change& change, const PermitStart& permit) {
   const auto found = book.orders.find(permit.order);
   if (found == book.orders.end() || found->second.start.state == StartState::kUntracked) return {};
   Order& order = found->second;
-  if (!order.move.withdrawal.empty()) return refused("the transfer was withdrawn");
+  if (!order.move.withdrawal.empty())
+    return refused(cause::kTransferWithdrawn, "the transfer was withdrawn");
   // The station has no record of the job, but the job may still have run if the station's records
   // were reset.
   const bool has_forgotten =

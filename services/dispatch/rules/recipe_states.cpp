@@ -67,12 +67,13 @@ Result<void> carry_out(Change& change, const SetRecipe& set) {
   Book& book = change.book;
   if (auto reason = check_reason(book, set.reason); !reason) return reason;
   const auto recipe = std::ranges::find(book.model.recipes, set.recipe, &stations::Recipe::name);
-  if (recipe == book.model.recipes.end()) return invalid("recipe '{}' is unknown", set.recipe);
+  if (recipe == book.model.recipes.end())
+    return invalid(cause::kRecipeUnknown, "recipe '{}' is unknown", set.recipe);
   const RecipeDecision* const before = decision_on(book, *recipe);
   const RecipeState state = before == nullptr ? RecipeState::kReleased : before->state;
   if (!may_become(state, set.state)) {
-    return refused<texts::kBadRecipeTransition>(book, recipe->name, to_string(state),
-                                                successors_of(state));
+    return refused<texts::kBadRecipeTransition>(cause::kRecipeStateInvalid, book, recipe->name,
+                                                to_string(state), successors_of(state));
   }
   if (set.state == RecipeState::kReleased) {
     book.recipes.erase(recipe->name);
@@ -111,23 +112,24 @@ Result<void> check_room_for(const Book& book, const ApproveBody& approve) {
     }
   }
   if (count <= limits::kBodies && bytes <= limits::kBodiesBytes) return {};
-  return limit_exceeded<texts::kTooManyBodies>(book, count, bytes, limits::kBodies,
-                                               limits::kBodiesBytes);
+  return limit_exceeded<texts::kTooManyBodies>(cause::kLimitExceeded, book, count, bytes,
+                                               limits::kBodies, limits::kBodiesBytes);
 }
 
 Result<void> check_body(const Book& book, const ApproveBody& approve) {
   const bool is_known = std::ranges::find(book.model.recipes, approve.recipe,
                                           &stations::Recipe::name) != book.model.recipes.end();
-  if (!is_known) return invalid("recipe '{}' is unknown", approve.recipe);
+  if (!is_known) return invalid(cause::kRecipeUnknown, "recipe '{}' is unknown", approve.recipe);
   if (approve.tool.empty() || approve.tool.size() > limits::kNameBytes) {
-    return invalid<texts::kBadToolKind>(book, limits::kNameBytes);
+    return invalid<texts::kBadToolKind>(cause::kInvalidArgument, book, limits::kNameBytes);
   }
   if (approve.sha256.empty()) return {};
   if (!is_digest(approve.sha256)) {
-    return invalid<texts::kBadDigest>(book, limits::kDigestDigits);
+    return invalid<texts::kBadDigest>(cause::kInvalidArgument, book, limits::kDigestDigits);
   }
   if (approve.size <= limits::kBodyBytes) return {};
-  return limit_exceeded<texts::kBodyTooLarge>(book, approve.size, limits::kBodyBytes);
+  return limit_exceeded<texts::kBodyTooLarge>(cause::kLimitExceeded, book, approve.size,
+                                              limits::kBodyBytes);
 }
 
 }  // namespace
@@ -140,7 +142,9 @@ Result<void> carry_out(Change& change, const ApproveBody& approve) {
   const auto place = std::ranges::lower_bound(bodies, approve.tool, {}, &ApprovedBody::tool);
   const bool has_one = place != bodies.end() && place->tool == approve.tool;
   if (approve.sha256.empty()) {
-    if (!has_one) return refused<texts::kNoApprovedBody>(book, approve.recipe, approve.tool);
+    if (!has_one)
+      return refused<texts::kNoApprovedBody>(cause::kRecipeNotApproved, book, approve.recipe,
+                                             approve.tool);
     bodies.erase(place);
   } else {
     if (auto room = check_room_for(book, approve); !room) return room;

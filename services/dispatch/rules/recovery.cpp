@@ -225,6 +225,7 @@ Result<void> check_verified(const Book& book, const Lot& lot) {
   const std::string tool = find_tool_for(book, lot, ToolCheck::kPending);
   if (tool.empty() || COHORT_MUTANT("unverified_lot_changed")) return {};
   return refused(
+      cause::kRecoveryPending,
       "lot {0} cannot be changed until the job records of {1} are read after the restart; try "
       "again, or run: cohort stations set {1} unscheduled-down",
       lot.id, tool);

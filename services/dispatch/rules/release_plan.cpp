@@ -43,9 +43,10 @@ std::vector<PlannedStart> week_plan(const stations::PlantModel& model, PlantTime
 
 Result<void> carry_out(Change& change, const ReleasePlan& plan) {
   Book& book = change.book;
-  if (plan.plan != "week") return invalid<texts::kUnknownPlan>(book, plan.plan);
+  if (plan.plan != "week")
+    return invalid<texts::kUnknownPlan>(cause::kInvalidArgument, book, plan.plan);
   if (plan.from_ms > book.now_ms + limits::kPlanAhead) {
-    return limit_exceeded<texts::kPlanTooLate>(book);
+    return limit_exceeded<texts::kPlanTooLate>(cause::kLimitExceeded, book);
   }
   auto starts = week_plan(book.model, std::max(book.now_ms, plan.from_ms), plan.seed);
   if (plan.lots_most != 0 && plan.lots_most < starts.size()) starts.resize(plan.lots_most);

@@ -201,12 +201,14 @@ RouteAssignment assign_routes(const Book& book, const PlantModel& model) {
 Result<void> check_model_supported(const Book& book, const PlantModel& model) {
   if (!book.rules().has(feature::kLargePlants) && stations::exceeds_legacy_limits(model)) {
     return refused(
+        cause::kUpgradeRequired,
         "cannot have more than {} stations or families until every host is upgraded; to list the "
         "remaining hosts, run: cohort sites",
         stations::limits::kMaxLegacyStations);
   }
   if (!book.rules().has(feature::kProcessRules) && stations::has_process_rules(model)) {
     return refused(
+        cause::kUpgradeRequired,
         "cannot use process rules, such as sampling or PM plans, until every host is upgraded; to "
         "list the remaining hosts, run: cohort sites");
   }
@@ -221,6 +223,7 @@ Result<void> check_model_supported(const Book& book, const PlantModel& model) {
   }
   if (lots.empty()) return {};
   return refused(
+      cause::kUpgradeRequired,
       "cannot change the route of {} until every host is upgraded; to list the remaining hosts, "
       "run: cohort sites",
       lots_text(lots));
@@ -299,23 +302,24 @@ Result<void> carry_out(Change& change, const ChangeRoute& to) {
   if (!found) return std::unexpected(found.error());
   Lot& lot = **found;
   if (lot.route == 0) {
-    return refused<texts::kRouteIsCurrent>(book, lot.id, route_text(book, lot));
+    return refused<texts::kRouteIsCurrent>(cause::kRouteCurrent, book, lot.id,
+                                           route_text(book, lot));
   }
   if (is_ordered(lot.state) || lot.question.order != 0) {
     return refused<texts::kHoldBeforeRouteChange>(
-        book, lot.id,
+        cause::kLotNotHeld, book, lot.id,
         is_ordered(lot.state) ? to_string(lot.state)
                               : format_text<texts::kAwaitingResolve>(book.level));
   }
   if (auto verified = check_verified(book, lot); !verified) return verified;
   const Route& new_route = book.model.route_of(book.product_of(lot));
   if (to.next_step < 1 || to.next_step > stations::step_out(new_route)) {
-    return invalid<texts::kBadRouteStep>(book, to.next_step, new_route.name, new_route.steps.size(),
-                                         stations::step_out(new_route));
+    return invalid<texts::kBadRouteStep>(cause::kStepInvalid, book, to.next_step, new_route.name,
+                                         new_route.steps.size(), stations::step_out(new_route));
   }
   if (lot.pass == limits::kPassesPerLot ||
       lot.earlier.steps + lot.history.size() + new_route.steps.size() > limits::kStepsDone) {
-    return limit_exceeded<texts::kReworkLimit>(book, lot.id, lot.pass);
+    return limit_exceeded<texts::kReworkLimit>(cause::kReworkLimit, book, lot.id, lot.pass);
   }
   const Route& old_route = book.route_of(lot);
   remap_timers(lot.timers, new_route.queue_limits, old_route, new_route, to.next_step);

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "services/dispatch/book/pm_schedule.h"
+
 namespace cohort::services::dispatch {
 namespace {
 
@@ -19,11 +21,29 @@ void reindex_station(Change& change, std::string_view name) {
   }
 }
 
+/// A tool cannot return to production during a PM. Refuses the attempt if the PM is all that keeps
+/// the tool down, and otherwise adds a notice to the reply.
+Result<void> check_running_pm(Change& change, const BookStation& tool) {
+  const stations::PmPlan* const plan = running_pm(change.book, tool);
+  if (plan == nullptr || !change.book.rules().has(feature::kEffectiveCommands)) return {};
+  const std::string advice = fmt::format(
+      "PM {1} {2}; to sign it off, run: cohort stations complete-pm {0} {1} --reason TEXT",
+      tool.name, plan->name, plan->needs_sign_off ? "is signed off" : "ends");
+  const bool has_other_cause = tool.decided || tool.condition != Condition::kUp;
+  if (!has_other_cause) {
+    return refused(cause::kPmInProgress, "{} cannot return to production until {}", tool.name,
+                   advice);
+  }
+  change.applied.notice = fmt::format("{} stays down until {}", tool.name, advice);
+  return {};
+}
+
 }  // namespace
 
 Result<void> carry_out(Change& change, const StationCondition& reported) {
   const std::vector<BookStation*> entries = find_stations(change.book, reported.station);
-  if (entries.empty()) return invalid("station '{}' is unknown", reported.station);
+  if (entries.empty())
+    return invalid(cause::kStationUnknown, "station '{}' is unknown", reported.station);
   for (BookStation* const station : entries) {
     // The same report may come again, by another way.
     if (reported.at_ms < station->reported_ms) continue;
@@ -44,12 +64,16 @@ Result<void> carry_out(Change& change, const StationCondition& reported) {
 Result<void> carry_out(Change& change, const SetStation& set) {
   if (auto reason = check_reason(change.book, set.reason); !reason) return reason;
   const std::vector<BookStation*> entries = find_stations(change.book, set.station);
-  if (entries.empty()) return invalid("station '{}' is unknown", set.station);
+  if (entries.empty())
+    return invalid(cause::kStationUnknown, "station '{}' is unknown", set.station);
   if (set.state == EquipmentState::kProductive) {
-    return invalid<texts::kProductiveIsAutomatic>(change.book);
+    return invalid<texts::kProductiveIsAutomatic>(cause::kStationStateInvalid, change.book);
   }
   // A person is believed until the station reports something else: its last report may be old.
   const bool lets_it_work = set.state == EquipmentState::kStandby;
+  if (lets_it_work) {
+    if (auto possible = check_running_pm(change, *entries.front()); !possible) return possible;
+  }
   for (BookStation* const station : entries) {
     if (lets_it_work) station->condition = Condition::kUp;
     station->decided = lets_it_work ? std::nullopt : std::optional(set.state);

@@ -68,18 +68,21 @@ Result<void> carry_out(Change& change, const CompletePm& complete) {
   Book& book = change.book;
   if (auto reason = check_reason(book, complete.reason); !reason) return reason;
   const auto entries = book.stations.named(complete.station);
-  if (entries.empty()) return invalid("station '{}' is unknown", complete.station);
+  if (entries.empty())
+    return invalid(cause::kStationUnknown, "station '{}' is unknown", complete.station);
   BookStation& tool = book.stations.edit(entries.front());
   const auto& plans = book.family_of(tool).pm_plans;
-  if (plans.empty()) return invalid("{} has no PM plans in the plant file", tool.name);
+  if (plans.empty())
+    return invalid(cause::kPmPlanUnknown, "{} has no PM plans in the plant file", tool.name);
   const auto plan = std::ranges::find(plans, complete.plan, &stations::PmPlan::name);
   if (plan == plans.end()) {
     const auto names = plans | std::views::transform(&stations::PmPlan::name);
-    return invalid("{} has no PM plan '{}'; allowed: {}", tool.name, complete.plan,
-                   fmt::join(names.begin(), names.end(), ", "));
+    return invalid(cause::kPmPlanUnknown, "{} has no PM plan '{}'; allowed: {}", tool.name,
+                   complete.plan, fmt::join(names.begin(), names.end(), ", "));
   }
   if (tool.order != 0) {
-    return refused("cannot sign off a PM while {} has job {}; wait until the tool is empty",
+    return refused(cause::kStationBusy,
+                   "cannot sign off a PM while {} has job {}; wait until the tool is empty",
                    tool.name, tool.order);
   }
   restart_pm_period(book, tool, *plan);

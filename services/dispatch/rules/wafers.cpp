@@ -26,7 +26,8 @@ Result<std::vector<Wafer>> take_wafers(const Book& book, Lot& lot, std::uint32_t
   const std::size_t named = from_slots.empty() ? lot.wafers.size() : from_slots.size();
   const std::size_t wanted = count > 0 ? count : named;
   if (wanted > lot.wafers.size()) {
-    return invalid("lot {} has only {} wafers", lot.id, lot.wafers.size());
+    return invalid(cause::kWaferCountInvalid, "lot {} has only {} wafers", lot.id,
+                   lot.wafers.size());
   }
   if (from_slots.empty()) {
     for (std::size_t i = lot.wafers.size() - wanted; i < lot.wafers.size(); ++i) {
@@ -39,7 +40,7 @@ Result<std::vector<Wafer>> take_wafers(const Book& book, Lot& lot, std::uint32_t
     (slots.contains(wafer.slot) ? taken : left).push_back(wafer);
   }
   if (taken.size() != wanted) {
-    return invalid<texts::kBadSlots>(book, carrier_name(lot.carrier));
+    return invalid<texts::kBadSlots>(cause::kSlotsInvalid, book, carrier_name(lot.carrier));
   }
   lot.wafers = std::move(left);
   return taken;
@@ -106,12 +107,14 @@ Result<void> check_merge_limits(const Book& book, const Lot& into, const Lot& fr
   }
   if (holds > limits::kHoldsPerLot) {
     return limit_exceeded(
+        cause::kHoldLimit,
         "cannot merge lot {} into {}: it would have {} holds, more than {}; release some first",
         from.id, into.id, holds, limits::kHoldsPerLot);
   }
   const std::size_t wafers = into.wafers.size() + from.wafers.size() + into.genealogy.scraps.size();
   if (wafers <= limits::kMaxTrackedWafers) return {};
   return limit_exceeded(
+      cause::kWaferCountInvalid,
       "cannot merge lot {0} into {1}: with its scrapped wafers it would have {2}, more than {3}; "
       "merge {1} into {0} instead",
       from.id, into.id, wafers, limits::kMaxTrackedWafers);
@@ -201,8 +204,8 @@ Result<void> carry_out(Change& change, const SplitLot& split) {
   if (!gone) return std::unexpected(gone.error());
   if (lot.wafers.empty()) {
     lot.wafers = std::move(*gone);
-    return invalid("lot {} has {} wafers; 1 to {} can be split off", lot.id, lot.wafers.size(),
-                   lot.wafers.size() - 1);
+    return invalid(cause::kWaferCountInvalid, "lot {} has {} wafers; 1 to {} can be split off",
+                   lot.id, lot.wafers.size(), lot.wafers.size() - 1);
   }
   Lot child = lot;
   child.id = name;
@@ -233,20 +236,23 @@ Result<void> carry_out(Change& change, const MergeLot& merge) {
   const bool alike = gone.id != whole.id && gone.product == whole.product &&
                      gone.step == whole.step && gone.area == whole.area;
   if (!alike) {
-    return refused<texts::kLotsNotMergeable>(change.book, gone.id, whole.id);
+    return refused<texts::kLotsNotMergeable>(cause::kMergeMismatch, change.book, gone.id, whole.id);
   }
   if (gone.route != whole.route) {
-    return refused("lots {} and {} cannot be merged: one is on {}, the other on {}", gone.id,
+    return refused(cause::kMergeMismatch,
+                   "lots {} and {} cannot be merged: one is on {}, the other on {}", gone.id,
                    whole.id, route_text(change.book, gone), route_text(change.book, whole));
   }
   if (gone.state == LotState::kHeld && whole.state != LotState::kHeld) {
     return refused(
+        cause::kMergeMismatch,
         "lot {} is on hold and lot {} is not: hold {} too, or release the hold of {} first",
         gone.id, whole.id, whole.id, gone.id);
   }
   const std::size_t wafers = gone.wafers.size() + whole.wafers.size();
   if (wafers > limits::kWafersPerLot) {
-    return limit_exceeded<texts::kTooManyWafers>(change.book, limits::kWafersPerLot, wafers);
+    return limit_exceeded<texts::kTooManyWafers>(cause::kWaferCountInvalid, change.book,
+                                                 limits::kWafersPerLot, wafers);
   }
   if (change.book.rules().has(feature::kGenealogy)) {
     if (auto fits = check_merge_limits(change.book, whole, gone); !fits) return fits;

@@ -4,7 +4,8 @@
 /// Each describes its fields once, for the bytes and for the messages of people (`kCommand` is its
 /// name there): `io("reason", x.reason)`. `io.unless_default` leaves a field out of a message if it
 /// has its default; `io.own` and `io.own_text` describe fields that only members set. Commands
-/// without a name come from members only.
+/// without a name come from members only, and give their level as `kFeature`. The level of a named
+/// command is in its description (services/catalog/command.h).
 #pragma once
 
 #include <cstdint>
@@ -238,7 +239,6 @@ struct ChangeRoute {
   std::string reason;
 
   static constexpr const char* kCommand = "change-route";
-  static constexpr Feature kFeature = feature::kRouteVersions;
   static void fields(auto& io, auto& x) {
     io("lot", x.lot), io("step", x.next_step), io("reason", x.reason);
   }
@@ -347,7 +347,6 @@ struct ApproveBody {
   std::string who;  ///< set by the service operators
 
   static constexpr const char* kCommand = "approve-recipe";
-  static constexpr Feature kFeature = feature::kRecipeApproval;
   static void fields(auto& io, auto& x) {
     io("recipe", x.recipe), io("tool", x.tool), io("format", x.format), io("size", x.size);
     io("sha256", x.sha256), io("reason", x.reason), io("who", x.who);
@@ -438,7 +437,6 @@ struct SkipStep {
   std::string reason;
 
   static constexpr const char* kCommand = "skip-step";
-  static constexpr Feature kFeature = feature::kProcessRules;
   static void fields(auto& io, auto& x) {
     io("lot", x.lot), io("step", x.step), io("reason", x.reason);
   }
@@ -451,7 +449,6 @@ struct DedicateLot {
   std::string reason;
 
   static constexpr const char* kCommand = "dedicate";
-  static constexpr Feature kFeature = feature::kProcessRules;
   static void fields(auto& io, auto& x) {
     io("lot", x.lot), io("step", x.step), io("station", x.station), io("reason", x.reason);
   }
@@ -464,7 +461,6 @@ struct QualifyTool {
   std::string reason;
 
   static constexpr const char* kCommand = "qualify";
-  static constexpr Feature kFeature = feature::kProcessRules;
   static void fields(auto& io, auto& x) {
     io("station", x.station), io("recipe", x.recipe), io("qualified", x.is_qualified);
     io("reason", x.reason);
@@ -477,7 +473,6 @@ struct CompletePm {
   std::string reason;
 
   static constexpr const char* kCommand = "complete-pm";
-  static constexpr Feature kFeature = feature::kProcessRules;
   static void fields(auto& io, auto& x) {
     io("station", x.station), io("plan", x.plan), io("reason", x.reason);
   }
@@ -493,7 +488,7 @@ using Command =
                  PermitStart, ReturnPermit, OrderRejected, BeginRecovery, ReconcileTool,
                  SetConnections, RecordRequest, SkipStep, DedicateLot, QualifyTool, CompletePm>;
 
-/// Returns the level that a plant needs for the command, from its `kFeature` and its fields.
+/// Returns the level that a plant needs for the command, from its type and its fields.
 std::uint32_t level_of(const Command& command);
 
 Bytes encode_command(const Command& command);

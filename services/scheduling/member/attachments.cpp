@@ -6,6 +6,7 @@
 
 #include "platform/base/feature_table.h"
 #include "platform/wire/history.h"
+#include "services/scheduling/api.h"
 #include "services/station_service/api.h"
 
 namespace cohort::services::scheduling {
@@ -40,12 +41,21 @@ bool has_connections(const wire::Message& change) {
 
 }  // namespace
 
+bool has_request(const dispatch::Book& book, const wire::Message& message) {
+  const auto& ids = book.attachments.request_ids;
+  return message.has(dispatch::kRequestIdField) &&
+         std::ranges::find(ids, message.integer(dispatch::kRequestIdField)) != ids.end();
+}
+
+bool is_request_record(const dispatch::Book& book, const wire::Message& change) {
+  return book.rules().has(feature::kRequestRecords) &&
+         change.text("command") == kRecordRequestCommand;
+}
+
 std::optional<wire::Message> check_attachments(const dispatch::Book& book,
                                                const wire::Message& change) {
   if (!book.rules().has(feature::kAttachments)) return std::nullopt;
-  const auto& ids = book.attachments.request_ids;
-  if (change.has(dispatch::kRequestIdField) &&
-      std::ranges::find(ids, change.integer(dispatch::kRequestIdField)) != ids.end()) {
+  if (has_request(book, change)) {
     return wire::Message().set("ok", true).set(dispatch::kAlreadyDoneField, true);
   }
   if (!has_connections(change)) return std::nullopt;

@@ -17,6 +17,10 @@ namespace cohort::services::scheduling {
 /// to send instead of applying the command.
 std::optional<wire::Message> check_attachments(const dispatch::Book& book,
                                                const wire::Message& change);
+/// Returns true if the request ID in a command or query has been recorded.
+bool has_request(const dispatch::Book& book, const wire::Message& message);
+/// Returns true for a command that does nothing but record its request ID.
+bool is_request_record(const dispatch::Book& book, const wire::Message& change);
 /// Returns the internal commands that store the attachments of an accepted command.
 std::vector<dispatch::Command> attachment_commands(const SchedulingState& state,
                                                    const wire::Message& change);

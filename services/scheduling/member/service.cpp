@@ -7,6 +7,7 @@
 
 #include "platform/tools/group_rpc.h"
 #include "sensors/api.h"
+#include "services/catalog/causes.h"
 #include "services/dispatch/rules/command_scope.h"
 #include "services/dispatch/types/replicated_texts.h"
 #include "services/gate/seal.h"
@@ -22,12 +23,6 @@ namespace cohort::services::scheduling {
 namespace {
 
 constexpr Duration kObstaclePeriod = seconds(1);
-
-client::Message refusal(std::string_view text) {
-  client::Message answer;
-  answer.set("ok", false).set("error", text);
-  return answer;
-}
 
 RowCursor cursor_of(const SchedulingState& state) {
   return {state.position().life, state.position().position};
@@ -83,7 +78,8 @@ SchedulingService::SchedulingService(client::Process& process, Options options, 
   process.bind_update(kReadEntry, any, [this](const client::Delivery& question) {
     std::optional<client::Message> result = take_question(question);
     // The MES gateway confirms a repeated request if the lot already shows its effect.
-    const bool may_confirm = question.message.text("question") == LotDetail::kQuestion;
+    const std::string what = question.message.text("question");
+    const bool may_confirm = what == LotDetail::kQuestion || what == RequestStatus::kQuestion;
     if (!result || !may_confirm || !journal_.has_pending_answers()) return result;
     return journal_.answer_when_durable(question, std::move(*result));
   });
@@ -197,7 +193,9 @@ std::optional<client::Message> SchedulingService::apply_change(const client::Del
   if (from_member && command == "stamp") return apply_stamp(delivery.message);
   if (from_member) return apply_member_change(delivery.message);
   if (journal_.is_backlogged()) {
-    return refusal("scheduling cannot write its log; check the disks with cohort sites disk")
+    return operators::refusal(
+               {Errc::kNotServing,
+                "scheduling cannot write its log; check the disks with cohort sites disk"})
         .set("not_yet", true);
   }
   client::Message result = gate_.pass(delivery.message, [this](const client::Message& change) {
@@ -221,19 +219,29 @@ client::Message SchedulingService::apply_outside_command(const client::Message& 
     return accepted({});
   }
   if (auto early = check_attachments(state_.book().book(), change)) return std::move(*early);
+  if (is_request_record(state_.book().book(), change)) {
+    store_attachments(change);
+    return accepted({});
+  }
   const auto stale = changed_since(state_.book().book(), change);
   const auto command = command_of(change);
   const wire::Values before = command ? values_of(state_.book().book(), *command) : wire::Values();
-  client::Message answer =
-      stale ? refusal(*stale + "; nothing was done") : apply_command(change, false);
+  client::Message answer = stale
+                               ? operators::refusal({Errc::kRefused, *stale + "; nothing was done",
+                                                     std::string(catalog::cause::kTargetChanged)})
+                               : apply_command(change, false);
   if (command && answer.flag("ok")) {
     answer.set("changes", changes_of(before, state_.book().book(), *command, answer));
-    for (const dispatch::Command& attachment : attachment_commands(state_, change)) {
-      apply_command(internal_change(attachment, 0), true);
-    }
+    store_attachments(change);
   }
   publisher_.publish({news::kCommandDone, news::command_done(kGroup, change, answer)});
   return answer;
+}
+
+void SchedulingService::store_attachments(const client::Message& change) {
+  for (const dispatch::Command& attachment : attachment_commands(state_, change)) {
+    apply_command(internal_change(attachment, 0), true);
+  }
 }
 
 Result<dispatch::Command> SchedulingService::parse(const client::Message& change,
@@ -242,8 +250,10 @@ Result<dispatch::Command> SchedulingService::parse(const client::Message& change
     Result<dispatch::Command> command = command_of(change, state_.book().book().level);
     // Members of an older release do not know it, and do not count it as applied.
     if (command && dispatch::level_of(*command) > state_.book().book().level) {
-      return make_error(Errc::kRefused, dispatch::format_text<dispatch::texts::kUpgradeRequired>(
-                                            state_.book().book().level));
+      return make_error(
+          Errc::kRefused,
+          dispatch::format_text<dispatch::texts::kUpgradeRequired>(state_.book().book().level),
+          catalog::cause::kUpgradeRequired);
     }
     return command;
   }
@@ -255,7 +265,7 @@ Result<dispatch::Command> SchedulingService::parse(const client::Message& change
 
 client::Message SchedulingService::apply_command(const client::Message& change, bool from_member) {
   const Result<dispatch::Command> command = parse(change, from_member);
-  if (!command) return refusal(command.error().text);
+  if (!command) return operators::refusal(command.error());
   const dispatch::PlantTime given =
       from_member ? change.integer("plant_time_ms") : dispatch::PlantTime{0};
   const dispatch::PlantTime at_ms = std::max(given, state_.book().book().now_ms);
@@ -287,7 +297,7 @@ client::Message SchedulingService::execute(const dispatch::Command& command,
     // Whoever gave it by a command has read why.
     if (refused.empty() || from_member) note_file(refused);
   }
-  return applied.refused ? refusal(applied.refused->text) : accepted(applied);
+  return applied.refused ? operators::refusal(*applied.refused) : accepted(applied);
 }
 
 std::optional<std::vector<news::Standing>> SchedulingService::standing() const {
@@ -336,6 +346,9 @@ client::Message SchedulingService::answer(const client::Message& question) const
   if (auto connections = answer_connections(state_.book().book(), question)) {
     connections_digest_ = connections->integer("digest");
     return std::move(*connections);
+  }
+  if (what == RequestStatus::kQuestion) {
+    return wire::to_message(RequestStatus{has_request(state_.book().book(), question)});
   }
   if (what == PastCut::kQuestion) {
     const auto asked = wire::from_message<PastCut::Question>(question);

@@ -75,6 +75,7 @@ class SchedulingService {
                           bool from_member);
   /// Of a person, or of another service.
   client::Message apply_outside_command(const client::Message& change);
+  void store_attachments(const client::Message& change);
   Result<dispatch::Command> parse(const client::Message& change, bool from_member) const;
   client::Message apply_assembly(const client::Delivery& delivery);
   std::optional<client::Message> take_question(const client::Delivery& delivery);

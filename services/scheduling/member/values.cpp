@@ -48,7 +48,8 @@ void add_lot(Values& values, const Book& book, const std::string& id, const std:
   }
 }
 
-/// A visitor with one overload per user command. A missing overload is a compile error.
+/// A visitor for all commands. A user command that names no lot needs its own overload, or else the
+/// visitor does not compile.
 struct Describe {
   const Book& book;
 
@@ -57,17 +58,14 @@ struct Describe {
     add_lot(values, book, id, "");
     return values;
   }
-  Values operator()(const dispatch::ReleaseLots& command) const { return lot(command.lot); }
-  Values operator()(const dispatch::HoldLot& command) const { return lot(command.lot); }
-  Values operator()(const dispatch::ReleaseHold& command) const { return lot(command.lot); }
-  Values operator()(const dispatch::CancelLot& command) const { return lot(command.lot); }
-  Values operator()(const dispatch::ResolveLot& command) const { return lot(command.lot); }
-  Values operator()(const dispatch::SplitLot& command) const { return lot(command.lot); }
-  Values operator()(const dispatch::ScrapWafers& command) const { return lot(command.lot); }
-  Values operator()(const dispatch::ReworkLot& command) const { return lot(command.lot); }
-  Values operator()(const dispatch::ExpediteLot& command) const { return lot(command.lot); }
-  Values operator()(const dispatch::SkipStep& command) const { return lot(command.lot); }
-  Values operator()(const dispatch::DedicateLot& command) const { return lot(command.lot); }
+  template <typename LotCommand>
+    requires requires(LotCommand command) {
+      LotCommand::kCommand;
+      command.lot;
+    }
+  Values operator()(const LotCommand& command) const {
+    return lot(command.lot);
+  }
   Values operator()(const dispatch::QualifyTool& command) const {
     Values values;
     const StationDetail tool = describe_station(book, command.station).value_or(StationDetail());

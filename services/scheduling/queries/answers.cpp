@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "services/catalog/causes.h"
 #include "services/dispatch/book/book_codec.h"
 #include "services/dispatch/book/stockers.h"
 #include "services/dispatch/consequence.h"
@@ -31,8 +32,8 @@ using dispatch::Book;
 using dispatch::Lot;
 using wire::Message;
 
-std::unexpected<Error> no_such(std::string text) {
-  return make_error(Errc::kInvalidArgument, std::move(text));
+Message failure(const Error& error, const std::string& prefix = {}) {
+  return Message().set("error", prefix + error.text).set("cause", cause_of(error));
 }
 
 std::string text_of(auto word) {
@@ -62,7 +63,9 @@ Result<Recipes> recipe_list(const Book& book, const Recipes::Question& question)
   Recipes answer;
   const dispatch::BookStation* const station = book.station(question.station);
   if (station == nullptr && !question.station.empty()) {
-    return no_such(fmt::format("station '{}' is unknown", question.station));
+    return make_error(Errc::kInvalidArgument,
+                      fmt::format("station '{}' is unknown", question.station),
+                      catalog::cause::kStationUnknown);
   }
   if (station != nullptr) answer.service = station_service::owner_of(book.family_of(*station).kind);
   for (const stations::Recipe& recipe : book.model.recipes) {
@@ -160,7 +163,7 @@ typename Answer::Question question_of(const Message& message) {
 
 template <typename Answer>
 Message said(const Result<Answer>& answer) {
-  return answer ? wire::to_message(*answer) : Message().set("error", answer.error().text);
+  return answer ? wire::to_message(*answer) : failure(answer.error());
 }
 
 }  // namespace
@@ -224,7 +227,7 @@ Message foresee(const dispatch::PlantBook& book, const Message& question,
   const Result<dispatch::Command> command = command_of(change, book.book().level);
   const Result<std::string> line = command ? dispatch::consequence_of(book, *command, at_ms)
                                            : Result<std::string>(std::unexpected(command.error()));
-  if (!line) return Message().set("error", "the command would be refused: " + line.error().text);
+  if (!line) return failure(line.error(), "the command would be refused: ");
   Foresight answer;
   answer.consequence = *line;
   const Lot* const lot = book.book().lot(change.text("lot"));
@@ -321,6 +324,7 @@ Message accepted(const dispatch::Applied& applied) {
   } else if (!applied.released.empty()) {
     wire::FieldWriter(answer).each("lots", "name", applied.released);
   }
+  if (!applied.notice.empty()) answer.set("notice", applied.notice);
   Message::List may_start;
   for (const dispatch::Order& order : applied.may_start) {
     Message& row = may_start.emplace_back();

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <span>
 
+#include "services/catalog/causes.h"
 #include "services/dispatch/report.h"
 #include "services/dispatch/rules/eligibility.h"
 #include "services/dispatch/rules/moves.h"
@@ -107,7 +108,8 @@ Result<StationDetail> show_station(const dispatch::PlantBook& plant, const std::
 Result<StationDetail> describe_station(const Book& book, const std::string& name) {
   const auto entries = book.stations.named(name);
   if (entries.empty()) {
-    return make_error(Errc::kInvalidArgument, fmt::format("station '{}' is unknown", name));
+    return make_error(Errc::kInvalidArgument, fmt::format("station '{}' is unknown", name),
+                      catalog::cause::kStationUnknown);
   }
   const dispatch::BookStation& station = book.stations[entries.front()];
   StationDetail answer;

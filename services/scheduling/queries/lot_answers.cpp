@@ -7,6 +7,7 @@
 #include <variant>
 
 #include "platform/base/assert.h"
+#include "services/catalog/causes.h"
 #include "services/dispatch/report.h"
 #include "services/dispatch/rules/wafers.h"
 #include "services/scheduling/queries/answers.h"
@@ -95,7 +96,8 @@ Result<Lot> find_lot(const LotSources& sources, const std::string& name) {
       if (*lot) return std::move(**lot);
     }
   }
-  return no_such_lot(fmt::format("lot '{}' is unknown", name));
+  return make_error(Errc::kInvalidArgument, fmt::format("lot '{}' is unknown", name),
+                    catalog::cause::kLotUnknown);
 }
 
 /// Converts a lot's wafers and steps to the rows of one reply.
