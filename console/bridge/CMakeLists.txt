@@ -1,10 +1,10 @@
 cohort_add_library(console_bridge
   LAYER console_bridge COLD UNIT_SIZE 20
   SOURCES
-    commands/host_command.cpp commands/lot_command.cpp commands/person_desk.cpp commands/service_command.cpp
+    commands/host_command.cpp commands/person_desk.cpp commands/service_command.cpp
     convert/fab_conversion.cpp convert/lot_conversion.cpp convert/plant_reading.cpp
     history/audit_query.cpp history/chart_query.cpp history/history_answers.cpp history/lot_query.cpp history/past_alarms.cpp
-    history/past_news.cpp history/plant_record.cpp history/record_conversion.cpp history/run_answers.cpp history/shift_report.cpp
+    history/object_lists.cpp history/past_news.cpp history/plant_record.cpp history/record_conversion.cpp history/run_answers.cpp history/shift_report.cpp
     history/station_states.cpp history/what_if_runs.cpp
     live/clock_query.cpp live/conflation.cpp live/forecaster.cpp live/host_absences.cpp live/host_reader.cpp live/live_session.cpp
     live/live_session_scheduling.cpp live/live_source.cpp live/lot_cache.cpp live/sensor_reader.cpp
@@ -12,5 +12,5 @@ cohort_add_library(console_bridge
     recording/recorded_source.cpp recording/recording_file.cpp
     timeline/event_block.cpp timeline/event_block_decoding.cpp timeline/large_blocks.h timeline/lot_pages.cpp timeline/lot_pages.h
     timeline/spill_file.cpp timeline/timeline.cpp
-  DEPS base config wire task client client_adapters tools sensors sensors_client sensors_sqlite stations stations_config services_protocols dispatch planning playback shift run_review gate charts_client commands console_models
-  EXTERNAL Qt6::Core)
+  DEPS base config wire task client client_adapters tools sensors sensors_client sensors_sqlite stations stations_config services_protocols dispatch planning playback shift run_review gate charts_client catalog commands console_models
+  EXTERNAL Qt6::Core fmt::fmt)

@@ -9,7 +9,9 @@ cohort_add_library(console_models
     operations/audit_rows.cpp
     common/axis_ticks.cpp
     shell/clock_text.cpp
+    operations/approval_text.cpp
     operations/command_draft.cpp
+    operations/form_fields.cpp
     operations/command_text.cpp
     common/markup.cpp
     feed/earlier_fold.cpp
@@ -49,6 +51,7 @@ cohort_add_library(console_models
     news/news_table.cpp
     news/news_text.cpp
     shell/palette.cpp
+    shell/palette_commands.cpp
     shell/palette_query.cpp
     shell/person_text.cpp
     shell/console_link.cpp

@@ -39,7 +39,8 @@ cohort_add_library(console_pages
     common/label.cpp
     common/list_with_detail.cpp
     commands/log_in_dialog.cpp
-    commands/lot_fields.cpp
+    commands/command_form.cpp
+    commands/field_editor.cpp
     lots/lot_pane.cpp
     lots/lots_page.cpp
     shell/main_window.cpp
@@ -82,5 +83,5 @@ cohort_add_library(console_pages
     common/wrap_layout.cpp
     CUT shift/shift_page.cpp
     CUT charts/charts_page.cpp charts/control_chart_view.cpp
-  DEPS console_models base
+  DEPS console_models base catalog
   EXTERNAL Qt6::Widgets)

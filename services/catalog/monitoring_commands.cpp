@@ -41,7 +41,7 @@ void describe_alarms(Table& table) {
        .effect = "The alarm will be hidden for this period, even if it is raised again.",
        .done = "shelved: {alarm}",
        .fields = {alarm, who,
-                  integer_field("minutes", "--minutes", "Duration",
+                  integer_field("minutes", "--minutes", "Duration (min)",
                                 "shelving duration in minutes (default 60)", kMaxShelveMinutes),
                   reason_field()},
        .console = Form::kCustom,

@@ -516,7 +516,7 @@ class TstConsoleConsistency : public QObject {
     dialog->findChild<QComboBox*>()->setCurrentIndex(1);
     QVERIFY(visibleTexts<QLabel>(*dialog).join(u' ').contains(u"goes down immediately"));
     dialog->confirmButton()->click();
-    QVERIFY(bench.source.submitted.value(0).isUnscheduled);
+    QCOMPARE(bench.source.submitted.value(0).arguments["state"], "unscheduled-down");
   }
 
   void buttonsThatCannotApply_areHidden() {

@@ -451,7 +451,7 @@ class TstConsolePages : public QObject {
       one.act();
       QCOMPARE(bench.window.page(bench.window.currentScreen())->title(), one.what);
     }
-    const QString sheet = shortcutSheet(bench.window.bindings());
+    const QString sheet = shortcutSheet(bench.window.bindings()).markup();
     for (const Binding& one : bench.window.bindings().all()) {
       QVERIFY2(sheet.contains(one.what.toHtmlEscaped()), qPrintable(one.what));
     }

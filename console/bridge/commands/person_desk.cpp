@@ -5,6 +5,7 @@
 #include "console/bridge/commands/service_command.h"
 #include "console/bridge/convert/plant_reading.h"
 #include "console/bridge/polling/polling.h"
+#include "console/models/operations/audit_rows.h"
 #include "services/gate/password.h"
 #include "services/gate/session_file.h"
 
@@ -26,6 +27,24 @@ PersonInfo personFrom(const operators::SessionInfo& session) {
   const Result<operators::Roles> roles = operators::parse_roles(session.roles);
   if (roles && !person.user.isEmpty()) person.refusals = refusalsFor(*roles);
   return person;
+}
+
+ApprovalRequest approvalFrom(const operators::ApprovalRow& row) {
+  AuditRow record;
+  record.service = textFrom(row.service);
+  record.command = textFrom(row.command);
+  record.what = textFrom(row.what);
+  const CommandDraft draft = draftOf(record);
+  QStringList preview;
+  for (const std::string& line : row.preview) preview += textFrom(line);
+  return {.number = qint64(row.number),
+          .user = textFrom(row.who),
+          .action = draft.action,
+          .target = draft.target,
+          .command = auditActionText({}, record),
+          .reason = textFrom(row.reason),
+          .preview = preview.join(QLatin1Char('\n')),
+          .approver = textFrom(row.approved_by)};
 }
 
 }  // namespace
@@ -51,7 +70,15 @@ task::Task<void> PersonDesk::look() {
   const operators::SessionQuery question{person().session()};
   const auto answer = co_await operators::ask(host_.process(), question);
   if (answer) {
-    tell_(personFrom(*answer));
+    PersonInfo info = personFrom(*answer);
+    if (info.hasUsers) {
+      // Members of releases 0.1 to 0.3 refuse this query; the list then stays empty.
+      const operators::ApprovalsQuery query;
+      const auto reply = co_await operators::ask(host_.process(), query);
+      const operators::Approvals open = reply.value_or(operators::Approvals());
+      for (const auto& row : open.approvals) info.approvals.append(approvalFrom(row));
+    }
+    tell_(std::move(info));
     co_return;
   }
   PersonInfo nobody;  // a plant without the service takes commands from everybody

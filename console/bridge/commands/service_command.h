@@ -2,7 +2,6 @@
 /// they would do, and the commands themselves.
 #pragma once
 
-#include <optional>
 #include <string>
 
 #include "console/models/operations/command_text.h"
@@ -22,7 +21,7 @@ task::Task<Result<client::Message>> give(client::Process& process, CommandDraft 
                                          std::string reason, std::string user,
                                          services::operators::Person person);
 
-/// What the service says that it would do now; empty for a service that cannot be asked.
-task::Task<std::optional<Foresight>> foresee(client::Process& process, CommandDraft draft);
+/// Returns the service's preview of the command. Its texts are empty if the draft is incomplete.
+task::Task<Foresight> foresee(client::Process& process, CommandDraft draft);
 
 }  // namespace cohort::console

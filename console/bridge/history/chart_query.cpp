@@ -1,7 +1,6 @@
 #include "console/bridge/history/chart_query.h"
 
 #include <QObject>
-#include <QRegularExpression>
 #include <algorithm>
 #include <cmath>
 
@@ -49,29 +48,21 @@ ChartMark toMark(std::optional<double> value, std::optional<spc::ControlLimits> 
   return {value, limits.has_value(), lower, centre, upper, violations != 0};
 }
 
-QString shellWord(QString text) {
-  static const QRegularExpression kSpecial(QStringLiteral("[^A-Za-z0-9_.-]"));
-  if (!text.contains(kSpecial)) return text;
-  return QStringLiteral("'%1'").arg(text.replace(u'\'', QStringLiteral("'\\''")));
-}
-
-QString saveCommand(const spc::Chart& chart, const ControlChartQuery& query) {
-  QString command = QStringLiteral("cohort charts save NAME ") + shellWord(query.sensor);
-  const auto add = [&command](const char* option, const QString& value) {
-    if (value.isEmpty()) return;
-    command += QStringLiteral(" --%1 %2").arg(QLatin1String(option), shellWord(value));
-  };
-  add("recipe", textFrom(chart.spec.source.recipe));
-  add("recipe-step", query.step);
-  add("type", textFrom(std::string(spc::kChartTypeNames[std::size_t(chart.spec.type)])));
-  add("statistic", textFrom(std::string(spc::kStatisticNames[std::size_t(chart.spec.statistic)])));
-  add("baseline-start", query.baselineStart.isEmpty() ? textFrom(chart.points.front().sample.run)
-                                                      : query.baselineStart);
-  add("baseline-runs", QString::number(query.baselineRuns));
-  add("lsl", query.lowerSpec);
-  add("usl", query.upperSpec);
-  add("last", QString::number(sensors::kMaxRunsPerQuery));
-  return command;
+services::catalog::Arguments saveArguments(const spc::Chart& chart,
+                                           const ControlChartQuery& query) {
+  services::catalog::Arguments arguments = {
+      {"sensor", query.sensor.toStdString()},
+      {"recipe", chart.spec.source.recipe},
+      {"recipe_step", query.step.toStdString()},
+      {"type", std::string(spc::kChartTypeNames[std::size_t(chart.spec.type)])},
+      {"statistic", std::string(spc::kStatisticNames[std::size_t(chart.spec.statistic)])},
+      {"baseline_start", query.baselineStart.isEmpty() ? chart.points.front().sample.run
+                                                       : query.baselineStart.toStdString()},
+      {"baseline_runs", std::to_string(query.baselineRuns)},
+      {"lsl", query.lowerSpec.toStdString()},
+      {"usl", query.upperSpec.toStdString()}};
+  std::erase_if(arguments, [](const auto& argument) { return argument.second.empty(); });
+  return arguments;
 }
 
 void addChart(const spc::Chart& chart, ControlChart& view) {
@@ -115,7 +106,7 @@ void addNewChart(const ControlChartQuery& query, spc::RunSeries series, ControlC
                        {query.baselineStart.toStdString(), std::size_t(query.baselineRuns)});
   if (!chart) return view.notes.append(textFrom(chart.error().text));
   addChart(*chart, view);
-  if (chart->baseline) view.saveCommand = saveCommand(*chart, query);
+  if (chart->baseline) view.saveArguments = saveArguments(*chart, query);
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include "console/bridge/history/audit_query.h"
 #include "console/bridge/history/chart_query.h"
 #include "console/bridge/history/lot_query.h"
+#include "console/bridge/history/object_lists.h"
 #include "console/bridge/history/past_alarms.h"
 #include "console/bridge/history/past_news.h"
 #include "console/bridge/history/run_answers.h"
@@ -117,6 +118,11 @@ task::Task<Result<ControlChart>> about(Past past, ControlChartQuery query) {
 task::Task<Result<LotDetails>> about(Past past, LotDetailsQuery question) {
   if (past.plant != nullptr) co_return co_await readLotDetails(*past.plant, std::move(question));
   co_return LotDetails{};
+}
+
+task::Task<Result<ObjectList>> about(Past past, ObjectListQuery query) {
+  if (past.plant != nullptr) co_return co_await readObjectList(*past.plant, std::move(query));
+  co_return ObjectList{};
 }
 
 task::Task<Result<RunComparison>> about(Past past, RunComparisonQuery query) {

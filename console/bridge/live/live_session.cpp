@@ -9,6 +9,7 @@
 #include "console/models/common/translate.h"
 #include "platform/task/timeout.h"
 #include "services/alarms/api.h"
+#include "services/catalog/causes.h"
 #include "services/gate/local_reads.h"
 #include "services/station_service/api.h"
 
@@ -252,9 +253,7 @@ task::Task<void> LiveSession::askWhatWouldBe(CommandDraft draft) {
     tell(co_await previewHostCommand(host_, std::move(draft)));
     co_return;
   }
-  const std::optional<Foresight> foresight =
-      co_await console::foresee(host_.process(), std::move(draft));
-  if (foresight) tell(*foresight);
+  tell(co_await console::foresee(host_.process(), std::move(draft)));
 }
 
 task::Task<void> LiveSession::carryOut(CommandRecord record, CommandDraft draft) {
@@ -269,6 +268,12 @@ task::Task<void> LiveSession::carryOut(CommandRecord record, CommandDraft draft)
     record.phase = unknownOutcome(answer.error().code) ? CommandPhase::kOutcomeUnknown
                                                        : CommandPhase::kRejected;
     record.answer = textFrom(answer.error().text);
+    record.needsApproval = answer.error().cause == catalog::cause::kApprovalRequired;
+  }
+  if (record.needsApproval) {
+    for (const auto& [name, value] : draft.arguments) {
+      record.arguments.append({toQString(name), toQString(value)});
+    }
   }
   tell(CommandChange{record});
 }

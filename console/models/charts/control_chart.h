@@ -5,6 +5,8 @@
 #include <QStringList>
 #include <optional>
 
+#include "services/catalog/arguments.h"
+
 namespace cohort::console {
 
 enum class ChartedValue { kMean, kMin, kMax, kDeviation, kXbarS };
@@ -59,7 +61,8 @@ struct ControlChart {
   QStringList notes;  ///< Errors, warnings and omissions.
   QStringList recipes;
   QStringList steps;
-  QString saveCommand;  ///< Empty if the chart is already saved or has no limits.
+  /// Arguments of `charts save`. Empty if the chart is already saved or has no limits.
+  services::catalog::Arguments saveArguments;
   QList<ChartRun> runs;
 };
 

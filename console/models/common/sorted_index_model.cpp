@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <numeric>
 
+#include "console/models/common/markup.h"
+
 namespace cohort::console {
 
 namespace {
@@ -41,7 +43,7 @@ QVariant SortedIndexModel::data(const QModelIndex& index, int role) const {
     case Qt::DisplayRole:
       return one.text;
     case Qt::ToolTipRole:
-      return one.tip.isEmpty() ? one.text : one.tip;
+      return toolTipText(one.tip.isEmpty() ? one.text : one.tip);
     case Qt::AccessibleTextRole: {
       const QString spoken = one.spoken.isEmpty() ? one.text : one.spoken;
       return QStringLiteral("%1: %2").arg(columns_.at(index.column()).title, spoken);

@@ -153,9 +153,15 @@ void visit(A& a, Acknowledgement& v) {
   a("failure", v.failure), a("user", v.user);
 }
 template <typename A>
+void visit(A& a, ApprovalRequest& v) {
+  a("number", v.number), a("user", v.user), a("action", v.action), a("target", v.target);
+  a("command", v.command), a("reason", v.reason), a("preview", v.preview);
+  a("approver", v.approver);
+}
+template <typename A>
 void visit(A& a, PersonInfo& v) {
   a("known", v.known), a("has_users", v.hasUsers), a("user", v.user), a("roles", v.roles);
-  a("until_ms", v.untilMs), a("refusals", v.refusals);
+  a("until_ms", v.untilMs), a("refusals", v.refusals), a("approvals", v.approvals);
 }
 template <typename A>
 void visit(A& a, LogInAnswer& v) {

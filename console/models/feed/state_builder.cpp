@@ -295,6 +295,8 @@ void StateBuilder::on(const CommandChange& change, qint64 atMs) {
   }
   known->phase = change.record.phase;
   known->answer = change.record.answer;
+  known->needsApproval = change.record.needsApproval;
+  known->arguments = change.record.arguments;
   known->changedMs = atMs;
   // If the plant shows the wanted state already, no new view will confirm it.
   const GroupState* group = findGroup(state_, change.record.target);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "console/models/common/markup.h"
 #include "console/models/common/translate.h"
 #include "console/models/operations/command_text.h"
 #include "console/models/operations/host_rows.h"
@@ -109,6 +110,7 @@ QVariant ServiceMatrix::data(const QModelIndex& index, int role) const {
     case kIdRole:
       return QStringLiteral("%1 %2").arg(service).arg(site);
     case Qt::ToolTipRole:
+      return toolTipText(data(index, Qt::AccessibleTextRole).toString());
     case Qt::AccessibleTextRole:
       return tr("%1 on %2: %3").arg(service, siteName(*state_, site), markWord(mark));
     default:
@@ -125,12 +127,12 @@ QVariant ServiceMatrix::headerData(int section, Qt::Orientation orientation, int
       return int(gone ? CellMark::kFailed : CellMark::kNone);
     }
     if (role == Qt::ToolTipRole && site != nullptr) {
-      return site->inView ? tr("%1, incarnation %2: in site view %3")
-                                .arg(siteName(*state_, site->site))
-                                .arg(site->incarnation)
-                                .arg(state_->siteView)
-                          : tr("%1: not in the site view. %2")
-                                .arg(siteName(*state_, site->site), site->reason);
+      return toolTipText(site->inView ? tr("%1, incarnation %2: in site view %3")
+                                            .arg(siteName(*state_, site->site))
+                                            .arg(site->incarnation)
+                                            .arg(state_->siteView)
+                                      : tr("%1: not in the site view. %2")
+                                            .arg(siteName(*state_, site->site), site->reason));
     }
     return {};
   }

@@ -12,6 +12,7 @@
 #include "console/models/history/past_plant.h"
 #include "console/models/history/run_queries.h"
 #include "console/models/operations/audit_trail.h"
+#include "console/models/operations/object_list.h"
 #include "console/models/shift/shift_query.h"
 #include "console/models/state/lot_details.h"
 #include "console/models/state/plant_state.h"
@@ -146,7 +147,7 @@ struct HistoryQuestion {
   std::variant<TrendQuestion, StatisticsQuestion, ReadingsQuestion, PageQuestion, EventsQuestion,
                PastNewsQuestion, PastAlarmsQuery, LotDetailsQuery, WhatIfQuery, StationStatesQuery,
                PastPlantQuery, AuditQuery, ShiftQuery, RunComparisonQuery, RunExportQuery,
-               LotRunsQuery, ControlChartQuery>
+               LotRunsQuery, ControlChartQuery, ObjectListQuery>
       body;
 };
 /// The body answers the question's alternative of the same place.
@@ -155,7 +156,7 @@ struct HistoryAnswer {
   QString fault;  ///< why there is no answer, in words; empty: there is one
   std::variant<Trend, Statistics, Readings, ReadingsPage, Events, PastNews, PastAlarms, LotDetails,
                WhatIf, StationStates, PastPlant, AuditPart, ShiftReport, RunComparison, RunExport,
-               LotRuns, ControlChart>
+               LotRuns, ControlChart, ObjectList>
       body;
 };
 

@@ -1,7 +1,6 @@
 #include "console/models/operations/audit_rows.h"
 
 #include <QDateTime>
-#include <QHash>
 #include <algorithm>
 
 #include "console/models/common/time_cell.h"
@@ -57,17 +56,21 @@ QString genericActionText(const AuditRow& row) {
   return row.what.isEmpty() ? act : tr("%1: %2").arg(act, row.what);
 }
 
-QString lotActionText(const AuditRow& row) {
-  if (row.command == u"release" || row.command == u"start")
-    return tr("Start lots: %1").arg(row.what);
-  static const QHash<QString, const char*> kActs = {
-      {QStringLiteral("hold"), "Hold lot %1"},
-      {QStringLiteral("release-hold"), "Release hold on lot %1"},
-      {QStringLiteral("cancel"), "Cancel lot %1"},
-      {QStringLiteral("scrap"), "Scrap lot %1"}};
-  const char* const act = kActs.value(row.command, nullptr);
-  const QString lot = wordOf(row.what, "lot");
-  return act == nullptr || lot.isEmpty() ? QString() : tr(act).arg(lot);
+/// Returns true if a message with these arguments can have come from the command's form.
+bool matchesArguments(const catalog::Command& command, const QString& what) {
+  const auto valueOf = [&what](std::string_view name) {
+    return wordOf(what, std::string(name).c_str()).toStdString();
+  };
+  for (const auto& [name, preset] : command.presets) {
+    const std::string value = valueOf(name);
+    const bool isFlag = preset == catalog::kTrue || preset == "false";
+    if (isFlag ? (value == "yes") != (preset == catalog::kTrue) : value != preset) return false;
+  }
+  return std::ranges::all_of(command.fields, [&valueOf](const catalog::Field& field) {
+    return field.type != catalog::FieldType::kChoice ||
+           field.presence != catalog::Presence::kRequired ||
+           std::ranges::count(field.choices, valueOf(field.name)) > 0;
+  });
 }
 
 bool continuesHostAction(const AuditRow& previous, const AuditRow& row) {
@@ -161,9 +164,36 @@ QString auditActionText(const PlantState& state, const AuditRow& row) {
     return withHostNames(state.plant, row.command);
   QString act;
   if (row.service == QLatin1String("remote-execution")) act = programActionText(state, row);
-  if (row.service == QLatin1String("scheduling")) act = lotActionText(row);
-  if (row.command == QLatin1String("sign-note")) act = tr("Sign handover note");
-  return act.isEmpty() ? genericActionText(row) : act;
+  if (!act.isEmpty()) return act;
+  const CommandDraft draft = draftOf(row);
+  const catalog::Command& command = commandOf(draft.action);
+  if (command.title.empty()) return genericActionText(row);
+  act = commandTitle(command, draft.target);
+  if (command.fields.empty()) return act;
+  // The title already states the target and the presets.
+  QStringList rest = row.what.split(QStringLiteral(", "), Qt::SkipEmptyParts);
+  rest.removeIf([&command, target = targetFieldOf(command)](const QString& argument) {
+    const std::string name = argument.section(QLatin1Char(' '), 0, 0).toStdString();
+    const auto hasName = [&name](const auto& preset) { return preset.first == name; };
+    return (target != nullptr && target->name == name) ||
+           std::ranges::any_of(command.presets, hasName);
+  });
+  return rest.isEmpty() ? act : tr("%1: %2").arg(act, rest.join(QStringLiteral(", ")));
+}
+
+CommandDraft draftOf(const AuditRow& row) {
+  const catalog::Command* best = nullptr;
+  for (const catalog::Command& command : catalog::all_commands()) {
+    if (toQString(command.service) != row.service || toQString(command.message) != row.command ||
+        !matchesArguments(command, row.what)) {
+      continue;
+    }
+    if (best == nullptr || command.presets.size() > best->presets.size()) best = &command;
+  }
+  const auto action = CommandAction(best != nullptr ? best->action : catalog::kNoAction);
+  const catalog::Field* const target = targetFieldOf(commandOf(action));
+  return draftOf(
+      action, target != nullptr ? wordOf(row.what, std::string(target->name).c_str()) : QString());
 }
 
 QString auditChanges(const AuditRow& row) {

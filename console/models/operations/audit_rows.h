@@ -6,6 +6,7 @@
 #include "console/models/common/row_table.h"
 #include "console/models/common/time_text.h"
 #include "console/models/operations/audit_trail.h"
+#include "console/models/operations/command_draft.h"
 #include "console/models/state/plant_state.h"
 
 namespace cohort::console {
@@ -31,6 +32,8 @@ class AuditLog {
 
 /// Describes the command, such as "Stop emulsion on gamma" or "Hold lot A-061".
 QString auditActionText(const PlantState& state, const AuditRow& row);
+/// Returns the row's action and target. The action is catalog::kNoAction if it has no number.
+CommandDraft draftOf(const AuditRow& row);
 /// Formats the changed values, such as "priority normal → hot".
 QString auditChanges(const AuditRow& row);
 QString auditOutcome(const AuditRow& row);

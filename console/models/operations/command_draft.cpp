@@ -61,6 +61,18 @@ const QList<const catalog::Command*>& formCommands() {
   return kCommands;
 }
 
+QList<const catalog::Command*> commandsFor(catalog::Target target) {
+  QList<const catalog::Command*> commands = formCommands();
+  commands.removeIf([target](const catalog::Command* one) { return one->target != target; });
+  return commands;
+}
+
+QString commandTitle(const catalog::Command& command, const QString& target) {
+  if (target.isEmpty()) return commandLabel(command);
+  return toQString(
+      catalog::fill_in(command.title, argumentsOf(draftOf(actionOf(command), target))));
+}
+
 QString commandLabel(const catalog::Command& command) {
   // A preposition goes with the placeholder after it: "Sign off PM on {station}" is "Sign off PM".
   static const QRegularExpression kTarget(QStringLiteral("( (of|on|at))? \\{\\w+\\}"));

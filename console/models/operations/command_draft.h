@@ -39,7 +39,11 @@ const catalog::Command& commandOf(CommandAction action);
 const catalog::Field* targetFieldOf(const catalog::Command& command);
 /// Returns the commands for which the console has a form, in catalog order.
 const QList<const catalog::Command*>& formCommands();
+/// Returns the commands of formCommands() that act on this kind of object.
+QList<const catalog::Command*> commandsFor(catalog::Target target);
 
+/// Returns the command's title with the name of its target, such as "Hold lot A-007".
+QString commandTitle(const catalog::Command& command, const QString& target);
 /// Returns the command's title without a target, such as "Hold lot".
 QString commandLabel(const catalog::Command& command);
 

@@ -5,6 +5,7 @@
 #include "console/models/common/time_text.h"
 #include "console/models/common/translate.h"
 #include "console/models/lots/lot_status.h"
+#include "console/models/operations/approval_text.h"
 #include "console/models/operations/host_rows.h"
 #include "console/models/stations/station_text.h"
 
@@ -15,72 +16,16 @@ namespace {
 constexpr qint64 kNoReportMs = 10'000;
 constexpr qint64 kUnknownMs = 30'000;
 
-bool isMemberAction(CommandAction action) {
-  return action == CommandAction::kStart || action == CommandAction::kStop ||
-         action == CommandAction::kKill;
-}
-
 QString title(const PlantState& state, CommandAction action, const QString& target, int site,
               int count) {
-  switch (action) {
-    case CommandAction::kStart:
-      return tr("Start %1 on %2").arg(target, siteName(state, site));
-    case CommandAction::kStop:
-      return tr("Stop %1 on %2").arg(target, siteName(state, site));
-    case CommandAction::kKill:
-      return tr("Kill %1 on %2").arg(target, siteName(state, site));
-    case CommandAction::kReleaseLots:
-      return count == 0 ? tr("Start lots of %1").arg(target)
-                        : tr("Start lots of %1: %2").arg(target).arg(count);
-    case CommandAction::kHoldLot:
-      return tr("Hold lot %1").arg(target);
-    case CommandAction::kResumeLot:
-      return tr("Release hold on lot %1").arg(target);
-    case CommandAction::kCancelLot:
-      return tr("Cancel lot %1").arg(target);
-    case CommandAction::kAcknowledgeAlarm:
-      return tr("Acknowledge alarm %1").arg(target);
-    case CommandAction::kShelveAlarm:
-      return tr("Shelve alarm %1").arg(target);
-    case CommandAction::kSignShiftNote:
-      return tr("Sign handover note");
-    case CommandAction::kUnshelveAlarm:
-      return tr("Unshelve alarm %1").arg(target);
-    case CommandAction::kSetStationDown:
-      return tr("Log %1 down").arg(target);
-    case CommandAction::kSetStationStandby:
-      return tr("Return %1 to production").arg(target);
-    case CommandAction::kTakeVehicleOut:
-      return tr("Take %1 out of service").arg(target);
-    case CommandAction::kBringVehicleBack:
-      return tr("Return %1 to service").arg(target);
-    case CommandAction::kExpediteLot:
-      return tr("Change priority of lot %1").arg(target);
-    case CommandAction::kSendLotBack:
-      return tr("Rework lot %1").arg(target);
-    case CommandAction::kResolveLot:
-      return tr("Resolve lot %1").arg(target);
-    case CommandAction::kSplitLot:
-      return tr("Split lot %1").arg(target);
-    case CommandAction::kMergeLots:
-      return tr("Merge lot %1").arg(target);
-    case CommandAction::kScrapWafers:
-      return tr("Scrap wafers of lot %1").arg(target);
-    case CommandAction::kSkipStep:
-      return tr("Skip a step of lot %1").arg(target);
-    case CommandAction::kDedicateLot:
-      return tr("Change the dedication of lot %1").arg(target);
-    case CommandAction::kQualifyTool:
-      return tr("Change a qualification of %1").arg(target);
-    case CommandAction::kCompletePm:
-      return tr("Sign off PM on %1").arg(target);
-    case CommandAction::kTakeHostOut:
-    case CommandAction::kBringHostBack:
-    case CommandAction::kMoveService:
-    case CommandAction::kSpreadService:
-      return hostActionTitle(state, action, target, site, count);
-  }
-  return {};
+  if (isHostAction(action)) return hostActionTitle(state, action, target, site, count);
+  const QString host = siteName(state, site);
+  if (action == CommandAction::kStart) return tr("Start %1 on %2").arg(target, host);
+  if (action == CommandAction::kStop) return tr("Stop %1 on %2").arg(target, host);
+  if (action == CommandAction::kKill) return tr("Kill %1 on %2").arg(target, host);
+  const catalog::Command& command = commandOf(action);
+  if (command.title.empty()) return tr("Command %1 %2").arg(int(action)).arg(target).trimmed();
+  return commandTitle(command, target);
 }
 
 int membersAfter(const PlantState& state, const CommandDraft& draft) {
@@ -127,26 +72,6 @@ QString memberConsequence(const PlantState& state, const CommandDraft& draft) {
   return text;
 }
 
-/// Of what a person decides about a lot and its wafers.
-QString decisionConsequence(CommandAction action) {
-  switch (action) {
-    case CommandAction::kExpediteLot:
-      return tr("Hot lots are dispatched before normal lots at every step.");
-    case CommandAction::kSendLotBack:
-      return tr("The lot will repeat its route from the selected step.");
-    case CommandAction::kResolveLot:
-      return tr("The outcome of the last job is unknown. Inspect the wafers first.");
-    case CommandAction::kSplitLot:
-      return tr("The wafers will form a new lot that inherits this lot's history.");
-    case CommandAction::kMergeLots:
-      return tr("All wafers will be moved to the selected lot.");
-    case CommandAction::kScrapWafers:
-      return tr("Scrapping cannot be undone.");
-    default:
-      return {};
-  }
-}
-
 /// Describes the lot's location, followed by `effect` unless the lot has left the plant.
 QString lotConsequence(const PlantState& state, const QString& name, const QString& effect) {
   const Lot* const lot = findLot(state, name);
@@ -163,82 +88,38 @@ bool hasJob(const PlantState& state, const QString& name) {
   return station != nullptr && station->places == 0 && !station->lots.isEmpty();
 }
 
-QString floorConsequence(const PlantState& state, const CommandDraft& draft) {
-  switch (draft.action) {
-    case CommandAction::kReleaseLots:
-      return tr("Current WIP: %1. New lots are queued for their first step.")
-          .arg(state.figures.released - state.figures.finished - state.figures.cancelled);
-    case CommandAction::kHoldLot:
-      return lotConsequence(
-          state, draft.target,
-          tr("Any running step will finish. The next step will not start until the hold is "
-             "released."));
-    case CommandAction::kResumeLot:
-      return lotConsequence(state, draft.target,
-                            tr("The lot can be dispatched again immediately."));
-    case CommandAction::kCancelLot:
-      return lotConsequence(state, draft.target, tr("Cancelling cannot be undone."));
-    case CommandAction::kShelveAlarm:
-      return tr("The alarm will be hidden for this period, even if it is raised again.");
-    case CommandAction::kUnshelveAlarm:
-      return tr("The alarm will be visible to all users again.");
-    case CommandAction::kSetStationDown:
-      if (draft.isUnscheduled) {
-        return tr(
-            "The station goes down immediately. The lots of a running job are put on hold until "
-            "you resolve its outcome. The forecast does not include these holds.");
-      }
-      return (hasJob(state, draft.target) ? tr("The current job will finish. ") : QString()) +
-             tr("No lots will be dispatched to the station until it is returned to production.");
-    case CommandAction::kSetStationStandby:
-      return tr("The station can accept lots immediately.");
-    case CommandAction::kTakeVehicleOut:
-      return (hasJob(state, draft.target) ? tr("The current transfer will finish. ") : QString()) +
-             tr("The vehicle gets no new transfers until it is returned to service, and still "
-                "blocks the paths it occupies.");
-    case CommandAction::kBringVehicleBack:
-      return tr("The vehicle can accept transfers immediately.");
-    case CommandAction::kExpediteLot:
-    case CommandAction::kSendLotBack:
-    case CommandAction::kResolveLot:
-    case CommandAction::kSplitLot:
-    case CommandAction::kMergeLots:
-    case CommandAction::kScrapWafers:
-      return lotConsequence(state, draft.target, decisionConsequence(draft.action));
-    case CommandAction::kTakeHostOut:
-    case CommandAction::kBringHostBack:
-    case CommandAction::kMoveService:
-    case CommandAction::kSpreadService:
-      return hostConsequence(state, draft);
-    case CommandAction::kSkipStep:
-    case CommandAction::kDedicateLot:
-    case CommandAction::kQualifyTool:
-    case CommandAction::kCompletePm:
-    case CommandAction::kSignShiftNote:
-    case CommandAction::kAcknowledgeAlarm:
-    case CommandAction::kStart:
-    case CommandAction::kStop:
-    case CommandAction::kKill:
-      break;
+/// Returns the catalog's explanation of the command, with what the state adds to it.
+QString catalogConsequence(const PlantState& state, const CommandDraft& draft) {
+  const catalog::Command& command = commandOf(draft.action);
+  QString effect = toQString(catalog::fill_in(command.effect, argumentsOf(draft)));
+  if (command.target == catalog::Target::kLot) return lotConsequence(state, draft.target, effect);
+  if (draft.action == CommandAction::kReleaseLots) {
+    const Figures& figures = state.figures;
+    const int wip = figures.released - figures.finished - figures.cancelled;
+    return tr("Current WIP: %1. %2").arg(wip).arg(effect);
   }
-  return {};
-}
-
-/// Two drafts with other terms are other acts.
-QString termsText(const LotParameters& terms) {
-  if (terms == LotParameters{}) return {};
-  return QStringLiteral(" %1 %2 %3 %4 %5 %6 %7 %8")
-      .arg(terms.step)
-      .arg(terms.hold)
-      .arg(terms.priority)
-      .arg(terms.dueInHours)
-      .arg(terms.wafers)
-      .arg(terms.into)
-      .arg(int(terms.wasDone))
-      .arg(terms.foundAt);
+  if (draft.action == CommandAction::kSetStationDown) {
+    if (catalog::text_of(draft.arguments, "state") == "unscheduled-down") {
+      return tr(
+          "The station goes down immediately. The lots of a running job are put on hold until "
+          "you resolve its outcome. The forecast does not include these holds.");
+    }
+    if (hasJob(state, draft.target)) return tr("The current job will finish. %1").arg(effect);
+  }
+  if (draft.action == CommandAction::kTakeVehicleOut && hasJob(state, draft.target)) {
+    return tr("The current transfer will finish. %1").arg(effect);
+  }
+  const ApprovalRequest* const request =
+      draft.action == CommandAction::kApprove ? findApproval(state, draft.target) : nullptr;
+  return request == nullptr ? effect : approvalDetails(*request) + QStringLiteral("\n\n") + effect;
 }
 
 }  // namespace
+
+bool isMemberAction(CommandAction action) {
+  return action == CommandAction::kStart || action == CommandAction::kStop ||
+         action == CommandAction::kKill;
+}
 
 bool isHostAction(CommandAction action) {
   return action == CommandAction::kTakeHostOut || action == CommandAction::kBringHostBack ||
@@ -246,12 +127,10 @@ bool isHostAction(CommandAction action) {
 }
 
 QString actId(const CommandDraft& draft) {
-  return QStringLiteral("%1 %2 %3 %4")
-             .arg(int(draft.action))
-             .arg(draft.target)
-             .arg(draft.site)
-             .arg(draft.count) +
-         termsText(draft.terms);
+  QStringList parts{QString::number(int(draft.action)), draft.target, QString::number(draft.site),
+                    QString::number(draft.count)};
+  for (const auto& [name, value] : draft.arguments) parts += toQString(name + '=' + value);
+  return parts.join(QLatin1Char(' '));
 }
 
 const Foresight* foresightOf(const PlantState& state, const CommandDraft& draft) {
@@ -259,11 +138,13 @@ const Foresight* foresightOf(const PlantState& state, const CommandDraft& draft)
 }
 
 QString commandTitle(const PlantState& state, const CommandDraft& draft) {
-  const bool isHot = draft.terms.priority.contains(QStringLiteral("hot"));
+  const bool isHot = catalog::text_of(draft.arguments, "priority").ends_with("hot");
   if (draft.action == CommandAction::kExpediteLot && isHot) {
-    return tr("Expedite lot %1").arg(draft.target);
+    return tr("Expedite lot %1").arg(draft.target).trimmed();
   }
-  return title(state, draft.action, draft.target, draft.site, draft.count);
+  const QString text = title(state, draft.action, draft.target, draft.site, draft.count);
+  if (draft.action != CommandAction::kReleaseLots) return text;
+  return tr("%1: %2").arg(text).arg(catalog::integer_of(draft.arguments, "count").value_or(1));
 }
 
 QString commandTitle(const PlantState& state, const CommandRecord& record) {
@@ -272,13 +153,16 @@ QString commandTitle(const PlantState& state, const CommandRecord& record) {
 
 QString commandConsequence(const PlantState& state, const CommandDraft& draft) {
   if (isMemberAction(draft.action)) return memberConsequence(state, draft);
-  const QString own = floorConsequence(state, draft);
+  const QString own =
+      isHostAction(draft.action) ? hostConsequence(state, draft) : catalogConsequence(state, draft);
   const Foresight* foresight = foresightOf(state, draft);
   if (foresight == nullptr) return own;
   // The service previews only immediate changes. For downtime, the dialog shows a forecast instead.
   const bool hasPreview =
       !foresight->consequence.isEmpty() && draft.action != CommandAction::kSetStationDown;
-  if (!foresight->refusal.isEmpty() || !hasPreview) return own;
+  // Without wafers or slots, the service would preview scrapping the whole lot.
+  const bool isIncomplete = draft.action == CommandAction::kScrapWafers && draft.arguments.empty();
+  if (!foresight->refusal.isEmpty() || !hasPreview || isIncomplete) return own;
   return own + QLatin1Char('\n') + tr("Effect: %1.").arg(foresight->consequence);
 }
 
@@ -336,7 +220,7 @@ QString commandPhaseWord(const CommandRecord& record, qint64 nowMs) {
     case CommandPhase::kReported:
       return tr("done, confirmed by the plant");
     case CommandPhase::kRejected:
-      return tr("refused");
+      return record.needsApproval ? tr("needs approval") : tr("refused");
     case CommandPhase::kOutcomeUnknown:
       return tr("outcome unknown: check the host");
   }

@@ -5,6 +5,8 @@
 
 namespace cohort::console {
 
+/// Returns true if the action starts, stops or kills a member.
+bool isMemberAction(CommandAction action);
 /// True for those that take several steps and are over when the last one is.
 bool isHostAction(CommandAction action);
 /// The same for drafts of which the plant would say the same.

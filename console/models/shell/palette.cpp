@@ -9,6 +9,7 @@
 #include "console/models/lots/lot_actions.h"
 #include "console/models/lots/lot_status.h"
 #include "console/models/operations/host_rows.h"
+#include "console/models/shell/palette_commands.h"
 #include "console/models/shell/palette_query.h"
 #include "console/models/state/plant_plan.h"
 
@@ -19,6 +20,7 @@ namespace {
 constexpr int kMaxEntries = 40;
 constexpr int kMaxMatchesPerKind = 6;
 constexpr qsizetype kMaxQueryLength = 100;
+constexpr qsizetype kMinCommandLetters = 3;
 
 /// Returns additional search keywords for a screen.
 QString screenKeywords(const QString& screen) {
@@ -53,6 +55,7 @@ class Finder {
     addServices();
     addSensors();
     addAlarms();
+    addCommandsWithoutTarget();
     return std::move(found_);
   }
 
@@ -98,6 +101,48 @@ class Finder {
     add(words, std::move(entry));
   }
 
+  /// Adds the object's commands that the query specifies, unless they are listed already.
+  void addCatalogCommands(const PaletteQuery& words, PaletteEntry entry, catalog::Target kind) {
+    const Lot* const lot = kind == catalog::Target::kLot ? findLot(state_, entry.target) : nullptr;
+    for (const catalog::Command* command : commandsFor(kind)) {
+      const CommandAction action = actionOf(*command);
+      if (!words.specifies(commandKeywords(*command).join(QLatin1Char(' ')))) continue;
+      if (lot != nullptr && !lotActionRefusal(action, lot, {}).isEmpty()) continue;
+      const auto isSame = [&](const PaletteEntry& one) {
+        return one.draft && one.draft->action == action && one.draft->target == entry.target;
+      };
+      if (std::ranges::any_of(found_, isSame)) continue;
+      const QString label = commandLabel(*command);
+      entry.act = tr("%1%2…").arg(label.left(1).toLower(), label.mid(1));
+      entry.draft = draftOf(action, entry.target);
+      entry.refused = commandRefused(state_, view_.shell, action);
+      found_.append(entry);
+    }
+  }
+
+  void addCommandsWithoutTarget() {
+    if (text_.size() < kMinCommandLetters) return;
+    const PaletteQuery words(text_, {tr("command")}, {});
+    for (const catalog::Command& command : catalog::all_commands()) {
+      if (command.console == catalog::Form::kNone) continue;
+      const QString name = toQString(command.name);
+      const QString label = command.title.empty() ? name : commandLabel(command);
+      // A partial match never outranks an object.
+      const bool isExact = words.rank(name) == 0 || words.rank(label) == 0;
+      if (!isExact && words.rank(label + QLatin1Char(' ') + name) < 0) continue;
+      PaletteEntry entry{tr("command"), label, tr("run…"), toQString(command.summary)};
+      entry.rank = isExact ? 0 : 2;
+      entry.screen = screenOffering(command);
+      if (entry.screen.isEmpty()) {
+        entry.draft = draftOf(command);
+        entry.refused = commandRefused(state_, view_.shell, actionOf(command));
+      } else {
+        entry.act = tr("open its screen");
+      }
+      found_.append(entry);
+    }
+  }
+
   void addTime() {
     const auto moment = momentFrom(text_, view_.nowMs * kNsPerMs, view_.zone);
     if (!moment || *moment > view_.nowMs * kNsPerMs) return;
@@ -124,8 +169,8 @@ class Finder {
 
   void addLots() {
     const PaletteQuery words(text_, {tr("lot"), tr("carrier")},
-                             {QStringLiteral("open"), QStringLiteral("why"), QStringLiteral("hold"),
-                              QStringLiteral("release")});
+                             withCommandKeywords({QStringLiteral("open"), QStringLiteral("why")},
+                                                 catalog::Target::kLot));
     const auto name = [](const Lot& one) { return one.name; };
     const auto carrier = [](const Lot& one) { return one.carrier; };
     for (const auto& [rank, lot] : best(state_.lots, words, name, carrier)) {
@@ -137,11 +182,11 @@ class Finder {
       entry.target = lot->name;
       add(words, entry);
       const bool held = lot->stage == LotStage::kHeld;
-      CommandDraft draft;
-      draft.target = lot->name;
-      draft.action = held ? CommandAction::kResumeLot : CommandAction::kHoldLot;
+      const CommandDraft draft =
+          draftOf(held ? CommandAction::kResumeLot : CommandAction::kHoldLot, lot->name);
       entry.act = held ? tr("release…") : tr("hold…");
       addCommand(words, entry, draft, lotActionRefusal(draft.action, lot, {}));
+      addCatalogCommands(words, entry, catalog::Target::kLot);
       entry.act = tr("why?");
       entry.status = tr("reason for waiting");
       add(words, entry);
@@ -149,9 +194,9 @@ class Finder {
   }
 
   void addStations() {
-    const PaletteQuery words(text_, {tr("station")},
-                             {QStringLiteral("open"), QStringLiteral("log"), QStringLiteral("down"),
-                              QStringLiteral("return")});
+    using catalog::Target;
+    const QStringList acts = withCommandKeywords({QStringLiteral("open")}, Target::kStation);
+    const PaletteQuery words(text_, {tr("station")}, withCommandKeywords(acts, Target::kVehicle));
     const auto name = [](const StationState& one) { return one.name; };
     for (const auto& [rank, station] : best(state_.figures.stations, words, name)) {
       PaletteEntry entry{tr("station"), station->name, tr("open"), station->state};
@@ -160,14 +205,14 @@ class Finder {
       entry.target = station->name;
       add(words, entry);
       const bool down = station->state.contains(QLatin1String("down"));
-      CommandDraft draft;
-      draft.target = station->name;
-      draft.action = down ? CommandAction::kSetStationStandby : CommandAction::kSetStationDown;
+      const CommandDraft draft = draftOf(
+          down ? CommandAction::kSetStationStandby : CommandAction::kSetStationDown, station->name);
       entry.act = down ? tr("return to production…") : tr("log down…");
-      // Skip vehicles; their commands are available on the Overview screen.
       if (station->places == 0 && !isVehicle(station->kind)) {
         addCommand(words, entry, draft);
       }
+      addCatalogCommands(words, entry,
+                         isVehicle(station->kind) ? Target::kVehicle : Target::kStation);
     }
   }
 
@@ -216,7 +261,9 @@ class Finder {
   }
 
   void addSensors() {
-    const PaletteQuery words(text_, {tr("sensor")}, {QStringLiteral("trend")});
+    const PaletteQuery words(
+        text_, {tr("sensor")},
+        withCommandKeywords({QStringLiteral("trend")}, catalog::Target::kSensor));
     const auto name = [](const SensorInfo& one) {
       return one.name + QLatin1Char(' ') + one.quantity + QLatin1Char(' ') + one.station;
     };
@@ -226,11 +273,14 @@ class Finder {
       entry.screen = QStringLiteral("history");
       entry.target = sensor->name;
       add(words, entry);
+      addCatalogCommands(words, entry, catalog::Target::kSensor);
     }
   }
 
   void addAlarms() {
-    const PaletteQuery words(text_, {tr("alarm")}, {QStringLiteral("open")});
+    const PaletteQuery words(
+        text_, {tr("alarm")},
+        withCommandKeywords({QStringLiteral("open")}, catalog::Target::kAlarm));
     const auto name = [](const PlantAlarm& one) {
       return one.source + QLatin1Char(' ') + one.text + QLatin1Char(' ') + one.name;
     };
@@ -241,6 +291,7 @@ class Finder {
       entry.screen = QStringLiteral("incidents");
       entry.target = alarm->name;
       add(words, entry);
+      addCatalogCommands(words, entry, catalog::Target::kAlarm);
     }
   }
 
@@ -256,7 +307,10 @@ class Finder {
 QList<PaletteEntry> recentEntries(const PaletteContext& view) {
   QList<PaletteEntry> entries;
   for (const auto& [id, name] : view.recent) {
-    for (const PaletteEntry& entry : Finder(view, name).find()) {
+    // Most commands of an object are listed only on request.
+    const QList<PaletteEntry> found =
+        Finder(view, name).find() + Finder(view, name + QStringLiteral(" commands")).find();
+    for (const PaletteEntry& entry : found) {
       if (entry.id() != id) continue;
       entries.append(entry);
       break;

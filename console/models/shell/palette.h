@@ -1,5 +1,5 @@
 /// The command palette's search over lots, carriers, stations, hosts, services, sensors, alarms,
-/// screens and times.
+/// commands, screens and times.
 #pragma once
 
 #include <optional>

@@ -17,6 +17,11 @@ bool begins(const QStringList& words, const QString& typed, bool isFirst) {
                      [&typed](const QString& one) { return one.startsWith(typed); });
 }
 
+bool hasWord(const QString& text, const QString& prefix) {
+  return text.startsWith(prefix, Qt::CaseInsensitive) ||
+         text.contains(QLatin1Char(' ') + prefix, Qt::CaseInsensitive);
+}
+
 }  // namespace
 
 PaletteQuery::PaletteQuery(const QString& text, const QStringList& kinds, const QStringList& acts) {
@@ -50,10 +55,13 @@ int PaletteQuery::rank(const QString& name) const {
 }
 
 bool PaletteQuery::wants(const QString& act) const {
-  return acts_.isEmpty() || std::any_of(acts_.cbegin(), acts_.cend(), [&act](const QString& typed) {
-           return act.startsWith(typed, Qt::CaseInsensitive) ||
-                  act.contains(QLatin1Char(' ') + typed, Qt::CaseInsensitive);
-         });
+  return acts_.isEmpty() ||
+         std::ranges::any_of(acts_, [&act](const QString& typed) { return hasWord(act, typed); });
+}
+
+bool PaletteQuery::specifies(const QString& act) const {
+  return !acts_.isEmpty() &&
+         std::ranges::all_of(acts_, [&act](const QString& typed) { return hasWord(act, typed); });
 }
 
 }  // namespace cohort::console

@@ -19,6 +19,8 @@ class PaletteQuery {
   int rank(const QString& name) const;
   /// Returns true if the query specifies `act` or does not specify any action.
   bool wants(const QString& act) const;
+  /// Returns true if the query specifies an action, and each of its action words is in `act`.
+  bool specifies(const QString& act) const;
 
  private:
   QString first_;

@@ -7,7 +7,6 @@
 #pragma once
 
 #include <QList>
-#include <QMap>
 #include <QString>
 #include <QStringList>
 #include <memory>
@@ -248,7 +247,7 @@ struct CommandRecord {
   /// True if the command was refused because a second person must approve it.
   bool needsApproval = false;
   /// Arguments for repeating a command that needs approval. Recordings do not store them.
-  QMap<QString, QString> arguments = {};
+  QList<std::pair<QString, QString>> arguments = {};
   bool operator==(const CommandRecord&) const = default;
 };
 
@@ -256,6 +255,8 @@ struct CommandRecord {
 struct ApprovalRequest {
   qint64 number = 0;
   QString user;
+  CommandAction action = CommandAction::kStart;
+  QString target;
   QString command;  ///< The command and its arguments, in words.
   QString reason;
   QString preview;   ///< The predicted effect; may be empty.

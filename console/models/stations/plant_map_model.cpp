@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "console/models/common/markup.h"
 #include "console/models/lots/late_lots.h"
 #include "console/models/lots/lot_status.h"
 #include "console/models/state/plan_time.h"
@@ -121,6 +122,7 @@ QVariant PlantMapModel::data(const QModelIndex& index, int role) const {
     case kIdRole:
       return row.name;
     case Qt::ToolTipRole:
+      return toolTipText(data(index, Qt::AccessibleTextRole).toString());
     case Qt::AccessibleTextRole:
       return row.station < 0 ? row.name
                              : stationSentence(*state_, state_->figures.stations.at(row.station));

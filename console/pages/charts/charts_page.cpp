@@ -1,9 +1,6 @@
 #include "console/pages/charts/charts_page.h"
 
-#include <QClipboard>
 #include <QComboBox>
-#include <QGuiApplication>
-#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSpinBox>
@@ -12,6 +9,7 @@
 #include "console/models/common/time_cell.h"
 #include "console/pages/charts/control_chart_view.h"
 #include "console/pages/common/data_table.h"
+#include "console/pages/common/label.h"
 #include "console/pages/common/wrap_layout.h"
 #include "console/pages/style/theme.h"
 
@@ -74,9 +72,8 @@ ChartsPage::ChartsPage(QWidget* parent)
   content()->addWidget(fields_);
   makeDataFields();
   makeLimitFields();
-  for (QLabel** label : {&summary_, &notes_}) {
-    *label = new QLabel(this);
-    (*label)->setTextFormat(Qt::PlainText);
+  for (Label** label : {&summary_, &notes_}) {
+    *label = new Label(this);
     (*label)->setWordWrap(true);
     content()->addWidget(*label);
   }
@@ -109,12 +106,17 @@ void ChartsPage::makeHeader() {
     query_.maxRuns = length->currentData().toInt();
     queryChanged();
   });
-  copy_ = new QPushButton(tr("Copy save command"), this);
-  copy_->setFixedHeight(kButtonHeight);
-  copy_->setToolTip(tr("Copy the command that saves this chart, so that every new run is checked"));
-  headerSlot()->addWidget(copy_);
-  connect(copy_, &QPushButton::clicked, this,
-          [this] { QGuiApplication::clipboard()->setText(chart_.saveCommand); });
+  save_ = addCommandButton(headerSlot(), tr("Save chart…"), CommandAction::kSaveChart);
+  connect(save_, &QPushButton::clicked, this, [this] {
+    emit commandWanted(draftOf(CommandAction::kSaveChart, {}, chart_.saveArguments));
+  });
+  more_ = addMoreButton(headerSlot(), [this] {
+    QList<MenuCommand> commands;
+    for (const catalog::Command* command : commandsFor(catalog::Target::kChart)) {
+      commands.append({draftOf(actionOf(*command), query_.savedChart)});
+    }
+    return commands;
+  });
 }
 
 void ChartsPage::addField(const QString& label, QWidget* field) {
@@ -122,7 +124,7 @@ void ChartsPage::addField(const QString& label, QWidget* field) {
   auto* row = new QHBoxLayout(pair);
   row->setContentsMargins(0, 0, kGap, 0);
   row->setSpacing(kGap);
-  row->addWidget(new QLabel(label, pair));
+  row->addWidget(new Label(label, pair));
   row->addWidget(field);
   field->setAccessibleName(label);
   field->setFixedHeight(kButtonHeight);
@@ -247,7 +249,8 @@ void ChartsPage::showChart() {
   summary_->setVisible(!summary.isEmpty());
   notes_->setText(tr("Note: %1").arg(chart_.notes.join(tr("\nNote: "))));
   notes_->setVisible(!chart_.notes.isEmpty());
-  copy_->setVisible(!chart_.saveCommand.isEmpty());
+  setApplicable(save_, !chart_.saveArguments.empty());
+  setApplicable(more_, !query_.savedChart.isEmpty());
   view_->setChart(chart_);
   view_->setVisible(!chart_.runs.isEmpty());
   rows_.assign(chartRows(chart_.runs, snapshot().zone));

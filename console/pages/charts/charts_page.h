@@ -50,9 +50,10 @@ class ChartsPage : public Page {
   QComboBox* recipe_ = nullptr;
   QComboBox* step_ = nullptr;
   QComboBox* baselineStart_ = nullptr;
-  QPushButton* copy_ = nullptr;
-  QLabel* summary_ = nullptr;
-  QLabel* notes_ = nullptr;
+  QPushButton* save_ = nullptr;
+  QPushButton* more_ = nullptr;
+  Label* summary_ = nullptr;
+  Label* notes_ = nullptr;
   ControlChartView* view_ = nullptr;
   DataTable* table_ = nullptr;
 };

@@ -42,7 +42,7 @@ void ActionDialog::keyPressEvent(QKeyEvent* event) {
     QDialog::keyPressEvent(event);
     return;
   }
-  if (auto* button = qobject_cast<QAbstractButton*>(focusWidget())) return button->click();
+  if (auto* button = qobject_cast<QPushButton*>(focusWidget())) return button->click();
   const qsizetype at = fields_.indexOf(focusWidget());
   if (at < 0 || at + 1 >= fields_.size()) return fieldsDone();
   fields_.at(at + 1)->setFocus(Qt::TabFocusReason);

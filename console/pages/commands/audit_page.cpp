@@ -1,13 +1,13 @@
 #include "console/pages/commands/audit_page.h"
 
 #include <QFileDialog>
-#include <QLabel>
 #include <QPushButton>
 #include <QSaveFile>
 #include <QVBoxLayout>
 #include <algorithm>
 
 #include "console/pages/common/data_table.h"
+#include "console/pages/common/label.h"
 #include "console/pages/style/theme.h"
 
 namespace cohort::console {
@@ -31,12 +31,12 @@ AuditPage::AuditPage(QWidget* parent)
       rows_(auditColumns()) {
   auto* row = new QHBoxLayout;
   row->setSpacing(kGap);
-  chain_ = new QLabel(this);
+  chain_ = new Label(this);
   row->addWidget(chain_, 1);
   auto* button = new QPushButton(tr("Export as CSV"), this);
   button->setFixedHeight(kButtonHeight);
   button->setAutoDefault(false);
-  button->setToolTip(tr("Export the filtered rows (Ctrl+E)"));
+  setTip(button, tr("Export the filtered rows (Ctrl+E)"));
   connect(button, &QPushButton::clicked, this, &AuditPage::exportAs);
   row->addWidget(button);
   content()->addLayout(row);

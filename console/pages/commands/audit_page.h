@@ -40,7 +40,7 @@ class AuditPage : public Page {
   QString fault_;  ///< Error from the last reply.
   qint64 askedMs_ = 0;
   DataTable* table_ = nullptr;
-  QLabel* chain_ = nullptr;
+  Label* chain_ = nullptr;
 };
 
 }  // namespace cohort::console

@@ -2,23 +2,22 @@
 
 #include <QFormLayout>
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSpinBox>
 #include <QVBoxLayout>
 
+#include "console/pages/commands/command_form.h"
 #include "console/pages/commands/downtime_fields.h"
-#include "console/pages/commands/lot_fields.h"
 #include "console/pages/common/click_guard.h"
+#include "console/pages/common/label.h"
 #include "console/pages/style/theme.h"
 
 namespace cohort::console {
 
 namespace {
 
-constexpr int kWidth = 460;
-constexpr int kMinutesShelvedMost = 720;
+constexpr int kWidth = 520;
 constexpr int kMinutesOutMost = 30 * 24 * 60;
 /// Of a text: what the plant says is short; a longer one must not push the buttons off the screen.
 constexpr int kShownOfTitle = 80;
@@ -28,28 +27,35 @@ QString shortened(const QString& text, int most) {
   return text.size() <= most ? text : text.left(most) + QChar(0x2026);
 }
 
-/// What is for a time needs an end and a reason.
-bool needsMinutes(CommandAction action) {
-  return action == CommandAction::kShelveAlarm || action == CommandAction::kTakeHostOut;
-}
-
 /// The reason is all that has to be typed: it has the focus at once, and Enter passes over the
 /// other fields, which have their usual values. Tab leads to them.
-bool beginsWithReason(CommandAction action) {
-  return needsMinutes(action) || action == CommandAction::kHoldLot ||
-         action == CommandAction::kSetStationDown;
+bool beginsWithReason(const CommandDraft& draft) {
+  using enum CommandAction;
+  return !draft.target.isEmpty() && (draft.action == kShelveAlarm || draft.action == kTakeHostOut ||
+                                     draft.action == kHoldLot || draft.action == kSetStationDown);
+}
+
+/// Makes Tab follow the rows of `form`, and then the buttons.
+void setTabOrderByRows(const QFormLayout& form, const QList<QWidget*>& buttons) {
+  QList<QWidget*> order;
+  for (int row = 0; row < form.rowCount(); ++row) {
+    order += form.itemAt(row, QFormLayout::FieldRole)->widget();
+  }
+  order += buttons;
+  for (qsizetype i = 1; i < order.size(); ++i) QWidget::setTabOrder(order.at(i - 1), order.at(i));
 }
 
 }  // namespace
 
-CommandDialog::CommandDialog(const PlantStatePtr& state, const CommandDraft& draft, QWidget* parent)
+CommandDialog::CommandDialog(const PlantStatePtr& state, const CommandDraft& draft, QWidget* parent,
+                             Zone zone)
     : ActionDialog(parent),
       state_(state),
       draft_(draft),
-      heading_(new QLabel(this)),
-      consequence_(new QLabel(this)),
-      notice_(new QLabel(this)),
-      missing_(new QLabel(this)),
+      heading_(new Label(this)),
+      consequence_(new Label(this)),
+      notice_(new Label(this)),
+      missing_(new Label(this)),
       reason_(new QLineEdit(this)),
       confirm_(new QPushButton(this)),
       cancel_(new QPushButton(tr("Cancel"), this)) {
@@ -62,16 +68,11 @@ CommandDialog::CommandDialog(const PlantStatePtr& state, const CommandDraft& dra
   notice_->setFont(strongFont());
   auto* form = new QFormLayout;
   form->setSpacing(kGap);
-  reason_->setPlaceholderText(tr("saved in the audit trail"));
-  reason_->setMaxLength(200);
-  if (beginsWithReason(draft.action)) addReason(form);
-  makeLotFields(form);
-  if (needsMinutes(draft.action)) makeMinutes(form);
-  if (!beginsWithReason(draft.action)) addReason(form);
+  makeFields(form, zone);
   if (endangersService(*state, draft)) {
     typed_ = new QLineEdit(this);
     typed_->setPlaceholderText(draft.target);
-    form->addRow(tr("Type \"%1\" to confirm").arg(draft.target), typed_);
+    addFormRow(form, tr("Type \"%1\" to confirm").arg(draft.target), typed_);
     addField(typed_);
     connect(typed_, &QLineEdit::textChanged, this, &CommandDialog::refresh);
   }
@@ -79,24 +80,44 @@ CommandDialog::CommandDialog(const PlantStatePtr& state, const CommandDraft& dra
   box->addWidget(heading_);
   box->addWidget(consequence_);
   box->addWidget(notice_);
-  if (draft.action == CommandAction::kSetStationDown) {
-    downtime_ = new DowntimeFields(&draft_, form, this);
-    box->addWidget(downtime_->forecastView());
-    connect(downtime_, &DowntimeFields::changed, this, &CommandDialog::refresh);
-  }
+  if (downtime_ != nullptr) box->addWidget(downtime_->forecastView());
   box->addStretch(1);
   box->addLayout(form);
   makeButtons(box);
+  setTabOrderByRows(*form, {confirm_, cancel_});
   refresh();
   focusFirstField();
 }
 
-void CommandDialog::startForecast(PlantSource* source, const Snapshot& snapshot) {
+void CommandDialog::startQueries(PlantSource* source, const Snapshot& snapshot) {
+  fields_->startQueries(source);
   if (downtime_ != nullptr) downtime_->startForecast(source, snapshot);
 }
 
-void CommandDialog::addReason(QFormLayout* form) {
-  form->addRow(tr("Reason"), reason_);
+void CommandDialog::makeFields(QFormLayout* form, Zone zone) {
+  const bool isReasonFirst = beginsWithReason(draft_);
+  reason_->setObjectName(QStringLiteral("reason"));
+  reason_->setPlaceholderText(tr("saved in the audit trail"));
+  reason_->setMaxLength(200);
+  reason_->setText(toQString(catalog::text_of(draft_.arguments, "reason")));
+  draft_.arguments.erase("reason");
+  connect(reason_, &QLineEdit::textChanged, this, &CommandDialog::refresh);
+  if (isReasonFirst) addFormRow(form, tr("Reason"), reason_);
+  fields_ = new CommandForm(state_, zone, &draft_, form, this);
+  connect(fields_, &CommandForm::changed, this, [this] {
+    if (downtime_ != nullptr) downtime_->requestForecast();
+    refresh();
+    emit draftChanged(draft_);
+  });
+  if (draft_.action == CommandAction::kTakeHostOut) makeMinutes(form);
+  if (draft_.action == CommandAction::kSetStationDown) {
+    downtime_ = new DowntimeFields(&draft_, form, this);
+    connect(downtime_, &DowntimeFields::changed, this, &CommandDialog::refresh);
+  }
+  if (!isReasonFirst) {
+    addFormRow(form, tr("Reason"), reason_);
+    for (QWidget* const input : fields_->mainInputs()) addField(input);
+  }
   addField(reason_);
 }
 
@@ -117,29 +138,16 @@ void CommandDialog::makeButtons(QVBoxLayout* box) {
   connect(cancel_, &QPushButton::clicked, this, &QDialog::reject);
 }
 
-void CommandDialog::makeLotFields(QFormLayout* form) {
-  fields_ = new LotFields(*state_, &draft_, form, this);
-  if (!beginsWithReason(draft_.action)) {
-    for (QWidget* const field : fields_->widgets()) addField(field);
-  }
-  connect(fields_, &LotFields::changed, this, [this] {
-    refresh();
-    emit draftChanged(draft_);
-  });
-}
-
 void CommandDialog::makeMinutes(QFormLayout* form) {
   count_ = new QSpinBox(this);
-  count_->setRange(
-      1, draft_.action == CommandAction::kTakeHostOut ? kMinutesOutMost : kMinutesShelvedMost);
+  count_->setRange(1, kMinutesOutMost);
   count_->setValue(draft_.count);
   count_->setSuffix(tr(" min"));
-  form->addRow(tr("Duration"), count_);
+  addFormRow(form, tr("Duration"), count_);
   connect(count_, &QSpinBox::valueChanged, this, [this](int minutes) {
     draft_.count = minutes;
     refresh();
   });
-  connect(reason_, &QLineEdit::textChanged, this, &CommandDialog::refresh);
 }
 
 QString CommandDialog::reason() const {
@@ -164,6 +172,7 @@ void CommandDialog::setState(const PlantStatePtr& state, const QString& refused)
   const QString before = commandConsequence(*state_, draft_);
   state_ = state;
   refused_ = refused;
+  fields_->setState(state);
   const QString moved = viewMoved(*state, draft_);
   if (!moved.isEmpty()) {
     lookAgain(moved);
@@ -187,13 +196,17 @@ void CommandDialog::refresh() {
   const QString title = shortened(commandTitle(*state_, draft_), kShownOfTitle);
   setWindowTitle(title);
   heading_->setText(title);
-  confirm_->setText(title);
-  consequence_->setText(shortened(commandConsequence(*state_, draft_), kShownOfText));
+  confirm_->setText(buttonText(title));
+  // An approver must see the whole request, which the operators service limits in size.
+  const QString consequence = commandConsequence(*state_, draft_);
+  consequence_->setText(draft_.action == CommandAction::kApprove
+                            ? consequence
+                            : shortened(consequence, kShownOfText));
   QString missing = refused_;
   const Foresight* foresight = foresightOf(*state_, draft_);
-  if (missing.isEmpty() && foresight != nullptr) missing = foresight->refusal;
   if (missing.isEmpty()) missing = fields_->missing();
-  if (missing.isEmpty() && needsMinutes(draft_.action) && reason().isEmpty()) {
+  if (missing.isEmpty() && foresight != nullptr) missing = foresight->refusal;
+  if (missing.isEmpty() && needsReason(draft_.action) && reason().isEmpty()) {
     missing = tr("Enter a reason. Other users will see it.");
   }
   if (missing.isEmpty() && typed_ != nullptr && typed_->text() != draft_.target) {

@@ -2,11 +2,11 @@
 /// what takes a service below its minimum needs the service's name typed.
 #pragma once
 
+#include "console/models/common/time_text.h"
 #include "console/models/operations/command_text.h"
 #include "console/pages/commands/action_dialog.h"
 
 class QFormLayout;
-class QLabel;
 class QLineEdit;
 class QPushButton;
 class QSpinBox;
@@ -14,8 +14,9 @@ class QVBoxLayout;
 
 namespace cohort::console {
 
+class CommandForm;
 class DowntimeFields;
-class LotFields;
+class Label;
 class PlantSource;
 struct Snapshot;
 
@@ -23,14 +24,16 @@ class CommandDialog : public ActionDialog {
   Q_OBJECT
 
  public:
-  CommandDialog(const PlantStatePtr& state, const CommandDraft& draft, QWidget* parent = nullptr);
+  /// Times are entered in `zone`.
+  CommandDialog(const PlantStatePtr& state, const CommandDraft& draft, QWidget* parent = nullptr,
+                Zone zone = Zone::kUtc);
 
   /// The plant moved on while this was open: consequences are computed again, and a changed view
   /// must be looked at before the act can be confirmed.
   void setState(const PlantStatePtr& state, const QString& refused);
 
-  /// Requests a forecast of the effect from `source` if the command logs a station down.
-  void startForecast(PlantSource* source, const Snapshot& snapshot);
+  /// Requests the choices for the fields, and a forecast if the command logs a station down.
+  void startQueries(PlantSource* source, const Snapshot& snapshot);
   /// What was confirmed, with the view and the place that were shown last.
   const CommandDraft& draft() const { return draft_; }
   QString reason() const;
@@ -38,13 +41,12 @@ class CommandDialog : public ActionDialog {
   QPushButton* cancelButton() const { return cancel_; }
 
  signals:
-  /// Another product or number: what it would do has to be asked anew.
+  /// Emitted when a field has changed, so that the preview is out of date.
   void draftChanged(const CommandDraft& draft);
 
  private:
   void lookAgain(const QString& changed);
-  void addReason(QFormLayout* form);
-  void makeLotFields(QFormLayout* form);
+  void makeFields(QFormLayout* form, Zone zone);
   void makeMinutes(QFormLayout* form);
   void makeButtons(QVBoxLayout* box);
   void refresh();
@@ -52,13 +54,13 @@ class CommandDialog : public ActionDialog {
   PlantStatePtr state_;
   CommandDraft draft_;
   QString refused_;
-  QLabel* heading_;
-  QLabel* consequence_;
-  QLabel* notice_;
-  QLabel* missing_;  ///< why the act cannot be confirmed yet
+  Label* heading_;
+  Label* consequence_;
+  Label* notice_;
+  Label* missing_;  ///< why the act cannot be confirmed yet
   QLineEdit* reason_;
   QLineEdit* typed_ = nullptr;
-  LotFields* fields_ = nullptr;
+  CommandForm* fields_ = nullptr;
   DowntimeFields* downtime_ = nullptr;
   QSpinBox* count_ = nullptr;
   QPushButton* confirm_;

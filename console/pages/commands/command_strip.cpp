@@ -5,10 +5,11 @@
 #include <algorithm>
 
 #include "console/models/feed/state_builder.h"
+#include "console/models/operations/approval_text.h"
 #include "console/models/shell/missed_text.h"
 #include "console/pages/common/click_guard.h"
 #include "console/pages/common/elided_label.h"
-#include "console/pages/common/hidden_space.h"
+#include "console/pages/common/label.h"
 #include "console/pages/style/theme.h"
 
 namespace cohort::console {
@@ -17,21 +18,28 @@ CommandStrip::CommandStrip(QWidget* parent)
     : QWidget(parent),
       label_(new ElidedLabel(this)),
       show_(new QPushButton(tr("Show"), this)),
+      repeat_(new QPushButton(tr("Repeat…"), this)),
       seen_(new QPushButton(tr("Dismiss"), this)) {
   setFixedHeight(kHeight);
   auto* row = new QHBoxLayout(this);
   row->setContentsMargins(2 * kGap, 0, kGap, 0);
   row->setSpacing(kGap);
   row->addWidget(label_, 1);
-  for (QPushButton* button : {show_, seen_}) {
+  for (QPushButton* button : {show_, repeat_, seen_}) {
     button->setFixedHeight(kButtonHeight - 2);
     button->setAutoDefault(false);
     button->setFocusPolicy(Qt::TabFocus);
-    keepSpaceWhenHidden(button);
+    keepSpaceWhenHidden(button, button != repeat_);
     button->hide();
   }
-  show_->setToolTip(tr("Show the incidents from this period, including closed ones."));
-  seen_->setToolTip(tr("Dismiss this message (Esc)"));
+  setTip(show_, tr("Show the incidents from this period, including closed ones."));
+  setTip(seen_, tr("Dismiss this message (Esc)"));
+  row->addWidget(repeat_);
+  connect(repeat_, &QPushButton::clicked, this, [this] {
+    const QList<CommandRecord>& commands = snapshot_.state->commands;
+    const auto command = std::ranges::find(commands, shown_, &CommandRecord::id);
+    if (command != commands.end()) emit repeatWanted(repeatDraft(*command));
+  });
   row->addWidget(show_);
   connect(show_, &QPushButton::clicked, this, &CommandStrip::missedWanted);
   connect(seen_, &QPushButton::clicked, this, &CommandStrip::dismiss);
@@ -45,6 +53,11 @@ QString CommandStrip::text() const {
 bool CommandStrip::unread(const CommandRecord& command) const {
   const bool worthReading =
       command.phase == CommandPhase::kRejected || command.phase == CommandPhase::kOutcomeUnknown;
+  const auto repeats = [&command](const CommandRecord& later) {
+    return &later > &command && later.action == command.action && later.target == command.target;
+  };
+  if (command.needsApproval && std::ranges::any_of(snapshot_.state->commands, repeats))
+    return false;
   return worthReading && !readIds_.contains(command.id);
 }
 
@@ -64,13 +77,16 @@ void CommandStrip::present(const Snapshot& snapshot) {
   const bool waits = toRead != commands.crend();
   QString text = tr("No commands sent yet.");
   shown_.clear();
+  bool needsApproval = false;
   if (!commands.isEmpty()) {
     const CommandRecord& command = waits ? *toRead : commands.last();
     shown_ = command.id;
+    needsApproval = command.needsApproval;
     text = tr("%1   %2: %3")
                .arg(timeText(command.sentMs, snapshot.zone), commandTitle(*snapshot.state, command),
-                    commandPhaseWord(command, snapshot.nowMs));
-    if (!command.answer.isEmpty()) text += tr(" (%1)").arg(command.answer);
+                    needsApproval ? approvalAdvice(*snapshot.state, command)
+                                  : commandPhaseWord(command, snapshot.nowMs));
+    if (!needsApproval && !command.answer.isEmpty()) text += tr(" (%1)").arg(command.answer);
   }
   const qint64 commandedMs = commands.isEmpty() ? 0 : commands.last().sentMs;
   const bool saysMissed = !waits && snapshot.state->missed.toMs > commandedMs;
@@ -79,6 +95,7 @@ void CommandStrip::present(const Snapshot& snapshot) {
     shown_.clear();
   }
   show_->setVisible(saysMissed);
+  repeat_->setVisible(needsApproval && !saysMissed);
   label_->setText(text);
   label_->setFont(waits ? strongFont() : textFont());
   label_->setForegroundRole(commands.isEmpty() && !saysMissed ? QPalette::PlaceholderText

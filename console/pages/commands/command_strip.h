@@ -29,12 +29,15 @@ class CommandStrip : public QWidget {
  signals:
   /// The time that this console did not see.
   void missedWanted();
+  /// Emitted when the user wants to repeat a command that needed approval.
+  void repeatWanted(const CommandDraft& draft);
 
  private:
   bool unread(const CommandRecord& command) const;
 
   ElidedLabel* label_;
   QPushButton* show_;
+  QPushButton* repeat_;
   QPushButton* seen_;
   Snapshot snapshot_;
   QString shown_;          ///< the command's id

@@ -1,9 +1,10 @@
 #include "console/pages/commands/downtime_fields.h"
 
-#include <QComboBox>
 #include <QFormLayout>
 #include <QSpinBox>
 
+#include "console/pages/commands/command_form.h"
+#include "console/pages/common/label.h"
 #include "console/pages/stations/what_if_view.h"
 
 namespace cohort::console {
@@ -13,33 +14,15 @@ namespace {
 constexpr int kDefaultDowntimeHours = 4;
 constexpr int kMaxDowntimeHours = 7 * 24;
 
-/// Reserves request numbers for one dialog, so that it never receives an earlier dialog's reply.
-quint64 nextDowntimeQueryRange() {
-  static quint64 first = 40'000'000'000'000ULL;
-  return first += 1'000'000;
-}
-
 }  // namespace
 
-DowntimeFields::DowntimeFields(CommandDraft* draft, QFormLayout* form, QWidget* parent)
-    : QObject(parent),
-      station_(draft->target),
-      hours_(new QSpinBox(parent)),
-      view_(new WhatIfView(parent)) {
-  auto* type = new QComboBox(parent);
-  type->addItems({tr("PM (scheduled)"), tr("Unscheduled")});
-  type->setCurrentIndex(draft->isUnscheduled ? 1 : 0);
-  form->addRow(tr("Type"), type);
-  connect(type, &QComboBox::currentIndexChanged, this, [this, draft](int index) {
-    draft->isUnscheduled = index == 1;
-    emit changed();
-  });
+DowntimeFields::DowntimeFields(const CommandDraft* draft, QFormLayout* form, QWidget* parent)
+    : QObject(parent), draft_(draft), hours_(new QSpinBox(parent)), view_(new WhatIfView(parent)) {
   hours_->setRange(1, kMaxDowntimeHours);
   hours_->setValue(kDefaultDowntimeHours);
   hours_->setSuffix(tr(" h"));
-  hours_->setToolTip(tr("The station does not return to production automatically."));
-  form->addRow(tr("Duration (for the forecast)"), hours_);
-  QWidget::setTabOrder(type, hours_);
+  setTip(hours_, tr("The station does not return to production automatically."));
+  addFormRow(form, tr("Duration (for the forecast)"), hours_);
 }
 
 QWidget* DowntimeFields::forecastView() const {
@@ -49,16 +32,18 @@ QWidget* DowntimeFields::forecastView() const {
 void DowntimeFields::startForecast(PlantSource* source, const Snapshot& snapshot) {
   snapshot_ = snapshot;
   requests_.emplace([source](const HistoryQuestion& question) { source->ask(question); },
-                    nextDowntimeQueryRange());
+                    nextDialogQueryRange());
   connect(source, &PlantSource::answered, this, &DowntimeFields::showForecast);
   connect(hours_, &QSpinBox::valueChanged, this, &DowntimeFields::requestForecast);
   requestForecast();
 }
 
 void DowntimeFields::requestForecast() {
-  const WhatIfQuery query{station_, hours_->value() * kHourMs};
+  const WhatIfQuery query{draft_->target, hours_->value() * kHourMs};
+  if (!requests_ || query == requested_ || query.station.isEmpty()) return;
+  requested_ = query;
   view_->showWaiting(query);
-  requests_->want(station_, query);
+  requests_->want(QStringLiteral("forecast"), query);
 }
 
 void DowntimeFields::showForecast(const HistoryAnswer& answer) {

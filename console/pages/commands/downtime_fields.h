@@ -1,4 +1,4 @@
-/// Input fields and forecast for the dialog that logs a station down.
+/// Duration field and forecast for the dialog that logs a station down.
 #pragma once
 
 #include <optional>
@@ -18,24 +18,26 @@ class DowntimeFields : public QObject {
   Q_OBJECT
 
  public:
-  /// Adds the fields to `form`. User input is written to `draft`, which must outlive the fields.
-  DowntimeFields(CommandDraft* draft, QFormLayout* form, QWidget* parent);
+  /// Adds the field to `form`. Requires: `draft` outlives this object.
+  DowntimeFields(const CommandDraft* draft, QFormLayout* form, QWidget* parent);
 
   /// Returns the widget that shows the forecast. The caller adds it to a layout.
   QWidget* forecastView() const;
   /// Requests a forecast now and whenever the duration changes. `snapshot` is used to format times.
   /// Requires: `source` outlives this object.
   void startForecast(PlantSource* source, const Snapshot& snapshot);
+  /// Requests a new forecast if the station or the duration has changed.
+  void requestForecast();
 
  signals:
-  /// Emitted when the type of downtime changes or a forecast is shown.
+  /// Emitted when a forecast is shown.
   void changed();
 
  private:
-  void requestForecast();
   void showForecast(const HistoryAnswer& answer);
 
-  QString station_;
+  const CommandDraft* draft_;
+  WhatIfQuery requested_;
   QSpinBox* hours_;
   WhatIfView* view_;
   Snapshot snapshot_;

@@ -2,12 +2,12 @@
 
 #include <QFormLayout>
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QVBoxLayout>
 
 #include "console/models/shell/person_text.h"
+#include "console/pages/common/label.h"
 #include "console/pages/common/page.h"
 #include "console/pages/style/theme.h"
 
@@ -25,8 +25,8 @@ LogInDialog::LogInDialog(const PlantStatePtr& state, QWidget* parent)
     : ActionDialog(parent),
       state_(state),
       answered_(state->logInsAnswered),
-      heading_(new QLabel(this)),
-      notice_(new QLabel(this)),
+      heading_(new Label(this)),
+      notice_(new Label(this)),
       user_(new QLineEdit(this)),
       password_(new QLineEdit(this)),
       logIn_(new QPushButton(tr("Log in"), this)),
@@ -45,8 +45,8 @@ LogInDialog::LogInDialog(const PlantStatePtr& state, QWidget* parent)
   user_->setMaxLength(kNameLength);
   password_->setMaxLength(kPasswordLength);
   password_->setEchoMode(QLineEdit::Password);
-  form->addRow(tr("User"), user_);
-  form->addRow(tr("Password"), password_);
+  addFormRow(form, tr("User"), user_);
+  addFormRow(form, tr("Password"), password_);
   addField(user_);
   addField(password_);
   box->addWidget(notice_);

@@ -4,11 +4,12 @@
 #include "console/models/state/plant_state.h"
 #include "console/pages/commands/action_dialog.h"
 
-class QLabel;
 class QLineEdit;
 class QPushButton;
 
 namespace cohort::console {
+
+class Label;
 
 class LogInDialog : public ActionDialog {
   Q_OBJECT
@@ -34,8 +35,8 @@ class LogInDialog : public ActionDialog {
   int answered_;
   bool waiting_ = false;
   qint64 linkMs_ = 0;  ///< since when the session stands that was asked
-  QLabel* heading_;
-  QLabel* notice_;
+  Label* heading_;
+  Label* notice_;
   QLineEdit* user_;
   QLineEdit* password_;
   QPushButton* logIn_;

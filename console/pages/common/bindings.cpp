@@ -24,21 +24,19 @@ void Bindings::add(QWidget* window, Binding binding) {
   QObject::connect(shortcut, &QShortcut::activated, window, binding.act);
 }
 
-QString shortcutSheet(const Bindings& bindings) {
-  QString text = QStringLiteral("<table cellpadding='3'>");
+Html shortcutSheet(const Bindings& bindings) {
+  Html sheet("<table cellpadding='3'>");
   QString group;
   for (const Binding& one : bindings.all()) {
     if (one.group != group) {
       group = one.group;
-      text += QStringLiteral("<tr><td colspan='2'><b>%1</b></td></tr>").arg(group.toHtmlEscaped());
+      sheet += Html("<tr><td colspan='2'><b>{}</b></td></tr>", {group});
     }
     const QString keys = one.keys.toString(QKeySequence::NativeText)
-                             .toHtmlEscaped()
                              .replace(QStringLiteral(", "), QStringLiteral(" "));
-    text += QStringLiteral("<tr><td><tt>%1</tt></td><td>%2</td></tr>")
-                .arg(keys, one.what.toHtmlEscaped());
+    sheet += Html("<tr><td><tt>{}</tt></td><td>{}</td></tr>", {keys, one.what});
   }
-  return text + QStringLiteral("</table>");
+  return sheet += Html("</table>");
 }
 
 }  // namespace cohort::console

@@ -7,6 +7,8 @@
 #include <QString>
 #include <functional>
 
+#include "console/models/common/markup.h"
+
 class QShortcut;
 class QWidget;
 
@@ -32,6 +34,6 @@ class Bindings {
 };
 
 /// The sheet of all keys as rich text, made from the register.
-QString shortcutSheet(const Bindings& bindings);
+Html shortcutSheet(const Bindings& bindings);
 
 }  // namespace cohort::console

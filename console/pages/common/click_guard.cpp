@@ -4,7 +4,8 @@
 #include <QApplication>
 #include <QDynamicPropertyChangeEvent>
 #include <QKeyEvent>
-#include <QToolTip>
+
+#include "console/pages/common/label.h"
 
 namespace cohort::console {
 
@@ -48,8 +49,8 @@ bool ClickGuard::guards(const QObject* button) const {
 bool ClickGuard::refusesPress(QAbstractButton& button) {
   pressed_ = targetOf(button);
   if (isSettled(button, clock_())) return false;
-  QToolTip::showText(button.mapToGlobal(QPoint(0, button.height())),
-                     tr("This item has just changed. Check it and try again."), &button);
+  showTip(button.mapToGlobal(QPoint(0, button.height())),
+          tr("This item has just changed. Check it and try again."), &button);
   return true;
 }
 

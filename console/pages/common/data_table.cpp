@@ -6,13 +6,13 @@
 #include <QKeyEvent>
 #include <QPainter>
 #include <QScrollBar>
-#include <QToolTip>
 #include <algorithm>
 
 #include "console/models/common/sorted_index_model.h"
 #include "console/pages/common/cell_delegate.h"
 #include "console/pages/common/column_layout.h"
 #include "console/pages/common/column_widths.h"
+#include "console/pages/common/label.h"
 #include "console/pages/common/page.h"
 #include "console/pages/common/table_header.h"
 #include "console/pages/style/theme.h"
@@ -310,7 +310,7 @@ void DataTable::copySelection() const {
   }
   QApplication::clipboard()->setText(text);
   if (guardedCells > 0) {
-    QToolTip::showText(mapToGlobal(rect().center()), guardedCellsText(guardedCells), viewport());
+    showTip(mapToGlobal(rect().center()), guardedCellsText(guardedCells), viewport());
   }
 }
 

@@ -1,10 +1,10 @@
 #include "console/pages/common/detail_pane.h"
 
-#include <QLabel>
 #include <QScrollArea>
 #include <QVBoxLayout>
 
 #include "console/pages/common/elided_label.h"
+#include "console/pages/common/label.h"
 #include "console/pages/common/wrap_layout.h"
 #include "console/pages/style/theme.h"
 
@@ -14,7 +14,7 @@ DetailPane::DetailPane(QWidget* parent)
     : QWidget(parent),
       title_(new ElidedLabel(this)),
       acts_(new WrapLayout),
-      empty_(new QLabel(this)),
+      empty_(new Label(this)),
       area_(new QScrollArea(this)) {
   setAccessibleName(tr("Details"));
   auto* box = new QVBoxLayout(this);

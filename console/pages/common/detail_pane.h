@@ -3,13 +3,13 @@
 
 #include <QWidget>
 
-class QLabel;
 class QScrollArea;
 class QVBoxLayout;
 
 namespace cohort::console {
 
 class ElidedLabel;
+class Label;
 
 class DetailPane : public QWidget {
   Q_OBJECT
@@ -29,7 +29,7 @@ class DetailPane : public QWidget {
  private:
   ElidedLabel* title_;
   QLayout* acts_;
-  QLabel* empty_;
+  Label* empty_;
   QScrollArea* area_;
   QVBoxLayout* content_;
 };

@@ -2,7 +2,8 @@
 
 #include <QHelpEvent>
 #include <QPainter>
-#include <QToolTip>
+
+#include "console/pages/common/label.h"
 
 namespace cohort::console {
 
@@ -49,7 +50,7 @@ void ElidedLabel::paintEvent(QPaintEvent*) {
 bool ElidedLabel::event(QEvent* event) {
   if (event->type() != QEvent::ToolTip || !toolTip().isEmpty()) return QWidget::event(event);
   const auto* help = static_cast<QHelpEvent*>(event);
-  QToolTip::showText(help->globalPos(), isTruncated() ? text_.toHtmlEscaped() : QString(), this);
+  showTip(help->globalPos(), isTruncated() ? text_ : QString(), this);
   return true;
 }
 

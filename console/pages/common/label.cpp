@@ -1,5 +1,6 @@
 #include "console/pages/common/label.h"
 
+#include <QAction>
 #include <QFormLayout>
 #include <QMessageBox>
 #include <QToolTip>
@@ -24,6 +25,10 @@ void setTip(QWidget* widget, const QString& text) {
   widget->setToolTip(toolTipText(text));
 }
 
+void setTip(QAction* action, const QString& text) {
+  action->setToolTip(toolTipText(text));
+}
+
 void showTip(const QPoint& position, const QString& text, QWidget* widget) {
   QToolTip::showText(position, toolTipText(text), widget);
 }
@@ -34,11 +39,15 @@ void addFormRow(QFormLayout* form, const QString& label, QWidget* field) {
   form->addRow(caption, field);
 }
 
-void showMessage(QWidget* window, const QString& title, const QString& text, bool isWarning) {
+void showMessage(QWidget* window, const QString& title, const QString& text, const QString& note,
+                 bool isWarning) {
   auto* const box = new QMessageBox(isWarning ? QMessageBox::Warning : QMessageBox::Information,
                                     title, {}, QMessageBox::Close, window);
   box->setTextFormat(Qt::PlainText);
   box->setText(text);
+  box->setInformativeText(note);
+  // In some versions of Qt, the informative text ignores the format of the box.
+  for (QLabel* const label : box->findChildren<QLabel*>()) label->setTextFormat(Qt::PlainText);
   box->setAttribute(Qt::WA_DeleteOnClose);
   box->open();
 }

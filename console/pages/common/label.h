@@ -21,13 +21,15 @@ class Label : public QLabel {
 };
 
 void setTip(QWidget* widget, const QString& text);
+void setTip(QAction* action, const QString& text);
 /// Shows a tooltip at a global position. An empty text hides the current tooltip.
 void showTip(const QPoint& position, const QString& text, QWidget* widget);
 
 void addFormRow(QFormLayout* form, const QString& label, QWidget* field);
 
-/// Opens a message box that deletes itself when it is closed.
-void showMessage(QWidget* window, const QString& title, const QString& text, bool isWarning);
+/// Opens a message box that deletes itself when it is closed. `note` may be empty.
+void showMessage(QWidget* window, const QString& title, const QString& text, const QString& note,
+                 bool isWarning);
 
 /// Returns the text for a button or menu item, in which "&" would mark a shortcut.
 QString buttonText(QString text);

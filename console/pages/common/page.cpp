@@ -2,9 +2,8 @@
 
 #include <QApplication>
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QLineEdit>
-#include <QMessageBox>
+#include <QMenu>
 #include <QPushButton>
 #include <QStyleOptionButton>
 #include <QVBoxLayout>
@@ -17,6 +16,7 @@
 #include "console/pages/common/data_table.h"
 #include "console/pages/common/elided_label.h"
 #include "console/pages/common/hidden_space.h"
+#include "console/pages/common/label.h"
 #include "console/pages/common/list_with_detail.h"
 #include "console/pages/style/theme.h"
 
@@ -36,13 +36,13 @@ Page::Page(const QString& title, bool filtered, QWidget* parent)
       content_(new QVBoxLayout(this)),
       header_(new QHBoxLayout),
       headerSlot_(new QHBoxLayout),
-      count_(new QLabel(this)),
+      count_(new Label(this)),
       fault_(new ElidedLabel(this)) {
   setAccessibleName(title);
   content_->setContentsMargins(kGap, kGap, kGap, kGap);
   content_->setSpacing(kGap);
   header_->setSpacing(kGap);
-  auto* name = new QLabel(title, this);
+  auto* name = new Label(title, this);
   name->setFont(titleFont());
   name->setFixedHeight(kButtonHeight);
   header_->addWidget(name);
@@ -57,8 +57,8 @@ Page::Page(const QString& title, bool filtered, QWidget* parent)
     filter_ = new QLineEdit(this);
     filter_->setPlaceholderText(tr("Filter   /"));
     filter_->setAccessibleName(tr("Filter for %1").arg(title));
-    filter_->setToolTip(
-        tr("All words must match. Use -word to exclude, column:word to search one column."));
+    setTip(filter_,
+           tr("All words must match. Use -word to exclude, column:word to search one column."));
     filter_->setClearButtonEnabled(true);
     filter_->setTextMargins(4, 0, 4, 0);
     filter_->setFixedSize(kFilterWidth, kButtonHeight);
@@ -117,12 +117,12 @@ void Page::addListWithDetail(QWidget* list, DetailPane* detail) {
     return button;
   };
   evidence_ = addButton(tr("Evidence…"));
-  evidence_->setToolTip(tr("Export a report on the selected row (Ctrl+E)"));
+  setTip(evidence_, tr("Export a report on the selected row (Ctrl+E)"));
   keepSpaceWhenHidden(evidence_);
   connect(evidence_, &QPushButton::clicked, this, &Page::evidenceWanted);
   QPushButton* const button = addButton(tr("Details"));
   button->setCheckable(true);
-  button->setToolTip(tr("Show or hide details of the selected row (Return, Esc)"));
+  setTip(button, tr("Show or hide details of the selected row (Return, Esc)"));
   connect(button, &QPushButton::clicked, listWithDetail_, &ListWithDetail::openDetail);
   connect(listWithDetail_, &ListWithDetail::detailOpened, button, &QPushButton::setChecked);
   QList<DataTable*> rows = list->findChildren<DataTable*>();
@@ -198,6 +198,33 @@ QPushButton* Page::addCommandButton(QLayout* row, const QString& text, CommandAc
   return button;
 }
 
+QPushButton* Page::addMoreButton(QLayout* row, std::function<QList<MenuCommand>()> commands) {
+  auto* const button = new QPushButton(tr("More"), this);
+  button->setFixedHeight(kButtonHeight);
+  button->setAutoDefault(false);
+  button->setFocusPolicy(Qt::TabFocus);
+  auto* const menu = new QMenu(button);
+  menu->setToolTipsVisible(true);
+  connect(menu, &QMenu::aboutToShow, this, [this, menu, list = std::move(commands)] {
+    menu->clear();
+    for (const MenuCommand& command : list()) {
+      const CommandDraft& draft = command.draft;
+      const auto hasAction = [&draft](const auto& one) { return one.first == draft.action; };
+      if (std::ranges::any_of(commandButtons_, hasAction)) continue;
+      QString refusal = commandRefused(state(), snapshot_.shell, draft.action);
+      if (refusal.isEmpty()) refusal = command.refusal;
+      const catalog::Command& description = commandOf(draft.action);
+      QAction* const item = menu->addAction(tr("%1…").arg(commandLabel(description)), this,
+                                            [this, draft] { emit commandWanted(draft); });
+      item->setEnabled(refusal.isEmpty());
+      setTip(item, refusal.isEmpty() ? toQString(description.summary) : refusal);
+    }
+  });
+  button->setMenu(menu);
+  row->addWidget(button);
+  return button;
+}
+
 void Page::setApplicable(QPushButton* button, bool isApplicable) {
   if (!isApplicable && button->hasFocus()) returnFocus();
   button->setVisible(isApplicable);
@@ -213,13 +240,13 @@ void Page::updateCommandButtons() {
     if (!reason.isEmpty() && button->hasFocus()) returnFocus();
     button->setEnabled(reason.isEmpty());
     const QString tip = reason.isEmpty() ? targetOf(*button) : reason;
-    button->setToolTip(tip);
+    setTip(button, tip);
     button->setAccessibleDescription(tip);
   }
 }
 
-QLabel* Page::makeHeading(const QString& text) {
-  auto* label = new QLabel(text, this);
+Label* Page::makeHeading(const QString& text) {
+  auto* label = new Label(text, this);
   label->setFont(strongFont());
   return label;
 }
@@ -252,14 +279,9 @@ QString guardedCellsText(qint64 count) {
 void showWritten(QWidget* window, const QString& title, const QString& path, const QString& fault,
                  qint64 guardedCells) {
   const bool written = fault.isEmpty();
-  auto* box = new QMessageBox(
-      written ? QMessageBox::Information : QMessageBox::Warning, title,
-      written ? tr("Saved to %1").arg(path) : tr("Cannot write %1: %2").arg(path, fault),
-      QMessageBox::Close, window);
-  if (written && guardedCells > 0) box->setInformativeText(guardedCellsText(guardedCells));
-  box->setTextFormat(Qt::PlainText);
-  box->setAttribute(Qt::WA_DeleteOnClose);
-  box->open();
+  showMessage(window, title,
+              written ? tr("Saved to %1").arg(path) : tr("Cannot write %1: %2").arg(path, fault),
+              written && guardedCells > 0 ? guardedCellsText(guardedCells) : QString(), !written);
 }
 
 QList<DataTable*> Page::tables() const {

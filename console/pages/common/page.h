@@ -4,6 +4,7 @@
 
 #include <QPointer>
 #include <QWidget>
+#include <functional>
 #include <optional>
 
 #include "console/models/common/time_text.h"
@@ -12,7 +13,6 @@
 #include "console/models/state/shell_state.h"
 #include "console/pages/common/bindings.h"
 
-class QLabel;
 class QLineEdit;
 class QHBoxLayout;
 class QLayout;
@@ -24,6 +24,7 @@ namespace cohort::console {
 class DataTable;
 class DetailPane;
 class ElidedLabel;
+class Label;
 class ListWithDetail;
 
 /// Everything that a screen draws from.
@@ -34,6 +35,12 @@ struct Snapshot {
   qint64 nowMs = 0;  ///< the present of the state: ages count up to it
   Zone zone = Zone::kUtc;
   std::optional<PastMoment> past;  ///< set while a past moment is shown
+};
+
+/// An item of a screen's "More" menu.
+struct MenuCommand {
+  CommandDraft draft;
+  QString refusal = {};  ///< Reason why the command cannot apply to its target; may be empty.
 };
 
 class Page : public QWidget {
@@ -100,10 +107,12 @@ class Page : public QWidget {
   /// A button that is disabled, with the reason, while its command would be refused. It is wide
   /// enough for its text; if that changes, call fixWidth().
   QPushButton* addCommandButton(QLayout* row, const QString& text, CommandAction action);
+  /// Adds a "More" button. Its menu lists those of `commands` that have no button of their own.
+  QPushButton* addMoreButton(QLayout* row, std::function<QList<MenuCommand>()> commands);
   /// Hides a button that cannot apply to the selected kind of object. A button that is only
   /// unavailable for the moment should be disabled instead, so that its neighbours do not move.
   void setApplicable(QPushButton* button, bool isApplicable);
-  QLabel* makeHeading(const QString& text);
+  Label* makeHeading(const QString& text);
   /// A button's own reason to be disabled is its property "refused".
   void updateCommandButtons();
   QList<DataTable*> tables() const;
@@ -114,7 +123,7 @@ class Page : public QWidget {
   QVBoxLayout* content_;
   QHBoxLayout* header_;
   QHBoxLayout* headerSlot_;
-  QLabel* count_;
+  Label* count_;
   ElidedLabel* fault_;
   QLineEdit* filter_ = nullptr;
   DataTable* filteredTable_ = nullptr;

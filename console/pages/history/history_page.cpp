@@ -2,7 +2,6 @@
 
 #include <QButtonGroup>
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSplitter>
@@ -16,6 +15,7 @@
 #include "console/models/common/value_text.h"
 #include "console/models/history/readings_table.h"
 #include "console/pages/common/data_table.h"
+#include "console/pages/common/label.h"
 #include "console/pages/history/history_exporting.h"
 #include "console/pages/history/run_window.h"
 #include "console/pages/history/trend_view.h"
@@ -98,7 +98,7 @@ HistoryPage::HistoryPage(QWidget* parent)
       readings_(readingColumns()) {
   content()->addLayout(makeControls());
   makePanes();
-  said_ = new QLabel(this);
+  said_ = new Label(this);
   said_->setFixedHeight(kRowHeight);
   said_->setTextInteractionFlags(Qt::TextSelectableByMouse);
   content()->addWidget(said_);
@@ -141,7 +141,7 @@ QWidget* HistoryPage::makeTwin() {
   auto* box = new QVBoxLayout(twin);
   box->setContentsMargins(0, 0, 0, 0);
   box->setSpacing(kGap);
-  summary_ = new QLabel(twin);
+  summary_ = new Label(twin);
   summary_->setWordWrap(true);
   summary_->setTextInteractionFlags(Qt::TextSelectableByMouse);
   box->addWidget(summary_);
@@ -167,7 +167,7 @@ QHBoxLayout* HistoryPage::makeControls() {
   }
   connect(ranges_, &QButtonGroup::idClicked, this,
           [this](int minutes) { review_.goLive(minutes * kMinuteNs); });
-  shown_ = new QLabel(this);
+  shown_ = new Label(this);
   shown_->setFont(numberFont());
   row->addWidget(shown_, 1);
   const auto addButton = [&](const QString& text, auto slot) {
@@ -181,7 +181,7 @@ QHBoxLayout* HistoryPage::makeControls() {
   moment_->setObjectName(QStringLiteral("moment"));
   moment_->setPlaceholderText(tr("Go to   :"));
   moment_->setAccessibleName(tr("Go to a time"));
-  moment_->setToolTip(tr("13:42, 2026-11-23 13:42, 23.11. 13:42, or a relative time such as 2 h"));
+  setTip(moment_, tr("13:42, 2026-11-23 13:42, 23.11. 13:42, or a relative time such as 2 h"));
   moment_->setFixedSize(kMomentWidth, kButtonHeight);
   moment_->setTextMargins(4, 0, 4, 0);
   connect(moment_, &QLineEdit::returnPressed, this, &HistoryPage::goToTyped);
@@ -189,7 +189,23 @@ QHBoxLayout* HistoryPage::makeControls() {
   addButton(tr("Back"), [this] { review_.back(); });
   addButton(tr("Readings"), [this] { toggleTwin(); });
   addButton(tr("Export…"), [this] { exportAs(); });
+  addMoreButton(row, [this] { return sensorCommands(); });
   return row;
+}
+
+QList<MenuCommand> HistoryPage::sensorCommands() const {
+  const QString sensor = sensorTable_->currentId();
+  QList<MenuCommand> commands;
+  for (const catalog::Command* command : commandsFor(catalog::Target::kSensor)) {
+    commands.append({draftOf(actionOf(*command), sensor)});
+  }
+  catalog::Arguments note;
+  if (!sensor.isEmpty()) note["sensor"] = sensor.toStdString();
+  const QList<qint64>& cursors = review_.cursors();
+  if (!cursors.isEmpty()) note["from_ns"] = std::to_string(std::ranges::min(cursors));
+  if (cursors.size() > 1) note["to_ns"] = std::to_string(std::ranges::max(cursors));
+  commands.append({draftOf(CommandAction::kAnnotate, {}, note)});
+  return commands;
 }
 
 QList<Binding> HistoryPage::keys() {

@@ -56,6 +56,8 @@ class HistoryPage : public Page {
   struct Exporting;
 
   QHBoxLayout* makeControls();
+  /// Lists the commands for the selected sensor. An annotation spans the cursors.
+  QList<MenuCommand> sensorCommands() const;
   QWidget* makeTwin();
   void makePanes();
   void showSensors();
@@ -82,11 +84,11 @@ class HistoryPage : public Page {
   DataTable* statisticsTable_ = nullptr;
   QStackedWidget* stack_ = nullptr;
   TrendView* trends_ = nullptr;
-  QLabel* summary_ = nullptr;  ///< of the readings' table
+  Label* summary_ = nullptr;  ///< of the readings' table
   QButtonGroup* ranges_ = nullptr;
-  QLabel* shown_ = nullptr;
+  Label* shown_ = nullptr;
   QLineEdit* moment_ = nullptr;
-  QLabel* said_ = nullptr;
+  Label* said_ = nullptr;
   QString message_;
   qint64 messageMs_ = 0;
   QStringList kept_;

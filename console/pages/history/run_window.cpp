@@ -2,7 +2,6 @@
 
 #include <QEvent>
 #include <QFileDialog>
-#include <QLabel>
 #include <QPushButton>
 #include <QSaveFile>
 #include <QSplitter>
@@ -11,6 +10,7 @@
 
 #include "console/models/history/run_tables.h"
 #include "console/pages/common/data_table.h"
+#include "console/pages/common/label.h"
 #include "console/pages/common/page.h"
 #include "console/pages/history/run_plots.h"
 #include "console/pages/style/theme.h"
@@ -58,11 +58,10 @@ bool RunWindow::eventFilter(QObject* watched, QEvent* event) {
   return false;
 }
 
-QLabel* RunWindow::makeLabel(const QFont& font) {
-  auto* const label = new QLabel(this);
+Label* RunWindow::makeLabel(const QFont& font) {
+  auto* const label = new Label(this);
   label->setFont(font);
   label->setWordWrap(true);
-  label->setTextFormat(Qt::PlainText);
   label->setTextInteractionFlags(Qt::TextSelectableByMouse);
   return label;
 }

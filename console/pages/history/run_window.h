@@ -7,11 +7,10 @@
 #include "console/models/common/time_text.h"
 #include "console/models/history/question_desk.h"
 
-class QLabel;
-
 namespace cohort::console {
 
 class DataTable;
+class Label;
 class RunPlots;
 
 class RunWindow : public QDialog {
@@ -33,7 +32,7 @@ class RunWindow : public QDialog {
   bool eventFilter(QObject* watched, QEvent* event) override;
 
  private:
-  QLabel* makeLabel(const QFont& font);
+  Label* makeLabel(const QFont& font);
   QWidget* makePanes();
   void request(const QString& key, const QuestionDesk::Body& query);
   void present(const RunComparison& comparison);
@@ -46,9 +45,9 @@ class RunWindow : public QDialog {
   Zone zone_ = Zone::kUtc;
   RowTable ranking_;
   RowTable runs_;
-  QLabel* result_;
-  QLabel* details_;
-  QLabel* runsHeading_;
+  Label* result_;
+  Label* details_;
+  Label* runsHeading_;
   DataTable* rankingTable_;
   DataTable* runsTable_;
   RunPlots* plots_;

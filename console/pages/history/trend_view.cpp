@@ -4,12 +4,12 @@
 #include <QKeyEvent>
 #include <QMouseEvent>
 #include <QPainter>
-#include <QToolTip>
 #include <QWheelEvent>
 #include <algorithm>
 #include <cmath>
 
 #include "console/models/history/review.h"
+#include "console/pages/common/label.h"
 #include "console/pages/history/lane_painter.h"
 #include "console/pages/history/trend_painter.h"
 #include "console/pages/style/theme.h"
@@ -233,7 +233,7 @@ bool TrendView::event(QEvent* event) {
   const QString tip = lane >= 0 && lane < lanes_.size()
                           ? laneTip(lanes_.at(lane), axis(), help->pos().x(), zone_)
                           : QString();
-  QToolTip::showText(help->globalPos(), tip, this);
+  showTip(help->globalPos(), tip, this);
   return true;
 }
 

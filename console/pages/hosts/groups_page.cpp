@@ -1,7 +1,6 @@
 #include "console/pages/hosts/groups_page.h"
 
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QPushButton>
 #include <QSplitter>
 #include <QTabWidget>
@@ -13,6 +12,7 @@
 #include "console/models/groups/service_matrix.h"
 #include "console/pages/common/data_table.h"
 #include "console/pages/common/detail_pane.h"
+#include "console/pages/common/label.h"
 #include "console/pages/common/list_with_detail.h"
 #include "console/pages/common/narrow_columns.h"
 #include "console/pages/hosts/lane_view.h"
@@ -110,7 +110,7 @@ DetailPane* GroupsPage::makeDetail() {
   detail_ = new DetailPane(this);
   detail_->setEmptyText(tr("Select a group to see its members."));
   makeCommands();
-  facts_ = new QLabel(detail_);
+  facts_ = new Label(detail_);
   facts_->setWordWrap(true);
   detail_->content()->addWidget(facts_);
   memberTable_ = new DataTable(&members_, tr("Members by rank"), detail_);
@@ -223,7 +223,7 @@ void GroupsPage::refreshDetail() {
     text += tr(" of %1 (minimum %2)").arg(service->sites.size()).arg(service->minimum);
   }
   facts_->setText(text);
-  facts_->setToolTip(seen != nullptr ? tr("%1, view %2").arg(seen->id).arg(seen->view) : QString());
+  setTip(facts_, seen != nullptr ? tr("%1, view %2").arg(seen->id).arg(seen->view) : QString());
   members_.assign(memberRows(state(), group(), snapshot().zone, snapshot().nowMs));
   members_.resort();
   memberTable_->setVisibleRows(std::clamp(members_.rowCount(), 3, kMembersAtOnce));

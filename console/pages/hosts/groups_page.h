@@ -54,7 +54,7 @@ class GroupsPage : public Page {
   DetailPane* detail_ = nullptr;
   QTabWidget* tabs_ = nullptr;
   LaneView* lanes_ = nullptr;
-  QLabel* facts_ = nullptr;
+  Label* facts_ = nullptr;
   QList<QPushButton*> buttons_;  ///< start, stop, kill
 };
 

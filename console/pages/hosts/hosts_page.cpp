@@ -1,6 +1,5 @@
 #include "console/pages/hosts/hosts_page.h"
 
-#include <QLabel>
 #include <QMenu>
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -8,6 +7,7 @@
 #include "console/models/operations/host_rows.h"
 #include "console/pages/common/data_table.h"
 #include "console/pages/common/detail_pane.h"
+#include "console/pages/common/label.h"
 #include "console/pages/style/theme.h"
 
 namespace cohort::console {
@@ -17,13 +17,12 @@ namespace {
 constexpr int kDefaultMaintenanceMinutes = 120;
 constexpr int kVisibleServiceRows = 13;
 
-QString factsText(const QList<std::pair<QString, QString>>& facts) {
-  QString text = QStringLiteral("<table cellpadding='2'>");
+Html factsTable(const QList<std::pair<QString, QString>>& facts) {
+  Html table("<table cellpadding='2'>");
   for (const auto& [label, value] : facts) {
-    text += QStringLiteral("<tr><td>%1&nbsp;&nbsp;</td><td>%2</td></tr>")
-                .arg(label.toHtmlEscaped(), value.toHtmlEscaped());
+    table += Html("<tr><td>{}&nbsp;&nbsp;</td><td>{}</td></tr>", {label, value});
   }
-  return text + QStringLiteral("</table>");
+  return table += Html("</table>");
 }
 
 }  // namespace
@@ -59,7 +58,7 @@ void HostsPage::makeActions(DetailPane* detail) {
 
 void HostsPage::makeDetail(DetailPane* detail) {
   detail->setEmptyText(tr("Select a host to see its details and services."));
-  facts_ = new QLabel(detail);
+  facts_ = new Label(detail);
   facts_->setWordWrap(true);
   facts_->setTextInteractionFlags(Qt::TextSelectableByMouse);
   detail->content()->addWidget(facts_);
@@ -131,8 +130,7 @@ void HostsPage::refreshDetail() {
   detail_->showEmpty(host == 0);
   detail_->setTitle(host == 0 ? QString() : siteName(state(), host));
   if (host != 0) {
-    const QString facts = factsText(hostFacts(state(), host, zone, snapshot().nowMs));
-    if (facts_->text() != facts) facts_->setText(facts);
+    facts_->setRichText(factsTable(hostFacts(state(), host, zone, snapshot().nowMs)));
   }
   services_.assign(host == 0 ? QList<TableRow>() : hostServiceRows(state(), host, zone));
   refreshActionButtons();

@@ -36,7 +36,7 @@ class HostsPage : public Page {
   DataTable* table_ = nullptr;
   DataTable* serviceTable_ = nullptr;
   DetailPane* detail_ = nullptr;
-  QLabel* facts_ = nullptr;
+  Label* facts_ = nullptr;
   QList<std::pair<CommandAction, QPushButton*>> acts_;
 };
 

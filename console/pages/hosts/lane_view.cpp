@@ -3,13 +3,13 @@
 #include <QHelpEvent>
 #include <QMouseEvent>
 #include <QPainter>
-#include <QToolTip>
 #include <algorithm>
 #include <cmath>
 
 #include "console/models/feed/state_builder.h"
 #include "console/models/groups/group_rows.h"
 #include "console/models/state/failure_text.h"
+#include "console/pages/common/label.h"
 #include "console/pages/history/lane_painter.h"
 #include "console/pages/style/marks.h"
 #include "console/pages/style/theme.h"
@@ -142,8 +142,8 @@ bool LaneView::event(QEvent* event) {
   const int column = columnAt(help->pos().x());
   if (column >= 0 && column < views_.size()) {
     const ViewRecord& view = views_.at(column);
-    QToolTip::showText(help->globalPos(),
-                       tr("View %1: %2").arg(view.number).arg(viewChangeText(*state_, view)), this);
+    showTip(help->globalPos(),
+            tr("View %1: %2").arg(view.number).arg(viewChangeText(*state_, view)), this);
   }
   return true;
 }

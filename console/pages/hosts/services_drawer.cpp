@@ -3,10 +3,10 @@
 #include <QCheckBox>
 #include <QHBoxLayout>
 #include <QHeaderView>
-#include <QLabel>
 #include <QVBoxLayout>
 #include <algorithm>
 
+#include "console/pages/common/label.h"
 #include "console/pages/hosts/matrix_view.h"
 #include "console/pages/style/theme.h"
 
@@ -20,7 +20,7 @@ constexpr int kHostsCounted = 110;  ///< Label width needed for "64 of 64 hosts"
 }  // namespace
 
 ServicesDrawer::ServicesDrawer(QWidget* parent)
-    : QFrame(parent), view_(new MatrixView(&matrix_, this)), count_(new QLabel(this)) {
+    : QFrame(parent), view_(new MatrixView(&matrix_, this)), count_(new Label(this)) {
   setAccessibleName(tr("Services by host"));
   setFrameShape(QFrame::Box);
   setAutoFillBackground(true);

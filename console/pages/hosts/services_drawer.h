@@ -6,10 +6,9 @@
 
 #include "console/models/groups/service_matrix.h"
 
-class QLabel;
-
 namespace cohort::console {
 
+class Label;
 class MatrixView;
 
 class ServicesDrawer : public QFrame {
@@ -30,7 +29,7 @@ class ServicesDrawer : public QFrame {
 
   ServiceMatrix matrix_;
   MatrixView* view_;
-  QLabel* count_;  ///< Shows the number of listed hosts.
+  Label* count_;  ///< Shows the number of listed hosts.
 };
 
 }  // namespace cohort::console

@@ -1,6 +1,5 @@
 #include "console/pages/lots/lot_pane.h"
 
-#include <QLabel>
 #include <QPushButton>
 #include <QVBoxLayout>
 
@@ -13,6 +12,7 @@
 #include "console/models/news/news_text.h"
 #include "console/models/state/plan_time.h"
 #include "console/pages/common/data_table.h"
+#include "console/pages/common/label.h"
 #include "console/pages/lots/route_line.h"
 #include "console/pages/style/theme.h"
 
@@ -85,10 +85,9 @@ LotPane::LotPane(QWidget* parent)
   content()->addWidget(newsTable_, 1);
 }
 
-QLabel* LotPane::addText() {
-  auto* label = new QLabel(this);
+Label* LotPane::addText() {
+  auto* label = new Label(this);
   label->setWordWrap(true);
-  label->setTextFormat(Qt::PlainText);
   label->setTextInteractionFlags(Qt::TextSelectableByMouse);
   content()->addWidget(label);
   return label;
@@ -107,7 +106,7 @@ void LotPane::present(const Snapshot& snapshot, const Lot* lot, const LotDetails
   holds_->setText(holds.join(QLatin1Char('\n')));
   holds_->setVisible(!holds.isEmpty());
   times_->setText(timesText(state, *lot, snapshot.zone));
-  times_->setToolTip(etaTooltip(state, *lot, snapshot.zone));
+  setTip(times_, etaTooltip(state, *lot, snapshot.zone));
   const QString wafers = wafersText(*lot, shown);
   wafers_->setText(wafers.isEmpty() ? kindText(*lot) : tr("%1. %2").arg(kindText(*lot), wafers));
   route_->setSteps(snapshot.state, routeProgress(state, *lot, shown), snapshot.zone);

@@ -6,12 +6,12 @@
 #include "console/pages/common/detail_pane.h"
 #include "console/pages/common/page.h"
 
-class QLabel;
 class QPushButton;
 
 namespace cohort::console {
 
 class DataTable;
+class Label;
 class RouteLine;
 
 class LotPane : public DetailPane {
@@ -29,13 +29,13 @@ class LotPane : public DetailPane {
   void stepClicked(int step, qint64 trackInMs);
 
  private:
-  QLabel* addText();
+  Label* addText();
   void showNews(const Snapshot& snapshot, const Lot& lot, const LotDetails& details);
 
-  QLabel* why_;
-  QLabel* holds_;
-  QLabel* times_;
-  QLabel* wafers_;
+  Label* why_;
+  Label* holds_;
+  Label* times_;
+  Label* wafers_;
   RouteLine* route_;
   QPushButton* allSteps_;
   RowTable news_;

@@ -1,7 +1,6 @@
 #include "console/pages/lots/lots_page.h"
 
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QPushButton>
 #include <QSplitter>
 #include <QStackedWidget>
@@ -16,6 +15,7 @@
 #include "console/models/state/host_names.h"
 #include "console/models/state/plan_time.h"
 #include "console/pages/common/data_table.h"
+#include "console/pages/common/label.h"
 #include "console/pages/common/list_with_detail.h"
 #include "console/pages/common/splitter_moves.h"
 #include "console/pages/history/run_window.h"
@@ -103,7 +103,7 @@ void LotsPage::resizeEvent(QResizeEvent* event) {
 void LotsPage::makeSummary() {
   auto* row = new QHBoxLayout;
   row->setSpacing(kGap);
-  summary_ = new QLabel(this);
+  summary_ = new Label(this);
   row->addWidget(summary_, 1);
   QPushButton* release = addCommandButton(row, tr("Start lots…"), CommandAction::kReleaseLots);
   connect(release, &QPushButton::clicked, this, [this] { ask(CommandAction::kReleaseLots); });
@@ -142,14 +142,18 @@ void LotsPage::makeCommands() {
     connect(button, &QPushButton::clicked, this, [this, act = action] { ask(act); });
     acts_.append({action, button});
   }
+  more_ = addMoreButton(pane_->acts(), [this] {
+    QList<MenuCommand> commands;
+    for (const catalog::Command* command : commandsFor(catalog::Target::kLot)) {
+      const CommandAction action = actionOf(*command);
+      commands.append({draftOf(action, lot_), lotActionRefusal(action, selected(), way_)});
+    }
+    return commands;
+  });
 }
 
 void LotsPage::ask(CommandAction action) {
-  CommandDraft draft;
-  draft.action = action;
-  if (action != CommandAction::kReleaseLots) draft.target = lot_;
-  if (way_.lot == lot_) draft.holds = way_.holds;
-  emit commandWanted(draft);
+  emit commandWanted(draftOf(action, action == CommandAction::kReleaseLots ? QString() : lot_));
 }
 
 QList<Binding> LotsPage::keys() {
@@ -303,8 +307,9 @@ void LotsPage::take(const HistoryAnswer& answer) {
 }
 
 void LotsPage::refreshCommands(const Lot* lot) {
+  const bool isInWip = lot != nullptr && !isOver(*lot);
+  setApplicable(more_, isInWip);
   for (const Act& act : std::as_const(acts_)) {
-    const bool isInWip = lot != nullptr && !isOver(*lot);
     const QString refusal = lotActionRefusal(act.action, lot, way_);
     keepSpaceWhenHidden(act.button, isInWip);
     setApplicable(act.button, refusal.isEmpty());

@@ -86,8 +86,9 @@ class LotsPage : public Page {
   StationGantt* gantt_ = nullptr;
   DataTable* planTable_ = nullptr;
   LotPane* pane_ = nullptr;
-  QLabel* summary_ = nullptr;
+  Label* summary_ = nullptr;
   QList<Act> acts_;
+  QPushButton* more_ = nullptr;
   RunWindow* runWindow_ = nullptr;  ///< Created on first use.
 };
 

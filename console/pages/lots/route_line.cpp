@@ -2,9 +2,9 @@
 
 #include <QHelpEvent>
 #include <QPainter>
-#include <QToolTip>
 #include <algorithm>
 
+#include "console/pages/common/label.h"
 #include "console/pages/style/marks.h"
 #include "console/pages/style/theme.h"
 
@@ -134,7 +134,7 @@ bool RouteLine::event(QEvent* event) {
   const qsizetype row = rowAt(help->pos().y());
   const QString hint =
       isCompleted(row) ? tr(". Click to compare its sensor traces with other runs.") : QString();
-  QToolTip::showText(help->globalPos(), lines().value(row).toHtmlEscaped() + hint, this);
+  showTip(help->globalPos(), lines().value(row) + hint, this);
   return true;
 }
 

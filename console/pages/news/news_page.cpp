@@ -2,7 +2,6 @@
 
 #include <QEvent>
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QMap>
 #include <QPushButton>
 #include <QScrollBar>
@@ -15,6 +14,7 @@
 #include "console/models/news/news_text.h"
 #include "console/pages/common/data_table.h"
 #include "console/pages/common/hidden_space.h"
+#include "console/pages/common/label.h"
 #include "console/pages/common/narrow_columns.h"
 #include "console/pages/common/splitter_moves.h"
 #include "console/pages/style/theme.h"
@@ -73,7 +73,7 @@ NewsPage::NewsPage(QWidget* parent)
   keepSpaceWhenHidden(follow_);
   connect(follow_, &QPushButton::clicked, this, &NewsPage::followLatest);
   headerSlot()->addWidget(follow_);
-  chosen_ = new QLabel(this);
+  chosen_ = new Label(this);
   headerSlot()->addWidget(chosen_);
   auto* splitter = new QSplitter(Qt::Horizontal, this);
   splitter->setChildrenCollapsible(false);
@@ -198,7 +198,7 @@ void NewsPage::refreshFollow() {
   for (auto row = news.crbegin(); row != news.crend() && row->number > lastSeen_; ++row) ++unseen;
   follow_->setText(following_ ? followText(0) : unseen == 0 ? tr("Follow ↓") : followText(unseen));
   setApplicable(follow_, !following_);
-  follow_->setToolTip(tr("Scroll to the newest posting and follow new ones (End)"));
+  setTip(follow_, tr("Scroll to the newest posting and follow new ones (End)"));
 }
 
 void NewsPage::setSubject(const QString& subject) {

@@ -51,7 +51,7 @@ class NewsPage : public Page {
   DataTable* newsTable_ = nullptr;
   DataTable* subjectTable_ = nullptr;
   QPushButton* follow_ = nullptr;
-  QLabel* chosen_ = nullptr;
+  Label* chosen_ = nullptr;
 };
 
 }  // namespace cohort::console

@@ -3,11 +3,11 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QPushButton>
 #include <QVBoxLayout>
 
 #include "console/pages/common/data_table.h"
+#include "console/pages/common/label.h"
 #include "console/pages/style/theme.h"
 
 namespace cohort::console {
@@ -17,9 +17,9 @@ AboutPage::AboutPage(QWidget* parent)
       facts_({{tr("Item"), QStringLiteral("what"), false, 24},
               {tr("Value"), QStringLiteral("value"), false, 60}}) {
   auto* words =
-      new QLabel(tr("Cohort controls semiconductor plants on a virtual synchrony platform: all "
-                    "sites see the same views, messages and failures in the same order."),
-                 this);
+      new Label(tr("Cohort controls semiconductor plants on a virtual synchrony platform: all "
+                   "sites see the same views, messages and failures in the same order."),
+                this);
   words->setWordWrap(true);
   content()->addWidget(words);
   table_ = new DataTable(&facts_, tr("Versions and diagnostics"), this);

@@ -1,7 +1,6 @@
 #include "console/pages/shell/key_sheet.h"
 
 #include <QDialog>
-#include <QLabel>
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QVBoxLayout>
@@ -9,6 +8,7 @@
 
 #include "console/models/common/translate.h"
 #include "console/pages/common/bindings.h"
+#include "console/pages/common/label.h"
 #include "console/pages/style/theme.h"
 
 namespace cohort::console {
@@ -19,7 +19,8 @@ void showKeySheet(const Bindings& bindings, QWidget* window) {
   sheet->setWindowTitle(tr("Keyboard shortcuts"));
   auto* box = new QVBoxLayout(sheet);
   auto* area = new QScrollArea(sheet);
-  auto* text = new QLabel(shortcutSheet(bindings), area);
+  auto* text = new Label(area);
+  text->setRichText(shortcutSheet(bindings));
   text->setMargin(kGap);
   area->setWidget(text);
   area->setFrameShape(QFrame::NoFrame);

@@ -134,6 +134,7 @@ void MainWindow::makeFrame() {
           [this](const CommandDraft& draft) { give(draft, {}); });
   connect(strips_.command, &CommandStrip::missedWanted, this,
           [this] { goTo(QStringLiteral("incidents")); });
+  connect(strips_.command, &CommandStrip::repeatWanted, this, &MainWindow::confirm);
   connect(strips_.status, &StatusStrip::personClicked, this, &MainWindow::showPerson);
 }
 
@@ -288,7 +289,7 @@ void MainWindow::give(const CommandDraft& draft, const QString& reason) {
 
 CommandDialog* MainWindow::confirm(const CommandDraft& draft) {
   if (dialog_ != nullptr) dialog_->reject();
-  dialog_ = new CommandDialog(snapshot_.state, draft, this);
+  dialog_ = new CommandDialog(snapshot_.state, draft, this, snapshot_.zone);
   connect(dialog_, &QDialog::finished, this, [this, dialog = dialog_](int result) {
     if (result == QDialog::Accepted) {
       give(dialog->draft(), dialog->reason());
@@ -299,7 +300,7 @@ CommandDialog* MainWindow::confirm(const CommandDraft& draft) {
   });
   connect(dialog_, &CommandDialog::draftChanged, source_, &PlantSource::foresee);
   source_->foresee(dialog_->draft());
-  dialog_->startForecast(source_, snapshot_);
+  dialog_->startQueries(source_, snapshot_);
   dialog_->open();
   return dialog_;
 }

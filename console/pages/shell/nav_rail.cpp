@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "console/models/shell/screen_notes.h"
+#include "console/pages/common/label.h"
 #include "console/pages/common/page.h"
 #include "console/pages/style/screen_icon.h"
 #include "console/pages/style/theme.h"
@@ -149,9 +150,9 @@ void NavRail::updateTexts() {
                                              : Qt::ToolButtonTextBesideIcon);
     entry.button->setText(entry.title + count);
     entry.button->setAccessibleName(entry.title + count);
-    entry.button->setToolTip(entry.keys.isEmpty()
-                                 ? entry.title + count
-                                 : tr("%1%2   keys: %3").arg(entry.title, count, entry.keys));
+    setTip(entry.button, entry.keys.isEmpty()
+                             ? entry.title + count
+                             : tr("%1%2   keys: %3").arg(entry.title, count, entry.keys));
   }
 }
 

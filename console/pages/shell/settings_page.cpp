@@ -1,10 +1,10 @@
 #include "console/pages/shell/settings_page.h"
 
 #include <QButtonGroup>
-#include <QLabel>
 #include <QRadioButton>
 #include <QVBoxLayout>
 
+#include "console/pages/common/label.h"
 #include "console/pages/shell/preferences.h"
 #include "console/pages/style/theme.h"
 
@@ -33,9 +33,9 @@ SettingsPage::SettingsPage(Preferences* preferences, QWidget* parent)
       addChoice(tr("Time zone"), tr("UTC (the same at all sites)"), tr("Local time"));
   utc_ = zones.at(0);
   local_ = zones.at(1);
-  example_ = new QLabel(this);
+  example_ = new Label(this);
   content()->addWidget(example_);
-  auto* fault = new QLabel(preferences_->fault(), this);
+  auto* fault = new Label(preferences_->fault(), this);
   fault->setWordWrap(true);
   content()->addWidget(fault);
   content()->addStretch(1);

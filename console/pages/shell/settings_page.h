@@ -25,7 +25,7 @@ class SettingsPage : public Page {
   QRadioButton* dark_;
   QRadioButton* utc_;
   QRadioButton* local_;
-  QLabel* example_;
+  Label* example_;
 };
 
 }  // namespace cohort::console

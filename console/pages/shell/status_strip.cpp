@@ -1,7 +1,6 @@
 #include "console/pages/shell/status_strip.h"
 
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QPainter>
 #include <QPushButton>
 #include <algorithm>
@@ -9,6 +8,7 @@
 #include "console/models/shell/clock_text.h"
 #include "console/models/shell/person_text.h"
 #include "console/pages/common/elided_label.h"
+#include "console/pages/common/label.h"
 #include "console/pages/style/marks.h"
 #include "console/pages/style/theme.h"
 
@@ -25,11 +25,11 @@ constexpr int kThroughShown = 64;  ///< letters
 
 StatusStrip::StatusStrip(QWidget* parent)
     : QWidget(parent),
-      state_(new QLabel(this)),
+      state_(new Label(this)),
       clock_(new ElidedLabel(this)),
-      hosts_(new QLabel(this)),
+      hosts_(new Label(this)),
       person_(new QPushButton(this)),
-      help_(new QLabel(tr("?  keys"), this)) {
+      help_(new Label(tr("?  keys"), this)) {
   setFixedHeight(kStatusHeight);
   setAccessibleName(tr("Status"));
   auto* row = new QHBoxLayout(this);
@@ -75,11 +75,11 @@ void StatusStrip::present(const Snapshot& snapshot, qint64 lagMs) {
   if (isStale(shell_)) hosts = tr("last known: %1").arg(hosts);
   if (state.eventsLost > 0) hosts = tr("%1 events lost · %2").arg(state.eventsLost).arg(hosts);
   hosts_->setText(hosts);
-  hosts_->setToolTip(tr("Display latency: %1 ms").arg(lagMs));
+  setTip(hosts_, tr("Display latency: %1 ms").arg(lagMs));
   person_->setText(person_->fontMetrics().elidedText(personLabel(state), Qt::ElideRight,
                                                      kPersonWidth - 2 * kGap));
   person_->setEnabled(!state.recorded);
-  person_->setToolTip(tr("%1   keys: Ctrl+L").arg(personSentence(state)));
+  setTip(person_, tr("%1   keys: Ctrl+L").arg(personSentence(state)));
   update();
 }
 

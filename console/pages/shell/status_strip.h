@@ -29,11 +29,11 @@ class StatusStrip : public QWidget {
 
  private:
   ShellState shell_ = ShellState::kOffline;
-  QLabel* state_;
+  Label* state_;
   ElidedLabel* clock_;
-  QLabel* hosts_;
+  Label* hosts_;
   QPushButton* person_;
-  QLabel* help_;
+  Label* help_;
 };
 
 }  // namespace cohort::console

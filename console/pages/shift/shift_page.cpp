@@ -2,7 +2,6 @@
 
 #include <QFileDialog>
 #include <QKeyEvent>
-#include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
@@ -13,6 +12,7 @@
 #include <algorithm>
 
 #include "console/models/common/moment_input.h"
+#include "console/pages/common/label.h"
 #include "console/pages/style/theme.h"
 
 namespace cohort::console {
@@ -51,7 +51,7 @@ ShiftPage::ShiftPage(QWidget* parent)
   export_ = new QPushButton(tr("Export…"), this);
   export_->setFixedHeight(kButtonHeight);
   export_->setFocusPolicy(Qt::TabFocus);
-  export_->setToolTip(tr("Save the report as a printable page (Ctrl+E)"));
+  setTip(export_, tr("Save the report as a printable page (Ctrl+E)"));
   connect(export_, &QPushButton::clicked, this, &ShiftPage::exportAs);
   headerSlot()->addWidget(export_);
   view_ = new QTextBrowser(this);
@@ -66,11 +66,11 @@ QLineEdit* ShiftPage::addTimeField(const QString& label, const QString& placehol
   auto* field = new QLineEdit(this);
   field->setAccessibleName(label);
   field->setPlaceholderText(placeholder);
-  field->setToolTip(tr("14:00, 2026-11-23 14:00, or 12 h for twelve hours ago"));
+  setTip(field, tr("14:00, 2026-11-23 14:00, or 12 h for twelve hours ago"));
   field->setFixedSize(kTimeFieldWidth, kButtonHeight);
   field->installEventFilter(this);
   connect(field, &QLineEdit::editingFinished, this, &ShiftPage::applyTimeFields);
-  headerSlot()->addWidget(new QLabel(label, this));
+  headerSlot()->addWidget(new Label(label, this));
   headerSlot()->addWidget(field);
   return field;
 }
@@ -82,8 +82,7 @@ void ShiftPage::addNoteEditor() {
   note_->setTabChangesFocus(true);
   note_->setFixedHeight(2 * kButtonHeight + kGap);
   note_->installEventFilter(this);
-  signer_ = new QLabel(this);
-  signer_->setTextFormat(Qt::PlainText);
+  signer_ = new Label(this);
   signer_->setWordWrap(true);
   signer_->setFixedSize(kSignerWidth, note_->height());
   auto* row = new QHBoxLayout;
@@ -191,7 +190,7 @@ void ShiftPage::take(const HistoryAnswer& answer) {
 }
 
 void ShiftPage::showMessage(const QString& text) {
-  report_ = {QStringLiteral("<p>%1</p>").arg(text.toHtmlEscaped()), {}};
+  report_ = {Html("<p>{}</p>", {text}).markup(), {}};
   updateView();
 }
 

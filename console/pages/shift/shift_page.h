@@ -65,7 +65,7 @@ class ShiftPage : public Page {
   QLineEdit* to_ = nullptr;
   QTextBrowser* view_ = nullptr;
   QPlainTextEdit* note_ = nullptr;
-  QLabel* signer_ = nullptr;
+  Label* signer_ = nullptr;
   QPushButton* sign_ = nullptr;
   QPushButton* export_ = nullptr;
 };

@@ -2,10 +2,10 @@
 
 #include <QGridLayout>
 #include <QHBoxLayout>
-#include <QLabel>
 #include <array>
 
 #include "console/pages/common/elided_label.h"
+#include "console/pages/common/label.h"
 #include "console/pages/common/sparkline.h"
 #include "console/pages/style/theme.h"
 
@@ -41,7 +41,7 @@ KeyFigures::Cell KeyFigures::makeCell() {
   auto* frame = new QWidget(this);
   frame->setAutoFillBackground(true);
   frame->setBackgroundRole(QPalette::Base);
-  Cell cell{frame, new ElidedLabel(frame), new QLabel(frame), new Sparkline(frame),
+  Cell cell{frame, new ElidedLabel(frame), new Label(frame), new Sparkline(frame),
             new ElidedLabel(frame)};
   auto* grid = new QGridLayout(frame);
   grid->setContentsMargins(kGap, kGap / 2, kGap, kGap / 2);

@@ -7,11 +7,10 @@
 
 #include "console/models/lots/flow_figures.h"
 
-class QLabel;
-
 namespace cohort::console {
 
 class ElidedLabel;
+class Label;
 class Sparkline;
 
 class KeyFigures : public QWidget {
@@ -26,7 +25,7 @@ class KeyFigures : public QWidget {
   struct Cell {
     QWidget* frame;
     ElidedLabel* name;
-    QLabel* value;
+    Label* value;
     Sparkline* trend;
     ElidedLabel* context;
   };

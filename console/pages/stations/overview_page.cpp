@@ -1,7 +1,6 @@
 #include "console/pages/stations/overview_page.h"
 
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QMenu>
 #include <QPushButton>
 #include <QStackedWidget>
@@ -13,10 +12,12 @@
 #include "console/models/groups/services_text.h"
 #include "console/models/incidents/attention_rows.h"
 #include "console/models/news/news_text.h"
+#include "console/models/operations/approval_text.h"
 #include "console/models/state/plant_plan.h"
 #include "console/models/stations/station_text.h"
 #include "console/pages/common/data_table.h"
 #include "console/pages/common/elided_label.h"
+#include "console/pages/common/label.h"
 #include "console/pages/hosts/services_drawer.h"
 #include "console/pages/stations/key_figures.h"
 #include "console/pages/stations/plant_legend.h"
@@ -127,7 +128,7 @@ QLayout* OverviewPage::makeFoot() {
   servicesButton_->setCheckable(true);
   servicesButton_->setAutoDefault(false);
   servicesButton_->setFixedHeight(kButtonHeight);
-  servicesButton_->setToolTip(tr("Shows which service runs on which host."));
+  setTip(servicesButton_, tr("Shows which service runs on which host."));
   connect(servicesButton_, &QPushButton::toggled, this, &OverviewPage::openServices);
   foot->addWidget(servicesButton_);
   servicesText_ = new ElidedLabel(this);
@@ -142,12 +143,8 @@ QLayout* OverviewPage::makeFoot() {
 void OverviewPage::addAct(const QString& text, CommandAction action) {
   QPushButton* const button = addCommandButton(station_->acts(), text, action);
   acts_.append({action, button});
-  connect(button, &QPushButton::clicked, this, [this, action] {
-    CommandDraft draft;
-    draft.action = action;
-    draft.target = station_->station();
-    emit commandWanted(draft);
-  });
+  connect(button, &QPushButton::clicked, this,
+          [this, action] { emit commandWanted(draftOf(action, station_->station())); });
 }
 
 void OverviewPage::makeActions() {
@@ -167,6 +164,17 @@ void OverviewPage::makeActions() {
   }
   whatIf_->setMenu(lengths);
   station_->acts()->addWidget(whatIf_);
+  addMoreButton(station_->acts(), [this] {
+    QList<MenuCommand> commands;
+    const StationState* const station = findStation(state(), station_->station());
+    if (station == nullptr) return commands;
+    using catalog::Target;
+    const Target kind = isVehicle(station->kind) ? Target::kVehicle : Target::kStation;
+    for (const catalog::Command* command : commandsFor(kind)) {
+      commands.append({draftOf(actionOf(*command), station->name)});
+    }
+    return commands;
+  });
 }
 
 void OverviewPage::focusMain() {
@@ -232,6 +240,9 @@ void OverviewPage::openAttention(const QString& id) {
   if (kind == QStringLiteral("incident")) emit goTo(QStringLiteral("incidents"), rest);
   if (kind == QStringLiteral("lots")) emit goTo(QStringLiteral("lots"), rest);
   if (kind == QStringLiteral("command")) emit goTo(QStringLiteral("groups"), QString());
+  const ApprovalRequest* const request = findApproval(state(), rest);
+  if (kind != QStringLiteral("approval") || request == nullptr) return;
+  if (const auto draft = nextStepFor(state(), *request)) emit commandWanted(*draft);
 }
 
 void OverviewPage::filterChanged(const QString& text) {
@@ -276,8 +287,8 @@ void OverviewPage::showActs() {
   }
   const bool live = snapshot().shell == ShellState::kLive && !state().recorded;
   whatIf_->setEnabled(live && station != nullptr);
-  whatIf_->setToolTip(live ? tr("Compares forecasts with and without an outage of this station.")
-                           : tr("Simulation requires live data."));
+  setTip(whatIf_, live ? tr("Compares forecasts with and without an outage of this station.")
+                       : tr("Simulation requires live data."));
 }
 
 /// The newest first, as sentences. Costs no work if there are no new ones.
@@ -303,7 +314,8 @@ void OverviewPage::refresh() {
   figures_->setState(snapshot().state, stale());
   showStations();
   const QList<TableRow> attention =
-      attentionRows(state(), snapshot().incidents, snapshot().zone, snapshot().nowMs);
+      attentionRows(state(), snapshot().incidents, snapshot().zone, snapshot().nowMs) +
+      approvalRows(state());
   attentionTable_->setEmptyText(calmText(snapshot()));
   attention_.assign(attention);
   attention_.resort();

@@ -4,13 +4,13 @@
 #include <QKeyEvent>
 #include <QPainter>
 #include <QScrollBar>
-#include <QToolTip>
 #include <algorithm>
 #include <cmath>
 
 #include "console/models/common/time_text.h"
 #include "console/models/state/plan_time.h"
 #include "console/models/stations/plant_map_model.h"
+#include "console/pages/common/label.h"
 #include "console/pages/common/lot_label.h"
 #include "console/pages/style/marks.h"
 #include "console/pages/style/theme.h"
@@ -367,10 +367,9 @@ bool StationGantt::viewportEvent(QEvent* event) {
   const auto* help = static_cast<QHelpEvent*>(event);
   const PlanBar* const bar = barAt(help->pos());
   if (bar == nullptr) {
-    QToolTip::hideText();
+    showTip(help->globalPos(), {}, this);
   } else {
-    QToolTip::showText(help->globalPos(), planBarText(*snapshot_.state, *bar, snapshot_.zone),
-                       this);
+    showTip(help->globalPos(), planBarText(*snapshot_.state, *bar, snapshot_.zone), this);
   }
   return true;
 }

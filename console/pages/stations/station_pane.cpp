@@ -1,7 +1,6 @@
 #include "console/pages/stations/station_pane.h"
 
 #include <QGridLayout>
-#include <QLabel>
 #include <QVBoxLayout>
 #include <algorithm>
 
@@ -9,6 +8,7 @@
 #include "console/models/common/translate.h"
 #include "console/models/stations/station_text.h"
 #include "console/pages/common/data_table.h"
+#include "console/pages/common/label.h"
 #include "console/pages/history/sensor_trends.h"
 #include "console/pages/stations/day_lane.h"
 #include "console/pages/stations/what_if_view.h"
@@ -72,7 +72,7 @@ StationPane::StationPane(QWidget* parent)
       alarmRows_(alarmColumns()),
       whatIf_(new WhatIfView(this)),
       day_(new DayLane(this)),
-      dayText_(new QLabel(this)),
+      dayText_(new Label(this)),
       alarms_(new DataTable(&alarmRows_, tr("Station alarms"), this)),
       sensors_(new SensorTrends(this)) {
   setAccessibleName(tr("Station"));
@@ -103,8 +103,8 @@ void StationPane::makeFacts() {
   grid->setVerticalSpacing(kGap / 2);
   grid->setColumnStretch(1, 1);
   for (int row = 0; row < kFactsShown; ++row) {
-    auto* what = new QLabel(this);
-    auto* text = new QLabel(this);
+    auto* what = new Label(this);
+    auto* text = new Label(this);
     what->setForegroundRole(QPalette::PlaceholderText);
     what->setAlignment(Qt::AlignTop);
     text->setWordWrap(true);
@@ -117,7 +117,7 @@ void StationPane::makeFacts() {
 }
 
 void StationPane::addHeading(const QString& text) {
-  auto* heading = new QLabel(text, this);
+  auto* heading = new Label(text, this);
   heading->setFont(strongFont());
   content()->addWidget(heading);
 }

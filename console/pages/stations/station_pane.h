@@ -6,12 +6,11 @@
 #include "console/pages/common/detail_pane.h"
 #include "console/pages/common/page.h"
 
-class QLabel;
-
 namespace cohort::console {
 
 class DataTable;
 class DayLane;
+class Label;
 class SensorTrends;
 class WhatIfView;
 
@@ -48,10 +47,10 @@ class StationPane : public DetailPane {
   qint64 dayShownMs_ = -1;
   bool dayIsStale_ = false;
   RowTable alarmRows_;
-  QList<QLabel*> facts_;
+  QList<Label*> facts_;
   WhatIfView* whatIf_;
   DayLane* day_;
-  QLabel* dayText_;
+  Label* dayText_;
   DataTable* alarms_;
   SensorTrends* sensors_;
 };

@@ -1,7 +1,6 @@
 #include "console/pages/stations/what_if_view.h"
 
 #include <QGridLayout>
-#include <QLabel>
 #include <QPainter>
 #include <QVBoxLayout>
 #include <algorithm>
@@ -10,6 +9,7 @@
 #include "console/models/state/plan_time.h"
 #include "console/models/stations/station_text.h"
 #include "console/pages/common/chart_axes.h"
+#include "console/pages/common/label.h"
 #include "console/pages/common/lot_label.h"
 #include "console/pages/style/theme.h"
 
@@ -114,7 +114,7 @@ QString lengthText(qint64 ms) {
 }  // namespace
 
 WhatIfView::WhatIfView(QWidget* parent)
-    : QWidget(parent), title_(new QLabel(this)), chart_(new LotRanges(this)) {
+    : QWidget(parent), title_(new Label(this)), chart_(new LotRanges(this)) {
   setAccessibleName(tr("Simulated"));
   auto* box = new QVBoxLayout(this);
   box->setContentsMargins(kGap, kRowHeight + kGap / 2, kGap, kGap);
@@ -125,7 +125,7 @@ WhatIfView::WhatIfView(QWidget* parent)
   auto* grid = new QGridLayout;
   grid->setSpacing(kGap / 2);
   for (int at = 0; at < 4 * kColumns; ++at) {
-    auto* cell = new QLabel(this);
+    auto* cell = new Label(this);
     cell->setWordWrap(true);
     cells_.append(cell);
     grid->addWidget(cell, at / kColumns, at % kColumns);

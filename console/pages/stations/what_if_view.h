@@ -7,9 +7,9 @@
 #include "console/models/stations/what_if.h"
 #include "console/pages/common/page.h"
 
-class QLabel;
-
 namespace cohort::console {
+
+class Label;
 
 class WhatIfView : public QWidget {
   Q_OBJECT
@@ -31,8 +31,8 @@ class WhatIfView : public QWidget {
  private:
   void setCells(const QStringList& texts);
 
-  QLabel* title_;
-  QList<QLabel*> cells_;  ///< Table cells in row-major order.
+  Label* title_;
+  QList<Label*> cells_;  ///< Table cells in row-major order.
   QWidget* chart_;
 };
 

@@ -1,9 +1,9 @@
 #include "console/pages/timeline/difference_window.h"
 
-#include <QLabel>
 #include <QVBoxLayout>
 
 #include "console/pages/common/data_table.h"
+#include "console/pages/common/label.h"
 #include "console/pages/style/theme.h"
 
 namespace cohort::console {
@@ -17,7 +17,7 @@ DifferenceWindow::DifferenceWindow(const PlantState& then, const PlantState& now
   setAttribute(Qt::WA_DeleteOnClose);
   setWindowTitle(tr("%1 compared with now").arg(thenText));
   auto* box = new QVBoxLayout(this);
-  auto* count = new QLabel(
+  auto* count = new Label(
       tr("Differences: %1. Double-click a row or press Enter to open it.").arg(list_.size()), this);
   box->addWidget(count);
   box->addWidget(table_, 1);

@@ -1,12 +1,12 @@
 #include "console/pages/timeline/time_bar.h"
 
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QLineEdit>
 #include <QPainter>
 #include <QPushButton>
 
 #include "console/pages/common/hidden_space.h"
+#include "console/pages/common/label.h"
 #include "console/pages/style/theme.h"
 
 namespace cohort::console {
@@ -22,7 +22,7 @@ constexpr int kTypedTimeWidth = 90;
 TimeBar::TimeBar(bool recorded, QWidget* parent)
     : QWidget(parent),
       track_(new TimeTrack(this)),
-      moment_(new QLabel(this)),
+      moment_(new Label(this)),
       field_(new QLineEdit(this)),
       first_(new QPushButton(recorded ? tr("Pause") : tr("Compare with now"), this)),
       second_(new QPushButton(recorded ? tr("Speed 100x") : tr("Back to live"), this)) {
@@ -37,7 +37,7 @@ TimeBar::TimeBar(bool recorded, QWidget* parent)
   row->addWidget(moment_);
   field_->setPlaceholderText(tr("Time   :"));
   field_->setAccessibleName(tr("Go to a time"));
-  field_->setToolTip(tr("13:42, 13:42:05, 23.11. 13:42, or a relative time such as 5 min or 2 h"));
+  setTip(field_, tr("13:42, 13:42:05, 23.11. 13:42, or a relative time such as 5 min or 2 h"));
   field_->setFixedSize(kTypedTimeWidth, kButtonHeight);
   row->addWidget(field_);
   for (QPushButton* button : {first_, second_}) {
@@ -60,7 +60,7 @@ TimeBar::TimeBar(bool recorded, QWidget* parent)
 void TimeBar::setMoment(const QString& text) {
   if (moment_->text() == text) return;
   moment_->setText(text);
-  moment_->setToolTip(text);
+  setTip(moment_, text);
   track_->setAccessibleDescription(text);
 }
 

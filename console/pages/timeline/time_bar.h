@@ -3,11 +3,12 @@
 
 #include "console/pages/timeline/time_track.h"
 
-class QLabel;
 class QLineEdit;
 class QPushButton;
 
 namespace cohort::console {
+
+class Label;
 
 class TimeBar : public QWidget {
   Q_OBJECT
@@ -35,7 +36,7 @@ class TimeBar : public QWidget {
 
  private:
   TimeTrack* track_;
-  QLabel* moment_;
+  Label* moment_;
   QLineEdit* field_;
   QPushButton* first_;
   QPushButton* second_;

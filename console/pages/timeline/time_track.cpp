@@ -4,12 +4,12 @@
 #include <QKeyEvent>
 #include <QMouseEvent>
 #include <QPainter>
-#include <QToolTip>
 #include <algorithm>
 #include <array>
 #include <cmath>
 
 #include "console/models/common/time_text.h"
+#include "console/pages/common/label.h"
 #include "console/pages/style/marks.h"
 #include "console/pages/style/theme.h"
 
@@ -119,7 +119,7 @@ bool TimeTrack::event(QEvent* event) {
   if (picture_.unreadMs != 0 && atMs > picture_.unreadMs) {
     text += QStringLiteral("\n") + picture_.unread;
   }
-  QToolTip::showText(help->globalPos(), text, this);
+  showTip(help->globalPos(), text, this);
   return true;
 }
 

@@ -1,0 +1,224 @@
+#include "console/pages/commands/field_editor.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QCompleter>
+#include <QGridLayout>
+#include <QLineEdit>
+#include <QRadioButton>
+#include <QSpinBox>
+#include <QToolButton>
+#include <algorithm>
+#include <limits>
+
+#include "console/models/common/translate.h"
+#include "console/pages/common/label.h"
+
+namespace cohort::console {
+
+namespace {
+
+using Changed = std::function<void()>;
+
+constexpr int kMaxInputLength = 200;
+constexpr int kPickerCharacters = 24;
+constexpr int kSlotColumns = 13;
+
+class TextEditor : public FieldEditor {
+ public:
+  TextEditor(const catalog::Field& field, QWidget* parent, const Changed& changed)
+      : edit_(new QLineEdit(parent)) {
+    edit_->setPlaceholderText(toQString(field.help));
+    edit_->setMaxLength(kMaxInputLength);
+    QObject::connect(edit_, &QLineEdit::textChanged, edit_, changed);
+  }
+  QWidget* widget() const override { return edit_; }
+  QWidget* input() const override { return edit_; }
+  QString text() const override { return edit_->text().trimmed(); }
+  void setText(const QString& text) override { edit_->setText(text); }
+
+ private:
+  QLineEdit* edit_;
+};
+
+/// A text box for slot numbers, with a button for each slot.
+class SlotEditor : public TextEditor {
+ public:
+  SlotEditor(const catalog::Field& field, QWidget* parent, const Changed& changed)
+      : TextEditor(field, parent, changed), panel_(new QWidget(parent)) {
+    auto* const grid = new QGridLayout(panel_);
+    grid->setContentsMargins(0, 0, 0, 0);
+    grid->setSpacing(2);
+    auto* const edit = static_cast<QLineEdit*>(TextEditor::input());
+    grid->addWidget(edit, 0, 0, 1, kSlotColumns);
+    panel_->setFocusProxy(edit);
+    for (int index = 0; index < field.max; ++index) {
+      auto* const button = new QToolButton(panel_);
+      button->setText(QString::number(index + 1));
+      button->setAccessibleName(tr("Slot %1").arg(index + 1));
+      button->setCheckable(true);
+      button->setFocusPolicy(Qt::NoFocus);
+      button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+      grid->addWidget(button, 1 + index / kSlotColumns, index % kSlotColumns);
+      QObject::connect(button, &QToolButton::clicked, panel_, [this] { copyButtonsToText(); });
+      buttons_.append(button);
+    }
+    QObject::connect(edit, &QLineEdit::textChanged, panel_, [this] { copyTextToButtons(); });
+  }
+  QWidget* widget() const override { return panel_; }
+
+  void setChoices(const QList<Choice>& choices) override {
+    for (QToolButton* const button : std::as_const(buttons_)) {
+      const auto wafer = std::ranges::find(choices, button->text(), &Choice::value);
+      button->setEnabled(choices.isEmpty() || wafer != choices.end());
+      setTip(button, wafer != choices.end() ? wafer->text : QString());
+    }
+  }
+
+ private:
+  void copyButtonsToText() {
+    QStringList numbers;
+    for (const QToolButton* const button : std::as_const(buttons_)) {
+      if (button->isChecked()) numbers += button->text();
+    }
+    setText(numbers.join(QLatin1Char(',')));
+  }
+
+  void copyTextToButtons() {
+    const QStringList numbers = text().replace(u' ', u',').split(QLatin1Char(','));
+    for (QToolButton* const button : std::as_const(buttons_)) {
+      button->setChecked(numbers.contains(button->text()));
+    }
+  }
+
+  QWidget* panel_;
+  QList<QToolButton*> buttons_;
+};
+
+/// A spin box in which the value below the field's minimum stands for "not given".
+class IntegerEditor : public FieldEditor {
+ public:
+  IntegerEditor(const catalog::Field& field, QWidget* parent, const Changed& changed)
+      : box_(new QSpinBox(parent)) {
+    box_->setRange(int(field.min) - 1, int(field.max));
+    box_->setValue(box_->minimum());
+    const bool isOptional = field.presence == catalog::Presence::kOptional;
+    box_->setSpecialValueText(isOptional ? tr("default") : QStringLiteral("–"));
+    QObject::connect(box_, &QSpinBox::valueChanged, box_, changed);
+  }
+  QWidget* widget() const override { return box_; }
+  QString text() const override {
+    return box_->value() == box_->minimum() ? QString() : QString::number(box_->value());
+  }
+  void setText(const QString& text) override {
+    box_->setValue(text.isEmpty() ? box_->minimum() : text.toInt());
+  }
+
+ private:
+  QSpinBox* box_;
+};
+
+class FlagEditor : public FieldEditor {
+ public:
+  FlagEditor(const catalog::Field& field, QWidget* parent, const Changed& changed) {
+    if (field.presence == catalog::Presence::kOneOf) {
+      button_ = new QRadioButton(parent);
+      button_->setAutoExclusive(false);  // The group may also contain fields of other types.
+    } else {
+      button_ = new QCheckBox(parent);
+    }
+    button_->setText(buttonText(toQString(field.help)));
+    QObject::connect(button_, &QAbstractButton::toggled, button_, changed);
+  }
+  QWidget* widget() const override { return button_; }
+  QString text() const override {
+    return button_->isChecked() ? toQString(catalog::kTrue) : QString();
+  }
+  void setText(const QString& text) override { button_->setChecked(!text.isEmpty()); }
+
+ private:
+  QAbstractButton* button_ = nullptr;
+};
+
+/// A drop-down list. The name of an object can also be typed, which searches the list and works
+/// even if the list is unavailable.
+class ChoiceEditor : public FieldEditor {
+ public:
+  ChoiceEditor(const catalog::Field& field, bool isEditable, QWidget* parent,
+               const Changed& changed)
+      : box_(new QComboBox(parent)) {
+    box_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    box_->setMinimumContentsLength(kPickerCharacters);
+    box_->setEditable(isEditable);
+    if (isEditable) {
+      box_->setInsertPolicy(QComboBox::NoInsert);
+      box_->lineEdit()->setPlaceholderText(toQString(field.help));
+      box_->lineEdit()->setAccessibleName(toQString(field.label));
+      box_->completer()->setCompletionMode(QCompleter::PopupCompletion);
+      box_->completer()->setFilterMode(Qt::MatchContains);
+      QObject::connect(box_, &QComboBox::editTextChanged, box_, changed);
+    } else {
+      QObject::connect(box_, &QComboBox::currentIndexChanged, box_, changed);
+    }
+  }
+  QWidget* widget() const override { return box_; }
+
+  QString text() const override {
+    if (!box_->isEditable()) return box_->currentData().toString();
+    const auto choice = std::ranges::find(choices_, box_->currentText(), &Choice::text);
+    return choice != choices_.end() ? choice->value : box_->currentText().trimmed();
+  }
+
+  void setText(const QString& text) override {
+    const auto choice = std::ranges::find(std::as_const(choices_), text, &Choice::value);
+    const bool isListed = choice != choices_.cend();
+    box_->setCurrentIndex(isListed ? int(choice - choices_.cbegin()) : -1);
+    if (box_->isEditable()) box_->setEditText(isListed ? choice->text : text);
+  }
+
+  void setChoices(const QList<Choice>& choices) override {
+    if (choices == choices_) return;
+    const QString value = text();
+    const QString typed = box_->currentText();
+    choices_ = choices;
+    box_->clear();
+    for (const Choice& choice : choices) box_->addItem(choice.text, choice.value);
+    setText(value);
+    // A list that arrives late must not complete a name that the user is still typing.
+    if (box_->isEditable() && box_->hasFocus() && typed == value) box_->setEditText(typed);
+  }
+
+ private:
+  QComboBox* box_;
+  QList<Choice> choices_;
+};
+
+std::unique_ptr<FieldEditor> editorForType(const catalog::Command& form,
+                                           const catalog::Field& field, QWidget* parent,
+                                           const Changed& changed) {
+  using catalog::FieldType;
+  if (hasChoices(form, field)) {
+    const bool isEditable = field.type == FieldType::kName || &field == targetFieldOf(form);
+    return std::make_unique<ChoiceEditor>(field, isEditable, parent, changed);
+  }
+  if (field.type == FieldType::kFlag) return std::make_unique<FlagEditor>(field, parent, changed);
+  if (field.type == FieldType::kSlots) return std::make_unique<SlotEditor>(field, parent, changed);
+  const bool fitsSpinBox = field.type == FieldType::kInteger && field.min == 1 &&
+                           field.max <= std::numeric_limits<int>::max();
+  if (fitsSpinBox) return std::make_unique<IntegerEditor>(field, parent, changed);
+  return std::make_unique<TextEditor>(field, parent, changed);
+}
+
+}  // namespace
+
+std::unique_ptr<FieldEditor> makeFieldEditor(const catalog::Command& form,
+                                             const catalog::Field& field, QWidget* parent,
+                                             const std::function<void()>& changed) {
+  std::unique_ptr<FieldEditor> editor = editorForType(form, field, parent, changed);
+  editor->input()->setObjectName(toQString(field.name));
+  editor->input()->setAccessibleName(toQString(field.label));
+  setTip(editor->input(), toQString(field.help));
+  return editor;
+}
+
+}  // namespace cohort::console
