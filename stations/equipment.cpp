@@ -2,12 +2,20 @@
 
 #include <array>
 
+#include "stations/secs/tool_causes.h"
+
 namespace cohort::stations {
 
 std::string_view to_string(StartOutcome outcome) {
   constexpr std::array<std::string_view, 4> kOutcomes{"started", "refused-duplicate",
                                                       "refused-busy", "refused-invalid"};
   return kOutcomes.at(static_cast<std::size_t>(outcome));
+}
+
+const char* refusal_cause(StartOutcome outcome) {
+  if (outcome == StartOutcome::kRefusedBusy) return tool_cause::kBusy;
+  return outcome == StartOutcome::kRefusedDuplicate ? tool_cause::kDuplicateJob
+                                                    : tool_cause::kRequestRejected;
 }
 
 std::string_view to_string(JobState state) {

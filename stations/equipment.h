@@ -73,6 +73,8 @@ enum class StartOutcome : std::uint8_t {
 };
 /// "started", "refused-duplicate", "refused-busy", "refused-invalid".
 std::string_view to_string(StartOutcome outcome);
+/// Returns the cause (secs/tool_causes.h) of a refused start.
+const char* refusal_cause(StartOutcome outcome);
 
 enum class JobState : std::uint8_t {
   kUnknown,
@@ -168,6 +170,7 @@ struct Obstacle {
   std::string text;
   /// That waits at its load port until Equipment::decide() has been called; empty: none does.
   std::string carrier = {};
+  std::string cause = {};  ///< See secs/tool_causes.h. Empty if the obstacle is gone.
   bool operator==(const Obstacle&) const = default;
 };
 

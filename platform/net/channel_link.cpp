@@ -169,7 +169,7 @@ void ChannelLink::on_closed_of(const FrameConnection* connection, const std::str
   if (connection != connection_.get()) return;
   // A failed TLS handshake has to be reported, because an operator must correct the cause; a retry
   // would fail too.
-  if (state_ != State::kUp && reason.starts_with("TLS: ")) handlers_.on_trouble(reason);
+  if (state_ != State::kUp && connection->has_layer_error()) handlers_.on_trouble(reason);
   lose(reason);
 }
 

@@ -40,7 +40,7 @@ void FrameConnection::shake_hands() {
   layer_->shake_hands([self = shared_from_this()](const error_code& error) {
     if (self->state_ == State::kClosed) return;
     self->shaking_hands_ = false;
-    if (error) return self->end(self->explain(error));
+    if (error) return self->end_with_error(error);
     self->read();
     self->write();
   });
@@ -105,7 +105,7 @@ void FrameConnection::read() {
 void FrameConnection::on_read(const error_code& error, std::size_t size) {
   if (state_ == State::kClosed) return;
   if (error) {
-    end(explain(error));
+    end_with_error(error);
     return;
   }
   if (state_ == State::kClosing) {
@@ -171,9 +171,10 @@ void FrameConnection::on_written(const error_code& error) {
   write();
 }
 
-std::string FrameConnection::explain(const error_code& error) const {
-  if (error == boost::asio::error::eof) return "closed by the other end";
-  return layer_ ? layer_->explain(error) : error.message();
+void FrameConnection::end_with_error(const error_code& error) {
+  if (error == boost::asio::error::eof) return end("closed by the other end");
+  has_layer_error_ = layer_ != nullptr;
+  end(layer_ ? layer_->explain(error) : error.message());
 }
 
 void FrameConnection::end(std::string reason) {

@@ -69,6 +69,8 @@ class FrameConnection : public std::enable_shared_from_this<FrameConnection> {
   void release();
 
   bool open() const { return state_ == State::kOpen; }
+  /// Returns true if an error in the secure layer has ended the connection.
+  bool has_layer_error() const { return has_layer_error_; }
   Socket& socket() { return socket_; }
 
  private:
@@ -83,12 +85,13 @@ class FrameConnection : public std::enable_shared_from_this<FrameConnection> {
   void write();
   void on_written(const boost::system::error_code& error);
   void give_up(const Error& error);
-  std::string explain(const boost::system::error_code& error) const;
+  void end_with_error(const boost::system::error_code& error);
   void end(std::string reason);
 
   Socket socket_;
   std::unique_ptr<SecureLayer> layer_;  ///< null: no encryption
   bool shaking_hands_ = false;
+  bool has_layer_error_ = false;
   Limits limits_;
   Handlers handlers_;
   FrameDecoder decoder_;

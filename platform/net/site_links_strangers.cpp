@@ -41,7 +41,7 @@ void SiteLinks::Parts::on_accepted(tcp::socket socket) {
                      [weak, key, owner, from](const std::string& reason) {
                        const auto self = weak.lock();
                        if (!self) return;
-                       if (self->strangers.erase(key) > 0 && reason.starts_with("TLS: ")) {
+                       if (self->strangers.erase(key) > 0 && key->has_layer_error()) {
                          self->trouble("refused a connection from " + from + ": " + reason);
                        }
                        if (*owner) (*owner)->on_closed_of(key, reason);

@@ -100,7 +100,7 @@ struct StationFeed::State {
 ToolLink::Handlers StationFeed::State::link_handlers() {
   ToolLink::Handlers all;
   all.on_up = [this] { ask({1, 11, true, Item()}, &State::on_variables); };
-  all.on_down = [this](const std::string& reason) { on_down(reason); };
+  all.on_down = [this](const Error& reason) { on_down(reason.text); };
   all.on_idle = [] {};
   all.on_message = [this](const Message& message, const gem::Acknowledge& acknowledge) {
     if (acknowledge) acknowledge();

@@ -71,15 +71,22 @@ inline constexpr std::string_view kUpgradeRequired = "upgrade-required";
 inline constexpr std::string_view kWaferCountInvalid = "wafer-count-invalid";
 inline constexpr std::string_view kWipLimit = "wip-limit";
 
-// ---- Site departures
+// ---- Obstacles at a station, in addition to those of stations/secs/tool_causes.h
+
+inline constexpr std::string_view kCarriersRejected = "carriers-rejected";
+inline constexpr std::string_view kJobFailed = "job-failed";
+inline constexpr std::string_view kJobUnresolved = "job-unresolved";
+inline constexpr std::string_view kStockerBlocked = "stocker-blocked";
+
+// ---- Site departures: the names of wire::RemovalCause, as released in `cohort --json why-left`
 
 inline constexpr std::string_view kSiteLeft = "left";
 inline constexpr std::string_view kSiteExited = "exited";
-inline constexpr std::string_view kSiteRestarted = "restarted";
+inline constexpr std::string_view kSiteRestarted = "new-life";
 inline constexpr std::string_view kSiteSilent = "silent";
 inline constexpr std::string_view kSiteBrokenLink = "broken-link";
 inline constexpr std::string_view kSiteSlow = "slow";
-inline constexpr std::string_view kSiteForcedOut = "forced-out";
-inline constexpr std::string_view kSiteRemoved = "removed";
+inline constexpr std::string_view kSiteForcedOut = "override";
+inline constexpr std::string_view kSiteRemoved = "operator";
 
 }  // namespace cohort::services::catalog::cause

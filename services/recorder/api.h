@@ -25,7 +25,8 @@ inline constexpr const char* kGroup = "recorder";
 // ---- subjects of the recorder's own entries; all other entries keep their news subject
 
 /// A site view: {view, members: {site, incarnation}.., joined, departed: {site, incarnation,
-/// reason}..}. `missed` counts the preceding views that were not recorded.
+/// reason, cause (with feature::kCauses)}..}. `missed` counts the preceding views that were not
+/// recorded.
 inline constexpr const char* kSiteView = "site.view";
 /// A gap in the record: {reason, missed (number of news items, if known)}. If the gap affects only
 /// one member, the body is {reason, from, to}, giving the range of entries that no other member

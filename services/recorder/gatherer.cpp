@@ -31,6 +31,34 @@ client::Message::List places_of(const std::vector<SiteLife>& lives) {
   return places;
 }
 
+/// Sets the cause of each departure in a site view's item from the daemon's "why-left" answer.
+void add_departure_causes(client::Message& item, const client::Message& history) {
+  if (item.text("kind") != kSitesItem) return;
+  client::Message body = item.message("body");
+  client::Message::List departed = body.list("departed");
+  for (client::Message& site : departed) {
+    for (const client::Message& known : history.list("departures")) {
+      if (known.integer("site") == site.integer("site") &&
+          known.integer("incarnation") == site.integer("incarnation"))
+        site.set("cause", known.text("cause"));
+    }
+  }
+  body.set("departed", std::move(departed));
+  item.set("body", std::move(body));
+}
+
+/// Adds the causes of departures, which wire::Sites does not carry. Without an answer from the
+/// daemon, the items are recorded without causes.
+task::Task<client::Message::List> with_departure_causes(client::Process& process,
+                                                        client::Message::List items) {
+  const FeatureSet features = co_await tools::plant_features(process);
+  if (!features.has(feature::kCauses)) co_return items;
+  const Result<client::Message> history = co_await process.inspect("why-left");
+  if (!history) co_return items;
+  for (client::Message& item : items) add_departure_causes(item, *history);
+  co_return items;
+}
+
 }  // namespace
 
 Gatherer::Gatherer(ServiceMember& member, const RecordState& state, tools::ReplicatedData& changes,
@@ -151,6 +179,7 @@ task::Task<bool> Gatherer::hand_in_some() {
     items.push_back(waiting.item);
     bytes += waiting.item.encoded_size();
   }
+  if (service == 0) items = co_await with_departure_causes(member_.process(), std::move(items));
   const std::size_t count = items.size();
   client::Message change;
   const WallTime now = member_.options().wall_now();

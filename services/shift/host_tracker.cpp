@@ -4,6 +4,8 @@
 #include <tuple>
 #include <utility>
 
+#include "services/catalog/causes.h"
+#include "services/catalog/released_texts.h"
 #include "services/news/api.h"
 #include "services/remote_execution/api.h"
 
@@ -47,12 +49,14 @@ void HostTracker::apply(const recorder::Entry& entry) {
 void HostTracker::apply_view(const recorder::Entry& entry) {
   for (const wire::Message& site : entry.body.list("departed")) {
     std::string reason = site.text("reason");
+    const std::string cause = site.has("cause")
+                                  ? site.text("cause")
+                                  : std::string(catalog::released_departure_cause(reason));
     // Drop the name of the site that detected the failure, which would read as the failed site.
     if (reason.starts_with("site ") && reason.contains(": "))
       reason.erase(0, reason.find(": ") + 2);
-    // The record has only the text of the cause (platform/core/next_view.cpp).
     const bool is_orderly =
-        reason.contains("asked to leave") || reason.contains("removed from the plant");
+        cause == catalog::cause::kSiteLeft || cause == catalog::cause::kSiteRemoved;
     begin(absent_, site.integer("site"),
           {.kind = is_orderly ? "shutdown" : "failure", .reason = reason, .from = entry.at});
   }

@@ -43,12 +43,12 @@ namespace {
 /// One try to start a job that the station does not know.
 struct Attempt {
   std::optional<Result<Started>> over;  ///< empty: it is to be tried again
-  std::string hindrance = {};           ///< why
+  Error hindrance = {};                 ///< why
   bool was_sent = false;                ///< and the job may have begun
   bool has_failed_preparation = false;
 };
 
-Attempt later(std::string hindrance, bool was_sent = false) {
+Attempt later(Error hindrance, bool was_sent = false) {
   return {std::nullopt, std::move(hindrance), was_sent};
 }
 
@@ -57,20 +57,22 @@ Attempt judge(const stations::StartReply& reply, std::string remark) {
   if (reply.outcome == stations::StartOutcome::kStarted || is_remembered) {
     return {Result<Started>(Started{reply.status, std::move(remark)})};
   }
-  if (reply.outcome == stations::StartOutcome::kRefusedBusy) return later(reply.reason);
+  if (reply.outcome == stations::StartOutcome::kRefusedBusy)
+    return later({Errc::kLimit, reply.reason, stations::refusal_cause(reply.outcome)});
   const bool was_done = reply.outcome == stations::StartOutcome::kRefusedDuplicate;
   const Errc code = was_done ? Errc::kRefused : Errc::kInvalidArgument;
-  return {Result<Started>(make_error(code, reply.reason))};
+  return {Result<Started>(make_error(code, reply.reason, stations::refusal_cause(reply.outcome)))};
 }
 
 task::Task<Attempt> send_start(client::Process& process, stations::Equipment& station,
                                stations::Job job, std::string remark, MonotonicTime deadline) {
   // The questions may have taken their time.
-  if (!process.may_act()) co_return later("this site has no quorum");
-  if (process.scheduler().now() > deadline) co_return later("the start permit has expired");
+  if (!process.may_act()) co_return later({Errc::kNotServing, "this site has no quorum"});
+  if (process.scheduler().now() > deadline)
+    co_return later({Errc::kTimedOut, "the start permit has expired"});
   const Result<stations::StartReply> reply = co_await start(process.scheduler(), station, job);
   if (reply) co_return judge(*reply, std::move(remark));
-  co_return later(reply.error().text, reply.error().code == Errc::kOutcomeUnknown);
+  co_return later(reply.error(), reply.error().code == Errc::kOutcomeUnknown);
 }
 
 /// Prepares the job, but stops waiting as soon as the job is no longer wanted.
@@ -104,14 +106,14 @@ task::Task<Attempt> try_start(client::Process& process, stations::Equipment& sta
       refused.over = std::unexpected(looked.error());
       co_return refused;
     }
-    if (!looked) co_return later(looked.error().text);
+    if (!looked) co_return later(looked.error());
     held = std::move(*looked);
     job.recipe_version = held.version;
   }
   // The permit follows the preparation, so that a hold still takes effect during a long setup.
   const Result<void> prepared = co_await prepare(process.scheduler(), station, job, terms);
   if (!prepared) {
-    Attempt failed = later(prepared.error().text);
+    Attempt failed = later(prepared.error());
     failed.has_failed_preparation = true;
     const Errc code = prepared.error().code;
     if (code == Errc::kInvalidArgument || code == Errc::kRefused ||
@@ -122,7 +124,7 @@ task::Task<Attempt> try_start(client::Process& process, stations::Equipment& sta
   const MonotonicTime deadline = process.scheduler().now() + kPermitLifetime;
   if (terms->acquire_permit) {
     const Result<void> permit = co_await terms->acquire_permit(terms->memory_since_ns);
-    if (!permit) co_return later(permit.error().text);
+    if (!permit) co_return later(permit.error());
   }
   Attempt attempt = co_await send_start(process, station, job, held.remark, deadline);
   if (terms->return_permit && !attempt.over && !attempt.was_sent) co_await terms->return_permit();
@@ -157,8 +159,8 @@ task::Task<Result<stations::JobStatus>> look_up(task::Scheduler& scheduler,
   co_return unknown;
 }
 
-void tell(const Hindered& hindered, const std::string& why) {
-  if (hindered && !why.empty()) hindered(why);
+void tell(const Hindered& hindered, const Error& why) {
+  if (hindered && !why.text.empty()) hindered(why);
 }
 
 }  // namespace
@@ -238,7 +240,7 @@ task::Task<Result<Started>> ensure_started(client::Process& process, stations::E
         pause = std::exchange(prepare_delay, std::min(2 * prepare_delay, kMaxPrepareDelay));
       }
     } else {
-      tell(terms.hindered, known.error().text);
+      tell(terms.hindered, known.error());
     }
     co_await scheduler.sleep_for(pause);
   }
@@ -252,7 +254,7 @@ task::Task<std::optional<std::int64_t>> memory_since(client::Process& process,
     if (!goes_on()) co_return std::nullopt;
     const Result<stations::JobStatus> known = co_await query(process.scheduler(), station, key);
     if (known) co_return known->memory_since_ns;
-    tell(hindered, known.error().text);
+    tell(hindered, known.error());
     co_await process.scheduler().sleep_for(pause);
   }
   co_return 0;

@@ -34,7 +34,7 @@ inline Interest always_wanted() {
 }
 
 /// Hears at each try why the station does not do what it is asked. Never called from within a call.
-using Hindered = std::function<void(const std::string& why)>;
+using Hindered = std::function<void(const Error& why)>;
 
 struct Started {
   stations::JobStatus status;

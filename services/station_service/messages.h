@@ -91,9 +91,10 @@ struct ObstacleReport {
   /// Name of the tool that rejected a transfer's carriers. If set, it is used instead of `key`.
   std::string tool = {};
   std::string reason = {};  ///< Description of the obstacle, or empty if the obstacle has cleared.
+  std::string cause = {};   ///< Stable identifier of the obstacle. Releases up to 0.3 send none.
   static void fields(auto& io, auto& x) {
     io("order", x.order), io.unless_default("key", x.key), io.unless_default("tool", x.tool);
-    io.unless_default("reason", x.reason);
+    io.unless_default("reason", x.reason), io.unless_default("cause", x.cause);
   }
 };
 

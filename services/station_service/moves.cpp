@@ -32,7 +32,7 @@ task::Task<std::optional<client::Message>> Moves::reserve_path(Order order,
   while (!parts_.member.process().closed() &&
          parts_.permits.interest_in(order) == Interest::kWanted) {
     const Result<stations::JobStatus> known = co_await query(scheduler, *vehicle, order.key);
-    if (!known) parts_.reports.on_start_failed(order.key, known.error().text);
+    if (!known) parts_.reports.on_start_failed(order.key, known.error());
     if (known && known->state != stations::JobState::kUnknown) co_return std::nullopt;
     // A refusal would claim that the move never began. ensure_started() reports it as unknown.
     if (known && may_have_forgotten(*known, order, parts_.table)) co_return std::nullopt;

@@ -19,7 +19,7 @@ class ObstacleReports {
   /// Starts tracking an order that this member coordinates.
   void begin(const Order& order);
   /// Records a failed start attempt. Obstacles that last less than a second are not reported.
-  void on_start_failed(const std::string& key, const std::string& reason);
+  void on_start_failed(const std::string& key, const Error& error);
   /// Clears a job's obstacle when the job starts. No report is sent if the order's sender will
   /// receive a start notification.
   void started(const std::string& key);
@@ -33,16 +33,16 @@ class ObstacleReports {
     Order order;
     MonotonicTime since = kNever;  ///< Time of the first failed attempt.
     MonotonicTime reported_at{};
-    std::string reported;        ///< Last reported reason. Empty if there is no obstacle.
-    std::string station_reason;  ///< Obstacle that the station reported for this job.
+    std::string reported;             ///< Last reported reason. Empty if there is no obstacle.
+    stations::Obstacle from_station;  ///< Obstacle that the station reported for this job.
   };
-  void report(Waiting& waiting, const std::string& reason);
+  void report(Waiting& waiting, const stations::Obstacle& obstacle);
   MonotonicTime now() const { return member_.process().scheduler().now(); }
 
   ServiceMember& member_;
   std::map<std::string, Waiting> waiting_;  ///< Keyed by job key.
   /// Obstacles that block all jobs at a station, keyed by station name.
-  std::map<std::string, std::string> station_reasons_;
+  std::map<std::string, stations::Obstacle> station_obstacles_;
 };
 
 }  // namespace cohort::services::station_service

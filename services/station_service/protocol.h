@@ -67,7 +67,7 @@ inline constexpr std::uint8_t kReadEntry = 19;
 inline constexpr std::uint8_t kStartedEntry = 20;
 
 /// CBCAST from the coordinator of an order with watchers to that group, while the station does not
-/// begin with the job: {order, key, reason (absent: the obstacle is gone)}. For people. It is said
+/// begin with the job: {order, key, reason (absent: the obstacle is gone), cause}. It is said
 /// again every ten seconds, so that a new member of the group hears it too. With `tool`: that
 /// station does not take the carriers that the order, a move, brings to it.
 inline constexpr std::uint8_t kWaitsEntry = 22;

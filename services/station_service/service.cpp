@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "platform/base/instrument.h"
+#include "services/catalog/causes.h"
 #include "services/gate/seal.h"
 #include "services/news/api.h"
 #include "services/station_service/api.h"
@@ -316,7 +317,7 @@ client::Message StationService::not_asked(const Order& order) const {
 }
 
 Hindered StationService::hindrances_of(const Order& order) {
-  return [this, key = order.key](const std::string& why) { reports_.on_start_failed(key, why); };
+  return [this, key = order.key](const Error& why) { reports_.on_start_failed(key, why); };
 }
 
 task::Task<void> StationService::announce_memory(Order order, std::int64_t memory_since_ns) {
@@ -398,7 +399,7 @@ task::Task<void> StationService::wait_for_room(Order order) {
       fmt::format("service '{}' is at its limit of {} running jobs; this job starts when one ends",
                   options_.member.service, OrderTable::max_running(order));
   while (!member_.process().closed() && !table_.has_room_for(order)) {
-    reports_.on_start_failed(order.key, reason);
+    reports_.on_start_failed(order.key, {Errc::kLimit, reason});
     co_await member_.process().scheduler().sleep_for(kRoomPollInterval);
   }
 }
@@ -445,8 +446,9 @@ task::Task<void> StationService::tell_stocker(Order order) {
   terms.interest = [this, key = order.key] {
     return permits_.bypasses_stocker(key) ? Interest::kGivenUp : Interest::kWanted;
   };
-  terms.hindered = [this, key = order.key](const std::string& why) {
-    reports_.on_start_failed(key, kStockerObstacle + why);
+  terms.hindered = [this, key = order.key](const Error& why) {
+    reports_.on_start_failed(
+        key, {why.code, "stocker: " + why.text, std::string(catalog::cause::kStockerBlocked)});
   };
   const Result<Started> told =
       co_await ensure_started(member_.process(), *stocker->second, job, std::move(terms));

@@ -10,6 +10,7 @@
 #include "platform/base/instrument.h"
 #include "stations/host/job_messages.h"
 #include "stations/host/refusal.h"
+#include "stations/secs/tool_causes.h"
 
 namespace cohort::stations {
 
@@ -121,7 +122,8 @@ void CarrierWatch::send_announcement(const LotCarrier& carrier, bool is_incoming
             [id = carrier.id, done](const ConversationResult& result) {
               using enum ConversationResult::Status;
               if (result.is_done() || result.status == kUnsupported) return done({});
-              if (result.status == kNoReply) return done(make_error(Errc::kClosed, result.error));
+              if (result.status == kNoReply)
+                return done(make_error(Errc::kClosed, result.error, result.cause));
               done(make_error(Errc::kInvalidArgument,
                               fmt::format("the tool rejected carrier {} ({})", id, result.error)));
             });
@@ -164,7 +166,7 @@ void CarrierWatch::check_next(const std::vector<LotCarrier>& carriers, std::size
                              snapshot->slot_map != expected.accepted_slot_map;
     if (needs_check && !COHORT_MUTANT("verified_slot_map_unchecked") &&
         !check_slot_map(expected, *snapshot))
-      return done(make_error(Errc::kLimit, expected.obstacle));
+      return done(make_error(Errc::kLimit, expected.obstacle, tool_cause::kCarrierBlocked));
     if (expected.has_verified_mismatch()) set_obstacle(expected, {});
     check_next(carriers, index + 1, done);
   });
@@ -248,7 +250,8 @@ void CarrierWatch::set_obstacle(Expected& expected, const std::string& text) {
 
 Obstacle CarrierWatch::obstacle_of(const std::string& key) const {
   for (const auto& [id, expected] : expected_) {
-    if (expected.job.key == key && !expected.obstacle.empty()) return {key, expected.obstacle, id};
+    if (expected.job.key == key && !expected.obstacle.empty())
+      return {key, expected.obstacle, id, tool_cause::kCarrierBlocked};
   }
   return {key, {}};
 }
@@ -267,7 +270,7 @@ void CarrierWatch::decide(const std::string& carrier, bool is_accepted,
     }
     send_decision(carrier, is_accepted, [this, done](const ConversationResult& result) {
       if (result.status == ConversationResult::Status::kNoReply) {
-        return done(make_error(Errc::kClosed, result.error));
+        return done(make_error(Errc::kClosed, result.error, result.cause));
       }
       poll();
       if (result.is_done()) return done({});

@@ -7,6 +7,7 @@
 
 #include "platform/base/rng.h"
 #include "stations/notation/item_path.h"
+#include "stations/secs/tool_causes.h"
 
 namespace cohort::stations {
 
@@ -43,6 +44,15 @@ TakenValue take_value(const Item* root, const std::string& path, const JobScope&
 bool is_query(const Message& message) {
   return (message.stream == 1 && message.function <= 11) ||
          (message.stream == 14 && message.function == 1);
+}
+
+/// Returns the cause for a failure that no error from the link describes.
+const char* default_cause(ConversationResult::Status status) {
+  using enum ConversationResult::Status;
+  if (status == kBusy) return tool_cause::kBusy;
+  if (status == kDuplicate) return tool_cause::kDuplicateJob;
+  if (status == kMalformed) return tool_cause::kMalformedReply;
+  return status == kNoReply ? tool_cause::kLinkLost : tool_cause::kRequestRejected;
 }
 
 }  // namespace
@@ -178,7 +188,7 @@ class Conversations::Run : public std::enable_shared_from_this<Run> {
   void send() {
     if (is_interrupted()) return fail(Status::kNoReply, link_error_.value_or("cancelled"));
     const Result<Message> message = build_request();
-    if (!message) return fail(Status::kRefused, message.error().text);
+    if (!message) return fail(Status::kRefused, message.error().text, cause_of(message.error()));
     phase_ = Phase::kAwaitingReply;
     is_query_ = is_query(*message);
     owner_.ask_(*message, [weak = weak_from_this(),
@@ -196,11 +206,12 @@ class Conversations::Run : public std::enable_shared_from_this<Run> {
   }
 
   void on_error(const Error& error) {
-    if (error.code == Errc::kRefused) return fail_step(Status::kUnsupported, error.text);
+    if (error.code == Errc::kRefused)
+      return fail_step(Status::kUnsupported, error.text, error.cause);
     if (error.code != Errc::kClosed && error.code != Errc::kLimit) note_possible_effect();
     result_.has_unanswered_request = true;
-    if (error.code == Errc::kTimedOut) return fail_step(Status::kNoReply, error.text);
-    fail(Status::kNoReply, error.text);
+    if (error.code == Errc::kTimedOut) return fail_step(Status::kNoReply, error.text, error.cause);
+    fail(Status::kNoReply, error.text, error.cause);
   }
 
   void on_reply(const Message& reply, std::uint64_t first_event) {
@@ -294,7 +305,7 @@ class Conversations::Run : public std::enable_shared_from_this<Run> {
       return resume();
     }
     if (waited >= kDelayReportTime && request_.on_delay) {
-      request_.on_delay(fmt::format("{}; {}", wait_cause_, describe()));
+      request_.on_delay(fmt::format("{}; {}", wait_cause_, describe_with_advice()));
     }
     if (phase_ == Phase::kPausing) return send();
     timer_.set_in(kStepRetryInterval);
@@ -310,18 +321,23 @@ class Conversations::Run : public std::enable_shared_from_this<Run> {
     return fmt::format("{}, for {} {}", text, step().for_each, unit.value_or(""));
   }
 
+  std::string describe_with_advice() const {
+    return owner_.advise_step_ ? describe() + owner_.advise_step_(step().name) : describe();
+  }
+
   /// Ends the conversation, unless the step is optional.
-  void fail_step(Status status, const std::string& cause) {
-    if (!step().is_optional) return fail(status, cause);
+  void fail_step(Status status, const std::string& text, const std::string& cause = {}) {
+    if (!step().is_optional) return fail(status, text, cause);
     timer_.cancel();
     for (const auto& [name, field] : step().take) result_.taken[name] = {};
     result_.taken["accepted"] = {Item::boolean(false)};
     phase_ = Phase::kReady;
   }
 
-  void fail(Status status, const std::string& cause) {
+  void fail(Status status, const std::string& text, const std::string& cause = {}) {
     result_.status = status;
-    result_.error = fmt::format("{}; {}", cause, describe());
+    result_.error = fmt::format("{}; {}", text, describe_with_advice());
+    result_.cause = cause.empty() ? default_cause(status) : cause;
     finish();
   }
 
@@ -357,8 +373,12 @@ class Conversations::Run : public std::enable_shared_from_this<Run> {
   std::string wait_cause_;
 };
 
-Conversations::Conversations(hsms::Io& io, AskEquipment ask, BeforeStep before_step)
-    : io_(io), ask_(std::move(ask)), before_step_(std::move(before_step)) {}
+Conversations::Conversations(hsms::Io& io, AskEquipment ask, BeforeStep before_step,
+                             AdviseStep advise_step)
+    : io_(io),
+      ask_(std::move(ask)),
+      before_step_(std::move(before_step)),
+      advise_step_(std::move(advise_step)) {}
 
 Conversations::~Conversations() = default;
 

@@ -28,6 +28,7 @@ struct ConversationResult {
   };
   Status status = Status::kDone;
   std::string error;  ///< The cause of the failure, followed by the step and its profile line.
+  std::string cause;  ///< See tool_causes.h.
   bool may_have_changed_tool = false;
   /// True unless the marked step was certainly not executed.
   bool may_have_started = false;
@@ -60,9 +61,11 @@ class Conversations {
   using Done = std::function<void(ConversationResult)>;
   /// Called before each step with its description.
   using BeforeStep = std::function<void(const std::string& text)>;
+  /// See ClientOptions::advise_step.
+  using AdviseStep = std::function<std::string(std::string_view step)>;
 
-  /// Requires: `io` outlives this object. `before_step` may be empty.
-  Conversations(hsms::Io& io, AskEquipment ask, BeforeStep before_step);
+  /// Requires: `io` outlives this object. `before_step` and `advise_step` may be empty.
+  Conversations(hsms::Io& io, AskEquipment ask, BeforeStep before_step, AdviseStep advise_step);
   ~Conversations();
 
   /// Starts a conversation. Calls `done` once, immediately if no step sends or waits.
@@ -84,6 +87,7 @@ class Conversations {
   hsms::Io& io_;
   AskEquipment ask_;
   BeforeStep before_step_;
+  AdviseStep advise_step_;
   std::list<std::shared_ptr<Run>> running_;
   std::deque<RecentEvent> events_;  ///< Events that no step has consumed, oldest first.
   std::uint64_t event_count_ = 0;

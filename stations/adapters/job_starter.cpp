@@ -7,6 +7,7 @@
 
 #include "platform/base/instrument.h"
 #include "stations/config/standard_steps.h"
+#include "stations/secs/tool_causes.h"
 
 namespace cohort::stations {
 namespace {
@@ -85,7 +86,8 @@ void JobStarter::begin(const Handle& preparation, Prepared done) {
                                  ? other->is_running || is_undoing_
                                  : is_exclusive && (other->is_running || is_valid(*other));
     if (is_blocking)
-      return done(make_error(Errc::kLimit, "the tool is being set up for job " + key));
+      return done(
+          make_error(Errc::kLimit, "the tool is being set up for job " + key, tool_cause::kBusy));
   }
   if (is_valid(*preparation)) return done({});
   preparation->is_running = true;
@@ -97,8 +99,10 @@ void JobStarter::begin(const Handle& preparation, Prepared done) {
       if (half_made_ || !parts_.link.is_up()) {
         return end_preparation(
             preparation,
-            make_error(Errc::kClosed, parts_.link.is_up() ? "the tool did not answer steps.undo"
-                                                          : "the link to the tool broke"));
+            parts_.link.is_up()
+                ? make_error(Errc::kClosed, "the tool did not answer steps.undo",
+                             tool_cause::kReplyTimeout)
+                : make_error(Errc::kClosed, "the link to the tool broke", tool_cause::kLinkLost));
       }
       check_other_jobs(preparation);
     });
@@ -129,11 +133,12 @@ void JobStarter::check_other_jobs(const Handle& preparation) {
     if (!reply) return end_preparation(preparation, std::unexpected(reply.error()));
     const auto other = find_conflicting_job(*reply, preparation->job);
     if (!other) return check_carriers(preparation);
-    end_preparation(
-        preparation,
-        make_error(Errc::kRefused, fmt::format("the tool already has job {} for the same wafers; "
-                                               "cancel it at the tool, or let it finish",
-                                               *other)));
+    end_preparation(preparation,
+                    make_error(Errc::kRefused,
+                               fmt::format("the tool already has job {} for the same wafers; "
+                                           "cancel it at the tool, or let it finish",
+                                           *other),
+                               tool_cause::kDuplicateJob));
   });
 }
 
@@ -152,7 +157,8 @@ void JobStarter::announce(const Handle& preparation, std::size_t index) {
   if (!is_needed || index == carriers.size()) return read_baseline(preparation);
   parts_.carriers.ensure_announced(carriers[index], [=, this](const Result<void>& announced) {
     if (!announced && announced.error().code != Errc::kInvalidArgument) {
-      return end_preparation(preparation, make_error(Errc::kClosed, announced.error().text));
+      return end_preparation(
+          preparation, make_error(Errc::kClosed, announced.error().text, announced.error().cause));
     }
     // The tool may already have the carrier. If not, it will reject the job too.
     if (!announced) preparation->carrier_error = announced.error().text;
@@ -193,10 +199,11 @@ void JobStarter::run_steps(const Handle& preparation) {
     if (result.is_done()) return end_preparation(preparation, {});
     const bool is_final =
         result.status == StepStatus::kRefused || result.status == StepStatus::kDuplicate;
-    Result<void> error = make_error(Errc::kClosed, result.error);
+    Result<void> error = make_error(Errc::kClosed, result.error, result.cause);
     if (is_final || result.status == StepStatus::kBusy) {
-      error = make_error(is_final ? Errc::kInvalidArgument : Errc::kLimit,
-                         rejection_text(job, result.error, preparation->carrier_error));
+      error =
+          make_error(is_final ? Errc::kInvalidArgument : Errc::kLimit,
+                     rejection_text(job, result.error, preparation->carrier_error), result.cause);
     }
     if (result.status == StepStatus::kMalformed)
       parts_.on_malformed("malformed reply: " + result.error);
@@ -282,10 +289,11 @@ void JobStarter::on_sent(const Job& job, const ConversationResult& result, const
         fmt::format("{} when starting job {}: {}", is_malformed ? "malformed reply" : "error",
                     job.key, result.error);
     if (result.status != StepStatus::kNoReply) parts_.on_malformed(text);
-    return done(make_error(Errc::kOutcomeUnknown, text));
+    return done(make_error(Errc::kOutcomeUnknown, text, result.cause));
   }
   parts_.jobs.started(job.key, [done](Result<JobStatus> status) {
-    if (!status) return done(make_error(Errc::kOutcomeUnknown, status.error().text));
+    if (!status)
+      return done(make_error(Errc::kOutcomeUnknown, status.error().text, status.error().cause));
     done(StartReply{StartOutcome::kStarted, {}, std::move(*status)});
   });
 }
@@ -298,7 +306,7 @@ void JobStarter::on_rejected(const Handle& preparation, const ConversationResult
   if (!is_busy || !has_steps_before_mark(*parts_.link.profile())) preparation->valid_until.reset();
   if (preparation->is_abandoned) abandon(job.key);
   if (result.status == StepStatus::kNoReply || result.status == StepStatus::kUnsupported) {
-    return done(make_error(Errc::kClosed, result.error));
+    return done(make_error(Errc::kClosed, result.error, result.cause));
   }
   const StartOutcome outcome = is_busy ? StartOutcome::kRefusedBusy
                                : result.status == StepStatus::kDuplicate
@@ -312,7 +320,8 @@ void JobStarter::on_rejected(const Handle& preparation, const ConversationResult
   }
   // The tool may have rejected the job because it already has it.
   parts_.jobs.read_status(job.key, [this, job, reply, done](Result<JobSnapshot> snapshot) mutable {
-    if (!snapshot) return done(make_error(Errc::kOutcomeUnknown, snapshot.error().text));
+    if (!snapshot)
+      return done(make_error(Errc::kOutcomeUnknown, snapshot.error().text, snapshot.error().cause));
     reply.status = std::move(snapshot->status);
     if (reply.status.state != JobState::kUnknown) {
       preparations_.erase(job.key);

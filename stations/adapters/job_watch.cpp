@@ -155,7 +155,8 @@ void JobWatch::inspect(const std::string& key, const OnSnapshot& done) {
     auto then = [this, done, snapshot = *snapshot,
                  run_changes = ledger_.run_changes()](const ConversationResult& result) mutable {
       if (result.status == ConversationResult::Status::kNoReply) {
-        return done(make_error(link_.is_up() ? Errc::kTimedOut : Errc::kClosed, result.error));
+        return done(make_error(link_.is_up() ? Errc::kTimedOut : Errc::kClosed, result.error,
+                               result.cause));
       }
       if (!result.is_done())
         handlers_.on_malformed("cannot determine a job's state (" + result.error + ")");
@@ -187,7 +188,8 @@ void JobWatch::answer(PendingQuery pending, const Result<JobSnapshot>& snapshot)
     return deferred_.push_back(std::move(pending));
   if (must_defer) return pending.done(make_error(Errc::kLimit, "too many pending job queries"));
   if (snapshot) return pending.done(snapshot->status);
-  pending.done(make_error(code_for_query(snapshot.error().code), snapshot.error().text));
+  pending.done(make_error(code_for_query(snapshot.error().code), snapshot.error().text,
+                          snapshot.error().cause));
 }
 
 // ---- waiting for completion

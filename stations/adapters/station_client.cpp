@@ -17,6 +17,7 @@
 #include "stations/gem/host_answer.h"
 #include "stations/host/event_count.h"
 #include "stations/host/transfers.h"
+#include "stations/secs/tool_causes.h"
 #include "stations/station_words.h"
 #include "stations/transfer_ids.h"
 
@@ -91,7 +92,7 @@ struct StationClient::State : std::enable_shared_from_this<State> {
   JobWatch::Handlers job_handlers();
   CarrierWatch::Handlers carrier_handlers();
   void on_up();
-  void on_down(const std::string& why);
+  void on_down(const Error& why);
   void on_told(const Message& message, gem::Acknowledge acknowledge);
   /// False: the tool has sent it before.
   bool count(const Message& message);
@@ -111,7 +112,7 @@ struct StationClient::State : std::enable_shared_from_this<State> {
   void tell_obstacle(const std::string& key);
   void tell_strange(const std::string& text) const;
   /// What all jobs of the station wait for; empty: they do not.
-  void set_obstacle(const std::string& text);
+  void set_obstacle(const std::string& text, const std::string& cause = {});
 
   // ---- calls
   /// For recipes: a question that can be asked again.
@@ -161,7 +162,7 @@ struct StationClient::State : std::enable_shared_from_this<State> {
 ToolLink::Handlers StationClient::State::link_handlers() {
   ToolLink::Handlers handlers;
   handlers.on_up = [this] { on_up(); };
-  handlers.on_down = [this](const std::string& why) { on_down(why); };
+  handlers.on_down = [this](const Error& why) { on_down(why); };
   handlers.on_idle = [this] {
     recipes.link_down();
     listener.link_down();
@@ -222,12 +223,12 @@ void StationClient::State::on_up() {
   unloads.may_have_missed();
 }
 
-void StationClient::State::on_down(const std::string& why) {
+void StationClient::State::on_down(const Error& why) {
   recipes.link_down();
   jobs.link_down();
   listener.link_down();
-  set_obstacle(why);
-  tell_link(false, why);
+  set_obstacle(why.text, cause_of(why));
+  tell_link(false, why.text);
 }
 
 void StationClient::State::tell_link(bool up, const std::string& why) {
@@ -239,15 +240,17 @@ void StationClient::State::tell_link(bool up, const std::string& why) {
                                options.port, why));
 }
 
-void StationClient::State::set_obstacle(const std::string& text) {
-  if (std::exchange(obstacle, text) != text && heard.on_obstacle) heard.on_obstacle({{}, text});
+void StationClient::State::set_obstacle(const std::string& text, const std::string& cause) {
+  if (std::exchange(obstacle, text) != text && heard.on_obstacle)
+    heard.on_obstacle({{}, text, {}, cause});
 }
 
 /// A carrier that waits for a decision is the reason for a job that does not begin.
 void StationClient::State::tell_obstacle(const std::string& key) {
   Obstacle now = carriers.obstacle_of(key);
-  if (now.text.empty()) now.text = jobs.obstacle_of(key);
-  if (now.text.empty()) now.text = unloads.obstacle_of(key);
+  if (now.text.empty()) now = {key, jobs.obstacle_of(key), {}, tool_cause::kJobBlocked};
+  if (now.text.empty()) now = {key, unloads.obstacle_of(key), {}, tool_cause::kUnloadLate};
+  if (now.text.empty()) now.cause.clear();
   if (heard.on_obstacle) heard.on_obstacle(now);
 }
 
@@ -307,10 +310,11 @@ void StationClient::State::on_event(const ToolEvent& event) {
   if (event.means == Meaning::kRecipeChanged) recipes.forget();
   if (event.means == Meaning::kOffline) {
     ledger.on_gap();  // An off-line tool sends no events.
-    set_obstacle("the tool is off-line");
+    set_obstacle("the tool is off-line", tool_cause::kOffline);
   }
   if (event.means == Meaning::kLocal) {
-    set_obstacle("the tool is in local control; switch it to remote to run jobs");
+    set_obstacle("the tool is in local control; switch it to remote to run jobs",
+                 tool_cause::kLocalControl);
   }
   if (event.means == Meaning::kRemote) set_obstacle({});
   carriers.on_event(event);
@@ -322,7 +326,7 @@ AskEquipment StationClient::State::asker() {
   return [this](const Message& message, std::function<void(const Reply&)> done) {
     link.ask(message, [done = std::move(done)](const Reply& reply) {
       if (reply || reply.error().code == Errc::kRefused) return done(reply);
-      done(make_error(for_query(reply.error().code), reply.error().text));
+      done(make_error(for_query(reply.error().code), reply.error().text, reply.error().cause));
     });
   };
 }
@@ -342,7 +346,9 @@ void StationClient::State::start_transfer(const Job& job, const Started& done) {
   link.ask(transfer_command(job, link.profile()->transfers), [this, key = job.key,
                                                               done](const Reply& reply) {
     const auto outcome = reply && reply->item ? transfer_outcome(*reply->item) : std::nullopt;
-    if (!reply) return done(make_error(for_start(reply.error().code), reply.error().text));
+    if (!reply)
+      return done(
+          make_error(for_start(reply.error().code), reply.error().text, reply.error().cause));
     if (!outcome) {
       const std::string text =
           "malformed reply to a transfer command: " + gem::quote_message(*reply);
@@ -466,7 +472,9 @@ bool StationClient::read_records(std::function<void(Result<StationRecords>)> don
     if (!is_cohort_station(*link->profile())) return done(unsupported);
     const Message question{1, 3, true, Item::list({Item::identifier(kRecordsVariable)})};
     link->ask(question, [link, done, unsupported](const Reply& reply) {
-      if (!reply) return done(make_error(for_query(reply.error().code), reply.error().text));
+      if (!reply)
+        return done(
+            make_error(for_query(reply.error().code), reply.error().text, reply.error().cause));
       const Item* const value = reply->item ? reply->item->at(0) : nullptr;
       auto records = value == nullptr ? std::nullopt : parse_records(*value);
       if (!records) return done(unsupported);
@@ -539,7 +547,9 @@ void StationClient::decide(const std::string& carrier, bool is_accepted,
 void StationClient::locate(std::function<void(Result<std::string>)> done) {
   const Message question{1, 3, true, Item::list({Item::identifier(kPosition)})};
   state_->link.ask(question, [done = std::move(done)](const Reply& reply) {
-    if (!reply) return done(make_error(for_query(reply.error().code), reply.error().text));
+    if (!reply)
+      return done(
+          make_error(for_query(reply.error().code), reply.error().text, reply.error().cause));
     const Item* const first = reply->item ? reply->item->at(0) : nullptr;
     const auto area = first == nullptr ? std::nullopt : first->text();
     if (!area) return done(make_error(Errc::kMalformed, "the vehicle did not report its position"));
@@ -554,7 +564,9 @@ void StationClient::withdraw(const std::string& key, std::function<void(Result<v
                   Item::list({Item::list({Item::ascii(kJobParameter), Item::ascii(key)})})})};
   const Message command = state_->options.is_controller ? cancel_command(key) : to_vehicle;
   state_->link.ask(command, [done = std::move(done)](const Reply& reply) {
-    if (!reply) return done(make_error(for_query(reply.error().code), reply.error().text));
+    if (!reply)
+      return done(
+          make_error(for_query(reply.error().code), reply.error().text, reply.error().cause));
     done({});
   });
 }

@@ -38,6 +38,10 @@ struct ClientOptions {
   std::function<void(const std::string& text)> before_step = nullptr;
   /// Called when a conversation other than `connect` begins, and when it ends. May be empty.
   std::function<void(bool has_begun)> on_conversation = nullptr;
+  /// Returns advice to append to a message about the named step's failure or delay. May be empty.
+  std::function<std::string(std::string_view step)> advise_step = nullptr;
+  /// Returns the position to append where a message names a profile key. May be empty.
+  std::function<std::string(std::string_view key)> locate_key = nullptr;
 };
 
 /// Single-threaded, on the runtime's loop. Dropping it ends it without any further callback.

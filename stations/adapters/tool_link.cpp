@@ -11,6 +11,7 @@
 #include "stations/gem/named_values.h"
 #include "stations/host/refusal.h"
 #include "stations/model/limits.h"
+#include "stations/secs/tool_causes.h"
 
 namespace cohort::stations {
 
@@ -32,7 +33,11 @@ constexpr Duration kLingerTimeout = seconds(60);
 /// Link test interval and T6 of a lingering link. Its station may share a process with hundreds of
 /// others, whose links would all break in one slow moment.
 constexpr Duration kLingerTestInterval = seconds(10);
-constexpr const char* kOwnedElsewhere = "another member of the service owns the station's link";
+
+Error owned_elsewhere() {
+  return {Errc::kClosed, "another member of the service owns the station's link",
+          tool_cause::kLinkInUse};
+}
 
 hsms::Timers timers_of(const LinkRules& rules, bool lingers) {
   hsms::Timers timers;
@@ -77,7 +82,8 @@ ToolLink::ToolLink(std::shared_ptr<hsms::Io> io, ClientOptions options, Handlers
       timer_(*io_, [this] { on_timer(); }),
       retry_timer_(*io_, [this] { retry(); }),
       ack_timer_(*io_, [this] { acknowledge_early(); }),
-      conversations_(*io_, std::bind_front(&ToolLink::send, this), options_.before_step),
+      conversations_(*io_, std::bind_front(&ToolLink::send, this), options_.before_step,
+                     options_.advise_step),
       profile_(options_.profile) {}
 
 ToolLink::~ToolLink() = default;
@@ -122,13 +128,13 @@ void ToolLink::set_linger(bool lingers) {
 void ToolLink::keep(bool is_owner) {
   if (std::exchange(is_owner_, is_owner) == false) is_taking_over_ = is_owner;
   if (is_owner) return connect_if_needed();
-  if (is_owned_elsewhere()) drop(kOwnedElsewhere);
+  if (is_owned_elsewhere()) drop(owned_elsewhere());
 }
 
 void ToolLink::set_address(const std::string& address, std::uint16_t port) {
   options_.address = address;
   options_.port = port;
-  drop("the station's address has changed");
+  drop({Errc::kClosed, "the station's address has changed", tool_cause::kLinkLost});
   connect_if_needed();
 }
 
@@ -161,9 +167,7 @@ void ToolLink::open() {
     link_options.address = options_.address.find(':') == std::string::npos ? "0.0.0.0" : "::";
   }
   gem::HostHandlers handlers;
-  handlers.on_ready = [this](bool is_ready, const std::string& reason) {
-    on_ready(is_ready, reason);
-  };
+  handlers.on_ready = [this](bool is_ready, const Error& reason) { on_ready(is_ready, reason); };
   handlers.on_told = [this](const Message& message) { on_message(message, nullptr); };
   handlers.on_news = [this](const Message& message, gem::Acknowledge acknowledge) {
     on_message(message, std::move(acknowledge));
@@ -173,29 +177,33 @@ void ToolLink::open() {
   handlers.on_traffic = options_.on_traffic;
   auto opened = gem::HostLink::open(io_, std::move(link_options), std::move(handlers), is_passive,
                                     profile_ ? greeting_of(*profile_) : std::nullopt);
-  if (!opened) return mark_down(opened.error().text);
+  if (!opened) return mark_down(opened.error());
   retry_timer_.cancel();
   link_ = std::move(*opened);
 }
 
 /// Closes the link. Unanswered requests fail with an unknown outcome.
-void ToolLink::drop(const std::string& reason) {
+void ToolLink::drop(const Error& reason) {
   const bool was_up = std::exchange(stage_, Stage::kDown) == Stage::kUp;
   retry_timer_.cancel();
   link_.reset();
-  conversations_.link_down(reason);
+  conversations_.link_down(reason.text);
   const auto in_flight = std::exchange(in_flight_, {});
   const auto waiting = std::exchange(waiting_, {});
   io_->post([alive = is_alive_, in_flight, waiting, reason] {
     for (const auto& [id, done] : in_flight) {
-      if (*alive) done(make_error(Errc::kOutcomeUnknown, reason));
+      if (*alive) done(make_error(Errc::kOutcomeUnknown, reason.text, reason.cause));
     }
     for (const PendingCall& each : waiting) {
-      if (*alive) each.then(make_error(Errc::kClosed, reason));
+      if (*alive) each.then(make_error(Errc::kClosed, reason.text, reason.cause));
     }
   });
   if (was_up) handlers_.on_down(reason);
   set_timer();
+}
+
+std::string ToolLink::locate_key(std::string_view key) const {
+  return options_.locate_key ? options_.locate_key(key) : std::string();
 }
 
 // ---- identification
@@ -204,7 +212,7 @@ const gem::Identity* ToolLink::identity() const {
   return link_ && link_->is_ready() ? &link_->identity() : nullptr;
 }
 
-void ToolLink::on_ready(bool is_ready, const std::string& reason) {
+void ToolLink::on_ready(bool is_ready, const Error& reason) {
   if (!is_ready) return mark_down(reason);
   retry_timer_.cancel();
   identify();
@@ -257,14 +265,16 @@ void ToolLink::on_model() {
     profile_ = default_profile_for(identity.model, identity.software);
   } else if (!profile_->identity.model.empty() && !identity.model.empty() &&
              profile_->identity.model != identity.model) {
-    return mark_down(fmt::format("wrong tool at this address: found model {}, expected {}",
-                                 identity.model, profile_->identity.model));
+    return mark_down({Errc::kRefused,
+                      fmt::format("wrong tool at this address: found model {}, expected {}",
+                                  identity.model, profile_->identity.model),
+                      tool_cause::kWrongTool});
   }
   go_online();
 }
 
 void ToolLink::go_online() {
-  if (is_owned_elsewhere()) return drop(kOwnedElsewhere);
+  if (is_owned_elsewhere()) return drop(owned_elsewhere());
   link_->set_timers(timers_of(profile_->link, lingers_));
   if (!profile_->requests_online) return run_connect_steps();
   link_->ask({1, 17, true}, [this, alive = is_alive_](const Reply& reply) {
@@ -277,7 +287,9 @@ void ToolLink::on_online(const Reply& reply) {
   const auto refusal = reply ? parse_refusal(*reply) : std::nullopt;
   if (!refusal) return run_connect_steps();
   mark_down(
-      fmt::format("the tool is off-line ({}); switch it on-line at its panel", refusal->text));
+      {Errc::kRefused,
+       fmt::format("the tool is off-line ({}); switch it on-line at its panel", refusal->text),
+       tool_cause::kOffline});
 }
 
 void ToolLink::run_connect_steps() {
@@ -286,7 +298,8 @@ void ToolLink::run_connect_steps() {
   conversations_.run(*profile_, std::move(request), [this](const ConversationResult& result) {
     if (stage_ != Stage::kIdentifying) return;
     if (result.is_done()) return query_name();
-    mark_down(fmt::format("cannot set up the connection ({})", result.error));
+    mark_down({Errc::kRefused, fmt::format("cannot set up the connection ({})", result.error),
+               tool_cause::kConnectStepFailed});
   });
 }
 
@@ -299,7 +312,12 @@ void ToolLink::query_name() {
 
 void ToolLink::on_name(const Reply& reply) {
   auto memory = parse_identity_reply(*profile_, options_.station, reply);
-  if (!memory) return mark_down(memory.error().text);
+  if (!memory) {
+    Error& error = memory.error();
+    const bool lacks_name = reply && error.code == Errc::kMalformed;
+    if (lacks_name) error.text += locate_key("identity.name_variable");
+    return mark_down(error);
+  }
   memory_ = *memory;
   mark_up();
 }
@@ -307,7 +325,7 @@ void ToolLink::on_name(const Reply& reply) {
 void ToolLink::mark_up() {
   stage_ = Stage::kUp;
   is_taking_over_ = false;
-  down_reason_.clear();
+  down_reason_.reset();
   idle_since_ = io_->now();
   const auto alive = is_alive_;  // A callback may destroy this object.
   handlers_.on_up();
@@ -323,7 +341,7 @@ void ToolLink::mark_up() {
   set_timer();
 }
 
-void ToolLink::mark_down(const std::string& reason) {
+void ToolLink::mark_down(const Error& reason) {
   stage_ = Stage::kDown;
   if (link_ && link_->is_ready()) acknowledge_early();
   early_.clear();
@@ -332,7 +350,7 @@ void ToolLink::mark_down(const std::string& reason) {
   const bool is_early = std::exchange(is_taking_over_, false) && link_ && !link_->is_ready() &&
                         profile_ && !profile_->link.tool_connects;
   if (!link_ || is_early) retry_timer_.set_in(kBackgroundRetryInterval);
-  conversations_.link_down(reason);
+  conversations_.link_down(reason.text);
   down_reason_ = reason;
   set_timer();
   handlers_.on_down(reason);
@@ -344,7 +362,7 @@ void ToolLink::when_up(std::function<void(Result<void>)> then) {
   const bool is_full = waiting_.size() + in_flight_.size() >= limits::kOutstandingCallsPerClient;
   if (is_up() && !is_full) return then({});
   if (is_full || is_owned_elsewhere()) {
-    Result<void> now = make_error(Errc::kClosed, kOwnedElsewhere);
+    Result<void> now = std::unexpected(owned_elsewhere());
     if (is_full) {
       now = make_error(Errc::kLimit, "too many pending requests to this station");
     }
@@ -379,6 +397,7 @@ void ToolLink::run(ConversationRequest request, Conversations::Done done) {
   ConversationResult result;
   result.status = ConversationResult::Status::kNoReply;
   result.error = "no link: nothing was sent";
+  result.cause = tool_cause::kLinkLost;
   done(std::move(result));
 }
 
@@ -395,7 +414,8 @@ void ToolLink::send(const Message& message, std::function<void(const Reply&)> do
       if (!*alive) return;
       const auto finished = in_flight_.extract(id);
       if (!finished.empty())
-        finished.mapped()(make_error(Errc::kClosed, "no link: nothing was sent"));
+        finished.mapped()(
+            make_error(Errc::kClosed, "no link: nothing was sent", tool_cause::kLinkLost));
     });
   }
   link_->ask(message, [this, alive = is_alive_, id](const Reply& reply) {
@@ -429,11 +449,13 @@ void ToolLink::on_timer() {
     if (is_late) late.push_back(std::move(each));
     return is_late;
   });
-  const std::string reason = down_reason_.empty() ? "no answer yet" : down_reason_;
+  const Error reason =
+      down_reason_.value_or(Error{Errc::kClosed, "no answer yet", tool_cause::kUnreachable});
   const auto alive = is_alive_;  // A callback may destroy this object.
   for (const PendingCall& each : late) {
     each.then(make_error(Errc::kClosed,
-                         "the station cannot be reached; nothing was sent (" + reason + ")"));
+                         "the station cannot be reached; nothing was sent (" + reason.text + ")",
+                         reason.cause));
     if (!*alive) return;
   }
   if (may_idle() && now >= idle_deadline()) {

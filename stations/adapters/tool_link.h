@@ -34,7 +34,7 @@ class ToolLink {
     /// Called when the tool has been identified and accepts requests.
     std::function<void()> on_up;
     /// Called when the link is lost, and after each failed connection attempt.
-    std::function<void(const std::string& reason)> on_down;
+    std::function<void(const Error& reason)> on_down;
     /// Called when the link has been closed because it was idle.
     std::function<void()> on_idle;
     /// Delivers an unsolicited message. Messages received during identification are delivered after
@@ -85,6 +85,8 @@ class ToolLink {
   /// Returns the tool's model and software revision, or null unless communication is established.
   const gem::Identity* identity() const;
   const ToolMemory& memory() const { return memory_; }
+  /// Returns the result of ClientOptions::locate_key, or an empty text if that is not set.
+  std::string locate_key(std::string_view key) const;
 
  private:
   enum class Stage : std::uint8_t { kDown, kIdentifying, kUp };
@@ -102,8 +104,8 @@ class ToolLink {
   bool may_idle() const;
   MonotonicTime idle_deadline() const;
   void open();
-  void drop(const std::string& reason);
-  void on_ready(bool is_ready, const std::string& reason);
+  void drop(const Error& reason);
+  void on_ready(bool is_ready, const Error& reason);
   void on_message(const secs::Message& message, gem::Acknowledge acknowledge);
   void acknowledge_early();
   void identify();
@@ -114,7 +116,7 @@ class ToolLink {
   void query_name();
   void on_name(const Reply& reply);
   void mark_up();
-  void mark_down(const std::string& reason);
+  void mark_down(const Error& reason);
   void send(const secs::Message& message, std::function<void(const Reply&)> done);
   void retry();
   void on_timer();
@@ -136,7 +138,7 @@ class ToolLink {
   bool is_background_ = false;
   bool is_taking_over_ = false;  ///< True until the first attempt as the new owner has ended.
   bool lingers_ = false;
-  std::string down_reason_;
+  std::optional<Error> down_reason_;
   MonotonicTime idle_since_{};
   std::deque<PendingCall> waiting_;
   std::deque<EarlyMessage> early_;  ///< Messages received before identification.

@@ -118,7 +118,7 @@ void ToolListener::send_next(std::uint64_t generation) {
     const bool is_broken = !reply && reply.error().code == Errc::kOutcomeUnknown;
     for (const std::string& each : subscription_->take_remarks()) {
       if (is_needed && !is_broken) {
-        report_protocol_error(key.empty() ? each : each + "; check " + key);
+        report_protocol_error(key.empty() ? each : each + "; check " + key + link_.locate_key(key));
       } else {
         remark(each);
       }

@@ -50,13 +50,13 @@ class Host {
   int run(std::deque<Message> messages) {
     messages_ = std::move(messages);
     hsms::LinkHandlers handlers;
-    handlers.on_link = [this](bool is_selected, const std::string& why) {
-      on_link(is_selected, why);
+    handlers.on_link = [this](bool is_selected, const Error& why) {
+      on_link(is_selected, why.text);
     };
     handlers.on_message = [this](const hsms::Request& request, const Message& message) {
       on_message(request, message);
     };
-    handlers.on_remark = [](const std::string& text) { say("# " + text); };
+    handlers.on_remark = [](const hsms::Remark& remark) { say("# " + remark.text); };
     auto link = hsms::Link::open(runtime_, line_.link, std::move(handlers));
     if (!link) {
       fmt::print(stderr, "cohort-secs: {}\n", link.error().text);

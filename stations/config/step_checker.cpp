@@ -8,6 +8,7 @@
 #include "stations/config/step_reader.h"
 #include "stations/host/refusal.h"
 #include "stations/notation/item_path.h"
+#include "stations/secs/tool_causes.h"
 
 namespace cohort::stations {
 namespace {
@@ -117,7 +118,7 @@ void StepChecker::check_request(Reader& reader, const ConversationStep& step) co
   if (!step.send.empty()) {
     const auto message = render_message(step.send, scope());
     if (!message) {
-      const bool is_placeholder = message.error().text.starts_with("unknown placeholder");
+      const bool is_placeholder = message.error().cause == tool_cause::kUnknownPlaceholder;
       return reader.fault(
           "send", message.error().text,
           is_placeholder ? kPlaceholderRule : "SML, such as 'S2F41 W <L <A \"START\"> <L>>'");

@@ -6,6 +6,7 @@
 
 #include "stations/gem/answer.h"
 #include "stations/model/equipment_kind.h"
+#include "stations/secs/tool_causes.h"
 
 namespace cohort::stations {
 
@@ -63,11 +64,13 @@ Result<ToolMemory> parse_identity_reply(const ToolProfile& profile, const std::s
   const auto name = first == nullptr ? std::nullopt : first->text();
   if (profile.identity.name_variable && !name) {
     return make_error(Errc::kMalformed,
-                      "the tool did not report its station name; check identity.name_variable");
+                      "the tool did not report its station name; check identity.name_variable",
+                      tool_cause::kWrongTool);
   }
   if (name && *name != station) {
     return make_error(Errc::kRefused,
-                      fmt::format("a different station ({}) answered at this address", *name));
+                      fmt::format("a different station ({}) answered at this address", *name),
+                      tool_cause::kWrongTool);
   }
   ToolMemory memory;
   if (const Item* const since = next(profile.job.memory)) {

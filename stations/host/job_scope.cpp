@@ -8,6 +8,7 @@
 
 #include "stations/gem/gem300/carriers.h"
 #include "stations/host/job_messages.h"
+#include "stations/secs/tool_causes.h"
 
 namespace cohort::stations {
 
@@ -104,13 +105,15 @@ Result<Item> JobScope::find(std::string_view name) const {
   if (const auto found = taken_.find(name); found != taken_.end()) {
     if (found->second.item) return *found->second.item;
     return make_error(Errc::kInvalidArgument,
-                      fmt::format("the tool sent no value for {{{}}}", name));
+                      fmt::format("the tool sent no value for {{{}}}", name),
+                      tool_cause::kUnknownPlaceholder);
   }
   std::optional<Item> value = find_setting(name);
   if (!value && !job_.lots.empty()) value = find_carrier_value(name);
   if (!value && !job_.key.empty()) value = find_job_value(name);
   if (value) return std::move(*value);
-  return make_error(Errc::kInvalidArgument, fmt::format("unknown placeholder {{{}}}", name));
+  return make_error(Errc::kInvalidArgument, fmt::format("unknown placeholder {{{}}}", name),
+                    tool_cause::kUnknownPlaceholder);
 }
 
 std::optional<Item> JobScope::find_setting(std::string_view name) const {

@@ -10,6 +10,7 @@
 
 #include "stations/notation/sml_template.h"
 #include "stations/secs/sml.h"
+#include "stations/secs/tool_causes.h"
 
 namespace cohort::stations {
 
@@ -85,7 +86,9 @@ class ParameterValues final : public Placeholders {
 
   Result<Item> find(std::string_view name) const override {
     const Placeholder* const placeholder = find_placeholder(name);
-    if (placeholder == nullptr) return make_error(Errc::kInvalidArgument, "unknown placeholder");
+    if (placeholder == nullptr)
+      return make_error(Errc::kInvalidArgument, "unknown placeholder",
+                        tool_cause::kUnknownPlaceholder);
     return Item::ascii(placeholder->text(at_tool_));
   }
   Result<std::vector<std::unique_ptr<Placeholders>>> repeat(std::string_view) const override {
@@ -130,7 +133,8 @@ Result<void> check_parameter(std::string_view value) {
   std::string unknown;
   const std::string text = expand_placeholders(value, nullptr, &unknown);
   if (!unknown.empty()) {
-    return make_error(Errc::kInvalidArgument, fmt::format("unknown placeholder {{{}}}", unknown));
+    return make_error(Errc::kInvalidArgument, fmt::format("unknown placeholder {{{}}}", unknown),
+                      tool_cause::kUnknownPlaceholder);
   }
   if (!value.starts_with('<')) return {};
   const auto item = secs::parse_item(text);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "platform/base/assert.h"
+#include "stations/secs/tool_causes.h"
 
 namespace cohort::hsms {
 
@@ -31,6 +32,11 @@ std::string name_of(const Header& header) {
   return secs::name_of({static_cast<std::uint8_t>(header.byte2 & 0x7f), header.byte3});
 }
 
+const char* cause_of_stream_9(std::uint8_t function) {
+  if (function == kUnknownDevice) return tool_cause::kDeviceMismatch;
+  return function == kIllegalData ? tool_cause::kIllegalData : tool_cause::kUnsupported;
+}
+
 }  // namespace
 
 std::optional<Frame> busy_answer(const Frame& first) {
@@ -51,13 +57,13 @@ void Session::send(const Frame& frame) {
   effects_.push_back(SendBytes{encode(frame)});
 }
 
-void Session::close(std::string reason) {
+void Session::close(std::string reason, const char* cause) {
   if (state_ == State::kOver) return;
   state_ = State::kOver;
   while (!open_.empty()) {
-    end_transaction(open_.begin()->first, make_error(Errc::kOutcomeUnknown, reason));
+    end_transaction(open_.begin()->first, make_error(Errc::kOutcomeUnknown, reason, cause));
   }
-  effects_.push_back(Close{std::move(reason)});
+  effects_.push_back(Close{std::move(reason), cause});
 }
 
 void Session::end_transaction(std::uint32_t system, Result<secs::Message> reply) {
@@ -85,13 +91,13 @@ void Session::become_selected(MonotonicTime now) {
 }
 
 Effects Session::on_closed(const std::string& reason) {
-  close(reason);
+  close(reason, tool_cause::kLinkLost);
   return take();
 }
 
 Effects Session::separate() {
   if (state_ == State::kSelected) send(control(SessionType::kSeparate, next_system_++));
-  close("connection closed locally");
+  close("connection closed locally", tool_cause::kLinkLost);
   return take();
 }
 
@@ -108,11 +114,12 @@ Effects Session::on_time(MonotonicTime now) {
   if (state_ == State::kOver) return {};
   if (now >= select_by_) {
     close(options_.is_active ? "no reply to Select.req (T6); check that the peer uses HSMS"
-                             : "connected, but the peer did not select the link (T7)");
+                             : "connected, but the peer did not select the link (T7)",
+          tool_cause::kHsmsError);
   } else if (now >= byte_by_) {
-    close("timed out in the middle of a message (T8)");
+    close("timed out in the middle of a message (T8)", tool_cause::kLinkLost);
   } else if (now >= tested_by_) {
-    close("no reply to Linktest.req (T6)");
+    close("no reply to Linktest.req (T6)", tool_cause::kLinkLost);
   } else {
     expire_transactions(now);
     if (now >= test_at_) test_link(now);
@@ -132,9 +139,10 @@ void Session::expire_transactions(MonotonicTime now) {
   }
   for (const std::uint32_t system : late) {
     const Header header = open_.at(system).header;
-    end_transaction(system,
-                    make_error(Errc::kTimedOut, "no reply to " + name_of(header) +
-                                                    " (T3); the request may have been executed"));
+    end_transaction(system, make_error(Errc::kTimedOut,
+                                       "no reply to " + name_of(header) +
+                                           " (T3); the request may have been executed",
+                                       tool_cause::kReplyTimeout));
     tell_error(header, kReplyIsLate);
   }
 }
@@ -159,7 +167,7 @@ Effects Session::on_bytes(ByteView bytes, MonotonicTime now) {
   while (state_ != State::kOver) {
     const auto frame = reader_.next();
     if (!frame) {
-      close(frame.error().text);
+      close(frame.error().text, tool_cause::kHsmsError);
       break;
     }
     if (!*frame) break;
@@ -182,12 +190,13 @@ void Session::on_frame(const Frame& frame, MonotonicTime now) {
   }
   if (frame.header.type != static_cast<std::uint8_t>(SessionType::kData)) {
     if (frame.is_too_long)
-      return close("received a control message with a body; check that the peer uses HSMS");
+      return close("received a control message with a body; check that the peer uses HSMS",
+                   tool_cause::kHsmsError);
     return on_control(frame, now);
   }
   if (state_ != State::kSelected) {
     reject(frame, frame.header.type, kNotSelected);
-    return close(name_of(frame.header) + " received before Select.req");
+    return close(name_of(frame.header) + " received before Select.req", tool_cause::kHsmsError);
   }
   if (options_.timers.linktest > Duration{0} && tested_by_ == kNever) {
     test_at_ = now + options_.timers.linktest;
@@ -210,7 +219,7 @@ void Session::on_control(const Frame& frame, MonotonicTime now) {
     case SessionType::kReject:
       return on_reject(frame, now);
     case SessionType::kSeparate:
-      return close("the peer ended the session (Separate.req)");
+      return close("the peer ended the session (Separate.req)", tool_cause::kLinkLost);
     case SessionType::kData:
     case SessionType::kDeselectRequest:  // of links with several sessions
     case SessionType::kDeselectResponse:
@@ -232,22 +241,26 @@ void Session::on_select_response(const Frame& frame, MonotonicTime now) {
   }
   if (state_ == State::kSelected) return;  // the peer was faster: SEMI E37 lets both select
   if (frame.header.byte3 == kAccepted) return become_selected(now);
-  close(frame.header.byte3 == kInUse
-            ? "the peer is already serving another connection"
-            : "the peer refused Select.req, status " + std::to_string(frame.header.byte3));
+  if (frame.header.byte3 == kInUse)
+    return close("the peer is already serving another connection", tool_cause::kLinkInUse);
+  close("the peer refused Select.req, status " + std::to_string(frame.header.byte3),
+        tool_cause::kHsmsError);
 }
 
 void Session::on_reject(const Frame& frame, MonotonicTime now) {
   if (open_.contains(frame.header.system)) {
-    return end_transaction(frame.header.system,
-                           make_error(Errc::kRefused, "the peer rejected the message, reason " +
-                                                          std::to_string(frame.header.byte3)));
+    return end_transaction(
+        frame.header.system,
+        make_error(Errc::kRefused,
+                   "the peer rejected the message, reason " + std::to_string(frame.header.byte3),
+                   tool_cause::kMessageAborted));
   }
   const bool is_of_test =
       frame.header.byte2 == static_cast<std::uint8_t>(SessionType::kLinktestRequest);
   if (is_of_test && tested_by_ != kNever) return on_life_sign(now);  // it does not know the test
   if (state_ != State::kNotSelected) return remark("the peer rejected a message");
-  close("the peer rejected Select.req, reason " + std::to_string(frame.header.byte3));
+  close("the peer rejected Select.req, reason " + std::to_string(frame.header.byte3),
+        tool_cause::kHsmsError);
 }
 
 void Session::tell_error(const Header& message, std::uint8_t function) {
@@ -262,15 +275,18 @@ void Session::on_too_long(const Frame& frame) {
          std::to_string(options_.bytes_most) + " bytes");
   const bool is_awaited = frame.header.byte3 % 2 == 0 && open_.contains(frame.header.system);
   if (is_awaited) {
-    end_transaction(frame.header.system, make_error(Errc::kMalformed, "the reply is too long"));
+    end_transaction(frame.header.system, make_error(Errc::kMalformed, "the reply is too long",
+                                                    tool_cause::kMalformedReply));
   }
   tell_error(frame.header, kDataTooLong);
 }
 
 void Session::on_data(const Frame& frame) {
   if (frame.header.session != options_.device) {
-    remark(name_of(frame.header) + " is for device " + std::to_string(frame.header.session) +
-           ", but this link uses device " + std::to_string(options_.device));
+    effects_.push_back(Remark{name_of(frame.header) + " is for device " +
+                                  std::to_string(frame.header.session) +
+                                  ", but this link uses device " + std::to_string(options_.device),
+                              tool_cause::kDeviceMismatch});
     return tell_error(frame.header, kUnknownDevice);
   }
   if (frame.header.byte3 % 2 == 0) return on_reply(frame);
@@ -294,12 +310,15 @@ void Session::on_reply(const Frame& frame) {
                     (frame.header.byte3 == request.byte3 + 1 || frame.header.byte3 == 0);
   if (!fits) return remark(name_of(frame.header) + " is not a reply to " + name_of(request));
   if (frame.header.byte3 == 0) {
-    return end_transaction(
-        frame.header.system,
-        make_error(Errc::kRefused, "the peer may be off-line: it aborted " + name_of(request) +
-                                       " with " + name_of(frame.header)));
+    return end_transaction(frame.header.system,
+                           make_error(Errc::kRefused,
+                                      "the peer may be off-line: it aborted " + name_of(request) +
+                                          " with " + name_of(frame.header),
+                                      tool_cause::kMessageAborted));
   }
-  end_transaction(frame.header.system, message_of(frame));
+  Result<secs::Message> reply = message_of(frame);
+  if (!reply) reply.error().cause = tool_cause::kMalformedReply;
+  end_transaction(frame.header.system, std::move(reply));
 }
 
 /// The equipment quotes the header of the message that it did not understand, so its sender need
@@ -314,8 +333,10 @@ void Session::on_stream_9(const secs::Message& message) {
     return;
   }
   const std::string what = name_of(found->second.header);
-  end_transaction(system, make_error(Errc::kRefused, "the equipment rejected " + what + " with " +
-                                                         secs::name_of(message)));
+  end_transaction(system,
+                  make_error(Errc::kRefused,
+                             "the equipment rejected " + what + " with " + secs::name_of(message),
+                             cause_of_stream_9(message.function)));
 }
 
 // ---- what is sent
@@ -323,10 +344,11 @@ void Session::on_stream_9(const secs::Message& message) {
 Effects Session::ask(std::uint64_t token, const secs::Message& message, MonotonicTime now) {
   COHORT_ASSERT(secs::is_primary(message), "use answer() to send a reply");
   if (state_ != State::kSelected || open_.size() >= kTransactionsMost) {
-    const Errc code = state_ == State::kSelected ? Errc::kLimit : Errc::kClosed;
-    effects_.push_back(Answered{
-        token, make_error(code, code == Errc::kLimit ? "too many open transactions"
-                                                     : "no link: the message was not sent")});
+    effects_.push_back(
+        Answered{token, state_ == State::kSelected
+                            ? make_error(Errc::kLimit, "too many open transactions")
+                            : make_error(Errc::kClosed, "no link: the message was not sent",
+                                         tool_cause::kLinkLost)});
     return take();
   }
   const Frame frame = data(options_.device, next_system_++, message);

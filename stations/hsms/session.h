@@ -45,6 +45,7 @@ struct SendBytes {
 /// Once all that was to be sent is out.
 struct Close {
   std::string reason;
+  std::string cause = {};  ///< See tool_causes.h.
 };
 /// Messages can be sent from now on.
 struct Selected {};
@@ -61,6 +62,7 @@ struct Answered {
 /// For people: the peer does something that it should not.
 struct Remark {
   std::string text;
+  std::string cause = {};  ///< See tool_causes.h. Empty if no request fails as a result.
 };
 using Effect = std::variant<SendBytes, Close, Selected, Arrived, Answered, Remark>;
 using Effects = std::vector<Effect>;
@@ -82,6 +84,7 @@ class Session {
   /// or else an empty message at once. Errors in it: kClosed (not selected: it was not sent),
   /// kLimit (too many wait), kTimedOut (T3) and kOutcomeUnknown (the link broke): it may have been
   /// done; kRefused (the peer does not know it, or cannot answer it now), kMalformed (the reply).
+  /// Error::cause is from tool_causes.h.
   Effects ask(std::uint64_t token, const secs::Message& message, MonotonicTime now);
   /// Requires: the request was of this session, and wanted a reply.
   Effects answer(const Header& request, const secs::Message& reply);
@@ -122,7 +125,7 @@ class Session {
   void send(const Frame& frame);
   void reject(const Frame& frame, std::uint8_t refused, std::uint8_t reason);
   void end_transaction(std::uint32_t system, Result<secs::Message> reply);
-  void close(std::string reason);
+  void close(std::string reason, const char* cause);
   void remark(std::string text) { effects_.push_back(Remark{std::move(text)}); }
   Effects take();
 

@@ -107,7 +107,7 @@ class ProfileWriter {
       if (is_object_probe(list)) continue;
       const auto question = std::ranges::find(list_queries(), list, &ListQuery::list);
       text_ += fmt::format("# The tool does not list its {}: {}\n", question->name,
-                           sanitize_comment(why));
+                           sanitize_comment(why.text));
     }
     text_ += '\n';
   }
@@ -229,13 +229,7 @@ class ProfileWriter {
   }
 
   /// Returns true unless the tool explicitly rejected the request for this list.
-  bool has(ToolList list) const {
-    const auto missing = tool_.lists.missing().find(list);
-    return missing == tool_.lists.missing().end() || is_inconclusive(missing->second);
-  }
-  static bool is_inconclusive(const std::string& why) {
-    return !why.contains("S9F") && !why.contains("of this type");
-  }
+  bool has(ToolList list) const { return !tool_.lists.is_rejected(list); }
 
   bool uses_remote_commands() const {
     const Recording& recorded = tool_.recording;

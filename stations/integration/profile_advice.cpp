@@ -32,17 +32,17 @@ bool needs_port(const ConversationStep& step) {
          std::ranges::count(standard_steps(), step.send, &ConversationStep::send) == 0;
 }
 
-/// Returns the keys that shape the standard step named in `error`.
-std::vector<std::string_view> keys_of_standard_step(const std::string& error) {
-  if (error.contains("'select-recipe'")) return {"job.select", "job.parameters", "recipes.names"};
-  if (error.contains("'start-command'")) return {"job.start", "job.parameters"};
-  if (error.contains("'create-process-job'"))
+/// Returns the keys that shape a standard step.
+std::vector<std::string_view> keys_of_standard_step(std::string_view step) {
+  if (step == "select-recipe") return {"job.select", "job.parameters", "recipes.names"};
+  if (step == "start-command") return {"job.start", "job.parameters"};
+  if (step == "create-process-job")
     return {"job.method", "job.materials", "job.parameters", "recipes.names"};
-  if (error.contains("-control-job'")) return {"job.method"};
-  if (error.contains("'notify-carrier'") || error.contains("'bind-carrier'"))
+  if (step.ends_with("-control-job")) return {"job.method"};
+  if (step == "notify-carrier" || step == "bind-carrier")
     return {"carriers.notify", "carriers.bind"};
-  if (error.contains("'proceed-with-carrier'")) return {"carriers.auto_proceed", "carriers.ports"};
-  if (error.contains("'release-carrier'")) return {"carriers.release"};
+  if (step == "proceed-with-carrier") return {"carriers.auto_proceed", "carriers.ports"};
+  if (step == "release-carrier") return {"carriers.release"};
   return {};
 }
 
@@ -78,18 +78,16 @@ std::vector<std::string> find_profile_warnings(const ProfileFile& file) {
   return warnings;
 }
 
-std::string with_profile_lines(const ProfileFile& file, const std::string& error) {
-  const auto position = [&file](std::string_view key) {
-    if (!file.lines.contains(key)) return std::string();
-    return fmt::format(" at {}:{}", file.path.filename().string(), file.line_of(key));
-  };
-  const std::string last_word = error.substr(error.rfind(' ') + 1);
-  if (error.ends_with("; check " + last_word)) return error + position(last_word);
+std::string locate_key(const ProfileFile& file, std::string_view key) {
+  if (!file.lines.contains(key)) return {};
+  return fmt::format(" at {}:{}", file.path.filename().string(), file.line_of(key));
+}
+
+std::string advise_step(const ProfileFile& file, std::string_view step) {
   std::string keys;
-  for (const std::string_view key : keys_of_standard_step(error))
-    keys += fmt::format("{}{}, ", key, position(key));
-  return keys.empty() ? error
-                      : fmt::format("{}; check {}or replace the step in [steps]", error, keys);
+  for (const std::string_view key : keys_of_standard_step(step))
+    keys += fmt::format("{}{}, ", key, locate_key(file, key));
+  return keys.empty() ? keys : fmt::format("; check {}or replace the step in [steps]", keys);
 }
 
 }  // namespace cohort::stations

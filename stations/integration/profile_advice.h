@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "stations/config/profile_file.h"
@@ -12,8 +13,11 @@ namespace cohort::stations {
 /// file, line and key.
 std::vector<std::string> find_profile_warnings(const ProfileFile& file);
 
-/// Adds the relevant profile lines to a host error about a standard step or the subscription.
-/// Errors about the profile's own steps already contain their line.
-std::string with_profile_lines(const ProfileFile& file, const std::string& error);
+/// Returns " at FILE:LINE" for a key, or an empty text if the profile does not set the key.
+std::string locate_key(const ProfileFile& file, std::string_view key);
+
+/// Returns "; check ..." with the keys that configure the named standard step. Returns an empty
+/// text for other steps, because their errors already contain a profile line.
+std::string advise_step(const ProfileFile& file, std::string_view step);
 
 }  // namespace cohort::stations

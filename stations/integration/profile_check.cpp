@@ -9,6 +9,7 @@
 
 #include "stations/config/profile_keywords.h"
 #include "stations/integration/event_names.h"
+#include "stations/secs/tool_causes.h"
 
 namespace cohort::stations {
 namespace {
@@ -83,8 +84,8 @@ class ProfileComparison {
   }
 
  private:
-  void add_difference(std::string key, std::string what, std::string fix) {
-    Difference difference{std::move(key), std::move(what), std::move(fix)};
+  void add_difference(std::string key, std::string what, std::string fix, std::string cause = {}) {
+    Difference difference{std::move(key), std::move(what), std::move(fix), std::move(cause)};
     // The events of a `by_port` entry may share a variable.
     if (std::ranges::count(found_.differences, difference) == 0)
       found_.differences.push_back(std::move(difference));
@@ -95,7 +96,7 @@ class ProfileComparison {
       const bool is_settled = refused(list) || profile_.job.by == JobMethod::kRemoteCommand;
       if (is_object_probe(list) && is_settled) continue;
       const auto query = std::ranges::find(list_queries(), list, &ListQuery::list);
-      found_.unchecked.push_back({std::string(query->name), why});
+      found_.unchecked.push_back({std::string(query->name), why.text, cause_of(why)});
     }
   }
 
@@ -117,9 +118,10 @@ class ProfileComparison {
     }
     if (const auto error = tool_.read_errors.find(*variable);
         is_watched && error != tool_.read_errors.end()) {
-      add_difference(key,
-                     fmt::format("cannot read variable {} ({})", variable->text(), error->second),
-                     suggest_id_formats(profile_, tool_, error->second, "see the tool's manual"));
+      add_difference(
+          key, fmt::format("cannot read variable {} ({})", variable->text(), error->second.text),
+          suggest_id_formats(profile_, tool_, error->second, "see the tool's manual"),
+          cause_of(error->second));
       return;
     }
     if (is_watched && tool_.find(ToolList::kDataVariables, *variable) != nullptr &&
@@ -297,14 +299,10 @@ class ProfileComparison {
     }
   }
 
-  /// Returns the reason if the tool explicitly rejected the request. A timeout or a lost link is
-  /// not a rejection.
+  /// Returns the reason if the tool explicitly rejected the request.
   std::optional<std::string> refused(ToolList list) const {
-    const auto found = tool_.missing().find(list);
-    const bool is_rejection =
-        found != tool_.missing().end() &&
-        (found->second.contains("S9F") || found->second.contains("of this type"));
-    return is_rejection ? std::optional(found->second) : std::nullopt;
+    if (!tool_.is_rejected(list)) return std::nullopt;
+    return tool_.missing().at(list).text;
   }
 
   void compare_recipes(const std::vector<std::string>& recipes) {
@@ -371,8 +369,8 @@ std::vector<ToolId> variables_of(const ToolProfile& profile) {
 }
 
 std::string suggest_id_formats(const ToolProfile& profile, const ToolLists& tool,
-                               const std::string& error, std::string otherwise) {
-  if (!error.contains("S9F7")) return otherwise;
+                               const Error& error, std::string otherwise) {
+  if (error.cause != tool_cause::kIllegalData) return otherwise;
   std::string text = "check the formats in [ids], including report and data";
   const auto suggest = [&](const char* key, ToolList list, secs::Format used) {
     const secs::Format listed = tool.id_format(list).value_or(used);

@@ -17,6 +17,7 @@ struct Difference {
   std::string key;
   std::string what;
   std::string fix;
+  std::string cause = {};  ///< Set if the tool rejected a request; see tool_causes.h.
   bool operator==(const Difference&) const = default;
 };
 
@@ -24,6 +25,7 @@ struct Difference {
 struct Unchecked {
   std::string subject;
   std::string reason;
+  std::string cause = {};  ///< Set if a request to the tool failed; see tool_causes.h.
 };
 
 struct CheckResult {
@@ -34,7 +36,7 @@ struct CheckResult {
 /// Suggests what to change after the tool rejected a message with S9F7. Returns `otherwise` for any
 /// other error.
 std::string suggest_id_formats(const ToolProfile& profile, const ToolLists& tool,
-                               const std::string& error, std::string otherwise);
+                               const Error& error, std::string otherwise);
 
 /// Returns the distinct IDs of all variables in the profile.
 std::vector<ToolId> variables_of(const ToolProfile& profile);

@@ -9,6 +9,7 @@
 #include "stations/gem/named_values.h"
 #include "stations/gem/objects.h"
 #include "stations/model/limits.h"
+#include "stations/secs/tool_causes.h"
 
 namespace cohort::stations {
 namespace {
@@ -105,23 +106,30 @@ void ToolLists::take(ToolList list, const Result<Message>& reply) {
   missing_.erase(list);
   id_formats_.erase(list);
   if (!reply) {
-    missing_[list] = reply.error().text;
+    missing_[list] = reply.error();
     return;
   }
   const std::string name = secs::name_of(*reply);
   if (!reply->item || !reply->item->is_list()) {
-    missing_[list] = name + " contains no list";
+    missing_[list] = {Errc::kMalformed, name + " contains no list", tool_cause::kMalformedReply};
   } else if (is_object_probe(list)) {
     if (is_unknown_type(*reply->item))
-      missing_[list] = name + ": objects of this type are not supported";
+      missing_[list] = {Errc::kRefused, name + ": objects of this type are not supported",
+                        tool_cause::kUnsupported};
     entries_[list] = {};
   } else if (reply->item->items().empty()) {
-    missing_[list] = name + " is empty";
+    missing_[list] = {Errc::kRefused, name + " is empty", tool_cause::kEmptyList};
   } else if (list == ToolList::kRecipes) {
     add_recipes(reply->item->items());
   } else {
     add_rows(list, reply->item->items(), name);
   }
+}
+
+bool ToolLists::is_rejected(ToolList list) const {
+  const auto found = missing_.find(list);
+  return found != missing_.end() && (found->second.cause == tool_cause::kUnsupported ||
+                                     found->second.cause == tool_cause::kIllegalData);
 }
 
 void ToolLists::add_rows(ToolList list, const Item::List& rows, const std::string& message) {
@@ -134,7 +142,9 @@ void ToolLists::add_rows(ToolList list, const Item::List& rows, const std::strin
       remarks_.push_back(fmt::format("{}: row {} lacks a valid ID or a name", message, i + 1));
     }
   }
-  if (known.empty()) missing_[list] = message + " contains only malformed rows";
+  if (known.empty())
+    missing_[list] = {Errc::kMalformed, message + " contains only malformed rows",
+                      tool_cause::kMalformedReply};
 }
 
 void ToolLists::add_recipes(const Item::List& rows) {

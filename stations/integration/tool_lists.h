@@ -54,7 +54,7 @@ class ToolLists {
  public:
   std::string model;
   std::string software;
-  std::map<ToolId, std::string> read_errors;  ///< Errors from rejected S1F3 requests, by variable.
+  std::map<ToolId, Error> read_errors;  ///< Errors from rejected S1F3 requests, by variable.
 
   /// Stores the reply to a query. An empty, rejected or malformed list is recorded as missing, with
   /// the reason.
@@ -65,7 +65,10 @@ class ToolLists {
 
   bool has(ToolList list) const { return !missing_.contains(list) && entries_.contains(list); }
   /// Returns the requested lists that the tool did not provide, each with the reason.
-  const std::map<ToolList, std::string>& missing() const { return missing_; }
+  const std::map<ToolList, Error>& missing() const { return missing_; }
+  /// Returns true if the tool explicitly rejected the request for a list. A timeout or a lost link
+  /// is not a rejection.
+  bool is_rejected(ToolList list) const;
   /// Returns the entries of a list, or none if the list is missing.
   const std::vector<ListEntry>& rows(ToolList list) const;
   const std::vector<std::string>& recipes() const { return recipes_; }
@@ -88,7 +91,7 @@ class ToolLists {
   void add_recipes(const secs::Item::List& rows);
 
   std::map<ToolList, std::vector<ListEntry>> entries_;
-  std::map<ToolList, std::string> missing_;
+  std::map<ToolList, Error> missing_;
   std::map<ToolList, std::set<secs::Format>> id_formats_;
   std::vector<std::string> recipes_;
   std::vector<std::string> remarks_;

@@ -65,7 +65,7 @@ void measure_codec(std::uint64_t count) {
     options.port = 0;
     options.session.is_equipment = true;
     hsms::LinkHandlers handlers;
-    handlers.on_link = [](bool, const std::string&) {};
+    handlers.on_link = [](bool, const Error&) {};
     handlers.on_message = [&link](const hsms::Request& request, const Message& message) {
       const bool establishes = message.function == 13;
       Item text = establishes ? Item::list({Item::byte(0), Item::list({})}) : event();
@@ -111,7 +111,7 @@ class Floor {
     COHORT_ASSERT(::read(ports, &options.port, sizeof options.port) == sizeof options.port,
                   "the equipment has started");
     gem::HostHandlers handlers;
-    handlers.on_ready = [this](bool is_ready, const std::string&) { ready_ += is_ready ? 1 : 0; };
+    handlers.on_ready = [this](bool is_ready, const Error&) { ready_ += is_ready ? 1 : 0; };
     auto opened = gem::HostLink::open(runtime_, std::move(options), std::move(handlers));
     COHORT_ASSERT(opened, "it only begins to connect");
     links_.push_back(std::move(*opened));

@@ -86,7 +86,7 @@ struct Fixture {
     how.port = 0;
     how.session.is_equipment = true;
     hsms::LinkHandlers handlers;
-    handlers.on_link = [](bool, const std::string&) {};
+    handlers.on_link = [](bool, const Error&) {};
     handlers.on_message = [this](const hsms::Request& request, const Message& message) {
       answer(request, message);
     };

@@ -47,7 +47,7 @@ class ScriptedTool {
     options.session.timers.separation = millis(100);
     options.session.is_equipment = true;
     hsms::LinkHandlers handlers;
-    handlers.on_link = [](bool, const std::string&) {};
+    handlers.on_link = [](bool, const Error&) {};
     handlers.on_message = [this](const hsms::Request& request, const secs::Message& message) {
       on_message(request, message);
     };

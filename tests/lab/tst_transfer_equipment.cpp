@@ -82,7 +82,7 @@ class RawHost {
     options.port = port;
     options.session.timers.separation = millis(20);
     gem::HostHandlers handlers;
-    handlers.on_ready = [this](bool is_ready, const std::string&) { is_ready_ = is_ready; };
+    handlers.on_ready = [this](bool is_ready, const Error&) { is_ready_ = is_ready; };
     handlers.on_told = [this](const Message& message) { told_.push_back(message); };
     auto opened = gem::HostLink::open(runtime, std::move(options), std::move(handlers));
     if (!opened) qFatal("%s", opened.error().text.c_str());

@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "platform/base/time.h"
+#include "platform/core/exclusion_reasons.h"
 #include "platform/sim/checkers/checker.h"
 
 namespace cohort::sim::checkers {
@@ -52,11 +53,11 @@ void check_slow_exclusion(const Index& index, Findings& findings) {
       const HistoryRecord& record = history.records[i];
       reading.hear(record);
       if (record.kind != HistoryKind::kEnd) continue;
-      if (record.text.starts_with("its queue is full")) {
+      if (record.text.starts_with(core::kQueueFullReason)) {
         findings.add(to_string(process) + " was excluded because its queue was full",
                      {Place{process, i}});
       } else if (reading.for_long(record.time_ns) &&
-                 record.text.starts_with("it has read nothing")) {
+                 record.text.starts_with(core::kNotReadingReason)) {
         findings.add(to_string(process) + " was excluded as slow while it was reading",
                      {Place{process, i}});
       }

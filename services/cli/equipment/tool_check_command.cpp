@@ -33,10 +33,13 @@ Message to_message(const ToolTarget& target, const ToolLists& lists,
         .set("key", each.key)
         .set("difference", each.what)
         .set("mend", each.fix);
+    if (!each.cause.empty()) differences.back().set("cause", each.cause);
   }
   Message::List missing;
-  for (const stations::Unchecked& each : found.unchecked)
+  for (const stations::Unchecked& each : found.unchecked) {
     missing.emplace_back().set("list", each.subject).set("why", each.reason);
+    if (!each.cause.empty()) missing.back().set("cause", each.cause);
+  }
   Message::List warnings;
   for (const std::string& each : stations::find_profile_warnings(target.profile))
     warnings.emplace_back().set("message", each);
@@ -69,7 +72,7 @@ void print_differences(const ToolTarget& target, const ToolLists& lists,
 Exit check(const CheckOptions& options, const Invocation& parsed, Printer& printer) {
   const auto target = find_tool(options.profile, options.tool, parsed);
   if (!target) {
-    printer.problem(target.error().text);
+    print_tool_error(target.error(), parsed, printer);
     return kExitToolUnavailable;
   }
   const auto tool_session =
@@ -77,7 +80,8 @@ Exit check(const CheckOptions& options, const Invocation& parsed, Printer& print
   const auto online = tool_session ? stations::bring_online(**tool_session, false)
                                    : Result<void>(std::unexpected(tool_session.error()));
   if (!online) {
-    printer.problem(harmless(online.error().text));
+    print_tool_error({online.error().code, harmless(online.error().text), online.error().cause},
+                     parsed, printer);
     return kExitToolUnavailable;
   }
   const stations::ToolProfile& profile =

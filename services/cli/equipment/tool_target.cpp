@@ -5,6 +5,7 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 
+#include "platform/wire/message.h"
 #include "services/cli/commands.h"
 #include "services/cli/option_rules.h"
 #include "stations/config/fab_file.h"
@@ -106,6 +107,14 @@ void add_tool(CLI::App& command, std::string& profile, ToolAddress& tool) {
       ->type_name("FILE")
       ->required();
   add_tool_address(command, tool);
+}
+
+void print_tool_error(const Error& error, const Invocation& parsed, Printer& printer) {
+  printer.problem(sanitize_lines(error.text));
+  if (!parsed.json) return;
+  wire::Message json;
+  json.set("ok", false).set("error", error.text).set("cause", cause_of(error));
+  printer.line(json.to_json());
 }
 
 std::string sanitize_lines(std::string_view text) {

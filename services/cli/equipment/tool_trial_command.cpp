@@ -120,7 +120,7 @@ Exit run_trial(const TrialOptions& options, const Invocation& parsed, Printer& p
   const auto target = find_tool(options.profile, options.tool, parsed);
   const auto job = make_trial_job(options);
   if (!target || !job) {
-    printer.problem(target ? job.error().text : target.error().text);
+    print_tool_error(target ? job.error() : target.error(), parsed, printer);
     return kExitToolUnavailable;
   }
   const TrialReport report(printer, parsed.json);
@@ -147,8 +147,9 @@ Exit run_trial(const TrialOptions& options, const Invocation& parsed, Printer& p
   stations::ToolTrial trial(runtime, std::move(client), target->profile, *job, std::move(prompts));
   const auto status = trial.run(seconds(std::int64_t{options.minutes} * 60));
   if (status) return report_trial_result(*target, *job, *status, report);
-  printer.problem(harmless(status.error().text));
-  return status.error().code == Errc::kClosed ? kExitToolUnavailable : kExitToolMismatch;
+  const Error& error = status.error();
+  print_tool_error({error.code, harmless(error.text), error.cause}, parsed, printer);
+  return error.code == Errc::kClosed ? kExitToolUnavailable : kExitToolMismatch;
 }
 
 }  // namespace

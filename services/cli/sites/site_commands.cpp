@@ -89,7 +89,9 @@ void print_awaited(const Context& context, const Message& answer) {
 }
 
 task::Task<Exit> show_sites(Context context) {
-  const auto answer = co_await context.process().inspect("sites");
+  auto answer = co_await context.process().inspect("sites");
+  const auto history = co_await context.process().inspect("why-left");
+  if (answer && history) answer->set("departures", history->list("departures"));
   co_return show(context, answer, [&](const Message& plant) {
     context.line("site view " + field_text(plant, "view") + ", epoch " +
                  field_text(plant, "epoch") + ", seen from " + context.host->site().name + ": " +

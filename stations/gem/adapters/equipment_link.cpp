@@ -56,13 +56,13 @@ Result<void> EquipmentLink::State::open(net::Runtime& runtime) {
 
 hsms::LinkHandlers EquipmentLink::State::handlers() {
   hsms::LinkHandlers handlers;
-  handlers.on_link = [this](bool is_selected, const std::string& why) {
-    on_link(is_selected, why);
-  };
+  handlers.on_link = [this](bool is_selected, const Error& why) { on_link(is_selected, why.text); };
   handlers.on_message = [this](const hsms::Request& request, const secs::Message& message) {
     on_message(request, message);
   };
-  handlers.on_remark = options.on_remark;
+  handlers.on_remark = [this](const hsms::Remark& remark) {
+    if (options.on_remark) options.on_remark(remark.text);
+  };
   handlers.on_traffic = options.on_traffic;
   return handlers;
 }

@@ -6,6 +6,7 @@
 #include "stations/gem/host_answer.h"
 #include "stations/gem/named_values.h"
 #include "stations/hsms/adapters/asio_io.h"
+#include "stations/secs/tool_causes.h"
 
 namespace cohort::gem {
 
@@ -35,19 +36,31 @@ Identity identity_in(const Item* item) {
   return {text_of((*both)[0]).value_or(""), text_of((*both)[1]).value_or("")};
 }
 
-/// S1F14 is L2 COMMACK, L2 MDLN, SOFTREV. `remark`: what the link has last objected to: equipment
-/// with another device id answers, but for its own.
-std::string why_not_established(const Result<Message>& reply, const std::string& remark) {
+/// Explains why S1F13 failed. A tool with another device ID answers under its own ID, so the link
+/// discards the answer and reports it in `remark`.
+Error why_not_established(const Result<Message>& reply, const hsms::Remark& remark) {
   if (!reply) {
-    const std::string& text = reply.error().text;
-    const bool is_told = remark.find("for device") != std::string::npos;
-    if (!is_told && !text.ends_with("S9F1")) return text;
-    return "device ID mismatch; set link.device in the tool profile: " + (is_told ? remark : text);
+    const Error& error = reply.error();
+    const bool has_other_id = remark.cause == tool_cause::kDeviceMismatch;
+    if (has_other_id || error.cause == tool_cause::kDeviceMismatch) {
+      return {error.code,
+              "device ID mismatch; set link.device in the tool profile: " +
+                  (has_other_id ? remark.text : error.text),
+              tool_cause::kDeviceMismatch};
+    }
+    if (error.code == Errc::kTimedOut)
+      return {error.code, error.text, tool_cause::kCommunicationTimeout};
+    if (error.code == Errc::kRefused)
+      return {error.code, error.text, tool_cause::kCommunicationDenied};
+    return error;
   }
+  // S1F14 is L2 COMMACK, L2 MDLN, SOFTREV.
   const Item* const code = reply->item ? reply->item->at(0) : nullptr;
   const auto value = code == nullptr ? std::nullopt : code->unsigned_integer();
-  if (!value) return "the reply to S1F13 is not a valid S1F14";
-  return "the tool denied communication (S1F14: COMMACK " + std::to_string(*value) + ")";
+  return {Errc::kRefused,
+          value ? "the tool denied communication (S1F14: COMMACK " + std::to_string(*value) + ")"
+                : "the reply to S1F13 is not a valid S1F14",
+          tool_cause::kCommunicationDenied};
 }
 
 }  // namespace
@@ -58,7 +71,7 @@ struct HostLink::State : std::enable_shared_from_this<State> {
           if (communication.on_time(io->now())) establish();
         }) {}
 
-  void on_link(bool is_selected, const std::string& why);
+  void on_link(bool is_selected, const Error& why);
   void on_message(const hsms::Request& request, const Message& message);
   void tell_strange(const Message& message);
   void establish();
@@ -71,15 +84,15 @@ struct HostLink::State : std::enable_shared_from_this<State> {
   Communication communication{kPause};
   std::unique_ptr<hsms::Link> link;
   Identity identity;
-  std::string remark;
+  hsms::Remark remark;
   std::optional<Item> greeting;
   bool sends_name = false;
 };
 
-void HostLink::State::on_link(bool is_selected, const std::string& why) {
+void HostLink::State::on_link(bool is_selected, const Error& why) {
   if (is_selected) {
     identity = {};
-    remark.clear();
+    remark = {};
     if (communication.on_selected()) establish();
     return;
   }
@@ -165,16 +178,16 @@ Result<std::unique_ptr<HostLink>> HostLink::open(std::shared_ptr<hsms::Io> io,
   const auto state = std::make_shared<State>(io, std::move(handlers));
   state->greeting = std::move(greeting);
   hsms::LinkHandlers incoming;
-  incoming.on_link = [state = state.get()](bool is_selected, const std::string& why) {
+  incoming.on_link = [state = state.get()](bool is_selected, const Error& why) {
     state->on_link(is_selected, why);
   };
   incoming.on_message = [state = state.get()](const hsms::Request& request,
                                               const Message& message) {
     state->on_message(request, message);
   };
-  incoming.on_remark = [state = state.get()](const std::string& text) {
-    state->remark = text;
-    if (state->handlers.on_remark) state->handlers.on_remark(text);
+  incoming.on_remark = [state = state.get()](const hsms::Remark& remark) {
+    state->remark = remark;
+    if (state->handlers.on_remark) state->handlers.on_remark(remark.text);
   };
   incoming.on_traffic = state->handlers.on_traffic;
   auto link = hsms::Link::open(std::move(io), std::move(options), std::move(incoming));

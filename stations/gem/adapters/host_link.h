@@ -24,7 +24,7 @@ using Acknowledge = std::function<void()>;
 struct HostHandlers {
   /// Host and equipment have agreed to talk, or do so no longer: then `why` says what happened, at
   /// each attempt that fails.
-  std::function<void(bool is_ready, const std::string& why)> on_ready;
+  std::function<void(bool is_ready, const Error& why)> on_ready;
   /// An event, an alarm, a trace ... : it has been acknowledged.
   std::function<void(const secs::Message& message)> on_told;
   /// The answer to the equipment's message, if it is not the usual one (host_answer.h). May be

@@ -6,6 +6,7 @@
 
 #include "platform/net/dial.h"
 #include "stations/hsms/adapters/byte_connection.h"
+#include "stations/secs/tool_causes.h"
 
 namespace cohort::hsms {
 namespace {
@@ -157,8 +158,11 @@ class AsioIo final : public Io {
     if (!parsed) return std::unexpected(parsed.error());
     auto listener = std::make_unique<TcpListener>(runtime_, peer, std::move(on_accepted));
     if (const auto error = listener->open({*parsed, port})) {
-      return make_error(Errc::kIo, "cannot listen on " + address + " port " + std::to_string(port) +
-                                       ": " + error.message());
+      return make_error(
+          Errc::kIo,
+          "cannot listen on " + address + " port " + std::to_string(port) + ": " + error.message(),
+          error == boost::asio::error::address_in_use ? tool_cause::kLinkInUse
+                                                      : tool_cause::kUnreachable);
     }
     return listener;
   }

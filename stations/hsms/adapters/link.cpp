@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "stations/hsms/adapters/asio_io.h"
+#include "stations/secs/tool_causes.h"
 
 namespace cohort::hsms {
 
@@ -36,7 +37,8 @@ struct Link::State : std::enable_shared_from_this<State> {
         handlers(std::move(whom)),
         timer(*io, [this] { on_time(); }),
         again(*io, [this] {
-          if (const auto dialled = dial(); !dialled) break_off(dialled.error().text);
+          if (const auto dialled = dial(); !dialled)
+            break_off({Errc::kClosed, dialled.error().text, tool_cause::kUnreachable});
         }) {}
 
   Result<void> listen();
@@ -44,7 +46,7 @@ struct Link::State : std::enable_shared_from_this<State> {
   void on_latecomer(Latecomer& latecomer, ByteView bytes);
   Result<void> dial();
   void connect(std::unique_ptr<Stream> stream);
-  void break_off(const std::string& why);
+  void break_off(const Error& why);
   void shut_down();
   void on_time();
   void carry_out(Effects effects);
@@ -111,11 +113,12 @@ void Link::State::on_latecomer(Latecomer& latecomer, ByteView bytes) {
 }
 
 Result<void> Link::State::dial() {
-  auto opened = io->connect(options.address, options.port, options.session.timers.control,
-                            [this](Result<std::unique_ptr<Stream>> stream) {
-                              if (stream) return connect(std::move(*stream));
-                              break_off(stream.error().text);
-                            });
+  auto opened =
+      io->connect(options.address, options.port, options.session.timers.control,
+                  [this](Result<std::unique_ptr<Stream>> stream) {
+                    if (stream) return connect(std::move(*stream));
+                    break_off({Errc::kClosed, stream.error().text, tool_cause::kUnreachable});
+                  });
   if (!opened) return std::unexpected(opened.error());
   socket = std::move(*opened);
   return {};
@@ -136,7 +139,7 @@ void Link::State::connect(std::unique_ptr<Stream> stream) {
 }
 
 /// The session is over, or never began.
-void Link::State::break_off(const std::string& why) {
+void Link::State::break_off(const Error& why) {
   connection.reset();
   session.reset();
   timer.cancel();
@@ -172,7 +175,7 @@ void Link::State::carry_out(SendBytes& effect) const {
 }
 
 void Link::State::carry_out(const Close& effect) {
-  break_off(effect.reason);
+  break_off({Errc::kClosed, effect.reason, effect.cause});
 }
 
 void Link::State::carry_out(const Selected& /*effect*/) {
@@ -193,7 +196,7 @@ void Link::State::carry_out(Answered& effect) {
 }
 
 void Link::State::carry_out(const Remark& effect) const {
-  if (handlers.on_remark) handlers.on_remark(effect.text);
+  if (handlers.on_remark) handlers.on_remark(effect);
 }
 
 // ---- the link
@@ -227,8 +230,8 @@ void Link::ask(const secs::Message& message, std::function<void(Result<secs::Mes
     state_->log(true, message);
     effects = state_->session->ask(token, message, state_->io->now());
   } else {
-    effects.push_back(
-        Answered{token, make_error(Errc::kClosed, "no link: the message was not sent")});
+    effects.push_back(Answered{token, make_error(Errc::kClosed, "no link: the message was not sent",
+                                                 tool_cause::kLinkLost)});
   }
   // `done` is never called from inside this call.
   if (!std::holds_alternative<Answered>(effects.back())) {

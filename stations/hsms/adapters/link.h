@@ -29,11 +29,11 @@ struct Request {
 
 struct LinkHandlers {
   /// Messages can be sent, or no longer: then `why` says what happened.
-  std::function<void(bool is_selected, const std::string& why)> on_link;
+  std::function<void(bool is_selected, const Error& why)> on_link;
   /// A primary message. If it wants a reply, Link::answer() or refuse() is owed.
   std::function<void(const Request& request, const secs::Message& message)> on_message;
   /// For people: the peer does something that it should not. May be empty.
-  std::function<void(const std::string& text)> on_remark = nullptr;
+  std::function<void(const Remark& remark)> on_remark = nullptr;
   /// Every message that leaves or comes, replies too: for a log. May be empty.
   std::function<void(bool leaves, const secs::Message& message)> on_traffic = nullptr;
 };

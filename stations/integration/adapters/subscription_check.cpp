@@ -4,6 +4,7 @@
 
 #include "stations/host/refusal.h"
 #include "stations/host/subscription.h"
+#include "stations/secs/tool_causes.h"
 
 namespace cohort::stations {
 namespace {
@@ -50,7 +51,8 @@ void check_subscription(ToolSession& session, const ToolProfile& profile, const 
     const Result<Message> skipped = make_error(Errc::kRefused, "skipped");
     const Result<Message> reply = is_skipped ? skipped : session.ask(request);
     if (!reply && reply.error().code != Errc::kRefused) {
-      result.unchecked.push_back({"subscription from " + key + " onward", reply.error().text});
+      result.unchecked.push_back(
+          {"subscription from " + key + " onward", reply.error().text, cause_of(reply.error())});
       break;
     }
     // The subscription would resolve a conflict by deleting what another host may be using.
@@ -64,9 +66,12 @@ void check_subscription(ToolSession& session, const ToolProfile& profile, const 
     const auto has_key = [&key](const Difference& each) { return each.key.starts_with(key); };
     if (errors.empty() || exists || is_skipped || std::ranges::any_of(result.differences, has_key))
       continue;
+    const Error error =
+        reply ? Error{Errc::kRefused, {}, tool_cause::kRequestRejected} : reply.error();
     result.differences.push_back(
         {key, errors.front(),
-         suggest_id_formats(profile, lists, errors.front(), "check the IDs in the tool's manual")});
+         suggest_id_formats(profile, lists, error, "check the IDs in the tool's manual"),
+         cause_of(error)});
   }
   for (const Item& id : own_reports) delete_own_report(session, profile.ids, id, result);
 }

@@ -8,6 +8,7 @@
 #include "stations/adapters/tool_link.h"
 #include "stations/gem/adapters/host_link.h"
 #include "stations/integration/adapters/session_io.h"
+#include "stations/secs/tool_causes.h"
 
 namespace cohort::stations {
 namespace {
@@ -24,15 +25,16 @@ LinkRules link_rules(const ClientOptions& options) {
   return options.profile ? options.profile->link : LinkRules();
 }
 
-/// Suggests a fix for a connection failure, unless its cause already does.
-std::string_view advice_for(const ClientOptions& options, const std::string& why) {
-  if (why.contains("device")) return "; set the tool's device ID with --device or link.device";
-  if (why.contains("at its panel") || why.contains("steps.connect")) return "";
-  if (why.contains("at this address")) return "; check the address and [identity] in the profile";
-  if (why.contains("S1F13") || why.contains("S1F14")) {
+/// Suggests a fix for a connection failure, unless the failure's text already does.
+std::string_view advice_for(const ClientOptions& options, std::string_view cause) {
+  using namespace tool_cause;
+  if (cause == kDeviceMismatch) return "; set the tool's device ID with --device or link.device";
+  if (cause == kOffline || cause == kConnectStepFailed) return "";
+  if (cause == kWrongTool) return "; check the address and [identity] in the profile";
+  if (cause == kCommunicationTimeout || cause == kCommunicationDenied) {
     return "; enable communication at the tool, or put the S1F13 from its manual in steps.connect";
   }
-  if (why.contains("another") || why.contains("in use")) {
+  if (cause == kLinkInUse) {
     return "; a tool accepts only one host at a time, so disconnect the plant or any other host "
            "first";
   }
@@ -81,11 +83,14 @@ Duration greeting_timeout(const ClientOptions& options) {
   return link_rules(options).reply + (2 * kRetryDelay);
 }
 
-std::unexpected<Error> connection_error(const ClientOptions& options, const std::string& cause) {
-  return make_error(
-      Errc::kClosed,
-      fmt::format("the tool at {} port {} cannot be reached: {}{}", options.address, options.port,
-                  cause.empty() ? "no answer" : cause, advice_for(options, cause)));
+std::unexpected<Error> connection_error(const ClientOptions& options, const Error& failure,
+                                        std::string_view advice) {
+  const std::string cause = failure.cause.empty() ? tool_cause::kUnreachable : failure.cause;
+  return make_error(Errc::kClosed,
+                    fmt::format("the tool at {} port {} cannot be reached: {}{}", options.address,
+                                options.port, failure.text.empty() ? "no answer" : failure.text,
+                                advice.empty() ? advice_for(options, cause) : advice),
+                    cause);
 }
 
 ToolSession::ToolSession(ToolSessionOptions options) {
@@ -100,9 +105,9 @@ ToolSession::ToolSession(ToolSessionOptions options) {
       software_ = identity->software;
     }
   };
-  handlers.on_down = [this](const std::string& reason) {
+  handlers.on_down = [this](const Error& reason) {
     // Keep a device ID error, because the disconnect that follows it would hide the cause.
-    if (!last_error_.contains("device")) last_error_ = reason;
+    if (last_error_.cause != tool_cause::kDeviceMismatch) last_error_ = reason;
     // Once communication is established, another attempt would fail in the same way.
     failures_ += link_->identity() == nullptr ? 1 : kMaxAttempts;
   };
@@ -153,9 +158,9 @@ Result<void> bring_online(ToolSession& session, bool requests_online) {
   const auto ping = session.ask({1, 1, true});
   if (ping || ping.error().code != Errc::kRefused) return {};
   if (!requests_online) {
-    return make_error(
-        Errc::kRefused,
-        "the tool is off-line: switch it on-line at its panel, or set online.request");
+    return make_error(Errc::kRefused,
+                      "the tool is off-line: switch it on-line at its panel, or set online.request",
+                      tool_cause::kOffline);
   }
   const auto online = session.ask({1, 17, true});
   const auto code = online && online->item ? online->item->unsigned_integer() : std::nullopt;
@@ -163,7 +168,8 @@ Result<void> bring_online(ToolSession& session, bool requests_online) {
   if (online && code != kNotAllowed) return {};
   return make_error(Errc::kRefused,
                     fmt::format("the tool did not go on-line ({}): switch it on-line at its panel",
-                                online ? "S1F18: ONLACK 1" : online.error().text));
+                                online ? "S1F18: ONLACK 1" : online.error().text),
+                    tool_cause::kOffline);
 }
 
 ToolLists fetch_tool_lists(ToolSession& session) {
@@ -187,7 +193,7 @@ void probe_variables(ToolSession& session, const std::vector<ToolId>& variables,
     if (is_listed && lists.find(ToolList::kVariables, id) == nullptr) continue;
     const auto reply = session.ask({1, 3, true, id_list({id}, session.profile().ids.variable)});
     if (!reply && reply.error().code != Errc::kRefused) return;
-    if (!reply) lists.read_errors[id] = reply.error().text;
+    if (!reply) lists.read_errors[id] = reply.error();
     const secs::Item* const value = reply && reply->item ? reply->item->at(0) : nullptr;
     // The tool returns an empty item for an unknown variable.
     if (!is_listed && value != nullptr && value->size() > 0) lists.add_unlisted(id);

@@ -27,8 +27,10 @@ bool run_until(net::Runtime& runtime, Duration max_wait, const std::function<boo
 Duration connect_timeout(const ClientOptions& options);
 /// Returns the further time to wait for a tool that has connected but ignores the first S1F13.
 Duration greeting_timeout(const ClientOptions& options);
-/// Builds a kClosed error from the cause of a connection failure, with advice.
-std::unexpected<Error> connection_error(const ClientOptions& options, const std::string& cause);
+/// Builds a kClosed error with the cause of `failure`, which is empty if the tool never answered.
+/// Unless `advice` is given, it is chosen by that cause.
+std::unexpected<Error> connection_error(const ClientOptions& options, const Error& failure,
+                                        std::string_view advice = {});
 
 /// Single-threaded. Runs its own event loop, and calls handlers only from its member functions.
 class ToolSession {
@@ -56,7 +58,7 @@ class ToolSession {
   std::string model_;
   std::string software_;
   std::optional<bool> has_sent_name_;  ///< Unset until the host has sent S1F13.
-  std::string last_error_;             ///< Reason for the last link failure.
+  Error last_error_;                   ///< Reason for the last link failure.
   int failures_ = 0;
 };
 

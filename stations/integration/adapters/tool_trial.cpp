@@ -11,6 +11,7 @@
 #include "stations/host/tool_events.h"
 #include "stations/integration/adapters/session_io.h"
 #include "stations/integration/profile_advice.h"
+#include "stations/secs/tool_causes.h"
 #include "stations/station_words.h"
 
 namespace cohort::stations {
@@ -64,6 +65,8 @@ ToolTrial::ToolTrial(net::Runtime& runtime, ClientOptions options, const Profile
     running_conversations_ += has_begun ? 1 : -1;
   };
   options.before_step = prompts_.report_step;
+  options.advise_step = [&file](std::string_view step) { return advise_step(file, step); };
+  options.locate_key = [&file](std::string_view key) { return locate_key(file, key); };
   client_ = std::make_unique<StationClient>(make_session_io(runtime), std::move(options));
   client_->listen(station_handlers());
 }
@@ -81,15 +84,16 @@ StationHandlers ToolTrial::station_handlers() {
   handlers.on_strange = handlers.on_remark = [this](const std::string& text) { report(text); };
   handlers.on_obstacle = [this](const Obstacle& obstacle) {
     if (!obstacle.key.empty()) waiting_carrier_ = obstacle.carrier;
-    if (std::exchange(obstacle_, obstacle.text) != obstacle.text && !obstacle_.empty())
-      report(obstacle_);
+    if (std::exchange(obstacle_, obstacle).text != obstacle.text && !obstacle.text.empty())
+      report(obstacle.text);
   };
   handlers.on_alarm = [this](const std::string& alarm, const std::string& text, bool is_set) {
     if (is_set) report(fmt::format("alarm {} is active: {}", alarm, text));
   };
   handlers.on_condition = [this](std::uint8_t condition) {
     if (condition != kConditionUp)
-      report("the tool counts as down, so the plant would send it no lots; check states");
+      report("the tool counts as down, so the plant would send it no lots; check states" +
+             locate_key(file_, "states"));
   };
   handlers.on_readings = [this](const std::vector<Reading>& readings) {
     if (std::exchange(has_readings_, true)) return;
@@ -108,13 +112,9 @@ void ToolTrial::on_traffic(bool is_outgoing, const secs::Message& message) {
   if (event && event->means != Meaning::kNothing) report(describe_event(*event));
 }
 
-void ToolTrial::report(const std::string& text) const {
-  prompts_.report_progress(with_profile_lines(file_, text));
-}
-
 Result<void> ToolTrial::confirm(const std::string& action) const {
   if (prompts_.confirm(action)) return {};
-  return make_error(Errc::kRefused, "trial cancelled before this step: " + action);
+  return make_error(Errc::kRefused, "trial cancelled before this step: " + action, "cancelled");
 }
 
 // ---- the job
@@ -128,11 +128,10 @@ Result<JobStatus> ToolTrial::run(Duration timeout) {
       report("the job's setup has not been undone; check the tool");
     }
     if (started.error().code == Errc::kClosed && !client_->profile()->requests_online) {
-      return connection_error(
-          options_,
-          started.error().text + "; if the tool is off-line, switch it on-line at its panel");
+      return connection_error(options_, started.error(),
+                              "; if the tool is off-line, switch it on-line at its panel");
     }
-    return make_error(Errc::kRefused, with_profile_lines(file_, started.error().text));
+    return make_error(Errc::kRefused, started.error().text, started.error().cause);
   }
   client_->await_completion(job_.key, [this](JobStatus status) { end_ = std::move(status); });
   const auto waited = wait_for([this] { return end_.has_value(); });
@@ -140,7 +139,8 @@ Result<JobStatus> ToolTrial::run(Duration timeout) {
   return make_error(waited.error().code,
                     fmt::format("{}; job {} may still be at the tool. If it has ended, check the "
                                 "job-complete event in the profile",
-                                with_profile_lines(file_, waited.error().text), job_.key));
+                                waited.error().text, job_.key),
+                    waited.error().cause);
 }
 
 Result<void> ToolTrial::wait_for(const std::function<bool()>& condition) {
@@ -155,8 +155,10 @@ Result<void> ToolTrial::wait_for(const std::function<bool()>& condition) {
       if (!decided) report(decided.error().text);
     });
   }
-  return make_error(Errc::kTimedOut,
-                    "timed out: " + (obstacle_.empty() ? "waiting for the tool" : obstacle_));
+  return make_error(
+      Errc::kTimedOut,
+      "timed out: " + (obstacle_.text.empty() ? "waiting for the tool" : obstacle_.text),
+      obstacle_.cause);
 }
 
 Result<void> ToolTrial::connect() {
@@ -168,10 +170,14 @@ Result<void> ToolTrial::connect() {
     client_->query(job_.key, [](const Result<JobStatus>&) {});
   const auto is_up = [this] { return client_->is_up(); };
   run_until(runtime_, connect_timeout(options_), is_up);
+  // After a timeout, the link tries the other form of S1F13.
+  const auto has_failed = [this] {
+    return !obstacle_.text.empty() && obstacle_.cause != tool_cause::kCommunicationTimeout &&
+           obstacle_.cause != tool_cause::kReplyTimeout;
+  };
   if (has_traffic_)
-    run_until(runtime_, greeting_timeout(options_),
-              [&] { return is_up() || (!obstacle_.empty() && !obstacle_.contains("T3")); });
-  if (!is_up()) return connection_error(options_, obstacle_);
+    run_until(runtime_, greeting_timeout(options_), [&] { return is_up() || has_failed(); });
+  if (!is_up()) return connection_error(options_, {Errc::kClosed, obstacle_.text, obstacle_.cause});
   return {};
 }
 
@@ -218,7 +224,8 @@ Result<void> ToolTrial::attempt_start() {
   started_.reset();
   client_->start(job_, [this](Result<StartReply> reply) { started_ = std::move(reply); });
   if (const auto waited = wait_for([this] { return started_.has_value(); }); !waited) {
-    return make_error(Errc::kRefused, waited.error().text + "; the job may have started");
+    return make_error(Errc::kRefused, waited.error().text + "; the job may have started",
+                      cause_of(waited.error()));
   }
   const Result<StartReply>& reply = *started_;
   if (!reply && reply.error().code != Errc::kOutcomeUnknown) return std::unexpected(reply.error());
@@ -229,7 +236,7 @@ Result<void> ToolTrial::attempt_start() {
     report("the tool accepted the job");
   } else {
     return make_error(reply->outcome == StartOutcome::kRefusedBusy ? Errc::kLimit : Errc::kRefused,
-                      reply->reason);
+                      reply->reason, refusal_cause(reply->outcome));
   }
   return {};
 }

@@ -34,13 +34,13 @@ class ToolTrial {
 
   /// Blocks until the job ends or has run for `timeout`. Undoes the setup of a job that does not
   /// start. Errors: kClosed (the tool was never reached), kRefused (by the tool or the user),
-  /// kTimedOut.
+  /// kTimedOut. A tool's error keeps its cause.
   Result<JobStatus> run(Duration timeout);
 
  private:
   StationHandlers station_handlers();
   void on_traffic(bool is_outgoing, const secs::Message& message);
-  void report(const std::string& text) const;
+  void report(const std::string& text) const { prompts_.report_progress(text); }
   Result<void> confirm(const std::string& action) const;
   /// Runs the event loop until `condition` holds, and asks about carriers that need a decision.
   /// Errors: kRefused (by the user), kTimedOut.
@@ -62,7 +62,7 @@ class ToolTrial {
   std::optional<Result<void>> prepared_;
   std::optional<Result<StartReply>> started_;
   std::optional<JobStatus> end_;
-  std::string obstacle_;
+  Obstacle obstacle_;
   std::string waiting_carrier_;  ///< Carrier that needs the user's decision, if any.
   int running_conversations_ = 0;
   bool is_start_confirmed_ = false;

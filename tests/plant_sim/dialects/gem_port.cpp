@@ -62,8 +62,8 @@ void GemPort::open_link() {
                         : ToolNetwork::kAnyHost;
   options.port = port_;
   hsms::LinkHandlers handlers;
-  handlers.on_link = [this](bool is_selected, const std::string& reason) {
-    context_.trace("secs {}: {}", tool_.model.name, is_selected ? "connected" : reason);
+  handlers.on_link = [this](bool is_selected, const Error& reason) {
+    context_.trace("secs {}: {}", tool_.model.name, is_selected ? "connected" : reason.text);
     if (!is_selected) on_disconnect();
   };
   handlers.on_message = [this](const hsms::Request& request, const Message& message) {

@@ -41,9 +41,9 @@ struct Echo {
     options.session.timers.control = millis(200);
     options.port = 0;
     LinkHandlers handlers;
-    handlers.on_link = [this](bool is_selected, const std::string& why) {
+    handlers.on_link = [this](bool is_selected, const Error& why) {
       is_selected ? ++selections : 0;
-      last_end = why;
+      last_end = why.text;
     };
     handlers.on_message = [this](const hsms::Request& request, const Message& message) {
       if (message.wants_reply) link->answer(request, reply_to(message, message.item));
@@ -69,7 +69,7 @@ struct Host {
     options.session.timers.separation = millis(1);
     options.port = port;
     LinkHandlers handlers;
-    handlers.on_link = [this](bool is_selected, const std::string&) { is_up = is_selected; };
+    handlers.on_link = [this](bool is_selected, const Error&) { is_up = is_selected; };
     handlers.on_message = [](const hsms::Request&, const Message&) {};
     link = std::move(*Link::open(runtime, options, std::move(handlers)));
   }

@@ -128,7 +128,7 @@ class TstStationFeed : public QObject {
     hsms::LinkOptions how;
     how.port = bench.port + stations::kDataPortOffset;
     hsms::LinkHandlers handlers;
-    handlers.on_link = [](bool, const std::string&) {};
+    handlers.on_link = [](bool, const Error&) {};
     handlers.on_message = [&](const hsms::Request& request, const secs::Message& message) {
       const std::string name = secs::name_of(message);
       QVERIFY2(replies.contains(name), name.c_str());

@@ -55,7 +55,7 @@ QString compared(const std::string& text, const ToolLists& lists = etcher(),
 }
 
 Result<secs::Message> refused(const char* text) {
-  return make_error(Errc::kRefused, text);
+  return make_error(Errc::kRefused, text, tool_cause::kUnsupported);
 }
 
 }  // namespace
@@ -146,7 +146,7 @@ class TstToolIntegration : public QObject {
                       silent),
              QString());
     QCOMPARE(silent.missing().size(), std::size_t{3});
-    QCOMPARE(silent.missing().at(ToolList::kAlarms), std::string("S5F6 is empty"));
+    QCOMPARE(silent.missing().at(ToolList::kAlarms).text, std::string("S5F6 is empty"));
   }
 
   void toolWithoutProcessJobs_requiresRemoteCommands() {
@@ -366,4 +366,5 @@ class TstToolIntegration : public QObject {
 };
 
 QTEST_GUILESS_MAIN(TstToolIntegration)
+#include "stations/secs/tool_causes.h"
 #include "tst_tool_integration.moc"
