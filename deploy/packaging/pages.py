@@ -33,7 +33,7 @@ PAGES = {
     "docs/guide/gateways.md": "gateways.md",
     "docs/guide/history.md": "history.md",
     "docs/guide/operators.md": "operators.md",
-    "services/gateways/mes/openapi.json": "openapi.json",
+    "docs/reference/openapi.json": "openapi.json",
 }
 FOLDER = "/usr/share/doc/cohort"
 #: Patterns for source-tree paths, and their installed equivalents.

@@ -31,7 +31,7 @@ void describe_services(Table& table) {
   add("services drain", "stop", 20);
   add("services resume", "start", 21);
   add("services move", "start", 22, Form::kNone);
-  add("services add-member", "start", 23, Form::kNone);
+  add("services spread", "start", 23);
 }
 
 void describe_plant(Table& table) {

@@ -302,6 +302,13 @@ void describe_recipes(Table& table) {
                    .target = Target::kRecipe,
                    .roles = Role::kEngineer,
                    .feature = feature::kRecipeApproval,
+                   // The command line reads all but the recipe and the reason from a tool.
+                   .fields = {recipe_field(),
+                              {"tool", "", "Tool kind", ""},
+                              {"format", "", "Format", ""},
+                              {"size", "", "Size", "", FieldType::kInteger},
+                              {"sha256", "", "SHA-256", ""},
+                              reason_field()},
                    .command_line = Form::kCustom,
                    .console = Form::kNone});
   table.push_back({.name = "recipes download",

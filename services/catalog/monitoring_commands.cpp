@@ -181,7 +181,7 @@ void describe_notes(Table& table) {
        .action = 47,
        .route = "annotations",
        .operation = "annotate"});
-  table.push_back({.name = "shift note",
+  table.push_back({.name = "shift sign",
                    .service = "recorder",
                    .message = "sign-note",
                    .roles = kOperatorOrMaintainer,

@@ -15,7 +15,7 @@ struct Pattern {
 
 // Released texts never change, so these tables need no maintenance when a message is reworded.
 constexpr Pattern kRefusals[] = {
-    {"{} has acknowledged it already", cause::kAlarmAcknowledged},
+    {"there is no chart", cause::kChartUnknown},
     {"there is no active alarm", cause::kAlarmUnknown},
     {"approval by a second person is required", cause::kApprovalRequired},
     {"approval required", cause::kApprovalRequired},
@@ -222,7 +222,10 @@ std::string_view find_cause(const Pattern (&patterns)[Size], std::string_view te
 std::string_view released_refusal_cause(std::string_view text) {
   constexpr std::string_view kPreviewPrefix = "the command would be refused: ";
   if (text.starts_with(kPreviewPrefix)) text.remove_prefix(kPreviewPrefix.size());
-  return find_cause(kRefusals, text);
+  const std::string_view known = find_cause(kRefusals, text);
+  // This text begins with a name that may contain anything, so no pattern can describe it.
+  const bool is_acknowledged = known.empty() && text.ends_with(" has acknowledged it already");
+  return is_acknowledged ? cause::kAlarmAcknowledged : known;
 }
 
 std::string_view released_departure_cause(std::string_view reason) {

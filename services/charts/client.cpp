@@ -1,5 +1,6 @@
 #include "platform/base/feature_table.h"
 #include "platform/tools/plant_level.h"
+#include "services/catalog/causes.h"
 #include "services/charts/api.h"
 #include "services/gate/service_call.h"
 
@@ -38,7 +39,8 @@ task::Task<Result<ChartStatus>> find(client::Process& process, std::string name)
   for (const ChartStatus& status : all->charts) {
     if (status.chart.name == name) co_return status;
   }
-  co_return make_error(Errc::kRefused, "there is no chart '" + name + "'; see cohort charts list");
+  co_return make_error(Errc::kRefused, "there is no chart '" + name + "'; see cohort charts list",
+                       catalog::cause::kChartUnknown);
 }
 
 }  // namespace cohort::services::charts

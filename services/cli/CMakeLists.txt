@@ -7,7 +7,8 @@ cohort_add_library(cli_words LAYER services_cli COLD
 # Everything but main, so that tests can parse command lines.
 cohort_add_library(cli LAYER services_cli COLD UNIT_SIZE 20
   SOURCES
-    alarm_commands.cpp command.cpp command.h commands.h console_recording.cpp console_recording.h context.h guard_note.h
+    alarm_commands.cpp command.cpp command.h commands.h console_recording.cpp console_recording.h context.h
+    derived_commands.cpp derived_commands.h refinements.cpp guard_note.h
     invocation.cpp invocation.h news_command.cpp option_rules.cpp option_rules.h output_path.h record_commands.cpp session.cpp
     shared_option_rules.cpp shared_option_rules.h shift_commands.cpp show.cpp show.h
     charts/chart_commands.cpp charts/chart_output.cpp charts/chart_output.h
@@ -21,7 +22,7 @@ cohort_add_library(cli LAYER services_cli COLD UNIT_SIZE 20
     history/import_files.cpp history/import_files.h history/import_runs.cpp history/import_runs.h history/named_archive.cpp
     history/named_archive.h history/run_selection.cpp history/run_selection.h history/runs_command.cpp history/stay_commands.cpp
     history/store_forecast.cpp history/store_forecast.h
-    lots/eta_command.cpp lots/lot_changes.cpp lots/lot_commands.cpp lots/material_commands.cpp lots/scheduling_calls.cpp
+    lots/eta_command.cpp lots/lot_commands.cpp lots/material_commands.cpp lots/scheduling_calls.cpp
     lots/scheduling_calls.h lots/transport_commands.cpp
     plant_file/plant_convert_command.cpp plant_file/plant_convert_command.h plant_file/plant_file_commands.cpp
     plant_file/plant_new_command.cpp plant_file/plant_new_command.h plant_file/plant_warnings.cpp plant_file/plant_warnings.h

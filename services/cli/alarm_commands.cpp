@@ -1,6 +1,5 @@
-/// alarms: list, acknowledge, shelve, unshelve.
+/// The list of alarms.
 #include "services/alarms/api.h"
-#include "services/cli/arguments.h"
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
 #include "services/cli/show.h"
@@ -10,16 +9,7 @@ namespace cohort::cli {
 namespace {
 
 namespace alarms = services::alarms;
-using alarms::AlarmChange;
 using alarms::AlarmRow;
-
-constexpr std::int64_t kMinutesMost = std::chrono::minutes(alarms::kMaxShelveTime).count();
-
-struct AlarmOptions {
-  AlarmChange change;
-  std::string done;  ///< what is printed then, before the alarm's name
-  std::int64_t minutes = 60;
-};
 
 task::Task<Exit> list_alarms(Context context) {
   const auto answer = co_await alarms::ask(context.process());
@@ -41,54 +31,6 @@ task::Task<Exit> list_alarms(Context context) {
   });
 }
 
-std::string consequence_of(const AlarmChange& change, const AlarmRow& alarm) {
-  const std::string name = "alarm " + alarm.alarm;
-  if (change.change == "unshelve") return name + " would be unshelved";
-  if (change.change == "shelve") {
-    return name + " would be shelved until " + moment_text(change.until) +
-           ", even if it occurs again";
-  }
-  return name + (alarm.active ? " would be acknowledged and stay listed until it clears"
-                              : " has cleared and would be removed from the list");
-}
-
-task::Task<Exit> foresee_alarm(Context context, AlarmChange change) {
-  const auto answer = co_await alarms::ask(context.process());
-  if (!answer) co_return failed(context, answer.error(), false);
-  for (const AlarmRow& alarm : answer->alarms) {
-    if (alarm.alarm != change.alarm) continue;
-    co_return foreseen(context, consequence_of(change, alarm), alarms::sight_of(alarm));
-  }
-  context.printer->problem("the command would be refused: alarm not found");
-  co_return Exit::kRefused;
-}
-
-task::Task<Exit> change_alarm(Context context, AlarmOptions options) {
-  AlarmChange& change = options.change;
-  change.at = client::Loop::wall_now();
-  if (change.change == "shelve") {
-    change.until = {change.at.ns + Duration(std::chrono::minutes(options.minutes)).count()};
-  }
-  if (change.who.empty()) change.who = user_name();
-  if (context.dry_run) co_return co_await foresee_alarm(context, change);
-  const auto answer = co_await alarms::command(context.process(), change, context.person());
-  co_return changed(context, answer, options.done + change.alarm);
-}
-
-Command<AlarmOptions> add_change(CLI::App& parent, Invocation& invocation, const char* name,
-                                 const char* about, const char* done) {
-  const auto command = add_command(parent, invocation, name, about, change_alarm,
-                                   {.changes = true, .foresees = true});
-  command.options.change.change = name;
-  command.options.done = done;
-  command->add_option("ALARM", command.options.change.alarm, "alarm name")->required();
-  command
-      ->add_option("--by", command.options.change.who,
-                   "name to record if you are not logged in (default: the current OS user)")
-      ->type_name("NAME");
-  return command;
-}
-
 }  // namespace
 
 void add_alarm_commands(CLI::App& app, Invocation& invocation) {
@@ -97,17 +39,6 @@ void add_alarm_commands(CLI::App& app, Invocation& invocation) {
   parent->callback([&invocation] {
     if (!invocation.run) invocation.run = list_alarms;
   });
-  add_change(*parent, invocation, "acknowledge", "Acknowledge an alarm", "acknowledged: ");
-  const auto shelve = add_change(*parent, invocation, "shelve",
-                                 "Shelve an alarm: hide it for a limited time", "shelved: ");
-  shelve
-      ->add_option("--minutes", shelve.options.minutes, "shelving duration in minutes (default 60)")
-      ->type_name("N")
-      ->check(CLI::Range(std::int64_t{1}, kMinutesMost));
-  shelve->add_option("--reason", shelve.options.change.reason, "reason, for the audit trail")
-      ->type_name("TEXT")
-      ->required();
-  add_change(*parent, invocation, "unshelve", "Unshelve an alarm", "unshelved: ");
 }
 
 }  // namespace cohort::cli

@@ -23,6 +23,7 @@ struct Context {
   std::string seen;      ///< what the person had before their eyes
   /// Answers questions about readings in place of the plant's own store; null: the store answers.
   std::shared_ptr<const sensors::StoreView> archive = nullptr;
+  bool yes = false;  ///< True if the user has confirmed the command with --yes.
 
   client::Process& process() const { return host->process(); }
   const config::PlantFile& plant() const { return host->plant(); }
@@ -35,7 +36,8 @@ struct Context {
 /// Errors: kInvalidArgument, if there is no such group; those of Process::look_up.
 task::Task<Result<client::GroupView>> find_group(Context context, std::string name);
 
-/// Prints the error; the exit code that goes with it. `changes`: the command changes the plant.
+/// Prints the error and returns its exit code. With --json, also prints {ok, error, cause} to
+/// standard error. `changes` is true if the command changes the plant.
 Exit failed(const Context& context, const Error& error, bool changes);
 /// The same for an answer of a service: where its group does not exist, says that it does not run.
 Exit failed_at(const Context& context, std::string_view service, const Error& error, bool changes);

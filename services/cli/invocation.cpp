@@ -59,8 +59,7 @@ std::unique_ptr<CLI::App> make_app(Invocation& invocation) {
   app->add_flag("--json", invocation.json, "print JSON, one object per line");
   app->add_flag("--strict", invocation.strict,
                 "treat warnings, such as an ignored option or column, as errors");
-  app->add_flag("--dry-run", invocation.dry_run,
-                "preview a change to lots, alarms or services without making it");
+  app->add_flag("--dry-run", invocation.dry_run, "preview a change without making it");
   app->add_option("--expect,--seen", invocation.seen,
                   "make the change only if the state still matches this value from --dry-run")
       ->type_name("TEXT");
@@ -86,6 +85,7 @@ std::unique_ptr<CLI::App> make_app(Invocation& invocation) {
   add_history_commands(*app, invocation);
   add_clock_command(*app, invocation);
   add_simulate_command(*app, invocation);
+  add_derived_commands(*app, invocation);
   allow_trailing_options(*app);
   return app;
 }

@@ -104,6 +104,11 @@ void Printer::problem(std::string_view text) {
   std::fflush(problems_);
 }
 
+void Printer::problem_json(std::string_view json) {
+  write(problems_, std::string(json) + "\n");
+  std::fflush(problems_);
+}
+
 void Printer::warning(std::string_view text) {
   has_warned_ = true;
   problem(std::string("warning: ").append(text));

@@ -51,6 +51,8 @@ class Printer {
   void table(const Table& table);
   /// "cohort: " and the text.
   void problem(std::string_view text);
+  /// Writes a line for programs to standard error, without a prefix.
+  void problem_json(std::string_view json);
 
   /// Reports input that the command ignores or may have misread. Call check_strict() after the last
   /// warning and before changing anything.

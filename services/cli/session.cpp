@@ -89,8 +89,8 @@ Outcome try_site(const Invocation& invocation, Printer& printer, const config::P
     outcome.why_not = host.error().text;
     return outcome;
   }
-  const Context context{host->get(),        &printer,        invocation.json,
-                        invocation.dry_run, invocation.seen, invocation.archive};
+  const Context context{host->get(),     &printer,           invocation.json, invocation.dry_run,
+                        invocation.seen, invocation.archive, invocation.yes};
   const int code = (*host)->run(main_task(context, &invocation, &outcome));
   if (code != 0 && outcome.connected) {
     printer.problem("the connection to site " + site_text(site, plant) + " was lost");

@@ -12,6 +12,11 @@ Exit failed(const Context& context, const Error& error, bool changes) {
     text += "; the change may or may not have been made: check before retrying";
   }
   context.printer->problem(harmless(text));
+  if (context.json) {
+    wire::Message json;
+    json.set("ok", false).set("error", text).set("cause", cause_of(error));
+    context.printer->problem_json(json.to_json());
+  }
   return exit;
 }
 

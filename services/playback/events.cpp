@@ -1,88 +1,60 @@
 #include "services/playback/events.h"
 
-#include <array>
-#include <optional>
+#include <algorithm>
 
 #include "platform/wire/client_protocol.h"
-#include "services/alarms/api.h"
+#include "services/catalog/arguments.h"
 #include "services/dispatch/types/lot.h"
+#include "services/gate/roles.h"
 #include "services/news/api.h"
-#include "services/remote_execution/api.h"
-#include "services/scheduling/api.h"
 
 namespace cohort::services::playback {
 
 namespace {
 
-struct ActionRow {
-  CommandName name;
-  /// A field and value that distinguish this action from an earlier table row with the same
-  /// command.
-  const char* field = nullptr;
-  const char* value = nullptr;
-};
-
-/// Indexed by action number, so new actions must be appended. The four host actions are executed
-/// and recorded as start and stop commands.
-constexpr auto kActionRows = std::to_array<ActionRow>({
-    {{remote_execution::kGroup, "start"}},
-    {{remote_execution::kGroup, "stop"}},
-    {{remote_execution::kGroup, "signal"}},
-    {{scheduling::kGroup, "release"}},
-    {{scheduling::kGroup, "hold"}},
-    {{scheduling::kGroup, "release-hold"}},
-    {{scheduling::kGroup, "cancel"}},
-    {{alarms::kGroup, "acknowledge"}},
-    {{alarms::kGroup, "shelve"}},
-    {{alarms::kGroup, "unshelve"}},
-    {{scheduling::kGroup, "set-station"}},                         // mark a station as down
-    {{scheduling::kGroup, "set-station"}, "state", "standby"},     // return a station to production
-    {{scheduling::kGroup, "vehicle-level"}},                       // take a vehicle out of service
-    {{scheduling::kGroup, "vehicle-level"}, "level", "utilized"},  // return a vehicle to service
-    {{scheduling::kGroup, "expedite"}},
-    {{scheduling::kGroup, "rework"}},
-    {{scheduling::kGroup, "resolve"}},
-    {{scheduling::kGroup, "split"}},
-    {{scheduling::kGroup, "merge"}},
-    {{scheduling::kGroup, "scrap"}},
-    {{remote_execution::kGroup, "stop"}},   // drain a host
-    {{remote_execution::kGroup, "start"}},  // return a host to service
-    {{remote_execution::kGroup, "start"}},  // move a member
-    {{remote_execution::kGroup, "start"}},  // add a member
-    {{recorder::kGroup, "sign-note"}},
-    {{scheduling::kGroup, dispatch::SkipStep::kCommand}},
-    {{scheduling::kGroup, dispatch::DedicateLot::kCommand}},
-    {{scheduling::kGroup, dispatch::QualifyTool::kCommand}},
-    {{scheduling::kGroup, dispatch::CompletePm::kCommand}},
-});
-static_assert(kActionRows.size() == kActionCount);
-
-std::optional<std::size_t> parse_action(const wire::Message& body) {
-  const std::string service = body.text("service");
-  std::string command = body.text("command");
-  if (service == scheduling::kGroup && command == scheduling::kStartCommand) {
-    command = dispatch::ReleaseLots::kCommand;
-  }
-  std::optional<std::size_t> first;
-  for (std::size_t action = 0; action < kActionCount; ++action) {
-    const ActionRow& row = kActionRows.at(action);
-    if (service != row.name.service || command != row.name.command) continue;
-    if (row.field != nullptr && body.text(row.field) == row.value) return action;
-    if (!first) first = action;
-  }
-  return first;
+/// Returns true if the entry has the value. Entries omit empty texts.
+bool has_value(const wire::Message& body, std::string_view name, std::string_view value) {
+  const auto* const flag = std::get_if<bool>(body.find(name));
+  return flag != nullptr ? *flag == (value == catalog::kTrue) : body.text(name) == value;
 }
 
-CommandEvent parse_command(const recorder::Entry& entry, std::size_t action) {
+/// Returns the description that fits an entry best: the first one whose presets all match, or else
+/// the first one without presets. Returns null if the command has no action number.
+const catalog::Command* find_description(const wire::Message& body) {
+  const catalog::Command* const first =
+      operators::permission_for(body.text("service"), body.text("command"));
+  const catalog::Command* best = nullptr;
+  if (first == nullptr) return nullptr;
+  for (const catalog::Command& command : catalog::all_commands()) {
+    if (command.service != first->service || command.message != first->message) continue;
+    if (command.action == catalog::kNoAction) continue;
+    const bool matches = std::ranges::all_of(command.presets, [&body](const auto& preset) {
+      return has_value(body, preset.first, preset.second);
+    });
+    if (matches && !command.presets.empty()) return &command;
+    if (matches && best == nullptr) best = &command;
+  }
+  return best;
+}
+
+std::string target_of(const catalog::Command& command, const wire::Message& body) {
+  if (command.target == catalog::Target::kNone || command.fields.empty()) {
+    return body.text(body.has("program") ? "program" : "product");
+  }
+  const catalog::Field& field = command.fields.front();
+  if (field.type == catalog::FieldType::kInteger) return std::to_string(body.integer(field.name));
+  return body.text(field.name);
+}
+
+CommandEvent parse_command(const recorder::Entry& entry, const catalog::Command& command) {
   const wire::Message& body = entry.body;
   CommandEvent event;
   event.entry = entry.number;
   event.at = entry.at;
-  event.action = action;
+  event.action = command.action;
   event.phase = body.flag("ok") ? Phase::kReported : Phase::kRejected;
-  for (const char* target : {"lot", "product", "alarm", "program", "station", "vehicle"}) {
-    if (event.target.empty()) event.target = body.text(target);
-  }
+  // A start shows the lot's name if the user gave one.
+  event.target = body.has("lot") ? body.text("lot") : target_of(command, body);
   event.site = static_cast<int>(body.integer("site"));
   event.user = body.text("who");
   event.reason = body.text("reason");
@@ -133,15 +105,11 @@ void append_groups(const wire::Message& body, std::vector<Event>& events) {
 
 }  // namespace
 
-CommandName command_of(std::size_t action) {
-  return kActionRows.at(action).name;
-}
-
 std::vector<Event> events_of_entry(const recorder::Entry& entry) {
   if (entry.subject == recorder::kSiteView) return {parse_sites(entry.body, "view", "members")};
   if (entry.subject == news::kServiceView) return {parse_group(entry.body)};
   if (entry.subject == news::kCommandDone) {
-    if (const auto action = parse_action(entry.body)) return {parse_command(entry, *action)};
+    if (const auto* command = find_description(entry.body)) return {parse_command(entry, *command)};
   }
   std::vector<Event> events;
   if (entry.subject == recorder::kServicesSnapshot) append_groups(entry.body, events);

@@ -14,15 +14,6 @@
 
 namespace cohort::services::playback {
 
-inline constexpr std::size_t kActionCount = 29;
-
-struct CommandName {
-  const char* service;
-  const char* command;
-};
-/// Returns the command that a console action sends. Requires: action < kActionCount.
-CommandName command_of(std::size_t action);
-
 struct SitesEvent {
   std::int64_t view = 0;
   std::vector<std::pair<int, int>> members;  ///< Site number and incarnation of each member.
@@ -44,7 +35,7 @@ enum class Phase : std::uint8_t { kReported = 2, kRejected = 3 };
 struct CommandEvent {
   std::uint64_t entry = 0;  ///< Number of the record entry.
   WallTime at;
-  std::size_t action = 0;
+  int action = 0;  ///< catalog::Command::action.
   Phase phase = Phase::kReported;
   std::string target;
   int site = 0;  ///< Target site; zero if the command is not site-specific.

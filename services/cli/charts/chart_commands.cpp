@@ -1,4 +1,4 @@
-/// charts: plot, save, list, show, remove.
+/// charts: plot, save, list, show.
 #include <algorithm>
 
 #include "sensors/charts/reader.h"
@@ -135,11 +135,6 @@ task::Task<Exit> show_saved_chart(Context context, ControlChartOptions options) 
   co_return Exit::kOk;
 }
 
-task::Task<Exit> remove_chart(Context context, ControlChartOptions options) {
-  const auto reply = co_await charts::remove(context.process(), options.name, context.person());
-  co_return changed(context, reply, "removed chart " + options.name);
-}
-
 template <typename Enum>
 void add_choice_option(CLI::App& command, const char* option, Enum& value,
                        std::span<const std::string_view> names, const char* help) {
@@ -207,10 +202,7 @@ void add_chart_commands(CLI::App& app, Invocation& invocation) {
                                 save_chart, {.changes = true});
   add_command(parent, invocation, "list", "List the saved charts and their results", list_charts);
   const auto show = add_command(parent, invocation, "show", "Plot a saved chart", show_saved_chart);
-  const auto remove =
-      add_command(parent, invocation, "remove", "Remove a saved chart; lots stay on hold",
-                  remove_chart, {.changes = true});
-  for (const ChartCommand& command : {save, show, remove}) {
+  for (const ChartCommand& command : {save, show}) {
     command->add_option("CHART", command.options.name, "chart name")->required();
   }
   for (const ChartCommand& command : {plot, save}) add_definition_options(command);

@@ -1,4 +1,4 @@
-/// recipes: list, set, approve, compare, download, upload: what people have released and approved,
+/// recipes: list, approve, compare, download, upload: what people have released and approved,
 /// and what stations hold.
 #include <fmt/format.h>
 
@@ -6,6 +6,7 @@
 
 #include "platform/config/files.h"
 #include "services/cli/commands.h"
+#include "services/cli/derived_commands.h"
 #include "services/cli/equipment/recipe_comparison.h"
 #include "services/cli/lots/scheduling_calls.h"
 #include "services/cli/output_path.h"
@@ -242,17 +243,17 @@ std::string approval_obstacle(const RecipeOptions& options, const Recipes::Row& 
              : "";
 }
 
-dispatch::ApproveBody approval_of(const RecipeOptions& options, const Message& held) {
-  dispatch::ApproveBody command;
-  command.recipe = options.recipe;
-  command.tool = held.text("tool");
-  command.reason = options.reason;
-  if (options.withdraws) return command;
-  command.format = dispatch::parse<stations::BodyFormat>(held.text("format"))
-                       .value_or(stations::BodyFormat::kText);
-  command.size = static_cast<std::uint64_t>(held.integer("size"));
-  command.sha256 = held.text("sha256");
-  return command;
+Arguments approval_of(const RecipeOptions& options, const Message& held) {
+  Arguments arguments{{"recipe", options.recipe},
+                      {"tool", held.text("tool")},
+                      {"reason", options.reason},
+                      {"format", std::string(dispatch::to_string(stations::BodyFormat::kText))}};
+  if (options.withdraws) return arguments;
+  if (dispatch::parse<stations::BodyFormat>(held.text("format")))
+    arguments["format"] = held.text("format");
+  arguments["size"] = std::to_string(held.integer("size"));
+  arguments["sha256"] = held.text("sha256");
+  return arguments;
 }
 
 task::Task<Exit> approve(Context context, RecipeOptions options) {
@@ -265,13 +266,14 @@ task::Task<Exit> approve(Context context, RecipeOptions options) {
   if (!held) co_return failed_at(context, approved->service, held.error(), false);
   const std::string obstacle = approval_obstacle(options, *recipe, *held);
   if (!obstacle.empty()) co_return failed(context, {Errc::kRefused, obstacle}, true);
-  const dispatch::ApproveBody command = approval_of(options, *held);
-  const std::string done =
+  const Arguments arguments = approval_of(options, *held);
+  const std::string done = services::catalog::fill_in(
       options.withdraws
-          ? fmt::format("approval of recipe {} withdrawn for {}", command.recipe, command.tool)
-          : fmt::format("recipe {} is approved for {}: {} bytes with SHA-256 {}", command.recipe,
-                        command.tool, command.size, command.sha256);
-  const Exit given = co_await change_book(context, command, done);
+          ? "approval of recipe {recipe} withdrawn for {tool}"
+          : "recipe {recipe} is approved for {tool}: {size} bytes with SHA-256 {sha256}",
+      arguments);
+  const auto* const command = services::catalog::find_command("recipes approve");
+  const Exit given = co_await run_command(context, command, arguments, done);
   if (given != Exit::kOk || context.dry_run || options.withdraws) co_return given;
   std::string body = body_in(*held);
   const Result<void> kept =
@@ -343,21 +345,6 @@ void add_approve(CLI::App& parent, Invocation& invocation) {
   });
 }
 
-void add_set(CLI::App& parent, Invocation& invocation) {
-  BookChange<dispatch::SetRecipe> set(
-      parent, invocation, "set", "Set the state of a recipe", [](const auto& x) {
-        return "recipe " + x.recipe + " is " + std::string(to_string(x.state));
-      });
-  set.app->add_option("RECIPE", set.given->recipe, "recipe name")->required();
-  add_enum_option<dispatch::RecipeState>(
-      set.app, "STATE", set.given->state,
-      "released (in use), draft (being edited), on-hold (suspended) or "
-      "withdrawn (no longer in use)")
-      ->required()
-      ->check(CLI::IsMember({"draft", "released", "on-hold", "withdrawn"}));
-  set.add_reason();
-}
-
 }  // namespace
 
 void add_recipe_commands(CLI::App& app, Invocation& invocation) {
@@ -370,7 +357,6 @@ void add_recipe_commands(CLI::App& app, Invocation& invocation) {
   parent->add_subcommand("list", "List the approved recipes (default)")->callback([&invocation] {
     invocation.run = list_recipes;
   });
-  add_set(*parent, invocation);
   add_compare(*parent, invocation);
   add_approve(*parent, invocation);
   add_download(*parent, invocation);

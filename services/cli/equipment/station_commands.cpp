@@ -160,74 +160,6 @@ void print_times(const Context& context, const scheduling::Report& report) {
   context.printer->table(table);
 }
 
-struct CarrierOptions {
-  std::string station;
-  std::string carrier;
-  std::string reason;
-  bool is_accepted = false;
-  bool is_refused = false;
-};
-
-/// Scheduling knows which service has the station.
-task::Task<Exit> decide_carrier(Context context, CarrierOptions options) {
-  scheduling::Recipes::Question question;
-  question.station = options.station;
-  const auto known = co_await scheduling::ask<scheduling::Recipes>(context.process(), question);
-  if (!known) co_return failed_at(context, scheduling::kGroup, known.error(), false);
-  const services::station_service::CarrierDecision decision{options.station, options.carrier,
-                                                            options.is_accepted, options.reason};
-  const auto decided = co_await services::station_service::decide_carrier(
-      context.process(), known->service, decision, context.person());
-  if (!decided) co_return failed_at(context, known->service, decided.error(), true);
-  context.line(context.json ? decided->to_json()
-                            : harmless("station " + options.station + " was instructed to " +
-                                       (options.is_accepted ? "proceed with" : "return") +
-                                       " carrier " + options.carrier));
-  co_return Exit::kOk;
-}
-
-void add_carrier(CLI::App& stations, Invocation& invocation) {
-  const auto options = std::make_shared<CarrierOptions>();
-  CLI::App* const command = stations.add_subcommand(
-      "carrier", "Accept or reject a carrier with an unexpected ID or slot map at a load port");
-  command->add_option("STATION", options->station, "station name")->required();
-  command->add_option("CARRIER", options->carrier, "carrier ID")->required();
-  CLI::App* const decision = command->add_option_group("decision");
-  decision->add_flag("--accept", options->is_accepted, "proceed with the carrier");
-  decision->add_flag("--reject,--refuse", options->is_refused, "return the carrier");
-  decision->require_option(1);
-  command->add_option("--reason", options->reason, "reason, for the audit trail")
-      ->type_name("TEXT")
-      ->required();
-  command->callback([&invocation, options] {
-    invocation.changes = true;
-    invocation.run = [options](Context context) { return decide_carrier(context, *options); };
-  });
-}
-
-void add_qualification_and_pm(CLI::App& stations, Invocation& invocation) {
-  for (const bool is_qualified : {true, false}) {
-    BookChange<dispatch::QualifyTool> change(
-        stations, invocation, is_qualified ? "qualify" : "disqualify",
-        is_qualified ? "Allow a tool to run a recipe"
-                     : "Stop dispatching a recipe to a tool; a running job is completed",
-        [](const auto& x) {
-          return x.station + (x.is_qualified ? " is" : " is not") + " qualified for " + x.recipe;
-        });
-    change.given->is_qualified = is_qualified;
-    change.app->add_option("STATION", change.given->station, "station name")->required();
-    change.app->add_option("RECIPE", change.given->recipe, "recipe name")->required();
-    change.add_reason();
-  }
-  BookChange<dispatch::CompletePm> pm(
-      stations, invocation, "complete-pm", "Sign off a PM and restart its counter",
-      [](const auto& x) { return "PM " + x.plan + " signed off for " + x.station; });
-  pm.app->add_option("STATION", pm.given->station, "station name")->required();
-  pm.app->add_option("PLAN", pm.given->plan, "PM plan, as listed by cohort stations show")
-      ->required();
-  pm.add_reason();
-}
-
 }  // namespace
 
 void add_station_commands(CLI::App& app, Invocation& invocation) {
@@ -235,21 +167,6 @@ void add_station_commands(CLI::App& app, Invocation& invocation) {
       app.add_subcommand("stations", "List the stations and their current jobs");
   stations->require_subcommand(0, 1);
   add_station_lists(*stations, invocation);
-  BookChange<dispatch::SetStation> set(
-      *stations, invocation, "set",
-      "Set a station's state after its current job (unscheduled-down applies immediately)",
-      [](const auto& x) {
-        return x.station + " will be set to " + std::string(to_string(x.state)) +
-               " as soon as it is free";
-      });
-  set.app->add_option("STATION", set.given->station, "station name")->required();
-  add_enum_option<dispatch::EquipmentState>(
-      set.app, "STATE", set.given->state,
-      "standby (accepts jobs), engineering, scheduled-down, unscheduled-down or non-scheduled")
-      ->required();
-  set.add_reason();
-  add_qualification_and_pm(*stations, invocation);
-  add_carrier(*stations, invocation);
   stations
       ->add_subcommand("times",
                        "Show each station's time in each state, availability, MTBF and MTTR")

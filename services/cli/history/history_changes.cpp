@@ -1,8 +1,11 @@
 /// history annotate, correct, limits: what people say of readings, and what these should keep.
+#include <fmt/format.h>
+
 #include <CLI/CLI.hpp>
 
 #include "services/cli/arguments.h"
 #include "services/cli/commands.h"
+#include "services/cli/derived_commands.h"
 #include "services/cli/history/history_client.h"
 #include "services/cli/option_rules.h"
 #include "services/cli/words.h"
@@ -59,20 +62,30 @@ void show_limits(const Context& context, const sensors::LimitsQuery& /*question*
   context.printer->table(table);
 }
 
-/// Limits may outlive the store's own memory of the sensor, and so describe it.
-Result<std::string> set_limits(ChangeRequest& change,
-                               const std::vector<sensors::ListedSensor>& known) {
-  auto sensor = find_sensor(known, change.sensor);
-  if (!sensor) return std::unexpected(sensor.error());
-  change.described = std::move(*sensor);
-  return change.change == "set-limits" ? "limits set" : "limits removed";
+/// Sends the catalog command that corresponds to the parsed options.
+task::Task<Exit> send_described(Context context, const ChangeRequest& change, const char* command,
+                                const char* done) {
+  Arguments arguments;
+  for (const auto& [name, text] :
+       {std::pair("text", &change.text), std::pair("sensor", &change.sensor),
+        std::pair("station", &change.station), std::pair("reason", &change.reason),
+        std::pair("who", &change.who)}) {
+    if (!text->empty()) arguments[name] = *text;
+  }
+  if (change.from) arguments["from_ns"] = std::to_string(change.from->ns);
+  if (change.to) arguments["to_ns"] = std::to_string(change.to->ns);
+  if (change.low) arguments["low"] = fmt::format("{}", *change.low);
+  if (change.high) arguments["high"] = fmt::format("{}", *change.high);
+  arguments["hysteresis"] = fmt::format("{}", change.hysteresis);
+  arguments["priority"] = std::to_string(change.priority);
+  return run_command(std::move(context), services::catalog::find_command(command),
+                     std::move(arguments), done);
 }
 
 void add_annotate(CLI::App& parent, Invocation& invocation) {
   const auto note = std::make_shared<ChangeRequest>();
   const auto times = std::make_shared<TimeOptions>();
   times->from = "now";
-  note->change = "annotate";
   const auto run = [note, times](Context context) -> task::Task<Exit> {
     const WallTime now = client::Loop::wall_now();
     const auto from = parse_past(times->from, now);
@@ -81,7 +94,7 @@ void add_annotate(CLI::App& parent, Invocation& invocation) {
     if (!to) return refused(context, to.error());
     note->from = from->value_or(now);
     note->to = to->value_or(now);
-    return change_history(context, *note, "annotation added");
+    return send_described(context, *note, "history annotate", "annotation added");
   };
   CLI::App* const command =
       add_history_command(parent, invocation, "annotate", "Annotate a point in time or an interval",
@@ -150,16 +163,17 @@ void add_limits(CLI::App& parent, Invocation& invocation) {
   }
   command->callback([&invocation, change, none] {
     invocation.changes = !change->sensor.empty();
-    change->change = *none ? "remove-limits" : "set-limits";
     invocation.prepare = [change](Invocation&, const config::PlantFile&) -> Result<void> {
       if (!change->low || !change->high || *change->low <= *change->high) return {};
       return make_error(
           Errc::kInvalidArgument,
           "--low " + number_text(*change->low) + " is above --high " + number_text(*change->high));
     };
-    invocation.run = [change](Context context) {
-      if (!change->sensor.empty()) return complete_and_change(context, *change, set_limits);
-      return ask_and_show<sensors::LimitsQuery>(context, {}, show_limits);
+    invocation.run = [change, none](Context context) {
+      if (change->sensor.empty())
+        return ask_and_show<sensors::LimitsQuery>(context, {}, show_limits);
+      return *none ? send_described(context, *change, "history remove-limits", "limits removed")
+                   : send_described(context, *change, "history limits", "limits set");
     };
   });
 }

@@ -110,17 +110,4 @@ void RunProgress::update(std::size_t done) {
   context_.printer->problem(fmt::format("{} of {} runs", done, total_));
 }
 
-wire::Message run_json(const sensors::Run& run) {
-  wire::Message json;
-  json.set("run", run.name).set("station", run.station).set("recipe", run.recipe);
-  json.set("from_ns", run.from.ns).set("to_ns", run.to.ns);
-  if (run.route_step != 0) json.set("step", std::int64_t{run.route_step});
-  if (!run.label.empty()) json.set("label", run.label);
-  wire::Message::List lots;
-  for (const sensors::RunLot& lot : run.lots)
-    lots.emplace_back().set("name", lot.name).set("wafers", lot.wafers);
-  json.set("lots", std::move(lots));
-  return json;
-}
-
 }  // namespace cohort::cli

@@ -1,6 +1,7 @@
 /// The options with which `history runs`, `compare` and `export` select runs.
 #pragma once
 
+#include "sensors/runs/run_message.h"
 #include "services/cli/history/history_client.h"
 #include "services/run_review/api.h"
 
@@ -49,9 +50,6 @@ class RunProgress {
   std::size_t total_;
   MonotonicTime last_report_;
 };
-
-/// Returns the JSON fields of a run.
-wire::Message run_json(const sensors::Run& run);
 
 void add_runs_command(CLI::App& history, Invocation& invocation);
 void add_compare_command(CLI::App& history, Invocation& invocation);

@@ -203,7 +203,6 @@ void add_lot_commands(CLI::App& app, Invocation& invocation) {
   list->callback([&invocation, options] {
     invocation.run = [options](Context context) { return list_lots(context, *options); };
   });
-  add_lot_changes(*lots, invocation);
   add_question(*lots, invocation, "Show one lot with its history", print_lot, "show");
   add_question(*lots, invocation, "Explain what a lot is waiting for", print_why, "why");
   add_eta_command(*lots, invocation);

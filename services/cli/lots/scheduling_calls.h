@@ -1,10 +1,8 @@
-/// Shared code for commands that query the scheduling service or modify its production state (the
-/// book).
+/// Shared code for commands that query the scheduling service.
 #pragma once
 
 #include <CLI/CLI.hpp>
 #include <concepts>
-#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -51,59 +49,9 @@ task::Task<Exit> show_page(Context context, typename Answer::Question question) 
   co_return Exit::kOk;
 }
 
-/// Sends a command to the scheduling service. Prints `done` and the affected lots on success, or
-/// the error on failure. With --dry-run, prints a preview instead.
-task::Task<Exit> change_book(Context context, services::dispatch::Command command,
-                             std::string done);
-
-/// A subcommand that modifies the production state (the book). Its options are bound to the fields
-/// of `given`.
-template <typename Command>
-struct BookChange {
-  CLI::App* app;
-  std::shared_ptr<Command> given;
-
-  BookChange(CLI::App& parent, Invocation& invocation, const char* name, const char* description,
-             std::string (*done)(const Command&))
-      : app(parent.add_subcommand(name, description)), given(std::make_shared<Command>()) {
-    app->callback([&invocation, given = given, done] {
-      invocation.changes = invocation.foresees = true;
-      invocation.run = [given, done](Context context) {
-        return change_book(context, *given, done(*given));
-      };
-    });
-  }
-  void add_reason(const char* description = "reason, for the audit trail") {
-    app->add_option("--reason", given->reason, description)->type_name("TEXT")->required();
-  }
-};
-
-/// Adds an option that takes the name of an enumerator.
-template <typename Enum, typename Value>
-CLI::Option* add_enum_option(CLI::App* app, const std::string& name, Value& value,
-                             const char* description) {
-  return app->add_option_function<std::string>(
-      name,
-      [name, &value](const std::string& word) {
-        const auto known = services::dispatch::parse<Enum>(word);
-        if (!known) {
-          throw CLI::ValidationError(
-              name, "'" + word + "' is unknown; allowed: " + services::dispatch::all_words<Enum>());
-        }
-        value = *known;  // NOLINT(bugprone-optional-value-conversion): not each Value is optional
-      },
-      description);
-}
-
-// Validators that reject empty or zero arguments, which the command would otherwise treat as
-// omitted. Such values occur when a script passes an unset variable. Each validator returns an
-// error message, or an empty string if the value is valid.
+/// Rejects an empty argument, which the command would otherwise treat as omitted. Such values occur
+/// when a script passes an unset variable. Returns an error message, or an empty string.
 std::string require_text(const std::string& value);
-std::string require_positive(const std::string& value);
-
-/// Adds an option that is entered in plant hours and stored in milliseconds.
-CLI::Option* add_hours(CLI::App* app, const std::string& name, std::int64_t& ms,
-                       const char* description);
 
 // ---- Table cells. Missing values are shown as kNothing.
 

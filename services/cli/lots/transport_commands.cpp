@@ -1,4 +1,4 @@
-/// transport: list, waiting, withdraw, level.
+/// transport: list, waiting.
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
 #include "services/cli/lots/scheduling_calls.h"
@@ -9,7 +9,6 @@ namespace cohort::cli {
 
 namespace {
 
-namespace dispatch = services::dispatch;
 namespace scheduling = services::scheduling;
 using scheduling::Transport;
 using wire::Message;
@@ -108,30 +107,6 @@ void add_transport_commands(CLI::App& app, Invocation& invocation) {
   add_filter_option(*waiting.app, "--from", waiting.options.from, "only lots in this area");
   add_filter_option(*waiting.app, "--to", waiting.options.to, "only lots bound for this area");
   add_page_options(*waiting.app, waiting.options, cell(scheduling::Page::kDefaultLimit));
-
-  BookChange<dispatch::WithdrawMove> withdraw(
-      *transport, invocation, "withdraw",
-      "Withdraw a transfer; lots already on board are still delivered",
-      [](const auto& x) { return "withdrawn: job " + std::to_string(x.order); });
-  withdraw.app->add_option("JOB", withdraw.given->order, "job number, as shown by cohort transport")
-      ->type_name("INT")
-      ->required()
-      ->check(CLI::Range(std::int64_t{1}, INT64_MAX));
-  withdraw.add_reason();
-  withdraw.app->add_flag(
-      "--force", withdraw.given->by_force,
-      "abort immediately; the lots stay on hold until you report their location");
-
-  const BookChange<dispatch::SetVehicleLevel> level(
-      *transport, invocation, "level", "Set a vehicle's integration level",
-      [](const auto& x) { return x.vehicle + " is " + x.level; });
-  level.app->add_option("VEHICLE", level.given->vehicle, "name of the vehicle")->required();
-  level.app
-      ->add_option("LEVEL", level.given->level,
-                   "utilized (receives jobs), respected (receives no jobs, keeps its blocks), "
-                   "noticed (only its position is shown) or ignored")
-      ->required()
-      ->check(CLI::IsMember({"ignored", "noticed", "respected", "utilized"}));
 }
 
 }  // namespace cohort::cli

@@ -8,6 +8,7 @@
 
 #include "platform/base/assert.h"
 #include "platform/base/text.h"
+#include "services/gateways/mes/command_routes.h"
 #include "services/gateways/mes/openapi_text.h"
 
 namespace cohort::services::gateways {
@@ -103,6 +104,11 @@ void set(wire::Message& message, const std::string& name, const json& value) {
   if (value.is_string()) message.set(name, value.get<std::string>());
   if (value.is_boolean()) message.set(name, value.get<bool>());
   if (value.is_number_integer()) message.set(name, value.get<std::int64_t>());
+  if (value.is_number_float()) message.set(name, value.get<double>());
+  if (!value.is_array()) return;
+  std::string list;  // Only slots are arrays; see catalog::FieldType::kSlots.
+  for (const json& element : value) list += (list.empty() ? "" : ",") + element.dump();
+  message.set(name, list);
 }
 
 /// Empty: it is not JSON, or nested too deeply.
@@ -120,8 +126,10 @@ const ApiDocument& ApiDocument::get() {
   return document;
 }
 
-ApiDocument::ApiDocument() : text_(openapi_text()), json_(json::parse(text_, nullptr, false)) {
+ApiDocument::ApiDocument() : json_(json::parse(openapi_text(), nullptr, false)) {
   COHORT_ASSERT(json_.is_object(), "the OpenAPI document must be valid JSON");
+  add_command_routes(json_);
+  text_ = json_.dump();
 }
 
 const json& ApiDocument::resolve(const json& node) const {
@@ -169,7 +177,9 @@ Result<wire::Message> ApiDocument::read(const Operation& operation,
   const auto body = operation.described->find("requestBody");
   if (body != operation.described->end()) {
     const json& schema = resolve(*body).at("content").at("application/json").at("schema");
-    const auto value = parse(request.body);
+    // A command without required fields needs no body.
+    const auto value =
+        parse(request.body.empty() && !schema.contains("required") ? "{}" : request.body);
     if (!value) return invalid("the body is not valid JSON");
     if (auto sound = check(schema, *value, "the body"); !sound) {
       return std::unexpected(sound.error());
@@ -228,7 +238,7 @@ Result<void> ApiDocument::check_object(const json& schema, const json& value,
     }
   }
   const json properties = schema.value("properties", json::object());
-  if (properties.empty()) return {};
+  if (properties.empty() && schema.value("additionalProperties", true)) return {};
   for (const auto& [field, content] : value.items()) {
     if (!properties.contains(field)) {
       return invalid(fmt::format("unknown field '{}' in {}", field, name));

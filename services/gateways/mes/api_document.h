@@ -1,5 +1,5 @@
-/// The interface's OpenAPI document (openapi.json), as the program itself reads it: what it says is
-/// what is routed, checked and answered, so that it cannot become untrue. Pure.
+/// The OpenAPI document: the queries and schemas of openapi_base.json, and the catalog's commands.
+/// The gateway routes, validates and answers by this document, so it is always accurate. Pure.
 #pragma once
 
 #include <map>
@@ -60,7 +60,7 @@ class ApiDocument {
                             const std::string& name) const;
   nlohmann::json known_part(const nlohmann::json& schema, const nlohmann::json& value) const;
 
-  std::string_view text_;
+  std::string text_;
   nlohmann::json json_;
 };
 

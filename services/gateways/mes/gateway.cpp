@@ -8,11 +8,12 @@
 #include "platform/base/feature_table.h"
 #include "platform/tools/plant_level.h"
 #include "services/alarms/api.h"
+#include "services/catalog/causes.h"
 #include "services/gate/local_reads.h"
+#include "services/gateways/mes/command_routes.h"
 #include "services/gateways/mes/gateway_answers.h"
 #include "services/gateways/mes/metrics.h"
 #include "services/gateways/mes/problem.h"
-#include "services/gateways/mes/repeats.h"
 #include "services/scheduling/api.h"
 
 namespace cohort::services::gateways {
@@ -43,25 +44,19 @@ const std::map<std::string, MesGateway::Serve, std::less<>>& MesGateway::operati
       {"listServices", &MesGateway::list_services},
       {"listLots", &MesGateway::list<scheduling::Lots>},
       {"getLot", &MesGateway::get_lot},
-      {"createLot", &MesGateway::create_lot},
-      {"holdLot", &MesGateway::change_lot},
-      {"releaseHold", &MesGateway::release_hold},
-      {"cancelLot", &MesGateway::change_lot},
-      {"scrapLot", &MesGateway::change_lot},
-      {"mergeLot", &MesGateway::change_lot},
-      {"splitLot", &MesGateway::split_lot},
-      {"skipStep", &MesGateway::change_lot},
-      {"dedicateLot", &MesGateway::change_lot},
-      {"clearDedication", &MesGateway::change_lot},
       {"listStations", &MesGateway::list<scheduling::Stations>},
       {"getStation", &MesGateway::get_station},
-      {"qualifyStation", &MesGateway::change_station},
-      {"disqualifyStation", &MesGateway::change_station},
-      {"completePm", &MesGateway::change_station},
       {"listJobs", &MesGateway::list_jobs},
+      {"getTransport", &MesGateway::list<scheduling::Transport>},
       {"listWaitingLots", &MesGateway::list<scheduling::WaitingLots>},
-      {"listAlarms", &MesGateway::list_alarms},
-      {"acknowledgeAlarm", &MesGateway::acknowledge_alarm}};
+      {"listMaterials", &MesGateway::list<scheduling::Materials>},
+      {"listRecipes", &MesGateway::list<scheduling::Recipes>},
+      {"listRoutes", &MesGateway::list_routes},
+      {"getRoute", &MesGateway::get_route},
+      {"listRuns", &MesGateway::list_runs},
+      {"listCharts", &MesGateway::list_charts},
+      {"listSensorLimits", &MesGateway::list_sensor_limits},
+      {"listAlarms", &MesGateway::list_alarms}};
   return kOperations;
 }
 
@@ -90,13 +85,8 @@ task::Task<HttpResponse> MesGateway::route(HttpRequest request) {
   Result<Message> said = document.read(*operation, request);
   if (!said) co_return problem(400, "malformed", said.error().text);
   Call call{*operation, std::move(*said), account->name, request.key};
-  if (!call.key.empty()) {
-    const FeatureSet features = co_await tools::plant_features(process_);
-    if (features.has(feature::kAttachments)) {
-      call.request_id = request_id_of(call.account, call.key, operation->id, call.said);
-    }
-  }
-  const Serve serve = operations().at(operation->id);
+  const bool is_command = find_operation(operation->id) != nullptr;
+  const Serve serve = is_command ? &MesGateway::change : operations().at(operation->id);
   co_return co_await (this->*serve)(std::move(call));
 }
 
@@ -169,7 +159,8 @@ task::Task<std::optional<HttpResponse>> MesGateway::refused_as_stranger(bool kno
   if (options_.user.empty()) {
     co_return problem(403, "not-allowed",
                       "this plant requires a login: set gateways.mes.user in the plant file "
-                      "(docs/guide/gateways.md)");
+                      "(docs/guide/gateways.md)",
+                      catalog::cause::kLoginRequired);
   }
   co_return problem(503, "unavailable",
                     options_.user + " has not logged in to the plant yet; try again in a moment");
@@ -241,13 +232,14 @@ task::Task<HttpResponse> MesGateway::get_station(Call call) {
   return describe_station(std::move(call), {});
 }
 
-task::Task<HttpResponse> MesGateway::describe_station(Call call, Message::List may_start) {
+task::Task<HttpResponse> MesGateway::describe_station(Call call, Message reply) {
   scheduling::StationDetail::Question question;
   question.station = call.said.text("station");
   const auto station = co_await ask_scheduling<scheduling::StationDetail>(std::move(question));
   if (station) {
     Message body = wire::to_message(*station);
-    if (!may_start.empty()) body.set("may_start", std::move(may_start));
+    if (reply.has("may_start")) body.set("may_start", reply.list("may_start"));
+    if (reply.has("notice")) body.set("notice", reply.text("notice"));
     co_return described(call.operation, 200, body);
   }
   const FeatureSet features = co_await tools::plant_features(process_);

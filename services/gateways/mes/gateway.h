@@ -9,6 +9,7 @@
 #include <string>
 
 #include "platform/client/process.h"
+#include "services/commands/client.h"
 #include "services/gateways/mes/accounts.h"
 #include "services/gateways/mes/api_document.h"
 #include "services/gateways/mes/http_message.h"
@@ -51,7 +52,7 @@ class MesGateway {
     wire::Message said;  ///< path, query and body
     std::string account;
     std::string key;
-    std::optional<std::int64_t> request_id = {};  ///< Set if scheduling is to record the request.
+    FeatureSet features = {};  ///< Features of the plant; read only for a change with a key.
   };
   using Serve = task::Task<HttpResponse> (MesGateway::*)(Call);
 
@@ -70,26 +71,39 @@ class MesGateway {
   template <typename Answer>
   task::Task<HttpResponse> list(Call call);
   task::Task<HttpResponse> get_lot(Call call);
-  task::Task<HttpResponse> create_lot(Call call);
-  task::Task<HttpResponse> change_lot(Call call);
-  task::Task<HttpResponse> release_hold(Call call);
-  task::Task<HttpResponse> split_lot(Call call);
   task::Task<HttpResponse> list_jobs(Call call);
   task::Task<HttpResponse> get_station(Call call);
-  task::Task<HttpResponse> change_station(Call call);
   task::Task<HttpResponse> list_alarms(Call call);
-  task::Task<HttpResponse> acknowledge_alarm(Call call);
+  task::Task<HttpResponse> list_routes(Call call);
+  task::Task<HttpResponse> get_route(Call call);
+  task::Task<HttpResponse> list_runs(Call call);
+  task::Task<HttpResponse> list_charts(Call call);
+  task::Task<HttpResponse> list_sensor_limits(Call call);
 
-  /// Gives scheduling the command; `lot` is the one that the answer is about.
-  task::Task<HttpResponse> carry_out(Call call, dispatch::Command command, std::string lot,
-                                     int done_status);
+  /// Executes any command of the catalog.
+  task::Task<HttpResponse> change(Call call);
+  /// Validates the arguments, names a new lot and adds the account. Returns an error response if
+  /// the request is invalid.
+  std::optional<HttpResponse> complete_request(const Call& call, commands::Request& request) const;
+  /// Returns the lot name that is derived from the request's key.
+  std::string lot_name_for(const Call& call) const;
+  task::Task<HttpResponse> release_hold_by_reason(Call call, commands::Request request);
+  task::Task<HttpResponse> change_lot(Call call, commands::Request request);
+  task::Task<HttpResponse> change_other(Call call, commands::Request request);
+  task::Task<Result<wire::Message>> send_once(commands::Request request);
+  /// Records a successful request that scheduling did not execute, so that a repeat cannot act
+  /// later. Returns `response`, or an error response if the request could not be recorded.
+  task::Task<HttpResponse> record_and_confirm(Call call, commands::Request request,
+                                              HttpResponse response);
+
   template <typename Answer>
   task::Task<Result<Answer>> ask_scheduling(typename Answer::Question question);
   task::Task<Result<scheduling::LotDetail>> ask_lot(std::string lot);
   /// Returns the response to a refusal that was caused by the login or the service's state.
-  task::Task<std::optional<HttpResponse>> refused_by_plant(Error refusal, bool was_logged_in);
-  /// `may_start` lists the jobs that a command came too late to stop.
-  task::Task<HttpResponse> describe_station(Call call, wire::Message::List may_start);
+  task::Task<std::optional<HttpResponse>> refused_by_plant(Error refusal,
+                                                           commands::Request request);
+  /// `reply` is the reply to a command for the station, or empty.
+  task::Task<HttpResponse> describe_station(Call call, wire::Message reply);
   task::Task<wire::Message> service_list();
   /// Why no command would be taken now; empty: it would.
   task::Task<std::string> why_not_serving();

@@ -7,14 +7,15 @@
 
 namespace cohort::services::gateways {
 
+inline Error not_serving() {
+  return {Errc::kNotServing, "this site cannot reach a majority of the plant's sites"};
+}
+
 /// Runs `work` with a timeout. If it times out, the outcome is reported as unknown. No request is
 /// sent if the site is not serving.
 template <typename Answer>
 task::Task<Result<Answer>> in_time(client::Process& process, task::Task<Result<Answer>> work) {
-  if (!process.serving()) {
-    co_return make_error(Errc::kNotServing,
-                         "this site cannot reach a majority of the plant's sites");
-  }
+  if (!process.serving()) co_return std::unexpected(not_serving());
   auto answer = co_await task::within(process.scheduler(), std::move(work), MesGateway::kPatience);
   if (answer) co_return std::move(*answer);
   co_return make_error(Errc::kOutcomeUnknown, "the plant did not respond within 10 seconds");
@@ -32,7 +33,8 @@ HttpResponse described(const Operation& operation, int status, const Answer& ans
 /// kRefused.
 inline HttpResponse unanswered(const Error& error, int refused_status) {
   if (error.code != Errc::kRefused) return problem(error);
-  return problem(refused_status, refused_status == 404 ? "not-found" : "invalid", error.text);
+  return problem(refused_status, refused_status == 404 ? "not-found" : "invalid", error.text,
+                 error.cause);
 }
 
 }  // namespace cohort::services::gateways

@@ -4,224 +4,256 @@
 #include <algorithm>
 #include <utility>
 
+#include "platform/base/feature_table.h"
+#include "platform/base/instrument.h"
+#include "platform/tools/plant_level.h"
 #include "services/alarms/api.h"
+#include "services/catalog/causes.h"
+#include "services/commands/book_command.h"
 #include "services/gate/service_call.h"
+#include "services/gateways/mes/command_routes.h"
 #include "services/gateways/mes/gateway.h"
 #include "services/gateways/mes/gateway_answers.h"
 #include "services/gateways/mes/repeats.h"
-#include "services/scheduling/api.h"
 
 namespace cohort::services::gateways {
 namespace {
 
+namespace cause = catalog::cause;
+using catalog::Target;
+using catalog::text_of;
 using wire::Message;
 
 /// Appends the account name to client-supplied text to identify its author.
 std::string signed_by(const std::string& words, const std::string& account) {
-  return fmt::format("{} ({})", words, account);
+  return words.empty() ? account : fmt::format("{} ({})", words, account);
 }
 
-/// Returns an error response if the text, including the account name, is too long.
-std::optional<HttpResponse> too_long(const std::string& words, std::size_t max) {
-  if (words.size() <= max) return std::nullopt;
-  return problem(
-      400, "malformed",
-      fmt::format("'{}' is {} bytes long in UTF-8; the maximum is {}", words, words.size(), max));
+bool is_book_command(const catalog::Command& command) {
+  return command.service == scheduling::kGroup;
 }
 
-task::Task<Result<Message>> send_command(client::Process& process, dispatch::Command command,
-                                         std::optional<std::int64_t> request_id,
-                                         operators::Person person) {
-  if (auto valid = scheduling::check_reason(command); !valid)
-    co_return std::unexpected(valid.error());
-  Message message = scheduling::message_of(command);
-  const Result<void> supported = co_await scheduling::check_supported(process, message);
-  if (!supported) co_return std::unexpected(supported.error());
-  if (request_id) message.set(dispatch::kRequestIdField, *request_id);
-  co_return co_await operators::command_service(
-      process, scheduling::kGroup, scheduling::kUpdateEntry, std::move(message), std::move(person));
+/// Returns the field that names the lot which the command creates, or null.
+const catalog::Field* new_lot_field(const catalog::Command& command) {
+  const auto found = std::ranges::find_if(command.fields, [](const catalog::Field& field) {
+    return field.type == catalog::FieldType::kNewName && field.target == Target::kLot;
+  });
+  return found == command.fields.end() ? nullptr : &*found;
+}
+
+/// Returns true if the error says that the object in the request's path does not exist.
+bool is_unknown_target(const catalog::Command& command, const Error& error) {
+  constexpr std::pair<Target, std::string_view> kCauses[] = {
+      {Target::kVehicle, cause::kStationUnknown}, {Target::kTransfer, cause::kJobUnknown},
+      {Target::kRecipe, cause::kRecipeUnknown},   {Target::kReticle, cause::kReticleUnknown},
+      {Target::kBottle, cause::kBottleUnknown},   {Target::kChart, cause::kChartUnknown},
+      {Target::kSensor, cause::kSensorUnknown},   {Target::kAlarm, cause::kAlarmUnknown}};
+  return std::ranges::count(kCauses,
+                            std::pair<Target, std::string_view>(command.target, error.cause)) > 0;
 }
 
 /// Builds the reply that describes a lot after a command. A hold cancels every order that can still
 /// be stopped, so any order that remains may start despite the hold.
-Message describe_lot(const scheduling::LotDetail& lot, const dispatch::Command& command) {
+Message describe_lot(const scheduling::LotDetail& lot, const catalog::Command& command) {
   Message answer = wire::to_message(lot);
   const bool has_order = lot.state == "reserved" || lot.state == "moving";
-  if (has_order && std::holds_alternative<dispatch::HoldLot>(command)) {
+  if (has_order && command.message == dispatch::HoldLot::kCommand) {
     answer.set("may_start_at", lot.station);
+  }
+  return answer;
+}
+
+Message confirmation(const commands::Request& request, Message answer) {
+  answer.set("ok", true);
+  if (request.command->target == Target::kAlarm) {
+    answer.set("alarm", text_of(request.arguments, "alarm"));
   }
   return answer;
 }
 
 }  // namespace
 
-task::Task<HttpResponse> MesGateway::create_lot(Call call) {
-  dispatch::ReleaseLots release;
-  release.product = call.said.text("product");
-  release.priority = dispatch::parse<dispatch::Priority>(call.said.text("priority"))
-                         .value_or(dispatch::Priority::kNormal);
-  release.lot = call.said.text("lot");
-  release.options.wafers = static_cast<std::uint32_t>(call.said.integer("wafers"));
-  release.options.step = static_cast<std::uint16_t>(call.said.integer("step"));
-  release.options.due_in_ms = call.said.integer("due_in_ms");
-  // Zero would select the product's cycle time.
-  if (call.said.has("due_in_ms") && release.options.due_in_ms == 0) release.options.due_in_ms = 1;
-  if (release.lot.empty() && call.key.empty()) {
-    co_return problem(400, "malformed",
-                      "specify a lot name or send an Idempotency-Key, so that the request can be "
-                      "repeated safely if the response is lost");
+std::optional<HttpResponse> MesGateway::complete_request(const Call& call,
+                                                         commands::Request& request) const {
+  const catalog::Command& command = *request.command;
+  catalog::Arguments& arguments = request.arguments;
+  if (const auto valid = catalog::check_arguments(command, arguments); !valid) {
+    return problem(400, "malformed", valid.error().text);
   }
-  if (release.lot.empty()) {
-    release.lot = lot_name_of(options_.hash(call.account + "\n" + call.key));
+  if (call.key.empty() && needs_key(command, arguments)) {
+    return problem(400, "malformed",
+                   "send an Idempotency-Key, so that the request can be repeated safely if the "
+                   "response is lost",
+                   cause::kKeyRequired);
   }
-  std::string lot = release.lot;
-  dispatch::Command command = std::move(release);
-  co_return co_await carry_out(std::move(call), std::move(command), std::move(lot), 201);
+  const catalog::Field* const name = new_lot_field(command);
+  if (name != nullptr && !arguments.contains(name->name)) {
+    if (call.key.empty()) {
+      return problem(400, "malformed",
+                     "specify a name for the new lot or send an Idempotency-Key, so that the "
+                     "request can be repeated safely if the response is lost",
+                     cause::kKeyRequired);
+    }
+    arguments[std::string(name->name)] = lot_name_for(call);
+  }
+  if (const auto reason = arguments.find("reason"); reason != arguments.end()) {
+    reason->second = signed_by(reason->second, call.account);
+  }
+  request.who = signed_by(text_of(arguments, "who"), call.account);
+  arguments.erase("who");
+  if (request.who.size() <= alarms::kMaxTextBytes) return std::nullopt;
+  return problem(400, "malformed",
+                 fmt::format("'{}' is {} bytes long in UTF-8; the maximum is {}", request.who,
+                             request.who.size(), alarms::kMaxTextBytes));
 }
 
-task::Task<HttpResponse> MesGateway::split_lot(Call call) {
-  std::string child = call.said.text("child");
-  if (child.empty() && call.key.empty()) {
-    co_return problem(400, "malformed",
-                      "specify a name for the child lot or send an Idempotency-Key");
-  }
-  if (child.empty()) child = lot_name_of(options_.hash(call.account + "\n" + call.key));
-  const std::string reason = signed_by(call.said.text("reason"), call.account);
-  dispatch::Command command =
-      dispatch::SplitLot{call.said.text("lot"),
-                         static_cast<std::uint32_t>(call.said.integer("wafers")), child, reason};
-  co_return co_await carry_out(std::move(call), std::move(command), std::move(child), 200);
+std::string MesGateway::lot_name_for(const Call& call) const {
+  return lot_name_of(options_.hash(call.account + "\n" + call.key));
 }
 
-task::Task<HttpResponse> MesGateway::change_lot(Call call) {
-  std::string lot = call.said.text("lot");
-  const std::string reason = signed_by(call.said.text("reason"), call.account);
-  dispatch::Command command = dispatch::CancelLot{lot, reason};
-  if (call.operation.id == "holdLot") command = dispatch::HoldLot{lot, reason};
-  if (call.operation.id == "scrapLot") command = dispatch::ScrapWafers{lot, 0, reason};
-  const auto step = static_cast<std::uint16_t>(call.said.integer("step"));
-  if (call.operation.id == "skipStep") command = dispatch::SkipStep{lot, step, reason};
-  if (call.operation.id == "dedicateLot" || call.operation.id == "clearDedication") {
-    command = dispatch::DedicateLot{lot, step, call.said.text("station"), reason};
+task::Task<HttpResponse> MesGateway::change(Call call) {
+  const catalog::Command& command = *find_operation(call.operation.id);
+  commands::Request request{&command, to_arguments(command, call.said), user_.person()};
+  request.now = options_.member.wall_now();
+  if (auto invalid = complete_request(call, request)) co_return std::move(*invalid);
+  if (!call.key.empty()) call.features = co_await tools::plant_features(process_);
+  const Feature records =
+      is_book_command(command) ? feature::kAttachments : feature::kRequestRecords;
+  if (call.features.has(records)) {
+    request.id = request_id_of(call.account, call.key, call.operation.id, call.said);
+  } else if (needs_key(command, request.arguments)) {
+    if (!process_.serving()) co_return problem(not_serving());
+    co_return problem(
+        409, "refused",
+        fmt::format("this request needs level {}; upgrade every host first (see cohort sites)",
+                    records.level),
+        cause::kUpgradeRequired);
   }
-  if (call.operation.id == "mergeLot") {
-    command = dispatch::MergeLot{lot, call.said.text("into"), reason};
+  if (command.message == dispatch::ReleaseHold::kCommand && !request.arguments.contains("hold")) {
+    co_return co_await release_hold_by_reason(std::move(call), std::move(request));
   }
-  co_return co_await carry_out(std::move(call), std::move(command), std::move(lot), 200);
+  if (returns_lot(command)) co_return co_await change_lot(std::move(call), std::move(request));
+  co_return co_await change_other(std::move(call), std::move(request));
 }
 
-/// Releases a hold, identifying it by reason rather than by number. Hold numbers are reused, so a
-/// retry by number could release the wrong hold.
-task::Task<HttpResponse> MesGateway::release_hold(Call call) {
-  std::string name = call.said.text("lot");
-  const auto lot = co_await ask_lot(name);
-  if (!lot) co_return unanswered(lot.error(), 404);
+/// Hold numbers are reused, so a retry by number and without a key could release the wrong hold.
+task::Task<HttpResponse> MesGateway::release_hold_by_reason(Call call, commands::Request request) {
   const std::string reason = call.said.text("reason");
+  if (reason.empty())
+    co_return problem(400, "malformed", "'reason' or 'hold' is missing from the body");
+  const auto lot = co_await ask_lot(call.said.text("lot"));
+  if (!lot) co_return unanswered(lot.error(), 404);
   for (const scheduling::LotDetail::Hold& hold : lot->holds) {
     if (hold.reason != reason && hold.reason != signed_by(reason, call.account)) continue;
-    call.said.set("reason", hold.reason);
-    dispatch::Command command = dispatch::ReleaseHold{name, static_cast<std::uint32_t>(hold.hold)};
-    co_return co_await carry_out(std::move(call), std::move(command), std::move(name), 200);
+    request.arguments["reason"] = hold.reason;
+    request.arguments["hold"] = std::to_string(hold.hold);
+    co_return co_await change_lot(std::move(call), std::move(request));
   }
-  co_return described(call.operation, 200, *lot);
+  HttpResponse unchanged = described(call.operation, 200, *lot);
+  co_return co_await record_and_confirm(std::move(call), std::move(request), std::move(unchanged));
 }
 
-task::Task<HttpResponse> MesGateway::carry_out(Call call, dispatch::Command command,
-                                               std::string lot, int done_status) {
-  const operators::Person person = user_.person().because(call.said.text("reason"));
-  const bool known = person.logged_in();
-  const Result<Message> done =
-      co_await in_time(process_, send_command(process_, command, call.request_id, person));
+task::Task<HttpResponse> MesGateway::change_lot(Call call, commands::Request request) {
+  const catalog::Command& command = *request.command;
+  const catalog::Field* const new_name = new_lot_field(command);
+  const std::string name = text_of(request.arguments, new_name != nullptr ? new_name->name : "lot");
+  const Result<Message> done = co_await in_time(process_, commands::send(process_, request));
   if (!done && done.error().code != Errc::kRefused) co_return problem(done.error());
-  const auto now = co_await ask_lot(lot);
-  if (done && !now && now.error().code == Errc::kRefused) {
+  const auto lot = co_await ask_lot(name);
+  if (done && !lot && lot.error().code == Errc::kRefused) {
     co_return problem(404, "not-found",
-                      fmt::format("lot {} had not started and was removed from the plan", lot));
+                      fmt::format("lot {} had not started and was removed from the plan", name),
+                      cause::kLotUnknown);
   }
   // The command succeeded but the lot could not be read. If the client retries, it will get a
   // success response.
-  if (done && !now) co_return problem(now.error());
-  if (done && done->flag(dispatch::kAlreadyDoneField)) done_status = 200;
+  if (done && !lot) co_return problem(lot.error());
   if (done) {
-    Message body = describe_lot(*now, command);
+    Message body = describe_lot(*lot, command);
     for (const Message& job : done->list("may_start"))
       body.set("may_start_at", job.text("station"));
-    co_return described(call.operation, done_status, body);
+    const bool is_new =
+        command.target == Target::kProduct && !done->flag(dispatch::kAlreadyDoneField);
+    co_return described(call.operation, is_new ? 201 : 200, body);
   }
-  std::optional<HttpResponse> refused = co_await refused_by_plant(done.error(), known);
+  std::optional<HttpResponse> refused = co_await refused_by_plant(done.error(), request);
   if (refused) co_return std::move(*refused);
   // The lot's state is needed to distinguish a duplicate request from a conflict.
-  if (!now && now.error().code != Errc::kRefused) co_return problem(now.error());
-  NameOwner owner = call.request_id ? NameOwner::kOtherRequest : NameOwner::kUnknown;
-  if (lot == lot_name_of(options_.hash(call.account + "\n" + call.key)))
-    owner = NameOwner::kSameKey;
-  if (now && is_so_already(command, *now, owner)) {
-    co_return described(call.operation, 200, describe_lot(*now, command));
-  }
-  const bool creates = std::holds_alternative<dispatch::ReleaseLots>(command) ||
-                       std::holds_alternative<dispatch::SplitLot>(command);
-  co_return now || creates ? problem(done.error()) : problem(404, "not-found", now.error().text);
+  if (!lot && lot.error().code != Errc::kRefused) co_return problem(lot.error());
+  if (!lot) co_return new_name != nullptr ? problem(done.error()) : unanswered(lot.error(), 404);
+  NameOwner owner = request.id ? NameOwner::kOtherRequest : NameOwner::kUnknown;
+  if (name == lot_name_for(call)) owner = NameOwner::kSameKey;
+  const auto book_command = commands::to_book_command(command, request.arguments);
+  if (!book_command || !is_so_already(*book_command, *lot, owner)) co_return problem(done.error());
+  HttpResponse unchanged = described(call.operation, 200, describe_lot(*lot, command));
+  co_return co_await record_and_confirm(std::move(call), std::move(request), std::move(unchanged));
 }
 
-task::Task<HttpResponse> MesGateway::change_station(Call call) {
-  if (call.key.empty()) {
-    co_return problem(400, "malformed",
-                      "send an Idempotency-Key, so that the request can be repeated safely if the "
-                      "response is lost");
+/// Scheduling recognizes a repeated request itself. For the other services, the gateway has to ask
+/// scheduling first.
+task::Task<Result<Message>> MesGateway::send_once(commands::Request request) {
+  if (request.id && !is_book_command(*request.command)) {
+    scheduling::RequestStatus::Question question;
+    question.request_id = *request.id;
+    const auto status = co_await ask_scheduling<scheduling::RequestStatus>(question);
+    if (!status) co_return std::unexpected(status.error());
+    if (status->is_recorded) co_return Message().set(dispatch::kAlreadyDoneField, true);
   }
-  const std::string station = call.said.text("station");
-  const std::string reason = signed_by(call.said.text("reason"), call.account);
-  dispatch::Command command = dispatch::CompletePm{station, call.said.text("plan"), reason};
-  if (call.operation.id != "completePm") {
-    command = dispatch::QualifyTool{station, call.said.text("recipe"),
-                                    call.operation.id == "qualifyStation", reason};
-  }
-  const operators::Person person = user_.person().because(call.said.text("reason"));
-  const Result<Message> done =
-      co_await in_time(process_, send_command(process_, command, call.request_id, person));
+  co_return co_await in_time(process_, commands::send(process_, std::move(request)));
+}
+
+task::Task<HttpResponse> MesGateway::change_other(Call call, commands::Request request) {
+  const catalog::Command& command = *request.command;
+  const Result<Message> done = co_await send_once(request);
   if (!done && done.error().code != Errc::kRefused) co_return problem(done.error());
-  Message::List may_start = done ? done->list("may_start") : Message::List();
-  HttpResponse current = co_await describe_station(std::move(call), std::move(may_start));
-  if (done || current.status == 404) co_return current;
-  const std::optional<HttpResponse> refused =
-      co_await refused_by_plant(done.error(), person.logged_in());
-  co_return refused.value_or(problem(done.error()));
+  HttpResponse response;
+  if (command.target == Target::kStation) {
+    response = co_await describe_station(call, done.value_or(Message()));
+    if (response.status == 404) co_return response;
+  } else {
+    response = described(call.operation, 200, confirmation(request, done.value_or(Message())));
+  }
+  if (!done) {
+    std::optional<HttpResponse> refused = co_await refused_by_plant(done.error(), request);
+    if (refused) co_return std::move(*refused);
+    if (is_unknown_target(command, done.error())) co_return unanswered(done.error(), 404);
+    if (done.error().cause != cause::kAlarmAcknowledged) co_return problem(done.error());
+  }
+  if (done && (is_book_command(command) || done->flag(dispatch::kAlreadyDoneField)))
+    co_return response;
+  co_return co_await record_and_confirm(std::move(call), std::move(request), std::move(response));
+}
+
+task::Task<HttpResponse> MesGateway::record_and_confirm(Call call, commands::Request request,
+                                                        HttpResponse response) {
+  if (!request.id || !call.features.has(feature::kRequestRecords)) co_return response;
+  if (COHORT_MUTANT("mes_no_op_forgotten")) co_return response;
+  Message message;
+  message.set("command", scheduling::kRecordRequestCommand)
+      .set(dispatch::kRequestIdField, *request.id);
+  message.set("operation", call.operation.id).set("account", call.account);
+  const Result<Message> recorded = co_await in_time(
+      process_, operators::command_service(process_, scheduling::kGroup, scheduling::kUpdateEntry,
+                                           std::move(message), request.person));
+  if (recorded) co_return response;
+  // The command may have been executed, so status 503 would be wrong.
+  if (recorded.error().code == Errc::kRefused) {
+    std::optional<HttpResponse> refused = co_await refused_by_plant(recorded.error(), request);
+    if (refused && is_book_command(*request.command)) co_return std::move(*refused);
+  }
+  const Error unknown{Errc::kOutcomeUnknown,
+                      "cannot record the Idempotency-Key: " + recorded.error().text};
+  co_return problem(unknown);
 }
 
 task::Task<std::optional<HttpResponse>> MesGateway::refused_by_plant(Error refusal,
-                                                                     bool was_logged_in) {
-  const bool was_known = was_logged_in && !user_.is_to_log_in(refusal);
+                                                                     commands::Request request) {
+  const bool was_known = request.person.logged_in() && !user_.is_to_log_in(refusal);
   std::optional<HttpResponse> stranger = co_await refused_as_stranger(was_known);
-  if (stranger) co_return stranger;
+  if (stranger || !is_book_command(*request.command)) co_return stranger;
   const std::string why_not = co_await why_not_serving();
   if (why_not.empty()) co_return std::nullopt;
   co_return problem(503, "unavailable", why_not);
-}
-
-task::Task<HttpResponse> MesGateway::acknowledge_alarm(Call call) {
-  const std::string alarm = call.said.text("alarm");
-  const std::string who = signed_by(call.said.text("who"), call.account);
-  if (auto refused = too_long(who, alarms::kMaxTextBytes)) co_return *refused;
-  const alarms::AlarmChange change{"acknowledge", alarm, who};
-  const bool known = user_.person().logged_in();
-  const Result<Message> done =
-      co_await in_time(process_, alarms::command(process_, change, user_.person()));
-  if (!done && done.error().code != Errc::kRefused) co_return problem(done.error());
-  std::optional<HttpResponse> stranger;
-  const bool was_known = known && (done || !user_.is_to_log_in(done.error()));
-  if (!done) stranger = co_await refused_as_stranger(was_known);
-  if (stranger) co_return std::move(*stranger);
-  bool is_there = done.has_value();
-  if (!done) {
-    const auto all = co_await in_time(process_, alarms::ask(process_));
-    if (!all) co_return problem(all.error());
-    is_there = std::ranges::find(all->alarms, alarm, &alarms::AlarmRow::alarm) != all->alarms.end();
-  }
-  if (!is_there) co_return problem(404, "not-found", done.error().text);
-  // The alarm exists, so a refusal means that it was already acknowledged.
-  Message answer;
-  answer.set("alarm", alarm);
-  co_return described(call.operation, 200, answer);
 }
 
 }  // namespace cohort::services::gateways

@@ -1,4 +1,4 @@
-/// openapi.json, as it was when this was built.
+/// openapi_base.json, as it was when this was built.
 #pragma once
 
 #include <string_view>

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "services/catalog/causes.h"
 #include "services/gate/password.h"
 
 namespace cohort::services::gateways {
@@ -19,9 +20,7 @@ task::Task<void> PlantUser::stay_logged_in() {
 }
 
 bool PlantUser::is_to_log_in(const Error& refusal) {
-  const bool is_about_session = refusal.text.find("cohort login") != std::string::npos ||
-                                refusal.text.find("log in again") != std::string::npos;
-  if (!is_about_session || !person_.logged_in()) return false;
+  if (refusal.cause != catalog::cause::kLoginRequired || !person_.logged_in()) return false;
   has_session_ended_ = true;
   person_ = {};
   return true;

@@ -4,9 +4,11 @@
 
 namespace cohort::services::gateways {
 
-HttpResponse problem(int status, const std::string& title, const std::string& detail) {
+HttpResponse problem(int status, const std::string& title, const std::string& detail,
+                     std::string_view cause) {
   wire::Message body;
   body.set("status", status).set("title", title).set("detail", detail);
+  body.set("cause", cause.empty() ? title : cause);
   HttpResponse response{status, "application/problem+json", body.to_json()};
   if (status == 429 || status == 503) response.headers["Retry-After"] = "1";
   if (status == 401) response.headers["WWW-Authenticate"] = "Bearer";
@@ -17,10 +19,10 @@ HttpResponse problem(const Error& error) {
   switch (error.code) {
     case Errc::kRefused:
     case Errc::kAlreadyExists:
-      return problem(409, "refused", error.text);
+      return problem(409, "refused", error.text, error.cause);
     case Errc::kInvalidArgument:
     case Errc::kLimit:
-      return problem(422, "invalid", error.text);
+      return problem(422, "invalid", error.text, cause_of(error));
     case Errc::kTimedOut:
     case Errc::kOutcomeUnknown:
     case Errc::kNoReplyPossible:

@@ -148,6 +148,7 @@ const std::map<std::string, std::string> kMatrix = {
     {"remote-execution signal", "---ma"},
     {"sites add", "---ma"},
     {"sites remove", "---ma"},
+    {"scheduling record-request", "-oema"},
     {"sites address", "---ma"},
     {"sites set-timer", "---ma"},
     {"operators log-out", "voema"},
@@ -167,15 +168,18 @@ class TstOperators : public QObject {
   Q_OBJECT
  private slots:
   void everyRole_mayWhatItsRowSays_andNothingElse() {
-    for (const Permission& row : permissions()) {
-      const std::string name = std::string(row.service) + " " + std::string(row.command);
+    for (const services::catalog::Command& command : services::catalog::all_commands()) {
+      const std::string name = std::string(command.service) + " " + std::string(command.message);
       QVERIFY2(kMatrix.contains(name), name.c_str());
+    }
+    for (const auto& [name, roles] : kMatrix) {
+      const std::size_t space = name.find(' ');
       for (int i = 0; i < 5; ++i) {
-        const auto allowed = check_roles(Roles::from_bits(1 << i), row.service, row.command);
-        QVERIFY2(allowed.has_value() == (kMatrix.at(name)[std::size_t(i)] != '-'), name.c_str());
+        const auto allowed =
+            check_roles(Roles::from_bits(1 << i), name.substr(0, space), name.substr(space + 1));
+        QVERIFY2(allowed.has_value() == (roles[std::size_t(i)] != '-'), name.c_str());
       }
     }
-    QCOMPARE(permissions().size(), kMatrix.size());
     QVERIFY(!check_roles(Role::kAdmin, "scheduling", "internal").has_value());
     QVERIFY(!check_roles(Role::kAdmin, "alarms", "news").has_value());
   }
@@ -281,8 +285,12 @@ class TstOperators : public QObject {
       QVERIFY2(permission_for("scheduling", name) != nullptr, name.c_str());
       ++count;
     }
-    const auto rows = std::ranges::count(permissions(), "scheduling", &Permission::service);
-    QCOMPARE(count, static_cast<std::size_t>(rows));
+    std::set<std::string_view> messages;
+    for (const services::catalog::Command& command : services::catalog::all_commands()) {
+      if (command.service == "scheduling") messages.insert(command.message);
+    }
+    messages.erase(services::scheduling::kRecordRequestCommand);
+    QCOMPARE(count, messages.size());
   }
 
   void processRuleCommands_areUnknownBelowLevel4() {

@@ -497,13 +497,15 @@ class TstRecordedCommands : public QObject {
 
  private slots:
   void everyCommand_isInTheTable() {
-    for (const operators::Permission& known : operators::permissions()) {
+    for (const services::catalog::Command& known : services::catalog::all_commands()) {
       if (has_a_test_of_its_own(known.service)) continue;
+      if (known.message == services::scheduling::kRecordRequestCommand)
+        continue;  // Changes no value.
       const bool found = std::ranges::any_of(rows_, [&](const Row& row) {
         return row.service == known.service &&
-               operators::command_of(row.service, row.change) == known.command;
+               operators::command_of(row.service, row.change) == known.message;
       });
-      const std::string name = std::string(known.service) + " " + std::string(known.command);
+      const std::string name = std::string(known.service) + " " + std::string(known.message);
       QVERIFY2(found, (name + ": give it a row that says which values it changes").c_str());
     }
   }

@@ -1,0 +1,176 @@
+#include "services/cli/derived_commands.h"
+
+#include <fmt/format.h>
+
+#include <CLI/CLI.hpp>
+#include <cmath>
+#include <memory>
+
+#include "services/cli/arguments.h"
+#include "services/cli/commands.h"
+#include "services/cli/simulate/due_dates.h"
+#include "services/cli/words.h"
+#include "services/commands/book_command.h"
+#include "services/commands/client.h"
+
+namespace cohort::cli {
+namespace {
+
+namespace catalog = services::catalog;
+using catalog::Field;
+using catalog::FieldType;
+using catalog::Presence;
+
+/// Stores an option's value. Throws CLI::ValidationError if the value is invalid.
+void store_argument(Arguments& arguments, const Field& field, std::string value) {
+  const auto number = field.type == FieldType::kInteger || field.type == FieldType::kStep;
+  // The service cannot check a negative number, and would take a zero count for an omitted one.
+  const bool is_optional_count =
+      field.type == FieldType::kInteger && field.presence == Presence::kOptional;
+  const bool is_unsendable =
+      (number && value.starts_with('-')) || (is_optional_count && value == "0");
+  if (!field.is_checked_by_service || is_unsendable) {
+    const Result<void> valid = catalog::check_value(field, value);
+    if (!valid) throw CLI::ValidationError(std::string(field.option), valid.error().text);
+  }
+  arguments[std::string(field.name)] = std::move(value);
+}
+
+CLI::Option* add_typed_option(CLI::App& app, const Field& field,
+                              const std::shared_ptr<Arguments>& arguments) {
+  const std::string name(field.option);
+  std::string help(field.help);
+  const auto store = [arguments, &field](std::string value) {
+    store_argument(*arguments, field, std::move(value));
+  };
+  switch (field.type) {
+    case FieldType::kFlag:
+      return app.add_flag_callback(name, [store] { store(std::string(catalog::kTrue)); }, help);
+    case FieldType::kInteger:
+    case FieldType::kStep:
+    case FieldType::kTime:
+      if (!field.is_checked_by_service && field.max > 0 && field.max < UINT32_MAX) {
+        help += fmt::format("; {} to {}", field.min, field.max);
+      }
+      return app.add_option_function<std::int64_t>(
+          name, [store](std::int64_t value) { store(std::to_string(value)); }, help);
+    case FieldType::kNumber:
+      return app.add_option_function<double>(
+          name, [store](double value) { store(fmt::format("{}", value)); }, help);
+    case FieldType::kDuration:
+      return app.add_option_function<double>(
+          name,
+          [store, name](double hours) {
+            if (!(std::abs(hours) < 1e12))
+              throw CLI::ValidationError(name, "the value is out of range");
+            store(std::to_string(std::llround(hours * catalog::kMsPerHour)));
+          },
+          help);
+    case FieldType::kSlots:
+      return app
+          .add_option_function<std::vector<int>>(
+              name,
+              [store](const std::vector<int>& slots) { store(CLI::detail::join(slots, ",")); },
+              help)
+          ->delimiter(',');
+    case FieldType::kName:
+    case FieldType::kNewName:
+    case FieldType::kText:
+    case FieldType::kChoice:
+      break;
+  }
+  return app.add_option_function<std::string>(name, store, help);
+}
+
+void add_options(CLI::App& app, const catalog::Command& command,
+                 const std::shared_ptr<Arguments>& arguments) {
+  CLI::App* group = nullptr;
+  for (const Field& field : command.fields) {
+    const bool is_grouped =
+        field.presence == Presence::kOneOf || field.presence == Presence::kAnyOf;
+    if (is_grouped && group == nullptr) {
+      group = app.add_option_group("choice");
+      field.presence == Presence::kOneOf ? group->require_option(1) : group->require_option();
+    }
+    CLI::Option* const option = add_typed_option(is_grouped ? *group : app, field, arguments);
+    option->required(field.presence == Presence::kRequired);
+    if (field.type == FieldType::kFlag) continue;
+    if (field.option.starts_with('-'))
+      option->type_name(std::string(catalog::placeholder_of(field)));
+  }
+}
+
+void add_derived_command(CLI::App& app, Invocation& invocation, const catalog::Command& command) {
+  const std::size_t space = command.name.find(' ');
+  CLI::App* const subcommand = app.get_subcommand(std::string(command.name.substr(0, space)))
+                                   ->add_subcommand(std::string(command.name.substr(space + 1)),
+                                                    std::string(command.summary));
+  if (!command.alias.empty()) subcommand->alias(std::string(command.alias));
+  const auto arguments = std::make_shared<Arguments>();
+  add_options(*subcommand, command, arguments);
+  subcommand->callback([&invocation, &command, arguments] {
+    const Refinement* const refinement = find_refinement(command.name);
+    if (refinement != nullptr && refinement->check != nullptr) refinement->check(*arguments);
+    // A flag can be given as --flag=false, which satisfies the parser but sets nothing.
+    const Result<void> complete = catalog::check_presence(command, *arguments);
+    if (!complete) throw CLI::ValidationError(complete.error().text);
+    invocation.changes = invocation.foresees = true;
+    invocation.run = [&command, arguments, refinement](Context context) {
+      const bool is_refined = refinement != nullptr && refinement->run != nullptr;
+      return is_refined ? refinement->run(std::move(context), &command, *arguments)
+                        : run_command(std::move(context), &command, *arguments);
+    };
+  });
+}
+
+task::Task<Exit> print_preview(Context context, services::commands::Request request) {
+  const catalog::Command& command = *request.command;
+  const auto preview = co_await services::commands::preview(context.process(), request);
+  if (!preview) co_return failed(context, preview.error(), false);
+  std::string text = preview->consequence.empty()
+                         ? catalog::fill_in(command.effect, request.arguments)
+                         : preview->consequence;
+  if (command.service == "scheduling") {
+    auto book_command = services::commands::to_book_command(command, request.arguments);
+    if (book_command) text += co_await effect_on_due_dates(context, std::move(*book_command));
+  }
+  co_return foreseen(context, text, preview->seen);
+}
+
+}  // namespace
+
+task::Task<Exit> run_command(Context context, const catalog::Command* command, Arguments arguments,
+                             std::string done) {
+  if (done.empty()) done = catalog::fill_in(command->done, arguments);
+  services::commands::Request request{command, std::move(arguments), context.person(), user_name(),
+                                      client::Loop::wall_now()};
+  if (context.dry_run) co_return co_await print_preview(context, std::move(request));
+  const auto reply = co_await services::commands::send(context.process(), std::move(request));
+  if (!reply) co_return failed(context, reply.error(), true);
+  if (context.json) {
+    context.line(reply->to_json());
+    co_return Exit::kOk;
+  }
+  if (reply->has("lots")) done += " " + field_text(*reply, "lots");
+  context.line(harmless(reply->has("notice") ? "accepted, but " + reply->text("notice") : done));
+  for (const client::Message& order : reply->list("may_start")) {
+    context.line(harmless(
+        fmt::format("warning: job {} ({}) was already sent to {} and may still start",
+                    field_text(order, "order"), field_text(order, "lots"), order.text("station"))));
+  }
+  co_return Exit::kOk;
+}
+
+void add_derived_commands(CLI::App& app, Invocation& invocation) {
+  for (const catalog::Command& command : catalog::all_commands()) {
+    if (command.command_line == catalog::Form::kDerived)
+      add_derived_command(app, invocation, command);
+  }
+  CLI::App* const change_route = app.get_subcommand("lots")->get_subcommand("change-route");
+  change_route->description(change_route->get_description() + "; requires --expect");
+  app.get_subcommand("lots")
+      ->get_subcommand("start-week")
+      ->add_flag("--yes", invocation.yes, "plan another week even if starts are already planned");
+}
+
+}  // namespace cohort::cli

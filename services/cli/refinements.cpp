@@ -1,0 +1,105 @@
+// The checks and output that some generated subcommands need in addition to their description.
+#include <unistd.h>
+
+#include <CLI/CLI.hpp>
+#include <algorithm>
+
+#include "services/cli/derived_commands.h"
+#include "services/cli/lots/scheduling_calls.h"
+#include "services/cli/simulate/what_if.h"
+
+namespace cohort::cli {
+namespace {
+
+namespace catalog = services::catalog;
+namespace dispatch = services::dispatch;
+namespace scheduling = services::scheduling;
+
+/// Plans one week of lot starts. On a terminal, requires --yes if a plan already exists.
+task::Task<Exit> plan_week(Context context, const catalog::Command* command, Arguments arguments) {
+  const auto report = co_await scheduling::ask<scheduling::Report>(context.process());
+  if (!report) co_return failed_at(context, scheduling::kGroup, report.error(), false);
+  const bool is_confirmed = context.yes || context.dry_run || isatty(STDIN_FILENO) == 0;
+  if (!is_confirmed && report->planned > 0) {
+    context.printer->problem(
+        count_text(static_cast<std::int64_t>(report->planned), "lot is", "lots are") +
+        " already planned; use --yes to plan another week");
+    co_return Exit::kUsage;
+  }
+  co_return co_await run_command(context, command, std::move(arguments));
+}
+
+/// Changes a lot's route. Without --expect, only previews the change.
+task::Task<Exit> change_route(Context context, const catalog::Command* command,
+                              Arguments arguments) {
+  const bool previewed = context.dry_run || !context.seen.empty();
+  if (!previewed) context.dry_run = true;
+  const Exit exit = co_await run_command(context, command, std::move(arguments));
+  if (previewed || exit != Exit::kOk) co_return exit;
+  context.printer->problem(
+      "no change was made; repeat the command with the --expect option shown above");
+  co_return Exit::kUsage;
+}
+
+/// Merges the lots and reports the wafers that changed slots.
+task::Task<Exit> merge_lots(Context context, const catalog::Command* command, Arguments arguments) {
+  if (context.json || context.dry_run) co_return co_await run_command(context, command, arguments);
+  scheduling::LotDetail::Question question;
+  question.lot = catalog::text_of(arguments, "lot");
+  const auto before = co_await scheduling::ask<scheduling::LotDetail>(context.process(), question);
+  const Exit exit = co_await run_command(context, command, arguments);
+  if (exit != Exit::kOk) co_return exit;
+  question.lot = catalog::text_of(arguments, "into");
+  const auto after = co_await scheduling::ask<scheduling::LotDetail>(context.process(), question);
+  if (!before || !after) {
+    context.printer->problem("cannot read the new slots; see cohort --json lots show " +
+                             question.lot);
+    co_return exit;
+  }
+  for (const auto& [slot, wafer] : after->wafer_slots) {
+    const auto old =
+        std::ranges::find(before->wafer_slots, wafer, &scheduling::LotDetail::Slot::wafer);
+    if (old == before->wafer_slots.end() || old->slot == slot) continue;
+    context.line(
+        harmless("wafer " + wafer + ": slot " + cell(slot) + " (was " + cell(old->slot) + ")"));
+  }
+  co_return exit;
+}
+
+/// Rejects a command that would change nothing, because a due time of zero means "unchanged".
+void check_expedite(const Arguments& arguments) {
+  if (arguments.contains("priority") || catalog::integer_of(arguments, "due_in_ms") != 0) return;
+  throw CLI::RequiredError("--priority or --due-in");
+}
+
+/// Explains the rules that only simulations have.
+void check_dispatch_rule(const Arguments& arguments) {
+  const std::string error = validate_live_rule(catalog::text_of(arguments, "policy"));
+  if (!error.empty()) throw CLI::ValidationError("RULE", error);
+}
+
+/// Accepts "productive" too, so that the service can explain why it cannot be set.
+void check_station_state(const Arguments& arguments) {
+  const std::string state = catalog::text_of(arguments, "state");
+  if (dispatch::parse<dispatch::EquipmentState>(state)) return;
+  const catalog::Field& field = *catalog::find_command("stations set")->field("state");
+  throw CLI::ValidationError("STATE", catalog::check_value(field, state).error().text);
+}
+
+constexpr Refinement kRefinements[] = {
+    {.command = "lots start-week", .run = plan_week},
+    {.command = "lots change-route", .run = change_route},
+    {.command = "lots merge", .run = merge_lots},
+    {.command = "lots expedite", .check = check_expedite},
+    {.command = "lots dispatch-rule", .check = check_dispatch_rule},
+    {.command = "stations set", .check = check_station_state},
+};
+
+}  // namespace
+
+const Refinement* find_refinement(std::string_view command) {
+  const Refinement* const found = std::ranges::find(kRefinements, command, &Refinement::command);
+  return found == std::end(kRefinements) ? nullptr : found;
+}
+
+}  // namespace cohort::cli

@@ -1,0 +1,97 @@
+#include "services/commands/book_command.h"
+
+#include "services/commands/senders.h"
+#include "services/scheduling/api.h"
+#include "services/station_service/api.h"
+
+namespace cohort::services::commands {
+namespace {
+
+void set_field(wire::Message& message, const catalog::Field& field,
+               const catalog::Arguments& arguments) {
+  using catalog::FieldType;
+  switch (field.type) {
+    case FieldType::kName:
+    case FieldType::kNewName:
+    case FieldType::kText:
+    case FieldType::kChoice:
+      message.set(field.name, catalog::text_of(arguments, field.name));
+      return;
+    case FieldType::kInteger:
+    case FieldType::kStep:
+    case FieldType::kDuration:
+    case FieldType::kTime:
+      message.set(field.name, catalog::integer_of(arguments, field.name).value_or(0));
+      return;
+    case FieldType::kNumber:
+      message.set(field.name, catalog::number_of(arguments, field.name).value_or(0));
+      return;
+    case FieldType::kFlag:
+      message.set(field.name, true);
+      return;
+    case FieldType::kSlots: {
+      wire::Message::List slots;
+      for (const std::int64_t slot : catalog::slots_of(arguments, field.name)) {
+        slots.emplace_back().set("slot", slot);
+      }
+      message.set(field.name, std::move(slots));
+    }
+  }
+}
+
+}  // namespace
+
+Result<dispatch::Command> to_book_command(const catalog::Command& command,
+                                          const catalog::Arguments& arguments) {
+  wire::Message message;
+  message.set("command", command.message);
+  for (const catalog::Field& field : command.fields) {
+    if (arguments.contains(field.name)) set_field(message, field, arguments);
+  }
+  for (const auto& [name, value] : command.presets) {
+    const bool is_flag = value == catalog::kTrue || value == "false";
+    is_flag ? message.set(name, value == catalog::kTrue) : message.set(name, value);
+  }
+  // For a new lot, zero would select the product's cycle time.
+  if (command.message == dispatch::ReleaseLots::kCommand &&
+      catalog::integer_of(arguments, "due_in_ms") == 0) {
+    message.set("due_in_ms", 1);
+  }
+  return scheduling::command_of(message);
+}
+
+Reply send_book_command(client::Process& process, Request request) {
+  Result<dispatch::Command> command = to_book_command(*request.command, request.arguments);
+  if (!command) co_return std::unexpected(command.error());
+  co_return co_await scheduling::command(process, std::move(*command), request.person, request.id);
+}
+
+task::Task<Result<Preview>> preview_book_command(client::Process& process, Request request) {
+  const Result<dispatch::Command> command = to_book_command(*request.command, request.arguments);
+  if (!command) co_return std::unexpected(command.error());
+  if (auto valid = scheduling::check_reason(*command); !valid) {
+    co_return std::unexpected(valid.error());
+  }
+  scheduling::Foresight::Question question;
+  question.change = scheduling::message_of(*command);
+  if (!request.person.seen().empty()) question.change.set("seen", request.person.seen());
+  const auto answer = co_await scheduling::ask<scheduling::Foresight>(process, std::move(question));
+  if (!answer) co_return std::unexpected(answer.error());
+  co_return Preview{answer->consequence, answer->seen, answer->changed};
+}
+
+Reply send_carrier_decision(client::Process& process, Request request) {
+  const catalog::Arguments& arguments = request.arguments;
+  const station_service::CarrierDecision decision{
+      catalog::text_of(arguments, "station"), catalog::text_of(arguments, "carrier"),
+      arguments.contains("accept"), catalog::text_of(arguments, "reason")};
+  // Scheduling knows which service controls the station.
+  scheduling::Recipes::Question question;
+  question.station = decision.station;
+  const auto known = co_await scheduling::ask<scheduling::Recipes>(process, question);
+  if (!known) co_return std::unexpected(known.error());
+  co_return co_await station_service::decide_carrier(process, known->service, decision,
+                                                     request.person);
+}
+
+}  // namespace cohort::services::commands

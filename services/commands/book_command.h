@@ -1,0 +1,13 @@
+/// Conversion of a catalog command to a command for the plant book.
+#pragma once
+
+#include "services/catalog/arguments.h"
+#include "services/dispatch/types/command.h"
+
+namespace cohort::services::commands {
+
+/// Requires: the command belongs to the scheduling service. Errors: kInvalidArgument.
+Result<dispatch::Command> to_book_command(const catalog::Command& command,
+                                          const catalog::Arguments& arguments);
+
+}  // namespace cohort::services::commands
