@@ -7,7 +7,7 @@ cohort_add_library(console_bridge
     history/object_lists.cpp history/past_news.cpp history/plant_record.cpp history/record_conversion.cpp history/run_answers.cpp history/shift_report.cpp
     history/station_states.cpp history/what_if_runs.cpp
     live/clock_query.cpp live/conflation.cpp live/forecaster.cpp live/host_absences.cpp live/host_reader.cpp live/live_session.cpp
-    live/live_session_scheduling.cpp live/live_source.cpp live/lot_cache.cpp live/sensor_reader.cpp
+    live/live_session_scheduling.cpp live/live_source.cpp live/model_follower.cpp live/model_follower.h live/lot_cache.cpp live/sensor_reader.cpp
     polling/polling.h
     recording/recorded_source.cpp recording/recording_file.cpp
     timeline/event_block.cpp timeline/event_block_decoding.cpp timeline/large_blocks.h timeline/lot_pages.cpp timeline/lot_pages.h

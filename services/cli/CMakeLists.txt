@@ -36,7 +36,7 @@ cohort_add_library(cli LAYER services_cli COLD UNIT_SIZE 20
     simulate/what_if.h
     sites/clock_command.cpp sites/disk_command.cpp sites/drain_command.cpp sites/log_commands.cpp sites/plant_commands.cpp
     sites/service_commands.cpp sites/site_commands.cpp sites/tool_commands.cpp sites/transaction_commands.cpp
-    users/audit_commands.cpp users/audit_rows.cpp users/audit_rows.h users/people_commands.cpp
+    users/audit_commands.cpp users/audit_rows.cpp users/audit_rows.h users/approve_command.cpp users/approve_command.h users/people_commands.cpp
   DEPS base config wire task client client_adapters tools aggregate table_files readings_import run_review sensors sensors_client cli_words
        services_protocols operators_service gate dispatch secs stations stations_config integration integration_adapters sensors_config gateways_config postgres_archive record playback shift
        simulation simulation_report simulation_study fab_tables plant_fab planning simulation_config fab_sheets charts_client commands

@@ -71,8 +71,8 @@ json lot_row(const std::string& name, const Message& lot) {
   for (const char* text : {"state", "priority", "carrier", "parent", "into", "route"}) {
     if (!lot.text(text).empty()) row[text] = lot.text(text);
   }
-  for (const char* number :
-       {"due_ms", "deadline_ms", "since_ms", "steps", "pass", "wafers", "wait_until_ms"}) {
+  for (const char* number : {"due_ms", "deadline_ms", "since_ms", "steps", "pass", "wafers",
+                             "wait_until_ms", "route_version"}) {
     if (lot.integer(number) != 0) row[number] = lot.integer(number);
   }
   for (const char* flag : {"out", "outcome_unknown"}) {

@@ -99,12 +99,32 @@ Outcome try_site(const Invocation& invocation, Printer& printer, const config::P
   return outcome;
 }
 
+/// Runs the command at the first of `sites` that accepts a connection.
+Exit try_sites(const Invocation& invocation, Printer& printer, const config::PlantFile& plant,
+               const std::vector<SiteId>& sites) {
+  std::string tried;
+  for (const SiteId site : sites) {
+    const Outcome outcome = try_site(invocation, printer, plant, site);
+    if (outcome.connected) return outcome.exit;
+    tried += "\n  " + site_text(site, plant) + ": " + outcome.why_not;
+  }
+  printer.problem("cannot reach any site of plant " + plant.plant.name + ":" + tried);
+  return Exit::kUnreachable;
+}
+
 /// Asks on the terminal; without one, only --yes confirms.
-std::optional<Exit> confirm(const Invocation& invocation, Printer& printer) {
+std::optional<Exit> confirm(const Invocation& invocation, Printer& printer,
+                            const config::PlantFile& plant, const std::vector<SiteId>& sites) {
   if (invocation.consequence.empty() || invocation.yes || invocation.dry_run) return {};
   if (isatty(STDIN_FILENO) == 0) {
     printer.problem(invocation.consequence + " Without a terminal, confirm with --yes");
     return Exit::kUsage;
+  }
+  if (invocation.preview) {
+    Invocation preview = invocation;
+    preview.run = invocation.preview;
+    preview.changes = false;
+    if (const Exit exit = try_sites(preview, printer, plant, sites); exit != Exit::kOk) return exit;
   }
   std::cerr << invocation.consequence << " Type yes to continue: " << std::flush;
   std::string answer;
@@ -178,15 +198,8 @@ Exit run(Invocation invocation, Printer& printer) {
     printer.problem(sites.error().text);
     return Exit::kUsage;
   }
-  if (const auto refused = confirm(invocation, printer)) return *refused;
-  std::string tried;
-  for (const SiteId site : *sites) {
-    const Outcome outcome = try_site(invocation, printer, *plant, site);
-    if (outcome.connected) return outcome.exit;
-    tried += "\n  " + site_text(site, *plant) + ": " + outcome.why_not;
-  }
-  printer.problem("cannot reach any site of plant " + plant->plant.name + ":" + tried);
-  return Exit::kUnreachable;
+  if (const auto refused = confirm(invocation, printer, *plant, *sites)) return *refused;
+  return try_sites(invocation, printer, *plant, *sites);
 }
 
 }  // namespace cohort::cli

@@ -22,6 +22,10 @@ inline constexpr std::size_t kCommandsOpen = 256;   ///< passed on, without an o
 inline constexpr std::size_t kCommandsOver = 256;   ///< whose answers are still known
 inline constexpr std::size_t kAnswerBytes = 4'096;  ///< of an answer that is remembered
 inline constexpr std::size_t kApprovals = 64;
+/// Limits of the preview that is stored with an approval request.
+inline constexpr std::size_t kMaxPreviewLines = 500;
+inline constexpr std::size_t kMaxPreviewLineBytes = 4'096;
+inline constexpr std::size_t kMaxPreviewBytes = 64 * 1024;
 
 /// Wrong passwords in a row that lock a user, and for how long.
 inline constexpr std::uint32_t kFailuresToLock = 5;

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "platform/base/feature_table.h"
 #include "services/catalog/causes.h"
 #include "services/gate/api.h"
 #include "services/gate/limits.h"
@@ -80,11 +81,14 @@ wire::Values OperatorsState::values_of(const Asked& asked) const {
 
 // ---- second persons
 
-bool OperatorsState::is_approved(const Asked& asked) {
-  const catalog::Command* const row = permission_for(asked.event.service, asked.event.command);
-  const bool dangerous =
-      row->needs_approval && (row->approval_flag.empty() || asked.change.flag(row->approval_flag));
-  if (people_.empty() || !dangerous) return true;
+bool OperatorsState::needs_approval(const std::string& service, const wire::Message& change) const {
+  const catalog::Command* const row = permission_for(service, command_of(service, change));
+  return !people_.empty() && row != nullptr && row->needs_approval &&
+         (row->approval_flag.empty() || change.flag(row->approval_flag));
+}
+
+std::optional<wire::Message> OperatorsState::require_approval(const Asked& asked) {
+  if (!needs_approval(asked.event.service, asked.change)) return std::nullopt;
   std::erase_if(approvals_, [this](const auto& entry) { return entry.second.until <= now_; });
   const Bytes digest = sha256(asked.change.encode());
   const auto found = std::ranges::find_if(approvals_, [&](const auto& entry) {
@@ -92,12 +96,16 @@ bool OperatorsState::is_approved(const Asked& asked) {
     return !approval.approved_by.empty() && approval.who == asked.event.who &&
            approval.service == asked.event.service && approval.digest == digest;
   });
-  if (found == approvals_.end()) return false;
+  if (found == approvals_.end()) return wait_for_approval(asked, "approval required");
+  const std::optional<ApprovalDetails>& approved = found->second.details;
+  const bool is_outdated = approved && approved->preview.basis != asked.preview.basis;
   approvals_.erase(found);
-  return true;
+  if (!is_outdated) return std::nullopt;
+  return wait_for_approval(
+      asked, "approval required again, because the plant's model has changed since the request");
 }
 
-wire::Message OperatorsState::wait_for_approval(const Asked& asked) {
+wire::Message OperatorsState::wait_for_approval(const Asked& asked, std::string_view problem) {
   Event event = asked.event;
   event.event = "refused";
   event.text = refusal_at_level("approval by a second person is required", asked.level);
@@ -109,10 +117,14 @@ wire::Message OperatorsState::wait_for_approval(const Asked& asked) {
                         sha256(asked.change.encode()),
                         {},
                         {now_.ns + limits::kApprovalTime.count()}};
+  if (FeatureSet(asked.level).has(feature::kApprovalPreviews)) {
+    const wire::Message& record = trail_.records().back().fields;
+    approvals_[number].details = {record.text("what"), record.text("reason"), asked.preview};
+  }
   return refusal({Errc::kRefused,
-                  fmt::format("approval required: another authorized user must run "
+                  fmt::format("{}: another authorized user must run "
                               "`cohort approve {}`; then repeat the command",
-                              number),
+                              problem, number),
                   std::string(catalog::cause::kApprovalRequired)});
 }
 

@@ -51,12 +51,14 @@ OperatorsService::OperatorsService(client::Process& process, Options options)
                           .action = [this](tools::Computation c) { return act(std::move(c)); },
                           .apply = [](const client::Delivery&, const client::Message&) {},
                           .result_order = client::Order::kCausal}),
-      changes_(process,
-               {.update_entry = kUpdateEntry,
-                .read_entry = kReadEntry,
-                .mode = tools::UpdateMode::kDurable,
-                .apply = [this](const client::Delivery& change) { return apply(change); },
-                .read = [this](const client::Message& asked) { return state_.answer(asked); }}),
+      changes_(process, {.update_entry = kUpdateEntry,
+                         .read_entry = kReadEntry,
+                         .mode = tools::UpdateMode::kDurable,
+                         .apply = [this](const client::Delivery& change) { return apply(change); },
+                         .read =
+                             [this](const client::Message& asked) {
+                               return state_.answer(asked, options_.member.wall_now());
+                             }}),
       logged_(process, logged()),
       member_(process, options_.member, logged_) {
   logged_.on_step = [this](const tools::RestartStep& step) { on_step(step); };
@@ -172,8 +174,22 @@ task::Task<client::Message> OperatorsService::act(tools::Computation computation
 
 task::Task<Result<client::Message>> OperatorsService::ask(client::Delivery request,
                                                           client::Message body) {
-  const Address to = co_await address_of(member_.process(), body);
+  Address to = co_await address_of(member_.process(), body);
   client::Message ask;
+  // Whether the sender may give the command is decided later, by the replicated state.
+  if (to.obstacle.empty() && options_.second_person &&
+      FeatureSet(level_).has(feature::kApprovalPreviews) &&
+      state_.needs_approval(body.text("service"), body.message("change"))) {
+    const Result<ApprovalPreview> preview =
+        co_await ask_preview(member_.process(), body.text("service"), body.message("change"));
+    if (preview) {
+      ask.set("preview", wire::to_message(*preview));
+    } else {
+      to.obstacle = "the preview for the approver is unavailable";
+      to.is_absent = true;
+      member_.log(to.obstacle + ": " + preview.error().text);
+    }
+  }
   ask.set("change", "ask").set("request", tools::to_text(request.id));
   ask.set("from", format_origin(request)).set("at_ns", options_.member.wall_now().ns);
   ask.set("minutes", options_.session_minutes).set("second_person", options_.second_person);

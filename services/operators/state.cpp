@@ -145,7 +145,11 @@ wire::Message OperatorsState::ask(const wire::Message& change) {
   if (const auto known = open(envelope, asked); !known) return refuse(asked, known.error());
   if (const auto allowed = admit(asked); !allowed) return refuse(asked, allowed.error());
   if (change.has("obstacle")) return refuse(asked, {Errc::kRefused, change.text("obstacle")});
-  if (change.flag("second_person") && !is_approved(asked)) return wait_for_approval(asked);
+  if (change.flag("second_person")) {
+    asked.preview =
+        wire::from_message<ApprovalPreview>(change.message("preview")).value_or(ApprovalPreview());
+    if (auto refused = require_approval(asked)) return std::move(*refused);
+  }
   const bool own = asked.event.service == kGroup;
   if (own) {
     const wire::Values before = values_of(asked);

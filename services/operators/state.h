@@ -5,12 +5,14 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 
 #include "platform/base/ids.h"
 #include "platform/wire/message.h"
 #include "platform/wire/values.h"
 #include "services/gate/gate.h"
+#include "services/operators/approval_preview.h"
 #include "services/operators/people.h"
 #include "services/operators/trail.h"
 
@@ -29,6 +31,13 @@ struct Command {
   Bytes answer;  ///< once it is over
 };
 
+/// What an approval request stores from level 5 on (feature::kApprovalPreviews).
+struct ApprovalDetails {
+  std::string what;
+  std::string reason;
+  ApprovalPreview preview;
+};
+
 /// A dangerous command that waits for a second person's word.
 struct Approval {
   std::string who;
@@ -37,6 +46,7 @@ struct Approval {
   Bytes digest;  ///< of the whole command
   std::string approved_by;
   WallTime until;
+  std::optional<ApprovalDetails> details = {};
 };
 
 class OperatorsState {
@@ -48,7 +58,7 @@ class OperatorsState {
 
   /// A member hands in what a person sent:
   ///   {change: "ask", request, from, at_ns, minutes, second_person, group, process, obstacle,
-  ///   envelope, level (of the plant; absent: 1)}
+  ///   envelope, level (of the plant; absent: 1), preview (an ApprovalPreview, from level 5 on)}
   /// -> {ok: false, error}, or {ok: true, answer} if it is over, or {ok: true, number, series, who}
   /// if it is to be passed on; the same again for the same request.
   /// And what came of it: {change: "outcome", number, outcome, at_ns, answer, changes (the values
@@ -57,8 +67,12 @@ class OperatorsState {
   /// until it has a first user again.
   wire::Message apply(const wire::Message& change);
 
-  /// The questions of protocol.h.
-  wire::Message answer(const wire::Message& question) const;
+  /// Answers a query of services/gate/api.h. The state's own time advances only with changes, so
+  /// `now` is needed to omit approval requests that have expired since.
+  wire::Message answer(const wire::Message& question, WallTime now = {}) const;
+
+  /// Returns true if the two-person rule, where enabled, applies to this command.
+  bool needs_approval(const std::string& service, const wire::Message& change) const;
 
   const People& people() const { return people_; }
   const Trail& trail() const { return trail_; }
@@ -74,15 +88,17 @@ class OperatorsState {
     Bytes session;  ///< its key; empty: without a log-in
     wire::Message change;
     std::int64_t level = 0;  ///< Plant level sent with the request; 0 if absent.
+    ApprovalPreview preview = {};
   };
   wire::Message ask(const wire::Message& change);
   wire::Message log_in(const wire::Message& change, const wire::Message& envelope);
   /// The user and the request. Errors: kRefused, kMalformed.
   Result<void> open(const wire::Message& envelope, Asked& asked);
   Result<void> admit(const Asked& asked) const;
-  /// Uses the approval up, if there is one.
-  bool is_approved(const Asked& asked);
-  wire::Message wait_for_approval(const Asked& asked);
+  /// Uses up the command's approval. If there is no valid one, records a request for it and returns
+  /// the refusal.
+  std::optional<wire::Message> require_approval(const Asked& asked);
+  wire::Message wait_for_approval(const Asked& asked, std::string_view problem);
   /// The commands of the service itself.
   Result<void> carry_out(const Asked& asked);
   Result<void> approve(const Asked& asked, std::uint64_t number);

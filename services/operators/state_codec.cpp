@@ -55,11 +55,67 @@ SessionInfo session_of(const People& people, const Bytes& session) {
   return {people.empty(), user, until, to_string(people.users().at(user).roles)};
 }
 
+/// Returns the details of a request made below level 5, as far as the audit trail still has them.
+ApprovalDetails details_from(const Trail& trail, std::uint64_t number) {
+  const std::uint64_t age = trail.last() - number;
+  if (age >= trail.records().size()) return {};
+  const wire::Message& record = trail.records()[trail.records().size() - 1 - age].fields;
+  return {record.text("what"), record.text("reason"), {}};
+}
+
+Approvals list_approvals(const std::map<std::uint64_t, Approval>& approvals, const Trail& trail,
+                         WallTime now) {
+  Approvals pending;
+  for (const auto& [number, approval] : approvals) {
+    if (approval.until <= now) continue;
+    const ApprovalDetails details = approval.details.value_or(details_from(trail, number));
+    pending.approvals.push_back({number, approval.who, approval.service, approval.command,
+                                 details.what, details.reason, details.preview.lines,
+                                 approval.approved_by, approval.until});
+  }
+  return pending;
+}
+
+/// Writes nothing unless a request has details, so that older releases can read the state.
+void encode_details(const std::map<std::uint64_t, Approval>& approvals, wire::Encoder& out) {
+  const auto has_details = [](const auto& entry) { return entry.second.details.has_value(); };
+  if (std::ranges::none_of(approvals, has_details)) return;
+  for (const auto& [number, approval] : approvals) {
+    out.boolean(approval.details.has_value());
+    if (!approval.details) continue;
+    out.text(approval.details->what);
+    out.text(approval.details->reason);
+    out.bytes(approval.details->preview.basis);
+    out.varint(approval.details->preview.lines.size());
+    for (const std::string& line : approval.details->preview.lines) out.text(line);
+  }
+}
+
+void decode_details(wire::Decoder& in, std::map<std::uint64_t, Approval>& approvals) {
+  if (in.left() == 0) return;
+  bool has_details = false;
+  for (auto& [number, approval] : approvals) {
+    if (!in.boolean()) continue;
+    has_details = true;
+    ApprovalDetails& details = approval.details.emplace();
+    details.what = in.text(limits::kWhatBytes);
+    details.reason = in.text(limits::kWhatBytes);
+    details.preview.basis = copy(in.bytes(Seal::kKeyBytes));
+    details.preview.lines.resize(in.count(limits::kMaxPreviewLines));
+    for (std::string& line : details.preview.lines) line = in.text(limits::kMaxPreviewLineBytes);
+  }
+  if (!has_details) in.fail("unexpected data after the approval requests");
+}
+
 }  // namespace
 
-wire::Message OperatorsState::answer(const wire::Message& question) const {
+wire::Message OperatorsState::answer(const wire::Message& question, WallTime now) const {
   struct Answers {
     const OperatorsState& state;
+    WallTime now;
+    Result<Approvals> operator()(const ApprovalsQuery&) const {
+      return list_approvals(state.approvals_, state.trail_, now);
+    }
     Result<Users> operator()(const UsersQuery&) const { return list(state.people_, state.now_); }
     Result<TrailPage> operator()(const TrailQuery& asked) const {
       return page_of(state.trail_, asked.from);
@@ -71,7 +127,8 @@ wire::Message OperatorsState::answer(const wire::Message& question) const {
       return session_of(state.people_, asked.session);
     }
   };
-  return answer_question<UsersQuery, TrailQuery, SaltQuery, SessionQuery>(question, Answers{*this});
+  return answer_question<UsersQuery, TrailQuery, SaltQuery, SessionQuery, ApprovalsQuery>(
+      question, Answers{*this, std::max(now, now_)});
 }
 
 Bytes OperatorsState::encode() const {
@@ -103,6 +160,7 @@ Bytes OperatorsState::encode() const {
     out.text(approval.approved_by);
     out.zigzag(approval.until.ns);
   }
+  encode_details(approvals_, out);
   return out.take();
 }
 
@@ -140,6 +198,7 @@ Result<void> OperatorsState::decode(ByteView bytes) {
     approval.until.ns = in.zigzag();
     if (!next.approvals_.emplace(number, std::move(approval)).second) in.fail("duplicate approval");
   }
+  decode_details(in, next.approvals_);
   const Result<void> finished = in.finish();
   if (finished) *this = std::move(next);
   return finished;

@@ -52,4 +52,13 @@ FabInfo fabInfoFrom(const stations::PlantModel& model) {
   return info;
 }
 
+FabInfo fabInfoFrom(const services::scheduling::ModelVersions& versions) {
+  FabInfo info = fabInfoFrom(versions.model);
+  for (const auto& [version, description, route] : versions.earlier_routes) {
+    info.earlierRoutes.append(
+        {int(version), textFrom(description), routeFrom(versions.model, route)});
+  }
+  return info;
+}
+
 }  // namespace cohort::console

@@ -31,6 +31,7 @@ Lot lotFrom(const services::scheduling::LotRow& row) {
   lot.parent = textFrom(row.parent);
   lot.into = textFrom(row.into);
   lot.route = textFrom(row.route);
+  lot.routeVersion = int(row.route_version);
   lot.isLeaving = row.out;
   lot.outcomeUnknown = row.outcome_unknown;
   lot.waitUntilMs = row.wait_until_ms;

@@ -3,6 +3,7 @@
 
 #include "console/bridge/convert/plant_reading.h"
 #include "console/bridge/live/live_session.h"
+#include "console/bridge/live/model_follower.h"
 #include "console/bridge/polling/polling.h"
 #include "platform/task/timeout.h"
 #include "services/scheduling/api.h"
@@ -33,15 +34,27 @@ task::Task<void> LiveSession::pollScheduling() {
     return startQuery(scheduler, withTimeout(scheduler, std::move(query)));
   };
   scheduling::RowFollower rows;
+  ModelFollower model;
   scheduling::Report report;
   for (std::int64_t poll = 0; !host_.stopping(); ++poll) {
     scheduling::Report::Question question;
     question.totals_only = poll % periodFactor(std::ssize(report.stations)) != 0;
     const auto reportQuery = start(scheduling::ask<scheduling::Report>(process, question));
     const auto transportQuery = start(scheduling::ask<scheduling::Transport>(process));
+    std::optional<task::OneShot<Result<scheduling::ModelVersions>>> modelQuery;
+    const MonotonicTime now = scheduler.now();
+    if (model.isDue(now)) modelQuery = start(scheduling::ask_model(process, model.digest()));
     const auto changes = co_await rows.update(process);
     auto totals = co_await reportQuery.wait();
     const auto transport = co_await transportQuery.wait();
+    if (modelQuery) {  // The model goes first, so that no lot is shown with the file's route.
+      const auto versions = co_await modelQuery->wait();
+      if (std::optional<FabInfo> fab = model.update(versions, changes.has_value(), now)) {
+        PlantInfo info = plantInfoFrom(host_.plant(), kPollMs);
+        info.fab = std::move(*fab);
+        tell(std::move(info));
+      }
+    }
     if (changes && totals && transport) {
       if (question.totals_only) totals->stations = std::move(report.stations);
       report = std::move(*totals);

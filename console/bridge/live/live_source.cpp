@@ -52,7 +52,7 @@ LiveSource::~LiveSource() {
 
 void LiveSource::start() {
   PlantInfo info = plantInfoFrom(plant_, kPollMs);
-  // Without a model, as in a plant of services alone, the console does without it too.
+  // The file's model, if it has one, is shown only until the scheduling service answers.
   if (const auto model = stations::read_plant_model(plant_.path)) info.fab = fabInfoFrom(*model);
   put({wallClockMs(), info});
   thread_ = std::jthread([this](const std::stop_token& stop) { keepSession(stop); });

@@ -29,13 +29,17 @@ void visit(A& a, FabRoute& v) {
   a("route", v.name), a("steps", v.steps);
 }
 template <typename A>
+void visit(A& a, EarlierFabRoute& v) {
+  a("version", v.version), a("description", v.description), a("route", v.route);
+}
+template <typename A>
 void visit(A& a, FabProduct& v) {
   a("product", v.name), a("route", v.route), a("weekly_lots", v.weeklyLots);
 }
 template <typename A>
 void visit(A& a, FabInfo& v) {
   a("areas", v.areas), a("stations", v.stations), a("routes", v.routes);
-  a("products", v.products);
+  a("products", v.products), a("earlier_routes", v.earlierRoutes), a("error", v.error);
 }
 template <typename A>
 void visit(A& a, PlantInfo& v) {
@@ -82,7 +86,7 @@ void visit(A& a, Lot& v) {
   a("deadline_ms", v.deadlineMs), a("since_ms", v.sinceMs), a("steps", v.steps), a("pass", v.pass);
   a("wafers", v.wafers), a("carrier", v.carrier), a("parent", v.parent), a("into", v.into);
   a("route", v.route), a("out", v.isLeaving), a("outcome_unknown", v.outcomeUnknown);
-  a("wait_until_ms", v.waitUntilMs);
+  a("wait_until_ms", v.waitUntilMs), a("route_version", v.routeVersion);
 }
 template <typename A>
 void visit(A& a, LotEta& v) {

@@ -54,6 +54,10 @@ QList<TableRow> attentionRows(const PlantState& state, const QList<Incident>& in
     rows.append(rowOf({QStringLiteral("lots"), 2, false, tr("scheduling"),
                        withHostNames(state.plant, state.lotsUnknown), QString()}));
   }
+  if (!state.plant.fab.error.isEmpty()) {
+    rows.append(rowOf({QStringLiteral("model"), 2, false, tr("scheduling"),
+                       tr("Routes unavailable: %1").arg(state.plant.fab.error), QString()}));
+  }
   for (const CommandRecord& command : state.commands) {
     // Draining a host takes a long time, so measure the timeout from the last progress report.
     const qint64 reportedMs = isHostAction(command.action) ? command.changedMs : command.sentMs;

@@ -51,9 +51,8 @@ QString stepText(const PlantState& state, const Lot& lot) {
   if (lot.isLeaving) return tr("exit");
   const QString number =
       lot.steps > 0 ? tr("S%1 of %2").arg(lot.step).arg(lot.steps) : tr("S%1").arg(lot.step);
-  const RouteStep* const step = stepOf(state.plant.fab, lot.product, lot.step);
-  // An earlier version of the route may have different steps.
-  if (step == nullptr || !lot.route.isEmpty()) return number;
+  const RouteStep* const step = stepOf(state.plant.fab, lot, lot.step);
+  if (step == nullptr) return number;
   return number + QLatin1Char(' ') + step->recipe;
 }
 
@@ -90,12 +89,13 @@ qint64 jobEndMs(const PlantState& state, const Lot& lot, const PlannedJobIndex& 
     const bool ran = job->beginMs <= state.outlook.plantMs;
     return ran ? job->endMs : lot.sinceMs + job->endMs - job->beginMs;
   }
-  const RouteStep* const step = stepOf(state.plant.fab, lot.product, lot.step);
+  const RouteStep* const step = stepOf(state.plant.fab, lot, lot.step);
   return step == nullptr || lot.sinceMs == 0 ? 0 : lot.sinceMs + step->workMs;
 }
 
 QString nextArea(const FabInfo& fab, const Lot& lot) {
-  const RouteStep* const step = stepOf(fab, lot.product, lot.step);
+  if (!lot.isLeaving && routeOf(fab, lot) == nullptr) return {};
+  const RouteStep* const step = stepOf(fab, lot, lot.step);
   if (lot.isLeaving || step == nullptr) return fab.areas.isEmpty() ? QString() : fab.areas.last();
   return step->area;
 }
@@ -118,7 +118,7 @@ LotStatusFormatter::LotStatusFormatter(const PlantState& state, Zone zone)
   }
   for (const Lot& lot : state.lots) {
     if (!isQueued(lot, plantNowMs(state))) continue;
-    const RouteStep* const step = stepOf(state.plant.fab, lot.product, lot.step);
+    const RouteStep* const step = stepOf(state.plant.fab, lot, lot.step);
     if (step != nullptr) families_[step->family].waitingSince.append(lot.sinceMs);
   }
   for (Family& family : families_) {
@@ -131,8 +131,8 @@ QString LotStatusFormatter::waitingText(const Lot& lot) const {
     return tr("%1, timed wait until %2")
         .arg(lot.area, planTimeText(state_, lot.waitUntilMs, zone_));
   }
-  const RouteStep* const step = stepOf(state_.plant.fab, lot.product, lot.step);
-  if (step == nullptr || !lot.route.isEmpty()) return tr("%1, queued").arg(lot.area);
+  const RouteStep* const step = stepOf(state_.plant.fab, lot, lot.step);
+  if (step == nullptr) return tr("%1, queued").arg(lot.area);
   const auto family = families_.constFind(step->family);
   if (family == families_.cend()) return tr("%1, queued").arg(lot.area);
   const QString unavailableNote = unavailableStationsText(family->down, family->unused);

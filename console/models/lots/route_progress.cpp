@@ -45,8 +45,7 @@ QString measuredText(const RouteStep* step, double value) {
 void addDone(const PlantState& state, const Lot& lot, const QList<LotStepDone>& done,
              QList<StepProgress>& course) {
   for (const LotStepDone& one : done) {
-    const RouteStep* const planned =
-        lot.route.isEmpty() ? stepOf(state.plant.fab, lot.product, one.step) : nullptr;
+    const RouteStep* const planned = stepOf(state.plant.fab, lot, one.step);
     QStringList remarks;
     const bool isSkipped = one.station.isEmpty();
     if (isSkipped) remarks += tr("skipped: %1").arg(one.skipReason);
@@ -85,7 +84,7 @@ QList<StepProgress> routeProgress(const PlantState& state, const Lot& lot,
   QList<StepProgress> course;
   addDone(state, lot, details.lot == lot.name ? details.done : stepsFromNews(state, lot.name),
           course);
-  const FabRoute* const route = routeOf(state.plant.fab, lot.product);
+  const FabRoute* const route = routeOf(state.plant.fab, lot);
   const int last = lot.steps > 0      ? lot.steps
                    : route == nullptr ? lot.step
                                       : int(route->steps.size());
@@ -93,9 +92,9 @@ QList<StepProgress> routeProgress(const PlantState& state, const Lot& lot,
   for (int step = lot.step; !isOver(lot) && step <= last; ++step) {
     StepProgress next;
     next.step = step;
-    const RouteStep* const planned = stepOf(state.plant.fab, lot.product, step);
+    const RouteStep* const planned = stepOf(state.plant.fab, lot, step);
     QStringList remarks{holdBefore(step, details)};
-    if (planned != nullptr && lot.route.isEmpty()) {
+    if (planned != nullptr) {
       next.recipe = planned->recipe;
       remarks += ruleRemarks(*planned, step == lot.step);
     }

@@ -101,8 +101,7 @@ QList<Choice> productSteps(const PlantState& state, const QString& product) {
 /// Lists the remaining steps in route order, then the completed steps, latest first.
 QList<Choice> lotSteps(const PlantState& state, const Lot& lot, CommandAction action) {
   const auto choiceOf = [&](int step) {
-    return stepChoice(step,
-                      lot.route.isEmpty() ? stepOf(state.plant.fab, lot.product, step) : nullptr);
+    return stepChoice(step, stepOf(state.plant.fab, lot, step));
   };
   const bool isHold = action == CommandAction::kHoldLot;
   const bool isRework = action == CommandAction::kSendLotBack;

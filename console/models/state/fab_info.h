@@ -1,4 +1,4 @@
-/// Areas, stations, routes and products from the plant file. Part of plant_state.h.
+/// Areas, stations, routes and products of the plant's model. Part of plant_state.h.
 #pragma once
 
 #include <QList>
@@ -6,6 +6,8 @@
 #include <QStringList>
 
 namespace cohort::console {
+
+struct Lot;
 
 struct FabStation {
   QString name;
@@ -36,6 +38,14 @@ struct FabRoute {
   bool operator==(const FabRoute&) const = default;
 };
 
+/// A superseded version of a route that lots are still on.
+struct EarlierFabRoute {
+  int version = 0;      ///< Matches Lot::routeVersion.
+  QString description;  ///< Matches Lot::route.
+  FabRoute route;
+  bool operator==(const EarlierFabRoute&) const = default;
+};
+
 struct FabProduct {
   QString name;
   QString route;
@@ -49,12 +59,20 @@ struct FabInfo {
   QList<FabStation> stations;
   QList<FabRoute> routes;
   QList<FabProduct> products;
+  QList<EarlierFabRoute> earlierRoutes = {};
+  /// Why the model of a running plant could not be fetched. All lists are then empty.
+  QString error = {};
   bool operator==(const FabInfo&) const = default;
 };
 
-/// These functions look up a product's route or step, and return null if it is not in the plant
-/// file.
+/// These functions look up a product's current route or a step of it, and return null if it is
+/// unknown. Do not use them for a lot, which may be on an earlier version.
 const FabRoute* routeOf(const FabInfo& fab, const QString& product);
 const RouteStep* stepOf(const FabInfo& fab, const QString& product, int step);
+
+/// These functions look up the route version that a lot is on or a step of it, and return null if
+/// that version is unknown.
+const FabRoute* routeOf(const FabInfo& fab, const Lot& lot);
+const RouteStep* stepOf(const FabInfo& fab, const Lot& lot, int step);
 
 }  // namespace cohort::console

@@ -47,6 +47,7 @@ struct Lot {
   CompactString parent;  ///< Lot that this one was split from.
   CompactString into;    ///< Lot that this one was merged into.
   CompactString route;   ///< Description of the route version, if it is not the current one.
+  int routeVersion = 0;  ///< Number of that version; zero if it is the current one or unknown.
   /// True if the lot has completed all steps and only needs to be transferred to the exit.
   bool isLeaving = false;
   bool outcomeUnknown = false;  ///< True if a user must resolve the outcome of the last job.

@@ -119,8 +119,9 @@ QHash<QString, const PlantAlarm*> stationAlarms(const PlantState& state) {
 const RouteStep* jobStep(const PlantState& state, const StationState& station) {
   // A mixed batch has no product, but all its lots use the same recipe.
   const bool isMixed = station.product.isEmpty() && station.step > 0 && station.lots.size() > 1;
-  const Lot* const lot = isMixed ? findLot(state, station.lots.first()) : nullptr;
-  if (lot != nullptr) return stepOf(state.plant.fab, lot->product, lot->step);
+  const bool hasVersions = !station.lots.isEmpty() && !state.plant.fab.earlierRoutes.isEmpty();
+  const Lot* const lot = isMixed || hasVersions ? findLot(state, station.lots.first()) : nullptr;
+  if (lot != nullptr) return stepOf(state.plant.fab, *lot, isMixed ? lot->step : station.step);
   return stepOf(state.plant.fab, station.product, station.step);
 }
 

@@ -1,12 +1,14 @@
 /// plant: check, apply.
 #include <fmt/format.h>
 
+#include <iostream>
 #include <set>
 
 #include "platform/base/feature_table.h"
 #include "platform/tools/plant_level.h"
 #include "sensors/config/modbus_file.h"
 #include "sensors/config/time_server_file.h"
+#include "services/catalog/causes.h"
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
 #include "services/cli/plant_file/plant_convert_command.h"
@@ -19,6 +21,7 @@
 #include "services/gate/service_call.h"
 #include "services/gateways/config/gateway_file.h"
 #include "services/scheduling/api.h"
+#include "services/scheduling/model_preview.h"
 #include "services/simulation/config/fab_reader.h"
 #include "services/station_service/api.h"
 #include "stations/config/fab_file.h"
@@ -28,6 +31,7 @@ namespace cohort::cli {
 
 namespace {
 
+namespace scheduling = services::scheduling;
 using wire::Message;
 
 /// What the file describes, counted.
@@ -139,31 +143,90 @@ Bytes encode_connections(const config::PlantFile& plant, const stations::PlantMo
   return wire::to_message(connections).encode();
 }
 
-/// What it would lead to is asked first: while hosts with an older release are in the plant nobody
-/// else refuses what would send lots the wrong way.
-task::Task<Exit> apply(Context context) {
-  namespace scheduling = services::scheduling;
+/// The command that applies the plant file, and what it would do.
+struct PlantChange {
+  Message command;
+  std::vector<std::string> differences;
+  std::string consequence;
+};
+
+/// The differences that the user has confirmed on a terminal; unset if the user was not asked.
+using ConfirmedDifferences = std::shared_ptr<std::optional<std::vector<std::string>>>;
+
+/// Also checks the change: while older releases run in the plant, only the preview refuses a model
+/// that would send lots to the wrong steps.
+task::Task<Result<PlantChange>> preview_change(Context context) {
   const auto model = stations::read_plant_model(context.plant().path);
-  if (!model) co_return failed(context, model.error(), false);
-  services::dispatch::Command change = services::dispatch::ChangeModel{*model};
+  if (!model) co_return std::unexpected(model.error());
+  PlantChange change;
+  change.command = scheduling::message_of(services::dispatch::ChangeModel{*model});
   scheduling::Foresight::Question question;
-  question.change = scheduling::message_of(change);
+  question.change = change.command;
   const auto foresight =
       co_await scheduling::ask<scheduling::Foresight>(context.process(), std::move(question));
-  if (!foresight) co_return failed_at(context, scheduling::kGroup, foresight.error(), false);
-  if (context.dry_run) co_return foreseen(context, foresight->consequence, foresight->seen);
-  Message message = scheduling::message_of(change);
-  std::string result = "plant file applied; " + foresight->consequence;
+  if (!foresight) co_return std::unexpected(foresight.error());
+  change.consequence = foresight->consequence;
   const FeatureSet features = co_await tools::plant_features(context.process());
   if (features.has(feature::kAttachments)) {
-    message.set(services::dispatch::kConnectionsField, encode_connections(context.plant(), *model));
-  } else {
-    result += "\nUntil all hosts are upgraded, adding a station requires restarting its service.";
+    change.command.set(services::dispatch::kConnectionsField,
+                       encode_connections(context.plant(), *model));
+  }
+  auto differences = co_await scheduling::ask_differences(context.process(), change.command);
+  if (!differences) co_return std::unexpected(differences.error());
+  change.differences = std::move(*differences);
+  co_return change;
+}
+
+std::string format_differences(const PlantChange& change, std::string heading) {
+  if (change.differences.empty()) return heading + ": none";
+  heading += ":";
+  for (const std::string& line : change.differences) heading += "\n  " + harmless(line);
+  return heading;
+}
+
+std::string format_preview(const PlantChange& change) {
+  return format_differences(change, "Differences from the running plant") +
+         "\nEffect on lots: " + harmless(change.consequence);
+}
+
+Result<Message> with_differences(Result<Message> answer, const PlantChange& change) {
+  if (answer) wire::FieldWriter(*answer).each("differences", "line", change.differences);
+  return answer;
+}
+
+task::Task<Exit> show_before_confirmation(Context context, ConfirmedDifferences confirmed) {
+  const Result<PlantChange> change = co_await preview_change(context);
+  if (!change) co_return failed_at(context, scheduling::kGroup, change.error(), false);
+  std::cerr << format_preview(*change) << "\n";
+  *confirmed = change->differences;
+  co_return Exit::kOk;
+}
+
+task::Task<Exit> apply(Context context, ConfirmedDifferences confirmed) {
+  const Result<PlantChange> change = co_await preview_change(context);
+  if (!change) co_return failed_at(context, scheduling::kGroup, change.error(), false);
+  if (context.dry_run) {
+    const Message preview = Message().set("consequence", change->consequence).set("seen", "");
+    co_return show(context, with_differences(preview, *change),
+                   [&](const Message&) { context.line(format_preview(*change)); });
+  }
+  if (confirmed->has_value() && **confirmed != change->differences) {
+    const Error outdated{Errc::kRefused,
+                         "the plant or the file has changed since the preview; nothing was "
+                         "applied, so run the command again",
+                         std::string(services::catalog::cause::kTargetChanged)};
+    co_return failed(context, outdated, false);
   }
   const auto answer = co_await services::operators::command_service(
-      context.process(), scheduling::kGroup, scheduling::kUpdateEntry, std::move(message),
+      context.process(), scheduling::kGroup, scheduling::kUpdateEntry, change->command,
       context.person());
-  co_return changed(context, answer, result);
+  if (!answer) co_return failed(context, answer.error(), true);
+  co_return show(context, with_differences(answer, *change), [&](const Message&) {
+    context.line("plant file applied; " + harmless(change->consequence));
+    context.line(format_differences(*change, "Changes"));
+    if (change->command.has(services::dispatch::kConnectionsField)) return;
+    context.line("Until all hosts are upgraded, adding a station requires restarting its service.");
+  });
 }
 
 }  // namespace
@@ -203,7 +266,11 @@ void add_plant_file_commands(CLI::App& app, Invocation& invocation) {
         "Lots in WIP keep their current routes; new lots use the routes in the file. Recipe "
         "changes apply from the next job (see --dry-run for details). Running stations and the "
         "sensors service read the file when they restart.";
-    invocation.run = apply;
+    const auto confirmed = std::make_shared<ConfirmedDifferences::element_type>();
+    invocation.preview = [confirmed](Context context) {
+      return show_before_confirmation(std::move(context), confirmed);
+    };
+    invocation.run = [confirmed](Context context) { return apply(std::move(context), confirmed); };
   });
 }
 

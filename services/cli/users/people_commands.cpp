@@ -1,4 +1,4 @@
-/// login, logout, whoami, approve, and users: list, add, roles, password, disable, enable, remove.
+/// login, logout, whoami, and users: list, add, roles, password, disable, enable, remove.
 #include <fmt/format.h>
 #include <termios.h>
 #include <unistd.h>
@@ -8,6 +8,7 @@
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
 #include "services/cli/show.h"
+#include "services/cli/users/approve_command.h"
 #include "services/gate/api.h"
 #include "services/gate/password.h"
 #include "services/gate/session_file.h"
@@ -193,15 +194,6 @@ void add_session_commands(CLI::App& app, Invocation& invocation) {
   login->add_option("USER", login.options.user, "your user name at this plant")->required();
   add_command(app, invocation, "logout", "Log out", log_out);
   add_command(app, invocation, "whoami", "Show who is logged in, and until when", who_am_i);
-  const auto approve =
-      add_command(app, invocation, "approve", "Approve another user's command (two-person rule)",
-                  change_people, {.changes = true});
-  approve.options = {{"approve"},
-                     "approved: the other user may now repeat the command within 15 min"};
-  approve
-      ->add_option("NUMBER", approve.options.command.number,
-                   "request number, shown when the command was refused")
-      ->required();
 }
 
 Command<PeopleOptions> add_user_change(CLI::App& users, Invocation& invocation,
@@ -238,6 +230,7 @@ void add_passwords(CLI::App& users, Invocation& invocation) {
 
 void add_people_commands(CLI::App& app, Invocation& invocation) {
   add_session_commands(app, invocation);
+  add_approve_command(app, invocation);
   CLI::App* const users = app.add_subcommand("users", "Manage the plant's users");
   users->require_subcommand(0, 1);
   add_command(*users, invocation, "list", "List the users (default)", list_users);

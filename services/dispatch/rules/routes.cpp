@@ -239,10 +239,13 @@ std::string lots_text(const std::vector<std::string>& lots) {
 }
 
 std::string route_text(const Book& book, const Lot& lot) {
-  const std::string& name = book.route_of(lot).name;
-  if (lot.route == 0) return "route " + name;
-  return fmt::format("route {} as it was until {}", name,
-                     format_plant_time(book.earlier_routes.at(lot.route).until_ms));
+  if (lot.route == 0) return "route " + book.route_of(lot).name;
+  return route_text(book.earlier_routes.at(lot.route));
+}
+
+std::string route_text(const EarlierRoute& version) {
+  return fmt::format("route {} as it was until {}", version.route.name,
+                     format_plant_time(version.until_ms));
 }
 
 std::string step_text(const Book& book, const Lot& lot) {

@@ -34,6 +34,7 @@ Result<void> check_model_supported(const Book& book, const stations::PlantModel&
 std::string lots_text(const std::vector<std::string>& lots);
 /// Formats the lot's route version, such as "route bay" or "route bay as it was until 0 d 03:12".
 std::string route_text(const Book& book, const Lot& lot);
+std::string route_text(const EarlierRoute& version);
 /// Formats the lot's next step, such as "S4 (implant-well)" or "the exit transfer".
 std::string step_text(const Book& book, const Lot& lot);
 /// Lists the steps that the lot skips or repeats if it continues at `next_step` of the current

@@ -276,7 +276,9 @@ client::Message SchedulingService::execute(const dispatch::Command& command,
                                            dispatch::PlantTime at_ms, bool from_member) {
   publisher_.follow();
   const std::optional<dispatch::Order> before = order_named(state_.book().book(), command);
+  const std::size_t route_versions = state_.book().book().earlier_routes.size();
   const dispatch::Applied applied = state_.apply(command, at_ms);
+  if (state_.book().book().earlier_routes.size() != route_versions) model_reply_.reset();
   archive_.enqueue(state_.take_archived());
   journal_.append(command, at_ms);
   past_cuts_.update(state_.book().book());
@@ -288,6 +290,7 @@ client::Message SchedulingService::execute(const dispatch::Command& command,
       dispatch::CommandScope::Kind::kPlant) {
     are_load_ports_current_ = false;
     connections_digest_.reset();
+    model_reply_.reset();
   }
   driver_.on_command(command, applied.changed);
   if (file_waits_ && std::holds_alternative<dispatch::UseLevel>(command)) compare_plant_file();
@@ -349,6 +352,13 @@ client::Message SchedulingService::answer(const client::Message& question) const
   }
   if (what == RequestStatus::kQuestion) {
     return wire::to_message(RequestStatus{has_request(state_.book().book(), question)});
+  }
+  if (what == ModelReply::kQuestion) {
+    if (!model_reply_) model_reply_ = ModelReply::of(state_.book().book());
+    const bool is_known =
+        static_cast<std::uint64_t>(question.integer("digest")) == model_reply_->digest;
+    return is_known ? wire::to_message(ModelReply{model_reply_->digest})
+                    : wire::to_message(*model_reply_);
   }
   if (what == PastCut::kQuestion) {
     const auto asked = wire::from_message<PastCut::Question>(question);

@@ -20,6 +20,7 @@
 #include "services/news/api.h"
 #include "services/scheduling/api.h"
 #include "services/scheduling/driver/driver.h"
+#include "services/scheduling/model_reply.h"
 #include "services/scheduling/news/obstacle_watch.h"
 #include "services/scheduling/news/publisher.h"
 #include "services/scheduling/news/stall_watch.h"
@@ -140,6 +141,7 @@ class SchedulingService {
   // Cached results of scans over all stations. Reset by any command that may reconfigure a station.
   bool are_load_ports_current_ = false;
   mutable std::optional<std::int64_t> connections_digest_;
+  mutable std::optional<ModelReply> model_reply_;  ///< Also reset when a route version is dropped.
   /// True if another starting member has reported a much later time than this host has.
   bool is_clock_behind_ = false;
 };

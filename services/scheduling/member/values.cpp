@@ -9,6 +9,7 @@
 #include "services/dispatch/rules/recipe_states.h"
 #include "services/dispatch/rules/routes.h"
 #include "services/scheduling/queries/list_answers.h"
+#include "stations/model/model_settings.h"
 
 namespace cohort::services::scheduling {
 
@@ -200,176 +201,13 @@ std::string names_text(const wire::Message::List& lots) {
   return text;
 }
 
-// ---- the model
-
-std::string minutes(stations::PlantTime ms) {
-  return fmt::format("{} min", static_cast<double>(ms) / stations::kPlantMinute);
-}
-
-// Process rules are listed only if they are set, because older members do not list them.
-
-std::string percent_text(std::uint32_t ppm) {
-  return fmt::format("{} %", 100.0 * ppm / stations::kAlwaysPpm);
-}
-
-void add_process_rules(Values& values, const std::string& name, const stations::Family& family) {
-  const stations::SetupTable& setups = family.setup_table;
-  for (const auto& [from, to, time_ms] : setups.changes) {
-    values.set(fmt::format("{}setup {}to {}", name, from.empty() ? "" : from + " ", to),
-               minutes(time_ms));
-  }
-  if (setups.min_run_lots != 0)
-    values.set(name + "minimum run", std::to_string(setups.min_run_lots));
-  if (setups.same_setup_first) values.set(name + "same setup first", "yes");
-  if (family.breakdowns.has_exponential_repairs) values.set(name + "exponential repairs", "yes");
-  for (const stations::PmPlan& plan : family.pm_plans) {
-    const auto amount = [&plan](std::int64_t value) {
-      return plan.by_wafers ? fmt::format("{} wafers", value) : minutes(value);
-    };
-    values.set(
-        name + "PM " + plan.name,
-        fmt::format("{} every {}, first after {}{}", minutes(plan.length_ms), amount(plan.period),
-                    amount(plan.first), plan.needs_sign_off ? ", with sign-off" : ""));
-  }
-}
-
-void add_process_rules(Values& values, const std::string& name, const stations::Recipe& recipe) {
-  values.set(name + "qualified tools", fmt::format("{}", fmt::join(recipe.qualified_tools, " ")));
-  values.set(name + "required setup", recipe.setup);
-  if (recipe.cascade_ms != 0) values.set(name + "cascade interval", minutes(recipe.cascade_ms));
-  if (recipe.spread_ms != 0) values.set(name + "time spread", minutes(recipe.spread_ms));
-  if (recipe.min_batch_lots != 0)
-    values.set(name + "minimum batch", std::to_string(recipe.min_batch_lots));
-  if (recipe.max_batch_lots != 0)
-    values.set(name + "maximum batch", std::to_string(recipe.max_batch_lots));
-}
-
-void add_process_rules(Values& values, const stations::Route& route) {
-  for (const stations::QueueLimit& limit : route.counted_limits) {
-    values.set(fmt::format("route {} counted time from step {} to {}", route.name, limit.from_step,
-                           limit.to_step),
-               minutes(limit.limit_ms));
-  }
-  for (const auto& [step, rule] : route.step_rules) {
-    const std::string name = fmt::format("route {} step {} ", route.name, step);
-    if (rule.sampling_ppm != stations::kAlwaysPpm)
-      values.set(name + "sampling", percent_text(rule.sampling_ppm));
-    if (rule.same_tool_as != 0)
-      values.set(name + "same tool as", std::to_string(rule.same_tool_as));
-    if (rule.wait_after_ms != 0) values.set(name + "wait", minutes(rule.wait_after_ms));
-    if (rule.rework.to_step == 0) continue;
-    const auto& [to_step, route_steps, rate_ppm, max_reworks] = rule.rework;
-    values.set(name + "rework",
-               fmt::format("to step {}, route steps {}, rate {}, limit {}", to_step, route_steps,
-                           percent_text(rate_ppm), max_reworks));
-  }
-}
-
-void add_layout(Values& values, const stations::Layout& layout) {
-  values.set("areas", fmt::format("{}", fmt::join(layout.areas, " ")));
-  for (const stations::Path& path : layout.paths) {
-    values.set(fmt::format("path {} to {}", layout.areas[path.from], layout.areas[path.to]),
-               minutes(path.travel_ms) + (path.one_way ? ", one way" : "") +
-                   (path.block.empty() ? "" : ", block " + path.block));
-  }
-}
-
-void add_family(Values& values, const stations::PlantModel& model, const stations::Family& family) {
-  const std::string name = "family " + family.name + " ";
-  values.set(name + "kind", std::string(to_string(family.kind)));
-  values.set(name + "area", model.layout.areas[family.area]);
-  values.set(name + "lots", std::to_string(family.lots_most));
-  values.set(name + "places", std::to_string(family.places));
-  values.set(name + "vehicles", std::to_string(family.vehicles));
-  values.set(name + "loading", minutes(family.load_ms));
-  values.set(name + "unloading", minutes(family.unload_ms));
-  values.set(name + "set-up for a product", minutes(family.setup.product_ms));
-  values.set(name + "set-up for a recipe", minutes(family.setup.recipe_ms));
-  values.set(name + "set-up for both", minutes(family.setup.both_ms));
-  for (const stations::Maintenance& each : family.maintenance) {
-    values.set(name + "maintenance " + each.name,
-               minutes(each.length_ms) + " every " + minutes(each.every_ms));
-  }
-  values.set(name + "breakdowns", minutes(family.breakdowns.repair_ms) + " every " +
-                                      minutes(family.breakdowns.between_ms));
-  add_process_rules(values, name, family);
-}
-
-void add_recipe(Values& values, const stations::PlantModel& model, const stations::Recipe& recipe) {
-  const std::string name = "recipe " + recipe.name + " ";
-  values.set(name + "family", model.families[recipe.family].name);
-  values.set(name + "process", minutes(recipe.process_ms));
-  values.set(name + "mixes products", recipe.mixes_products ? "yes" : "no");
-  for (const stations::RecipeParameter& parameter : recipe.parameters) {
-    values.set(name + parameter.name, fmt::format("{}", parameter.value));
-  }
-  add_process_rules(values, name, recipe);
-  if (!recipe.measures) return;
-  const auto& [measured, unit, low, high] = *recipe.measures;
-  values.set(name + "measures", fmt::format("{} in {}, {} to {}", measured, unit, low, high));
-}
-
-void add_route(Values& values, const stations::PlantModel& model, const stations::Route& route) {
-  for (std::size_t i = 0; i < route.steps.size(); ++i) {
-    values.set(fmt::format("route {} step {}", route.name, i + 1),
-               model.recipes[route.steps[i]].name);
-  }
-  for (const stations::QueueLimit& limit : route.queue_limits) {
-    values.set(
-        fmt::format("route {} time from step {} to {}", route.name, limit.from_step, limit.to_step),
-        minutes(limit.limit_ms));
-  }
-  add_process_rules(values, route);
-}
-
-std::string recipes_text(const stations::PlantModel& model, const std::vector<std::size_t>& named) {
-  std::string text;
-  for (const std::size_t recipe : named) {
-    text += (text.empty() ? "" : " ") + model.recipes[recipe].name;
-  }
-  return text;
-}
-
-void add_materials(Values& values, const stations::PlantModel& model) {
-  for (const stations::Reticle& reticle : model.reticles) {
-    const std::string name = "reticle " + reticle.name + " ";
-    values.set(name + "recipes", recipes_text(model, reticle.recipes));
-    values.set(name + "lots between inspections", std::to_string(reticle.lots_between_inspections));
-  }
-  for (const stations::Resist& resist : model.resists) {
-    const std::string name = "resist " + resist.name + " ";
-    values.set(name + "recipes", recipes_text(model, resist.recipes));
-    values.set(name + "microlitres per wafer", std::to_string(resist.microlitres_per_wafer));
-    values.set(name + "warm-up", minutes(resist.warm_up_ms));
-    for (const stations::Bottle& bottle : resist.bottles) {
-      values.set(name + "bottle " + bottle.name,
-                 fmt::format("{} microlitres at {}", bottle.microlitres,
-                             model.stations[bottle.station].name));
-    }
-  }
-}
-
 }  // namespace
 
 Values values_of(const stations::PlantModel& model) {
   Values values;
-  // Add the routes first, so that the most important values are kept if the audit record is
-  // truncated.
-  for (const stations::Route& route : model.routes) add_route(values, model, route);
-  for (const stations::Product& product : model.products) {
-    const std::string name = "product " + product.name + " ";
-    values.set(name + "route", model.routes[product.route].name);
-    values.set(name + "lots a week", std::to_string(product.weekly_lots));
-    values.set(name + "cycle time", minutes(product.cycle_ms));
-    values.set(name + "test wafers", product.is_test_wafers ? "yes" : "no");
+  for (const auto& [part, label, value, is_default] : stations::list_audit_settings(model)) {
+    values.set(part.empty() || label.empty() ? part + label : part + " " + label, value);
   }
-  for (const stations::Recipe& recipe : model.recipes) add_recipe(values, model, recipe);
-  for (const stations::Station& station : model.stations) {
-    values.set("station " + station.name, model.families[station.family].name);
-  }
-  for (const stations::Family& family : model.families) add_family(values, model, family);
-  add_layout(values, model.layout);
-  add_materials(values, model);
   return values;
 }
 

@@ -213,12 +213,11 @@ Message answer_from(const SchedulingState& state, const Message& question,
   if (what == Materials::kQuestion) return wire::to_message(materials(book));
   if (what == Recipes::kQuestion) return said(recipe_list(book, question_of<Recipes>(question)));
   if (what == Cut::kQuestion) return wire::to_message(cut_of(book));
-  return Message().set(
-      "error",
-      fmt::format(
-          "unknown query '{}'; allowed: lots, lot, why, report, stations, "
-          "station, orders, waiting, rows, materials, recipes, transport, consequence, cut, state",
-          what));
+  return Message().set("error",
+                       fmt::format("unknown query '{}'; allowed: lots, lot, why, report, stations, "
+                                   "station, orders, waiting, rows, materials, recipes, transport, "
+                                   "consequence, cut, model, state",
+                                   what));
 }
 
 Message foresee(const dispatch::PlantBook& book, const Message& question,
@@ -272,6 +271,7 @@ LotRow row_of(const Book& book, const Lot& lot) {
     row.out = book.is_done(lot);
   }
   if (lot.route != 0) row.route = dispatch::route_text(book, lot);
+  row.route_version = lot.route;
   row.deadline_ms = dispatch::deadline_of(lot);
   const auto order = book.orders.find(lot.order);
   if (order != book.orders.end()) row.station = order->second.station;

@@ -1,0 +1,239 @@
+#include "stations/model/model_settings.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <utility>
+
+namespace cohort::stations {
+
+namespace {
+
+std::string format_minutes(PlantTime ms) {
+  return fmt::format("{} min", static_cast<double>(ms) / kPlantMinute);
+}
+
+std::string format_ppm(std::uint32_t ppm) {
+  return fmt::format("{} %", 100.0 * ppm / kAlwaysPpm);
+}
+
+/// Walks a model once for both wordings, so that neither can miss a setting.
+class SettingLister {
+ public:
+  /// Uses the audit trail's wording if `step_name` is empty.
+  SettingLister(const PlantModel& model, StepNamer step_name)
+      : model_(model), step_name_(std::move(step_name)), is_audit_(!step_name_) {}
+
+  std::vector<ModelSetting> list() && {
+    // Routes come first, so that a truncated audit record keeps the most important values.
+    for (const Route& route : model_.routes) add_route(route);
+    for (const Product& product : model_.products) add_product(product);
+    for (const Recipe& recipe : model_.recipes) add_recipe(recipe);
+    for (const Station& station : model_.stations) {
+      part_ = "station " + station.name;
+      add(pick("", "family"), model_.family_of(station).name);
+    }
+    for (const Family& family : model_.families) add_family(family);
+    add_layout();
+    add_materials();
+    return std::move(settings_);
+  }
+
+ private:
+  std::string pick(std::string_view audit, std::string_view standard) const {
+    return std::string(is_audit_ ? audit : standard);
+  }
+  void add(std::string label, std::string value, bool is_default = false) {
+    if (value.empty()) return;
+    settings_.push_back({part_, std::move(label), std::move(value), is_default});
+  }
+  void add_time(std::string label, PlantTime ms) {
+    add(std::move(label), format_minutes(ms), ms == 0);
+  }
+  void add_count(std::string label, std::int64_t count) {
+    add(std::move(label), std::to_string(count), count == 0);
+  }
+  void add_flag(std::string label, bool is_set) {
+    add(std::move(label), is_set ? "yes" : "no", !is_set);
+  }
+  std::string step_text(const Route& route, std::uint16_t step) const {
+    return is_audit_ ? fmt::format("step {}", step) : step_name_(route, step);
+  }
+
+  void add_route(const Route& route);
+  void add_step_rule(const Route& route, std::uint16_t step, const StepRule& rule);
+  void add_product(const Product& product);
+  void add_recipe(const Recipe& recipe);
+  void add_family(const Family& family);
+  void add_process_rules(const Family& family);
+  void add_layout();
+  void add_materials();
+
+  const PlantModel& model_;
+  const StepNamer step_name_;
+  const bool is_audit_;
+  std::string part_;
+  std::vector<ModelSetting> settings_;
+};
+
+// Process rules are listed only if they are set, because older members do not list them.
+
+void SettingLister::add_route(const Route& route) {
+  part_ = "route " + route.name;
+  for (std::uint16_t step = 1; is_audit_ && step < step_out(route); ++step) {
+    add(step_text(route, step), model_.recipe_at(route, step).name);
+  }
+  const auto add_limits = [&](const std::string& kind, const std::vector<QueueLimit>& limits) {
+    for (const auto& [from, to, limit_ms] : limits) {
+      add(fmt::format("{} from {} to {}", kind, step_text(route, from),
+                      pick(std::to_string(to), step_text(route, to))),
+          format_minutes(limit_ms));
+    }
+  };
+  add_limits(pick("time", "queue-time limit"), route.queue_limits);
+  add_limits(pick("counted time", "counted queue-time limit"), route.counted_limits);
+  for (const auto& [step, rule] : route.step_rules) add_step_rule(route, step, rule);
+}
+
+void SettingLister::add_step_rule(const Route& route, std::uint16_t step, const StepRule& rule) {
+  const std::string name = step_text(route, step);
+  const auto label = [&](const char* audit, const char* standard) {
+    return pick(name + " " + audit, standard + (" " + name));
+  };
+  if (rule.sampling_ppm != kAlwaysPpm) {
+    add(label("sampling", "sampling rate of"), format_ppm(rule.sampling_ppm));
+  }
+  if (rule.same_tool_as != 0) {
+    add(label("same tool as", "required tool of"),
+        pick(std::to_string(rule.same_tool_as), "that of " + step_text(route, rule.same_tool_as)));
+  }
+  if (rule.wait_after_ms != 0) add_time(label("wait", "wait after"), rule.wait_after_ms);
+  const auto& [to_step, route_steps, rate_ppm, max_reworks] = rule.rework;
+  if (to_step == 0) return;
+  const std::string loop =
+      fmt::format("to {}, route steps {}, rate {}, limit {}", step_text(route, to_step),
+                  route_steps, format_ppm(rate_ppm), max_reworks);
+  add(label("rework", "rework loop after"), pick(loop, "(back " + loop + ")"));
+}
+
+void SettingLister::add_product(const Product& product) {
+  part_ = "product " + product.name;
+  add("route", model_.route_of(product).name);
+  add_count(pick("lots a week", "weekly starts"), product.weekly_lots);
+  add_time("cycle time", product.cycle_ms);
+  add_flag("test wafers", product.is_test_wafers);
+}
+
+void SettingLister::add_recipe(const Recipe& recipe) {
+  part_ = "recipe " + recipe.name;
+  add("family", model_.families[recipe.family].name);
+  add_time(pick("process", "process time"), recipe.process_ms);
+  add_flag(pick("mixes products", "mixed-product batches"), recipe.mixes_products);
+  for (const RecipeParameter& parameter : recipe.parameters) {
+    add(pick("", "parameter ") + parameter.name, fmt::format("{}", parameter.value));
+  }
+  if (recipe.qualified_tools.empty()) add("qualified tools", pick("", "all"), true);
+  add("qualified tools", fmt::format("{}", fmt::join(recipe.qualified_tools, pick(" ", ", "))));
+  add("required setup", recipe.setup);
+  if (recipe.cascade_ms != 0) add_time("cascade interval", recipe.cascade_ms);
+  if (recipe.spread_ms != 0) add_time("time spread", recipe.spread_ms);
+  if (recipe.min_batch_lots != 0) add_count("minimum batch", recipe.min_batch_lots);
+  if (recipe.max_batch_lots != 0) add_count("maximum batch", recipe.max_batch_lots);
+  if (!recipe.measures) return;
+  const auto& [name, unit, low, high] = *recipe.measures;
+  if (is_audit_) return add("measures", fmt::format("{} in {}, {} to {}", name, unit, low, high));
+  const std::string suffix = unit.empty() ? "" : " " + unit;
+  add("measurement", name);
+  add("lower limit", fmt::format("{}{}", low, suffix));
+  add("upper limit", fmt::format("{}{}", high, suffix));
+}
+
+void SettingLister::add_family(const Family& family) {
+  part_ = "family " + family.name;
+  add("kind", std::string(to_string(family.kind)));
+  add("area", model_.layout.areas[family.area]);
+  add_count(pick("lots", "maximum lots per job"), family.lots_most);
+  add_count(pick("places", "capacity"), family.places);
+  add_count("vehicles", family.vehicles);
+  add_time(pick("loading", "load time"), family.load_ms);
+  add_time(pick("unloading", "unload time"), family.unload_ms);
+  add_time(pick("set-up for a product", "product setup time"), family.setup.product_ms);
+  add_time(pick("set-up for a recipe", "recipe setup time"), family.setup.recipe_ms);
+  add_time(pick("set-up for both", "product and recipe setup time"), family.setup.both_ms);
+  for (const auto& [name, every_ms, length_ms] : family.maintenance) {
+    add("maintenance " + name, format_minutes(length_ms) + " every " + format_minutes(every_ms));
+  }
+  const Breakdowns& breakdowns = family.breakdowns;
+  add("breakdowns",
+      format_minutes(breakdowns.repair_ms) + " every " + format_minutes(breakdowns.between_ms),
+      breakdowns.between_ms == 0);
+  add_process_rules(family);
+}
+
+void SettingLister::add_process_rules(const Family& family) {
+  const SetupTable& setups = family.setup_table;
+  for (const auto& [from, to, time_ms] : setups.changes) {
+    const std::string origin = from.empty() ? "" : pick("", "from ") + from + " ";
+    add(pick("setup ", "time for the setup change ") + origin + "to " + to,
+        format_minutes(time_ms));
+  }
+  if (setups.min_run_lots != 0) add_count("minimum run", setups.min_run_lots);
+  if (setups.same_setup_first) add_flag("same setup first", true);
+  if (family.breakdowns.has_exponential_repairs) add_flag("exponential repairs", true);
+  for (const PmPlan& plan : family.pm_plans) {
+    const auto amount = [&plan](std::int64_t value) {
+      return plan.by_wafers ? fmt::format("{} wafers", value) : format_minutes(value);
+    };
+    const std::string schedule = fmt::format(
+        "{} every {}, first after {}{}", format_minutes(plan.length_ms), amount(plan.period),
+        amount(plan.first), plan.needs_sign_off ? ", with sign-off" : "");
+    add("PM " + plan.name, pick(schedule, "(" + schedule + ")"));
+  }
+}
+
+void SettingLister::add_layout() {
+  const Layout& layout = model_.layout;
+  part_ = pick("", "layout");
+  add("areas", fmt::format("{}", fmt::join(layout.areas, pick(" ", ", "))));
+  for (const Path& path : layout.paths) {
+    add(pick("path ", "path from ") + layout.areas[path.from] + " to " + layout.areas[path.to],
+        format_minutes(path.travel_ms) + (path.one_way ? ", one way" : "") +
+            (path.block.empty() ? "" : ", block " + path.block));
+  }
+}
+
+void SettingLister::add_materials() {
+  const auto add_recipes = [this](const std::vector<std::size_t>& recipes) {
+    std::vector<std::string_view> names;
+    names.reserve(recipes.size());
+    for (const std::size_t recipe : recipes) names.emplace_back(model_.recipes[recipe].name);
+    add("recipes", fmt::format("{}", fmt::join(names, pick(" ", ", "))));
+  };
+  for (const Reticle& reticle : model_.reticles) {
+    part_ = "reticle " + reticle.name;
+    add_recipes(reticle.recipes);
+    add_count("lots between inspections", reticle.lots_between_inspections);
+  }
+  for (const Resist& resist : model_.resists) {
+    part_ = "resist " + resist.name;
+    add_recipes(resist.recipes);
+    add_count("microlitres per wafer", resist.microlitres_per_wafer);
+    add_time(pick("warm-up", "warm-up time"), resist.warm_up_ms);
+    for (const Bottle& bottle : resist.bottles) {
+      add("bottle " + bottle.name, fmt::format("{} microlitres at {}", bottle.microlitres,
+                                               model_.stations[bottle.station].name));
+    }
+  }
+}
+
+}  // namespace
+
+std::vector<ModelSetting> list_settings(const PlantModel& model, const StepNamer& step_name) {
+  return SettingLister(model, step_name).list();
+}
+
+std::vector<ModelSetting> list_audit_settings(const PlantModel& model) {
+  return SettingLister(model, nullptr).list();
+}
+
+}  // namespace cohort::stations
