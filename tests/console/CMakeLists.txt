@@ -32,6 +32,8 @@ cohort_add_test(tst_console_lots LABEL console GUI SOURCES tst_console_lots.cpp
   DEPS mini_fab console_bridge console_pages console_models stations dispatch planning)
 cohort_add_test(tst_console_hosts LABEL console GUI SOURCES tst_console_hosts.cpp window_fixture.h
   DEPS console_bridge console_pages console_models)
+cohort_add_test(tst_console_commands LABEL console GUI SOURCES tst_console_commands.cpp
+  DEPS catalog console_pages console_models)
 cohort_add_test(tst_console_shift LABEL console GUI SOURCES tst_console_shift.cpp
   DEPS console_pages console_models shift)
 cohort_add_test(tst_console_clicks LABEL console GUI SOURCES tst_console_clicks.cpp

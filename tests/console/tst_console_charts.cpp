@@ -1,6 +1,5 @@
 // Goal: a user can chart a sensor on the Charts screen, and sees its limits and violations.
 // Method: the real window and bridge on a sensor store in memory.
-#include <QClipboard>
 #include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
@@ -10,6 +9,7 @@
 
 #include "console/bridge/history/history_answers.h"
 #include "console/pages/charts/control_chart_view.h"
+#include "console/pages/commands/command_dialog.h"
 #include "console/pages/common/data_table.h"
 #include "console/pages/style/theme.h"
 #include "console/window_fixture.h"
@@ -103,7 +103,12 @@ class TstConsoleCharts : public QObject {
     screen.enter("Upper spec", "55.8");
     QVERIFY(screen.shows("Cpk 1.00"));
     screen.page()->findChild<QPushButton*>()->click();
-    QVERIFY(qApp->clipboard()->text().contains(QLatin1String("T.flow --recipe 'Ann'\\''s etch'")));
+    auto* const dialog = screen.window.findChild<CommandDialog*>();
+    QTest::keyClicks(dialog->focusWidget(), QStringLiteral("flow"));
+    dialog->confirmButton()->click();
+    catalog::Arguments saved = argumentsOf(screen.source.submitted.value(0));
+    QVERIFY(saved["chart"] == "flow" && saved["sensor"] == "T.flow");
+    QVERIFY(saved["recipe"] == "Ann's etch" && saved["usl"] == "55.8");
     screen.enter("Lower spec", "abc");
     QVERIFY(screen.shows("must be numbers"));
   }

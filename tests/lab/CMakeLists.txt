@@ -116,7 +116,7 @@ add_dependencies(tst_modbus_takeover cohortd cohort cohort-news cohort-schedulin
 
 # The console on a plant with users.
 cohort_add_test(tst_console_live LABEL lab ALONE SOURCES console/tst_console_live.cpp
-  DEPS base config console_bridge console_models lab_plant TIMEOUT 200)
+  DEPS base catalog config console_bridge console_models lab_plant TIMEOUT 200)
 add_dependencies(tst_console_live cohortd cohort cohort-news cohort-scheduling cohort-alarms cohort-operators)
 # Its window on the demo's plant, which kills the console's site.
 cohort_add_test(tst_console_past LABEL lab GUI SOURCES console/tst_console_past.cpp

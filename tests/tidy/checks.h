@@ -31,6 +31,9 @@ Findings check_own_header_first(const std::string& file, std::string_view text);
 /// No lambda with captures and no braced temporary within a co_await expression, and no lambda with
 /// captures that is itself a coroutine: its captures die before it does.
 Findings check_coroutines(const std::string& file, std::string_view text);
+/// Checks that the console shows text only through its own label class and tooltip functions, which
+/// never interpret markup.
+Findings check_console_text(const std::string& file, std::string_view text);
 /// Every relative link of a Markdown page leads to a file, and its anchor to a heading there.
 /// `read` gives the text of a path from the project's root; nothing where there is no such file.
 using ReadFile = std::function<const std::string*(const std::string& path)>;

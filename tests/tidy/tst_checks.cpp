@@ -166,6 +166,25 @@ class TstChecks : public QObject {
     QVERIFY(check_coroutines("x.cpp", good).empty());
   }
 
+  void consoleText_thatQtMayInterpret_isFound() {
+    for (const char* bad :
+         {"auto* label = new QLabel(this);", "button->setToolTip(reason);",
+          "QToolTip::showText(at, reason);", "QMessageBox::warning(this, title, reason);",
+          "form->addRow(reason, field);", "label->setTextFormat(Qt::RichText);",
+          "case Qt::ToolTipRole: return reason; default: return toolTipText(other);"}) {
+      QVERIFY2(check_console_text("console/pages/x.cpp", bad).size() == 1, bad);
+      QVERIFY2(check_console_text("console/pages/common/label.cpp", bad).empty(), bad);
+      QVERIFY2(check_console_text("tests/console/x.cpp", bad).empty(), bad);
+    }
+  }
+  void consoleText_shownLiterally_isAccepted() {
+    const std::string good =
+        "auto* label = new Label(this);  // not a QLabel\n"
+        "setTip(label, reason);\n"
+        "case Qt::ToolTipRole:\n  return toolTipText(reason);\n";
+    QVERIFY(check_console_text("console/pages/x.cpp", good).empty());
+  }
+
   void commentsOnly_blanksCodeAndLiterals_keepsLines() {
     QCOMPARE(comments_only("int a; // b \"c\"\n\"// d\" /* e\n*/ f\n"),
              std::string("       // b \"c\"\n       /* e\n*/  \n"));

@@ -85,6 +85,11 @@ class TstTree : public QObject {
       add(check_coroutines(file, text));
     });
   }
+  void console_showsTextLiterally() {
+    for_sources([this](const std::string& file, const std::string& text) {
+      add(check_console_text(file, text));
+    });
+  }
   void files_holdNoLeftoversAndNoMachinePaths() {
     for (const auto& [file, text] : files_) {
       add(check_no_leftovers(file, text));

@@ -31,11 +31,11 @@ CommandForm::CommandForm(PlantStatePtr state, Zone zone, CommandDraft* draft, QF
   const bool hasTarget = !draft->target.isEmpty();
   addInitialValues(*state_, *draft);
   for (const catalog::Field& field : form_.fields) {
-    if (!hasTarget || &field != targetFieldOf(form_)) addRow(field, layout, parent);
+    if (!hasTarget || &field != targetFieldOf(form_)) addEditor(field, layout, parent);
   }
 }
 
-void CommandForm::addRow(const catalog::Field& field, QFormLayout* layout, QWidget* parent) {
+void CommandForm::addEditor(const catalog::Field& field, QFormLayout* layout, QWidget* parent) {
   auto editor = makeFieldEditor(form_, field, parent, [this, index = rows_.size()] {
     if (!isUpdating_) edited(rows_.at(index));
   });

@@ -42,7 +42,7 @@ class CommandForm : public QObject {
     QString error;
   };
 
-  void addRow(const catalog::Field& field, QFormLayout* layout, QWidget* parent);
+  void addEditor(const catalog::Field& field, QFormLayout* layout, QWidget* parent);
   void edited(Row& row);
   /// Copies the row's input to the draft.
   void store(Row& row);

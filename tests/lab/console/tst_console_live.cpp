@@ -5,6 +5,7 @@
 
 #include "console/bridge/live/live_source.h"
 #include "console/models/feed/state_builder.h"
+#include "console/models/operations/approval_text.h"
 #include "console/models/state/shell_state.h"
 #include "lab/service_plant.h"
 #include "platform/config/plant_file.h"
@@ -28,6 +29,10 @@ CommandDraft act(CommandAction action, const char* target) {
   draft.action = action;
   draft.target = QString::fromLatin1(target);
   return draft;
+}
+
+CommandDraft draft(const char* command, catalog::Arguments arguments) {
+  return draftOf(*catalog::find_command(command), std::move(arguments));
 }
 
 /// A console without its window.
@@ -67,12 +72,24 @@ class Console {
     return state->logInFault;
   }
   void logOut() { source_.logOut(); }
+  /// Returns the values that a form's picker would offer.
+  QStringList objects(catalog::Target kind, const char* station = "") {
+    QSignalSpy answers(&source_, &PlantSource::answered);
+    source_.ask({++queryCount_, ObjectListQuery{kind, QString::fromLatin1(station)}});
+    if (!until([&] { return !answers.isEmpty(); })) return {};
+    const auto answer = answers.first().first().value<HistoryAnswer>();
+    if (!answer.fault.isEmpty()) return {answer.fault};
+    QStringList values;
+    for (const Choice& choice : std::get<ObjectList>(answer.body).objects) values += choice.value;
+    return values;
+  }
 
   PlantStatePtr state = std::make_shared<const PlantState>();
 
  private:
   StateBuilder builder_{false};
   LiveSource source_;
+  quint64 queryCount_ = 0;
 };
 
 }  // namespace
@@ -133,6 +150,73 @@ class TstConsoleLive : public QObject {
     console.logOut();
     QVERIFY(until([&] { return console.state->person.user.isEmpty(); }));
     QCOMPARE(console.give(act(CommandAction::kResumeLot, "L1")).first, CommandPhase::kRejected);
+  }
+
+  void derivedCommands_takeEffect() {
+    const ServicePlant plant("");
+    Console console(plant);
+    QVERIFY(until([&] { return !console.state->figures.stations.isEmpty(); }));
+    const auto send = [&console](const char* command, catalog::Arguments arguments) {
+      const auto [phase, answer] = console.give(draft(command, std::move(arguments)));
+      return phase == CommandPhase::kReported ? QString() : QStringLiteral("failed: ") + answer;
+    };
+    QCOMPARE(send("transport level", {{"vehicle", "vehicle-1"}, {"level", "noticed"}}), QString());
+    QCOMPARE(send("lots start", {{"product", "A"}, {"lot", "L1"}, {"wafers", "12"}}), QString());
+    QCOMPARE(send("lots scrap", {{"lot", "L1"}, {"slots", "3,7"}}), QString());
+    QCOMPARE(send("lots split", {{"lot", "L1"}, {"slots", "1"}, {"child", "L2"}}), QString());
+    QVERIFY(until([&] { return findLot(*console.state, QStringLiteral("L2")) != nullptr; }));
+    QCOMPARE(findLot(*console.state, QStringLiteral("L1"))->wafers, 9);
+    const QJsonObject lot =
+        QJsonDocument::fromJson(plant.command(words("lots show L1 --json"))).object();
+    const QByteArray shown = QJsonDocument(lot).toJson(QJsonDocument::Compact);
+    QVERIFY2(shown.contains("\"slot\":7,\"step\""), shown.constData());
+
+    QCOMPARE(console.objects(catalog::Target::kRecipe), words("measure"));
+    QCOMPARE(console.objects(catalog::Target::kRecipe, "metrology-1"), words("measure"));
+    QCOMPARE(send("recipes set", {{"recipe", "measure"}, {"state", "on-hold"}}), QString());
+    QVERIFY(plant.command(words("recipes list")).contains("on-hold"));
+    QVERIFY(!console.foresee(draft("lots cancel", {{"lot", "L9"}})).refusal.isEmpty());
+  }
+
+  void secondUser_approves_andRequesterRepeats() {
+    ServicePlant plant(std::string(kOperators) + "[people]\ntwo_person_approval = true\n");
+    for (int site = 1; site <= 3; ++site) plant.start("operators", site);
+    qputenv("COHORT_SESSION", plant.path("terminal").c_str());
+    plant.command(words("users add anna --roles admin"), kPassword);
+    plant.command(words("login anna"), kPassword);
+    plant.command(words("users add otto --roles operator"), kPassword);
+    plant.command(words("lots release A --lot L1"));
+    qputenv("COHORT_SESSION", plant.path("console").c_str());
+    Console console(plant);
+    const auto requests = [&console] { return console.state->person.approvals; };
+    QVERIFY(until([&] { return console.state->person.hasUsers; }));
+    QCOMPARE(console.logIn("otto", kPassword), QString());
+    QStringList transfers;
+    QVERIFY(until(
+        [&] { return !(transfers = console.objects(catalog::Target::kTransfer)).isEmpty(); }));
+
+    console.give(draft("transport withdraw",
+                       {{"order", transfers.first().toStdString()}, {"by_force", "true"}}));
+    QVERIFY2(console.state->commands.last().needsApproval,
+             qPrintable(console.state->commands.last().answer));
+    QVERIFY(until([&] { return requests().size() == 1; }));
+    const ApprovalRequest request = requests().first();
+    QCOMPARE(request.user, QStringLiteral("otto"));
+    QCOMPARE(request.reason, QStringLiteral("look"));
+    QCOMPARE(request.command,
+             QStringLiteral("Withdraw transfer %1: by_force yes").arg(transfers.first()));
+
+    QCOMPARE(console.logIn("anna", kPassword), QString());
+    QCOMPARE(console.give(nextStepFor(*console.state, request).value()).first,
+             CommandPhase::kReported);
+    QVERIFY(until([&] { return requests().value(0).approver == QStringLiteral("anna"); }));
+    QVERIFY(!findLot(*console.state, QStringLiteral("L1"))->outcomeUnknown);
+
+    QCOMPARE(console.logIn("otto", kPassword), QString());
+    QCOMPARE(console.give(nextStepFor(*console.state, requests().first()).value()).first,
+             CommandPhase::kReported);
+    QVERIFY(until([&] { return findLot(*console.state, QStringLiteral("L1"))->outcomeUnknown; }));
+    QVERIFY(until([&] { return requests().isEmpty(); }));
   }
 };
 
