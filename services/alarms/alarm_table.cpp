@@ -10,6 +10,7 @@
 #include "platform/base/text.h"
 #include "platform/wire/codec.h"
 #include "platform/wire/history.h"
+#include "platform/wire/message_fields.h"
 
 namespace cohort::services::alarms {
 namespace {
@@ -20,6 +21,13 @@ std::unexpected<Error> invalid(std::string text) {
 
 bool is_word(const std::string& text) {
   return !text.empty() && text.size() <= AlarmTable::kWords;
+}
+
+catalog::AlarmFacts decode_facts(wire::Decoder& in) {
+  const auto message = wire::Message::decode(in.bytes(in.left()));
+  auto facts = wire::from_message<catalog::AlarmFacts>(message.value_or(wire::Message()));
+  if (!message || !facts) in.fail("invalid alarm facts");
+  return std::move(facts).value_or(catalog::AlarmFacts());
 }
 
 }  // namespace
@@ -60,6 +68,7 @@ Result<void> AlarmTable::apply(const Cause& cause, WallTime at, Rules rules) {
     return invalid(
         fmt::format("an alarm's name, source and text must each be 1 to {} bytes long", kWords));
   }
+  if (rules >= Rules::kKeptShelves) keep_shelves();
   const auto found = alarms_.find(cause.alarm);
   if (!cause.raises) {
     if (found == alarms_.end() || !found->second.active) return {};
@@ -72,6 +81,7 @@ Result<void> AlarmTable::apply(const Cause& cause, WallTime at, Rules rules) {
     if (rules < Rules::kPresent) return {};
     found->second.text = cause.text;
     found->second.priority = cause.priority;
+    if (rules >= Rules::kFacts) found->second.facts = cause.facts;
     return {};
   }
   if (found == alarms_.end() && rules >= Rules::kPresent) make_room();
@@ -86,6 +96,7 @@ Result<void> AlarmTable::apply(const Cause& cause, WallTime at, Rules rules) {
   const WallTime shelved_until = alarm.shelved_until;
   std::string shelved_by = std::move(alarm.shelved_by);
   alarm = {cause.source, cause.text, cause.priority, true, first, times, at, {}, {}, {}, {}};
+  if (rules >= Rules::kFacts) alarm.facts = cause.facts;
   alarm.shelved_until = shelved_until;
   alarm.shelved_by = std::move(shelved_by);
   if (auto shelf = shelves_.extract(cause.alarm)) {
@@ -215,14 +226,19 @@ Bytes AlarmTable::encode() const {
   for (const WallTime at : raises_) out.zigzag(at.ns);
   out.group(news_group_);
   out.varint(last_news_);
+  const bool has_facts = std::ranges::any_of(
+      alarms_, [](const auto& entry) { return !entry.second.facts.kind.empty(); });
   if (keeps_shelves_) {
-    out.u8(static_cast<std::uint8_t>(Rules::kKeptShelves));
+    out.u8(static_cast<std::uint8_t>(has_facts ? Rules::kFacts : Rules::kKeptShelves));
     out.varint(shelves_.size());
     for (const auto& [name, shelf] : shelves_) {
       out.text(name);
       out.zigzag(shelf.until.ns);
       out.text(shelf.by);
     }
+  }
+  if (has_facts) {
+    for (const auto& [name, alarm] : alarms_) out.bytes(wire::to_message(alarm.facts).encode());
   }
   return out.take();
 }
@@ -253,12 +269,16 @@ Result<void> AlarmTable::decode(ByteView bytes) {
   next.last_news_ = in.varint();
   next.keeps_shelves_ = in.left() > 0;
   if (next.keeps_shelves_) {
-    if (in.u8() != static_cast<std::uint8_t>(Rules::kKeptShelves)) in.fail("unknown alarm rules");
+    const Rules rules{in.u8()};
+    if (rules != Rules::kKeptShelves && rules != Rules::kFacts) in.fail("unknown alarm rules");
     for (std::size_t left = in.count(kAlarms); left > 0 && !in.failed(); --left) {
       std::string name = in.text(kWords);
       Shelf shelf{WallTime{in.zigzag()}, in.text(2 * kWords + 2)};
       if (!next.shelves_.emplace(std::move(name), std::move(shelf)).second)
         in.fail("duplicate shelved alarm");
+    }
+    if (rules == Rules::kFacts) {
+      for (auto& [name, alarm] : next.alarms_) alarm.facts = decode_facts(in);
     }
   }
   const Result<void> finished = in.finish();

@@ -36,10 +36,12 @@ struct Cause {
   std::string text;
   std::uint8_t priority = 3;  ///< 1 urgent .. 4 for information
   bool raises = true;
+  catalog::AlarmFacts facts = catalog::alarm_facts_of(alarm);
   bool operator==(const Cause&) const = default;
   static void fields(auto& io, auto& x) {
     io("alarm", x.alarm), io("source", x.source), io("text", x.text);
     io("priority", x.priority), io("raises", x.raises);
+    catalog::AlarmFacts::fields(io, x.facts);
   }
 };
 
@@ -54,7 +56,8 @@ struct Alarm {
   WallTime cleared;
   std::string acknowledged_by;  ///< empty: not acknowledged
   WallTime shelved_until;
-  std::string shelved_by;  ///< the user and the reason
+  std::string shelved_by;          ///< the user and the reason
+  catalog::AlarmFacts facts = {};  ///< Empty unless the alarm was last reported with Rules::kFacts.
   bool operator==(const Alarm&) const = default;
 
   /// False where it would be for longer than anybody may shelve an alarm: a clock was ahead then.
@@ -65,7 +68,7 @@ AlarmState state_of(const Alarm& alarm, WallTime now);
 
 /// By which a cause changes the table: those of the first release, while a host of the plant may
 /// have it, because all members have to do the same.
-enum class Rules : std::uint8_t { kFirstRelease = 1, kPresent = 2, kKeptShelves = 3 };
+enum class Rules : std::uint8_t { kFirstRelease = 1, kPresent = 2, kKeptShelves = 3, kFacts = 4 };
 
 class AlarmTable {
  public:
@@ -75,9 +78,9 @@ class AlarmTable {
   static constexpr Duration kFloodTime = std::chrono::minutes(10);
   static constexpr Duration kMaxShelveTime = alarms::kMaxShelveTime;
 
-  /// An alarm that is active already takes the text and the priority alone; one that is over stays
-  /// as it is. One that comes back has to be acknowledged anew. If the table is full, the alarm
-  /// that has been over for the longest time goes. Errors: kLimit (all are active),
+  /// An alarm that is active already takes only the text, priority and facts; one that is over
+  /// stays as it is. One that comes back has to be acknowledged anew. If the table is full, the
+  /// alarm that has been over for the longest time goes. Errors: kLimit (all are active),
   /// kInvalidArgument (a text too long or missing; fitting() avoids it).
   Result<void> apply(const Cause& cause, WallTime at, Rules rules = Rules::kPresent);
 

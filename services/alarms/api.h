@@ -11,6 +11,7 @@
 #include "platform/base/result.h"
 #include "platform/client/process.h"
 #include "platform/task/task.h"
+#include "services/catalog/facts.h"
 #include "services/gate/api.h"
 
 namespace cohort::services::alarms {
@@ -42,12 +43,15 @@ struct AlarmRow {
   std::string acknowledged_by = {};
   std::optional<WallTime> shelved_until = {};
   std::string shelved_by = {};
+  /// Empty if a released version replies; see catalog::released_alarm_facts().
+  catalog::AlarmFacts facts = {};
   static void fields(auto& io, auto& x) {
     io("alarm", x.alarm), io("source", x.source), io("text", x.text), io("priority", x.priority);
     io("state", x.state), io("active", x.active), io("first", x.first), io("times", x.times);
     io("raised_ns", x.raised), io("cleared_ns", x.cleared);
     io.unless_default("acknowledged_by", x.acknowledged_by);
     io("shelved_until_ns", x.shelved_until), io.unless_default("shelved_by", x.shelved_by);
+    catalog::AlarmFacts::fields(io, x.facts);
   }
 };
 

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "sensors/api.h"
+#include "services/catalog/released_texts.h"
 #include "services/charts/api.h"
 #include "services/clock/api.h"
 #include "services/gate/api.h"
@@ -47,37 +48,17 @@ std::optional<Watcher> watcher_at(std::uint16_t site, std::string_view what) {
   return std::nullopt;
 }
 
-std::vector<std::string_view> reasons_in(std::string_view text) {
-  constexpr std::string_view kSeparator = "; ";
-  std::vector<std::string_view> reasons;
-  for (std::size_t end = 0; end != std::string_view::npos;) {
-    end = text.find(kSeparator);
-    reasons.push_back(text.substr(0, end));
-    if (end != std::string_view::npos) text.remove_prefix(end + kSeparator.size());
+/// Returns true if the lot has a hold that the alarm did not report.
+bool has_new_hold(const Cause& cause, const Alarm& alarm) {
+  const std::vector<catalog::HoldEntry>& known = alarm.facts.holds;
+  const std::vector<catalog::HoldEntry>& holds = cause.facts.holds;
+  if (known.empty() || holds.empty() || known.front().hold == 0) {
+    return catalog::released_alarm_has_new_hold(cause.text, alarm.text);
   }
-  return reasons;
-}
-
-/// Compares two hold reasons, either of which may be truncated.
-bool is_same(std::string_view now, std::string_view before) {
-  constexpr std::string_view kEllipsis = "…";
-  if (now == before) return true;
-  if (before.ends_with(kEllipsis))
-    return now.starts_with(before.substr(0, before.size() - kEllipsis.size()));
-  return now.ends_with(kEllipsis) &&
-         before.starts_with(now.substr(0, now.size() - kEllipsis.size()));
-}
-
-/// Returns true if the lot has a hold reason that the previous alarm text did not list.
-bool has_new_reason(const Cause& cause, const std::string& before) {
-  constexpr std::string_view kPrefix = "is held: ";
-  if (!cause.text.starts_with(kPrefix) || !before.starts_with(kPrefix)) return false;
-  const auto known = reasons_in(std::string_view(before).substr(kPrefix.size()));
-  return !std::ranges::all_of(
-      reasons_in(std::string_view(cause.text).substr(kPrefix.size())), [&](std::string_view now) {
-        return std::ranges::any_of(known,
-                                   [now](std::string_view one) { return is_same(now, one); });
-      });
+  // Hold numbers are reused, so the same numbers with another reason are a new hold.
+  if (holds == known) return cause.text != alarm.text;
+  return std::ranges::any_of(
+      holds, [&known](const auto& hold) { return std::ranges::count(known, hold) == 0; });
 }
 
 Cause ended(const std::string& name, const Alarm& alarm) {
@@ -190,7 +171,7 @@ const Condition* ConditionTracker::find(const std::string& alarm) const {
   return nullptr;
 }
 
-std::vector<Cause> ConditionTracker::differences(const AlarmTable& table) const {
+std::vector<Cause> ConditionTracker::differences(const AlarmTable& table, Rules rules) const {
   std::vector<Cause> causes;
   for (const auto& [name, alarm] : table.alarms()) {
     const bool is_cleared = alarm.active && name != kFull && covers(name) && find(name) == nullptr;
@@ -207,10 +188,10 @@ std::vector<Cause> ConditionTracker::differences(const AlarmTable& table) const 
         continue;
       }
       const Alarm& alarm = known->second;
-      if (alarm.text == cause.text && alarm.priority == cause.priority) continue;
+      const bool has_same_facts = rules < Rules::kFacts || alarm.facts == cause.facts;
+      if (alarm.text == cause.text && alarm.priority == cause.priority && has_same_facts) continue;
       const bool was_acknowledged = !alarm.acknowledged_by.empty();
-      if (was_acknowledged && has_new_reason(cause, alarm.text))
-        causes.push_back(ended(name, alarm));
+      if (was_acknowledged && has_new_hold(cause, alarm)) causes.push_back(ended(name, alarm));
       causes.push_back(cause);
     }
   }

@@ -51,7 +51,7 @@ class ConditionTracker {
   /// Returns true if the reported conditions determine this alarm's state.
   bool covers(std::string_view alarm) const;
   /// Returns the changes that bring the table in line with the reported conditions.
-  std::vector<Cause> differences(const AlarmTable& table) const;
+  std::vector<Cause> differences(const AlarmTable& table, Rules rules = Rules::kPresent) const;
 
  private:
   struct Part {

@@ -1,22 +1,33 @@
 #include "services/alarms/alarm_table.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
 #include "platform/tools/news.h"
 #include "sensors/api.h"
+#include "services/catalog/released_texts.h"
 #include "services/gateways/api.h"
 #include "services/gateways/forwarding/api.h"
 #include "services/news/api.h"
+#include "services/scheduling/rows.h"
 
 namespace cohort::services::alarms {
 namespace {
 
 Cause held_lot(const wire::Message& body, bool raises) {
-  const std::string lot = body.text("lot");
-  return {fmt::format("lot.{}.held", lot), lot, fmt::format("is held: {}", body.text("reason")), 3,
-          raises};
+  auto news = wire::from_message<scheduling::LotNews>(body).value_or(scheduling::LotNews());
+  Cause cause{fmt::format("lot.{}.held", news.lot), news.lot, "is held: " + news.reason, 3, raises};
+  if (news.hold.kind.empty()) {
+    cause.facts = catalog::released_alarm_facts(cause.alarm, cause.text);
+    return cause;
+  }
+  cause.facts.origin = std::move(news.hold.origin);
+  cause.facts.station = std::move(news.hold.station);
+  cause.facts.holds = std::move(news.holds);
+  cause.facts.recommended = std::move(news.hold.recommended);
+  return cause;
 }
 
 /// Identifies the alarm by its name, or else by the tool's numeric ID.
@@ -37,12 +48,14 @@ Cause silent_station(const wire::Message& body) {
 
 Cause hindered_station(const wire::Message& body) {
   const std::string station = body.text("station");
-  std::string lots;
-  for (const wire::Message& lot : body.list("lots")) {
-    lots += (lots.empty() ? "" : ", ") + lot.text("name");
-  }
-  return {fmt::format("station.{}.obstacle", station), station,
-          fmt::format("is blocking {}: {}", lots, body.text("reason")), 2, body.flag("set")};
+  std::vector<std::string> lots;
+  wire::FieldReader(body).each("lots", "name", lots);
+  Cause cause{fmt::format("station.{}.obstacle", station), station,
+              fmt::format("is blocking {}: {}", fmt::join(lots, ", "), body.text("reason")), 2,
+              body.flag("set")};
+  lots.resize(std::min(lots.size(), catalog::AlarmFacts::kMaxLots));
+  cause.facts.lots = std::move(lots);
+  return cause;
 }
 
 Cause crowded_plant(const wire::Message& body) {
@@ -60,8 +73,12 @@ Cause refused_file(const wire::Message& body) {
 
 Cause plant_alarm(const wire::Message& body) {
   const auto priority = std::clamp<std::int64_t>(body.integer("priority", 2), 1, 4);
-  return {body.text("alarm"), body.text("source"), body.text("text"),
-          static_cast<std::uint8_t>(priority), body.flag("set")};
+  Cause cause{body.text("alarm"), body.text("source"), body.text("text"),
+              static_cast<std::uint8_t>(priority), body.flag("set")};
+  const auto facts = wire::from_message<catalog::AlarmFacts>(body);
+  const bool has_facts = facts && !facts->kind.empty();
+  cause.facts = has_facts ? *facts : catalog::released_alarm_facts(cause.alarm, cause.text);
+  return cause;
 }
 
 Cause queue_time(const wire::Message& body) {

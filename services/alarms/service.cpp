@@ -8,6 +8,7 @@
 #include "platform/wire/codec.h"
 #include "services/alarms/api.h"
 #include "services/alarms/legacy_sight.h"
+#include "services/catalog/released_texts.h"
 #include "services/news/api.h"
 
 namespace cohort::services::alarms {
@@ -25,6 +26,8 @@ constexpr std::int64_t kTogetherNs = 1'000'000'000;
 AlarmRow describe(const std::string& name, const Alarm& alarm, WallTime now) {
   AlarmRow row{name, alarm.source, alarm.text, alarm.priority};
   row.state = to_string(state_of(alarm, now));
+  row.facts =
+      alarm.facts.kind.empty() ? catalog::released_alarm_facts(name, alarm.text) : alarm.facts;
   row.active = alarm.active;
   row.first = alarm.first;
   row.times = alarm.times;
@@ -204,6 +207,9 @@ task::Task<bool> AlarmService::hand_in_states(std::vector<Cause> causes) {
 
 task::Task<bool> AlarmService::hand_in(CausesChange change) {
   change.rules = states_.rules() == Rules::kFirstRelease ? 0 : static_cast<int>(states_.rules());
+  for (Cause& cause : change.causes) {
+    if (states_.rules() < Rules::kFacts || !cause.raises) cause.facts = {};
+  }
   // A log is read again long after the sender has gone: the seal says that it was one of us.
   const client::Message ours = operators::passed_on(wire::to_message(change), ProcessId{}, 0);
   const Result<client::Message> applied = co_await changes_.update(seal_.close(ours));
@@ -317,8 +323,9 @@ Result<void> AlarmService::take_causes(const client::Message& message) {
   if (!change) return std::unexpected(change.error());
   const bool are_news = change->change == kFromNews;
   if (are_news && !table_.take_news(change->group, change->number)) return {};
-  const Rules rules = change->rules == 0 ? Rules::kFirstRelease : Rules::kPresent;
-  if (change->rules >= static_cast<int>(Rules::kKeptShelves)) table_.keep_shelves();
+  const auto rules = static_cast<Rules>(std::clamp(
+      change->rules, static_cast<int>(Rules::kFirstRelease), static_cast<int>(Rules::kFacts)));
+  if (rules >= Rules::kKeptShelves) table_.keep_shelves();
   if (rules >= Rules::kPresent) table_.look_at_shelved(change->at);
   for (const Cause& cause : change->causes) {
     const Result<void> applied = table_.apply(cause, change->at, rules);

@@ -57,6 +57,7 @@ struct StateWatch::Impl {
   std::map<std::string, MonotonicTime> missed;
 
   MonotonicTime now() const { return member.process().scheduler().now(); }
+  Rules rules() const;
   void reset();
   /// Builds the condition for a missing site or service. It remains undetermined until the grace
   /// period expires.
@@ -71,6 +72,12 @@ struct StateWatch::Impl {
   static task::Task<void> ask(std::shared_ptr<Impl> impl, std::string service);
   static task::Task<void> compare(std::shared_ptr<Impl> impl);
 };
+
+Rules StateWatch::Impl::rules() const {
+  if (features.has(feature::kAlarmFacts)) return Rules::kFacts;
+  if (features.has(feature::kKeptShelves)) return Rules::kKeptShelves;
+  return features.has(feature::kPolledAlarms) ? Rules::kPresent : Rules::kFirstRelease;
+}
 
 void StateWatch::Impl::reset() {
   has_polled = false;
@@ -216,7 +223,7 @@ task::Task<void> StateWatch::Impl::compare(std::shared_ptr<Impl> impl) {
     const bool taken = co_await impl->options.hand_in(std::move(none));
     if (impl->is_stopped || !taken) co_return;
   }
-  const std::vector<Cause> all = impl->tracker.differences(table);
+  const std::vector<Cause> all = impl->tracker.differences(table, impl->rules());
   for (std::size_t from = 0; from < all.size(); from += kMaxCausesPerUpdate) {
     const auto first = all.begin() + static_cast<std::ptrdiff_t>(from);
     const auto last =
@@ -255,8 +262,7 @@ bool StateWatch::decides(const std::string& alarm) const {
 }
 
 Rules StateWatch::rules() const {
-  if (impl_->features.has(feature::kKeptShelves)) return Rules::kKeptShelves;
-  return impl_->features.has(feature::kPolledAlarms) ? Rules::kPresent : Rules::kFirstRelease;
+  return impl_->rules();
 }
 
 }  // namespace cohort::services::alarms

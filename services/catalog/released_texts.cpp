@@ -1,8 +1,12 @@
 #include "services/catalog/released_texts.h"
 
 #include <algorithm>
+#include <optional>
+#include <string>
+#include <vector>
 
 #include "services/catalog/causes.h"
+#include "services/catalog/pattern.h"
 
 namespace cohort::services::catalog {
 namespace {
@@ -217,7 +221,126 @@ std::string_view find_cause(const Pattern (&patterns)[Size], std::string_view te
   return best == nullptr ? std::string_view() : best->cause;
 }
 
+struct HoldPattern {
+  std::string_view text;  ///< See match_pattern().
+  HoldKind kind;
+};
+
+constexpr HoldPattern kHolds[] = {
+    {"control chart {chart}: run {}", HoldKind::kChart},
+    {"queue time from step {#from} to step {#to} exceeded", HoldKind::kQueueTime},
+    {"queue time unknown: {}", HoldKind::kQueueTime},
+    {"stranded: transfer by {station} was {}", HoldKind::kOutcomeUnknown},
+    {"stranded: its move by {station} was {}", HoldKind::kOutcomeUnknown},
+    {"job {#job} at {station}: {}", HoldKind::kOutcomeUnknown},
+    {"order {#job} at {station}: {}", HoldKind::kOutcomeUnknown},
+    {"measurements missing at step {#step}: {}", HoldKind::kMissingValues},
+    {"step {#step} requires rework, but the rework limit {}", HoldKind::kReworkLimit},
+    {"cannot return to step {#step}: the lot has reached {}", HoldKind::kReworkLimit},
+    {"suspect, baked out of tolerance: {}", HoldKind::kSuspectWafers},
+    {"bottle {bottle} may have expired before step {}", HoldKind::kResistExpired},
+    {"stations refuse names of more than {}", HoldKind::kLotName},
+    {"recipe {recipe} at {station} does not match the approved {}", HoldKind::kRecipeMismatch},
+    {"the recipe {recipe} at {station} is not the approved {}", HoldKind::kRecipeMismatch},
+    {"the job records of {station} are missing after a restart", HoldKind::kRecordsLost},
+    {"{station} started step {#step} after the restored backup{}", HoldKind::kRecordsLost},
+    {"{value} is not within {}", HoldKind::kOutOfSpec},
+    {"{values} are not within {}", HoldKind::kOutOfSpec},
+};
+
+constexpr std::string_view kHeldPrefix = "is held: ";
+
+std::vector<std::string_view> split(std::string_view text, std::string_view separator) {
+  std::vector<std::string_view> parts;
+  for (std::size_t end = text.find(separator); end != text.npos; end = text.find(separator)) {
+    parts.push_back(text.substr(0, end));
+    text.remove_prefix(end + separator.size());
+  }
+  parts.push_back(text);
+  return parts;
+}
+
+/// Compares two hold reasons, either of which may be truncated.
+bool is_same_reason(std::string_view a, std::string_view b) {
+  constexpr std::string_view kEllipsis = "…";
+  const auto is_cut_from = [kEllipsis](std::string_view cut, std::string_view whole) {
+    return cut.ends_with(kEllipsis) &&
+           whole.starts_with(cut.substr(0, cut.size() - kEllipsis.size()));
+  };
+  return a == b || is_cut_from(a, b) || is_cut_from(b, a);
+}
+
+/// Parses the command line at the end of an alarm's text. Placeholders are left out.
+Recommendation parse_advice(std::string_view text) {
+  constexpr std::string_view kMarker = " run: cohort ";
+  const std::size_t start = text.rfind(kMarker);
+  if (start == text.npos) return {};
+  const std::vector<std::string_view> words = split(text.substr(start + kMarker.size()), " ");
+  if (words.size() < 2) return {};
+  const Command* const command = find_command(std::string(words[0]) + " " + std::string(words[1]));
+  if (command == nullptr) return {};
+  Recommendation advice{std::string(command->name)};
+  auto next_positional = words.begin() + 2;
+  for (const Field& field : command->fields) {
+    const bool is_option = field.option.starts_with('-');
+    auto word = is_option ? std::ranges::find(words, field.option) : next_positional;
+    if (word == words.end()) continue;
+    if (!is_option) ++next_positional;
+    if (is_option && field.type != FieldType::kFlag && ++word == words.end()) continue;
+    if (*word == placeholder_of(field) || *word == field.option) {
+      if (field.type == FieldType::kFlag) advice.arguments.emplace(field.name, kTrue);
+    } else {
+      advice.arguments.emplace(field.name, *word);
+    }
+  }
+  return advice.arguments.empty() ? Recommendation() : advice;
+}
+
+void add_released_hold(std::string_view reasons, AlarmFacts& facts) {
+  const HoldCause cause = released_hold_cause(reasons);
+  const std::string& lot = facts.lots.front();
+  const bool needs_resolve =
+      cause.kind == HoldKind::kOutcomeUnknown ||
+      (cause.kind == HoldKind::kRecordsLost && reasons.contains("cohort lots resolve"));
+  facts.origin = origin_of(cause.kind);
+  facts.station = cause.station;
+  facts.holds = {{0, std::string(name_of(cause.kind))}};
+  facts.recommended = needs_resolve ? Recommendation{"lots resolve", {{"lot", lot}}}
+                                    : recommend_for_hold(cause.kind, lot, 0);
+}
+
 }  // namespace
+
+HoldCause released_hold_cause(std::string_view reason) {
+  // One text can join the reasons of several holds.
+  for (const std::string_view part : split(reason, "; ")) {
+    for (const HoldPattern& pattern : kHolds) {
+      if (const auto values = match_pattern(pattern.text, part)) {
+        return {pattern.kind, text_of(*values, "station")};
+      }
+    }
+  }
+  return {};
+}
+
+AlarmFacts released_alarm_facts(std::string_view alarm, std::string_view text) {
+  AlarmFacts facts = alarm_facts_of(alarm);
+  if (find_alarm_kind(facts.kind) == AlarmKind::kLotHeld && text.starts_with(kHeldPrefix)) {
+    add_released_hold(text.substr(kHeldPrefix.size()), facts);
+  } else if (alarm.starts_with("plant.")) {
+    // Other alarms quote tools and users, whose words must not become commands.
+    facts.recommended = parse_advice(text);
+  }
+  return facts;
+}
+
+bool released_alarm_has_new_hold(std::string_view text, std::string_view before) {
+  if (!text.starts_with(kHeldPrefix) || !before.starts_with(kHeldPrefix)) return false;
+  const auto known = split(before.substr(kHeldPrefix.size()), "; ");
+  return std::ranges::any_of(split(text.substr(kHeldPrefix.size()), "; "), [&](auto reason) {
+    return std::ranges::none_of(known, [reason](auto old) { return is_same_reason(reason, old); });
+  });
+}
 
 std::string_view released_refusal_cause(std::string_view text) {
   constexpr std::string_view kPreviewPrefix = "the command would be refused: ";

@@ -4,6 +4,8 @@
 
 #include <string_view>
 
+#include "services/catalog/facts.h"
+
 namespace cohort::services::catalog {
 
 /// Returns the cause of a refusal (causes.h), or an empty string if the text is not known.
@@ -11,5 +13,15 @@ std::string_view released_refusal_cause(std::string_view text);
 
 /// Returns the cause of a site's departure (causes.h), or an empty string if the text is not known.
 std::string_view released_departure_cause(std::string_view reason);
+
+/// Returns the cause of a hold that was placed below level 5. A reason that no released version
+/// generates is a user's.
+HoldCause released_hold_cause(std::string_view reason);
+
+/// Returns the facts of an alarm that was stored or sent without any.
+AlarmFacts released_alarm_facts(std::string_view alarm, std::string_view text);
+
+/// Returns true if the text of a held lot's alarm lists a reason that `before` did not list.
+bool released_alarm_has_new_hold(std::string_view text, std::string_view before);
 
 }  // namespace cohort::services::catalog

@@ -12,9 +12,12 @@
 #include "services/dispatch/rules/moves.h"
 #include "services/dispatch/rules/recipe_states.h"
 #include "services/dispatch/rules/rules.h"
+#include "services/dispatch/types/hold_facts.h"
 
 namespace cohort::services::dispatch {
 namespace {
+
+using catalog::Recommendation;
 
 bool lists_recipe(const auto& material, std::size_t recipe) {
   return std::ranges::find(material.recipes, recipe) != material.recipes.end();
@@ -35,27 +38,31 @@ std::optional<Stall> station_stall(const Book& book, const BookStation& station)
   if (plan != nullptr && !station.decided && station.condition != Condition::kFailed) {
     if (!plan->needs_sign_off) return std::nullopt;
     return Stall{
-        "pm", station.name,
+        "pm",
+        station.name,
         fmt::format("{} is down for PM {} and there is no alternative", station.name, plan->name),
-        fmt::format("cohort stations complete-pm {} {} --reason TEXT", station.name, plan->name)};
+        {"stations complete-pm", {{"station", station.name}, {"plan", plan->name}}}};
   }
   if (!station.decided && (station.is_up() || is_in_planned_maintenance(book, station))) {
     return std::nullopt;
   }
   const bool is_vehicle = stations::moves_carriers(book.family_of(station).kind);
   return Stall{
-      is_vehicle ? "vehicle" : "station", station.name,
+      is_vehicle ? "vehicle" : "station",
+      station.name,
       fmt::format("{} is {} and there is no alternative{}", station.name,
                   to_string(station.decided.value_or(station.log.state)),
                   station.condition == Condition::kUp ? "" : "; check the equipment first"),
-      fmt::format("cohort stations set {} standby --reason TEXT", station.name)};
+      {"stations set", {{"station", station.name}, {"state", "standby"}}}};
 }
 
 std::optional<Stall> vehicle_stall(const Book& book, const BookStation& vehicle) {
   const auto advise = [&vehicle](std::string_view state, VehicleLevel level) {
-    return Stall{"vehicle", vehicle.name,
-                 fmt::format("{} is {} and there is no alternative", vehicle.name, state),
-                 fmt::format("cohort transport level {} {}", vehicle.name, to_string(level))};
+    return Stall{
+        "vehicle",
+        vehicle.name,
+        fmt::format("{} is {} and there is no alternative", vehicle.name, state),
+        {"transport level", {{"vehicle", vehicle.name}, {"level", std::string(to_string(level))}}}};
   };
   if (vehicle.level != VehicleLevel::kUtilized) {
     return advise(fmt::format("at level {}", to_string(vehicle.level)), VehicleLevel::kUtilized);
@@ -80,15 +87,15 @@ std::optional<Stall> transport_stall(const Book& book) {
 }
 
 /// If all the lots are on hold, returns a command that releases one of them.
-std::optional<std::string> release_command(const Book& book, const std::vector<std::string>& lots) {
+std::optional<Recommendation> release_command(const Book& book,
+                                              const std::vector<std::string>& lots) {
   const auto is_held = [&book](const std::string& id) {
     return book.active.at(id).state == LotState::kHeld;
   };
   if (lots.empty() || !std::ranges::all_of(lots, is_held)) return std::nullopt;
   const Lot& lot = book.active.at(lots.front());
-  if (lot.question.order != 0) return fmt::format("cohort lots resolve {} --help", lot.id);
-  const auto hold = std::ranges::min_element(lot.holds, {}, &Hold::at_step);
-  return fmt::format("cohort lots release-hold {} --hold {}", lot.id, hold->number);
+  if (lot.question.order != 0) return Recommendation{"lots resolve", {{"lot", lot.id}}};
+  return recommend_for(lot, *std::ranges::min_element(lot.holds, {}, &Hold::at_step));
 }
 
 std::optional<Stall> ports_stall(const Book& book, const BookStation& tool) {
@@ -118,10 +125,11 @@ std::optional<Stall> recipe_stall(const Book& book, const stations::Recipe& reci
   const RecipeDecision* const decision = decision_on(book, recipe);
   if (decision == nullptr) return std::nullopt;
   const bool can_release = may_become(decision->state, RecipeState::kReleased);
-  return Stall{"recipe", recipe.name,
-               fmt::format("recipe {} is {}", recipe.name, to_string(decision->state)),
-               fmt::format("cohort recipes set {} {} --reason TEXT", recipe.name,
-                           can_release ? "released" : "draft")};
+  return Stall{
+      "recipe",
+      recipe.name,
+      fmt::format("recipe {} is {}", recipe.name, to_string(decision->state)),
+      {"recipes set", {{"recipe", recipe.name}, {"state", can_release ? "released" : "draft"}}}};
 }
 
 std::optional<Stall> reticle_stall(const Book& book, std::size_t recipe) {
@@ -135,9 +143,10 @@ std::optional<Stall> reticle_stall(const Book& book, std::size_t recipe) {
   }
   if (unfit == nullptr) return std::nullopt;
   return Stall{
-      "reticle", unfit->name,
+      "reticle",
+      unfit->name,
       fmt::format("reticle {} is {}; inspect it first", unfit->name, to_string(unfit->state)),
-      fmt::format("cohort materials pass-reticle {} --reason TEXT", unfit->name)};
+      {"materials pass-reticle", {{"reticle", unfit->name}}}};
 }
 
 std::optional<Stall> resist_stall(const Book& book, const BookStation& track, std::size_t recipe,
@@ -151,12 +160,12 @@ std::optional<Stall> resist_stall(const Book& book, const BookStation& track, st
     if (bottle.station == track.name) return std::nullopt;
     if (bottle.station.empty() && spare == nullptr) spare = &bottle;
   }
-  return Stall{
-      "resist", resist->name,
-      fmt::format("{} has no usable bottle of {}", track.name, resist->name),
-      spare != nullptr
-          ? fmt::format("cohort materials place-bottle {} {}", spare->name, track.name)
-          : fmt::format("cohort materials add-bottle NAME --resist {} --ml N", resist->name)};
+  return Stall{"resist", resist->name,
+               fmt::format("{} has no usable bottle of {}", track.name, resist->name),
+               spare != nullptr
+                   ? Recommendation{"materials place-bottle",
+                                    {{"bottle", spare->name}, {"station", track.name}}}
+                   : Recommendation{"materials add-bottle", {{"resist", resist->name}}}};
 }
 
 /// Returns a stall if the tool to which the lot's step is dedicated cannot run it.
@@ -175,9 +184,10 @@ std::optional<Stall> dedication_stall(const Book& book, const Lot& lot, std::uin
     return std::nullopt;
   }
   return Stall{
-      "dedication", name,
+      "dedication",
+      name,
       fmt::format("step {} of lot {} is dedicated to {}, which is {}", step, lot.id, name, problem),
-      fmt::format("cohort lots dedicate {} --step {} --clear --reason TEXT", lot.id, step)};
+      {"lots dedicate", {{"lot", lot.id}, {"step", std::to_string(step)}, {"clear", "true"}}}};
 }
 
 std::optional<Stall> qualification_stall(const Book& book, const stations::Recipe& recipe) {
@@ -190,9 +200,11 @@ std::optional<Stall> qualification_stall(const Book& book, const stations::Recip
   const std::size_t advised = std::ranges::max(tools, {}, [&](std::size_t index) {
     return book.stations[index].qualifications.contains(recipe.name);
   });
-  return Stall{"qualification", recipe.name, "no tool is qualified for recipe " + recipe.name,
-               fmt::format("cohort stations qualify {} {} --reason TEXT",
-                           book.stations[advised].name, recipe.name)};
+  return Stall{
+      "qualification",
+      recipe.name,
+      "no tool is qualified for recipe " + recipe.name,
+      {"stations qualify", {{"station", book.stations[advised].name}, {"recipe", recipe.name}}}};
 }
 
 /// Returns a stall if no permitted tool can run the recipe. If `only_tool` is not empty, only that

@@ -8,6 +8,7 @@
 #include <tuple>
 #include <vector>
 
+#include "services/catalog/facts.h"
 #include "services/dispatch/queues/queues.h"
 
 namespace cohort::services::dispatch {
@@ -19,7 +20,7 @@ struct Stall {
   std::string kind;
   std::string source;  ///< name of the recipe, material or station
   std::string cause;
-  std::string command;                 ///< Suggested command line.
+  catalog::Recommendation recommended;
   std::vector<std::string> lots = {};  ///< The blocked lots; set by find_stalls().
 };
 

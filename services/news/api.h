@@ -18,6 +18,7 @@
 #include "platform/client/process.h"
 #include "platform/task/task.h"
 #include "platform/wire/message_fields.h"
+#include "services/catalog/facts.h"
 #include "services/news/bodies.h"
 #include "services/news/standing.h"
 
@@ -56,7 +57,7 @@ inline constexpr const char* kLotStepFinished = "lot.step-finished";
 inline constexpr const char* kLotMoveFinished = "lot.move-finished";
 /// Lot completed: {lot, product, cycle_time_ms, plant_time_ms}
 inline constexpr const char* kLotFinished = "lot.finished";
-/// Lot put on hold: {lot, reason}
+/// Lot put on hold: {lot, reason, holds, and the fields of scheduling::LeadingHold}
 inline constexpr const char* kLotHeld = "lot.held";
 /// Lot sent to an earlier step for rework: {lot, step, reason}
 inline constexpr const char* kLotSentBack = "lot.sent-back";
@@ -100,10 +101,11 @@ struct PlantAlarm {
   std::string text = {};    ///< Cause and recommended action; at most 256 bytes.
   int priority = 2;         ///< Alarm priority, from 1 (most urgent) to 4.
   bool set = true;          ///< False if the alarm is cleared.
+  catalog::AlarmFacts facts = catalog::alarm_facts_of(alarm);
   bool operator==(const PlantAlarm&) const = default;
   static void fields(auto& io, auto& x) {
     io("alarm", x.alarm), io("source", x.source), io("text", x.text), io("priority", x.priority);
-    io("set", x.set);
+    io("set", x.set), catalog::AlarmFacts::fields(io, x.facts);
   }
 };
 

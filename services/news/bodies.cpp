@@ -123,6 +123,10 @@ client::Message for_people(const client::Message& body) {
        {"changed", "changed_stations", "processes", "services", "alarms", "first", kEventIdField}) {
     rest.erase(table);
   }
+  // The text of a hold or an alarm already states what these fields tell programs.
+  for (const char* fact : {"origin", "holds", "hold_origin", "hold_station", "recommended"}) {
+    rest.erase(fact);
+  }
   say_members(rest);
   const bool has_time = rest.has("plant_time_ms");
   if (rest.size() > (has_time ? 1U : 0U)) return rest;

@@ -92,9 +92,16 @@ struct LotDetail : LotRow {
     std::string reason;
     /// Step at which a future hold takes effect; zero for an immediate hold.
     std::int64_t step = 0;
+    std::string kind =
+        {};  ///< One of catalog::kHoldKindNames; empty if a released version replies.
+    std::string origin = {};
+    std::string station = {};
+    catalog::Recommendation recommended = {};
     bool operator==(const Hold&) const = default;
     static void fields(auto& io, auto& x) {
       io("hold", x.hold), io("reason", x.reason), io.unless_default("step", x.step);
+      io.unless_default("kind", x.kind), io.unless_default("origin", x.origin);
+      io.unless_default("station", x.station), io.unless_default("recommended", x.recommended);
     }
   };
   struct Slot {

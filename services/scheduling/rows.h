@@ -7,7 +7,24 @@
 #include <string>
 #include <vector>
 
+#include "services/catalog/facts.h"
+
 namespace cohort::services::scheduling {
+
+/// The first automatic hold that is in effect, or else the first user's hold. Empty if there is
+/// none, and in data from released versions.
+struct LeadingHold {
+  std::string kind = {};  ///< One of catalog::kHoldKindNames.
+  std::string origin = {};
+  std::string station = {};
+  catalog::Recommendation recommended = {};
+  bool operator==(const LeadingHold&) const = default;
+
+  static void fields(auto& io, auto& x) {
+    io.unless_default("hold_kind", x.kind), io.unless_default("hold_origin", x.origin);
+    io.unless_default("hold_station", x.station), io.unless_default("recommended", x.recommended);
+  }
+};
 
 /// A lot in a list or a news item.
 struct LotRow {
@@ -39,6 +56,7 @@ struct LotRow {
   std::int64_t wait_until_ms = 0;  ///< End of the current timed wait; zero if there is none.
   /// Number of an earlier route version. Zero for the current one, and from releases 0.1 to 0.3.
   std::int64_t route_version = 0;
+  LeadingHold hold = {};
   bool operator==(const LotRow&) const = default;
 
   static void fields(auto& io, auto& x) {
@@ -50,7 +68,7 @@ struct LotRow {
     io.unless_default("route", x.route);
     io.unless_default("out", x.out), io("deadline_ms", x.deadline_ms);
     io.unless_default("station", x.station), io("finished_ms", x.finished_ms);
-    io.unless_default("hold_reason", x.hold_reason);
+    io.unless_default("hold_reason", x.hold_reason), LeadingHold::fields(io, x.hold);
     io.unless_default("outcome_unknown", x.outcome_unknown);
     io.unless_default("steps_skipped", x.steps_skipped);
     io.unless_default("wait_until_ms", x.wait_until_ms);
@@ -119,13 +137,15 @@ struct LotNews {
   std::optional<std::int64_t> to_step;
   std::optional<std::int64_t> until_ms;
   std::optional<bool> set;
+  LeadingHold hold;
+  std::vector<catalog::HoldEntry> holds;
 
   static void fields(auto& io, auto& x) {
     io("lot", x.lot), io.unless_default("product", x.product);
     io("cycle_time_ms", x.cycle_time_ms), io("plant_time_ms", x.plant_time_ms);
     io.unless_default("state", x.state), io("step", x.step), io.unless_default("reason", x.reason);
     io("from_step", x.from_step), io("to_step", x.to_step), io("until_ms", x.until_ms);
-    io("set", x.set);
+    io("set", x.set), LeadingHold::fields(io, x.hold), io.unless_default("holds", x.holds);
   }
 };
 

@@ -130,11 +130,14 @@ bool ChartState::needs_check(const std::string& run, WallTime end) const {
 std::vector<news::PlantAlarm> ChartState::alarms() const {
   const std::string prefix = "chart." + status.chart.name;
   const std::string source = "chart " + status.chart.name;
-  return {{prefix + ".violation", source, violation_alarm.text, kAlarmPriority,
-           status.is_out_of_control || violation_alarm.is_pending},
-          {prefix + ".hold-failed", source, hold_alarm.text, kAlarmPriority, hold_alarm.is_pending},
-          {prefix + ".stalled", source, "is stalled: " + status.problem, kAlarmPriority,
-           !status.problem.empty()}};
+  std::vector<news::PlantAlarm> all{
+      {prefix + ".violation", source, violation_alarm.text, kAlarmPriority,
+       status.is_out_of_control || violation_alarm.is_pending},
+      {prefix + ".hold-failed", source, hold_alarm.text, kAlarmPriority, hold_alarm.is_pending},
+      {prefix + ".stalled", source, "is stalled: " + status.problem, kAlarmPriority,
+       !status.problem.empty()}};
+  for (news::PlantAlarm& alarm : all) alarm.facts.station = status.chart.spec.source.station;
+  return all;
 }
 
 const ChartState* ChartTable::find(const std::string& name) const {

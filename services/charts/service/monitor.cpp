@@ -58,7 +58,7 @@ task::Task<void> ChartMonitor::poll(std::string name) {
   }
   ChartProgress actions{name, state.revision};
   for (const PendingHold& hold : state.pending_holds) {
-    const auto result = co_await send_hold(hold);
+    const auto result = co_await send_hold(hold, state.status.chart.spec.source.station);
     if (!result) {
       problem = "cannot hold lot " + hold.lot + ": " + result.error().text;
       break;
@@ -114,8 +114,10 @@ task::Task<Result<std::vector<spc::RunSample>>> ChartMonitor::read_new_runs(Char
   co_return std::move(runs);
 }
 
-task::Task<Result<ChartProgress::HoldResult>> ChartMonitor::send_hold(PendingHold hold) {
+task::Task<Result<ChartProgress::HoldResult>> ChartMonitor::send_hold(PendingHold hold,
+                                                                      std::string station) {
   wire::Message command = scheduling::message_of(dispatch::HoldLot{hold.lot, hold.reason});
+  command.set(dispatch::HoldLot::kChartField, wire::Message().set("station", station));
   if (!COHORT_MUTANT("chart_hold_without_id"))
     command.set(dispatch::kRequestIdField, hold.request_id);
   client::Process& process = member_.process();

@@ -34,7 +34,7 @@ class ChartMonitor {
   // The tasks take copies of a chart's state, because updates arrive while they are suspended.
   task::Task<void> poll(std::string name);
   task::Task<Result<std::vector<spc::RunSample>>> read_new_runs(ChartState state);
-  task::Task<Result<ChartProgress::HoldResult>> send_hold(PendingHold hold);
+  task::Task<Result<ChartProgress::HoldResult>> send_hold(PendingHold hold, std::string station);
   task::Task<std::vector<std::string>> find_listed_alarms(ChartState state);
   task::Task<void> report(ChartProgress progress);
   /// Returns true once `is_waiting` has been true for the timeout without interruption.

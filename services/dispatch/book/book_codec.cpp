@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <limits>
 #include "platform/base/feature_table.h"
 #include "platform/wire/byte_fields.h"
@@ -102,6 +103,15 @@ void genealogy_fields(Io& io, AnyBook& book) {
   io(book.counters.genealogy);
   for (auto& [id, lot] : book.active) io(lot.genealogy);
   for (auto& [id, lot] : book.past) io(lot.genealogy);
+}
+
+void hold_cause_fields(auto& io, Of<Lot> auto& lot) {
+  for (auto& hold : lot.holds) io(hold.cause);
+}
+
+void hold_cause_fields(auto& io, Of<Book> auto& book) {
+  for (auto& [id, lot] : book.active) hold_cause_fields(io, lot);
+  for (auto& [id, lot] : book.past) hold_cause_fields(io, lot);
 }
 
 /// The values of the steps that have any, keyed by position in a list of steps.
@@ -216,6 +226,7 @@ Bytes encode_book(const Book& book) {
     if (book.rules().has(feature::kGenealogy)) genealogy_fields(io, book);
     if (book.rules().has(feature::kWaferValues)) write_book_values(io, book);
     if (has_rules) process_rule_fields(io, book);
+    if (book.rules().has(feature::kHoldKinds)) hold_cause_fields(io, book);
     const bool has_usual_waits = !book.waits.usual_ms.empty();
     if (!book.bodies.empty() || has_usual_waits) approved_bodies(io, book);
     if (has_usual_waits) io(at_most(stations::limits::kFamilies, book.waits.usual_ms));
@@ -246,6 +257,7 @@ Result<Book> decode_book(ByteView bytes) {
     if (book.rules().has(feature::kGenealogy)) genealogy_fields(io, book);
     if (book.rules().has(feature::kWaferValues)) read_book_values(in, book);
     if (version >= kProcessRulesVersion) process_rule_fields(io, book);
+    if (book.rules().has(feature::kHoldKinds)) hold_cause_fields(io, book);
     if (in.left() > 0) approved_bodies(io, book);
     if (in.left() > 0) io(at_most(stations::limits::kFamilies, book.waits.usual_ms));
   }
@@ -263,11 +275,14 @@ Bytes encode_content(const ArchiveContent& content) {
   const auto* const steps = steps_in(content);
   const ValuesByStep values = steps == nullptr ? ValuesByStep() : collect_values(*steps);
   // Each optional part is written if it, or a later one, is not empty.
-  const bool has_flow = past != nullptr && past->lot.flow != LotFlow();
+  const auto has_cause = [](const Hold& hold) { return hold.cause.has_value(); };
+  const bool has_causes = past != nullptr && std::ranges::any_of(past->lot.holds, has_cause);
+  const bool has_flow = has_causes || (past != nullptr && past->lot.flow != LotFlow());
   const bool has_values = has_flow || !values.empty();
   if (past != nullptr && (has_values || !past->lot.genealogy.empty())) io(past->lot.genealogy);
   if (has_values) io(at_most(limits::kStepsDone, values));
   if (has_flow) io(past->lot.flow);
+  if (has_causes) hold_cause_fields(io, past->lot);
   return out.take();
 }
 
@@ -291,6 +306,7 @@ Result<ArchiveContent> decode_content(ByteView bytes) {
     if (read_values(in, *steps) == 0 && in.left() == 0) in.fail("empty list of wafer values");
   }
   if (past != nullptr && in.left() > 0) io(past->lot.flow);
+  if (past != nullptr && in.left() > 0) hold_cause_fields(io, past->lot);
   if (auto finished = in.finish(); !finished) return std::unexpected(finished.error());
   return content;
 }

@@ -8,6 +8,14 @@
 #include "services/dispatch/types/limits.h"
 #include "stations/model/limits.h"
 
+namespace cohort::services::catalog {
+
+void fields(auto& io, wire::Of<HoldCause> auto& x) {
+  io(x.kind, x.station);
+}
+
+}  // namespace cohort::services::catalog
+
 namespace cohort::stations {
 
 using wire::at_most;

@@ -64,7 +64,12 @@ bool has_process_rules(const Command& command) {
   return start != nullptr && start->options != ReleaseLots::Options();
 }
 
-/// Lists the fields that level 4 appends to a released command, if any of them is set.
+bool has_hold_cause(const Command& command) {
+  const auto* const hold = std::get_if<HoldLot>(&command);
+  return hold != nullptr && hold->cause.has_value();
+}
+
+/// Lists the fields that later levels append to a released command, if any of them is set.
 void appended_fields(auto io, Of<Command> auto& command) {
   if (auto* const done = std::get_if<OrderDone>(&command)) {
     io(at_most(kMaxValueGroups, done->values));
@@ -72,16 +77,19 @@ void appended_fields(auto io, Of<Command> auto& command) {
     process_rule_fields(io, change->model);
   } else if (auto* const start = std::get_if<ReleaseLots>(&command)) {
     io(start->options.wafers, start->options.due_in_ms, start->options.step);
+  } else if (auto* const hold = std::get_if<HoldLot>(&command)) {
+    io(hold->cause);
   }
 }
 
 bool has_appended_fields(const Command& command) {
-  return has_wafer_values(command) || has_process_rules(command);
+  return has_wafer_values(command) || has_process_rules(command) || has_hold_cause(command);
 }
 
 }  // namespace
 
 std::uint32_t level_of(const Command& command) {
+  if (has_hold_cause(command)) return feature::kHoldKinds.level;
   if (has_wafer_values(command)) return feature::kWaferValues.level;
   if (has_large_model(command)) return feature::kLargePlants.level;
   if (has_process_rules(command)) return feature::kProcessRules.level;

@@ -132,8 +132,9 @@ std::string cut_reason(const Book& book, std::string reason) {
 
 }  // namespace
 
-std::uint32_t add_hold(const Book& book, Lot& lot, const std::string& reason,
-                       std::uint16_t at_step) {
+std::uint32_t add_hold(const Book& book, Lot& lot, std::optional<HoldCause> cause,
+                       const std::string& reason, std::uint16_t at_step) {
+  if (!book.rules().has(feature::kHoldKinds)) cause.reset();
   // People do not read more of them: the last one takes the further reasons.
   if (lot.holds.size() == limits::kHoldsPerLot) {
     // The hold of an open question ends with `lots resolve`, so it takes no other reasons.
@@ -142,10 +143,11 @@ std::uint32_t add_hold(const Book& book, Lot& lot, const std::string& reason,
     Hold& last = lot.holds[lot.holds.size() - (skips_last ? 2 : 1)];
     last.reason = cut_reason(book, reason + "; " + last.reason);
     last.at_step = std::min(last.at_step, at_step);
+    last.cause = std::move(cause);
     return last.number;
   }
   const std::uint32_t number = lot.holds.empty() ? 1 : lot.holds.back().number + 1;
-  lot.holds.push_back({number, cut_reason(book, reason), at_step});
+  lot.holds.push_back({number, cut_reason(book, reason), at_step, std::move(cause)});
   return number;
 }
 
@@ -163,7 +165,9 @@ bool is_kept_at_exit(const Book& book, const Lot& lot) {
 void open_question(Book& book, Lot& lot, OpenQuestion question, const std::string& reason,
                    QuestionDetails details) {
   details.shares_hold = lot.holds.size() == limits::kHoldsPerLot;
-  question.hold = add_hold(book, lot, reason);
+  const HoldKind kind =
+      details.is_from_recovery ? HoldKind::kRecordsLost : HoldKind::kOutcomeUnknown;
+  question.hold = add_hold(book, lot, HoldCause{kind, question.station}, reason);
   lot.question = std::move(question);
   if (!book.rules().has(feature::kPermits)) return;
   auto& questions = book.recovery.questions;
@@ -199,7 +203,7 @@ Result<void> carry_out(Change& change, const HoldLot& hold) {
     return limit_exceeded<texts::kTooManyHolds>(cause::kHoldLimit, book, lot.id,
                                                 limits::kHoldsPerLot);
   }
-  add_hold(change.book, lot, hold.reason, hold.at_step);
+  add_hold(change.book, lot, hold.cause, hold.reason, hold.at_step);
   if (!is_ordered(lot.state)) apply_pending_holds(change, lot);
   return {};
 }

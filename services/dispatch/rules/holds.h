@@ -1,6 +1,7 @@
 /// Handles lot holds, and orders whose outcome is unknown. Private to this library.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "services/dispatch/rules/change.h"
@@ -11,9 +12,10 @@ Result<void> carry_out(Change& change, const HoldLot& hold);
 Result<void> carry_out(Change& change, const ReleaseHold& release);
 Result<void> carry_out(Change& change, const ResolveLot& resolve);
 
-/// Adds a hold to the lot and returns the hold's number.
-std::uint32_t add_hold(const Book& book, Lot& lot, const std::string& reason,
-                       std::uint16_t at_step = 0);
+/// Adds a hold to the lot and returns the hold's number. Stores the cause only with
+/// feature::kHoldKinds.
+std::uint32_t add_hold(const Book& book, Lot& lot, std::optional<HoldCause> cause,
+                       const std::string& reason, std::uint16_t at_step = 0);
 /// Queues a lot for its new step, or for the transfer to that step. A held lot stays held while any
 /// of its holds is in effect. Requires: the lot has no order.
 void queue_for_next_step(const Book& book, Lot& lot);

@@ -83,7 +83,7 @@ bool is_at_rework_limit(const Lot& lot, std::uint16_t step, const stations::Rewo
 /// Sends the lot back to the start of a loop. Returns false, and holds the lot, if it cannot.
 bool close_loop(const Book& book, Lot& lot, const stations::ReworkLoop& loop) {
   if (!has_room_for_pass(book, lot)) {
-    add_hold(book, lot,
+    add_hold(book, lot, HoldCause{HoldKind::kReworkLimit},
              fmt::format("cannot return to step {}: the lot has reached the limit of {} passes or "
                          "{} steps",
                          loop.to_step, limits::kPassesPerLot, limits::kStepsDone));
@@ -101,9 +101,11 @@ bool try_enter_loop(const Book& book, Lot& lot) {
   const stations::ReworkLoop& loop = book.route_of(lot).rule_at(lot.step).rework;
   if (loop.rate_ppm == 0 || !draws_of(lot).is_reworked(loop.rate_ppm)) return false;
   if (is_at_rework_limit(lot, lot.step, loop)) {
-    add_hold(book, lot,
-             fmt::format("step {} requires rework, but the rework limit of {} is reached", lot.step,
-                         loop.max_reworks));
+    add_hold(
+        book, lot,
+        HoldCause{HoldKind::kReworkLimit, lot.history.empty() ? "" : lot.history.back().station},
+        fmt::format("step {} requires rework, but the rework limit of {} is reached", lot.step,
+                    loop.max_reworks));
     return false;
   }
   ++lot.flow.reworks[lot.step];

@@ -103,10 +103,11 @@ void record_measurements(const Book& book, Lot& lot, const OrderDone& done) {
     outside =
         limits_reason(*measures, fmt::format("{:.6g} {}", *record.measured, measures->unit), false);
   }
-  if (!outside.empty()) add_hold(book, lot, outside);
+  if (!outside.empty())
+    add_hold(book, lot, HoldCause{HoldKind::kOutOfSpec, record.station}, outside);
   if (missing.empty()) return;
   record.values.missing = std::ranges::find(done.values, lot.id, &LotValues::lot)->missing;
-  add_hold(book, lot, missing);
+  add_hold(book, lot, HoldCause{HoldKind::kMissingValues, record.station}, missing);
 }
 
 }  // namespace cohort::services::dispatch

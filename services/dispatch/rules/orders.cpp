@@ -88,7 +88,7 @@ void hold_if_resist_expired(const Book& book, Lot& lot, const Order& order, Plan
   if (bottle == book.bottles.end()) return;
   if (bottle->second.expires_ms == 0 || started_ms < bottle->second.expires_ms) return;
   add_hold(
-      book, lot,
+      book, lot, HoldCause{HoldKind::kResistExpired, order.station},
       fmt::format("bottle {} may have expired before step {} started", bottle->first, order.step));
 }
 
@@ -96,7 +96,7 @@ void hold_if_resist_expired(const Book& book, Lot& lot, const Order& order, Plan
 /// too long for the stations.
 void hold_if_name_too_long(const Book& book, Lot& lot) {
   if (!book.rules().has(feature::kValidation) || lot.id.size() <= limits::kNameBytes) return;
-  add_hold(book, lot,
+  add_hold(book, lot, HoldCause{HoldKind::kLotName},
            fmt::format("stations refuse names of more than {} bytes; start a new lot and run: "
                        "cohort lots cancel {}",
                        limits::kNameBytes, lot.id));
@@ -317,7 +317,8 @@ Result<void> carry_out(Change& change, const OrderRejected& rejected) {
   Book& book = change.book;
   if (const auto order = book.orders.find(rejected.order); order != book.orders.end()) {
     for (const std::string& id : order->second.lots) {
-      add_hold(book, book.active.at(id), rejected.reason);
+      add_hold(book, book.active.at(id),
+               HoldCause{HoldKind::kRecipeMismatch, order->second.station}, rejected.reason);
     }
   }
   return carry_out(change, OrderFailed{rejected.order, true, rejected.reason});

@@ -42,7 +42,7 @@ bool may_begin_limits(const Book& book, const Queues& queues, const stations::Ro
 void exceeded(Book& book, Lot& lot, const QueueTimer& timer) {
   ++book.counters.queue_limits_exceeded;
   add_hold(
-      book, lot,
+      book, lot, HoldCause{HoldKind::kQueueTime},
       fmt::format("queue time from step {} to step {} exceeded", timer.from_step, timer.to_step));
 }
 

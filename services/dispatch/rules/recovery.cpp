@@ -244,7 +244,8 @@ void hold_if_in_doubt(Change& change, Lot& lot) {
   }
   if (lot.state == LotState::kHeld) change.applied.held.push_back(lot.id);
   if (book.is_done(lot)) {
-    add_hold(book, lot, reason + "; check the rework, then run: cohort lots release-hold");
+    add_hold(book, lot, HoldCause{HoldKind::kRecordsLost, station},
+             reason + "; check the rework, then run: cohort lots release-hold");
     mark_verified(book, lot.id);
   } else {
     reason += fmt::format("; check whether step {} was done, then run: cohort lots resolve {}",

@@ -13,6 +13,7 @@
 #include "services/dispatch/rules/lot_flow.h"
 #include "services/dispatch/rules/lots.h"
 #include "services/dispatch/rules/routes.h"
+#include "services/dispatch/types/hold_facts.h"
 #include "services/dispatch/types/limits.h"
 
 namespace cohort::services::dispatch {
@@ -96,7 +97,8 @@ bool has_equal_hold(const Book& book, const Lot& lot, const Hold& hold) {
   const bool ignores_step =
       !book.rules().has(feature::kGenealogy) || COHORT_MUTANT("merge_drops_hold");
   return std::ranges::any_of(lot.holds, [&](const Hold& own) {
-    return own.reason == hold.reason && (ignores_step || own.at_step == hold.at_step);
+    return own.reason == hold.reason && hold_cause(own).kind == hold_cause(hold).kind &&
+           (ignores_step || own.at_step == hold.at_step);
   });
 }
 
@@ -265,7 +267,7 @@ Result<void> carry_out(Change& change, const MergeLot& merge) {
   merge_flows(whole.flow, gone.flow);
   for (const Hold& hold : gone.holds) {
     const bool is_there = has_equal_hold(change.book, whole, hold);
-    if (!is_there) add_hold(change.book, whole, hold.reason, hold.at_step);
+    if (!is_there) add_hold(change.book, whole, hold.cause, hold.reason, hold.at_step);
   }
   gone.into = whole.id;
   end_lot(change.book, gone, LotEvent::kMerge, merge.reason);

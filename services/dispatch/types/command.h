@@ -75,6 +75,11 @@ struct HoldLot {
   std::string lot;
   std::string reason;
   std::uint16_t at_step = 0;  ///< once the lot has come there; 0: at once
+  /// Set by the scheduling service, and only with feature::kHoldKinds. It is not a message field.
+  std::optional<HoldCause> cause = std::nullopt;
+
+  /// Message field with which the charts service marks its holds: {station}.
+  static constexpr const char* kChartField = "by_chart";
 
   static constexpr const char* kCommand = "hold";
   static void fields(auto& io, auto& x) {

@@ -11,11 +11,14 @@
 #include <vector>
 
 #include "platform/base/result.h"
+#include "services/catalog/hold_kind.h"
 #include "services/dispatch/types/words.h"
 #include "stations/model/plant_time.h"
 
 namespace cohort::services::dispatch {
 
+using catalog::HoldCause;
+using catalog::HoldKind;
 using stations::PlantTime;
 
 enum class LotState : std::uint8_t {
@@ -116,6 +119,8 @@ struct Hold {
   std::uint32_t number = 0;  ///< among those that the lot has
   std::string reason;
   std::uint16_t at_step = 0;  ///< it begins when the lot has come to this step; 0: at once
+  /// Unset for a hold that was placed without feature::kHoldKinds. Read it with hold_cause().
+  std::optional<HoldCause> cause = std::nullopt;
   bool operator==(const Hold&) const = default;
 };
 

@@ -21,15 +21,30 @@ namespace {
 
 constexpr const char* kRestoredAlarm = "plant.restored";
 
-/// Appends the recommended action to the cause. If the result is too long for an alarm, only the
-/// cause is truncated.
-std::string with_advice(std::string cause, const std::string& advice) {
-  return cut_text(std::move(cause), dispatch::limits::kReasonBytes - advice.size()) + advice;
+/// A recommended command, and the words that introduce it in an alarm's text.
+struct Advice {
+  std::string_view introduction;
+  catalog::Recommendation recommended;
+};
+
+Advice set_down_advice(const std::string& station) {
+  return {"; repair it, or run: ",
+          {"stations set", {{"station", station}, {"state", "unscheduled-down"}}}};
 }
 
-std::string set_down_advice(const std::string& station) {
-  return fmt::format("; repair it, or run: cohort stations set {} unscheduled-down --reason TEXT",
-                     station);
+/// Builds an alarm whose text is the cause followed by the advice. If that is too long, only the
+/// cause is truncated.
+news::PlantAlarm advised_alarm(std::string name, std::string source, std::string cause,
+                               Advice advice, const std::vector<std::string>& lots = {}) {
+  const std::string ending =
+      fmt::format("{}{}", advice.introduction, format_command_line(advice.recommended));
+  news::PlantAlarm alarm{
+      std::move(name), std::move(source),
+      cut_text(std::move(cause), dispatch::limits::kReasonBytes - ending.size()) + ending};
+  alarm.facts.lots = lots;
+  alarm.facts.lots.resize(std::min(lots.size(), catalog::AlarmFacts::kMaxLots));
+  alarm.facts.recommended = std::move(advice.recommended);
+  return alarm;
 }
 
 /// Returns true once the order has taken twice its planned time plus one hour.
@@ -49,11 +64,12 @@ std::optional<news::PlantAlarm> alarm_for_order(const dispatch::Book& book,
   if (!tool.empty()) {
     const std::string cause =
         "lots are blocked after a restart: cannot read the job records of " + tool;
-    return {{"plant.unverified." + tool, tool, with_advice(cause, set_down_advice(tool))}};
+    return advised_alarm("plant.unverified." + tool, tool, cause, set_down_advice(tool),
+                         order.lots);
   }
   if (COHORT_MUTANT("stalled_order_without_alarm")) return std::nullopt;
   std::string cause = "the job is overdue";
-  std::string advice = set_down_advice(station.name);
+  Advice advice = set_down_advice(station.name);
   if (const dispatch::Obstacle* const obstacle = dispatch::obstacle_at(book, station.name)) {
     cause = obstacle->reason;
     const dispatch::BookStation* const stocker = stocker_for(book, order);
@@ -66,11 +82,11 @@ std::optional<news::PlantAlarm> alarm_for_order(const dispatch::Book& book,
     return std::nullopt;
   }
   if (dispatch::is_stranded(book, station)) {
-    advice =
-        fmt::format("; clear the track, then run: cohort transport level {} ignored", station.name);
+    advice = {"; clear the track, then run: ",
+              {"transport level", {{"vehicle", station.name}, {"level", "ignored"}}}};
   }
   cause = fmt::format("job {} is stalled at {}: {}", order.id, station.name, cause);
-  return {{"plant.stalled." + station.name, station.name, with_advice(cause, advice)}};
+  return advised_alarm("plant.stalled." + station.name, station.name, cause, advice, order.lots);
 }
 
 /// Builds the alarm that reports a restore from backup. The alarm stays active until at least one
@@ -87,9 +103,10 @@ std::optional<news::PlantAlarm> alarm_for_restore(const dispatch::Book& book, do
       "restored from a backup: later lots, steps, holds and other commands may be missing, such as "
       "step {} of lot {} at {}",
       recovery.example.step, recovery.example.lot, recovery.example.station);
+  // Each held lot has an alarm of its own, which recommends the command for that lot.
+  const std::string advice = "; repeat the commands, and for held lots run: cohort lots resolve";
   return {{kRestoredAlarm, "scheduling",
-           with_advice(cause, "; repeat the commands, and for held lots run: cohort lots resolve"),
-           1}};
+           cut_text(cause, dispatch::limits::kReasonBytes - advice.size()) + advice, 1}};
 }
 
 }  // namespace
@@ -125,9 +142,7 @@ std::vector<news::PlantAlarm> OrderAlarms::update(
   }
   for (const auto& [name, fault] : stocker_faults) {
     const std::string cause = fmt::format("cannot update the inventory of {}: {}", name, fault);
-    add(news::PlantAlarm{"plant.inventory." + name, name,
-                         with_advice(cause, set_down_advice(name))},
-        0);
+    add(advised_alarm("plant.inventory." + name, name, cause, set_down_advice(name)), 0);
   }
   add(alarm_for_restore(book, clock_factor), 0);
 

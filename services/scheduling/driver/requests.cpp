@@ -98,6 +98,14 @@ void set_job_times(const dispatch::Book& book, const dispatch::Order& order,
   done.completed_ms = done.started_ms + std::min(elapsed, duration_ms);
 }
 
+dispatch::HoldLot automatic_hold(const dispatch::Book& book, const dispatch::Order& order,
+                                 dispatch::HoldKind kind, const std::string& lot,
+                                 std::string reason) {
+  dispatch::HoldLot hold{lot, std::move(reason)};
+  if (book.rules().has(feature::kHoldKinds)) hold.cause = {kind, order.station};
+  return hold;
+}
+
 /// Adds the holds that a book without feature::kWaferValues cannot derive from the job's mean.
 void add_value_holds(const dispatch::Book& book, const dispatch::Order& order,
                      const station_service::OrderResult& result,
@@ -236,7 +244,9 @@ std::vector<dispatch::HoldLot> holds_for_suspects(const dispatch::Book& book,
   for (const std::string& id : order.lots) {
     const auto lot = book.active.find(id);
     std::string reason = lot == book.active.end() ? "" : reason_for(book, lot->second, suspects);
-    if (!reason.empty()) holds.push_back({id, std::move(reason)});
+    if (reason.empty()) continue;
+    holds.push_back(
+        automatic_hold(book, order, dispatch::HoldKind::kSuspectWafers, id, std::move(reason)));
   }
   return holds;
 }
@@ -248,7 +258,9 @@ std::vector<dispatch::HoldLot> holds_after(const dispatch::Book& book, const dis
   if (order.start.state != dispatch::StartState::kUntracked) return holds;
   if (!result.hold || !book.orders.contains(order.id)) return holds;
   const std::string reason = cut_text(result.reason, dispatch::limits::kReasonBytes);
-  for (const std::string& lot : order.lots) holds.push_back({lot, reason});
+  for (const std::string& lot : order.lots) {
+    holds.push_back(automatic_hold(book, order, dispatch::HoldKind::kRecipeMismatch, lot, reason));
+  }
   return holds;
 }
 

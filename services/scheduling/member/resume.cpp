@@ -105,9 +105,13 @@ void SchedulingService::resume(const client::Message& change) {
   // marked as unverified.
   const std::uint64_t life = state_.position().life;
   if (book.recovery.life != life) commands.emplace_back(dispatch::BeginRecovery{life});
+  std::optional<dispatch::HoldCause> cause;
+  if (FeatureSet(std::max(book.level, level)).has(feature::kHoldKinds)) {
+    cause = {dispatch::HoldKind::kQueueTime};
+  }
   for (const auto& [name, lot] : book.active) {
     if (!is_unknown || lot.timers.empty()) continue;
-    commands.emplace_back(dispatch::HoldLot{name, kUnknownQueueTime});
+    commands.emplace_back(dispatch::HoldLot{name, kUnknownQueueTime, 0, cause});
   }
   commands.emplace_back(dispatch::Tick{});
   for (const dispatch::Command& command : commands) execute(command, info.plant_ms, true);

@@ -1,4 +1,5 @@
 #include "services/scheduling/member/service.h"
+#include "services/dispatch/types/limits.h"
 
 #include <fmt/format.h>
 
@@ -44,6 +45,14 @@ task::Task<void> take_obstacle(Driver* driver, client::Delivery delivery) {
     driver->carriers_refused(report.order, report.tool, report.reason);
   }
   co_return;
+}
+
+/// Returns the cause of a hold that a client requests. Only the charts service is not a user.
+dispatch::HoldCause outside_hold_cause(const client::Message& change) {
+  if (!change.has(dispatch::HoldLot::kChartField)) return {};
+  const std::string station = change.message(dispatch::HoldLot::kChartField).text("station");
+  return {dispatch::HoldKind::kChart,
+          station.size() <= dispatch::limits::kNameBytes ? station : ""};
 }
 
 }  // namespace
@@ -254,6 +263,10 @@ Result<dispatch::Command> SchedulingService::parse(const client::Message& change
           Errc::kRefused,
           dispatch::format_text<dispatch::texts::kUpgradeRequired>(state_.book().book().level),
           catalog::cause::kUpgradeRequired);
+    }
+    auto* const hold = command ? std::get_if<dispatch::HoldLot>(&*command) : nullptr;
+    if (hold != nullptr && state_.book().book().rules().has(feature::kHoldKinds)) {
+      hold->cause = outside_hold_cause(change);
     }
     return command;
   }

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "services/dispatch/rules/queue_time.h"
+#include "services/dispatch/types/hold_facts.h"
 #include "services/dispatch/types/limits.h"
 #include "services/news/api.h"
 #include "services/scheduling/queries/answers.h"
@@ -32,9 +33,13 @@ LotNews about(const std::string& lot) {
   return body;
 }
 
-NewsItem hold_news(const Lot& lot) {
+NewsItem hold_news(const Book& book, const Lot& lot) {
   LotNews body = about(lot.id);
   body.reason = dispatch::hold_text(lot);
+  body.hold = row_of(book, lot).hold;
+  for (const dispatch::Hold* const hold : dispatch::holds_in_effect(lot)) {
+    body.holds.push_back({hold->number, std::string(name_of(dispatch::hold_cause(*hold).kind))});
+  }
   return item_of(news::kLotHeld, body);
 }
 
@@ -74,7 +79,7 @@ void add_lots(const Book& book, const dispatch::Applied& applied, std::vector<Ne
     items.push_back(item_of(news::kLotFinished, body));
   }
   for (const std::string& name : applied.held) {
-    if (const Lot* const lot = book.lot(name)) items.push_back(hold_news(*lot));
+    if (const Lot* const lot = book.lot(name)) items.push_back(hold_news(book, *lot));
   }
 }
 
@@ -182,7 +187,7 @@ std::vector<news::Standing> standing_of(const dispatch::PlantBook& plant) {
   const auto add = [&all](NewsItem item) {
     all.push_back({std::move(item.subject), news::fitting(std::move(item.body))});
   };
-  for (const std::string& name : plant.queues().held()) add(hold_news(book.active.at(name)));
+  for (const std::string& name : plant.queues().held()) add(hold_news(book, book.active.at(name)));
   for (const dispatch::Warning& warning : book.warnings) add(warning_news(book, warning, true));
   return all;
 }

@@ -15,15 +15,25 @@ std::string stall_name(const dispatch::Stall& stall) {
   return "plant." + stall.kind + "." + stall.source;
 }
 
-/// Builds the alarm for a stall. The text omits lot names so that it does not change as the queue
-/// grows. If the text is too long, the cause is truncated and the suggested command is kept intact.
-news::PlantAlarm stall_alarm(const dispatch::Stall& stall) {
+/// Builds an alarm. If the text is too long, the cause is truncated and the command is kept intact.
+news::PlantAlarm make_alarm(std::string name, std::string source, const std::string& cause,
+                            catalog::Recommendation recommended) {
   constexpr std::size_t kMaxTextBytes = 256;
   constexpr std::size_t kMaxAdviceBytes = 200;
-  const std::string advice = cut_text("; run: " + stall.command, kMaxAdviceBytes);
-  return {.alarm = stall_name(stall),
-          .source = stall.source,
-          .text = cut_text("blocks lots: " + stall.cause, kMaxTextBytes - advice.size()) + advice};
+  const std::string advice =
+      cut_text("; run: " + format_command_line(recommended), kMaxAdviceBytes);
+  news::PlantAlarm alarm{std::move(name), std::move(source),
+                         cut_text(cause, kMaxTextBytes - advice.size()) + advice};
+  alarm.facts.recommended = std::move(recommended);
+  return alarm;
+}
+
+/// Returns the condition that blocks the lot, if it belongs to the named alarm.
+std::optional<dispatch::Stall> find_stall(const dispatch::Book& book, dispatch::StallFinder& finder,
+                                          const std::string& lot, const std::string& alarm) {
+  const auto found = book.active.find(lot);
+  auto stall = found == book.active.end() ? std::nullopt : finder.find(found->second);
+  return stall && stall_name(*stall) == alarm ? stall : std::nullopt;
 }
 
 void add_sign_off_alarms(const dispatch::Book& book, std::vector<news::PlantAlarm>& alarms) {
@@ -33,12 +43,10 @@ void add_sign_off_alarms(const dispatch::Book& book, std::vector<news::PlantAlar
       for (const std::size_t index : book.stations.of_family(family)) {
         const dispatch::BookStation& tool = book.stations[index];
         if (!tool.pm.started_ms || tool.pm.due_plan != plan.name) continue;
-        alarms.push_back(
-            {.alarm = "plant.pm-sign-off." + tool.name,
-             .source = tool.name,
-             .text = "is down until its PM is signed off; run: cohort stations complete-pm " +
-                     tool.name + " " + plan.name + " --reason TEXT",
-             .priority = 3});
+        alarms.push_back(make_alarm(
+            "plant.pm-sign-off." + tool.name, tool.name, "is down until its PM is signed off",
+            {"stations complete-pm", {{"station", tool.name}, {"plan", plan.name}}}));
+        alarms.back().priority = 3;
       }
     }
   }
@@ -61,6 +69,25 @@ void StallWatch::search_next_lots(const dispatch::Book& book, dispatch::StallFin
   }
 }
 
+std::vector<std::string> StallWatch::list_lots(const dispatch::Book& book,
+                                               dispatch::StallFinder& finder,
+                                               const std::string& alarm) const {
+  const auto is_blocked = [&](const std::string& lot) {
+    return find_stall(book, finder, lot, alarm).has_value();
+  };
+  const auto entry = entries_.find(alarm);
+  if (entry != entries_.end() && entry->second.is_raised) {
+    const std::vector<std::string>& listed = entry->second.alarm.facts.lots;
+    if (std::ranges::all_of(listed, is_blocked)) return listed;
+  }
+  std::vector<std::string> lots;
+  for (const std::string& lot : blocked_lots_.at(alarm)) {
+    if (lots.size() == catalog::AlarmFacts::kMaxLots) break;
+    if (is_blocked(lot)) lots.push_back(lot);
+  }
+  return lots;
+}
+
 std::vector<news::PlantAlarm> StallWatch::find_alarms(const dispatch::PlantBook& plant) {
   const dispatch::Book& book = plant.book();
   dispatch::StallFinder finder(book, plant.queues());
@@ -68,10 +95,11 @@ std::vector<news::PlantAlarm> StallWatch::find_alarms(const dispatch::PlantBook&
   std::vector<news::PlantAlarm> alarms;
   for (auto& [name, lots] : blocked_lots_) {
     for (; !lots.empty(); lots.erase(lots.begin())) {
-      const auto lot = book.active.find(*lots.begin());
-      const auto stall = lot == book.active.end() ? std::nullopt : finder.find(lot->second);
-      if (!stall || stall_name(*stall) != name) continue;
-      alarms.push_back(stall_alarm(*stall));
+      const auto stall = find_stall(book, finder, *lots.begin(), name);
+      if (!stall) continue;
+      alarms.push_back(
+          make_alarm(name, stall->source, "blocks lots: " + stall->cause, stall->recommended));
+      alarms.back().facts.lots = list_lots(book, finder, name);
       break;
     }
   }
@@ -96,8 +124,9 @@ void StallWatch::update(const dispatch::PlantBook& plant, MonotonicTime now,
   if (COHORT_MUTANT("no_stall_alarm")) return;
   next_scan_ = now + kScanInterval;
   update_suspended(book);
+  std::vector<news::PlantAlarm> alarms = find_alarms(plant);
   std::map<std::string, Entry> previous = std::exchange(entries_, {});
-  for (news::PlantAlarm& alarm : find_alarms(plant)) {
+  for (news::PlantAlarm& alarm : alarms) {
     Entry entry{std::move(alarm), now};
     const auto before = previous.extract(entry.alarm.alarm);
     if (before) entry.since = before.mapped().since;

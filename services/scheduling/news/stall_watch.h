@@ -40,6 +40,10 @@ class StallWatch {
   };
   void update_suspended(const dispatch::Book& book);
   void search_next_lots(const dispatch::Book& book, dispatch::StallFinder& finder);
+  /// Selects the lots that an alarm names. A raised alarm keeps its lots while they are blocked, so
+  /// that it is not rewritten whenever the queue grows.
+  std::vector<std::string> list_lots(const dispatch::Book& book, dispatch::StallFinder& finder,
+                                     const std::string& alarm) const;
   std::vector<news::PlantAlarm> find_alarms(const dispatch::PlantBook& plant);
 
   /// The lots that were found blocked, keyed by alarm name. One of them is enough to confirm it.

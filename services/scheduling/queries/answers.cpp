@@ -14,6 +14,7 @@
 #include "services/dispatch/rules/recipe_states.h"
 #include "services/dispatch/rules/routes.h"
 #include "services/dispatch/rules/wafers.h"
+#include "services/dispatch/types/hold_facts.h"
 #include "services/dispatch/types/limits.h"
 #include "services/dispatch/types/replicated_texts.h"
 #include "services/scheduling/driver/requests.h"
@@ -277,6 +278,11 @@ LotRow row_of(const Book& book, const Lot& lot) {
   if (order != book.orders.end()) row.station = order->second.station;
   if (is_over) row.finished_ms = lot.finished_ms;
   row.hold_reason = is_over ? lot.end_reason : dispatch::hold_text(lot);
+  if (const auto holds = dispatch::holds_in_effect(lot); !is_over && !holds.empty()) {
+    const auto [kind, station] = dispatch::hold_cause(*holds.front());
+    row.hold = {std::string(name_of(kind)), std::string(origin_of(kind)), station,
+                dispatch::recommend_for(lot, *holds.front())};
+  }
   row.outcome_unknown = lot.question.order != 0;
   return row;
 }

@@ -10,6 +10,7 @@
 #include "services/catalog/causes.h"
 #include "services/dispatch/report.h"
 #include "services/dispatch/rules/wafers.h"
+#include "services/dispatch/types/hold_facts.h"
 #include "services/scheduling/queries/answers.h"
 #include "services/scheduling/queries/list_answers.h"
 #include "services/scheduling/storage/wafer_history.h"
@@ -241,7 +242,10 @@ Result<LotDetail> show_lot(const LotSources& sources, const std::string& name) {
   static_cast<LotRow&>(answer) = row_of(state.book().book(), lot);
   answer.why = dispatch::why(state.book(), lot);
   for (const dispatch::Hold& hold : lot.holds) {
-    answer.holds.push_back({hold.number, hold.reason, hold.at_step});
+    const auto [kind, station] = dispatch::hold_cause(hold);
+    answer.holds.push_back({hold.number, hold.reason, hold.at_step, std::string(name_of(kind)),
+                            std::string(origin_of(kind)), station,
+                            dispatch::recommend_for(lot, hold)});
   }
   for (const dispatch::Wafer& wafer : lot.wafers) {
     answer.wafer_slots.push_back({wafer.slot, rows.wafer_name(wafer)});

@@ -82,7 +82,8 @@ class Workload {
   /// Converts the command line that is recommended to resolve a stall into a Command.
   Command advised(const Stall& stall) {
     std::vector<std::string> word;
-    for (const QString& each : QString::fromStdString(stall.command).split(' ')) {
+    for (const QString& each :
+         QString::fromStdString(format_command_line(stall.recommended)).split(' ')) {
       word.push_back(each.toStdString());
     }
     if (word[2] == "qualify") return QualifyTool{word[3], word[4], true, "ok"};

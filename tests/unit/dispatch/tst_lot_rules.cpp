@@ -207,7 +207,8 @@ class TstLotRules : public QObject {
     QCOMPARE(fab.lot("P").state == LotState::kAwaitingMove, fab.is_new);
     if (!fab.is_new) return;
     fab.accepts(HoldLot{"L", "test"});
-    QCOMPARE(find_stalls(fab.book()).at(0).command, "cohort lots release-hold L --hold 1");
+    QCOMPARE(format_command_line(find_stalls(fab.book()).at(0).recommended),
+             "cohort lots release-hold L --hold 1");
   }
 
   void reticleInUse_isQuarantinedAtOnce() {

@@ -76,7 +76,7 @@ class RuleLine {
   }
   std::string advice() const {
     const std::vector<Stall> stalls = find_stalls(book());
-    return stalls.empty() ? "none" : stalls.front().command;
+    return stalls.empty() ? "none" : format_command_line(stalls.front().recommended);
   }
 
   PlantBook plant;

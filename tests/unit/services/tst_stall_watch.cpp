@@ -36,7 +36,7 @@ class TstStallWatch : public QObject {
     QCOMPARE(raised.size(), 1U);
     QCOMPARE(raised[0].body.text("alarm"), "plant.resist." + resist);
     QVERIFY(
-        raised[0].body.text("text").ends_with("add-bottle NAME --resist " + resist + " --ml N"));
+        raised[0].body.text("text").ends_with("add-bottle BOTTLE --resist " + resist + " --ml N"));
     QVERIFY(!watch.standing().at(0).is_open);
     QVERIFY(update(140).empty());
 

@@ -1,0 +1,56 @@
+/// The reasons for which a lot can be on hold, as data (docs/protocol/lot.md).
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+namespace cohort::services::catalog {
+
+/// The plant book stores these numbers, so new kinds go at the end and need a new level.
+enum class HoldKind : std::uint8_t {
+  kUser,
+  kChart,
+  kOutOfSpec,
+  kMissingValues,
+  kReworkLimit,
+  kQueueTime,
+  kOutcomeUnknown,
+  kSuspectWafers,
+  kResistExpired,
+  kLotName,
+  kRecipeMismatch,
+  kRecordsLost,
+};
+
+/// Stable names of the kinds, in declaration order.
+inline constexpr auto kHoldKindNames = std::to_array<std::string_view>(
+    {"user", "chart", "out-of-spec", "missing-values", "rework-limit", "queue-time",
+     "outcome-unknown", "suspect-wafers", "resist-expired", "lot-name", "recipe-mismatch",
+     "records-lost"});
+
+constexpr HoldKind last_of(HoldKind) {
+  return static_cast<HoldKind>(kHoldKindNames.size() - 1);
+}
+
+constexpr std::string_view name_of(HoldKind kind) {
+  return kHoldKindNames.at(static_cast<std::size_t>(kind));
+}
+
+/// Origin of the holds that people and their systems place.
+inline constexpr std::string_view kUserOrigin = "user";
+
+/// Returns who places holds of this kind: kUserOrigin or the name of a service.
+constexpr std::string_view origin_of(HoldKind kind) {
+  if (kind == HoldKind::kUser) return kUserOrigin;
+  return kind == HoldKind::kChart ? "charts" : "scheduling";
+}
+
+struct HoldCause {
+  HoldKind kind = HoldKind::kUser;
+  std::string station = {};  ///< The station involved, if any.
+  bool operator==(const HoldCause&) const = default;
+};
+
+}  // namespace cohort::services::catalog
