@@ -34,6 +34,13 @@ PlantAlarm alarm(const char* name, const char* source, const char* text, qint64 
   return one;
 }
 
+Incident incidentFor(const QString& name) {
+  Incident incident;
+  incident.facts = catalog::alarm_facts_of(name.toStdString());
+  incident.subject = subjectOf(name, incident.facts);
+  return incident;
+}
+
 PlantAlarm over(PlantAlarm one, qint64 afterMs) {
   one.state = PlantAlarmState::kReturned;
   one.clearedMs = kStartMs + afterMs;
@@ -226,7 +233,7 @@ class TstConsoleIncidents : public QObject {
     const auto isManual = [](const char* reason) {
       PlantAlarm held = alarm("lot.A-1.held", "A-1", "is held: lab; ");
       held.text += QString::fromUtf8(reason);
-      return isManualHold(held);
+      return isManualHold(factsOf(held));
     };
     for (const char* reason :
          {"queue time unknown: the host clocks do not show how long the plant was down",
@@ -275,8 +282,7 @@ class TstConsoleIncidents : public QObject {
     const PlantStatePtr state = fold(healthy());
     QSet<int> kinds;
     for (const QString& name : names) {
-      Incident incident;
-      incident.subject = subjectOf(name);
+      const Incident incident = incidentFor(name);
       const Advice advice = adviceFor(*state, incident);
       QVERIFY2(advice.isKnown && !advice.sentences.isEmpty(), qPrintable(name));
       for (const AdvisedAction& act : advice.acts) {  // Each action needs a button on the screen.
@@ -292,8 +298,7 @@ class TstConsoleIncidents : public QObject {
     }
     // Expect every kind except kUnknown and the two kinds that have no corresponding alarm.
     QCOMPARE(kinds.size(), int(AlarmKind::kMemberFailed) - 1);
-    Incident other;
-    other.subject = subjectOf(QStringLiteral("crane.7.stuck"));
+    const Incident other = incidentFor(QStringLiteral("crane.7.stuck"));
     QVERIFY(!adviceFor(*state, other).isKnown);
   }
 
@@ -317,8 +322,7 @@ class TstConsoleIncidents : public QObject {
 
   void advice_offersServiceStart_orExplainsWhyNot() {
     const PlantStatePtr state = fold(withoutGamma());
-    Incident incident;
-    incident.subject = subjectOf(QStringLiteral("service.emulsion.members"));
+    const Incident incident = incidentFor(QStringLiteral("service.emulsion.members"));
     const AdvisedAction act = adviceFor(*state, incident).acts.first();
     QCOMPARE(act.text, QStringLiteral("Start emulsion on gamma…"));
     QCOMPARE(act.draft->site, 3);
@@ -333,8 +337,7 @@ class TstConsoleIncidents : public QObject {
     beta.site = 2;
     beta.absence.sinceMs = kStartMs;
     state.hosts.hosts = {beta};
-    Incident incident;
-    incident.subject = subjectOf(QStringLiteral("service.emulsion.members"));
+    const Incident incident = incidentFor(QStringLiteral("service.emulsion.members"));
     QCOMPARE(adviceFor(state, incident).acts.first().draft->site, 3);
     QCOMPARE(startRefused(state, QStringLiteral("emulsion"), 2),
              QStringLiteral("beta is out for maintenance. Return it to service first."));

@@ -146,7 +146,8 @@ PastDepartures pastDeparturesFrom(const wire::Message& answer) {
   for (const wire::Message& departure : answer.list("departures")) {
     result.departures.append({int(departure.integer("site")), int(departure.integer("incarnation")),
                               quint64(departure.integer("view")),
-                              textFrom(departure.text("reason"))});
+                              textFrom(departure.text("reason")),
+                              textFrom(departure.text("cause"))});
   }
   return result;
 }
@@ -258,6 +259,7 @@ PlantAlarm alarmFrom(const services::alarms::AlarmRow& row) {
   alarm.acknowledgedBy = textFrom(row.acknowledged_by);
   alarm.shelvedUntilMs = row.shelved_until.value_or(WallTime{}).ns / kNsPerMs;
   alarm.shelvedBy = textFrom(row.shelved_by);
+  alarm.facts = row.facts;
   alarm.sight = textFrom(services::alarms::sight_of(row));
   return alarm;
 }

@@ -43,7 +43,7 @@ void visit(A& a, Failure& v) {
   a("since_ms", v.sinceMs), a("service", v.service), a("process", v.process), a("site", v.site);
   a("view", v.view), a("members_left", v.membersLeft), a("minimum", v.minimum);
   a("detail", v.detail), a("cause", v.cause), a("consequences", v.consequences);
-  a("cleared_ms", v.clearedMs);
+  a("cleared_ms", v.clearedMs), a("departure_cause", v.departureCause);
 }
 template <typename A>
 void visit(A& a, Activity& v) {

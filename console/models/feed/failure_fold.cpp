@@ -162,13 +162,17 @@ void foldPast(PlantState& state, const PastDepartures& past) {
     if (Failure* absent = standing(state, QStringLiteral("absent %1").arg(one.site));
         absent != nullptr && !back) {
       absent->detail = one.reason;
+      absent->departureCause = one.cause;
       absent->view = one.view;
       continue;
     }
     const QString life = QStringLiteral("%1.%2").arg(one.site).arg(one.incarnation);
     const QString id = siteFailureId(life);
-    const auto known = [&](const Failure& failure) { return failure.id == id; };
-    if (std::any_of(state.failures.cbegin(), state.failures.cend(), known)) continue;
+    const auto known = std::ranges::find(state.failures, id, &Failure::id);
+    if (known != state.failures.end()) {
+      known->departureCause = one.cause;
+      continue;
+    }
     Failure failure;
     failure.id = id;
     failure.kind = FailureKind::kSiteFailed;
@@ -178,6 +182,7 @@ void foldPast(PlantState& state, const PastDepartures& past) {
     failure.site = one.site;
     failure.view = one.view;
     failure.detail = one.reason;
+    failure.departureCause = one.cause;
     state.failures.append(failure);
   }
 }

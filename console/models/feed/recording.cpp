@@ -25,6 +25,23 @@ QJsonValue toJson(const QString& value) {
 QJsonValue toJson(const CompactString& value) {
   return value.text();
 }
+QJsonValue toJson(const std::string& value) {
+  return QString::fromStdString(value);
+}
+QJsonValue toJson(const services::catalog::HoldEntry& value) {
+  return QJsonArray{qint64(value.hold), toJson(value.kind)};
+}
+QJsonValue toJson(const services::catalog::Arguments& arguments) {
+  QJsonObject object;
+  for (const auto& [name, value] : arguments) object[QString::fromStdString(name)] = toJson(value);
+  return object;
+}
+template <typename T>
+QJsonValue toJson(const std::vector<T>& list) {
+  QJsonArray array;
+  for (const T& item : list) array.append(toJson(item));
+  return array;
+}
 QJsonValue toJson(bool value) {
   return value;
 }
@@ -95,6 +112,22 @@ void fromJson(const QJsonValue& json, QString& value) {
 }
 void fromJson(const QJsonValue& json, CompactString& value) {
   value = json.toString();
+}
+void fromJson(const QJsonValue& json, std::string& value) {
+  value = json.toString().toStdString();
+}
+void fromJson(const QJsonValue& json, services::catalog::HoldEntry& value) {
+  value = {json[0].toInteger(), json[1].toString().toStdString()};
+}
+void fromJson(const QJsonValue& json, services::catalog::Arguments& arguments) {
+  const QJsonObject object = json.toObject();
+  for (auto entry = object.begin(); entry != object.end(); ++entry) {
+    fromJson(entry.value(), arguments[entry.key().toStdString()]);
+  }
+}
+template <typename T>
+void fromJson(const QJsonValue& json, std::vector<T>& list) {
+  for (const auto& item : json.toArray()) fromJson(item, list.emplace_back());
 }
 void fromJson(const QJsonValue& json, bool& value) {
   value = json.toBool();

@@ -62,6 +62,7 @@ void visit(A& a, SitesChange& v) {
 template <typename A>
 void visit(A& a, PastDeparture& v) {
   a("site", v.site), a("incarnation", v.incarnation), a("view", v.view), a("reason", v.reason);
+  a("cause", v.cause);
 }
 template <typename A>
 void visit(A& a, PastDepartures& v) {
@@ -183,6 +184,9 @@ void visit(A& a, PlantAlarm& v) {
   a("cleared_ms", v.clearedMs);
   a("acknowledged_by", v.acknowledgedBy), a("shelved_until_ms", v.shelvedUntilMs);
   a("shelved_by", v.shelvedBy);
+  auto& [kind, origin, station, lots, holds, recommended] = v.facts;
+  a("alarm_kind", kind), a("origin", origin), a("station", station), a("lots", lots);
+  a("holds", holds), a("command", recommended.command), a("arguments", recommended.arguments);
 }
 template <typename A>
 void visit(A& a, AlarmTable& v) {

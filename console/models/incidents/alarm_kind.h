@@ -1,44 +1,12 @@
-/// Classifies alarms by name into the kinds listed in docs/protocol/alarms.md.
+/// The kind and subject of an alarm; see docs/protocol/alarms.md.
 #pragma once
 
 #include "console/models/state/alarm.h"
 
 namespace cohort::console {
 
-enum class AlarmKind {
-  kUnknown,  ///< An alarm kind introduced by a later version.
-  kHostLost,
-  kHostDisk,
-  kHostDiskLow,
-  kHostReadings,  ///< The host cannot store readings.
-  kHostAudit,
-  kHostClock,
-  kHostNews,
-  kClockSuspected,
-  kNetworkPath,
-  kServiceMembers,
-  kServiceRestart,
-  kStationAlarm,
-  kStationSilent,
-  kStationObstacle,
-  kSensorLimit,
-  kDeviceSilent,
-  kLotHeld,
-  kLotQueueTime,
-  kPlantLots,
-  kPlantFile,
-  kForwarding,
-  kNotification,
-  kAlarmsFull,
-  kAlarmsNews,
-  /// A plant.alarm posting, whose text includes the cause and the recommended action.
-  kWithAdvice,
-  /// A member failure. The console detects it, because members are restarted without raising an
-  /// alarm.
-  kMemberFailed,
-  /// Loss of quorum. The console detects it, because the alarm service cannot run without a quorum.
-  kNoQuorum
-};
+using services::catalog::AlarmFacts;
+using services::catalog::AlarmKind;
 
 struct AlarmSubject {
   AlarmKind kind = AlarmKind::kUnknown;
@@ -49,10 +17,12 @@ struct AlarmSubject {
   bool operator==(const AlarmSubject&) const = default;
 };
 
-AlarmSubject subjectOf(const QString& alarm);
+/// Returns the alarm's facts, derived from its name and text if a released version reported it.
+AlarmFacts factsOf(const PlantAlarm& alarm);
 
-/// Returns true if all holds on the lot were placed by users; such holds need no attention.
-/// Automatic holds are recognized by their reasons, which are stable (docs/stability.md).
-bool isManualHold(const PlantAlarm& alarm);
+AlarmSubject subjectOf(const QString& alarm, const AlarmFacts& facts);
+
+/// Returns true if users placed all holds on the lot; such holds need no attention.
+bool isManualHold(const AlarmFacts& facts);
 
 }  // namespace cohort::console

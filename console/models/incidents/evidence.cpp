@@ -42,8 +42,7 @@ class AffectedObjects {
       subject.stations += name;
       subject.lots += station->lots;
     }
-    const bool isLot = about.kind == AlarmKind::kLotHeld || about.kind == AlarmKind::kLotQueueTime;
-    if (isLot) subject.lots += about.name;
+    for (const std::string& lot : incident.facts.lots) subject.lots += QString::fromStdString(lot);
     const Failure* failure = findFailure(state_, incident.failure);
     if (failure != nullptr) addWork(state_, failure->site, failure->service, subject);
   }

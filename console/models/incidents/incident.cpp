@@ -17,16 +17,22 @@ bool isOutOfService(const QString& state) {
          state == QStringLiteral("non-scheduled");
 }
 
-IncidentState stateOf(const PlantAlarm& alarm, const AlarmSubject& subject,
-                      const QHash<QString, QString>& stations) {
+/// Returns true for the alarms that work on a station causes. Any other alarm, such as one about
+/// blocked lots, needs a person even if its station is out of service.
+bool isExpectedDuringDowntime(AlarmKind kind) {
+  return kind == AlarmKind::kStationAlarm || kind == AlarmKind::kStationSilent ||
+         kind == AlarmKind::kStationMessages || kind == AlarmKind::kStationReadings ||
+         kind == AlarmKind::kSensorLimit;
+}
+
+IncidentState stateOf(const PlantAlarm& alarm, const Incident& incident,
+                      const QSet<QString>& outOfService) {
   if (alarm.state == PlantAlarmState::kShelved) return IncidentState::kShelved;
-  if (subject.kind == AlarmKind::kLotHeld && isManualHold(alarm)) {
-    return IncidentState::kSuppressed;
+  if (isManualHold(incident.facts)) return IncidentState::kSuppressed;
+  if (isExpectedDuringDowntime(incident.subject.kind) &&
+      outOfService.contains(QString::fromStdString(incident.facts.station))) {
+    return IncidentState::kOutOfService;
   }
-  // Sensor names are prefixed with the station name.
-  const bool isSensor = subject.kind == AlarmKind::kSensorLimit;
-  const QString station = isSensor ? subject.name.section(QLatin1Char('.'), 0, 0) : subject.name;
-  if (isOutOfService(stations.value(station))) return IncidentState::kOutOfService;
   if (alarm.state == PlantAlarmState::kReturned) return IncidentState::kReturned;
   return alarm.state == PlantAlarmState::kAcknowledged ? IncidentState::kAcknowledged
                                                        : IncidentState::kUnacknowledged;
@@ -46,12 +52,12 @@ void join(Incident& known, const Incident& failure) {
   if (known.state == IncidentState::kReturned) known.state = IncidentState::kUnacknowledged;
 }
 
-QHash<QString, QString> stationStates(const PlantState& state) {
-  QHash<QString, QString> states;
+QSet<QString> stationsOutOfService(const PlantState& state) {
+  QSet<QString> names;
   for (const StationState& station : state.figures.stations) {
-    if (isOutOfService(station.state)) states.insert(station.name, station.state);
+    if (isOutOfService(station.state)) names.insert(station.name);
   }
-  return states;
+  return names;
 }
 
 /// Clears the incident as soon as the host rejoins the view, without waiting the few seconds until
@@ -79,14 +85,14 @@ void markHostsInMaintenance(const PlantState& state, QList<Incident>& list) {
 }
 
 QList<Incident> unordered(const PlantState& state) {
-  const QHash<QString, QString> stations = stationStates(state);
+  const QSet<QString> outOfService = stationsOutOfService(state);
   QList<Incident> list;
   QHash<QString, qsizetype> places;
   list.reserve(state.alarms.alarms.size());
   for (const PlantAlarm& alarm : state.alarms.alarms) {
     if (isReleasedHold(alarm)) continue;
     Incident incident = incidentFrom(state, alarm);
-    incident.state = stateOf(alarm, incident.subject, stations);
+    incident.state = stateOf(alarm, incident, outOfService);
     clearIfRecovered(state, incident);
     places.insert(incident.id, list.size());
     list.append(incident);

@@ -14,7 +14,7 @@ enum class IncidentState {
   kReturned,      ///< Cleared but not acknowledged.
   kShelved,       ///< Temporarily hidden by a user.
   kSuppressed,    ///< Suppressed because a user put the lot on hold.
-  kOutOfService,  ///< The station is in maintenance or not scheduled.
+  kOutOfService,  ///< Expected while the station or host is out of service.
   kOver,          ///< Cleared and acknowledged.
 };
 
@@ -24,6 +24,7 @@ struct Incident {
   QString id;
   IncidentState state = IncidentState::kUnacknowledged;
   AlarmSubject subject;
+  AlarmFacts facts;  ///< Empty if there is no alarm.
   int priority = 3;
   QString about;         ///< Affected object, such as "TRK1" or "emulsion on beta".
   QString what;          ///< Description in the present tense, such as "is down".

@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "console/models/common/translate.h"
+#include "console/models/state/failure_text.h"
+#include "services/catalog/causes.h"
 
 namespace cohort::console {
 
@@ -16,14 +18,52 @@ AdvisedAction show(const char* screen, const QString& what, const QString& id) {
   return act;
 }
 
-AdvisedAction command(const PlantState& state, CommandAction action, const QString& target) {
+AdvisedAction command(const PlantState& state, const CommandDraft& draft) {
   AdvisedAction act;
-  act.draft.emplace();
-  act.draft->action = action;
-  act.draft->target = target;
-  if (action == CommandAction::kExpediteLot) act.draft->terms.priority = QStringLiteral("hot");
-  act.text = tr("%1…").arg(commandTitle(state, *act.draft));
+  act.draft = draft;
+  act.text = tr("%1…").arg(commandTitle(state, draft));
   return act;
+}
+
+AdvisedAction command(const PlantState& state, CommandAction action, const QString& target) {
+  return command(state, draftOf(action, target));
+}
+
+/// Returns a draft of `form` that sends `arguments`, or nullopt if the form cannot send them.
+std::optional<CommandDraft> fitToForm(const catalog::Command& form, catalog::Arguments arguments) {
+  for (const auto& [name, value] : form.presets) {
+    if (catalog::text_of(arguments, name) != value) return std::nullopt;
+    arguments.erase(std::string(name));
+  }
+  for (const auto& [name, value] : arguments) {
+    const catalog::Field* const field = form.field(name);
+    if (field == nullptr || !catalog::check_value(*field, value)) return std::nullopt;
+  }
+  return draftOf(form, std::move(arguments));
+}
+
+/// Finds the form for a recommended command. The console can have several forms for one message,
+/// such as "Log down" and "Return to production" for `stations set`.
+std::optional<CommandDraft> recommendedDraft(const catalog::Recommendation& recommended) {
+  const catalog::Command* const wanted = catalog::find_command(recommended.command);
+  if (wanted == nullptr) return std::nullopt;
+  for (const catalog::Command* const form : formCommands()) {
+    if (form->service != wanted->service || form->message != wanted->message) continue;
+    catalog::Arguments arguments = recommended.arguments;
+    for (const auto& [name, value] : wanted->presets) arguments.emplace(name, value);
+    if (auto draft = fitToForm(*form, std::move(arguments))) return draft;
+  }
+  return std::nullopt;
+}
+
+/// Puts the alarm's recommended command first, in place of a general action for the same command.
+void addRecommendation(const PlantState& state, const Incident& incident, Advice& advice) {
+  const std::optional<CommandDraft> draft = recommendedDraft(incident.facts.recommended);
+  if (!draft) return;
+  advice.acts.removeIf([&draft](const AdvisedAction& act) {
+    return act.draft && act.draft->action == draft->action;
+  });
+  advice.acts.prepend(command(state, *draft));
 }
 
 bool runsAt(const PlantState& state, const QString& service, int host) {
@@ -57,21 +97,19 @@ std::optional<int> chooseHost(const PlantState& state, const QString& service) {
   return info->sites.first();
 }
 
-/// Selects the advice for a lost host from the reason that the other daemons reported.
 QString lostHostAdvice(const PlantState& state, const Incident& incident) {
   const QString host = siteName(state, incident.subject.host);
   const Failure* const failure = findFailure(state, incident.failure);
-  const QString reason = failure == nullptr ? QString() : failure->detail;
-  // Releases up to 0.2 report a refused connection as "its process has exited".
-  if (reason.contains(u"connection refused") || reason.contains(u"process has exited")) {
+  const std::string cause = failure == nullptr ? std::string() : departureCauseOf(*failure);
+  if (cause == catalog::cause::kSiteExited) {
     return tr("The daemon on %1 has exited, or a firewall is rejecting connections. Check the log "
               "of cohortd, and restart it if it has stopped.")
         .arg(host);
   }
-  if (reason.contains(u"asked to leave"))
+  if (cause == catalog::cause::kSiteLeft)
     return tr("The daemon on %1 was shut down. Start cohortd again when the host is ready.")
         .arg(host);
-  if (reason.contains(u"new incarnation"))
+  if (cause == catalog::cause::kSiteRestarted)
     return tr("The daemon on %1 has restarted and should rejoin shortly. Check its log.").arg(host);
   return tr("Check the power and network connection of %1, and that cohortd is running.").arg(host);
 }
@@ -201,13 +239,19 @@ Advice sensorAdvice(const PlantState& state, const AlarmSubject& subject) {
   return advice;
 }
 
-Advice lotAdvice(const PlantState& state, const AlarmSubject& subject) {
-  const QString& lot = subject.name;
-  if (subject.kind == AlarmKind::kLotQueueTime) {
+Advice lotAdvice(const PlantState& state, const Incident& incident) {
+  const QString& lot = incident.subject.name;
+  if (incident.subject.kind == AlarmKind::kLotQueueTime) {
     return {true,
             {tr("Expedite the lot, or free up a station for its next step."),
              tr("The lot will be put on hold if it exceeds its queue-time limit.")},
-            {command(state, CommandAction::kExpediteLot, lot), show("lots", lot, lot)}};
+            {show("lots", lot, lot)}};
+  }
+  if (incident.facts.recommended.command == "lots resolve") {
+    return {true,
+            {tr("The outcome of the lot's last job is unknown. Inspect the wafers, then resolve "
+                "the lot.")},
+            {command(state, CommandAction::kCancelLot, lot), show("lots", lot, lot)}};
   }
   return {true,
           {tr("Fix the cause, then release the hold."),
@@ -223,6 +267,21 @@ Advice otherAdvice(const AlarmSubject& subject) {
               {tr("Check that device %1 is switched on and connected.").arg(subject.name),
                tr("No readings can be collected until the device responds.")},
               {}};
+    case AlarmKind::kPmSignOff:
+    case AlarmKind::kBlockedByPm:
+      return {true,
+              {tr("%1 cannot run lots until its PM is signed off.").arg(subject.name),
+               tr("Sign off the PM when the work is complete.")},
+              {show("overview", subject.name, subject.name)}};
+    case AlarmKind::kChartViolation:
+    case AlarmKind::kChartHoldFailed:
+    case AlarmKind::kChartStalled:
+      return {true,
+              {tr("Open the chart to see the affected runs and lots."),
+               tr("Have a process engineer review the lots before you release their holds.")},
+              {show("charts", tr("chart %1").arg(subject.name), subject.name)}};
+    case AlarmKind::kForwardingRejected:
+      return {true, {tr("Check the receiving system's log for the reason.")}, {}};
     case AlarmKind::kForwarding:
       return {true,
               {tr("Check the receiving system and the network connection to it."),
@@ -246,8 +305,6 @@ Advice otherAdvice(const AlarmSubject& subject) {
               {tr("An alarm may have been missed. Review the state of the plant."),
                tr("Then acknowledge this alarm; it has already cleared.")},
               {show("overview", tr("overview"), {})}};
-    case AlarmKind::kWithAdvice:
-      return {true, {tr("See the alarm text for the cause and the command to run.")}, {}};
     case AlarmKind::kAlarmsFull:
       return {true,
               {tr("Handle the most urgent alarms first. The rest will appear when the alarm table "
@@ -259,18 +316,15 @@ Advice otherAdvice(const AlarmSubject& subject) {
           {tr("Check the power and network connections of the unreachable hosts."),
            tr("This host will resume service as soon as it can reach a majority of the hosts.")},
           {}};
+    case AlarmKind::kUnknown:
+      return {
+          false, {tr("This console does not know this kind of alarm. See the alarm text.")}, {}};
     default:
-      return {false, {tr("No recommended action. See the alarm text.")}, {}};
+      return {true, {tr("See the alarm text for the cause and the command to run.")}, {}};
   }
 }
 
 Advice adviceForKind(const PlantState& state, const Incident& incident) {
-  if (incident.alarm.startsWith(QStringLiteral("chart."))) {
-    return {true,
-            {tr("Open the chart to see the affected runs and lots."),
-             tr("Have a process engineer review the lots before you release their holds.")},
-            {show("charts", tr("chart %1").arg(incident.subject.name), incident.subject.name)}};
-  }
   switch (incident.subject.kind) {
     case AlarmKind::kHostLost:
     case AlarmKind::kHostDisk:
@@ -291,12 +345,15 @@ Advice adviceForKind(const PlantState& state, const Incident& incident) {
     case AlarmKind::kStationAlarm:
     case AlarmKind::kStationSilent:
     case AlarmKind::kStationObstacle:
+    case AlarmKind::kStationMessages:
+    case AlarmKind::kStationProfile:
+    case AlarmKind::kStationReadings:
       return stationAdvice(state, incident.subject);
     case AlarmKind::kSensorLimit:
       return sensorAdvice(state, incident.subject);
     case AlarmKind::kLotHeld:
     case AlarmKind::kLotQueueTime:
-      return lotAdvice(state, incident.subject);
+      return lotAdvice(state, incident);
     default:
       return otherAdvice(incident.subject);
   }
@@ -306,6 +363,7 @@ Advice adviceForKind(const PlantState& state, const Incident& incident) {
 
 Advice adviceFor(const PlantState& state, const Incident& incident) {
   Advice advice = adviceForKind(state, incident);
+  if (isActive(incident)) addRecommendation(state, incident, advice);
   // Alarms for lost postings clear as soon as they are raised, but the recommended action still
   // applies.
   const AlarmKind kind = incident.subject.kind;
@@ -324,6 +382,13 @@ AdvisedAction findAdvisedAction(const Advice& advice, std::optional<CommandActio
   for (const AdvisedAction& act : advice.acts) {
     if (act.draft.has_value() != command.has_value()) continue;
     if (!command || act.draft->action == *command) return act;
+  }
+  return {};
+}
+
+AdvisedAction findOtherAction(const Advice& advice) {
+  for (const AdvisedAction& act : advice.acts) {
+    if (act.draft && std::ranges::count(kAdvisedCommands, act.draft->action) == 0) return act;
   }
   return {};
 }

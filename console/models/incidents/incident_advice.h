@@ -9,7 +9,8 @@
 
 namespace cohort::console {
 
-/// Every command that can be recommended. Each has a button on the screen.
+/// The commands that have a button of their own. One more button offers any other command that an
+/// alarm recommends.
 inline constexpr std::array kAdvisedCommands = {
     CommandAction::kStart,       CommandAction::kSetStationDown, CommandAction::kSetStationStandby,
     CommandAction::kExpediteLot, CommandAction::kResumeLot,      CommandAction::kCancelLot};
@@ -35,5 +36,8 @@ Advice adviceFor(const PlantState& state, const Incident& incident);
 
 /// Returns the action for `command`, or the link action if `command` is empty.
 AdvisedAction findAdvisedAction(const Advice& advice, std::optional<CommandAction> command);
+
+/// Returns the action whose command is not in kAdvisedCommands. There is at most one.
+AdvisedAction findOtherAction(const Advice& advice);
 
 }  // namespace cohort::console

@@ -38,6 +38,7 @@ class Causes {
   const QList<Incident>& incidents_;
   QHash<QString, qsizetype> places_;    ///< Incident index by id.
   QHash<QString, qsizetype> stations_;  ///< Earliest incident at each station.
+  QHash<QString, qsizetype> signOffs_;  ///< The PM that awaits sign-off at each station.
   QHash<QString, QString> at_;          ///< Station of each lot or sensor in alarm.
 };
 
@@ -67,6 +68,7 @@ void Causes::noteStations() {
 void Causes::note(qsizetype at) {
   const Incident& one = incidents_.at(at);
   places_.insert(one.id, at);
+  if (one.subject.kind == AlarmKind::kPmSignOff) signOffs_.insert(one.subject.name, at);
   const bool isLot =
       one.subject.kind == AlarmKind::kLotHeld || one.subject.kind == AlarmKind::kLotQueueTime;
   const QString station = isLot ? QString() : stationOf(one);
@@ -82,9 +84,16 @@ QString Causes::stationOf(const Incident& incident) const {
     case AlarmKind::kStationAlarm:
     case AlarmKind::kStationSilent:
     case AlarmKind::kStationObstacle:
+    case AlarmKind::kStationMessages:
+    case AlarmKind::kStationProfile:
+    case AlarmKind::kStationReadings:
       return incident.subject.name;
-    default:
+    case AlarmKind::kLotHeld:
+    case AlarmKind::kLotQueueTime:
+    case AlarmKind::kSensorLimit:
       return at_.value(incident.subject.name);
+    default:
+      return {};
   }
 }
 
@@ -128,6 +137,8 @@ qsizetype Causes::of(const Incident& incident) const {
       return host(subject.name.section(QLatin1Char(' '), 1, 1).toInt());
     case AlarmKind::kMemberFailed:
       return host(subject.host);
+    case AlarmKind::kBlockedByPm:
+      return signOffs_.value(subject.name, -1);
     default:
       return stations_.value(stationOf(incident), -1);
   }
@@ -141,15 +152,24 @@ bool explains(const Incident& cause, const Incident& incident) {
   return incident.sinceMs == 0 || cause.sinceMs <= incident.sinceMs + kSlackMs;
 }
 
+/// Returns the key that similar alarms share. Holds of different kinds are not similar.
+QString similarityKey(const Incident& incident) {
+  const AlarmFacts& facts = incident.facts;
+  // Without a kind, nothing shows that two alarms are related.
+  const bool hasKind = facts.kind != services::catalog::kUnknownKind;
+  const QString kind = hasKind ? QString::fromStdString(facts.kind) : incident.alarm;
+  const QString hold = QString::fromStdString(facts.holds.empty() ? "" : facts.holds.front().kind);
+  return QStringLiteral("%1 %2 %3").arg(kind, hold, QString::number(int(isActive(incident))));
+}
+
 /// Groups unexplained alarms by kind. The earliest alarm of each kind becomes the parent of the
 /// group.
 void groupSimilar(QList<Incident>& incidents) {
-  QHash<int, QList<qsizetype>> kinds;
+  QHash<QString, QList<qsizetype>> kinds;
   for (qsizetype at = 0; at < incidents.size(); ++at) {
     const Incident& one = incidents.at(at);
     const bool isAlone = one.cause.isEmpty() && one.consequences == 0 && !one.alarm.isEmpty();
-    if (isAlone && isOpen(one))
-      kinds[int(one.subject.kind) * 2 + (isActive(one) ? 1 : 0)].append(at);
+    if (isAlone && isOpen(one)) kinds[similarityKey(one)].append(at);
   }
   for (const QList<qsizetype>& alike : std::as_const(kinds)) {
     if (alike.size() < kMinSimilarAlarms) continue;

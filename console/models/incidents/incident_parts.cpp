@@ -44,7 +44,8 @@ QString idOf(const Failure& failure) {
 
 Incident incidentFrom(const PlantState& state, const PlantAlarm& alarm) {
   Incident incident;
-  incident.subject = subjectOf(alarm.name);
+  incident.facts = factsOf(alarm);
+  incident.subject = subjectOf(alarm.name, incident.facts);
   incident.id = idOf(alarm, incident.subject);
   incident.priority = std::clamp(alarm.priority, 1, 4);
   incident.occurrence = alarm.times;

@@ -11,7 +11,7 @@ Incident incidentFrom(const PlantState& state, const Failure& failure);
 /// Returns true for the alarm of a manual hold that has been released. It counts as closed even
 /// without an acknowledgement, because the hold never needed attention.
 inline bool isReleasedHold(const PlantAlarm& alarm) {
-  return alarm.state == PlantAlarmState::kReturned && isManualHold(alarm);
+  return alarm.state == PlantAlarmState::kReturned && isManualHold(factsOf(alarm));
 }
 
 /// Links each incident directly to its root cause, and computes the counts and the urgency. With

@@ -107,6 +107,9 @@ QString alarmDescription(const PlantState& state, const PlantAlarm& alarm,
     case AlarmKind::kSensorLimit:
       return tr("is at %1").arg(alarm.text);
     case AlarmKind::kStationAlarm:
+    case AlarmKind::kStationMessages:
+    case AlarmKind::kStationProfile:
+    case AlarmKind::kStationReadings:
     case AlarmKind::kHostDisk:
     // These alarm texts need a verb to form a sentence with the source name.
     case AlarmKind::kHostDiskLow:

@@ -4,6 +4,8 @@
 #include <QList>
 #include <QString>
 
+#include "services/catalog/facts.h"
+
 namespace cohort::console {
 
 /// ISA-18.2 alarm states, as reported by the alarm service.
@@ -25,6 +27,8 @@ struct PlantAlarm {
   qint64 shelvedUntilMs = 0;
   QString shelvedBy;  ///< User who shelved the alarm, and the reason given.
   QString sight;      ///< Token that tells the service which alarm state the user acted on.
+  /// Empty in data from released versions. Read it with factsOf().
+  services::catalog::AlarmFacts facts;
   bool operator==(const PlantAlarm&) const = default;
 };
 

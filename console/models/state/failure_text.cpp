@@ -2,6 +2,7 @@
 
 #include "console/models/common/translate.h"
 #include "console/models/state/host_names.h"
+#include "services/catalog/released_texts.h"
 
 namespace cohort::console {
 
@@ -80,6 +81,11 @@ QStringList failureEvidence(const PlantState& state, const Failure& failure, Zon
   }
   if (!failure.detail.isEmpty()) lines += whatWasSaid(state, failure.detail);
   return lines;
+}
+
+std::string departureCauseOf(const Failure& failure) {
+  if (!failure.departureCause.isEmpty()) return failure.departureCause.toStdString();
+  return std::string(services::catalog::released_departure_cause(failure.detail.toStdString()));
 }
 
 QString departureWord(Departure why) {

@@ -12,6 +12,8 @@ QString failureSource(const PlantState& state, const Failure& failure);
 QString failureWhat(const PlantState& state, const Failure& failure);
 /// One sentence each.
 QStringList failureEvidence(const PlantState& state, const Failure& failure, Zone zone);
+/// Returns why a host has left (services/catalog/causes.h), or an empty string if that is unknown.
+std::string departureCauseOf(const Failure& failure);
 /// "failed", "left", "killed with its group" and so on: why a member is gone.
 QString departureWord(Departure why);
 

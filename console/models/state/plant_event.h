@@ -30,8 +30,9 @@ struct SitesChange {
 struct PastDeparture {
   int site = 0;
   int incarnation = 0;
-  quint64 view = 0;  ///< the site view from which it is absent
-  QString reason;    ///< in the daemon's words
+  quint64 view = 0;    ///< the site view from which it is absent
+  QString reason;      ///< in the daemon's words
+  QString cause = {};  ///< See services/catalog/causes.h; empty if a released daemon replies.
   bool operator==(const PastDeparture&) const = default;
 };
 /// What this console's daemon still knows of sites that left before the console came, oldest first.

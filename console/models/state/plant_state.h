@@ -319,6 +319,7 @@ struct Failure {
   QString cause;         ///< id of the first-out failure that explains this one
   int consequences = 0;  ///< how many others name this one as their cause
   qint64 clearedMs = 0;
+  QString departureCause;  ///< Read it with departureCauseOf().
   bool operator==(const Failure&) const = default;
 };
 

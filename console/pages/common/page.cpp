@@ -198,6 +198,12 @@ QPushButton* Page::addCommandButton(QLayout* row, const QString& text, CommandAc
   return button;
 }
 
+void Page::setCommandAction(const QPushButton* button, CommandAction action) {
+  for (auto& entry : commandButtons_) {
+    if (entry.second == button) entry.first = action;
+  }
+}
+
 QPushButton* Page::addMoreButton(QLayout* row, std::function<QList<MenuCommand>()> commands) {
   auto* const button = new QPushButton(tr("More"), this);
   button->setFixedHeight(kButtonHeight);

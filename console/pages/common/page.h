@@ -107,6 +107,8 @@ class Page : public QWidget {
   /// A button that is disabled, with the reason, while its command would be refused. It is wide
   /// enough for its text; if that changes, call fixWidth().
   QPushButton* addCommandButton(QLayout* row, const QString& text, CommandAction action);
+  /// Changes the command whose permission applies to a button from addCommandButton().
+  void setCommandAction(const QPushButton* button, CommandAction action);
   /// Adds a "More" button. Its menu lists those of `commands` that have no button of their own.
   QPushButton* addMoreButton(QLayout* row, std::function<QList<MenuCommand>()> commands);
   /// Hides a button that cannot apply to the selected kind of object. A button that is only

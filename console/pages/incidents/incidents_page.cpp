@@ -137,6 +137,11 @@ void IncidentsPage::makeAdvised() {
   lead->setAutoDefault(false);
   pane_->acts()->addWidget(lead);
   advised_ = {{{}, lead}};
+  other_ = addCommandButton(pane_->acts(), tr("Recommended command…"), CommandAction::kStart);
+  connect(other_, &QPushButton::pressed, this,
+          [this] { pressedAction_ = findOtherAction(advice_); });
+  connect(other_, &QPushButton::clicked, this,
+          [this] { runAction(std::exchange(pressedAction_, {})); });
   const std::array words = {tr("Start…"),    tr("Log down…"),     tr("Return to production…"),
                             tr("Expedite…"), tr("Release hold…"), tr("Cancel lot…")};
   static_assert(std::tuple_size_v<decltype(words)> == kAdvisedCommands.size());

@@ -121,6 +121,7 @@ class IncidentsPage : public Page {
   QPushButton* unshelve_ = nullptr;
   QPushButton* fold_ = nullptr;
   QList<AdvisedButton> advised_;
+  QPushButton* other_ = nullptr;  ///< Button for findOtherAction(), labelled with its command.
 };
 
 }  // namespace cohort::console

@@ -172,6 +172,12 @@ void IncidentsPage::refreshAdvised(const Incident* incident) {
     button->setProperty("refused", act.refused);
     if (!command) button->setToolTip(act.text);
   }
+  const AdvisedAction other = findOtherAction(advice_);
+  setApplicable(other_, other.draft.has_value());
+  setTarget(other_, other.text);
+  if (!other.draft) return;
+  other_->setText(tr("%1…").arg(commandLabel(commandOf(other.draft->action))));
+  setCommandAction(other_, other.draft->action);
 }
 
 /// Requests trends up to the end of the incident or the current time, rounded up to the polling
