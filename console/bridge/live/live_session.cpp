@@ -86,8 +86,7 @@ task::Task<int> LiveSession::run() {
   tell(LinkChange{true, host_.site().number.value, {}, 0});
   tell(ServingChange{host_.process().serving()});
   tell(sitesChangeFrom(host_.process().sites(), {}));
-  const Result<client::Message> past = co_await host_.process().inspect("why-left");
-  if (past) tell(pastDeparturesFrom(*past));
+  co_await readDepartures();
   task::Scheduler& scheduler = host_.scheduler();
   scheduler.spawn(watchGroups());
   scheduler.spawn(watchNews());
@@ -106,10 +105,18 @@ task::Task<int> LiveSession::run() {
   co_return 0;
 }
 
+task::Task<void> LiveSession::readDepartures() {
+  const Result<client::Message> past = co_await host_.process().inspect("why-left");
+  if (past) tell(pastDeparturesFrom(*past));
+}
+
 void LiveSession::subscribe() {
   client::Process& process = host_.process();
-  subscriptions_.push_back(process.on_sites(
-      [this](const wire::Sites& sites) { tell(sitesChangeFrom(sites.view, sites.departed)); }));
+  subscriptions_.push_back(process.on_sites([this](const wire::Sites& sites) {
+    tell(sitesChangeFrom(sites.view, sites.departed));
+    // A site view gives the reasons only as text, so ask for their causes.
+    if (!sites.departed.empty()) host_.scheduler().spawn(readDepartures());
+  }));
   subscriptions_.push_back(
       process.on_serving([this](bool serving) { tell(ServingChange{serving, suspects_}); }));
 }

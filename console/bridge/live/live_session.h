@@ -60,6 +60,7 @@ class LiveSession {
   void tell(decltype(PlantEvent::body) body);
   void subscribe();
   void follow(Watch& watch, const client::GroupView& view);
+  task::Task<void> readDepartures();
   task::Task<void> watchGroups();
   task::Task<void> watchNews();
   task::Task<void> watchLinks();

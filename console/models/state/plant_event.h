@@ -35,7 +35,7 @@ struct PastDeparture {
   QString cause = {};  ///< See services/catalog/causes.h; empty if a released daemon replies.
   bool operator==(const PastDeparture&) const = default;
 };
-/// What this console's daemon still knows of sites that left before the console came, oldest first.
+/// The departures that the console's daemon remembers, oldest first.
 struct PastDepartures {
   QList<PastDeparture> departures;
 };
