@@ -1,6 +1,5 @@
 #include "console/pages/incidents/alarm_figures_view.h"
 
-#include <QLabel>
 #include <QPainter>
 #include <QVBoxLayout>
 #include <algorithm>
@@ -8,6 +7,7 @@
 #include "console/models/common/time_text.h"
 #include "console/pages/common/chart_axes.h"
 #include "console/pages/common/data_table.h"
+#include "console/pages/common/label.h"
 #include "console/pages/style/marks.h"
 #include "console/pages/style/theme.h"
 
@@ -64,7 +64,7 @@ AlarmFiguresView::AlarmFiguresView(QWidget* parent)
       top_(topTenColumns()),
       figureTable_(new DataTable(&figures_, tr("Alarm metrics"), this)),
       bars_(new RateBars(this)),
-      span_(new QLabel(this)) {
+      span_(new Label(this)) {
   auto* box = new QVBoxLayout(this);
   box->setContentsMargins(0, 0, 0, 0);
   box->setSpacing(kGap);

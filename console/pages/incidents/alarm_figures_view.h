@@ -5,11 +5,10 @@
 
 #include "console/models/incidents/alarm_figures.h"
 
-class QLabel;
-
 namespace cohort::console {
 
 class DataTable;
+class Label;
 
 /// A bar chart of alarms per ten minutes, with a line at the flood threshold.
 class RateBars : public QWidget {
@@ -43,7 +42,7 @@ class AlarmFiguresView : public QWidget {
   RowTable top_;
   DataTable* figureTable_;
   RateBars* bars_;
-  QLabel* span_;
+  Label* span_;
 };
 
 }  // namespace cohort::console

@@ -5,11 +5,11 @@
 #include <QHelpEvent>
 #include <QPainter>
 #include <QPushButton>
-#include <QToolTip>
 
 #include "console/models/incidents/incident_actions.h"
 #include "console/models/incidents/incident_text.h"
 #include "console/pages/common/click_guard.h"
+#include "console/pages/common/label.h"
 #include "console/pages/style/marks.h"
 #include "console/pages/style/theme.h"
 
@@ -96,9 +96,9 @@ void AlarmStrip::present(const Snapshot& snapshot, bool isPastShown) {
   if (wanted_.isEmpty() && acknowledge_->hasFocus()) show_->setFocus();
   acknowledge_->setVisible(!wanted_.isEmpty());
   acknowledge_->setEnabled(refused.isEmpty());
-  acknowledge_->setToolTip(
-      refused.isEmpty() ? tr("Acknowledges this alarm and the alarms it caused, for all users.")
-                        : refused);
+  setTip(acknowledge_, refused.isEmpty()
+                           ? tr("Acknowledges this alarm and the alarms it caused, for all users.")
+                           : refused);
   if (priority_ == 1 && before != id_) {
     QAccessibleEvent alert(this, QAccessible::Alert);
     QAccessible::updateAccessibility(&alert);
@@ -108,7 +108,7 @@ void AlarmStrip::present(const Snapshot& snapshot, bool isPastShown) {
 
 bool AlarmStrip::event(QEvent* event) {
   if (event->type() == QEvent::ToolTip) {
-    QToolTip::showText(static_cast<QHelpEvent*>(event)->globalPos(), text_, this);
+    showTip(static_cast<QHelpEvent*>(event)->globalPos(), text_, this);
     return true;
   }
   return QWidget::event(event);

@@ -1,10 +1,10 @@
 #include "console/pages/incidents/incident_detail.h"
 
-#include <QLabel>
 #include <QVBoxLayout>
 
 #include "console/models/common/translate.h"
 #include "console/models/incidents/incident_text.h"
+#include "console/pages/common/label.h"
 #include "console/pages/incidents/production_trends.h"
 #include "console/pages/style/theme.h"
 
@@ -76,20 +76,19 @@ IncidentDetail::IncidentDetail(QWidget* parent) : QWidget(parent) {
   setSensors({}, false, Zone::kUtc);
 }
 
-QLabel* IncidentDetail::addHeading(const QString& text) {
-  auto* heading = new QLabel(text, this);
+Label* IncidentDetail::addHeading(const QString& text) {
+  auto* heading = new Label(text, this);
   heading->setFont(strongFont());
   heading->setContentsMargins(0, kGap, 0, 0);
   layout()->addWidget(heading);
   return heading;
 }
 
-QLabel* IncidentDetail::addText(const QString& heading) {
+Label* IncidentDetail::addText(const QString& heading) {
   addHeading(heading);
-  auto* text = new QLabel(this);
+  auto* text = new Label(this);
   text->setAccessibleName(heading);
   text->setWordWrap(true);
-  text->setTextFormat(Qt::PlainText);
   text->setAlignment(Qt::AlignTop | Qt::AlignLeft);
   text->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
   layout()->addWidget(text);

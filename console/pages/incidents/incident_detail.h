@@ -8,10 +8,9 @@
 #include "console/pages/common/page.h"
 #include "console/pages/history/sensor_trends.h"
 
-class QLabel;
-
 namespace cohort::console {
 
+class Label;
 class ProductionTrends;
 
 class IncidentDetail : public QWidget {
@@ -32,16 +31,16 @@ class IncidentDetail : public QWidget {
   void sensorOpened(const QString& sensor);
 
  private:
-  QLabel* addHeading(const QString& text);
-  QLabel* addText(const QString& heading);
+  Label* addHeading(const QString& text);
+  Label* addText(const QString& heading);
 
-  QLabel* state_ = nullptr;
-  QLabel* advice_ = nullptr;
-  QLabel* followed_ = nullptr;
-  QLabel* evidence_ = nullptr;
-  QLabel* readings_ = nullptr;  ///< Section heading.
+  Label* state_ = nullptr;
+  Label* advice_ = nullptr;
+  Label* followed_ = nullptr;
+  Label* evidence_ = nullptr;
+  Label* readings_ = nullptr;  ///< Section heading.
   SensorTrends* sensors_ = nullptr;
-  QLabel* production_ = nullptr;  ///< Section heading.
+  Label* production_ = nullptr;  ///< Section heading.
   ProductionTrends* trends_ = nullptr;
 };
 

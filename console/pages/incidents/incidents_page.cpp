@@ -12,6 +12,7 @@
 #include "console/pages/common/detail_pane.h"
 #include "console/pages/common/elided_label.h"
 #include "console/pages/common/fixed_width_tab_bar.h"
+#include "console/pages/common/label.h"
 #include "console/pages/common/list_with_detail.h"
 #include "console/pages/common/splitter_moves.h"
 #include "console/pages/incidents/alarm_figures_view.h"
@@ -113,7 +114,7 @@ void IncidentsPage::makeDetail() {
   unshelve_->hide();
   fold_ = new QPushButton(tr("Show related"), this);
   fold_->setCheckable(true);
-  fold_->setToolTip(tr("Keys: Right, Left"));
+  setTip(fold_, tr("Keys: Right, Left"));
   fold_->setFixedHeight(kButtonHeight);
   fold_->setAutoDefault(false);
   pane_->acts()->addWidget(fold_);

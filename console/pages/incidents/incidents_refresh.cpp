@@ -12,6 +12,7 @@
 #include "console/pages/common/detail_pane.h"
 #include "console/pages/common/elided_label.h"
 #include "console/pages/common/fixed_width_tab_bar.h"
+#include "console/pages/common/label.h"
 #include "console/pages/incidents/alarm_figures_view.h"
 #include "console/pages/incidents/incident_context_view.h"
 #include "console/pages/incidents/incident_detail.h"
@@ -170,7 +171,7 @@ void IncidentsPage::refreshAdvised(const Incident* incident) {
     setApplicable(button, !act.text.isEmpty());
     setTarget(button, act.text);
     button->setProperty("refused", act.refused);
-    if (!command) button->setToolTip(act.text);
+    if (!command) setTip(button, act.text);
   }
   const AdvisedAction other = findOtherAction(advice_);
   setApplicable(other_, other.draft.has_value());
