@@ -25,6 +25,7 @@ PAGES = {
     "docs/formats/tool-profile.md": "tool-profile.md",
     "docs/formats/tool-conversations.md": "tool-conversations.md",
     "docs/reference/commands.md": "commands.md",
+    "docs/reference/causes.md": "causes.md",
     "docs/guide/command-line.md": "command-line.md",
     "docs/guide/console.md": "console.md",
     "docs/guide/deployment.md": "deployment.md",

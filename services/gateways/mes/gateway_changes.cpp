@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "platform/base/feature_table.h"
-#include "platform/base/instrument.h"
 #include "platform/tools/plant_level.h"
 #include "services/alarms/api.h"
 #include "services/catalog/causes.h"
@@ -227,7 +226,6 @@ task::Task<HttpResponse> MesGateway::change_other(Call call, commands::Request r
 task::Task<HttpResponse> MesGateway::record_and_confirm(Call call, commands::Request request,
                                                         HttpResponse response) {
   if (!request.id || !call.features.has(feature::kRequestRecords)) co_return response;
-  if (COHORT_MUTANT("mes_no_op_forgotten")) co_return response;
   Message message;
   message.set("command", scheduling::kRecordRequestCommand)
       .set(dispatch::kRequestIdField, *request.id);

@@ -13,3 +13,5 @@ cohort_add_test(tst_due_dates LABEL unit SOURCES tst_due_dates.cpp DEPS base min
 cohort_add_test(tst_start_list LABEL unit SOURCES tst_start_list.cpp DEPS base mini_fab planning dispatch stations cli)
 cohort_add_test(tst_replications LABEL unit SOURCES tst_replications.cpp DEPS base mini_fab plant_fab simulation simulation_study cli)
 cohort_add_test(tst_best_cases LABEL unit SOURCES tst_best_cases.cpp DEPS base cli)
+cohort_add_test(tst_catalog LABEL unit ALONE SOURCES tst_catalog.cpp DEPS base mini_fab catalog commands dispatch mes_gateway cli)
+target_compile_definitions(tst_catalog PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")

@@ -284,6 +284,26 @@ class TstProcessRules : public QObject {
     QCOMPARE(line.run("L"), "1234");
   }
 
+  void returnToProduction_duringPm_isNotConfirmed() {
+    for (const bool needs_sign_off : {true, false}) {
+      auto model = line_model();
+      model.families[0].pm_plans = {{"clean", true, 50, 50, kPlantHour, needs_sign_off}};
+      RuleLine line(model);
+      line.take_down("B");
+      line.start("L");
+      QCOMPARE(line.run("L"), "12");
+      const SetStation standby{"A", EquipmentState::kStandby, "finished"};
+      const auto refusal = line.plant.apply(standby, line.now).refused;
+      QVERIFY(refusal && refusal->cause == "pm-in-progress");
+      // If a user has also logged the tool down, the command ends only that.
+      line.take_down("A");
+      const Applied applied = line.plant.apply(standby, line.now);
+      QVERIFY(!applied.refused && applied.notice.contains("complete-pm A clean"));
+      QVERIFY(line.apply(CompletePm{"A", "clean", "done"}));
+      QCOMPARE(line.run("L"), "1234");
+    }
+  }
+
   void pmByTime_isStaggeredAndEndsByItself() {
     auto model = line_model();
     model.families[0].pm_plans = {

@@ -1,6 +1,6 @@
-// Goal: what openapi.json says is what is answered, by any member, and a repeated request does
-// nothing twice. Method: scheduling and two gateways on three sites of a plant in memory; every
-// answer is held against the document.
+// Goal: what the OpenAPI document says is what is answered, by any member, and a repeated request
+// does nothing twice. Method: scheduling and two gateways on three sites of a plant in memory;
+// every answer is held against the document.
 #include "services/gateways/mes/gateway.h"
 
 #include <QtTest>
@@ -227,6 +227,14 @@ class TstMesGateway : public QObject {
     return expect(0, keyed, status);
   }
 
+  /// Posts with a key to a path below /v1, given with slashes.
+  json keyed(const std::string& key, const QString& path, const json& body, int status) {
+    HttpRequest asked = request("POST", {"v1"}, body.dump());
+    for (const QString& part : path.split('/')) asked.path.push_back(part.toStdString());
+    asked.key = key;
+    return expect(0, asked, status);
+  }
+
  private slots:
   void init() { model_ = test::mini_fab(); }
 
@@ -353,6 +361,95 @@ class TstMesGateway : public QObject {
     const json after = send_all(2, 200);
     QVERIFY(after.at("holds") == before.at("holds"));
     QVERIFY(after.at("wafers") == 25);
+  }
+
+  void keyedRequestWithoutEffect_cannotActLater() {
+    set_up_with_busy_vehicle();
+    post(0, "start", {}, {{"product", "Pa"}, {"lot", "L"}}, 201);
+    const json spc = {{"reason", "SPC"}};
+    post(0, "release", {"L", "release-hold"}, spc, 200);  // There is no such hold yet.
+    post(0, "hold", {"L", "hold"}, spc, 200);
+    post(0, "hold again", {"L", "hold"}, spc, 200);  // The hold exists already.
+    QVERIFY(post(1, "release", {"L", "release-hold"}, spc, 200).contains("holds"));
+    // The same key with other content is a new request.
+    QVERIFY(!post(1, "release", {"L", "release-hold"}, {{"hold", 1}}, 200).contains("holds"));
+    QVERIFY(!post(1, "hold again", {"L", "hold"}, spc, 200).contains("holds"));
+    const json clear = {{"step", 3}, {"reason", "x"}};
+    post(0, "clear", {"L", "clear-dedication"}, clear, 200);
+    post(0, "set", {"L", "dedicate"}, {{"step", 3}, {"station", "Me"}, {"reason", "x"}}, 200);
+    QVERIFY(post(1, "clear", {"L", "clear-dedication"}, clear, 200).contains("dedications"));
+  }
+
+  void commandsOfTheCatalog_takeEffectOnce() {
+    set_up_with_busy_vehicle();
+    post(0, "a", {}, {{"product", "Pa"}, {"lot", "L"}}, 201);
+    const json broken = {{"slots", {7, 12}}, {"reason", "broken"}};
+    QVERIFY(change("L", "scrap", broken, 400).at("cause") == "key-required");
+    const json lot = keyed("b", "lots/L/scrap", broken, 200);
+    QVERIFY(lot["scraps"][0]["slot"] == 7 && lot["scraps"][1]["slot"] == 12);
+    for (int repeat = 0; repeat < 2; ++repeat) {
+      QCOMPARE(keyed("c", "lots/L/scrap", {{"wafers", 2}, {"reason", "x"}}, 200)["slots"].size(),
+               21U);
+    }
+    QVERIFY(keyed("d", "lots/L/expedite", {{"priority", "hot"}}, 200)["priority"] == "hot");
+    keyed("e", "lots/L/expedite", json::object(), 400);
+    QVERIFY(keyed("f", "stations/Me/state", {{"state", "engineering"}, {"reason", "x"}},
+                  200)["state"] == "engineering");
+    const std::string recipe = list({"recipes"}, {})["recipes"][0]["recipe"];
+    keyed("g", QString::fromStdString("recipes/" + recipe + "/state"),
+          {{"state", "on-hold"}, {"reason", "x"}}, 200);
+    QVERIFY(list({"recipes"}, {})["recipes"][0]["reason"] == "x (host)");
+    keyed("h", "dispatch-rule", {{"policy", "slack"}}, 200);
+    QVERIFY(schedulers_[0]->service->state().book().book().policy ==
+            services::dispatch::Policy::kSlack);
+    const std::string job = list({"transport"}, {})["moves"][0]["order"].dump();
+    keyed("i", QString::fromStdString("transport/jobs/" + job + "/withdraw"), {{"reason", "x"}},
+          200);
+  }
+
+  void refusals_haveACause() {
+    set_up_with_busy_vehicle();
+    post(0, "a", {}, {{"product", "Pa"}, {"lot", "L"}}, 201);
+    const std::tuple<const char*, json, int, const char*> mistakes[] = {
+        {"lots", {{"product", "X"}}, 409, "product-unknown"},
+        {"lots", {{"product", "Pa"}, {"lot", "L"}}, 409, "name-in-use"},
+        {"lots/L/skip-step", {{"step", 3}, {"reason", "x"}}, 409, "step-invalid"},
+        {"lots/L/split", {{"wafers", 25}, {"reason", "x"}}, 409, "wafer-count-invalid"},
+        {"lots/L/merge", {{"into", "X"}, {"reason", "x"}}, 409, "lot-unknown"},
+        {"lots/X/cancel", {{"reason", "x"}}, 404, "lot-unknown"},
+        {"materials/bottles/X/discard", json::object(), 404, "bottle-unknown"},
+        {"materials/reticles/X/pass", {{"reason", "x"}}, 404, "reticle-unknown"},
+        {"transport/jobs/x/withdraw", {{"reason", "x"}}, 400, "malformed"}};
+    for (const auto& [path, body, status, cause] : mistakes) {
+      QCOMPARE(keyed("k", path, body, status).value("cause", ""), cause);
+    }
+  }
+
+  void routes_areReadFromThePlant() {
+    set_up_with_busy_vehicle();
+    const stations::Route& route = model_.routes.front();
+    QVERIFY(list({"routes"}, {})["routes"][0]["step_count"] == route.steps.size());
+    const json steps = list({"routes", route.name}, {})["steps"];
+    QVERIFY(steps.back()["recipe"] == model_.recipes[route.steps.back()].name);
+    QVERIFY(list({"routes", route.name}, {{"version", "7"}}, 404)["cause"] == "route-unknown");
+    QVERIFY(list({"materials"}, {})["bottles"].is_array());
+  }
+
+  void reasonThatReadsLikeAnError_doesNotEndTheSession() {
+    for (const std::uint32_t level : {4U, kNewestLevel}) {
+      has_operators_ = true;
+      set_up(true, 1000, level);
+      has_operators_ = false;
+      const auto added = std::make_shared<bool>(false);
+      gateways_[0]->app->spawn(add_user(&gateways_[0]->app->process(), added));
+      QVERIFY(plant_->run_until([&] { return *added; }, seconds(30)));
+      plant_->run(PlantUser::kRetry + seconds(2));
+      post(0, "", {}, {{"product", "Pa"}, {"lot", "L"}}, 201);
+      for (int repeat = 0; repeat < 2; ++repeat) {
+        change("L", "hold", {{"reason", "inspector must log in again"}}, 200);
+      }
+      post(0, "", {}, {{"product", "Pa"}, {"lot", "M"}}, 201);
+    }
   }
 
   void zeroAndEmptyValues_areMalformed() {

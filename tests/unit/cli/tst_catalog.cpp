@@ -1,0 +1,274 @@
+// Goal: every production command is on every interface, with all of its fields; released numbers
+// stay; and a refusal has the same cause whether it is sent or derived from a released text.
+#include "services/catalog/command.h"
+
+#include <QtTest>
+#include <map>
+#include <set>
+
+#include "services/alarms/api.h"
+#include "services/catalog/released_texts.h"
+#include "services/catalog/tables.h"
+#include "services/cli/invocation.h"
+#include "services/commands/book_command.h"
+#include "services/dispatch/types/limits.h"
+#include "services/gateways/mes/api_document.h"
+#include "services/scheduling/api.h"
+#include "stations/model/limits.h"
+#include "unit/services/random_commands.h"
+#include "unit/stations/mini_fab.h"
+
+using namespace cohort;
+using namespace cohort::services::catalog;
+namespace dispatch = services::dispatch;
+
+namespace {
+
+struct Omission {
+  bool from_console;
+  bool from_http;
+  const char* reason;
+};
+
+constexpr const char* kAdministration = "administration of hosts, users or stored history";
+constexpr const char* kFileTransfer = "transfers a file";
+
+/// The messages that an interface cannot send. A name without a message stands for a service.
+const std::map<std::string, Omission> kOmissions = {
+    {"scheduling change-plant", {true, true, kFileTransfer}},
+    {"scheduling approve-recipe", {true, true, kFileTransfer}},
+    {"processing download-recipe", {true, true, kFileTransfer}},
+    {"sensors import", {true, true, kFileTransfer}},
+    {"sensors withdraw", {true, true, kAdministration}},
+    {"sensors correct", {true, true, kAdministration}},
+    {"sensors add-sensor", {true, true, kAdministration}},
+    {"sensors derive-sensor", {true, true, kAdministration}},
+    {"sensors rename-sensor", {true, true, kAdministration}},
+    {"sensors rescale-sensor", {true, true, kAdministration}},
+    {"sensors retire-sensor", {true, true, kAdministration}},
+    {"sensors restore-sensor", {true, true, kAdministration}},
+    {"sites", {true, true, kAdministration}},
+    {"remote-execution", {false, true, kAdministration}},
+    {"operators", {true, true, kAdministration}},
+    {"operators approve", {false, true, "a program is not a second person"}},
+    {"recorder sign-note", {false, true, "a person signs the handover"}},
+};
+
+/// Messages that clients send on their own, not at a user's request.
+const std::set<std::string> kImplicit = {"scheduling start", "scheduling record-request"};
+
+std::string message_name(const Command& command) {
+  return std::string(command.service) + " " + std::string(command.message);
+}
+
+std::string sample_value(const Field& field) {
+  if (field.type == FieldType::kFlag) return std::string(kTrue);
+  if (field.type == FieldType::kChoice) return std::string(field.choices.back());
+  if (field.type == FieldType::kSlots) return "3,7";
+  const bool is_text = field.type == FieldType::kName || field.type == FieldType::kNewName ||
+                       field.type == FieldType::kText;
+  return is_text ? "some-" + std::string(field.name) : "7";
+}
+
+QByteArray read_source(const char* path) {
+  QFile file(QStringLiteral(COHORT_SOURCE_DIR "/") + QString::fromLatin1(path));
+  return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
+/// Formats JSON with one line per path and per component.
+std::string format_document(const nlohmann::json& value, int levels, const std::string& indent) {
+  if (levels == 0 || !value.is_object()) return value.dump();
+  std::string text;
+  for (const auto& [key, member] : value.items()) {
+    const int inner = key == "components" ? levels : levels - 1;
+    text += (text.empty() ? "{\n" : ",\n") + indent + "  \"" + key + "\": ";
+    text += format_document(member, inner, indent + "  ");
+  }
+  return text + "\n" + indent + "}";
+}
+
+}  // namespace
+
+class TstCatalog : public QObject {
+  Q_OBJECT
+
+ private slots:
+  void everyCommand_isOnEveryInterface_orOmittedForAReason() {
+    std::map<std::string, std::array<bool, 3>> offered;
+    for (const Command& command : all_commands()) {
+      auto& [command_line, console, http] = offered[message_name(command)];
+      command_line |= command.command_line != Form::kNone;
+      console |= command.console != Form::kNone;
+      http |= !command.route.empty();
+    }
+    for (const auto& [name, interfaces] : offered) {
+      if (kImplicit.contains(name)) continue;
+      auto omission = kOmissions.find(name);
+      if (omission == kOmissions.end()) omission = kOmissions.find(name.substr(0, name.find(' ')));
+      const Omission expected = omission == kOmissions.end() ? Omission{} : omission->second;
+      const std::array<bool, 3> wanted{true, !expected.from_console, !expected.from_http};
+      QVERIFY2(interfaces == wanted, name.c_str());
+    }
+  }
+
+  void descriptions_areConsistent() {
+    for (const Command& command : all_commands()) {
+      const std::string name(command.name);
+      const Command& first = *find_message(command.service, command.message);
+      QVERIFY2(find_command(command.name) == &command, name.c_str());
+      QVERIFY2(!command.roles.empty() && command.roles == first.roles, name.c_str());
+      QVERIFY2(command.feature.level == first.feature.level, name.c_str());
+      QVERIFY2(command.route.empty() == command.operation.empty(), name.c_str());
+      if (command.command_line == Form::kDerived) {
+        QVERIFY2(!command.summary.empty() && !command.done.empty(), name.c_str());
+      }
+      if (command.console == Form::kDerived) {
+        QVERIFY2(!command.title.empty() && !command.effect.empty(), name.c_str());
+      }
+      if (command.console != Form::kNone)
+        QVERIFY2(find_action(command.action) == &command, name.c_str());
+    }
+  }
+
+  void releasedActionNumbers_areUnchanged() {
+    const std::vector<std::string_view> messages = {
+        "start",         "stop",          "signal",   "release",  "hold",        "release-hold",
+        "cancel",        "acknowledge",   "shelve",   "unshelve", "set-station", "set-station",
+        "vehicle-level", "vehicle-level", "expedite", "rework",   "resolve",     "split",
+        "merge",         "scrap",         "stop",     "start",    "start",       "start",
+        "sign-note",     "skip-step",     "dedicate", "qualify",  "complete-pm"};
+    for (int action = 0; const std::string_view message : messages) {
+      QCOMPARE(find_action(action++)->message, message);
+    }
+  }
+
+  void limitsAndChoices_areThoseOfTheServices() {
+    QCOMPARE(kMaxStep, std::int64_t{stations::limits::kStepsPerRoute});
+    QCOMPARE(kMaxWafers, std::int64_t{dispatch::limits::kWafersPerLot});
+    QCOMPARE(kMaxLotsPerStart, std::int64_t{dispatch::limits::kLotsPerRelease});
+    QCOMPARE(std::chrono::minutes(kMaxShelveMinutes), services::alarms::kMaxShelveTime);
+    const auto has_choices = [](const char* command, const char* field, auto words) {
+      return std::ranges::is_permutation(find_command(command)->field(field)->choices, words);
+    };
+    QVERIFY(has_choices("lots start", "priority", words(dispatch::Priority{})));
+    QVERIFY(has_choices("lots dispatch-rule", "policy", words(dispatch::Policy{})));
+    QVERIFY(has_choices("recipes set", "state", words(dispatch::RecipeState{})));
+    QVERIFY(has_choices("transport level", "level", words(dispatch::VehicleLevel{})));
+  }
+
+  // A field whose name differs from the one in the command's struct would be dropped silently.
+  void everyField_reachesTheBookCommand() {
+    // These only select an alternative, or go into the audit trail alone.
+    const std::set<std::string_view> not_in_book = {"not_done", "clear", "reason"};
+    for (const Command& command : all_commands()) {
+      if (command.service != "scheduling" || command.name == "recipes approve") continue;
+      Arguments arguments;
+      for (const Field& field : command.fields)
+        arguments[std::string(field.name)] = sample_value(field);
+      if (arguments.empty()) continue;
+      const auto book_command = services::commands::to_book_command(command, arguments);
+      QVERIFY2(book_command.has_value(), std::string(command.name).c_str());
+      const wire::Message message = services::scheduling::message_of(*book_command);
+      for (const Field& field : command.fields) {
+        const std::string where = std::string(command.name) + " " + std::string(field.name);
+        QVERIFY2(message.has(field.name) || not_in_book.contains(field.name), where.c_str());
+      }
+    }
+  }
+
+  void formattedCommandLine_isAcceptedByTheParser() {
+    for (const Command& command : all_commands()) {
+      if (command.command_line != Form::kDerived) continue;
+      Arguments arguments;
+      bool has_choice = false;
+      for (const Field& field : command.fields) {
+        if (field.presence == Presence::kOneOf && std::exchange(has_choice, true)) continue;
+        arguments[std::string(field.name)] =
+            field.type == FieldType::kDuration ? "1800000" : sample_value(field);
+      }
+      QVERIFY(check_arguments(command, arguments).has_value());
+      const std::string line = format_command_line(command, arguments);
+      std::vector<std::string> words = {"--config", "plant.toml"};
+      for (const QString& word : QString::fromStdString(line).split(u' ').mid(1)) {
+        words.push_back(word.toStdString());
+      }
+      const auto parsed = cli::parse_command_line(words);
+      QVERIFY2(std::holds_alternative<cli::Invocation>(parsed), line.c_str());
+    }
+    QCOMPARE(format_command_line(*find_command("lots hold"), {{"lot", "it's; rm"}}),
+             std::string("cohort lots hold 'it'\\''s; rm' --reason TEXT"));
+  }
+
+  void invalidArguments_areNamed() {
+    const auto error_of = [](const char* command, const Arguments& arguments) {
+      const auto valid = check_arguments(*find_command(command), arguments);
+      return valid ? "valid" : valid.error().text;
+    };
+    QCOMPARE(error_of("lots scrap", {{"lot", "L"}}), "Reason is required");
+    QCOMPARE(error_of("lots scrap", {{"slots", "3,26"}}),
+             "Slots: 26 is out of range; allowed: 1 to 25");
+    QCOMPARE(error_of("lots scrap", {{"slots", "3,"}}), "Slots: '' is not a whole number");
+    QCOMPARE(error_of("lots expedite", {{"lot", "L"}}),
+             "at least one of these is required: Priority, Due in");
+    QCOMPARE(error_of("materials add-bottle", {{"ml", "nan"}}),
+             "Volume (ml): 'nan' is not a number");
+    QCOMPARE(error_of("materials place-bottle", {{"bottle", "B"}, {"station", ""}}),
+             "Track: the value is empty");
+    QVERIFY(error_of("lots split", {{"lot", "L"}, {"wafers", "1"}, {"slots", "1"}, {"reason", "x"}})
+                .starts_with("exactly one"));
+  }
+
+  void causeOfAReleasedText_isTheCauseThatTheBookGives() {
+    std::set<std::string> causes;
+    for (std::uint32_t level = 1; level <= 4; ++level) {
+      dispatch::PlantBook plant(test::mini_fab(), dispatch::Policy::kFifo);
+      plant.apply(dispatch::UseLevel{level}, 0);
+      Rng random(level);
+      for (int step = 0; step < 1500; ++step) {
+        if (step % 50 == 0) plant.apply(dispatch::ReleaseLots{"Pa", 2, ""}, 0);
+        const dispatch::Command command = test::some_command(plant.book(), random);
+        const auto refusal = plant.apply(command, step * 1000).refused;
+        if (!refusal || !services::scheduling::message_of(command).has("command")) continue;
+        causes.insert(refusal->cause);
+        QVERIFY2(released_refusal_cause(refusal->text) == refusal->cause, refusal->text.c_str());
+      }
+    }
+    QVERIFY(causes.size() >= 8);
+  }
+
+  void usersWords_doNotChangeTheDerivedCause() {
+    for (const char* reason : {"log in again", "login required", "x has acknowledged it already",
+                               "lot 'L' is unknown", "x is closed and archived"}) {
+      const std::string text = std::string("lot L already has a hold for this reason: ") + reason;
+      QCOMPARE(released_refusal_cause(text), "hold-exists");
+    }
+  }
+
+  void everyCause_isDocumented() {
+    const QString page = QString::fromUtf8(read_source("docs/reference/causes.md"));
+    const QRegularExpression constant(QStringLiteral("= \"([a-z-]+)\";"));
+    int count = 0;
+    for (const auto& match :
+         constant.globalMatch(QString::fromUtf8(read_source("services/catalog/causes.h")))) {
+      ++count;
+      QVERIFY2(page.contains(u'`' + match.captured(1) + u'`'), qPrintable(match.captured(1)));
+    }
+    QVERIFY(count > 50);
+  }
+
+  /// Regenerates the file instead of comparing it if COHORT_REWRITE is set.
+  void openApiReference_isUpToDate() {
+    const nlohmann::json& document = services::gateways::ApiDocument::get().content();
+    const QByteArray expected = QByteArray::fromStdString(format_document(document, 2, "") + "\n");
+    if (qEnvironmentVariableIsSet("COHORT_REWRITE")) {
+      QFile file(COHORT_SOURCE_DIR "/docs/reference/openapi.json");
+      QVERIFY(file.open(QIODevice::WriteOnly) && file.write(expected) == expected.size());
+      return;
+    }
+    QVERIFY2(read_source("docs/reference/openapi.json") == expected,
+             "out of date; run: COHORT_REWRITE=1 build/release/bin/tst_catalog");
+  }
+};
+
+QTEST_GUILESS_MAIN(TstCatalog)
+#include "tst_catalog.moc"
