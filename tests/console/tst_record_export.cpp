@@ -166,10 +166,10 @@ class TstRecordExport : public QObject {
     QTest::newRow("scheduling merge") << kMergeLots;
     QTest::newRow("scheduling scrap") << kScrapWafers;
     QTest::newRow("scheduling start") << kReleaseLots;
-    QTest::newRow("scheduling skip-step") << kSkipStep;
-    QTest::newRow("scheduling dedicate") << kDedicateLot;
-    QTest::newRow("scheduling qualify") << kQualifyTool;
-    QTest::newRow("scheduling complete-pm") << kCompletePm;
+    QTest::newRow("scheduling skip-step") << console::CommandAction(25);
+    QTest::newRow("scheduling dedicate") << console::CommandAction(26);
+    QTest::newRow("scheduling policy") << console::CommandAction(31);
+    QTest::newRow("scheduling complete-pm") << console::CommandAction(28);
   }
   void commands_areTheConsolesActions() {
     QFETCH(console::CommandAction, action);
@@ -180,7 +180,7 @@ class TstRecordExport : public QObject {
     QCOMPARE(state->commands.first().phase, console::CommandPhase::kReported);
   }
   void commandThatTheConsoleLacks_isSkipped() {
-    QVERIFY(played("processing", command_body("scheduling policy"))->commands.isEmpty());
+    QVERIFY(played("processing", command_body("scheduling change-plant"))->commands.isEmpty());
     QVERIFY(played("processing", command_body("alarms hold"))->commands.isEmpty());
   }
 };

@@ -5,18 +5,9 @@
 
 namespace cohort::console {
 
-namespace {
-
-constexpr int kMinutesShelved = 60;
-
-}  // namespace
-
 CommandDraft alarmDraft(CommandAction action, const PlantAlarm& alarm) {
-  CommandDraft draft;
-  draft.action = action;
-  draft.target = alarm.name;
+  CommandDraft draft = draftOf(action, alarm.name);
   draft.seen = alarm.sight;
-  if (action == CommandAction::kShelveAlarm) draft.count = kMinutesShelved;
   return draft;
 }
 
