@@ -325,9 +325,10 @@ HoldCause released_hold_cause(std::string_view reason) {
 
 AlarmFacts released_alarm_facts(std::string_view alarm, std::string_view text) {
   AlarmFacts facts = alarm_facts_of(alarm);
-  if (find_alarm_kind(facts.kind) == AlarmKind::kLotHeld && text.starts_with(kHeldPrefix)) {
+  const AlarmKind kind = find_alarm_kind(facts.kind);
+  if (kind == AlarmKind::kLotHeld && text.starts_with(kHeldPrefix)) {
     add_released_hold(text.substr(kHeldPrefix.size()), facts);
-  } else if (alarm.starts_with("plant.")) {
+  } else if (alarm.starts_with("plant.") && kind != AlarmKind::kPlantFile) {
     // Other alarms quote tools and users, whose words must not become commands.
     facts.recommended = parse_advice(text);
   }

@@ -6,6 +6,7 @@
 #include <QtTest/QTest>
 
 #include "console/bridge/history/past_alarms.h"
+#include "console/models/feed/recording.h"
 #include "console/models/incidents/alarm_figures.h"
 #include "console/models/incidents/evidence.h"
 #include "console/models/incidents/incident_actions.h"
@@ -82,7 +83,7 @@ QStringList alarmNames() {
                         .split(QLatin1Char('\n'), Qt::SkipEmptyParts);
   static const QRegularExpression kName(
       QStringLiteral("`((?:site|service|station|lot|plant|sensor|device|forwarding|notification|"
-                     "alarms)\\.[^`]+)`"));
+                     "alarms|chart)\\.[^`]+)`"));
   for (const QString& line : contents("docs/protocol/alarms.md").split(QLatin1Char('\n'))) {
     const QString cell =
         line.startsWith(QLatin1Char('|')) ? line.section(QLatin1Char('|'), 2, 2) : line;
@@ -229,28 +230,57 @@ class TstConsoleIncidents : public QObject {
     QCOMPARE(incidents.last().about, QStringLiteral("A-1"));
   }
 
-  void automaticHolds_areRecognizedByTheirReasons() {
-    const auto isManual = [](const char* reason) {
-      PlantAlarm held = alarm("lot.A-1.held", "A-1", "is held: lab; ");
-      held.text += QString::fromUtf8(reason);
-      return isManualHold(factsOf(held));
-    };
-    for (const char* reason :
-         {"queue time unknown: the host clocks do not show how long the plant was down",
-          "stranded: transfer by VEH1 was forcibly withdrawn: blocked",
-          "width 51 nm is not within 40 to 50",
-          "suspect, baked out of tolerance: A-1.03 (118.2 degC)",
-          "bottle R-7 may have expired before step 2 started",
-          "stations refuse names of more than 64 bytes; start a new lot",
-          "recipe etch at ETC1 does not match the approved version: recipe not found on the tool",
-          "the recipe etch at ETC1 is not the approved one: it has 9 bytes",
-          "the job records of TRK1 are missing after a restart; check the rework",
-          "TRK1 started step 3 after the restored backup; check whether step 3 was done"}) {
-      QVERIFY2(!isManual(reason), reason);
+  void flood_groupsOnlyAlarmsOfOneKind() {
+    QList<PlantAlarm> alarms;
+    for (const char* name :
+         {"plant.pm.ETC1", "chart.cd.violation", "plant.resist.R", "site.1.archive", "crane.1",
+          "crane.2", "crane.3", "plant.recipe.a", "plant.recipe.b", "plant.recipe.c"}) {
+      alarms += alarm(name, "x", "needs attention");
     }
-    for (const char* reason :
-         {"bottle change", "recipe review at noon", "order on hold at sales"}) {
-      QVERIFY2(isManual(reason), reason);
+    alarms += alarm("lot.A.held", "A", "is held: queue time from step 1 to step 2 exceeded");
+    alarms += alarm("lot.B.held", "B", "is held: width 51 nm is not within 40 to 50");
+    alarms += alarm("lot.C.held", "C", "is held: job 8 at TRK1: not responding");
+    const PlantStatePtr state = fold(healthy() << tableAt(10, alarms));
+    QVERIFY(state->alarmFlood.sinceMs != 0);
+    QStringList grouped;
+    for (const Incident& one : incidentsOf(*state)) {
+      if (!one.cause.isEmpty()) grouped += one.alarm;
+    }
+    QCOMPARE(grouped.join(u' '), QStringLiteral("plant.recipe.b plant.recipe.c"));
+  }
+
+  void lostHostAdvice_followsTheCause_notItsWording() {
+    QList<PlantEvent> events = withoutGamma();
+    PastDepartures past{
+        {{3, 1, 2, QStringLiteral("site 1: connection refused"), QStringLiteral("left")}}};
+    const PlantStatePtr state = fold(events << heardAt(1'002, past));
+    const QList<Incident> incidents = incidentsOf(*state);
+    QVERIFY(adviceFor(*state, incidents.first()).sentences.first().contains(u"was shut down"));
+  }
+
+  void facts_surviveARecording() {
+    PlantAlarm held = alarm("lot.L.held", "L", "is held: drift");
+    held.facts = {"lot-held",
+                  "charts",
+                  "MET1",
+                  {"L"},
+                  {{2, "chart"}, {1, "user"}},
+                  {"lots release-hold", {{"lot", "L"}, {"hold", "2"}}}};
+    QString error;
+    const PlantEvent read = parseLine(toLine(tableAt(10, {held})), error);
+    QVERIFY(std::get<AlarmTable>(read.body).alarms.first().facts == held.facts);
+  }
+
+  void everyKind_isDocumented() {
+    const QString alarms = contents("docs/protocol/alarms.md");
+    for (const catalog::AlarmKindInfo& kind : catalog::alarm_kinds()) {
+      QVERIFY2(alarms.contains(QStringLiteral("| `%1` |").arg(toQString(kind.name))),
+               std::string(kind.name).c_str());
+    }
+    const QString lots = contents("docs/protocol/lot.md");
+    for (const std::string_view kind : catalog::kHoldKindNames) {
+      QVERIFY2(lots.contains(QStringLiteral("| `%1` |").arg(toQString(kind))),
+               std::string(kind).c_str());
     }
   }
 

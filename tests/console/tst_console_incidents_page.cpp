@@ -99,6 +99,86 @@ QStringList textsWithDetails(const MainWindow& window) {
   return texts;
 }
 
+struct BannerRow {
+  const char* kind;
+  const char* alarm;
+  bool isShownDuringPm = true;  ///< True if the banner shows the alarm while ETC1 is in PM.
+};
+
+/// One alarm of every kind. Wherever an alarm can name a station, it names ETC1.
+constexpr BannerRow kBannerRows[] = {
+    {"host-lost", "site.1.lost"},
+    {"disk-filling", "site.1.disk"},
+    {"disk-low", "site.1.disk-short"},
+    {"sensor-store", "site.1.sensors"},
+    {"audit-trail", "site.1.audit"},
+    {"lot-archive", "site.1.archive"},
+    {"no-time-source", "site.1.clock"},
+    {"news-dropped", "site.1.news"},
+    {"clock-suspect", "site.1.clock-suspects ETC1"},
+    {"network-path", "site.1.path-1-to-2"},
+    {"member-hung", "site.1.hung-news"},
+    {"too-few-members", "service.ETC1.members"},
+    {"restart-abandoned", "service.ETC1.restart-1"},
+    {"station-silent", "station.ETC1.silent", false},
+    {"station-obstacle", "station.ETC1.obstacle"},
+    {"station-messages", "station.ETC1.messages", false},
+    {"station-profile", "station.ETC1.profile"},
+    {"station-readings", "station.ETC1.readings", false},
+    {"station-alarm", "station.ETC1.4", false},
+    {"sensor-limit", "sensor.ETC1.flow.high", false},
+    {"device-silent", "device.ETC1.silent"},
+    {"lot-held", "lot.L1.held"},
+    {"queue-time", "lot.L1.queue-1-2"},
+    {"chart-violation", "chart.ETC1.violation"},
+    {"chart-hold-failed", "chart.ETC1.hold-failed"},
+    {"chart-stalled", "chart.ETC1.stalled"},
+    {"lot-limit", "plant.lots"},
+    {"plant-file", "plant.file"},
+    {"outage-unknown", "plant.clock"},
+    {"forced-recovery", "plant.log"},
+    {"restored", "plant.restored"},
+    {"job-stalled", "plant.stalled.ETC1"},
+    {"jobs-unverified", "plant.unverified.ETC1"},
+    {"stocker-inventory", "plant.inventory.ETC1"},
+    {"pm-sign-off", "plant.pm-sign-off.ETC1"},
+    {"blocked-by-pm", "plant.pm.ETC1"},
+    {"blocked-by-station", "plant.station.ETC1"},
+    {"blocked-by-vehicle", "plant.vehicle.ETC1"},
+    {"blocked-by-stocker", "plant.full-stocker.ETC1"},
+    {"blocked-by-ports", "plant.ports.ETC1"},
+    {"blocked-by-dedication", "plant.dedication.ETC1"},
+    {"blocked-by-qualification", "plant.qualification.ETC1"},
+    {"blocked-by-recipe", "plant.recipe.ETC1"},
+    {"blocked-by-reticle", "plant.reticle.ETC1"},
+    {"blocked-by-resist", "plant.resist.ETC1"},
+    {"forwarding-rejected", "forwarding.ETC1.rejected"},
+    {"forwarding-failed", "forwarding.ETC1"},
+    {"notification-failed", "notification.ETC1"},
+    {"alarms-full", "alarms.full"},
+    {"news-skipped", "alarms.news"},
+};
+
+PlantAlarm activeAlarm(const char* name) {
+  PlantAlarm alarm;
+  alarm.name = QString::fromLatin1(name);
+  alarm.source = QStringLiteral("ETC1");
+  alarm.text = QStringLiteral("is held: CD is not within spec");
+  alarm.raisedMs = kStartMs;
+  alarm.facts = catalog::alarm_facts_of(name);
+  return alarm;
+}
+
+/// Makes `alarms` the only alarms, and returns true if the banner asks for attention.
+bool isOnBanner(IncidentsBench& bench, const QList<PlantAlarm>& alarms, const char* stationState) {
+  Figures figures;
+  figures.stations.resize(1);
+  figures.stations[0].name = QStringLiteral("ETC1");
+  figures.stations[0].state = QString::fromLatin1(stationState);
+  bench.window.apply({heardAt(10, figures), heardAt(11, AlarmTable{true, false, alarms})});
+  return !bench.strip->spokenText().startsWith(u"Nothing needs attention");
+}
+
 }  // namespace
 
 class TstConsoleIncidentsPage : public QObject {
@@ -106,6 +186,85 @@ class TstConsoleIncidentsPage : public QObject {
 
  private slots:
   void initTestCase() { applyTheme(*qApp, false); }
+
+  void banner_showsEveryKindOfAlarm_exceptThoseThatAPmCauses() {
+    IncidentsBench bench;
+    QVERIFY(!isOnBanner(bench, {}, "standby"));
+    for (const catalog::AlarmKindInfo& kind : catalog::alarm_kinds()) {
+      const auto* const row = std::ranges::find(kBannerRows, kind.name, &BannerRow::kind);
+      QVERIFY2(row != std::end(kBannerRows), ("add a row for " + std::string(kind.name)).c_str());
+      PlantAlarm alarm = activeAlarm(row->alarm);
+      QCOMPARE(alarm.facts.kind, row->kind);
+      for (const bool isReleased : {false, true}) {
+        if (isReleased) alarm.facts = {};
+        QVERIFY2(isOnBanner(bench, {alarm}, "standby"), row->alarm);
+        QVERIFY2(isOnBanner(bench, {alarm}, "scheduled-down") == row->isShownDuringPm, row->alarm);
+      }
+    }
+  }
+
+  void banner_showsUnknownKinds() {
+    IncidentsBench bench;
+    QVERIFY(isOnBanner(bench, {activeAlarm("crane.ETC1.stuck")}, "scheduled-down"));
+    PlantAlarm later = activeAlarm("station.ETC1.leak");
+    later.facts.kind = "gas-leak";
+    QVERIFY(isOnBanner(bench, {later}, "scheduled-down"));
+  }
+
+  void banner_showsEveryKindOfHold_exceptAUsers() {
+    const std::map<std::string_view, bool> isShown{
+        {"user", false},           {"chart", true},           {"out-of-spec", true},
+        {"missing-values", true},  {"rework-limit", true},    {"queue-time", true},
+        {"outcome-unknown", true}, {"suspect-wafers", true},  {"resist-expired", true},
+        {"lot-name", true},        {"recipe-mismatch", true}, {"records-lost", true}};
+    IncidentsBench bench;
+    for (std::size_t number = 0; number < catalog::kHoldKindNames.size(); ++number) {
+      const auto kind = catalog::HoldKind(number);
+      const std::string name(name_of(kind));
+      QVERIFY2(isShown.contains(name), ("add a row for " + name).c_str());
+      PlantAlarm held = activeAlarm("lot.L1.held");
+      held.facts.origin = origin_of(kind);
+      held.facts.station = "ETC1";
+      held.facts.holds = {{1, name}};
+      for (const char* text : {"is held: CD is not within spec", "is held: waiting for the lab"}) {
+        held.text = QString::fromLatin1(text);
+        QVERIFY2(isOnBanner(bench, {held}, "scheduled-down") == isShown.at(name), name.c_str());
+      }
+    }
+  }
+
+  void recommendedCommand_isOfferedAsAButton() {
+    const std::vector<std::pair<const char*, catalog::Recommendation>> rows{
+        {"Sign off PM", {"stations complete-pm", {{"station", "ETC1"}, {"plan", "clean"}}}},
+        {"Return to production", {"stations set", {{"station", "ETC1"}, {"state", "standby"}}}},
+        {"Log down", {"stations set", {{"station", "ETC1"}, {"state", "unscheduled-down"}}}},
+        {"Release hold", {"lots release-hold", {{"lot", "L1"}, {"hold", "2"}}}},
+        {"Resolve lot", {"lots resolve", {{"lot", "L1"}}}}};
+    for (const auto& [label, recommended] : rows) {
+      IncidentsBench bench;
+      PlantAlarm alarm = activeAlarm("plant.ports.ETC1");
+      alarm.facts.recommended = recommended;
+      QVERIFY(isOnBanner(bench, {alarm}, "scheduled-down"));
+      bench.window.goTo(QStringLiteral("incidents"), alarm.name);
+      catalog::Arguments sent;
+      bench.page->disconnect(&bench.window);
+      connect(bench.page, &Page::commandWanted, this, [&sent](const CommandDraft& draft) {
+        sent = argumentsOf(draft);
+        for (const auto& [name, value] : commandOf(draft.action).presets) sent.emplace(name, value);
+      });
+      QPushButton* const button = bench.button(bench.page, label);
+      QVERIFY2(button != nullptr && button->isVisible() && button->isEnabled(), label);
+      button->click();
+      QVERIFY2(sent == recommended.arguments, label);
+    }
+  }
+
+  void lotsBlockedByAPm_areAConsequenceOfItsSignOff() {
+    IncidentsBench bench;
+    QVERIFY(isOnBanner(bench, {activeAlarm("plant.pm.ETC1"), activeAlarm("plant.pm-sign-off.ETC1")},
+                       "scheduled-down"));
+    QCOMPARE(bench.list->model()->rowCount(), 1);
+  }
 
   void strip_showsRootCause_andLinksToIt() {
     IncidentsBench bench;

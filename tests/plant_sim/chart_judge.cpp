@@ -84,6 +84,9 @@ void ChartJudge::observe_holds() {
   for (const auto& [name, lot] : state->book().book().active) {
     for (const dispatch::Hold& hold : lot.holds) {
       if (!hold.reason.starts_with(kChartReason)) continue;
+      if (hold.cause && hold.cause->kind != dispatch::HoldKind::kChart) {
+        return context_.fail("chart", "a chart's hold on lot {} is stored as another kind", name);
+      }
       const std::string rest = hold.reason.substr(kChartReason.size());
       observe_hold(rest.substr(0, rest.find(',')), lot, hold);
     }

@@ -7,6 +7,7 @@
 
 #include "random_edits.h"
 #include "random_plant.h"
+#include "services/catalog/released_texts.h"
 #include "services/dispatch/report.h"
 #include "services/dispatch/stalls.h"
 #include "services/dispatch/types/limits.h"
@@ -79,26 +80,31 @@ class Workload {
     return random_.chance(0.12) ? ChangeModel{edits_.edit(model)} : plant.next();
   }
 
-  /// Converts the command line that is recommended to resolve a stall into a Command.
+  /// Converts the recommendation that resolves a stall into a Command.
   Command advised(const Stall& stall) {
-    std::vector<std::string> word;
-    for (const QString& each :
-         QString::fromStdString(format_command_line(stall.recommended)).split(' ')) {
-      word.push_back(each.toStdString());
+    const std::string& name = stall.recommended.command;
+    const auto text = [&stall](const char* field) {
+      return services::catalog::text_of(stall.recommended.arguments, field);
+    };
+    if (name == "stations qualify") return QualifyTool{text("station"), text("recipe"), true, "ok"};
+    if (name == "stations complete-pm") return CompletePm{text("station"), text("plan"), "ok"};
+    if (name == "lots dedicate") {
+      return DedicateLot{text("lot"), static_cast<std::uint16_t>(std::stoul(text("step"))), "",
+                         "ok"};
     }
-    if (word[2] == "qualify") return QualifyTool{word[3], word[4], true, "ok"};
-    if (word[2] == "complete-pm") return CompletePm{word[3], word[4], "ok"};
-    if (word[2] == "dedicate") {
-      return DedicateLot{word[3], static_cast<std::uint16_t>(std::stoul(word[5])), "", "ok"};
+    if (name == "stations set") {
+      return SetStation{text("station"), *parse<EquipmentState>(text("state")), "ok"};
     }
-    if (word[1] == "stations") return SetStation{word[3], *parse<EquipmentState>(word[4]), "ok"};
-    if (word[1] == "recipes") return SetRecipe{word[3], *parse<RecipeState>(word[4]), "ok"};
-    if (word[1] == "transport") return SetVehicleLevel{word[3], word[4]};
-    if (word[2] == "pass-reticle") return DecideReticle{word[3], true, "ok"};
-    if (word[2] == "add-bottle") return AddBottle{edits_.new_name(), word[5], 9'000'000, 0};
-    if (word[2] == "place-bottle") return PlaceBottle{word[3], word[4]};
-    if (word[2] == "resolve") return ResolveLot{word[3], false, "ok"};
-    return ReleaseHold{word[3], static_cast<std::uint32_t>(std::stoul(word.at(5)))};
+    if (name == "recipes set")
+      return SetRecipe{text("recipe"), *parse<RecipeState>(text("state")), "ok"};
+    if (name == "transport level") return SetVehicleLevel{text("vehicle"), text("level")};
+    if (name == "materials pass-reticle") return DecideReticle{text("reticle"), true, "ok"};
+    if (name == "materials add-bottle")
+      return AddBottle{edits_.new_name(), text("resist"), 9'000'000, 0};
+    if (name == "materials place-bottle") return PlaceBottle{text("bottle"), text("station")};
+    if (name == "lots resolve") return ResolveLot{text("lot"), false, "ok"};
+    if (name == "lots cancel") return CancelLot{text("lot"), "ok"};
+    return ReleaseHold{text("lot"), static_cast<std::uint32_t>(std::stoul(text("hold")))};
   }
 
   /// Returns the next recovery command: a report from a healthy station, a clock tick, or an
@@ -200,6 +206,40 @@ class TstBookProperties : public QObject {
       }
       for (const ArchiveEntry& entry : applied.archived) QVERIFY(decode_content(entry.content));
     }
+  }
+
+  /// Released versions give only the texts, so both ways must lead to the same facts.
+  void storedFacts_matchThoseDerivedFromTheTexts() {
+    namespace catalog = services::catalog;
+    std::set<HoldKind> hold_kinds;
+    std::set<std::string> commands;
+    for (std::uint64_t seed = 1; seed <= 24; ++seed) {
+      Workload run(seed);
+      run.apply(UseLevel{kNewestLevel});
+      for (int i = 0; i < 400; ++i) {
+        run.apply(run.next());
+        if (i % 10 != 0) continue;
+        for (const auto& [id, lot] : run.book().active) {
+          for (const Hold& hold : lot.holds) {
+            // The workload invents the reasons for rejected jobs.
+            if (!hold.cause || hold.cause->kind == HoldKind::kRecipeMismatch) continue;
+            QCOMPARE(name_of(catalog::released_hold_cause(hold.reason).kind),
+                     name_of(hold.cause->kind));
+            hold_kinds.insert(hold.cause->kind);
+          }
+        }
+        for (const Stall& stall : find_stalls(run.book())) {
+          const std::string text = "blocks lots; run: " + format_command_line(stall.recommended);
+          const auto facts = catalog::released_alarm_facts("plant." + stall.kind + ".X", text);
+          QVERIFY2(facts.kind.starts_with("blocked-by-"), stall.kind.c_str());
+          QVERIFY2(facts.recommended == stall.recommended, text.c_str());
+          commands.insert(stall.recommended.command);
+        }
+      }
+    }
+    QVERIFY2(
+        hold_kinds.size() >= 3 && commands.size() >= 5,
+        qPrintable(QString("%1 kinds, %2 commands").arg(hold_kinds.size()).arg(commands.size())));
   }
 
   void indexes_matchAFullScan_data() { add_seeds(2); }

@@ -4,6 +4,7 @@
 
 #include <QtTest>
 
+#include "services/dispatch/book/book_codec.h"
 #include "services/dispatch/plant_book.h"
 #include "services/dispatch/report.h"
 #include "services/dispatch/stalls.h"
@@ -119,6 +120,32 @@ class TstProcessRules : public QObject {
     QVERIFY(!line.apply(MergeLot{"M", "L", "x"}));
     QVERIFY(line.apply(DedicateLot{"L", 2, "", "overlay is not critical"}));
     QCOMPARE(line.tool_of("L"), "B");
+  }
+
+  void holdAtTheReworkLimit_namesItsKindAndTool_alsoInTheArchive() {
+    auto model = line_model();
+    model.routes[0].step_rules[2].rework = {
+        .to_step = 1, .rate_ppm = stations::kAlwaysPpm, .max_reworks = 1};
+    RuleLine line(model);
+    line.start("L");
+    line.run("L");
+    const HoldCause expected{HoldKind::kReworkLimit, line.lot("L").history.back().station};
+    QVERIFY(line.lot("L").holds.at(0).cause == expected);
+    QVERIFY(line.apply(CancelLot{"L", "x"}));
+    const auto archived = decode_content(encode_content(ArchivedLot{.lot = line.lot("L")}));
+    QVERIFY(std::get<ArchivedLot>(archived.value()).lot.holds.at(0).cause == expected);
+  }
+
+  void merge_keepsAnAutomaticHold_besideAUsersWithTheSameReason() {
+    RuleLine line(line_model());
+    line.take_down("A");
+    line.take_down("B");
+    line.start("L");
+    QVERIFY(line.apply(SplitLot{"L", 5, "M", "x"}));
+    QVERIFY(line.apply(HoldLot{"L", "drift", 0, HoldCause{HoldKind::kUser}}));
+    QVERIFY(line.apply(HoldLot{"M", "drift", 0, HoldCause{HoldKind::kChart, "A"}}));
+    QVERIFY(line.apply(MergeLot{"M", "L", "x"}));
+    QVERIFY((line.lot("L").holds.at(1).cause == HoldCause{HoldKind::kChart, "A"}));
   }
 
   void routeChange_movesDedicationWithItsStep() {

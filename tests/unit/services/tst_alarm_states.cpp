@@ -47,16 +47,17 @@ class Follower {
  public:
   void poll(std::vector<news::Standing> standing) {
     tracker_.set_reports(scheduling::kGroup, {{kMember, {1, true, std::move(standing)}}});
-    for (const Cause& cause : tracker_.differences(table)) {
-      QVERIFY(table.apply(cause, WallTime{++now_}).has_value());
+    for (const Cause& cause : tracker_.differences(table, rules)) {
+      QVERIFY(table.apply(cause, WallTime{++now_}, rules).has_value());
     }
-    QVERIFY(tracker_.differences(table).empty());
+    QVERIFY(tracker_.differences(table, rules).empty());
   }
   void poll(const std::string& lot, const std::string& reason) {
     client::Message body;
     poll({{news::kLotHeld, body.set("lot", lot).set("reason", reason)}});
   }
   AlarmTable table;
+  alarms::Rules rules = alarms::Rules::kPresent;
 
  private:
   alarms::ConditionTracker tracker_;
@@ -180,6 +181,61 @@ class TstAlarmStates : public QObject {
     QCOMPARE(follower.table.alarms().at(alarm).acknowledged_by, std::string("A. Meier"));
     follower.poll("L", lengthy + "; dust");
     QVERIFY(follower.table.alarms().at(alarm).acknowledged_by.empty());
+  }
+
+  void holdAlarm_followsTheKindsOfTheHolds_notTheirWording() {
+    using dispatch::HoldCause, dispatch::HoldKind;
+    dispatch::PlantBook book(test::mini_fab(), dispatch::Policy::kFifo);
+    Follower follower;
+    follower.rules = alarms::Rules::kFacts;
+    const auto after = [&](const std::vector<dispatch::Command>& commands) {
+      static_cast<void>(follower.table.acknowledge("lot.L.held", "A. Meier"));
+      for (const dispatch::Command& command : commands) book.apply(command, 0);
+      follower.poll(scheduling::standing_of(book));
+      return follower.table.alarms().at("lot.L.held");
+    };
+    const std::string lengthy = "CD is not within spec" + std::string(250, '.');
+    alarms::Alarm alarm = after(
+        {dispatch::UseLevel{kNewestLevel}, dispatch::ReleaseLots{"Pa", 1, "other"},
+         dispatch::ReleaseLots{"Pa", 1, "L"}, dispatch::HoldLot{"L", lengthy, 0, HoldCause()}});
+    QCOMPARE(alarm.facts.origin, "user");
+
+    // The text is truncated before the second reason, so only the facts show the new hold.
+    const std::string text = alarm.text;
+    alarm = after({dispatch::HoldLot{"L", "drift", 0, HoldCause{HoldKind::kChart, "Me"}}});
+    QCOMPARE(alarm.text, text);
+    QVERIFY(alarm.acknowledged_by.empty());
+    const catalog::AlarmFacts expected{"lot-held",
+                                       "charts",
+                                       "Me",
+                                       {"L"},
+                                       {{2, "chart"}, {1, "user"}},
+                                       {"lots release-hold", {{"lot", "L"}, {"hold", "2"}}}};
+    QVERIFY(alarm.facts == expected);
+
+    QCOMPARE(after({dispatch::ReleaseHold{"L", 2}}).acknowledged_by, "A. Meier");
+    alarm = after({dispatch::ReleaseHold{"L", 1}, dispatch::HoldLot{"L", "dust", 0, HoldCause()}});
+    QVERIFY(alarm.acknowledged_by.empty());
+  }
+
+  void upgrade_addsTheFacts_withoutRaisingTheAlarmAgain() {
+    Follower follower;
+    follower.rules = alarms::Rules::kKeptShelves;
+    const std::string reason = "job 7 at TRK1: not responding";
+    follower.poll("L", reason);
+    QVERIFY(follower.table.acknowledge("lot.L.held", "A. Meier").has_value());
+    const Bytes released = follower.table.encode();
+    QVERIFY(!std::string(released.begin(), released.end()).contains("lot-held"));
+
+    follower.rules = alarms::Rules::kFacts;
+    follower.poll("L", reason);
+    AlarmTable copy;
+    QVERIFY(copy.decode(follower.table.encode()).has_value());
+    QVERIFY(copy.alarms() == follower.table.alarms());
+    const alarms::Alarm& alarm = copy.alarms().at("lot.L.held");
+    QCOMPARE(alarm.acknowledged_by, "A. Meier");
+    QCOMPARE(alarm.facts.station, "TRK1");
+    QCOMPARE(alarm.facts.recommended.command, "lots resolve");
   }
 
   void textOfAnyLengthAndScript_raisesAnAlarm() {

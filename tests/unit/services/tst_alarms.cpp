@@ -1,6 +1,7 @@
 // Goal: an alarm stays until it is over and somebody has seen it, whoever dies; each news counts
 // once. Method: the table under told times; the service on three sites of a plant in memory.
 #include "services/alarms/service.h"
+#include "services/catalog/released_texts.h"
 
 #include <QtTest>
 
@@ -137,6 +138,58 @@ class TstAlarms : public QObject {
       const std::vector<Cause> expected{{"plant.resist.PR-1", "PR-1", "is used up", 4, set}};
       QVERIFY(causes_of(PlantAlarm::kSubject, wire::to_message(alarm), {}) == expected);
     }
+  }
+
+  void releasedHoldReasons_giveTheirKindAndStation() {
+    const std::vector<std::array<std::string, 3>> rows{
+        {"control chart cd: run 17 violates rule 1", "chart", ""},
+        {"width 51 nm is not within 40 to 50", "out-of-spec", ""},
+        {"width 39 nm, 51 nm are not within 40 to 50", "out-of-spec", ""},
+        {"measurements missing at step 1: 24 of 25; check the results", "missing-values", ""},
+        {"step 2 requires rework, but the rework limit of 1 is reached", "rework-limit", ""},
+        {"cannot return to step 1: the lot has reached the limit of 9 passes", "rework-limit", ""},
+        {"queue time from step 1 to step 2 exceeded", "queue-time", ""},
+        {"queue time unknown: the host clocks do not show how long", "queue-time", ""},
+        {"stranded: its move by VEH1 was withdrawn by force: blocked", "outcome-unknown", "VEH1"},
+        {"stranded: transfer by VEH1 was forcibly withdrawn: blocked", "outcome-unknown", "VEH1"},
+        {"lab; order 7 at TRK1: error: no link", "outcome-unknown", "TRK1"},
+        {"job 7 at TRK1: not responding", "outcome-unknown", "TRK1"},
+        {"suspect, baked out of tolerance: A-1.03 (118.2 degC)", "suspect-wafers", ""},
+        {"bottle R-7 may have expired before step 2 started", "resist-expired", ""},
+        {"stations refuse names of more than 64 bytes; start a new lot", "lot-name", ""},
+        {"recipe etch at ETC1 does not match the approved version: x", "recipe-mismatch", "ETC1"},
+        {"the recipe etch at ETC1 is not the approved one: it has 9 bytes", "recipe-mismatch",
+         "ETC1"},
+        {"the job records of TRK1 are missing after a restart; check", "records-lost", "TRK1"},
+        {"TRK1 started step 3 after the restored backup; check whether", "records-lost", "TRK1"},
+        {"bottle change", "user", ""},
+        {"recipe review at noon", "user", ""},
+        {"order on hold at sales: call back", "user", ""},
+        {"", "user", ""}};
+    for (const auto& [reason, kind, station] : rows) {
+      const auto facts =
+          services::catalog::released_alarm_facts("lot.A.1.held", "is held: " + reason);
+      QCOMPARE(facts.holds.at(0).kind, kind);
+      QCOMPARE(facts.station, station);
+      QCOMPARE(facts.lots.at(0), "A.1");
+    }
+  }
+
+  void releasedAlarmTexts_giveTheirCommand_unlessOthersWroteThem() {
+    const auto command = [](const char* alarm, const char* text) {
+      return format_command_line(services::catalog::released_alarm_facts(alarm, text).recommended);
+    };
+    QCOMPARE(command("plant.resist.R",
+                     "blocks lots; run: cohort materials add-bottle NAME --resist R --ml N"),
+             "cohort materials add-bottle BOTTLE --resist R --ml N");
+    QCOMPARE(command("plant.ports.T", "blocks lots; run: cohort lots resolve L --help"),
+             "cohort lots resolve L --reason TEXT --help");
+    QCOMPARE(command("plant.restored", "restored; for held lots run: cohort lots resolve"), "");
+    QCOMPARE(command("plant.pm.T", "blocks lots; run: cohort stations"), "");
+    QCOMPARE(command("station.T.7", "hot; run: cohort lots cancel L"), "");
+    QCOMPARE(command("plant.file", "cannot apply: ; run: cohort lots cancel L"), "");
+    QCOMPARE(command("lot.L.held", "is held: x; run: cohort lots cancel L"),
+             "cohort lots release-hold L");
   }
 
   void alarm_isGone_onceItIsOverAndSeen_inEitherOrder() {

@@ -37,6 +37,31 @@ class TstSchedulingRestart : public QObject {
   Q_OBJECT
 
  private slots:
+  void holdKinds_dependOnTheSender_fromLevel5_andSurviveARestart() {
+    namespace scheduling = services::scheduling;
+    using dispatch::HoldLot;
+    for (const std::uint32_t level : {4U, 5U}) {
+      SchedulingHosts hosts(level);
+      QVERIFY(hosts.serve() && hosts.start_lot("L"));
+      const dispatch::HoldCause claimed{dispatch::HoldKind::kChart, "Ma"};
+      QVERIFY(hosts.command(HoldLot{"L", "CD is not within spec", 0, claimed}));
+      client::Message by_chart = scheduling::message_of(HoldLot{"L", "drift"});
+      by_chart.set(HoldLot::kChartField, client::Message().set("station", "Me"));
+      QVERIFY(hosts.run_client<client::Message>([&](client::Process& process) {
+        return services::operators::change_service(process, scheduling::kGroup,
+                                                   scheduling::kUpdateEntry, by_chart);
+      }));
+      QVERIFY(hosts.restart());
+      const auto lot = hosts.run_client<scheduling::LotDetail>([](client::Process& process) {
+        return scheduling::ask<scheduling::LotDetail>(process, {"L"});
+      });
+      QCOMPARE(lot.value().holds.at(0).kind, level == 5 ? "user" : "out-of-spec");
+      QCOMPARE(lot->holds.at(1).origin, level == 5 ? "charts" : "user");
+      QCOMPARE(lot->hold.station, level == 5 ? "Me" : "");
+      QCOMPARE(lot->hold.recommended.arguments.at("hold"), level == 5 ? "2" : "1");
+    }
+  }
+
   void orderKeys_afterARestoreWithTheClockSetBack_areNew() {
     for (const std::uint32_t level : {3U, 4U}) {
       SchedulingHosts hosts(level);

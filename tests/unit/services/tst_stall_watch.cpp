@@ -47,6 +47,37 @@ class TstStallWatch : public QObject {
     QVERIFY(watch.standing().empty());
   }
 
+  void raisedAlarm_keepsItsLots_whileTheQueueGrows() {
+    dispatch::PlantBook book(test::mini_fab(), dispatch::Policy::kFifo);
+    book.apply(dispatch::UseLevel{kNewestLevel}, 0);
+    book.apply(dispatch::ReleaseLots{"Pa", 10, ""}, 0);  // Keeps the vehicle busy.
+    book.apply(dispatch::SetStation{"Me", dispatch::EquipmentState::kEngineering, "test"}, 0);
+    scheduling::StallWatch watch;
+    std::vector<scheduling::NewsItem> items;
+    int now_s = 0;
+    const auto scan_after = [&](const dispatch::Command& command) {
+      QVERIFY(!book.apply(command, 0).refused);
+      for (int i = 0; i < 2; ++i) watch.update(book, MonotonicTime() + seconds(now_s += 30), items);
+    };
+    const auto facts = [&] {
+      return wire::from_message<services::news::PlantAlarm>(items.back().body)->facts;
+    };
+    for (const char* lot : {"Z", "Y", "X"})
+      scan_after(dispatch::ReleaseLots{"Pa", 1, lot, {}, {.step = 3}});
+    QCOMPARE(items.size(), 1U);
+    const services::catalog::AlarmFacts expected{
+        "blocked-by-station",
+        "scheduling",
+        "Me",
+        {"Z"},
+        {},
+        {"stations set", {{"station", "Me"}, {"state", "standby"}}}};
+    QVERIFY(facts() == expected);
+    scan_after(dispatch::CancelLot{"Z", "test"});
+    QCOMPARE(items.size(), 2U);
+    QVERIFY((facts().lots == std::vector<std::string>{"X", "Y"}));
+  }
+
   void largePlant_keepsItsAlarm_whileOtherLotsAreSearched() {
     dispatch::PlantBook book(test::mini_fab(), dispatch::Policy::kFifo);
     book.apply(dispatch::UseLevel{4}, 0);
