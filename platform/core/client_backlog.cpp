@@ -5,9 +5,9 @@
 
 #include "platform/base/instrument.h"
 #include "platform/base/limits.h"
+#include "platform/core/checked_reasons.h"
 #include "platform/core/client_sessions.h"
 #include "platform/core/data_plane.h"
-#include "platform/core/exclusion_reasons.h"
 #include "platform/core/state_digest.h"
 
 namespace cohort::core {

@@ -352,6 +352,10 @@ std::string_view released_refusal_cause(std::string_view text) {
   return is_acknowledged ? cause::kAlarmAcknowledged : known;
 }
 
+std::string_view released_obstacle_cause(std::string_view reason) {
+  return reason.starts_with("stocker: ") ? cause::kStockerBlocked : std::string_view();
+}
+
 std::string_view released_departure_cause(std::string_view reason) {
   return find_cause(kDepartures, reason);
 }

@@ -14,6 +14,9 @@ std::string_view released_refusal_cause(std::string_view text);
 /// Returns the cause of a site's departure (causes.h), or an empty string if the text is not known.
 std::string_view released_departure_cause(std::string_view reason);
 
+/// Returns the cause of an obstacle that was recorded below level 5, or an empty string.
+std::string_view released_obstacle_cause(std::string_view reason);
+
 /// Returns the cause of a hold that was placed below level 5. A reason that no released version
 /// generates is a user's.
 HoldCause released_hold_cause(std::string_view reason);

@@ -77,7 +77,7 @@ inline constexpr const char* kLotsSnapshot = "lot.all";
 inline constexpr const char* kStationSilent = "station.silent";
 
 /// Posted when a station has not started its assigned lots for 30 s, and again when the condition
-/// clears: {station, lots, reason, set}
+/// clears: {station, lots, reason, cause (with feature::kCauses), set}
 inline constexpr const char* kStationObstacle = "station.obstacle";
 
 /// Posted when a lot approaches a queue-time limit, and again when the condition clears: {lot,

@@ -71,8 +71,6 @@ inline constexpr std::uint8_t kStartedEntry = 20;
 /// again every ten seconds, so that a new member of the group hears it too. With `tool`: that
 /// station does not take the carriers that the order, a move, brings to it.
 inline constexpr std::uint8_t kWaitsEntry = 22;
-/// Prefix of the reason if the order waits for its stocker.
-inline constexpr const char* kStockerObstacle = "stocker: ";
 
 /// ABCAST, answered by the member that has the station's link:
 /// RecipeQuery, RecipeDownload -> {held (false if the station lacks the recipe), text or body

@@ -1,7 +1,7 @@
 #include <algorithm>
 
 #include "platform/base/time.h"
-#include "platform/core/exclusion_reasons.h"
+#include "platform/core/checked_reasons.h"
 #include "platform/sim/checkers/checker.h"
 
 namespace cohort::sim::checkers {

@@ -86,6 +86,7 @@ struct ShortBatch {
 struct Obstacle {
   std::string reason;
   std::vector<std::string> lots;  ///< that were to be begun with
+  std::string cause = {};         ///< Empty without feature::kCauses.
   bool operator==(const Obstacle&) const = default;
 };
 

@@ -114,6 +114,10 @@ void hold_cause_fields(auto& io, Of<Book> auto& book) {
   for (auto& [id, lot] : book.past) hold_cause_fields(io, lot);
 }
 
+void obstacle_cause_fields(auto& io, Of<Book> auto& book) {
+  for (auto& [station, obstacle] : book.obstacles) io(reason(obstacle.cause));
+}
+
 /// The values of the steps that have any, keyed by position in a list of steps.
 using ValuesByStep = std::map<std::uint32_t, StepValues>;
 
@@ -227,6 +231,7 @@ Bytes encode_book(const Book& book) {
     if (book.rules().has(feature::kWaferValues)) write_book_values(io, book);
     if (has_rules) process_rule_fields(io, book);
     if (book.rules().has(feature::kHoldKinds)) hold_cause_fields(io, book);
+    if (book.rules().has(feature::kCauses)) obstacle_cause_fields(io, book);
     const bool has_usual_waits = !book.waits.usual_ms.empty();
     if (!book.bodies.empty() || has_usual_waits) approved_bodies(io, book);
     if (has_usual_waits) io(at_most(stations::limits::kFamilies, book.waits.usual_ms));
@@ -258,6 +263,7 @@ Result<Book> decode_book(ByteView bytes) {
     if (book.rules().has(feature::kWaferValues)) read_book_values(in, book);
     if (version >= kProcessRulesVersion) process_rule_fields(io, book);
     if (book.rules().has(feature::kHoldKinds)) hold_cause_fields(io, book);
+    if (book.rules().has(feature::kCauses)) obstacle_cause_fields(io, book);
     if (in.left() > 0) approved_bodies(io, book);
     if (in.left() > 0) io(at_most(stations::limits::kFamilies, book.waits.usual_ms));
   }

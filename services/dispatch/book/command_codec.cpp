@@ -69,6 +69,11 @@ bool has_hold_cause(const Command& command) {
   return hold != nullptr && hold->cause.has_value();
 }
 
+bool has_obstacle_cause(const Command& command) {
+  const auto* const waits = std::get_if<OrderWaits>(&command);
+  return waits != nullptr && !waits->cause.empty();
+}
+
 /// Lists the fields that later levels append to a released command, if any of them is set.
 void appended_fields(auto io, Of<Command> auto& command) {
   if (auto* const done = std::get_if<OrderDone>(&command)) {
@@ -79,16 +84,20 @@ void appended_fields(auto io, Of<Command> auto& command) {
     io(start->options.wafers, start->options.due_in_ms, start->options.step);
   } else if (auto* const hold = std::get_if<HoldLot>(&command)) {
     io(hold->cause);
+  } else if (auto* const waits = std::get_if<OrderWaits>(&command)) {
+    io(reason(waits->cause));
   }
 }
 
 bool has_appended_fields(const Command& command) {
-  return has_wafer_values(command) || has_process_rules(command) || has_hold_cause(command);
+  return has_wafer_values(command) || has_process_rules(command) || has_hold_cause(command) ||
+         has_obstacle_cause(command);
 }
 
 }  // namespace
 
 std::uint32_t level_of(const Command& command) {
+  if (has_obstacle_cause(command)) return feature::kCauses.level;
   if (has_hold_cause(command)) return feature::kHoldKinds.level;
   if (has_wafer_values(command)) return feature::kWaferValues.level;
   if (has_large_model(command)) return feature::kLargePlants.level;

@@ -5,6 +5,7 @@
 
 #include "platform/base/feature_table.h"
 #include "platform/base/text.h"
+#include "services/catalog/causes.h"
 #include "services/dispatch/types/limits.h"
 
 namespace cohort::services::dispatch {
@@ -36,10 +37,13 @@ bool supports_obstacles(const Book& book, const Order& order) {
                                                          : feature::kToolObstacles);
 }
 
-void record_obstacle(Book& book, const Order& order, const std::string& reason) {
+void record_obstacle(Book& book, const Order& order, const std::string& reason,
+                     std::string_view cause) {
   if (!supports_obstacles(book, order) || reason.empty()) return;
   Obstacle& obstacle = book.obstacles[order.station];
   obstacle.reason = cut_text(reason, limits::kReasonBytes);
+  if (book.rules().has(feature::kCauses))
+    obstacle.cause = cut_text(std::string(cause), limits::kReasonBytes);
   obstacle.lots = order.lots;
   book.stations.mark_changed(order.station);
 }
@@ -112,7 +116,7 @@ Result<void> carry_out(Change& change, const OrderWaits& waits) {
   } else if (waits.reason.empty()) {
     clear_obstacle(book, order->second.station);
   } else {
-    record_obstacle(book, order->second, waits.reason);
+    record_obstacle(book, order->second, waits.reason, waits.cause);
   }
   return {};
 }
@@ -134,6 +138,7 @@ Result<void> carry_out(Change& change, const CarriersRefused& report) {
   } else {
     Obstacle& obstacle = book.obstacles[report.station];
     obstacle.reason = cut_text(report.reason, limits::kReasonBytes);
+    if (book.rules().has(feature::kCauses)) obstacle.cause = catalog::cause::kCarriersRejected;
     obstacle.lots = move->second.lots;
     book.stations.mark_changed(report.station);
     change.queues.obstacles().mark(report.station);  // Also if there is no such station.

@@ -20,7 +20,8 @@ bool supports_obstacles(const Book& book, const Order& order);
 // ---- private to this library
 
 /// Records why the station cannot start the order.
-void record_obstacle(Book& book, const Order& order, const std::string& reason);
+void record_obstacle(Book& book, const Order& order, const std::string& reason,
+                     std::string_view cause);
 /// Removes the station's obstacle. Called when the job starts or the blocking condition clears.
 void clear_obstacle(Book& book, const std::string& station);
 /// Removes obstacles that no longer block a lot. An obstacle is kept during the station's retry

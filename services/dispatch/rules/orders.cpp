@@ -5,6 +5,7 @@
 #include "platform/base/assert.h"
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
+#include "services/catalog/causes.h"
 #include "services/dispatch/queues/planned_clock.h"
 #include "services/dispatch/rules/holds.h"
 #include "services/dispatch/rules/load_ports.h"
@@ -298,9 +299,11 @@ Result<void> carry_out(Change& change, const OrderFailed& failed) {
   }
   if (never_started) {
     return_supplies(book, order.supplies);
-    if (is_station_fault(book, order, failed)) record_obstacle(book, order, failed.reason);
+    if (is_station_fault(book, order, failed))
+      record_obstacle(book, order, failed.reason, catalog::cause::kJobFailed);
   } else if (order.kind == OrderKind::kStep && book.rules().has(feature::kResolvedDelays)) {
-    record_obstacle(book, order, fmt::format("job {} is unresolved: {}", order.id, failed.reason));
+    record_obstacle(book, order, fmt::format("job {} is unresolved: {}", order.id, failed.reason),
+                    catalog::cause::kJobUnresolved);
   }
   ++book.counters.orders_failed;
   BookStation& station = station_of(change, order.id);

@@ -146,6 +146,8 @@ struct OrderFailed {
 struct OrderWaits {
   std::uint64_t order = 0;
   std::string reason;  ///< empty: the obstacle is gone
+  /// Only with feature::kCauses. Encoded after the other fields, and only if present.
+  std::string cause = {};
 
   static constexpr Feature kFeature = feature::kToolObstacles;
   static void fields(auto& io, auto& x) { io.own(x.order), io.own_text(x.reason); }

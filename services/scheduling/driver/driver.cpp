@@ -151,16 +151,18 @@ void Driver::order_started(std::uint64_t order, std::string remark) {
   tell_all(dispatch::OrderStarted{order, std::move(remark)});
 }
 
-void Driver::order_waits(std::uint64_t number, std::string reason) {
+void Driver::order_waits(std::uint64_t number, std::string reason, std::string cause) {
   if (!drives() || !state_.book().book().orders.contains(number)) return;
-  pending_obstacles_[number] = cut_text(std::move(reason), dispatch::limits::kReasonBytes);
+  if (!state_.book().book().rules().has(feature::kCauses)) cause.clear();
+  pending_obstacles_[number] = {number, cut_text(std::move(reason), dispatch::limits::kReasonBytes),
+                                cut_text(std::move(cause), dispatch::limits::kReasonBytes)};
   send_obstacles();
 }
 
 void Driver::send_obstacles() {
   const dispatch::Book& book = state_.book().book();
   while (!pending_obstacles_.empty() && obstacles_in_flight_.size() < kMaxObstaclesInFlight) {
-    const auto [number, reason] = *pending_obstacles_.begin();
+    const auto [number, waits] = *pending_obstacles_.begin();
     pending_obstacles_.erase(number);
     const auto found = book.orders.find(number);
     if (found == book.orders.end() || !dispatch::supports_obstacles(book, found->second)) continue;
@@ -168,9 +170,9 @@ void Driver::send_obstacles() {
     // The job's start, or an earlier report, may be on its way to the book.
     const bool may_change =
         (!order.started && order.start.state == dispatch::StartState::kPermitted) ||
-        (reason.empty() && obstacles_in_flight_.contains(number));
-    if (!may_change && is_known(order.station, reason)) continue;
-    if (tell_all(dispatch::OrderWaits{number, reason})) obstacles_in_flight_.insert(number);
+        (waits.reason.empty() && obstacles_in_flight_.contains(number));
+    if (!may_change && is_known(order.station, waits.reason)) continue;
+    if (tell_all(waits)) obstacles_in_flight_.insert(number);
   }
 }
 

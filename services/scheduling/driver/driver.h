@@ -43,7 +43,7 @@ class Driver {
   void order_started(std::uint64_t order, std::string remark);
 
   /// An owner said why the station does not begin with it; empty: the obstacle is gone.
-  void order_waits(std::uint64_t order, std::string reason);
+  void order_waits(std::uint64_t order, std::string reason, std::string cause);
   /// The tool does not take the carriers that the move brings to it: why; empty: it does.
   void carriers_refused(std::uint64_t move, std::string tool, std::string reason);
 
@@ -91,8 +91,9 @@ class Driver {
   std::shared_ptr<PermitServer> permits_;
   std::shared_ptr<StockerSync> stockers_;
   OrderAlarms alarms_;
-  std::map<std::uint64_t, std::string> pending_obstacles_;  ///< The latest report of each order.
-  std::multiset<std::uint64_t> obstacles_in_flight_;        ///< Order numbers.
+  /// The latest report of each order.
+  std::map<std::uint64_t, dispatch::OrderWaits> pending_obstacles_;
+  std::multiset<std::uint64_t> obstacles_in_flight_;  ///< Order numbers.
   MonotonicTime time_sent_at_ = {};  ///< When a command last carried the plant time.
   dispatch::PlantTime sent_time_ms_ = 0;
   mutable SteadyTime time_;  ///< each look is remembered

@@ -9,12 +9,13 @@
 #include "platform/base/instrument.h"
 #include "platform/base/text.h"
 #include "platform/wire/message_fields.h"
+#include "services/catalog/causes.h"
+#include "services/catalog/released_texts.h"
 #include "services/dispatch/rules/moves.h"
 #include "services/dispatch/rules/obstacles.h"
 #include "services/dispatch/rules/permits.h"
 #include "services/dispatch/rules/recovery.h"
 #include "services/scheduling/driver/requests.h"
-#include "services/station_service/api.h"
 
 namespace cohort::services::scheduling {
 namespace {
@@ -73,7 +74,9 @@ std::optional<news::PlantAlarm> alarm_for_order(const dispatch::Book& book,
   if (const dispatch::Obstacle* const obstacle = dispatch::obstacle_at(book, station.name)) {
     cause = obstacle->reason;
     const dispatch::BookStation* const stocker = stocker_for(book, order);
-    if (stocker != nullptr && cause.starts_with(station_service::kStockerObstacle)) {
+    const std::string_view kind =
+        obstacle->cause.empty() ? catalog::released_obstacle_cause(cause) : obstacle->cause;
+    if (stocker != nullptr && kind == catalog::cause::kStockerBlocked) {
       advice = set_down_advice(stocker->name);
     }
   } else if (!station.is_up()) {

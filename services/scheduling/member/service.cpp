@@ -40,7 +40,7 @@ task::Task<void> take_obstacle(Driver* driver, client::Delivery delivery) {
   const auto report =
       station_service::parse_message<station_service::ObstacleReport>(delivery.message);
   if (report.tool.empty()) {
-    driver->order_waits(report.order, report.reason);
+    driver->order_waits(report.order, report.reason, report.cause);
   } else {
     driver->carriers_refused(report.order, report.tool, report.reason);
   }

@@ -13,6 +13,7 @@ NewsItem obstacle_news(const std::string& station, const dispatch::Obstacle& obs
                        bool is_set) {
   wire::Message body;
   body.set("station", station).set("reason", obstacle.reason).set("set", is_set);
+  if (!obstacle.cause.empty()) body.set("cause", obstacle.cause);
   wire::FieldWriter(body).each("lots", "name", obstacle.lots);
   return {news::kStationObstacle, news::fitting(std::move(body))};
 }

@@ -1,9 +1,10 @@
-/// The reasons for which a daemon excludes a slow client. A history records only the text, so the
-/// simulator's checker recognizes the reasons by these constants.
+/// Reasons that the simulator's checkers must recognize. A history records only the text, so the
+/// core and the checkers share these constants.
 #pragma once
 
 namespace cohort::core {
 
+inline constexpr const char* kSiteLeftReason = "it asked to leave";
 inline constexpr const char* kQueueFullReason = "its queue is full";
 /// Followed by the timeout.
 inline constexpr const char* kNotReadingReason = "it has read nothing for ";
