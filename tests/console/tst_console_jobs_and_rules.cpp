@@ -4,6 +4,7 @@
 #include <QTest>
 
 #include "console/bridge/convert/fab_conversion.h"
+#include "console/bridge/live/model_follower.h"
 #include "console/lots_fixture.h"
 #include "console/models/incidents/production_history.h"
 #include "console/models/lots/lot_status.h"
@@ -133,14 +134,68 @@ class TstConsoleJobsAndRules : public QObject {
     details.done = {{1, 0, {}, kHourMs, kHourMs, false, {}, QStringLiteral("not sampled")}};
     details.dedications = {{2, QStringLiteral("ETC2")}};
     Lot shown = lot("A-1", 9);
-    shown.steps = 4;
-    const QList<StepProgress> steps = routeProgress(state, shown, details);
+    shown.steps = int(routeOf(state.plant.fab, shown.product)->steps.size());
+    const QList<StepProgress> steps = routeProgress(state, shown, details).first(4);
     QCOMPARE(steps.first().kind, StepProgress::Kind::kSkipped);
     QStringList remarks;
     for (const StepProgress& step : steps) remarks += step.remark;
     QCOMPARE(remarks.join(u'|'),
              u"skipped: not sampled|dedicated to ETC2|sampled (25.0 % of lots), then wait 1.0 "
              u"h|rework only");
+  }
+
+  void lot_isShownWithItsOwnRouteVersion() {
+    PlantState state = *fold(plantWith({}));
+    FabInfo& fab = state.plant.fab;
+    const QString description = QStringLiteral("route well as it was until 0 d 00:00");
+    for (const int version : {1, 2}) {
+      FabRoute route = fab.routes.first();
+      route.steps[1].recipe = QStringLiteral("old-%1").arg(version);
+      fab.earlierRoutes.append({version, description, route});
+    }
+    Lot shown = lot("A-1", 9);
+    QCOMPARE(stepText(state, shown), u"S2 of 3 etch-oxide");
+    shown.route = description;
+    shown.routeVersion = 2;
+    QCOMPARE(stepText(state, shown), u"S2 of 3 old-2");
+    QCOMPARE(routeProgress(state, shown, {}).first().recipe, u"old-2");
+    state.lots.append(shown);
+    StationState station;
+    station.product = shown.product;
+    station.step = 2;
+    station.lots = {shown.name};
+    QCOMPARE(jobStep(state, station)->recipe, u"old-2");
+
+    shown.routeVersion = 0;  // Older releases send only the description.
+    QCOMPARE(stepText(state, shown), u"S2 of 3");
+    fab.earlierRoutes.removeLast();
+    QCOMPARE(stepText(state, shown), u"S2 of 3 old-1");
+
+    Lot longer = lot("A-2", 9);
+    longer.steps = 4;
+    QCOMPARE(stepText(state, longer), u"S2 of 4");
+  }
+
+  void modelThatCannotBeFetched_isNotShownWithLots() {
+    using cohort::seconds;
+    using cohort::services::scheduling::ModelVersions;
+    const cohort::Result<ModelVersions> failure =
+        cohort::make_error(cohort::Errc::kTimedOut, "no reply");
+    const ModelVersions model{cohort::test::bay(), {}, 7, false, seconds(10)};
+    const cohort::MonotonicTime now = cohort::MonotonicTime() + seconds(100);
+    ModelFollower follower;
+    QVERIFY(!follower.update(failure, false, now));  // The file's model stays while nothing runs.
+    const FabInfo unknown = follower.update(failure, true, now).value();
+    QVERIFY(unknown.routes.isEmpty() && unknown.error == u"no reply");
+    QVERIFY(follower.isDue(now));
+
+    QVERIFY(follower.update(model, true, now).value() == fabInfoFrom(cohort::test::bay()));
+    QVERIFY(!follower.isDue(now + seconds(9)) && follower.isDue(now + seconds(10)));
+    QVERIFY(!follower.update(ModelVersions{{}, {}, 7, true, seconds(10)}, true, now));
+    QVERIFY(!follower.update(failure, true, now) && !follower.update(failure, true, now));
+    QCOMPARE(follower.digest(), 7U);
+    QVERIFY(follower.update(failure, true, now).value() == unknown);
+    QCOMPARE(follower.digest(), 0U);
   }
 
   void ruleCommands_areDescribed() {

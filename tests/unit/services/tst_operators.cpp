@@ -39,6 +39,7 @@ struct Desk {
   int requests = 0;
   bool second_person = false;
   int level = 1;
+  ApprovalPreview preview;
 
   Desk() { state.begin(ProcessId{7}, seal_of(99).key()); }
   Message ask(const Message& envelope, const std::string& request) {
@@ -46,6 +47,7 @@ struct Desk {
     change.set("change", "ask").set("request", request).set("from", "process").set("at_ns", now.ns);
     change.set("minutes", 480).set("second_person", second_person).set("envelope", envelope);
     if (level > 1) change.set("level", level);
+    if (!preview.lines.empty()) change.set("preview", wire::to_message(preview));
     return state.apply(change);
   }
   Message ask(const Message& envelope) { return ask(envelope, std::to_string(++requests)); }
@@ -73,6 +75,10 @@ struct Desk {
     return person(101);
   }
 };
+
+std::vector<ApprovalRow> approvals_of(const OperatorsState& state, WallTime now = {}) {
+  return answer_of<ApprovalsQuery>(state.answer(to_question(ApprovalsQuery()), now))->approvals;
+}
 
 bool is_refused(const Message& answer, const char* with) {
   return !answer.flag("ok") && answer.text("error").find(with) != std::string::npos;
@@ -456,6 +462,71 @@ class TstOperators : public QObject {
     QVERIFY(desk.say(otto, "scheduling", resolve).flag("ok"));
     QVERIFY(is_refused(desk.say(otto, "scheduling", resolve), "approval required"));
     QVERIFY(desk.say(otto, "scheduling", named("hold")).flag("ok"));
+  }
+
+  void approvalRequests_fromBeforeAndAfterAnUpgrade_areListedAndTransferred() {
+    Desk desk;
+    const Person anna = desk.administrator();
+    desk.add(anna, "bert", 2, "admin");
+    desk.log_in("bert", 2, 102);
+    desk.second_person = true;
+    desk.preview = {{"first line", "second line"}, Bytes(Seal::kKeyBytes, 1)};
+    Message resolve = named("resolve");
+    resolve.set("lot", "A-1").set("reason", "checked");
+    desk.level = 4;
+    desk.say(anna, "scheduling", resolve);
+    // The state ends with the request's expiry time, as in release 0.3.
+    const WallTime until{desk.now.ns + 15 * kMinute};
+    wire::Encoder end;
+    end.zigzag(until.ns);
+    const Bytes tail = end.take();
+    const Bytes old_state = desk.state.encode();
+    QVERIFY(std::equal(tail.rbegin(), tail.rend(), old_state.rbegin()));
+    ApprovalRow old_row{desk.state.trail().last(),
+                        "anna",
+                        "scheduling",
+                        "resolve",
+                        "lot A-1",
+                        "checked",
+                        {},
+                        {},
+                        until};
+    ApprovalRow new_row = old_row;
+    ++new_row.number;
+    new_row.preview = desk.preview.lines;
+    desk.level = 5;
+    desk.say(anna, "scheduling", resolve);
+    OperatorsState joiner;
+    QVERIFY(joiner.decode(desk.state.encode()).has_value());
+    QCOMPARE(joiner.encode(), desk.state.encode());
+    QVERIFY(approvals_of(joiner) == std::vector({old_row, new_row}));
+    QVERIFY(approvals_of(joiner, until).empty());
+
+    // An approval from before the upgrade has no preview that could become outdated.
+    desk.say(desk.person(102), kGroup, named("approve").set("number", old_row.number));
+    QCOMPARE(approvals_of(desk.state).front().approved_by, std::string("bert"));
+    QVERIFY(desk.say(anna, "scheduling", resolve).flag("ok"));
+    QVERIFY(approvals_of(desk.state) == std::vector({new_row}));
+  }
+
+  void longPreview_saysWhatIsMissing_andFitsIntoTheState() {
+    namespace limits = services::operators::limits;
+    const std::vector<std::string> brief(limits::kMaxPreviewLines - 1, "x");
+    QVERIFY(limit_preview(brief) == brief);
+    for (const auto& [count, bytes, note] :
+         {std::tuple{600U, 10U, "omitted: 101, shortened: 0"},
+          std::tuple{20U, 9'000U, "omitted: 4, shortened: 16"}}) {
+      Desk desk;
+      const Person anna = desk.administrator();
+      desk.second_person = true;
+      desk.level = 5;
+      desk.preview.lines = limit_preview(std::vector(count, std::string(bytes, 'x')));
+      QVERIFY2(desk.preview.lines.back().contains(note), desk.preview.lines.back().c_str());
+      desk.say(anna, "scheduling", named("change-plant"));
+      OperatorsState joiner;
+      QVERIFY(joiner.decode(desk.state.encode()).has_value());
+      QVERIFY(approvals_of(joiner).at(0).preview == desk.preview.lines);
+    }
   }
 
   void everyCommand_hasAnOutcome_alsoWhereNobodyKnowsIt() {

@@ -13,7 +13,9 @@
 #include "services/gate/service_call.h"
 #include "services/scheduling/api.h"
 #include "services/scheduling/member/service.h"
+#include "services/scheduling/model_preview.h"
 #include "services/sites/api.h"
+#include "services/station_service/api.h"
 #include "unit/tools/tool_house.h"
 
 using namespace cohort;
@@ -47,6 +49,17 @@ Message add_user(const char* user, const char* roles) {
   return change.set("salt", salt).set("key", operators::password_seal(kPassword, salt)->key());
 }
 
+Message apply_model(const stations::PlantModel& model) {
+  return scheduling::message_of(services::dispatch::ChangeModel{model});
+}
+
+/// Returns the Mini-Fab with another number of weekly starts for product Pa.
+stations::PlantModel with_starts(std::uint32_t lots) {
+  stations::PlantModel model = test::mini_fab();
+  std::ranges::find(model.products, "Pa", &stations::Product::name)->weekly_lots = lots;
+  return model;
+}
+
 }  // namespace
 
 class TstOperatorsService : public QObject {
@@ -57,6 +70,7 @@ class TstOperatorsService : public QObject {
   std::vector<std::shared_ptr<Member<SchedulingService>>> schedulers_;
   test::App* client_ = nullptr;
   bool wants_to_forget_ = false;
+  bool two_person_rule_ = false;
 
   void add_operators(std::uint16_t site) {
     const auto member = std::make_shared<Member<OperatorsService>>();
@@ -64,6 +78,7 @@ class TstOperatorsService : public QObject {
     OperatorsService::Options options;
     options.member = test::options_of(member, *plant_, operators::kGroup, site);
     options.is_to_forget = [this, site] { return site == 3 && wants_to_forget_; };
+    options.second_person = two_person_rule_;
     options.forgotten = [this] { wants_to_forget_ = false; };
     member->service = member->app->keep(
         std::make_shared<OperatorsService>(member->app->process(), std::move(options)));
@@ -126,12 +141,23 @@ class TstOperatorsService : public QObject {
   std::string last_event() const {
     return state_at(0).trail().records().back().fields.text("event");
   }
-
- private slots:
-  void init() {
+  std::vector<operators::ApprovalRow> approvals() {
+    return await(operators::ask(client_->process(), operators::ApprovalsQuery()))->approvals;
+  }
+  Result<Message> approve(std::uint64_t number, const Person& approver) {
+    return tell_operators(Message().set("command", "approve").set("number", number), approver);
+  }
+  Person add_admin(const char* name, std::uint8_t session, const Person& by) {
+    const Seal seal(Bytes(32, session));
+    const bool is_ready = tell_operators(add_user(name, "admin"), by) && log_in(name, seal);
+    COHORT_ASSERT(is_ready, "the user is logged in");
+    return person(seal);
+  }
+  void start_plant(std::uint32_t level, bool has_two_person_rule) {
     operators_.clear();
     schedulers_.clear();
-    plant_ = std::make_unique<test::Plant>(std::uint16_t{3});
+    two_person_rule_ = has_two_person_rule;
+    plant_ = std::make_unique<test::Plant>(std::uint16_t{3}, level);
     client_ = &plant_->open(2, "person");
     QVERIFY(await(client_->process().connect()).has_value());
     for (std::uint16_t site = 1; site <= 3; ++site) {
@@ -139,6 +165,125 @@ class TstOperatorsService : public QObject {
       add_scheduler(site);
     }
     QVERIFY(plant_->run_until([this] { return all_up(); }, seconds(60)));
+    QVERIFY(plant_->run_until(
+        [&] { return schedulers_.front()->service->state().book().book().level == level; },
+        seconds(60)));
+  }
+
+ private slots:
+  void init() { start_plant(kNewestLevel, false); }
+
+  void model_isFetchedWithItsRouteVersions_data() {
+    QTest::addColumn<std::uint32_t>("level");
+    for (const std::uint32_t level : {2U, 4U, 5U}) QTest::addRow("level %u", level) << level;
+  }
+  void model_isFetchedWithItsRouteVersions() {
+    QFETCH(const std::uint32_t, level);
+    start_plant(level, false);
+    const auto ask = [this](std::uint64_t digest) {
+      return await(scheduling::ask_model(client_->process(), digest)).value();
+    };
+    const scheduling::ModelVersions first = ask(0);
+    QVERIFY(first.model == test::mini_fab());
+    QCOMPARE(first.poll_interval >= seconds(10), level < feature::kModelQuery.level);
+    const std::string lot = tell_scheduling(release(1))->list("lots").front().text("name");
+    QVERIFY(ask(first.digest).is_unchanged);
+
+    stations::PlantModel edited = test::mini_fab();
+    stations::Route& route = edited.routes[edited.product("Pa")->route];
+    const stations::Route original = route;
+    route.steps.push_back(route.steps.front());
+    const auto lines = await(scheduling::ask_differences(client_->process(), apply_model(edited)));
+    QCOMPARE(lines.value().size(), std::size_t{1});
+    QVERIFY(tell_scheduling(apply_model(edited)).has_value());
+    const scheduling::ModelVersions second = ask(first.digest);
+    QVERIFY(second.model == edited);
+    QCOMPARE(second.earlier_routes.size(), std::size_t{1});
+    QVERIFY(second.earlier_routes[0].route == original);
+    const auto row = await(scheduling::ask<scheduling::LotDetail>(client_->process(), {lot}));
+    QCOMPARE(row->route, second.earlier_routes[0].description);
+    QCOMPARE(row->route_version, second.earlier_routes[0].version);
+
+    Message cancel;
+    cancel.set("command", "cancel").set("lot", lot).set("reason", "test");
+    QVERIFY(tell_scheduling(cancel).has_value());
+    const scheduling::ModelVersions third = ask(second.digest);
+    QVERIFY(!third.is_unchanged && third.earlier_routes.empty());
+  }
+
+  void modelLargerThanAFrame_isFetched() {
+    stations::PlantModel large = test::mini_fab();
+    for (int number = 0; number < 1'100; ++number) {
+      large.stations.push_back({std::string(58, 'T') + std::to_string(number), 0});
+    }
+    QVERIFY(tell_scheduling(apply_model(large)).has_value());
+    QVERIFY(await(scheduling::ask_model(client_->process())).value().model == large);
+  }
+
+  void differences_includeStationAddresses_andRejectAnInvalidModel() {
+    const std::string name = test::mini_fab().stations.front().name;
+    const auto at_port = [&](std::uint16_t port) {
+      services::station_service::StationConnections connections;
+      connections.stations.push_back({name, "tool.example", port});
+      return apply_model(test::mini_fab())
+          .set(services::dispatch::kConnectionsField, wire::to_message(connections).encode());
+    };
+    const auto compare = [this](Message change) {
+      return await(scheduling::ask_differences(client_->process(), std::move(change)));
+    };
+    QVERIFY(compare(at_port(5000)).value().at(0).contains("not compared"));
+    QVERIFY(tell_scheduling(at_port(5000)).has_value());
+    QVERIFY(compare(at_port(5000)).value().empty());
+    QCOMPARE(compare(at_port(5001)).value().at(0),
+             "station " + name + ": address changed from tool.example:5000 to tool.example:5001");
+    stations::PlantModel invalid = test::mini_fab();
+    invalid.routes.front().steps.front() = invalid.recipes.size();
+    QCOMPARE(compare(apply_model(invalid)).error().code, Errc::kInvalidArgument);
+  }
+
+  void approval_showsThePlantsPreview_andLapsesIfTheModelChanges() {
+    start_plant(kNewestLevel, true);
+    const Person anna = add_admin("anna", 1, {});
+    const Person bert = add_admin("bert", 2, anna);
+    const Message annas = apply_model(with_starts(7)).set("preview", "nothing changes");
+    QCOMPARE(tell_scheduling(annas, anna).error().cause, std::string("approval-required"));
+    const operators::ApprovalRow request = approvals().at(0);
+    QCOMPARE(request.preview.size(), std::size_t{2});
+    QVERIFY(request.preview[1].starts_with("product Pa: weekly starts changed from"));
+    QVERIFY(approve(request.number, bert).has_value());
+
+    const Message berts = apply_model(with_starts(8));
+    QVERIFY(!tell_scheduling(berts, bert).has_value());
+    QVERIFY(approve(approvals().at(1).number, anna).has_value());
+    QVERIFY(tell_scheduling(release(1), anna).has_value());  // Only the model matters.
+    QVERIFY(tell_scheduling(berts, bert).has_value());
+
+    QCOMPARE(tell_scheduling(annas, anna).error().cause, std::string("approval-required"));
+    const std::vector<operators::ApprovalRow> renewed = approvals();
+    QCOMPARE(renewed.size(), std::size_t{1});
+    QCOMPARE(renewed[0].approved_by, std::string());
+    QCOMPARE(renewed[0].preview.at(1),
+             std::string("product Pa: weekly starts changed from 8 to 7"));
+
+    for (const auto& member : operators_) plant_->kill(*member->app);
+    plant_->run(seconds(2));
+    operators_.clear();
+    for (std::uint16_t site = 1; site <= 3; ++site) add_operators(site);
+    QVERIFY(plant_->run_until([this] { return all_up(); }, seconds(60)));
+    QVERIFY(approvals() == renewed);
+    QVERIFY(approve(renewed[0].number, bert).has_value());
+    QVERIFY(tell_scheduling(annas, anna).has_value());
+  }
+
+  void approval_belowLevel5_isListedWithoutAPreview() {
+    start_plant(4, true);
+    const Person anna = add_admin("anna", 1, {});
+    const Person bert = add_admin("bert", 2, anna);
+    QVERIFY(!tell_scheduling(apply_model(with_starts(7)), anna).has_value());
+    const operators::ApprovalRow request = approvals().at(0);
+    QVERIFY(request.preview.empty() && request.what.contains("SHA-256"));
+    QVERIFY(approve(request.number, bert).has_value());
+    QVERIFY(tell_scheduling(apply_model(with_starts(7)), anna).has_value());
   }
 
   void command_inThePlantsFirstMoments_isDone_orCanBeRepeated() {
