@@ -5,6 +5,7 @@
 #include <QtTest>
 
 #include "scheduling_hosts.h"
+#include "services/gate/service_call.h"
 
 using namespace cohort;
 using namespace std::chrono_literals;
