@@ -16,14 +16,6 @@ constexpr qint64 kBeforeMs = 3'000;
 constexpr qint64 kAfterMs = 12'000;
 constexpr int kMaxEvidencePostings = 5;
 
-/// Rewords the alarm text "has 2 of 3 members", in which the second number is the minimum.
-QString belowMinimumText(const QString& text) {
-  const int has = text.section(QLatin1Char(' '), 1, 1).toInt();
-  const int needs = text.section(QLatin1Char(' '), 3, 3).toInt();
-  if (needs == 0) return text;
-  return tr("is below its minimum (%1 of %2 members)").arg(has).arg(needs);
-}
-
 struct Tenses {
   const char* present;
   const char* past;
@@ -103,7 +95,7 @@ QString alarmDescription(const PlantState& state, const PlantAlarm& alarm,
     case AlarmKind::kHostLost:
       return tr("is down");
     case AlarmKind::kServiceMembers:
-      return belowMinimumText(alarm.text);
+      return tr("%1 (below its minimum)").arg(alarm.text);
     case AlarmKind::kSensorLimit:
       return tr("is at %1").arg(alarm.text);
     case AlarmKind::kStationAlarm:
