@@ -161,6 +161,21 @@ class TstWorkstations : public QObject {
     expect("desk", "--json audit", 0, "(desk)");
   }
 
+  void previews_compareTheBundleWithTheRunningPlant() {
+    expect("desk", "plant apply --yes", 0, "plant file applied");
+    expect("desk", "plant apply --dry-run", 0, "Differences from the running plant: none");
+    plant_.create_bundle("edited");
+    QByteArray text = config::read_text_file(plant_.path("edited/plant.toml")).value().c_str();
+    plant_.write_file("edited/plant.toml",
+                      text.replace("minutes = 20", "minutes = 25").constData());
+    expect("edited", "plant apply --yes", 0, "process time changed from 20 min to 25 min");
+    const char* const undone = "recipe measure: process time changed from 25 min to 20 min";
+    expect("desk", "plant apply --dry-run", 0, undone);
+    expect("desk", "--json plant apply --dry-run", 0, undone);
+    expect("desk", "approve", 0, "no pending requests");
+    expect("desk", "approve 1 --dry-run", 1, "no approval request with number 1");
+  }
+
   void largeMessage_isRelayed() {
     const auto host = open("desk/plant.toml", "test");
     Error outcome;
