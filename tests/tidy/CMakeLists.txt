@@ -2,7 +2,7 @@
 # tst_tree runs them over the project.
 cohort_unite(checks cohort_tidy_checks
   check_console_text.cpp check_coroutines.cpp check_functions.cpp check_layers.cpp check_links.cpp check_listings.cpp
-  check_paper_map.cpp check_references.cpp check_registers.cpp check_symbols.cpp
+  check_messages.cpp check_paper_map.cpp check_references.cpp check_registers.cpp check_symbols.cpp
   check_text.cpp checks.h public_calls.cpp public_calls.h source_text.cpp source_text.h)
 add_library(cohort_tidy_checks STATIC ${checks})
 target_include_directories(cohort_tidy_checks PUBLIC ${PROJECT_SOURCE_DIR}/tests)

@@ -34,6 +34,12 @@ Findings check_coroutines(const std::string& file, std::string_view text);
 /// Checks that the console shows text only through its own label class and tooltip functions, which
 /// never interpret markup.
 Findings check_console_text(const std::string& file, std::string_view text);
+/// Finds product code that searches or compares a message's text: a search for words, by a literal,
+/// a constant or a regular expression, or any search in a variable that is named like a message.
+Findings check_message_searches(const std::string& file, std::string_view text);
+/// Removes the findings that `text` lists as "file | code | reason". Adds one for each line that is
+/// malformed or matches nothing.
+Findings without_exceptions(Findings findings, const std::string& file, std::string_view text);
 /// Every relative link of a Markdown page leads to a file, and its anchor to a heading there.
 /// `read` gives the text of a path from the project's root; nothing where there is no such file.
 using ReadFile = std::function<const std::string*(const std::string& path)>;

@@ -185,6 +185,53 @@ class TstChecks : public QObject {
     QVERIFY(check_console_text("console/pages/x.cpp", good).empty());
   }
 
+  void messageSearches_areRefused_data() {
+    QTest::addColumn<QString>("text");
+    QTest::newRow("find") << R"(if (text.find("log in again") != npos) f();)";
+    QTest::newRow("contains") << R"(f(found->second.contains("of this type"));)";
+    QTest::newRow("one word in an error") << R"(f(last_error_.contains("device"));)";
+    QTest::newRow("result") << R"(f(reply.error().text.ends_with("S9F1"));)";
+    QTest::newRow("pointer") << R"(f(hold->reason.starts_with(prefix));)";
+    QTest::newRow("field of a row") << R"(f(row.text("error").contains("T3"));)";
+    QTest::newRow("exception") << R"(f(error.what().contains("busy"));)";
+    QTest::newRow("label") << R"(f(text.starts_with("TLS: "));)";
+    QTest::newRow("concatenated") << R"(f(all.rfind(name + ": it asked to leave"));)";
+    QTest::newRow("constant") << R"(constexpr auto kFull = "queue is full"; f(x.contains(kFull));)";
+    QTest::newRow("Qt") << R"(f(words.indexOf(QStringLiteral("no quorum")));)";
+    QTest::newRow("Qt, alarm") << R"(f(alarm.text.startsWith(held));)";
+    QTest::newRow("Qt, camel case") << R"(f(leftReason.endsWith(u"exited"));)";
+    QTest::newRow("several lines") << "f(words.contains(\n    u\"process has exited\"));";
+    QTest::newRow("Qt pattern") << R"(static const QRegularExpression kHeld("^queue time");)";
+    QTest::newRow("std::regex") << R"(f(std::regex_search(text, std::regex("is on hold")));)";
+    QTest::newRow("C") << R"(f(std::strstr(text, "timed out"));)";
+    QTest::newRow("comparison") << R"(f(error.text == "no answer");)";
+    QTest::newRow("sentence") << R"(f(text != QStringLiteral("the tool is off-line"));)";
+  }
+  void messageSearches_areRefused() {
+    QFETCH(QString, text);
+    const std::string source = text.toStdString();
+    QCOMPARE(check_message_searches("services/a.cpp", source).size(), 1u);
+    QVERIFY(check_message_searches("services/catalog/released_texts.cpp", source).empty());
+    QVERIFY(check_message_searches("tests/unit/a.cpp", source).empty());
+  }
+  void searchesInNamesAndContainers_areAccepted() {
+    const std::string good = R"(
+      // reason.contains("in a comment")
+      f(alarm.starts_with("lot."), key.startsWith(u"lot "), remarks.find(station));
+      f(reason.find('\n'), error.cause == kLinkLost, reason == other.reason, state == "on hold");
+      f(reader.find(key, "a list of IDs"), list.split(", "), QRegularExpression("[^a-z]+"));)";
+    QVERIFY(check_message_searches("services/a.cpp", good).empty());
+  }
+  void exception_needsAReason_andAMatch() {
+    const Findings found =
+        check_message_searches("a.cpp", "f(why.contains(\"x\"));\nf(why.contains(\"y\"));");
+    const Findings rest = without_exceptions(found, "list", "# note\n\na.cpp | \"x\" | foreign\n");
+    QCOMPARE(rest.size(), 1u);
+    QCOMPARE(rest[0].line, 2u);
+    for (const char* line : {"a.cpp | \"x\"", "a.cpp | \"x\" | ", "b.cpp | \"x\" | foreign"})
+      QCOMPARE(without_exceptions(found, "list", line).size(), 3u);
+  }
+
   void commentsOnly_blanksCodeAndLiterals_keepsLines() {
     QCOMPARE(comments_only("int a; // b \"c\"\n\"// d\" /* e\n*/ f\n"),
              std::string("       // b \"c\"\n       /* e\n*/  \n"));

@@ -90,6 +90,16 @@ class TstTree : public QObject {
       add(check_console_text(file, text));
     });
   }
+  void programs_doNotSearchMessages() {
+    Findings found;
+    for (const auto& [file, text] : files_) {
+      if (!is_source(file)) continue;
+      std::ranges::move(check_message_searches(file, text), std::back_inserter(found));
+    }
+    const std::string list = "tests/tidy/message_searches.txt";
+    add(without_exceptions(std::move(found), list, files_.at(list)));
+    report();
+  }
   void files_holdNoLeftoversAndNoMachinePaths() {
     for (const auto& [file, text] : files_) {
       add(check_no_leftovers(file, text));
