@@ -1,4 +1,4 @@
-/// Values of Error::cause and Obstacle::cause for tools (docs/reference/tool-errors.md). Programs
+/// Values of Error::cause and Obstacle::cause for tools (docs/reference/causes.md). Programs
 /// decide from these instead of the text. A released value never changes.
 #pragma once
 

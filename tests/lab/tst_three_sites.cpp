@@ -208,6 +208,8 @@ void TstThreeSites::terminated_leavesInOrder() {
   QCOMPARE(daemon_at(3).exitStatus(), QProcess::NormalExit);
   QCOMPARE(daemon_at(3).exitCode(), 0);
   QCOMPARE(watch_from(2, 2).sites.members.size(), std::size_t{2});
+  const QString sites = command({"--json", "sites"}).remove(' ');
+  QVERIFY2(sites.contains(R"("cause":"left")"), qPrintable(sites));
 }
 
 void TstThreeSites::newDiskOfTheOlderOfTwo_plantWaitsUntilAnOperatorDecides() {

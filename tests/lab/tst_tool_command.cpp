@@ -21,6 +21,12 @@ struct CommandResult {
   int code = -1;
   QString out;
   QString problems;
+
+  /// Returns the cause that --json prints last on standard error.
+  QString cause() const {
+    return QJsonDocument::fromJson(problems.trimmed().section('\n', -1).toUtf8())["cause"]
+        .toString();
+  }
 };
 
 /// A mock tool with scripted replies. Its event loop runs while a command is running.
@@ -125,11 +131,11 @@ class TstToolCommand : public QObject {
   }
   QStringList at(std::uint16_t port) const { return {"--port", QString::number(port)}; }
 
-  CommandResult try_batch(ScriptedTool& tool) const {
+  CommandResult try_batch(ScriptedTool& tool, const QStringList& options = {}) const {
     return cohort(QStringList{"trial", "--add-lot", "B,C2,2,4", write("batch.toml", kBatchProfile),
                               "--lot", "A", "--carrier", "C1", "--slots", "7", "--load-port", "3",
                               "--recipe", "R", "--yes"} +
-                      at(tool.port()),
+                      options + at(tool.port()),
                   &tool);
   }
 
@@ -214,10 +220,13 @@ class TstToolCommand : public QObject {
 
   void unreachableTool_exitsWithTwo_andSuggestsAFix() {
     const QString file = write("empty.toml", "");
-    const CommandResult nobody = cohort(QStringList{"check", file} + at(test::free_port()));
+    const CommandResult nobody =
+        cohort(QStringList{"check", file, "--json"} + at(test::free_port()));
+    QCOMPARE(nobody.cause(), "tool-unreachable");
     QCOMPARE(nobody.code, 2);
     QVERIFY2(nobody.problems.contains("check the address and port"), qPrintable(nobody.problems));
-    const CommandResult device = cohort(QStringList{"check", file} + at(port_));
+    const CommandResult device = cohort(QStringList{"check", file, "--json"} + at(port_));
+    QCOMPARE(device.cause(), "device-mismatch");
     QCOMPARE(device.code, 2);
     QVERIFY2(device.problems.contains("--device"), qPrintable(device.problems));
   }
@@ -281,6 +290,58 @@ class TstToolCommand : public QObject {
     }
   }
 
+  void connectionError_hasCauseAndAdvice_data() {
+    QTest::addColumn<QByteArray>("request");
+    QTest::addColumn<QByteArray>("reply");
+    QTest::addColumn<QString>("profile");
+    QTest::addColumn<QString>("cause");
+    QTest::addColumn<QString>("ending");
+    const auto row = [](const char* request, const char* reply, const char* profile,
+                        const char* cause, const char* ending) {
+      QTest::newRow(cause) << QByteArray(request) << QByteArray(reply) << profile << cause
+                           << ending;
+    };
+    row("S1F13", "S1F14 <L <B 1> <L>>.", "", "communication-denied", "in steps.connect");
+    row("S1F17", "S1F18 <B 1>.", "", "tool-offline", "at its panel");
+    // Words in the tool's or the profile's own texts must not select the advice.
+    row("S1F13", "S1F14 <L <B 0> <L <A 'device'> <A '1'>>>.", "identity.model = 'other'",
+        "wrong-tool", "[identity] in the profile");
+    row("S2F41", "S2F42 <L <B 1> <L>>.", "steps.connect = [{ send = 'S2F41 W <L <A \"X\"> <L>>' }]",
+        "connect-step-failed", "device.toml:1)");
+  }
+  void connectionError_hasCauseAndAdvice() {
+    QFETCH(QByteArray, request);
+    QFETCH(QByteArray, reply);
+    QFETCH(QString, profile);
+    QFETCH(QString, ending);
+    ScriptedTool tool;
+    QVERIFY(tool.open());
+    tool.answers[request.toStdString()] = {{{}, reply.constData()}};
+    const QStringList words{"trial",     write("device.toml", profile),
+                            "--carrier", "C1",
+                            "--recipe",  "R",
+                            "--yes",     "--json",
+                            "--timeout", "1"};
+    const CommandResult result = cohort(words + at(tool.port()), &tool);
+    QCOMPARE(result.code, 2);
+    QTEST(result.cause(), "cause");
+    QVERIFY2(result.problems.contains(ending + "\n"), qPrintable(result.problems));
+  }
+
+  void check_givesTheCauseOfEachMissingList() {
+    ScriptedTool tool;
+    QVERIFY(tool.open());
+    tool.answers["S1F11"] = {{{}, "S1F12 <L>."}};
+    const CommandResult result =
+        cohort(QStringList{"check", write("empty.toml", ""), "--json"} + at(tool.port()), &tool);
+    QMap<QString, QString> causes;
+    for (const QJsonValue row :
+         QJsonDocument::fromJson(result.out.toUtf8())["not_compared"].toArray())
+      causes[row["list"].toString()] = row["cause"].toString();
+    QCOMPARE(causes["status variables"], "empty-list");
+    QCOMPARE(causes["events"], "message-unsupported");
+  }
+
   void offlineTool_isAskedToGoOnline_ifProfileAllows() {
     ScriptedTool tool;
     QVERIFY(tool.open());
@@ -328,8 +389,9 @@ class TstToolCommand : public QObject {
     accept_setup(tool);
     tool.answers["S2F37"] = {{{}, "S2F38 <B 1>."}};
     tool.answers["S2F49"] = {{{}, "S2F50 <L <B 3> <L>>."}};
-    const CommandResult result = try_batch(tool);
+    const CommandResult result = try_batch(tool, {"--json"});
     QCOMPARE(result.code, 1);
+    QCOMPARE(result.cause(), "request-rejected");
     QVERIFY2(result.problems.contains("steps.start[2] at batch.toml:4"),
              qPrintable(result.problems));
     QVERIFY2(result.out.contains("events[2] at batch.toml:2"), qPrintable(result.out));

@@ -114,7 +114,7 @@ void print_tool_error(const Error& error, const Invocation& parsed, Printer& pri
   if (!parsed.json) return;
   wire::Message json;
   json.set("ok", false).set("error", error.text).set("cause", cause_of(error));
-  printer.line(json.to_json());
+  printer.problem_json(json.to_json());
 }
 
 std::string sanitize_lines(std::string_view text) {

@@ -44,7 +44,7 @@ Result<ToolTarget> find_tool(const std::string& name, const ToolAddress& tool,
 stations::ToolSessionOptions make_session_options(const ToolTarget& target,
                                                   const Invocation& parsed, Printer& printer);
 
-/// Prints an error. With --json, also prints {ok, error, cause} to standard output.
+/// Prints an error, and with --json also {ok, error, cause}, as failed() does.
 void print_tool_error(const Error& error, const Invocation& parsed, Printer& printer);
 
 /// Applies harmless() to each line, preserving the line breaks.

@@ -248,8 +248,9 @@ class TstCatalog : public QObject {
     const QString page = QString::fromUtf8(read_source("docs/reference/causes.md"));
     const QRegularExpression constant(QStringLiteral("= \"([a-z-]+)\";"));
     int count = 0;
-    for (const auto& match :
-         constant.globalMatch(QString::fromUtf8(read_source("services/catalog/causes.h")))) {
+    const QString headers = QString::fromUtf8(read_source("services/catalog/causes.h") +
+                                              read_source("stations/secs/tool_causes.h"));
+    for (const auto& match : constant.globalMatch(headers)) {
       ++count;
       QVERIFY2(page.contains(u'`' + match.captured(1) + u'`'), qPrintable(match.captured(1)));
     }

@@ -305,16 +305,22 @@ class TstHsmsSession : public QObject {
   void questionWithoutAReply_endsInOneWay_data() {
     QTest::addColumn<QByteArray>("bytes");
     QTest::addColumn<int>("code");
-    const auto row = [](const char* name, const char* bytes, Errc code) {
-      QTest::newRow(name) << QByteArray(bytes) << static_cast<int>(code);
+    QTest::addColumn<QString>("cause");
+    const auto row = [](const char* name, const char* bytes, Errc code, const char* cause) {
+      QTest::newRow(name) << QByteArray(bytes) << static_cast<int>(code) << cause;
     };
-    row("nothing comes: T3", "", Errc::kTimedOut);
-    row("S2F0: off-line", "0000000a 0000 02 00 00 00 00000021", Errc::kRefused);
-    row("Reject.req", "0000000a 0000 00 04 00 07 00000021", Errc::kRefused);
+    row("nothing comes: T3", "", Errc::kTimedOut, "reply-timeout");
+    row("S2F0: off-line", "0000000a 0000 02 00 00 00 00000021", Errc::kRefused, "message-aborted");
+    row("Reject.req", "0000000a 0000 00 04 00 07 00000021", Errc::kRefused, "message-aborted");
     row("S9F5 with its header", "00000016 0000 09 05 00 00 00000001 210a 0000 82 29 00 00 00000021",
-        Errc::kRefused);
-    row("a reply that is cut off", "0000000c 0000 02 2a 00 00 00000021 4105", Errc::kMalformed);
-    row("Separate.req", "0000000a ffff 00 00 00 09 00000099", Errc::kOutcomeUnknown);
+        Errc::kRefused, "message-unsupported");
+    row("S9F1", "00000016 0000 09 01 00 00 00000001 210a 0000 82 29 00 00 00000021", Errc::kRefused,
+        "device-mismatch");
+    row("S9F7", "00000016 0000 09 07 00 00 00000001 210a 0000 82 29 00 00 00000021", Errc::kRefused,
+        "illegal-data");
+    row("a reply that is cut off", "0000000c 0000 02 2a 00 00 00000021 4105", Errc::kMalformed,
+        "malformed-reply");
+    row("Separate.req", "0000000a ffff 00 00 00 09 00000099", Errc::kOutcomeUnknown, "link-lost");
   }
   void questionWithoutAReply_endsInOneWay() {
     QFETCH(QByteArray, bytes);
@@ -329,6 +335,7 @@ class TstHsmsSession : public QObject {
     const auto answered = side.of<hsms::Answered>();
     QCOMPARE(answered.size(), 1u);
     QCOMPARE(static_cast<int>(answered[0].reply.error().code), code);
+    QTEST(QString::fromStdString(answered[0].reply.error().cause), "cause");
   }
 
   void equipmentWithoutAReply_tellsTheHost_byS9F9() {

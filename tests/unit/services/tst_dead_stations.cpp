@@ -127,6 +127,8 @@ class TstDeadStations : public QObject {
     bay.command(ReleaseLots{"A", 1, "L"});
     bay.plant.run(seconds(5));
     QCOMPARE(bay.book().lot("L")->state, LotState::kMoving);
+    QCOMPARE(bay.book().obstacles.size(), 1U);
+    QCOMPARE(bay.book().obstacles.begin()->second.cause, "stocker-blocked");
     bay.set_down("STK1");
     QVERIFY(bay.reaches(LotState::kFinished));
   }

@@ -76,6 +76,21 @@ struct Bay {
 class TstJobStarts : public QObject {
   Q_OBJECT
  private slots:
+  void stallAlarm_advisesBypassingTheStocker_byTheObstaclesCause() {
+    const auto names_stocker = [](std::uint32_t level, const char* reason, const char* cause) {
+      Bay bay(level);
+      const auto has_stocker = [&bay] {
+        return scheduling::stocker_for(bay.book(), bay.order()) != nullptr;
+      };
+      while (!has_stocker()) bay.apply(OrderDone{bay.lot().order, bay.now, bay.now});
+      bay.apply(OrderWaits{bay.lot().order, reason, cause});
+      return bay.alarms().at(0).text.contains("stations set STK");
+    };
+    QVERIFY(names_stocker(5, "reworded", "stocker-blocked"));
+    QVERIFY(!names_stocker(5, "stocker: quoted by a tool", "tool-busy"));
+    QVERIFY(names_stocker(4, "stocker: switched off", ""));
+  }
+
   void decision_recallsAnUnsentOrder_andReportsAPermittedOne() {
     for (const Command& decision : std::vector<Command>{
              HoldLot{"L", "stop"}, SetStation{"TRK1", EquipmentState::kEngineering, "test"},

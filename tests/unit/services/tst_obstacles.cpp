@@ -134,6 +134,24 @@ class TestObstacles : public QObject {
     QCOMPARE(read->digest(), plant.book.digest());
   }
 
+  void cause_isStoredAndPosted_fromLevel5() {
+    Plant plant(feature::kCauses.level);
+    const Command waits = OrderWaits{plant.order(), kReason, "tool-offline"};
+    QCOMPARE(level_of(waits), feature::kCauses.level);
+    plant.apply(decode_command(encode_command(waits)).value());
+    const auto read = PlantBook::decode(plant.book.encode());
+    QVERIFY(read.has_value());
+    ObstacleWatch watch;
+    watch.update(read->book(), at(100));
+    QCOMPARE(watch.update(read->book(), at(130)).at(0).body.text("cause"), "tool-offline");
+    plant.apply(OrderFailed{plant.order(), true, kReason});
+    QCOMPARE(plant.book.book().obstacles.at("Ma").cause, "job-failed");
+
+    Plant released(4);
+    released.apply(OrderFailed{released.order(), true, kReason});
+    QCOMPARE(released.book.book().obstacles.at("Ma").cause, "");
+  }
+
   void level1_recordsNoObstacles() {
     Plant plant(1);
     plant.apply(OrderFailed{plant.order(), true, kReason});
@@ -162,4 +180,5 @@ class TestObstacles : public QObject {
 };
 
 QTEST_GUILESS_MAIN(TestObstacles)
+#include "platform/base/feature_table.h"
 #include "tst_obstacles.moc"

@@ -135,20 +135,24 @@ struct Recorded {
     return plant.run_until([this] { return is_whole(); }, patience);
   }
 
-  /// Numbers of the test's postings in a member's files, and -1 for each hole.
-  std::vector<std::int64_t> postings(std::uint16_t site) const {
-    std::vector<std::int64_t> found;
+  client::Message::List entries(std::uint16_t site) const {
+    client::Message::List found;
     auto& files = const_cast<recorder::RecordFiles&>(members.at(site)->service->files());
     for (const auto& name : files.chapters()) {
       const auto chapter = files.read(name);
       if (!chapter) continue;
-      for (const Bytes& bytes : (*chapter)->entries) {
-        const auto entry = client::Message::decode(bytes);
-        if (entry->text("subject") == recorder::kHole) found.push_back(-1);
-        if (entry->text("subject") == "test.posting") {
-          found.push_back(entry->message("body").integer("number"));
-        }
-      }
+      for (const Bytes& bytes : (*chapter)->entries)
+        found.push_back(client::Message::decode(bytes).value());
+    }
+    return found;
+  }
+  /// Numbers of the test's postings in a member's files, and -1 for each hole.
+  std::vector<std::int64_t> postings(std::uint16_t site) const {
+    std::vector<std::int64_t> found;
+    for (const client::Message& entry : entries(site)) {
+      if (entry.text("subject") == recorder::kHole) found.push_back(-1);
+      if (entry.text("subject") == "test.posting")
+        found.push_back(entry.message("body").integer("number"));
     }
     return found;
   }
@@ -346,6 +350,24 @@ class TstRecorder : public QObject {
     plant.plant.kill_site(3);
     QVERIFY(plant.plant.run_until([&] { return members_of("recorder") == 2; }, seconds(20)));
     QCOMPARE(plant.members.at(1)->service->state().moment().sites().size(), std::size_t{2});
+  }
+
+  void siteDeparture_hasItsCause_fromLevel5() {
+    for (const std::uint32_t level : {4U, 5U}) {
+      Recorded plant(level);
+      plant.post(1);
+      QVERIFY(plant.comes_whole());
+      plant.members.erase(3);
+      plant.plant.kill_site(3);
+      plant.plant.run(seconds(20));
+      client::Message::List departed;
+      for (const client::Message& entry : plant.entries(1)) {
+        if (entry.text("subject") == recorder::kSiteView)
+          departed = entry.message("body").list("departed");
+      }
+      QCOMPARE(departed.size(), 1U);
+      QCOMPARE(departed.at(0).text("cause"), level == 5 ? "exited" : "");
+    }
   }
 
   void alarms_inTheRecord_areThoseOfTheAlarmService() {

@@ -52,13 +52,16 @@ struct ShiftPlant {
     return applied;
   }
   void add_view(std::int64_t at_minute, std::initializer_list<int> sites,
-                const char* reason = nullptr) {
+                const char* reason = nullptr, const char* cause = nullptr) {
     minute = at_minute;
     Message::List members;
     for (const int site : sites) members.push_back(Message().set("site", site));
     Message body = Message().set("members", members);
-    if (reason != nullptr)
-      body.set("departed", Message::List{Message().set("site", 2).set("reason", reason)});
+    if (reason != nullptr) {
+      Message site = Message().set("site", 2).set("reason", reason);
+      if (cause != nullptr) site.set("cause", cause);
+      body.set("departed", Message::List{site});
+    }
     add(recorder::kSiteView, body);
   }
 
@@ -294,6 +297,19 @@ class TstShift : public QObject {
              "beta|down|failure|t20|30 s|timeout\nalpha|back up|maintenance|t10|5 s|disk\n");
     QCOMPARE(section_of(plant.report(30, 50), "Host"),
              "beta|down|offline|unknown|unknown|already offline at the start\n");
+  }
+
+  void departure_isClassifiedByItsCause_orByAReleasedText() {
+    const auto kind_of = [](const char* reason, const char* cause) {
+      ShiftPlant plant;
+      plant.add_view(0, {1, 2});
+      plant.add_view(20, {1}, reason, cause);
+      return section_of(plant.report(5, 50), "Host").section('|', 2, 2);
+    };
+    QCOMPARE(kind_of("reworded", "left"), "shutdown");
+    QCOMPARE(kind_of("reworded", "operator"), "shutdown");
+    QCOMPARE(kind_of("it asked to leave", "silent"), "failure");
+    QCOMPARE(kind_of("it asked to leave", nullptr), "shutdown");
   }
 
   void page_escapesText_andCountsOmittedRows() {
