@@ -43,6 +43,8 @@ template <typename T>
 concept PackedPair = requires { typename T::first_type; };
 template <typename T>
 concept PackedList = requires(T& list) { list.append(list.first()); };
+template <typename T>
+concept PackedMap = requires { typename T::mapped_type; };
 
 class Packer {
  public:
@@ -60,11 +62,13 @@ class Packer {
     } else if constexpr (std::is_same_v<T, QByteArray>) {
       putNumber(value.size());
       bytes_.append(value);
+    } else if constexpr (std::is_same_v<T, std::string>) {
+      put(QString::fromStdString(value));
     } else if constexpr (PackedPair<T>) {
       put(value.first);
       put(value.second);
-    } else if constexpr (PackedList<T>) {
-      putNumber(value.size());
+    } else if constexpr (PackedList<T> || PackedMap<T>) {
+      putNumber(static_cast<qint64>(value.size()));
       for (const auto& item : value) put(item);
     } else if constexpr (!std::is_empty_v<T>) {
       boost::pfr::for_each_field(value, [this](const auto& field) { this->put(field); });
@@ -102,6 +106,12 @@ class Unpacker {
       const qint64 size = takeNumber();
       value = QByteArray(at_, size);
       at_ += size;
+    } else if constexpr (std::is_same_v<T, std::string>) {
+      value = texts_.value(takeNumber()).toStdString();
+    } else if constexpr (PackedMap<T>) {
+      QList<std::pair<typename T::key_type, typename T::mapped_type>> items;
+      takeList(items);
+      value = T(items.cbegin(), items.cend());
     } else if constexpr (PackedPair<T>) {
       take(value.first);
       take(value.second);
