@@ -1,5 +1,5 @@
-/// Compact binary encoding for aggregates of numbers, strings, pairs and lists. Each string is
-/// stored once, in a separate table. The encoding is not stable: only the program that packed a
+/// Compact binary encoding for aggregates of numbers, strings, pairs, lists and maps. Each string
+/// is stored once, in a separate table. The encoding is not stable: only the program that packed a
 /// value can unpack it.
 #pragma once
 
@@ -9,7 +9,9 @@
 #include <QStringList>
 #include <boost/pfr/core.hpp>
 #include <cstring>
+#include <string>
 #include <type_traits>
+#include <vector>
 
 #include "console/models/common/compact_string.h"
 #include "console/models/common/generate_list.h"
@@ -42,7 +44,8 @@ concept PackedText = std::is_same_v<T, QString> || std::is_same_v<T, CompactStri
 template <typename T>
 concept PackedPair = requires { typename T::first_type; };
 template <typename T>
-concept PackedList = requires(T& list) { list.append(list.first()); };
+concept PackedList = requires(T& list) { list.append(list.first()); } ||
+                     std::is_same_v<T, std::vector<typename T::value_type>>;
 template <typename T>
 concept PackedMap = requires { typename T::mapped_type; };
 
@@ -128,6 +131,11 @@ class Unpacker {
   template <typename T>
   void takeList(QList<T>& list) {
     list = generateList<T>(takeNumber(), [this](T& item) { this->take(item); });
+  }
+  template <typename T>
+  void takeList(std::vector<T>& list) {
+    list.resize(static_cast<std::size_t>(takeNumber()));
+    for (T& item : list) take(item);
   }
   template <typename List>
   void takeList(List& list) {
