@@ -36,7 +36,7 @@ class AnyPlant {
 
  private:
   decltype(PlantEvent::body) any() {
-    switch (below(9)) {
+    switch (below(10)) {
       case 0:
         return aView();
       case 1:
@@ -65,6 +65,14 @@ class AnyPlant {
       }
       case 7:
         return EventGap{quint64(below(3))};
+      case 8: {
+        PlantAlarm alarm;
+        alarm.name = QStringLiteral("lot.A-1.held");
+        alarm.facts.lots = {"A-1", "A-2"};
+        alarm.facts.holds = {{below(5), "chart"}};
+        alarm.facts.recommended = {"lots release-hold", {{"lot", "A-1"}, {"hold", "2"}}};
+        return AlarmTable{true, false, {alarm}};
+      }
       default: {
         NewsRow row;
         row.number = quint64(++news_ + below(2));
