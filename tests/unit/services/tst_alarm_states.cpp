@@ -194,7 +194,7 @@ class TstAlarmStates : public QObject {
       follower.poll(scheduling::standing_of(book));
       return follower.table.alarms().at("lot.L.held");
     };
-    const std::string lengthy = "CD is not within spec" + std::string(250, '.');
+    const std::string lengthy = "CD is not within spec" + std::string(230, '.');
     alarms::Alarm alarm = after(
         {dispatch::UseLevel{kNewestLevel}, dispatch::ReleaseLots{"Pa", 1, "other"},
          dispatch::ReleaseLots{"Pa", 1, "L"}, dispatch::HoldLot{"L", lengthy, 0, HoldCause()}});
