@@ -186,6 +186,13 @@ class TstOperatorsService : public QObject {
     const scheduling::ModelVersions first = ask(0);
     QVERIFY(first.model == test::mini_fab());
     QCOMPARE(first.poll_interval >= seconds(10), level < feature::kModelQuery.level);
+    // Without vehicles, the lot stays at the entry, where it can be cancelled.
+    for (const stations::Station& station : first.model.stations) {
+      if (!stations::moves_carriers(first.model.family_of(station).kind)) continue;
+      const services::dispatch::SetStation stop{
+          station.name, services::dispatch::EquipmentState::kNonScheduled, "test"};
+      QVERIFY(tell_scheduling(scheduling::message_of(stop)).has_value());
+    }
     const std::string lot = tell_scheduling(release(1))->list("lots").front().text("name");
     QVERIFY(ask(first.digest).is_unchanged);
 
