@@ -50,7 +50,7 @@ class Host {
   int run(std::deque<Message> messages) {
     messages_ = std::move(messages);
     hsms::LinkHandlers handlers;
-    handlers.on_link = [this](bool is_selected, const Error& why) {
+    handlers.on_link = [this](bool is_selected, const cohort::Error& why) {
       on_link(is_selected, why.text);
     };
     handlers.on_message = [this](const hsms::Request& request, const Message& message) {
