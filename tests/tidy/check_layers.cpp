@@ -98,6 +98,8 @@ bool names(std::string_view header, const Names& list) {
 
 /// Shared libraries under services/. Every other folder there counts as a service.
 constexpr std::string_view kServiceLibraries[] = {"services/app/",
+                                                  "services/catalog/",
+                                                  "services/commands/",
                                                   "services/dispatch/",
                                                   "services/dispatch_rules/",
                                                   "services/gate/",
