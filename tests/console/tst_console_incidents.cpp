@@ -200,8 +200,8 @@ class TstConsoleIncidents : public QObject {
     const QList<Incident> incidents = incidentsOf(*fold(events));
     QCOMPARE(incidents.size(), 2);
     QCOMPARE(incidentHeadline(incidents.first(), Zone::kUtc, kStartMs + 9'000),
-             QStringLiteral("gamma was down, 14:00:01 UTC, for 2 s · emulsion was below its "
-                            "minimum (1 of 2 members)"));
+             QStringLiteral("gamma was down, 14:00:01 UTC, for 2 s · emulsion had 1 of 2 members "
+                            "(below its minimum)"));
   }
 
   void alarmsAtOneStation_areGroupedUnderEarliest() {
