@@ -177,16 +177,11 @@ task::Task<Result<PlantChange>> preview_change(Context context) {
   co_return change;
 }
 
-std::string format_differences(const PlantChange& change, std::string heading) {
-  if (change.differences.empty()) return heading + ": none";
-  heading += ":";
-  for (const std::string& line : change.differences) heading += "\n  " + harmless(line);
-  return heading;
-}
-
-std::string format_preview(const PlantChange& change) {
-  return format_differences(change, "Differences from the running plant") +
-         "\nEffect on lots: " + harmless(change.consequence);
+std::string format_change(const PlantChange& change,
+                          std::string text = "Differences from the running plant") {
+  text += change.differences.empty() ? ": none" : ":";
+  for (const std::string& line : change.differences) text += "\n  " + harmless(line);
+  return text + "\nEffect on lots: " + harmless(change.consequence);
 }
 
 Result<Message> with_differences(Result<Message> answer, const PlantChange& change) {
@@ -197,7 +192,7 @@ Result<Message> with_differences(Result<Message> answer, const PlantChange& chan
 task::Task<Exit> show_before_confirmation(Context context, ConfirmedDifferences confirmed) {
   const Result<PlantChange> change = co_await preview_change(context);
   if (!change) co_return failed_at(context, scheduling::kGroup, change.error(), false);
-  std::cerr << format_preview(*change) << "\n";
+  std::cerr << format_change(*change) << "\n";
   *confirmed = change->differences;
   co_return Exit::kOk;
 }
@@ -208,7 +203,7 @@ task::Task<Exit> apply(Context context, ConfirmedDifferences confirmed) {
   if (context.dry_run) {
     const Message preview = Message().set("consequence", change->consequence).set("seen", "");
     co_return show(context, with_differences(preview, *change),
-                   [&](const Message&) { context.line(format_preview(*change)); });
+                   [&](const Message&) { context.line(format_change(*change)); });
   }
   if (confirmed->has_value() && **confirmed != change->differences) {
     const Error outdated{Errc::kRefused,
@@ -222,8 +217,8 @@ task::Task<Exit> apply(Context context, ConfirmedDifferences confirmed) {
       context.person());
   if (!answer) co_return failed(context, answer.error(), true);
   co_return show(context, with_differences(answer, *change), [&](const Message&) {
-    context.line("plant file applied; " + harmless(change->consequence));
-    context.line(format_differences(*change, "Changes"));
+    context.line("plant file applied");
+    context.line(format_change(*change, "Changes"));
     if (change->command.has(services::dispatch::kConnectionsField)) return;
     context.line("Until all hosts are upgraded, adding a station requires restarting its service.");
   });
