@@ -1,4 +1,4 @@
 cohort_add_library(commands LAYER services COLD
-  SOURCES book_command.cpp book_command.h client.cpp client.h monitoring_senders.cpp senders.h
+  SOURCES book_command.cpp book_command.h client.cpp client.h model_preview.cpp model_preview.h monitoring_senders.cpp senders.h
   DEPS base wire task client tools catalog services_protocols sensors_client charts_client
   EXTERNAL fmt::fmt)

@@ -7,10 +7,10 @@
 
 #include "platform/base/text.h"
 #include "platform/task/timeout.h"
+#include "services/commands/model_preview.h"
 #include "services/gate/limits.h"
 #include "services/gate/seal.h"
 #include "services/scheduling/api.h"
-#include "services/scheduling/model_preview.h"
 
 namespace cohort::services::operators {
 
@@ -27,7 +27,7 @@ task::Task<Result<ApprovalPreview>> ask_scheduling(client::Process& process,
   if (!effect && effect.error().code != Errc::kRefused) co_return std::unexpected(effect.error());
   preview.lines.push_back(effect ? "effect on lots: " + effect->consequence : effect.error().text);
   if (change.text("command") == dispatch::ChangeModel::kCommand) {
-    auto differences = co_await scheduling::ask_differences(process, std::move(change));
+    auto differences = co_await commands::ask_differences(process, std::move(change));
     if (differences) {
       if (differences->empty()) differences->emplace_back("no differences from the running plant");
       wire::Encoder all;

@@ -17,11 +17,11 @@
 #include "services/cli/plant_file/sensor_checks.h"
 #include "services/cli/show.h"
 #include "services/cli/simulate/simulated_fab.h"
+#include "services/commands/model_preview.h"
 #include "services/dispatch_rules/loads.h"
 #include "services/gate/service_call.h"
 #include "services/gateways/config/gateway_file.h"
 #include "services/scheduling/api.h"
-#include "services/scheduling/model_preview.h"
 #include "services/simulation/config/fab_reader.h"
 #include "services/station_service/api.h"
 #include "stations/config/fab_file.h"
@@ -171,7 +171,8 @@ task::Task<Result<PlantChange>> preview_change(Context context) {
     change.command.set(services::dispatch::kConnectionsField,
                        encode_connections(context.plant(), *model));
   }
-  auto differences = co_await scheduling::ask_differences(context.process(), change.command);
+  auto differences =
+      co_await services::commands::ask_differences(context.process(), change.command);
   if (!differences) co_return std::unexpected(differences.error());
   change.differences = std::move(*differences);
   co_return change;

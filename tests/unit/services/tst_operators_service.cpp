@@ -8,12 +8,12 @@
 #include "platform/store/memory_store.h"
 #include "platform/tools/replicated_data.h"
 #include "service_plant.h"
+#include "services/commands/model_preview.h"
 #include "services/gate/api.h"
 #include "services/gate/password.h"
 #include "services/gate/service_call.h"
 #include "services/scheduling/api.h"
 #include "services/scheduling/member/service.h"
-#include "services/scheduling/model_preview.h"
 #include "services/sites/api.h"
 #include "services/station_service/api.h"
 #include "unit/tools/tool_house.h"
@@ -200,7 +200,8 @@ class TstOperatorsService : public QObject {
     stations::Route& route = edited.routes[edited.product("Pa")->route];
     const stations::Route original = route;
     route.steps.push_back(route.steps.front());
-    const auto lines = await(scheduling::ask_differences(client_->process(), apply_model(edited)));
+    const auto lines =
+        await(services::commands::ask_differences(client_->process(), apply_model(edited)));
     QCOMPARE(lines.value().size(), std::size_t{1});
     QVERIFY(tell_scheduling(apply_model(edited)).has_value());
     const scheduling::ModelVersions second = ask(first.digest);
@@ -236,7 +237,7 @@ class TstOperatorsService : public QObject {
           .set(services::dispatch::kConnectionsField, wire::to_message(connections).encode());
     };
     const auto compare = [this](Message change) {
-      return await(scheduling::ask_differences(client_->process(), std::move(change)));
+      return await(services::commands::ask_differences(client_->process(), std::move(change)));
     };
     QVERIFY(compare(at_port(5000)).value().at(0).contains("not compared"));
     QVERIFY(tell_scheduling(at_port(5000)).has_value());

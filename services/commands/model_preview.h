@@ -8,12 +8,12 @@
 #include "platform/client/process.h"
 #include "platform/task/task.h"
 
-namespace cohort::services::scheduling {
+namespace cohort::services::commands {
 
 /// Lists what an encoded dispatch::ChangeModel would change, one difference per line: in the model,
 /// and in the stations' addresses and profiles if `change` has them. Works at every level.
-/// Errors: kInvalidArgument if `change` is invalid; those of ask_model().
+/// Errors: kInvalidArgument if `change` is invalid; those of scheduling::ask_model().
 task::Task<Result<std::vector<std::string>>> ask_differences(client::Process& process,
                                                              client::Message change);
 
-}  // namespace cohort::services::scheduling
+}  // namespace cohort::services::commands
