@@ -194,7 +194,8 @@ task::Task<Result<Message>> MesGateway::send_once(commands::Request request) {
   if (request.id && !is_book_command(*request.command)) {
     scheduling::RequestStatus::Question question;
     question.request_id = *request.id;
-    const auto status = co_await ask_scheduling<scheduling::RequestStatus>(question);
+    const auto status =
+        co_await in_time(process_, scheduling::ask<scheduling::RequestStatus>(process_, question));
     if (!status) co_return std::unexpected(status.error());
     if (status->is_recorded) co_return Message().set(dispatch::kAlreadyDoneField, true);
   }
