@@ -11,7 +11,7 @@
 #include "services/gateways/api.h"
 #include "services/gateways/forwarding/api.h"
 #include "services/news/api.h"
-#include "services/scheduling/rows.h"
+#include "services/scheduling/api.h"
 
 namespace cohort::services::alarms {
 namespace {
