@@ -189,7 +189,7 @@ QHBoxLayout* HistoryPage::makeControls() {
   addButton(tr("Back"), [this] { review_.back(); });
   addButton(tr("Readings"), [this] { toggleTwin(); });
   addButton(tr("Export…"), [this] { exportAs(); });
-  addMoreButton(row, [this] { return sensorCommands(); });
+  addMoreButton(headerSlot(), [this] { return sensorCommands(); });
   return row;
 }
 

@@ -204,7 +204,7 @@ class TstConsoleLive : public QObject {
     QCOMPARE(request.user, QStringLiteral("otto"));
     QCOMPARE(request.reason, QStringLiteral("look"));
     QCOMPARE(request.command,
-             QStringLiteral("Withdraw transfer %1: by_force yes").arg(transfers.first()));
+             QStringLiteral("Withdraw transfer %1: by force yes").arg(transfers.first()));
 
     QCOMPARE(console.logIn("anna", kPassword), QString());
     QCOMPARE(console.give(nextStepFor(*console.state, request).value()).first,
