@@ -220,6 +220,21 @@ class TstConsoleCommands : public QObject {
     QCOMPARE(dialog->windowTitle(), text("Add bottle B9"));
   }
 
+  void enter_skipsOptionalFields() {
+    CommandBench bench;
+    CommandDialog* const dialog = bench.open("lots start");
+    dialog->activateWindow();
+    QVERIFY(QTest::qWaitForWindowActive(dialog));
+    for (const auto& [field, typed] : {std::pair("product", ""), std::pair("count", "5"),
+                                       std::pair("priority", ""), std::pair("reason", "trial")}) {
+      QCOMPARE(dialog->focusWidget()->objectName(), text(field));
+      QTest::keyClicks(dialog->focusWidget(), text(typed));
+      QTest::keyClick(dialog->focusWidget(), Qt::Key_Return);
+    }
+    QCOMPARE(dialog->focusWidget(), dialog->confirmButton());
+    QCOMPARE(dialog->windowTitle(), text("Start lots of A: 5"));
+  }
+
   void scrap_preselectsNothing_andTakesSlots() {
     CommandBench bench;
     CommandDialog* const dialog = bench.open("lots scrap", "A-1");

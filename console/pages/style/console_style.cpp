@@ -68,7 +68,7 @@ void ConsoleStyle::drawPrimitive(PrimitiveElement element, const QStyleOption* o
     case PE_FrameLineEdit:
       // The text box inside a spin box or drop-down list has no frame of its own.
       if (const auto* frame = qstyleoption_cast<const QStyleOptionFrame*>(option);
-          frame != nullptr && frame->lineWidth == 0) {
+          element == PE_PanelLineEdit && frame != nullptr && frame->lineWidth == 0) {
         painter->fillRect(option->rect, theme().surface);
         return;
       }
