@@ -1,5 +1,5 @@
 set(sources
-  agreed_cursor.cpp agreed_cursor.h client.h client_backlog.cpp client_backlog.h checked_reasons.h
+  agreed_cursor.cpp agreed_cursor.h client.h client_backlog.cpp client_backlog.h
   client_changes.cpp client_changes.h client_deliveries.cpp client_deliveries.h client_logs.cpp client_logs.h
   client_multicasts.cpp client_multicasts.h client_port.cpp client_port.h client_requests.cpp client_requests.h
   client_sessions.cpp client_sessions.h client_transfers.cpp client_transfers.h context.cpp context.h cut.cpp cut.h data_plane.cpp

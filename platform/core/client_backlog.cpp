@@ -5,10 +5,10 @@
 
 #include "platform/base/instrument.h"
 #include "platform/base/limits.h"
-#include "platform/core/checked_reasons.h"
 #include "platform/core/client_sessions.h"
 #include "platform/core/data_plane.h"
 #include "platform/core/state_digest.h"
+#include "platform/wire/checked_reasons.h"
 
 namespace cohort::core {
 
@@ -69,11 +69,11 @@ std::optional<std::string> ClientBacklog::exclusion_reason(const Client& client)
   const Duration timeout = plane_.flow().limits().slow_member;
   if (client.unread.bytes > cap_of(client)) {
     COHORT_PROBE("client.beyond_cap");
-    return kQueueFullReason;
+    return wire::kQueueFullReason;
   }
   if (client.unread.slow && context_.now - client.unread.last_read > timeout) {
     COHORT_PROBE("client.excluded_slow");
-    return kNotReadingReason + std::to_string(to_millis(timeout) / 1000) + " s";
+    return wire::kNotReadingReason + std::to_string(to_millis(timeout) / 1000) + " s";
   }
   return std::nullopt;
 }

@@ -6,8 +6,8 @@
 
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
-#include "platform/core/checked_reasons.h"
 #include "platform/core/cut.h"
+#include "platform/wire/checked_reasons.h"
 
 namespace cohort::core {
 
@@ -153,7 +153,7 @@ void NextView::add_end_of_view(wire::ViewValue& value, const BallotPlan& plan, V
 
 wire::Removal NextView::removal_of(SiteLife member, const wire::PlantRecord& plant) const {
   if (leaving_.contains(member.site)) {
-    return {member, wire::RemovalCause::kLeft, kSiteLeftReason};
+    return {member, wire::RemovalCause::kLeft, wire::kSiteLeftReason};
   }
   if (plant.host(member.site) == nullptr) {
     return {member, wire::RemovalCause::kOperator, "operator: removed from the plant"};

@@ -8,7 +8,7 @@ cohort_add_library(cli_words LAYER services_cli COLD
 cohort_add_library(cli LAYER services_cli COLD UNIT_SIZE 20
   SOURCES
     alarm_commands.cpp command.cpp command.h commands.h console_recording.cpp console_recording.h context.h
-    derived_commands.cpp derived_commands.h refinements.cpp guard_note.h
+    derived/derived_commands.cpp derived/derived_commands.h derived/refinements.cpp guard_note.h
     invocation.cpp invocation.h news_command.cpp option_rules.cpp option_rules.h output_path.h record_commands.cpp session.cpp
     shared_option_rules.cpp shared_option_rules.h shift_commands.cpp show.cpp show.h
     charts/chart_commands.cpp charts/chart_output.cpp charts/chart_output.h

@@ -2,7 +2,7 @@
 
 #include "platform/sim/checkers/checker.h"
 
-#include "platform/core/checked_reasons.h"
+#include "platform/wire/checked_reasons.h"
 
 namespace cohort::sim::checkers {
 
@@ -49,7 +49,7 @@ bool follows(const std::vector<SiteLife>& before, const Seen& seen) {
   // A site that leaves in order still takes part in the decision, and stays until the others have
   // the new view. So it counts as one that continues.
   const auto left = [&](SiteLife life) {
-    return seen.departed.find(to_string(life) + ": " + core::kSiteLeftReason) != std::string::npos;
+    return seen.departed.find(to_string(life) + ": " + wire::kSiteLeftReason) != std::string::npos;
   };
   // If no process saw both views, there was a total failure between them. A view formed after that
   // may have other lives of the same sites.

@@ -1,8 +1,8 @@
 #include <algorithm>
 
 #include "platform/base/time.h"
-#include "platform/core/checked_reasons.h"
 #include "platform/sim/checkers/checker.h"
+#include "platform/wire/checked_reasons.h"
 
 namespace cohort::sim::checkers {
 
@@ -53,11 +53,11 @@ void check_slow_exclusion(const Index& index, Findings& findings) {
       const HistoryRecord& record = history.records[i];
       reading.hear(record);
       if (record.kind != HistoryKind::kEnd) continue;
-      if (record.text.starts_with(core::kQueueFullReason)) {
+      if (record.text.starts_with(wire::kQueueFullReason)) {
         findings.add(to_string(process) + " was excluded because its queue was full",
                      {Place{process, i}});
       } else if (reading.for_long(record.time_ns) &&
-                 record.text.starts_with(core::kNotReadingReason)) {
+                 record.text.starts_with(wire::kNotReadingReason)) {
         findings.add(to_string(process) + " was excluded as slow while it was reading",
                      {Place{process, i}});
       }

@@ -6,7 +6,7 @@
 
 #include "platform/config/files.h"
 #include "services/cli/commands.h"
-#include "services/cli/derived_commands.h"
+#include "services/cli/derived/derived_commands.h"
 #include "services/cli/equipment/recipe_comparison.h"
 #include "services/cli/lots/scheduling_calls.h"
 #include "services/cli/output_path.h"

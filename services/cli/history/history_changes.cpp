@@ -5,7 +5,7 @@
 
 #include "services/cli/arguments.h"
 #include "services/cli/commands.h"
-#include "services/cli/derived_commands.h"
+#include "services/cli/derived/derived_commands.h"
 #include "services/cli/history/history_client.h"
 #include "services/cli/option_rules.h"
 #include "services/cli/words.h"

@@ -1,4 +1,4 @@
-#include "services/cli/derived_commands.h"
+#include "services/cli/derived/derived_commands.h"
 
 #include <fmt/format.h>
 

@@ -4,7 +4,7 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 
-#include "services/cli/derived_commands.h"
+#include "services/cli/derived/derived_commands.h"
 #include "services/cli/lots/scheduling_calls.h"
 #include "services/cli/simulate/what_if.h"
 
