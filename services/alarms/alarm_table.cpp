@@ -11,6 +11,7 @@
 #include "platform/wire/codec.h"
 #include "platform/wire/history.h"
 #include "platform/wire/message_fields.h"
+#include "services/catalog/causes.h"
 
 namespace cohort::services::alarms {
 namespace {
@@ -124,7 +125,10 @@ void AlarmTable::look_at_shelved(WallTime at) {
 Result<Alarm*> AlarmTable::find(const std::string& alarm, const std::string& who) {
   if (!is_word(who)) return invalid(fmt::format("a name of 1 to {} bytes is needed", kWords));
   const auto found = alarms_.find(alarm);
-  if (found == alarms_.end()) return invalid(fmt::format("there is no active alarm '{}'", alarm));
+  if (found == alarms_.end()) {
+    return make_error(Errc::kInvalidArgument, fmt::format("there is no active alarm '{}'", alarm),
+                      catalog::cause::kAlarmUnknown);
+  }
   return &found->second;
 }
 
@@ -133,7 +137,8 @@ Result<void> AlarmTable::acknowledge(const std::string& alarm, const std::string
   if (!found) return std::unexpected(found.error());
   if (!(*found)->acknowledged_by.empty()) {
     return make_error(Errc::kRefused,
-                      fmt::format("{} has acknowledged it already", (*found)->acknowledged_by));
+                      fmt::format("{} has acknowledged it already", (*found)->acknowledged_by),
+                      catalog::cause::kAlarmAcknowledged);
   }
   (*found)->acknowledged_by = who;
   forget_if_over(alarm);

@@ -8,6 +8,7 @@
 #include "platform/wire/codec.h"
 #include "services/alarms/api.h"
 #include "services/alarms/legacy_sight.h"
+#include "services/catalog/causes.h"
 #include "services/catalog/released_texts.h"
 #include "services/news/api.h"
 
@@ -226,7 +227,7 @@ client::Message AlarmService::apply(const client::Message& message) {
   client::Message answer;
   answer.set("ok", done.has_value());
   if (done) answer.set("changes", wire::changed_values(values, values_of(table_, message)));
-  if (!done) answer.set("error", done.error().text);
+  if (!done) answer.set("error", done.error().text).set("cause", cause_of(done.error()));
   if (!member_.oldest()) return answer;
   const std::string what = message.text("change");
   if (!has_told_ || what == "tell") {
@@ -259,7 +260,8 @@ Result<void> AlarmService::is_as_seen(const AlarmChange& change) const {
       Errc::kRefused,
       fmt::format(
           "alarm {} has changed since you looked: it was {}, now it is {}; nothing was done",
-          change.alarm, change.seen, now));
+          change.alarm, change.seen, now),
+      catalog::cause::kTargetChanged);
 }
 
 client::Message::List AlarmService::named_by(const client::Message& change) const {

@@ -126,7 +126,7 @@ void describe_limits(Table& table) {
        .message = "set-limits",
        .target = Target::kSensor,
        .roles = Role::kEngineer,
-       .summary = "Set a sensor's alarm limits",
+       .summary = "Set a sensor's alarm limits, replacing all of its current limits",
        .title = "Set alarm limits of {sensor}",
        .effect = "These limits replace the sensor's current limits.",
        .fields = {sensor_field(),

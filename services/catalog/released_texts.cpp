@@ -97,6 +97,7 @@ constexpr Pattern kRefusals[] = {
     {"{} would not go on as they began: {}", cause::kModelInUse},
     {"product {}: the cycle time is out of range; allowed:", cause::kModelInvalid},
     {"resist {}: amount or warm-up time out of range;", cause::kModelInvalid},
+    {"chart '{}' already exists", cause::kNameInUse},
     {"lot {} already exists", cause::kNameInUse},
     {"lot {} exists already", cause::kNameInUse},
     {"the name {} was used for an earlier bottle", cause::kNameInUse},

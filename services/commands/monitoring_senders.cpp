@@ -96,6 +96,10 @@ task::Task<Result<sensors::ChangeRequest>> prepare_sensor_change(client::Process
   if (change.change == "annotate") {
     change.text = text_of(arguments, "text");
     change.station = text_of(arguments, "station");
+    if (!change.station.empty() && !change.sensor.empty()) {
+      co_return make_error(Errc::kInvalidArgument,
+                           "annotate either a sensor or a station, not both");
+    }
     change.from = WallTime{integer_of(arguments, "from_ns").value_or(request.now.ns)};
     change.to = WallTime{integer_of(arguments, "to_ns").value_or(change.from->ns)};
     co_return change;

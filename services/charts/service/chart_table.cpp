@@ -10,6 +10,7 @@
 #include "platform/wire/history.h"
 #include "platform/wire/values.h"
 #include "services/alarms/api.h"
+#include "services/catalog/causes.h"
 #include "services/dispatch/types/limits.h"
 
 namespace cohort::services::charts {
@@ -151,7 +152,7 @@ wire::Message ChartTable::apply(const wire::Message& update) {
   const Result<void> done = dispatch(update);
   wire::Message reply;
   reply.set("ok", done.has_value());
-  if (!done) return reply.set("error", done.error().text);
+  if (!done) return reply.set("error", done.error().text).set("cause", cause_of(done.error()));
   return reply.set("changes", wire::changed_values(before, audited_values(find(name))));
 }
 
@@ -172,9 +173,11 @@ Result<void> ChartTable::execute(const SaveChart& command) {
   if (const Result<void> valid = validate(chart); !valid) return valid;
   const bool exists = charts_.contains(chart.name);
   if (exists && !command.replace) {
-    return make_error(Errc::kRefused, fmt::format("chart '{}' already exists; use --replace to "
-                                                  "overwrite it",
-                                                  chart.name));
+    return make_error(Errc::kRefused,
+                      fmt::format("chart '{}' already exists; use --replace to "
+                                  "overwrite it",
+                                  chart.name),
+                      catalog::cause::kNameInUse);
   }
   if (!exists && charts_.size() >= kMaxCharts) {
     return make_error(Errc::kLimit,
@@ -194,8 +197,10 @@ Result<void> ChartTable::execute(const SaveChart& command) {
 
 Result<void> ChartTable::execute(const RemoveChart& command) {
   if (charts_.erase(command.name) > 0) return {};
-  return make_error(Errc::kRefused, fmt::format("there is no chart '{}'; see cohort charts list",
-                                                cut_text(command.name, kMaxTextBytes)));
+  return make_error(Errc::kRefused,
+                    fmt::format("there is no chart '{}'; see cohort charts list",
+                                cut_text(command.name, kMaxTextBytes)),
+                    catalog::cause::kChartUnknown);
 }
 
 Result<void> ChartTable::execute(const ChartProgress& progress) {

@@ -36,13 +36,16 @@ constexpr KeylessOperation kKeylessOperations[] = {
      "that a retry cannot start a second lot."},
     {"holdLot"},
     {"releaseHold",
-     "Identify the hold by its `reason`, or by its number together with an Idempotency-Key.",
+     "Without `hold`, `reason` must be the reason of the hold to release; if the lot has no such "
+     "hold, nothing changes and the response has a `notice`. Releasing by number requires an "
+     "Idempotency-Key.",
      {"hold"}},
     {"cancelLot"},
     {"scrapLot", "Scrapping only some wafers requires an Idempotency-Key.", {"wafers", "slots"}},
     {"splitLot",
      "Returns the child lot. Provide its name, or an Idempotency-Key from which the name is "
-     "derived."},
+     "derived. Selecting wafers by `slots` requires an Idempotency-Key.",
+     {"slots"}},
     {"mergeLot"},
     {"skipStep"},
     {"dedicateLot"},

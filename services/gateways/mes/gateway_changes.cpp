@@ -28,6 +28,12 @@ std::string signed_by(const std::string& words, const std::string& account) {
   return words.empty() ? account : fmt::format("{} ({})", words, account);
 }
 
+/// Returns a copy of the description whose errors give the fields' JSON names.
+catalog::Command labelled_by_name(catalog::Command command) {
+  for (catalog::Field& field : command.fields) field.label = field.name;
+  return command;
+}
+
 bool is_book_command(const catalog::Command& command) {
   return command.service == scheduling::kGroup;
 }
@@ -76,7 +82,7 @@ std::optional<HttpResponse> MesGateway::complete_request(const Call& call,
                                                          commands::Request& request) const {
   const catalog::Command& command = *request.command;
   catalog::Arguments& arguments = request.arguments;
-  if (const auto valid = catalog::check_arguments(command, arguments); !valid) {
+  if (const auto valid = catalog::check_arguments(labelled_by_name(command), arguments); !valid) {
     return problem(400, "malformed", valid.error().text);
   }
   if (call.key.empty() && needs_key(command, arguments)) {
@@ -148,7 +154,9 @@ task::Task<HttpResponse> MesGateway::release_hold_by_reason(Call call, commands:
     request.arguments["hold"] = std::to_string(hold.hold);
     co_return co_await change_lot(std::move(call), std::move(request));
   }
-  HttpResponse unchanged = described(call.operation, 200, *lot);
+  Message body = wire::to_message(*lot);
+  body.set("notice", "no hold was released, because none has this reason");
+  HttpResponse unchanged = described(call.operation, 200, body);
   co_return co_await record_and_confirm(std::move(call), std::move(request), std::move(unchanged));
 }
 
@@ -180,6 +188,8 @@ task::Task<HttpResponse> MesGateway::change_lot(Call call, commands::Request req
   // The lot's state is needed to distinguish a duplicate request from a conflict.
   if (!lot && lot.error().code != Errc::kRefused) co_return problem(lot.error());
   if (!lot) co_return new_name != nullptr ? problem(done.error()) : unanswered(lot.error(), 404);
+  // If the key is required, scheduling has already recognized any repeat.
+  if (needs_key(command, to_arguments(command, call.said))) co_return problem(done.error());
   NameOwner owner = request.id ? NameOwner::kOtherRequest : NameOwner::kUnknown;
   if (name == lot_name_for(call)) owner = NameOwner::kSameKey;
   const auto book_command = commands::to_book_command(command, request.arguments);

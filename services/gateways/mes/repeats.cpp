@@ -54,16 +54,12 @@ struct IsSoAlready {
                              &scheduling::LotDetail::Hold::hold) == lot.holds.end();
   }
   bool operator()(const dispatch::CancelLot&) const { return lot.state == "cancelled"; }
-  bool operator()(const dispatch::ScrapWafers& scrap) const {
-    return lot.state == "scrapped" && scrap.wafers == 0 && scrap.from_slots.empty();
-  }
+  bool operator()(const dispatch::ScrapWafers&) const { return lot.state == "scrapped"; }
   bool operator()(const dispatch::MergeLot& merge) const {
     return lot.state == "merged" && lot.into == merge.into;
   }
   bool operator()(const dispatch::SplitLot& split) const {
-    const std::int64_t wafers =
-        split.from_slots.empty() ? split.wafers : std::ssize(split.from_slots);
-    const bool has_same_size = lot.wafers == wafers || COHORT_MUTANT("mes_repeat_by_name");
+    const bool has_same_size = lot.wafers == split.wafers || COHORT_MUTANT("mes_repeat_by_name");
     return may_be_own_lot() && lot.parent == split.lot && has_same_size;
   }
   bool operator()(const dispatch::SkipStep& skip) const {

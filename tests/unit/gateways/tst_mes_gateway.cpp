@@ -392,7 +392,9 @@ class TstMesGateway : public QObject {
                21U);
     }
     QVERIFY(keyed("d", "lots/L/expedite", {{"priority", "hot"}}, 200)["priority"] == "hot");
-    keyed("e", "lots/L/expedite", json::object(), 400);
+    QVERIFY(keyed("e", "lots/L/expedite", json::object(), 400)
+                .value("detail", "")
+                .ends_with("priority, due_in_ms"));
     QVERIFY(keyed("f", "stations/Me/state", {{"state", "engineering"}, {"reason", "x"}},
                   200)["state"] == "engineering");
     const std::string recipe = list({"recipes"}, {})["recipes"][0]["recipe"];
@@ -405,6 +407,18 @@ class TstMesGateway : public QObject {
     const std::string job = list({"transport"}, {})["moves"][0]["order"].dump();
     keyed("i", QString::fromStdString("transport/jobs/" + job + "/withdraw"), {{"reason", "x"}},
           200);
+  }
+
+  void differentRequest_isNotTakenForARepeat() {
+    set_up_with_busy_vehicle();
+    post(0, "a", {}, {{"product", "Pa"}, {"lot", "L"}}, 201);
+    keyed("b", "lots/L/split", {{"slots", {1, 2}}, {"reason", "x"}}, 200);
+    const json other_wafers = {{"slots", {5, 6}}, {"reason", "x"}};
+    keyed("b", "lots/L/split", other_wafers, 409);
+    change("L", "split", {{"slots", {5, 6}}, {"child", "K"}, {"reason", "x"}}, 400);
+    change("L", "hold", {{"reason", "scratch"}}, 200);
+    QVERIFY(keyed("c", "lots/L/release-hold", {{"hold", 7}}, 409)["cause"] == "hold-unknown");
+    QVERIFY(change("L", "release-hold", {{"reason", "inspected"}}, 200).contains("notice"));
   }
 
   void refusals_haveACause() {
