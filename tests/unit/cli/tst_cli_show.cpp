@@ -99,7 +99,9 @@ class TstCliShow : public QObject {
   void error_isPrinted_andSetsExitCode() {
     Screen screen(true);
     QCOMPARE(show_pets(screen.context, make_error(Errc::kRefused, "no pets here")), Exit::kRefused);
-    QCOMPARE(screen.text(), "cohort: no pets here\n");
+    QCOMPARE(screen.text(),
+             "cohort: no pets here\n"
+             "{\"ok\":false,\"error\":\"no pets here\",\"cause\":\"refused\"}\n");
   }
 
   void messageRows_areFormattedByField() {
