@@ -15,12 +15,15 @@ std::optional<Arguments> match_pattern(std::string_view pattern, std::string_vie
   const bool is_number = key.starts_with('#');
   const bool is_greedy = is_number || key.starts_with('+');
   if (is_greedy) key.remove_prefix(1);
+  // Every poll of the alarms matches the reasons of all older holds, and few of them match.
+  const std::string_view rest = pattern.substr(close + 1);
+  if (!text.contains(rest.substr(0, rest.find('{')))) return std::nullopt;
   const std::size_t max_size =
       is_number ? std::min(text.find_first_not_of("0123456789"), text.size()) : text.size();
   for (std::size_t attempt = 0; attempt <= max_size; ++attempt) {
     const std::size_t size = is_greedy ? max_size - attempt : attempt;
     if (is_number && size == 0) break;
-    std::optional<Arguments> values = match_pattern(pattern.substr(close + 1), text.substr(size));
+    std::optional<Arguments> values = match_pattern(rest, text.substr(size));
     if (!values) continue;
     values->emplace(key, text.substr(0, size));
     return values;
