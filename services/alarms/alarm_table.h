@@ -72,7 +72,7 @@ enum class Rules : std::uint8_t { kFirstRelease = 1, kPresent = 2, kKeptShelves 
 
 class AlarmTable {
  public:
-  static constexpr std::size_t kAlarms = 5'000;
+  static constexpr std::size_t kAlarms = kMaxAlarms;
   static constexpr std::size_t kWords = kMaxTextBytes;  ///< bytes of a text, a name, a reason
   static constexpr std::size_t kFloodRaises = 10;       ///< in kFloodTime: more are a flood
   static constexpr Duration kFloodTime = std::chrono::minutes(10);

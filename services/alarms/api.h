@@ -23,6 +23,8 @@ inline constexpr std::uint8_t kUpdateEntry = 16;
 /// Entry for AlarmsQuery.
 inline constexpr std::uint8_t kReadEntry = 17;
 
+/// Maximum number of alarms that the service stores.
+inline constexpr std::size_t kMaxAlarms = 5'000;
 /// Maximum length of a name, reason or alarm text. Longer values are refused.
 inline constexpr std::size_t kMaxTextBytes = 256;
 /// Maximum time for which an alarm can be shelved.

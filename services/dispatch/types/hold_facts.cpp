@@ -1,5 +1,8 @@
 #include "services/dispatch/types/hold_facts.h"
 
+#include <cstddef>
+#include <utility>
+
 #include "services/catalog/released_texts.h"
 
 namespace cohort::services::dispatch {
@@ -16,13 +19,14 @@ catalog::Recommendation recommend_for(const Lot& lot, const Hold& hold) {
   return catalog::recommend_for_hold(hold_cause(hold).kind, lot.id, hold.number);
 }
 
-std::vector<const Hold*> holds_in_effect(const Lot& lot) {
-  std::vector<const Hold*> holds;
-  for (const bool is_users : {false, true}) {
-    for (const Hold& hold : lot.holds) {
-      if (hold.at_step > lot.step) continue;
-      if ((hold_cause(hold).kind == HoldKind::kUser) == is_users) holds.push_back(&hold);
-    }
+std::vector<HoldInEffect> holds_in_effect(const Lot& lot) {
+  std::vector<HoldInEffect> holds;
+  std::ptrdiff_t automatic = 0;
+  for (const Hold& hold : lot.holds) {
+    if (hold.at_step > lot.step) continue;
+    HoldCause cause = hold_cause(hold);
+    const auto place = cause.kind == HoldKind::kUser ? holds.end() : holds.begin() + automatic++;
+    holds.insert(place, {&hold, std::move(cause)});
   }
   return holds;
 }

@@ -3,7 +3,10 @@
 #include <algorithm>
 #include <numeric>
 #include <set>
+#include <tuple>
 
+#include "platform/base/text.h"
+#include "services/alarms/api.h"
 #include "services/dispatch/rules/queue_time.h"
 #include "services/dispatch/types/hold_facts.h"
 #include "services/dispatch/types/limits.h"
@@ -33,14 +36,29 @@ LotNews about(const std::string& lot) {
   return body;
 }
 
-NewsItem hold_news(const Book& book, const Lot& lot) {
+LotNews hold_news(const Lot& lot) {
   LotNews body = about(lot.id);
   body.reason = dispatch::hold_text(lot);
-  body.hold = row_of(book, lot).hold;
-  for (const dispatch::Hold* const hold : dispatch::holds_in_effect(lot)) {
-    body.holds.push_back({hold->number, std::string(name_of(dispatch::hold_cause(*hold).kind))});
+  const std::vector<dispatch::HoldInEffect> holds = dispatch::holds_in_effect(lot);
+  body.hold = leading_hold(lot, holds);
+  for (const auto& [hold, cause] : holds) {
+    body.holds.push_back({hold->number, std::string(name_of(cause.kind))});
   }
-  return item_of(news::kLotHeld, body);
+  return body;
+}
+
+/// Returns the held lots, but no more than the alarm table can store. Those that have been held
+/// longest are chosen, so that a new hold does not clear the alarm of an older one.
+std::vector<const Lot*> lots_for_alarms(const dispatch::PlantBook& plant) {
+  std::vector<const Lot*> lots;
+  for (const std::string& name : plant.queues().held()) {
+    lots.push_back(&plant.book().active.at(name));
+  }
+  if (lots.size() > alarms::kMaxAlarms) {
+    std::ranges::sort(lots, {}, [](const Lot* lot) { return std::tie(lot->since_ms, lot->id); });
+    lots.resize(alarms::kMaxAlarms);
+  }
+  return lots;
 }
 
 void add_order(const Book& book, const Command& command, const dispatch::Order& order,
@@ -79,7 +97,8 @@ void add_lots(const Book& book, const dispatch::Applied& applied, std::vector<Ne
     items.push_back(item_of(news::kLotFinished, body));
   }
   for (const std::string& name : applied.held) {
-    if (const Lot* const lot = book.lot(name)) items.push_back(hold_news(book, *lot));
+    const Lot* const lot = book.lot(name);
+    if (lot != nullptr) items.push_back(item_of(news::kLotHeld, hold_news(*lot)));
   }
 }
 
@@ -187,7 +206,11 @@ std::vector<news::Standing> standing_of(const dispatch::PlantBook& plant) {
   const auto add = [&all](NewsItem item) {
     all.push_back({std::move(item.subject), news::fitting(std::move(item.body))});
   };
-  for (const std::string& name : plant.queues().held()) add(hold_news(book, book.active.at(name)));
+  for (const Lot* const lot : lots_for_alarms(plant)) {
+    LotNews body = hold_news(*lot);
+    body.reason = cut_text(std::move(body.reason), alarms::kMaxTextBytes);
+    add(item_of(news::kLotHeld, body));
+  }
   for (const dispatch::Warning& warning : book.warnings) add(warning_news(book, warning, true));
   return all;
 }

@@ -29,7 +29,9 @@ std::optional<dispatch::Order> order_named(const dispatch::Book& book,
 std::vector<NewsItem> news_of(const dispatch::Book& book, const dispatch::Command& command,
                               const dispatch::Order* order, const dispatch::Applied& applied);
 
-/// Returns the news for all conditions that are still active: held lots and warnings.
+/// Returns the news for all conditions that are still active: held lots and warnings. The alarm
+/// service polls this, so the number of lots and the length of their reasons are limited to what it
+/// can show.
 std::vector<news::Standing> standing_of(const dispatch::PlantBook& plant);
 /// Builds the news item reporting that the plant file was rejected at startup. An empty `refusal`
 /// clears the alarm.

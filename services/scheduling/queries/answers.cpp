@@ -14,7 +14,6 @@
 #include "services/dispatch/rules/recipe_states.h"
 #include "services/dispatch/rules/routes.h"
 #include "services/dispatch/rules/wafers.h"
-#include "services/dispatch/types/hold_facts.h"
 #include "services/dispatch/types/limits.h"
 #include "services/dispatch/types/replicated_texts.h"
 #include "services/scheduling/driver/requests.h"
@@ -244,6 +243,13 @@ std::optional<std::string> changed_since(const Book& book, const Message& change
                                                              dispatch::place_of(*lot));
 }
 
+LeadingHold leading_hold(const dispatch::Lot& lot, std::span<const dispatch::HoldInEffect> holds) {
+  if (holds.empty()) return {};
+  const auto& [hold, cause] = holds.front();
+  return {std::string(name_of(cause.kind)), std::string(origin_of(cause.kind)), cause.station,
+          dispatch::recommend_for(lot, *hold)};
+}
+
 LotRow row_of(const Book& book, const Lot& lot) {
   const bool is_over = dispatch::is_over(lot.state);
   LotRow row;
@@ -278,11 +284,7 @@ LotRow row_of(const Book& book, const Lot& lot) {
   if (order != book.orders.end()) row.station = order->second.station;
   if (is_over) row.finished_ms = lot.finished_ms;
   row.hold_reason = is_over ? lot.end_reason : dispatch::hold_text(lot);
-  if (const auto holds = dispatch::holds_in_effect(lot); !is_over && !holds.empty()) {
-    const auto [kind, station] = dispatch::hold_cause(*holds.front());
-    row.hold = {std::string(name_of(kind)), std::string(origin_of(kind)), station,
-                dispatch::recommend_for(lot, *holds.front())};
-  }
+  if (!is_over) row.hold = leading_hold(lot, dispatch::holds_in_effect(lot));
   row.outcome_unknown = lot.question.order != 0;
   return row;
 }

@@ -2,10 +2,12 @@
 #pragma once
 
 #include <optional>
+#include <span>
 #include <string>
 
 #include "platform/wire/message.h"
 #include "services/dispatch/plant_book.h"
+#include "services/dispatch/types/hold_facts.h"
 #include "services/scheduling/api.h"
 #include "services/scheduling/state/state.h"
 #include "services/scheduling/storage/lot_archive.h"
@@ -26,6 +28,9 @@ wire::Message foresee(const dispatch::PlantBook& book, const wire::Message& ques
 /// The reason that a command for a lot is out of date: the lot is no longer as its `seen` says.
 /// Empty: it has none, or that still holds.
 std::optional<std::string> changed_since(const dispatch::Book& book, const wire::Message& change);
+
+/// Describes the first of `holds`, which must be the result of dispatch::holds_in_effect().
+LeadingHold leading_hold(const dispatch::Lot& lot, std::span<const dispatch::HoldInEffect> holds);
 
 LotRow row_of(const dispatch::Book& book, const dispatch::Lot& lot);
 /// Without the number of lots that wait for it.

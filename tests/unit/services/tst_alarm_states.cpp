@@ -3,6 +3,8 @@
 // alarm service on three in-memory sites with a fake scheduling service.
 #include <QtTest>
 
+#include "drills/large_book.h"
+#include "platform/base/limits.h"
 #include "platform/base/text.h"
 #include "service_plant.h"
 #include "services/alarms/condition_tracker.h"
@@ -168,6 +170,34 @@ class TstAlarmStates : public QObject {
       }
     }
     QVERIFY(seen > 1'000);
+  }
+
+  // A reply that is too large would freeze every alarm that comes from scheduling.
+  void reportOfHeldLots_fitsOneMessage_andKeepsTheRaisedAlarms() {
+    dispatch::Book large = dispatch::PlantBook(test::mini_fab(), dispatch::Policy::kFifo).book();
+    test::add_held_lots(large, std::size_t{40} * 1024 * 1024);
+    QVERIFY(large.active.size() > AlarmTable::kAlarms);
+    auto book = dispatch::PlantBook::decode(dispatch::encode_book(large)).value();
+    book.apply(dispatch::UseLevel{kNewestLevel}, 0);
+    const auto standing = scheduling::standing_of(book);
+    QCOMPARE(standing.size(), AlarmTable::kAlarms);
+    QVERIFY(news::statement_of(kMember, true, standing, {}).encoded_size() <
+            cohort::limits::kPayloadBytes / 2);
+
+    Follower follower;
+    follower.poll(standing);
+    QVERIFY(follower.table.alarms().at("alarms.full").active);
+    const auto raised = active(follower.table, ".held");
+    QVERIFY(std::ranges::includes(holds_of(book.book()), raised));
+
+    // These names sort first. The lots must not displace those that already have an alarm.
+    for (int lot = 0; lot < 200; ++lot) {
+      const std::string name = "A" + std::to_string(lot);
+      QVERIFY(!book.apply(dispatch::ReleaseLots{"Pa", 1, name}, 1'000).refused);
+      QVERIFY(!book.apply(dispatch::HoldLot{name, "dust"}, 1'000).refused);
+    }
+    follower.poll(scheduling::standing_of(book));
+    QVERIFY(active(follower.table, ".held") == raised);
   }
 
   void acknowledgement_isResetOnlyByANewHold() {
