@@ -343,6 +343,25 @@ bool released_alarm_has_new_hold(std::string_view text, std::string_view before)
   });
 }
 
+std::vector<std::pair<std::string, std::string>> released_changed_alarms(std::string_view summary) {
+  constexpr std::string_view kStates[] = {"unacknowledged", "acknowledged", "returned", "shelved",
+                                          "gone"};
+  std::vector<std::pair<std::string, std::string>> alarms;
+  std::string entry;  // A description can itself contain the separator.
+  for (const std::string_view part : split(summary, ", ")) {
+    entry += part;
+    const auto values = match_pattern("{+alarm} ({state})", entry);
+    const std::string state = values ? text_of(*values, "state") : "";
+    if (std::ranges::count(kStates, state) == 0) {
+      entry += ", ";
+      continue;
+    }
+    if (state != "gone") alarms.emplace_back(text_of(*values, "alarm"), state);
+    entry.clear();
+  }
+  return alarms;
+}
+
 std::string_view released_refusal_cause(std::string_view text) {
   constexpr std::string_view kPreviewPrefix = "the command would be refused: ";
   if (text.starts_with(kPreviewPrefix)) text.remove_prefix(kPreviewPrefix.size());

@@ -2,7 +2,10 @@
 /// other code may search Cohort's own messages.
 #pragma once
 
+#include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 #include "services/catalog/facts.h"
 
@@ -26,5 +29,9 @@ AlarmFacts released_alarm_facts(std::string_view alarm, std::string_view text);
 
 /// Returns true if the text of a held lot's alarm lists a reason that `before` did not list.
 bool released_alarm_has_new_hold(std::string_view text, std::string_view before);
+
+/// Returns what news::changed_alarms() returns, from the summary that older console recordings
+/// store, such as "MET2 stage stuck (returned), 2 more".
+std::vector<std::pair<std::string, std::string>> released_changed_alarms(std::string_view summary);
 
 }  // namespace cohort::services::catalog

@@ -188,6 +188,7 @@ void ConsoleRecording::write_news(const Entry& entry) {
   for (const auto& [name, value] : said.fields()) {
     line["fields"].push_back({name, field_text(said, name)});
   }
+  if (entry.subject == news::kAlarmChanged) line["alarms"] = news::changed_alarms(entry.body);
   write_(line.dump(-1, ' ', false, json::error_handler_t::replace));
 }
 

@@ -148,4 +148,13 @@ client::Message for_people(const client::Message& body) {
   return words;
 }
 
+std::vector<std::pair<std::string, std::string>> changed_alarms(const client::Message& body) {
+  std::vector<std::pair<std::string, std::string>> alarms;
+  for (const client::Message& row : body.list("alarms")) {
+    if (row.text("state") == "gone") continue;
+    alarms.emplace_back(row.text("source") + " " + row.text("text"), row.text("state"));
+  }
+  return alarms;
+}
+
 }  // namespace cohort::services::news

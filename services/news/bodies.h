@@ -2,7 +2,10 @@
 /// Part of api.h.
 #pragma once
 
+#include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 #include "platform/client/process.h"
 
@@ -20,5 +23,9 @@ client::Message fitting(client::Message body);
 /// The parts of a posting for people: tables in it, which programs fold, are left out, or put in
 /// words (lists of {name}) if there is no other content.
 client::Message for_people(const client::Message& body);
+
+/// Returns the description and the new state of each alarm in a kAlarmChanged posting. Alarms that
+/// have been removed from the table are omitted.
+std::vector<std::pair<std::string, std::string>> changed_alarms(const client::Message& body);
 
 }  // namespace cohort::services::news

@@ -228,6 +228,23 @@ class TstConsoleWords : public QObject {
     }
   }
 
+  void changedAlarms_comeFromFields_orFromTheSummaryInAnOlderRecording() {
+    Message held = Message().set("source", "A-1").set("text", "is held: pin (gone), see (Meier)");
+    held.set("state", "unacknowledged");
+    NewsRow row = posted("alarm.changed", Message().set("alarms", List{held}));
+    QCOMPARE(newsSentence(plant(), row),
+             QStringLiteral("Alarm: A-1 is held: pin (gone), see (Meier)"));
+    QVERIFY(newsSentence(plant(), posted("alarm.changed", Message().set("alarms", List(7, held))))
+                .endsWith(QStringLiteral("; 2 more")));
+
+    row.alarms.clear();
+    row.fields = {{QStringLiteral("alarms"),
+                   QStringLiteral("  (gone), MET2 stage (x), stuck (returned), 2 more")}};
+    QCOMPARE(newsSentence(plant(), row), QStringLiteral("Cleared: MET2 stage (x), stuck"));
+    row.fields.front().second = QStringLiteral("  (gone)");
+    QVERIFY(!isDisplayable(row));
+  }
+
   void unknownSubject_isShownWithRawFields() {
     const NewsRow row = posted("crane.moved", of(3).set("why", "site 3 asked"));
     QCOMPARE(newsSentence(plant(), row), QStringLiteral("crane.moved: gamma, why gamma asked"));

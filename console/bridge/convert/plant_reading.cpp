@@ -171,6 +171,11 @@ NewsItem newsItemFrom(const tools::NewsItem& item) {
   for (const auto& [name, value] : body.fields()) {
     result.row.fields.append({textFrom(name), valueText(value)});
   }
+  if (item.subject == services::news::kAlarmChanged) {
+    for (const auto& [alarm, state] : services::news::changed_alarms(item.body)) {
+      result.row.alarms.append({textFrom(alarm), textFrom(state)});
+    }
+  }
   return result;
 }
 

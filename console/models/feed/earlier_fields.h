@@ -58,7 +58,7 @@ void visit(A& a, MissedEvents& v) {
 template <typename A>
 void visit(A& a, NewsRow& v) {
   a("number", v.number), a("posted", v.atMs), a("subject", v.subject);
-  a("poster", v.poster), a("fields", v.fields);
+  a("poster", v.poster), a("fields", v.fields), a("alarms", v.alarms);
 }
 template <typename A>
 void visit(A& a, AlarmRaise& v) {

@@ -22,6 +22,11 @@ class NewsFields {
   QString because(const char* field = "reason") const {
     return has(field) ? QStringLiteral(": ") + text(field) : QString();
   }
+  QList<std::pair<QString, QString>> changedAlarms() const {
+    auto alarms = changedAlarmsOf(row_);
+    for (auto& [alarm, state] : alarms) alarm = withHostNames(plant_, alarm);
+    return alarms;
+  }
 
  private:
   const PlantInfo& plant_;

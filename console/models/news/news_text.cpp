@@ -7,6 +7,7 @@
 #include "console/models/common/translate.h"
 #include "console/models/news/news_fields.h"
 #include "console/models/news/news_table.h"
+#include "services/catalog/released_texts.h"
 
 namespace cohort::console {
 
@@ -70,6 +71,16 @@ QString fieldOf(const NewsRow& row, const char* name) {
   return {};
 }
 
+QList<std::pair<QString, QString>> changedAlarmsOf(const NewsRow& row) {
+  if (!row.alarms.isEmpty()) return row.alarms;
+  QList<std::pair<QString, QString>> alarms;
+  const std::string summary = fieldOf(row, "alarms").toStdString();
+  for (const auto& [alarm, state] : services::catalog::released_changed_alarms(summary)) {
+    alarms.append({QString::fromStdString(alarm), QString::fromStdString(state)});
+  }
+  return alarms;
+}
+
 bool isAboutLot(const NewsRow& row, const QString& lot) {
   const QString lots = fieldOf(row, "lots");
   if (lots.contains(lot) && lots.split(QStringLiteral(", ")).contains(lot)) return true;
@@ -99,11 +110,7 @@ bool isDisplayable(const NewsRow& row) {
   if (row.subject == QStringLiteral("station.alarm")) {
     return fieldOf(row, "set") == QStringLiteral("true");
   }
-  if (row.subject == QStringLiteral("alarm.changed")) {
-    // Every alarm state except "gone" ends in "ed", so this checks for an alarm that is still
-    // listed.
-    return fieldOf(row, "alarms").contains(QStringLiteral("ed)"));
-  }
+  if (row.subject == QStringLiteral("alarm.changed")) return !changedAlarmsOf(row).isEmpty();
   return !row.subject.endsWith(QStringLiteral(".all"));
 }
 

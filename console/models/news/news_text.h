@@ -17,6 +17,10 @@ QList<NewsRow> displayableNews(const QList<NewsRow>& news);
 /// Returns the value of a field, or an empty string if the field is missing.
 QString fieldOf(const NewsRow& row, const char* name);
 
+/// Returns the description and the new state of each alarm in an `alarm.changed` posting, except
+/// those that were removed from the table.
+QList<std::pair<QString, QString>> changedAlarmsOf(const NewsRow& row);
+
 /// Returns the subjects that have a formatter.
 QStringList formattedSubjects();
 

@@ -1,5 +1,3 @@
-#include <QRegularExpression>
-
 #include "console/models/common/translate.h"
 #include "console/models/news/news_fields.h"
 
@@ -128,21 +126,14 @@ QString alarmStateLabel(const QString& state) {
   return state == QStringLiteral("shelved") ? tr("Shelved: %1") : tr("Alarm: %1");
 }
 
-/// Rewords a list such as "MET2 stage stuck (returned), ...", skipping removed alarms.
 QString alarmChanged(const NewsFields& n) {
-  static const QRegularExpression kState(
-      QStringLiteral(" \\((unacknowledged|acknowledged|returned|shelved|gone)\\)(?:, |$)"));
-  const QString all = n.text("alarms");
+  constexpr qsizetype kMaxListed = 5;
+  const auto alarms = n.changedAlarms();
   QStringList parts;
-  qsizetype from = 0;
-  auto matches = kState.globalMatch(all);
-  while (matches.hasNext()) {
-    const QRegularExpressionMatch match = matches.next();
-    const QString alarm = all.mid(from, match.capturedStart() - from).trimmed();
-    from = match.capturedEnd();
-    if (match.captured(1) == QStringLiteral("gone") || alarm.isEmpty()) continue;
-    parts += alarmStateLabel(match.captured(1)).arg(alarm);
+  for (const auto& [alarm, state] : alarms.mid(0, kMaxListed)) {
+    parts += alarmStateLabel(state).arg(alarm);
   }
+  if (alarms.size() > kMaxListed) parts += tr("%1 more").arg(alarms.size() - kMaxListed);
   return parts.join(QStringLiteral("; "));
 }
 

@@ -112,6 +112,8 @@ struct NewsRow {
   QString subject;
   QString poster;
   QList<std::pair<QString, QString>> fields;
+  /// Description and new state of each changed alarm. Read it with changedAlarmsOf().
+  QList<std::pair<QString, QString>> alarms = {};
   bool operator==(const NewsRow&) const = default;
 };
 
