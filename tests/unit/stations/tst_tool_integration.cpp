@@ -8,6 +8,7 @@
 #include "stations/integration/profile_check.h"
 #include "stations/integration/trial_job.h"
 #include "stations/secs/sml.h"
+#include "stations/secs/tool_causes.h"
 
 using namespace cohort;
 using namespace cohort::stations;
@@ -366,5 +367,4 @@ class TstToolIntegration : public QObject {
 };
 
 QTEST_GUILESS_MAIN(TstToolIntegration)
-#include "stations/secs/tool_causes.h"
 #include "tst_tool_integration.moc"
