@@ -3,6 +3,7 @@
 // Method: apply station reports to a book with one lot, and check the ObstacleWatch.
 #include <QtTest>
 
+#include "platform/base/feature_table.h"
 #include "services/alarms/alarm_table.h"
 #include "services/dispatch/plant_book.h"
 #include "services/dispatch/report.h"
@@ -180,5 +181,4 @@ class TestObstacles : public QObject {
 };
 
 QTEST_GUILESS_MAIN(TestObstacles)
-#include "platform/base/feature_table.h"
 #include "tst_obstacles.moc"
