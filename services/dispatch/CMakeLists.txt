@@ -9,6 +9,7 @@ cohort_add_library(dispatch LAYER services INSTRUMENTED
     rules/attachments.cpp types/attachments.h rules/measurements.cpp rules/measurements.h types/lot_values.h
     book/station_table.cpp book/station_table.h queues/place_index.cpp queues/place_index.h
     CUT rules/eligibility.cpp rules/eligibility.h rules/lot_flow.cpp rules/lot_flow.h rules/tool_usage.cpp rules/tool_usage.h
+    rules/admission.cpp rules/admission.h
     book/pm_schedule.cpp book/pm_schedule.h book/process_rule_fields.h queues/tool_timers.h queues/obstacle_index.h rules/command_scope.h
   DEPS base wire stations catalog dispatch_rules plant_fab
   EXTERNAL fmt::fmt)

@@ -7,6 +7,7 @@
 #include "platform/base/time_text.h"
 #include "services/dispatch/book/stockers.h"
 #include "services/dispatch/report.h"
+#include "services/dispatch/rules/admission.h"
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/materials.h"
 #include "services/dispatch/rules/obstacles.h"

@@ -16,12 +16,6 @@ bool is_exceeded(const Lot& lot, const QueueTimer& timer, PlantTime now);
 /// lot on hold has its reason already.
 bool is_running_out(const Lot& lot, const QueueTimer& timer, PlantTime now);
 
-/// False if the lot's next step would start a limit that could not be kept, with what is ahead of
-/// it on the way. True for the only lot on that way, always.
-bool may_enter(const Book& book, const Queues& queues, const Lot& lot);
-/// The same of a lot that waits for the step.
-bool may_enter(const Book& book, const Queues& queues, const WaitingLot& lot);
-
 // ---- private to this library
 
 struct Change;

@@ -1,4 +1,5 @@
 #include "services/dispatch/rules/rules.h"
+#include "services/dispatch/rules/admission.h"
 
 #include <algorithm>
 #include <array>

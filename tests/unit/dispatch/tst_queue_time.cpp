@@ -2,6 +2,7 @@
 // kept, goes first once the time runs, and comes to a hold where it was late all the same.
 // Method: the shipped bay (coat to exposure in two hours), commands at told plant times, and whole
 // weeks under more load than the bay can take.
+#include "services/dispatch/rules/admission.h"
 #include "services/dispatch/rules/queue_time.h"
 
 #include <QtTest>
