@@ -89,6 +89,6 @@ cohort_add_library(console_models
     stations/what_if.cpp
     feed/window_source.cpp
     feed/plant_source.h
-  DEPS base catalog table_files
+  DEPS base calendar catalog table_files
   EXTERNAL Qt6::Core)
 target_link_libraries(cohort_console_models PUBLIC cohort_console_options)

@@ -3,3 +3,9 @@ cohort_add_library(catalog LAYER catalog COLD
     monitoring_commands.cpp pattern.cpp pattern.h released_texts.cpp released_texts.h role.h tables.h
   DEPS base
   EXTERNAL fmt::fmt)
+
+# A separate library, so that only the programs that display dates depend on the tz database reader.
+cohort_add_library(calendar LAYER catalog COLD
+  SOURCES calendar.cpp calendar.h
+  DEPS base table_cells time_zone
+  EXTERNAL fmt::fmt)

@@ -1,7 +1,7 @@
 # Argument parsing and output formatting, which need no plant.
 cohort_add_library(cli_words LAYER services_cli COLD
   SOURCES arguments.cpp arguments.h printer.cpp printer.h words.cpp words.h
-  DEPS base config wire stations table_cells
+  DEPS base calendar config wire stations table_cells
   EXTERNAL fmt::fmt)
 
 # Everything but main, so that tests can parse command lines.

@@ -12,6 +12,7 @@
 
 #include "platform/base/time_text.h"
 #include "services/cli/printer.h"
+#include "services/cli/words.h"
 
 namespace cohort::cli {
 
@@ -103,11 +104,12 @@ Result<Duration> parse_length(std::string_view text) {
                                 text));
 }
 
-Result<table::ParsedTime> parse_written_moment(std::string_view text, WallTime now) {
+Result<table::ParsedTime> parse_written_moment(std::string_view text, WallTime now,
+                                               BareDate bare_date) {
   if (text == "now") return table::ParsedTime{now};
   if (!text.starts_with('-')) {
-    auto moment = table::parse_timestamp(text);
-    if (moment) return moment;
+    const auto moment = calendar().parse(text, bare_date);
+    if (moment) return table::ParsedTime{moment->time, moment->unit_ns};
     return make_error(Errc::kInvalidArgument,
                       moment.error().text + "; you can also use now, or -5m for five minutes ago");
   }
@@ -117,15 +119,16 @@ Result<table::ParsedTime> parse_written_moment(std::string_view text, WallTime n
                     fmt::format("'{}' is not a valid time; use -5m for five minutes ago", text));
 }
 
-Result<WallTime> parse_moment(std::string_view text, WallTime now) {
-  const auto moment = parse_written_moment(text, now);
+Result<WallTime> parse_moment(std::string_view text, WallTime now, BareDate bare_date) {
+  const auto moment = parse_written_moment(text, now, bare_date);
   return moment ? Result<WallTime>(moment->time) : std::unexpected(moment.error());
 }
 
-Result<std::optional<WallTime>> parse_past(std::string_view text, WallTime now) {
+Result<std::optional<WallTime>> parse_past(std::string_view text, WallTime now,
+                                           BareDate bare_date) {
   if (text.empty()) return std::nullopt;
   if (const auto ago = parse_length(text)) return WallTime{now.ns - std::min(ago->count(), now.ns)};
-  const auto moment = parse_moment(text, now);
+  const auto moment = parse_moment(text, now, bare_date);
   if (!moment) return std::unexpected(moment.error());
   return *moment;
 }

@@ -11,6 +11,7 @@
 #include "platform/config/plant_file.h"
 #include "platform/wire/plant_record.h"
 #include "sensors/table/dates.h"
+#include "services/catalog/calendar.h"
 
 namespace cohort::cli {
 
@@ -39,13 +40,19 @@ Result<MemberName> parse_member(std::string_view text, const config::PlantFile& 
 /// kInvalidArgument.
 Result<Duration> parse_length(std::string_view text);
 
-/// Parses a timestamp (see table::parse_timestamp()), "now", or a relative time such as "-5m".
-/// Errors: kInvalidArgument; a moment without a zone is refused.
-Result<table::ParsedTime> parse_written_moment(std::string_view text, WallTime now);
-Result<WallTime> parse_moment(std::string_view text, WallTime now);
+using services::catalog::BareDate;
+
+/// Parses a date or timestamp (see Calendar::parse()), "now", or a relative time such as "-5m". The
+/// plant's time zone is known only after the plant file has been read, so call this from a
+/// command's complete() or later. Errors: kInvalidArgument.
+Result<table::ParsedTime> parse_written_moment(std::string_view text, WallTime now,
+                                               BareDate bare_date = BareDate::kStartOfDay);
+Result<WallTime> parse_moment(std::string_view text, WallTime now,
+                              BareDate bare_date = BareDate::kStartOfDay);
 
 /// The same, and "5m": so long before now. Empty text: no time.
-Result<std::optional<WallTime>> parse_past(std::string_view text, WallTime now);
+Result<std::optional<WallTime>> parse_past(std::string_view text, WallTime now,
+                                           BareDate bare_date = BareDate::kStartOfDay);
 
 /// The name of this process's user, also where the environment does not have it (cron, containers).
 std::string user_name();

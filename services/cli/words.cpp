@@ -4,10 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <chrono>
 #include <cmath>
-
-#include "platform/base/time_text.h"
 
 namespace cohort::cli {
 
@@ -17,7 +14,6 @@ constexpr std::int64_t kNsPerMs = 1'000'000;
 constexpr std::int64_t kMsPerSecond = 1'000;
 constexpr std::int64_t kMsPerMinute = 60 * kMsPerSecond;
 constexpr std::int64_t kMsPerHour = 60 * kMsPerMinute;
-constexpr std::int64_t kMsPerDay = 24 * kMsPerHour;
 
 std::int64_t floor_divide(std::int64_t value, std::int64_t by) {
   return value / by - (value % by < 0 ? 1 : 0);
@@ -25,20 +21,20 @@ std::int64_t floor_divide(std::int64_t value, std::int64_t by) {
 
 }  // namespace
 
+services::catalog::Calendar& calendar() {
+  static services::catalog::Calendar instance;
+  return instance;
+}
+
 std::string moment_text(WallTime time) {
-  using namespace std::chrono;
   const std::int64_t ms = floor_divide(time.ns, kNsPerMs);
-  const std::int64_t days = floor_divide(ms, kMsPerDay);
-  const year_month_day date{sys_days{std::chrono::days{days}}};
-  const std::int64_t rest = ms - days * kMsPerDay;
-  return fmt::format("{:04}-{:02}-{:02} {:02}:{:02}:{:02}.{:03} UTC", static_cast<int>(date.year()),
-                     static_cast<unsigned>(date.month()), static_cast<unsigned>(date.day()),
-                     rest / kMsPerHour, rest / kMsPerMinute % 60, rest / kMsPerSecond % 60,
-                     rest % kMsPerSecond);
+  std::string text = calendar().format(time, /*with_seconds=*/true);
+  return text.insert(text.rfind(' '),
+                     fmt::format(".{:03}", ms - floor_divide(ms, kMsPerSecond) * kMsPerSecond));
 }
 
 std::string plant_text(std::int64_t plant_ms) {
-  return format_plant_time(plant_ms, /*with_seconds=*/true);
+  return calendar().format_plant(plant_ms, /*with_seconds=*/true);
 }
 
 std::string length_text(std::int64_t ms) {

@@ -10,14 +10,18 @@
 
 #include "platform/base/time.h"
 #include "platform/wire/message.h"
+#include "services/catalog/calendar.h"
 
 namespace cohort::cli {
 
 inline constexpr std::string_view kNothing = "–";
 
-/// "2026-11-23 10:46:13.250 UTC".
+/// Returns the calendar with which this process displays and parses times. run() sets it up.
+services::catalog::Calendar& calendar();
+
+/// Formats a time in the plant's zone: "2026-11-23 10:46:13.250 UTC".
 std::string moment_text(WallTime time);
-/// A moment on the plant's own clock, which has no zone: "2 d 03:12:10" since the plant's start.
+/// Formats a plant time: as a date if the plant runs in real time, otherwise as "2 d 03:12:10".
 std::string plant_text(std::int64_t plant_ms);
 /// A length of time: "850 ms", "12.5 s", "3 min 20 s", "34 h 12 min".
 std::string length_text(std::int64_t ms);
