@@ -166,6 +166,24 @@ inline constexpr Feature kEffectiveCommands{5};
 inline constexpr Feature kRequestRecords{5};
 /// Clients can query the plant model and its route versions.
 inline constexpr Feature kModelQuery{5};
+/// Steps can have operation labels, and a recipe can measure several quantities.
+inline constexpr Feature kOperations{5};
+/// A lot's history records each step's details, and notes; hold numbers are never reused.
+inline constexpr Feature kCompleteHistory{5};
+/// Measurements are carried and stored by quantity, wafer and site.
+inline constexpr Feature kNamedValues{5};
+/// Timers, waits, required tools, rework counts and owed results follow from the wafers' past.
+inline constexpr Feature kDerivedRules{5};
+/// A lot waits for the verdict of a control chart that holds lots.
+inline constexpr Feature kChartChecks{5};
+/// No lot enters a queue-time zone that is known to be blocked.
+inline constexpr Feature kBlockedZones{5};
+/// Lots do not wait for stockers, ports or batch partners that cannot serve them.
+inline constexpr Feature kUsefulWaits{5};
+/// A PM's due value follows from the last PM.
+inline constexpr Feature kLastPm{5};
+/// A model change lifts no active restriction implicitly, and cannot bypass approval.
+inline constexpr Feature kChangeControl{5};
 
 // ---- Level 5 (unreleased): other services
 

@@ -22,13 +22,14 @@ enum class HoldKind : std::uint8_t {
   kLotName,
   kRecipeMismatch,
   kRecordsLost,
+  kResultOwed,
 };
 
 /// Stable names of the kinds, in declaration order.
 inline constexpr auto kHoldKindNames = std::to_array<std::string_view>(
     {"user", "chart", "out-of-spec", "missing-values", "rework-limit", "queue-time",
      "outcome-unknown", "suspect-wafers", "resist-expired", "lot-name", "recipe-mismatch",
-     "records-lost"});
+     "records-lost", "result-owed"});
 
 constexpr HoldKind last_of(HoldKind) {
   return static_cast<HoldKind>(kHoldKindNames.size() - 1);
@@ -36,6 +37,14 @@ constexpr HoldKind last_of(HoldKind) {
 
 constexpr std::string_view name_of(HoldKind kind) {
   return kHoldKindNames.at(static_cast<std::size_t>(kind));
+}
+
+/// Returns true if the hold questions the wafers' quality, so that its release is a waiver.
+constexpr bool is_quality_hold(HoldKind kind) {
+  return kind == HoldKind::kChart || kind == HoldKind::kOutOfSpec ||
+         kind == HoldKind::kMissingValues || kind == HoldKind::kReworkLimit ||
+         kind == HoldKind::kQueueTime || kind == HoldKind::kSuspectWafers ||
+         kind == HoldKind::kResistExpired || kind == HoldKind::kResultOwed;
 }
 
 /// Origin of the holds that people and their systems place.

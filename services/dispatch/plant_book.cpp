@@ -22,6 +22,7 @@
 #include "services/dispatch/rules/permits.h"
 #include "services/dispatch/rules/queue_time.h"
 #include "services/dispatch/rules/recipe_states.h"
+#include "services/dispatch/rules/records.h"
 #include "services/dispatch/rules/recovery.h"
 #include "services/dispatch/rules/release_plan.h"
 #include "services/dispatch/rules/routes.h"
@@ -118,17 +119,20 @@ PlantBook::PlantBook(Book book) : book_(std::move(book)) {
   has_surplus_entries_ = has_surplus_entries(book_);
 }
 
-Applied PlantBook::apply(const Command& command, PlantTime at_ms) {
+Applied PlantBook::apply(const Command& command, PlantTime at_ms, const Origin& origin) {
   Applied applied;
   queues_.update(book_);
   Change change{book_, applied, queues_};
   book_.now_ms = std::max(book_.now_ms, at_ms);
+  book_.origin.clock = origin.clock;
   decay_waits(book_);
   archive_excess(change);
   release_due(change);
   expire_timers(change);
+  book_.origin.user = origin.user;  // What time alone brings about has no author.
   const auto done =
       std::visit([&change](const auto& part) { return carry_out(change, part); }, command);
+  book_.origin.user.clear();
   if (!done) applied.refused = done.error();
   if (scope_of(command, book_.level).kind == CommandScope::Kind::kPlant) {
     queues_.candidates().mark_all();

@@ -28,7 +28,7 @@ class PlantBook {
   /// Ensures: a refused command has no other effect.
   /// Refusals: kInvalidArgument (unknown product, lot, order, policy, plan; a bad name), kRefused
   /// (an illegal transition; the text says which and what is possible), kAlreadyExists, kLimit.
-  Applied apply(const Command& command, PlantTime at_ms);
+  Applied apply(const Command& command, PlantTime at_ms, const Origin& origin = {});
 
   /// When to send a Tick at the latest; empty: time alone has no effect.
   std::optional<PlantTime> next_tick() const;

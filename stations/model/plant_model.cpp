@@ -29,6 +29,23 @@ PlantTime Layout::travel_time(std::string_view from, std::string_view to) const 
   return way ? way->travel_ms : kFar;
 }
 
+std::vector<const Measurement*> quantities_of(const Recipe& recipe) {
+  std::vector<const Measurement*> quantities;
+  if (recipe.measures) quantities.push_back(&*recipe.measures);
+  for (const Measurement& quantity : recipe.more_measures) quantities.push_back(&quantity);
+  return quantities;
+}
+
+std::string_view Route::operation_at(std::uint16_t step) const {
+  return step >= 1 && step <= operations.size() ? operations[step - 1U] : std::string_view();
+}
+
+std::uint16_t Route::find_operation(std::string_view label) const {
+  const auto found = std::ranges::find(operations, label);
+  if (label.empty() || found == operations.end()) return 0;
+  return static_cast<std::uint16_t>(found - operations.begin() + 1);
+}
+
 const StepRule& Route::rule_at(std::uint16_t step) const {
   static constexpr StepRule kDefaults;
   const auto found = step_rules.find(step);

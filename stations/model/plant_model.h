@@ -131,8 +131,13 @@ struct Recipe {
   std::uint16_t min_batch_lots = 0;
   std::uint16_t max_batch_lots = 0;  ///< Zero for the family's capacity.
   PlantTime spread_ms = 0;           ///< Half-width of simulated process times (lot_draws.h).
+  std::vector<Measurement> more_measures =
+      {};  ///< Further quantities; empty unless `measures` is set.
   bool operator==(const Recipe&) const = default;
 };
+
+/// Returns all quantities that the recipe measures, starting with Recipe::measures.
+std::vector<const Measurement*> quantities_of(const Recipe& recipe);
 
 /// A lot has to begin with a later step so soon after it has completed an earlier one.
 struct QueueLimit {
@@ -149,8 +154,14 @@ struct Route {
   /// Queue-time limits whose violations are only counted. They do not affect dispatching.
   std::vector<QueueLimit> counted_limits = {};
   std::map<std::uint16_t, StepRule> step_rules = {};  ///< Keyed by step number.
+  /// The steps' operation labels, in the order of `steps`. Empty if no step has a label.
+  std::vector<std::string> operations = {};
   bool operator==(const Route&) const = default;
 
+  /// Returns the step's operation label, or an empty string if it has none.
+  std::string_view operation_at(std::uint16_t step) const;
+  /// Returns the step with this label, or zero if there is none.
+  std::uint16_t find_operation(std::string_view label) const;
   /// Returns the rules of a step, or the defaults if it has none.
   const StepRule& rule_at(std::uint16_t step) const;
   /// Returns the inspection step whose rework route contains `step`, or zero if there is none.
@@ -178,6 +189,8 @@ struct PlantModel {
   std::vector<Product> products;
   std::vector<Reticle> reticles;
   std::vector<Resist> resists;
+  /// True if only an engineer who gives a reason may release a quality hold.
+  bool reviews_quality_holds = false;
   bool operator==(const PlantModel&) const = default;
 
   /// Null: there is none of this name.

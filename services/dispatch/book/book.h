@@ -26,6 +26,7 @@
 #include "stations/equipment.h"
 #include "stations/host/recipe_format.h"
 #include "stations/job_plan.h"
+#include "stations/model/plant_clock.h"
 #include "stations/model/plant_model.h"
 #include "stations/model/policy_names.h"
 #include "stations/model/way.h"
@@ -199,6 +200,15 @@ struct Counters {
   bool operator==(const Counters&) const = default;
 };
 
+/// The author of a command, and the calendar at the time. All members must see the same values.
+struct Origin {
+  std::string user;  ///< Empty for the plant's own commands, or if the user is unknown.
+  std::optional<stations::PlantClock> clock = std::nullopt;  ///< Unset if there is no calendar.
+
+  /// The origin is not part of the book's state.
+  bool operator==(const Origin& /*other*/) const { return true; }
+};
+
 /// Invariants: a lot is in `active` or `past`, never both; a lot has an order if and only if that
 /// order is in `orders` and names it; so has a station; a load port is taken by a lot if and only
 /// if the lot names the tool; planned lots have names of their own; the model is sound and knows
@@ -234,6 +244,7 @@ struct Book {
   Counters counters;
   ArchiveState archive;
   Attachments attachments;
+  Origin origin;  ///< Origin of the command that is being applied. Not encoded.
   bool operator==(const Book&) const = default;
 
   /// Returns the rule set that the book follows at its level.

@@ -6,6 +6,7 @@
 #include <limits>
 #include "platform/base/feature_table.h"
 #include "platform/wire/byte_fields.h"
+#include "services/dispatch/book/history_fields.h"
 #include "services/dispatch/book/process_rule_fields.h"
 #include "services/dispatch/types/limits.h"
 #include "stations/model/limits.h"
@@ -164,6 +165,28 @@ auto* steps_in(Of<ArchiveContent> auto& content) {
   return part == nullptr ? nullptr : &part->steps;
 }
 
+/// Returns true if an archive entry has anything that needs feature::kCompleteHistory.
+bool has_complete_history(const ArchiveContent& content) {
+  const auto has_details = [](const StepRecord& record) {
+    return record.details != StepDetails() || !record.quantities.empty();
+  };
+  if (const auto* const part = std::get_if<ArchivedSteps>(&content)) {
+    return !part->notes.empty() || std::ranges::any_of(part->steps, has_details);
+  }
+  const auto* const past = std::get_if<ArchivedLot>(&content);
+  if (past == nullptr) return false;
+  const Lot& lot = past->lot;
+  return !lot.notes.empty() || lot.last_hold != 0 || lot.job != StepDetails() ||
+         !lot.groups.empty() || std::ranges::any_of(lot.history, has_details);
+}
+
+void entry_history_fields(auto& io, Of<ArchiveContent> auto& content) {
+  if (auto* const past = std::get_if<ArchivedLot>(&content)) history_fields(io, past->lot);
+  if (auto* const part = std::get_if<ArchivedSteps>(&content)) {
+    history_fields(io, part->steps, part->notes);
+  }
+}
+
 /// Of the lots that have some, by their names.
 using Earlier = std::map<std::string, EarlierSteps>;
 constexpr std::size_t kMaxEncodedLots = 2 * limits::kLotsInBook;
@@ -232,6 +255,7 @@ Bytes encode_book(const Book& book) {
     if (has_rules) process_rule_fields(io, book);
     if (book.rules().has(feature::kHoldKinds)) hold_cause_fields(io, book);
     if (book.rules().has(feature::kCauses)) obstacle_cause_fields(io, book);
+    if (book.rules().has(feature::kCompleteHistory)) history_fields(io, book);
     const bool has_usual_waits = !book.waits.usual_ms.empty();
     if (!book.bodies.empty() || has_usual_waits) approved_bodies(io, book);
     if (has_usual_waits) io(at_most(stations::limits::kFamilies, book.waits.usual_ms));
@@ -264,6 +288,7 @@ Result<Book> decode_book(ByteView bytes) {
     if (version >= kProcessRulesVersion) process_rule_fields(io, book);
     if (book.rules().has(feature::kHoldKinds)) hold_cause_fields(io, book);
     if (book.rules().has(feature::kCauses)) obstacle_cause_fields(io, book);
+    if (book.rules().has(feature::kCompleteHistory)) history_fields(io, book);
     if (in.left() > 0) approved_bodies(io, book);
     if (in.left() > 0) io(at_most(stations::limits::kFamilies, book.waits.usual_ms));
   }
@@ -282,13 +307,16 @@ Bytes encode_content(const ArchiveContent& content) {
   const ValuesByStep values = steps == nullptr ? ValuesByStep() : collect_values(*steps);
   // Each optional part is written if it, or a later one, is not empty.
   const auto has_cause = [](const Hold& hold) { return hold.cause.has_value(); };
-  const bool has_causes = past != nullptr && std::ranges::any_of(past->lot.holds, has_cause);
+  const bool has_history = has_complete_history(content);
+  const bool has_causes =
+      past != nullptr && (has_history || std::ranges::any_of(past->lot.holds, has_cause));
   const bool has_flow = has_causes || (past != nullptr && past->lot.flow != LotFlow());
-  const bool has_values = has_flow || !values.empty();
+  const bool has_values = has_history || has_flow || !values.empty();
   if (past != nullptr && (has_values || !past->lot.genealogy.empty())) io(past->lot.genealogy);
   if (has_values) io(at_most(limits::kStepsDone, values));
   if (has_flow) io(past->lot.flow);
   if (has_causes) hold_cause_fields(io, past->lot);
+  if (has_history) entry_history_fields(io, content);
   return out.take();
 }
 
@@ -313,6 +341,10 @@ Result<ArchiveContent> decode_content(ByteView bytes) {
   }
   if (past != nullptr && in.left() > 0) io(past->lot.flow);
   if (past != nullptr && in.left() > 0) hold_cause_fields(io, past->lot);
+  if (in.left() > 0) {
+    entry_history_fields(io, content);
+    if (!has_complete_history(content)) in.fail("unexpected bytes after the entry");
+  }
   if (auto finished = in.finish(); !finished) return std::unexpected(finished.error());
   return content;
 }

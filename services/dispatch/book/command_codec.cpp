@@ -74,6 +74,17 @@ bool has_obstacle_cause(const Command& command) {
   return waits != nullptr && !waits->cause.empty();
 }
 
+bool has_later_options(const Command& command) {
+  if (const auto* const release = std::get_if<ReleaseHold>(&command))
+    return !release->reason.empty();
+  if (const auto* const rework = std::get_if<ReworkLot>(&command))
+    return rework->bypasses_rework_route;
+  if (const auto* const route = std::get_if<ChangeRoute>(&command))
+    return route->lifts_restrictions;
+  const auto* const change = std::get_if<ChangeModel>(&command);
+  return change != nullptr && change->lifts_restrictions;
+}
+
 /// Lists the fields that later levels append to a released command, if any of them is set.
 void appended_fields(auto io, Of<Command> auto& command) {
   if (auto* const done = std::get_if<OrderDone>(&command)) {
@@ -86,17 +97,32 @@ void appended_fields(auto io, Of<Command> auto& command) {
     io(hold->cause);
   } else if (auto* const waits = std::get_if<OrderWaits>(&command)) {
     io(reason(waits->cause));
+  } else if (auto* const release = std::get_if<ReleaseHold>(&command)) {
+    io(at_most(std::numeric_limits<std::uint32_t>::max(), release->reason));
+  } else if (auto* const rework = std::get_if<ReworkLot>(&command)) {
+    io(rework->bypasses_rework_route);
+  } else if (auto* const route = std::get_if<ChangeRoute>(&command)) {
+    io(route->lifts_restrictions);
   }
 }
 
 bool has_appended_fields(const Command& command) {
   return has_wafer_values(command) || has_process_rules(command) || has_hold_cause(command) ||
-         has_obstacle_cause(command);
+         has_obstacle_cause(command) || has_later_options(command);
 }
 
 }  // namespace
 
+void drop_later_options(Command& command, std::uint32_t level) {
+  if (FeatureSet(level).has(feature::kDerivedRules)) return;
+  if (auto* const release = std::get_if<ReleaseHold>(&command)) release->reason.clear();
+  if (auto* const rework = std::get_if<ReworkLot>(&command)) rework->bypasses_rework_route = false;
+  if (auto* const route = std::get_if<ChangeRoute>(&command)) route->lifts_restrictions = false;
+  if (auto* const change = std::get_if<ChangeModel>(&command)) change->lifts_restrictions = false;
+}
+
 std::uint32_t level_of(const Command& command) {
+  if (has_later_options(command)) return feature::kDerivedRules.level;
   if (has_obstacle_cause(command)) return feature::kCauses.level;
   if (has_hold_cause(command)) return feature::kHoldKinds.level;
   if (has_wafer_values(command)) return feature::kWaferValues.level;

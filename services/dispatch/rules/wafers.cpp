@@ -89,10 +89,6 @@ void take_timers(std::vector<QueueTimer>& into, const std::vector<QueueTimer>& f
   }
 }
 
-std::uint32_t history_size(const Lot& lot) {
-  return lot.earlier.steps + static_cast<std::uint32_t>(lot.history.size());
-}
-
 bool has_equal_hold(const Book& book, const Lot& lot, const Hold& hold) {
   const bool ignores_step =
       !book.rules().has(feature::kGenealogy) || COHORT_MUTANT("merge_drops_hold");

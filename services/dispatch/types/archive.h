@@ -60,6 +60,7 @@ struct ArchivedLot {
 struct ArchivedSteps {
   std::uint64_t lot = 0;  ///< The lot's serial number.
   std::vector<StepRecord> steps;
+  std::vector<LotNote> notes = {};
 };
 /// A split: the child lot inherits the archived steps of its parent. Both fields are lot serial
 /// numbers.

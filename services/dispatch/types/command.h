@@ -88,10 +88,22 @@ struct HoldLot {
 };
 struct ReleaseHold {
   std::string lot;
-  std::uint32_t hold = 0;  ///< its number; 0: the lot's only one
+  std::uint32_t hold = 0;   ///< its number; 0: the lot's only one
+  std::string reason = {};  ///< Optional; see drop_later_options().
 
   static constexpr const char* kCommand = "release-hold";
-  static void fields(auto& io, auto& x) { io("lot", x.lot), io("hold", x.hold); }
+  static void fields(auto& io, auto& x) {
+    io("lot", x.lot), io("hold", x.hold);
+    if constexpr (!requires { io.kIsBinary; }) io.unless_default("reason", x.reason);
+  }
+};
+/// A person's comment, which is appended to the history of an active lot.
+struct CommentLot {
+  std::string lot;
+  std::string text;
+
+  static constexpr const char* kCommand = "comment";
+  static void fields(auto& io, auto& x) { io("lot", x.lot), io("text", x.text); }
 };
 struct CancelLot {
   std::string lot;
@@ -161,9 +173,14 @@ struct Tick {
 /// or an order would lose its place.
 struct ChangeModel {
   stations::PlantModel model;
+  bool lifts_restrictions = false;  ///< See drop_later_options().
 
   static constexpr const char* kCommand = "change-plant";
-  static void fields(auto& io, auto& x) { io("model", x.model); }
+  static void fields(auto& io, auto& x) {
+    io("model", x.model);
+    if constexpr (!requires { io.kIsBinary; })
+      io.unless_default("lift_restrictions", x.lifts_restrictions);
+  }
 };
 
 // ---- lots and their wafers
@@ -221,10 +238,13 @@ struct ReworkLot {
   std::string lot;
   std::uint16_t to_step = 0;
   std::string reason;
+  bool bypasses_rework_route = false;  ///< See drop_later_options().
 
   static constexpr const char* kCommand = "rework";
   static void fields(auto& io, auto& x) {
     io("lot", x.lot), io("step", x.to_step), io("reason", x.reason);
+    if constexpr (!requires { io.kIsBinary; })
+      io.unless_default("bypass_rework_route", x.bypasses_rework_route);
   }
 };
 struct ExpediteLot {
@@ -244,10 +264,13 @@ struct ChangeRoute {
   std::string lot;
   std::uint16_t next_step = 0;
   std::string reason;
+  bool lifts_restrictions = false;  ///< See drop_later_options().
 
   static constexpr const char* kCommand = "change-route";
   static void fields(auto& io, auto& x) {
     io("lot", x.lot), io("step", x.next_step), io("reason", x.reason);
+    if constexpr (!requires { io.kIsBinary; })
+      io.unless_default("lift_restrictions", x.lifts_restrictions);
   }
 };
 /// All hosts of the plant know this level (platform/base/levels.h): the book is kept by it from now
@@ -493,10 +516,15 @@ using Command =
                  AddBottle, PlaceBottle, WithdrawMove, SetVehicleLevel, SetRecipe, UseLevel,
                  ChangeRoute, KeepArchive, OrderWaits, ApproveBody, SetLoadPorts, CarriersRefused,
                  PermitStart, ReturnPermit, OrderRejected, BeginRecovery, ReconcileTool,
-                 SetConnections, RecordRequest, SkipStep, DedicateLot, QualifyTool, CompletePm>;
+                 SetConnections, RecordRequest, SkipStep, DedicateLot, QualifyTool, CompletePm,
+                 CommentLot>;
 
 /// Returns the level that a plant needs for the command, from its type and its fields.
 std::uint32_t level_of(const Command& command);
+
+/// Clears the options that level 5 adds to released commands, if `level` is lower. Older members
+/// ignore these message fields, and their rules need no such options.
+void drop_later_options(Command& command, std::uint32_t level);
 
 Bytes encode_command(const Command& command);
 /// Errors: kMalformed.

@@ -48,6 +48,12 @@ inline constexpr std::size_t kHoldsPerLot = 16;
 inline constexpr std::size_t kUndonePerLot = 100;    ///< orders that a lot remembers as not done
 inline constexpr std::uint16_t kPassesPerLot = 100;  ///< that a lot is sent back
 inline constexpr std::size_t kStepsDone = 10'000;    ///< by one lot, on all passes
+/// Maximum number of notes of one lot in a book without archives.
+inline constexpr std::size_t kMaxNotes = 100'000;
+inline constexpr std::size_t kMaxMaterials = 16;   ///< Maximum per step.
+inline constexpr std::size_t kMaxQuantities = 64;  ///< Maximum per step.
+/// Number of recent visits that wafers remember for rules that may be added later.
+inline constexpr std::size_t kRecentVisits = 6;
 inline constexpr std::size_t kShortBatchesListed = 1'000;
 inline constexpr std::size_t kEarlierRoutes = 500;  ///< versions that lots are on
 

@@ -12,6 +12,7 @@
 
 #include "platform/base/result.h"
 #include "services/catalog/hold_kind.h"
+#include "services/dispatch/types/wafer_past.h"
 #include "services/dispatch/types/words.h"
 #include "stations/model/plant_time.h"
 
@@ -87,6 +88,52 @@ struct StepValues {
   bool operator==(const StepValues&) const = default;
 };
 
+struct SiteValue {
+  std::uint16_t site = 0;  ///< Zero if the site was not identified.
+  double value = 0;
+  bool operator==(const SiteValue&) const = default;
+};
+
+struct WaferValues {
+  Wafer wafer;  ///< As in MeasuredWafer.
+  std::vector<SiteValue> sites;
+  bool operator==(const WaferValues&) const = default;
+};
+
+/// All values of one quantity that a step measured, with the limits that applied to them.
+struct QuantityValues {
+  std::string name;
+  std::string unit;
+  std::optional<double> low;
+  std::optional<double> high;
+  std::vector<WaferValues> wafers;
+  std::uint32_t missing = 0;  ///< Number of expected values that did not arrive.
+  bool operator==(const QuantityValues&) const = default;
+};
+
+enum class MaterialKind : std::uint8_t { kReticle, kBottle };
+constexpr auto words(MaterialKind) {
+  return std::to_array<std::string_view>({"reticle", "bottle"});
+}
+
+struct Material {
+  MaterialKind kind = MaterialKind::kReticle;
+  std::string name;
+  bool operator==(const Material&) const = default;
+};
+
+/// The facts that make a history entry self-contained. Empty without feature::kCompleteHistory.
+struct StepDetails {
+  std::string operation;  ///< Empty if the step has no label.
+  std::string recipe;
+  std::string recipe_version;       ///< Empty unless a job was dispatched.
+  std::string user;                 ///< Empty if the plant acted by itself, or the user is unknown.
+  std::int64_t started_utc_ms = 0;  ///< Unix time; zero if unknown.
+  std::int64_t completed_utc_ms = 0;
+  std::vector<Material> materials;
+  bool operator==(const StepDetails&) const = default;
+};
+
 /// One step that was done or skipped, once on each pass.
 struct StepRecord {
   std::uint16_t step = 0;
@@ -99,10 +146,41 @@ struct StepRecord {
   std::optional<double> measured = std::nullopt;  ///< Mean of the lot's values.
   StepValues values = {};
   std::string skip_reason = {};
+  StepDetails details = {};
+  std::vector<QuantityValues> quantities = {};  ///< Empty without feature::kNamedValues.
   bool operator==(const StepRecord&) const = default;
 
   /// Returns true if no tool ran the step. `order` is then zero, and the two times are equal.
   bool is_skipped() const { return station.empty(); }
+};
+
+/// The numbers are stored, so new kinds go at the end.
+enum class NoteKind : std::uint8_t {
+  kComment,
+  kHold,
+  kRelease,
+  kWaiver,         ///< A person accepted a bad or missing result, or lifted a restriction.
+  kCorrection,     ///< A rework, route change, dedication or resolved outcome.
+  kUnfinishedJob,  ///< A job that may have touched the wafers without completing its step.
+};
+constexpr auto words(NoteKind) {
+  return std::to_array<std::string_view>(
+      {"comment", "hold", "release", "waiver", "correction", "unfinished-job"});
+}
+
+/// An entry of a lot's history other than a step.
+struct LotNote {
+  NoteKind kind = NoteKind::kComment;
+  std::uint32_t history_size =
+      0;                   ///< Number of step records before the note, archived ones included.
+  std::uint16_t step = 0;  ///< The lot's next step.
+  PlantTime at_ms = 0;
+  std::uint32_t hold = 0;  ///< Number of the hold that was placed or released; otherwise zero.
+  std::string station;     ///< The station involved, if any.
+  std::string text;        ///< The comment, or what happened.
+  std::string reason;      ///< The reason that a person gave for a decision.
+  StepDetails details;     ///< Details of `step`, with the note's user and time.
+  bool operator==(const LotNote&) const = default;
 };
 
 /// The lot has to begin with a step in time (stations::QueueLimit).
@@ -183,7 +261,8 @@ struct Genealogy {
   bool empty() const { return merges.empty() && scraps.empty(); }
 };
 
-/// A lot's state under the rules of its route (docs/protocol/process-rules.md).
+/// A lot's state under the rules of its route (docs/protocol/process-rules.md). With
+/// feature::kDerivedRules, only update_rules() writes the fields other than `skipped_steps`.
 struct LotFlow {
   PlantTime wait_until_ms = 0;  ///< End of the current timed wait; zero if there is none.
   std::map<std::uint16_t, std::string> dedications;  ///< Required tool, by step.
@@ -228,8 +307,18 @@ struct Lot {
   /// Orders that people say were not done: what they asked for may be begun again. The last ones.
   std::vector<std::uint64_t> undone;
   LotFlow flow;
+  /// With feature::kDerivedRules, each wafer of an active lot is in exactly one group.
+  std::vector<WaferGroup> groups = {};
+  std::vector<LotNote> notes = {};  ///< Notes that are not archived yet, oldest first.
+  std::uint32_t last_hold = 0;      ///< Highest hold number used so far.
+  StepDetails job = {};  ///< Details of the step that is dispatched, or whose outcome is unknown.
   bool operator==(const Lot&) const = default;
 };
+
+/// Returns the number of the lot's step records, archived ones included.
+inline std::uint32_t history_size(const Lot& lot) {
+  return lot.earlier.steps + static_cast<std::uint32_t>(lot.history.size());
+}
 
 /// The moment by which the lot has to be at its most urgent step; none: no limit runs.
 std::optional<PlantTime> deadline_of(const Lot& lot);

@@ -257,6 +257,7 @@ Result<dispatch::Command> SchedulingService::parse(const client::Message& change
                                                    bool from_member) const {
   if (change.text("command") != "internal") {
     Result<dispatch::Command> command = command_of(change, state_.book().book().level);
+    if (command) dispatch::drop_later_options(*command, state_.book().book().level);
     // Members of an older release do not know it, and do not count it as applied.
     if (command && dispatch::level_of(*command) > state_.book().book().level) {
       return make_error(

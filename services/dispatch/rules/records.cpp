@@ -1,0 +1,99 @@
+#include "services/dispatch/rules/records.h"
+
+#include <utility>
+
+#include "platform/base/feature_table.h"
+#include "services/dispatch/rules/lots.h"
+#include "services/dispatch/types/limits.h"
+#include "stations/model/recipe_text.h"
+
+namespace cohort::services::dispatch {
+namespace {
+
+bool keeps_records(const Book& book) {
+  return book.rules().has(feature::kCompleteHistory);
+}
+
+/// Converts a plant time to Unix time. Unlike PlantClock::when(), it also handles times before the
+/// clock's start, such as the track-in of a job that outlasted a restart.
+std::int64_t utc_ms(const Book& book, PlantTime at_ms) {
+  if (!book.origin.clock) return 0;
+  const stations::PlantClock& clock = *book.origin.clock;
+  const auto elapsed_ms = static_cast<double>(at_ms - clock.plant_start()) / clock.factor();
+  return (clock.wall_start().ns / 1'000'000) + static_cast<std::int64_t>(elapsed_ms);
+}
+
+}  // namespace
+
+StepDetails describe_step(const Book& book, const Lot& lot) {
+  StepDetails details;
+  if (!keeps_records(book)) return details;
+  if (!book.is_done(lot)) {
+    details.operation = book.route_of(lot).operation_at(lot.step);
+    details.recipe = book.recipe_of(lot).name;
+  }
+  details.user = book.origin.user;
+  details.started_utc_ms = details.completed_utc_ms = utc_ms(book, book.now_ms);
+  return details;
+}
+
+void begin_job_record(const Book& book, Lot& lot, const Order& order) {
+  if (!keeps_records(book)) return;
+  const stations::Recipe& recipe = book.recipe_of(lot);
+  lot.job = describe_step(book, lot);
+  lot.job.completed_utc_ms = 0;
+  lot.job.recipe_version =
+      stations::recipe_version(stations::recipe_text(book.model.families[recipe.family], recipe));
+  const Supplies& supplies = order.supplies;
+  if (!supplies.reticle.empty())
+    lot.job.materials.push_back({MaterialKind::kReticle, supplies.reticle});
+  if (!supplies.bottle.empty())
+    lot.job.materials.push_back({MaterialKind::kBottle, supplies.bottle});
+}
+
+void complete_job_record(const Book& book, Lot& lot) {
+  if (!keeps_records(book)) return;
+  StepRecord& record = lot.history.back();
+  // A job from before an upgrade, or one that a restore has lost, was not recorded.
+  record.details = lot.job.recipe.empty() ? describe_step(book, lot) : std::exchange(lot.job, {});
+  if (!book.origin.user.empty()) record.details.user = book.origin.user;
+  record.details.started_utc_ms = utc_ms(book, record.started_ms);
+  record.details.completed_utc_ms = utc_ms(book, record.completed_ms);
+}
+
+void record_unfinished_job(const Book& book, Lot& lot, const std::string& station,
+                           std::string reason) {
+  if (!keeps_records(book)) return;
+  add_note(book, lot, NoteKind::kUnfinishedJob,
+           {fmt::format("the job at {} did not complete step {}", station, lot.step),
+            std::move(reason), 0, station});
+  StepDetails job = std::exchange(lot.job, {});
+  if (job.recipe.empty()) return;
+  StepDetails& details = lot.notes.back().details;
+  details.recipe_version = std::move(job.recipe_version);
+  details.materials = std::move(job.materials);
+  details.started_utc_ms = job.started_utc_ms;
+}
+
+void add_note(const Book& book, Lot& lot, NoteKind kind, NoteContent content) {
+  if (!keeps_records(book)) return;
+  lot.notes.push_back({.kind = kind,
+                       .history_size = history_size(lot),
+                       .step = lot.step,
+                       .at_ms = book.now_ms,
+                       .hold = content.hold,
+                       .station = std::move(content.station),
+                       .text = std::move(content.text),
+                       .reason = std::move(content.reason),
+                       .details = describe_step(book, lot)});
+}
+
+Result<void> carry_out(Change& change, const CommentLot& comment) {
+  if (auto valid = check_reason(change.book, comment.text); !valid) return valid;
+  const auto lot = find_active(change.book, comment.lot);
+  if (!lot) return std::unexpected(lot.error());
+  add_note(change.book, **lot, NoteKind::kComment, {comment.text});
+  return {};
+}
+
+}  // namespace cohort::services::dispatch
