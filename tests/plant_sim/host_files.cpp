@@ -164,17 +164,19 @@ class SimulatedArchive final : public services::scheduling::LotArchive {
     return all.contains(serial) ? std::optional(all.at(serial)) : std::nullopt;
   }
 
-  Result<std::vector<dispatch::StepRecord>> earlier_steps(std::uint64_t serial) const override {
+  Result<dispatch::ArchivedSteps> earlier_history(std::uint64_t serial) const override {
     if (files_.archive_damaged) return corrupt();
-    std::map<std::uint64_t, std::vector<dispatch::StepRecord>> steps;
+    std::map<std::uint64_t, dispatch::ArchivedSteps> histories;
     for (const ArchiveEntry& entry : files_.archive) {
       if (const auto* shared = std::get_if<dispatch::InheritedSteps>(&content_of(entry))) {
-        steps[shared->lot] = steps[shared->parent];
+        histories[shared->lot] = histories[shared->parent];
       } else if (const auto* past = std::get_if<dispatch::ArchivedSteps>(&content_of(entry))) {
-        std::ranges::copy(past->steps, std::back_inserter(steps[past->lot]));
+        std::ranges::copy(past->steps, std::back_inserter(histories[past->lot].steps));
+        std::ranges::copy(past->notes, std::back_inserter(histories[past->lot].notes));
       }
     }
-    return steps[serial];
+    histories[serial].lot = serial;
+    return histories[serial];
   }
 
  private:

@@ -361,18 +361,17 @@ Result<std::optional<dispatch::Lot>> LotArchiveFile::lot(std::uint64_t serial) c
   return std::move(past->lot);
 }
 
-Result<std::vector<dispatch::StepRecord>> LotArchiveFile::earlier_steps(
-    std::uint64_t serial) const {
-  std::vector<dispatch::StepRecord> steps;
-  if (auto done = add_steps(serial, last_.number + 1, steps); !done) {
+Result<dispatch::ArchivedSteps> LotArchiveFile::earlier_history(std::uint64_t serial) const {
+  dispatch::ArchivedSteps history{serial, {}};
+  if (auto done = add_history(serial, last_.number + 1, history); !done) {
     return std::unexpected(done.error());
   }
-  return steps;
+  return history;
 }
 
-/// Appends the lot's archived steps, starting with those it inherited at a split.
-Result<void> LotArchiveFile::add_steps(std::uint64_t serial, std::uint64_t before,
-                                       std::vector<dispatch::StepRecord>& steps) const {
+/// Appends the lot's archived steps and notes, starting with those it inherited at a split.
+Result<void> LotArchiveFile::add_history(std::uint64_t serial, std::uint64_t before,
+                                         dispatch::ArchivedSteps& history) const {
   sqlite::Statement rows = database_.prepare(
       "SELECT number, content FROM entries WHERE lot = ? AND number < ?"
       " AND state IS NULL ORDER BY number");
@@ -382,9 +381,10 @@ Result<void> LotArchiveFile::add_steps(std::uint64_t serial, std::uint64_t befor
     Result<ArchiveContent> content = decode_stored(rows.bytes(1));
     if (!content) return std::unexpected(content.error());
     if (const auto* const shared = std::get_if<dispatch::InheritedSteps>(&*content)) {
-      if (auto done = add_steps(shared->parent, number, steps); !done) return done;
+      if (auto done = add_history(shared->parent, number, history); !done) return done;
     } else if (auto* const past = std::get_if<dispatch::ArchivedSteps>(&*content)) {
-      std::ranges::move(past->steps, std::back_inserter(steps));
+      std::ranges::move(past->steps, std::back_inserter(history.steps));
+      std::ranges::move(past->notes, std::back_inserter(history.notes));
     }
   }
   return rows.finish();

@@ -35,7 +35,7 @@ class LotArchiveFile final : public scheduling::LotArchive {
                                              std::int64_t limit) const override;
   Result<std::optional<std::uint64_t>> find(std::string_view name) const override;
   Result<std::optional<dispatch::Lot>> lot(std::uint64_t serial) const override;
-  Result<std::vector<dispatch::StepRecord>> earlier_steps(std::uint64_t serial) const override;
+  Result<dispatch::ArchivedSteps> earlier_history(std::uint64_t serial) const override;
 
  private:
   explicit LotArchiveFile(std::filesystem::path path);
@@ -53,8 +53,8 @@ class LotArchiveFile final : public scheduling::LotArchive {
   /// Runs `work` in one transaction.
   Result<void> transact(const std::function<Result<void>()>& work);
   Result<void> reload_summary();
-  Result<void> add_steps(std::uint64_t serial, std::uint64_t before,
-                         std::vector<dispatch::StepRecord>& steps) const;
+  Result<void> add_history(std::uint64_t serial, std::uint64_t before,
+                           dispatch::ArchivedSteps& history) const;
 
   /// Start position of the most recently read page of serial numbers, cached to speed up reading
   /// the next page.

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <optional>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "platform/base/result.h"
@@ -57,10 +58,16 @@ class LotArchive {
                                                      std::int64_t limit) const = 0;
   /// Returns the serial number of the most recent lot with this name.
   virtual Result<std::optional<std::uint64_t>> find(std::string_view name) const = 0;
-  /// Reads a lot. The history excludes the steps that earlier_steps() returns.
+  /// Reads a lot, without the steps and notes that earlier_history() returns.
   virtual Result<std::optional<dispatch::Lot>> lot(std::uint64_t serial) const = 0;
-  /// Returns the steps that were archived while the lot was active, in order.
-  virtual Result<std::vector<dispatch::StepRecord>> earlier_steps(std::uint64_t serial) const = 0;
+  /// Returns the steps and notes that were archived while the lot was active, in order.
+  virtual Result<dispatch::ArchivedSteps> earlier_history(std::uint64_t serial) const = 0;
+  /// Returns only the steps of earlier_history().
+  Result<std::vector<dispatch::StepRecord>> earlier_steps(std::uint64_t serial) const {
+    Result<dispatch::ArchivedSteps> history = earlier_history(serial);
+    if (!history) return std::unexpected(history.error());
+    return std::move(history->steps);
+  }
 };
 
 }  // namespace cohort::services::scheduling
