@@ -157,30 +157,37 @@ void describe_route_changes(Table& table) {
        .effect = "The lot will repeat its route from the selected step.",
        .done = "rework done: {lot}",
        .fields = {lot_field(),
-                  checked_by_service(step_field("Rework from", "the first step to repeat")),
-                  reason_field()},
+                  checked_by_service(step_field(
+                      "Rework from",
+                      "the first step to repeat, or the first step of the rework route")),
+                  reason_field(),
+                  flag_field("bypass_rework_route", "--bypass-rework-route", "Bypass rework route",
+                             "repeat the steps of a rework loop without running its rework route")},
        .console = Form::kCustom,
        .action = 15,
        .route = "lots/{lot}/rework",
        .operation = "reworkLot"});
-  table.push_back({.name = "lots change-route",
-                   .message = "change-route",
-                   .target = Target::kLot,
-                   .roles = Role::kEngineer,
-                   .feature = feature::kRouteVersions,
-                   .summary = "Move a lot to the current version of its route",
-                   .title = "Change the route version of lot {lot}",
-                   .effect = "The lot will continue on the current version of its route.",
-                   .done = "change-route done: {lot}",
-                   .fields = {lot_field(),
-                              checked_by_service(integer_field(
-                                  "step", "--next-step", "Next step",
-                                  "step of the current route at which the lot continues",
-                                  kMaxStep + 1, Presence::kRequired)),
-                              reason_field()},
-                   .action = 30,
-                   .route = "lots/{lot}/change-route",
-                   .operation = "changeRoute"});
+  table.push_back(
+      {.name = "lots change-route",
+       .message = "change-route",
+       .target = Target::kLot,
+       .roles = Role::kEngineer,
+       .feature = feature::kRouteVersions,
+       .summary = "Move a lot to the current version of its route",
+       .title = "Change the route version of lot {lot}",
+       .effect = "The lot will continue on the current version of its route.",
+       .done = "change-route done: {lot}",
+       .fields = {lot_field(),
+                  checked_by_service(
+                      integer_field("step", "--next-step", "Next step",
+                                    "step of the current route at which the lot continues",
+                                    kMaxStep + 1, Presence::kRequired)),
+                  reason_field(),
+                  flag_field("lift_restrictions", "--lift-restrictions", "Lift restrictions",
+                             "allow the change to end a running queue time, wait or dedication")},
+       .action = 30,
+       .route = "lots/{lot}/change-route",
+       .operation = "changeRoute"});
 }
 
 void describe_dispatch_controls(Table& table) {

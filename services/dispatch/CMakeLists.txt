@@ -11,6 +11,8 @@ cohort_add_library(dispatch LAYER services INSTRUMENTED
     CUT rules/eligibility.cpp rules/eligibility.h rules/lot_flow.cpp rules/lot_flow.h rules/tool_usage.cpp rules/tool_usage.h
     rules/admission.cpp rules/admission.h
     book/pm_schedule.cpp book/pm_schedule.h book/process_rule_fields.h queues/tool_timers.h queues/obstacle_index.h rules/command_scope.h
-    CUT rules/records.cpp rules/records.h types/wafer_past.h book/history_fields.h
+    CUT rules/records.cpp rules/records.h rules/derived_rules.cpp rules/derived_rules.h rules/wafer_groups.cpp rules/wafer_groups.h
+    rules/owed_results.cpp rules/owed_results.h rules/rework.cpp rules/rework.h rules/route_change.cpp
+    rules/level4/copied_rules.h rules/level4/lot_flow.cpp rules/level4/lot_edits.cpp rules/level4/upgrade.cpp types/wafer_past.h book/history_fields.h
   DEPS base wire stations catalog dispatch_rules plant_fab
   EXTERNAL fmt::fmt)

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <set>
 
+#include "services/dispatch/rules/derived_rules.h"
 #include "services/dispatch/rules/routes.h"
 
 namespace cohort::services::dispatch {
@@ -175,6 +176,10 @@ Result<std::string> consequence_of(const PlantBook& book, const Command& command
   if (const auto* const moved = std::get_if<ChangeRoute>(&command)) {
     told.insert(moved->lot);
     lines.push_back(change_of_route(before.book(), *moved));
+    const std::string now = format_restrictions(*before.book().lot(moved->lot));
+    const std::string then = format_restrictions(*after.book().lot(moved->lot));
+    if (now != then)
+      lines.push_back(fmt::format("restrictions now: {}; afterwards: {}", now, then));
   }
   if (const auto* const skip = std::get_if<SkipStep>(&command)) {
     told.insert(skip->lot);

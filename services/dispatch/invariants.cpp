@@ -8,6 +8,7 @@
 #include "services/dispatch/plant_book.h"
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/model_change.h"
+#include "services/dispatch/rules/wafer_groups.h"
 #include "services/dispatch/types/limits.h"
 #include "stations/model/check.h"
 
@@ -64,6 +65,9 @@ Result<void> check_active(const Book& book, const Lot& lot) {
   if (lot.wafers.empty() || !is_in_slots || lot.wafers.front().slot < 1 ||
       lot.wafers.back().slot > limits::kWafersPerLot) {
     return corrupt("lot {}: invalid slot map ({} wafers)", lot.id, lot.wafers.size());
+  }
+  if (!has_valid_groups(book.route_of(lot), lot)) {
+    return corrupt("lot {}: the summary of its wafers' past is invalid", lot.id);
   }
   if (waits_for_step(lot) && book.is_done(lot))
     return corrupt("lot {} is queued beyond its last step", lot.id);
@@ -130,7 +134,7 @@ Result<void> check_stations(const Book& book) {
 /// Its references lead somewhere: to what a sound model has.
 Result<void> check_earlier_routes(const Book& book) {
   for (const auto& [number, earlier] : book.earlier_routes) {
-    const auto& [name, steps, queue_limits, counted_limits, step_rules] = earlier.route;
+    const auto& [name, steps, queue_limits, counted_limits, step_rules, operations] = earlier.route;
     const bool has_recipes = std::ranges::all_of(
         steps, [&book](std::size_t recipe) { return recipe < book.model.recipes.size(); });
     const bool has_steps =

@@ -25,6 +25,7 @@
 #include "services/dispatch/rules/records.h"
 #include "services/dispatch/rules/recovery.h"
 #include "services/dispatch/rules/release_plan.h"
+#include "services/dispatch/rules/rework.h"
 #include "services/dispatch/rules/routes.h"
 #include "services/dispatch/rules/station_states.h"
 #include "services/dispatch/rules/tool_usage.h"
@@ -116,6 +117,7 @@ PlantBook::PlantBook(stations::PlantModel model, Policy policy) {
 
 PlantBook::PlantBook(Book book) : book_(std::move(book)) {
   book_.families_with_ports = families_with_ports(book_);
+  add_missing_pasts(book_);
   has_surplus_entries_ = has_surplus_entries(book_);
 }
 

@@ -4,7 +4,10 @@
 
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
+#include "services/dispatch/rules/derived_rules.h"
+#include "services/dispatch/rules/level4/copied_rules.h"
 #include "services/dispatch/rules/lots.h"
+#include "services/dispatch/rules/records.h"
 
 namespace cohort::services::dispatch {
 namespace {
@@ -48,6 +51,19 @@ std::size_t count_qualifications(const Book& book) {
 bool is_qualified_in_model(const BookStation& tool, const stations::Recipe& recipe) {
   const auto& tools = recipe.qualified_tools;
   return tools.empty() || std::ranges::find(tools, tool.name) != tools.end();
+}
+
+void override_dedication(const Book& book, Lot& lot, const DedicateLot& dedicate) {
+  const bool has_rule = book.route_of(lot).rule_at(dedicate.step).same_tool_as != 0;
+  for (WaferGroup& group : lot.groups) {
+    group.overrides.dedications[dedicate.step] = dedicate.station;
+    if (dedicate.station.empty() && !has_rule) group.overrides.dedications.erase(dedicate.step);
+  }
+  const std::string tool = dedicate.station.empty() ? "any tool" : dedicate.station;
+  add_note(book, lot, NoteKind::kCorrection,
+           {fmt::format("step {} runs on {}", dedicate.step, tool), dedicate.reason, 0,
+            dedicate.station});
+  update_rules(book, lot);
 }
 
 }  // namespace
@@ -127,15 +143,19 @@ Result<void> carry_out(Change& change, const DedicateLot& dedicate) {
     return refused(cause::kLotBusy, "step {} of lot {} is already dispatched to {}", lot.step,
                    lot.id, book.orders.at(lot.order).station);
   }
-  if (dedicate.station.empty()) {
-    if (lot.flow.dedications.erase(dedicate.step) > 0) return {};
+  if (!dedicate.station.empty()) {
+    const auto tool =
+        find_tool_of_family(book, dedicate.station, book.model.recipe_at(route, dedicate.step));
+    if (!tool) return std::unexpected(tool.error());
+  } else if (!lot.flow.dedications.contains(dedicate.step)) {
     return refused(cause::kDedicationUnknown, "step {} of lot {} has no dedicated tool",
                    dedicate.step, lot.id);
   }
-  const auto tool =
-      find_tool_of_family(book, dedicate.station, book.model.recipe_at(route, dedicate.step));
-  if (!tool) return std::unexpected(tool.error());
-  lot.flow.dedications[dedicate.step] = dedicate.station;
+  if (book.rules().has(feature::kDerivedRules)) {
+    override_dedication(book, lot, dedicate);
+  } else {
+    level4::dedicate(lot, dedicate.step, dedicate.station);
+  }
   return {};
 }
 

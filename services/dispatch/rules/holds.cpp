@@ -12,9 +12,11 @@
 #include "services/dispatch/rules/lot_flow.h"
 #include "services/dispatch/rules/lots.h"
 #include "services/dispatch/rules/obstacles.h"
+#include "services/dispatch/rules/owed_results.h"
 #include "services/dispatch/rules/permits.h"
-#include "services/dispatch/rules/queue_time.h"
+#include "services/dispatch/rules/records.h"
 #include "services/dispatch/rules/recovery.h"
+#include "services/dispatch/types/hold_facts.h"
 #include "services/dispatch/types/limits.h"
 
 namespace cohort::services::dispatch {
@@ -66,10 +68,16 @@ void count_as_done(Book& book, Lot& lot, const OpenQuestion& question,
   const std::string tool = details.is_from_recovery ? recorded_tool(book, lot) : question.station;
   lot.history.push_back(
       {lot.step, question.order, tool, details.earliest_ms, book.now_ms, false, lot.pass});
+  complete_job_record(book, lot);
+  if (book.rules().has(feature::kDerivedRules) && book.recipe_of(lot).measures) {
+    add_hold(book, lot, HoldCause{HoldKind::kMissingValues, tool},
+             fmt::format("measurements missing at step {}: the job was resolved without values; "
+                         "measure again with cohort lots rework",
+                         lot.step));
+  }
   // The job's times are unknown, so queue times assume the latest start and the earliest end.
-  run_timers(book, lot, book.now_ms,
-             COHORT_MUTANT("resolve_restarts_queue_time") ? book.now_ms : details.earliest_ms);
-  leave_step(book, lot);
+  finish_step(book, lot, book.now_ms,
+              COHORT_MUTANT("resolve_restarts_queue_time") ? book.now_ms : details.earliest_ms);
   lot.held_in = LotState::kAwaitingMove;
 }
 
@@ -80,6 +88,29 @@ void allow_repeated_step(Book& book, Lot& lot, const QuestionDetails& details) {
   if (details.is_from_recovery) mark_verified(book, lot.id);
   if (COHORT_MUTANT("aborted_step_not_repeatable")) return;
   if (tool_may_know && lot.pass < limits::kPassesPerLot) ++lot.pass;
+}
+
+void record_resolution(const Book& book, Lot& lot, const OpenQuestion& question, bool was_done,
+                       const std::string& reason) {
+  if (question.to.empty() && !was_done) {
+    record_unfinished_job(book, lot, question.station, reason);
+    if (book.rules().has(feature::kCompleteHistory)) lot.notes.back().hold = question.hold;
+    return;
+  }
+  const std::string job =
+      question.to.empty() ? fmt::format("step {}", lot.step) : "the transfer to " + question.to;
+  add_note(book, lot, NoteKind::kCorrection,
+           {fmt::format("{} is resolved as {}", job, was_done ? "done" : "not done"), reason,
+            question.hold, question.station});
+}
+
+/// The release of a quality hold waives the result that caused it, and no later one.
+void record_release(const Book& book, Lot& lot, const Hold& hold, const std::string& reason) {
+  if (!book.rules().has(feature::kCompleteHistory)) return;
+  const HoldCause cause = hold_cause(hold);
+  add_note(book, lot, catalog::is_quality_hold(cause.kind) ? NoteKind::kWaiver : NoteKind::kRelease,
+           {hold.reason, reason, hold.number, cause.station});
+  if (cause.kind == HoldKind::kResultOwed) waive_results_left_behind(book, lot);
 }
 
 /// Finishes a lot that was held at the exit. `lot` is no longer valid afterwards.
@@ -130,6 +161,23 @@ std::string cut_reason(const Book& book, std::string reason) {
              : reason.substr(0, limits::kReasonBytes);
 }
 
+std::uint32_t take_hold_number(const Book& book, Lot& lot) {
+  if (!book.rules().has(feature::kCompleteHistory)) {
+    return lot.holds.empty() ? 1 : lot.holds.back().number + 1;
+  }
+  return ++lot.last_hold;
+}
+
+/// Adds a new hold to the lot's history, and returns its number.
+std::uint32_t record_hold(const Book& book, Lot& lot, const Hold& hold) {
+  const std::string text = hold.at_step == 0
+                               ? hold.reason
+                               : fmt::format("before step {}: {}", hold.at_step, hold.reason);
+  add_note(book, lot, NoteKind::kHold,
+           {text, {}, hold.number, hold.cause ? hold.cause->station : ""});
+  return hold.number;
+}
+
 }  // namespace
 
 std::uint32_t add_hold(const Book& book, Lot& lot, std::optional<HoldCause> cause,
@@ -143,12 +191,24 @@ std::uint32_t add_hold(const Book& book, Lot& lot, std::optional<HoldCause> caus
     Hold& last = lot.holds[lot.holds.size() - (skips_last ? 2 : 1)];
     last.reason = cut_reason(book, reason + "; " + last.reason);
     last.at_step = std::min(last.at_step, at_step);
-    last.cause = std::move(cause);
-    return last.number;
+    if (!book.rules().has(feature::kCompleteHistory)) return last.number;
+    // The combined hold is a new one, which a release that was meant for the old one must not end.
+    last.number = take_hold_number(book, lot);
+    if (cause && !catalog::is_quality_hold(hold_cause(last).kind)) last.cause = cause;
+    return record_hold(book, lot,
+                       {last.number, cut_reason(book, reason), at_step, std::move(cause)});
   }
-  const std::uint32_t number = lot.holds.empty() ? 1 : lot.holds.back().number + 1;
-  lot.holds.push_back({number, cut_reason(book, reason), at_step, std::move(cause)});
-  return number;
+  lot.holds.push_back(
+      {take_hold_number(book, lot), cut_reason(book, reason), at_step, std::move(cause)});
+  return record_hold(book, lot, lot.holds.back());
+}
+
+bool add_hold_once(const Book& book, Lot& lot, const HoldCause& cause, const std::string& reason) {
+  const bool exists = std::ranges::any_of(lot.holds, [&](const Hold& hold) {
+    return hold.at_step == 0 && hold.cause == cause && hold.reason == reason;
+  });
+  if (!exists) add_hold(book, lot, cause, reason);
+  return !exists;
 }
 
 void apply_pending_holds(Change& change, Lot& lot) {
@@ -226,10 +286,16 @@ Result<void> carry_out(Change& change, const ReleaseHold& release) {
     return refused<texts::kResolveFirst>(cause::kResolveRequired, book, lot.question.order, lot.id,
                                          lot.question.station);
   }
-  if (std::erase_if(lot.holds, [&](const Hold& hold) { return hold.number == number; }) == 0) {
+  const auto hold = std::ranges::find(lot.holds, number, &Hold::number);
+  if (hold == lot.holds.end()) {
     return invalid<texts::kUnknownHold>(cause::kHoldUnknown, book, lot.id, number,
                                         list_of_holds(book, lot));
   }
+  if (!release.reason.empty()) {
+    if (auto valid = check_reason(book, release.reason); !valid) return valid;
+  }
+  record_release(book, lot, *hold, release.reason);
+  lot.holds.erase(hold);
   let_go(change.book, lot);
   if (lot.state != LotState::kHeld) cancel_retry_delay(change.book, lot.id);
   const bool is_at_exit = lot.state == LotState::kAwaitingMove && book.is_done(lot) &&
@@ -257,6 +323,7 @@ Result<void> carry_out(Change& change, const ResolveLot& resolve) {
   const QuestionDetails details = close_question(book, lot);
   const bool was_done = was_found ? resolve.at == question.to : resolve.done;
   if (!was_done) remember_undone(lot, question.order);
+  record_resolution(book, lot, question, was_done, resolve.reason);
   const bool was_moved = !question.to.empty();
   if (!was_moved && book.rules().has(feature::kResolvedDelays)) cancel_retry_delay(book, lot.id);
   if (was_moved && was_done) arrive(book, lot);

@@ -8,6 +8,7 @@
 #include "platform/base/assert.h"
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
+#include "services/dispatch/rules/level4/copied_rules.h"
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/lot_flow.h"
 #include "services/dispatch/rules/recovery.h"
@@ -212,15 +213,17 @@ void release_lot(Change& change, const std::string& id, const std::string& produ
   lot.due_ms = at_ms + planned_cycle(book.model, *book.model.product(product));
   if (options.due_in_ms != 0) lot.due_ms = at_ms + options.due_in_ms;
   if (options.wafers != 0) lot.wafers.resize(options.wafers);
-  if (options.step == 0) {
-    skip_unsampled_steps(book, lot);
-  } else {
-    lot.step = options.step;
-    lot.earlier.last_step = static_cast<std::uint16_t>(options.step - 1);
-  }
+  enter_route(book, lot, options.step);
   const bool fresh = book.active.emplace(id, std::move(lot)).second;
   COHORT_ASSERT(fresh, "lot names must be unique");
   change.applied.released.push_back(id);
+}
+
+void add_missing_pasts(Book& book) {
+  if (!book.rules().has(feature::kDerivedRules)) return;
+  for (auto& [id, lot] : book.active) {
+    if (lot.groups.empty()) level4::reconstruct_past(book, lot);
+  }
 }
 
 void enter(const Book& book, Lot& lot, LotEvent event, PlantTime at_ms) {
@@ -244,6 +247,7 @@ void retire(Book& book, const std::string& id) {
   book.empty_carriers.insert(node.mapped().carrier);
   // Clear the reference so that a closed lot does not prevent deletion of its route version.
   node.mapped().route = 0;
+  node.mapped().groups = {};
   book.past.insert(std::move(node));
 }
 

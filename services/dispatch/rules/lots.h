@@ -29,6 +29,8 @@ std::string next_name(Book& book, const std::string& product);
 
 void release_lot(Change& change, const std::string& id, const std::string& product, PlantTime at_ms,
                  const ReleaseLots::Options& options = {});
+/// Summarizes the past of the lots that started before the book had feature::kDerivedRules.
+void add_missing_pasts(Book& book);
 /// Applies a state transition. Requires: the event is legal in the lot's state.
 void enter(const Book& book, Lot& lot, LotEvent event, PlantTime at_ms);
 /// Closes a lot in response to an operator command. Invalidates `lot`.

@@ -4,7 +4,9 @@
 
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
+#include "services/dispatch/rules/derived_rules.h"
 #include "services/dispatch/rules/eligibility.h"
+#include "services/dispatch/rules/level4/copied_rules.h"
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/materials.h"
 #include "services/dispatch/rules/routes.h"
@@ -45,15 +47,6 @@ Result<void> keeps_lot(const Book& book, const stations::PlantModel& model,
                                                  lot.step);
   }
   return {};
-}
-
-/// Queue times that the route no longer has end.
-void drop_timers(const std::vector<stations::QueueLimit>& known, std::vector<QueueTimer>& timers) {
-  std::erase_if(timers, [&known](const QueueTimer& timer) {
-    return std::ranges::none_of(known, [&timer](const stations::QueueLimit& limit) {
-      return limit.from_step == timer.from_step && limit.to_step == timer.to_step;
-    });
-  });
 }
 
 /// All lots keep their product, their place and their way. The refusal names those that would not.
@@ -252,8 +245,11 @@ Result<void> carry_out(Change& change, const ChangeModel& to) {
   });
   for (auto& [id, lot] : book.active) {
     lot.route = versions.by_lot.at(id);
-    drop_timers(book.route_of(lot).queue_limits, lot.timers);
-    drop_timers(book.route_of(lot).counted_limits, lot.flow.counted_timers);
+    if (book.rules().has(feature::kDerivedRules)) {
+      update_rules(book, lot);
+    } else {
+      level4::drop_stale_timers(book, lot);
+    }
   }
   if (book.rules().has(feature::kValidation)) {
     drop_stale_qualifications(book);

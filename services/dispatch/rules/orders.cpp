@@ -15,7 +15,7 @@
 #include "services/dispatch/rules/measurements.h"
 #include "services/dispatch/rules/moves.h"
 #include "services/dispatch/rules/obstacles.h"
-#include "services/dispatch/rules/queue_time.h"
+#include "services/dispatch/rules/records.h"
 #include "services/dispatch/rules/recovery.h"
 #include "services/dispatch/rules/rules.h"
 #include "services/dispatch/rules/station_states.h"
@@ -58,8 +58,13 @@ void issue_order(Change& change, std::size_t index, Order order) {
     COHORT_ASSERT(lot.order == 0 && lot.step == order.step,
                   "the lot must be idle and at the dispatched step");
     COHORT_ASSERT(!is_step || check_history(lot), "a step must be dispatched once per pass");
-    if (is_step) learn_wait(book, lot);
-    if (is_step) lot.ports.lost.clear();
+    if (is_step) {
+      learn_wait(book, lot);
+      lot.ports.lost.clear();
+      begin_job_record(book, lot, order);
+      // The wait is over, and an edit of the rules must not revive it during the job.
+      for (WaferGroup& group : lot.groups) group.past.passed.clear();
+    }
     lot.order = order.id;
     enter(book, lot, is_step ? LotEvent::kStepOrdered : LotEvent::kMoveOrdered, book.now_ms);
   }
@@ -113,6 +118,7 @@ bool is_station_fault(const Book& book, const Order& order, const OrderFailed& f
 
 /// Requeues a lot whose order never started.
 void requeue_lot(Change& change, Lot& lot, const Order& order) {
+  lot.job = {};
   if (order.move.is_diverted) lot.ports.lost = lot.ports.ahead;
   cancel_port_reservation(change.book, lot);
   enter(change.book, lot, LotEvent::kNeverStarted, change.book.now_ms);
@@ -127,11 +133,11 @@ void complete_step(Book& book, Lot& lot, const Order& order, const OrderDone& do
                 "steps must complete in order, once per pass");
   lot.history.push_back({order.step, order.id, order.station, done.started_ms, done.completed_ms,
                          order.short_batch, lot.pass});
+  complete_job_record(book, lot);
   record_measurements(book, lot, done);
   const PlantTime started_ms = latest_start(book, order, done);
   hold_if_resist_expired(book, lot, order, started_ms);
-  run_timers(book, lot, started_ms, done.completed_ms);
-  leave_step(book, lot);
+  finish_step(book, lot, started_ms, done.completed_ms);
   enter(book, lot, LotEvent::kStepDone, done.completed_ms);
 }
 

@@ -3,32 +3,31 @@
 #include <algorithm>
 #include <set>
 
+#include "platform/base/feature_table.h"
+#include "services/dispatch/rules/derived_rules.h"
 #include "services/dispatch/rules/holds.h"
-#include "services/dispatch/types/limits.h"
+#include "services/dispatch/rules/level4/copied_rules.h"
+#include "services/dispatch/rules/wafer_groups.h"
 
 namespace cohort::services::dispatch {
 namespace {
 
-using stations::QueueLimit;
-
-void exceeded(Book& book, Lot& lot, const QueueTimer& timer) {
-  ++book.counters.queue_limits_exceeded;
-  add_hold(
-      book, lot, HoldCause{HoldKind::kQueueTime},
-      fmt::format("queue time from step {} to step {} exceeded", timer.from_step, timer.to_step));
+/// Wafers of a merged lot can exceed one limit at different times; one hold covers them all.
+void hold_for_violation(Book& book, Lot& lot, const QueueTimer& timer) {
+  for (WaferGroup& group : lot.groups) {
+    record_violation(group.past, {timer.from_step, timer.to_step, book.now_ms - 1});
+  }
+  const std::string reason =
+      fmt::format("queue time from step {} to step {} exceeded", timer.from_step, timer.to_step);
+  if (add_hold_once(book, lot, {HoldKind::kQueueTime}, reason))
+    ++book.counters.queue_limits_exceeded;
 }
 
-void run_counted_timers(Book& book, Lot& lot, PlantTime started_ms, PlantTime completed_ms) {
-  std::erase_if(lot.flow.counted_timers, [&](const QueueTimer& timer) {
-    if (timer.to_step != lot.step) return false;
-    if (started_ms > timer.until_ms) ++book.counters.queue_limits_exceeded;
-    return true;
-  });
-  for (const QueueLimit& limit : book.route_of(lot).counted_limits) {
-    if (limit.from_step != lot.step) continue;
-    lot.flow.counted_timers.push_back(
-        {limit.from_step, limit.to_step, completed_ms + limit.limit_ms});
+void hold_for_violations(Book& book, Lot& lot) {
+  for (const QueueTimer& timer : lot.timers) {
+    if (is_exceeded(lot, timer, book.now_ms)) hold_for_violation(book, lot, timer);
   }
+  update_rules(book, lot);
 }
 
 }  // namespace
@@ -45,18 +44,15 @@ bool is_running_out(const Lot& lot, const QueueTimer& timer, PlantTime now) {
   return !has_begun && lot.state != LotState::kHeld && now >= timer.warn_ms;
 }
 
-void run_timers(Book& book, Lot& lot, PlantTime started_ms, PlantTime completed_ms) {
-  run_counted_timers(book, lot, started_ms, completed_ms);
-  const std::uint16_t step = lot.step;
-  for (const QueueTimer& timer : lot.timers) {
-    if (timer.to_step == step && started_ms > timer.until_ms) exceeded(book, lot, timer);
+void check_arrival(Book& book, Lot& lot, PlantTime started_ms) {
+  const auto is_late = [&lot, started_ms](const QueueTimer& timer) {
+    return timer.to_step == lot.step && started_ms > timer.until_ms;
+  };
+  for (const QueueTimer& timer : lot.flow.counted_timers) {
+    if (is_late(timer)) ++book.counters.queue_limits_exceeded;
   }
-  std::erase_if(lot.timers, [step](const QueueTimer& timer) { return timer.to_step == step; });
-  for (const QueueLimit& limit : book.route_of(lot).queue_limits) {
-    if (limit.from_step != step) continue;
-    const PlantTime warned_after = limit.limit_ms * limits::kQueueTimeWarnedPercent / 100;
-    lot.timers.push_back({limit.from_step, limit.to_step, completed_ms + limit.limit_ms,
-                          completed_ms + warned_after});
+  for (const QueueTimer& timer : lot.timers) {
+    if (is_late(timer)) hold_for_violation(book, lot, timer);
   }
 }
 
@@ -70,8 +66,11 @@ void expire_timers(Change& change) {
   }
   for (const std::string& id : late) {
     Lot& lot = change.book.active.at(id);
-    exceeded(change.book, lot, *std::ranges::find_if(lot.timers, is_late(lot)));
-    std::erase_if(lot.timers, is_late(lot));
+    if (change.book.rules().has(feature::kDerivedRules)) {
+      hold_for_violations(change.book, lot);
+    } else {
+      level4::expire_timers(change.book, lot);
+    }
     if (!is_ordered(lot.state)) apply_pending_holds(change, lot);
   }
 }

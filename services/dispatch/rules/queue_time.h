@@ -20,9 +20,9 @@ bool is_running_out(const Lot& lot, const QueueTimer& timer, PlantTime now);
 
 struct Change;
 
-/// The lot has done its present step: ends the limits that lead there, starts those that begin
-/// there.
-void run_timers(Book& book, Lot& lot, PlantTime started_ms, PlantTime completed_ms);
+/// Holds the lot, or counts a violation, for each limit that ends at its step and had expired when
+/// the step started.
+void check_arrival(Book& book, Lot& lot, PlantTime started_ms);
 /// Lots that have waited too long for a step come to a hold.
 void expire_timers(Change& change);
 

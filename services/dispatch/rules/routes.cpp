@@ -11,9 +11,7 @@
 #include "platform/base/feature_table.h"
 #include "platform/base/time_text.h"
 #include "services/dispatch/rules/change.h"
-#include "services/dispatch/rules/holds.h"
 #include "services/dispatch/rules/lots.h"
-#include "services/dispatch/rules/recovery.h"
 #include "services/dispatch/types/limits.h"
 
 namespace cohort::services::dispatch {
@@ -75,6 +73,8 @@ bool has_same_steps(const Route& left, const std::vector<RecipeMapping>& mapping
   // A lot must not find itself on a rework route, or off one, because of an edit.
   for (std::uint16_t step = 1; step < stations::step_out(left); ++step) {
     if (left.rework_origin(step) != right.rework_origin(step)) return false;
+    const std::uint16_t namesake = right.find_operation(left.operation_at(step));
+    if (namesake != 0 && namesake != step) return false;
   }
   return std::ranges::equal(left.steps, right.steps, [&mappings](std::size_t from, std::size_t to) {
     return mappings[from].place == to;
@@ -100,70 +100,6 @@ std::uint32_t retain_version(const Book& book, const Lot& lot,
       is_new ? std::max(last(book.earlier_routes), last(kept)) + 1 : lot.route;
   kept.emplace(number, std::move(version));
   return number;
-}
-
-/// Searches the new route, starting at `from_step`, for a step with the same recipe as `step` in
-/// the old route. Returns the first match, or zero if there is none.
-std::uint16_t counterpart(const Route& old_route, std::uint16_t step, const Route& new_route,
-                          std::uint16_t from_step) {
-  if (step == stations::step_out(old_route)) return stations::step_out(new_route);
-  for (std::size_t at = from_step; at <= new_route.steps.size(); ++at) {
-    if (new_route.steps[at - 1] == old_route.steps[step - 1u])
-      return static_cast<std::uint16_t>(at);
-  }
-  return 0;
-}
-
-/// Maps active queue timers to the matching steps of the new route, and drops those without a
-/// matching limit.
-void remap_timers(std::vector<QueueTimer>& timers, const std::vector<stations::QueueLimit>& known,
-                  const Route& old_route, const Route& new_route, std::uint16_t next_step) {
-  for (const QueueTimer& timer : std::exchange(timers, {})) {
-    const auto same = std::ranges::find_if(known, [&](const stations::QueueLimit& limit) {
-      return limit.from_step < next_step && limit.to_step >= next_step &&
-             new_route.steps[limit.from_step - 1u] == old_route.steps[timer.from_step - 1u] &&
-             new_route.steps[limit.to_step - 1u] == old_route.steps[timer.to_step - 1u];
-    });
-    if (same == known.end()) continue;
-    timers.push_back({same->from_step, same->to_step, timer.until_ms, timer.warn_ms});
-  }
-}
-
-/// Maps future holds to the matching steps of the new route. A hold without a match takes effect
-/// immediately.
-void remap_holds(Lot& lot, const Route& old_route, const Route& new_route,
-                 std::uint16_t next_step) {
-  for (Hold& hold : lot.holds) {
-    if (hold.at_step > lot.step)
-      hold.at_step = counterpart(old_route, hold.at_step, new_route, next_step);
-    else
-      hold.at_step = 0;
-  }
-}
-
-/// Maps values by step to the new route. The n-th remaining use of a recipe matches its n-th use
-/// from `next_step` on, and completed steps are matched in the same way backwards.
-template <typename Value>
-void remap_by_step(std::map<std::uint16_t, Value>& values, const Route& old_route, int old_step,
-                   const Route& new_route, int next_step) {
-  const auto recipe_at = [](const Route& route, int step) {
-    return route.steps[static_cast<std::size_t>(step - 1)];
-  };
-  for (auto& [step, value] : std::exchange(values, {})) {
-    const int direction = step >= old_step ? 1 : -1;
-    const int offset = std::min(direction, 0);
-    const std::size_t recipe = recipe_at(old_route, step);
-    int other_uses = 0;
-    for (int at = old_step + offset; at != step; at += direction) {
-      if (recipe_at(old_route, at) == recipe) ++other_uses;
-    }
-    for (int at = next_step + offset; at >= 1 && at < stations::step_out(new_route);
-         at += direction) {
-      if (recipe_at(new_route, at) != recipe || other_uses-- > 0) continue;
-      values.emplace(static_cast<std::uint16_t>(at), std::move(value));
-      break;
-    }
-  }
 }
 
 std::string listed(const std::vector<std::string>& steps) {
@@ -298,49 +234,9 @@ std::vector<std::string> moved_limits(const PlantModel& before, const PlantModel
   return lines;
 }
 
-Result<void> carry_out(Change& change, const ChangeRoute& to) {
-  Book& book = change.book;
-  if (auto reason = check_reason(book, to.reason); !reason) return reason;
-  const auto found = find_active(book, to.lot);
-  if (!found) return std::unexpected(found.error());
-  Lot& lot = **found;
-  if (lot.route == 0) {
-    return refused<texts::kRouteIsCurrent>(cause::kRouteCurrent, book, lot.id,
-                                           route_text(book, lot));
-  }
-  if (is_ordered(lot.state) || lot.question.order != 0) {
-    return refused<texts::kHoldBeforeRouteChange>(
-        cause::kLotNotHeld, book, lot.id,
-        is_ordered(lot.state) ? to_string(lot.state)
-                              : format_text<texts::kAwaitingResolve>(book.level));
-  }
-  if (auto verified = check_verified(book, lot); !verified) return verified;
-  const Route& new_route = book.model.route_of(book.product_of(lot));
-  if (to.next_step < 1 || to.next_step > stations::step_out(new_route)) {
-    return invalid<texts::kBadRouteStep>(cause::kStepInvalid, book, to.next_step, new_route.name,
-                                         new_route.steps.size(), stations::step_out(new_route));
-  }
-  if (lot.pass == limits::kPassesPerLot ||
-      lot.earlier.steps + lot.history.size() + new_route.steps.size() > limits::kStepsDone) {
-    return limit_exceeded<texts::kReworkLimit>(cause::kReworkLimit, book, lot.id, lot.pass);
-  }
-  const Route& old_route = book.route_of(lot);
-  remap_timers(lot.timers, new_route.queue_limits, old_route, new_route, to.next_step);
-  remap_timers(lot.flow.counted_timers, new_route.counted_limits, old_route, new_route,
-               to.next_step);
-  remap_by_step(lot.flow.dedications, old_route, lot.step, new_route, to.next_step);
-  remap_by_step(lot.flow.reworks, old_route, lot.step, new_route, to.next_step);
-  remap_holds(lot, old_route, new_route, to.next_step);
-  lot.route = 0;
-  lot.step = to.next_step;
-  lot.rerouted.push_back(++lot.pass);
-  queue_for_next_step(book, lot);
-  apply_pending_holds(change, lot);
-  return {};
-}
-
 Result<void> carry_out(Change& change, const UseLevel& use) {
   change.book.level = std::max(change.book.level, use.level);
+  add_missing_pasts(change.book);
   return {};
 }
 

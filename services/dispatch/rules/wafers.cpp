@@ -8,11 +8,13 @@
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "services/dispatch/book/stockers.h"
+#include "services/dispatch/rules/derived_rules.h"
 #include "services/dispatch/rules/holds.h"
+#include "services/dispatch/rules/level4/copied_rules.h"
 #include "services/dispatch/rules/load_ports.h"
-#include "services/dispatch/rules/lot_flow.h"
 #include "services/dispatch/rules/lots.h"
 #include "services/dispatch/rules/routes.h"
+#include "services/dispatch/rules/wafer_groups.h"
 #include "services/dispatch/types/hold_facts.h"
 #include "services/dispatch/types/limits.h"
 
@@ -74,19 +76,17 @@ std::string child_name(const Book& book, const std::string& parent) {
   }
 }
 
-/// Of two limits that both run, the sooner one counts for all wafers.
-void take_timers(std::vector<QueueTimer>& into, const std::vector<QueueTimer>& from) {
-  for (const QueueTimer& timer : from) {
-    const auto same = std::ranges::find_if(into, [&](const QueueTimer& known) {
-      return known.from_step == timer.from_step && known.to_step == timer.to_step;
-    });
-    if (same == into.end()) {
-      into.push_back(timer);
-    } else {
-      same->until_ms = std::min(same->until_ms, timer.until_ms);
-      same->warn_ms = std::min(same->warn_ms, timer.warn_ms);
-    }
+Result<void> check_dedications_agree(const Lot& into, const Lot& from) {
+  for (const auto& [step, tool] : from.flow.dedications) {
+    const auto own = into.flow.dedications.find(step);
+    if (step < into.step || own == into.flow.dedications.end() || own->second == tool) continue;
+    return refused(
+        cause::kMergeMismatch,
+        "cannot merge lots {0} and {1}: their step {2} is dedicated to {3} and {4}; to override, "
+        "run: cohort lots dedicate {0} --step {2} --clear --reason TEXT",
+        from.id, into.id, step, tool, own->second);
   }
+  return {};
 }
 
 bool has_equal_hold(const Book& book, const Lot& lot, const Hold& hold) {
@@ -212,6 +212,10 @@ Result<void> carry_out(Change& change, const SplitLot& split) {
   child.wafers = std::move(*gone);
   child.carrier = take_carrier(book);
   child.ports = {};
+  for (Lot* const part : {&lot, &child}) {
+    drop_absent_wafers(*part);
+    update_rules(book, *part);
+  }
   request_move_if_needed(book, child);
   if (book.rules().has(feature::kGenealogy)) {
     record_split(book, lot, child);
@@ -254,13 +258,17 @@ Result<void> carry_out(Change& change, const MergeLot& merge) {
   }
   if (change.book.rules().has(feature::kGenealogy)) {
     if (auto fits = check_merge_limits(change.book, whole, gone); !fits) return fits;
-    if (auto agrees = check_flows_compatible(whole, gone); !agrees) return agrees;
+    if (auto agrees = check_dedications_agree(whole, gone); !agrees) return agrees;
     record_merge(change.book, whole, gone);
   }
-  put_wafers(change.book, whole, std::exchange(gone.wafers, {}));
-  take_timers(whole.timers, gone.timers);
-  take_timers(whole.flow.counted_timers, gone.flow.counted_timers);
-  merge_flows(whole.flow, gone.flow);
+  put_wafers(change.book, whole, gone.wafers);
+  if (change.book.rules().has(feature::kDerivedRules)) {
+    merge_groups(whole, gone);
+    update_rules(change.book, whole);
+  } else {
+    level4::merge_rules(whole, gone);
+  }
+  gone.wafers.clear();
   for (const Hold& hold : gone.holds) {
     const bool is_there = has_equal_hold(change.book, whole, hold);
     if (!is_there) add_hold(change.book, whole, hold.cause, hold.reason, hold.at_step);
@@ -278,6 +286,8 @@ Result<void> carry_out(Change& change, const ScrapWafers& scrap) {
   if (!broken) return std::unexpected(broken.error());
   if (change.book.rules().has(feature::kGenealogy))
     record_scrap(change.book, lot, *broken, scrap.reason);
+  drop_absent_wafers(lot);
+  update_rules(change.book, lot);
   if (lot.wafers.empty()) end_lot(change.book, lot, LotEvent::kScrap, scrap.reason);
   return {};
 }
