@@ -14,6 +14,7 @@
 #include "platform/base/result.h"
 #include "platform/base/time.h"
 #include "stations/bake_trace.h"
+#include "stations/job_results.h"
 #include "stations/model/plant_time.h"
 #include "stations/outage.h"
 
@@ -56,6 +57,9 @@ struct Job {
   /// Of each lot; empty: full ones that are named after the lots. The station looks whether it is
   /// so, and does not remember it.
   std::vector<LotCarrier> carriers = {};
+  /// Names of the quantities that the recipe measures, for the host's use. Unset if the recipe is
+  /// unknown, or the plant stores only wafer means.
+  std::optional<std::vector<std::string>> quantities = {};
 
   LotCarrier carrier_of(std::size_t lot) const {
     return lot < carriers.size() ? carriers[lot] : LotCarrier{lots[lot], kFullCarrier};
@@ -120,13 +124,14 @@ struct JobStatus {
   /// have been done. Equipment::look_at_materials() may say more.
   bool forgets = false;
   std::string reason = {};  ///< Why the job was stopped or aborted, or is unknown. May be empty.
-  /// Measurements of a completed job, at most limits::kMaxValuesPerJob. `measured` is their mean.
+  /// The first quantity of a completed job, by wafer. `measured` is the mean of that quantity.
   std::vector<WaferValue> wafer_values = {};
   /// Set whenever the profile describes measurements, even if this recipe measures nothing.
   std::vector<MissingValues> missing_values = {};
   /// Time since the earliest moment at which the job can have ended. Set only by
   /// Equipment::await_completion(), for a station that reports no times.
   Duration max_end_age = {};
+  JobResults results = {};  ///< All measurements of a completed job.
   bool operator==(const JobStatus&) const = default;
 };
 

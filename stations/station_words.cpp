@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <cmath>
 #include <utility>
 
 #include "stations/gem/answer.h"
@@ -29,6 +30,7 @@ constexpr const char* kCompletedMs = "CompletedMs";
 constexpr const char* kSetupMs = "SetupMs";
 constexpr const char* kRefused = "DuplicatesRefused";
 constexpr const char* kMeasured = "Measured";
+constexpr const char* kSiteValues = "SiteValues";
 constexpr const char* kBakeEveryMs = "BakeEveryMs";
 constexpr const char* kBakeTrace = "BakeTrace";
 
@@ -47,6 +49,51 @@ const Item* find(const gem::NamedValues& all, const std::string& name) {
 std::optional<std::int64_t> integer(const gem::NamedValues& all, const std::string& name) {
   const Item* const item = find(all, name);
   return item == nullptr ? std::nullopt : item->integer();
+}
+
+/// Builds L of L4 quantity, lot, slot, values in the order of their sites.
+Item site_values_item(const JobResults& results) {
+  Item::List rows;
+  for (const QuantityResult& entry : results.entries) {
+    for (const WaferResult& wafer : entry.wafers) {
+      std::vector<double> values;
+      values.reserve(wafer.sites.size());
+      for (const SiteResult& each : wafer.sites) values.push_back(each.value);
+      rows.push_back(Item::list({Item::ascii(entry.quantity), Item::ascii(entry.lot),
+                                 Item::u1(wafer.slot), Item::reals(Format::kF8, values)}));
+    }
+  }
+  return Item::list(std::move(rows));
+}
+
+/// Parses the result of site_values_item(). Stops at a malformed row or a limit, and then marks the
+/// results as truncated.
+JobResults parse_site_values(const Item& rows) {
+  JobResults results{.is_truncated = true};
+  std::vector<QuantityResult>& entries = results.entries;
+  std::size_t count = 0;
+  for (const Item& row : rows.items()) {
+    const Item::List* const cells = gem::list_of(&row, 4);
+    if (cells == nullptr) return results;
+    const auto quantity = (*cells)[0].text();
+    const auto lot = (*cells)[1].text();
+    const auto slot = (*cells)[2].unsigned_integer();
+    if (!quantity || !lot || !slot || *slot > gem::kSlots) return results;
+    if (std::max(quantity->size(), lot->size()) > limits::kNameBytes) return results;
+    WaferResult wafer{static_cast<std::uint8_t>(*slot)};
+    while (const auto value = (*cells)[3].real(wafer.sites.size())) {
+      if (!std::isfinite(*value) || ++count > limits::kMaxValuesPerJob) return results;
+      wafer.sites.push_back({static_cast<std::uint16_t>(wafer.sites.size() + 1), *value});
+    }
+    if (wafer.sites.empty()) return results;
+    if (entries.empty() || entries.back().quantity != *quantity || entries.back().lot != *lot) {
+      if (entries.size() == JobResults::kMaxEntries) return results;
+      entries.push_back({std::string(*quantity), std::string(*lot)});
+    }
+    entries.back().wafers.push_back(std::move(wafer));
+  }
+  results.is_truncated = false;
+  return results;
 }
 
 /// A station remembers a job for ever: so its names are no longer than they may be.
@@ -260,6 +307,7 @@ gem::NamedValues to_attributes(const JobStatus& status) {
       {kRefused, Item::u4(status.duplicates_refused)}};
   if (is_aborted) attributes[kIsAborted] = Item::boolean(true);
   if (status.measured) attributes[kMeasured] = Item::reals(Format::kF8, {*status.measured});
+  if (!status.results.empty()) attributes[kSiteValues] = site_values_item(status.results);
   if (!status.baked.wafers.empty()) {
     attributes[kBakeEveryMs] = number(status.baked.every_ms);
     attributes[kBakeTrace] = to_item(status.baked.wafers);
@@ -289,6 +337,8 @@ std::optional<JobStatus> status_of(const std::string& key, const gem::NamedValue
   status.setup_ms = *setup;
   status.duplicates_refused = static_cast<std::uint32_t>(*refused);
   if (const Item* const measured = find(attributes, kMeasured)) status.measured = measured->real();
+  if (const Item* const rows = find(attributes, kSiteValues))
+    status.results = parse_site_values(*rows);
   if (const Item* const trace = find(attributes, kBakeTrace)) {
     status.baked = {integer(attributes, kBakeEveryMs).value_or(0), baked_wafers(*trace)};
   }

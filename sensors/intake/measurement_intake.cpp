@@ -26,9 +26,9 @@ Result<void> store_measurements(Intake& intake, Store& store, const Measurements
   std::vector<Event> annotations;
   for (const Measurements::Series& series : measurements.series) {
     if (series.values.empty()) continue;
-    if (readings.size() + series.values.size() > limits::kBatchReadings) {
+    if (readings.size() + series.values.size() > Measurements::kMaxValues) {
       return make_error(Errc::kLimit,
-                        fmt::format("a job can have at most {} values", limits::kBatchReadings));
+                        fmt::format("a job can have at most {} values", Measurements::kMaxValues));
     }
     const WallTime from = next.time;
     for (const double value : series.values) {

@@ -1,7 +1,8 @@
-/// The wafer values of one job, which scheduling sends to the sensor history
+/// The values of one quantity in one job, which scheduling sends to the sensor history
 /// (docs/protocol/measurements.md).
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -13,6 +14,8 @@ namespace cohort::sensors {
 struct Measurements {
   /// Interval between the values of a job. A sensor can have only one reading per timestamp.
   static constexpr std::int64_t kValueSpacingNs = 1'000;
+  /// Maximum number of values in a message. Below level 5, a sensor service accepts only 1,000.
+  static constexpr std::size_t kMaxValues = 5'000;
 
   /// The values of one lot.
   struct Series {
@@ -28,7 +31,7 @@ struct Measurements {
   /// Time of the first value. A repeated message has the same time, so it is stored only once.
   WallTime time;
   std::int64_t plant_ms = 0;
-  std::vector<Series> series;  ///< At most limits::kBatchReadings values in total.
+  std::vector<Series> series;  ///< At most kMaxValues values in total.
 
   static void fields(auto& io, auto& x) {
     io("station", x.station), io("quantity", x.quantity), io("unit", x.unit);

@@ -6,7 +6,7 @@ cohort_add_library(dispatch LAYER services INSTRUMENTED
     rules/routes.cpp rules/routes.h rules/rules.cpp rules/rules.h queues/dispatch_candidates.cpp queues/dispatch_candidates.h rules/station_states.cpp rules/station_states.h book/stockers.cpp book/stockers.h queues/admission_gate.cpp queues/admission_gate.h rules/wafers.cpp rules/wafers.h why.cpp types/words.h
     types/body_facts.h types/enums.h types/plant_report.h types/replicated_texts.h stalls.cpp stalls.h
     CUT rules/permits.cpp rules/permits.h rules/recovery.cpp rules/recovery.h types/start_state.h
-    rules/attachments.cpp types/attachments.h rules/measurements.cpp rules/measurements.h types/lot_values.h
+    rules/attachments.cpp types/attachments.h rules/measurements.cpp rules/measurements.h types/lot_values.h rules/level4/wafer_means.cpp rules/level4/wafer_means.h
     book/station_table.cpp book/station_table.h queues/place_index.cpp queues/place_index.h
     CUT rules/eligibility.cpp rules/eligibility.h rules/lot_flow.cpp rules/lot_flow.h rules/tool_usage.cpp rules/tool_usage.h
     rules/admission.cpp rules/admission.h

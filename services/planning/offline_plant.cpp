@@ -1,4 +1,4 @@
-#include "services/planning/offline_plant.h"
+#include "platform/base/feature_table.h"
 
 #include <fmt/format.h>
 
@@ -6,6 +6,8 @@
 #include <optional>
 #include <span>
 #include <utility>
+
+#include "platform/base/feature_table.h"
 
 namespace cohort::services::planning {
 namespace {
@@ -203,6 +205,7 @@ Result<void> OfflinePlant::complete(const stations::EquipmentEvent& event) {
   done.completed_ms = event.status.completed_ms;
   done.duplicates_refused = event.status.duplicates_refused;
   done.measured = event.status.measured;
+  if (book_.book().rules().has(feature::kNamedValues)) done.results = event.status.results;
   running_.erase(event.job.key);
   const std::vector<std::uint64_t> free = way_.leave(done.order);
   departing_.insert(departing_.end(), free.begin(), free.end());

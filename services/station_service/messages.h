@@ -15,7 +15,7 @@
 namespace cohort::services::station_service {
 
 /// Decodes a message. Missing fields keep their defaults. Only an OrderResult with malformed
-/// `values` can fail to decode; it then has no outcome, which scheduling treats as unknown.
+/// values can fail to decode; it then has no outcome, which scheduling treats as unknown.
 template <wire::Described T>
 T parse_message(const wire::Message& message) {
   return wire::from_message<T>(message).value_or(T());
@@ -44,7 +44,8 @@ struct OrderResult {
   std::int64_t duplicates_refused = 0;
   std::optional<double> measured;
   std::vector<dispatch::LotValues> values;
-  std::int64_t measured_ns = 0;  ///< UTC time at which the result was created; set with `values`.
+  stations::JobResults results;  ///< Replaces `values` if the order lists its quantities.
+  std::int64_t measured_ns = 0;  ///< UTC time at which the result was created; set with values.
   std::vector<Suspect> suspects;
   /// True if the station has already run this step for one of the lots under a different job key.
   std::optional<bool> done_before;
@@ -66,6 +67,7 @@ struct OrderResult {
     }
     io("measured", x.measured), io.unless_default("suspects", x.suspects);
     io.unless_default("values", x.values), io.unless_default("measured_ns", x.measured_ns);
+    io.unless_default("results", x.results);
     io("done_before", x.done_before), io.unless_default("hold", x.hold);
     io("position", x.position), io.unless_default("end_unseen", x.end_unseen);
     io("observed_ns", x.observed_ns), io.unless_default("start_unseen", x.start_unseen);

@@ -30,6 +30,8 @@ wire::Message details_message(const stations::JobDetails& details) {
     wire::Message& row = values.emplace_back();
     row.set("lot", int{each.lot}).set("slot", int{each.slot}).set("wafer", each.wafer);
     row.set("event", each.event).set("value", each.value);
+    if (!each.quantity.empty()) row.set("quantity", each.quantity);
+    if (each.site) row.set("site", int{*each.site});
   }
   message.set("first_value", details.first_value).set("values", std::move(values));
   return message;
@@ -49,7 +51,10 @@ stations::JobDetails parse_details(const wire::Message& message) {
     details.values.push_back({static_cast<std::uint8_t>(row.integer("lot")),
                               static_cast<std::uint8_t>(row.integer("slot")),
                               static_cast<std::uint64_t>(row.integer("wafer")),
-                              static_cast<std::uint64_t>(row.integer("event")), row.real("value")});
+                              static_cast<std::uint64_t>(row.integer("event")), row.real("value"),
+                              row.text("quantity")});
+    if (row.has("site"))
+      details.values.back().site = static_cast<std::uint16_t>(row.integer("site"));
   }
   return details;
 }

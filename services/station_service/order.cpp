@@ -7,6 +7,7 @@
 
 #include "platform/base/instrument.h"
 #include "platform/base/limits.h"
+#include "platform/wire/message_fields.h"
 #include "services/dispatch/types/limits.h"
 #include "services/station_service/protocol.h"
 #include "stations/model/limits.h"
@@ -88,6 +89,16 @@ Result<std::vector<stations::LotCarrier>> carriers_of(const wire::Message& messa
         {lot.text("carrier"), static_cast<std::uint32_t>(slots), static_cast<std::uint8_t>(port)});
   }
   return carriers;
+}
+
+Result<void> read_quantities(const wire::Message& message, Order& order) {
+  wire::FieldReader{message}.each("quantities", "name", order.quantities);
+  if (!order.quantities) return {};
+  constexpr std::size_t kMax = stations::limits::kMaxQuantitiesPerJob;
+  if (order.quantities->size() <= kMax && std::ranges::all_of(*order.quantities, is_name))
+    return {};
+  return std::unexpected(
+      wrong("quantities", fmt::format("at most {} {}", kMax, names_text())).error());
 }
 
 }  // namespace
@@ -173,6 +184,7 @@ Result<Order> order_of(const wire::Message& message) {
   auto carriers = carriers_of(message);
   if (!carriers) return std::unexpected(carriers.error());
   order.carriers = std::move(*carriers);
+  if (auto read = read_quantities(message, order); !read) return std::unexpected(read.error());
   order.leads_out = message.flag("out");
   order.tell_start = message.flag("tell_start");
   order.watchers = message.group("watchers");
@@ -201,6 +213,7 @@ wire::Message to_message(const Order& order) {
   if (order.was_sent) message.set("again", true);
   if (!order.recipe_text.empty()) message.set("recipe_text", order.recipe_text);
   if (!order.bodies.empty()) message.set("bodies", to_rows(order.bodies));
+  wire::FieldWriter{message}.each("quantities", "name", order.quantities);
   if (order.carriers.empty()) return message;
   wire::Message::List lots = message.list("lots");
   for (std::size_t i = 0; i < std::min(lots.size(), order.carriers.size()); ++i) {

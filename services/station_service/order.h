@@ -59,8 +59,8 @@ wire::Message::List to_rows(const std::vector<ToolBody>& bodies);
 void describe(const Order& order, wire::Message& body);
 
 /// As bytes (platform/wire/byte_fields.h): without the recipe's text and bodies, the carriers,
-/// the load ports, the watchers, `was_sent`, `is_cascaded` and the permit. Only the acting member
-/// needs them, and has the request itself.
+/// the quantities, the load ports, the watchers, `was_sent`, `is_cascaded` and the permit. Only the
+/// acting member needs them, and has the request itself.
 void fields(auto& io, wire::Of<Order> auto& x) {
   io(x.number, x.key, x.kind, x.station, x.step, x.product, wire::at_most(kLotsPerOrder, x.lots));
   io(wire::at_most(kLotsPerOrder, x.passes), x.from, x.to, x.stocker, x.at);

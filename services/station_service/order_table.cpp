@@ -22,6 +22,16 @@ void fields(auto& io, wire::Of<Takeover> auto& x) {
   io(x.order, x.view, x.from, x.to);
 }
 
+namespace {
+
+/// Returns the size that counts toward OrderTable::kMaxResultBytes. Other results are small, and
+/// must not count, because members of earlier releases have to forget the same orders.
+std::size_t counted_bytes(const wire::Message& result) {
+  return result.has("results") ? result.encode().size() : 0;
+}
+
+}  // namespace
+
 void OrderRow::is_about(const Order& latest) {
   order = latest;
   behind = std::min(behind, order.way.size());
@@ -54,6 +64,7 @@ void OrderTable::forget_oldest() {
   StationOrders& orders = by_station_.at(station);
   orders.done.pop_front();
   if (orders.running.empty() && orders.done.empty()) by_station_.erase(station);
+  result_bytes_ -= counted_bytes(rows_.at(done_keys_.front()).result);
   rows_.erase(done_keys_.front());
   done_keys_.pop_front();
 }
@@ -69,6 +80,7 @@ Result<void> OrderTable::build_indexes() {
       return make_error(Errc::kMalformed, "job table: invalid list of finished jobs");
     }
     by_station_[row->order.station].done.push_back(key);
+    result_bytes_ += counted_bytes(row->result);
   }
   return {};
 }
@@ -146,7 +158,8 @@ bool OrderTable::done(const Order& order, const wire::Message& result) {
   duplicates_refused_ += static_cast<std::uint64_t>(result.integer("duplicates_refused"));
   done_keys_.push_back(order.key);
   by_station_[order.station].done.push_back(order.key);
-  if (done_keys_.size() > kDoneKept) forget_oldest();
+  result_bytes_ += counted_bytes(result);
+  while (done_keys_.size() > kDoneKept || result_bytes_ > kMaxResultBytes) forget_oldest();
   return true;
 }
 

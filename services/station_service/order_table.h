@@ -58,6 +58,8 @@ class OrderTable {
  public:
   /// Finished orders that are remembered by key; older ones the stations still remember.
   static constexpr std::size_t kDoneKept = 2000;
+  /// Maximum total size of the remembered results that list their values by site.
+  static constexpr std::size_t kMaxResultBytes = std::size_t{16} * 1024 * 1024;
   static constexpr std::size_t kTakeoversKept = 1000;
   /// Maximum number of running orders: one for each lot that a plant can have.
   static constexpr std::size_t kRunningMost = 20'000;
@@ -162,6 +164,7 @@ class OrderTable {
   // Indexes over rows_; they are not transferred.
   std::map<std::string, OrderRow*> running_;
   std::map<std::string, StationOrders> by_station_;  ///< No entry is empty.
+  std::size_t result_bytes_ = 0;
 };
 
 }  // namespace cohort::services::station_service

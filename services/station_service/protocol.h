@@ -17,7 +17,8 @@
 /// sha256}, each for one kind of tool), out (true: the move leads out of the plant), tell_start,
 /// watchers (a group; absent: none), again (true: it may have been sent before, and the members
 /// that had it may have gone), permit (true: each start needs a permit, see permit_client.h),
-/// cascaded (true: an earlier job is still in the tool)}.
+/// cascaded (true: an earlier job is still in the tool), quantities (list of {name}: those that the
+/// recipe measures; absent: the result has only wafer means)}.
 ///
 /// The reply is an OrderResult (messages.h). Clients include api.h instead of this header.
 #pragma once

@@ -416,6 +416,7 @@ bool StationService::announce(const Order& order, std::int64_t memory_since_ns) 
   told.recipe_text.clear();
   told.bodies.clear();
   told.carriers.clear();
+  told.quantities.reset();
   client::Message change = to_message(told);
   change.set("change", "begun").set("memory_since_ns", memory_since_ns);
   client::Destinations to;
@@ -479,7 +480,7 @@ void StationService::tell_start(const Order& order, const Started& started) {
 client::Message StationService::result_of(const Order& order, client::Message outcome,
                                           std::uint32_t takeovers) const {
   outcome.set("order", order.number).set("key", order.key);
-  if (outcome.has("values") || outcome.has("measured")) {
+  if (outcome.has("values") || outcome.has("results") || outcome.has("measured")) {
     outcome.set("measured_ns", options_.member.wall_now().ns);
   }
   outcome.set("takeovers", std::int64_t{takeovers});

@@ -399,7 +399,7 @@ void JobWatch::conclude(const std::string& key) {
   const PollSchedule& schedule = polls_.at(key);
   if (schedule.is_conversing || !schedule.end) return;
   const JobStatus status = ledger_.final_status(*schedule.end);
-  if (!status.missing_values.empty()) {
+  if (!status.missing_values.empty() || status.results.has_missing()) {
     if (!is_spool_drained_) return;
     if (!schedule.has_read_results)
       return run_end_steps(key, "results", &PollSchedule::has_read_results);

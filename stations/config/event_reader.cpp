@@ -29,6 +29,11 @@ void EventReader::read_rule(Reader& reader, EventRule rule) {
   rule.means = read_keyword(reader, "means", kMeanings).value_or(Meaning::kNothing);
   for (const auto& [key, member] : kEventFields)
     read_field(reader, key, profile_, rule.at_port, rule.fields.*member);
+  read_named_values(reader, rule.fields, [&](Reader& table, std::string_view name) {
+    std::optional<Field> field;
+    read_field(table, name, profile_, rule.at_port, field);
+    return field;
+  });
   read_values(reader, "success", rule.success);
   read_field(reader, "when", profile_, rule.at_port, rule.when, &rule.when_values);
   read_optional(reader, "run", rule.run, "the name of a conversation in [steps]");
@@ -41,6 +46,9 @@ void EventReader::read_rule(Reader& reader, EventRule rule) {
   for (const auto& [key, member] : kEventFields) {
     const std::optional<Field>& field = rule.fields.*member;
     if (field && field->variable) require_variable(rule, key, *field->variable);
+  }
+  for (const auto& [name, field] : rule.fields.values) {
+    if (field.variable) require_variable(rule, "values", *field.variable);
   }
   if (rule.when && rule.when->variable) require_variable(rule, "when", *rule.when->variable);
   profile_.events.push_back(std::move(rule));
@@ -59,8 +67,8 @@ void EventReader::check_rule(Reader& reader, const EventRule& rule) const {
   }
   if (reader.has("success") && !rule.fields.result)
     reader.fault("success", "has no effect", "only with 'result'");
-  if (rule.fields.slot && !rule.fields.value)
-    reader.fault("slot", "has no effect", "only with 'value'");
+  if (rule.fields.slot && !rule.fields.has_values())
+    reader.fault("slot", "has no effect", "only with 'value' or 'values'");
   const bool is_wait = rule.means == Meaning::kCarrierWaiting;
   if (rule.fields.slot_map && !is_wait) {
     reader.fault("slot_map", "has no effect", "only with means = \"carrier-waiting\"");

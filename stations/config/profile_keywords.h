@@ -59,7 +59,9 @@ inline constexpr std::array kEventFields{Keyword<EventField>{"job", &EventFields
                                          Keyword<EventField>{"value", &EventFields::value},
                                          Keyword<EventField>{"result", &EventFields::result},
                                          Keyword<EventField>{"slot", &EventFields::slot},
-                                         Keyword<EventField>{"slot_map", &EventFields::slot_map}};
+                                         Keyword<EventField>{"slot_map", &EventFields::slot_map},
+                                         Keyword<EventField>{"quantity", &EventFields::quantity},
+                                         Keyword<EventField>{"site", &EventFields::site}};
 
 using ReplyCodeList = std::vector<ToolValue> ConversationStep::*;
 inline constexpr std::array kReplyCodeLists{

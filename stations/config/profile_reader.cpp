@@ -246,6 +246,15 @@ void ProfileReader::read_job_evidence(Reader& job) {
   if (job.has("measured_wafers"))
     read_optional(job, "measured_wafers", rules.measured_wafers.emplace(), 1, 25);
   read_values(job, "not_found", rules.not_found);
+  if (!job.has("quantity_names")) return;
+  rules.quantity_names = read_name_map(job, "quantity_names", limits::kProfileRules);
+  std::set<std::string> tool_names;
+  for (const auto& [name, tool_name] : rules.quantity_names) {
+    check_quantity_name(job, "quantity_names", name);
+    if (tool_names.insert(tool_name).second) continue;
+    job.fault("quantity_names", fmt::format("lists '{}' twice", tool_name),
+              "a different name at the tool for each quantity");
+  }
 }
 
 void ProfileReader::read_parameters(Reader& job) {

@@ -165,6 +165,7 @@ void StepChecker::check_values(Reader& reader, const ConversationStep& step) con
   for (const auto& [key, member] : kEventFields) {
     if (const auto& field = record.*member) check_path("record", field->path, &values);
   }
+  for (const auto& [name, field] : record.values) check_path("record", field.path, &values);
   const TakenValues none;
   for (const auto& [name, field] : step.take) {
     check_path("take", field.path, &values);

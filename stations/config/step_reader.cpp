@@ -42,12 +42,15 @@ void read_record(Reader& reader, ConversationStep& step) {
   if (table == nullptr) return;
   Reader inner = reader.reader_of(*table, reader.full_key("record"));
   EventFields& fields = step.record.emplace();
+  const auto read_path = [](Reader& from, std::string_view key) {
+    return Field{.path = from.text(key, kPathRule).value_or("")};
+  };
   for (const auto& [key, member] : kEventFields) {
     const bool applies = member != &EventFields::result && member != &EventFields::slot_map;
-    if (applies && (inner.has(key) || member == &EventFields::value)) {
-      fields.*member = Field{.path = inner.text(key, kPathRule).value_or("")};
-    }
+    const bool is_required = member == &EventFields::value && !inner.has("values");
+    if (applies && (inner.has(key) || is_required)) fields.*member = read_path(inner, key);
   }
+  read_named_values(inner, fields, read_path);
   inner.finish();
 }
 

@@ -4,6 +4,7 @@
 
 #include <cmath>
 
+#include "platform/config/plant_checks.h"
 #include "stations/model/limits.h"
 #include "stations/notation/item_path.h"
 
@@ -129,6 +130,34 @@ void read_field(Reader& reader, std::string_view key, const ToolProfile& profile
   }
   if (values != nullptr) read_values(inner, "is", *values);
   inner.finish();
+}
+
+void check_quantity_name(Reader& reader, std::string_view key, const std::string& name) {
+  if (config::is_plain_name(name)) return;
+  reader.fault(key, "'" + name + "' is not a valid quantity name", config::kPlainNameRule);
+}
+
+void read_named_values(Reader& reader, EventFields& fields,
+                       const std::function<std::optional<Field>(Reader&, std::string_view)>& read) {
+  if (fields.quantity && !fields.value)
+    reader.fault("quantity", "has no effect", "only with 'value'");
+  if (!reader.has("values")) {
+    if (fields.site && !fields.value)
+      reader.fault("site", "has no effect", "only with 'value' or 'values'");
+    return;
+  }
+  const toml::table* const table = reader.table("values", "{ QUANTITY = FIELD, ... }");
+  if (table == nullptr) return;
+  if (table->empty() || table->size() > limits::kMaxQuantitiesPerJob) {
+    return reader.fault("values", fmt::format("has {} quantities", table->size()),
+                        fmt::format("1 to {}", limits::kMaxQuantitiesPerJob));
+  }
+  Reader inner = reader.reader_of(*table, reader.full_key("values"));
+  for (const auto& [key, node] : *table) {
+    const std::string name(key.str());
+    check_quantity_name(reader, "values", name);
+    if (auto field = read(inner, name)) fields.values.emplace(name, std::move(*field));
+  }
 }
 
 }  // namespace cohort::stations::profile_values

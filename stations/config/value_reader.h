@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -59,5 +60,13 @@ std::optional<std::vector<ToolId>> read_ids_by_port(Reader& reader, std::string_
 /// receives the table's key `is`.
 void read_field(Reader& reader, std::string_view key, const ToolProfile& profile, std::size_t port,
                 std::optional<Field>& field, std::vector<ToolValue>* values = nullptr);
+
+/// Records an error at `key` unless `name` is a valid name for a quantity.
+void check_quantity_name(Reader& reader, std::string_view key, const std::string& name);
+
+/// Reads the table `values` of an event or a `record`, and checks the keys that depend on a value.
+/// `read` reads the field with the given key from that table.
+void read_named_values(Reader& reader, EventFields& fields,
+                       const std::function<std::optional<Field>(Reader&, std::string_view)>& read);
 
 }  // namespace cohort::stations::profile_values

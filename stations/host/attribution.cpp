@@ -1,9 +1,12 @@
 #include "stations/host/attribution.h"
 
+#include <fmt/format.h>
+
 #include <bit>
 
 #include "platform/base/instrument.h"
 #include "stations/gem/gem300/carriers.h"
+#include "stations/model/limits.h"
 
 namespace cohort::stations {
 namespace {
@@ -64,6 +67,23 @@ Attribution match_wafers(const JobRules& rules, const Job& job, const ToolEvent&
   return found.is_possible() || is_standard ? found : Attribution{Match::kUnnamed, all_lots(job)};
 }
 
+/// Returns the plant's name for a quantity. A name that the profile does not map is made printable
+/// and short enough, in a way that keeps different names apart.
+std::string plant_quantity_name(const JobRules& rules, const std::string& reported) {
+  for (const auto& [name, tool_name] : rules.quantity_names) {
+    if (tool_name == reported) return name;
+  }
+  std::string name;
+  for (const char each : reported) {
+    const auto byte = static_cast<unsigned char>(each);
+    name += byte >= ' ' && byte <= '~' ? std::string(1, each) : fmt::format("%{:02X}", byte);
+  }
+  if (name.size() <= limits::kNameBytes) return name;
+  const std::string suffix =
+      fmt::format("~{:08x}", static_cast<std::uint32_t>(digest_item(secs::Item::ascii(name))));
+  return name.substr(0, limits::kNameBytes - suffix.size()) + suffix;
+}
+
 }  // namespace
 
 Attribution attribute_event(const JobRules& rules, const Job& job, const std::string& tool_job,
@@ -89,7 +109,8 @@ Attribution attribute_event(const JobRules& rules, const Job& job, const std::st
 std::optional<JobValue> attribute_value(const JobRules& rules, const Job& job,
                                         const std::string& tool_job, LotMask lots,
                                         const ReportedValue& value) {
-  JobValue result{.slot = value.slot, .value = value.value};
+  JobValue result{.slot = value.slot, .value = value.value, .site = value.site};
+  result.quantity = plant_quantity_name(rules, value.quantity);
   if (!value.owner.empty()) lots &= match_names(rules, job, tool_job, {value.owner}).lots;
   const auto name = parse_wafer_name(value.wafer);
   const LotMask by_name = name ? match_names(rules, job, {}, {name->owner}).lots : 0;

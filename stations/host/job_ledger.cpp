@@ -52,11 +52,12 @@ JobLedger::Entry& JobLedger::entry(const std::string& key) {
 }
 
 void JobLedger::save(const Entry& entry, std::size_t first_changed_value) {
-  const std::vector<JobValue>& values = entry.details.values;
-  JobDetails change = entry.details;
-  change.first_value = first_changed_value;
-  change.values.erase(change.values.begin(),
-                      change.values.begin() + static_cast<std::ptrdiff_t>(first_changed_value));
+  const JobDetails& details = entry.details;
+  const std::vector<JobValue>& values = details.values;
+  JobDetails change{details.has_started, details.tool_job, details.ended_lots, details.old_entries,
+                    first_changed_value};
+  change.values.assign(values.begin() + static_cast<std::ptrdiff_t>(first_changed_value),
+                       values.end());
   on_note_({entry.job.key, entry.end, entry.reason, mean_value(values), values.size(),
             std::move(change)});
 }
@@ -485,7 +486,7 @@ void JobLedger::add_results(const std::string& key, const std::vector<ToolEvent>
     }
   }
   if (results.empty()) return;
-  fill_missing_values(job.details.values, results);
+  fill_missing_values(job.job, job.details.values, results);
   job.details.values.resize(std::min(job.details.values.size(), limits::kMaxValuesPerJob + 1));
   save(job, 0);
 }

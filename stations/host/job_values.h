@@ -1,4 +1,4 @@
-/// Combines a job's measurements by wafer, and checks that none are missing. No I/O.
+/// Combines a job's measurements by quantity and wafer, and checks that none are missing. No I/O.
 #pragma once
 
 #include <span>
@@ -15,17 +15,18 @@ bool reports_values(const ToolProfile& profile);
 /// Returns the mean, or zero if there are no values.
 double mean_value(const std::vector<JobValue>& values);
 
-/// Adds the values for wafers that have none yet. If the wafers are not identified, keeps whichever
-/// list is longer.
-void fill_missing_values(std::vector<JobValue>& values, const std::vector<JobValue>& results);
+/// Adds the values for wafers that have none of that quantity yet. If the wafers are not
+/// identified, keeps whichever list of the quantity is longer.
+void fill_missing_values(const Job& job, std::vector<JobValue>& values,
+                         const std::vector<JobValue>& results);
 
-/// Sets `measured`, `wafer_values` and `missing_values` in the status of a completed job.
-/// `may_have_lost_events` is true unless the host received everything that the tool sent.
+/// Sets `results`, `measured`, `wafer_values` and `missing_values` in the status of a completed
+/// job. `may_have_lost_events` is true unless the host received everything that the tool sent.
 void summarize_values(const ToolProfile& profile, const Job& job,
                       const std::vector<JobValue>& values, bool may_have_lost_events,
                       JobStatus& status);
 
-/// Returns true if `value` identifies a wafer for which `values` has a measurement.
+/// Returns true if `value` identifies a wafer for which `values` has the same quantity.
 bool has_wafer(std::span<const JobValue> values, const JobValue& value);
 
 }  // namespace cohort::stations

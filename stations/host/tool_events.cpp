@@ -70,23 +70,36 @@ struct FieldSource {
 /// A field that is either a column of a table or a single value for all rows.
 class FieldColumn {
  public:
-  FieldColumn(const FieldSource& source, const std::optional<Field>& field)
+  /// If `is_nested` is false, only the first '*' of a path selects the row.
+  FieldColumn(const FieldSource& source, const std::optional<Field>& field, bool is_nested = false)
       : has_rows_(field && field->path.contains('*')) {
-    for (const Selection& each : source.select(field)) {
+    for (Selection& each : source.select(field)) {
+      if (!is_nested && each.rows.size() > 1) each.rows.resize(1);
+      depth_ = each.rows.size();
       const std::vector<ToolValue> values = flatten(each.item);
-      if (values.size() == 1) cells_.emplace(each.row, values.front().text());
+      if (values.size() == 1) cells_.emplace(std::move(each.rows), values.front().text());
     }
   }
   bool has_rows() const { return has_rows_; }
-  std::string at(std::size_t row) const {
-    const auto found = cells_.find(has_rows_ ? row : 0);
+  /// Returns the cell for the value at `rows`. Where the column is nested deeper than the value,
+  /// its first element applies.
+  std::string at(std::vector<std::size_t> rows) const {
+    rows.resize(depth_);
+    const auto found = cells_.find(rows);
     return found == cells_.end() ? std::string() : found->second;
   }
 
  private:
   bool has_rows_;
-  std::map<std::size_t, std::string> cells_;
+  std::size_t depth_ = 0;
+  std::map<std::vector<std::size_t>, std::string> cells_;
 };
+
+/// Returns the number at the end of a site's name, or zero if there is none.
+std::uint16_t site_number(const std::string& text) {
+  const auto number = ToolValue(text.substr(text.find_last_not_of("0123456789") + 1)).number();
+  return number && *number <= UINT16_MAX ? static_cast<std::uint16_t>(*number) : 0;
+}
 
 std::optional<double> finite_number(const Item& item) {
   std::optional<double> number = item.real();
@@ -100,25 +113,45 @@ std::optional<double> finite_number(const Item& item) {
   return number && std::isfinite(*number) ? number : std::nullopt;
 }
 
+void read_measurements(const EventFields& fields, const FieldSource& source, ToolEvent& event) {
+  const bool is_nested = fields.keeps_sites();
+  const FieldColumn wafers(source, fields.wafer, is_nested);
+  const FieldColumn slots(source, fields.slot, is_nested);
+  const FieldColumn owners(source, fields.job ? fields.job : fields.carrier);
+  const FieldColumn quantities(source, fields.quantity, is_nested);
+  const FieldColumn sites(source, fields.site, is_nested);
+  const auto read = [&](const Field& field, const std::string& name) {
+    const std::vector<Selection> found = source.select(field);
+    if (found.empty()) event.lacks_values = true;
+    for (const Selection& each : found) {
+      const std::optional<double> number = finite_number(each.item);
+      const std::string owner = owners.has_rows() ? owners.at(each.rows) : std::string();
+      if (!number) event.lacks_values = true;
+      if (!number || (owners.has_rows() && owner.empty())) continue;
+      ReportedValue value{wafers.at(each.rows), trailing_number(slots.at(each.rows)), *number,
+                          owner, name.empty() ? quantities.at(each.rows) : name};
+      if (fields.quantity && value.quantity.empty()) {
+        // An empty name would make the value count as the recipe's first quantity.
+        value.quantity = "unnamed";
+        event.lacks_values = true;
+      }
+      if (fields.keeps_sites()) value.site = site_number(sites.at(each.rows));
+      event.values.push_back(std::move(value));
+    }
+  };
+  if (fields.value) read(*fields.value, {});
+  for (const auto& [name, field] : fields.values) read(field, name);
+}
+
 void read_event_fields(const EventFields& fields, const FieldSource& source, ToolEvent& event) {
   event.jobs = source.texts(fields.job);
   event.carriers = source.texts(fields.carrier);
-  if (fields.port) event.port = trailing_number(FieldColumn(source, fields.port).at(0));
+  if (fields.port) event.port = trailing_number(FieldColumn(source, fields.port).at({}));
   if (fields.slot_map) {
     const std::vector<Selection> found = source.select(fields.slot_map);
     event.slot_map = found.empty() ? Item() : found.front().item;
   }
-  const FieldColumn wafers(source, fields.wafer);
-  const FieldColumn slots(source, fields.slot);
-  const FieldColumn owners(source, fields.job ? fields.job : fields.carrier);
-  event.lacks_values = source.lacks(fields.value);
-  for (const Selection& each : source.select(fields.value)) {
-    const std::optional<double> number = finite_number(each.item);
-    if (!number) event.lacks_values = true;
-    if (!number || (owners.has_rows() && owners.at(each.row).empty())) continue;
-    event.values.push_back({wafers.at(each.row), trailing_number(slots.at(each.row)), *number,
-                            owners.has_rows() ? owners.at(each.row) : std::string()});
-  }
+  read_measurements(fields, source, event);
   event.is_incomplete = source.lacks(fields.job) || source.lacks(fields.result);
 }
 

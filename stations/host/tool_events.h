@@ -19,7 +19,9 @@ struct ReportedValue {
   std::string wafer;      ///< Empty if the tool did not report a wafer ID.
   std::uint8_t slot = 0;  ///< Zero if the tool did not report a slot.
   double value = 0;
-  std::string owner = {};  ///< The job, lot or carrier in the same row of a table, if any.
+  std::string owner = {};     ///< The job, lot or carrier in the same row of a table, if any.
+  std::string quantity = {};  ///< Empty if the profile does not name the quantity.
+  std::optional<std::uint16_t> site = {};  ///< See JobValue::site.
 };
 
 /// An event interpreted through the profile. Fields missing from its report are empty.

@@ -23,6 +23,9 @@ struct JobValue {
   std::uint64_t wafer = 0;         ///< Hash of the wafer ID, if the slot is unknown. May be zero.
   std::uint64_t event = 0;         ///< ToolEvent::digest, to detect a message that is sent again.
   double value = 0;
+  std::string quantity = {};  ///< Empty for the recipe's first quantity.
+  /// Site number, or zero if unknown. Unset if the profile averages the values of a wafer.
+  std::optional<std::uint16_t> site = {};
   bool operator==(const JobValue&) const = default;
 };
 

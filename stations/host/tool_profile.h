@@ -164,6 +164,8 @@ struct JobRules {
   /// Number of wafers that the tool measures in each lot, if it does not measure all of them.
   std::optional<std::uint8_t> measured_wafers;
   std::vector<ToolValue> not_found;  ///< The tool's own ERRCODE values for an unknown object.
+  /// Maps the plant's quantity names to the names that the tool reports.
+  std::map<std::string, std::string> quantity_names = {};
   bool operator==(const JobRules&) const = default;
 };
 

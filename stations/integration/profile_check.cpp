@@ -204,6 +204,8 @@ class ProfileComparison {
     }
     for (const auto& [name, member] : kEventFields)
       compare_field(event.id, event.fields.*member, key, name);
+    for (const auto& [name, field] : event.fields.values)
+      compare_field(event.id, field, key, "values." + name);
     compare_field(event.id, event.when, key, "when");
   }
 

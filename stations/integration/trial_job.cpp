@@ -14,6 +14,40 @@ namespace {
 
 constexpr std::uint64_t kMaxTrialPort = 64;
 
+/// Returns the job's values, even if the tool reported only one value for the whole job.
+JobResults trial_results(const JobStatus& status) {
+  if (!status.results.empty() || !status.measured) return status.results;
+  const WaferResult any_wafer{0, {{0, *status.measured}}};
+  return {{QuantityResult{"", "", {any_wafer}}}};
+}
+
+bool has_several_quantities(const JobResults& results) {
+  return std::ranges::any_of(results.entries, [&results](const QuantityResult& each) {
+    return each.quantity != results.entries.front().quantity;
+  });
+}
+
+/// Returns why one of the recipe's quantities would hold the lot, or an empty string.
+std::string check_quantity(const std::string& lot, const JobResults& results, const Recipe& recipe,
+                           const Measurement& quantity) {
+  const std::string prefix = recipe.more_measures.empty() ? "" : quantity.name + " ";
+  bool has_values = false;
+  for (const QuantityResult& entry : results.entries) {
+    const bool is_same = entry.quantity.empty() ? &quantity == quantities_of(recipe).front()
+                                                : entry.quantity == quantity.name;
+    if (!is_same || (entry.lot != lot && !entry.lot.empty())) continue;
+    for (const WaferResult& wafer : entry.wafers) {
+      for (const SiteResult& each : wafer.sites) {
+        has_values = true;
+        if (quantity.is_within(each.value)) continue;
+        return fmt::format("{}{:g} is outside the limits {:g} to {:g}", prefix, each.value,
+                           quantity.low, quantity.high);
+      }
+    }
+  }
+  return has_values ? "" : fmt::format("the tool reported no value for {}", quantity.name);
+}
+
 /// Returns why the plant would hold the lot, or an empty string.
 std::string hold_reason(const std::string& lot, const JobStatus& status, const Recipe* recipe) {
   if (status.state != JobState::kCompleted) {
@@ -22,25 +56,39 @@ std::string hold_reason(const std::string& lot, const JobStatus& status, const R
                                  : fmt::format("the job was {}", to_string(status.state));
     return status.reason.empty() ? what : fmt::format("{} ({})", what, status.reason);
   }
-  if (recipe != nullptr && !recipe->measures && !status.measured) return {};
-  const auto missing = std::ranges::find(status.missing_values, lot, &MissingValues::lot);
-  if (missing != status.missing_values.end()) {
-    return fmt::format(
-        "measurements are missing ({} of {} received){}", missing->received, missing->expected,
-        recipe == nullptr && !status.measured ? ", unless the plant's recipe measures nothing"
-                                              : "");
+  const JobResults results = trial_results(status);
+  if (results.is_truncated) {
+    return fmt::format("the job has more than {} values or {} quantities", limits::kMaxValuesPerJob,
+                       limits::kMaxQuantitiesPerJob);
   }
-  if (recipe == nullptr || !recipe->measures || !status.measured) return {};
-  std::vector<WaferValue> values = status.wafer_values;
-  if (values.empty()) values.push_back({lot, 0, *status.measured});
-  const auto& range = *recipe->measures;
-  for (const WaferValue& each : values) {
-    if ((each.lot == lot || each.lot.empty()) && !range.is_within(each.value)) {
-      return fmt::format("{:g} is outside the limits {:g} to {:g}", each.value, range.low,
-                         range.high);
-    }
+  const bool has_values = results.value_count() > 0;
+  if (recipe != nullptr && !recipe->measures && !has_values) return {};
+  for (const QuantityResult& entry : results.entries) {
+    if (entry.lot != lot || entry.missing == 0) continue;
+    return fmt::format(
+        "measurements{} are missing ({} of {} received){}",
+        has_several_quantities(results) && !entry.quantity.empty() ? " of " + entry.quantity : "",
+        entry.wafers.size(), entry.wafers.size() + entry.missing,
+        recipe == nullptr && !has_values ? ", unless the plant's recipe measures nothing" : "");
+  }
+  if (recipe == nullptr) return {};
+  for (const Measurement* const quantity : quantities_of(*recipe)) {
+    std::string reason = check_quantity(lot, results, *recipe, *quantity);
+    if (!reason.empty()) return reason;
   }
   return {};
+}
+
+void list_values(const QuantityResult& entry, bool shows_name, std::vector<std::string>& lines) {
+  for (const WaferResult& wafer : entry.wafers) {
+    for (const SiteResult& each : wafer.sites) {
+      lines.push_back(fmt::format(
+          "lot {}, slot {}{}: {}{:g}", entry.lot.empty() ? "unknown" : entry.lot,
+          wafer.slot == 0 ? "unknown" : std::to_string(wafer.slot),
+          each.site == 0 ? "" : fmt::format(", site {}", each.site),
+          shows_name && !entry.quantity.empty() ? entry.quantity + " " : "", each.value));
+    }
+  }
 }
 
 }  // namespace
@@ -89,21 +137,12 @@ Result<void> add_trial_lot(Job& job, std::string_view text) {
 std::vector<std::string> explain_outcome(const Job& job, const JobStatus& status,
                                          const Recipe* recipe) {
   std::vector<std::string> lines;
-  lines.reserve(status.wafer_values.size());
-  for (const WaferValue& each : status.wafer_values) {
-    lines.push_back(fmt::format("lot {}, slot {}: {:g}", each.lot.empty() ? "unknown" : each.lot,
-                                each.slot == 0 ? "unknown" : std::to_string(each.slot),
-                                each.value));
-  }
+  const bool shows_names = has_several_quantities(status.results);
+  for (const QuantityResult& entry : status.results.entries) list_values(entry, shows_names, lines);
   if (status.measured) {
     lines.push_back(fmt::format(
         "mean: {:g}{}", *status.measured,
         recipe == nullptr ? " (limits not checked: the recipe is not from a plant file)" : ""));
-  }
-  const bool expects_values =
-      status.state == JobState::kCompleted && recipe != nullptr && recipe->measures;
-  if (expects_values && !status.measured && status.missing_values.empty()) {
-    lines.emplace_back("warning: the recipe has limits, but no event in the profile has a value");
   }
   for (const std::string& lot : job.lots) {
     const std::string reason = hold_reason(lot, status, recipe);

@@ -46,6 +46,7 @@ inline constexpr std::size_t kProfileRules = 2'000;  ///< reports, events, readi
 inline constexpr std::size_t kMaxConversations = 64;
 inline constexpr std::size_t kMaxConversationSteps = 64;
 inline constexpr std::size_t kMaxValuesPerJob = 5'000;
+inline constexpr std::size_t kMaxQuantitiesPerJob = 64;
 inline constexpr std::size_t kToolNameBytes = 120;  ///< of a recipe, of a port
 
 }  // namespace cohort::stations::limits

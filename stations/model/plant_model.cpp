@@ -29,6 +29,12 @@ PlantTime Layout::travel_time(std::string_view from, std::string_view to) const 
   return way ? way->travel_ms : kFar;
 }
 
+std::vector<std::string> quantity_names(const Recipe& recipe) {
+  std::vector<std::string> names;
+  for (const Measurement* const each : quantities_of(recipe)) names.push_back(each->name);
+  return names;
+}
+
 std::vector<const Measurement*> quantities_of(const Recipe& recipe) {
   std::vector<const Measurement*> quantities;
   if (recipe.measures) quantities.push_back(&*recipe.measures);

@@ -68,21 +68,22 @@ const Item* find_row(const Item& table, const PathSegment& segment) {
   return found;
 }
 
-void apply_segment(const Selection& from, const PathSegment& segment, bool numbers_rows,
+void apply_segment(const Selection& from, const PathSegment& segment,
                    std::vector<Selection>& found) {
   using enum PathSegment::Kind;
   const std::size_t size = from.item.text() ? 0 : from.item.size();
   if (segment.kind == kAll) {
     for (std::size_t i = 0; i < size; ++i) {
-      found.push_back({element_at(from.item, i), numbers_rows ? i : from.row, from.row_digest});
+      found.push_back({element_at(from.item, i), from.rows, from.row_digest});
+      found.back().rows.push_back(i);
     }
   } else if (segment.kind == kIndex || segment.kind == kIndexFromEnd) {
     if (segment.position > size) return;
     const std::size_t i = segment.kind == kIndex ? segment.position - 1 : size - segment.position;
-    found.push_back({element_at(from.item, i), from.row, from.row_digest});
+    found.push_back({element_at(from.item, i), from.rows, from.row_digest});
   } else if (const Item* const row = find_row(from.item, segment)) {
-    if (segment.kind != kName) return found.push_back({*row, from.row, digest_item(*row)});
-    if (row->size() > 1) found.push_back({row->items()[1], from.row, from.row_digest});
+    if (segment.kind != kName) return found.push_back({*row, from.rows, digest_item(*row)});
+    if (row->size() > 1) found.push_back({row->items()[1], from.rows, from.row_digest});
   }
 }
 
@@ -91,7 +92,6 @@ void apply_segment(const Selection& from, const PathSegment& segment, bool numbe
 Result<std::vector<Selection>> select_items(const Item& root, std::string_view path,
                                             const Placeholders* values) {
   std::vector<Selection> current{{root}};
-  bool numbers_rows = true;
   std::size_t count = 0;
   for (std::size_t from = 0; !path.empty() && from <= path.size();) {
     const std::string_view part = path.substr(from, path.find('/', from) - from);
@@ -102,8 +102,7 @@ Result<std::vector<Selection>> select_items(const Item& root, std::string_view p
     const auto segment = parse_segment(part, values);
     if (!segment) return std::unexpected(segment.error());
     std::vector<Selection> next;
-    for (const Selection& each : current) apply_segment(each, *segment, numbers_rows, next);
-    if (segment->kind == PathSegment::Kind::kAll) numbers_rows = false;
+    for (const Selection& each : current) apply_segment(each, *segment, next);
     current = std::move(next);
   }
   return current;

@@ -16,7 +16,7 @@ namespace cohort::stations {
 
 struct Selection {
   secs::Item item;
-  std::size_t row = 0;  ///< Index of the element chosen by the first '*', if the path has one.
+  std::vector<std::size_t> rows = {};  ///< Index of the element chosen by each '*' in the path.
   /// Hash of the whole row chosen by an '=' segment, or zero. It distinguishes two log entries with
   /// the same selected value.
   std::uint64_t row_digest = 0;

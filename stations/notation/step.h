@@ -31,7 +31,14 @@ struct EventFields {
   std::optional<Field> value = {};
   std::optional<Field> result = {};
   std::optional<Field> slot_map = {};
+  std::optional<Field> quantity = {};  ///< The tool's name for the quantity in `value`.
+  std::optional<Field> site = {};
+  std::map<std::string, Field> values = {};  ///< Measurements, by the name of their quantity.
   bool operator==(const EventFields&) const = default;
+
+  bool has_values() const { return value || !values.empty(); }
+  /// Returns true if each value is kept. Otherwise, the values of a wafer are averaged.
+  bool keeps_sites() const { return quantity || site || !values.empty(); }
 };
 
 /// Allowed values by placeholder name. The condition holds if each placeholder contains one of its

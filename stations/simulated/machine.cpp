@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "platform/base/assert.h"
-#include "platform/base/rng.h"
 #include "stations/model/limits.h"
 
 namespace cohort::stations {
@@ -15,23 +14,6 @@ namespace {
 
 PlantTime completion(const JobRecord& record) {
   return record.started_ms + record.plan.total() + record.stood_ms;
-}
-
-/// The value that the job's recipe measures, if it measures one. The same job gives the same value,
-/// which is within the limits for nearly every lot. A station that drifts is off by as much as the
-/// limits are apart. Requires: the job has one lot.
-std::optional<double> measure(const StationModel& station, const Job& job, bool drifts) {
-  const Recipe* const recipe = station.recipe(job.recipe);
-  if (recipe == nullptr || !recipe->measures) return std::nullopt;
-  constexpr int kDraws = 12;                      // their sum is nearly normal, of deviation 1
-  constexpr double kDeviationOfWidth = 1.0 / 10;  // limits at five deviations
-  const Measurement& limits = *recipe->measures;
-  const double width = limits.high - limits.low;
-  Rng noise = Rng(job.pass_of(0)).fork(job.lots.front()).fork(recipe->name);
-  double deviation = -kDraws / 2.0;
-  for (int draw = 0; draw < kDraws; ++draw) deviation += noise.unit();
-  return (limits.low + limits.high) / 2 + deviation * kDeviationOfWidth * width +
-         (drifts ? width : 0);
 }
 
 }  // namespace
@@ -98,7 +80,8 @@ StartReply Machine::start(const Job& job, PlantTime now) {
     return refuse(job, StartOutcome::kRefusedBusy,
                   fmt::format("station {} is busy with job {}", station_.name, running()->job.key));
   }
-  JobRecord record{job, now, *plan, measure(station_, job, drifts_)};
+  JobRecord record{job, now, *plan, measure_mean(station_, job, drifts_)};
+  record.measurement = plan_measurement(station_, job, drifts_);
   if (const JobRecord* const leader = running()) {
     record.is_follower = true;
     // Waiting for the leader's setup counts as loading, so that the setup is reported only once.
@@ -123,6 +106,7 @@ JobStatus Machine::query(const std::string& key) const {
   status.setup_ms = record.plan.setup;
   if (status.state != JobState::kCompleted) return status;
   status.measured = record.measured;
+  status.results = measure_sites(station_, record.job, record.measurement);
   status.baked = baked(record);
   return status;
 }

@@ -20,6 +20,7 @@
 #include "stations/equipment.h"
 #include "stations/job_plan.h"
 #include "stations/simulated/bake_plate.h"
+#include "stations/simulated/measurement_model.h"
 #include "stations/simulated/upkeep.h"
 
 namespace cohort::stations {
@@ -36,6 +37,7 @@ struct JobRecord {
   std::optional<PlantTime> aside_ms = std::nullopt;
   bool awaits_start = false;  ///< after its set-up it stands aside until its host starts it
   bool is_follower = false;   ///< True if the job entered while another one was inside.
+  MeasurementPlan measurement = {};
 
   PlantTime before_process() const { return plan.load + plan.setup; }
   /// When the machine is free of it.

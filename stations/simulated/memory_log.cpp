@@ -21,6 +21,12 @@ Result<JobRecord> record_from(FieldReader& fields) {
   record.plan.process = fields.integer("process_ms", 0, kTimeMost);
   record.plan.unload = fields.integer("unload_ms", 0, kTimeMost);
   if (fields.has("measured")) record.measured = fields.real("measured");
+  if (fields.has("measured_wafers")) {
+    for (const auto wafers :
+         fields.integers("measured_wafers", limits::kLotsPerJob, 1, kFullCarrier))
+      record.measurement.wafers.push_back(static_cast<std::uint32_t>(wafers));
+    record.measurement.is_drifted = fields.boolean("drifted");
+  }
   record.is_follower = fields.has("follower") && fields.boolean("follower");
   if (auto finished = fields.finish(); !finished) return std::unexpected(finished.error());
   if (!job) return std::unexpected(job.error());
@@ -154,6 +160,10 @@ std::string started_line(const JobRecord& record) {
                       {"process_ms", record.plan.process},
                       {"unload_ms", record.plan.unload}};
   if (record.measured) line["measured"] = *record.measured;
+  if (!record.measurement.wafers.empty()) {
+    line["measured_wafers"] = record.measurement.wafers;
+    line["drifted"] = record.measurement.is_drifted;
+  }
   if (record.is_follower) line["follower"] = true;
   return json::print_line(line);
 }

@@ -118,11 +118,13 @@ Exit run_trial(const TrialOptions& options, const Invocation& parsed, Printer& p
     return kExitToolUnavailable;
   }
   const auto target = find_tool(options.profile, options.tool, parsed);
-  const auto job = make_trial_job(options);
+  auto job = make_trial_job(options);
   if (!target || !job) {
     print_tool_error(target ? job.error() : target.error(), parsed, printer);
     return kExitToolUnavailable;
   }
+  const auto recipe = std::ranges::find(target->recipes, job->recipe, &stations::Recipe::name);
+  if (recipe != target->recipes.end()) job->quantities = stations::quantity_names(*recipe);
   const TrialReport report(printer, parsed.json);
   for (const std::string& each : stations::find_profile_warnings(target->profile))
     report.understood("warning: " + each);

@@ -3,6 +3,7 @@
 
 #include "platform/base/assert.h"
 #include "platform/base/feature_table.h"
+#include "platform/wire/packed_fields.h"
 #include "services/catalog/command.h"
 #include "services/dispatch/book/process_rule_fields.h"
 
@@ -49,6 +50,11 @@ constexpr std::size_t kMaxValueGroups = stations::limits::kLotsPerJob + 1;
 bool has_wafer_values(const Command& command) {
   const auto* const done = std::get_if<OrderDone>(&command);
   return done != nullptr && !done->values.empty();
+}
+
+bool has_named_values(const Command& command) {
+  const auto* const done = std::get_if<OrderDone>(&command);
+  return done != nullptr && !done->results.empty();
 }
 
 bool has_large_model(const Command& command) {
@@ -107,8 +113,8 @@ void appended_fields(auto io, Of<Command> auto& command) {
 }
 
 bool has_appended_fields(const Command& command) {
-  return has_wafer_values(command) || has_process_rules(command) || has_hold_cause(command) ||
-         has_obstacle_cause(command) || has_later_options(command);
+  return has_wafer_values(command) || has_named_values(command) || has_process_rules(command) ||
+         has_hold_cause(command) || has_obstacle_cause(command) || has_later_options(command);
 }
 
 }  // namespace
@@ -125,6 +131,7 @@ std::uint32_t level_of(const Command& command) {
   if (has_later_options(command)) return feature::kDerivedRules.level;
   if (has_obstacle_cause(command)) return feature::kCauses.level;
   if (has_hold_cause(command)) return feature::kHoldKinds.level;
+  if (has_named_values(command)) return feature::kNamedValues.level;
   if (has_wafer_values(command)) return feature::kWaferValues.level;
   if (has_large_model(command)) return feature::kLargePlants.level;
   if (has_process_rules(command)) return feature::kProcessRules.level;
@@ -167,6 +174,7 @@ Bytes encode_command(const Command& command) {
   UnnamedFields named{io};
   std::visit([&named]<typename Part>(const Part& part) { Part::fields(named, part); }, command);
   if (has_appended_fields(command)) appended_fields(io, command);
+  if (has_named_values(command)) wire::Packer{out}(std::get<OrderDone>(command).results);
   return out.take();
 }
 
@@ -179,6 +187,10 @@ Result<Command> decode_command(ByteView bytes) {
   take_command(wire::ByteReader(in), kind, command, std::make_index_sequence<kKinds>{});
   if (in.left() > 0) {
     appended_fields(wire::ByteReader(in), command);
+    if (auto* const done = std::get_if<OrderDone>(&command); done != nullptr && in.left() > 0) {
+      wire::Unpacker{in}(done->results);
+      if (done->results.empty()) in.fail("unexpected bytes after the command");
+    }
     if (!has_appended_fields(command)) in.fail("unexpected bytes after the command");
   }
   if (auto finished = in.finish(); !finished) return std::unexpected(finished.error());

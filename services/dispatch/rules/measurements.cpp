@@ -4,110 +4,233 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <compare>
+#include <tuple>
+#include <utility>
+#include <vector>
 
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "services/dispatch/rules/holds.h"
+#include "services/dispatch/rules/level4/wafer_means.h"
+#include "services/dispatch/types/limits.h"
 
 namespace cohort::services::dispatch {
 namespace {
 
-constexpr std::size_t kMaxValuesInReason = 5;
+static_assert(limits::kMaxQuantities == stations::limits::kMaxQuantitiesPerJob);
 
-/// Returns the lot's own values, followed by those that may belong to any lot of the batch.
-std::vector<const LotValues*> applicable_values(const Lot& lot, const std::vector<LotValues>& all) {
-  std::vector<const LotValues*> found;
-  for (const std::string& name : {lot.id, std::string()}) {
-    const auto group = std::ranges::find(all, name, &LotValues::lot);
-    if (group != all.end()) found.push_back(&*group);
+constexpr std::size_t kMaxNamedValues = 5;
+constexpr std::size_t kMaxNamedQuantities = 3;
+
+/// Converts a result that has only wafer means or the job's mean. Such results come from jobs that
+/// were dispatched at a lower level, and from simulated metrology tools.
+stations::JobResults convert_means(const Lot& lot, const OrderDone& done) {
+  stations::JobResults results;
+  for (const LotValues& group : done.values) {
+    stations::QuantityResult& entry = results.entries.emplace_back();
+    entry.lot = group.lot;
+    entry.missing = group.missing;
+    for (const SlotValue& each : group.values)
+      entry.wafers.push_back({each.slot, {{0, each.value}}});
   }
-  return found;
+  if (done.values.empty() && done.measured) {
+    const stations::WaferResult any_wafer{0, {{0, *done.measured}}};
+    results.entries.push_back({"", lot.id, {any_wafer}});
+  }
+  return results;
 }
 
-std::string limits_reason(const stations::Measurement& measures, const std::string& values,
-                          bool is_plural) {
-  return fmt::format("{} {} {} not within {:.6g} to {:.6g}", measures.name, values,
-                     is_plural ? "are" : "is", measures.low, measures.high);
-}
+/// Collects a lot's values for its step record, and notes those that are out of limits.
+class ValueCollector {
+ public:
+  ValueCollector(const stations::Recipe& recipe, const Lot& lot) : recipe_(recipe), lot_(lot) {
+    for (const stations::Measurement* const each : stations::quantities_of(recipe))
+      quantities_.push_back({each->name, each->unit, each->low, each->high, {}});
+    outliers_.resize(quantities_.size());
+  }
 
-std::string format_slot_value(const SlotValue& each, const std::string& unit, bool is_lot_known) {
-  std::string text = fmt::format("{:.6g} {}", each.value, unit);
-  if (each.slot != 0) text += fmt::format(" in slot {}", each.slot);
-  return is_lot_known ? text : text + " (lot unknown)";
-}
-
-void store_values(const Lot& lot, const std::vector<LotValues>& all, StepRecord& record) {
-  std::uint32_t received = 0;
-  double mean = 0;
-  for (const LotValues* const group : applicable_values(lot, all)) {
-    if (group->received == 0) continue;
-    received += group->received;
-    mean += (group->mean - mean) * (static_cast<double>(group->received) / received);
-    for (const SlotValue& each : group->values) {
-      const auto wafer = std::ranges::find(lot.wafers, each.slot, &Wafer::slot);
-      const bool is_known = !group->lot.empty() && wafer != lot.wafers.end();
-      record.values.wafers.push_back({is_known ? *wafer : Wafer{0, 0, each.slot}, each.value});
+  /// Adds the lot's own values, followed by those that may belong to any lot of the batch.
+  void add(const stations::JobResults& results) {
+    is_truncated_ = results.is_truncated;
+    // A tool's profile expects values from every job, even if the recipe measures nothing.
+    if (!recipe_.measures && results.value_count() == 0) return;
+    for (const std::string& owner : {lot_.id, std::string()}) {
+      for (const stations::QuantityResult& entry : results.entries) {
+        if (entry.lot == owner) add_entry(entry);
+      }
+    }
+    for (QuantityValues& each : quantities_) {
+      if (each.missing > 0) continue;
+      if (each.wafers.empty()) each.missing = static_cast<std::uint32_t>(lot_.wafers.size());
+      if (is_truncated_) each.missing = std::max(each.missing, 1U);
     }
   }
-  const auto stored = static_cast<std::uint32_t>(record.values.wafers.size());
-  record.values.omitted = received - std::min(received, stored);
-  record.measured = received > 0 ? std::optional(mean) : std::nullopt;
+
+  /// Returns the reason for an out-of-spec hold, or an empty string.
+  std::string limits_reason() const {
+    std::vector<std::string> parts;
+    for (std::size_t index = 0; index < outliers_.size(); ++index) {
+      const auto& [named, count] = outliers_[index];
+      if (count == 0) continue;
+      const QuantityValues& quantity = quantities_[index];
+      parts.push_back(fmt::format(
+          "{} {}{} {} not within {:.6g} to {:.6g}", quantity.name, fmt::join(named, ", "),
+          count > named.size() ? fmt::format(" and {} more", count - named.size()) : "",
+          count > 1 ? "are" : "is", quantity.low.value_or(0), quantity.high.value_or(0)));
+    }
+    return join_quantities(std::move(parts), "; ");
+  }
+
+  /// Returns the reason for a missing-values hold, or an empty string.
+  std::string missing_reason() const {
+    if (is_truncated_) {
+      return fmt::format(
+          "measurements missing at step {}: the job has more than {} values or {} quantities, and "
+          "the excess was not recorded; check the results at the tool",
+          lot_.step, stations::limits::kMaxValuesPerJob, limits::kMaxQuantities);
+    }
+    std::vector<std::string> parts;
+    bool is_partial = false;
+    for (const QuantityValues& each : quantities_) {
+      if (each.missing == 0) continue;
+      is_partial = is_partial || !each.wafers.empty();
+      // A wafer that lacks only some sites is both listed and missing.
+      const std::size_t expected =
+          std::min(each.missing + each.wafers.size(),
+                   std::max<std::size_t>(each.missing, lot_.wafers.size()));
+      parts.push_back(fmt::format("{} of {}{}", each.missing, expected,
+                                  quantities_.size() > 1 ? " for " + each.name : ""));
+    }
+    if (parts.empty()) return {};
+    return fmt::format(
+        "measurements missing at step {}: {}; check the results at the tool, or measure again with "
+        "cohort lots rework; {}",
+        lot_.step, join_quantities(std::move(parts), ", "),
+        is_partial ? "if the tool measures only a sample, set job.measured_wafers in its profile"
+                   : "check that the tool's profile reports every quantity of the recipe");
+  }
+
+  std::vector<QuantityValues> take_quantities() { return std::move(quantities_); }
+
+ private:
+  struct Outliers {
+    std::vector<std::string> named;  ///< Descriptions of the first few values.
+    std::size_t count = 0;
+  };
+
+  static std::string join_quantities(std::vector<std::string> parts, const char* separator) {
+    if (parts.size() > kMaxNamedQuantities + 1) {
+      const std::size_t others = parts.size() - kMaxNamedQuantities;
+      parts.resize(kMaxNamedQuantities);
+      parts.push_back(fmt::format("and {} more quantities", others));
+    }
+    return fmt::format("{}", fmt::join(parts, separator));
+  }
+
+  void add_entry(const stations::QuantityResult& entry) {
+    const std::string name = recorded_name(&recipe_, entry.quantity);
+    const auto index = static_cast<std::size_t>(
+        std::ranges::find(quantities_, name, &QuantityValues::name) - quantities_.begin());
+    if (index == limits::kMaxQuantities) {
+      is_truncated_ = true;
+      return;
+    }
+    if (index == quantities_.size()) quantities_.emplace_back().name = name;
+    QuantityValues& quantity = quantities_[index];
+    quantity.missing += entry.missing;
+    for (const stations::WaferResult& result : entry.wafers) {
+      if (result.sites.empty()) continue;
+      if (value_count_ + result.sites.size() > stations::limits::kMaxValuesPerJob) {
+        is_truncated_ = true;
+        return;
+      }
+      value_count_ += result.sites.size();
+      const auto wafer = std::ranges::find(lot_.wafers, result.slot, &Wafer::slot);
+      const bool is_known = !entry.lot.empty() && wafer != lot_.wafers.end();
+      quantity.wafers.push_back({is_known ? *wafer : Wafer{0, 0, result.slot}, {}});
+      for (const stations::SiteResult& each : result.sites) {
+        quantity.wafers.back().sites.push_back({each.site, each.value});
+        check(index, result.slot, each, !entry.lot.empty());
+      }
+    }
+  }
+
+  void check(std::size_t index, std::uint8_t slot, const stations::SiteResult& site,
+             bool is_lot_known) {
+    const QuantityValues& quantity = quantities_[index];
+    if (!quantity.low || !quantity.high) return;
+    if (site.value >= *quantity.low && site.value <= *quantity.high) return;
+    if (slot != 0 && COHORT_MUTANT("wafer_limits_unchecked")) return;
+    if (++outliers_[index].count > kMaxNamedValues) return;
+    std::string text = fmt::format("{:.6g}", site.value);
+    if (!quantity.unit.empty()) text += " " + quantity.unit;
+    if (slot != 0) text += fmt::format(" in slot {}", slot);
+    if (site.site != 0) text += fmt::format(" at site {}", site.site);
+    outliers_[index].named.push_back(is_lot_known ? text : text + " (lot unknown)");
+  }
+
+  const stations::Recipe& recipe_;
+  const Lot& lot_;
+  std::vector<QuantityValues> quantities_;  ///< The recipe's quantities come first.
+  std::vector<Outliers> outliers_;          ///< One for each of the recipe's quantities.
+  std::size_t value_count_ = 0;
+  bool is_truncated_ = false;
+};
+
+/// Sets the record's mean and wafer means from its first quantity.
+void summarize_first_quantity(StepRecord& record) {
+  constexpr auto kKeptAtEachEnd = static_cast<std::ptrdiff_t>(LotValues::kMaxValues);
+  std::vector<MeasuredWafer>& means = record.values.wafers;
+  double mean = 0;
+  double count = 0;
+  for (const WaferValues& wafer : record.quantities.front().wafers) {
+    means.push_back({wafer.wafer, stations::mean_of_sites(wafer.sites)});
+    for (const SiteValue& each : wafer.sites) mean += (each.value - mean) / ++count;
+  }
+  if (!means.empty()) record.measured = mean;
+  if (std::ssize(means) <= 2 * kKeptAtEachEnd) return;
+  // The order is total, so that all members keep the same values.
+  std::ranges::sort(means, [](const MeasuredWafer& a, const MeasuredWafer& b) {
+    const auto order = std::strong_order(a.value, b.value);
+    if (order != 0) return order < 0;
+    return std::tie(a.wafer.slot, a.wafer.lot) < std::tie(b.wafer.slot, b.wafer.lot);
+  });
+  record.values.omitted = static_cast<std::uint32_t>(std::ssize(means) - 2 * kKeptAtEachEnd);
+  means.erase(means.begin() + kKeptAtEachEnd, means.end() - kKeptAtEachEnd);
 }
 
 }  // namespace
 
-std::string out_of_limits_reason(const Book& book, const Lot& lot,
-                                 const std::vector<LotValues>& values) {
-  const auto& measures = book.recipe_of(lot).measures;
-  if (!measures || COHORT_MUTANT("wafer_limits_unchecked")) return {};
-  std::vector<std::string> named;
-  std::size_t count = 0;
-  for (const LotValues* const group : applicable_values(lot, values)) {
-    for (const SlotValue& each : group->values) {
-      if (measures->is_within(each.value)) continue;
-      if (++count > kMaxValuesInReason) continue;
-      named.push_back(format_slot_value(each, measures->unit, !group->lot.empty()));
-    }
-  }
-  if (count == 0) return {};
-  std::string list = fmt::format("{}", fmt::join(named, ", "));
-  if (count > named.size()) list += fmt::format(" and {} more", count - named.size());
-  return limits_reason(*measures, list, count > 1);
-}
-
-std::string missing_values_reason(const Book& book, const Lot& lot,
-                                  const std::vector<LotValues>& values, bool has_values) {
-  const auto own = std::ranges::find(values, lot.id, &LotValues::lot);
-  if (own == values.end() || own->missing == 0) return {};
-  if (!has_values && !book.recipe_of(lot).measures) return {};
-  if (COHORT_MUTANT("missing_values_not_held")) return {};
-  return fmt::format(
-      "measurements missing at step {}: {} of {}; check the results at the tool, or measure again "
-      "with cohort lots rework; if the tool measures only a sample, set job.measured_wafers in its "
-      "profile",
-      lot.step, own->missing, own->missing + own->received);
+std::string recorded_name(const stations::Recipe* recipe, const std::string& quantity) {
+  if (!quantity.empty()) return quantity;
+  return recipe != nullptr && recipe->measures ? recipe->measures->name : "value";
 }
 
 void record_measurements(const Book& book, Lot& lot, const OrderDone& done) {
+  if (!book.rules().has(feature::kNamedValues)) return level4::record_wafer_means(book, lot, done);
+  const stations::Recipe& recipe = book.recipe_of(lot);
+  ValueCollector collector(recipe, lot);
+  if (done.results.empty()) {
+    collector.add(convert_means(lot, done));
+  } else {
+    collector.add(done.results);
+  }
+  const std::string outside = collector.limits_reason();
+  const std::string missing = collector.missing_reason();
   StepRecord& record = lot.history.back();
-  record.measured = done.measured;
-  std::string outside;
-  std::string missing;
-  if (book.rules().has(feature::kWaferValues) && !done.values.empty()) {
-    store_values(lot, done.values, record);
-    outside = out_of_limits_reason(book, lot, done.values);
-    missing = missing_values_reason(book, lot, done.values, done.measured.has_value());
+  record.quantities = collector.take_quantities();
+  if (done.results.empty()) {
+    record.measured = done.measured;
+    if (!done.values.empty()) level4::store_values(lot, done.values, record);
+  } else if (!record.quantities.empty()) {
+    summarize_first_quantity(record);
   }
-  const auto& measures = book.recipe_of(lot).measures;
-  if (outside.empty() && measures && record.measured && !measures->is_within(*record.measured)) {
-    outside =
-        limits_reason(*measures, fmt::format("{:.6g} {}", *record.measured, measures->unit), false);
-  }
+  if (!record.quantities.empty()) record.values.missing = record.quantities.front().missing;
   if (!outside.empty())
     add_hold(book, lot, HoldCause{HoldKind::kOutOfSpec, record.station}, outside);
-  if (missing.empty()) return;
-  record.values.missing = std::ranges::find(done.values, lot.id, &LotValues::lot)->missing;
-  add_hold(book, lot, HoldCause{HoldKind::kMissingValues, record.station}, missing);
+  if (!missing.empty() && !COHORT_MUTANT("missing_values_not_held"))
+    add_hold(book, lot, HoldCause{HoldKind::kMissingValues, record.station}, missing);
 }
 
 }  // namespace cohort::services::dispatch

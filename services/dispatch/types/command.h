@@ -26,6 +26,7 @@
 #include "services/dispatch/types/lot_values.h"
 #include "services/dispatch/types/start_state.h"
 #include "stations/host/recipe_format.h"
+#include "stations/job_results.h"
 #include "stations/model/plant_model.h"
 
 namespace cohort::services::dispatch {
@@ -137,6 +138,9 @@ struct OrderDone {
   /// Values by wafer, with feature::kWaferValues. Encoded after the other fields, and only if
   /// present.
   std::vector<LotValues> values = {};
+  /// All values, with feature::kNamedValues. If present, they are encoded last, and take precedence
+  /// over `measured` and `values`.
+  stations::JobResults results = {};
 
   static void fields(auto& io, auto& x) {
     io.own(x.order, x.started_ms, x.completed_ms, x.duplicates_refused, x.measured);

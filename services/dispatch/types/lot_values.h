@@ -1,5 +1,5 @@
-/// A job's measurements as they travel from the station service to the book
-/// (docs/protocol/measurements.md).
+/// A job's wafer means as they travel from the station service to the book without
+/// feature::kNamedValues, which uses stations/job_results.h (docs/protocol/measurements.md).
 #pragma once
 
 #include <cstddef>

@@ -300,7 +300,8 @@ task::Task<bool> Driver::attempt(std::uint64_t number) {
     // Sent before the order ends, so that a successor repeats the message if this member fails.
     auto values =
         measurements_of(state_.book().book(), order, reply, plant_at({reply.measured_ns}));
-    if (values) co_await send_measurements(&member_, std::move(*values));
+    for (sensors::Measurements& each : values)
+      co_await send_measurements(&member_, std::move(each));
   }
   if (order.kind == dispatch::OrderKind::kStep &&
       state_.book().book().rules().has(feature::kRuns)) {

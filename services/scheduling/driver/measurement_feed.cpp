@@ -8,7 +8,10 @@
 
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
+#include "platform/base/text.h"
 #include "sensors/api.h"
+#include "sensors/store/limits.h"
+#include "services/dispatch/rules/measurements.h"
 
 namespace cohort::services::scheduling {
 
@@ -38,37 +41,76 @@ std::string format_slots(const dispatch::Lot& lot) {
   return text;
 }
 
+std::string series_label(const dispatch::Order& order, const std::string& lot) {
+  return fmt::format("{}, step {}, job {}, slots", lot.empty() ? "unknown lot" : "lot " + lot,
+                     order.step, order.id);
+}
+
+std::string slot_label(std::uint8_t slot) {
+  return slot == 0 ? " ?" : fmt::format(" {}", slot);
+}
+
+/// Labels the values with their slots. "3x49" stands for 49 consecutive values from slot 3.
+sensors::Measurements::Series site_series(const dispatch::Order& order,
+                                          const stations::QuantityResult& entry) {
+  sensors::Measurements::Series series{series_label(order, entry.lot), {}};
+  std::vector<std::pair<std::uint8_t, std::size_t>> counts;
+  for (const stations::WaferResult& wafer : entry.wafers) {
+    if (counts.empty() || counts.back().first != wafer.slot) counts.emplace_back(wafer.slot, 0);
+    counts.back().second += wafer.sites.size();
+    for (const stations::SiteResult& each : wafer.sites) series.values.push_back(each.value);
+  }
+  for (const auto& [slot, count] : counts)
+    series.label += slot_label(slot) + (count > 1 ? fmt::format("x{}", count) : "");
+  series.label = cut_text(std::move(series.label), sensors::limits::kEventTextBytes);
+  return series;
+}
+
+sensors::Measurements::Series wafer_series(const dispatch::Order& order,
+                                           const dispatch::LotValues& group) {
+  sensors::Measurements::Series series{series_label(order, group.lot), {}};
+  for (const dispatch::SlotValue& each : group.values) {
+    series.label += slot_label(each.slot);
+    series.values.push_back(each.value);
+  }
+  return series;
+}
+
+std::string unit_of(const stations::Recipe* recipe, const std::string& quantity) {
+  if (recipe == nullptr) return {};
+  for (const stations::Measurement* const each : stations::quantities_of(*recipe)) {
+    if (each->name == quantity) return each->unit;
+  }
+  return {};
+}
+
 }  // namespace
 
-std::optional<sensors::Measurements> measurements_of(const dispatch::Book& book,
-                                                     const dispatch::Order& order,
-                                                     const station_service::OrderResult& result,
-                                                     dispatch::PlantTime plant_ms) {
-  if (!book.rules().has(feature::kWaferValues)) return std::nullopt;
-  sensors::Measurements all{order.station, "value", "", {result.measured_ns}, plant_ms, {}};
-  for (const dispatch::LotValues& group : result.values) {
-    if (group.values.empty()) continue;
-    sensors::Measurements::Series& series = all.series.emplace_back();
-    series.label =
-        fmt::format("{}, step {}, job {}, slots",
-                    group.lot.empty() ? "unknown lot" : "lot " + group.lot, order.step, order.id);
-    for (const dispatch::SlotValue& each : group.values) {
-      series.label += each.slot == 0 ? " ?" : fmt::format(" {}", each.slot);
-      series.values.push_back(each.value);
+std::vector<sensors::Measurements> measurements_of(const dispatch::Book& book,
+                                                   const dispatch::Order& order,
+                                                   const station_service::OrderResult& result,
+                                                   dispatch::PlantTime plant_ms) {
+  if (!book.rules().has(feature::kWaferValues)) return {};
+  const auto found = std::ranges::find(book.model.recipes, order.recipe, &stations::Recipe::name);
+  const stations::Recipe* const recipe = found == book.model.recipes.end() ? nullptr : &*found;
+  std::vector<sensors::Measurements> messages;
+  const auto add = [&](const std::string& quantity, sensors::Measurements::Series series) {
+    if (series.values.empty()) return;
+    const std::string name = dispatch::recorded_name(recipe, quantity);
+    auto message = std::ranges::find(messages, name, &sensors::Measurements::quantity);
+    if (message == messages.end()) {
+      message = messages.insert(
+          message,
+          {order.station, name, unit_of(recipe, name), {result.measured_ns}, plant_ms, {}});
     }
-  }
-  if (all.series.empty() && result.measured) {
-    all.series.push_back(
-        {fmt::format("step {}, job {}", order.step, order.id), {*result.measured}});
-  }
-  if (all.series.empty()) return std::nullopt;
-  const auto recipe = std::ranges::find(book.model.recipes, order.recipe, &stations::Recipe::name);
-  if (recipe == book.model.recipes.end()) return all;
-  if (const auto& measures = recipe->measures) {
-    all.quantity = measures->name;
-    all.unit = measures->unit;
-  }
-  return all;
+    message->series.push_back(std::move(series));
+  };
+  for (const stations::QuantityResult& entry : result.results.entries)
+    add(entry.quantity, site_series(order, entry));
+  for (const dispatch::LotValues& group : result.values) add("", wafer_series(order, group));
+  if (messages.empty() && result.measured)
+    add("", {fmt::format("step {}, job {}", order.step, order.id), {*result.measured}});
+  return messages;
 }
 
 task::Task<void> send_measurements(ServiceMember* member, sensors::Measurements measurements) {
@@ -92,7 +134,7 @@ sensors::Run describe_run(const dispatch::Book& book, const dispatch::Order& ord
     run.lots.push_back({name, lot == nullptr ? "" : format_slots(*lot)});
     if (COHORT_MUTANT("run_lists_one_lot")) break;
   }
-  std::int64_t values = 0;
+  auto values = static_cast<std::int64_t>(result.results.value_count());
   for (const dispatch::LotValues& group : result.values) values += std::ssize(group.values);
   if (values == 0 && result.measured) values = 1;
   if (values > 0 && result.measured_ns != 0) {

@@ -2,7 +2,7 @@
 /// measurements.md).
 #pragma once
 
-#include <optional>
+#include <vector>
 
 #include "sensors/protocol/measurements.h"
 #include "sensors/runs/run.h"
@@ -12,12 +12,12 @@
 
 namespace cohort::services::scheduling {
 
-/// Builds the message for the sensor history. Returns nothing if the result has no values or the
-/// book lacks feature::kWaferValues. `plant_ms` is the plant time of `result.measured_ns`.
-std::optional<sensors::Measurements> measurements_of(const dispatch::Book& book,
-                                                     const dispatch::Order& order,
-                                                     const station_service::OrderResult& result,
-                                                     dispatch::PlantTime plant_ms);
+/// Builds one message per quantity for the sensor history. Returns none if the result has no values
+/// or the book lacks feature::kWaferValues. `plant_ms` is the plant time of `result.measured_ns`.
+std::vector<sensors::Measurements> measurements_of(const dispatch::Book& book,
+                                                   const dispatch::Order& order,
+                                                   const station_service::OrderResult& result,
+                                                   dispatch::PlantTime plant_ms);
 
 /// Sends the message without waiting for the sensor service. A failure is logged.
 task::Task<void> send_measurements(ServiceMember* member, sensors::Measurements measurements);

@@ -9,8 +9,8 @@
 #include "platform/base/instrument.h"
 #include "platform/base/text.h"
 #include "services/dispatch/book/stockers.h"
+#include "services/dispatch/rules/level4/wafer_means.h"
 #include "services/dispatch/rules/load_ports.h"
-#include "services/dispatch/rules/measurements.h"
 #include "services/dispatch/rules/moves.h"
 #include "services/dispatch/rules/permits.h"
 #include "services/dispatch/rules/recipe_states.h"
@@ -118,9 +118,10 @@ void add_value_holds(const dispatch::Book& book, const dispatch::Order& order,
     const dispatch::Lot& lot = book.active.at(id);
     const auto& measures = book.recipe_of(lot).measures;
     if (measures && result.measured && measures->is_within(*result.measured)) {
-      add(dispatch::out_of_limits_reason(book, lot, result.values));
+      add(dispatch::level4::out_of_limits_reason(book, lot, result.values));
     }
-    add(dispatch::missing_values_reason(book, lot, result.values, result.measured.has_value()));
+    add(dispatch::level4::missing_values_reason(book, lot, result.values,
+                                                result.measured.has_value()));
   }
 }
 
@@ -174,6 +175,7 @@ dispatch::Command outcome_of(const dispatch::Book& book, const dispatch::Order& 
   done.duplicates_refused = static_cast<std::uint32_t>(result.duplicates_refused);
   done.measured = result.measured;
   if (book.rules().has(feature::kWaferValues)) done.values = result.values;
+  if (book.rules().has(feature::kNamedValues)) done.results = result.results;
   return done;
 }
 
@@ -200,6 +202,12 @@ station_service::Order request_of(const dispatch::Book& book, const dispatch::Or
   request.way = order.move.way;
   if (is_step) {
     request.recipe_text = approved_text(book, order.recipe);
+    if (book.rules().has(feature::kNamedValues)) {
+      const auto& recipes = book.model.recipes;
+      const auto recipe = std::ranges::find(recipes, order.recipe, &stations::Recipe::name);
+      request.quantities.emplace();
+      if (recipe != recipes.end()) request.quantities = stations::quantity_names(*recipe);
+    }
     for (const dispatch::ApprovedBody& each : dispatch::bodies_of(book, order.recipe)) {
       request.bodies.push_back({each.tool, each.body});
     }

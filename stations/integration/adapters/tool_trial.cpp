@@ -29,7 +29,8 @@ std::string describe_event(const ToolEvent& event) {
   for (const ReportedValue& each : event.values) {
     if (!each.wafer.empty()) text += ", wafer " + each.wafer;
     if (each.slot != 0) text += fmt::format(", slot {}", each.slot);
-    text += fmt::format(", value {}", each.value);
+    if (each.site.value_or(0) != 0) text += fmt::format(", site {}", each.site.value_or(0));
+    text += fmt::format(", {} {}", each.quantity.empty() ? "value" : each.quantity, each.value);
   }
   if (event.has_failed) text += ", failed: " + event.reason;
   return text;

@@ -171,8 +171,8 @@ class TstMeasurements : public QObject {
       QCOMPARE(hold_text(gauge.lot()), "thickness 406 nm in slot 3 is not within 395 to 405");
       QCOMPARE(gauge.lot().history.at(0).measured, std::optional(402.0));
       QCOMPARE(gauge.lot().history.at(0).values.wafers.size(), level == 4 ? 3U : 0U);
-      QCOMPARE(scheduling::measurements_of(gauge.book(), gauge.order, gauge.result, 0).has_value(),
-               level == 4);
+      QCOMPARE(scheduling::measurements_of(gauge.book(), gauge.order, gauge.result, 0).empty(),
+               level < 4);
     }
   }
 
@@ -277,8 +277,7 @@ class TstMeasurements : public QObject {
   void sensorHistory_storesARepeatedMessageOnce_evenWithoutAUnit() {
     GaugeBook gauge;
     gauge.measure({{"L", 3, 399}, {"L", 0, 401}});
-    auto sent = scheduling::measurements_of(gauge.book(), gauge.order, gauge.result, 0)
-                    .value_or(sensors::Measurements());
+    auto sent = scheduling::measurements_of(gauge.book(), gauge.order, gauge.result, 0).at(0);
     QCOMPARE(std::exchange(sent.unit, ""), "nm");
     sensors::MemoryStore store;
     sensors::Intake intake(store);
@@ -288,7 +287,7 @@ class TstMeasurements : public QObject {
     QCOMPARE(events.size(), 1U);
     QCOMPARE(events[0].text, "lot L, step 1, job 2, slots 3 ?");
 
-    sent.series[0].values.resize(sensors::limits::kBatchReadings);
+    sent.series[0].values.resize(sensors::Measurements::kMaxValues);
     QVERIFY(store_measurements(intake, store, sent));
     sent.series[0].values.push_back(0);
     QVERIFY(!store_measurements(intake, store, sent));

@@ -94,7 +94,8 @@ class TstStepNotation : public QObject {
       std::string text;
       const std::vector<Selection> all = select_items(table, path, &values).value();
       for (const Selection& each : all)
-        text += std::to_string(each.row) + ":" + join_values(flatten(each.item)) + " ";
+        text += std::to_string(each.rows.empty() ? 0 : each.rows.front()) + ":" +
+                join_values(flatten(each.item)) + " ";
       return text;
     };
     QCOMPARE(selected("1/2/-1"), "0:2 ");

@@ -354,7 +354,8 @@ class TstToolIntegration : public QObject {
     Job job;
     job.lots = {"A", "B"};
     JobStatus status{.key = "J", .state = JobState::kCompleted, .measured = 7};
-    status.wafer_values = {{"A", 1, 3}, {"B", 1, 11}};
+    status.results.entries = {{"", "A", {WaferResult{1, {{0, 3}}}}},
+                              {"", "B", {WaferResult{1, {{0, 11}}}}}};
     Recipe recipe;
     recipe.measures = {"thickness", "nm", 0, 10};
     const auto lines = explain_outcome(job, status, &recipe);
