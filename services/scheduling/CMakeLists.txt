@@ -10,6 +10,7 @@ cohort_add_library(scheduling LAYER services INSTRUMENTED
     CUT driver/driver_context.h driver/order_alarms.cpp driver/order_alarms.h driver/permit_server.cpp driver/permit_server.h driver/stocker_sync.cpp driver/stocker_sync.h driver/tool_reconciler.cpp driver/tool_reconciler.h
     member/attachments.cpp member/attachments.h driver/measurement_feed.cpp driver/measurement_feed.h
     CUT news/event_backup.cpp news/event_backup.h news/publisher.cpp news/publisher.h driver/command_sender.cpp driver/command_sender.h
+    CUT queries/job_matcher.cpp queries/job_matcher.h queries/lot_lookup.cpp queries/lot_lookup.h queries/trace_answers.cpp queries/trace_answers.h storage/job_summary.cpp storage/job_summary.h
   DEPS base wire task store client tools stations sensors dispatch services_protocols service_member
     station_service
   EXTERNAL fmt::fmt)

@@ -12,6 +12,7 @@
 #include "services/gate/roles.h"
 #include "services/gate/service_call.h"
 #include "services/scheduling/api.h"
+#include "services/scheduling/trace.h"
 #include "stations/model/limits.h"
 
 namespace cohort::services::scheduling {
@@ -138,6 +139,9 @@ std::uint32_t required_level(const Message& request) {
   const std::string query = request.text("question");
   if (query.empty()) return operators::first_level_of(kGroup, request.text("command"));
   if (query == Foresight::kQuestion) return required_level(request.message("change"));
+  if (query == Trace::kQuestion || query == LotLocation::kQuestion) {
+    return feature::kCompleteHistory.level;
+  }
   bool is_new = query == StationDetail::kQuestion || query == WaitingLots::kQuestion;
   if (query == Stations::kQuestion || query == Orders::kQuestion) is_new = request.size() > 1;
   if (query == Lots::kQuestion) is_new = wire::from_message<WipFilter>(request) != WipFilter();

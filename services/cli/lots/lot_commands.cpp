@@ -3,6 +3,7 @@
 #include <map>
 
 #include "services/cli/commands.h"
+#include "services/cli/lots/lot_lookup.h"
 #include "services/cli/lots/scheduling_calls.h"
 #include "services/cli/option_rules.h"
 
@@ -169,10 +170,10 @@ void add_question(CLI::App& lots, Invocation& invocation, const char* about,
                   void (*print)(const Context&, const Answer&), const char* name) {
   const auto question = std::make_shared<typename Answer::Question>();
   CLI::App* const command = lots.add_subcommand(name, about);
-  command->add_option("LOT", question->lot, "lot name")->required();
+  command->add_option("LOT", question->lot, "lot, carrier or wafer name")->required();
   command->callback([&invocation, question, print] {
     invocation.run = [question, print](Context context) {
-      return show<Answer>(context, *question, print);
+      return show_for_lot<Answer>(context, *question, print);
     };
   });
 }
@@ -206,6 +207,7 @@ void add_lot_commands(CLI::App& app, Invocation& invocation) {
   add_question(*lots, invocation, "Show one lot with its history", print_lot, "show");
   add_question(*lots, invocation, "Explain what a lot is waiting for", print_why, "why");
   add_eta_command(*lots, invocation);
+  add_trace_command(*lots, invocation);
 }
 
 }  // namespace cohort::cli

@@ -79,6 +79,9 @@ class MesGateway {
   task::Task<HttpResponse> list_runs(Call call);
   task::Task<HttpResponse> list_charts(Call call);
   task::Task<HttpResponse> list_sensor_limits(Call call);
+  task::Task<HttpResponse> locate_lot(Call call);
+  task::Task<HttpResponse> trace_wafers(Call call);
+  task::Task<HttpResponse> hold_traced_lots(Call call);
 
   /// Executes any command of the catalog.
   task::Task<HttpResponse> change(Call call);

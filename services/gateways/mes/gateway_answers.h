@@ -1,11 +1,18 @@
 /// Helpers shared by the gateway's queries and commands. Private to this folder.
 #pragma once
 
+#include <fmt/format.h>
+
 #include "platform/task/timeout.h"
 #include "services/gateways/mes/gateway.h"
 #include "services/gateways/mes/problem.h"
 
 namespace cohort::services::gateways {
+
+/// Appends the account name to client-supplied text to identify its author.
+inline std::string signed_by(const std::string& words, const std::string& account) {
+  return words.empty() ? account : fmt::format("{} ({})", words, account);
+}
 
 inline Error not_serving() {
   return {Errc::kNotServing, "this site cannot reach a majority of the plant's sites"};

@@ -23,11 +23,6 @@ using catalog::Target;
 using catalog::text_of;
 using wire::Message;
 
-/// Appends the account name to client-supplied text to identify its author.
-std::string signed_by(const std::string& words, const std::string& account) {
-  return words.empty() ? account : fmt::format("{} ({})", words, account);
-}
-
 /// Returns a copy of the description whose errors give the fields' JSON names.
 catalog::Command labelled_by_name(catalog::Command command) {
   for (catalog::Field& field : command.fields) field.label = field.name;

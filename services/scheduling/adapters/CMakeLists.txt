@@ -3,6 +3,6 @@ cohort_add_library(body_folder LAYER scheduling_adapters
   DEPS base scheduling
   EXTERNAL fmt::fmt)
 cohort_add_library(lot_archive_file LAYER scheduling_adapters
-  SOURCES lot_archive_file.cpp lot_archive_file.h
+  SOURCES archive_index.cpp archive_index.h lot_archive_file.cpp lot_archive_file.h
   DEPS base sqlite dispatch scheduling
   EXTERNAL fmt::fmt)

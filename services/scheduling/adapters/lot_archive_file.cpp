@@ -97,12 +97,13 @@ bool LotArchiveFile::is_durable() {
   const SyncResult outcome = has_written ? writer_.get() : SyncResult::kFailed;
   if (outcome == SyncResult::kDone) durable_ = being_written_;
   if (outcome == SyncResult::kDamaged) mark_damaged("the header or the schema is corrupt");
-  if (durable_ == changes_) return true;
-  if (!writer_.valid()) {
+  // The index can be rebuilt, so it is synced only to limit the size of the WAL.
+  if (!writer_.valid() && (durable_ != changes_ || is_index_unsynced_)) {
+    is_index_unsynced_ = false;
     being_written_ = changes_;
     writer_ = std::async(std::launch::async, checkpoint_wal, path_);
   }
-  return false;
+  return durable_ == changes_;
 }
 
 Result<std::unique_ptr<LotArchiveFile>> LotArchiveFile::open(const std::filesystem::path& path) {
@@ -143,6 +144,7 @@ Result<void> LotArchiveFile::open_database() {
                                   path_.native(), *version, kVersion));
   }
   ++changes_;  // Force a sync, because the previous process may have left unsynced writes.
+  if (auto loaded = index_.load(); !loaded) return loaded;
   return reload_summary();
 }
 
@@ -162,15 +164,34 @@ Result<void> LotArchiveFile::reload_summary() {
 }
 
 Result<void> LotArchiveFile::transact(const std::function<Result<void>()>& work) {
+  ++changes_;
+  return run_transaction(work);
+}
+
+Result<void> LotArchiveFile::run_transaction(const std::function<Result<void>()>& work) {
   Result<void> done = database_.run("BEGIN IMMEDIATE");
   if (!done) return done;
   done = work();
   if (done) done = database_.run("COMMIT");
-  ++changes_;
   if (done) return {};
   // Report the original error even if the rollback fails.
   [[maybe_unused]] const Result<void> undone = database_.run("ROLLBACK");
+  [[maybe_unused]] const Result<void> restored = index_.load();
   return done;
+}
+
+Result<bool> LotArchiveFile::update_index() {
+  if (index_.last_indexed() >= last_.number) return false;
+  // A write during the background sync would keep it from completing.
+  if (writer_.valid() && writer_.wait_for(std::chrono::seconds(0)) != std::future_status::ready) {
+    return true;
+  }
+  is_index_unsynced_ = true;
+  const Result<void> done = run_transaction([this] {
+    return index_.update([this](ByteView content) { return decode_stored(content); });
+  });
+  if (!done) return std::unexpected(done.error());
+  return index_.last_indexed() < last_.number;
 }
 
 Result<void> LotArchiveFile::add(const std::vector<ArchiveEntry>& entries) {
@@ -232,6 +253,7 @@ Result<void> LotArchiveFile::purge(dispatch::PlantTime before_ms, std::uint64_t 
 Result<void> LotArchiveFile::move_aside(const std::string& kind) {
   if (writer_.valid()) writer_.get();
   database_.close();
+  index_.forget();
   const auto copy = [&](int number) {
     const std::string name = fmt::format("{}.{}", path_.native(), kind);
     return kind == kDamaged && number == 1 ? name : fmt::format("{}-{}", name, number);
@@ -268,7 +290,10 @@ Result<void> LotArchiveFile::discard() {
 
 Result<void> LotArchiveFile::cut(std::uint64_t number) {
   if (number == 0 && last_.number > 0) return set_aside();
-  const Result<void> done = transact([this, number] {
+  const Result<void> done = transact([this, number]() -> Result<void> {
+    const Result<ArchivePosition> kept = position_at(number);
+    if (!kept) return std::unexpected(kept.error());
+    if (auto rewound = index_.rewind(*kept); !rewound) return rewound;
     return database_.run(fmt::format("DELETE FROM entries WHERE number > {}", number));
   });
   return done ? reload_summary() : done;

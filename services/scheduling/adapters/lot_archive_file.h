@@ -9,6 +9,7 @@
 #include <string>
 
 #include "platform/sqlite/connection.h"
+#include "services/scheduling/adapters/archive_index.h"
 #include "services/scheduling/storage/lot_archive.h"
 
 namespace cohort::services::scheduling {
@@ -36,6 +37,15 @@ class LotArchiveFile final : public scheduling::LotArchive {
   Result<std::optional<std::uint64_t>> find(std::string_view name) const override;
   Result<std::optional<dispatch::Lot>> lot(std::uint64_t serial) const override;
   Result<dispatch::ArchivedSteps> earlier_history(std::uint64_t serial) const override;
+  Result<bool> update_index() override;
+  Result<std::map<std::uint64_t, JobSummary>> summaries(std::uint64_t first,
+                                                        std::uint64_t last) const override {
+    return index_.summaries(first, last);
+  }
+  Result<std::vector<std::uint64_t>> possible_holders(std::uint64_t origin) const override {
+    return index_.possible_holders(origin);
+  }
+  bool has_gap() const override { return index_.has_gap(); }
 
  private:
   explicit LotArchiveFile(std::filesystem::path path);
@@ -50,8 +60,9 @@ class LotArchiveFile final : public scheduling::LotArchive {
   Error classify(const sqlite::Failure& failure) const;
   Result<void> insert(const dispatch::ArchiveEntry& entry, const dispatch::ArchiveContent& content);
   Result<void> purge(dispatch::PlantTime before_ms, std::uint64_t number);
-  /// Runs `work` in one transaction.
+  /// Runs `work` in one transaction. is_durable() waits for the transaction to be synced.
   Result<void> transact(const std::function<Result<void>()>& work);
+  Result<void> run_transaction(const std::function<Result<void>()>& work);
   Result<void> reload_summary();
   Result<void> add_history(std::uint64_t serial, std::uint64_t before,
                            dispatch::ArchivedSteps& history) const;
@@ -66,6 +77,9 @@ class LotArchiveFile final : public scheduling::LotArchive {
 
   std::filesystem::path path_;
   sqlite::Connection database_;
+  ArchiveIndex index_{database_};
+  /// True if the index was written since the last sync began.
+  bool is_index_unsynced_ = false;
   scheduling::ArchivePosition last_;
   std::array<std::int64_t, dispatch::kLotStates> lots_{};  ///< Lot counts by state.
   mutable Bookmark page_;

@@ -19,6 +19,8 @@
 #include "services/scheduling/driver/requests.h"
 #include "services/scheduling/queries/list_answers.h"
 #include "services/scheduling/queries/lot_answers.h"
+#include "services/scheduling/queries/lot_lookup.h"
+#include "services/scheduling/queries/trace_answers.h"
 #include "services/station_service/api.h"
 #include "stations/model/recipe_text.h"
 
@@ -197,6 +199,9 @@ Message answer_from(const SchedulingState& state, const Message& question,
   if (what == Lots::kQuestion) return said(list_lots(lots, question_of<Lots>(question)));
   if (what == LotDetail::kQuestion) return said(show_lot(lots, question.text("lot")));
   if (what == Why::kQuestion) return said(why_lot(lots, question.text("lot")));
+  if (what == LotLocation::kQuestion) return said(locate_lot(book, archive, question.text("name")));
+  if (what == Trace::kQuestion)
+    return said(trace_page(book, archive, state.clock(), question_of<Trace>(question)));
   if (what == Report::kQuestion) {
     return wire::to_message(question_of<Report>(question).totals_only
                                 ? dispatch::totals_of(state.book())
@@ -216,7 +221,7 @@ Message answer_from(const SchedulingState& state, const Message& question,
   return Message().set("error",
                        fmt::format("unknown query '{}'; allowed: lots, lot, why, report, stations, "
                                    "station, orders, waiting, rows, materials, recipes, transport, "
-                                   "consequence, cut, model, state",
+                                   "consequence, cut, model, state, trace, locate",
                                    what));
 }
 

@@ -14,6 +14,7 @@
 #include "services/scheduling/queries/answers.h"
 #include "services/scheduling/queries/list_answers.h"
 #include "services/scheduling/storage/wafer_history.h"
+#include "services/scheduling/trace.h"
 
 namespace cohort::services::scheduling {
 
@@ -272,6 +273,7 @@ bool needs_archive(const SchedulingState& state, const wire::Message& question) 
   const Book& book = state.book().book();
   if (book.archive.entries == 0) return false;
   const std::string what = question.text("question");
+  if (what == Trace::kQuestion || what == LotLocation::kQuestion) return true;
   if (what == Lots::kQuestion) {
     return includes_archive(
         wire::from_message<Lots::Question>(question).value_or(Lots::Question()));

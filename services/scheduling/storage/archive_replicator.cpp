@@ -25,6 +25,10 @@ constexpr int kIncidentChecks = 30;
 /// Number of consecutive checks after which a corrupt archive that cannot be synced is discarded.
 /// Keeping such an archive would block log truncation.
 constexpr int kMaxUndurableChecks = 60;
+/// While the index is behind, each check updates it up to this many times, with pauses for other
+/// work.
+constexpr int kMaxIndexUpdates = 40;
+constexpr Duration kIndexPause = millis(25);
 constexpr const char* kDiscardedText =
     "had a damaged lot archive. It was saved as lots.db.damaged; the other sites will send a new "
     "copy. Check the disk, and verify that those sites are up: cohort services";
@@ -340,6 +344,21 @@ task::Task<void> ArchiveReplicator::begin() {
     member_.log("cannot enable the lot archive: " + answer->text("error"));
 }
 
+/// Starts only at the level that has traces, so that a host that can still go back to an earlier
+/// release keeps that release's file.
+task::Task<void> ArchiveReplicator::update_index() {
+  if (!state_.book().book().rules().has(feature::kCompleteHistory)) co_return;
+  for (int update = 0; update < kMaxIndexUpdates && !member_.process().closed(); ++update) {
+    const Result<bool> is_behind = archive_->update_index();
+    if (!is_behind && !has_index_failed_) {
+      member_.log("cannot index the lot archive, will retry: " + is_behind.error().text);
+    }
+    has_index_failed_ = !is_behind.has_value();
+    if (!is_behind.value_or(false)) co_return;
+    co_await member_.process().scheduler().sleep_for(kIndexPause);
+  }
+}
+
 task::Task<void> ArchiveReplicator::run() {
   client::Process& process = member_.process();
   while (archive_ != nullptr && !process.closed()) {
@@ -348,6 +367,7 @@ task::Task<void> ArchiveReplicator::run() {
       const bool whole = is_complete();
       if (!whole) co_await fetch();
       if (whole) co_await recover_oldest_entries();
+      if (whole) co_await update_index();
       // Calling is_durable() also limits the size of the WAL.
       const bool is_durable = archive_->is_durable();
       undurable_checks_ = is_damaged() && !is_durable ? undurable_checks_ + 1 : 0;

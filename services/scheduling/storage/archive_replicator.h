@@ -58,6 +58,7 @@ class ArchiveReplicator {
   task::Task<void> begin();
   task::Task<void> fetch();
   task::Task<void> recover_oldest_entries();
+  task::Task<void> update_index();
   task::Task<Result<Page>> ask(ProcessId member, ArchivePosition after);
   bool add(const Page& page, ArchivePosition after);
 
@@ -68,6 +69,7 @@ class ArchiveReplicator {
   dispatch::ArchiveRules rules_;
   std::deque<dispatch::ArchiveEntry> waiting_;
   bool has_failed_ = false;  ///< True if the last write failed.
+  bool has_index_failed_ = false;
   /// True if no member has the missing entries. In that case this archive is the most complete
   /// copy, and new entries are appended after the gap.
   bool has_gap_ = false;

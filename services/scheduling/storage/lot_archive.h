@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string_view>
 #include <utility>
@@ -10,6 +11,7 @@
 
 #include "platform/base/result.h"
 #include "services/dispatch/types/archive.h"
+#include "services/scheduling/storage/job_summary.h"
 
 namespace cohort::services::scheduling {
 
@@ -68,6 +70,24 @@ class LotArchive {
     if (!history) return std::unexpected(history.error());
     return std::move(history->steps);
   }
+
+  // ---- the index, which is optional and may lag behind the entries
+  /// Indexes a limited number of entries. Returns true if more are waiting.
+  virtual Result<bool> update_index() { return false; }
+  /// Returns the summaries of the lots `first` to `last`, omitting any lot that is not fully
+  /// indexed. A summary covers earlier_history(). For a closed lot, it also covers lot() and the
+  /// lots that its wafers were merged from.
+  virtual Result<std::map<std::uint64_t, JobSummary>> summaries(std::uint64_t /*first*/,
+                                                                std::uint64_t /*last*/) const {
+    return {};
+  }
+  /// Returns the other closed lots that may hold, or have scrapped, wafers that started in
+  /// `origin`. The list may be incomplete while the index is far behind.
+  virtual Result<std::vector<std::uint64_t>> possible_holders(std::uint64_t /*origin*/) const {
+    return serials({}, 0, count({}));
+  }
+  /// Returns true if indexing has found that entries were lost.
+  virtual bool has_gap() const { return false; }
 };
 
 }  // namespace cohort::services::scheduling

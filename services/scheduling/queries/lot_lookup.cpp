@@ -1,0 +1,97 @@
+#include "services/scheduling/queries/lot_lookup.h"
+
+#include <fmt/format.h>
+
+#include <charconv>
+#include <optional>
+
+#include "services/catalog/causes.h"
+#include "services/dispatch/rules/wafers.h"
+
+namespace cohort::services::scheduling {
+namespace {
+
+Result<std::optional<std::uint64_t>> find_lot_serial(const dispatch::Book& book,
+                                                     const LotArchive* archive,
+                                                     const std::string& name) {
+  if (const dispatch::Lot* const lot = book.lot(name)) return lot->serial;
+  if (archive == nullptr) return std::nullopt;
+  return archive->find(name);
+}
+
+/// Parses a name such as "L1.07". Returns no value unless its lot is known.
+Result<std::optional<dispatch::Wafer>> parse_wafer_name(const dispatch::Book& book,
+                                                        const LotArchive* archive,
+                                                        const std::string& name) {
+  const std::size_t dot = name.rfind('.');
+  if (dot == std::string::npos) return std::nullopt;
+  std::uint8_t number = 0;
+  const char* const end = name.data() + name.size();
+  const auto parsed = std::from_chars(name.data() + dot + 1, end, number);
+  if (parsed.ec != std::errc() || parsed.ptr != end) return std::nullopt;
+  const std::string origin = name.substr(0, dot);
+  const auto serial = find_lot_serial(book, archive, origin);
+  if (!serial) return std::unexpected(serial.error());
+  if (*serial) return dispatch::Wafer{**serial, number};
+  for (const auto& [purged, purged_name] : book.archive.origins) {
+    if (purged_name == origin) return dispatch::Wafer{purged, number};
+  }
+  return std::nullopt;
+}
+
+std::optional<LotLocation> locate_wafer_in(const dispatch::Lot& lot, const dispatch::Wafer& wafer) {
+  for (const dispatch::Wafer& own : lot.wafers) {
+    if (own.is_same(wafer)) return LotLocation{lot.id, "wafer", own.slot};
+  }
+  for (const dispatch::WaferScrap& scrap : lot.genealogy.scraps) {
+    if (scrap.wafer.is_same(wafer)) return LotLocation{lot.id, "wafer", scrap.wafer.slot, true};
+  }
+  return std::nullopt;
+}
+
+Result<std::optional<LotLocation>> locate_wafer(const dispatch::Book& book,
+                                                const LotArchive* archive,
+                                                const dispatch::Wafer& wafer) {
+  for (const auto* lots : {&book.active, &book.past}) {
+    for (const auto& [name, lot] : *lots) {
+      if (auto location = locate_wafer_in(lot, wafer)) return location;
+    }
+  }
+  if (archive == nullptr) return std::nullopt;
+  auto serials = archive->possible_holders(wafer.lot);
+  if (!serials) return std::unexpected(serials.error());
+  serials->insert(serials->begin(), wafer.lot);
+  for (const std::uint64_t serial : *serials) {
+    const auto lot = archive->lot(serial);
+    if (!lot) return std::unexpected(lot.error());
+    if (!*lot) continue;
+    if (auto location = locate_wafer_in(**lot, wafer)) return location;
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+Result<LotLocation> locate_lot(const dispatch::Book& book, const LotArchive* archive,
+                               const std::string& name) {
+  const auto serial = find_lot_serial(book, archive, name);
+  if (!serial) return std::unexpected(serial.error());
+  if (*serial) return LotLocation{name, "lot"};
+  for (const auto& [id, lot] : book.active) {
+    if (dispatch::carrier_name(lot.carrier) == name) return LotLocation{id, "carrier"};
+  }
+  const auto wafer = parse_wafer_name(book, archive, name);
+  if (!wafer) return std::unexpected(wafer.error());
+  std::string detail = "no loaded carrier or wafer has this name either";
+  if (*wafer) {
+    const auto location = locate_wafer(book, archive, **wafer);
+    if (!location) return std::unexpected(location.error());
+    if (*location) return **location;
+    detail =
+        "no such wafer was found either: it never existed, or its lot is purged or not indexed yet";
+  }
+  return make_error(Errc::kInvalidArgument, fmt::format("lot '{}' is unknown; {}", name, detail),
+                    catalog::cause::kLotUnknown);
+}
+
+}  // namespace cohort::services::scheduling
