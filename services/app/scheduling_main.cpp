@@ -84,6 +84,7 @@ Result<Member<SchedulingService>> make(client::Host& host, services::MemberOptio
   options.policy = services::dispatch::parse<services::dispatch::Policy>(file->policy)
                        .value_or(services::dispatch::Policy::kFifo);
   options.clock_factor = host.plant().plant.clock_factor;
+  options.needs_approval = host.plant().people.second_person && options.member.closed;
   options.file_modified = modification_time(host.plant().path);
   std::random_device random;
   options.random_seed = std::uniform_int_distribution<std::uint64_t>()(random);

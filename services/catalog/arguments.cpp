@@ -121,8 +121,15 @@ Result<void> check_presence(const Command& command, const Arguments& arguments) 
   bool is_exclusive = false;
   for (const Field& field : command.fields) {
     const bool is_given = arguments.contains(field.name);
-    if (field.presence == Presence::kRequired && !is_given) {
-      return invalid("{} is required", field.label);
+    const Field* const substitute = command.substitute_for(field.name);
+    const bool is_replaced = substitute != nullptr && arguments.contains(substitute->name);
+    if (is_given && is_replaced) {
+      return invalid("only one of these is allowed: {}, {}", field.label, substitute->label);
+    }
+    if (field.presence == Presence::kRequired && !is_given && !is_replaced) {
+      return substitute == nullptr
+                 ? invalid("{} is required", field.label)
+                 : invalid("one of these is required: {}, {}", field.label, substitute->label);
     }
     if (field.presence != Presence::kOneOf && field.presence != Presence::kAnyOf) continue;
     group.push_back(field.label);
@@ -160,7 +167,7 @@ std::string_view placeholder_of(const Field& field) {
   switch (field.type) {
     case FieldType::kName:
     case FieldType::kNewName:
-      return "NAME";
+      return field.replaces.empty() ? "NAME" : "LABEL";
     case FieldType::kText:
       return "TEXT";
     case FieldType::kInteger:
@@ -185,7 +192,9 @@ std::string format_command_line(const Command& command, const Arguments& argumen
   std::string line = fmt::format("cohort {}", command.name);
   for (const Field& field : command.fields) {
     const bool is_given = arguments.contains(field.name);
-    if (!is_given && field.presence != Presence::kRequired) continue;
+    const Field* const substitute = command.substitute_for(field.name);
+    const bool is_replaced = substitute != nullptr && arguments.contains(substitute->name);
+    if (!is_given && (is_replaced || field.presence != Presence::kRequired)) continue;
     const bool is_positional = !field.option.starts_with('-');
     if (!is_positional) line += fmt::format(" {}", split_list(field.option).front());
     if (field.type == FieldType::kFlag) continue;

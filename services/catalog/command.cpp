@@ -16,6 +16,11 @@ const Command* find_first(Predicate matches) {
 
 }  // namespace
 
+const Field* Command::substitute_for(std::string_view field_name) const {
+  const auto found = std::ranges::find(fields, field_name, &Field::replaces);
+  return found == fields.end() ? nullptr : &*found;
+}
+
 const Field* Command::field(std::string_view field_name) const {
   const auto found = std::ranges::find(fields, field_name, &Field::name);
   return found == fields.end() ? nullptr : &*found;

@@ -73,6 +73,9 @@ struct Field {
   /// True if the command line leaves the check of the value to the service. Released options need
   /// this to keep their exit status.
   bool is_checked_by_service = false;
+  /// Name of the field that this one can replace, as a label replaces a step number. At most one of
+  /// the two may be given. Forms offer only the other field.
+  std::string_view replaces = {};
 };
 
 /// How an interface offers a command.
@@ -117,6 +120,8 @@ struct Command {
 
   /// Returns the field with this name, or null.
   const Field* field(std::string_view field_name) const;
+  /// Returns the field that can replace the named one, or null.
+  const Field* substitute_for(std::string_view field_name) const;
 };
 
 /// Returns all commands. They exist for the lifetime of the program.

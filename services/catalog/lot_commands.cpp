@@ -9,6 +9,16 @@ Field step_field(std::string_view label, std::string_view help,
   return {"step", "--step", label, help, FieldType::kStep, presence, Target::kNone, 1, kMaxStep};
 }
 
+/// Returns the field that names the command's step by its label. Scheduling resolves the label.
+Field operation_field() {
+  return {.name = "op",
+          .option = "--op",
+          .label = "Operation",
+          .help = "operation label of the step, instead of its number",
+          .type = FieldType::kName,
+          .replaces = "step"};
+}
+
 Field priority_field(Presence presence) {
   return choice_field("priority", "--priority", "Priority", "normal, hot or super-hot",
                       {"normal", "hot", "super-hot"}, presence);
@@ -51,7 +61,8 @@ void describe_starts(Table& table) {
                    "cycle time)",
                    FieldType::kDuration},
                   step_field("First step", "first step, if the earlier steps were done elsewhere",
-                             Presence::kOptional)},
+                             Presence::kOptional),
+                  operation_field()},
        .console = Form::kCustom,
        .action = 3,
        .route = "lots",
@@ -96,7 +107,8 @@ void describe_holds(Table& table) {
        .fields = {lot_field(), reason_field(),
                   checked_by_service(step_field(
                       "Effective", "hold the lot when it reaches this step (default: now)",
-                      Presence::kOptional))},
+                      Presence::kOptional)),
+                  operation_field()},
        .console = Form::kCustom,
        .action = 4,
        .route = "lots/{lot}/hold",
@@ -160,7 +172,7 @@ void describe_route_changes(Table& table) {
                   checked_by_service(step_field(
                       "Rework from",
                       "the first step to repeat, or the first step of the rework route")),
-                  reason_field(),
+                  operation_field(), reason_field(),
                   flag_field("bypass_rework_route", "--bypass-rework-route", "Bypass rework route",
                              "repeat the steps of a rework loop without running its rework route")},
        .console = Form::kCustom,
@@ -182,7 +194,7 @@ void describe_route_changes(Table& table) {
                       integer_field("step", "--next-step", "Next step",
                                     "step of the current route at which the lot continues",
                                     kMaxStep + 1, Presence::kRequired)),
-                  reason_field(),
+                  operation_field(), reason_field(),
                   flag_field("lift_restrictions", "--lift-restrictions", "Lift restrictions",
                              "allow the change to end a running queue time, wait or dedication")},
        .action = 30,
@@ -254,7 +266,7 @@ void describe_step_overrides(Table& table) {
        .effect = "The lot's history will show the step as skipped.",
        .done = "skip-step done: {lot}",
        .fields = {lot_field(), step_field("Step", "the step to skip; must be the lot's next step"),
-                  reason_field()},
+                  operation_field(), reason_field()},
        .action = 25,
        .route = "lots/{lot}/skip-step",
        .operation = "skipStep"});
@@ -270,6 +282,7 @@ void describe_step_overrides(Table& table) {
                    .done = "dedicate done: {lot}",
                    .fields = {lot_field(),
                               step,
+                              operation_field(),
                               {"station", "--station", "Tool", "the required tool",
                                FieldType::kName, Presence::kOneOf, Target::kStation},
                               flag_field("clear", "--clear", "Any tool", "allow any qualified tool",
@@ -284,7 +297,7 @@ void describe_step_overrides(Table& table) {
                    .roles = Role::kEngineer,
                    .feature = feature::kProcessRules,
                    .summary = "Allow any qualified tool to run one step of a lot",
-                   .fields = {lot_field(), step, reason_field()},
+                   .fields = {lot_field(), step, operation_field(), reason_field()},
                    .command_line = Form::kNone,
                    .console = Form::kNone,
                    .route = "lots/{lot}/clear-dedication",

@@ -39,6 +39,21 @@ void set_field(wire::Message& message, const catalog::Field& field,
   }
 }
 
+/// Encodes a request for scheduling. The book's commands have no operation labels, so a label is
+/// added to the message.
+Result<wire::Message> to_book_message(const Request& request) {
+  const Result<dispatch::Command> command = to_book_command(*request.command, request.arguments);
+  if (!command) return std::unexpected(command.error());
+  if (auto valid = scheduling::check_reason(*command); !valid)
+    return std::unexpected(valid.error());
+  wire::Message message = scheduling::message_of(*command);
+  if (request.arguments.contains(scheduling::kOperationField)) {
+    message.set(scheduling::kOperationField,
+                catalog::text_of(request.arguments, scheduling::kOperationField));
+  }
+  return message;
+}
+
 }  // namespace
 
 Result<dispatch::Command> to_book_command(const catalog::Command& command,
@@ -61,23 +76,21 @@ Result<dispatch::Command> to_book_command(const catalog::Command& command,
 }
 
 Reply send_book_command(client::Process& process, Request request) {
-  Result<dispatch::Command> command = to_book_command(*request.command, request.arguments);
-  if (!command) co_return std::unexpected(command.error());
-  co_return co_await scheduling::command(process, std::move(*command), request.person, request.id);
+  Result<wire::Message> message = to_book_message(request);
+  if (!message) co_return std::unexpected(message.error());
+  co_return co_await scheduling::send_message(process, std::move(*message), request.person,
+                                              request.id);
 }
 
 task::Task<Result<Preview>> preview_book_command(client::Process& process, Request request) {
-  const Result<dispatch::Command> command = to_book_command(*request.command, request.arguments);
-  if (!command) co_return std::unexpected(command.error());
-  if (auto valid = scheduling::check_reason(*command); !valid) {
-    co_return std::unexpected(valid.error());
-  }
+  Result<wire::Message> message = to_book_message(request);
+  if (!message) co_return std::unexpected(message.error());
   scheduling::Foresight::Question question;
-  question.change = scheduling::message_of(*command);
+  question.change = std::move(*message);
   if (!request.person.seen().empty()) question.change.set("seen", request.person.seen());
   const auto answer = co_await scheduling::ask<scheduling::Foresight>(process, std::move(question));
   if (!answer) co_return std::unexpected(answer.error());
-  co_return Preview{answer->consequence, answer->seen, answer->changed};
+  co_return Preview{answer->consequence, answer->seen, answer->changed, answer->step};
 }
 
 Reply send_carrier_decision(client::Process& process, Request request) {

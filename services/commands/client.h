@@ -30,6 +30,7 @@ struct Preview {
   std::string seen = {};         ///< Current state of the target, for Person::seeing().
   /// Difference between that state and the one that the request's person has seen; may be empty.
   std::string changed = {};
+  std::int64_t step = 0;  ///< The step that the request's operation label names; zero without one.
 };
 
 /// Sends a command and returns the service's reply. A "reason" argument goes into the audit trail.

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <set>
 
+#include "services/dispatch/rules/change_control.h"
 #include "services/dispatch/rules/derived_rules.h"
 #include "services/dispatch/rules/routes.h"
 
@@ -163,14 +164,14 @@ Result<std::string> consequence_of(const PlantBook& book, const Command& command
     advanced.emplace(book).apply(Tick{}, at_ms);
   }
   const PlantBook& before = advanced ? *advanced : book;
-  PlantBook after = before;
-  const Applied applied = after.apply(command, at_ms);
-  if (applied.refused) return std::unexpected(*applied.refused);
   const auto* const to = std::get_if<ChangeModel>(&command);
-  if (to != nullptr) {
+  if (to != nullptr && stations::check_model(to->model)) {
     const auto safe = check_model_supported(before.book(), to->model);
     if (!safe) return std::unexpected(safe.error());
   }
+  PlantBook after = before;
+  const Applied applied = after.apply(command, at_ms);
+  if (applied.refused) return std::unexpected(*applied.refused);
   std::vector<std::string> lines;
   std::set<std::string> told;
   if (const auto* const moved = std::get_if<ChangeRoute>(&command)) {
@@ -192,16 +193,21 @@ Result<std::string> consequence_of(const PlantBook& book, const Command& command
     lines.push_back(fmt::format("lot {} will run step S{} on {}", dedicate->lot, dedicate->step,
                                 dedicate->station.empty() ? "any tool" : dedicate->station));
   }
-  if (to != nullptr) {
-    lines = moved_limits(before.book().model, after.book().model);
-    add_versions(before.book(), after.book(), told, lines);
-  }
+  if (to != nullptr) add_versions(before.book(), after.book(), told, lines);
   if (!applied.notice.empty()) lines.push_back(applied.notice);
   if (applied.planned > 0) lines.push_back(fmt::format("planned starts: {}", applied.planned));
   if (!applied.released.empty()) {
     lines.push_back(fmt::format("new lots: {}", fmt::join(applied.released, ", ")));
   }
   add_lots(before.book(), after.book(), told, lines);
+  if (to != nullptr) {
+    const std::string lifted =
+        describe_lifted(before.book(), to->model, assign_routes(before.book(), to->model));
+    if (!lifted.empty()) {
+      std::erase(lines, "no immediate change");
+      lines.insert(lines.begin(), "restrictions lifted or moved: " + lifted);
+    }
+  }
   return fmt::format("{}", fmt::join(lines, "; "));
 }
 

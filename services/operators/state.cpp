@@ -7,6 +7,7 @@
 #include "platform/base/dated.h"
 #include "platform/base/feature_table.h"
 #include "platform/base/levels.h"
+#include "platform/base/text.h"
 #include "platform/wire/values.h"
 #include "services/catalog/causes.h"
 #include "services/gate/api.h"
@@ -106,6 +107,24 @@ wire::Message OperatorsState::forget_people() {
   return success();
 }
 
+wire::Message OperatorsState::record_service_change(const wire::Message& change) {
+  Command command;
+  command.request = cut_text(change.text("request"), limits::kNameBytes);
+  const auto is_repeat = [&](const auto& entry) { return entry.second.request == command.request; };
+  if (std::ranges::any_of(commands_, is_repeat)) return success();
+  command.over = true;
+  command.answer = success().encode();
+  Event event;
+  event.in_full = true;
+  event.event = "done";
+  event.service = change.text("service");
+  event.command = change.text("command");
+  event.text = change.text("text");
+  event.changes = change.list("changes");
+  note(event, std::move(command));
+  return success();
+}
+
 wire::Message OperatorsState::apply(const wire::Message& change) {
   const WallTime at{change.integer("at_ns")};
   const bool is_set_back = is_dated_ahead(now_, at) &&
@@ -117,6 +136,7 @@ wire::Message OperatorsState::apply(const wire::Message& change) {
   if (what == "ask") return ask(change);
   if (what == "outcome") return outcome(change);
   if (what == "forget-people") return forget_people();
+  if (what == "record") return record_service_change(change);
   return refusal({Errc::kInvalidArgument, fmt::format("unknown change '{}'", what)});
 }
 

@@ -65,6 +65,9 @@ class OperatorsState {
   /// that it changed, from level 2 on)} -> {ok}.
   /// And by write access at a site: {change: "forget-people", at_ns} -> {ok}: the plant is open
   /// until it has a first user again.
+  /// From level 5, a service reports a change that no user requested:
+  ///   {change: "record", request, at_ns, service, command, text, changes} -> {ok}
+  /// Repeats of a request are recorded once.
   wire::Message apply(const wire::Message& change);
 
   /// Answers a query of services/gate/api.h. The state's own time advances only with changes, so
@@ -109,6 +112,7 @@ class OperatorsState {
   wire::Message note(const Event& event, Command command);
   wire::Message outcome(const wire::Message& change);
   wire::Message forget_people();
+  wire::Message record_service_change(const wire::Message& change);
   void follow_clock_back(WallTime now, Duration session);
   void finish(std::uint64_t number, const std::string& outcome, const wire::Message& answer,
               wire::Message::List changes = {});

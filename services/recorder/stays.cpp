@@ -15,6 +15,7 @@ Stay stay_of(const wire::Message& body) {
   Stay stay;
   stay.station = body.text("station");
   stay.step = static_cast<int>(body.integer("step"));
+  stay.operation = body.text("operation");
   stay.lots = station_service::lots_of(body);
   for (const wire::Message& row : body.list("changed")) {
     const bool is_here = std::ranges::find(stay.lots, row.text("lot")) != stay.lots.end();

@@ -3,10 +3,10 @@ cohort_add_library(scheduling LAYER services INSTRUMENTED
     state/log_comparison.cpp state/log_comparison.h queries/lot_answers.cpp queries/lot_answers.h storage/lot_archive.h news/news.cpp news/news.h
     news/obstacle_watch.cpp news/obstacle_watch.h queries/past_cuts.cpp queries/past_cuts.h CUT driver/requests.cpp driver/requests.h
     state/legacy_journal.cpp state/legacy_journal.h state/log_records.cpp state/log_records.h
-    state/restart_info.cpp state/restart_info.h member/resume.cpp
+    state/restart_info.cpp state/restart_info.h member/resume.cpp member/plant_file.cpp
     member/service.cpp member/service.h CUT state/state.cpp state/state.h driver/steady_time.cpp driver/steady_time.h member/values.cpp member/values.h driver/vehicle_notices.cpp driver/vehicle_notices.h
     news/stall_watch.cpp news/stall_watch.h storage/wafer_history.cpp storage/wafer_history.h
-    queries/row_log.cpp queries/row_log.h queries/list_answers.cpp queries/list_answers.h
+    queries/row_log.cpp queries/row_log.h queries/list_answers.cpp queries/list_answers.h queries/operation_labels.cpp queries/operation_labels.h
     CUT driver/driver_context.h driver/order_alarms.cpp driver/order_alarms.h driver/permit_server.cpp driver/permit_server.h driver/stocker_sync.cpp driver/stocker_sync.h driver/tool_reconciler.cpp driver/tool_reconciler.h
     member/attachments.cpp member/attachments.h driver/measurement_feed.cpp driver/measurement_feed.h
     CUT news/event_backup.cpp news/event_backup.h news/publisher.cpp news/publisher.h driver/command_sender.cpp driver/command_sender.h

@@ -40,6 +40,10 @@ inline constexpr const char* kStartCommand = "start";
 /// feature::kRequestRecords.
 inline constexpr const char* kRecordRequestCommand = "record-request";
 
+/// Message field that names a command's step by its operation label, instead of the field "step".
+/// It needs feature::kOperations.
+inline constexpr const char* kOperationField = "op";
+
 /// Encodes a command as {command, fields...}; see services/dispatch/types/command.h. If the caller
 /// adds {seen: "waiting at S3"}, the command is refused once the lot has moved on. The special
 /// message {command: "tell"} only posts all active lots as news.
@@ -60,6 +64,11 @@ task::Task<Result<void>> check_supported(client::Process& process, client::Messa
 task::Task<Result<client::Message>> command(client::Process& process, dispatch::Command given,
                                             operators::Person person = {},
                                             std::optional<std::int64_t> request_id = {});
+
+/// Like command(), for a result of message_of() to which the caller has added fields.
+task::Task<Result<client::Message>> send_message(client::Process& process, client::Message message,
+                                                 operators::Person person,
+                                                 std::optional<std::int64_t> request_id);
 
 // ---- queries, named after their reply types
 
@@ -461,10 +470,12 @@ struct Foresight {
   /// Describes how the lot's state differs from the command's `seen` field, if at all.
   std::string changed;
   std::int64_t plant_time_ms = 0;
+  std::int64_t step = 0;  ///< The step that the command's operation label names; zero without one.
 
   static void fields(auto& io, auto& x) {
     io("consequence", x.consequence), io.unless_default("seen", x.seen);
     io.unless_default("changed", x.changed), io("plant_time_ms", x.plant_time_ms);
+    io.unless_default("step", x.step);
   }
 };
 

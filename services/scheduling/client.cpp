@@ -137,7 +137,10 @@ struct CommandReader {
 /// ignore the parameters that they do not know.
 std::uint32_t required_level(const Message& request) {
   const std::string query = request.text("question");
-  if (query.empty()) return operators::first_level_of(kGroup, request.text("command"));
+  if (query.empty()) {
+    const std::uint32_t level = operators::first_level_of(kGroup, request.text("command"));
+    return request.has(kOperationField) ? std::max(level, feature::kOperations.level) : level;
+  }
   if (query == Foresight::kQuestion) return required_level(request.message("change"));
   if (query == Trace::kQuestion || query == LotLocation::kQuestion) {
     return feature::kCompleteHistory.level;
@@ -225,7 +228,12 @@ task::Task<Result<Message>> command(client::Process& process, Command given,
   if (const Result<void> sound = check_reason(given); !sound) {
     co_return std::unexpected(sound.error());
   }
-  Message message = message_of(given);
+  co_return co_await send_message(process, message_of(given), std::move(person), request_id);
+}
+
+task::Task<Result<Message>> send_message(client::Process& process, Message message,
+                                         operators::Person person,
+                                         std::optional<std::int64_t> request_id) {
   const Result<void> supported = co_await check_supported(process, message);
   if (!supported) co_return std::unexpected(supported.error());
   if (request_id) message.set(dispatch::kRequestIdField, *request_id);

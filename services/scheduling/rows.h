@@ -57,6 +57,7 @@ struct LotRow {
   /// Number of an earlier route version. Zero for the current one, and from releases 0.1 to 0.3.
   std::int64_t route_version = 0;
   LeadingHold hold = {};
+  std::string operation = {};  ///< Label of `step`; empty if it has none or the lot is closed.
   bool operator==(const LotRow&) const = default;
 
   static void fields(auto& io, auto& x) {
@@ -73,6 +74,7 @@ struct LotRow {
     io.unless_default("steps_skipped", x.steps_skipped);
     io.unless_default("wait_until_ms", x.wait_until_ms);
     io.unless_default("route_version", x.route_version);
+    io.unless_default("operation", x.operation);
   }
 };
 
@@ -158,11 +160,13 @@ struct OrderNews {
   std::string to;
   std::vector<std::string> lots;
   std::int64_t plant_time_ms = 0;
+  std::string operation = {};  ///< Label of `step` in the first lot's route; may be empty.
 
   static void fields(auto& io, auto& x) {
     io("order", x.order), io("station", x.station), io("step", x.step);
     io.unless_default("from", x.from), io.unless_default("to", x.to);
     io.each("lots", "name", x.lots), io("plant_time_ms", x.plant_time_ms);
+    io.unless_default("operation", x.operation);
   }
 };
 

@@ -39,7 +39,6 @@ constexpr std::array kSources{Source{"layout", "paths", "fab.layout"},
                               Source{"stations", "", "fab.families["},
                               Source{"recipes", "family", "stations["},
                               Source{"recipes", "family", "fab.families["},
-                              Source{"recipes", "measures", "fab.families["},
                               Source{"recipes", "qualified_tools", "stations["},
                               Source{"recipes", "qualified_tools", "fab.families["},
                               Source{"recipes", "min_lots", "fab.families["},
@@ -90,6 +89,9 @@ PlantModel FabReader::read() {
   read_routes(fab);
   read_products(fab);
   if (fab.has("policy")) read_policy(fab);
+  if (fab.has("review_quality_holds")) {
+    model_.reviews_quality_holds = fab.flag("review_quality_holds").value_or(false);
+  }
   if (fab.has("reticles")) read_reticles(fab);
   if (fab.has("resists")) read_resists(fab);
   fab.finish();
@@ -284,7 +286,7 @@ void FabReader::read_recipes(Reader& fab) {
         recipe.family < model_.families.size() &&
         !root_.has_fault_below(fmt::format("fab.families[{}].kind", recipe.family + 1));
     if (reader.has("parameters") && has_kind) read_parameters(reader, recipe);
-    if (reader.has("measures")) read_measurement(reader, recipe);
+    if (reader.has("measures")) read_measurements(reader, recipe);
     read_process_rules(reader, recipe);
     recipes_.emplace(recipe.name, model_.recipes.size());
     model_.recipes.push_back(std::move(recipe));
@@ -304,34 +306,43 @@ void FabReader::read_parameters(Reader& reader, Recipe& recipe) {
   parameters.finish();
 }
 
-void FabReader::read_measurement(Reader& reader, Recipe& recipe) {
+void FabReader::read_measurements(Reader& reader, Recipe& recipe) {
+  constexpr const char* kRule =
+      "{ name = NAME, unit = TEXT, low = NUMBER, high = NUMBER }, or a list of such tables";
+  const std::string key = reader.full_key("measures");
+  const toml::array* const list = reader.find("measures", kRule)->as_array();
+  if (list == nullptr) {
+    const toml::table* const table = reader.table("measures", kRule);
+    if (table != nullptr) recipe.measures = read_quantity(reader.reader_of(*table, key));
+    return;
+  }
+  if (list->empty()) return reader.fault("measures", "is empty", kRule);
+  std::size_t number = 0;
+  for (const toml::table* table : reader.tables("measures", kRule)) {
+    const std::string prefix = fmt::format("{}[{}]", key, ++number);
+    Measurement quantity = read_quantity(reader.reader_of(*table, prefix));
+    if (reader.has_fault_below(prefix)) continue;
+    (recipe.measures ? recipe.more_measures.emplace_back() : recipe.measures.emplace()) =
+        std::move(quantity);
+  }
+}
+
+Measurement FabReader::read_quantity(Reader reader) {
   constexpr double kValueMost = 1e12;
-  const toml::table* const table =
-      reader.table("measures", "{ name = NAME, unit = TEXT, low = NUMBER, high = NUMBER }");
-  if (table == nullptr) return;
-  Reader measures = reader.reader_of(*table, reader.full_key("measures"));
-  Measurement found;
-  found.name = name_of(measures);
-  found.unit = measures.text("unit", "a unit, for example nm").value_or("");
-  found.low = measures.real("low", -kValueMost, kValueMost).value_or(0);
-  found.high = measures.real("high", -kValueMost, kValueMost).value_or(0);
-  measures.finish();
-  recipe.measures = std::move(found);
+  Measurement quantity;
+  quantity.name = name_of(reader);
+  quantity.unit = reader.text("unit", "a unit, for example nm").value_or("");
+  quantity.low = reader.real("low", -kValueMost, kValueMost).value_or(0);
+  quantity.high = reader.real("high", -kValueMost, kValueMost).value_or(0);
+  reader.finish();
+  return quantity;
 }
 
 void FabReader::read_routes(Reader& fab) {
   each(fab, "routes", "one [[fab.routes]] table per route", [this](Reader& reader) {
-    constexpr const char* kRule = "names from fab.recipes, in step order";
     Route route;
     route.name = read_part_name(reader);
-    const auto steps = reader.texts("steps", kRule);
-    for (const std::string& step : steps.value_or(std::vector<std::string>{})) {
-      const auto found = recipes_.find(step);
-      if (found == recipes_.end()) {
-        reader.fault("steps", fmt::format("'{}' is unknown", step), listing(kRule, recipes_));
-      }
-      route.steps.push_back(found == recipes_.end() ? kNowhere : found->second);
-    }
+    read_steps(reader, route);
     if (reader.has("queue_limits")) read_queue_limits(reader, route);
     read_process_rules(reader, route);
     routes_.emplace(route.name, model_.routes.size());
@@ -339,13 +350,48 @@ void FabReader::read_routes(Reader& fab) {
   });
 }
 
+void FabReader::read_steps(Reader& reader, Route& route) {
+  constexpr const char* kRule = "names from fab.recipes, in step order";
+  const auto add_recipe = [&](const std::string& name) {
+    const auto found = recipes_.find(name);
+    if (found == recipes_.end()) {
+      reader.fault("steps", fmt::format("'{}' is unknown", name), listing(kRule, recipes_));
+    }
+    route.steps.push_back(found == recipes_.end() ? kNowhere : found->second);
+  };
+  const toml::array* const list =
+      reader.has("steps") ? reader.find("steps", kRule)->as_array() : nullptr;
+  const auto is_table = [](const toml::node& node) { return node.is_table(); };
+  if (list == nullptr || std::none_of(list->begin(), list->end(), is_table)) {
+    const auto names = reader.texts("steps", kRule);
+    if (names) std::ranges::for_each(*names, add_recipe);
+    return;
+  }
+  for (const toml::node& node : *list) {
+    const std::size_t number = route.steps.size() + 1;
+    std::string& operation = route.operations.emplace_back();
+    if (node.is_string()) {
+      add_recipe(node.as_string()->get());
+    } else if (node.is_table()) {
+      Reader step = reader.reader_of(*node.as_table(),
+                                     fmt::format("{}[{}]", reader.full_key("steps"), number));
+      operation = read_part_name(step, "op");
+      route.steps.push_back(reference(step, "recipe", recipes_, "a name from fab.recipes"));
+      step.finish();
+    } else {
+      reader.fault("steps", fmt::format("step {} has the wrong type", number),
+                   "a recipe name, or { op = LABEL, recipe = NAME }");
+      route.steps.push_back(kNowhere);
+    }
+  }
+}
+
 void FabReader::read_queue_limits(Reader& reader, Route& route) {
   constexpr const char* kRule = "{ from = STEP, to = STEP, minutes = N }";
-  constexpr auto kStepsMost = static_cast<std::int64_t>(limits::kStepsPerRoute);
   for (const toml::table* table : reader.tables("queue_limits", kRule)) {
     Reader limit = reader.reader_of(*table, reader.full_key("queue_limits"));
-    const auto from = limit.integer("from", 1, kStepsMost);
-    const auto to = limit.integer("to", 1, kStepsMost);
+    const std::uint16_t from = read_step_reference(limit, "from", route);
+    const std::uint16_t to = read_step_reference(limit, "to", route);
     const PlantTime time = minutes(limit, "minutes");
     constexpr const char* kActions = "hold, count";
     std::string action = "hold";
@@ -354,9 +400,9 @@ void FabReader::read_queue_limits(Reader& reader, Route& route) {
       limit.fault("on_violation", fmt::format("'{}' is unknown", action), kActions);
     }
     limit.finish();
-    if (!from || !to) continue;
+    if (from == 0 || to == 0) continue;
     auto& list = action == "hold" ? route.queue_limits : route.counted_limits;
-    list.push_back({static_cast<std::uint16_t>(*from), static_cast<std::uint16_t>(*to), time});
+    list.push_back({from, to, time});
   }
 }
 
@@ -393,6 +439,7 @@ void FabReader::note_model_faults(Reader& fab) {
     Reader& reader = stands_there ? place->second : fab;
     const std::string& key = stands_there ? fault.key : fault.list;
     if (key == "queue_limits" && reader.has_fault_below(reader.full_key("step_rules"))) continue;
+    if (key == "steps" && reader.has_fault_below(reader.full_key("steps["))) continue;
     if (!reader.has_fault(key)) reader.fault(key, fault.what, fault.allowed);
   }
 }

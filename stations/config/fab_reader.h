@@ -39,9 +39,11 @@ class FabReader {
   void read_recipes(Reader& fab);
   void read_maintenance(Reader& reader, Family& family);
   void read_breakdowns(Reader& reader, Family& family);
-  void read_measurement(Reader& reader, Recipe& recipe);
+  void read_measurements(Reader& reader, Recipe& recipe);
+  Measurement read_quantity(Reader reader);
   void read_parameters(Reader& reader, Recipe& recipe);
   void read_routes(Reader& fab);
+  void read_steps(Reader& reader, Route& route);
   void read_products(Reader& fab);
   void read_reticles(Reader& fab);
   void read_resists(Reader& fab);

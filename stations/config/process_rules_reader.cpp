@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cmath>
 
 #include "stations/config/fab_reader.h"
@@ -26,8 +27,15 @@ std::uint16_t read_count(TableReader& reader, const char* key, std::int64_t min,
       reader.integer(key, min, static_cast<std::int64_t>(max)).value_or(0));
 }
 
-std::uint16_t read_step_number(TableReader& reader, const char* key) {
-  return read_count(reader, key, 1, limits::kStepsPerRoute);
+std::string describe_step_references(const Route& route) {
+  const auto label =
+      std::ranges::find_if(route.operations, [](const auto& each) { return !each.empty(); });
+  if (label == route.operations.end()) {
+    return "a step number without quotes; to use labels, write the route's steps as "
+           "{ op = LABEL, recipe = NAME }";
+  }
+  return fmt::format("a step number, or the label of one of the route's steps, such as \"{}\"",
+                     *label);
 }
 
 std::uint32_t read_percent_as_ppm(TableReader& reader, const char* key) {
@@ -85,11 +93,12 @@ PmPlan read_pm_plan(TableReader& reader) {
   return plan;
 }
 
-ReworkLoop read_rework_loop(TableReader& parent) {
+ReworkLoop read_rework_loop(TableReader& parent, const Route& route) {
   const toml::table* const table = parent.table("rework", "{ to = STEP, ... }");
   if (table == nullptr) return {};
   TableReader reader = parent.reader_of(*table, parent.full_key("rework"));
-  ReworkLoop loop{.to_step = read_step_number(reader, "to"), .max_reworks = kDefaultMaxReworks};
+  ReworkLoop loop{.to_step = read_step_reference(reader, "to", route),
+                  .max_reworks = kDefaultMaxReworks};
   if (reader.has("route_steps")) {
     loop.route_steps = read_count(reader, "route_steps", 0, limits::kMaxReworkRouteSteps);
   }
@@ -101,20 +110,46 @@ ReworkLoop read_rework_loop(TableReader& parent) {
   return loop;
 }
 
-std::pair<std::uint16_t, StepRule> read_step_rule(TableReader& reader) {
+std::pair<std::uint16_t, StepRule> read_step_rule(TableReader& reader, const Route& route) {
   StepRule rule;
   if (reader.has("sampling_percent")) {
     rule.sampling_ppm = read_percent_as_ppm(reader, "sampling_percent");
   }
-  if (reader.has("same_tool_as")) rule.same_tool_as = read_step_number(reader, "same_tool_as");
+  if (reader.has("same_tool_as"))
+    rule.same_tool_as = read_step_reference(reader, "same_tool_as", route);
   if (reader.has("wait_after_minutes")) {
     rule.wait_after_ms = read_rule_time(reader, "wait_after_minutes");
   }
-  if (reader.has("rework")) rule.rework = read_rework_loop(reader);
-  return {read_step_number(reader, "step"), rule};
+  if (reader.has("rework")) rule.rework = read_rework_loop(reader, route);
+  return {read_step_reference(reader, "step", route), rule};
 }
 
 }  // namespace
+
+std::uint16_t read_step_reference(TableReader& reader, const char* key, const Route& route) {
+  const toml::node* const node = reader.has(key) ? reader.find(key, "") : nullptr;
+  if (node != nullptr && node->is_string()) {
+    const std::string& label = node->as_string()->get();
+    const std::uint16_t step = route.find_operation(label);
+    if (step == 0) {
+      reader.fault(key, fmt::format("operation '{}' is unknown", label),
+                   describe_step_references(route));
+    }
+    return step;
+  }
+  // Without this check, a numeric label that lacks its quotes would select another step.
+  if (node != nullptr && node->is_integer()) {
+    const std::int64_t number = node->as_integer()->get();
+    const std::uint16_t labelled = route.find_operation(std::to_string(number));
+    if (labelled != 0 && labelled != number) {
+      reader.fault(
+          key, fmt::format("{} is ambiguous, because it is the label of step {}", number, labelled),
+          fmt::format("a label in quotes, such as \"{}\"", number));
+      return 0;
+    }
+  }
+  return read_count(reader, key, 1, limits::kStepsPerRoute);
+}
 
 void read_process_rules(TableReader& reader, Family& family) {
   SetupTable& table = family.setup_table;
@@ -151,8 +186,10 @@ void read_process_rules(TableReader& reader, Recipe& recipe) {
 }
 
 void read_process_rules(TableReader& reader, Route& route) {
-  const auto rules = read_entries(reader, "step_rules", "{ step = STEP, ... }", read_step_rule);
-  if (reader.has_fault("steps")) return;
+  const auto rules =
+      read_entries(reader, "step_rules", "{ step = STEP, ... }",
+                   [&route](TableReader& entry) { return read_step_rule(entry, route); });
+  if (reader.has_fault_below(reader.full_key("steps"))) return;
   for (const auto& [step, rule] : rules) {
     if (route.step_rules.emplace(step, rule).second) continue;
     reader.fault("step_rules", fmt::format("step {} is listed twice", step), "one entry per step");

@@ -7,6 +7,10 @@
 
 namespace cohort::stations {
 
+/// Reads a reference to one of the route's steps: an integer is a step number, and a string is an
+/// operation label. Returns zero after noting a fault.
+std::uint16_t read_step_reference(config::TableReader& reader, const char* key, const Route& route);
+
 void read_process_rules(config::TableReader& reader, Family& family);
 void read_process_rules(config::TableReader& reader, Recipe& recipe);
 void read_process_rules(config::TableReader& reader, Route& route);

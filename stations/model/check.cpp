@@ -31,9 +31,19 @@ PlantTime sum_way(const PlantModel& model, const Route& route, std::uint16_t fro
   return way;
 }
 
+/// The release whose limits apply.
+enum class ModelLimits : std::uint8_t { kRelease2, kRelease3, kCurrent };
+
+bool is_single_lot_metrology(const Family& family) {
+  return family.kind == EquipmentKind::kMetrology && family.lots_most == 1;
+}
+
 class Checker {
  public:
-  Checker(const PlantModel& model, bool is_legacy) : model_(model), is_legacy_(is_legacy) {}
+  Checker(const PlantModel& model, ModelLimits release)
+      : model_(model),
+        is_legacy_(release == ModelLimits::kRelease2),
+        allows_any_tool_to_measure_(release == ModelLimits::kCurrent) {}
 
   std::vector<ModelFault> run() {
     check_layout();
@@ -222,7 +232,7 @@ class Checker {
   void check_measurement(std::size_t place, const Recipe& recipe) {
     if (!recipe.measures) return;
     const Family& family = model_.families[recipe.family];
-    if (family.kind != EquipmentKind::kMetrology || family.lots_most != 1) {
+    if (!allows_any_tool_to_measure_ && !is_single_lot_metrology(family)) {
       fault("recipes", place, "measures", fault_text::kCannotMeasure);
     } else if (!(recipe.measures->low < recipe.measures->high)) {
       fault("recipes", place, "measures", fault_text::kBadSpecLimits);
@@ -286,9 +296,18 @@ class Checker {
 
   const PlantModel& model_;
   bool is_legacy_;  ///< True to apply the limits of release 0.2.
+  bool allows_any_tool_to_measure_;
   std::vector<ModelFault> faults_;
   std::map<std::pair<std::size_t, std::size_t>, PlantTime> travel_times_;
 };
+
+Result<void> first_model_fault(const std::vector<ModelFault>& faults) {
+  if (faults.empty()) return {};
+  const ModelFault& first = faults.front();
+  return make_error(Errc::kInvalidArgument,
+                    fmt::format("{}[{}] {}: {}; allowed: {}", first.list, first.place + 1,
+                                first.key, first.what, first.allowed));
+}
 
 }  // namespace
 
@@ -300,16 +319,22 @@ PlantTime shortest_way(const PlantModel& model, const Route& route, std::uint16_
 }
 
 std::vector<ModelFault> faults_of(const PlantModel& model) {
-  return Checker(model, false).run();
+  return Checker(model, ModelLimits::kCurrent).run();
 }
 
 Result<void> check_model(const PlantModel& model) {
-  const std::vector<ModelFault> faults = faults_of(model);
-  if (faults.empty()) return {};
-  const ModelFault& first = faults.front();
-  return make_error(Errc::kInvalidArgument,
-                    fmt::format("{}[{}] {}: {}; allowed: {}", first.list, first.place + 1,
-                                first.key, first.what, first.allowed));
+  return first_model_fault(faults_of(model));
+}
+
+Result<void> check_model_level4(const PlantModel& model) {
+  return first_model_fault(Checker(model, ModelLimits::kRelease3).run());
+}
+
+bool needs_level5(const PlantModel& model) {
+  const auto measures_elsewhere = [&model](const Recipe& recipe) {
+    return recipe.measures && !is_single_lot_metrology(model.families[recipe.family]);
+  };
+  return has_level5_fields(model) || std::ranges::any_of(model.recipes, measures_elsewhere);
 }
 
 bool exceeds_legacy_limits(const PlantModel& model) {
@@ -317,7 +342,7 @@ bool exceeds_legacy_limits(const PlantModel& model) {
 }
 
 Result<void> check_model_legacy(const PlantModel& model) {
-  const std::vector<ModelFault> faults = Checker(model, true).run();
+  const std::vector<ModelFault> faults = Checker(model, ModelLimits::kRelease2).run();
   if (faults.empty()) return {};
   const ModelFault& first = faults.front();
   std::string_view key = first.key;

@@ -10,8 +10,8 @@ namespace cohort::stations {
 void check_materials(const PlantModel& model, std::vector<ModelFault>& faults);
 void check_process_rules(const PlantModel& model, std::vector<ModelFault>& faults);
 
-/// Returns true if the step numbers, rates and times of the route's step rules and counted limits
-/// are valid. Only faults_of() checks that a dedication stays within one family.
+/// Returns true if the route's operation labels, step rules and counted limits are valid.
+/// Only faults_of() checks that a dedication stays within one family.
 bool has_valid_rules(const Route& route);
 
 }  // namespace cohort::stations

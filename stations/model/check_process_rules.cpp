@@ -121,6 +121,26 @@ void check_recipe_rules(const Recipe& recipe, const Family& family, const PartFa
   }
 }
 
+/// Checks a list of quantities. A single quantity is checked with the rest of its recipe.
+void check_more_measures(const Recipe& recipe, const PartFaults& faults) {
+  if (recipe.more_measures.empty()) return;
+  if (!recipe.measures) {
+    return faults.add("measures", "lacks its first quantity", "a list without gaps");
+  }
+  faults.check_size("measures", recipe.more_measures.size() + 1, limits::kMaxQuantitiesPerRecipe);
+  std::set<std::string_view> names;
+  for (const Measurement* const quantity : quantities_of(recipe)) {
+    const auto fault = [&](const char* what, const char* allowed) {
+      faults.add("measures", fmt::format("quantity '{}' {}", quantity->name, what), allowed);
+    };
+    if (!is_rule_name(quantity->name) || !names.insert(quantity->name).second) {
+      fault("has an invalid or duplicate name", "a unique name of 1 to 64 bytes");
+    }
+    if (quantity->unit.size() > limits::kNameBytes) fault("has a long unit", "at most 64 bytes");
+    if (!(quantity->low < quantity->high)) fault("has invalid limits", "low < high");
+  }
+}
+
 using FamilyByTool = std::map<std::string_view, std::size_t>;
 
 void check_qualified_tools(const Recipe& recipe, const FamilyByTool& families,
@@ -180,7 +200,21 @@ void check_step_rule(const Route& route, std::uint16_t step, const PartFaults& f
   check_rework_loop(route, step, faults);
 }
 
+void check_operations(const Route& route, const PartFaults& faults) {
+  if (route.operations.empty()) return;
+  std::set<std::string_view> labels;
+  for (const std::string& label : route.operations) {
+    if (label.empty() || (is_rule_name(label) && labels.insert(label).second)) continue;
+    return faults.add("steps", fmt::format("operation '{}' is too long or listed twice", label),
+                      "labels of 1 to 64 bytes that are unique within the route");
+  }
+  if (labels.empty() || route.operations.size() != route.steps.size()) {
+    faults.add("steps", "the operation labels do not match the steps", "one entry per step");
+  }
+}
+
 void check_route_rules(const Route& route, const PartFaults& faults) {
+  check_operations(route, faults);
   for (const auto& [step, rule] : route.step_rules) check_step_rule(route, step, faults);
   faults.check_size("queue_limits", route.counted_limits.size(), limits::kQueueLimitsPerRoute);
   for (const QueueLimit& limit : route.counted_limits) {
@@ -227,6 +261,7 @@ void check_process_rules(const PlantModel& model, std::vector<ModelFault>& fault
     const Recipe& recipe = model.recipes[place];
     if (recipe.family >= model.families.size()) continue;
     check_recipe_rules(recipe, model.families[recipe.family], {faults, "recipes", place});
+    check_more_measures(recipe, {faults, "recipes", place});
     check_qualified_tools(recipe, families, {faults, "recipes", place});
   }
   for (std::size_t place = 0; place < model.routes.size(); ++place) {

@@ -27,6 +27,7 @@ inline constexpr std::uint32_t kPlacesPerStocker = 1'000;
 inline constexpr std::uint32_t kVehiclesPerController = 32;
 inline constexpr std::size_t kRecipes = 2'000;
 inline constexpr std::size_t kRecipeParameters = 32;
+inline constexpr std::size_t kMaxQuantitiesPerRecipe = 32;
 inline constexpr std::size_t kMaintenancePerFamily = 16;
 inline constexpr std::size_t kReticles = 500;
 inline constexpr std::size_t kResists = 100;

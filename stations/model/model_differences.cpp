@@ -9,6 +9,8 @@
 #include <string_view>
 #include <utility>
 
+#include "stations/model/step_matching.h"
+
 namespace cohort::stations {
 
 namespace {
@@ -21,65 +23,49 @@ void append(Lines& lines, Lines more) {
 
 // ---- Route steps
 
-/// The new number of each old step, indexed from zero. Zero means that the step was removed.
+/// The result of match_steps().
 using StepMapping = std::vector<std::uint16_t>;
 
-std::vector<std::string_view> recipe_names(const PlantModel& model, const Route& route) {
-  std::vector<std::string_view> names;
-  names.reserve(route.steps.size());
-  for (const std::size_t recipe : route.steps) names.emplace_back(model.recipes[recipe].name);
-  return names;
-}
-
-/// Matches the steps along a longest common subsequence of their recipes.
-StepMapping match_steps(const std::vector<std::string_view>& before,
-                        const std::vector<std::string_view>& after) {
-  StepMapping mapping(before.size());
-  std::size_t first = 0;
-  for (; first < std::min(before.size(), after.size()) && before[first] == after[first]; ++first) {
-    mapping[first] = static_cast<std::uint16_t>(first + 1);
-  }
-  const std::size_t rows = before.size() - first;
-  const std::size_t columns = after.size() - first;
-  // common[i][j] is the length of the subsequence that the remainders from i and j share.
-  std::vector common(rows + 1, std::vector<int>(columns + 1));
-  for (std::size_t i = rows; i-- > 0;) {
-    for (std::size_t j = columns; j-- > 0;) {
-      common[i][j] = before[first + i] == after[first + j]
-                         ? common[i + 1][j + 1] + 1
-                         : std::max(common[i + 1][j], common[i][j + 1]);
-    }
-  }
-  for (std::size_t i = 0, j = 0; i < rows && j < columns;) {
-    if (before[first + i] == after[first + j]) {
-      mapping[first + i] = static_cast<std::uint16_t>(first + j + 1);
-      ++i;
-      ++j;
-    } else if (common[i + 1][j] >= common[i][j + 1]) {
-      ++i;
-    } else {
-      ++j;
-    }
-  }
-  return mapping;
-}
-
 std::string name_step(const PlantModel& model, const Route& route, std::uint16_t step) {
-  return fmt::format("step {} ({})", step, model.recipe_at(route, step).name);
+  return fmt::format("step {} ({})", step, step_title(model, route, step));
+}
+
+std::string list_steps(const PlantModel& model, const Route& route) {
+  std::vector<std::string> names;
+  for (std::uint16_t step = 1; step < step_out(route); ++step) {
+    const std::string title = step_title(model, route, step);
+    names.push_back(route.operation_at(step).empty() ? title : "(" + title + ")");
+  }
+  return fmt::format("{}", fmt::join(names, ", "));
 }
 
 Lines describe_steps(const PlantModel& before, const Route& old_route, const PlantModel& after,
                      const Route& new_route, const StepMapping& mapping) {
   Lines lines;
+  const auto add = [&](const std::string& text) {
+    lines.push_back(fmt::format("route {}: {}", new_route.name, text));
+  };
+  std::uint16_t previous = 0;
   for (std::uint16_t step = 1; step < step_out(old_route); ++step) {
-    if (mapping[step - 1U] != 0) continue;
-    lines.push_back(fmt::format("route {}: former {} removed", old_route.name,
-                                name_step(before, old_route, step)));
+    const std::uint16_t now = mapping[step];
+    if (now == 0) {
+      add("former " + name_step(before, old_route, step) + " removed");
+      continue;
+    }
+    const std::string title = step_title(before, old_route, step);
+    if (title != step_title(after, new_route, now)) {
+      add(fmt::format("step {} changed from ({}) to ({})", now, title,
+                      step_title(after, new_route, now)));
+    }
+    if (now < previous) {
+      add(name_step(after, new_route, now) + " now runs before " +
+          name_step(after, new_route, previous));
+    }
+    previous = now;
   }
   for (std::uint16_t step = 1; step < step_out(new_route); ++step) {
     if (std::ranges::find(mapping, step) != mapping.end()) continue;
-    lines.push_back(
-        fmt::format("route {}: {} added", new_route.name, name_step(after, new_route, step)));
+    add(name_step(after, new_route, step) + " added");
   }
   return lines;
 }
@@ -181,20 +167,19 @@ Lines describe_differences(const PlantModel& before, const PlantModel& after) {
     const auto now = std::ranges::find(after.routes, route.name, &Route::name);
     if (now == after.routes.end()) continue;
     new_settings.push_back(placeholder);
-    mappings[route.name] = match_steps(recipe_names(before, route), recipe_names(after, *now));
+    mappings[route.name] = match_steps(before, route, after, *now);
     append(lines, describe_steps(before, route, after, *now, mappings[route.name]));
   }
   for (const Route& route : after.routes) {
     if (mappings.contains(route.name)) continue;
-    new_settings.push_back({"route " + route.name, "steps",
-                            fmt::format("{}", fmt::join(recipe_names(after, route), ", "))});
+    new_settings.push_back({"route " + route.name, "steps", list_steps(after, route)});
   }
-  // Old steps get their new numbers, so that a rule that moves with its step is unchanged.
+  // Old steps get their new names, so that a rule that moves with its step is unchanged.
   const auto name_old_step = [&](const Route& route, std::uint16_t step) {
     const auto mapping = mappings.find(route.name);
-    const std::uint16_t now = mapping == mappings.end() ? 0 : mapping->second[step - 1U];
+    const std::uint16_t now = mapping == mappings.end() ? 0 : mapping->second[step];
     if (now == 0) return "former " + name_step(before, route, step);
-    return fmt::format("step {} ({})", now, before.recipe_at(route, step).name);
+    return name_step(after, *std::ranges::find(after.routes, route.name, &Route::name), now);
   };
   const auto name_new_step = [&](const Route& route, std::uint16_t step) {
     return name_step(after, route, step);

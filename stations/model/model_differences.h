@@ -10,7 +10,7 @@
 namespace cohort::stations {
 
 /// Returns one line per difference, such as "recipe measure: upper limit changed from 410 nm to
-/// 420 nm". Changes come first, then removals, then additions. Steps are matched by their recipes,
+/// 420 nm". Changes come first, then removals, then additions. Steps are paired by match_steps(),
 /// so an inserted step is one line. The result is empty only if the models are equal.
 /// Requires: both models are valid.
 std::vector<std::string> describe_differences(const PlantModel& before, const PlantModel& after);

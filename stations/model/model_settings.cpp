@@ -36,6 +36,10 @@ class SettingLister {
     for (const Family& family : model_.families) add_family(family);
     add_layout();
     add_materials();
+    part_ = "plant";
+    if (!is_audit_ || model_.reviews_quality_holds) {
+      add_flag("review of quality holds", model_.reviews_quality_holds);
+    }
     return std::move(settings_);
   }
 
@@ -81,7 +85,7 @@ class SettingLister {
 void SettingLister::add_route(const Route& route) {
   part_ = "route " + route.name;
   for (std::uint16_t step = 1; is_audit_ && step < step_out(route); ++step) {
-    add(step_text(route, step), model_.recipe_at(route, step).name);
+    add(step_text(route, step), step_title(model_, route, step));
   }
   const auto add_limits = [&](const std::string& kind, const std::vector<QueueLimit>& limits) {
     for (const auto& [from, to, limit_ms] : limits) {
@@ -139,6 +143,10 @@ void SettingLister::add_recipe(const Recipe& recipe) {
   if (recipe.spread_ms != 0) add_time("time spread", recipe.spread_ms);
   if (recipe.min_batch_lots != 0) add_count("minimum batch", recipe.min_batch_lots);
   if (recipe.max_batch_lots != 0) add_count("maximum batch", recipe.max_batch_lots);
+  for (const auto& [name, unit, low, high] : recipe.more_measures) {
+    add("measurement " + name,
+        fmt::format("({} to {}{}{})", low, high, unit.empty() ? "" : " ", unit));
+  }
   if (!recipe.measures) return;
   const auto& [name, unit, low, high] = *recipe.measures;
   if (is_audit_) return add("measures", fmt::format("{} in {}, {} to {}", name, unit, low, high));

@@ -88,6 +88,19 @@ bool has_process_rules(const PlantModel& model) {
          std::ranges::any_of(model.routes, in_route);
 }
 
+bool has_level5_fields(const PlantModel& model) {
+  const auto in_recipe = [](const Recipe& recipe) { return !recipe.more_measures.empty(); };
+  const auto in_route = [](const Route& route) { return !route.operations.empty(); };
+  return model.reviews_quality_holds || std::ranges::any_of(model.recipes, in_recipe) ||
+         std::ranges::any_of(model.routes, in_route);
+}
+
+std::string step_title(const PlantModel& model, const Route& route, std::uint16_t step) {
+  const std::string& recipe = model.recipe_at(route, step).name;
+  const std::string operation(route.operation_at(step));
+  return operation.empty() ? recipe : "op " + operation + ", " + recipe;
+}
+
 const Station* PlantModel::station(std::string_view name) const {
   return named(stations, name);
 }

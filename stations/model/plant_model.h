@@ -218,6 +218,10 @@ inline std::uint16_t step_out(const Route& route) {
   return static_cast<std::uint16_t>(route.steps.size() + 1);
 }
 
+/// Names the work of a step for users: "coat", or "op 1090, coat" if the step has a label.
+/// Requires: the route has the step.
+std::string step_title(const PlantModel& model, const Route& route, std::uint16_t step);
+
 /// From the end of a step to the beginning of a later one without any waiting: travel, and the
 /// steps between. Requires: a sound model; from_step < to_step, both steps of the route.
 PlantTime shortest_way(const PlantModel& model, const Route& route, std::uint16_t from_step,
@@ -243,6 +247,13 @@ Result<void> check_model(const PlantModel& model);
 /// Checks the model like check_model(), but returns the exact error text of release 0.2. Use it
 /// below level 4, where members of both releases store the refusal in replicated state.
 Result<void> check_model_legacy(const PlantModel& model);
+/// Checks the model like check_model(), but allows measurements only where release 0.3 does.
+Result<void> check_model_level4(const PlantModel& model);
+/// Returns true if the model uses a field that releases 0.1 to 0.3 do not have.
+bool has_level5_fields(const PlantModel& model);
+/// Returns true if releases 0.1 to 0.3 cannot run the model, because it has such a field or
+/// measures at a tool other than single-lot metrology. Requires: a valid model.
+bool needs_level5(const PlantModel& model);
 /// Returns true if the model uses a field that releases 0.1 and 0.2 do not have.
 bool has_process_rules(const PlantModel& model);
 /// Returns true if the model has more stations or families than releases 0.1 and 0.2 can decode.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <numeric>
 #include <string_view>
 
 namespace cohort::stations {
@@ -12,6 +13,7 @@ struct Step {
   std::string_view recipe;
   std::string_view family;
   bool is_in_both = false;  ///< True if the other route has the same label.
+  bool operator==(const Step&) const = default;
 };
 
 std::vector<Step> steps_of(const PlantModel& model, const Route& route, const Route& other) {
@@ -42,6 +44,11 @@ std::vector<std::uint16_t> match_steps(const PlantModel& from_model, const Route
                                        const PlantModel& to_model, const Route& to) {
   const std::vector<Step> before = steps_of(from_model, from, to);
   const std::vector<Step> after = steps_of(to_model, to, from);
+  if (before == after) {  // Most edits leave most routes alone, and the alignment is quadratic.
+    std::vector<std::uint16_t> same(before.size() + 2);
+    std::iota(same.begin(), same.end(), std::uint16_t{0});
+    return same;
+  }
   // best[i][j] is the weight of the best alignment of the steps from indices i and j on.
   std::vector best(before.size() + 1, std::vector<std::int64_t>(after.size() + 1));
   for (std::size_t i = before.size(); i-- > 0;) {

@@ -179,7 +179,8 @@ class TstConsoleCommands : public QObject {
     const catalog::Command form = formOf(bench.state(), actionOf(command));
     catalog::Arguments expected;
     for (const catalog::Field& field : command.fields) {
-      if (field.name == "who") continue;  // The login provides it.
+      if (field.name == "who") continue;      // The login provides it.
+      if (!field.replaces.empty()) continue;  // The list of steps shows the labels.
       QWidget* const input = dialog->findChild<QWidget*>(toQString(field.name));
       QVERIFY2(input != nullptr && input->isVisible(), field.name.data());
       const std::string value = fill(input, field);

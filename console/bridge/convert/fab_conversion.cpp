@@ -28,6 +28,7 @@ FabRoute routeFrom(const stations::PlantModel& model, const stations::Route& rou
     step.skipShare = 1 - double(rule.sampling_ppm) / stations::kAlwaysPpm;
     step.isReworkOnly = route.rework_origin(number) != 0;
     step.waitAfterMs = rule.wait_after_ms;
+    step.operation = textFrom(std::string(route.operation_at(number)));
     result.steps.append(step);
   }
   return result;

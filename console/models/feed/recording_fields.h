@@ -23,6 +23,7 @@ void visit(A& a, RouteStep& v) {
   a("recipe", v.recipe), a("family", v.family), a("area", v.area), a("work_ms", v.workMs);
   a("measures", v.measures), a("unit", v.unit), a("low", v.low), a("high", v.high);
   a("skip_share", v.skipShare), a("rework_only", v.isReworkOnly), a("wait_after_ms", v.waitAfterMs);
+  a("operation", v.operation);
 }
 template <typename A>
 void visit(A& a, FabRoute& v) {

@@ -95,7 +95,7 @@ QList<StepProgress> routeProgress(const PlantState& state, const Lot& lot,
     const RouteStep* const planned = stepOf(state.plant.fab, lot, step);
     QStringList remarks{holdBefore(step, details)};
     if (planned != nullptr) {
-      next.recipe = planned->recipe;
+      next.recipe = workTitle(*planned);
       remarks += ruleRemarks(*planned, step == lot.step);
     }
     if (const PlannedJob* const job = jobs.find(lot.name, step)) {

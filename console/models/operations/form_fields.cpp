@@ -86,8 +86,9 @@ QList<Choice> mergePartners(const PlantState& state, const Lot& lot) {
 }
 
 Choice stepChoice(int step, const RouteStep* planned) {
-  return {QString::number(step),
-          planned == nullptr ? tr("S%1").arg(step) : tr("S%1 %2").arg(step).arg(planned->recipe)};
+  return {QString::number(step), planned == nullptr
+                                     ? tr("S%1").arg(step)
+                                     : tr("S%1 %2").arg(step).arg(workTitle(*planned))};
 }
 
 QList<Choice> productSteps(const PlantState& state, const QString& product) {
@@ -172,7 +173,8 @@ std::unexpected<Error> invalidInput(const QString& text) {
 catalog::Command formOf(const PlantState& state, CommandAction action) {
   catalog::Command form = commandOf(action);
   std::erase_if(form.fields, [&state](const catalog::Field& field) {
-    return field.name == "reason" || (field.name == "who" && !state.person.user.isEmpty());
+    return field.name == "reason" || !field.replaces.empty() ||
+           (field.name == "who" && !state.person.user.isEmpty());
   });
   for (catalog::Field& field : form.fields) {
     // An empty form must not mean "all wafers".

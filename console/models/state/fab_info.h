@@ -29,8 +29,15 @@ struct RouteStep {
   double skipShare = 0;  ///< Fraction of the lots that skip the step because it is sampled.
   bool isReworkOnly = false;
   qint64 waitAfterMs = 0;
+  QString operation = {};  ///< Operation label; empty if the step has none.
   bool operator==(const RouteStep&) const = default;
 };
+
+/// Names the step's work: "coat", or "coat (1090)" if it has an operation label.
+inline QString workTitle(const RouteStep& step) {
+  return step.operation.isEmpty() ? step.recipe
+                                  : QStringLiteral("%1 (%2)").arg(step.recipe, step.operation);
+}
 
 struct FabRoute {
   QString name;

@@ -93,10 +93,23 @@ void add_options(CLI::App& app, const catalog::Command& command,
       field.presence == Presence::kOneOf ? group->require_option(1) : group->require_option();
     }
     CLI::Option* const option = add_typed_option(is_grouped ? *group : app, field, arguments);
-    option->required(field.presence == Presence::kRequired);
+    const bool has_substitute = command.substitute_for(field.name) != nullptr;
+    option->required(field.presence == Presence::kRequired && !has_substitute);
+    if (!field.replaces.empty())
+      option->excludes(std::string(command.field(field.replaces)->option));
     if (field.type == FieldType::kFlag) continue;
     if (field.option.starts_with('-'))
       option->type_name(std::string(catalog::placeholder_of(field)));
+  }
+}
+
+/// Throws CLI::RequiredError if neither a required option nor its substitute was given.
+void require_substituted_options(const catalog::Command& command, const Arguments& arguments) {
+  for (const Field& field : command.fields) {
+    if (field.replaces.empty() || arguments.contains(field.name)) continue;
+    const Field& replaced = *command.field(field.replaces);
+    if (replaced.presence != Presence::kRequired || arguments.contains(replaced.name)) continue;
+    throw CLI::RequiredError(fmt::format("{} or {}", replaced.option, field.option));
   }
 }
 
@@ -111,6 +124,7 @@ void add_derived_command(CLI::App& app, Invocation& invocation, const catalog::C
   subcommand->callback([&invocation, &command, arguments] {
     const Refinement* const refinement = find_refinement(command.name);
     if (refinement != nullptr && refinement->check != nullptr) refinement->check(*arguments);
+    require_substituted_options(command, *arguments);
     // A flag can be given as --flag=false, which satisfies the parser but sets nothing.
     const Result<void> complete = catalog::check_presence(command, *arguments);
     if (!complete) throw CLI::ValidationError(complete.error().text);
@@ -131,6 +145,7 @@ task::Task<Exit> print_preview(Context context, services::commands::Request requ
                          ? catalog::fill_in(command.effect, request.arguments)
                          : preview->consequence;
   if (command.service == "scheduling") {
+    if (preview->step != 0) request.arguments["step"] = std::to_string(preview->step);
     auto book_command = services::commands::to_book_command(command, request.arguments);
     if (book_command) text += co_await effect_on_due_dates(context, std::move(*book_command));
   }

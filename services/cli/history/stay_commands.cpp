@@ -29,11 +29,18 @@ using wire::Message;
 constexpr std::int64_t kMaxPostingDelayNs = 60'000'000'000;
 
 struct StayOptions {
-  Result<void> complete(Invocation&, const config::PlantFile&) const { return check_times(times); }
+  Result<void> complete(Invocation&, const config::PlantFile&) const {
+    if (needs_step && step == 0 && operation.empty()) {
+      return make_error(Errc::kInvalidArgument, "STEP or --op is required");
+    }
+    return check_times(times);
+  }
 
   std::string lot;
   std::string carrier;
   int step = 0;
+  std::string operation;
+  bool needs_step = false;  ///< True if `step` or `operation` must be set.
   std::string station;
   std::string quantity;
   TimeOptions times;
@@ -57,6 +64,7 @@ bool is_asked_for(const Stay& stay, const StayOptions& options) {
   };
   return has(stay.lots, options.lot) && has(stay.carriers, options.carrier) &&
          (options.step == 0 || options.step == stay.step) &&
+         (options.operation.empty() || options.operation == stay.operation) &&
          (options.station.empty() || options.station == stay.station);
 }
 
@@ -234,8 +242,9 @@ task::Task<Result<Review>> review_of(Context context, Stay stay, std::vector<std
 
 void print_review(const Context& context, const Review& review) {
   const Stay& stay = review.stay;
-  std::string head =
-      text_of(stay.lots) + " at " + stay.station + ", step S" + std::to_string(stay.step) + ", ";
+  std::string head = text_of(stay.lots) + " at " + stay.station + ", step S" +
+                     std::to_string(stay.step) +
+                     (stay.operation.empty() ? "" : " (" + stay.operation + ")") + ", ";
   head += stay.from ? moment_text(*stay.from) : "from before recording began";
   head += " to " + (stay.to ? moment_text(*stay.to) : std::string("now"));
   if (stay.from && stay.to) {
@@ -273,6 +282,7 @@ void print_review(const Context& context, const Review& review) {
 Message row_of(const Review& review) {
   Message row;
   row.set("station", review.stay.station).set("step", review.stay.step);
+  if (!review.stay.operation.empty()) row.set("operation", review.stay.operation);
   if (review.stay.from) row.set("from_ns", review.stay.from->ns);
   if (review.stay.to) row.set("to_ns", review.stay.to->ns);
   if (review.run) row.set("run", review.run->name).set("recipe", review.run->recipe);
@@ -346,9 +356,13 @@ void add_stay_commands(CLI::App& history, Invocation& invocation) {
 
   const auto step =
       add(history, invocation, "step", "Show the stations' readings for all lots at a step");
-  step->add_option("STEP", step.options.step, "step number in the route")
-      ->required()
-      ->check(CLI::Range(1, 1'000));
+  CLI::Option* const number =
+      step->add_option("STEP", step.options.step, "step number in the route")
+          ->check(CLI::Range(1, 1'000));
+  step->add_option("--op", step.options.operation, "operation label of the step, instead of STEP")
+      ->type_name("LABEL")
+      ->excludes(number);
+  step.options.needs_step = true;
   step->add_option("--station", step.options.station, "only steps run at this station");
   add_time_options(*step.app, invocation, step.options.times);
 }

@@ -28,8 +28,8 @@ void print_lots(const Context& context, const scheduling::Lots& answer, bool is_
       "HOLD REASON");
   for (const LotRow& lot : answer.lots) {
     table.row({lot.lot, lot.product, cell(lot.wafers), cell(lot.carrier), lot.state,
-               step_cell(lot.step, lot.out), cell(lot.steps_done), lot.priority,
-               plant_cell(lot.due_ms), cell(lot.station), lot.area, plant_cell(lot.released_ms),
+               next_step_cell(lot), cell(lot.steps_done), lot.priority, plant_cell(lot.due_ms),
+               cell(lot.station), lot.area, plant_cell(lot.released_ms),
                plant_cell(lot.finished_ms), cell(lot.hold_reason)});
   }
   if (!table.empty()) context.printer->table(table);
@@ -126,7 +126,7 @@ void print_process_rules(const Context& context, const scheduling::LotDetail& lo
 void print_lot(const Context& context, const scheduling::LotDetail& lot) {
   context.line(harmless("lot " + lot.lot + ", " + count_text(lot.wafers, "wafer", "wafers") +
                         (lot.parent.empty() ? "" : " split from " + lot.parent) + ", product " +
-                        lot.product + ": " + lot.state + ", step " + step_cell(lot.step, lot.out) +
+                        lot.product + ": " + lot.state + ", step " + next_step_cell(lot) +
                         ", started at plant time " + plant_cell(lot.released_ms)));
   if (!lot.route.empty()) {
     context.line(harmless("route: " + lot.route +

@@ -50,4 +50,8 @@ std::string step_cell(std::int64_t step, bool out) {
   return out ? "out" : "S" + std::to_string(step);
 }
 
+std::string next_step_cell(const services::scheduling::LotRow& lot) {
+  return step_cell(lot.step, lot.out) + (lot.operation.empty() ? "" : " (" + lot.operation + ")");
+}
+
 }  // namespace cohort::cli

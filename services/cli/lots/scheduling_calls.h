@@ -67,5 +67,7 @@ std::string cell(const std::optional<T>& value) {
 std::string plant_cell(const std::optional<std::int64_t>& plant_ms);
 /// Formats a step as "S3", or as "out" after the last step.
 std::string step_cell(std::int64_t step, bool out = false);
+/// Formats a lot's next step with its operation label, such as "S3 (1090)".
+std::string next_step_cell(const services::scheduling::LotRow& lot);
 
 }  // namespace cohort::cli

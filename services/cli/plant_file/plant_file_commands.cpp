@@ -148,6 +148,8 @@ struct PlantChange {
   Message command;
   std::vector<std::string> differences;
   std::string consequence;
+  /// Set if the plant would refuse the change because it lifts restrictions.
+  std::optional<Error> refusal;
 };
 
 /// The differences that the user has confirmed on a terminal; unset if the user was not asked.
@@ -155,17 +157,23 @@ using ConfirmedDifferences = std::shared_ptr<std::optional<std::vector<std::stri
 
 /// Also checks the change: while older releases run in the plant, only the preview refuses a model
 /// that would send lots to the wrong steps.
-task::Task<Result<PlantChange>> preview_change(Context context) {
+task::Task<Result<PlantChange>> preview_change(Context context, bool lifts_restrictions) {
   const auto model = stations::read_plant_model(context.plant().path);
   if (!model) co_return std::unexpected(model.error());
   PlantChange change;
-  change.command = scheduling::message_of(services::dispatch::ChangeModel{*model});
+  change.command =
+      scheduling::message_of(services::dispatch::ChangeModel{*model, lifts_restrictions});
   scheduling::Foresight::Question question;
   question.change = change.command;
   const auto foresight =
       co_await scheduling::ask<scheduling::Foresight>(context.process(), std::move(question));
-  if (!foresight) co_return std::unexpected(foresight.error());
-  change.consequence = foresight->consequence;
+  if (foresight) {
+    change.consequence = foresight->consequence;
+  } else if (foresight.error().cause == services::catalog::cause::kRestrictionLifted) {
+    change.refusal = foresight.error();
+  } else {
+    co_return std::unexpected(foresight.error());
+  }
   const FeatureSet features = co_await tools::plant_features(context.process());
   if (features.has(feature::kAttachments)) {
     change.command.set(services::dispatch::kConnectionsField,
@@ -182,7 +190,13 @@ std::string format_change(const PlantChange& change,
                           std::string text = "Differences from the running plant") {
   text += change.differences.empty() ? ": none" : ":";
   for (const std::string& line : change.differences) text += "\n  " + harmless(line);
-  return text + "\nEffect on lots: " + harmless(change.consequence);
+  return change.refusal ? text : text + "\nEffect on lots: " + harmless(change.consequence);
+}
+
+/// Reports a refusal after the differences, which the user needs to decide on the restrictions.
+Exit report_refusal(const Context& context, const PlantChange& change) {
+  if (!context.json) context.line(format_change(change));
+  return failed(context, *change.refusal, false);
 }
 
 Result<Message> with_differences(Result<Message> answer, const PlantChange& change) {
@@ -190,17 +204,20 @@ Result<Message> with_differences(Result<Message> answer, const PlantChange& chan
   return answer;
 }
 
-task::Task<Exit> show_before_confirmation(Context context, ConfirmedDifferences confirmed) {
-  const Result<PlantChange> change = co_await preview_change(context);
+task::Task<Exit> show_before_confirmation(Context context, bool lifts_restrictions,
+                                          ConfirmedDifferences confirmed) {
+  const Result<PlantChange> change = co_await preview_change(context, lifts_restrictions);
   if (!change) co_return failed_at(context, scheduling::kGroup, change.error(), false);
+  if (change->refusal) co_return report_refusal(context, *change);
   std::cerr << format_change(*change) << "\n";
   *confirmed = change->differences;
   co_return Exit::kOk;
 }
 
-task::Task<Exit> apply(Context context, ConfirmedDifferences confirmed) {
-  const Result<PlantChange> change = co_await preview_change(context);
+task::Task<Exit> apply(Context context, bool lifts_restrictions, ConfirmedDifferences confirmed) {
+  const Result<PlantChange> change = co_await preview_change(context, lifts_restrictions);
   if (!change) co_return failed_at(context, scheduling::kGroup, change.error(), false);
+  if (change->refusal) co_return report_refusal(context, *change);
   if (context.dry_run) {
     const Message preview = Message().set("consequence", change->consequence).set("seen", "");
     co_return show(context, with_differences(preview, *change),
@@ -256,17 +273,23 @@ void add_plant_file_commands(CLI::App& app, Invocation& invocation) {
   command = plant->add_subcommand(
       "apply", "Apply the file's stations, recipes, routes and products to the running plant");
   command->add_flag("--yes", invocation.yes, "do not ask for confirmation");
-  command->callback([&invocation] {
+  const auto lifts = std::make_shared<bool>(false);
+  command->add_flag("--lift-restrictions", *lifts,
+                    "apply the file even if that ends a running queue-time limit, wait, required "
+                    "tool or PM, or moves a rule to another operation");
+  command->callback([&invocation, lifts] {
     invocation.changes = invocation.foresees = true;
     invocation.consequence =
         "Lots in WIP keep their current routes; new lots use the routes in the file. Recipe "
         "changes apply from the next job (see --dry-run for details). Running stations and the "
         "sensors service read the file when they restart.";
     const auto confirmed = std::make_shared<ConfirmedDifferences::element_type>();
-    invocation.preview = [confirmed](Context context) {
-      return show_before_confirmation(std::move(context), confirmed);
+    invocation.preview = [confirmed, lifts](Context context) {
+      return show_before_confirmation(std::move(context), *lifts, confirmed);
     };
-    invocation.run = [confirmed](Context context) { return apply(std::move(context), confirmed); };
+    invocation.run = [confirmed, lifts](Context context) {
+      return apply(std::move(context), *lifts, confirmed);
+    };
   });
 }
 

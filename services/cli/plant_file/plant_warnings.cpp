@@ -47,6 +47,25 @@ void warn_about_setups(const stations::PlantModel& model, wire::Message::List& w
   }
 }
 
+/// Warns about rework.percent in a plant that runs in real time or has a tool with a profile.
+void warn_about_random_rework(const stations::FabFile& fab, wire::Message::List& warnings) {
+  const auto has_profile = [](const config::Station& station) { return !station.profile.empty(); };
+  if (fab.plant.plant.clock_factor > 1 && std::ranges::none_of(fab.plant.stations, has_profile))
+    return;
+  for (const stations::Route& route : fab.model.routes) {
+    for (const auto& [step, rule] : route.step_rules) {
+      if (rule.rework.rate_ppm == 0) continue;
+      const std::string message = fmt::format(
+          "route {}: rework.percent at step {} ({}) reworks {} % of the lots at random, whatever "
+          "their measurements; it is meant for simulated tools, so remove it before you process "
+          "real wafers",
+          route.name, step, stations::step_title(fab.model, route, step),
+          100.0 * rule.rework.rate_ppm / stations::kAlwaysPpm);
+      warnings.emplace_back().set("route", route.name).set("message", message);
+    }
+  }
+}
+
 void warn_about_profiles(const stations::FabFile& fab, wire::Message::List& warnings) {
   std::set<std::filesystem::path> seen;
   for (const config::Station& station : fab.plant.stations) {
@@ -96,6 +115,7 @@ wire::Message::List find_plant_warnings(const stations::FabFile& fab,
   wire::Message::List warnings;
   warn_about_services(fab, warnings);
   warn_about_setups(fab.model, warnings);
+  warn_about_random_rework(fab, warnings);
   warn_about_profiles(fab, warnings);
   // Report an unusable file as a warning rather than an error, because the file is required only on
   // the hosts that use it.

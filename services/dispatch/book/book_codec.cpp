@@ -7,6 +7,7 @@
 #include "platform/base/feature_table.h"
 #include "platform/wire/byte_fields.h"
 #include "services/dispatch/book/history_fields.h"
+#include "services/dispatch/book/operation_fields.h"
 #include "services/dispatch/book/process_rule_fields.h"
 #include "services/dispatch/types/limits.h"
 #include "stations/model/limits.h"
@@ -20,6 +21,8 @@ constexpr std::uint8_t kFirstBookVersion = 6;
 constexpr std::uint8_t kBookVersion = 7;
 /// Adds the process rules. A new plant can have them in its model before it has reached level 4.
 constexpr std::uint8_t kProcessRulesVersion = 8;
+/// Adds operation_fields(). Used at any level, but only if the book has such fields.
+constexpr std::uint8_t kOperationsVersion = 9;
 constexpr std::uint8_t kContentVersion = 1;  ///< of an archive's entries
 
 /// Names are limited when a command is validated, not when stored data is read: books without
@@ -234,17 +237,28 @@ void take_content(wire::ByteReader io, std::size_t kind, ArchiveContent& content
   (take(std::integral_constant<std::size_t, Places>{}), ...);
 }
 
+std::uint8_t version_of(const Book& book) {
+  const auto has_labels = [](const auto& entry) { return !entry.second.route.operations.empty(); };
+  if (stations::has_level5_fields(book.model) ||
+      std::ranges::any_of(book.earlier_routes, has_labels)) {
+    return kOperationsVersion;
+  }
+  if (book.rules().has(feature::kProcessRules) || stations::has_process_rules(book.model)) {
+    return kProcessRulesVersion;
+  }
+  const bool has_more = book.rules().has(feature::kStoredLevel) || book.archive != ArchiveState() ||
+                        !book.bodies.empty();
+  return has_more ? kBookVersion : kFirstBookVersion;
+}
+
 }  // namespace
 
 Bytes encode_book(const Book& book) {
   wire::Encoder out;
   wire::ByteWriter io(out);
-  const bool has_more = book.rules().has(feature::kStoredLevel) || book.archive != ArchiveState() ||
-                        !book.bodies.empty();
-  const bool has_rules =
-      book.rules().has(feature::kProcessRules) || stations::has_process_rules(book.model);
-  if (has_more || has_rules) {
-    io(has_rules ? kProcessRulesVersion : kBookVersion, book.level, book);
+  const std::uint8_t version = version_of(book);
+  if (version > kFirstBookVersion) {
+    io(version, book.level, book);
     start_fields(io, book);
     if (book.rules().has(feature::kAttachments)) attachment_fields(io, book.attachments);
     later_book_fields(io, book);
@@ -252,7 +266,8 @@ Bytes encode_book(const Book& book) {
     write_archives(io, book);
     if (book.rules().has(feature::kGenealogy)) genealogy_fields(io, book);
     if (book.rules().has(feature::kWaferValues)) write_book_values(io, book);
-    if (has_rules) process_rule_fields(io, book);
+    if (version >= kProcessRulesVersion) process_rule_fields(io, book);
+    if (version >= kOperationsVersion) operation_fields(io, book);
     if (book.rules().has(feature::kHoldKinds)) hold_cause_fields(io, book);
     if (book.rules().has(feature::kCauses)) obstacle_cause_fields(io, book);
     if (book.rules().has(feature::kCompleteHistory)) history_fields(io, book);
@@ -268,10 +283,10 @@ Bytes encode_book(const Book& book) {
 Result<Book> decode_book(ByteView bytes) {
   wire::Decoder in(bytes);
   const std::uint8_t version = in.u8();
-  if (version < kFirstBookVersion || version > kProcessRulesVersion) {
+  if (version < kFirstBookVersion || version > kOperationsVersion) {
     return make_error(Errc::kVersion,
                       fmt::format("unsupported plant book version {}; supported: {} to {}", version,
-                                  kFirstBookVersion, kProcessRulesVersion));
+                                  kFirstBookVersion, kOperationsVersion));
   }
   Book book;
   wire::ByteReader io = stored_data_reader(in);
@@ -286,6 +301,7 @@ Result<Book> decode_book(ByteView bytes) {
     if (book.rules().has(feature::kGenealogy)) genealogy_fields(io, book);
     if (book.rules().has(feature::kWaferValues)) read_book_values(in, book);
     if (version >= kProcessRulesVersion) process_rule_fields(io, book);
+    if (version >= kOperationsVersion) operation_fields(io, book);
     if (book.rules().has(feature::kHoldKinds)) hold_cause_fields(io, book);
     if (book.rules().has(feature::kCauses)) obstacle_cause_fields(io, book);
     if (book.rules().has(feature::kCompleteHistory)) history_fields(io, book);

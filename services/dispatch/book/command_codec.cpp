@@ -5,6 +5,7 @@
 #include "platform/base/feature_table.h"
 #include "platform/wire/packed_fields.h"
 #include "services/catalog/command.h"
+#include "services/dispatch/book/operation_fields.h"
 #include "services/dispatch/book/process_rule_fields.h"
 
 namespace cohort::services::dispatch {
@@ -91,6 +92,18 @@ bool has_later_options(const Command& command) {
   return change != nullptr && change->lifts_restrictions;
 }
 
+bool has_level5_model_change(const Command& command) {
+  const auto* const change = std::get_if<ChangeModel>(&command);
+  return change != nullptr &&
+         (change->lifts_restrictions || stations::has_level5_fields(change->model));
+}
+
+/// Lists the fields that follow the process rules of a ChangeModel, if any of them is set.
+void level5_model_fields(auto io, Of<ChangeModel> auto& change) {
+  operation_fields(io, change.model);
+  io(change.lifts_restrictions);
+}
+
 /// Lists the fields that later levels append to a released command, if any of them is set.
 void appended_fields(auto io, Of<Command> auto& command) {
   if (auto* const done = std::get_if<OrderDone>(&command)) {
@@ -114,7 +127,8 @@ void appended_fields(auto io, Of<Command> auto& command) {
 
 bool has_appended_fields(const Command& command) {
   return has_wafer_values(command) || has_named_values(command) || has_process_rules(command) ||
-         has_hold_cause(command) || has_obstacle_cause(command) || has_later_options(command);
+         has_hold_cause(command) || has_obstacle_cause(command) || has_later_options(command) ||
+         has_level5_model_change(command);
 }
 
 }  // namespace
@@ -129,6 +143,7 @@ void drop_later_options(Command& command, std::uint32_t level) {
 
 std::uint32_t level_of(const Command& command) {
   if (has_later_options(command)) return feature::kDerivedRules.level;
+  if (has_level5_model_change(command)) return feature::kOperations.level;
   if (has_obstacle_cause(command)) return feature::kCauses.level;
   if (has_hold_cause(command)) return feature::kHoldKinds.level;
   if (has_named_values(command)) return feature::kNamedValues.level;
@@ -153,7 +168,9 @@ Bytes encode_model(const stations::PlantModel& model) {
   wire::Encoder out;
   wire::ByteWriter io(out);
   io(model);
-  if (stations::has_process_rules(model)) process_rule_fields(io, model);
+  const bool has_level5_fields = stations::has_level5_fields(model);
+  if (has_level5_fields || stations::has_process_rules(model)) process_rule_fields(io, model);
+  if (has_level5_fields) operation_fields(io, model);
   return out.take();
 }
 
@@ -163,6 +180,10 @@ Result<stations::PlantModel> decode_model(ByteView bytes) {
   wire::ByteReader io(in);
   io(model);
   if (in.left() > 0) process_rule_fields(io, model);
+  if (in.left() > 0) {
+    operation_fields(io, model);
+    if (!stations::has_level5_fields(model)) in.fail("unexpected bytes after the model");
+  }
   if (auto finished = in.finish(); !finished) return std::unexpected(finished.error());
   return model;
 }
@@ -175,6 +196,7 @@ Bytes encode_command(const Command& command) {
   std::visit([&named]<typename Part>(const Part& part) { Part::fields(named, part); }, command);
   if (has_appended_fields(command)) appended_fields(io, command);
   if (has_named_values(command)) wire::Packer{out}(std::get<OrderDone>(command).results);
+  if (has_level5_model_change(command)) level5_model_fields(io, std::get<ChangeModel>(command));
   return out.take();
 }
 
@@ -190,6 +212,11 @@ Result<Command> decode_command(ByteView bytes) {
     if (auto* const done = std::get_if<OrderDone>(&command); done != nullptr && in.left() > 0) {
       wire::Unpacker{in}(done->results);
       if (done->results.empty()) in.fail("unexpected bytes after the command");
+    }
+    if (auto* const change = std::get_if<ChangeModel>(&command);
+        change != nullptr && in.left() > 0) {
+      level5_model_fields(wire::ByteReader(in), *change);
+      if (!has_level5_model_change(command)) in.fail("unexpected bytes after the model");
     }
     if (!has_appended_fields(command)) in.fail("unexpected bytes after the command");
   }

@@ -4,11 +4,13 @@
 
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
+#include "services/dispatch/rules/change_control.h"
 #include "services/dispatch/rules/derived_rules.h"
 #include "services/dispatch/rules/eligibility.h"
 #include "services/dispatch/rules/level4/copied_rules.h"
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/materials.h"
+#include "services/dispatch/rules/queue_time.h"
 #include "services/dispatch/rules/routes.h"
 #include "services/dispatch/rules/station_states.h"
 #include "services/dispatch/types/limits.h"
@@ -128,6 +130,23 @@ Result<void> validate_edit(const Book& book, const stations::PlantModel& model) 
   return validate_busy_stations(book, model);
 }
 
+Result<void> check_model_at_level(const Book& book, const stations::PlantModel& model) {
+  if (book.rules().has(feature::kOperations)) return stations::check_model(model);
+  return book.rules().has(feature::kValidation) ? stations::check_model_level4(model)
+                                                : stations::check_model_legacy(model);
+}
+
+Result<void> check_nothing_lifted(const Book& book, const ChangeModel& to,
+                                  const RouteAssignment& versions) {
+  if (to.lifts_restrictions || !book.rules().has(feature::kChangeControl)) return {};
+  const std::string lifted = describe_lifted(book, to.model, versions);
+  if (lifted.empty()) return {};
+  return refused(cause::kRestrictionLifted,
+                 "the change would lift or move restrictions: {}. Correct the file, or confirm the "
+                 "change with: cohort plant apply --lift-restrictions",
+                 lifted);
+}
+
 bool can_have_ports(const stations::Family& family) {
   return !stations::moves_carriers(family.kind) && family.kind != stations::EquipmentKind::kStocker;
 }
@@ -221,15 +240,13 @@ void repair_stations(Book& book) {
 
 Result<void> carry_out(Change& change, const ChangeModel& to) {
   Book& book = change.book;
-  if (auto sound = book.rules().has(feature::kValidation) ? stations::check_model(to.model)
-                                                          : stations::check_model_legacy(to.model);
-      !sound)
-    return sound;
+  if (auto sound = check_model_at_level(book, to.model); !sound) return sound;
   RouteAssignment versions = versions_for(book, to.model);
   if (auto allowed = may_change_to(book, to.model, versions); !allowed) return allowed;
   if (book.rules().has(feature::kValidation)) {
     if (auto valid = validate_edit(book, to.model); !valid) return valid;
   }
+  if (auto kept = check_nothing_lifted(book, to, versions); !kept) return kept;
   book.stations.assign(stations_for(to.model, book.stations));
   take_materials(book, to.model);
   book.model = to.model;
@@ -243,9 +260,10 @@ Result<void> carry_out(Change& change, const ChangeModel& to) {
   std::erase_if(book.remarks, [&book](const auto& remark) {
     return book.model.station(remark.first) == nullptr;
   });
+  const bool derives_rules = book.rules().has(feature::kDerivedRules);
   for (auto& [id, lot] : book.active) {
     lot.route = versions.by_lot.at(id);
-    if (book.rules().has(feature::kDerivedRules)) {
+    if (derives_rules) {
       update_rules(book, lot);
     } else {
       level4::drop_stale_timers(book, lot);
@@ -259,6 +277,11 @@ Result<void> carry_out(Change& change, const ChangeModel& to) {
   }
   if (!COHORT_MUTANT("model_keeps_load_ports")) clear_invalid_ports(book);
   update_ports(book);
+  if (derives_rules) {  // A new or shorter limit may have expired; hold its lots before
+                        // dispatching.
+    change.queues.update(book);
+    expire_timers(change);
+  }
   return {};
 }
 

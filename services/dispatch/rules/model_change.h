@@ -21,7 +21,8 @@ void drop_surplus_entries(Book& book);
 void repair_stations(Book& book);
 
 /// Errors: kInvalidArgument (the model is not sound), kRefused: a lot in the plant or a planned one
-/// would lose its product, its place or a step that it has done, or an order its station.
+/// would lose its product, its place or a step that it has done, or an order its station; or the
+/// change would lift a restriction without saying so.
 Result<void> carry_out(Change& change, const ChangeModel& to);
 
 }  // namespace cohort::services::dispatch

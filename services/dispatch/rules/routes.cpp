@@ -148,6 +148,12 @@ Result<void> check_model_supported(const Book& book, const PlantModel& model) {
         "cannot use process rules, such as sampling or PM plans, until every host is upgraded; to "
         "list the remaining hosts, run: cohort sites");
   }
+  if (!book.rules().has(feature::kOperations) && stations::needs_level5(model)) {
+    return refused(cause::kUpgradeRequired,
+                   "cannot use operation labels, fab.review_quality_holds, several quantities per "
+                   "recipe or measurements outside single-lot metrology until every host is "
+                   "upgraded; to list the remaining hosts, run: cohort sites");
+  }
   if (book.rules().has(feature::kRouteVersions)) return {};
   const RouteAssignment after = assign_routes(book, model);
   std::vector<std::string> lots;
@@ -186,7 +192,8 @@ std::string route_text(const EarlierRoute& version) {
 
 std::string step_text(const Book& book, const Lot& lot) {
   if (book.is_done(lot)) return "the exit transfer";
-  return fmt::format("S{} ({})", lot.step, book.recipe_of(lot).name);
+  return fmt::format("S{} ({})", lot.step,
+                     stations::step_title(book.model, book.route_of(lot), lot.step));
 }
 
 std::string difference_text(const Book& book, const Lot& lot, std::uint16_t next_step) {
@@ -207,31 +214,6 @@ std::string difference_text(const Book& book, const Lot& lot, std::uint16_t next
         .push_back(fmt::format("S{} ({})", at, book.model.recipes[recipe].name));
   }
   return fmt::format("skipped steps: {}; repeated steps: {}", listed(left_out), listed(again));
-}
-
-std::vector<std::string> moved_limits(const PlantModel& before, const PlantModel& after) {
-  std::vector<std::string> lines;
-  for (const Route& new_route : after.routes) {
-    const auto old_route = std::ranges::find(before.routes, new_route.name, &Route::name);
-    if (old_route == before.routes.end()) continue;
-    for (const stations::QueueLimit& limit : new_route.queue_limits) {
-      const bool is_kept =
-          std::ranges::find(old_route->queue_limits, limit) != old_route->queue_limits.end();
-      const auto same_at = [&](std::uint16_t step) {
-        return after.recipe_at(new_route, step).name == before.recipe_at(*old_route, step).name;
-      };
-      if (!is_kept || (same_at(limit.from_step) && same_at(limit.to_step))) continue;
-      lines.push_back(fmt::format(
-          "route {}: check the queue-time limit from step S{} to S{}, which now applies between {} "
-          "and {} (previously {} and {})",
-          new_route.name, limit.from_step, limit.to_step,
-          after.recipe_at(new_route, limit.from_step).name,
-          after.recipe_at(new_route, limit.to_step).name,
-          before.recipe_at(*old_route, limit.from_step).name,
-          before.recipe_at(*old_route, limit.to_step).name));
-    }
-  }
-  return lines;
 }
 
 Result<void> carry_out(Change& change, const UseLevel& use) {

@@ -41,11 +41,6 @@ std::string step_text(const Book& book, const Lot& lot);
 /// route.
 std::string difference_text(const Book& book, const Lot& lot, std::uint16_t next_step);
 
-/// Returns a warning for each queue-time limit whose step numbers now refer to other recipes. This
-/// usually means that a step was inserted without updating the limit.
-std::vector<std::string> moved_limits(const stations::PlantModel& before,
-                                      const stations::PlantModel& after);
-
 // ---- private to this library
 
 struct Change;

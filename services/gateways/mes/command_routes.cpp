@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "services/dispatch/types/limits.h"
+#include "services/scheduling/api.h"
 
 namespace cohort::services::gateways {
 namespace {
@@ -117,7 +118,15 @@ json body_schema(const catalog::Command& command) {
     json& property = schema["properties"][std::string(field.name)] = field_schema(field);
     property["title"] = field.label;
     property["description"] = field.help;
-    if (field.presence == Presence::kRequired) schema["required"].push_back(field.name);
+    if (!field.replaces.empty()) {
+      const bool is_needed = command.field(field.replaces)->presence == Presence::kRequired;
+      property["description"] =
+          fmt::format("{}. Give {} one of `{}` and `{}`. Requires an Idempotency-Key.", field.help,
+                      is_needed ? "exactly" : "at most", field.replaces, field.name);
+    }
+    if (field.presence == Presence::kRequired && command.substitute_for(field.name) == nullptr) {
+      schema["required"].push_back(field.name);
+    }
     if (field.presence != Presence::kOneOf && field.presence != Presence::kAnyOf) continue;
     group.push_back(field.name);
     schema["description"] = fmt::format("{} one of these is required: {}",
@@ -198,7 +207,8 @@ catalog::Arguments to_arguments(const catalog::Command& command, const wire::Mes
 
 bool needs_key(const catalog::Command& command, const catalog::Arguments& arguments) {
   const KeylessOperation* const keyless = find_keyless(command);
-  return keyless == nullptr ||
+  // Only scheduling knows which step a label names, so only it can recognize the repeat.
+  return keyless == nullptr || arguments.contains(scheduling::kOperationField) ||
          std::ranges::any_of(keyless->keyed_fields, [&arguments](std::string_view name) {
            return arguments.contains(name);
          });

@@ -21,11 +21,14 @@ Message describe_step(const stations::PlantModel& model, const stations::Route& 
   Message row;
   row.set("step", step).set("recipe", recipe.name).set("process_ms", recipe.process_ms);
   row.set("family", model.families[recipe.family].name).set("area", model.area_at(route, step));
-  if (recipe.measures) {
-    const auto& [name, unit, low, high] = *recipe.measures;
-    row.set("measures",
-            Message().set("name", name).set("unit", unit).set("low", low).set("high", high));
+  if (const std::string_view label = route.operation_at(step); !label.empty())
+    row.set("operation", label);
+  Message::List quantities;
+  for (const stations::Measurement* const quantity : stations::quantities_of(recipe)) {
+    const auto& [name, unit, low, high] = *quantity;
+    quantities.emplace_back().set("name", name).set("unit", unit).set("low", low).set("high", high);
   }
+  if (!quantities.empty()) row.set("measures", quantities.front()).set("quantities", quantities);
   if (rule.sampling_ppm != stations::kAlwaysPpm) {
     row.set("sampling_percent", 100.0 * rule.sampling_ppm / stations::kAlwaysPpm);
   }

@@ -6,7 +6,6 @@
 
 #include "platform/base/feature_table.h"
 #include "platform/tools/plant_level.h"
-#include "services/dispatch/rules/routes.h"
 #include "services/scheduling/api.h"
 #include "services/scheduling/member/attachments.h"
 #include "services/scheduling/member/service.h"
@@ -180,42 +179,6 @@ client::Message SchedulingService::not_yet() const {
       .set("not_yet", true)
       .set("error", fmt::format("scheduling is starting: {}; try again in a moment",
                                 state_.comparison().waits_for(options_.member.sites)));
-}
-
-void SchedulingService::note_file(std::string refusal) {
-  file_waits_ = false;
-  if (file_refusal_ == refusal) return;
-  file_refusal_ = std::move(refusal);
-  if (!member_.oldest()) return;
-  NewsItem item = file_refusal_news(file_refusal_);
-  member_.post(std::move(item.subject), std::move(item.body));
-}
-
-void SchedulingService::compare_plant_file() {
-  if (state_.book().book().model == options_.model) return;
-  const std::optional<RestartInfo>& info = state_.restart_info();
-  if (info && info->is_outdated(options_.file_modified)) {
-    note_file(
-        fmt::format("the file at site {} is older than the applied model. Copy the correct file to "
-                    "all hosts, then run: cohort plant apply",
-                    options_.member.site.value));
-    member_.log("plant file ignored: " + file_refusal_);
-    return;
-  }
-  if (!member_.oldest()) {
-    member_.log("this site's plant file differs from the active model");
-    return;
-  }
-  const Result<void> safe = dispatch::check_model_supported(state_.book().book(), options_.model);
-  if (!safe) {
-    member_.log("cannot apply the changed plant file yet: " + safe.error().text);
-    note_file(safe.error().text);
-    file_waits_ = true;
-    return;
-  }
-  member_.log("applying the changed plant file");
-  client::Message change = internal_change(dispatch::ChangeModel{options_.model}, plant_now());
-  member_.process().scheduler().spawn(notify_members(std::move(change)));
 }
 
 /// Those of the oldest member's host count. What is refused comes again with the next look.

@@ -17,6 +17,7 @@
 #include "services/scheduling/member/values.h"
 #include "services/scheduling/queries/answers.h"
 #include "services/scheduling/queries/lot_answers.h"
+#include "services/scheduling/queries/operation_labels.h"
 #include "services/station_service/api.h"
 
 namespace cohort::services::scheduling {
@@ -221,8 +222,10 @@ client::Message SchedulingService::apply_member_change(const client::Message& ch
   return accepted({});
 }
 
-client::Message SchedulingService::apply_outside_command(const client::Message& change) {
+client::Message SchedulingService::apply_outside_command(const client::Message& request) {
   publisher_.follow();
+  const Result<client::Message> resolved = resolve_operation(state_.book().book(), request);
+  const client::Message& change = resolved ? *resolved : request;
   if (change.text("command") == "tell") {
     publisher_.publish_snapshot();
     return accepted({});
@@ -238,7 +241,8 @@ client::Message SchedulingService::apply_outside_command(const client::Message& 
   client::Message answer = stale
                                ? operators::refusal({Errc::kRefused, *stale + "; nothing was done",
                                                      std::string(catalog::cause::kTargetChanged)})
-                               : apply_command(change, false);
+                           : resolved ? apply_command(change, false)
+                                      : operators::refusal(resolved.error());
   if (command && answer.flag("ok")) {
     answer.set("changes", changes_of(before, state_.book().book(), *command, answer));
     store_attachments(change);
@@ -283,6 +287,9 @@ client::Message SchedulingService::apply_command(const client::Message& change, 
   const dispatch::PlantTime given =
       from_member ? change.integer("plant_time_ms") : dispatch::PlantTime{0};
   const dispatch::PlantTime at_ms = std::max(given, state_.book().book().now_ms);
+  if (from_member && std::holds_alternative<dispatch::ChangeModel>(*command)) {
+    return apply_plant_file(*command, at_ms);
+  }
   return execute(*command, at_ms, from_member);
 }
 
@@ -319,16 +326,16 @@ client::Message SchedulingService::execute(const dispatch::Command& command,
 
 std::optional<std::vector<news::Standing>> SchedulingService::standing() const {
   if (!state_.is_open()) return std::nullopt;
-  if (!member_.oldest()) return archive_.standing();
-  std::vector<news::Standing> all = standing_of(state_.book());
-  std::ranges::move(driver_.standing(), std::back_inserter(all));
-  std::ranges::move(archive_.standing(), std::back_inserter(all));
-  std::ranges::move(obstacles_.standing(), std::back_inserter(all));
-  std::ranges::move(stalls_.standing(), std::back_inserter(all));
-  if (!file_refusal_.empty()) {
+  std::vector<news::Standing> all = archive_.standing();
+  if (!file_refusal_.empty() && reports_plant_file()) {
     NewsItem item = file_refusal_news(file_refusal_);
     all.push_back({std::move(item.subject), std::move(item.body)});
   }
+  if (!member_.oldest()) return all;
+  std::ranges::move(standing_of(state_.book()), std::back_inserter(all));
+  std::ranges::move(driver_.standing(), std::back_inserter(all));
+  std::ranges::move(obstacles_.standing(), std::back_inserter(all));
+  std::ranges::move(stalls_.standing(), std::back_inserter(all));
   for (const news::PlantAlarm& alarm : restart_alarms()) {
     all.push_back({news::PlantAlarm::kSubject, wire::to_message(alarm)});
   }

@@ -55,6 +55,8 @@ class SchedulingService {
     std::function<void(const Error&)> on_failure;  ///< the disk failed: stop the process
     /// Minimum number of open jobs for batching commands, log records and postings.
     std::size_t min_busy_jobs = SchedulingState::kMinBusyJobs;
+    /// True if model changes need two-person approval, so that no file is applied at startup.
+    bool needs_approval = false;
   };
   /// Requires: before process.connect(); process, store, archive and bodies outlive the service.
   /// Without an archive the book keeps every lot. The store holds the log below level 4.
@@ -75,7 +77,7 @@ class SchedulingService {
   client::Message execute(const dispatch::Command& command, dispatch::PlantTime at_ms,
                           bool from_member);
   /// Of a person, or of another service.
-  client::Message apply_outside_command(const client::Message& change);
+  client::Message apply_outside_command(const client::Message& request);
   void store_attachments(const client::Message& change);
   Result<dispatch::Command> parse(const client::Message& change, bool from_member) const;
   client::Message apply_assembly(const client::Delivery& delivery);
@@ -98,13 +100,21 @@ class SchedulingService {
   task::Task<void> offer_log();
   /// The answer to everybody until the group is open.
   client::Message not_yet() const;
+  client::Destinations to_members() const;
+  task::Task<void> notify_members(client::Message change);
+  Journal::Options journal_options();
+
+  // ---- the plant file at startup (plant_file.cpp)
   /// The plant file may have changed since the log was written, or since the plant was opened.
   void compare_plant_file();
   /// Tells people of a changed plant file that is not taken; empty: the plant has taken one.
   void note_file(std::string refusal);
-  client::Destinations to_members() const;
-  task::Task<void> notify_members(client::Message change);
-  Journal::Options journal_options();
+  /// Returns true if this member raises the alarm for its plant file.
+  bool reports_plant_file() const { return member_.oldest() || options_.needs_approval; }
+  /// Executes the model change that the oldest member has sent, and has it audited.
+  client::Message apply_plant_file(const dispatch::Command& command, dispatch::PlantTime at_ms);
+  /// Sends a record to the operators service, and retries until it is stored.
+  task::Task<void> send_audit_record(client::Message record);
 
   // ---- resuming at level 4 (resume.cpp)
   /// Builds the message that gives all members this host's readings for the RestartInfo.

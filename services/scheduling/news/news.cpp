@@ -71,6 +71,11 @@ void add_order(const Book& book, const Command& command, const dispatch::Order& 
   body.order = static_cast<std::int64_t>(order.id);
   body.station = order.station;
   if (is_step) body.step = order.step;
+  if (is_step && !order.lots.empty()) {
+    const auto lot = book.active.find(order.lots.front());
+    if (lot != book.active.end())
+      body.operation = book.route_of(lot->second).operation_at(order.step);
+  }
   body.from = order.from;
   body.to = order.to;
   body.lots = order.lots;

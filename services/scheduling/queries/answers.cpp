@@ -20,6 +20,7 @@
 #include "services/scheduling/queries/list_answers.h"
 #include "services/scheduling/queries/lot_answers.h"
 #include "services/scheduling/queries/lot_lookup.h"
+#include "services/scheduling/queries/operation_labels.h"
 #include "services/scheduling/queries/trace_answers.h"
 #include "services/station_service/api.h"
 #include "stations/model/recipe_text.h"
@@ -227,13 +228,16 @@ Message answer_from(const SchedulingState& state, const Message& question,
 
 Message foresee(const dispatch::PlantBook& book, const Message& question,
                 dispatch::PlantTime at_ms) {
-  const Message change = question.message("change");
+  const Result<Message> resolved = resolve_operation(book.book(), question.message("change"));
+  if (!resolved) return failure(resolved.error(), "the command would be refused: ");
+  const Message& change = *resolved;
   const Result<dispatch::Command> command = command_of(change, book.book().level);
   const Result<std::string> line = command ? dispatch::consequence_of(book, *command, at_ms)
                                            : Result<std::string>(std::unexpected(command.error()));
   if (!line) return failure(line.error(), "the command would be refused: ");
   Foresight answer;
   answer.consequence = *line;
+  if (change.has(kOperationField)) answer.step = change.integer("step");
   const Lot* const lot = book.book().lot(change.text("lot"));
   if (lot != nullptr) answer.seen = dispatch::place_of(*lot);
   answer.changed = changed_since(book.book(), change).value_or("");
@@ -284,6 +288,7 @@ LotRow row_of(const Book& book, const Lot& lot) {
   }
   if (lot.route != 0) row.route = dispatch::route_text(book, lot);
   row.route_version = lot.route;
+  if (!is_over) row.operation = book.route_of(lot).operation_at(lot.step);
   row.deadline_ms = dispatch::deadline_of(lot);
   const auto order = book.orders.find(lot.order);
   if (order != book.orders.end()) row.station = order->second.station;

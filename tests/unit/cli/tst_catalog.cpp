@@ -159,7 +159,8 @@ class TstCatalog : public QObject {
   // A field whose name differs from the one in the command's struct would be dropped silently.
   void everyField_reachesTheBookCommand() {
     // These only select an alternative, or go into the audit trail alone.
-    const std::set<std::string_view> not_in_book = {"not_done", "clear", "reason"};
+    // Scheduling turns "op" into a step.
+    const std::set<std::string_view> not_in_book = {"not_done", "clear", "reason", "op"};
     for (const Command& command : all_commands()) {
       if (command.service != "scheduling" || command.name == "recipes approve") continue;
       Arguments arguments;
@@ -183,6 +184,7 @@ class TstCatalog : public QObject {
       bool has_choice = false;
       for (const Field& field : command.fields) {
         if (field.presence == Presence::kOneOf && std::exchange(has_choice, true)) continue;
+        if (!field.replaces.empty()) continue;
         arguments[std::string(field.name)] =
             field.type == FieldType::kDuration ? "1800000" : sample_value(field);
       }

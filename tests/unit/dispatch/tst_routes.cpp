@@ -354,19 +354,6 @@ class TstRoutes : public QObject {
     QCOMPARE(bay.book.encode().front(), std::uint8_t{6});
   }
 
-  void shiftedQueueTimeLimit_causesAWarning() {
-    Bay bay;
-    QCOMPARE(moved_limits(test::bay(), bay.with_step_before(3)).size(), std::size_t{0});
-    stations::PlantModel model = test::bay();
-    stations::Route& route = model.routes.front();
-    // The queue-time limit still covers steps 3 to 4.
-    route.steps.insert(route.steps.begin() + 2, 5);
-    const auto lines = moved_limits(test::bay(), model);
-    QCOMPARE(lines.size(), std::size_t{1});
-    QVERIFY(lines.front().find("now applies between measure-9 and etch-oxide") !=
-            std::string::npos);
-  }
-
   void lotsOnDifferentVersions_areNotMerged() {
     Bay bay;
     bay.bring("L", 2);
