@@ -216,7 +216,8 @@ class TstConsoleIncidentsPage : public QObject {
         {"user", false},           {"chart", true},           {"out-of-spec", true},
         {"missing-values", true},  {"rework-limit", true},    {"queue-time", true},
         {"outcome-unknown", true}, {"suspect-wafers", true},  {"resist-expired", true},
-        {"lot-name", true},        {"recipe-mismatch", true}, {"records-lost", true}};
+        {"lot-name", true},        {"recipe-mismatch", true}, {"records-lost", true},
+        {"result-owed", true}};
     IncidentsBench bench;
     for (std::size_t number = 0; number < catalog::kHoldKindNames.size(); ++number) {
       const auto kind = catalog::HoldKind(number);

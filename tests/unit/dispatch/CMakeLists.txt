@@ -15,6 +15,7 @@ cohort_add_test(tst_stored_book LABEL unit SOURCES tst_stored_book.cpp random_pl
 cohort_add_test(tst_routes LABEL unit SOURCES tst_routes.cpp DEPS mini_fab dispatch stations wire base)
 cohort_add_test(tst_forecast LABEL unit SOURCES tst_forecast.cpp DEPS mini_fab planning dispatch stations wire base)
 cohort_add_test(tst_book_properties LABEL unit CUT SOURCES tst_book_properties.cpp DEPS mini_fab dispatch stations wire base)
-cohort_add_test(tst_process_rules LABEL unit SOURCES tst_process_rules.cpp DEPS mini_fab dispatch stations wire base)
+cohort_add_test(tst_process_rules LABEL unit SOURCES tst_process_rules.cpp rule_line.h DEPS mini_fab dispatch stations wire base)
+cohort_add_test(tst_derived_rules LABEL unit SOURCES tst_derived_rules.cpp DEPS dispatch stations wire base)
 cohort_add_test(tst_lot_rules LABEL unit SOURCES tst_lot_rules.cpp DEPS mini_fab dispatch stations wire base)
 cohort_add_test(tst_planned_clock LABEL unit SOURCES tst_planned_clock.cpp DEPS mini_fab planning dispatch stations wire base)

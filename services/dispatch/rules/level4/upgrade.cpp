@@ -60,8 +60,10 @@ void keep_wait(const Route& route, const Lot& lot, WaferPast& past) {
     if (!record->is_skipped()) break;
   }
   // The step that has the wait may be archived already.
-  for (std::uint16_t step = lot.step; total_wait(route, past) == 0 && step-- > 1;) {
-    if (route.rule_at(step).wait_after_ms != 0) past.passed = {step};
+  const bool is_explained = total_wait(route, past) > 0;
+  for (const auto& [step, rule] : route.step_rules) {
+    if (is_explained || rule.wait_after_ms == 0) continue;
+    if (step < lot.step || total_wait(route, past) == 0) past.passed = {step};
   }
   past.idle_since_ms = lot.flow.wait_until_ms - total_wait(route, past);
 }
