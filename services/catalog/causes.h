@@ -44,6 +44,7 @@ inline constexpr std::string_view kModelInvalid = "model-invalid";
 inline constexpr std::string_view kNameInUse = "name-in-use";
 inline constexpr std::string_view kNameInvalid = "name-invalid";
 inline constexpr std::string_view kNothingToResolve = "nothing-to-resolve";
+inline constexpr std::string_view kNothingToWaive = "nothing-to-waive";
 inline constexpr std::string_view kPmPlanUnknown = "pm-plan-unknown";
 inline constexpr std::string_view kPmInProgress = "pm-in-progress";
 inline constexpr std::string_view kProductUnknown = "product-unknown";

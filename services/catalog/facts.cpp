@@ -61,6 +61,7 @@ constexpr auto kKinds = std::to_array<AlarmKindInfo>({
     {kBlockedByRecipe, "blocked-by-recipe", "plant.recipe.{name}", kScheduling},
     {kBlockedByReticle, "blocked-by-reticle", "plant.reticle.{name}", kScheduling},
     {kBlockedByResist, "blocked-by-resist", "plant.resist.{name}", kScheduling},
+    {kBlockedByChart, "blocked-by-chart", "plant.chart.{name}", kScheduling},
     {kForwardingRejected, "forwarding-rejected", "forwarding.{name}.rejected",
      "history-forwarding"},
     {kForwarding, "forwarding-failed", "forwarding.{name}", "history-forwarding"},

@@ -91,6 +91,7 @@ enum class AlarmKind : std::uint8_t {
   kBlockedByRecipe,
   kBlockedByReticle,
   kBlockedByResist,
+  kBlockedByChart,
   kForwardingRejected,
   kForwarding,
   kNotification,

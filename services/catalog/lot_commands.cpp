@@ -270,6 +270,20 @@ void describe_step_overrides(Table& table) {
        .action = 25,
        .route = "lots/{lot}/skip-step",
        .operation = "skipStep"});
+  table.push_back({.name = "lots waive-check",
+                   .message = "waive-check",
+                   .target = Target::kLot,
+                   .roles = Role::kEngineer,
+                   .feature = feature::kChartChecks,
+                   .summary = "Let a lot continue without a control chart's result",
+                   .title = "Waive the chart check of lot {lot}",
+                   .effect = "The lot's history will show the waiver. If the chart finds a "
+                             "violation later, the lot is still held.",
+                   .done = "chart check waived: {lot}",
+                   .fields = {lot_field(), reason_field()},
+                   .action = 52,
+                   .route = "lots/{lot}/waive-check",
+                   .operation = "waiveChartCheck"});
   const Field step = step_field("Step", "a step that has not been dispatched");
   table.push_back({.name = "lots dedicate",
                    .message = "dedicate",

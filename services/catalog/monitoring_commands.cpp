@@ -95,8 +95,9 @@ void describe_charts(Table& table) {
                    Target::kNone, 10, 10'000},
                   number_field("lsl", "--lsl", "LSL", "lower specification limit, for Cp and Cpk"),
                   number_field("usl", "--usl", "USL", "upper specification limit, for Cp and Cpk"),
-                  flag_field("hold", "--hold", "Hold lots",
-                             "also hold the lots of a run that violates a rule"),
+                  flag_field(
+                      "hold", "--hold", "Hold lots",
+                      "make lots wait for the check, and hold those of a run that violates a rule"),
                   flag_field("replace", "--replace", "Replace",
                              "overwrite a chart with the same name")},
        .command_line = Form::kCustom,

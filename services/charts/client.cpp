@@ -1,10 +1,37 @@
+#include <algorithm>
+
 #include "platform/base/feature_table.h"
+#include "platform/task/timeout.h"
 #include "platform/tools/plant_level.h"
 #include "services/catalog/causes.h"
 #include "services/charts/api.h"
 #include "services/gate/service_call.h"
+#include "services/scheduling/chart_api.h"
 
 namespace cohort::services::charts {
+namespace {
+
+constexpr Duration kConfirmTimeout = seconds(8);
+constexpr Duration kConfirmInterval = millis(100);
+
+/// Waits until scheduling lists the chart. Returns false on a timeout.
+task::Task<bool> until_scheduling_knows(client::Process& process, dispatch::ChartScope scope) {
+  task::Scheduler& scheduler = process.scheduler();
+  const MonotonicTime deadline = scheduler.now() + kConfirmTimeout;
+  while (scheduler.now() < deadline && !process.closed()) {
+    const auto known = co_await task::within(
+        scheduler, scheduling::ask<scheduling::ChartChecks>(process), deadline - scheduler.now());
+    if (known && *known && std::ranges::count((*known)->charts, scope) > 0) co_return true;
+    co_await scheduler.sleep_for(kConfirmInterval);
+  }
+  co_return false;
+}
+
+}  // namespace
+
+dispatch::ChartScope scope_of(const SavedChart& chart) {
+  return {chart.name, chart.spec.source.station, chart.spec.source.recipe, chart.holds_lots};
+}
 
 std::string format_state(const ChartStatus& status) {
   if (!status.problem.empty()) return "stalled";
@@ -18,8 +45,16 @@ task::Task<Result<wire::Message>> save(client::Process& process, SaveChart comma
   if (!features.has(feature::kCharts)) {
     co_return make_error(Errc::kRefused, "charts cannot be saved until all hosts are upgraded");
   }
-  co_return co_await operators::command_service(process, kGroup, kUpdateEntry, to_update(command),
-                                                std::move(person), tools::UpdateMode::kDurable);
+  const auto reply =
+      co_await operators::command_service(process, kGroup, kUpdateEntry, to_update(command),
+                                          std::move(person), tools::UpdateMode::kDurable);
+  if (!reply || !command.chart.holds_lots || !features.has(feature::kChartChecks)) co_return reply;
+  const bool is_known = co_await until_scheduling_knows(process, scope_of(command.chart));
+  if (is_known) co_return reply;
+  co_return make_error(Errc::kOutcomeUnknown,
+                       "chart '" + command.chart.name +
+                           "' is saved, but scheduling has not confirmed it, so lots may not wait "
+                           "for its results yet; see cohort services");
 }
 
 task::Task<Result<wire::Message>> remove(client::Process& process, std::string name,
@@ -34,7 +69,8 @@ task::Task<Result<Charts>> list(client::Process& process) {
 }
 
 task::Task<Result<ChartStatus>> find(client::Process& process, std::string name) {
-  const Result<Charts> all = co_await list(process);
+  const ChartsQuery query{name};
+  const Result<Charts> all = co_await operators::ask_service(process, kGroup, kReadEntry, query);
   if (!all) co_return std::unexpected(all.error());
   for (const ChartStatus& status : all->charts) {
     if (status.chart.name == name) co_return status;

@@ -11,6 +11,7 @@ cohort_add_library(dispatch LAYER services INSTRUMENTED
     rules/attachments.cpp types/attachments.h rules/measurements.cpp rules/measurements.h types/lot_values.h rules/level4/wafer_means.cpp rules/level4/wafer_means.h
     book/station_table.cpp book/station_table.h queues/place_index.cpp queues/place_index.h
     CUT rules/eligibility.cpp rules/eligibility.h rules/lot_flow.cpp rules/lot_flow.h rules/tool_usage.cpp rules/tool_usage.h
+    rules/chart_checks.cpp rules/chart_checks.h types/chart_checks.h
     rules/admission.cpp rules/admission.h
     book/pm_schedule.cpp book/pm_schedule.h book/process_rule_fields.h queues/tool_timers.h queues/obstacle_index.h rules/command_scope.h
     CUT rules/records.cpp rules/records.h rules/derived_rules.cpp rules/derived_rules.h rules/wafer_groups.cpp rules/wafer_groups.h

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "services/dispatch/rules/change_control.h"
+#include "services/dispatch/rules/chart_checks.h"
 #include "services/dispatch/rules/derived_rules.h"
 #include "services/dispatch/rules/routes.h"
 
@@ -192,6 +193,11 @@ Result<std::string> consequence_of(const PlantBook& book, const Command& command
     told.insert(dedicate->lot);
     lines.push_back(fmt::format("lot {} will run step S{} on {}", dedicate->lot, dedicate->step,
                                 dedicate->station.empty() ? "any tool" : dedicate->station));
+  }
+  if (const auto* const waive = std::get_if<WaiveChartCheck>(&command)) {
+    told.insert(waive->lot);
+    lines.push_back(fmt::format("lot {} will no longer wait for {}", waive->lot,
+                                describe_awaited_check(*before.book().lot(waive->lot))));
   }
   if (to != nullptr) add_versions(before.book(), after.book(), told, lines);
   if (!applied.notice.empty()) lines.push_back(applied.notice);

@@ -8,6 +8,7 @@
 #include "platform/base/instrument.h"
 #include "services/dispatch/book/book_codec.h"
 #include "services/dispatch/queues/planned_clock.h"
+#include "services/dispatch/rules/chart_checks.h"
 #include "services/dispatch/rules/command_scope.h"
 #include "services/dispatch/rules/eligibility.h"
 #include "services/dispatch/rules/holds.h"

@@ -8,6 +8,7 @@
 #include "services/dispatch/book/stockers.h"
 #include "services/dispatch/report.h"
 #include "services/dispatch/rules/admission.h"
+#include "services/dispatch/rules/chart_checks.h"
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/materials.h"
 #include "services/dispatch/rules/obstacles.h"
@@ -188,6 +189,14 @@ std::string why(const PlantBook& plant, const Lot& lot) {
       words = fmt::format("was cancelled at {}: {}", format_plant_time(lot.finished_ms),
                           lot.end_reason);
       break;
+  }
+  if (const std::string check = describe_awaited_check(lot);
+      !check.empty() && !is_over(lot.state)) {
+    const bool is_only_reason = (lot.state == LotState::kWaiting && lot.flow.wait_until_ms == 0) ||
+                                (lot.state == LotState::kAwaitingMove && book.is_done(lot));
+    words = is_only_reason ? fmt::format("is waiting at {} for {}{}", lot.area, check,
+                                         queue_time_text(book, lot))
+                           : fmt::format("{}; also waiting for {}", words, check);
   }
   return fmt::format("lot {} {}", lot.id, words);
 }

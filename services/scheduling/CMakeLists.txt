@@ -8,6 +8,7 @@ cohort_add_library(scheduling LAYER services INSTRUMENTED
     news/stall_watch.cpp news/stall_watch.h storage/wafer_history.cpp storage/wafer_history.h
     queries/row_log.cpp queries/row_log.h queries/list_answers.cpp queries/list_answers.h queries/operation_labels.cpp queries/operation_labels.h
     CUT driver/driver_context.h driver/order_alarms.cpp driver/order_alarms.h driver/permit_server.cpp driver/permit_server.h driver/stocker_sync.cpp driver/stocker_sync.h driver/tool_reconciler.cpp driver/tool_reconciler.h
+    member/chart_messages.cpp member/chart_messages.h news/chart_wait_watch.cpp news/chart_wait_watch.h
     member/attachments.cpp member/attachments.h driver/measurement_feed.cpp driver/measurement_feed.h
     CUT news/event_backup.cpp news/event_backup.h news/publisher.cpp news/publisher.h driver/command_sender.cpp driver/command_sender.h
     CUT queries/job_matcher.cpp queries/job_matcher.h queries/lot_lookup.cpp queries/lot_lookup.h queries/trace_answers.cpp queries/trace_answers.h storage/job_summary.cpp storage/job_summary.h

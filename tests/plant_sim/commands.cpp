@@ -157,6 +157,9 @@ class CommandGenerator {
     const Lot& target = resting_lot();
     command = {target.id, rarely() ? random_.between<std::uint16_t>(0, 9) : target.step, reason()};
   }
+  void fill(dispatch::WaiveChartCheck& command) {
+    command = {lot([](const Lot& each) { return awaited_check(each) != nullptr; }).id, reason()};
+  }
   void fill(dispatch::DedicateLot& command) {
     const Lot& target = lot([](const Lot&) { return true; });
     command = {target.id, target.step, "", reason()};

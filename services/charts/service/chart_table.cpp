@@ -11,12 +11,14 @@
 #include "platform/wire/values.h"
 #include "services/alarms/api.h"
 #include "services/catalog/causes.h"
+#include "services/charts/service/excursion.h"
 #include "services/dispatch/types/limits.h"
 
 namespace cohort::services::charts {
 namespace {
 
 constexpr int kAlarmPriority = 2;
+constexpr std::size_t kMaxExcursionLots = 2 * dispatch::limits::kMaxChartPassages;
 
 Result<void> validate(const SavedChart& chart) {
   constexpr std::string_view kNameCharacters =
@@ -72,37 +74,92 @@ void remember_run(ChartState& state, const spc::RunSample& run) {
 void raise_alarm(ChartState::Alarm& alarm, std::string text) {
   alarm.text = cut_text(std::move(text), alarms::kMaxTextBytes);
   alarm.is_pending = !COHORT_MUTANT("chart_alarm_not_confirmed");
+  alarm.lots.clear();
 }
 
-void check_run(ChartState& state, const spc::RunSample& run) {
-  if (!state.needs_check(run.run, run.end)) return;
-  remember_run(state, run);
+std::string hold_reason(const ChartStatus& status) {
+  return cut_text(fmt::format("control chart {}: {}", status.chart.name, status.last_result),
+                  dispatch::limits::kReasonBytes);
+}
+
+void keep_result(ChartState& state, scheduling::RunResult result) {
+  std::erase_if(state.results, [&result](const auto& each) { return each.run == result.run; });
+  if (state.results.size() >= kRememberedResults) state.results.erase(state.results.begin());
+  state.results.push_back(std::move(result));
+}
+
+void skip_run(ChartState& state, const ChartProgress& progress, const std::string& run,
+              std::string_view reason) {
+  if (state.find_result(run) != nullptr) return;
+  ++state.status.skipped_runs;
+  state.status.last_result = fmt::format("run {} skipped: {}", run, reason);
+  if (progress.keeps_results) keep_result(state, {run, hold_reason(state.status)});
+}
+
+/// Stores the excursion. Consecutive violations extend the same one.
+const Excursion& keep_excursion(ChartStatus& status, Excursion excursion) {
+  std::vector<Excursion>& all = status.excursions;
+  if (!all.empty() && all.back().last_good_run == excursion.last_good_run) {
+    // Scheduling may have dropped the earlier lots, or may not have answered this time.
+    std::vector<std::string> lots = std::move(all.back().lots);
+    for (std::string& lot : excursion.lots) {
+      if (std::ranges::count(lots, lot) == 0) lots.push_back(std::move(lot));
+    }
+    if (lots.size() > kMaxExcursionLots) excursion.is_complete = false;
+    lots.resize(std::min(lots.size(), kMaxExcursionLots));
+    excursion.lots = std::move(lots);
+    all.pop_back();
+  }
+  if (all.size() >= kMaxExcursions) all.erase(all.begin());
+  return all.emplace_back(std::move(excursion));
+}
+
+void report_violation(ChartState& state, const ChartProgress& progress, const spc::RunSample& run) {
+  ChartStatus& status = state.status;
+  const std::string summary = "is out of control: " + status.last_result;
+  const std::string advice = "; see cohort charts show " + status.chart.name;
+  if (!progress.keeps_results || run.is_imported) {
+    return raise_alarm(state.violation_alarm, summary + advice);
+  }
+  const Excursion& excursion =
+      keep_excursion(status, find_excursion(state.last_good_run, run, progress.passages));
+  const std::string label = "; lots since the last good run: ";
+  const std::size_t used = summary.size() + label.size() + advice.size();
+  const std::size_t room = alarms::kMaxTextBytes - std::min(used, alarms::kMaxTextBytes);
+  raise_alarm(state.violation_alarm, summary + label + format_lots(excursion, room) + advice);
+  state.violation_alarm.lots = excursion.lots;
+  state.violation_alarm.lots.resize(std::min(excursion.lots.size(), catalog::AlarmFacts::kMaxLots));
+}
+
+void check_run(ChartState& state, const ChartProgress& progress, const spc::RunSample& run) {
+  // A run that was skipped as missing is still checked if it arrives after all.
+  const scheduling::RunResult* const known = state.find_result(run.run);
+  if (known != nullptr && (known->hold_reason.empty() || known->is_violation)) return;
   ChartStatus& status = state.status;
   const SavedChart& chart = status.chart;
   const auto subgroup = spc::to_subgroup(chart.spec, run, chart.baseline.median_readings);
-  if (!subgroup) {
-    ++status.skipped_runs;
-    status.last_result = fmt::format("run {} skipped: {}", run.run, subgroup.error().text);
-    return;
-  }
+  if (!subgroup) return skip_run(state, progress, run.run, subgroup.error().text);
   ++status.checked_runs;
   const spc::ProcessEstimate& process = chart.baseline.process;
   const spc::RuleSet violations = state.checker.add(process, *subgroup, chart.spec.rules);
   status.is_out_of_control = violations != 0;
   status.last_result =
       fmt::format("run {}, value {}", run.run, spc::format_value(subgroup->mean, process.sigma));
-  if (violations == 0) return;
+  if (violations == 0) {
+    if (!progress.keeps_results) return;
+    keep_result(state, {run.run});
+    if (!run.is_imported) state.last_good_run = run.run;
+    return;
+  }
   ++status.violations;
   status.last_result += ", " + spc::describe_violations(violations);
-  raise_alarm(state.violation_alarm, fmt::format("is out of control: {}; see cohort charts show {}",
-                                                 status.last_result, chart.name));
+  report_violation(state, progress, run);
+  const std::string reason = hold_reason(status);
+  if (progress.keeps_results) keep_result(state, {run.run, reason, true});
   // The lot names in a tool's log need not refer to this plant's lots.
   if (!chart.holds_lots || run.is_imported) return;
-  const std::string reason =
-      cut_text(fmt::format("control chart {}: {}", chart.name, status.last_result),
-               dispatch::limits::kReasonBytes);
   for (const std::string& lot : run.lots) {
-    state.pending_holds.push_back({hold_request_id(chart.name, run, lot), lot, reason});
+    state.pending_holds.push_back({hold_request_id(chart.name, run, lot), lot, reason, run.run});
   }
 }
 
@@ -128,6 +185,17 @@ bool ChartState::needs_check(const std::string& run, WallTime end) const {
   return end > checked_until && std::ranges::count(recent_runs, run, &CheckedRun::run) == 0;
 }
 
+const scheduling::RunResult* ChartState::find_result(const std::string& run) const {
+  const auto found = std::ranges::find(results, run, &scheduling::RunResult::run);
+  return found == results.end() ? nullptr : &*found;
+}
+
+bool ChartState::would_violate(const std::vector<spc::RunSample>& runs) const {
+  ChartState copy = *this;
+  for (const spc::RunSample& run : runs) check_run(copy, {}, run);
+  return copy.status.violations > status.violations;
+}
+
 std::vector<news::PlantAlarm> ChartState::alarms() const {
   const std::string prefix = "chart." + status.chart.name;
   const std::string source = "chart " + status.chart.name;
@@ -138,6 +206,7 @@ std::vector<news::PlantAlarm> ChartState::alarms() const {
       {prefix + ".stalled", source, "is stalled: " + status.problem, kAlarmPriority,
        !status.problem.empty()}};
   for (news::PlantAlarm& alarm : all) alarm.facts.station = status.chart.spec.source.station;
+  all.front().facts.lots = violation_alarm.lots;
   return all;
 }
 
@@ -189,7 +258,13 @@ Result<void> ChartTable::execute(const SaveChart& command) {
     state.checked_until = chart.saved;
     state.recent_runs.clear();
   }
-  state.status = {chart};
+  // The engineer who sets new limits after an excursion still needs its lots.
+  const bool has_same_source = state.status.chart.spec.source == chart.spec.source;
+  state.status = {.chart = chart, .excursions = std::move(state.status.excursions)};
+  if (!has_same_source) {
+    state.status.excursions.clear();
+    state.last_good_run.clear();
+  }
   state.checker = {};
   state.revision = ++last_revision_;
   return {};
@@ -210,7 +285,15 @@ Result<void> ChartTable::execute(const ChartProgress& progress) {
   for (ChartState::Alarm* const alarm : {&state.violation_alarm, &state.hold_alarm}) {
     if (std::ranges::count(progress.listed_alarms, alarm->text) > 0) alarm->is_pending = false;
   }
-  for (const spc::RunSample& run : progress.runs) check_run(state, run);
+  for (const spc::RunSample& run : progress.overdue_runs) check_run(state, progress, run);
+  for (const spc::RunSample& run : progress.runs) {
+    if (!state.needs_check(run.run, run.end)) continue;
+    remember_run(state, run);
+    check_run(state, progress, run);
+  }
+  for (const std::string& run : progress.missing_runs) {
+    skip_run(state, progress, run, "it is not in the sensor history");
+  }
   for (const ChartProgress::HoldResult& result : progress.holds) finish_hold(state, result);
   if (progress.problem) state.status.problem = *progress.problem;
   return {};
@@ -228,7 +311,10 @@ Result<void> ChartTable::restore(const wire::Message& snapshot) {
     Result<ChartState> state = wire::from_message<ChartState>(row);
     if (!state) return std::unexpected(state.error());
     if (const Result<void> valid = validate(state->status.chart); !valid) return valid;
-    if (COHORT_MUTANT("chart_forgets_checked_runs")) state->recent_runs.clear();
+    if (COHORT_MUTANT("chart_forgets_checked_runs")) {
+      state->recent_runs.clear();
+      state->results.clear();
+    }
     restored.emplace(state->status.chart.name, *state);
   }
   charts_ = std::move(restored);

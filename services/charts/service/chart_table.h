@@ -6,18 +6,22 @@
 
 #include "services/charts/api.h"
 #include "services/news/api.h"
+#include "services/scheduling/chart_api.h"
 
 namespace cohort::services::charts {
 
 /// Number of checked runs that a chart remembers, so that runs may arrive out of order.
 inline constexpr std::size_t kRememberedRuns = 32;
+/// Number of results that a chart keeps, so that it can repeat them to scheduling.
+inline constexpr std::size_t kRememberedResults = 200;
 
 struct PendingHold {
   std::int64_t request_id = 0;  ///< Derived from the chart, run and lot.
   std::string lot = {};
   std::string reason = {};
+  std::string run = {};
   static void fields(auto& io, auto& x) {
-    io("request_id", x.request_id), io("lot", x.lot), io("reason", x.reason);
+    io("request_id", x.request_id), io("lot", x.lot), io("reason", x.reason), io("run", x.run);
   }
 };
 
@@ -31,7 +35,10 @@ struct ChartState {
   struct Alarm {
     std::string text = {};
     bool is_pending = false;
-    static void fields(auto& io, auto& x) { io("text", x.text), io("pending", x.is_pending); }
+    std::vector<std::string> lots = {};
+    static void fields(auto& io, auto& x) {
+      io("text", x.text), io("pending", x.is_pending), io.each("lots", "name", x.lots);
+    }
   };
 
   ChartStatus status = {};
@@ -42,8 +49,15 @@ struct ChartState {
   std::vector<PendingHold> pending_holds = {};
   Alarm violation_alarm = {};
   Alarm hold_alarm = {};
+  // The following fields are set only with feature::kChartChecks.
+  std::vector<scheduling::RunResult> results = {};  ///< Oldest first.
+  std::string last_good_run = {};
 
   bool needs_check(const std::string& run, WallTime end) const;
+  /// Returns null if the run's result is unknown.
+  const scheduling::RunResult* find_result(const std::string& run) const;
+  /// Returns true if checking these runs would find a violation.
+  bool would_violate(const std::vector<spc::RunSample>& runs) const;
   /// Returns the chart's alarms, including the inactive ones, always in the same order.
   std::vector<news::PlantAlarm> alarms() const;
 
@@ -51,7 +65,8 @@ struct ChartState {
     io("status", x.status), io("revision", x.revision), io("checker", x.checker);
     io("checked_until_ns", x.checked_until), io("recent_runs", x.recent_runs);
     io("pending_holds", x.pending_holds), io("violation_alarm", x.violation_alarm);
-    io("hold_alarm", x.hold_alarm);
+    io("hold_alarm", x.hold_alarm), io("results", x.results);
+    io.unless_default("last_good_run", x.last_good_run);
   }
 };
 
@@ -72,13 +87,24 @@ struct ChartProgress {
   std::vector<HoldResult> holds = {};
   std::vector<std::string> listed_alarms = {};  ///< Texts that the alarm service shows as active.
   std::optional<std::string> problem = {};
+  /// True if the plant has feature::kChartChecks, which the following fields require.
+  bool keeps_results = false;
+  /// Runs whose result lots await, but which are outside the range that the chart reads.
+  std::vector<spc::RunSample> overdue_runs = {};
+  /// Runs whose result lots await, but which the sensor history does not have.
+  std::vector<std::string> missing_runs = {};
+  /// Set if one of the runs violates a rule, unless scheduling did not answer.
+  std::optional<scheduling::ChartPassages> passages = {};
 
   bool is_empty() const {
-    return runs.empty() && holds.empty() && listed_alarms.empty() && !problem;
+    return runs.empty() && holds.empty() && listed_alarms.empty() && !problem &&
+           overdue_runs.empty() && missing_runs.empty();
   }
   static void fields(auto& io, auto& x) {
     io("chart", x.name), io("revision", x.revision), io("runs", x.runs), io("holds", x.holds);
     io.each("listed_alarms", "text", x.listed_alarms), io("problem", x.problem);
+    io.unless_default("keeps_results", x.keeps_results), io("overdue_runs", x.overdue_runs);
+    io.each("missing_runs", "name", x.missing_runs), io("passages", x.passages);
   }
 };
 

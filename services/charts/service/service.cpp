@@ -4,15 +4,17 @@ namespace cohort::services::charts {
 
 ChartService::ChartService(client::Process& process, MemberOptions options, sensors::Client history)
     : seal_(operators::Seal::hashed(options.credentials)),
-      updates_(process, {.update_entry = kUpdateEntry,
-                         .read_entry = kReadEntry,
-                         .mode = tools::UpdateMode::kDurable,
-                         .apply =
-                             [this](const client::Delivery& delivery) {
-                               return gate_.pass(delivery.message,
-                                                 std::bind_front(&ChartService::apply, this));
-                             },
-                         .read = [this](const wire::Message&) { return list_charts(); }}),
+      updates_(
+          process,
+          {.update_entry = kUpdateEntry,
+           .read_entry = kReadEntry,
+           .mode = tools::UpdateMode::kDurable,
+           .apply =
+               [this](const client::Delivery& delivery) {
+                 return gate_.pass(delivery.message, std::bind_front(&ChartService::apply, this));
+               },
+           .read =
+               [this](const wire::Message& query) { return list_charts(query.text("chart")); }}),
       log_(process, log_options()),
       member_(process, std::move(options), log_),
       monitor_(member_, table_, updates_, seal_, std::move(history)) {
@@ -72,9 +74,12 @@ wire::Message ChartService::apply(const wire::Message& update) {
   return reply;
 }
 
-wire::Message ChartService::list_charts() const {
+wire::Message ChartService::list_charts(const std::string& detailed_chart) const {
   Charts all;
-  for (const auto& [name, state] : table_.charts()) all.charts.push_back(state.status);
+  for (const auto& [name, state] : table_.charts()) {
+    all.charts.push_back(state.status);
+    if (name != detailed_chart) all.charts.back().excursions.clear();
+  }
   return wire::to_message(all);
 }
 

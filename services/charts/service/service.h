@@ -19,7 +19,7 @@ class ChartService {
   tools::LoggedGroup::Options log_options();
   Result<void> decode(ByteView bytes);
   wire::Message apply(const wire::Message& update);
-  wire::Message list_charts() const;
+  wire::Message list_charts(const std::string& detailed_chart) const;
   std::vector<news::Standing> active_alarms() const;
 
   operators::Seal seal_;

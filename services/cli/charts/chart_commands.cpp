@@ -131,7 +131,7 @@ task::Task<Exit> show_saved_chart(Context context, ControlChartOptions options) 
   spc::Chart chart = spc::build_chart(saved.spec, std::move(*series), saved.baseline, saved.saved);
   chart.notes.push_back("alarms and holds apply to runs after " + moment_text(saved.saved));
   if (!status->problem.empty()) chart.notes.push_back("stalled: " + status->problem);
-  print_control_chart(context, chart, options.rows);
+  print_control_chart(context, chart, options.rows, status->excursions);
   co_return Exit::kOk;
 }
 
@@ -214,7 +214,7 @@ void add_chart_commands(CLI::App& app, Invocation& invocation) {
     OptionRules(*command.app, invocation).ignored_with("--rows", "--json");
   }
   save->add_flag("--hold", save.options.holds_lots,
-                 "also hold the lots of a run that violates a rule");
+                 "make lots wait for the check, and hold those of a run that violates a rule");
   save->add_flag("--replace", save.options.replace, "overwrite a chart with the same name");
 }
 

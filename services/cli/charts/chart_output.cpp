@@ -1,6 +1,7 @@
 #include "services/cli/charts/chart_output.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cmath>
@@ -65,9 +66,21 @@ void print_chart_summary(const Context& context, const spc::Chart& chart) {
   for (const std::string& note : chart.notes) print("Note", note);
 }
 
-void print_control_chart(const Context& context, const spc::Chart& chart, std::size_t rows) {
-  if (context.json) return context.line(chart_message(chart).to_json());
+void print_control_chart(const Context& context, const spc::Chart& chart, std::size_t rows,
+                         const std::vector<services::charts::Excursion>& excursions) {
+  if (context.json) {
+    wire::Message message = chart_message(chart);
+    wire::FieldWriter(message).unless_default("excursions", excursions);
+    return context.line(message.to_json());
+  }
   print_chart_summary(context, chart);
+  for (const auto& [run, last_good_run, lots, is_complete] : excursions) {
+    const std::string text =
+        fmt::format("run {}; lots since {}: {}{}", run,
+                    last_good_run.empty() ? "the chart was saved" : "good run " + last_good_run,
+                    fmt::join(lots, ", "), is_complete ? "" : " (the list may be incomplete)");
+    context.line(fmt::format("{:<15} {}", "Excursion", harmless(text)));
+  }
   const auto shown = std::span(chart.points).last(std::min(rows, chart.points.size()));
   if (shown.empty()) return;
   const double sigma = chart.baseline ? chart.baseline->process.sigma : 0;

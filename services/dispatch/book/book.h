@@ -18,6 +18,7 @@
 #include "services/dispatch/types/archive.h"
 #include "services/dispatch/types/attachments.h"
 #include "services/dispatch/types/body_facts.h"
+#include "services/dispatch/types/chart_checks.h"
 #include "services/dispatch/types/enums.h"
 #include "services/dispatch/types/equipment_state.h"
 #include "services/dispatch/types/lot.h"
@@ -244,7 +245,8 @@ struct Book {
   Counters counters;
   ArchiveState archive;
   Attachments attachments;
-  Origin origin;  ///< Origin of the command that is being applied. Not encoded.
+  std::vector<BookChart> charts;  ///< The saved control charts, sorted by name.
+  Origin origin;                  ///< Origin of the command that is being applied. Not encoded.
   bool operator==(const Book&) const = default;
 
   /// Returns the rule set that the book follows at its level.

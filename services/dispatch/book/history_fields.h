@@ -35,14 +35,14 @@ void fields(auto& io, Of<HeldViolation> auto& x) {
   io(step(x.from_step), step(x.to_step), x.until_ms);
 }
 void fields(auto& io, Of<PendingCheck> auto& x) {
-  io(x.order, x.station, x.since_ms);
+  io(x.order, x.station, x.since_ms, x.chart, x.lot, x.has_run, x.is_waived);
 }
 void fields(auto& io, Of<WaferPast> auto& x) {
   constexpr std::size_t kSteps = stations::limits::kStepsPerRoute;
   io(x.sample_key, at_most(kSteps, x.completed.bytes), at_most(kSteps, x.visits));
   io(x.idle_since_ms, at_most(kSteps, x.passed), at_most(kSteps, x.reworks));
   io(at_most(kSteps, x.owed), at_most(2 * stations::limits::kQueueLimitsPerRoute, x.violations));
-  io(at_most(kSteps, x.pending_checks));
+  io(at_most(limits::kStepsDone * limits::kMaxCharts, x.pending_checks));
 }
 void fields(auto& io, Of<WaferGroup> auto& x) {
   io(x.slots, x.past, at_most(stations::limits::kStepsPerRoute, x.overrides.dedications));

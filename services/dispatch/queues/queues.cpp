@@ -28,6 +28,11 @@ bool is_counted(LotState state) {
   return state != LotState::kHeld && !is_over(state);
 }
 
+bool has_pending_checks(const Lot& lot) {
+  return std::ranges::any_of(
+      lot.groups, [](const WaferGroup& group) { return !group.past.pending_checks.empty(); });
+}
+
 void count(Stream& stream, std::uint16_t step, LotState state, std::uint32_t change) {
   stream.lots += change;  // Unsigned wraparound allows callers to decrement by passing -1.
   stream.at[step] += change;
@@ -217,6 +222,13 @@ void Queues::add(const Book& book, const Lot& lot) {
     indexes_.timed_waits.emplace(std::pair(entry.wait_until_ms, lot.serial), &lot);
     if (lot.state == LotState::kWaiting) entry.state = LotState::kMoving;
   }
+  if (has_pending_checks(lot)) {
+    indexes_.pending_checks.insert(lot.id);
+    // The lot counts as in transit. It may travel to its next step, but not to the exit.
+    const bool is_ready = lot.state == LotState::kWaiting ||
+                          (lot.state == LotState::kAwaitingMove && book.is_done(lot));
+    if (is_ready && awaited_check(lot) != nullptr) entry.state = LotState::kMoving;
+  }
   entry.timers = lot.timers;
   for (const QueueTimer& timer : lot.timers) {
     indexes_.warnings.emplace(std::pair(timer.warn_ms, lot.serial), &lot);
@@ -313,6 +325,7 @@ void Queues::remove(const Book& book, const std::string& name) {
   indexes_.timed_waits.erase(std::pair(entry.wait_until_ms, entry.serial));
   indexes_.long_histories.erase(name);
   indexes_.held.erase(name);
+  indexes_.pending_checks.erase(name);
   indexes_.start_times.erase(entry.start_time);
   const std::uint32_t route = entry.stream.first;
   if (route != 0 && --indexes_.route_lots.at(route) == 0) indexes_.route_lots.erase(route);

@@ -99,6 +99,8 @@ class Queues {
   const std::set<std::string>& with_long_history() const { return indexes_.long_histories; }
   /// Returns the names of the lots that are on hold.
   const std::set<std::string>& held() const { return indexes_.held; }
+  /// Returns the names of the lots whose wafers owe a chart result, even a waived one.
+  const std::set<std::string>& with_pending_checks() const { return indexes_.pending_checks; }
   /// Returns the start times of the active lots.
   const std::multiset<PlantTime>& start_times() const { return indexes_.start_times; }
   using Streams = std::map<std::pair<std::uint32_t, std::size_t>, Stream>;
@@ -207,6 +209,7 @@ class Queues {
     const Lot* gate_exemption = nullptr;
     std::set<std::string> long_histories;
     std::set<std::string> held;
+    std::set<std::string> pending_checks;
     std::multiset<PlantTime> start_times;
     Streams streams;
     std::vector<std::size_t> planned;

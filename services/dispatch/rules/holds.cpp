@@ -8,6 +8,7 @@
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "platform/base/text.h"
+#include "services/dispatch/rules/chart_checks.h"
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/lot_flow.h"
 #include "services/dispatch/rules/lots.h"
@@ -69,6 +70,7 @@ void count_as_done(Book& book, Lot& lot, const OpenQuestion& question,
   lot.history.push_back(
       {lot.step, question.order, tool, details.earliest_ms, book.now_ms, false, lot.pass});
   complete_job_record(book, lot);
+  record_charted_run(book, lot, /*has_run=*/false);
   if (book.rules().has(feature::kDerivedRules) && book.recipe_of(lot).measures) {
     add_hold(book, lot, HoldCause{HoldKind::kMissingValues, tool},
              fmt::format("measurements missing at step {}: the job was resolved without values; "
@@ -219,7 +221,8 @@ void apply_pending_holds(Change& change, Lot& lot) {
 }
 
 bool is_kept_at_exit(const Book& book, const Lot& lot) {
-  return book.rules().has(feature::kLastingHolds) && must_hold(lot);
+  return book.rules().has(feature::kLastingHolds) &&
+         (must_hold(lot) || awaited_check(lot) != nullptr);
 }
 
 void open_question(Book& book, Lot& lot, OpenQuestion question, const std::string& reason,
@@ -300,7 +303,9 @@ Result<void> carry_out(Change& change, const ReleaseHold& release) {
   if (lot.state != LotState::kHeld) cancel_retry_delay(change.book, lot.id);
   const bool is_at_exit = lot.state == LotState::kAwaitingMove && book.is_done(lot) &&
                           lot.area == book.next_area(lot) && lot.ports.at.empty();
-  if (is_at_exit && book.rules().has(feature::kLastingHolds)) finish_at_exit(change, lot);
+  if (is_at_exit && book.rules().has(feature::kLastingHolds) && awaited_check(lot) == nullptr) {
+    finish_at_exit(change, lot);
+  }
   return {};
 }
 

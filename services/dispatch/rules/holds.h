@@ -23,7 +23,8 @@ bool add_hold_once(const Book& book, Lot& lot, const HoldCause& cause, const std
 void queue_for_next_step(const Book& book, Lot& lot);
 /// Puts the lot on hold if one of its holds is in effect. Requires: the lot has no order.
 void apply_pending_holds(Change& change, Lot& lot);
-/// Returns true if the lot has reached the exit but cannot be completed because of a hold.
+/// Returns true if the lot has reached the exit but cannot be completed because of a hold or an
+/// outstanding chart result.
 bool is_kept_at_exit(const Book& book, const Lot& lot);
 /// Attaches an OpenQuestion (an unknown job outcome) and the corresponding hold to the lot, without
 /// changing the lot's state.

@@ -5,6 +5,7 @@
 
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
+#include "services/dispatch/rules/chart_checks.h"
 #include "services/dispatch/rules/derived_rules.h"
 #include "services/dispatch/rules/holds.h"
 #include "services/dispatch/rules/level4/copied_rules.h"
@@ -52,13 +53,14 @@ bool is_sampled(const Lot& lot, std::uint32_t rate_ppm) {
   });
 }
 
-void skip_unsampled_steps(const Book& book, Lot& lot) {
+void skip_unsampled_steps(Book& book, Lot& lot) {
   const stations::Route& route = book.route_of(lot);
   while (lot.step < stations::step_out(route)) {
     const std::uint32_t rate_ppm = route.rule_at(lot.step).sampling_ppm;
     if (rate_ppm == stations::kAlwaysPpm) return;
     if (owes_result(lot, lot.step) || is_sampled(lot, rate_ppm)) return owe_result(lot, lot.step);
     record_skip(book, lot, "not sampled");
+    record_charted_skip(book, lot);
     step_forward(book, lot);
   }
 }
@@ -116,7 +118,7 @@ bool try_leave_rework_route(const Book& book, Lot& lot) {
 }
 
 /// Advances a lot whose last history record is for its current step.
-void leave_step(const Book& book, Lot& lot) {
+void leave_step(Book& book, Lot& lot) {
   settle_result(lot, lot.step);
   const bool is_reworked = !lot.history.back().is_skipped() && try_enter_loop(book, lot);
   if (!is_reworked && !try_leave_rework_route(book, lot)) {
@@ -142,13 +144,14 @@ void record_run(const Book& book, Lot& lot, PlantTime completed_ms) {
   }
 }
 
-void skip_step(const Book& book, Lot& lot, const std::string& reason) {
+void skip_step(Book& book, Lot& lot, const std::string& reason) {
   if (!book.rules().has(feature::kDerivedRules)) return level4::skip_step(book, lot, reason);
   if (owes_result(lot, lot.step) || book.recipe_of(lot).measures) {
     add_note(book, lot, NoteKind::kWaiver,
              {fmt::format("the result of step {} is waived", lot.step), reason});
   }
   record_skip(book, lot, reason);
+  record_charted_skip(book, lot);
   lot.history.back().details.user = book.origin.user;
   leave_step(book, lot);
 }
@@ -166,7 +169,7 @@ Result<Lot*> find_skippable(Book& book, const SkipStep& skip) {
 
 }  // namespace
 
-void enter_route(const Book& book, Lot& lot, std::uint16_t first_step) {
+void enter_route(Book& book, Lot& lot, std::uint16_t first_step) {
   if (first_step != 0) {
     lot.step = first_step;
     lot.earlier.last_step = static_cast<std::uint16_t>(first_step - 1);

@@ -10,7 +10,7 @@
 namespace cohort::services::dispatch {
 
 /// Places a new lot at `first_step`, or at the first step that it must run if that is zero.
-void enter_route(const Book& book, Lot& lot, std::uint16_t first_step);
+void enter_route(Book& book, Lot& lot, std::uint16_t first_step);
 /// Records that the lot has run its step, and advances it to the next step that it must run. The
 /// times are the latest possible start and the earliest possible end. May add holds, but does not
 /// change the lot's state. Requires: the last entry in the lot's history is for its current step.

@@ -7,6 +7,7 @@
 #include "platform/base/instrument.h"
 #include "services/catalog/causes.h"
 #include "services/dispatch/queues/planned_clock.h"
+#include "services/dispatch/rules/chart_checks.h"
 #include "services/dispatch/rules/holds.h"
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/lot_flow.h"
@@ -135,6 +136,7 @@ void complete_step(Book& book, Lot& lot, const Order& order, const OrderDone& do
                          order.short_batch, lot.pass});
   complete_job_record(book, lot);
   record_measurements(book, lot, done);
+  record_charted_run(book, lot, /*has_run=*/true);
   const PlantTime started_ms = latest_start(book, order, done);
   hold_if_resist_expired(book, lot, order, started_ms);
   finish_step(book, lot, started_ms, done.completed_ms);

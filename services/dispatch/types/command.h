@@ -20,6 +20,7 @@
 #include "platform/base/result.h"
 #include "services/dispatch/types/archive.h"
 #include "services/dispatch/types/attachments.h"
+#include "services/dispatch/types/chart_checks.h"
 #include "services/dispatch/types/enums.h"
 #include "services/dispatch/types/equipment_state.h"
 #include "services/dispatch/types/lot.h"
@@ -79,7 +80,7 @@ struct HoldLot {
   /// Set by the scheduling service, and only with feature::kHoldKinds. It is not a message field.
   std::optional<HoldCause> cause = std::nullopt;
 
-  /// Message field with which the charts service marks its holds: {station}.
+  /// Message field with which the charts service marks its holds (ChartHoldSource).
   static constexpr const char* kChartField = "by_chart";
 
   static constexpr const char* kCommand = "hold";
@@ -521,7 +522,7 @@ using Command =
                  ChangeRoute, KeepArchive, OrderWaits, ApproveBody, SetLoadPorts, CarriersRefused,
                  PermitStart, ReturnPermit, OrderRejected, BeginRecovery, ReconcileTool,
                  SetConnections, RecordRequest, SkipStep, DedicateLot, QualifyTool, CompletePm,
-                 CommentLot>;
+                 CommentLot, SetCharts, ReportChartResults, HoldForChart, WaiveChartCheck>;
 
 /// Returns the level that a plant needs for the command, from its type and its fields.
 std::uint32_t level_of(const Command& command);

@@ -46,6 +46,15 @@ bool has_begun(const Lot& lot, const Hold& hold) {
 
 }  // namespace
 
+const PendingCheck* awaited_check(const Lot& lot) {
+  for (const WaferGroup& group : lot.groups) {
+    for (const PendingCheck& check : group.past.pending_checks) {
+      if (!check.is_waived) return &check;
+    }
+  }
+  return nullptr;
+}
+
 bool must_hold(const Lot& lot) {
   return std::ranges::any_of(lot.holds, [&lot](const Hold& hold) { return has_begun(lot, hold); });
 }

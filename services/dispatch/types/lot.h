@@ -323,6 +323,9 @@ inline std::uint32_t history_size(const Lot& lot) {
 /// The moment by which the lot has to be at its most urgent step; none: no limit runs.
 std::optional<PlantTime> deadline_of(const Lot& lot);
 
+/// Returns a chart result without which the lot cannot start a step or finish, or null.
+const PendingCheck* awaited_check(const Lot& lot);
+
 /// True if a hold has begun: the lot is held, or will be when its order is over.
 bool must_hold(const Lot& lot);
 /// The reasons of the holds that have begun, for people.

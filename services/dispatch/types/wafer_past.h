@@ -51,6 +51,10 @@ struct PendingCheck {
   std::uint64_t order = 0;
   std::string station;
   stations::PlantTime since_ms = 0;
+  std::string chart = {};
+  std::string lot = {};    ///< The lot that the wafers were in during the job.
+  bool has_run = true;     ///< False if a person reported the job's outcome.
+  bool is_waived = false;  ///< True if the wafers do not wait. A violation still holds them.
   bool operator==(const PendingCheck&) const = default;
 };
 

@@ -9,12 +9,12 @@
 #include "platform/base/text.h"
 #include "platform/tools/coordinator_cohort.h"
 #include "platform/tools/plant_level.h"
+#include "services/dispatch/rules/chart_checks.h"
 #include "services/dispatch/rules/command_scope.h"
 #include "services/dispatch/rules/obstacles.h"
 #include "services/dispatch/rules/permits.h"
 #include "services/dispatch/types/limits.h"
 #include "services/scheduling/api.h"
-#include "services/scheduling/driver/measurement_feed.h"
 #include "services/scheduling/driver/requests.h"
 #include "services/scheduling/driver/tool_reconciler.h"
 #include "services/station_service/api.h"
@@ -296,17 +296,20 @@ task::Task<bool> Driver::attempt(std::uint64_t number) {
     co_return false;
   }
   const auto reply = station_service::parse_message<station_service::OrderResult>(*result);
+  HistoryBacklog* const backlog =
+      dispatch::is_charted(state_.book().book(), order.station, order.recipe) ? &shared_->backlog
+                                                                              : nullptr;
   if (reply.measured_ns != 0) {
     // Sent before the order ends, so that a successor repeats the message if this member fails.
     auto values =
         measurements_of(state_.book().book(), order, reply, plant_at({reply.measured_ns}));
     for (sensors::Measurements& each : values)
-      co_await send_measurements(&member_, std::move(each));
+      co_await send_measurements(&member_, std::move(each), backlog);
   }
   if (order.kind == dispatch::OrderKind::kStep &&
       state_.book().book().rules().has(feature::kRuns)) {
     auto run = completed_run(*this, state_, order, reply, member_.options().wall_now());
-    if (run) co_await send_run(&member_, std::move(*run));
+    if (run) co_await send_run(&member_, std::move(*run), backlog);
   }
   const auto holds = holds_after(state_.book().book(), order, reply);
   for (const dispatch::HoldLot& hold : holds) {
@@ -331,6 +334,7 @@ task::Task<void> Driver::watch_orders(std::shared_ptr<Shared> shared) {
         member_.post(news::PlantAlarm::kSubject, wire::to_message(alarm));
       }
     }
+    co_await shared->backlog.resend(member_.process());
     co_await scheduler.sleep_for(kOrderWatchInterval);
   }
 }

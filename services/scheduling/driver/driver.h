@@ -15,6 +15,7 @@
 #include "services/member/service_member.h"
 #include "services/scheduling/driver/carrier_notices.h"
 #include "services/scheduling/driver/command_sender.h"
+#include "services/scheduling/driver/measurement_feed.h"
 #include "services/scheduling/driver/order_alarms.h"
 #include "services/scheduling/driver/permit_server.h"
 #include "services/scheduling/driver/steady_time.h"
@@ -63,6 +64,7 @@ class Driver {
     std::uint64_t last_order = 0;       ///< The newest order that look() has seen.
     std::set<std::uint64_t> unattended =
         {};  ///< Orders whose task has ended since the last look().
+    HistoryBacklog backlog = {};
   };
   bool drives() const;
   bool is_known(const std::string& station, const std::string& obstacle) const;

@@ -113,10 +113,30 @@ std::vector<sensors::Measurements> measurements_of(const dispatch::Book& book,
   return messages;
 }
 
-task::Task<void> send_measurements(ServiceMember* member, sensors::Measurements measurements) {
+bool HistoryBacklog::add(std::uint8_t entry, client::Message message) {
+  if (bytes_ + message.encoded_size() > kMaxBytes) return false;
+  bytes_ += message.encoded_size();
+  messages_.emplace_back(entry, std::move(message));
+  return true;
+}
+
+task::Task<void> HistoryBacklog::resend(client::Process& process) {
+  while (!messages_.empty()) {
+    const Result<void> sent =
+        co_await send_to_history(process, messages_.front().first, messages_.front().second);
+    if (!sent) co_return;
+    bytes_ -= messages_.front().second.encoded_size();
+    messages_.pop_front();
+  }
+}
+
+task::Task<void> send_measurements(ServiceMember* member, sensors::Measurements measurements,
+                                   HistoryBacklog* backlog) {
   const Result<void> sent = co_await send_to_history(
       member->process(), sensors::protocol::kMeasurements, wire::to_message(measurements));
   if (sent) co_return;
+  if (backlog && backlog->add(sensors::protocol::kMeasurements, wire::to_message(measurements)))
+    co_return;
   member->log(fmt::format(
       "cannot copy the measurements of {} to the sensor history: {}; they remain in the "
       "lot history",
@@ -144,12 +164,14 @@ sensors::Run describe_run(const dispatch::Book& book, const dispatch::Order& ord
   return run;
 }
 
-task::Task<void> send_run(ServiceMember* member, sensors::Run run) {
+task::Task<void> send_run(ServiceMember* member, sensors::Run run, HistoryBacklog* backlog) {
   sensors::RunBatch batch;
   batch.runs.push_back(run);
   const Result<void> sent = co_await send_to_history(member->process(), sensors::RunBatch::kEntry,
                                                      wire::to_message(batch));
-  if (sent || sent.error().code == Errc::kUnknownGroup) co_return;
+  if (sent || (backlog && backlog->add(sensors::RunBatch::kEntry, wire::to_message(batch))))
+    co_return;
+  if (!backlog && sent.error().code == Errc::kUnknownGroup) co_return;
   member->log(
       fmt::format("cannot record run {} in the sensor history: {}", run.name, sent.error().text));
 }

@@ -2,6 +2,10 @@
 /// measurements.md).
 #pragma once
 
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <utility>
 #include <vector>
 
 #include "sensors/protocol/measurements.h"
@@ -12,6 +16,22 @@
 
 namespace cohort::services::scheduling {
 
+/// The messages of charted jobs that could not be sent because the sensor service was down. They
+/// are lost if this member fails.
+class HistoryBacklog {
+ public:
+  static constexpr std::size_t kMaxBytes = 16 * 1024 * 1024;
+
+  /// Keeps a message. Returns false if the backlog is full.
+  bool add(std::uint8_t entry, client::Message message);
+  /// Sends the messages in order, until one fails. Requires: no other call is in progress.
+  task::Task<void> resend(client::Process& process);
+
+ private:
+  std::deque<std::pair<std::uint8_t, client::Message>> messages_;
+  std::size_t bytes_ = 0;
+};
+
 /// Builds one message per quantity for the sensor history. Returns none if the result has no values
 /// or the book lacks feature::kWaferValues. `plant_ms` is the plant time of `result.measured_ns`.
 std::vector<sensors::Measurements> measurements_of(const dispatch::Book& book,
@@ -19,14 +39,17 @@ std::vector<sensors::Measurements> measurements_of(const dispatch::Book& book,
                                                    const station_service::OrderResult& result,
                                                    dispatch::PlantTime plant_ms);
 
-/// Sends the message without waiting for the sensor service. A failure is logged.
-task::Task<void> send_measurements(ServiceMember* member, sensors::Measurements measurements);
+/// Sends the message without waiting for the sensor service. After a failure, keeps it in `backlog`
+/// if that is not null, and otherwise logs the failure.
+task::Task<void> send_measurements(ServiceMember* member, sensors::Measurements measurements,
+                                   HistoryBacklog* backlog);
 
 /// Describes a completed step as a run, except for its name and its track-in and track-out times.
 sensors::Run describe_run(const dispatch::Book& book, const dispatch::Order& order,
                           const station_service::OrderResult& result);
 
-/// Sends the run without waiting for the sensor service. Does nothing if that is not running.
-task::Task<void> send_run(ServiceMember* member, sensors::Run run);
+/// Sends the run without waiting for the sensor service. If that is not running, keeps the run in
+/// `backlog` or, if that is null, does nothing.
+task::Task<void> send_run(ServiceMember* member, sensors::Run run, HistoryBacklog* backlog);
 
 }  // namespace cohort::services::scheduling

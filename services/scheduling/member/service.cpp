@@ -14,6 +14,7 @@
 #include "services/gate/seal.h"
 #include "services/news/api.h"
 #include "services/scheduling/member/attachments.h"
+#include "services/scheduling/member/chart_messages.h"
 #include "services/scheduling/member/values.h"
 #include "services/scheduling/queries/answers.h"
 #include "services/scheduling/queries/lot_answers.h"
@@ -89,7 +90,9 @@ SchedulingService::SchedulingService(client::Process& process, Options options, 
     std::optional<client::Message> result = take_question(question);
     // The MES gateway confirms a repeated request if the lot already shows its effect.
     const std::string what = question.message.text("question");
-    const bool may_confirm = what == LotDetail::kQuestion || what == RequestStatus::kQuestion;
+    // A saved chart is confirmed once scheduling lists it.
+    const bool may_confirm = what == LotDetail::kQuestion || what == RequestStatus::kQuestion ||
+                             what == ChartChecks::kQuestion;
     if (!result || !may_confirm || !journal_.has_pending_answers()) return result;
     return journal_.answer_when_durable(question, std::move(*result));
   });
@@ -165,6 +168,7 @@ task::Task<void> SchedulingService::watch_obstacles() {
     auto items = is_open ? obstacles_.update(state_.book().book(), process.scheduler().now())
                          : std::vector<NewsItem>();
     if (is_open) stalls_.update(state_.book(), process.scheduler().now(), items);
+    if (is_open) chart_waits_.update(state_.book(), process.scheduler().now(), items);
     for (NewsItem& item : items) {
       if (member_.oldest()) member_.post(std::move(item.subject), std::move(item.body));
     }
@@ -230,6 +234,7 @@ client::Message SchedulingService::apply_outside_command(const client::Message& 
     publisher_.publish_snapshot();
     return accepted({});
   }
+  if (is_chart_update(state_.book().book(), change)) return apply_command(change, false);
   if (auto early = check_attachments(state_.book().book(), change)) return std::move(*early);
   if (is_request_record(state_.book().book(), change)) {
     store_attachments(change);
@@ -259,6 +264,7 @@ void SchedulingService::store_attachments(const client::Message& change) {
 
 Result<dispatch::Command> SchedulingService::parse(const client::Message& change,
                                                    bool from_member) const {
+  if (is_chart_update(state_.book().book(), change)) return parse_chart_update(state_, change);
   if (change.text("command") != "internal") {
     Result<dispatch::Command> command = command_of(change, state_.book().book().level);
     if (command) dispatch::drop_later_options(*command, state_.book().book().level);
@@ -272,6 +278,7 @@ Result<dispatch::Command> SchedulingService::parse(const client::Message& change
     auto* const hold = command ? std::get_if<dispatch::HoldLot>(&*command) : nullptr;
     if (hold != nullptr && state_.book().book().rules().has(feature::kHoldKinds)) {
       hold->cause = outside_hold_cause(change);
+      if (auto for_chart = to_chart_hold(state_, *hold, change)) return std::move(*for_chart);
     }
     return command;
   }
@@ -336,6 +343,7 @@ std::optional<std::vector<news::Standing>> SchedulingService::standing() const {
   std::ranges::move(driver_.standing(), std::back_inserter(all));
   std::ranges::move(obstacles_.standing(), std::back_inserter(all));
   std::ranges::move(stalls_.standing(), std::back_inserter(all));
+  std::ranges::move(chart_waits_.standing(), std::back_inserter(all));
   for (const news::PlantAlarm& alarm : restart_alarms()) {
     all.push_back({news::PlantAlarm::kSubject, wire::to_message(alarm)});
   }
@@ -371,6 +379,7 @@ client::Message SchedulingService::answer(const client::Message& question) const
     connections_digest_ = connections->integer("digest");
     return std::move(*connections);
   }
+  if (auto charts = answer_chart_query(state_, question)) return std::move(*charts);
   if (what == RequestStatus::kQuestion) {
     return wire::to_message(RequestStatus{has_request(state_.book().book(), question)});
   }

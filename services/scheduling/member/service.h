@@ -21,6 +21,7 @@
 #include "services/scheduling/api.h"
 #include "services/scheduling/driver/driver.h"
 #include "services/scheduling/model_reply.h"
+#include "services/scheduling/news/chart_wait_watch.h"
 #include "services/scheduling/news/obstacle_watch.h"
 #include "services/scheduling/news/publisher.h"
 #include "services/scheduling/news/stall_watch.h"
@@ -144,6 +145,7 @@ class SchedulingService {
   NewsFollower conditions_;  ///< that the stations report
   ObstacleWatch obstacles_;
   StallWatch stalls_;
+  ChartWaitWatch chart_waits_;
   RowLog row_log_;
   PastCuts past_cuts_;
   bool file_waits_ = false;   ///< the changed plant file is taken once all hosts are new

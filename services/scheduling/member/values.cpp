@@ -44,6 +44,9 @@ void add_lot(Values& values, const Book& book, const std::string& id, const std:
       .set(prefix + "area", lot->area);
   values.set(prefix + "wafers in slots", fmt::format("{}", fmt::join(slots, " ")));
   values.set(prefix + "holds", holds_text(*lot)).set(prefix + "end", lot->end_reason);
+  if (const dispatch::PendingCheck* const check = dispatch::awaited_check(*lot)) {
+    values.set(prefix + "waits for chart", check->chart);
+  }
   for (const auto& [step, tool] : lot->flow.dedications) {
     values.set(fmt::format("{}tool for step {}", prefix, step), tool);
   }

@@ -181,6 +181,10 @@ Cut cut_of(const Book& book) {
   present.stations = book.stations;
   present.plan = book.plan;
   present.active = book.active;
+  // A forecast has no charts service, and assumes that every run is in control.
+  for (auto& [name, lot] : present.active) {
+    for (dispatch::WaferGroup& group : lot.groups) group.past.pending_checks.clear();
+  }
   present.orders = book.orders;
   present.empty_carriers = book.empty_carriers;
   present.reticles = book.reticles;
