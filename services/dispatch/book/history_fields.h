@@ -45,7 +45,7 @@ void fields(auto& io, Of<WaferPast> auto& x) {
   io(at_most(limits::kStepsDone * limits::kMaxCharts, x.pending_checks));
 }
 void fields(auto& io, Of<WaferGroup> auto& x) {
-  io(x.slots, x.past, at_most(stations::limits::kStepsPerRoute, x.overrides.dedications));
+  io(x.slot_mask, x.past, at_most(stations::limits::kStepsPerRoute, x.overrides.dedications));
 }
 
 /// Lists what is appended to step records that have been read already.

@@ -89,7 +89,7 @@ bool owes_result(const Lot& lot, std::uint16_t step) {
 
 void start_past(Lot& lot) {
   WaferGroup group;
-  group.slots = occupied_slots(lot);
+  group.slot_mask = occupied_slots(lot);
   group.past.sample_key = stations::LotDraws::key_of(lot.id);
   group.past.idle_since_ms = lot.released_ms;
   lot.groups = {std::move(group)};
@@ -121,17 +121,17 @@ void settle_result(Lot& lot, std::uint16_t step) {
 }
 
 void drop_absent_wafers(Lot& lot) {
-  for (WaferGroup& group : lot.groups) group.slots &= occupied_slots(lot);
-  std::erase_if(lot.groups, [](const WaferGroup& group) { return group.slots == 0; });
+  for (WaferGroup& group : lot.groups) group.slot_mask &= occupied_slots(lot);
+  std::erase_if(lot.groups, [](const WaferGroup& group) { return group.slot_mask == 0; });
 }
 
 void merge_groups(Lot& into, const Lot& from) {
   for (WaferGroup group : from.groups) {
-    const std::uint32_t old_slots = std::exchange(group.slots, 0);
+    const std::uint32_t old_slots = std::exchange(group.slot_mask, 0);
     for (const Wafer& wafer : from.wafers) {
       if ((old_slots & slot_bit(wafer)) == 0) continue;
       const auto is_same = [&wafer](const Wafer& moved) { return moved.is_same(wafer); };
-      group.slots |= slot_bit(*std::ranges::find_if(into.wafers, is_same));
+      group.slot_mask |= slot_bit(*std::ranges::find_if(into.wafers, is_same));
     }
     if (COHORT_MUTANT("merge_drops_dedication")) {
       group.overrides = {};
@@ -179,7 +179,7 @@ void compact_groups(const stations::Route& route, Lot& lot, PlantTime now_ms) {
     if (equal == lot.groups.end()) {
       lot.groups.push_back(std::move(group));
     } else {
-      equal->slots |= group.slots;
+      equal->slot_mask |= group.slot_mask;
     }
   }
 }

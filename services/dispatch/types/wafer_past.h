@@ -83,7 +83,7 @@ struct RuleOverrides {
 
 /// Wafers of one lot that have the same past and the same overrides.
 struct WaferGroup {
-  std::uint32_t slots = 0;  ///< Bit n is set for the wafer in slot n.
+  std::uint32_t slot_mask = 0;  ///< Bit n is set for the wafer in slot n.
   WaferPast past;
   RuleOverrides overrides;
   bool operator==(const WaferGroup&) const = default;

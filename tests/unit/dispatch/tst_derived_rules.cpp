@@ -55,7 +55,7 @@ void measure(RuleLine& line, const char* lot, double value) {
 std::string hold_kinds(const Lot& lot) {
   std::string kinds;
   for (const Hold& hold : lot.holds)
-    kinds += fmt::format("{} ", catalog::name_of(hold.cause->kind));
+    kinds += fmt::format("{} ", services::catalog::name_of(hold.cause->kind));
   return kinds;
 }
 
