@@ -23,6 +23,8 @@
 #include "console/pages/style/theme.h"
 #include "platform/config/files.h"
 #include "platform/config/plant_file.h"
+#include "platform/config/time_zone.h"
+#include "services/catalog/calendar.h"
 
 namespace {
 
@@ -101,8 +103,16 @@ void tourWhenKnown(MainWindow& window, Preferences& preferences, const QString& 
 }
 
 int runPlant(QApplication& application, const Options& options, Preferences& preferences) {
-  const auto plant = cohort::config::read_plant_file(options.config.toStdString());
+  std::string zone;
+  const auto plant = cohort::config::read_plant_file(options.config.toStdString(),
+                                                     cohort::config::time_zone_reader(zone));
   if (!plant) return fail(QString::fromStdString(plant.error().text));
+  if (const auto calendar = cohort::services::catalog::Calendar::in_zone(zone); !calendar) {
+    std::fprintf(stderr, "cohort-console: ignoring the unknown plant.time_zone '%s'; allowed: %s\n",
+                 zone.c_str(), calendar.error().text.c_str());
+  } else if (!zone.empty()) {
+    preferences.usePlantZone(QString::fromStdString(zone));
+  }
   const cohort::SiteId site = options.site == 0
                                   ? plant->sites.front().number
                                   : cohort::SiteId{static_cast<std::uint16_t>(options.site)};

@@ -143,6 +143,11 @@ class PlantReader {
           reader.integer("sample_interval_ms", kMinSampleIntervalMs, kMaxSampleIntervalMs)
               .value_or(kMaxSampleIntervalMs);
     }
+    // Only checked here; see time_zone.h.
+    constexpr const char* kZoneRule = "a tz database name, such as 'Asia/Taipei'";
+    if (reader.has("time_zone") && reader.text("time_zone", kZoneRule) == "") {
+      reader.fault("time_zone", "is empty", kZoneRule);
+    }
     read_tls(reader);
     file_.plant.clock_factor =
         reader.real("clock_factor", kClockFactorLeast, kClockFactorMost).value_or(1);

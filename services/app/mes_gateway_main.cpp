@@ -1,4 +1,5 @@
 // cohort-mes-gateway: answers a MES over HTTP at one site.
+#include "platform/config/time_zone.h"
 #include "services/app/member_main.h"
 #include "services/app/web_door.h"
 #include "services/gateways/config/gateway_file.h"
@@ -11,6 +12,16 @@ using namespace cohort;
 using namespace cohort::services::gateways;
 using Web = services::app::WebMember<MesGateway>;
 
+Result<services::catalog::Calendar> read_calendar(const config::PlantFile& plant) {
+  std::string zone;
+  const auto read = config::read_plant_file(plant.path, config::time_zone_reader(zone));
+  if (!read) return std::unexpected(read.error());
+  auto calendar = services::catalog::Calendar::in_zone(zone);
+  if (calendar) return calendar;
+  return make_error(Errc::kInvalidArgument,
+                    "plant.time_zone '" + zone + "' is unknown; allowed: " + calendar.error().text);
+}
+
 Result<services::app::Member<Web>> make(client::Host& host, services::MemberOptions member) {
   const auto settings = read_gateway_table(host.plant().path, &Gateways::mes, "mes");
   if (!settings) return std::unexpected(settings.error());
@@ -19,6 +30,7 @@ Result<services::app::Member<Web>> make(client::Host& host, services::MemberOpti
   MesGateway::Options options;
   options.member = std::move(member);
   options.minimums = services::app::minimums_of(host.plant());
+  options.calendar = read_calendar(host.plant());
   options.user = settings->user;
   options.password = std::move(*password);
   return std::make_unique<Web>(host, *settings, std::move(options), "/v1");

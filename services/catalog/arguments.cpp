@@ -92,6 +92,7 @@ Result<void> check_value(const Field& field, std::string_view value) {
     case FieldType::kName:
     case FieldType::kNewName:
     case FieldType::kText:
+    case FieldType::kDate:
       return {};
     case FieldType::kInteger:
     case FieldType::kStep:
@@ -178,6 +179,8 @@ std::string_view placeholder_of(const Field& field) {
       return "HOURS";
     case FieldType::kTime:
       return "TIME";
+    case FieldType::kDate:
+      return "DATE";
     case FieldType::kChoice:
       return "WORD";
     case FieldType::kSlots:

@@ -3,9 +3,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <charconv>
 #include <chrono>
 #include <cstdlib>
 #include <limits>
+#include <map>
+#include <vector>
 
 #include "platform/base/time_text.h"
 #include "sensors/table/cell.h"
@@ -40,6 +43,20 @@ std::string format_offset(std::int64_t offset_seconds) {
   return fmt::format("{}{:02}:{:02}", offset_seconds < 0 ? '-' : '+', minutes / 60, minutes % 60);
 }
 
+class FixedZone final : public TimeZone {
+ public:
+  explicit FixedZone(std::int64_t offset) : offset_(offset) {}
+
+  std::int64_t offset_at(std::int64_t) const override { return offset_; }
+  Occurrences to_utc(std::int64_t local_time) const override {
+    return {local_time - offset_, local_time - offset_};
+  }
+  std::optional<std::int64_t> next_change(std::int64_t) const override { return std::nullopt; }
+
+ private:
+  std::int64_t offset_;
+};
+
 struct WrittenPlantTime {
   std::int64_t ms = 0;
   std::size_t size = 0;
@@ -69,6 +86,14 @@ std::optional<WrittenPlantTime> scan_plant_time(std::string_view text) {
   return WrittenPlantTime{total * (with_seconds ? 1'000 : 60'000), at, with_seconds};
 }
 
+/// Returns the size of the string literal that `json` starts with, or 1 for any other character.
+std::size_t json_token_size(std::string_view json) {
+  if (json.front() != '"') return 1;
+  std::size_t at = 1;
+  while (at < json.size() && json[at] != '"') at += json[at] == '\\' ? 2U : 1U;
+  return at + 1;
+}
+
 }  // namespace
 
 Result<Calendar> Calendar::in_zone(const std::string& name) {
@@ -77,6 +102,12 @@ Result<Calendar> Calendar::in_zone(const std::string& name) {
   auto zone = find_zone(name);
   if (!zone) return std::unexpected(zone.error());
   calendar.zone_ = std::move(*zone);
+  return calendar;
+}
+
+Calendar Calendar::with_offset(Duration offset) {
+  Calendar calendar;
+  calendar.zone_ = std::make_shared<const FixedZone>(offset.count() / kSecondNs);
   return calendar;
 }
 
@@ -116,18 +147,44 @@ std::string Calendar::format_plant(std::int64_t plant_ms, bool with_seconds) con
 }
 
 std::string Calendar::with_dates(std::string_view message) const {
-  std::string text;
-  for (std::size_t at = 0; at < message.size();) {
-    const bool starts_word = at == 0 || std::string_view(" (\n").contains(message[at - 1]);
-    const auto time = starts_word ? scan_plant_time(message.substr(at)) : std::nullopt;
-    if (time && has_origin()) {
-      text += format_plant(time->ms, time->with_seconds);
-      at += time->size;
-    } else {
-      text += message[at++];
+  if (!has_origin()) return std::string(message);
+  return replace_plant_times(message, std::bind_front(&Calendar::format_plant, this));
+}
+
+// Works on the text, because a list of lots is too large to parse and serialize again.
+std::string Calendar::with_utc_fields(std::string_view json) const {
+  if (!has_origin()) return std::string(json);
+  // The fields to add to each open object. A field that the object already has maps to no value.
+  std::vector<std::map<std::string, std::optional<WallTime>>> objects;
+  std::string result;
+  while (!json.empty()) {
+    const std::string_view token = json.substr(0, json_token_size(json));
+    json.remove_prefix(token.size());
+    if (token == "{") {
+      objects.emplace_back();
+    } else if (token == "}" && !objects.empty()) {
+      for (const auto& [name, time] : objects.back()) {
+        if (time) result += fmt::format(R"(,"{}":"{}")", name, format_utc(*time));
+      }
+      objects.pop_back();
+    } else if (token.size() > 2 && json.starts_with(':') && !objects.empty()) {
+      const std::string_view key = token.substr(1, token.size() - 2);
+      std::int64_t ms = 0;
+      const bool is_integer =
+          std::from_chars(json.data() + 1, json.data() + json.size(), ms).ec == std::errc();
+      if (key.ends_with("_utc")) {
+        objects.back()[std::string(key)].reset();
+      } else if (is_integer && key.ends_with("_utc_ms") && ms > 0 && ms <= kMaxUtcMs) {
+        auto [field, is_new] =
+            objects.back().try_emplace(std::string(key.substr(0, key.size() - 3)));
+        if (is_new || field->second) field->second = WallTime{ms * kMsNs};
+      } else if (const std::string name = utc_field_name(key); is_integer && !name.empty()) {
+        objects.back().try_emplace(name, to_utc(ms));
+      }
     }
+    result += token;
   }
-  return text;
+  return result;
 }
 
 Result<Calendar::Parsed> Calendar::parse(std::string_view text, BareDate bare_date) const {
@@ -147,7 +204,8 @@ Result<Calendar::Parsed> Calendar::parse(std::string_view text, BareDate bare_da
     // If a clock change skips or repeats midnight, the day starts at its first instant.
     const std::int64_t days = *written->days + (bare_date == BareDate::kStartOfDay ? 0 : 1);
     const std::int64_t start = zone_ ? zone_->to_utc(days * kDaySeconds).first : days * kDaySeconds;
-    return Parsed{{(start - (bare_date == BareDate::kLastSecond ? 1 : 0)) * kSecondNs}};
+    if (bare_date == BareDate::kLastSecond) return Parsed{{(start - 1) * kSecondNs}, kSecondNs};
+    return Parsed{{start * kSecondNs}};
   }
   if (!zone_) {
     return invalid(
@@ -156,7 +214,7 @@ Result<Calendar::Parsed> Calendar::parse(std::string_view text, BareDate bare_da
   const std::int64_t local = written->local_ns() / kSecondNs;
   const TimeZone::Occurrences times = zone_->to_utc(local);
   if (times.is_skipped) {
-    return invalid("does not exist in the plant's time zone because the clocks go forward");
+    return invalid("does not exist because the clocks go forward");
   }
   if (times.first != times.last) {
     return invalid(fmt::format("occurs twice because the clocks go back; append {} or {}",
@@ -168,6 +226,33 @@ Result<Calendar::Parsed> Calendar::parse(std::string_view text, BareDate bare_da
 
 std::string format_utc(WallTime time) {
   return format_civil(unix_seconds(time), 'T', /*with_seconds=*/true) + "Z";
+}
+
+std::string utc_field_name(std::string_view field) {
+  // Other fields with the same suffix are durations.
+  constexpr std::string_view kPointsInTime[] = {
+      "at",   "completed",  "deadline",   "due",   "expires", "finished",
+      "from", "plant_time", "released",   "since", "started", "state_since",
+      "to",   "until",      "wait_until", "warm"};
+  if (!field.ends_with("_ms")) return {};
+  field.remove_suffix(3);
+  return std::ranges::count(kPointsInTime, field) > 0 ? fmt::format("{}_utc", field) : "";
+}
+
+std::string replace_plant_times(
+    std::string_view message,
+    const std::function<std::string(std::int64_t plant_ms, bool with_seconds)>& format) {
+  std::string text;
+  for (std::size_t at = 0; at < message.size();) {
+    const bool starts_word = at == 0 || std::string_view(" (\n").contains(message[at - 1]);
+    if (const auto time = starts_word ? scan_plant_time(message.substr(at)) : std::nullopt) {
+      text += format(time->ms, time->with_seconds);
+      at += time->size;
+    } else {
+      text += message[at++];
+    }
+  }
+  return text;
 }
 
 }  // namespace cohort::services::catalog

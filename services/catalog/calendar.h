@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -39,6 +40,8 @@ class Calendar {
   /// Creates a calendar for the value of plant.time_zone, which may be empty. Blocks while reading
   /// a small file. Errors: kInvalidArgument, with a description of the allowed values.
   static Result<Calendar> in_zone(const std::string& name);
+  /// Creates a calendar for a zone whose clocks are always `offset` ahead of UTC.
+  static Calendar with_offset(Duration offset);
 
   /// Sets the UTC time of plant time zero. Only a plant that runs in real time has an origin.
   /// Rounds to a whole second, so that the dates do not change when the clock is measured again.
@@ -59,6 +62,10 @@ class Calendar {
   std::string format_plant(std::int64_t plant_ms, bool with_seconds = false) const;
   /// Converts the plant times in a message from a service with format_plant().
   std::string with_dates(std::string_view message) const;
+  /// Adds a field such as "due_utc" for each plant time such as "due_ms" in a JSON reply of the
+  /// scheduling service. A recorded time, such as "started_utc_ms", takes precedence. Changes
+  /// nothing else, and nothing at all if there is no origin.
+  std::string with_utc_fields(std::string_view json) const;
 
   /// Parses a Unix time, or an unambiguous date with an optional time and UTC offset. A bare date
   /// is a day in the calendar's zone, or in UTC if there is no zone.
@@ -74,5 +81,13 @@ class Calendar {
 
 /// Formats a time for JSON, as "2027-01-05T13:30:00Z". Rounds down.
 std::string format_utc(WallTime time);
+
+/// Returns "due_utc" for "due_ms", or an empty string if the field is not a point in plant time.
+std::string utc_field_name(std::string_view field);
+
+/// Replaces each output of format_plant_time() in `message` with the result of `format`.
+std::string replace_plant_times(
+    std::string_view message,
+    const std::function<std::string(std::int64_t plant_ms, bool with_seconds)>& format);
 
 }  // namespace cohort::services::catalog

@@ -49,6 +49,7 @@ enum class FieldType : std::uint8_t {
   kChoice,    ///< One of Field::choices.
   kFlag,      ///< "true"; a flag that is not set is absent.
   kSlots,     ///< Carrier slots, such as "3,7".
+  kDate,      ///< A due date, as text for Calendar::parse().
 };
 
 enum class Presence : std::uint8_t {

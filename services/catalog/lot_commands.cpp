@@ -35,6 +35,16 @@ Field slots_field(Presence presence) {
           .max = kMaxWafers};
 }
 
+Field due_date_field(Presence presence) {
+  return {"due",
+          "--due",
+          "Due date",
+          "due date in a plant that runs in real time: 2027-01-15 for the end of that day, or "
+          "2027-01-15T14:00Z",
+          FieldType::kDate,
+          presence};
+}
+
 void describe_starts(Table& table) {
   table.push_back(
       {.name = "lots start",
@@ -60,6 +70,7 @@ void describe_starts(Table& table) {
                    "plant time until the lots are due; negative if overdue (default: the product's "
                    "cycle time)",
                    FieldType::kDuration},
+                  due_date_field(Presence::kOptional),
                   step_field("First step", "first step, if the earlier steps were done elsewhere",
                              Presence::kOptional),
                   operation_field()},
@@ -215,6 +226,7 @@ void describe_dispatch_controls(Table& table) {
                               priority_field(Presence::kAnyOf),
                               {"due_in_ms", "--due-in", "Due in", "plant time until the lot is due",
                                FieldType::kDuration, Presence::kAnyOf},
+                              due_date_field(Presence::kAnyOf),
                               optional_reason_field()},
                    .console = Form::kCustom,
                    .action = 14,

@@ -23,14 +23,15 @@ struct Context {
   std::string seen;      ///< what the person had before their eyes
   /// Answers questions about readings in place of the plant's own store; null: the store answers.
   std::shared_ptr<const sensors::StoreView> archive = nullptr;
-  bool yes = false;  ///< True if the user has confirmed the command with --yes.
+  bool yes = false;              ///< True if the user has confirmed the command with --yes.
+  bool adds_utc_fields = false;  ///< True if line() receives scheduling's replies as JSON.
 
   client::Process& process() const { return host->process(); }
   const config::PlantFile& plant() const { return host->plant(); }
   /// The user who has logged in here, with what was seen.
   services::operators::Person person() const;
   /// For lists that grow while they are shown.
-  void line(std::string_view text) const { printer->line(text); }
+  void line(std::string_view text) const;
 };
 
 /// Errors: kInvalidArgument, if there is no such group; those of Process::look_up.

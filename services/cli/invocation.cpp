@@ -165,6 +165,16 @@ void apply_option_rules(Invocation& invocation) {
   }
 }
 
+CalendarUse calendar_use_of(const CLI::App& app) {
+  for (const char* name : {"lots", "materials", "recipes", "report", "stations", "transport"}) {
+    if (app.got_subcommand(name)) return CalendarUse::kRequired;
+  }
+  for (const char* name : {"approve", "audit", "news", "record", "simulate"}) {
+    if (app.got_subcommand(name)) return CalendarUse::kOptional;
+  }
+  return CalendarUse::kNone;
+}
+
 }  // namespace
 
 std::variant<Invocation, Answered> parse_command_line(std::vector<std::string> arguments) {
@@ -199,6 +209,7 @@ std::variant<Invocation, Answered> parse_command_line(std::vector<std::string> a
   }
   add_shared_option_rules(chosen(*app), path_of(chosen(*app)), invocation);
   apply_option_rules(invocation);
+  invocation.calendar_use = calendar_use_of(*app);
   return invocation;
 }
 

@@ -20,6 +20,13 @@ struct OptionRule {
   std::function<bool()> applies;
 };
 
+/// Whether a command needs scheduling's calendar to display the dates of a real-time plant.
+enum class CalendarUse : std::uint8_t {
+  kNone,
+  kOptional,  ///< The command must also work without scheduling, and then displays plant time.
+  kRequired,  ///< The command queries scheduling, and its JSON output gains UTC fields.
+};
+
 struct Invocation {
   std::filesystem::path config;
   std::string site;              ///< whose daemon to ask; empty: the first that answers
@@ -36,6 +43,8 @@ struct Invocation {
   std::optional<SiteId> about;  ///< asks about this site: the others know more of it
   std::shared_ptr<const sensors::StoreView> archive;  ///< as Context's
   std::string consequence;  ///< asked on a terminal before anything is done; empty: not asked
+
+  CalendarUse calendar_use = CalendarUse::kNone;
 
   bool strict = false;                   ///< True if warnings are errors.
   std::vector<OptionRule> option_rules;  ///< Rules of all commands; cleared after parsing.

@@ -33,7 +33,7 @@ struct RecordOptions {
     const WallTime now = client::Loop::wall_now();
     const auto begin = parse_past(from, now);
     if (!begin) return std::unexpected(begin.error());
-    const auto end = parse_past(to, now);
+    const auto end = parse_past(to, now, BareDate::kEndOfDay);
     if (!end) return std::unexpected(end.error());
     question.from = begin->value_or(question.from);
     question.to = end->value_or(question.to);
@@ -85,7 +85,8 @@ std::string state_of_station(const Message& station) {
 }
 
 void print_moment(const Context& context, const Moment& moment) {
-  context.line(moment_text(moment.at()) + ", plant time " + plant_text(moment.plant_ms()) +
+  context.line(moment_text(moment.at()) +
+               (calendar().has_origin() ? "" : ", " + as_of_text(moment.plant_ms())) +
                ", after entry " + text_of(moment.number()));
   std::vector<std::string> sites;
   for (const SiteLife life : moment.sites()) sites.push_back(site_text(life.site, context.plant()));
@@ -280,7 +281,9 @@ void add_times(const Command<RecordOptions>& command) {
       ->add_option("--from", command.options.from,
                    "a time such as 2026-11-23T10:46:13Z, or 5m for five minutes ago")
       ->type_name("TIME");
-  command->add_option("--to", command.options.to, "end time, in the same format (default: now)")
+  command
+      ->add_option("--to", command.options.to,
+                   "end time, in the same format; a date includes that day (default: now)")
       ->type_name("TIME");
 }
 

@@ -9,10 +9,14 @@
 #include <utility>
 #include <vector>
 
+#include "platform/config/time_zone.h"
 #include "platform/config/workstations.h"
 #include "platform/task/timeout.h"
 #include "services/cli/arguments.h"
+#include "services/cli/words.h"
+#include "services/commands/plant_origin.h"
 #include "services/gate/session_file.h"
+#include "services/scheduling/api.h"
 
 namespace cohort::cli {
 
@@ -26,13 +30,39 @@ struct Outcome {
 };
 
 constexpr Duration kUnservedPatience = millis(1500);
+constexpr Duration kOptionalCalendarTimeout = seconds(1);
 
 Duration timeout_of(const Invocation& invocation) {
   return millis(static_cast<std::int64_t>(invocation.timeout_s * 1000));
 }
 
-task::Task<Exit> run_in_time(Context context, const Invocation* invocation) {
+/// Sets the calendar's origin if the plant runs in real time. Errors are left to the command, whose
+/// own requests meet them too.
+task::Task<void> load_origin(Context context, const Invocation* invocation) {
+  const config::PlantFile& plant = context.plant();
+  if (invocation->calendar_use == CalendarUse::kNone || plant.plant.clock_factor != 1 ||
+      plant.service(services::scheduling::kGroup) == nullptr || !context.process().serving()) {
+    co_return;
+  }
+  const Duration timeout = invocation->calendar_use == CalendarUse::kOptional
+                               ? std::min(kOptionalCalendarTimeout, timeout_of(*invocation) / 4)
+                               : timeout_of(*invocation);
+  auto query = task::within(
+      context.host->scheduler(),
+      services::commands::ask_origin(context.process(), client::Loop::wall_now()), timeout);
+  const auto origin = co_await query;
+  if (origin && *origin) calendar().set_origin(**origin);
+}
+
+task::Task<Exit> run_with_calendar(Context context, const Invocation* invocation) {
+  co_await load_origin(context, invocation);
+  context.adds_utc_fields = context.json && invocation->calendar_use == CalendarUse::kRequired;
   auto command = invocation->run(context);
+  co_return co_await command;
+}
+
+task::Task<Exit> run_in_time(Context context, const Invocation* invocation) {
+  auto command = run_with_calendar(context, invocation);
   if (invocation->follows) {
     const Exit exit = co_await command;
     co_return exit;
@@ -160,7 +190,22 @@ bool report_warnings(Invocation& invocation, Printer& printer) {
   return allowed.has_value();
 }
 
+/// An unknown zone is only a warning, because a display setting must not block urgent commands.
+void load_time_zone(const std::string& name, Invocation& invocation) {
+  const auto loaded = services::catalog::Calendar::in_zone(name);
+  calendar() = loaded.value_or(services::catalog::Calendar());
+  if (loaded) return;
+  invocation.warnings.push_back(
+      fmt::format("plant.time_zone '{}' is unknown, so dates are in UTC; allowed: {}",
+                  harmless(name), loaded.error().text));
+}
+
 }  // namespace
+
+void Context::line(std::string_view text) const {
+  if (!adds_utc_fields) return printer->line(text);
+  printer->line(calendar().with_utc_fields(text));
+}
 
 task::Task<Result<client::GroupView>> find_group(Context context, std::string name) {
   Result<client::GroupView> view = co_await context.process().look_up(name);
@@ -181,11 +226,15 @@ Exit run(Invocation invocation, Printer& printer) {
   if (invocation.strict) printer.set_strict(true);
   if (!report_warnings(invocation, printer)) return Exit::kUsage;
   if (invocation.offline) return invocation.offline(invocation, printer);
-  const auto plant = config::read_plant_file(invocation.config);
+  std::string time_zone;
+  const auto plant =
+      config::read_plant_file(invocation.config, config::time_zone_reader(time_zone));
   if (!plant) {
     printer.problem(plant.error().text);
     return Exit::kUsage;
   }
+  load_time_zone(time_zone, invocation);
+  if (!report_warnings(invocation, printer)) return Exit::kUsage;
   if (invocation.prepare) {
     if (auto ready = invocation.prepare(invocation, *plant); !ready) {
       printer.problem(ready.error().text);

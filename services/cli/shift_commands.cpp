@@ -1,5 +1,5 @@
 /// `cohort shift` and `cohort shift sign`.
-#include <fmt/chrono.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <cctype>
@@ -32,13 +32,14 @@ struct ShiftOptions {
     const WallTime now = client::Loop::wall_now();
     const auto start = parse_past(from, now);
     if (!start) return std::unexpected(start.error());
-    const auto end = parse_past(to, now);
+    const auto end = parse_past(to, now, BareDate::kEndOfDay);
     if (!end) return std::unexpected(end.error());
     request.to = end->value_or(now);
     request.from = start->value_or(WallTime{request.to.ns - shift::kDefaultLength.count()});
     if (request.to > now) {
       invocation.warnings.emplace_back("--to is in the future; the report ends now");
       request.to = now;
+      if (!*start && request.from >= now) request.from.ns = now.ns - shift::kDefaultLength.count();
     }
     if (request.from >= request.to) {
       return make_error(Errc::kInvalidArgument, "--from must be in the past and earlier than --to");
@@ -49,7 +50,7 @@ struct ShiftOptions {
 };
 
 std::string format_shift_time(WallTime time) {
-  return fmt::format("{:%F %T} UTC", fmt::gmtime(std::time_t{time.ns / 1'000'000'000}));
+  return calendar().format(time, /*with_seconds=*/true);
 }
 
 Table make_section_table(const shift::Sheet::Section& section) {
@@ -124,10 +125,12 @@ void add_shift_commands(CLI::App& app, Invocation& invocation) {
   const auto options = std::make_shared<ShiftOptions>();
   parent
       ->add_option("--from", options->from,
-                   "a time such as 2026-11-23T06:00:00+08:00, or 12h for twelve hours ago "
+                   "a date, a time such as 2026-11-23T06:00:00+08:00, or 12h for twelve hours ago "
                    "(default: 8 hours before the end)")
       ->type_name("TIME");
-  parent->add_option("--to", options->to, "end time, in the same format (default: now)")
+  parent
+      ->add_option("--to", options->to,
+                   "end time, in the same format; a date includes that day (default: now)")
       ->type_name("TIME");
   parent->add_option("--html", options->html, "save the report as a printable page")
       ->type_name("FILE");

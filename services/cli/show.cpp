@@ -11,7 +11,7 @@ Exit failed(const Context& context, const Error& error, bool changes) {
   if (exit == Exit::kUnknown) {
     text += "; the change may or may not have been made: check before retrying";
   }
-  context.printer->problem(harmless(text));
+  context.printer->problem(harmless(calendar().with_dates(text)));
   if (context.json) {
     wire::Message json;
     json.set("ok", false).set("error", text).set("cause", cause_of(error));
@@ -30,7 +30,7 @@ Exit foreseen(const Context& context, const std::string& consequence, const std:
   wire::Message answer;
   answer.set("consequence", consequence).set("seen", seen);
   return show(context, Result<wire::Message>(answer), [&](const wire::Message&) {
-    context.line(harmless(consequence));
+    context.line(harmless(calendar().with_dates(consequence)));
     if (seen.empty()) return;
     context.line(
         harmless("to apply only if the state is unchanged, add: --expect \"" + seen + "\""));

@@ -37,6 +37,10 @@ std::string plant_text(std::int64_t plant_ms) {
   return calendar().format_plant(plant_ms, /*with_seconds=*/true);
 }
 
+std::string as_of_text(std::int64_t plant_ms) {
+  return (calendar().has_origin() ? "as of " : "plant time ") + plant_text(plant_ms);
+}
+
 std::string length_text(std::int64_t ms) {
   if (ms < 0) return "-" + length_text(-ms);
   if (ms < kMsPerSecond) return fmt::format("{} ms", ms);

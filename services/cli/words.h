@@ -23,6 +23,8 @@ services::catalog::Calendar& calendar();
 std::string moment_text(WallTime time);
 /// Formats a plant time: as a date if the plant runs in real time, otherwise as "2 d 03:12:10".
 std::string plant_text(std::int64_t plant_ms);
+/// Formats the time of a reply: "as of 2027-01-05 14:30:00 UTC" or "plant time 2 d 03:12:10".
+std::string as_of_text(std::int64_t plant_ms);
 /// A length of time: "850 ms", "12.5 s", "3 min 20 s", "34 h 12 min".
 std::string length_text(std::int64_t ms);
 /// "92.4 %" of a share from 0 to 1.

@@ -1,5 +1,7 @@
 #include "services/commands/book_command.h"
 
+#include "services/catalog/causes.h"
+#include "services/commands/plant_origin.h"
 #include "services/commands/senders.h"
 #include "services/scheduling/api.h"
 #include "services/station_service/api.h"
@@ -29,6 +31,8 @@ void set_field(wire::Message& message, const catalog::Field& field,
     case FieldType::kFlag:
       message.set(field.name, true);
       return;
+    case FieldType::kDate:  // See set_due_date().
+      return;
     case FieldType::kSlots: {
       wire::Message::List slots;
       for (const std::int64_t slot : catalog::slots_of(arguments, field.name)) {
@@ -39,30 +43,61 @@ void set_field(wire::Message& message, const catalog::Field& field,
   }
 }
 
+Result<void> set_due_date(wire::Message& message, const catalog::Arguments& arguments,
+                          const catalog::Calendar& calendar) {
+  if (!arguments.contains("due")) return {};
+  const auto invalid = [](std::string text) {
+    return make_error(Errc::kInvalidArgument, std::move(text), catalog::cause::kDueDateInvalid);
+  };
+  if (arguments.contains("due_in_ms")) {
+    return invalid("specify either a due date or the time until the lot is due, not both");
+  }
+  const auto date =
+      calendar.parse(catalog::text_of(arguments, "due"), catalog::BareDate::kLastSecond);
+  if (!date) return invalid("due date: " + date.error().text);
+  const std::optional<std::int64_t> due_ms = calendar.to_plant_ms(date->time);
+  if (!due_ms) {
+    return invalid(
+        "a due date needs a plant that runs in real time (clock_factor = 1); specify the time "
+        "until the lot is due instead");
+  }
+  message.set("due_ms", *due_ms == 0 ? std::int64_t{1} : *due_ms);  // Zero means "not set".
+  return {};
+}
+
 /// Encodes a request for scheduling. The book's commands have no operation labels, so a label is
 /// added to the message.
-Result<wire::Message> to_book_message(const Request& request) {
-  const Result<dispatch::Command> command = to_book_command(*request.command, request.arguments);
-  if (!command) return std::unexpected(command.error());
+task::Task<Result<wire::Message>> to_book_message(client::Process& process, Request request) {
+  if (request.arguments.contains("due") && !request.calendar.has_origin()) {
+    const auto origin = co_await ask_origin(process, request.now);
+    if (!origin) co_return std::unexpected(origin.error());
+    request.calendar.set_origin(*origin);
+  }
+  const Result<dispatch::Command> command =
+      to_book_command(*request.command, request.arguments, request.calendar);
+  if (!command) co_return std::unexpected(command.error());
   if (auto valid = scheduling::check_reason(*command); !valid)
-    return std::unexpected(valid.error());
+    co_return std::unexpected(valid.error());
   wire::Message message = scheduling::message_of(*command);
   if (request.arguments.contains(scheduling::kOperationField)) {
     message.set(scheduling::kOperationField,
                 catalog::text_of(request.arguments, scheduling::kOperationField));
   }
-  return message;
+  co_return message;
 }
 
 }  // namespace
 
 Result<dispatch::Command> to_book_command(const catalog::Command& command,
-                                          const catalog::Arguments& arguments) {
+                                          const catalog::Arguments& arguments,
+                                          const catalog::Calendar& calendar) {
   wire::Message message;
   message.set("command", command.message);
   for (const catalog::Field& field : command.fields) {
     if (arguments.contains(field.name)) set_field(message, field, arguments);
   }
+  if (auto set = set_due_date(message, arguments, calendar); !set)
+    return std::unexpected(set.error());
   for (const auto& [name, value] : command.presets) {
     const bool is_flag = value == catalog::kTrue || value == "false";
     is_flag ? message.set(name, value == catalog::kTrue) : message.set(name, value);
@@ -76,14 +111,14 @@ Result<dispatch::Command> to_book_command(const catalog::Command& command,
 }
 
 Reply send_book_command(client::Process& process, Request request) {
-  Result<wire::Message> message = to_book_message(request);
+  Result<wire::Message> message = co_await to_book_message(process, request);
   if (!message) co_return std::unexpected(message.error());
   co_return co_await scheduling::send_message(process, std::move(*message), request.person,
                                               request.id);
 }
 
 task::Task<Result<Preview>> preview_book_command(client::Process& process, Request request) {
-  Result<wire::Message> message = to_book_message(request);
+  Result<wire::Message> message = co_await to_book_message(process, request);
   if (!message) co_return std::unexpected(message.error());
   scheduling::Foresight::Question question;
   question.change = std::move(*message);

@@ -9,6 +9,7 @@
 #include "platform/client/process.h"
 #include "platform/task/task.h"
 #include "services/catalog/arguments.h"
+#include "services/catalog/calendar.h"
 #include "services/gate/api.h"
 
 namespace cohort::services::commands {
@@ -22,6 +23,8 @@ struct Request {
   WallTime now = {};
   /// Identifier that makes scheduling execute the request only once. Other services ignore it.
   std::optional<std::int64_t> id = {};
+  /// Interprets arguments of type kDate. If it has no origin, the origin is fetched when needed.
+  catalog::Calendar calendar = {};
 };
 
 /// The predicted effect of a command.

@@ -512,12 +512,14 @@ struct State {
   std::vector<Member> members;
   std::uint64_t digest = 0;  ///< Digest of the book.
   std::int64_t plant_time_ms = 0;
+  /// UTC time of plant time zero at the current clock factor. Unset below level 4.
+  std::optional<WallTime> origin = {};
 
   static void fields(auto& io, auto& x) {
     io("open", x.open), io.unless_default("starting", x.starting);
     io("life", x.life), io("position", x.position);
     io("clock_factor", x.clock_factor), io("members", x.members), io("digest", x.digest);
-    io("plant_time_ms", x.plant_time_ms);
+    io("plant_time_ms", x.plant_time_ms), io("origin_ns", x.origin);
   }
 };
 

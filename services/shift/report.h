@@ -114,6 +114,7 @@ struct Report {
   std::vector<HostOutage> hosts = {};
   /// The notes signed during the interval and the last earlier note, newest first.
   std::vector<Note> notes = {};
+  bool is_real_time = false;  ///< True if the clock factor is 1. Not part of the JSON report.
   static void fields(auto& io, auto& x) {
     io("plant", x.plant), io("from_ns", x.from), io("to_ns", x.to), io("shortened", x.is_shortened);
     io("from_ms", x.from_ms), io("to_ms", x.to_ms), io("gaps", x.gaps);

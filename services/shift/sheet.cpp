@@ -131,7 +131,7 @@ Sheet make_sheet(const Report& report, const TimeFormatter& format_time) {
   Sheet sheet;
   sheet.title = "Shift report: " + report.plant;
   sheet.interval = format_time(report.from) + " to " + format_time(report.to);
-  if (report.from_ms && report.to_ms) {
+  if (!report.is_real_time && report.from_ms && report.to_ms) {
     sheet.interval += fmt::format(" (plant time {} to {})", format_plant_time(*report.from_ms),
                                   format_plant_time(*report.to_ms));
   }

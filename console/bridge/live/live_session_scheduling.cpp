@@ -5,7 +5,11 @@
 #include "console/bridge/live/live_session.h"
 #include "console/bridge/live/model_follower.h"
 #include "console/bridge/polling/polling.h"
+#include "console/models/common/sample.h"
+#include "platform/client/adapters/loop.h"
 #include "platform/task/timeout.h"
+#include "services/catalog/calendar.h"
+#include "services/commands/plant_origin.h"
 #include "services/scheduling/api.h"
 
 namespace cohort::console {
@@ -15,6 +19,7 @@ namespace {
 namespace scheduling = services::scheduling;
 
 constexpr std::int64_t kMaxPastCuts = 10;
+constexpr std::int64_t kPollsPerOriginQuery = 10;
 
 template <typename Answer>
 task::Task<Result<Answer>> withTimeout(task::Scheduler& scheduler,
@@ -36,6 +41,7 @@ task::Task<void> LiveSession::pollScheduling() {
   scheduling::RowFollower rows;
   ModelFollower model;
   scheduling::Report report;
+  services::catalog::Calendar calendar;
   for (std::int64_t poll = 0; !host_.stopping(); ++poll) {
     scheduling::Report::Question question;
     question.totals_only = poll % periodFactor(std::ssize(report.stations)) != 0;
@@ -61,6 +67,13 @@ task::Task<void> LiveSession::pollScheduling() {
       Figures figures = figuresFrom(report, rows.stations());
       addTransport(*transport, figures);
       figures.takeovers = takeovers_;
+      if (host_.plant().plant.clock_factor == 1 &&
+          (!calendar.has_origin() || poll % kPollsPerOriginQuery == 0)) {
+        const auto origin = co_await withTimeout(
+            scheduler, services::commands::ask_origin(process, client::Loop::wall_now()));
+        if (origin) calendar.set_origin(*origin);
+      }
+      figures.originMs = calendar.to_utc(0).value_or(WallTime()).ns / kNsPerMs;
       tell(figures);
     }
     if (changes) {

@@ -1,6 +1,7 @@
 #include "console/models/common/moment_input.h"
 
 #include <QDateTime>
+#include <QTimeZone>
 
 #include "console/models/common/sample.h"
 #include "console/models/common/time_text.h"
@@ -15,10 +16,8 @@ QTime timeFrom(const QString& typed) {
   return minutes.isValid() ? minutes : QTime::fromString(typed, QStringLiteral("H:mm:ss"));
 }
 
-/// Without a year it is the last such day.
+/// Parses "23.11." as the last such day.
 QDate dateFrom(const QString& typed, const QDate& today) {
-  const QDate whole = QDate::fromString(typed, Qt::ISODate);
-  if (whole.isValid()) return whole;
   const QStringList parts = typed.split(QLatin1Char('.'), Qt::SkipEmptyParts);
   if (parts.size() != 2) return {};
   const QDate day(today.year(), parts.at(1).toInt(), parts.at(0).toInt());
@@ -27,10 +26,22 @@ QDate dateFrom(const QString& typed, const QDate& today) {
 
 }  // namespace
 
-std::optional<qint64> momentFrom(const QString& typed, qint64 nowNs, Zone zone) {
+Result<qint64> parseDate(const QString& typed, qint64 nowNs, Zone zone, BareDate bareDate) {
+  using services::catalog::Calendar;
+  // The current offset is also the fallback for a local zone that is not in the tz database.
+  Calendar calendar = Calendar::with_offset(millis(zoneOffsetMs(nowNs / kNsPerMs, zone)));
+  const QByteArray name = zone == Zone::kLocal ? QTimeZone::systemTimeZoneId() : QByteArray();
+  if (!name.isEmpty()) calendar = Calendar::in_zone(name.toStdString()).value_or(calendar);
+  const auto parsed = calendar.parse(typed.trimmed().toStdString(), bareDate);
+  if (!parsed) return std::unexpected(parsed.error());
+  return parsed->time.ns;
+}
+
+std::optional<qint64> momentFrom(const QString& typed, qint64 nowNs, Zone zone, BareDate bareDate) {
   const QString text = typed.simplified();
   const QString ago = text.startsWith(QLatin1Char('-')) ? text.mid(1) : text;
   if (const auto length = parse_duration(ago.toStdString())) return nowNs - length->count();
+  if (const Result<qint64> ns = parseDate(text, nowNs, zone, bareDate)) return *ns;
   const Qt::TimeSpec spec = zone == Zone::kUtc ? Qt::UTC : Qt::LocalTime;
   const qint64 nowMs = nowNs / kNsPerMs;
   const QDate today = QDateTime::fromMSecsSinceEpoch(nowMs, spec).date();

@@ -48,6 +48,11 @@ qint64 zoneOffsetMs(qint64 ms, Zone zone) {
   return moment(ms, zone).offsetFromUtc() * qint64{1'000};
 }
 
+qint64 dayBegin(qint64 ms, Zone zone, int daysBefore) {
+  const QDateTime time = moment(ms, zone);
+  return time.date().addDays(-daysBefore).startOfDay(time.timeSpec()).toMSecsSinceEpoch();
+}
+
 QString zoneText(qint64 ms, Zone zone) {
   if (zone == Zone::kUtc) return QStringLiteral("UTC");
   return moment(ms, zone).timeZoneAbbreviation();

@@ -23,6 +23,8 @@ QString momentText(qint64 ns, Zone zone);
 QString dayText(qint64 ns, Zone zone);
 /// How far the zone's clocks are ahead of UTC at that time.
 qint64 zoneOffsetMs(qint64 ms, Zone zone);
+/// Returns the start of the day that contains `ms`, or of an earlier day.
+qint64 dayBegin(qint64 ms, Zone zone, int daysBefore = 0);
 /// "UTC", or the local zone's abbreviation at that time.
 QString zoneText(qint64 ms, Zone zone);
 /// "6 s", "1 min 12 s", "2 h 05 min", "6 d 2 h"; never negative.

@@ -125,7 +125,7 @@ void visit(A& a, Figures& v) {
   a("cancelled", v.cancelled), a("held", v.held), a("planned", v.planned);
   a("mean_cycle_ms", v.meanCycleMs), a("short_batches", v.shortBatches);
   a("refused", v.refused), a("takeovers", v.takeovers), a("stations", v.stations);
-  a("totals_unknown", v.totalsUnknown);
+  a("totals_unknown", v.totalsUnknown), a("origin_ms", v.originMs);
 }
 template <typename A>
 void visit(A& a, Request& v) {

@@ -88,6 +88,7 @@ constexpr qint64 kAnswerJitterMs = 2'000;
 
 /// UTC of the plant time 0, as the newest figures say.
 qint64 plantBegin(const PlantState& state, qint64 atMs) {
+  if (state.figures.originMs != 0) return state.figures.originMs;
   if (state.figures.plantMs == 0 || state.plant.clockFactor <= 0) return state.plantBeganMs;
   const qint64 began = atMs - qint64(double(state.figures.plantMs) / state.plant.clockFactor);
   const bool same = std::abs(began - state.plantBeganMs) <= kAnswerJitterMs;

@@ -18,18 +18,18 @@ QString noValueText() {
 }
 
 /// Returns a tooltip with the wafer count, carrier, product and start time.
-QString lotTip(const Lot& lot) {
+QString lotTip(const PlantState& state, const Lot& lot, Zone zone) {
   QStringList parts;
   if (lot.wafers > 0) parts += tr("%1 wafers").arg(lot.wafers);
   if (!lot.carrier.isEmpty()) parts += tr("carrier %1").arg(lot.carrier);
   parts += tr("product %1").arg(lot.product);
-  parts += tr("started %1").arg(plantTimeText(lot.releasedMs));
+  parts += tr("started %1").arg(fullPlanTimeText(state, lot.releasedMs, zone));
   return parts.join(QStringLiteral(", "));
 }
 
-Cell nameCell(const Lot& lot) {
+Cell nameCell(const PlantState& state, const Lot& lot, Zone zone) {
   Cell cell = cellOf(lot.name);
-  cell.tip = lotTip(lot);
+  cell.tip = lotTip(state, lot, zone);
   return cell;
 }
 
@@ -44,7 +44,7 @@ Cell timeCell(const PlantState& state, qint64 plantMs, Zone zone) {
   if (plantMs == 0) return cellOf(noValueText(), std::numeric_limits<qint64>::max());
   Cell cell = cellOf(planTimeText(state, plantMs, zone), plantMs);
   cell.atMs = utcOfPlant(state, plantMs);
-  cell.tip = plantTimeText(plantMs);
+  cell.tip = fullPlanTimeText(state, plantMs, zone);
   return cell;
 }
 
@@ -80,7 +80,7 @@ Cell wipCell(const PlantState& state, const LotStatusFormatter& places, const Lo
              Zone zone) {
   switch (WipColumn(column)) {
     case WipColumn::kLot:
-      return nameCell(lot);
+      return nameCell(state, lot, zone);
     case WipColumn::kCarrier:
       return cellOf(lot.carrier.isEmpty() ? noValueText() : lot.carrier);
     case WipColumn::kPriority:
@@ -244,7 +244,7 @@ void CompletedLotTable::setState(const PlantStatePtr& state, Zone zone) {
 Cell CompletedLotTable::cellOf(const Lot& lot, int column) const {
   switch (column) {
     case kLot:
-      return nameCell(lot);
+      return nameCell(state(), lot, zone());
     case kProduct:
       return console::cellOf(lot.product);
     case kEnd: {

@@ -3,6 +3,8 @@
 #include "console/models/common/translate.h"
 #include "console/models/news/news_text.h"
 #include "console/models/state/host_names.h"
+#include "console/models/state/plan_time.h"
+#include "services/catalog/calendar.h"
 
 namespace cohort::console {
 
@@ -30,8 +32,13 @@ bool namesAHost(const QString& field) {
   return field == u"site" || field == u"peer" || field.endsWith(u"_site");
 }
 
-TableRow fieldRow(const PlantInfo& plant, const QString& name, const QString& value, qint64 atMs) {
+TableRow fieldRow(const PlantState& state, const QString& name, const QString& value, qint64 atMs,
+                  Zone zone) {
+  const PlantInfo& plant = state.plant;
   auto [field, told] = newsField(name, value);
+  if (!services::catalog::utc_field_name(name.toStdString()).empty()) {
+    told = fullPlanTimeText(state, value.toLongLong(), zone);
+  }
   const bool isHost = namesAHost(name) && value.toInt() != 0;
   if (isHost) field.replace(QStringLiteral("site"), tr("host"));
   Cell shown = cellOf(isHost ? hostName(plant, value.toInt()) : withHostNames(plant, told));
@@ -42,14 +49,14 @@ TableRow fieldRow(const PlantInfo& plant, const QString& name, const QString& va
 
 }  // namespace
 
-QList<TableRow> newsFieldRows(const PlantInfo& plant, const NewsRow& row) {
+QList<TableRow> newsFieldRows(const PlantState& state, const NewsRow& row, Zone zone) {
   QList<TableRow> rows;
   QStringList identifiers;
   for (const auto& [name, value] : row.fields) {
     if (isIdentifier(name)) {
       identifiers += tr("%1: %2").arg(name, value);
     } else {
-      rows.append(fieldRow(plant, name, value, row.atMs));
+      rows.append(fieldRow(state, name, value, row.atMs, zone));
     }
   }
   if (identifiers.isEmpty()) return rows;

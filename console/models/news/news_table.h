@@ -27,7 +27,7 @@ class NewsTable : public ListModel<NewsRow> {
 
 /// A posting's fields as rows of name and value, with hosts by name. The numbers by which programs
 /// identify orders, views and processes stand in the tooltip of the last row.
-QList<TableRow> newsFieldRows(const PlantInfo& plant, const NewsRow& row);
+QList<TableRow> newsFieldRows(const PlantState& state, const NewsRow& row, Zone zone);
 /// One line of a posting's fields: "emulsion: order 41, lots W-007 W-009, from 1.1/4 to 2.1/4".
 QString newsSummary(const NewsRow& row);
 

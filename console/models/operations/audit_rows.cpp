@@ -7,6 +7,7 @@
 #include "console/models/common/translate.h"
 #include "console/models/operations/command_text.h"
 #include "console/models/state/host_names.h"
+#include "console/models/state/plan_time.h"
 #include "platform/base/time_text.h"
 #include "sensors/export/table_writer.h"
 
@@ -99,12 +100,6 @@ QString groupChangesText(const QList<AuditRow>& group) {
   QStringList services;
   for (const AuditRow& row : group) services += wordOf(row.what, "service");
   return services.join(QStringLiteral(", "));
-}
-
-qint64 dayBegin(qint64 ms, Zone zone, int daysBefore) {
-  const Qt::TimeSpec spec = zone == Zone::kUtc ? Qt::UTC : Qt::LocalTime;
-  const QDate day = QDateTime::fromMSecsSinceEpoch(ms, spec).date().addDays(-daysBefore);
-  return QDateTime(day, QTime(0, 0), spec).toMSecsSinceEpoch();
 }
 
 /// Removes `words` from `text`. Returns false if they are not found.
@@ -270,7 +265,8 @@ QList<TableRow> auditTable(const PlantState& state, const QList<AuditRow>& rows,
     if (!row->seen.isEmpty())
       act.tip = tr("%1; state shown to the user: %2").arg(act.text, row->seen);
     table.append({QString::number(row->number),
-                  {time, shown(row->who), act, shown(row->reason), shown(groupChangesText(*group)),
+                  {time, shown(row->who), act, shown(row->reason),
+                   shown(withPlanTimes(state, groupChangesText(*group), zone)),
                    cellOf(auditOutcome(*row))}});
   }
   return table;

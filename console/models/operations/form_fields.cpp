@@ -174,6 +174,7 @@ catalog::Command formOf(const PlantState& state, CommandAction action) {
   catalog::Command form = commandOf(action);
   std::erase_if(form.fields, [&state](const catalog::Field& field) {
     return field.name == "reason" || !field.replaces.empty() ||
+           (field.type == FieldType::kDate && state.plant.clockFactor != 1) ||
            (field.name == "who" && !state.person.user.isEmpty());
   });
   for (catalog::Field& field : form.fields) {
@@ -192,7 +193,8 @@ void addInitialValues(const PlantState& state, CommandDraft& draft) {
     arguments.try_emplace("count", "1");
     arguments.try_emplace("priority", "normal");
   }
-  if (draft.action == CommandAction::kExpediteLot && !arguments.contains("due_in_ms")) {
+  if (draft.action == CommandAction::kExpediteLot && !arguments.contains("due_in_ms") &&
+      !arguments.contains("due")) {
     arguments.try_emplace("priority", "hot");
   }
   if (draft.action == CommandAction::kSetStationDown) {
@@ -269,9 +271,14 @@ Result<std::string> parseInput(const catalog::Field& field, const QString& input
     }
     value = QString::number(std::llround(hours * double(catalog::kMsPerHour)));
   } else if (field.type == FieldType::kTime) {
-    const std::optional<qint64> ns = momentFrom(input, nowMs * kNsPerMs, zone);
+    const BareDate bareDate = field.name == "to_ns" ? BareDate::kEndOfDay : BareDate::kStartOfDay;
+    const std::optional<qint64> ns = momentFrom(input, nowMs * kNsPerMs, zone, bareDate);
     if (!ns) return invalidInput(tr("enter a time, such as 13:42 or 2026-11-23 13:42"));
     value = QString::number(*ns);
+  } else if (field.type == FieldType::kDate) {
+    const Result<qint64> ns = parseDate(input, nowMs * kNsPerMs, zone, BareDate::kLastSecond);
+    if (!ns) return std::unexpected(ns.error());
+    value = toQString(catalog::format_utc(WallTime{*ns}));
   } else if (field.type == FieldType::kSlots) {
     static const QRegularExpression kSeparator(QStringLiteral("[ ,]+"));
     value = input.split(kSeparator, Qt::SkipEmptyParts).join(QLatin1Char(','));

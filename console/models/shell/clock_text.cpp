@@ -14,7 +14,7 @@ constexpr qint64 kNsPerMilli = 1'000'000;
 constexpr qint64 kReportAgeMs = 60'000;
 
 QString plantTime(const PlantState& state, qint64 nowMs) {
-  if (state.trend.isEmpty()) return {};
+  if (state.trend.isEmpty() || state.plant.clockFactor == 1) return {};
   const qint64 age = std::max<qint64>(nowMs - state.trend.last().atMs, 0);
   if (age > kReportAgeMs) return {};
   const qint64 now = state.figures.plantMs + qint64(double(age) * state.plant.clockFactor);

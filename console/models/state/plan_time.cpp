@@ -1,11 +1,11 @@
 #include "console/models/state/plan_time.h"
 
-#include <QRegularExpression>
 #include <algorithm>
 
 #include "console/models/common/sample.h"
 #include "console/models/common/translate.h"
 #include "platform/base/time_text.h"
+#include "services/catalog/calendar.h"
 
 namespace cohort::console {
 
@@ -30,7 +30,7 @@ qint64 plantAtUtc(const PlantState& state, qint64 utcMs) {
 }
 
 QString planTimeText(const PlantState& state, qint64 plantMs, Zone zone) {
-  if (state.plant.clockFactor == 1 && state.plantBeganMs != 0) {
+  if (hasDates(state)) {
     const qint64 at = utcOfPlant(state, plantMs);
     const QString time = axisTimeText(at, zone, false);
     if (dayNumber(at, zone) == dayNumber(utcOfPlant(state, plantNowMs(state)), zone)) return time;
@@ -39,18 +39,17 @@ QString planTimeText(const PlantState& state, qint64 plantMs, Zone zone) {
   return QString::fromStdString(format_plant_time(plantMs));
 }
 
+QString fullPlanTimeText(const PlantState& state, qint64 plantMs, Zone zone) {
+  return hasDates(state) ? dateTimeText(utcOfPlant(state, plantMs), zone) : plantTimeText(plantMs);
+}
+
 QString withPlanTimes(const PlantState& state, const QString& message, Zone zone) {
-  static const QRegularExpression kPlantTime(
-      QStringLiteral(R"(\b(\d{1,5}) d ([01]\d|2[0-3]):([0-5]\d)(?!:?\d))"));
-  QString text;
-  qsizetype copied = 0;
-  for (const QRegularExpressionMatch& time : kPlantTime.globalMatch(message)) {
-    const qint64 plantMs = time.captured(1).toInt() * kDayMs + time.captured(2).toInt() * kHourMs +
-                           time.captured(3).toInt() * kMinuteMs;
-    text += message.mid(copied, time.capturedStart() - copied) + planTimeText(state, plantMs, zone);
-    copied = time.capturedEnd();
-  }
-  return text + message.mid(copied);
+  if (!hasDates(state)) return message;
+  const auto format = [&](std::int64_t plantMs, bool withSeconds) {
+    return (withSeconds ? fullPlanTimeText : planTimeText)(state, plantMs, zone).toStdString();
+  };
+  return QString::fromStdString(
+      services::catalog::replace_plant_times(message.toStdString(), format));
 }
 
 }  // namespace cohort::console

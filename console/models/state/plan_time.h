@@ -11,6 +11,10 @@ namespace cohort::console {
 inline qint64 plantNowMs(const PlantState& state) {
   return state.figures.plantMs;
 }
+/// Returns true if plant times are displayed as dates.
+inline bool hasDates(const PlantState& state) {
+  return state.plant.clockFactor == 1 && state.plantBeganMs != 0;
+}
 /// Converts plant time to UTC. Returns zero if the plant clock is not known yet.
 qint64 utcOfPlant(const PlantState& state, qint64 plantMs);
 /// Converts UTC to plant time, clamped to a minimum of 1. Returns zero if the plant clock is not
@@ -19,6 +23,8 @@ qint64 plantAtUtc(const PlantState& state, qint64 utcMs);
 /// Formats a time as "3 d 17:14", like the command line. If the plant runs in real time, returns
 /// the wall-clock time instead: "17:14" for today, otherwise "24 Dec 17:14".
 QString planTimeText(const PlantState& state, qint64 plantMs, Zone zone);
+/// Formats a time in full: "2026-12-24 17:14:00 UTC", or "plant 3 d 17:14" if there are no dates.
+QString fullPlanTimeText(const PlantState& state, qint64 plantMs, Zone zone);
 /// Rewrites the plant times in a message from a service with planTimeText().
 QString withPlanTimes(const PlantState& state, const QString& message, Zone zone);
 

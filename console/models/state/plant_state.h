@@ -175,6 +175,8 @@ struct Figures {
   /// True if the figures come from the plant's record, which does not store partial batches,
   /// refusals, failovers or the stations' totals and queue lengths.
   bool totalsUnknown = false;
+  /// UTC time of plant time zero, as reported by a plant that runs in real time; otherwise zero.
+  qint64 originMs = 0;
   bool operator==(const Figures&) const = default;
 };
 

@@ -15,13 +15,22 @@ bool isDown(const QString& state) {
   return state.endsWith(QStringLiteral("down"));
 }
 
+/// Returns the plant time at which the current day began: the calendar day if the plant reports
+/// its origin, and the plant day otherwise.
+qint64 dayStartMs(const PlantState& state, Zone zone) {
+  if (state.figures.originMs == 0) return plantNowMs(state) / kDayMs * kDayMs;
+  return dayBegin(utcOfPlant(state, plantNowMs(state)), zone) - state.plantBeganMs;
+}
+
 }  // namespace
 
-StationDay dayOf(const PlantState& state, const QString& station, QList<StatePeriod> periods) {
+StationDay dayOf(const PlantState& state, const QString& station, QList<StatePeriod> periods,
+                 Zone zone) {
   StationDay day;
   day.nowMs = plantNowMs(state);
-  day.span.fromMs = day.nowMs / kDayMs * kDayMs;
-  day.span.toMs = day.span.fromMs + kDayMs;
+  day.span.fromMs = dayStartMs(state, zone);
+  // A day has 25 hours when the clocks go back.
+  day.span.toMs = std::max(day.span.fromMs + kDayMs, day.nowMs);
   for (const StationTrack& track : stationPlan(state, day.span, station)) {
     day.knownFromMs = track.knownFromMs;
     day.jobs = 0;
@@ -69,9 +78,9 @@ QString daySummary(const PlantState& state, const StationDay& day, Zone zone) {
   return tr("Jobs completed: %1, availability %2").arg(jobs, availability);
 }
 
-StationStatesQuery stationStatesQuery(const PlantState& state, const QString& station,
-                                      qint64 nowMs) {
-  const qint64 midnightMs = plantNowMs(state) / kDayMs * kDayMs;
+StationStatesQuery stationStatesQuery(const PlantState& state, const QString& station, qint64 nowMs,
+                                      Zone zone) {
+  const qint64 midnightMs = dayStartMs(state, zone);
   const qint64 from = state.plantBeganMs == 0 ? nowMs : utcOfPlant(state, midnightMs);
   const qint64 to = (nowMs / kMinuteMs + 1) * kMinuteMs;
   return {station, {from / kMinuteMs * kMinuteMs * kNsPerMs, to * kNsPerMs}};

@@ -1,4 +1,4 @@
-/// A station's jobs, downtime and availability for the current plant day.
+/// A station's jobs, downtime and availability for the current day.
 #pragma once
 
 #include <optional>
@@ -36,12 +36,13 @@ struct StationDay {
   bool operator==(const StationDay&) const = default;
 };
 /// Summarizes the current plant day. `periods` may be empty or cover only part of the day.
-StationDay dayOf(const PlantState& state, const QString& station, QList<StatePeriod> periods);
+StationDay dayOf(const PlantState& state, const QString& station, QList<StatePeriod> periods,
+                 Zone zone = Zone::kUtc);
 /// Returns a text such as "Jobs completed: 4, availability 95.0 %", which states what is unknown.
 QString daySummary(const PlantState& state, const StationDay& day, Zone zone);
 /// Builds the request for the state changes that dayOf() needs. The requested time span advances in
 /// whole minutes.
-StationStatesQuery stationStatesQuery(const PlantState& state, const QString& station,
-                                      qint64 nowMs);
+StationStatesQuery stationStatesQuery(const PlantState& state, const QString& station, qint64 nowMs,
+                                      Zone zone);
 
 }  // namespace cohort::console

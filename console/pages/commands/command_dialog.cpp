@@ -7,6 +7,7 @@
 #include <QSpinBox>
 #include <QVBoxLayout>
 
+#include "console/models/state/plan_time.h"
 #include "console/pages/commands/command_form.h"
 #include "console/pages/commands/downtime_fields.h"
 #include "console/pages/common/click_guard.h"
@@ -198,14 +199,16 @@ void CommandDialog::refresh() {
   heading_->setText(title);
   confirm_->setText(buttonText(title));
   // An approver must see the whole request, which the operators service limits in size.
-  const QString consequence = commandConsequence(*state_, draft_);
+  const QString consequence =
+      withPlanTimes(*state_, commandConsequence(*state_, draft_), fields_->zone());
   consequence_->setText(draft_.action == CommandAction::kApprove
                             ? consequence
                             : shortened(consequence, kShownOfText));
   QString missing = refused_;
   const Foresight* foresight = foresightOf(*state_, draft_);
   if (missing.isEmpty()) missing = fields_->missing();
-  if (missing.isEmpty() && foresight != nullptr) missing = foresight->refusal;
+  if (missing.isEmpty() && foresight != nullptr)
+    missing = withPlanTimes(*state_, foresight->refusal, fields_->zone());
   if (missing.isEmpty() && needsReason(draft_.action) && reason().isEmpty()) {
     missing = tr("Enter a reason. Other users will see it.");
   }

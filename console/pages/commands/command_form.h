@@ -25,6 +25,7 @@ class CommandForm : public QObject {
   void startQueries(PlantSource* source);
   /// Sets the state for later changes of the choices. Lists do not change under the user's hands.
   void setState(PlantStatePtr state) { state_ = std::move(state); }
+  Zone zone() const { return zone_; }
 
   /// Returns the inputs that Enter visits: those that need a value or have one.
   QList<QWidget*> mainInputs() const;

@@ -234,8 +234,9 @@ void NewsPage::refresh() {
 
 void NewsPage::refreshFields() {
   const QModelIndex current = newsTable_->currentIndex();
-  fields_.assign(current.isValid() ? newsFieldRows(state().plant, news_.itemAt(current.row()))
-                                   : QList<TableRow>());
+  fields_.assign(current.isValid()
+                     ? newsFieldRows(state(), news_.itemAt(current.row()), snapshot().zone)
+                     : QList<TableRow>());
   fields_.resort();
 }
 

@@ -2,6 +2,7 @@
 
 #include <QFile>
 #include <QSettings>
+#include <ctime>
 
 namespace cohort::console {
 
@@ -34,8 +35,8 @@ void Preferences::read() {
     file.sync();
     path = file.fileName();
     dark_ = file.value(QStringLiteral("theme")).toString() == QStringLiteral("dark");
-    zone_ = file.value(QStringLiteral("zone")).toString() == QStringLiteral("local") ? Zone::kLocal
-                                                                                     : Zone::kUtc;
+    const QString zone = file.value(QStringLiteral("zone")).toString();
+    if (!zone.isEmpty()) zone_ = zone == QStringLiteral("local") ? Zone::kLocal : Zone::kUtc;
     if (file.status() == QSettings::AccessError) {
       fault_ = tr("Cannot read or write the settings file %1.").arg(path);
       return;
@@ -63,10 +64,16 @@ void Preferences::setDark(bool dark) {
 }
 
 void Preferences::setZone(Zone zone) {
-  if (zone == zone_) return;
+  if (zone == this->zone()) return;
   zone_ = zone;
   save();
   emit changed();
+}
+
+void Preferences::usePlantZone(const QString& name) {
+  plantZone_ = name;
+  qputenv("TZ", name.toUtf8());
+  tzset();
 }
 
 void Preferences::setLayout(const QString& key, const QString& value) {
@@ -91,6 +98,7 @@ void Preferences::save() const {
   if (!stored_) return;
   QSettings file = settings();
   file.setValue(QStringLiteral("theme"), dark_ ? QStringLiteral("dark") : QStringLiteral("light"));
+  if (!zone_) return;
   file.setValue(QStringLiteral("zone"),
                 zone_ == Zone::kLocal ? QStringLiteral("local") : QStringLiteral("utc"));
 }

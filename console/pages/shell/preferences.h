@@ -3,6 +3,7 @@
 
 #include <QMap>
 #include <QObject>
+#include <optional>
 
 #include "console/models/common/time_text.h"
 
@@ -16,9 +17,15 @@ class Preferences : public QObject {
   explicit Preferences(bool stored, QObject* parent = nullptr);
 
   bool dark() const { return dark_; }
-  Zone zone() const { return zone_; }
+  Zone zone() const { return zone_.value_or(plantZone_.isEmpty() ? Zone::kUtc : Zone::kLocal); }
   void setDark(bool dark);
   void setZone(Zone zone);
+
+  /// Makes `name` the process's local time zone, and selects it unless the user has chosen UTC.
+  /// Requires: the zone exists, and no time has been displayed yet.
+  void usePlantZone(const QString& name);
+  /// Returns the name passed to usePlantZone(), if any.
+  const QString& plantZone() const { return plantZone_; }
 
   /// How windows were arranged, by key; empty: not by hand.
   QString layout(const QString& key) const { return layout_.value(key); }
@@ -37,7 +44,8 @@ class Preferences : public QObject {
 
   bool stored_;
   bool dark_ = false;
-  Zone zone_ = Zone::kUtc;
+  std::optional<Zone> zone_;  ///< Unset until the user chooses a zone.
+  QString plantZone_;
   QMap<QString, QString> layout_;
   QString fault_;
 };

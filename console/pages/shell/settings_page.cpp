@@ -29,8 +29,10 @@ SettingsPage::SettingsPage(Preferences* preferences, QWidget* parent)
   const QList<QRadioButton*> themes = addChoice(tr("Theme"), tr("Light"), tr("Dark"));
   light_ = themes.at(0);
   dark_ = themes.at(1);
+  const QString& plantZone = preferences_->plantZone();
   const QList<QRadioButton*> zones =
-      addChoice(tr("Time zone"), tr("UTC (the same at all sites)"), tr("Local time"));
+      addChoice(tr("Time zone"), tr("UTC (the same at all sites)"),
+                plantZone.isEmpty() ? tr("Local time") : tr("Plant time zone (%1)").arg(plantZone));
   utc_ = zones.at(0);
   local_ = zones.at(1);
   example_ = new Label(this);

@@ -152,13 +152,14 @@ void ShiftPage::requestReport() {
   requested_ = selection_;
   requestedMs_ = nowMs;
   intervalMs_ = kMinShiftRefreshMs;
-  const auto parse = [&](const QString& text, qint64 defaultMs) {
+  const auto parse = [&](const QString& text, qint64 defaultMs, BareDate bareDate) {
     return text.isEmpty()
                ? defaultMs
-               : momentFrom(text, nowMs * kNsPerMs, selection_.zone).value_or(0) / kNsPerMs;
+               : momentFrom(text, nowMs * kNsPerMs, selection_.zone, bareDate).value_or(0) /
+                     kNsPerMs;
   };
-  const qint64 toMs = parse(selection_.to, nowMs);
-  const qint64 fromMs = parse(selection_.from, toMs - kDefaultShiftMs);
+  const qint64 toMs = parse(selection_.to, nowMs, BareDate::kEndOfDay);
+  const qint64 fromMs = parse(selection_.from, toMs - kDefaultShiftMs, BareDate::kStartOfDay);
   if (toMs == 0 || fromMs == 0) {
     return showMessage(tr("\"%1\" is not a valid time. Enter %2.")
                            .arg(toMs == 0 ? selection_.to : selection_.from, to_->toolTip()));

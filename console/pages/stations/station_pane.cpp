@@ -165,7 +165,7 @@ void StationPane::showDay() {
   if (dayShownMs_ == snapshot_.state->figures.plantMs && dayIsStale_ == stale) return;
   dayShownMs_ = snapshot_.state->figures.plantMs;
   dayIsStale_ = stale;
-  const StationDay day = dayOf(*snapshot_.state, station_, periods_);
+  const StationDay day = dayOf(*snapshot_.state, station_, periods_, snapshot_.zone);
   day_->setDay(day, stale);
   const QString text = daySummary(*snapshot_.state, day, snapshot_.zone);
   dayText_->setText(text);
@@ -202,7 +202,8 @@ void StationPane::requestData() {
   for (const SensorInfo& sensor : std::as_const(sensors)) {
     requests_.want(sensor.name, TrendQuestion{sensor.name, span});
   }
-  requests_.want(statesKey(), stationStatesQuery(*snapshot_.state, station_, snapshot_.nowMs));
+  requests_.want(statesKey(),
+                 stationStatesQuery(*snapshot_.state, station_, snapshot_.nowMs, snapshot_.zone));
 }
 
 void StationPane::requestWhatIf(qint64 downMs) {

@@ -37,7 +37,8 @@ struct ControlChartOptions {
                         "cohort charts plot");
     }
     for (const auto& [text, time] : {std::pair(&from, &range.after), std::pair(&to, &range.to)}) {
-      const auto parsed = parse_past(*text, client::Loop::wall_now());
+      const BareDate bare_date = text == &to ? BareDate::kEndOfDay : BareDate::kStartOfDay;
+      const auto parsed = parse_past(*text, client::Loop::wall_now(), bare_date);
       if (!parsed) return std::unexpected(parsed.error());
       *time = parsed->value_or(*time);
     }

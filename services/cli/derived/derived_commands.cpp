@@ -77,6 +77,7 @@ CLI::Option* add_typed_option(CLI::App& app, const Field& field,
     case FieldType::kNewName:
     case FieldType::kText:
     case FieldType::kChoice:
+    case FieldType::kDate:
       break;
   }
   return app.add_option_function<std::string>(name, store, help);
@@ -113,6 +114,14 @@ void require_substituted_options(const catalog::Command& command, const Argument
   }
 }
 
+/// Reports a malformed date as a usage error. The plant's time zone is unknown during parsing.
+Result<void> check_due_date(const Arguments& arguments) {
+  if (!arguments.contains("due")) return {};
+  const auto date = calendar().parse(catalog::text_of(arguments, "due"));
+  if (!date) return make_error(Errc::kInvalidArgument, "--due: " + date.error().text);
+  return {};
+}
+
 void add_derived_command(CLI::App& app, Invocation& invocation, const catalog::Command& command) {
   const std::size_t space = command.name.find(' ');
   CLI::App* const subcommand = app.get_subcommand(std::string(command.name.substr(0, space)))
@@ -129,6 +138,9 @@ void add_derived_command(CLI::App& app, Invocation& invocation, const catalog::C
     const Result<void> complete = catalog::check_presence(command, *arguments);
     if (!complete) throw CLI::ValidationError(complete.error().text);
     invocation.changes = invocation.foresees = true;
+    invocation.prepare = [arguments](Invocation&, const config::PlantFile&) {
+      return check_due_date(*arguments);
+    };
     invocation.run = [&command, arguments, refinement](Context context) {
       const bool is_refined = refinement != nullptr && refinement->run != nullptr;
       return is_refined ? refinement->run(std::move(context), &command, *arguments)
@@ -146,7 +158,8 @@ task::Task<Exit> print_preview(Context context, services::commands::Request requ
                          : preview->consequence;
   if (command.service == "scheduling") {
     if (preview->step != 0) request.arguments["step"] = std::to_string(preview->step);
-    auto book_command = services::commands::to_book_command(command, request.arguments);
+    auto book_command =
+        services::commands::to_book_command(command, request.arguments, request.calendar);
     if (book_command) text += co_await effect_on_due_dates(context, std::move(*book_command));
   }
   co_return foreseen(context, text, preview->seen);
@@ -159,6 +172,7 @@ task::Task<Exit> run_command(Context context, const catalog::Command* command, A
   if (done.empty()) done = catalog::fill_in(command->done, arguments);
   services::commands::Request request{command, std::move(arguments), context.person(), user_name(),
                                       client::Loop::wall_now()};
+  request.calendar = calendar();
   if (context.dry_run) co_return co_await print_preview(context, std::move(request));
   const auto reply = co_await services::commands::send(context.process(), std::move(request));
   if (!reply) co_return failed(context, reply.error(), true);

@@ -68,8 +68,10 @@ task::Task<Exit> merge_lots(Context context, const catalog::Command* command, Ar
 
 /// Rejects a command that would change nothing, because a due time of zero means "unchanged".
 void check_expedite(const Arguments& arguments) {
-  if (arguments.contains("priority") || catalog::integer_of(arguments, "due_in_ms") != 0) return;
-  throw CLI::RequiredError("--priority or --due-in");
+  if (arguments.contains("priority") || arguments.contains("due") ||
+      catalog::integer_of(arguments, "due_in_ms") != 0)
+    return;
+  throw CLI::RequiredError("--priority, --due or --due-in");
 }
 
 /// Explains the rules that only simulations have.

@@ -124,8 +124,7 @@ task::Task<Exit> show_report(Context context) {
     context.line(all.to_json());
     co_return Exit::kOk;
   }
-  context.line("plant " + context.plant().plant.name + ", plant time " +
-               plant_cell(report->now_ms));
+  context.line("plant " + context.plant().plant.name + ", " + as_of_text(report->now_ms));
   context.line("");
   print_figures(context, *report);
   context.line("");

@@ -36,7 +36,7 @@ void print_station_rows(const Context& context, const std::vector<scheduling::St
 void print_station_page(const Context& context, const scheduling::Stations& answer,
                         std::int64_t offset) {
   print_station_rows(context, answer.stations);
-  context.line("plant time " + plant_cell(answer.plant_time_ms));
+  context.line(as_of_text(answer.plant_time_ms));
   print_page_note(context, offset, std::ssize(answer.stations), answer.total.value_or(0));
 }
 
@@ -48,8 +48,7 @@ void print_job_page(const Context& context, const scheduling::Orders& answer, st
   }
   if (!table.empty()) context.printer->table(table);
   const std::int64_t total = answer.total.value_or(0);
-  context.line(count_text(total, "job", "jobs") + ", plant time " +
-               plant_cell(answer.plant_time_ms));
+  context.line(count_text(total, "job", "jobs") + ", " + as_of_text(answer.plant_time_ms));
   print_page_note(context, offset, std::ssize(answer.orders), total);
 }
 
@@ -81,7 +80,7 @@ void print_station_detail(const Context& context, const StationDetail& station) 
     context.line("");
     context.printer->table(*table);
   }
-  context.line("plant time " + plant_cell(station.plant_time_ms));
+  context.line(as_of_text(station.plant_time_ms));
 }
 
 task::Task<Exit> show_station_detail(Context context, StationDetail::Question question) {

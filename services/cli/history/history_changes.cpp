@@ -89,7 +89,7 @@ void add_annotate(CLI::App& parent, Invocation& invocation) {
   const auto run = [note, times](Context context) -> task::Task<Exit> {
     const WallTime now = client::Loop::wall_now();
     const auto from = parse_past(times->from, now);
-    const auto to = parse_past(times->to.empty() ? times->from : times->to, now);
+    const auto to = times->to.empty() ? from : parse_past(times->to, now, BareDate::kEndOfDay);
     if (!from) return refused(context, from.error());
     if (!to) return refused(context, to.error());
     note->from = from->value_or(now);

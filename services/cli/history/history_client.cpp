@@ -123,7 +123,9 @@ void add_time_options(CLI::App& command, Invocation& invocation, TimeOptions& op
       .add_option("--from", options.from,
                   "a time such as 2026-11-23T10:46:13Z, or 5m for five minutes ago")
       ->type_name("TIME");
-  command.add_option("--to", options.to, "end time, in the same format (default: now)")
+  command
+      .add_option("--to", options.to,
+                  "end time, in the same format; a date includes that day (default: now)")
       ->type_name("TIME");
   command
       .add_option("--span", options.span,
@@ -150,7 +152,7 @@ void add_stepped_option(CLI::App& command, Invocation& invocation,
 
 Result<TimeRange> range_of(const TimeOptions& options) {
   const WallTime now = client::Loop::wall_now();
-  const auto to = parse_past(options.to, now);
+  const auto to = parse_past(options.to, now, BareDate::kEndOfDay);
   if (!to) return std::unexpected(to.error());
   const auto from = parse_past(options.from, now);
   if (!from) return std::unexpected(from.error());

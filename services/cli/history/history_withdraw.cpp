@@ -38,7 +38,7 @@ Result<void> complete_withdrawal(WithdrawOptions& options) {
   if (!from) return std::unexpected(from.error());
   const auto ago = parse_length(options.to);
   const auto to = ago ? Result<table::ParsedTime>(table::ParsedTime{{now.ns - ago->count()}})
-                      : parse_written_moment(options.to, now);
+                      : parse_written_moment(options.to, now, BareDate::kLastSecond);
   if (!to) return std::unexpected(to.error());
   change.from = *from;
   // Printed times are truncated, so include every reading that would be displayed with this time.

@@ -143,6 +143,17 @@ class ImportReader {
   Clock::time_point last_progress_ = Clock::now();
 };
 
+/// Parses --start. Unless it has an offset, it is in `zone` (--zone), or else in the plant's zone.
+Result<services::catalog::Calendar::Parsed> parse_start(const std::string& start,
+                                                        const std::string& zone) {
+  using services::catalog::Calendar;
+  if (zone.empty()) return calendar().parse(start);
+  if (const std::optional<int> minutes = table::parse_utc_offset(zone)) {
+    return Calendar::with_offset(std::chrono::minutes(*minutes)).parse(start);
+  }
+  return Calendar::in_zone(zone).value_or(Calendar()).parse(start);
+}
+
 }  // namespace
 
 Result<sensors::ReadingOptions> ImportSource::parse_options() const {
@@ -170,13 +181,12 @@ Result<sensors::ReadingOptions> ImportSource::parse_options() const {
     options.format.date_order = *order;
   }
   if (!start.empty()) {
-    const auto parsed = table::parse_timestamp(start);
+    const auto parsed = parse_start(start, zone);
     if (!parsed || parsed->time.ns < 0 || parsed->time.ns > sensors::limits::kTimeNs) {
-      return make_error(
-          Errc::kInvalidArgument,
-          fmt::format(
-              "--start '{}' is not a timestamp with a time zone, such as 2026-03-02T08:00:00Z",
-              start));
+      return make_error(Errc::kInvalidArgument,
+                        fmt::format("--start '{}' is not a date or a timestamp with a time zone, "
+                                    "such as 2026-03-02T08:00:00Z",
+                                    start));
     }
     options.runs.start = parsed->time;
   }

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <nlohmann/json.hpp>
 
 #include "services/cli/command.h"
@@ -39,6 +40,10 @@ std::string outlook_json(const std::vector<LotEstimate>& lots, const planning::P
     if (!lot.ready) continue;
     row["ready_ms"] = {
         {"mean", lot.ready->mean_ms}, {"first", lot.ready->first_ms}, {"last", lot.ready->last_ms}};
+    for (const auto& [name, ms] : row["ready_ms"].get<std::map<std::string, std::int64_t>>()) {
+      if (const auto time = calendar().to_utc(ms))
+        row["ready_utc"][name] = services::catalog::format_utc(*time);
+    }
     row["slack_ms"] = lot.due_ms - lot.ready->mean_ms;
   }
   return json.dump();
@@ -70,8 +75,7 @@ void print(const Context& context, const std::vector<LotEstimate>& lots,
                lot.ready ? slack_text(lot) : none});
   }
   if (!table.empty()) context.printer->table(table);
-  context.line(count_text(std::ssize(lots), "lot", "lots") + ", plant time " +
-               plant_text(cut.now_ms));
+  context.line(count_text(std::ssize(lots), "lot", "lots") + ", " + as_of_text(cut.now_ms));
   context.line(format_back_test(back_test));
   print_omissions(cut, *context.printer);
   if (any_blocked) context.line("lots without an ETA are blocked; see cohort lots why LOT");

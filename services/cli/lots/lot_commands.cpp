@@ -34,7 +34,7 @@ void print_lots(const Context& context, const scheduling::Lots& answer, bool is_
   }
   if (!table.empty()) context.printer->table(table);
   context.line(count_text(is_page ? answer.total : std::ssize(answer.lots), "lot", "lots") +
-               (answer.over ? " in WIP" : "") + ", plant time " + plant_cell(answer.plant_time_ms));
+               (answer.over ? " in WIP" : "") + ", " + as_of_text(answer.plant_time_ms));
   if (answer.over.value_or(0) > 0) {
     context.line(count_text(*answer.over, "completed or closed lot", "completed or closed lots") +
                  " not shown; use cohort lots --all");
@@ -127,7 +127,7 @@ void print_lot(const Context& context, const scheduling::LotDetail& lot) {
   context.line(harmless("lot " + lot.lot + ", " + count_text(lot.wafers, "wafer", "wafers") +
                         (lot.parent.empty() ? "" : " split from " + lot.parent) + ", product " +
                         lot.product + ": " + lot.state + ", step " + next_step_cell(lot) +
-                        ", started at plant time " + plant_cell(lot.released_ms)));
+                        ", started at " + plant_cell(lot.released_ms)));
   if (!lot.route.empty()) {
     context.line(harmless("route: " + lot.route +
                           "; use cohort lots change-route to move the lot to the current version"));
@@ -136,8 +136,8 @@ void print_lot(const Context& context, const scheduling::LotDetail& lot) {
   const std::string reasons = ": " + lot.hold_reason;
   const bool repeats = !lot.holds.empty() && lot.why.ends_with(reasons);
   context.line(
-      harmless("status: " +
-               lot.why.substr(0, lot.why.size() - (repeats ? reasons.size() : std::size_t{0}))));
+      harmless("status: " + calendar().with_dates(lot.why.substr(
+                                0, lot.why.size() - (repeats ? reasons.size() : std::size_t{0})))));
   for (const auto& hold : lot.holds) {
     const std::string when = hold.step > 0 ? ", from step " + step_cell(hold.step) : "";
     context.line(harmless("hold " + cell(hold.hold) + when + ": " + hold.reason));
@@ -161,7 +161,7 @@ void print_lot(const Context& context, const scheduling::LotDetail& lot) {
 }
 
 void print_why(const Context& context, const scheduling::Why& answer) {
-  context.line(harmless(answer.why));
+  context.line(harmless(calendar().with_dates(answer.why)));
 }
 
 /// A question about one lot.

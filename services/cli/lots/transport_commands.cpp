@@ -58,8 +58,8 @@ void print_waiting_lots(const Context& context, const scheduling::WaitingLots& a
                lot.late ? "OVERDUE" : ""});
   }
   if (!table.empty()) context.printer->table(table);
-  context.line(count_text(answer.total, "lot", "lots") + " waiting for a vehicle, plant time " +
-               plant_cell(answer.plant_time_ms));
+  context.line(count_text(answer.total, "lot", "lots") + " waiting for a vehicle, " +
+               as_of_text(answer.plant_time_ms));
   print_page_note(context, offset, std::ssize(answer.waiting), answer.total);
 }
 
@@ -90,7 +90,7 @@ task::Task<Exit> list_transport(Context context) {
   context.line("");
   print_moves(context, *answer);
   print_blocks(context, blocks->list("blocks"));
-  context.line("plant time " + plant_cell(answer->plant_time_ms));
+  context.line(as_of_text(answer->plant_time_ms));
   co_return Exit::kOk;
 }
 

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "platform/base/feature_table.h"
+#include "platform/config/time_zone.h"
 #include "platform/tools/plant_level.h"
 #include "sensors/config/modbus_file.h"
 #include "sensors/config/time_server_file.h"
@@ -59,6 +60,15 @@ std::string faults_of_profiles(const config::PlantFile& plant) {
   return faults;
 }
 
+void check_time_zone(config::TableReader& root, const config::PlantFile& plant) {
+  std::string name;
+  config::time_zone_reader(name)(root, plant);
+  const auto loaded = services::catalog::Calendar::in_zone(name);
+  if (loaded) return;
+  config::reject_time_zone(root, fmt::format("'{}' is not a known time zone", harmless(name)),
+                           loaded.error().text);
+}
+
 Exit check(const std::filesystem::path& path, bool json, bool strict, Printer& printer) {
   std::string faults;
   services::gateways::Gateways gateways;
@@ -71,6 +81,7 @@ Exit check(const std::filesystem::path& path, bool json, bool strict, Printer& p
         }
         // For their faults.
         static_cast<void>(sensors::read_time_servers(root));
+        check_time_zone(root, plant);
         services::simulation::refuse_for_live_plants(root);
         faults = faults_of_profiles(plant);
         for (const std::string& error : find_sensor_errors(plant, modbus_sensors)) {

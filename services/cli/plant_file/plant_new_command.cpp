@@ -42,6 +42,7 @@ services = [
 [plant]
 name = "@NAME@"
 clock_factor = 3600  # one plant hour per second; use 1 with real tools
+# time_zone = "Europe/Berlin"  # for displaying and entering dates; the default is UTC
 data_directory = "@NAME@-data"  # relative to this file
 
 # One site per host. A plant needs three sites to survive the loss of a host.

@@ -228,9 +228,8 @@ void print(const std::vector<CaseMetrics>& cases, const WhatIf& request,
       request.starts ? count_text(std::ssize(*request.starts), "future start", "future starts") +
                            " in --starts"
                      : "starts continue as planned in the plant file";
-  printer.line(fmt::format("{} days from plant time {}, {}; {}", request.days,
-                           plant_text(cut.now_ms), count_text(request.seeds, "seed", "seeds"),
-                           starts));
+  printer.line(fmt::format("{} days from {}, {}; {}", request.days, plant_text(cut.now_ms),
+                           count_text(request.seeds, "seed", "seeds"), starts));
   print_omissions(cut, printer);
   std::string setting = fmt::format("Current dispatch rule: {}", to_string(cut.book.book().policy));
   if (!request.policies.empty() && !request.with.empty()) {

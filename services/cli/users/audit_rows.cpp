@@ -49,7 +49,9 @@ std::string changes_text(const Message::List& changes) {
     const Message& row = changes[i];
     const bool is_count = !row.has("before") && !row.has("after");
     text += (i == 0 ? "" : ", ") + row.text("value");
-    if (!is_count) text += " " + row.text("before", kNothing) + " → " + row.text("after", kNothing);
+    if (!is_count)
+      text += calendar().with_dates(" " + row.text("before", kNothing) + " → " +
+                                    row.text("after", kNothing));
   }
   if (changes.empty()) return std::string(kNothing);
   if (changes.size() <= kShown) return text;

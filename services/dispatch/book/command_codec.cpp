@@ -82,6 +82,8 @@ bool has_obstacle_cause(const Command& command) {
 }
 
 bool has_later_options(const Command& command) {
+  if (const auto* const start = std::get_if<ReleaseLots>(&command)) return start->due_ms != 0;
+  if (const auto* const expedite = std::get_if<ExpediteLot>(&command)) return expedite->due_ms != 0;
   if (const auto* const release = std::get_if<ReleaseHold>(&command))
     return !release->reason.empty();
   if (const auto* const rework = std::get_if<ReworkLot>(&command))
@@ -112,6 +114,8 @@ void appended_fields(auto io, Of<Command> auto& command) {
     process_rule_fields(io, change->model);
   } else if (auto* const start = std::get_if<ReleaseLots>(&command)) {
     io(start->options.wafers, start->options.due_in_ms, start->options.step);
+  } else if (auto* const expedite = std::get_if<ExpediteLot>(&command)) {
+    io(expedite->due_ms);
   } else if (auto* const hold = std::get_if<HoldLot>(&command)) {
     io(hold->cause);
   } else if (auto* const waits = std::get_if<OrderWaits>(&command)) {
@@ -135,6 +139,8 @@ bool has_appended_fields(const Command& command) {
 
 void drop_later_options(Command& command, std::uint32_t level) {
   if (FeatureSet(level).has(feature::kDerivedRules)) return;
+  if (auto* const start = std::get_if<ReleaseLots>(&command)) start->due_ms = 0;
+  if (auto* const expedite = std::get_if<ExpediteLot>(&command)) expedite->due_ms = 0;
   if (auto* const release = std::get_if<ReleaseHold>(&command)) release->reason.clear();
   if (auto* const rework = std::get_if<ReworkLot>(&command)) rework->bypasses_rework_route = false;
   if (auto* const route = std::get_if<ChangeRoute>(&command)) route->lifts_restrictions = false;
@@ -197,6 +203,8 @@ Bytes encode_command(const Command& command) {
   if (has_appended_fields(command)) appended_fields(io, command);
   if (has_named_values(command)) wire::Packer{out}(std::get<OrderDone>(command).results);
   if (has_level5_model_change(command)) level5_model_fields(io, std::get<ChangeModel>(command));
+  const auto* const start = std::get_if<ReleaseLots>(&command);
+  if (start != nullptr && start->due_ms != 0) io(start->due_ms);
   return out.take();
 }
 
@@ -217,6 +225,11 @@ Result<Command> decode_command(ByteView bytes) {
         change != nullptr && in.left() > 0) {
       level5_model_fields(wire::ByteReader(in), *change);
       if (!has_level5_model_change(command)) in.fail("unexpected bytes after the model");
+    }
+    if (auto* const start = std::get_if<ReleaseLots>(&command); start != nullptr && in.left() > 0) {
+      wire::ByteReader io(in);
+      io(start->due_ms);
+      if (start->due_ms == 0) in.fail("unexpected bytes after the command");
     }
     if (!has_appended_fields(command)) in.fail("unexpected bytes after the command");
   }

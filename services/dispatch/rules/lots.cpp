@@ -20,13 +20,18 @@
 namespace cohort::services::dispatch {
 namespace {
 
+bool is_within_plan(const Book& book, PlantTime at_ms) {
+  return at_ms >= book.now_ms - limits::kPlanAhead && at_ms <= book.now_ms + limits::kPlanAhead;
+}
+
 Result<void> check_start_options(const Book& book, const ReleaseLots& release) {
   const auto& [wafers, due_in_ms, step] = release.options;
   if (wafers > limits::kWafersPerLot) {
     return invalid(cause::kWaferCountInvalid, "cannot start a lot of {} wafers; allowed: 1 to {}",
                    wafers, limits::kWafersPerLot);
   }
-  if (due_in_ms < -limits::kPlanAhead || due_in_ms > limits::kPlanAhead) {
+  if (due_in_ms < -limits::kPlanAhead || due_in_ms > limits::kPlanAhead ||
+      (release.due_ms != 0 && !is_within_plan(book, release.due_ms))) {
     return invalid(cause::kDueDateInvalid, "the due date must be within {} weeks of now",
                    limits::kPlanAhead / stations::kPlantWeek);
   }
@@ -66,6 +71,7 @@ Result<void> carry_out(Change& change, const ReleaseLots& release) {
     const std::string name = release.lot.empty() ? next_name(book, release.product) : release.lot;
     release_lot(change, name, release.product, book.now_ms, release.options);
     book.active.at(name).priority = release.priority;
+    if (release.due_ms != 0) book.active.at(name).due_ms = release.due_ms;
   }
   return {};
 }
@@ -102,11 +108,14 @@ Result<void> carry_out(Change& change, const CancelLot& cancel) {
 Result<void> carry_out(Change& change, const ExpediteLot& expedite) {
   const auto lot = find_active(change.book, expedite.lot);
   if (!lot) return std::unexpected(lot.error());
-  if (expedite.due_in_ms < 0 || expedite.due_in_ms > limits::kPlanAhead) {
+  const bool is_date_valid = expedite.due_ms == 0 || (expedite.due_ms >= change.book.now_ms &&
+                                                      is_within_plan(change.book, expedite.due_ms));
+  if (!is_date_valid || expedite.due_in_ms < 0 || expedite.due_in_ms > limits::kPlanAhead) {
     return invalid<texts::kBadDueDate>(cause::kDueDateInvalid, change.book);
   }
   if (expedite.priority) (*lot)->priority = *expedite.priority;
   if (expedite.due_in_ms > 0) (*lot)->due_ms = change.book.now_ms + expedite.due_in_ms;
+  if (expedite.due_ms != 0) (*lot)->due_ms = expedite.due_ms;
   return {};
 }
 

@@ -48,6 +48,8 @@ struct ReleaseLots {
     std::uint16_t step = 0;   ///< First step, for a lot whose earlier steps were done elsewhere.
     bool operator==(const Options&) const = default;
   } options = {};
+  /// Absolute due time, which overrides Options::due_in_ms unless zero. See drop_later_options().
+  PlantTime due_ms = 0;
 
   static constexpr const char* kCommand = "release";
   static void fields(auto& io, auto& x) {
@@ -58,6 +60,7 @@ struct ReleaseLots {
       io.unless_default("wafers", x.options.wafers);
       io.unless_default("due_in_ms", x.options.due_in_ms);
       io.unless_default("step", x.options.step);
+      io.unless_default("due_ms", x.due_ms);
     }
   }
 };
@@ -256,10 +259,13 @@ struct ExpediteLot {
   std::string lot;
   std::optional<Priority> priority;  ///< none: as it was
   PlantTime due_in_ms = 0;           ///< from now; 0: as it was
+  /// Absolute due time, which overrides `due_in_ms` unless zero. See drop_later_options().
+  PlantTime due_ms = 0;
 
   static constexpr const char* kCommand = "expedite";
   static void fields(auto& io, auto& x) {
     io("lot", x.lot), io("priority", x.priority), io("due_in_ms", x.due_in_ms);
+    if constexpr (!requires { io.kIsBinary; }) io.unless_default("due_ms", x.due_ms);
   }
 };
 

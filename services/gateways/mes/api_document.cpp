@@ -8,6 +8,7 @@
 
 #include "platform/base/assert.h"
 #include "platform/base/text.h"
+#include "services/catalog/calendar.h"
 #include "services/gateways/mes/command_routes.h"
 #include "services/gateways/mes/openapi_text.h"
 
@@ -119,6 +120,21 @@ std::optional<json> parse(const std::string& text) {
   return parsed;
 }
 
+/// Describes the fields that Calendar::with_utc_fields() adds to the objects of a schema.
+void add_utc_properties(json& schema) {
+  if (schema.contains("items")) add_utc_properties(schema["items"]);
+  if (!schema.contains("properties")) return;
+  json added = json::object();
+  for (const auto& [name, property] : schema["properties"].items()) {
+    add_utc_properties(property);
+    const std::string utc_name = catalog::utc_field_name(name);
+    if (utc_name.empty()) continue;
+    added[utc_name] = {{"type", "string"}, {"format", "date-time"}};
+  }
+  added.update(schema["properties"]);
+  schema["properties"] = std::move(added);
+}
+
 }  // namespace
 
 const ApiDocument& ApiDocument::get() {
@@ -128,6 +144,7 @@ const ApiDocument& ApiDocument::get() {
 
 ApiDocument::ApiDocument() : json_(json::parse(openapi_text(), nullptr, false)) {
   COHORT_ASSERT(json_.is_object(), "the OpenAPI document must be valid JSON");
+  for (json& schema : json_["components"]["schemas"]) add_utc_properties(schema);
   add_command_routes(json_);
   text_ = json_.dump();
 }

@@ -86,6 +86,7 @@ json field_schema(const Field& field) {
     case FieldType::kNewName:
       return name_schema(field);
     case FieldType::kText:
+    case FieldType::kDate:
       return {{"type", "string"}, {"minLength", 1}, {"maxLength", kMaxTextCharacters}};
     case FieldType::kInteger:
     case FieldType::kStep:

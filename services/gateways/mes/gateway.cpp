@@ -9,6 +9,7 @@
 #include "platform/tools/plant_level.h"
 #include "services/alarms/api.h"
 #include "services/catalog/causes.h"
+#include "services/commands/plant_origin.h"
 #include "services/gate/local_reads.h"
 #include "services/gateways/mes/command_routes.h"
 #include "services/gateways/mes/gateway_answers.h"
@@ -26,7 +27,8 @@ MesGateway::MesGateway(client::Process& process, Options options)
       member_(process, options_.member, {}),
       user_(process,
             {options_.user, options_.password, options_.member.wall_now, options_.member.log}),
-      rate_(options_.requests_per_second) {}
+      rate_(options_.requests_per_second),
+      calendar_(options_.calendar.value_or(catalog::Calendar())) {}
 
 task::Task<Result<void>> MesGateway::start() {
   const Result<GroupId> joined = co_await member_.join();
@@ -90,7 +92,23 @@ task::Task<HttpResponse> MesGateway::route(HttpRequest request) {
   Call call{*operation, std::move(*said), account->name, request.key};
   const bool is_command = find_operation(operation->id) != nullptr;
   const Serve serve = is_command ? &MesGateway::change : operations().at(operation->id);
-  co_return co_await (this->*serve)(std::move(call));
+  HttpResponse response = co_await (this->*serve)(std::move(call));
+  // Only scheduling's replies contain plant times, so no other request waits for that service.
+  if (operation->role && response.status < 300 && response.body.contains("_ms\":")) {
+    co_await update_calendar();
+    response.body = calendar_.with_utc_fields(response.body);
+  }
+  co_return response;
+}
+
+task::Task<void> MesGateway::update_calendar() {
+  constexpr Duration kUpdateInterval = seconds(5);
+  if (process_.scheduler().now() < next_calendar_update_) co_return;
+  const auto origin =
+      co_await in_time(process_, commands::ask_origin(process_, options_.member.wall_now()));
+  if (!origin) co_return;
+  calendar_.set_origin(*origin);
+  next_calendar_update_ = process_.scheduler().now() + kUpdateInterval;
 }
 
 /// Load balancers ask for the health in this way too, so the answer is as true as that to GET.
@@ -139,7 +157,11 @@ task::Task<Result<Answer>> MesGateway::ask_scheduling(typename Answer::Question 
 task::Task<Result<scheduling::LotDetail>> MesGateway::ask_lot(std::string lot) {
   scheduling::LotDetail::Question question;
   question.lot = std::move(lot);
-  co_return co_await ask_scheduling<scheduling::LotDetail>(std::move(question));
+  auto detail = co_await ask_scheduling<scheduling::LotDetail>(std::move(question));
+  if (!detail) co_return detail;
+  co_await update_calendar();
+  detail->why = calendar_.with_dates(detail->why);
+  co_return detail;
 }
 
 task::Task<std::string> MesGateway::why_not_serving() {

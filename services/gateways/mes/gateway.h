@@ -32,6 +32,8 @@ class MesGateway {
     std::function<std::string(std::string_view)> hash;  ///< SHA-256, in hexadecimal
     std::string user = {};      ///< the gateway's user at the plant; empty: none
     std::string password = {};  ///< of that user
+    /// The plant's time zone, or the error to report for a request that contains a date.
+    Result<catalog::Calendar> calendar = catalog::Calendar();
   };
   /// Requires: before process.connect(); `process` outlives the gateway.
   MesGateway(client::Process& process, Options options);
@@ -57,6 +59,8 @@ class MesGateway {
   using Serve = task::Task<HttpResponse> (MesGateway::*)(Call);
 
   task::Task<HttpResponse> route(HttpRequest request);
+  /// Refreshes the calendar's origin if that is due. Keeps the old origin if the query fails.
+  task::Task<void> update_calendar();
   task::Task<HttpResponse> list_methods(HttpRequest request, std::string methods);
   /// The account; or why not, with the response's status.
   std::expected<Account, HttpResponse> admit(const Operation& operation,
@@ -120,6 +124,8 @@ class MesGateway {
   PlantUser user_;
   RequestRate rate_;
   std::map<int, std::uint64_t> answered_;  ///< by status
+  catalog::Calendar calendar_;
+  MonotonicTime next_calendar_update_ = MonotonicTime::min();
 };
 
 }  // namespace cohort::services::gateways

@@ -116,6 +116,11 @@ task::Task<HttpResponse> MesGateway::change(Call call) {
   commands::Request request{&command, to_arguments(command, call.said), user_.person()};
   request.now = options_.member.wall_now();
   if (auto invalid = complete_request(call, request)) co_return std::move(*invalid);
+  if (request.arguments.contains("due")) {
+    if (!options_.calendar) co_return problem(503, "unavailable", options_.calendar.error().text);
+    co_await update_calendar();
+    request.calendar = calendar_;
+  }
   if (!call.key.empty()) call.features = co_await tools::plant_features(process_);
   const Feature records =
       is_book_command(command) ? feature::kAttachments : feature::kRequestRecords;
@@ -187,7 +192,7 @@ task::Task<HttpResponse> MesGateway::change_lot(Call call, commands::Request req
   if (needs_key(command, to_arguments(command, call.said))) co_return problem(done.error());
   NameOwner owner = request.id ? NameOwner::kOtherRequest : NameOwner::kUnknown;
   if (name == lot_name_for(call)) owner = NameOwner::kSameKey;
-  const auto book_command = commands::to_book_command(command, request.arguments);
+  const auto book_command = commands::to_book_command(command, request.arguments, request.calendar);
   if (!book_command || !is_so_already(*book_command, *lot, owner)) co_return problem(done.error());
   HttpResponse unchanged = described(call.operation, 200, describe_lot(*lot, command));
   co_return co_await record_and_confirm(std::move(call), std::move(request), std::move(unchanged));

@@ -39,7 +39,8 @@ struct IsSoAlready {
                            lot.priority == dispatch::to_string(release.priority);
     const auto& [wafers, due_in_ms, step] = release.options;
     const bool has_options = (wafers == 0 || lot.wafers == wafers) && lot.step >= step &&
-                             (due_in_ms == 0 || lot.due_ms == lot.released_ms + due_in_ms);
+                             (due_in_ms == 0 || lot.due_ms == lot.released_ms + due_in_ms) &&
+                             (release.due_ms == 0 || lot.due_ms == release.due_ms);
     return may_be_own_lot() && lot.parent.empty() && has_options &&
            lot.product == release.product && is_as_hot;
   }

@@ -421,6 +421,7 @@ State SchedulingService::describe_state() const {
   answer.life = state_.position().life;
   answer.position = state_.position().position;
   answer.clock_factor = state_.clock().factor();
+  if (state_.restart_info()) answer.origin = state_.restart_info()->wall_at(0);
   for (const ProcessId member : member_.view().members) {
     State::Member& row = answer.members.emplace_back();
     row.process = member;

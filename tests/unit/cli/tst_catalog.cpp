@@ -159,13 +159,19 @@ class TstCatalog : public QObject {
   // A field whose name differs from the one in the command's struct would be dropped silently.
   void everyField_reachesTheBookCommand() {
     // These only select an alternative, or go into the audit trail alone.
+<<<<<<< HEAD
     // Scheduling turns "op" into a step.
     const std::set<std::string_view> not_in_book = {"not_done", "clear", "reason", "op"};
+=======
+    // A due date is converted, and has its own test.
+    const std::set<std::string_view> not_in_book = {"due", "not_done", "clear", "reason"};
+>>>>>>> 9a622b7f (Show and accept dates in plants that run in real time)
     for (const Command& command : all_commands()) {
       if (command.service != "scheduling" || command.name == "recipes approve") continue;
       Arguments arguments;
       for (const Field& field : command.fields)
         arguments[std::string(field.name)] = sample_value(field);
+      arguments.erase("due");
       if (arguments.empty()) continue;
       const auto book_command = services::commands::to_book_command(command, arguments);
       QVERIFY2(book_command.has_value(), std::string(command.name).c_str());
@@ -211,7 +217,7 @@ class TstCatalog : public QObject {
              "Slots: 26 is out of range; allowed: 1 to 25");
     QCOMPARE(error_of("lots scrap", {{"slots", "3,"}}), "Slots: '' is not a whole number");
     QCOMPARE(error_of("lots expedite", {{"lot", "L"}}),
-             "at least one of these is required: Priority, Due in");
+             "at least one of these is required: Priority, Due in, Due date");
     QCOMPARE(error_of("materials add-bottle", {{"ml", "nan"}}),
              "Volume (ml): 'nan' is not a number");
     QCOMPARE(error_of("materials place-bottle", {{"bottle", "B"}, {"station", ""}}),
