@@ -103,9 +103,9 @@ void add_stations(Book& book, const Storage& storage) {
 }
 
 /// Builds a book in which every lot is queued at a random step.
-Book large_book(Rng& random, const Storage& storage) {
+Book large_book(Rng& random, const Storage& storage, std::uint32_t level) {
   Book book;
-  book.level = kNewestLevel;
+  book.level = level;
   book.model = large_plant(random);
   add_stations(book, storage);
   book.archive.rules = {services::dispatch::limits::kLotsOverKept,
@@ -146,7 +146,7 @@ class Plant {
       const OrderDone done{
           .order = next.order, .started_ms = next.from_ms, .completed_ms = next.at_ms};
       const auto begin = std::chrono::steady_clock::now();
-      const Applied applied = book_.apply(done, next.at_ms);
+      const Applied applied = book_.apply(done, next.at_ms, origin_);
       const std::chrono::duration<double, std::micro> took =
           std::chrono::steady_clock::now() - begin;
       if (!applied.orders.empty()) times.push_back(took.count());
@@ -154,6 +154,8 @@ class Plant {
     }
     return times;
   }
+
+  std::size_t book_bytes() const { return book_.encode().size(); }
 
  private:
   struct Running {
@@ -175,6 +177,7 @@ class Plant {
   }
 
   PlantBook book_;
+  Origin origin_{{}, stations::PlantClock(WallTime{1'800'000'000'000'000'000}, 0, 1)};
   std::priority_queue<Running, std::vector<Running>, std::greater<>> running_;
 };
 
@@ -192,6 +195,9 @@ int main(int argc, char** argv) {
       ->check(CLI::Range(0, 255));
   app.add_option("--stocker", storage.stocker_places, "capacity of one stocker for all tools")
       ->excludes("--load-ports");
+  std::uint32_t level = kNewestLevel;
+  app.add_option("--level", level, "level of the book; 4 has the rules and format of release 0.3")
+      ->check(CLI::Range(std::uint32_t{4}, kNewestLevel));
   app.add_flag("--json", json, "print JSON");
   CLI11_PARSE(app, argc, argv);
   const auto known = parse<Policy>(policy);
@@ -200,7 +206,7 @@ int main(int argc, char** argv) {
     return 2;
   }
   Rng random(1);
-  Plant plant(large_book(random, storage), *known);
+  Plant plant(large_book(random, storage, level), *known);
   plant.decide(count);
   std::vector<double> times = plant.decide(count);
   if (times.empty()) {
@@ -211,11 +217,12 @@ int main(int argc, char** argv) {
   const double median = times[times.size() / 2];
   const double slow = times[times.size() * 99 / 100];
   if (json) {
-    fmt::print("{{\"decisions\": {}, \"median_us\": {:.2f}, \"p99_us\": {:.2f}}}\n", times.size(),
-               median, slow);
+    fmt::print(
+        "{{\"decisions\": {}, \"median_us\": {:.2f}, \"p99_us\": {:.2f}, \"book_bytes\": {}}}\n",
+        times.size(), median, slow, plant.book_bytes());
   } else {
-    fmt::print("{} decisions by {}: median {:.1f} us, 99 % within {:.1f} us\n", times.size(),
-               policy, median, slow);
+    fmt::print("{} decisions by {}: median {:.1f} us, 99 % within {:.1f} us; book: {} bytes\n",
+               times.size(), policy, median, slow, plant.book_bytes());
   }
   return 0;
 }

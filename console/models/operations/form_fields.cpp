@@ -118,6 +118,18 @@ QList<Choice> lotSteps(const PlantState& state, const Lot& lot, CommandAction ac
     if (!isRework) choice.text = tr("%1 (completed)").arg(choice.text);
     choices += choice;
   }
+  // The plant accepts the next rework route if the lot is in its loop.
+  const auto isReworkOnly = [&](int step) {
+    const RouteStep* const planned = stepOf(state.plant.fab, lot, step);
+    return planned != nullptr && planned->isReworkOnly;
+  };
+  for (int step = lot.step + 1; isRework && !isReworkOnly(lot.step) && step <= lot.steps; ++step) {
+    if (!isReworkOnly(step)) continue;
+    Choice choice = choiceOf(step);
+    choice.text = tr("%1 (rework route)").arg(choice.text);
+    choices.prepend(choice);
+    break;
+  }
   return choices;
 }
 
