@@ -137,15 +137,12 @@ struct CommandReader {
 /// ignore the parameters that they do not know.
 std::uint32_t required_level(const Message& request) {
   const std::string query = request.text("question");
-<<<<<<< HEAD
+  if (request.has("due_ms")) return feature::kDerivedRules.level;
+  if (query.empty()) return operators::first_level_of(kGroup, request.text("command"));
   if (query.empty()) {
     const std::uint32_t level = operators::first_level_of(kGroup, request.text("command"));
     return request.has(kOperationField) ? std::max(level, feature::kOperations.level) : level;
   }
-=======
-  if (request.has("due_ms")) return feature::kDerivedRules.level;
-  if (query.empty()) return operators::first_level_of(kGroup, request.text("command"));
->>>>>>> 9a622b7f (Show and accept dates in plants that run in real time)
   if (query == Foresight::kQuestion) return required_level(request.message("change"));
   if (query == Trace::kQuestion || query == LotLocation::kQuestion) {
     return feature::kCompleteHistory.level;

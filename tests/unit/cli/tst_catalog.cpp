@@ -159,13 +159,9 @@ class TstCatalog : public QObject {
   // A field whose name differs from the one in the command's struct would be dropped silently.
   void everyField_reachesTheBookCommand() {
     // These only select an alternative, or go into the audit trail alone.
-<<<<<<< HEAD
-    // Scheduling turns "op" into a step.
-    const std::set<std::string_view> not_in_book = {"not_done", "clear", "reason", "op"};
-=======
     // A due date is converted, and has its own test.
-    const std::set<std::string_view> not_in_book = {"due", "not_done", "clear", "reason"};
->>>>>>> 9a622b7f (Show and accept dates in plants that run in real time)
+    // Scheduling turns "op" into a step.
+    const std::set<std::string_view> not_in_book = {"due", "not_done", "clear", "reason", "op"};
     for (const Command& command : all_commands()) {
       if (command.service != "scheduling" || command.name == "recipes approve") continue;
       Arguments arguments;
