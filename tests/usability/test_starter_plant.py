@@ -67,6 +67,13 @@ class StarterPlantTest(unittest.TestCase):
         self.file.write_text(self.file.read_text().replace("minutes = 75", 'minutes = 75, setup = "CF4"'))
         self.assertIn("setup 'CF4' of recipe etch-oxide takes no time", self.run_command("cohort plant check my-plant.toml").stderr)
 
+    def test_random_rework_is_reported_in_real_time(self) -> None:
+        text = self.file.read_text().replace('"main", steps', '"main", step_rules = [{ step = 3, rework = { to = 2, percent = 4 } }], steps')
+        self.file.write_text(text)
+        self.run_command("cohort plant check --strict my-plant.toml")
+        self.file.write_text(text.replace("clock_factor = 3600", "clock_factor = 1"))
+        self.assertIn("reworks 4 % of the lots at random", self.run_command("cohort plant check my-plant.toml").stderr)
+
     def test_conversion_writes_files_only_on_success(self) -> None:
         self.assertIn("already a live plant", self.run_command("cohort plant convert my-plant.toml --output live.toml", 2).stderr)
         self.run_command("cohort simulate my-plant.toml --write-plant model.toml")

@@ -203,6 +203,32 @@ class TstCatalog : public QObject {
              std::string("cohort lots hold 'it'\\''s; rm' --reason TEXT"));
   }
 
+  void everyStep_canBeGivenAsALabel_butNotBoth() {
+    for (const Command& command : all_commands()) {
+      if (command.service != "scheduling" || command.field("step") == nullptr) continue;
+      Arguments arguments{{"op", "1090"}};
+      for (const Field& field : command.fields) {
+        if (field.presence == Presence::kRequired || field.name == "clear" ||
+            field.name == "step") {
+          arguments[std::string(field.name)] = sample_value(field);
+        }
+      }
+      const auto is_parsed = [&] {
+        std::vector<std::string> words = {"--config", "plant.toml"};
+        const auto line = QString::fromStdString(format_command_line(command, arguments));
+        for (const QString& word : line.split(u' ').mid(1)) words.push_back(word.toStdString());
+        return std::holds_alternative<cli::Invocation>(cli::parse_command_line(words));
+      };
+      QVERIFY(!check_arguments(command, arguments) && !is_parsed());
+      arguments.erase("step");
+      QVERIFY(check_arguments(command, arguments).has_value());
+      QCOMPARE(is_parsed(), command.command_line == Form::kDerived);
+      arguments.erase("op");
+      QCOMPARE(check_arguments(command, arguments).has_value(),
+               command.field("step")->presence == Presence::kOptional);
+    }
+  }
+
   void invalidArguments_areNamed() {
     const auto error_of = [](const char* command, const Arguments& arguments) {
       const auto valid = check_arguments(*find_command(command), arguments);

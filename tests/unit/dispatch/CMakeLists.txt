@@ -5,6 +5,7 @@ cohort_add_test(tst_queue_time LABEL unit SOURCES tst_queue_time.cpp DEPS mini_f
 cohort_add_test(tst_lot_decisions LABEL unit SOURCES tst_lot_decisions.cpp DEPS mini_fab dispatch stations wire base)
 cohort_add_test(tst_equipment_state LABEL unit SOURCES tst_equipment_state.cpp DEPS mini_fab planning dispatch stations wire base)
 cohort_add_test(tst_materials LABEL unit SOURCES tst_materials.cpp DEPS mini_fab dispatch stations wire base)
+cohort_add_test(tst_change_control LABEL unit SOURCES tst_change_control.cpp DEPS dispatch stations_config stations wire base)
 cohort_add_test(tst_model_change LABEL unit SOURCES tst_model_change.cpp DEPS mini_fab dispatch stations wire base)
 cohort_add_test(tst_moves LABEL unit SOURCES tst_moves.cpp DEPS mini_fab dispatch stations wire base)
 cohort_add_test(tst_stockers LABEL unit SOURCES tst_stockers.cpp DEPS mini_fab planning dispatch stations wire base)

@@ -85,7 +85,7 @@ class TstOperatorsService : public QObject {
     member->app->spawn(test::start_member(member));
     operators_.push_back(member);
   }
-  void add_scheduler(std::uint16_t site) {
+  void add_scheduler(std::uint16_t site, const stations::PlantModel& model = test::mini_fab()) {
     const auto member = std::make_shared<Member<SchedulingService>>();
     member->app = &plant_->open(site, "scheduling");
     test::App* const app = member->app;
@@ -96,7 +96,7 @@ class TstOperatorsService : public QObject {
     options.member = test::options_of(member, *plant_, scheduling::kGroup, site);
     options.member.sites = {SiteId{1}, SiteId{2}, SiteId{3}};
     options.member.closed = true;
-    options.model = test::mini_fab();
+    options.model = model;
     member->service =
         app->keep(std::make_shared<SchedulingService>(app->process(), std::move(options), *log));
     app->spawn(test::start_member(member));
@@ -446,6 +446,25 @@ class TstOperatorsService : public QObject {
     QCOMPARE(state_at(0).trail().last(), asked + 1);
     QVERIFY(tell_scheduling(release(1), person(anna)).has_value());
     QVERIFY(!tell_scheduling(release(1)).has_value());
+  }
+
+  void fileAppliedAtStartup_isAuditedOnce_evenIfOperatorsStartsLater() {
+    const std::uint64_t last = state_at(0).trail().last();
+    for (const auto& member : operators_) plant_->kill(*member->app);
+    for (const auto& member : schedulers_) plant_->kill(*member->app);
+    plant_->run(seconds(2));
+    operators_.clear();
+    schedulers_.clear();
+    for (std::uint16_t site = 1; site <= 3; ++site) add_scheduler(site, with_starts(7));
+    QVERIFY(plant_->run_until([this] { return all_up(); }, seconds(60)));
+    plant_->run(seconds(5));
+    plant_->kill(*schedulers_.front()->app);
+    for (std::uint16_t site = 1; site <= 3; ++site) add_operators(site);
+    plant_->run(seconds(20));
+    QCOMPARE(state_at(0).trail().last(), last + 1);
+    const Message& record = state_at(0).trail().records().back().fields;
+    QCOMPARE(record.text("command"), "change-plant");
+    QCOMPARE(record.list("changes").at(0).text("after"), "7");
   }
 
   void lockedOutPlant_isOpenedByWhoMayWriteAtASite() {

@@ -143,6 +143,78 @@ class TstSchedulingRestart : public QObject {
     QCOMPARE(hosts.has_alarm("plant.clock"), is_unknown);
   }
 
+  void withTwoPersonApproval_aChangedFileOnlyRaisesTheAlarm() {
+    for (const bool is_total : {true, false}) {
+      SchedulingHosts hosts;
+      hosts.options.needs_approval = true;
+      QVERIFY(hosts.serve() && !hosts.has_alarm(services::news::kPlantFileRefused));
+      hosts.options.model.routes.front().steps.pop_back();
+      hosts.options.file_modified = hosts.wall(1);
+      if (!is_total) hosts.kill_member(3);
+      QVERIFY(is_total ? hosts.restart() : hosts.serve({3}));
+      QVERIFY(hosts.book().model == test::mini_fab());
+      QVERIFY(hosts.has_alarm(services::news::kPlantFileRefused));
+      QVERIFY(hosts.command(dispatch::ChangeModel{hosts.options.model}));
+      QVERIFY(!hosts.has_alarm(services::news::kPlantFileRefused));
+    }
+  }
+
+  void fileThatMovesARule_isNotAppliedAtStartup() {
+    SchedulingHosts hosts;
+    stations::Route& route = hosts.options.model.routes.front();
+    route.step_rules[3].sampling_ppm = 200'000;
+    const stations::PlantModel applied = hosts.options.model;
+    QVERIFY(hosts.serve());
+    route.steps.erase(route.steps.begin());
+    QVERIFY(hosts.restart() && hosts.book().model == applied);
+    QVERIFY(hosts.has_alarm(services::news::kPlantFileRefused));
+  }
+
+  void operationLabel_namesAStepOfTheRightRouteVersion() {
+    namespace scheduling = services::scheduling;
+    SchedulingHosts hosts;
+    const auto send = [&hosts](const dispatch::Command& command, const char* label) {
+      client::Message message = scheduling::message_of(command);
+      message.set(scheduling::kOperationField, label);
+      const auto reply = hosts.run_client<client::Message>([&](client::Process& process) {
+        return scheduling::send_message(process, message, {}, {});
+      });
+      return reply ? std::string("done") : reply.error().text;
+    };
+    stations::PlantModel model = hosts.options.model;
+    stations::Route& route = model.routes.front();
+    route.operations = {"a", "b", "c", "d", "e", "f"};
+    QVERIFY(hosts.serve() && hosts.command(dispatch::ChangeModel{model}));
+    QVERIFY(hosts.command(dispatch::SetVehicleLevel{"T1", "respected"}) && hosts.start_lot("old"));
+    route.steps.insert(route.steps.begin(), route.steps.back());
+    route.operations.insert(route.operations.begin(), "new");
+    QVERIFY(hosts.command(dispatch::ChangeModel{model}));
+
+    QCOMPARE(send(dispatch::ReleaseLots{"Pa", 1, "L"}, "c"), "done");
+    QCOMPARE(hosts.book().lot("L")->step, 4);
+    QCOMPARE(send(dispatch::HoldLot{"old", "check"}, "c"), "done");
+    QCOMPARE(hosts.book().lot("old")->holds.at(0).at_step, 3);
+    QVERIFY(send(dispatch::HoldLot{"old", "x"}, "new").contains("is not in route"));
+    QVERIFY(send(dispatch::HoldLot{"old", "x", 4}, "d").contains("either a step number or"));
+    QVERIFY(send(dispatch::HoldLot{"nobody", "x"}, "d").contains("lot 'nobody' is unknown"));
+    QVERIFY(send(dispatch::ReleaseLots{"Px", 1, "M"}, "c").contains("Px"));
+    QVERIFY(send(dispatch::CancelLot{"old", "x"}, "d").contains("does not take"));
+    QCOMPARE(send(dispatch::ChangeRoute{"old", 0, "x"}, "a"), "done");
+    QCOMPARE(hosts.book().lot("old")->step, 2);
+  }
+
+  void operationLabel_isNotSentBelowLevel5() {
+    namespace scheduling = services::scheduling;
+    SchedulingHosts hosts(4);
+    QVERIFY(hosts.serve());
+    client::Message message = scheduling::message_of(dispatch::ReleaseLots{"Pa", 1, "L"});
+    message.set(scheduling::kOperationField, "a");
+    QVERIFY(!hosts.run_client<client::Message>([&](client::Process& process) {
+      return scheduling::send_message(process, message, {}, {});
+    }));
+    QVERIFY(hosts.book().active.empty());
+  }
+
   void appliedModel_survivesARestart_untilTheFileIsEdited() {
     for (const std::uint32_t level : {3U, 4U}) {
       SchedulingHosts hosts(level);

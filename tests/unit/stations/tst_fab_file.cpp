@@ -138,9 +138,9 @@ class TstFabFile : public QObject {
         "needs at least 72 minutes; allowed: a longer limit");
     row("measurement without room",
         with("minutes = 225",
-             "minutes = 225\nmeasures = { name = \"t\", unit = \"nm\", low = 1, high = 2 }"),
-        "key 'fab.recipes[1].measures': is not supported by this family; allowed: only in recipes "
-        "of a metrology family with max_lots = 1");
+             "minutes = 225\nmeasures = { name = \"t\", unit = \"nm\", low = 2, high = 2 }"),
+        "key 'fab.recipes[1].measures': the low limit is not below the high limit; allowed: low < "
+        "high");
     row("maintenance without length",
         with("kind = \"furnace\"",
              "kind = \"furnace\"\nmaintenance = [{ name = \"clean\", every_hours = 9, minutes = 0 "

@@ -62,6 +62,23 @@ queue_limits = [{ from = 1, to = 4, minutes = 80 },
                 { from = 1, to = 2, minutes = 1, on_violation = 'count' }]
 )";
 
+/// Returns the same plant with labels on three steps, to which the rules refer, and two quantities.
+QString labelled_plant() {
+  return QString(kRulesPlant)
+      .replace("['bake', 'dope', 'bake', 'dope']",
+               "[{ op = '2', recipe = 'bake' }, { op = 'well', recipe = 'dope' }, 'bake', "
+               "{ op = '1090', recipe = 'dope' }]")
+      .replace("step = 2", "step = 'well'")
+      .replace("step = 4, same_tool_as = 2", "step = '1090', same_tool_as = 'well'")
+      .replace("to = 1,", "to = '2',")
+      .replace("from = 1, to = 4", "from = '2', to = '1090'")
+      .replace("to = 2,", "to = 'well',")
+      .replace("[fab]", "[fab]\nreview_quality_holds = true")
+      .replace("min_lots = 2",
+               "measures = [{ name = 'oxide', unit = 'nm', low = 9, high = 11 }, "
+               "{ name = 'index', unit = '', low = 1, high = 2 }]");
+}
+
 }  // namespace
 
 class TstProcessRuleKeys : public QObject {
@@ -132,6 +149,44 @@ class TstProcessRuleKeys : public QObject {
     for (const auto& [from, to, expected] : cases) {
       const auto file =
           parse_fab_file(QString(kRulesPlant).replace(from, to).toStdString(), "/p/a");
+      QVERIFY2(!file, expected);
+      const std::string& error = file.error().text;
+      QVERIFY2(error.contains(expected) && !error.contains('\n'), error.c_str());
+    }
+  }
+
+  void labels_giveTheSameRulesAsNumbers() {
+    const auto file = parse_fab_file(labelled_plant().toStdString(), "/p/a.toml");
+    QVERIFY2(file.has_value(), file ? "" : file.error().text.c_str());
+    const PlantModel numbered = parse_fab_file(kRulesPlant, "/p/a.toml").value().model;
+    Route expected = numbered.routes[0];
+    expected.operations = {"2", "well", "", "1090"};
+    QVERIFY(file->model.routes[0] == expected);
+    QVERIFY(quantity_names(file->model.recipes[1]) == std::vector<std::string>({"oxide", "index"}));
+    QVERIFY(file->model.reviews_quality_holds && needs_level5(file->model));
+    QVERIFY(!numbered.reviews_quality_holds && !needs_level5(numbered));
+  }
+
+  void invalidLabelOrQuantity_givesOneError() {
+    const std::array<const char*, 3> cases[] = {
+        {"step = 'well'", "step = 'wel'", "step_rules[2].step': operation 'wel' is unknown"},
+        {"same_tool_as = 'well'", "same_tool_as = ''", "operation '' is unknown"},
+        {"to = '1090'", "to = '4'", "queue_limits.to': operation '4' is unknown"},
+        {"to = '1090'", "to = 1090", "it is the label of step 4"},
+        {"to = '2'", "to = 2", "it is the label of step 1"},
+        {"to = '2'", "to = 1.5", "rework.to"},
+        {" 'bake', {", " { op = 'well', recipe = 'bake' }, {",
+         "'well' is too long or listed twice"},
+        {" 'bake', {", " { op = 'a b', recipe = 'bake' }, {", "steps[3].op': 'a b' is not a valid"},
+        {" 'bake', {", " { op = 30, recipe = 'bake' }, {", "steps[3].op"},
+        {" 'bake', {", " { recipe = 'bake' }, {", "steps[3].op': is missing"},
+        {" 'bake', {", " { op = 'x', recipe = 'cook' }, {", "steps[3].recipe': 'cook' is unknown"},
+        {" 'bake', {", " 7, {", "step 3 has the wrong type"},
+        {"'index'", "'oxide'", "duplicate name"},
+        {"high = 2", "high = 1", "'index' has invalid limits"},
+        {"low = 1, ", "", "measures[2].low': is missing"}};
+    for (const auto& [from, to, expected] : cases) {
+      const auto file = parse_fab_file(labelled_plant().replace(from, to).toStdString(), "/p/a");
       QVERIFY2(!file, expected);
       const std::string& error = file.error().text;
       QVERIFY2(error.contains(expected) && !error.contains('\n'), error.c_str());
