@@ -62,6 +62,7 @@ constexpr auto kKinds = std::to_array<AlarmKindInfo>({
     {kBlockedByReticle, "blocked-by-reticle", "plant.reticle.{name}", kScheduling},
     {kBlockedByResist, "blocked-by-resist", "plant.resist.{name}", kScheduling},
     {kBlockedByChart, "blocked-by-chart", "plant.chart.{name}", kScheduling},
+    {kLongWait, "long-wait", "plant.long-wait.{name}", kScheduling},
     {kForwardingRejected, "forwarding-rejected", "forwarding.{name}.rejected",
      "history-forwarding"},
     {kForwarding, "forwarding-failed", "forwarding.{name}", "history-forwarding"},

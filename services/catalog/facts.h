@@ -91,6 +91,7 @@ enum class AlarmKind : std::uint8_t {
   kBlockedByRecipe,
   kBlockedByReticle,
   kBlockedByResist,
+  kLongWait,
   kBlockedByChart,
   kForwardingRejected,
   kForwarding,

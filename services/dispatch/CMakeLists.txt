@@ -12,10 +12,12 @@ cohort_add_library(dispatch LAYER services INSTRUMENTED
     book/station_table.cpp book/station_table.h queues/place_index.cpp queues/place_index.h
     CUT rules/eligibility.cpp rules/eligibility.h rules/lot_flow.cpp rules/lot_flow.h rules/tool_usage.cpp rules/tool_usage.h
     rules/chart_checks.cpp rules/chart_checks.h types/chart_checks.h
-    rules/admission.cpp rules/admission.h
     book/pm_schedule.cpp book/pm_schedule.h book/process_rule_fields.h queues/tool_timers.h queues/obstacle_index.h rules/command_scope.h
     CUT rules/records.cpp rules/records.h rules/derived_rules.cpp rules/derived_rules.h rules/wafer_groups.cpp rules/wafer_groups.h
     rules/owed_results.cpp rules/owed_results.h rules/rework.cpp rules/rework.h rules/route_change.cpp
     rules/level4/copied_rules.h rules/level4/lot_flow.cpp rules/level4/lot_edits.cpp rules/level4/upgrade.cpp types/wafer_past.h book/history_fields.h
+    CUT rules/admission.cpp rules/admission.h rules/batch_partners.cpp rules/batch_partners.h rules/engineering.cpp rules/engineering.h
+    queues/steps_ahead.cpp queues/steps_ahead.h queues/stream.cpp queues/stream.h queues/zone_loads.cpp queues/zone_loads.h
+    rules/level4/dispatching.cpp rules/level4/dispatching.h
   DEPS base wire stations catalog dispatch_rules plant_fab
   EXTERNAL fmt::fmt)

@@ -8,6 +8,7 @@
 #include "platform/base/instrument.h"
 #include "services/dispatch/book/book_codec.h"
 #include "services/dispatch/queues/planned_clock.h"
+#include "services/dispatch/rules/admission.h"
 #include "services/dispatch/rules/chart_checks.h"
 #include "services/dispatch/rules/command_scope.h"
 #include "services/dispatch/rules/eligibility.h"
@@ -98,7 +99,7 @@ void break_gridlock(Change& change) {
   if (will_retry || COHORT_MUTANT("gridlock_stays")) return;
   StallFinder stalls(book, change.queues);
   for (const Lot* const lot : expired) {
-    if (stalls.find(*lot)) continue;
+    if (stalls.find(*lot) || find_zone_obstacle(book, change.queues, *lot)) continue;
     change.queues.exempt_from_gate(lot);
     dispatch_jobs(change);
     change.queues.exempt_from_gate(nullptr);
@@ -150,6 +151,7 @@ Applied PlantBook::apply(const Command& command, PlantTime at_ms, const Origin& 
     drop_surplus_entries(book_);
     has_surplus_entries_ = has_surplus_entries(book_);
   }
+  free_stocker_places(change);
   divert_carriers(change);
   dispatch_jobs(change);
   break_gridlock(change);

@@ -6,18 +6,26 @@
 #include <iterator>
 #include <utility>
 
+#include "platform/base/feature_table.h"
+#include "platform/base/time_text.h"
 #include "services/dispatch/book/pm_schedule.h"
 #include "services/dispatch/book/stockers.h"
+#include "services/dispatch/queues/steps_ahead.h"
+#include "services/dispatch/rules/engineering.h"
+#include "services/dispatch/rules/level4/dispatching.h"
 #include "services/dispatch/rules/materials.h"
 #include "services/dispatch/rules/moves.h"
 #include "services/dispatch/rules/recipe_states.h"
 #include "services/dispatch/rules/rules.h"
 #include "services/dispatch/types/hold_facts.h"
+#include "services/dispatch/types/limits.h"
 
 namespace cohort::services::dispatch {
 namespace {
 
 using catalog::Recommendation;
+
+constexpr PlantTime kMinIdleTime = 30 * stations::kPlantMinute;
 
 bool lists_recipe(const auto& material, std::size_t recipe) {
   return std::ranges::find(material.recipes, recipe) != material.recipes.end();
@@ -73,19 +81,6 @@ std::optional<Stall> vehicle_stall(const Book& book, const BookStation& vehicle)
   return station_stall(book, vehicle);
 }
 
-std::optional<Stall> transport_stall(const Book& book) {
-  std::optional<Stall> found;
-  for (std::size_t family = 0; family < book.model.families.size(); ++family) {
-    if (!stations::moves_carriers(book.model.families[family].kind)) continue;
-    for (const std::size_t index : book.stations.of_family(family)) {
-      std::optional<Stall> stall = vehicle_stall(book, book.stations[index]);
-      if (!stall) return std::nullopt;
-      if (!found || book.stations[index].condition == Condition::kUp) found = std::move(stall);
-    }
-  }
-  return found;
-}
-
 /// If all the lots are on hold, returns a command that releases one of them.
 std::optional<Recommendation> release_command(const Book& book,
                                               const std::vector<std::string>& lots) {
@@ -107,18 +102,6 @@ std::optional<Stall> ports_stall(const Book& book, const BookStation& tool) {
   const auto command = release_command(book, lots);
   if (!command) return std::nullopt;
   return Stall{"ports", tool.name, "held lots occupy all load ports of " + tool.name, *command};
-}
-
-std::optional<Stall> stocker_stall(const Book& book, const Queues& queues,
-                                   const std::string& area) {
-  const BookStation& stocker = *stocker_at(book, area);
-  std::vector<std::string> held;
-  std::ranges::set_intersection(queues.places().stored_lots(area), queues.held(),
-                                std::back_inserter(held));
-  const auto command = release_command(book, held);
-  if (!command || held.size() < book.family_of(stocker).places) return std::nullopt;
-  return Stall{"full-stocker", stocker.name,
-               "held lots occupy all locations in stocker " + stocker.name, *command};
 }
 
 std::optional<Stall> recipe_stall(const Book& book, const stations::Recipe& recipe) {
@@ -151,9 +134,8 @@ std::optional<Stall> reticle_stall(const Book& book, std::size_t recipe) {
 
 std::optional<Stall> resist_stall(const Book& book, const BookStation& track, std::size_t recipe,
                                   std::size_t wafers) {
-  const auto resist = std::ranges::find_if(
-      book.model.resists, [recipe](const auto& each) { return lists_recipe(each, recipe); });
-  if (resist == book.model.resists.end()) return std::nullopt;
+  const stations::Resist* const resist = resist_of(book, recipe);
+  if (resist == nullptr) return std::nullopt;
   const BookBottle* spare = nullptr;
   for (const auto& [name, bottle] : book.bottles) {
     if (!will_be_usable(book, bottle, track, *resist, wafers)) continue;
@@ -168,26 +150,38 @@ std::optional<Stall> resist_stall(const Book& book, const BookStation& track, st
                    : Recommendation{"materials add-bottle", {{"resist", resist->name}}}};
 }
 
-/// Returns a stall if the tool to which the lot's step is dedicated cannot run it.
+std::optional<Stall> state_stall(const Book& book, const BookStation& tool, const Lot& lot,
+                                 std::uint16_t step) {
+  return is_engineering_run(book, tool, lot, step) ? std::nullopt : station_stall(book, tool);
+}
+
+/// Returns a stall if the tool to which the lot's step is dedicated cannot run it. Clearing the
+/// dedication puts the wafers at risk, so that is recommended only if the tool is gone.
 std::optional<Stall> dedication_stall(const Book& book, const Lot& lot, std::uint16_t step,
                                       const std::string& name) {
+  const auto advise = [&](const std::string& problem, Recommendation recommended) {
+    return Stall{"dedication", name,
+                 fmt::format("step {} of lot {} is dedicated to {}, which is {}", step, lot.id,
+                             name, problem),
+                 std::move(recommended)};
+  };
   const stations::Recipe& recipe = book.model.recipe_at(book.route_of(lot), step);
   const BookStation* const tool = book.station(name);
-  std::string problem;
   if (tool == nullptr || tool->family != recipe.family) {
-    problem = "not a tool of family " + book.model.families[recipe.family].name;
-  } else if (!is_qualified(*tool, recipe)) {
-    problem = "not qualified for " + recipe.name;
-  } else if (station_stall(book, *tool)) {
-    problem = to_string(tool->decided.value_or(tool->log.state));
-  } else {
-    return std::nullopt;
+    return advise(
+        "not a tool of family " + book.model.families[recipe.family].name,
+        {"lots dedicate", {{"lot", lot.id}, {"step", std::to_string(step)}, {"clear", "true"}}});
   }
-  return Stall{
-      "dedication",
-      name,
-      fmt::format("step {} of lot {} is dedicated to {}, which is {}", step, lot.id, name, problem),
-      {"lots dedicate", {{"lot", lot.id}, {"step", std::to_string(step)}, {"clear", "true"}}}};
+  if (!is_qualified(*tool, recipe)) {
+    return advise(fmt::format("not qualified for {}; qualify the tool first", recipe.name),
+                  {"stations qualify", {{"station", name}, {"recipe", recipe.name}}});
+  }
+  const std::optional<Stall> down = state_stall(book, *tool, lot, step);
+  if (!down) return std::nullopt;
+  const std::string state = down->kind == "pm"
+                                ? "down for PM " + tool->pm.due_plan
+                                : std::string(to_string(tool->decided.value_or(tool->log.state)));
+  return advise(state + "; restore the tool first", down->recommended);
 }
 
 std::optional<Stall> qualification_stall(const Book& book, const stations::Recipe& recipe) {
@@ -207,23 +201,25 @@ std::optional<Stall> qualification_stall(const Book& book, const stations::Recip
       {"stations qualify", {{"station", book.stations[advised].name}, {"recipe", recipe.name}}}};
 }
 
-/// Returns a stall if no permitted tool can run the recipe. If `only_tool` is not empty, only that
-/// tool is considered.
-std::optional<Stall> tools_stall(const Book& book, const Lot& lot, std::uint16_t step,
-                                 const std::string& only_tool) {
-  const std::size_t recipe = book.route_of(lot).steps[step - 1u];
+/// Returns the tool on whose load port the lot waits for the step, or an empty string.
+std::string loaded_tool(const Lot& lot, std::uint16_t step) {
+  return step == lot.step && lot.state == LotState::kWaiting ? lot.ports.at : std::string();
+}
+
+/// Returns a stall if no permitted tool can run the step.
+std::optional<Stall> tools_stall(const Book& book, const Lot& lot, std::uint16_t step) {
+  const std::string only_tool = loaded_tool(lot, step);
+  const std::size_t family = book.model.recipe_at(book.route_of(lot), step).family;
   std::optional<Stall> found;
   std::pair<bool, bool> found_rank;
-  for (const std::size_t index : book.stations.of_family(book.model.recipes[recipe].family)) {
+  for (const std::size_t index : book.stations.of_family(family)) {
     const BookStation& tool = book.stations[index];
     if (only_tool.empty() ? !may_visit(book, tool, lot, step) : tool.name != only_tool) continue;
-    std::optional<Stall> stall = station_stall(book, tool);
+    std::optional<Stall> stall = find_tool_stall(book, tool, lot, step);
+    if (!stall) return std::nullopt;
     // Report the tool that is easiest to make available: prefer a tool that is in service, then one
     // that needs no repair.
-    const std::pair rank(!stall, tool.condition == Condition::kUp);
-    if (!stall && only_tool.empty()) stall = ports_stall(book, tool);
-    if (!stall) stall = resist_stall(book, tool, recipe, lot.wafers.size());
-    if (!stall) return std::nullopt;
+    const std::pair rank(!state_stall(book, tool, lot, step), tool.condition == Condition::kUp);
     if (found && rank <= found_rank) continue;
     found = std::move(stall);
     found_rank = rank;
@@ -233,12 +229,63 @@ std::optional<Stall> tools_stall(const Book& book, const Lot& lot, std::uint16_t
 
 }  // namespace
 
+const stations::Resist* resist_of(const Book& book, std::size_t recipe) {
+  const auto resist = std::ranges::find_if(
+      book.model.resists, [recipe](const auto& each) { return lists_recipe(each, recipe); });
+  return resist == book.model.resists.end() ? nullptr : &*resist;
+}
+
+std::optional<Stall> find_tool_stall(const Book& book, const BookStation& tool, const Lot& lot,
+                                     std::uint16_t step) {
+  std::optional<Stall> stall = state_stall(book, tool, lot, step);
+  if (!stall && loaded_tool(lot, step).empty()) stall = ports_stall(book, tool);
+  if (stall) return stall;
+  return resist_stall(book, tool, book.route_of(lot).steps[step - 1u], lot.wafers.size());
+}
+
+std::optional<Stall> find_step_stall(const Book& book, const Lot& lot, std::uint16_t step) {
+  const std::size_t recipe = book.route_of(lot).steps[step - 1u];
+  const std::string* const dedicated = dedicated_tool(lot, step);
+  std::optional<Stall> stall = recipe_stall(book, book.model.recipes[recipe]);
+  if (!stall) stall = reticle_stall(book, recipe);
+  if (!stall && dedicated != nullptr) stall = dedication_stall(book, lot, step, *dedicated);
+  if (!stall) stall = qualification_stall(book, book.model.recipes[recipe]);
+  return stall ? stall : tools_stall(book, lot, step);
+}
+
+std::optional<Stall> find_stocker_stall(const Book& book, const Queues& queues,
+                                        const std::string& area) {
+  const Places* const places = queues.places().stocker(area);
+  if (places == nullptr) return std::nullopt;
+  if (places->is_down) return station_stall(book, *stocker_at(book, area));
+  if (places->free() > 0 || queues.held().size() < places->all) return std::nullopt;
+  std::vector<std::string> held;
+  std::ranges::set_intersection(queues.places().stored_lots(area), queues.held(),
+                                std::back_inserter(held));
+  const auto command = release_command(book, held);
+  if (!command || held.size() < places->all) return std::nullopt;
+  const std::string& name = stocker_at(book, area)->name;
+  return Stall{"full-stocker", name, "held lots occupy all locations in stocker " + name, *command};
+}
+
+std::optional<Stall> find_transport_stall(const Book& book) {
+  std::optional<Stall> found;
+  for (std::size_t family = 0; family < book.model.families.size(); ++family) {
+    if (!stations::moves_carriers(book.model.families[family].kind)) continue;
+    for (const std::size_t index : book.stations.of_family(family)) {
+      std::optional<Stall> stall = vehicle_stall(book, book.stations[index]);
+      if (!stall) return std::nullopt;
+      if (!found || book.stations[index].condition == Condition::kUp) found = std::move(stall);
+    }
+  }
+  return found;
+}
+
 StallFinder::StallFinder(const Book& book, const Queues& queues)
-    : book_(book), vehicles_(transport_stall(book)) {
+    : book_(book), queues_(queues), vehicles_(find_transport_stall(book)) {
   for (const std::string& area : book.model.layout.areas) {
-    const Places* const places = queues.places().stocker(area);
-    if (places == nullptr || places->free() > 0) continue;
-    if (auto stall = stocker_stall(book, queues, area)) stockers_.emplace(area, std::move(*stall));
+    auto stall = find_stocker_stall(book, queues, area);
+    if (stall) stockers_.emplace(area, std::move(*stall));
   }
 }
 
@@ -248,17 +295,42 @@ std::optional<Stall> StallFinder::find(const Lot& lot) {
     return book_.is_done(lot) ? std::nullopt : find_at_step(lot, lot.step);
   }
   if (lot.state != LotState::kWaiting) return std::nullopt;
+  if (auto stall = find_at_step(lot, lot.step)) return stall;
+  if (queues_.places().is_cut_off(book_.recipe_of(lot).family)) {
+    if (auto stall = find_en_route(lot, lot.step)) return stall;
+  }
   const stations::Route& route = book_.route_of(lot);
-  std::uint16_t last = lot.step;
-  for (std::uint16_t step = lot.step; step <= last; ++step) {
-    std::optional<Stall> stall = find_at_step(lot, step);
-    if (!stall && step > lot.step) stall = find_en_route(lot, step);
-    if (stall) return stall;
-    for (const stations::QueueLimit& limit : route.queue_limits) {
-      if (limit.from_step == step) last = std::max(last, limit.to_step);
-    }
+  for (const std::uint16_t step : book_.rules().has(feature::kBlockedZones)
+                                      ? zone_steps_ahead(route, lot)
+                                      : level4::zone_steps_ahead(route, lot)) {
+    if (auto stall = find_at_step(lot, step)) return stall;
+    if (auto stall = find_en_route(lot, step)) return stall;
   }
   return std::nullopt;
+}
+
+std::optional<Stall> StallFinder::find_long_wait(const Lot& lot) const {
+  const bool is_queued = lot.state == LotState::kWaiting || lot.state == LotState::kAwaitingMove;
+  const PlantTime max_ms =
+      lot.priority == Priority::kNormal ? limits::kMaxWait : limits::kMaxHotLotWait;
+  if (!is_queued || book_.now_ms <= lot.since_ms + max_ms) return std::nullopt;
+  if (!book_.rules().has(feature::kUsefulWaits) || book_.is_done(lot)) return std::nullopt;
+  const std::size_t family = book_.recipe_of(lot).family;
+  const auto is_idle = [&](std::size_t index) {
+    const BookStation& tool = book_.stations[index];
+    // A tool that is only between two jobs does not count, or the alarm would chatter.
+    const bool is_available =
+        tool.is_in_service() || is_engineering_run(book_, tool, lot, lot.step);
+    return is_available && tool.order == 0 && book_.now_ms - tool.log.since_ms >= kMinIdleTime &&
+           may_visit(book_, tool, lot);
+  };
+  if (std::ranges::none_of(book_.stations.of_family(family), is_idle)) return std::nullopt;
+  return Stall{std::string(kLongWait),
+               book_.model.families[family].name,
+               fmt::format("has an idle tool, but lot {0} has been waiting for step {1} since {2}; "
+                           "for the reason, see: cohort lots why {0}",
+                           lot.id, lot.step, format_plant_time(lot.since_ms)),
+               {}};
 }
 
 std::optional<Stall> StallFinder::find_en_route(const Lot& lot, std::uint16_t step) const {
@@ -267,26 +339,18 @@ std::optional<Stall> StallFinder::find_en_route(const Lot& lot, std::uint16_t st
 }
 
 std::optional<Stall> StallFinder::find_at_step(const Lot& lot, std::uint16_t step) {
+  if (dedicated_tool(lot, step) != nullptr) return find_step_stall(book_, lot, step);
   const std::size_t recipe = book_.route_of(lot).steps[step - 1u];
-  const bool has_arrived = step == lot.step && lot.state == LotState::kWaiting;
-  const std::string tool = has_arrived ? lot.ports.at : std::string();
-  const std::string* const dedicated = dedicated_tool(lot, step);
-  const auto find_stall = [&] {
-    std::optional<Stall> stall = recipe_stall(book_, book_.model.recipes[recipe]);
-    if (!stall) stall = reticle_stall(book_, recipe);
-    if (!stall && dedicated != nullptr) stall = dedication_stall(book_, lot, step, *dedicated);
-    if (!stall) stall = qualification_stall(book_, book_.model.recipes[recipe]);
-    return stall ? stall : tools_stall(book_, lot, step, tool);
-  };
-  if (dedicated != nullptr) return find_stall();
   const std::uint64_t serial = book_.product_of(lot).is_test_wafers ? lot.serial : 0;
-  const auto [entry, is_new] = steps_.try_emplace({recipe, lot.wafers.size(), tool, serial});
-  if (is_new) entry->second = find_stall();
+  const auto [entry, is_new] =
+      steps_.try_emplace({recipe, lot.wafers.size(), loaded_tool(lot, step), serial});
+  if (is_new) entry->second = find_step_stall(book_, lot, step);
   return entry->second;
 }
 
 std::vector<Stall> find_stalls(const Book& book) {
-  StallFinder finder(book, Queues(book));
+  const Queues queues(book);
+  StallFinder finder(book, queues);
   std::vector<Stall> stalls;
   for (const auto& [id, lot] : book.active) {
     const std::optional<Stall> stall = finder.find(lot);

@@ -9,6 +9,7 @@
 #include "services/dispatch/report.h"
 #include "services/dispatch/rules/admission.h"
 #include "services/dispatch/rules/chart_checks.h"
+#include "services/dispatch/rules/engineering.h"
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/materials.h"
 #include "services/dispatch/rules/obstacles.h"
@@ -72,7 +73,8 @@ std::string why_one_station(const Book& book, const Queues& queues, const BookSt
     const Order& order = book.orders.at(station.order);
     return fmt::format("{} is busy with job {} ({})", name, order.id, fmt::join(order.lots, ", "));
   }
-  if (station.log.state != EquipmentState::kStandby) {
+  if (station.log.state != EquipmentState::kStandby &&
+      !is_engineering_run(book, station, lot, lot.step)) {
     return fmt::format("{} has been {} since {}: {}", name, to_string(station.log.state),
                        format_plant_time(station.log.since_ms), station.log.reason);
   }
@@ -102,14 +104,28 @@ std::string why_one_station(const Book& book, const Queues& queues, const BookSt
   return fmt::format("{} is idle", name);
 }
 
-std::string why_waiting(const Book& book, const Queues& queues, const Lot& lot) {
-  if (lot.flow.wait_until_ms != 0) {
-    return fmt::format("is in a timed wait at {} before step S{}, until {}{}", lot.area, lot.step,
-                       format_plant_time(lot.flow.wait_until_ms), queue_time_text(book, lot));
+std::string why_in_timed_wait(const Book& book, const Lot& lot) {
+  return fmt::format("is in a timed wait at {} before step S{}, until {}{}", lot.area, lot.step,
+                     format_plant_time(lot.flow.wait_until_ms), queue_time_text(book, lot));
+}
+
+/// Returns what keeps a waiting lot from its step at every tool, or an empty string.
+std::string step_obstacle(const Book& book, const Queues& queues, const Lot& lot) {
+  if (std::string recipe = recipe_obstacle(book, lot); !recipe.empty()) return recipe;
+  if (queues.places().is_cut_off(book.recipe_of(lot).family)) {
+    return stocker_outage_text(*stocker_at(book, book.next_area(lot)));
   }
-  if (const std::string recipe = recipe_obstacle(book, lot); !recipe.empty()) {
+  const std::optional<ZoneObstacle> zone = find_zone_obstacle(book, queues, lot);
+  if (!zone) return {};
+  return fmt::format("step S{} must follow within a queue-time limit, but {}", zone->step,
+                     zone->reason);
+}
+
+std::string why_waiting(const Book& book, const Queues& queues, const Lot& lot) {
+  if (lot.flow.wait_until_ms != 0) return why_in_timed_wait(book, lot);
+  if (const std::string obstacle = step_obstacle(book, queues, lot); !obstacle.empty()) {
     return fmt::format("has been waiting at {} for step S{} since {}: {}{}", lot.area, lot.step,
-                       format_plant_time(lot.since_ms), recipe, queue_time_text(book, lot));
+                       format_plant_time(lot.since_ms), obstacle, queue_time_text(book, lot));
   }
   const std::size_t family = book.recipe_of(lot).family;
   std::vector<std::string> reasons;
@@ -129,7 +145,16 @@ std::string why_waiting(const Book& book, const Queues& queues, const Lot& lot) 
 }
 
 std::string why_awaiting_move(const Book& book, const Queues& queues, const Lot& lot) {
+  if (is_in_long_wait(book, lot) && choose_destination(book, queues, lot).room == 0) {
+    return why_in_timed_wait(book, lot);
+  }
   const Places* const places = queues.places().stocker(book.next_area(lot));
+  if (places != nullptr && places->is_down) {
+    return fmt::format("has been waiting at {} for a transfer to {} since {}: {}{}", lot.area,
+                       book.next_area(lot), format_plant_time(lot.since_ms),
+                       stocker_outage_text(*stocker_at(book, book.next_area(lot))),
+                       queue_time_text(book, lot));
+  }
   if (places != nullptr && places->free() == 0) {
     const BookStation& stocker = *stocker_at(book, book.next_area(lot));
     return fmt::format("is waiting at {} for stocker space: {} at {} is full (capacity {}){}",

@@ -270,6 +270,7 @@ Bytes encode_book(const Book& book) {
     if (version >= kOperationsVersion) operation_fields(io, book);
     if (book.rules().has(feature::kHoldKinds)) hold_cause_fields(io, book);
     if (book.rules().has(feature::kCauses)) obstacle_cause_fields(io, book);
+    if (book.rules().has(feature::kLastPm)) pm_origin_fields(io, book);
     if (book.rules().has(feature::kCompleteHistory)) history_fields(io, book);
     if (book.rules().has(feature::kChartChecks)) io(at_most(limits::kMaxCharts, book.charts));
     const bool has_usual_waits = !book.waits.usual_ms.empty();
@@ -305,6 +306,7 @@ Result<Book> decode_book(ByteView bytes) {
     if (version >= kOperationsVersion) operation_fields(io, book);
     if (book.rules().has(feature::kHoldKinds)) hold_cause_fields(io, book);
     if (book.rules().has(feature::kCauses)) obstacle_cause_fields(io, book);
+    if (book.rules().has(feature::kLastPm)) pm_origin_fields(io, book);
     if (book.rules().has(feature::kCompleteHistory)) history_fields(io, book);
     if (book.rules().has(feature::kChartChecks)) io(at_most(limits::kMaxCharts, book.charts));
     if (in.left() > 0) approved_bodies(io, book);

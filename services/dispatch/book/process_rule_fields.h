@@ -49,6 +49,9 @@ void fields(auto& io, Of<LotFlow> auto& x) {
 void fields(auto& io, Of<PmCounter> auto& x) {
   io(x.plan, x.by_wafers, x.due);
 }
+void fields(auto& io, Of<PmOrigin> auto& x) {
+  io(x.at_ms, x.wafers, x.is_pm);
+}
 void fields(auto& io, Of<PmState> auto& x) {
   io(x.wafers, at_most(stations::limits::kMaintenancePerFamily, x.counters));
   io(x.due_plan, x.started_ms);
@@ -71,6 +74,18 @@ void process_rule_fields(auto& io, Of<Book> auto& book) {
     for (const BookStation& station : book.stations) process_rule_fields(io, station);
   } else {
     for (BookStation& station : book.stations.edit_all()) process_rule_fields(io, station);
+  }
+}
+
+void pm_origin_fields(auto& io, Of<BookStation> auto& x) {
+  for (auto& counter : x.pm.counters) io(counter.origin);
+}
+
+void pm_origin_fields(auto& io, Of<Book> auto& book) {
+  if constexpr (std::is_const_v<std::remove_reference_t<decltype(book)>>) {
+    for (const BookStation& station : book.stations) pm_origin_fields(io, station);
+  } else {
+    for (BookStation& station : book.stations.edit_all()) pm_origin_fields(io, station);
   }
 }
 

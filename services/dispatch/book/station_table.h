@@ -27,11 +27,21 @@ struct LoadPorts {
   std::size_t free() const;
 };
 
+/// A tool's meters at its last PM, or when the plan first applied to a tool that has had none.
+struct PmOrigin {
+  PlantTime at_ms = 0;
+  std::int64_t wafers = 0;
+  bool is_pm = false;  ///< False if the first PM is still to come.
+  bool operator==(const PmOrigin&) const = default;
+};
+
 /// A tool's progress towards one stations::PmPlan.
 struct PmCounter {
   std::string plan;
   bool by_wafers = false;
   std::int64_t due = 0;  ///< Plant time, or value of PmState::wafers, at which the PM is due.
+  /// The facts from which `due` is derived. Unset without feature::kLastPm.
+  std::optional<PmOrigin> origin = std::nullopt;
   bool operator==(const PmCounter&) const = default;
 };
 

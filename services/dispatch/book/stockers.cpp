@@ -1,10 +1,34 @@
 #include "services/dispatch/book/stockers.h"
 
+#include <fmt/format.h>
+
+#include "platform/base/feature_table.h"
+#include "services/dispatch/types/limits.h"
+
 namespace cohort::services::dispatch {
 
 bool waits_inside(const Lot& lot) {
   return lot.state == LotState::kWaiting || lot.state == LotState::kReserved ||
          (lot.state == LotState::kHeld && lot.held_in == LotState::kWaiting);
+}
+
+bool is_out_of_use(const Book& book, const BookStation& stocker) {
+  if (book.rules().has(feature::kUsefulWaits)) return stocker.decided.has_value();
+  return book.rules().has(feature::kPermits) && stocker.decided == EquipmentState::kUnscheduledDown;
+}
+
+bool is_stocker_down(const Book& book, const BookStation& stocker) {
+  return book.rules().has(feature::kUsefulWaits) && !stocker.is_up() &&
+         stocker.decided != EquipmentState::kUnscheduledDown;
+}
+
+std::string stocker_outage_text(const BookStation& stocker) {
+  return fmt::format("stocker {} is {}", stocker.name, to_string(stocker.log.state));
+}
+
+bool is_in_long_wait(const Book& book, const Lot& lot) {
+  return lot.flow.wait_until_ms > book.now_ms + limits::kTransferLead &&
+         book.rules().has(feature::kUsefulWaits) && !book.is_done(lot);
 }
 
 const BookStation* stocker_at(const Book& book, std::string_view area) {

@@ -9,9 +9,12 @@ PlaceIndex::PlaceIndex(const Book& book) : is_open_(book.stations.size()) {
     const BookStation* const station = stocker_at(book, area);
     if (station == nullptr) continue;
     stocker_by_area_.emplace(area, stockers_.size());
-    stockers_.push_back({.all = book.family_of(*station).places});
+    stockers_.push_back(
+        {.all = book.family_of(*station).places, .is_down = is_stocker_down(book, *station)});
     stored_lots_.emplace_back();
+    timed_lots_.emplace_back();
   }
+  has_places_ = !stockers_.empty() || !book.families_with_ports.empty();
   for (const stations::Family& family : book.model.families) {
     families_.push_back({.stocker = find_stocker(book.model.layout.areas[family.area]),
                          .has_ports = book.families_with_ports.contains(families_.size())});
@@ -41,7 +44,10 @@ PlaceIndex::Claim PlaceIndex::add(const Book& book, const Lot& lot) {
   if (waits_inside(lot)) claim.stocker = find_stocker(lot.area);
   if (claim.stocker == kNone) return claim;
   ++count_of(claim);
-  if (!claim.is_inbound) stored_lots_[claim.stocker].insert(lot.id);
+  if (claim.is_inbound) return claim;
+  stored_lots_[claim.stocker].insert(lot.id);
+  if (lot.order == 0 && lot.question.order == 0) claim.wait_until_ms = lot.flow.wait_until_ms;
+  if (claim.wait_until_ms != 0) timed_lots_[claim.stocker].emplace(claim.wait_until_ms, lot.id);
   return claim;
 }
 
@@ -49,6 +55,22 @@ void PlaceIndex::remove(const std::string& lot, const Claim& claim) {
   if (claim.stocker == kNone) return;
   --count_of(claim);
   if (!claim.is_inbound) stored_lots_[claim.stocker].erase(lot);
+  if (claim.wait_until_ms != 0) timed_lots_[claim.stocker].erase({claim.wait_until_ms, lot});
+}
+
+std::optional<std::string> PlaceIndex::find_lot_to_take_out(PlantTime after_ms) const {
+  for (std::size_t index = 0; index < stockers_.size(); ++index) {
+    const Places& places = stockers_[index];
+    if (timed_lots_[index].empty() || places.is_down || places.free() > 0) continue;
+    const auto& [until_ms, lot] = *timed_lots_[index].rbegin();
+    if (until_ms > after_ms) return lot;
+  }
+  return std::nullopt;
+}
+
+bool PlaceIndex::is_cut_off(std::size_t family) const {
+  const std::size_t index = families_[family].stocker;
+  return index != kNone && stockers_[index].is_down;
 }
 
 bool PlaceIndex::is_closed(const Claim& claim) const {
@@ -75,10 +97,18 @@ bool PlaceIndex::update_tool(const Book& book, std::size_t index) {
   FamilyPlaces& places = families_[tool.family];
   if (!places.has_ports) return false;
   if (is_open_[index]) --places.open_tools;
-  is_open_[index] = tool.is_in_service() && tool.ports.next_free() != 0;
+  const bool may_work = tool.is_in_service() || tool.decided == EquipmentState::kEngineering;
+  is_open_[index] = may_work && tool.ports.next_free() != 0;
   if (is_open_[index]) ++places.open_tools;
   changed_tools_.insert(index);
   return true;
+}
+
+bool PlaceIndex::update_stocker(const Book& book, std::size_t index) {
+  const BookStation& station = book.stations[index];
+  if (book.family_of(station).kind != stations::EquipmentKind::kStocker) return false;
+  const bool is_down = is_stocker_down(book, station);
+  return std::exchange(stockers_[families_[station.family].stocker].is_down, is_down) != is_down;
 }
 
 std::set<std::size_t> PlaceIndex::take_tools_to_review(const Book& book) {

@@ -12,12 +12,6 @@
 namespace cohort::services::dispatch {
 namespace {
 
-bool is_en_route(LotState state) {
-  return state == LotState::kAwaitingMove || state == LotState::kMoving;
-}
-bool has_begun(LotState state) {
-  return state == LotState::kReserved || state == LotState::kProcessing;
-}
 bool waits(LotState state) {
   return state == LotState::kAwaitingMove || state == LotState::kWaiting;
 }
@@ -33,13 +27,6 @@ bool has_pending_checks(const Lot& lot) {
       lot.groups, [](const WaferGroup& group) { return !group.past.pending_checks.empty(); });
 }
 
-void count(Stream& stream, std::uint16_t step, LotState state, std::uint32_t change) {
-  stream.lots += change;  // Unsigned wraparound allows callers to decrement by passing -1.
-  stream.at[step] += change;
-  if (is_en_route(state)) stream.en_route[step] += change;
-  if (has_begun(state)) stream.begun[step] += change;
-}
-
 /// Returns true if the rule is planned-clock and a route has a queue-time limit.
 bool has_gate(const Book& book) {
   return book.policy == Policy::kPlannedClock && book.rules().has(feature::kFullPlannedClock) &&
@@ -52,22 +39,6 @@ std::size_t product_index(const Book& book, const std::string& product) {
   const auto& products = book.model.products;
   return static_cast<std::size_t>(std::ranges::find(products, product, &stations::Product::name) -
                                   products.begin());
-}
-
-Stream new_stream(const Book& book, const stations::Product& product,
-                  const stations::Route& route) {
-  Stream stream;
-  stream.product = &product;
-  stream.route = &route;
-  for (auto* list : {&stream.at, &stream.en_route, &stream.begun}) {
-    list->resize(std::size_t{2} + route.steps.size());
-  }
-  stream.work_left.resize(stream.at.size());
-  for (std::size_t step = route.steps.size(); step > 0; --step) {
-    stream.work_left[step] =
-        stream.work_left[step + 1] + book.model.work_at(route, static_cast<std::uint16_t>(step));
-  }
-  return stream;
 }
 
 void sort_unique(auto& values) {
@@ -98,6 +69,7 @@ void Queues::update(Book& book) {
   }
   for (const std::size_t index : edits.indices) {
     update_tool(book, index);
+    if (indexes_.places.update_stocker(book, index)) indexes_.candidates.mark_all();
     update_timer(book, index);
     indexes_.candidates.on_station_edited(index, book.stations[index], book.now_ms);
     indexes_.changed.stations.push_back(index);
@@ -108,6 +80,7 @@ void Queues::update(Book& book) {
   if (limit != indexes_.wait_limits.end() && limit->first.first <= book.now_ms) {
     indexes_.candidates.on_partners_changed();
   }
+  if (indexes_.has_long_waits) end_long_waits(book);
   indexes_.updated_ms = book.now_ms;
   if (std::exchange(indexes_.lots_released, book.counters.lots_released) !=
       book.counters.lots_released) {
@@ -129,6 +102,8 @@ void Queues::rebuild(const Book& book) {
   indexes_.steps_kept = book.archive.rules.steps;
   indexes_.candidates = DispatchCandidates(book);
   indexes_.places = PlaceIndex(book);
+  indexes_.zone_loads = ZoneLoads(book);
+  indexes_.has_long_waits = book.rules().has(feature::kUsefulWaits) && indexes_.places.has_places();
   if (has_gate(book)) indexes_.gate = std::make_unique<AdmissionGate>(book);
   index_model(book);
   for (std::size_t index = 0; index < book.stations.size(); ++index) {
@@ -211,6 +186,7 @@ void Queues::update_timetables(const Book& book) {
 
 void Queues::add(const Book& book, const Lot& lot) {
   Entry& entry = indexes_.lots[lot.id];
+  entry.lot = &lot;
   entry.stream.first = lot.route;
   entry.step = lot.step;
   entry.state = lot.state;
@@ -242,7 +218,8 @@ void Queues::add(const Book& book, const Lot& lot) {
   if (!is_counted(lot.state)) return;
   entry.stream.second = product_index(book, lot.product);
   Stream& stream = stream_of(book, lot, entry);
-  count(stream, lot.step, entry.state, 1);
+  stream.add(book, lot, entry.state);
+  entry.zone_load = indexes_.zone_loads.add(book, lot);
   if (indexes_.gate && lot.route == 0) {
     entry.position = indexes_.gate->position_of(entry.stream.second, lot.step, entry.state);
     if (indexes_.gate->add(entry.position)) indexes_.candidates.on_gate_changed();
@@ -253,16 +230,34 @@ void Queues::add(const Book& book, const Lot& lot) {
 void Queues::add_places(const Book& book, const Lot& lot, Entry& entry) {
   entry.place = indexes_.places.add(book, lot);
   if (indexes_.places.is_closed(entry.place)) indexes_.candidates.on_partners_changed();
+  update_ports_of(book, lot);
+}
+
+void Queues::update_ports_of(const Book& book, const Lot& lot) {
   for (const std::string* const tool : {&lot.ports.at, &lot.ports.ahead}) {
     if (tool->empty()) continue;
     for (const std::size_t index : book.stations.named(*tool)) update_tool(book, index);
   }
 }
 
+/// A lot that is still on a load port when its long wait ends may stay there.
+void Queues::end_long_waits(const Book& book) {
+  const Deadlines& ends = indexes_.timed_waits;
+  for (auto end = ends.lower_bound({indexes_.updated_ms + limits::kTransferLead + 1, 0});
+       end != ends.end() && end->first.first <= book.now_ms + limits::kTransferLead; ++end) {
+    update_ports_of(book, *end->second);
+  }
+}
+
 Stream& Queues::stream_of(const Book& book, const Lot& lot, const Entry& entry) {
   const auto found = indexes_.streams.find(entry.stream);
   if (found != indexes_.streams.end()) return found->second;
-  Stream stream = new_stream(book, book.model.products[entry.stream.second], book.route_of(lot));
+  const stations::Route& route = book.route_of(lot);
+  for (const stations::QueueLimit& limit : route.queue_limits) {
+    if (indexes_.passages.contains(&limit)) continue;
+    indexes_.passages.emplace(&limit, stations::passage_time(book.model, route, limit));
+  }
+  Stream stream(book, book.model.products[entry.stream.second], route);
   return indexes_.streams.emplace(entry.stream, std::move(stream)).first->second;
 }
 
@@ -284,12 +279,9 @@ void Queues::add_waiting(const Book& book, const Lot& lot, const Stream& stream,
   } else {
     waiting.recipe = stream.route->steps[lot.step - 1u];
     entry.queue = book.model.recipes[waiting.recipe].family;
-    for (const stations::QueueLimit& limit : stream.route->queue_limits) {
-      if (limit.from_step != lot.step) continue;
-      waiting.starts_queue_timer = true;
-      if (indexes_.passages.contains(&limit)) continue;
-      indexes_.passages.emplace(&limit, stations::passage_time(book.model, *stream.route, limit));
-    }
+    waiting.starts_queue_timer =
+        std::ranges::find(stream.route->queue_limits, lot.step, &stations::QueueLimit::from_step) !=
+        stream.route->queue_limits.end();
     const stations::Family& family = book.model.families[entry.queue];
     const bool may_be_delayed =
         waiting.starts_queue_timer || family.lots_most > 1 || family.setup_table.min_run_lots > 0;
@@ -336,7 +328,8 @@ void Queues::remove(const Book& book, const std::string& name) {
     if (indexes_.gate && indexes_.gate->remove(entry.position))
       indexes_.candidates.on_gate_changed();
     const auto stream = indexes_.streams.find(entry.stream);
-    count(stream->second, entry.step, entry.state, static_cast<std::uint32_t>(-1));
+    stream->second.remove(entry.lot, entry.serial, entry.step);
+    indexes_.zone_loads.remove(book, entry.zone_load);
     on_step_left(book, stream->second, entry.step);
     // Erase the empty stream to avoid a dangling pointer: its route version is deleted once no lot
     // uses it.
@@ -364,10 +357,9 @@ void Queues::leave_queue(const Book& book, const Entry& entry) {
 }
 
 void Queues::on_step_left(const Book& book, const Stream& stream, std::uint16_t step) {
-  const auto here = stream.at.begin() + step;
-  // If no lots remain upstream, partial batches may be able to start.
-  if (std::all_of(stream.at.begin(), here, [](std::uint32_t lots) { return lots == 0; })) {
-    indexes_.candidates.on_partners_changed();
+  if (!stream.has_partner_before(step)) indexes_.candidates.on_partners_changed();
+  for (const auto& [batch_step, family] : stream.optional_batches) {
+    if (batch_step >= step) indexes_.candidates.on_queue_changed(family);
   }
   for (const stations::QueueLimit& limit : stream.route->queue_limits) {
     if (step < limit.from_step || step > limit.to_step) continue;
@@ -394,6 +386,10 @@ std::optional<PlantTime> Queues::next_deadline(PlantTime now) const {
        {&indexes_.warnings, &indexes_.wait_limits, &indexes_.timed_waits}) {
     const auto first = times->lower_bound({now + 1, 0});
     if (first != times->end()) consider(first->first.first);
+  }
+  if (indexes_.has_long_waits) {
+    const auto first = indexes_.timed_waits.lower_bound({now + limits::kTransferLead + 1, 0});
+    if (first != indexes_.timed_waits.end()) consider(first->first.first - limits::kTransferLead);
   }
   const auto end = indexes_.ends.lower_bound({now, 0});
   if (end != indexes_.ends.end()) consider(end->first.first + 1);

@@ -19,7 +19,9 @@
 #include "services/dispatch/queues/dispatch_candidates.h"
 #include "services/dispatch/queues/obstacle_index.h"
 #include "services/dispatch/queues/place_index.h"
+#include "services/dispatch/queues/stream.h"
 #include "services/dispatch/queues/tool_timers.h"
+#include "services/dispatch/queues/zone_loads.h"
 
 namespace cohort::services::dispatch {
 
@@ -30,19 +32,6 @@ struct BatchKind {
   std::size_t recipe = 0;
   std::string_view product;  ///< Product name, pointing into the model. Empty for mixed batches.
   auto operator<=>(const BatchKind&) const = default;
-};
-
-/// The lots of one product on one route version, excluding held lots. The vectors are indexed by
-/// step.
-struct Stream {
-  const stations::Product* product = nullptr;
-  const stations::Route* route = nullptr;
-  std::uint32_t lots = 0;
-  std::vector<std::uint32_t> at;
-  std::vector<std::uint32_t> en_route;  ///< Lots in transit or waiting for a transfer.
-  std::vector<std::uint32_t> begun;     ///< Lots dispatched to a tool.
-  std::vector<PlantTime> work_left;     ///< Planned process time to the end of the route.
-  std::vector<PlantTime> timetable;     ///< Result of timetable_of(), if the rule needs it.
 };
 
 /// A queued lot. The fields used by the dispatch rules are copied here, so that the rules can scan
@@ -116,11 +105,12 @@ class Queues {
   /// Returns the lots that have exceeded a queue-time limit.
   std::vector<const Lot*> overdue(PlantTime now) const { return until(indexes_.ends, now - 1); }
   /// Returns the next time at which the result of warned(), overdue(), expired_waits(),
-  /// ended_timed_waits() or due_tools() grows.
+  /// ended_timed_waits() or due_tools() grows, or a lot's is_in_long_wait() ends.
   std::optional<PlantTime> next_deadline(PlantTime now) const;
   /// Returns false if the gate prevents the lot from entering a queue-time zone.
   /// Requires: the lot is waiting.
   bool is_gate_open(const Book& book, const Lot& lot) const;
+  const ZoneLoads& zone_loads() const { return indexes_.zone_loads; }
 
   // ---- bounded waits
   /// Returns the lots that have reached their WaitingLot::wait_limit_ms, earliest first.
@@ -155,14 +145,15 @@ class Queues {
   const std::set<BatchKind>& kinds(std::size_t family) const { return indexes_.kinds[family]; }
   /// Returns the recipe's process time divided by the lot capacity of its family.
   PlantTime work_share(std::size_t recipe) const { return indexes_.work_shares[recipe]; }
-  /// Returns stations::passage_time(). The result is cached for the queue-time limits that apply to
-  /// waiting lots.
+  /// Returns stations::passage_time(). The result is cached for the queue-time limits of the routes
+  /// that lots are on.
   PlantTime passage_ms(const Book& book, const stations::Route& route,
                        const stations::QueueLimit& limit) const;
 
  private:
   /// A lot's position in the indexes.
   struct Entry {
+    const Lot* lot = nullptr;
     std::pair<std::uint32_t, std::size_t> stream;
     std::uint16_t step = 0;
     LotState state = LotState::kHeld;
@@ -175,6 +166,7 @@ class Queues {
     std::size_t awaited_family = PlaceIndex::kNone;
     PlaceIndex::Claim place;
     AdmissionGate::Position position;
+    ZoneLoads::Claim zone_load;
   };
   struct Queue {
     Lots lots;
@@ -191,6 +183,8 @@ class Queues {
     ToolTimers timers;
     PlaceIndex places;
     ObstacleIndex obstacles;
+    ZoneLoads zone_loads;
+    bool has_long_waits = false;  ///< True if is_in_long_wait() affects where lots go.
     ChangedRows changed;
     std::vector<std::set<BatchKind>> kinds;
     std::vector<PlantTime> work_shares;
@@ -229,6 +223,8 @@ class Queues {
   void remove(const Book& book, const std::string& name);
   void leave_queue(const Book& book, const Entry& entry);
   void add_places(const Book& book, const Lot& lot, Entry& entry);
+  void update_ports_of(const Book& book, const Lot& lot);
+  void end_long_waits(const Book& book);
   void update_timer(const Book& book, std::size_t index);
   void update_tool(const Book& book, std::size_t index);
   /// Marks the stations that may have been waiting for a lot to leave this step.

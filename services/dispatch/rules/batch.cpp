@@ -1,6 +1,5 @@
 /// Batch forming for stations that take several lots (rules.h).
 #include <algorithm>
-#include <numeric>
 #include <set>
 #include <span>
 #include <utility>
@@ -9,10 +8,14 @@
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "services/dispatch/book/stockers.h"
+#include "services/dispatch/rules/admission.h"
+#include "services/dispatch/rules/batch_partners.h"
+#include "services/dispatch/rules/level4/dispatching.h"
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/queue_time.h"
 #include "services/dispatch/rules/recipe_states.h"
 #include "services/dispatch/rules/rules.h"
+#include "services/dispatch/types/limits.h"
 #include "services/dispatch_rules/choice.h"
 
 namespace cohort::services::dispatch {
@@ -70,7 +73,12 @@ void add_waiting(const Book& book, const Queues& queues, const BookStation& stat
                  const BatchKind& kind, const WaitingLot& lot, Queue& queue) {
   const stations::Product& product = *lot.stream->product;
   if (product.is_test_wafers) {
-    if (!may_visit(book, station, lot)) {
+    const std::string* const required = dedicated_tool(*lot.lot, lot.step);
+    if (required != nullptr && *required != station.name &&
+        book.rules().has(feature::kUsefulWaits)) {
+      return;
+    }
+    if (!may_visit(book, station, lot) || is_zone_blocked(book, queues, lot)) {
       ++queue.riders_expected;
     } else if (queue.rider == nullptr ||
                rank_of(book, station, lot) < rank_of(book, station, *queue.rider)) {
@@ -108,17 +116,33 @@ void add_expected(const BatchKind& kind, const stations::Product& product, std::
   }
 }
 
-/// Those that will come to the step by themselves.
-void add_all_expected(const Book& book, const Queues& queues, const BatchKind& kind, Queue& queue) {
+OpenBatch open_batch(const BookStation& tool, const BatchKind& kind, const Queue& queue) {
+  OpenBatch batch{tool, kind.step, WaitingLot::kNoDeadline, limits::kMaxWait};
+  const auto add = [&batch](const WaitingLot* lot) {
+    batch.until_ms = std::min(batch.until_ms, lot->wait_limit_ms);
+    if (lot->priority != Priority::kNormal) batch.max_wait_ms = limits::kMaxHotLotWait;
+  };
+  std::ranges::for_each(queue.main, add);
+  if (queue.rider != nullptr) add(queue.rider);
+  return batch;
+}
+
+/// Adds the lots that will reach the step without operator action. May stop counting a product's
+/// lots at `max_count`.
+void add_all_expected(const Book& book, const Queues& queues, const BookStation& tool,
+                      const BatchKind& kind, std::size_t max_count, Queue& queue) {
+  const bool is_selective = book.rules().has(feature::kUsefulWaits);
+  const OpenBatch batch = open_batch(tool, kind, queue);
   for (const auto& [key, stream] : queues.streams()) {
     if (!runs(*stream.route, kind)) continue;
-    const auto end = stream.at.begin() + kind.step;
-    const std::size_t before = std::accumulate(stream.at.begin(), end, std::size_t{0});
-    add_expected(kind, *stream.product, before + stream.en_route[kind.step], queue);
+    const std::size_t lots = is_selective ? count_partners(stream, batch, max_count)
+                                          : level4::count_partners(stream, kind.step);
+    add_expected(kind, *stream.product, lots, queue);
   }
   for (std::size_t at = 0; at < queues.planned().size(); ++at) {
     const stations::Product& product = book.model.products[at];
-    if (!runs(book.model.route_of(product), kind)) continue;
+    const stations::Route& route = book.model.route_of(product);
+    if (!runs(route, kind) || (is_selective && !expects_planned_lots(book, route, batch))) continue;
     add_expected(kind, product, queues.planned()[at], queue);
   }
 }
@@ -172,7 +196,7 @@ bool BatchView::may_run_partial(const Candidate& batch) const {
   const Places* const stocker = queues.places().stocker(area);
   if (stocker != nullptr && stocker->is_closed()) return true;
   Queue queue = batch.queue;
-  add_all_expected(book, queues, batch.kind, queue);
+  add_all_expected(book, queues, station, batch.kind, 1, queue);
   const bool rider_waits = queue.main.empty() && queue.other_mains;
   return !rider_waits && queue.main_expected == 0 &&
          (queue.rider != nullptr || queue.riders_expected == 0);
@@ -256,7 +280,7 @@ BatchOutlook batch_outlook(const Book& book, const Queues& queues, const BookSta
     if (other.step == kind.step && other.recipe == kind.recipe) alike.push_back(&other);
   }
   Queue queue = queue_of(book, queues, station, kind, alike);
-  add_all_expected(book, queues, kind, queue);
+  add_all_expected(book, queues, station, kind, limits::kLotsActive, queue);
   const std::size_t rider = queue.rider == nullptr ? 0 : 1;
   return {queue.main.size() + rider,
           queue.main_expected + (rider == 0 ? queue.riders_expected : 0)};

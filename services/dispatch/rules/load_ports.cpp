@@ -9,10 +9,13 @@
 #include <vector>
 
 #include "platform/base/assert.h"
+#include "platform/base/feature_table.h"
 #include "services/dispatch/book/stockers.h"
+#include "services/dispatch/rules/engineering.h"
 #include "services/dispatch/rules/obstacles.h"
 #include "services/dispatch/rules/rules.h"
 #include "services/dispatch/rules/station_states.h"
+#include "services/dispatch/types/limits.h"
 
 namespace cohort::services::dispatch {
 namespace {
@@ -36,8 +39,17 @@ std::string tool_obstacle(const Book& book, const BookStation& tool) {
   if (!tool.pm.due_plan.empty()) return "is due for PM " + tool.pm.due_plan;
   return tool.paused_until_ms > book.now_ms ? format_text<texts::kToolRejectedJob>(book.level) : "";
 }
-bool can_work(const Book& book, const BookStation& tool) {
-  return tool.is_in_service() && tool.paused_until_ms <= book.now_ms;
+bool can_work(const Book& book, const BookStation& tool, const Lot& lot) {
+  return (tool.is_in_service() || is_engineering_run(book, tool, lot, lot.step)) &&
+         tool.paused_until_ms <= book.now_ms;
+}
+
+/// Returns true if the lot must leave its port even if no other port is free for it, because it
+/// would keep other lots from the tool. Requires: the lot is on a port.
+bool must_free_port(const Book& book, const Lot& lot) {
+  if (!is_in_place(book, lot) || is_in_long_wait(book, lot)) return true;
+  const BookStation& tool = *book.station(lot.ports.at);
+  return is_in_engineering(book, tool) && !is_engineering_run(book, tool, lot, lot.step);
 }
 
 bool does_next_step(const Book& book, const BookStation& tool, const Lot& lot) {
@@ -66,13 +78,13 @@ bool has_open_batch(const Book& book, const BookStation& tool, const Lot& lot) {
 /// Chooses a tool for the lot. Prefers a tool with a partial batch, then the tool with the fewest
 /// occupied ports. Returns null if no tool can accept the lot.
 const BookStation* best_tool(const Book& book, const Lot& lot) {
-  if (book.is_done(lot)) return nullptr;
+  if (book.is_done(lot) || is_in_long_wait(book, lot)) return nullptr;
   const stations::Recipe& recipe = book.recipe_of(lot);
   const BookStation* best = nullptr;
   std::tuple<bool, std::size_t, PlantTime> best_rank;
   for (const std::size_t index : book.stations.of_family(recipe.family)) {
     const BookStation& tool = book.stations[index];
-    const bool can_take = can_work(book, tool) && tool.ports.next_free() != 0 &&
+    const bool can_take = can_work(book, tool, lot) && tool.ports.next_free() != 0 &&
                           tool.name != lot.ports.at && may_visit(book, tool, lot);
     if (!can_take) continue;
     const PlantTime setup =
@@ -123,8 +135,8 @@ void assign_port_to_job(Book& book, Lot& lot) {
 void update_lot_at_port(Book& book, const BookStation& tool, const std::string& id) {
   const Lot& lot = std::as_const(book.active).at(id);
   const LotState rests = lot.state == LotState::kHeld ? lot.held_in : lot.state;
-  const bool stays =
-      is_in_place(book, lot) && (can_work(book, tool) || best_tool(book, lot) == nullptr);
+  const bool may_stay = lot.ports.at.empty() ? is_in_place(book, lot) : !must_free_port(book, lot);
+  const bool stays = may_stay && (can_work(book, tool, lot) || best_tool(book, lot) == nullptr);
   const LotState right = stays ? LotState::kWaiting : LotState::kAwaitingMove;
   if (rests == right || lot.question.order != 0) return;
   Lot& changed = book.active.at(id);
@@ -189,11 +201,15 @@ std::uint8_t port_of(const BookStation& tool, const std::string& lot) {
 
 Destination choose_destination(const Book& book, const Queues& queues, const Lot& lot) {
   const Places* const stocker = queues.places().stocker(book.next_area(lot));
+  if (stocker != nullptr) {
+    const bool waits_outside = is_in_long_wait(book, lot) && lot.area == book.next_area(lot);
+    if (stocker->is_down || waits_outside) return {};
+  }
   const std::size_t room =
       stocker == nullptr ? std::numeric_limits<std::size_t>::max() : stocker->free();
   if (!needs_port(book, lot)) return {room};
   if (const BookStation* const tool = best_tool(book, lot)) return {tool->ports.free(), tool};
-  const bool makes_room = !lot.ports.at.empty() && !is_in_place(book, lot);
+  const bool makes_room = !lot.ports.at.empty() && must_free_port(book, lot);
   return {makes_room ? room : 0};
 }
 
@@ -238,7 +254,8 @@ std::string port_text(const Book& book, const Lot& lot) {
   if (lot.ports.at.empty()) return {};
   const BookStation& tool = *book.station(lot.ports.at);
   std::string text = fmt::format("on load port {} of {}", port_of(tool, lot.id), tool.name);
-  const bool must_leave = lot.state == LotState::kAwaitingMove && is_in_place(book, lot);
+  const bool must_leave =
+      lot.state == LotState::kAwaitingMove && is_in_place(book, lot) && !is_in_long_wait(book, lot);
   return must_leave ? fmt::format("{}, which {}", text, tool_obstacle(book, tool)) : text;
 }
 
@@ -312,11 +329,23 @@ void divert_carriers(Change& change) {
       const Lot& lot = std::as_const(book.active).at(id);
       if (lot.order == 0) {
         update_lot_at_port(book, tool, id);
-      } else if (lot.ports.ahead == tool.name && !can_work(book, tool) &&
+      } else if (lot.ports.ahead == tool.name && !can_work(book, tool, lot) &&
                  best_tool(book, lot) != nullptr) {
         divert_move(book, tool, book.orders.at(lot.order));
       }
     }
+  }
+}
+
+void free_stocker_places(Change& change) {
+  Book& book = change.book;
+  if (!book.rules().has(feature::kUsefulWaits)) return;
+  change.queues.update(book);
+  while (const auto id =
+             change.queues.places().find_lot_to_take_out(book.now_ms + limits::kTransferLead)) {
+    Lot& lot = book.active.at(*id);
+    (lot.state == LotState::kHeld ? lot.held_in : lot.state) = LotState::kAwaitingMove;
+    change.queues.update(book);
   }
 }
 

@@ -69,6 +69,9 @@ void leave_ports(Book& book, Lot& lot);
 void request_move_if_needed(const Book& book, Lot& lot);
 /// Diverts carriers from unavailable tools as soon as another tool can accept them.
 void divert_carriers(Change& change);
+/// Takes lots in a long timed wait out of full stockers. They wait in the area until it nearly
+/// ends.
+void free_stocker_places(Change& change);
 /// Updates the port assignments after a change to the stations or their families.
 void update_ports(Book& book);
 

@@ -5,6 +5,7 @@
 
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
+#include "services/dispatch/queues/steps_ahead.h"
 #include "services/dispatch/rules/chart_checks.h"
 #include "services/dispatch/rules/derived_rules.h"
 #include "services/dispatch/rules/holds.h"
@@ -45,20 +46,14 @@ void step_forward(const Book& book, Lot& lot) {
   }
 }
 
-/// The draw depends neither on the lot's name nor on its pass, so no command can change it.
-bool is_sampled(const Lot& lot, std::uint32_t rate_ppm) {
-  if (COHORT_MUTANT("sampling_skips_all")) return false;
-  return std::ranges::any_of(lot.groups, [&](const WaferGroup& group) {
-    return stations::LotDraws(group.past.sample_key, 0, lot.step).is_sampled(rate_ppm);
-  });
-}
-
 void skip_unsampled_steps(Book& book, Lot& lot) {
   const stations::Route& route = book.route_of(lot);
   while (lot.step < stations::step_out(route)) {
     const std::uint32_t rate_ppm = route.rule_at(lot.step).sampling_ppm;
     if (rate_ppm == stations::kAlwaysPpm) return;
-    if (owes_result(lot, lot.step) || is_sampled(lot, rate_ppm)) return owe_result(lot, lot.step);
+    const bool is_drawn =
+        is_sampled(lot, lot.step, rate_ppm) && !COHORT_MUTANT("sampling_skips_all");
+    if (owes_result(lot, lot.step) || is_drawn) return owe_result(lot, lot.step);
     record_skip(book, lot, "not sampled");
     record_charted_skip(book, lot);
     step_forward(book, lot);

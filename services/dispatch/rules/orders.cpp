@@ -7,7 +7,9 @@
 #include "platform/base/instrument.h"
 #include "services/catalog/causes.h"
 #include "services/dispatch/queues/planned_clock.h"
+#include "services/dispatch/rules/admission.h"
 #include "services/dispatch/rules/chart_checks.h"
+#include "services/dispatch/rules/engineering.h"
 #include "services/dispatch/rules/holds.h"
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/lot_flow.h"
@@ -181,7 +183,9 @@ void dispatch_jobs(Change& change) {
   bool may_have_moves = true;
   for (auto index = candidates.next(0); index; index = candidates.next(*index + 1)) {
     const BookStation& station = change.book.stations[*index];
-    if (!station.is_free(change.book.now_ms)) continue;
+    if (!station.is_free(change.book.now_ms) && !is_free_for_engineering(change.book, station)) {
+      continue;
+    }
     const bool is_vehicle = stations::moves_carriers(change.book.family_of(station).kind);
     if (is_vehicle && !may_have_moves) continue;
     if (auto job = choose_job(change.book, change.queues, station)) {
@@ -189,7 +193,9 @@ void dispatch_jobs(Change& change) {
       change.queues.update(change.book);
       may_have_moves = true;
     } else {
-      candidates.mark_checked(*index);
+      if (!waits_for_blocked_zone(change.book, change.queues, station)) {
+        candidates.mark_checked(*index);
+      }
       if (is_vehicle) may_have_moves = false;
     }
   }

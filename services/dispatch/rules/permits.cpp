@@ -7,12 +7,16 @@
 
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
+#include "services/dispatch/book/stockers.h"
+#include "services/dispatch/rules/admission.h"
 #include "services/dispatch/rules/command_scope.h"
 #include "services/dispatch/rules/eligibility.h"
+#include "services/dispatch/rules/engineering.h"
 #include "services/dispatch/rules/moves.h"
 #include "services/dispatch/rules/orders.h"
 #include "services/dispatch/rules/queue_time.h"
 #include "services/dispatch/rules/recovery.h"
+#include "services/dispatch/stalls.h"
 
 namespace cohort::services::dispatch {
 namespace {
@@ -36,7 +40,11 @@ bool station_keeps_order(Change& change, const Order& order) {
   if (COHORT_MUTANT("start_ignores_station_state")) return true;
   const Book& book = change.book;
   const BookStation& station = book.stations[change.queues.candidates().station_with(order.id)];
-  if (station.decided) return false;
+  if (station.decided) {
+    return order.kind == OrderKind::kStep && std::ranges::all_of(order.lots, [&](const auto& id) {
+             return is_engineering_run(book, station, book.active.at(id), order.step);
+           });
+  }
   if (station.is_up()) return true;
   return std::ranges::none_of(book.stations.of_family(station.family), [&](std::size_t place) {
     return book.stations[place].is_up() && book.stations[place].level == VehicleLevel::kUtilized;
@@ -46,6 +54,26 @@ bool station_keeps_order(Change& change, const Order& order) {
 bool lot_may_start(const Book& book, const Lot& lot) {
   if (must_hold(lot) && !COHORT_MUTANT("start_ignores_hold")) return false;
   return book.now_ms <= deadline_of(lot).value_or(book.now_ms) && !is_in_doubt(book, lot);
+}
+
+bool needs_stocker_that_is_down(const Book& book, const Order& order) {
+  const BookStation* const stocker = stocker_at(
+      book, order.kind == OrderKind::kMove ? order.to : book.active.at(order.lots.front()).area);
+  return stocker != nullptr && is_stocker_down(book, *stocker);
+}
+
+bool enters_blocked_zone(Change& change, const Order& order) {
+  const Book& book = change.book;
+  if (order.kind != OrderKind::kStep || !book.rules().has(feature::kBlockedZones)) return false;
+  change.queues.update(change.book);
+  return std::ranges::any_of(order.lots, [&](const std::string& id) {
+    const Lot& lot = book.active.at(id);
+    const auto obstacle = find_zone_obstacle(book, change.queues, lot);
+    if (!obstacle) return false;
+    // A recall returns the order's resist, which could lift the obstacle and reissue the order.
+    return order.supplies.bottle.empty() ||
+           resist_of(book, book.route_of(lot).steps[obstacle->step - 1U]) == nullptr;
+  });
 }
 
 /// The dispatch conditions must be at least as strict as this check; otherwise a recalled order
@@ -60,6 +88,7 @@ bool is_start_allowed(Change& change, const Order& order) {
                     book.recipe_of(book.active.at(order.lots.front())))) {
     return false;
   }
+  if (needs_stocker_that_is_down(book, order) || enters_blocked_zone(change, order)) return false;
   return station_keeps_order(change, order) && has_usable_supplies(book, order) &&
          std::ranges::all_of(order.lots, [&book](const std::string& id) {
            return lot_may_start(book, book.active.at(id));
@@ -134,8 +163,12 @@ void reclaim_lots(Change& change, Order& order) {
 }
 
 void add_orders_of_family(const Book& book, std::size_t family, std::set<std::uint64_t>& ids) {
+  const bool is_stocker = book.model.families[family].kind == stations::EquipmentKind::kStocker;
   for (const std::size_t index : book.stations.of_family(family)) {
     const BookStation& station = book.stations[index];
+    if (is_stocker && is_stocker_down(book, station)) {
+      for (const auto& [id, order] : book.orders) ids.insert(id);
+    }
     if (station.order != 0) ids.insert(station.order);
     if (station.next_order != 0) ids.insert(station.next_order);
   }

@@ -11,12 +11,6 @@ inline bool may_have_begun(const Order& order) {
   return order.started || order.start.state != StartState::kNotSent;
 }
 
-/// Returns true if an operator has marked the station as down, in which case the plant stops
-/// waiting for the station to respond.
-inline bool is_given_up(const Book& book, const BookStation& station) {
-  return book.rules().has(feature::kPermits) && station.decided == EquipmentState::kUnscheduledDown;
-}
-
 // ---- private to this library
 
 Result<void> carry_out(Change& change, const PermitStart& permit);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "platform/base/feature_table.h"
 #include "platform/base/time_text.h"
 #include "services/dispatch/rules/change.h"
 #include "services/dispatch/types/limits.h"
@@ -50,6 +51,7 @@ const RecipeDecision* decision_on(const Book& book, const stations::Recipe& reci
 std::string recipe_obstacle(const Book& book, const Lot& lot) {
   if (book.recipes.empty()) return {};
   if (std::string own = obstacle_text(book, book.recipe_of(lot)); !own.empty()) return own;
+  if (book.rules().has(feature::kBlockedZones)) return {};
   const stations::Route& route = book.route_of(lot);
   for (const stations::QueueLimit& limit : route.queue_limits) {
     if (limit.from_step != lot.step) continue;

@@ -17,7 +17,8 @@ bool may_become(RecipeState from, RecipeState to);
 const RecipeDecision* decision_on(const Book& book, const stations::Recipe& recipe);
 
 /// Why the lot cannot begin with its next step because of a recipe: its own, or that of a step
-/// which has to follow in time. Empty: it can. Requires: the lot has a step left.
+/// which has to follow in time. Empty: it can. With feature::kBlockedZones, later steps are left to
+/// find_zone_obstacle(). Requires: the lot has a step left.
 std::string recipe_obstacle(const Book& book, const Lot& lot);
 
 /// For each kind of tool that has one.

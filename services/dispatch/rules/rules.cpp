@@ -8,6 +8,7 @@
 
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
+#include "services/dispatch/rules/engineering.h"
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/materials.h"
 #include "services/dispatch/rules/moves.h"
@@ -83,6 +84,10 @@ class SingleLotView : public LotRanking {
       : LotRanking(ranking), queues_(queues) {}
 
   bool admits(const WaitingLot& lot) const {
+    if (is_in_engineering(book, station) &&
+        !is_engineering_run(book, station, *lot.lot, lot.step)) {
+      return false;
+    }
     return may_visit(book, station, lot) && can_reach(book, station, lot) &&
            passes_gate(book, queues_, lot) && recipe_obstacle(book, *lot.lot).empty();
   }
@@ -170,6 +175,8 @@ std::optional<Order> choose_single(const Book& book, const Queues& queues,
   job.product = best->lot->product;
   job.recipe = book.model.recipes[best->recipe].name;
   job.supplies = *tool.supplies(station, *best);
+  job.short_batch = min_batch_size(book, book.model.recipes[best->recipe]) > 1 &&
+                    is_in_engineering(book, station);
   return job;
 }
 
@@ -181,19 +188,25 @@ std::optional<Order> choose_job(const Book& book, const Queues& queues,
   if (stations::moves_carriers(family.kind)) return choose_move(book, queues, station);
   if (family.kind == stations::EquipmentKind::kStocker) return std::nullopt;
   if (queues.waiting(station.family).empty()) return std::nullopt;
-  if (family.lots_most < 2) return choose_single(book, queues, station);
+  if (queues.places().is_cut_off(station.family)) return std::nullopt;
+  // Two test-wafer lots never share a batch, so an engineering run has one lot.
+  if (family.lots_most < 2 || is_in_engineering(book, station)) {
+    return choose_single(book, queues, station);
+  }
   return station.order == 0 ? choose_batch(book, queues, station) : std::nullopt;
 }
 
 bool is_held_by_min_run(const Book& book, const BookStation& tool, const Lot& lot) {
   if (tool.lots_to_run == 0 || book.family_of(tool).setup_table.min_run_lots == 0) return false;
+  if (is_in_engineering(book, tool)) return false;
   const std::string& setup = book.recipe_of(lot).setup;
   return !setup.empty() && setup != tool.tooling.setup && lot.timers.empty() &&
          lot.ports.at.empty() && !COHORT_MUTANT("min_run_ignored");
 }
 
 bool passes_gate(const Book& book, const Queues& queues, const WaitingLot& lot) {
-  return may_enter(book, queues, lot) || queues.is_exempt_from_gate(*lot.lot);
+  return (may_enter(book, queues, lot) || queues.is_exempt_from_gate(*lot.lot)) &&
+         !is_zone_blocked(book, queues, lot);
 }
 
 Rank rank_of(const Book& book, const BookStation& station, const WaitingLot& lot) {

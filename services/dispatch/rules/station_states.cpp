@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "services/dispatch/book/pm_schedule.h"
+#include "services/dispatch/rules/engineering.h"
 
 namespace cohort::services::dispatch {
 namespace {
@@ -103,7 +104,7 @@ void update_equipment_state(const Book& book, BookStation& station, PlantTime at
   } else if (station.condition == Condition::kMaintenance) {
     station.log.enter(EquipmentState::kScheduledDown, at_ms,
                       format_text<texts::kReportedByStation>(book.level));
-  } else if (works) {
+  } else if (works && !has_engineering_job(book, station)) {
     station.log.enter(EquipmentState::kProductive, at_ms);
   } else if (station.pm.started_ms && !station.decided) {
     station.log.enter(EquipmentState::kScheduledDown, at_ms, "PM " + station.pm.due_plan);

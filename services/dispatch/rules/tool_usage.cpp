@@ -53,8 +53,11 @@ void advance_tools(Change& change) {
     const auto event_ms = next_pm_event(book, tool);
     if (!event_ms || *event_ms > book.now_ms) continue;
     const std::optional<PlantTime> started_ms = tool.pm.started_ms;
+    const std::string due_plan = tool.pm.due_plan;
     advance_pm(book, tool);
-    const bool has_new_state = tool.pm.started_ms != started_ms;
+    const bool is_renamed =
+        started_ms && tool.pm.due_plan != due_plan && book.rules().has(feature::kLastPm);
+    const bool has_new_state = tool.pm.started_ms != started_ms || is_renamed;
     if (has_new_state) update_equipment_state(book, tool, book.now_ms, false);
     if (has_new_state) changed_families.insert(tool.family);
     change.queues.on_state_changed(book, index);

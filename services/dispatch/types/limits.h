@@ -87,6 +87,8 @@ inline constexpr std::size_t kMaxTrackedWafers = 4 * kWafersPerLot;
 /// Longest wait for batch partners, and at a queue-time gate in a plant that stands still.
 inline constexpr stations::PlantTime kMaxWait = 24 * stations::kPlantHour;
 inline constexpr stations::PlantTime kMaxHotLotWait = 4 * stations::kPlantHour;
+/// Time before the end of a timed wait from which the lot may keep a load port or stocker place.
+inline constexpr stations::PlantTime kTransferLead = 30 * stations::kPlantMinute;
 
 /// Largest duration and amount in a command or model, so that sums cannot overflow.
 inline constexpr stations::PlantTime kMaxDuration = 100 * kYear;

@@ -79,7 +79,7 @@ std::optional<news::PlantAlarm> alarm_for_order(const dispatch::Book& book,
     if (stocker != nullptr && kind == catalog::cause::kStockerBlocked) {
       advice = set_down_advice(stocker->name);
     }
-  } else if (!station.is_up()) {
+  } else if (!station.is_up() && station.log.state != dispatch::EquipmentState::kEngineering) {
     cause = fmt::format("the station is {}", dispatch::to_string(station.log.state));
   } else if (!is_order_overdue(book, order)) {
     return std::nullopt;

@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "platform/tools/group_rpc.h"
+#include "services/dispatch/book/stockers.h"
 #include "services/dispatch/rules/permits.h"
 #include "services/dispatch/rules/recovery.h"
 #include "services/scheduling/api.h"
@@ -95,7 +96,7 @@ PermitReply PermitServer::check_orders(const PermitRequest& request) const {
       answer.orders.push_back({.key = row.key, .closed = true});
     } else if (!row.stocker.empty()) {
       const dispatch::BookStation* const stocker = book.station(row.stocker);
-      if (stocker != nullptr && !dispatch::is_given_up(book, *stocker)) continue;
+      if (stocker != nullptr && !dispatch::is_out_of_use(book, *stocker)) continue;
       answer.orders.push_back({.key = row.key, .bypass_stocker = true});
     }
   }

@@ -132,7 +132,7 @@ const dispatch::BookStation* stocker_for(const dispatch::Book& book, const dispa
   const dispatch::BookStation* const stocker = dispatch::stocker_at(
       book,
       order.kind == dispatch::OrderKind::kStep ? book.model.layout.areas[own_area] : order.to);
-  return stocker == nullptr || dispatch::is_given_up(book, *stocker) ? nullptr : stocker;
+  return stocker == nullptr || dispatch::is_out_of_use(book, *stocker) ? nullptr : stocker;
 }
 
 dispatch::PlantTime max_planned_time(const dispatch::Book& book, const dispatch::Order& order) {

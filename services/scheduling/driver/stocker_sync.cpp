@@ -7,7 +7,6 @@
 
 #include "platform/base/instrument.h"
 #include "services/dispatch/book/stockers.h"
-#include "services/dispatch/rules/permits.h"
 #include "services/station_service/api.h"
 #include "services/transport/api.h"
 
@@ -20,7 +19,7 @@ constexpr Duration kInventoryInterval = seconds(10);
 /// Returns the named stocker, or null if the plant does not use it.
 const dispatch::BookStation* stocker_in_use(const dispatch::Book& book, const std::string& name) {
   const dispatch::BookStation* const station = book.station(name);
-  if (station == nullptr || dispatch::is_given_up(book, *station)) return nullptr;
+  if (station == nullptr || dispatch::is_out_of_use(book, *station)) return nullptr;
   const std::string& area = book.model.layout.areas[book.family_of(*station).area];
   return dispatch::stocker_at(book, area) == station ? station : nullptr;
 }
@@ -62,7 +61,7 @@ void StockerSync::update() {
   for (const std::string& area : book.model.layout.areas) {
     if (places.stocker(area) == nullptr) continue;
     const dispatch::BookStation& station = *dispatch::stocker_at(book, area);
-    if (dispatch::is_given_up(book, station)) continue;
+    if (dispatch::is_out_of_use(book, station)) continue;
     Stocker& stocker = stockers_[station.name];
     const std::set<std::string>& lots = places.stored_lots(area);
     if (stocker.is_running || (lots == stocker.lots && context_->now() < stocker.due)) continue;

@@ -21,18 +21,28 @@ news::PlantAlarm make_alarm(std::string name, std::string source, const std::str
   constexpr std::size_t kMaxTextBytes = 256;
   constexpr std::size_t kMaxAdviceBytes = 200;
   const std::string advice =
-      cut_text("; run: " + format_command_line(recommended), kMaxAdviceBytes);
+      recommended.command.empty()
+          ? std::string()
+          : cut_text("; run: " + format_command_line(recommended), kMaxAdviceBytes);
   news::PlantAlarm alarm{std::move(name), std::move(source),
                          cut_text(cause, kMaxTextBytes - advice.size()) + advice};
   alarm.facts.recommended = std::move(recommended);
   return alarm;
 }
 
+/// Returns the condition that blocks the lot. A long wait is reported only if it has no known
+/// cause.
+std::optional<dispatch::Stall> find_any_stall(dispatch::StallFinder& finder,
+                                              const dispatch::Lot& lot) {
+  std::optional<dispatch::Stall> stall = finder.find(lot);
+  return stall ? stall : finder.find_long_wait(lot);
+}
+
 /// Returns the condition that blocks the lot, if it belongs to the named alarm.
 std::optional<dispatch::Stall> find_stall(const dispatch::Book& book, dispatch::StallFinder& finder,
                                           const std::string& lot, const std::string& alarm) {
   const auto found = book.active.find(lot);
-  auto stall = found == book.active.end() ? std::nullopt : finder.find(found->second);
+  auto stall = found == book.active.end() ? std::nullopt : find_any_stall(finder, found->second);
   return stall && stall_name(*stall) == alarm ? stall : std::nullopt;
 }
 
@@ -61,7 +71,7 @@ void StallWatch::search_next_lots(const dispatch::Book& book, dispatch::StallFin
   for (auto lot = lots.upper_bound(*last_searched_); count > 0; --count, ++lot) {
     if (lot == lots.end()) lot = lots.begin();
     last_searched_ = lot->first;
-    const auto stall = finder.find(lot->second);
+    const auto stall = find_any_stall(finder, lot->second);
     if (!stall) continue;
     std::set<std::string>& blocked = blocked_lots_[stall_name(*stall)];
     blocked.insert(lot->first);
@@ -97,8 +107,10 @@ std::vector<news::PlantAlarm> StallWatch::find_alarms(const dispatch::PlantBook&
     for (; !lots.empty(); lots.erase(lots.begin())) {
       const auto stall = find_stall(book, finder, *lots.begin(), name);
       if (!stall) continue;
-      alarms.push_back(
-          make_alarm(name, stall->source, "blocks lots: " + stall->cause, stall->recommended));
+      const bool is_long_wait = stall->kind == dispatch::kLongWait;
+      const std::string cause = is_long_wait ? stall->cause : "blocks lots: " + stall->cause;
+      alarms.push_back(make_alarm(name, stall->source, cause, stall->recommended));
+      if (is_long_wait) alarms.back().priority = 3;
       alarms.back().facts.lots = list_lots(book, finder, name);
       break;
     }

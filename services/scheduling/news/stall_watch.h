@@ -1,6 +1,6 @@
 /// Raises an alarm for each condition that blocks lots until an operator intervenes
-/// (dispatch/stalls.h), and for each PM that waits for sign-off. Every member tracks these
-/// conditions, so the alarms survive a failover.
+/// (dispatch/stalls.h), for long waits beside an idle tool, and for each PM that waits for
+/// sign-off. Every member tracks these conditions, so the alarms survive a failover.
 #pragma once
 
 #include <map>
