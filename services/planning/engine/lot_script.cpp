@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "platform/base/feature_table.h"
 #include "stations/model/lot_draws.h"
 
 namespace cohort::services::planning {
@@ -17,6 +18,7 @@ LotScript::LotScript(const ForecastFab& fab, ToolCalendars& calendars,
       calendars_(calendars),
       origin_ms_(origin_ms),
       length_(length),
+      derives_rules_(fab.book.rules().has(feature::kDerivedRules)),
       transfers_(fab.book.model),
       upstream_(fab.plant.fab) {}
 
@@ -58,11 +60,10 @@ StartingState::Lot LotScript::add_wip(const dispatch::Lot& source) {
   details.timers = source.timers;
   lot.has_timers = !source.timers.empty();
   for (const auto& [step, name] : source.flow.dedications) {
-    constexpr std::uint16_t kRemovedTool = simulation::kAnyTool - 1;
-    const auto tool = fab_.find_tool(name);
-    details.dedications[step] = tool ? index_in_group(*tool) : kRemovedTool;
+    details.dedications[step] = index_in_group(name);
     lot.has_manual_dedications |= fab_.routes[lot.route].route->rule_at(step).same_tool_as == 0;
   }
+  if (derives_rules_) add_past(lot, source);
 
   StartingState::Lot state = starting_state(lot, source.wafers.size());
   if (source.state == LotState::kReserved || source.state == LotState::kProcessing) {
@@ -81,6 +82,27 @@ StartingState::Lot LotScript::add_wip(const dispatch::Lot& source) {
   return state;
 }
 
+void LotScript::add_past(const Lot& lot, const dispatch::Lot& source) {
+  LotDetails& details = details_of(lot);
+  details.owed.insert(lot.step);
+  for (const dispatch::WaferGroup& group : source.groups) {
+    details.sample_keys.push_back(group.past.sample_key);
+    for (const std::uint16_t step : group.past.owed) details.owed.insert(step);
+    for (const auto& [step, tool] : group.overrides.dedications) {
+      if (!tool.empty()) details.manual_dedications.insert(step);
+    }
+    for (const auto& [step, rule] : fab_.routes[lot.route].route->step_rules) {
+      if (step < lot.step && group.past.completed.contains(step)) details.owed.insert(step);
+      // Lot::flow omits the required tools that apply only after a rework or a skip.
+      if (rule.same_tool_as == 0 || group.overrides.dedications.contains(step)) continue;
+      const auto& visits = group.past.visits;
+      const auto visit = std::ranges::find(visits, rule.same_tool_as, &dispatch::Visit::step);
+      if (visit != visits.end() && !visit->station.empty())
+        details.dedications.try_emplace(step, index_in_group(visit->station));
+    }
+  }
+}
+
 StartingState::Lot LotScript::add_start(const LotStart& start, bool is_planned) {
   const dispatch::ReleaseLots& command = start.command;
   const auto [wafers, due_in_ms, step] = command.options;
@@ -91,6 +113,10 @@ StartingState::Lot LotScript::add_start(const LotStart& start, bool is_planned) 
               command.priority);
   StartingState::Lot state = starting_state(lot, wafers != 0 ? wafers : simulation::kWafersPerLot);
   if (step != 0) lot.step = step;
+  if (derives_rules_) {
+    details_of(lot).sample_keys = {lot.key};
+    if (step != 0) details_of(lot).owed.insert(step);
+  }
   const Ms wait = step != 0 ? 0 : skip_unsampled_steps(lot);
   const Ms now = std::max<Ms>(0, state.released);
   state.next = send(lot, now + transfer_ms(lot, 0), now + wait);
@@ -132,6 +158,12 @@ void LotScript::enter(Lot& lot, Phase phase, Ms now) const {
 
 std::uint16_t LotScript::index_in_group(std::uint32_t tool) const {
   return static_cast<std::uint16_t>(tool - fab_.first_tools[fab_.tools[tool]->family]);
+}
+
+std::uint16_t LotScript::index_in_group(const std::string& tool) const {
+  constexpr std::uint16_t kRemovedTool = simulation::kAnyTool - 1;
+  const auto found = fab_.find_tool(tool);
+  return found ? index_in_group(*found) : kRemovedTool;
 }
 
 bool LotScript::is_qualified(std::uint32_t tool, std::uint32_t step) const {
@@ -220,7 +252,8 @@ Ms LotScript::transfer_ms(const Lot& lot, std::size_t from_area) {
 
 void LotScript::dedicate(const Lot& lot, std::uint16_t tool) {
   for (const std::uint16_t later : fab_.dedicated_steps.at(lot.fab_step())) {
-    details_of(lot).dedications[later] = tool;
+    LotDetails& details = details_of(lot);
+    if (!details.manual_dedications.contains(later)) details.dedications[later] = tool;
   }
 }
 
@@ -246,18 +279,37 @@ Ms LotScript::leave_step(Lot& lot) {
     } else if (loop.route_steps > 0) {
       ++lot.step;
     } else {
-      ++lot.pass;
-      lot.step = loop.to_step;
+      close_loop(lot, lot.step);
     }
     return 0;
   }
   if (done.returns_to != 0) {
-    ++lot.pass;
-    lot.step = done.returns_to;
+    close_loop(lot, fab_.routes[lot.route].route->rework_origin(lot.step));
     return done.rule.wait_after_ms;
   }
   const Ms wait = step_forward(lot);
   return wait + skip_unsampled_steps(lot);
+}
+
+void LotScript::close_loop(Lot& lot, std::uint16_t inspection) {
+  const stations::Route& route = *fab_.routes[lot.route].route;
+  ++lot.pass;
+  lot.step = route.rule_at(inspection).rework.to_step;
+  if (!derives_rules_) return;
+  for (std::uint16_t step = lot.step; step <= inspection; ++step) {
+    const auto& recipe = fab_.book.model.recipes[fab_.steps[lot.first_step + step - 1].recipe];
+    if (step == lot.step || step == inspection || recipe.measures)
+      details_of(lot).owed.insert(step);
+  }
+}
+
+bool LotScript::is_sampled(const Lot& lot, std::uint32_t rate_ppm) {
+  if (!derives_rules_) return LotDraws(lot.key, lot.pass, lot.step).is_sampled(rate_ppm);
+  const LotDetails& details = details_of(lot);
+  return details.owed.contains(lot.step) ||
+         std::ranges::any_of(details.sample_keys, [&](std::uint64_t key) {
+           return LotDraws(key, 0, lot.step).is_sampled(rate_ppm);
+         });
 }
 
 Ms LotScript::step_forward(Lot& lot) {
@@ -273,10 +325,8 @@ Ms LotScript::skip_unsampled_steps(Lot& lot) {
   Ms wait = 0;
   while (lot.step <= lot.last_step) {
     const std::uint32_t rate_ppm = step_of(lot).rule.sampling_ppm;
-    if (rate_ppm == stations::kAlwaysPpm ||
-        LotDraws(lot.key, lot.pass, lot.step).is_sampled(rate_ppm))
-      break;
-    if (step_of(lot).dedicates) dedicate(lot, simulation::kAnyTool);
+    if (rate_ppm == stations::kAlwaysPpm || is_sampled(lot, rate_ppm)) break;
+    if (step_of(lot).dedicates && !derives_rules_) dedicate(lot, simulation::kAnyTool);
     wait += step_forward(lot);
   }
   return wait;

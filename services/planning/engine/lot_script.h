@@ -4,6 +4,8 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
+#include <string>
 #include <vector>
 
 #include "services/dispatch_rules/transfer_times.h"
@@ -72,15 +74,23 @@ class LotScript final : public simulation::PlantScript {
     std::map<std::uint16_t, std::uint16_t> reworks;
     std::vector<dispatch::QueueTimer> timers;
     ForecastLot result;
+    // The following fields are used only with feature::kDerivedRules.
+    std::vector<std::uint64_t> sample_keys;  ///< One for each group of wafers.
+    /// Steps that run despite sampling. None is ever removed: a lot returns to a step only by
+    /// rework, which makes it owe the result again.
+    dispatch::StepSet owed;
+    std::set<std::uint16_t> manual_dedications;  ///< Steps whose tool a person has chosen.
   };
 
   Lot& add_lot(ForecastLot result, std::uint32_t route_version, dispatch::Priority priority);
   simulation::StartingState::Lot starting_state(Lot& lot, std::size_t wafers);
+  void add_past(const Lot& lot, const dispatch::Lot& source);
   LotDetails& details_of(const Lot& lot) {
     return details_[static_cast<std::size_t>(&lot - lots_.data())];
   }
   const ForecastFab::Step& step_of(const Lot& lot) const { return fab_.steps[lot.fab_step()]; }
   std::uint16_t index_in_group(std::uint32_t tool) const;
+  std::uint16_t index_in_group(const std::string& tool) const;
   Ms transfer_ms(const Lot& lot, std::size_t from_area);
 
   void enter(Lot& lot, Phase phase, Ms now) const;
@@ -91,6 +101,9 @@ class LotScript final : public simulation::PlantScript {
   Ms leave_step(Lot& lot);
   Ms step_forward(Lot& lot);
   Ms skip_unsampled_steps(Lot& lot);
+  bool is_sampled(const Lot& lot, std::uint32_t rate_ppm);
+  /// Starts the next pass of the loop that ends at the step `inspection`.
+  void close_loop(Lot& lot, std::uint16_t inspection);
   /// Sends the lot to its current step, where it arrives at `arrival` and may start at `ready`.
   simulation::NextStep send(Lot& lot, Ms arrival, Ms ready);
 
@@ -98,6 +111,7 @@ class LotScript final : public simulation::PlantScript {
   ToolCalendars& calendars_;
   stations::PlantTime origin_ms_;
   Ms length_;
+  bool derives_rules_;  ///< True with feature::kDerivedRules.
   simulation::TransferTimes transfers_;
   UpstreamLots upstream_;
   std::vector<Lot> lots_;
