@@ -99,7 +99,17 @@ def notes_for_0_3(plant: Plant, profiles: Profiles) -> Iterator[str]:
     yield "Keep the old key names until every host is upgraded. Most messages and some exit statuses change; scripts should use --json."
 
 
-def notes_for_0_4(_plant: Plant, _profiles: Profiles) -> Iterator[str]:
+def reports_values(profile: Table) -> bool:
+    return "results" in profile.get("steps", {}) or any("value" in event or "values" in event for event in profile.get("events", []))
+
+
+def notes_for_0_4(plant: Plant, profiles: Profiles) -> Iterator[str]:
+    measuring = {recipe.get("family") for recipe in plant.table.get("fab", {}).get("recipes", []) if "measures" in recipe}
+    used = {station.get("profile") for station in plant.table.get("stations", []) if station.get("family") in measuring}
+    for name, profile in profiles.items():
+        if name in used and not reports_values(profile):
+            yield (f"{name} describes no measurements, so a third-party tool's lots are held after each recipe that has 'measures'. "
+                   "Add 'value' to an event, or remove 'measures'.")
     yield "Once the last host runs the new release, the plant cannot return to the old one. Take a backup first."
 
 

@@ -49,7 +49,8 @@ cohort_add_test(tst_lot_archive LABEL unit
   DEPS mini_fab lot_archive_file scheduling dispatch stations wire base)
 cohort_add_test(tst_wafer_history LABEL unit SOURCES tst_wafer_history.cpp DEPS mini_fab lot_archive_file scheduling dispatch stations wire base)
 cohort_add_test(tst_measurements LABEL unit SOURCES tst_measurements.cpp service_plant.h
-  DEPS mini_fab lot_archive_file scheduling dispatch station_service sensors_service sensors_intake sensors store core client tools stations wire task base)
+  DEPS mini_fab lot_archive_file scheduling dispatch station_service sensors_service sensors_intake sensors store core client tools tool_host stations wire task base
+  EXTERNAL Boost::headers)
 cohort_add_test(tst_stall_watch LABEL unit SOURCES tst_stall_watch.cpp DEPS mini_fab scheduling dispatch stations wire base)
 cohort_add_test(tst_lot_archives LABEL unit
   SOURCES tst_lot_archives.cpp service_plant.h

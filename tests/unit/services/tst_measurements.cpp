@@ -1,5 +1,5 @@
 // Goal: wafer values are recorded, checked and stored once, and missing values hold the lot.
-// Method: pass job statuses through the real result, command and book encodings at levels 3 and 4;
+// Method: pass job statuses through the real result, command and book encodings at levels 3 to 5;
 // then run the services in virtual time.
 #include <QtTest>
 
@@ -15,9 +15,14 @@
 #include "services/scheduling/driver/requests.h"
 #include "services/scheduling/member/service.h"
 #include "services/scheduling/queries/lot_answers.h"
+#include "services/station_service/note_fields.h"
 #include "services/station_service/order_results.h"
+#include "services/station_service/order_table.h"
 #include "services/station_service/station_owner.h"
 #include "stations/model/limits.h"
+#include "stations/simulated/memory_log.h"
+#include "stations/station_words.h"
+#include "unit/stations/tool_bench.h"
 
 using namespace cohort;
 using namespace cohort::services::dispatch;
@@ -37,8 +42,41 @@ stations::PlantModel gauge_model(std::size_t steps = 1, std::uint32_t batch_size
   route.steps.assign(steps, recipe);
   route.queue_limits.clear();
   model.families[model.recipes[recipe].family].lots_most = batch_size;
-  if (batch_size > 1) model.recipes[recipe].measures.reset();  // Batch recipes cannot have limits.
+  // Below level 5, batch recipes cannot have limits.
+  if (batch_size > 1) model.recipes[recipe].measures.reset();
   return model;
+}
+
+/// Returns the bay model with one furnace step, which measures thickness and refractive index.
+stations::PlantModel furnace_model(std::uint32_t batch_size) {
+  stations::PlantModel model = gauge_model();
+  const auto recipe = std::ranges::find_if(model.recipes, [&model](const stations::Recipe& each) {
+    return model.families[each.family].kind == stations::EquipmentKind::kFurnace;
+  });
+  recipe->measures = {"thickness", "nm", 395, 405};
+  recipe->more_measures = {{"index", "", 1.45, 1.47}};
+  model.families[recipe->family].lots_most = batch_size;
+  model.routes.front().steps = {static_cast<std::size_t>(recipe - model.recipes.begin())};
+  return model;
+}
+
+/// Returns a result with `sites` equal values for each of the first `wafers` slots.
+stations::QuantityResult flat_result(const std::string& quantity, const std::string& lot,
+                                     double value, std::uint8_t wafers = 1,
+                                     std::uint16_t sites = 1) {
+  stations::QuantityResult result{quantity, lot};
+  for (std::uint8_t slot = 1; slot <= wafers; ++slot) {
+    result.wafers.push_back({slot});
+    for (std::uint16_t site = 1; site <= sites; ++site)
+      result.wafers.back().sites.push_back({site, value});
+  }
+  return result;
+}
+
+std::size_t count_values(const QuantityValues& quantity) {
+  std::size_t count = 0;
+  for (const WaferValues& wafer : quantity.wafers) count += wafer.sites.size();
+  return count;
 }
 
 /// Fixture with a book and one lot, "L".
@@ -61,16 +99,27 @@ struct GaugeBook {
       apply(OrderDone{std::ranges::find_if(book().orders, is_move)->first});
     }
   }
-  /// Completes the next step of lot "L" in the same way as the driver.
-  void measure(const Values& values, const Missing& missing = {}) {
+  /// Delivers the lots, and returns the request for the next step of lot "L".
+  station_service::Order request() {
     deliver();
     order = book().orders.at(lot().order);
+    return station_service::order_of(to_message(scheduling::request_of(book(), order, "key")))
+        .value();
+  }
+  void measure(const Values& values, const Missing& missing = {}) {
     stations::JobStatus status{.key = "key", .wafer_values = values, .missing_values = missing};
     double sum = 0;
     for (const stations::WaferValue& each : values) sum += each.value;
     if (!values.empty()) status.measured = sum / static_cast<double>(values.size());
+    complete(status);
+  }
+  void report(stations::JobResults results) {
+    complete({.key = "key", .results = std::move(results)});
+  }
+  /// Completes the next step of lot "L" in the same way as the driver.
+  void complete(const stations::JobStatus& status) {
     result = station_service::parse_message<station_service::OrderResult>(
-        station_service::completed_result(scheduling::request_of(book(), order, "key"), status));
+        station_service::completed_result(request(), status));
     for (const HoldLot& hold : scheduling::holds_after(book(), order, result)) apply(hold);
     const Command done = scheduling::outcome_of(book(), order, result, 0);
     QVERIFY(level_of(done) <= book().level);
@@ -105,8 +154,7 @@ task::Task<void> start_gauge_lot(test::App* app) {
 struct GaugePlant {
   static constexpr double kFactor = 6'000;
 
-  GaugePlant() {
-    const stations::PlantModel model = gauge_model();
+  explicit GaugePlant(const stations::PlantModel& model = gauge_model()) {
     std::map<std::string, std::vector<std::string>> owned;
     for (const stations::Station& station : model.stations) {
       const std::string owner = station_service::owner_of(model.family_of(station).kind);
@@ -164,13 +212,14 @@ class TstMeasurements : public QObject {
   Q_OBJECT
  private slots:
   void waferOutsideLimits_withAGoodMean_holdsTheLot() {
-    for (const std::uint32_t level : {1U, 3U, 4U}) {
+    for (const std::uint32_t level : {1U, 3U, 4U, 5U}) {
       GaugeBook gauge(level);
       gauge.measure({{"L", 1, 395}, {"L", 2, 405}, {"L", 3, 406}});
       QCOMPARE(gauge.lot().state, LotState::kHeld);
       QCOMPARE(hold_text(gauge.lot()), "thickness 406 nm in slot 3 is not within 395 to 405");
       QCOMPARE(gauge.lot().history.at(0).measured, std::optional(402.0));
-      QCOMPARE(gauge.lot().history.at(0).values.wafers.size(), level == 4 ? 3U : 0U);
+      QCOMPARE(gauge.lot().history.at(0).values.wafers.size(), level >= 4 ? 3U : 0U);
+      QCOMPARE(gauge.lot().history.at(0).quantities.size(), level == 5 ? 1U : 0U);
       QCOMPARE(scheduling::measurements_of(gauge.book(), gauge.order, gauge.result, 0).empty(),
                level < 4);
     }
@@ -299,6 +348,195 @@ class TstMeasurements : public QObject {
     QVERIFY(gauge.start_sensors() && gauge.run_lot());
     QCOMPARE(stored_values(gauge.readings, "MET1.measured_thickness"),
              (std::vector<double>{399, 401}));
+  }
+
+  void furnace_recordsAndChecksEverySiteOfEachQuantity() {
+    GaugeBook furnace(5, furnace_model(2));
+    furnace.apply(ReleaseLots{"A", 1, "M"});
+    test::ToolBench tool(
+        "job.method = 'remote-command'\nevents = [{ id = 2, means = 'job-complete', job = 12 }, "
+        "{ id = 5, means = 'measured', job = 12, slot = 14, values = { "
+        "thickness = { variable = 15, path = '*' }, index = { variable = 16, path = '*' } } }]");
+    tool.job = furnace.request();
+    tool.start();
+    for (const std::string lot : {"L", "M"}) {
+      for (int slot = 1; slot <= 25; ++slot) {
+        std::string thickness = "<F8";
+        std::string index = "<F8";
+        for (int site = 1; site <= 49; ++site) {
+          thickness += " " + std::to_string(398 + (site - 1) / 12.0);
+          index += lot == "M" && slot == 7 && site == 30 ? " 1.5" : " 1.46";
+        }
+        tool.emit_event(5, {{12, "<A '" + lot + "'>"},
+                            {14, "<U1 " + std::to_string(slot) + ">"},
+                            {15, thickness + ">"},
+                            {16, index + ">"}});
+      }
+    }
+    tool.emit_event(2, {{12, "<L <A 'L'> <A 'M'>>"}});
+    QCOMPARE(tool.state(), "completed");
+    furnace.complete(tool.end.value_or(stations::JobStatus()));
+
+    QVERIFY(furnace.lot().holds.empty());
+    QCOMPARE(hold_text(furnace.lot("M")),
+             "index 1.5 in slot 7 at site 30 is not within 1.45 to 1.47");
+    const StepRecord& record = furnace.lot("M").history.at(0);
+    QCOMPARE(record.quantities.size(), 2U);
+    for (const QuantityValues& each : record.quantities) QCOMPARE(count_values(each), 25U * 49U);
+    const QuantityValues& index = record.quantities[1];
+    QVERIFY(index.name == "index" && index.low == 1.45 && index.high == 1.47);
+    QCOMPARE(index.wafers.at(6).wafer, furnace.lot("M").wafers.at(6));
+    QCOMPARE(index.wafers.at(6).sites.at(29), (SiteValue{30, 1.5}));
+    QVERIFY(std::abs(record.measured.value_or(0) - 400) < 1e-5);
+    QCOMPARE(record.values.wafers.size(), 25U);
+    QVERIFY(std::abs(record.values.wafers[6].value - 400) < 1e-5);
+
+    sensors::MemoryStore store;
+    sensors::Intake intake(store);
+    for (const auto& each :
+         scheduling::measurements_of(furnace.book(), furnace.order, furnace.result, 0))
+      QVERIFY(store_measurements(intake, store, each));
+    for (const char* name : {".measured_thickness", ".measured_index"})
+      QCOMPARE(stored_values(store, record.station + name).size(), 2U * 25U * 49U);
+    const auto events = store.events({}, {sensors::limits::kTimeNs}, {}, 10).value();
+    QCOMPARE(events.size(), 4U);
+    QVERIFY(events[0].text.ends_with(" 24x49 25x49"));
+  }
+
+  void missingQuantity_holdsTheLot_howeverTheOthersArrive() {
+    const std::vector<std::pair<stations::JobStatus, std::string>> cases{
+        {{.key = "key"}, "25 of 25 for thickness, 25 of 25 for index;"},
+        {{.key = "key", .measured = 400}, "25 of 25 for index;"},
+        {{.key = "key", .measured = 400, .wafer_values = {{"L", 1, 400}}}, "25 of 25 for index;"},
+        {{.key = "key", .results = {{flat_result("index", "L", 1.46)}}}, "25 of 25 for thickness;"},
+        {{.key = "key", .results = {{flat_result("", "L", 400), flat_result("RI", "L", 1.46)}}},
+         "25 of 25 for index;"},
+        {{.key = "key", .results = {{flat_result("", "", 400), flat_result("index", "M", 1.46)}}},
+         "25 of 25 for index;"}};
+    for (const auto& [status, expected] : cases) {
+      GaugeBook furnace(5, furnace_model(1));
+      furnace.complete(status);
+      QCOMPARE(furnace.lot().holds.size(), 1U);
+      const std::string reason = hold_text(furnace.lot());
+      QVERIFY2(reason.starts_with("measurements missing at step 1: " + expected), reason.c_str());
+    }
+  }
+
+  void unlistedQuantity_isRecordedWithoutLimits_andKeptOutOfTheMean() {
+    GaugeBook gauge(5);
+    gauge.report({{flat_result("fit", "L", 0.99), flat_result("", "L", 401)}});
+    QVERIFY(gauge.lot().holds.empty());
+    const StepRecord& record = gauge.lot().history.at(0);
+    QCOMPARE(record.measured, std::optional(401.0));
+    QCOMPARE(record.quantities.at(0).name, "thickness");
+    QVERIFY(record.quantities.at(1).name == "fit" && !record.quantities.at(1).low);
+  }
+
+  void excessValuesOrQuantities_holdTheLot() {
+    for (const std::uint16_t excess : {std::uint16_t{0}, std::uint16_t{1}}) {
+      stations::JobResults many_values{{flat_result("", "L", 400, 25, 200)}};
+      many_values.entries.resize(1U + excess, flat_result("", "", 400));
+      stations::JobResults many_names{{flat_result("", "L", 400)}};
+      while (many_names.entries.size() < stations::limits::kMaxQuantitiesPerJob + excess)
+        many_names.entries.push_back(
+            flat_result(std::to_string(many_names.entries.size()), "L", 1));
+      const stations::JobResults cut_by_host{{flat_result("", "L", 400)}, excess == 1};
+      for (const stations::JobResults& results : {many_values, many_names, cut_by_host}) {
+        GaugeBook gauge(5);
+        gauge.report(results);
+        QCOMPARE(gauge.lot().holds.size(), excess);
+        QCOMPARE(hold_text(gauge.lot()).contains("more than 5000 values or 64"), excess == 1);
+      }
+    }
+  }
+
+  void manyUnidentifiedWafers_areAllRecorded_andTheSummaryKeepsTheExtremes() {
+    stations::QuantityResult result{"", "L"};
+    for (int i = 0; i < 100; ++i) result.wafers.push_back({0, {{0, 400 + (i * 37 % 100) / 100.0}}});
+    GaugeBook gauge(5);
+    gauge.report({{result}});
+    const StepRecord& record = gauge.lot().history.at(0);
+    QCOMPARE(count_values(record.quantities.at(0)), 100U);
+    QCOMPARE(record.values.omitted, 50U);
+    QCOMPARE(record.values.wafers.front().value, 400.0);
+    QCOMPARE(record.values.wafers.back().value, 400.99);
+  }
+
+  void belowLevel5_neitherOrderNorResultHasNewFields() {
+    GaugeBook gauge(4);
+    QVERIFY(!to_message(gauge.request()).has("quantities"));
+    gauge.complete({.key = "key",
+                    .measured = 400,
+                    .wafer_values = {{"L", 1, 400}},
+                    .results = {{flat_result("", "L", 400)}}});
+    QVERIFY(!wire::to_message(gauge.result).has("results"));
+    QCOMPARE(gauge.result.values.size(), 1U);
+  }
+
+  void simulatedFurnace_reportsTheSameSitesAfterARestart_andCanDrift() {
+    for (const bool drifts : {false, true}) {
+      GaugeBook furnace(5, furnace_model(2));
+      furnace.apply(ReleaseLots{"A", 1, "M"});
+      const stations::Job job = furnace.request();
+      const stations::PlantModel& plant = furnace.book().model;
+      const stations::StationModel model = station_model(plant, *plant.station(job.station));
+      stations::Machine machine(model);
+      machine.set_drift(drifts);
+      QCOMPARE(machine.start(job, 0).outcome, stations::StartOutcome::kStarted);
+      stations::Machine restarted(model);
+      QVERIFY(stations::memory_log::restore(
+          stations::memory_log::started_line(*machine.last_started()) + "\n", restarted));
+      for (stations::Machine* each : {&machine, &restarted})
+        static_cast<void>(each->advance(stations::kPlantWeek));
+      const stations::JobStatus status =
+          stations::status_of(job.key, to_attributes(restarted.query(job.key))).value();
+      QCOMPARE(status.results.value_count(), 2U * 2U * 3U * 5U);
+      QVERIFY(status.results == machine.query(job.key).results);
+      furnace.complete(status);
+      for (const char* lot : {"L", "M"}) {
+        QCOMPARE(furnace.lot(lot).holds.size(), drifts ? 1U : 0U);
+        QCOMPARE(hold_text(furnace.lot(lot)).contains("; index "), drifts);
+      }
+    }
+  }
+
+  void services_copyEachQuantityToItsOwnSensor() {
+    GaugePlant gauge(furnace_model(1));
+    QVERIFY(gauge.start_sensors() && gauge.run_lot());
+    const StepRecord& record = gauge.book().lot("L")->history.at(0);
+    const std::vector<double> indexes =
+        stored_values(gauge.readings, record.station + ".measured_index");
+    QCOMPARE(indexes.size(), 15U);
+    QVERIFY(std::ranges::max(indexes) < 1.47);
+    QCOMPARE(stored_values(gauge.readings, record.station + ".measured_thickness").size(), 15U);
+  }
+
+  void rememberedResults_stayWithinTheirSizeLimit_alsoAtAJoiner() {
+    station_service::Order order;
+    order.station = "T1";
+    order.quantities.emplace();
+    const wire::Message result = station_service::completed_result(
+        order, {.key = "key", .results = {{flat_result("", "L", 400, 25, 200)}}});
+    const std::size_t capacity =
+        station_service::OrderTable::kMaxResultBytes / result.encode().size();
+    station_service::OrderTable table;
+    for (std::size_t i = 0; i <= capacity; ++i) {
+      if (i == capacity / 2) QVERIFY(table.decode(table.encode()));
+      order.key = std::to_string(i);
+      QVERIFY(table.done(order, result));
+    }
+    QVERIFY(table.find("0") == nullptr && table.find("1") != nullptr);
+  }
+
+  void toolNotes_keepQuantityAndSite() {
+    stations::ToolNotes notes;
+    const std::vector<stations::JobValue> values{{0, 1, 0, 0, 400}, {0, 1, 0, 0, 1.46, "index", 0}};
+    notes.add(stations::JobNote{.key = "key", .details = stations::JobDetails{.values = values}});
+    const wire::Message message = station_service::to_message(notes);
+    QVERIFY(station_service::parse_notes(message) == notes);
+    const wire::Message unnamed =
+        message.list("jobs").at(0).list("details").at(0).list("values").at(0);
+    QVERIFY(!unnamed.has("quantity") && !unnamed.has("site"));
   }
 
   void services_withoutASensorService_finishTheLot() {

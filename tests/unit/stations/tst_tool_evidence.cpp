@@ -58,6 +58,38 @@ struct RemoteBench : ToolBench {
   }
 };
 
+/// Lists the results as "quantity lot slot/site=value ... -missing;".
+std::string format_results(const JobStatus& status) {
+  std::string text;
+  for (const QuantityResult& entry : status.results.entries) {
+    text += entry.quantity + " " + entry.lot;
+    for (const WaferResult& wafer : entry.wafers) {
+      for (const SiteResult& each : wafer.sites)
+        text += QString::asprintf(" %d/%d=%g", wafer.slot, each.site, each.value).toStdString();
+    }
+    text += entry.missing == 0 ? ";" : " -" + std::to_string(entry.missing) + ";";
+  }
+  return text;
+}
+
+/// A tool that sends one event for each site of each quantity.
+struct SiteBench : RemoteBench {
+  explicit SiteBench(const std::string& keys = "")
+      : RemoteBench(keys +
+                    "\njob.quantity_names = { thickness = 'Layer 1 THK' }\n"
+                    "events = [{ id = 2, means = 'job-complete', job = 12 }, { id = 5, means = "
+                    "'measured', job = 12, slot = 14, value = 15, quantity = 16, site = 17 }]") {
+    job.quantities = {"thickness", "index"};
+  }
+  void report(const std::string& name, int slot, const std::string& site, int value) {
+    emit_event(5, {{12, "<A 'L1'>"},
+                   {14, "<U1 " + std::to_string(slot) + ">"},
+                   {15, "<F8 " + std::to_string(value) + ">"},
+                   {16, "<A '" + name + "'>"},
+                   {17, "<A '" + site + "'>"}});
+  }
+};
+
 }  // namespace
 
 class TstToolEvidence : public QObject {
@@ -216,6 +248,114 @@ class TstToolEvidence : public QObject {
     QCOMPARE(bench.status().measured.value_or(0), 20.0);
   }
 
+  void profileWithoutNames_reportsWaferMeansOfTheFirstQuantity() {
+    RemoteBench bench(kValueEvents);
+    bench.job.quantities = {"thickness", "index"};
+    bench.start();
+    bench.measure("C1", 1, "10 12");
+    bench.measure("C1", 3, "20 22");
+    bench.finish_run();
+    QCOMPARE(format_results(bench.status()), "thickness L1 1/0=11 3/0=21;index L1 -1;");
+  }
+
+  void quantitiesAndSites_stayApartAcrossFailover() {
+    SiteBench bench;
+    bench.start();
+    bench.report("index", 1, "P300", 2);
+    bench.report("Layer 1 THK", 1, "TOP", 10);
+    bench.fail_over();
+    bench.report("Layer 1 THK", 1, "FLAT", 12);
+    bench.report("Layer 1 THK", 3, "7", 20);
+    bench.report("Layer 1 THK", 3, "4", 22);
+    bench.report("index", 3, "", 3);
+    bench.report("fit", 3, "1", 99);
+    bench.report("", 3, "1", 98);
+    bench.finish_run();
+    const JobStatus status = bench.status();
+    QCOMPARE(format_results(status),
+             "thickness L1 1/1=10 1/2=12 3/7=20 3/4=22;index L1 1/300=2 3/0=3;fit L1 3/1=99;"
+             "unnamed L1 3/1=98;");
+    QCOMPARE(status.measured.value_or(0), 16.0);
+    QVERIFY(bench.errors.contains("lacks a variable"));
+  }
+
+  void waferWithFewerSites_isMissingOnlyAfterAGap() {
+    for (const bool has_gap : {false, true}) {
+      SiteBench bench;
+      bench.job.quantities = {"index"};
+      bench.start();
+      bench.report("index", 1, "1", 1);
+      if (has_gap) bench.fail_over();
+      bench.report("index", 3, "1", 2);
+      bench.report("index", 3, "2", 3);
+      bench.finish_run();
+      QCOMPARE(bench.status().results.has_missing(), has_gap);
+    }
+  }
+
+  void missingQuantity_isReadFromANestedResultTable() {
+    SiteBench bench(
+        "steps.results = [{ read = 40, record = { slot = '*/1', quantity = '*/2/*/1', "
+        "site = '*/2/*/2/*/1', value = '*/2/*/2/*/2' } }]");
+    bench.start();
+    for (const int slot : {1, 3}) bench.report("Layer 1 THK", slot, "1", 10);
+    const std::string wafer =
+        " <L <L <A 'Layer 1 THK'> <L <L <U1 1> <F4 10>>>>"
+        " <L <A 'index'> <L <L <U1 5> <F4 2>> <L <U1 9> <F4 3>>>>>>";
+    bench.variables[40] = "<L <L <U1 1>" + wafer + " <L <U1 3>" + wafer + ">";
+    bench.finish_run();
+    QCOMPARE(format_results(bench.status()),
+             "thickness L1 1/1=10 3/1=10;index L1 1/5=2 1/9=3 3/5=2 3/9=3;");
+  }
+
+  void unknownRecipe_neverTakesOneOfSeveralQuantitiesForTheMean() {
+    for (const bool has_second : {false, true}) {
+      SiteBench bench;
+      bench.job.quantities.reset();
+      bench.start();
+      for (const int slot : {1, 3}) bench.report("index", slot, "1", 2);
+      if (has_second) bench.report("Layer 1 THK", 1, "1", 400);
+      bench.finish_run();
+      const JobStatus status = bench.status();
+      QCOMPARE(status.measured.has_value(), !has_second);
+      QCOMPARE(status.missing_values.empty(), !has_second);
+    }
+  }
+
+  void longQuantityNames_stayDistinct_upToTheLimit() {
+    constexpr std::size_t kMax = stations::limits::kMaxQuantitiesPerJob;
+    for (const std::size_t count : {kMax, kMax + 1}) {
+      SiteBench bench;
+      bench.job.quantities.emplace();
+      bench.start();
+      for (std::size_t i = 0; i < count; ++i)
+        bench.report(std::string(70, 'x') + std::to_string(i), 1, "1", 1);
+      bench.finish_run();
+      const JobResults results = bench.status().results;
+      QCOMPARE(results.entries.size(), kMax);
+      QCOMPARE(results.entries.back().quantity.size(), stations::limits::kNameBytes);
+      QCOMPARE(results.is_truncated, count > kMax);
+    }
+  }
+
+  void invalidQuantityKeys_areRejected() {
+    for (const auto& [keys, error] : std::map<std::string, std::string>{
+             {"events = [{ id = 1, site = 2 }]", "events[1].site': has no effect"},
+             {"events = [{ id = 1, quantity = 2, values = { a = 3 } }]",
+              "events[1].quantity': has no effect"},
+             {"events = [{ id = 1, values = {} }]", "events[1].values': has 0 quantities"},
+             {"events = [{ id = 1, values = { 'a b' = 3 } }]",
+              "'a b' is not a valid quantity name"},
+             {"events = [{ id = 1, values = { a = 0.5 } }]", "values.a': is not a valid ID"},
+             {"steps.results = [{ read = 1, record = { values = { a = '0' } } }]",
+              "positions start at 1"},
+             {"job.quantity_names = { a = 'X', b = 'X' }", "lists 'X' twice"}}) {
+      const auto file = parse_profile_file(keys, "x1.toml");
+      QVERIFY2(!file, keys.c_str());
+      QVERIFY2(file.error().text.contains(error), file.error().text.c_str());
+    }
+  }
+
   void valueLimit_isReportedAsMissingValues() {
     for (const std::size_t excess : {0U, 1U}) {
       RemoteBench bench(std::string("job.measured_wafers = 1") + kValueEvents);
@@ -226,6 +366,7 @@ class TstToolEvidence : public QObject {
       bench.finish_run();
       QCOMPARE(bench.state(), "completed");
       QCOMPARE(bench.status().missing_values.size(), excess);
+      QCOMPARE(bench.status().results.is_truncated, excess == 1);
     }
   }
 
