@@ -153,6 +153,7 @@ constexpr BannerRow kBannerRows[] = {
     {"blocked-by-reticle", "plant.reticle.ETC1"},
     {"blocked-by-resist", "plant.resist.ETC1"},
     {"long-wait", "plant.long-wait.ETC1"},
+    {"blocked-by-chart", "plant.chart.ETC1"},
     {"forwarding-rejected", "forwarding.ETC1.rejected"},
     {"forwarding-failed", "forwarding.ETC1"},
     {"notification-failed", "notification.ETC1"},

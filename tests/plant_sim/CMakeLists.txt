@@ -11,7 +11,7 @@ cohort_add_library(plant_sim LAYER plant_sim COLD
     CUT command_judge.cpp command_judge.h judge.cpp judge.h promises.cpp promises.h wafer_judge.cpp wafer_judge.h
     CUT faults.cpp faults.h people.cpp people.h responder.cpp responder.h run.cpp run.h
     CUT campaign.cpp campaign.h mes_client.cpp mes_client.h
-    CUT chart_judge.cpp chart_judge.h record_judge.cpp record_judge.h
+    CUT chart_judge.cpp chart_judge.h chart_wait_judge.cpp chart_wait_judge.h record_judge.cpp record_judge.h
     CUT dedications.h route_position.cpp route_position.h rule_generator.cpp rule_generator.h
         tool_judge.cpp tool_judge.h
     CUT dialect_faults.cpp evidence_judge.cpp evidence_judge.h

@@ -25,6 +25,7 @@ void ChartJudge::save_chart() {
     is_saved_ = reply.has_value();
     if (!reply) context_.fail("chart", "cannot save the chart: {}", reply.error().text);
   }));
+  if (cluster_.book().rules().has(feature::kChartChecks)) waits_.save_charts();
 }
 
 void ChartJudge::add_run(const PhysicalJob& job) {
@@ -55,6 +56,7 @@ void ChartJudge::add_run(const PhysicalJob& job) {
 
 void ChartJudge::poll() {
   if (!is_saved_) return;
+  waits_.poll();
   for (const PhysicalJob& job : floor_.jobs()) {
     if (job.is_move() || job.carriers.empty() || job.state != stations::JobState::kCompleted)
       continue;
@@ -81,6 +83,7 @@ void ChartJudge::poll() {
 void ChartJudge::observe_holds() {
   const scheduling::SchedulingState* const state = is_saved_ ? cluster_.live_state() : nullptr;
   if (!state || std::exchange(observed_position_, state->position()) == state->position()) return;
+  waits_.observe(state->book().book());
   for (const auto& [name, lot] : state->book().book().active) {
     for (const dispatch::Hold& hold : lot.holds) {
       if (!hold.reason.starts_with(kChartReason)) continue;

@@ -1,8 +1,10 @@
 /// The feature `charts` and its checker `chart` (guarantee G45). Saves a chart, adds a run to the
-/// sensor history for each completed job, and checks the resulting holds and alarms.
+/// sensor history for each completed job, and checks the resulting holds and alarms. No lot waits
+/// for this chart, whose station does not exist; ChartWaitJudge checks the waits.
 #pragma once
 
 #include "services/charts/api.h"
+#include "tests/plant_sim/chart_wait_judge.h"
 #include "tests/plant_sim/people.h"
 
 namespace cohort::plant_sim {
@@ -38,6 +40,7 @@ class ChartJudge {
   Judge& judge_;
   People& people_;
   Random random_{context_.scenario.seed, "chart runs"};
+  ChartWaitJudge waits_{context_, floor_, cluster_, people_};
   bool is_saved_ = false;
   int kills_left_ = 2;
   std::set<const PhysicalJob*> reported_jobs_;

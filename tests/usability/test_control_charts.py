@@ -80,11 +80,16 @@ class ControlChartsTest(unittest.TestCase):
 
         self.plant.stop(["charts-2", "charts-3"])
         self.measure(1, 14)
+        until("the lot waits", lambda: "control chart thickness" in self.cohort("lots why A-014"))
+        self.cohort("lots waive-check A-014 --reason urgent")
         self.plant.start_services(["charts"], SITES)
         until("the missed run is checked", lambda: self.query("charts list").get("holds") == 2)
         status = self.query("charts list")
         self.assertEqual([status["checked_runs"], status["violations"], status["failed_holds"]], [2, 2, 0])
         self.assertRegex(self.cohort("charts show thickness"), "A-014 .* rule 1")
+        self.assertRegex(self.cohort("charts show thickness"), "Excursion .*: A-013, A-014")
+        excursion = self.query("charts show thickness")["excursions"][0]
+        self.assertEqual([lot["name"] for lot in excursion["lots"]], ["A-013", "A-014"])
         self.cohort("charts remove thickness")
         self.assertIn("no saved charts", self.cohort("charts list"))
 

@@ -1,5 +1,5 @@
 // Goal: a saved chart checks each run once and reports what it cannot do. The plant simulator
-// checks the holds (guarantee G45).
+// and tst_chart_checks check the holds (guarantee G45).
 // Method: the table alone, and the charts and alarm services on three in-memory sites.
 #include <QtTest>
 
@@ -35,7 +35,8 @@ class ChartPlant {
  public:
   ChartPlant() {
     start_charts();
-    QVERIFY(wait(save(app_->process(), save_command())).has_value());
+    // The chart is saved, but there is no scheduling service to confirm it.
+    QCOMPARE(wait(save(app_->process(), save_command())).error().code, Errc::kOutcomeUnknown);
   }
   void start_charts() {
     for (std::uint16_t site = 1; site <= 3; ++site) {
@@ -123,6 +124,36 @@ class TstChartService : public QObject {
       table.apply(update);
     QCOMPARE(table.find("flow")->status.checked_runs, 1U);
     QCOMPARE(table.find("flow")->pending_holds.size(), 1U);
+  }
+
+  void violations_nameTheLotsSinceTheLastGoodRun() {
+    ChartTable table;
+    SaveChart command = save_command();
+    command.chart.spec.rules = spc::rule_bit(1);
+    table.apply(to_update(command));
+    scheduling::ChartPassages log;
+    const auto check = [&](std::int64_t number, double value) {
+      const std::string run = std::to_string(number);
+      log.passages.push_back({"U" + run, "", 2 * number});
+      log.passages.push_back({"M" + run, run, (2 * number) + 1});
+      ChartProgress progress{"flow", 1, {{run, {number}, {"M" + run}, 1, value, value, value}}};
+      progress.keeps_results = true;
+      progress.passages = log;
+      table.apply(to_update(progress));
+      QVERIFY(table.restore(table.snapshot()).has_value());
+    };
+    check(1, 0), check(2, 9), check(3, 9);
+    const std::vector<std::string> lots{"U2", "M2", "U3", "M3"};
+    QVERIFY(
+        (table.find("flow")->status.excursions == std::vector<Excursion>{{"3", "1", lots, true}}));
+    QCOMPARE(table.find("flow")->alarms().front().facts.lots, lots);
+    QVERIFY(table.find("flow")->violation_alarm.text.contains("good run: U2, M2, U3, M3; see"));
+    for (std::int64_t run = 4; run < 300; ++run) check(run, run > 200 || run % 2 == 1 ? 9 : 0);
+    const ChartState& state = *table.find("flow");
+    QCOMPARE(state.status.excursions.size(), kMaxExcursions);
+    QCOMPARE(state.status.excursions.back().lots.size(), 198U);
+    QCOMPARE(state.results.size(), kRememberedResults);
+    QVERIFY(state.violation_alarm.text.ends_with("more; see cohort charts show flow"));
   }
 
   void invalidCharts_areRefused() {

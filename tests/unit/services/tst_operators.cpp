@@ -111,6 +111,7 @@ const std::map<std::string, std::string> kMatrix = {
     {"scheduling change-route", "--e-a"},
     {"scheduling start", "-oe-a"},
     {"scheduling skip-step", "--e-a"},
+    {"scheduling waive-check", "--e-a"},
     {"scheduling dedicate", "--e-a"},
     {"scheduling qualify", "--e-a"},
     {"scheduling complete-pm", "--ema"},

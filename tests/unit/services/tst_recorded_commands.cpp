@@ -373,6 +373,9 @@ void add_process_rules(std::vector<Row>& rows) {
   tracks.pm_plans = {{"nozzle", true, 500, 100, kHour}};
   add(ChangeModel{model}, {"family " + tracks.name + " PM nozzle: - -> 60 min every 500 wafers*"});
   add(CompletePm{"TRK1", "nozzle", "replaced"}, {"wafers until PM: 100 -> 500"});
+  before = {UseLevel{5}, SetCharts{{{"cd", "TRK1", "coat-12", true}}}, ReleaseLots{"A", 1, "A1"},
+            OrderDone{1}, OrderDone{2}};
+  add(WaiveChartCheck{"A1", "urgent"}, {"waits for chart: cd -> -"});
 }
 
 void add_sensors(std::vector<Row>& rows) {
