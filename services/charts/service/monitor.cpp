@@ -118,6 +118,8 @@ task::Task<void> ChartMonitor::poll(std::string name, Checks checks) {
 }
 
 task::Task<Result<void>> ChartMonitor::check_runs(ChartState state, Checks checks) {
+  // An awaited run can be older than an idle poll looks back, for example after an outage.
+  if (!checks.empty()) waits_[state.status.chart.name].idle_since.reset();
   auto runs = co_await read_new_runs(state);
   if (!runs) co_return std::unexpected(runs.error());
   ChartProgress progress{state.status.chart.name, state.revision, std::move(*runs)};
