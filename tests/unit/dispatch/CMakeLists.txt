@@ -20,3 +20,4 @@ cohort_add_test(tst_process_rules LABEL unit SOURCES tst_process_rules.cpp rule_
 cohort_add_test(tst_derived_rules LABEL unit SOURCES tst_derived_rules.cpp DEPS dispatch stations wire base)
 cohort_add_test(tst_lot_rules LABEL unit SOURCES tst_lot_rules.cpp DEPS mini_fab dispatch stations wire base)
 cohort_add_test(tst_planned_clock LABEL unit SOURCES tst_planned_clock.cpp DEPS mini_fab planning dispatch stations wire base)
+cohort_add_test(tst_waits LABEL unit CUT SOURCES tst_waits.cpp DEPS dispatch stations wire base)

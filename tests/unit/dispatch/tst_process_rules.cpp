@@ -48,7 +48,7 @@ class TstProcessRules : public QObject {
     line.take_down("A");
     line.finish("L");
     QCOMPARE(line.tool_of("L"), "none");
-    QCOMPARE(line.advice(), "cohort lots dedicate L --step 2 --clear --reason TEXT");
+    QCOMPARE(line.advice(), "cohort stations set A standby --reason TEXT");
     QVERIFY(line.apply(SplitLot{"L", 5, "M", "x"}));
     QCOMPARE(line.tool_of("M"), "none");
     QVERIFY(line.apply(DedicateLot{"L", 4, "A", "x"}));

@@ -117,6 +117,39 @@ class TstStallWatch : public QObject {
     QCOMPARE(items[0].body.text("alarm"), "plant.station.Me");
   }
 
+  void longWaitBesideAnIdleTool_raisesALowPriorityAlarm() {
+    constexpr auto kHour = stations::kPlantHour;
+    for (const auto priority : {dispatch::Priority::kNormal, dispatch::Priority::kHot}) {
+      stations::PlantModel model = test::mini_fab();
+      model.routes[0].step_rules[3].wait_after_ms = 600 * kHour;
+      dispatch::PlantBook book(model, dispatch::Policy::kFifo);
+      book.apply(dispatch::UseLevel{kNewestLevel}, 0);
+      book.apply(dispatch::ReleaseLots{"Pa", 1, "L", priority, {.step = 3}}, 0);
+      while (const std::uint64_t order = book.book().lot("L")->order) {
+        book.apply(dispatch::OrderDone{order, 0, 0}, 0);
+      }
+      scheduling::StallWatch watch;
+      std::vector<scheduling::NewsItem> items;
+      int now_s = 0;
+      const auto scan_at = [&](int hours) {
+        book.apply(dispatch::Tick{}, hours * kHour);
+        for (int i = 0; i < 2; ++i)
+          watch.update(book, MonotonicTime() + seconds(now_s += 30), items);
+      };
+      const int max_hours = priority == dispatch::Priority::kHot ? 4 : 24;
+      scan_at(max_hours);
+      QVERIFY(items.empty());
+      scan_at(max_hours + 1);
+      QCOMPARE(items.size(), 1U);
+      const auto alarm = *wire::from_message<services::news::PlantAlarm>(items[0].body);
+      QCOMPARE(alarm.facts.kind, "long-wait");
+      QCOMPARE(alarm.priority, 3);
+      QVERIFY(alarm.text.ends_with("cohort lots why L"));
+      scan_at(600);
+      QVERIFY(!items.back().body.flag("set"));
+    }
+  }
+
   void pmWithoutLots_raisesALowPriorityAlarm_onlyIfItNeedsSignOff() {
     constexpr auto kHour = stations::kPlantHour;
     for (const bool needs_sign_off : {true, false}) {
