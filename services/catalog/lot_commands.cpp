@@ -137,11 +137,30 @@ void describe_holds(Table& table) {
                   integer_field("hold", "--hold", "Hold",
                                 "hold number, if the lot has several (see cohort lots show)",
                                 UINT32_MAX),
-                  optional_reason_field()},
+                  optional_reason_field("reason, for the lot history and the audit trail; the "
+                                        "plant may require it for a quality hold")},
        .console = Form::kCustom,
        .action = 5,
        .route = "lots/{lot}/release-hold",
        .operation = "releaseHold"});
+}
+
+void describe_comment(Table& table) {
+  table.push_back({.name = "lots comment",
+                   .message = "comment",
+                   .target = Target::kLot,
+                   .roles = kOperatorOrMaintainer,
+                   .feature = feature::kCompleteHistory,
+                   .summary = "Add a comment to a lot's history",
+                   .title = "Comment on lot {lot}",
+                   .effect = "The comment is added to the lot's history and cannot be changed.",
+                   .done = "comment added: {lot}",
+                   .fields = {lot_field(),
+                              {"text", "TEXT", "Comment", "the comment", FieldType::kText,
+                               Presence::kRequired}},
+                   .action = 49,
+                   .route = "lots/{lot}/comment",
+                   .operation = "commentLot"});
 }
 
 void describe_resolve(Table& table) {
@@ -392,6 +411,7 @@ void describe_genealogy(Table& table) {
 void describe_lot_commands(Table& table) {
   describe_starts(table);
   describe_holds(table);
+  describe_comment(table);
   describe_resolve(table);
   describe_route_changes(table);
   describe_dispatch_controls(table);

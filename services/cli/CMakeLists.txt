@@ -23,7 +23,7 @@ cohort_add_library(cli LAYER services_cli COLD UNIT_SIZE 20
     history/named_archive.h history/run_selection.cpp history/run_selection.h history/runs_command.cpp history/stay_commands.cpp
     history/store_forecast.cpp history/store_forecast.h
     lots/eta_command.cpp lots/lot_commands.cpp lots/material_commands.cpp lots/scheduling_calls.cpp
-    lots/scheduling_calls.h lots/lot_lookup.cpp lots/lot_lookup.h lots/trace_command.cpp lots/transport_commands.cpp
+    lots/scheduling_calls.h lots/lot_history.cpp lots/lot_history.h lots/lot_lookup.cpp lots/lot_lookup.h lots/trace_command.cpp lots/transport_commands.cpp
     plant_file/plant_convert_command.cpp plant_file/plant_convert_command.h plant_file/plant_file_commands.cpp
     plant_file/plant_new_command.cpp plant_file/plant_new_command.h plant_file/plant_warnings.cpp plant_file/plant_warnings.h
     plant_file/sensor_checks.cpp plant_file/sensor_checks.h

@@ -113,6 +113,10 @@ Result<dispatch::Command> to_book_command(const catalog::Command& command,
 Reply send_book_command(client::Process& process, Request request) {
   Result<wire::Message> message = co_await to_book_message(process, request);
   if (!message) co_return std::unexpected(message.error());
+  // The lot history records who gave the command.
+  if (request.command->target == catalog::Target::kLot) {
+    request.person = request.person.named(request.who);
+  }
   co_return co_await scheduling::send_message(process, std::move(*message), request.person,
                                               request.id);
 }

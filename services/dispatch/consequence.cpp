@@ -189,6 +189,11 @@ Result<std::string> consequence_of(const PlantBook& book, const Command& command
                                 next_of(before.book(), *before.book().lot(skip->lot)),
                                 next_of(after.book(), *after.book().lot(skip->lot))));
   }
+  if (const auto* const comment = std::get_if<CommentLot>(&command)) {
+    told.insert(comment->lot);
+    lines.push_back(
+        fmt::format("the comment will be added to the history of lot {}", comment->lot));
+  }
   if (const auto* const dedicate = std::get_if<DedicateLot>(&command)) {
     told.insert(dedicate->lot);
     lines.push_back(fmt::format("lot {} will run step S{} on {}", dedicate->lot, dedicate->step,

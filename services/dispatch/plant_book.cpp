@@ -129,6 +129,7 @@ Applied PlantBook::apply(const Command& command, PlantTime at_ms, const Origin& 
   Change change{book_, applied, queues_};
   book_.now_ms = std::max(book_.now_ms, at_ms);
   book_.origin.clock = origin.clock;
+  book_.origin.may_waive = origin.may_waive;
   decay_waits(book_);
   archive_excess(change);
   release_due(change);

@@ -25,7 +25,7 @@ namespace cohort::services::operators {
 inline constexpr const char* kGroup = "operators";
 
 /// Entry for user requests (coordinator-cohort). The request is an envelope from Person::close()
-/// that contains {service, change, seen, serial}, or {session, serial} for a login. The reply is
+/// that contains {service, change, seen, who, serial}, or {session, serial} for a login. The reply is
 /// the target service's {ok, error, ...}. It includes {unknown: true} if the outcome is unknown,
 /// and {not_yet: true} if the command was not executed because a service is starting or not
 /// running.
@@ -183,6 +183,10 @@ class Person {
   /// Returns a copy that carries a reason for the audit trail. Used for commands that have no
   /// reason field, such as starts, stops, priority changes and hold releases.
   Person because(std::string reason) const;
+  /// Returns a copy that carries an unverified name, such as the OS user. Services receive the name
+  /// as `who`, unless the plant has users: it is then replaced with the authenticated one.
+  Person named(std::string name) const;
+  const std::string& name() const { return name_; }
 
   bool logged_in() const { return session_ != nullptr; }
   /// Returns the session key, which is empty if the user is not logged in.
@@ -195,6 +199,7 @@ class Person {
   std::shared_ptr<Session> session_;
   std::string seen_;
   std::string reason_;
+  std::string name_;
 };
 
 /// Converts a reply with ok = false to an error with the same text: kOutcomeUnknown, kNotServing

@@ -35,6 +35,12 @@ Person Person::because(std::string reason) const {
   return person;
 }
 
+Person Person::named(std::string name) const {
+  Person person = *this;
+  person.name_ = std::move(name);
+  return person;
+}
+
 Bytes Person::session() const {
   return session_ ? session_->seal.key() : Bytes{};
 }
@@ -46,6 +52,7 @@ client::Message Person::close(const std::string& service, const client::Message&
   client::Message body;
   body.set("service", service).set("change", std::move(explained));
   if (!seen_.empty()) body.set("seen", seen_);
+  if (!name_.empty()) body.set("who", name_);
   client::Message envelope;
   if (!session_) return envelope.set("body", body.encode());
   body.set("serial", session_->next_serial());

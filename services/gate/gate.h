@@ -23,6 +23,10 @@ namespace cohort::services::operators {
 /// `cause` only with the field `tell_cause` (feature::kCauses).
 wire::Message passed_on(const wire::Message& change, ProcessId series, std::uint64_t number);
 
+/// Flag that operators sets in a logged-in user's command for scheduling, whose state decides
+/// whether the command needs an engineer. Absent if the plant has no users.
+inline constexpr const char* kEngineerField = "is_engineer";
+
 /// Returns the reply {ok: false, error, cause} to a refused command.
 wire::Message refusal(const Error& error);
 

@@ -57,6 +57,10 @@ Result<Roles> parse_roles(std::string_view text) {
   return roles;
 }
 
+bool includes(Roles roles, Role role) {
+  return all_of(roles).has(role);
+}
+
 std::string command_of(std::string_view service, const wire::Message& change) {
   return change.text(service == "alarms" || service == "sensors" ? "change" : "command");
 }

@@ -20,6 +20,9 @@ std::string to_string(Roles roles);
 /// "operator,maintainer". Errors: kInvalidArgument, naming those that there are.
 Result<Roles> parse_roles(std::string_view text);
 
+/// Returns true if one of `roles` is `role` or includes it.
+bool includes(Roles roles, Role role);
+
 /// The command's name, in the field that its service reads it from.
 std::string command_of(std::string_view service, const wire::Message& change);
 /// Returns the description that defines who may send a message, or null if nobody may.

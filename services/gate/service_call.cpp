@@ -93,6 +93,7 @@ task::Task<Result<client::Message>> command_service(client::Process& process, st
       co_await command(process, service, change, person);
   if (through) co_return std::move(*through);
   if (!person.seen().empty()) change.set("seen", person.seen());
+  if (!person.name().empty()) change.set("who", person.name());
   co_return co_await change_service(process, std::move(service), entry, std::move(change), mode);
 }
 

@@ -9,8 +9,10 @@
 #include "services/gate/api.h"
 #include "services/gate/gate.h"
 #include "services/gate/limits.h"
+#include "services/gate/roles.h"
 #include "services/gate/workstation.h"
 #include "services/news/api.h"
+#include "services/scheduling/api.h"
 #include "services/sites/api.h"
 
 namespace cohort::services::operators {
@@ -34,6 +36,11 @@ std::string format_origin(const client::Delivery& request) {
   const std::string workstation = request.message.text(kWorkstationField);
   const bool is_named = !workstation.empty() && workstation.size() <= limits::kNameBytes;
   return to_string(request.sender) + (is_named ? " (" + workstation + ")" : "");
+}
+
+bool is_engineer(const People& people, const std::string& name) {
+  const auto user = people.users().find(name);
+  return user != people.users().end() && includes(user->second.roles, Role::kEngineer);
 }
 
 std::string outcome_of(const client::Message& answer) {
@@ -206,7 +213,13 @@ task::Task<Result<client::Message>> OperatorsService::ask(client::Delivery reque
 task::Task<client::Message> OperatorsService::pass_on(client::Message verdict, client::Message body,
                                                       bool again) {
   client::Message change = body.message("change");
-  if (const std::string who = verdict.text("who"); !who.empty()) change.set("who", who);
+  const std::string user = verdict.text("who");  // Empty if the plant has no users.
+  if (body.has("who")) change.set("who", body.text("who"));
+  if (!user.empty()) change.set("who", user);
+  if (!user.empty() && body.text("service") == scheduling::kGroup &&
+      FeatureSet(level_).has(feature::kCompleteHistory)) {
+    change.set(kEngineerField, is_engineer(state_.people(), user));
+  }
   if (body.has("seen")) change.set("seen", body.text("seen"));
   if (body.text("service") == sites::kService) {
     const client::Message answer = co_await sites::carry_out(member_.process(), change, again);

@@ -6,6 +6,7 @@ cohort_add_library(scheduling LAYER services INSTRUMENTED
     state/restart_info.cpp state/restart_info.h member/resume.cpp member/plant_file.cpp
     member/service.cpp member/service.h CUT state/state.cpp state/state.h driver/steady_time.cpp driver/steady_time.h member/values.cpp member/values.h driver/vehicle_notices.cpp driver/vehicle_notices.h
     news/stall_watch.cpp news/stall_watch.h storage/wafer_history.cpp storage/wafer_history.h
+    queries/history_reply.cpp queries/history_reply.h
     queries/row_log.cpp queries/row_log.h queries/list_answers.cpp queries/list_answers.h queries/operation_labels.cpp queries/operation_labels.h
     CUT driver/driver_context.h driver/order_alarms.cpp driver/order_alarms.h driver/permit_server.cpp driver/permit_server.h driver/stocker_sync.cpp driver/stocker_sync.h driver/tool_reconciler.cpp driver/tool_reconciler.h
     member/chart_messages.cpp member/chart_messages.h news/chart_wait_watch.cpp news/chart_wait_watch.h

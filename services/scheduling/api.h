@@ -20,6 +20,7 @@
 #include "services/dispatch/types/command.h"
 #include "services/dispatch/types/plant_report.h"
 #include "services/gate/api.h"
+#include "services/scheduling/history_rows.h"
 #include "services/scheduling/lists.h"
 #include "services/scheduling/row_follower.h"
 #include "services/scheduling/rows.h"
@@ -95,7 +96,11 @@ struct Why {
 /// A lot with its history.
 struct LotDetail : LotRow {
   static constexpr const char* kQuestion = "lot";
-  using Question = Why::Question;
+  struct Question {
+    std::string lot;
+    HistoryPage page = {};
+    static void fields(auto& io, auto& x) { io("lot", x.lot), HistoryPage::fields(io, x.page); }
+  };
   struct Hold {
     std::int64_t hold = 0;  ///< Hold number.
     std::string reason;
@@ -118,44 +123,13 @@ struct LotDetail : LotRow {
     std::string wafer;
     static void fields(auto& io, auto& x) { io("slot", x.slot), io("wafer", x.wafer); }
   };
-  struct WaferValue {
-    std::string wafer;      ///< Empty if the wafer was not identified.
-    std::int64_t slot = 0;  ///< Slot at the time of the measurement; zero if unknown.
-    double value = 0;
-    bool operator==(const WaferValue&) const = default;
-    static void fields(auto& io, auto& x) {
-      io.unless_default("wafer", x.wafer), io.unless_default("slot", x.slot), io("value", x.value);
-    }
-  };
-  /// Maximum total number of wafer values in a reply, so that it fits in one message.
+  using WaferValue = ValueRow;
+  using Step = StepRow;
+  using Note = NoteRow;
+  /// Maximum total number of wafer values in a reply, and likewise of the quantities' values.
   static constexpr std::size_t kMaxWaferValues = 25'000;
-  struct Step {
-    std::int64_t step = 0;
-    std::string station;
-    std::int64_t order = 0;
-    std::string key;
-    std::int64_t started_ms = 0;
-    std::int64_t completed_ms = 0;
-    bool short_batch = false;
-    std::optional<std::int64_t> pass;  ///< Rework pass, if the lot was reworked.
-    std::optional<double> measured;
-    std::vector<WaferValue> wafer_values = {};
-    std::int64_t missing_values = 0;  ///< Number of expected values that did not arrive.
-    std::int64_t omitted_values = 0;  ///< Number of values left out because of a size limit.
-    std::string skip_reason = {};
-    bool operator==(const Step&) const = default;
-    /// Returns true if no tool ran the step. `order` is then zero, and `key` is empty.
-    bool is_skipped() const { return station.empty(); }
-    static void fields(auto& io, auto& x) {
-      io("step", x.step), io("station", x.station), io("order", x.order), io("key", x.key);
-      io("started_ms", x.started_ms), io("completed_ms", x.completed_ms);
-      io("short_batch", x.short_batch), io("pass", x.pass);
-      io("measured", x.measured), io.unless_default("wafer_values", x.wafer_values);
-      io.unless_default("missing_values", x.missing_values);
-      io.unless_default("omitted_values", x.omitted_values);
-      io.unless_default("skip_reason", x.skip_reason);
-    }
-  };
+  /// Maximum number of notes in one list.
+  static constexpr std::size_t kMaxNotes = 1'000;
   struct Undone {  ///< An order that was reported as not executed.
     std::int64_t order = 0;
     std::string key;
@@ -170,11 +144,14 @@ struct LotDetail : LotRow {
     std::vector<std::string> lots;
     /// Step history of the wafers, across all lots they have belonged to.
     std::vector<Step> history;
-    bool incomplete = false;  ///< True if the earliest steps are no longer available.
+    bool incomplete = false;         ///< True if the earliest steps are no longer available.
+    std::vector<Note> notes = {};    ///< The newest notes, with positions in this `history`.
+    std::int64_t omitted_notes = 0;  ///< Number of older notes; the lots' own replies have them.
     bool operator==(const WaferGroup&) const = default;
     static void fields(auto& io, auto& x) {
       io.each("wafers", "name", x.wafers), io.each("lots", "name", x.lots);
       io("history", x.history), io.unless_default("incomplete", x.incomplete);
+      io.unless_default("notes", x.notes), io.unless_default("omitted_notes", x.omitted_notes);
     }
   };
   /// A wafer that was scrapped while it was in this lot.
@@ -218,12 +195,17 @@ struct LotDetail : LotRow {
   std::vector<Dedication> dedications;
   std::vector<Rework> reworks;
   std::int64_t plant_time_ms = 0;
+  std::vector<Note> notes = {};  ///< The newest notes after HistoryPage::note_offset, oldest first.
+  std::int64_t omitted_notes = 0;  ///< Number of older notes.
+  HistoryPage page = {};           ///< The page that was requested.
 
   static void fields(auto& io, auto& x) {
     io("lot", x.lot), io("why", x.why), LotRow::fields(io, x), io.unless_default("holds", x.holds);
     io("slots", x.wafer_slots), io("history", x.history), io.unless_default("undone", x.undone);
     io.unless_default("wafer_groups", x.wafer_groups), io.unless_default("scraps", x.scraps);
     io.unless_default("dedications", x.dedications), io.unless_default("reworks", x.reworks);
+    io.unless_default("notes", x.notes), io.unless_default("omitted_notes", x.omitted_notes);
+    HistoryPage::fields(io, x.page);
     io("plant_time_ms", x.plant_time_ms);
   }
 };

@@ -138,13 +138,15 @@ struct CommandReader {
 std::uint32_t required_level(const Message& request) {
   const std::string query = request.text("question");
   if (request.has("due_ms")) return feature::kDerivedRules.level;
-  if (query.empty()) return operators::first_level_of(kGroup, request.text("command"));
   if (query.empty()) {
     const std::uint32_t level = operators::first_level_of(kGroup, request.text("command"));
     return request.has(kOperationField) ? std::max(level, feature::kOperations.level) : level;
   }
   if (query == Foresight::kQuestion) return required_level(request.message("change"));
   if (query == Trace::kQuestion || query == LotLocation::kQuestion) {
+    return feature::kCompleteHistory.level;
+  }
+  if (query == LotDetail::kQuestion && wire::from_message<HistoryPage>(request) != HistoryPage()) {
     return feature::kCompleteHistory.level;
   }
   bool is_new = query == StationDetail::kQuestion || query == WaitingLots::kQuestion;

@@ -13,6 +13,50 @@ namespace scheduling = services::scheduling;
 
 constexpr std::int64_t kMaxEntriesPerLot = 60;
 
+LotStepDone stepFrom(const scheduling::StepRow& step) {
+  LotStepDone done{int(step.step),
+                   int(step.pass.value_or(0)),
+                   textFrom(step.station),
+                   step.started_ms,
+                   step.completed_ms,
+                   step.short_batch,
+                   step.measured,
+                   textFrom(step.skip_reason),
+                   textFrom(step.details.recipe),
+                   textFrom(step.details.operation),
+                   textFrom(step.details.user)};
+  for (const auto& material : step.details.materials) done.materials += textFrom(material.name);
+  for (const scheduling::QuantityRow& each : step.quantities) {
+    done.quantities.append({textFrom(each.name), textFrom(each.unit), each.mean, each.low,
+                            each.high, int(each.count), int(each.out_of_limits)});
+  }
+  return done;
+}
+
+LotNote noteFrom(const scheduling::NoteRow& note) {
+  return {textFrom(note.kind),         int(note.step), note.at_ms,          note.at_utc_ms,
+          textFrom(note.details.user), int(note.hold), textFrom(note.text), textFrom(note.reason)};
+}
+
+/// Adds the lot's notes, preceded by those that merged wafers received in their former lots.
+void addNotes(const scheduling::LotDetail& detail, LotDetails& details) {
+  for (const auto& note : detail.notes) details.notes.append(noteFrom(note));
+  details.omittedNotes = int(detail.omitted_notes);
+  QList<LotNote> known = details.notes;
+  qsizetype position = 0;
+  for (const auto& group : detail.wafer_groups) {
+    QStringList lots;
+    for (const std::string& lot : group.lots) lots += textFrom(lot);
+    for (const auto& row : group.notes) {
+      LotNote note = noteFrom(row);
+      if (known.contains(note)) continue;
+      known.append(note);
+      note.mergedFrom = lots.join(QStringLiteral(", "));
+      details.notes.insert(position++, note);
+    }
+  }
+}
+
 LotDetails lotDetailsFrom(const scheduling::LotDetail& detail) {
   LotDetails details;
   details.lot = textFrom(detail.lot);
@@ -23,11 +67,8 @@ LotDetails lotDetailsFrom(const scheduling::LotDetail& detail) {
   for (const auto& slot : detail.wafer_slots) {
     details.wafers.append({int(slot.slot), textFrom(slot.wafer)});
   }
-  for (const auto& step : detail.history) {
-    details.done.append({int(step.step), int(step.pass.value_or(0)), textFrom(step.station),
-                         step.started_ms, step.completed_ms, step.short_batch, step.measured,
-                         textFrom(step.skip_reason)});
-  }
+  for (const auto& step : detail.history) details.done.append(stepFrom(step));
+  addNotes(detail, details);
   for (const auto& [step, station] : detail.dedications) {
     details.dedications.insert(int(step), textFrom(station));
   }

@@ -42,6 +42,29 @@ QString measuredText(const RouteStep* step, double value) {
   return within ? text : tr("%1, outside %2 to %3").arg(text).arg(step->low).arg(step->high);
 }
 
+QString quantityText(const MeasuredQuantity& quantity) {
+  if (!quantity.mean) return tr("%1 missing").arg(quantity.name);
+  const QString text =
+      tr("%1 %2 %3")
+          .arg(quantity.name, QString::number(*quantity.mean, 'g', 5), quantity.unit)
+          .trimmed();
+  if (quantity.outOfLimits == 0) return text;
+  const QString limits =
+      tr("outside %1 to %2").arg(quantity.low.value_or(0)).arg(quantity.high.value_or(0));
+  if (quantity.count == 1) return tr("%1, %2").arg(text, limits);
+  return tr("%1, %2 of %3 values %4")
+      .arg(text, QString::number(quantity.outOfLimits), QString::number(quantity.count), limits);
+}
+
+/// Names the work of a completed step. The route is only a fallback, because it may have changed.
+QString doneTitle(const LotStepDone& done, const RouteStep* planned) {
+  if (done.recipe.isEmpty()) return planned == nullptr ? QString() : planned->recipe;
+  RouteStep recorded;
+  recorded.recipe = done.recipe;
+  recorded.operation = done.operation;
+  return workTitle(recorded);
+}
+
 void addDone(const PlantState& state, const Lot& lot, const QList<LotStepDone>& done,
              QList<StepProgress>& course) {
   for (const LotStepDone& one : done) {
@@ -49,13 +72,15 @@ void addDone(const PlantState& state, const Lot& lot, const QList<LotStepDone>& 
     QStringList remarks;
     const bool isSkipped = one.station.isEmpty();
     if (isSkipped) remarks += tr("skipped: %1").arg(one.skipReason);
-    if (one.measured) remarks += measuredText(planned, *one.measured);
+    for (const MeasuredQuantity& quantity : one.quantities) remarks += quantityText(quantity);
+    if (one.measured && one.quantities.isEmpty()) remarks += measuredText(planned, *one.measured);
+    remarks += one.materials;
+    if (!one.user.isEmpty()) remarks += tr("by %1").arg(one.user);
     if (one.shortBatch) remarks += tr("partial batch");
     if (one.pass > 0) remarks += tr("pass %1").arg(one.pass + 1);
     course.append({isSkipped ? StepKind::kSkipped : StepKind::kDone, one.step,
-                   planned == nullptr ? QString() : planned->recipe, one.station, one.beginMs,
-                   one.endMs, lot.dueMs != 0 && one.endMs > lot.dueMs,
-                   remarks.join(QStringLiteral(", "))});
+                   doneTitle(one, planned), one.station, one.beginMs, one.endMs,
+                   lot.dueMs != 0 && one.endMs > lot.dueMs, remarks.join(QStringLiteral(", "))});
   }
 }
 
@@ -183,6 +208,21 @@ QString wafersText(const Lot& lot, const LotDetails& details) {
     first = last + 1;
   }
   return runs.isEmpty() ? text : tr("%1: %2").arg(text, runs.join(QStringLiteral(", ")));
+}
+
+QString noteText(const LotNote& note) {
+  const QString hold = QString::number(note.hold);
+  QString title = tr("Correction");
+  if (note.kind == u"comment") title = tr("Comment");
+  if (note.kind == u"hold") title = tr("Hold %1").arg(hold);
+  if (note.kind == u"release") title = tr("Hold %1 released").arg(hold);
+  if (note.kind == u"waiver")
+    title = note.hold == 0 ? tr("Waiver") : tr("Hold %1 waived").arg(hold);
+  if (note.kind == u"unfinished-job") title = tr("Unfinished job");
+  if (!note.mergedFrom.isEmpty()) title = tr("%1 (wafers from %2)").arg(title, note.mergedFrom);
+  const QString text = tr("%1: %2").arg(title, note.text);
+  if (note.reason.isEmpty() || note.reason == note.text) return text;
+  return tr("%1; reason: %2").arg(text, note.reason);
 }
 
 QStringList holdLines(const Lot& lot, const LotDetails& details) {

@@ -33,6 +33,8 @@ QString stepTimesText(const PlantState& state, const StepProgress& step, Zone zo
 /// from other lots are listed by name. Returns an empty string if the wafer count is unknown, as in
 /// older recordings.
 QString wafersText(const Lot& lot, const LotDetails& details);
+/// Describes a note, such as "Hold 2 released: recipe check; reason: recipe is correct".
+QString noteText(const LotNote& note);
 /// Returns one line per hold, such as "Future hold at S5: recipe check".
 QStringList holdLines(const Lot& lot, const LotDetails& details);
 

@@ -41,6 +41,7 @@ QString commanded(const NewsFields& n) {
   if (what == QStringLiteral("set-station")) {
     return tr("set %1 to %2").arg(n.name("station"), n.name("state"));
   }
+  if (what == u"comment") return tr("comment on %1: %2").arg(lot, n.name("text"));
   if (what == u"skip-step") return tr("skip S%1 of %2").arg(n.name("step"), lot);
   if (what == u"dedicate") {
     return n.has("station")

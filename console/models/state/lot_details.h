@@ -21,6 +21,32 @@ struct LotHold {
   bool operator==(const LotHold&) const = default;
 };
 
+/// A summary of one measured quantity, with the limits that applied to it.
+struct MeasuredQuantity {
+  QString name;
+  QString unit;
+  std::optional<double> mean;
+  std::optional<double> low;
+  std::optional<double> high;
+  int count = 0;
+  int outOfLimits = 0;
+  bool operator==(const MeasuredQuantity&) const = default;
+};
+
+/// A comment, hold, release, waiver or correction in a lot's history.
+struct LotNote {
+  QString kind;  ///< Name of a dispatch::NoteKind.
+  int step = 0;
+  qint64 atMs = 0;   ///< Plant time.
+  qint64 utcMs = 0;  ///< Zero if unknown.
+  QString user;
+  int hold = 0;
+  QString text;
+  QString reason;
+  QString mergedFrom = {};  ///< Former lots, if the note concerns only wafers that were merged in.
+  bool operator==(const LotNote&) const = default;
+};
+
 struct LotStepDone {
   int step = 0;
   int pass = 0;        ///< Number of reworks before this step.
@@ -30,6 +56,12 @@ struct LotStepDone {
   bool shortBatch = false;
   std::optional<double> measured;
   QString skipReason = {};
+  // The remaining fields are empty in the records of releases 0.1 to 0.3.
+  QString recipe = {};
+  QString operation = {};
+  QString user = {};
+  QStringList materials = {};
+  QList<MeasuredQuantity> quantities = {};
   bool operator==(const LotStepDone&) const = default;
 };
 
@@ -41,6 +73,8 @@ struct LotDetails {
   QList<LotStepDone> done;
   QList<NewsRow> news;                  ///< Postings from the plant's record, oldest first.
   QMap<int, QString> dedications = {};  ///< Required tool, by step.
+  QList<LotNote> notes = {};            ///< Notes of merged wafers, then the lot's own.
+  int omittedNotes = 0;                 ///< Number of older notes.
   bool operator==(const LotDetails&) const = default;
 };
 

@@ -21,6 +21,13 @@ namespace cohort::console {
 namespace {
 
 constexpr int kVisibleNewsRows = 10;
+constexpr int kVisibleNoteRows = 5;
+
+QList<Column> noteColumns() {
+  return {{tr("Time"), QStringLiteral("time"), true, 12},
+          {tr("User"), QStringLiteral("user"), false, 8},
+          {tr("Note"), QStringLiteral("note"), false, 26}};
+}
 
 QList<Column> newsColumns() {
   return {{tr("Time"), QStringLiteral("time"), true, 12},
@@ -69,6 +76,8 @@ LotPane::LotPane(QWidget* parent)
       wafers_(addText()),
       route_(new RouteLine(this)),
       allSteps_(new QPushButton(tr("All steps"), this)),
+      notes_(noteColumns()),
+      notesTable_(new DataTable(&notes_, tr("Comments and holds"), this)),
       news_(newsColumns()),
       newsTable_(new DataTable(&news_, tr("Lot history"), this)) {
   setEmptyText(tr("Select a lot to see its route, wafers and history."));
@@ -80,6 +89,9 @@ LotPane::LotPane(QWidget* parent)
   acts()->addWidget(allSteps_);
   content()->addWidget(route_);
   connect(route_, &RouteLine::stepClicked, this, &LotPane::stepClicked);
+  notesTable_->setMinimumHeight(kVisibleNoteRows * kRowHeight);
+  notesTable_->hide();
+  content()->addWidget(notesTable_);
   newsTable_->setEmptyText(tr("No events recorded for this lot."));
   newsTable_->setMinimumHeight(kVisibleNewsRows * kRowHeight);
   content()->addWidget(newsTable_, 1);
@@ -112,7 +124,28 @@ void LotPane::present(const Snapshot& snapshot, const Lot* lot, const LotDetails
   route_->setSteps(snapshot.state, routeProgress(state, *lot, shown), snapshot.zone);
   route_->setStale(isStale(snapshot.shell));
   allSteps_->setVisible(allSteps_->isChecked() || route_->isFolded());
+  showNotes(snapshot, shown);
   showNews(snapshot, *lot, shown);
+}
+
+void LotPane::showNotes(const Snapshot& snapshot, const LotDetails& details) {
+  const PlantState& state = *snapshot.state;
+  QList<TableRow> rows;
+  for (qsizetype index = details.notes.size(); index-- > 0;) {
+    const LotNote& note = details.notes.at(index);
+    const qint64 utcMs = note.utcMs != 0 ? note.utcMs : utcOfPlant(state, note.atMs);
+    const qint64 plantMs = hasDates(state) ? plantAtUtc(state, utcMs) : note.atMs;
+    Cell time = momentCell(planTimeText(state, plantMs, snapshot.zone), utcMs);
+    time.tip = dateTimeText(utcMs, snapshot.zone);
+    rows.append({QString::number(index), {time, cellOf(note.user), cellOf(noteText(note))}});
+  }
+  if (details.omittedNotes > 0) {
+    const QString hint = tr("Older notes: %1; see cohort lots show").arg(details.omittedNotes);
+    rows.append({QStringLiteral("omitted"), {Cell(), Cell(), cellOf(hint)}});
+  }
+  notes_.assign(rows);
+  notes_.resort();
+  notesTable_->setVisible(!rows.isEmpty());
 }
 
 /// Shows the lot's history from the plant's record. During playback or when a past state is

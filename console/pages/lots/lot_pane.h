@@ -30,6 +30,7 @@ class LotPane : public DetailPane {
 
  private:
   Label* addText();
+  void showNotes(const Snapshot& snapshot, const LotDetails& details);
   void showNews(const Snapshot& snapshot, const Lot& lot, const LotDetails& details);
 
   Label* why_;
@@ -38,6 +39,8 @@ class LotPane : public DetailPane {
   Label* wafers_;
   RouteLine* route_;
   QPushButton* allSteps_;
+  RowTable notes_;
+  DataTable* notesTable_;
   RowTable news_;
   DataTable* newsTable_;
 };

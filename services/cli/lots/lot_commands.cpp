@@ -1,8 +1,8 @@
 /// lots: what they are, and what they wait for.
 #include <algorithm>
-#include <map>
 
 #include "services/cli/commands.h"
+#include "services/cli/lots/lot_history.h"
 #include "services/cli/lots/lot_lookup.h"
 #include "services/cli/lots/scheduling_calls.h"
 #include "services/cli/option_rules.h"
@@ -70,47 +70,6 @@ task::Task<Exit> list_lots(Context context, ListOptions options) {
   co_return Exit::kOk;
 }
 
-void print_wafer_values(const Context& context, const scheduling::LotDetail::Step& step) {
-  if (step.wafer_values.empty() && step.missing_values == 0 && step.omitted_values == 0) return;
-  std::string heading =
-      "measurements at step " + step_cell(step.step) + ", job " + cell(step.order);
-  if (step.missing_values > 0) heading += ", " + cell(step.missing_values) + " missing";
-  if (step.omitted_values > 0) heading += ", " + cell(step.omitted_values) + " not shown";
-  context.line("");
-  context.line(heading);
-  Table table(">SLOT|WAFER|>VALUE");
-  for (const auto& each : step.wafer_values) {
-    table.row({each.slot == 0 ? std::string(kNothing) : cell(each.slot), cell(each.wafer),
-               number_text(each.value)});
-  }
-  if (!table.empty()) context.printer->table(table);
-}
-
-void print_lot_steps(const Context& context,
-                     const std::vector<scheduling::LotDetail::Step>& steps) {
-  Table table("STEP|>PASS|STATION|>JOB|>TRACK-IN|>TRACK-OUT|PARTIAL BATCH|>MEASURED");
-  for (const auto& step : steps) {
-    if (step.is_skipped()) {
-      const std::string none(kNothing);
-      table.row({step_cell(step.step), cell(step.pass), "(skipped)", none, none,
-                 plant_cell(step.completed_ms), none, none});
-      continue;
-    }
-    table.row({step_cell(step.step), cell(step.pass), step.station, cell(step.order),
-               plant_cell(step.started_ms), plant_cell(step.completed_ms),
-               step.short_batch ? "yes" : "no",
-               step.measured ? number_text(*step.measured) : std::string(kNothing)});
-  }
-  if (!table.empty()) context.printer->table(table);
-  std::map<std::string, std::vector<std::string>> skipped;
-  for (const auto& step : steps) {
-    if (step.is_skipped()) skipped[step.skip_reason].push_back(step_cell(step.step));
-  }
-  for (const auto& [reason, names] : skipped)
-    context.line(harmless("skipped " + cell(names) + ": " + reason));
-  for (const auto& step : steps) print_wafer_values(context, step);
-}
-
 void print_process_rules(const Context& context, const scheduling::LotDetail& lot) {
   if (lot.wait_until_ms > lot.plant_time_ms)
     context.line("timed wait until " + plant_cell(lot.wait_until_ms));
@@ -151,13 +110,7 @@ void print_lot(const Context& context, const scheduling::LotDetail& lot) {
                           ") before step " + step_cell(scrap.step) + ", at " +
                           plant_cell(scrap.at_ms) + ": " + scrap.reason));
   }
-  print_lot_steps(context, lot.history);
-  for (const auto& group : lot.wafer_groups) {
-    context.line("");
-    context.line(harmless("merged from " + cell(group.lots) + ": " + cell(group.wafers)));
-    if (group.incomplete) context.line("earlier steps are not available");
-    if (group.history != lot.history) print_lot_steps(context, group.history);
-  }
+  print_lot_history(context, lot);
 }
 
 void print_why(const Context& context, const scheduling::Why& answer) {
@@ -176,6 +129,7 @@ void add_question(CLI::App& lots, Invocation& invocation, const char* about,
       return show_for_lot<Answer>(context, *question, print);
     };
   });
+  if constexpr (requires { question->page; }) add_history_options(*command, question->page);
 }
 
 }  // namespace

@@ -205,6 +205,7 @@ struct Counters {
 struct Origin {
   std::string user;  ///< Empty for the plant's own commands, or if the user is unknown.
   std::optional<stations::PlantClock> clock = std::nullopt;  ///< Unset if there is no calendar.
+  bool may_waive = true;  ///< False for a logged-in user who is not an engineer.
 
   /// The origin is not part of the book's state.
   bool operator==(const Origin& /*other*/) const { return true; }

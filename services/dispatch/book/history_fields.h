@@ -60,8 +60,12 @@ void history_fields(auto& io, Of<Lot> auto& lot) {
 }
 
 void history_fields(auto& io, Of<Book> auto& book) {
-  for (auto& [id, lot] : book.active) history_fields(io, lot);
-  for (auto& [id, lot] : book.past) history_fields(io, lot);
+  for (auto* const lots : {&book.active, &book.past}) {
+    for (auto& [id, lot] : *lots) {
+      history_fields(io, lot);
+      io(lot.earlier.notes, lot.earlier.last_started_ms, lot.earlier.last_completed_ms);
+    }
+  }
 }
 
 }  // namespace cohort::services::dispatch

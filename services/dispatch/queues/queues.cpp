@@ -63,7 +63,11 @@ void Queues::update(Book& book) {
   for (std::string& name : changes.names) {
     remove(book, name);
     const auto lot = lots.find(name);
-    if (lot != lots.end()) add(book, lot->second);
+    if (lot != lots.end()) {
+      add(book, lot->second);
+    } else if (const Lot* const closed = std::as_const(book).lot(name)) {
+      index_history(book, *closed);
+    }
     indexes_.obstacles.on_lot_changed(name);
     indexes_.changed.lots.push_back(std::move(name));
   }
@@ -111,6 +115,7 @@ void Queues::rebuild(const Book& book) {
     update_timer(book, index);
   }
   for (const auto& [name, lot] : book.active) add(book, lot);
+  for (const auto& [name, lot] : book.past) index_history(book, lot);
   for (const auto& [station, obstacle] : book.obstacles) indexes_.obstacles.mark(station);
   indexes_.planned.resize(book.model.products.size());
   for (const PlannedLot& lot : book.plan) ++indexes_.planned[product_index(book, lot.product)];
@@ -210,9 +215,7 @@ void Queues::add(const Book& book, const Lot& lot) {
     indexes_.warnings.emplace(std::pair(timer.warn_ms, lot.serial), &lot);
     indexes_.ends.emplace(std::pair(timer.until_ms, lot.serial), &lot);
   }
-  if (indexes_.steps_kept > 0 && lot.history.size() > indexes_.steps_kept) {
-    indexes_.long_histories.insert(lot.id);
-  }
+  index_history(book, lot);
   if (lot.route != 0) ++indexes_.route_lots[lot.route];
   add_places(book, lot, entry);
   if (!is_counted(lot.state)) return;
@@ -225,6 +228,10 @@ void Queues::add(const Book& book, const Lot& lot) {
     if (indexes_.gate->add(entry.position)) indexes_.candidates.on_gate_changed();
   }
   if (waits(entry.state)) add_waiting(book, lot, stream, entry);
+}
+
+void Queues::index_history(const Book& book, const Lot& lot) {
+  if (has_excess_history(book, lot)) indexes_.excess_histories.insert(lot.id);
 }
 
 void Queues::add_places(const Book& book, const Lot& lot, Entry& entry) {
@@ -290,10 +297,8 @@ void Queues::add_waiting(const Book& book, const Lot& lot, const Stream& stream,
       // A lot at the gate may be blocking other lots, so a hold must not restart its wait.
       const bool includes_holds =
           waiting.starts_queue_timer && !COHORT_MUTANT("hold_restarts_gate_wait");
-      const PlantTime last_move_ms =
-          lot.history.empty() ? lot.released_ms : lot.history.back().completed_ms;
       const PlantTime from_ms =
-          includes_holds ? std::min(lot.since_ms, last_move_ms) : lot.since_ms;
+          includes_holds ? std::min(lot.since_ms, last_completed_ms(lot)) : lot.since_ms;
       waiting.wait_limit_ms = from_ms + (is_hot ? limits::kMaxHotLotWait : limits::kMaxWait);
       indexes_.wait_limits.emplace(std::pair(waiting.wait_limit_ms, lot.serial), &lot);
     }
@@ -315,7 +320,7 @@ void Queues::remove(const Book& book, const std::string& name) {
     indexes_.ends.erase(std::pair(timer.until_ms, entry.serial));
   }
   indexes_.timed_waits.erase(std::pair(entry.wait_until_ms, entry.serial));
-  indexes_.long_histories.erase(name);
+  indexes_.excess_histories.erase(name);
   indexes_.held.erase(name);
   indexes_.pending_checks.erase(name);
   indexes_.start_times.erase(entry.start_time);

@@ -84,8 +84,10 @@ class Queues {
   bool is_route_in_use(std::uint32_t version) const {
     return indexes_.route_lots.contains(version);
   }
-  /// Returns the names of the lots whose history exceeds the retention limit (archive.h).
-  const std::set<std::string>& with_long_history() const { return indexes_.long_histories; }
+  /// Returns the active and closed lots that satisfy has_excess_history(), and forgets them.
+  std::set<std::string> take_excess_histories() {
+    return std::exchange(indexes_.excess_histories, {});
+  }
   /// Returns the names of the lots that are on hold.
   const std::set<std::string>& held() const { return indexes_.held; }
   /// Returns the names of the lots whose wafers owe a chart result, even a waived one.
@@ -201,7 +203,7 @@ class Queues {
     Deadlines timed_waits;
     PlantTime updated_ms = 0;  ///< Plant time of the last update().
     const Lot* gate_exemption = nullptr;
-    std::set<std::string> long_histories;
+    std::set<std::string> excess_histories;
     std::set<std::string> held;
     std::set<std::string> pending_checks;
     std::multiset<PlantTime> start_times;
@@ -222,6 +224,7 @@ class Queues {
   void add_waiting(const Book& book, const Lot& lot, const Stream& stream, Entry& entry);
   void remove(const Book& book, const std::string& name);
   void leave_queue(const Book& book, const Entry& entry);
+  void index_history(const Book& book, const Lot& lot);
   void add_places(const Book& book, const Lot& lot, Entry& entry);
   void update_ports_of(const Book& book, const Lot& lot);
   void end_long_waits(const Book& book);

@@ -1,6 +1,7 @@
 #include "services/dispatch/types/archive.h"
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 #include <utility>
 
@@ -96,16 +97,36 @@ void archive_lots(Change& change) {
   keep_origins(book, gone);
 }
 
-void archive_steps(Change& change, Lot& lot) {
-  const std::size_t kept = change.book.archive.rules.steps;
-  if (lot.history.size() <= kept) return;
-  const auto end = lot.history.end() - static_cast<std::ptrdiff_t>(kept / 2);
-  ArchivedSteps past{lot.serial, {lot.history.begin(), end}};
+/// Returns true if the lot has too many notes or values. A quantity counts as at least one value.
+bool is_bulky(const Lot& lot) {
+  if (lot.notes.size() > limits::kMaxNotesKept) return true;
+  std::size_t values = 0;
+  for (const StepRecord& record : lot.history) {
+    for (const QuantityValues& quantity : record.quantities) {
+      if (quantity.wafers.empty()) ++values;
+      for (const WaferValues& wafer : quantity.wafers) values += wafer.sites.size();
+    }
+  }
+  return values > limits::kMaxValuesKept;
+}
+
+/// Archives the lot's notes and its older steps. A bulky lot keeps no steps.
+void archive_history(Change& change, Lot& lot) {
+  const std::size_t kept = is_bulky(lot) ? 0 : change.book.archive.rules.steps / 2;
+  const auto end = lot.history.end() - static_cast<std::ptrdiff_t>(kept);
+  ArchivedSteps past{lot.serial, {}, std::exchange(lot.notes, {})};
+  std::move(lot.history.begin(), end, std::back_inserter(past.steps));
   lot.history.erase(lot.history.begin(), end);
   lot.earlier.steps += static_cast<std::uint32_t>(past.steps.size());
-  lot.earlier.last_step = past.steps.back().step;
-  lot.earlier.last_pass = past.steps.back().pass;
-  if (change.book.product_of(lot).is_test_wafers) {
+  lot.earlier.notes += static_cast<std::uint32_t>(past.notes.size());
+  if (!past.steps.empty()) {
+    const StepRecord& last = past.steps.back();
+    lot.earlier.last_step = last.step;
+    lot.earlier.last_pass = last.pass;
+    lot.earlier.last_started_ms = kept == 0 ? last.started_ms : 0;
+    lot.earlier.last_completed_ms = kept == 0 ? last.completed_ms : 0;
+  }
+  if (!is_over(lot.state) && change.book.product_of(lot).is_test_wafers) {
     for (const StepRecord& done : past.steps) lot.earlier.stations.insert(done.station);
   }
   add_entry(change, std::move(past));
@@ -159,19 +180,26 @@ Result<void> carry_out(Change& change, const KeepArchive& keep) {
   return {};
 }
 
+bool has_excess_history(const Book& book, const Lot& lot) {
+  const std::size_t kept = book.archive.rules.steps;
+  return kept > 0 && ((!is_over(lot.state) && lot.history.size() > kept) || is_bulky(lot));
+}
+
 void archive_excess(Change& change) {
   Book& book = change.book;
   if (book.archive.rules.lots == 0) return;
   archive_lots(change);
-  for (const std::string& name : change.queues.with_long_history()) {
-    archive_steps(change, book.active.at(name));
+  for (const std::string& name : change.queues.take_excess_histories()) {
+    LotTable& lots = book.active.contains(name) ? book.active : book.past;
+    // A closed lot may just have left the book.
+    if (lots.contains(name)) archive_history(change, lots.at(name));
   }
   purge_expired(change);
   trim_names(book);
 }
 
 void inherit_steps(Change& change, const Lot& lot, const Lot& parent) {
-  if (lot.earlier.steps > 0) add_entry(change, InheritedSteps{lot.serial, parent.serial});
+  if (has_archived_history(lot)) add_entry(change, InheritedSteps{lot.serial, parent.serial});
 }
 
 bool is_retired_lot_name(const Book& book, const std::string& name) {

@@ -106,6 +106,28 @@ void record_resolution(const Book& book, Lot& lot, const OpenQuestion& question,
             question.hold, question.station});
 }
 
+/// Checks the reason for a release, and enforces PlantModel::reviews_quality_holds.
+Result<void> check_release(const Book& book, const Lot& lot, const Hold& hold,
+                           const std::string& reason) {
+  if (!book.rules().has(feature::kCompleteHistory)) return {};
+  const HoldKind kind = hold_cause(hold).kind;
+  if (book.model.reviews_quality_holds && catalog::is_quality_hold(kind)) {
+    if (!book.origin.may_waive) {
+      return refused(cause::kRoleRequired,
+                     "hold {} of lot {} is a quality hold ({}); only an engineer can release it",
+                     hold.number, lot.id, name_of(kind));
+    }
+    // The MES gateway can select a hold by its reason, which does not justify the release.
+    if (reason.find_first_not_of(" \t\r\n") == std::string::npos || reason == hold.reason) {
+      return invalid(cause::kReasonInvalid,
+                     "hold {} of lot {} is a quality hold ({}); release it with a reason that says "
+                     "why the wafers may continue",
+                     hold.number, lot.id, name_of(kind));
+    }
+  }
+  return reason.empty() ? Result<void>() : check_reason(book, reason);
+}
+
 /// The release of a quality hold waives the result that caused it, and no later one.
 void record_release(const Book& book, Lot& lot, const Hold& hold, const std::string& reason) {
   if (!book.rules().has(feature::kCompleteHistory)) return;
@@ -294,9 +316,7 @@ Result<void> carry_out(Change& change, const ReleaseHold& release) {
     return invalid<texts::kUnknownHold>(cause::kHoldUnknown, book, lot.id, number,
                                         list_of_holds(book, lot));
   }
-  if (!release.reason.empty()) {
-    if (auto valid = check_reason(book, release.reason); !valid) return valid;
-  }
+  if (auto allowed = check_release(book, lot, *hold, release.reason); !allowed) return allowed;
   record_release(book, lot, *hold, release.reason);
   lot.holds.erase(hold);
   let_go(change.book, lot);

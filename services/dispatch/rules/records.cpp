@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "platform/base/feature_table.h"
+#include "platform/base/text.h"
 #include "services/dispatch/rules/lots.h"
 #include "services/dispatch/types/limits.h"
 #include "stations/model/recipe_text.h"
@@ -89,9 +90,17 @@ void add_note(const Book& book, Lot& lot, NoteKind kind, NoteContent content) {
 }
 
 Result<void> carry_out(Change& change, const CommentLot& comment) {
-  if (auto valid = check_reason(change.book, comment.text); !valid) return valid;
+  if (!check_reason(change.book, comment.text)) {
+    return invalid(cause::kInvalidArgument, "the comment has {} characters; allowed: 1 to {}",
+                   characters_in(comment.text), limits::kReasonCharacters);
+  }
   const auto lot = find_active(change.book, comment.lot);
   if (!lot) return std::unexpected(lot.error());
+  if ((*lot)->earlier.notes + (*lot)->notes.size() >= limits::kMaxNotesForComments) {
+    return limit_exceeded(cause::kLimitExceeded,
+                          "cannot add a comment: the history of lot {} already has {} notes",
+                          comment.lot, limits::kMaxNotesForComments);
+  }
   add_note(change.book, **lot, NoteKind::kComment, {comment.text});
   return {};
 }

@@ -250,11 +250,9 @@ void hold_if_in_doubt(Change& change, Lot& lot) {
   } else {
     reason += fmt::format("; check whether step {} was done, then run: cohort lots resolve {}",
                           lot.step, lot.id);
-    const PlantTime earliest =
-        lot.history.empty() ? lot.released_ms : lot.history.back().started_ms;
     // The ID of the lost order is unknown, so allocate a new ID for the open question.
     open_question(book, lot, {++book.counters.orders_created, station, {}}, reason,
-                  {.earliest_ms = earliest, .is_from_recovery = true});
+                  {.earliest_ms = last_started_ms(lot), .is_from_recovery = true});
   }
   apply_pending_holds(change, lot);
 }

@@ -56,7 +56,7 @@ struct ArchiveState {
 struct ArchivedLot {
   Lot lot;
 };
-/// Completed steps of a lot that is still active.
+/// Steps and notes of a lot that is still in the book.
 struct ArchivedSteps {
   std::uint64_t lot = 0;  ///< The lot's serial number.
   std::vector<StepRecord> steps;
@@ -95,11 +95,13 @@ struct Change;
 struct KeepArchive;
 
 Result<void> carry_out(Change& change, const KeepArchive& keep);
+/// Returns true if the lot has more steps, notes or measured values than the book keeps.
+bool has_excess_history(const Book& book, const Lot& lot);
 /// Archives everything that exceeds the retention limits. Runs before each command rather than
 /// after it, so that newly closed lots are still in the book when the command's news items are
 /// posted.
 void archive_excess(Change& change);
-/// Records that `lot` was split from `parent` and inherits its archived steps.
+/// Records that `lot` was split from `parent` and inherits its archived steps and notes.
 void inherit_steps(Change& change, const Lot& lot, const Lot& parent);
 
 /// Returns true if an archived lot had this name.

@@ -50,6 +50,11 @@ inline constexpr std::uint16_t kPassesPerLot = 100;  ///< that a lot is sent bac
 inline constexpr std::size_t kStepsDone = 10'000;    ///< by one lot, on all passes
 /// Maximum number of notes of one lot in a book without archives.
 inline constexpr std::size_t kMaxNotes = 100'000;
+/// Number of notes, archived ones included, at which a lot accepts no more comments.
+inline constexpr std::size_t kMaxNotesForComments = 10'000;
+/// A lot with more notes or more measured values in the book is archived at the next command.
+inline constexpr std::size_t kMaxNotesKept = 8;
+inline constexpr std::size_t kMaxValuesKept = 50;
 inline constexpr std::size_t kMaxMaterials = 16;   ///< Maximum per step.
 inline constexpr std::size_t kMaxQuantities = 64;  ///< Maximum per step.
 /// Number of recent visits that wafers remember for rules that may be added later.

@@ -231,6 +231,10 @@ struct EarlierSteps {
   std::uint16_t last_step = 0;  ///< the last of them, and its pass
   std::uint16_t last_pass = 0;
   std::set<std::string> stations;  ///< of a lot of test wafers: where they were done
+  std::uint32_t notes = 0;         ///< Number of archived notes.
+  /// Times of the last archived step. Set only when the archive takes all of the lot's steps.
+  PlantTime last_started_ms = 0;
+  PlantTime last_completed_ms = 0;
   bool operator==(const EarlierSteps&) const = default;
 };
 
@@ -314,6 +318,23 @@ struct Lot {
   StepDetails job = {};  ///< Details of the step that is dispatched, or whose outcome is unknown.
   bool operator==(const Lot&) const = default;
 };
+
+/// Returns true if the archive has steps or notes of the lot.
+inline bool has_archived_history(const Lot& lot) {
+  return lot.earlier.steps > 0 || lot.earlier.notes > 0;
+}
+
+/// Returns the track-in time of the lot's last step record, or the lot's start if it has none.
+inline PlantTime last_started_ms(const Lot& lot) {
+  if (!lot.history.empty()) return lot.history.back().started_ms;
+  return lot.earlier.steps > 0 ? lot.earlier.last_started_ms : lot.released_ms;
+}
+
+/// Returns the track-out time of the lot's last step record, or the lot's start if it has none.
+inline PlantTime last_completed_ms(const Lot& lot) {
+  if (!lot.history.empty()) return lot.history.back().completed_ms;
+  return lot.earlier.steps > 0 ? lot.earlier.last_completed_ms : lot.released_ms;
+}
 
 /// Returns the number of the lot's step records, archived ones included.
 inline std::uint32_t history_size(const Lot& lot) {

@@ -248,8 +248,13 @@ task::Task<HttpResponse> MesGateway::list_jobs(Call call) {
 }
 
 task::Task<HttpResponse> MesGateway::get_lot(Call call) {
-  const auto lot = co_await ask_lot(call.said.text("lot"));
-  if (!lot) co_return unanswered(lot.error(), 404);
+  const auto question = wire::from_message<scheduling::LotDetail::Question>(call.said);
+  if (!question) co_return problem(400, "malformed", question.error().text);
+  const auto lot = co_await ask_scheduling<scheduling::LotDetail>(*question);
+  if (!lot) {
+    const bool is_too_old = lot.error().cause == catalog::cause::kUpgradeRequired;
+    co_return unanswered(lot.error(), is_too_old ? 422 : 404);
+  }
   co_return described(call.operation, 200, *lot);
 }
 

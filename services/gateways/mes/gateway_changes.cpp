@@ -99,6 +99,9 @@ std::optional<HttpResponse> MesGateway::complete_request(const Call& call,
   if (const auto reason = arguments.find("reason"); reason != arguments.end()) {
     reason->second = signed_by(reason->second, call.account);
   }
+  if (command.message == dispatch::CommentLot::kCommand) {
+    arguments["text"] = signed_by(text_of(arguments, "text"), call.account);
+  }
   request.who = signed_by(text_of(arguments, "who"), call.account);
   arguments.erase("who");
   if (request.who.size() <= alarms::kMaxTextBytes) return std::nullopt;

@@ -52,7 +52,9 @@ StartingState::Lot LotScript::add_wip(const dispatch::Lot& source) {
                      source.route, source.priority);
   lot.step = source.step;
   lot.pass = source.pass;
-  if (!source.history.empty()) lot.wait_from = source.history.back().completed_ms - origin_ms_;
+  if (dispatch::history_size(source) > 0) {
+    lot.wait_from = dispatch::last_completed_ms(source) - origin_ms_;
+  }
   for (const dispatch::Hold& hold : source.holds) lot.hold_at = std::min(lot.hold_at, hold.at_step);
   if (source.state == LotState::kHeld || lot.hold_at <= lot.step) lot.hold_at = 0;
   LotDetails& details = details_of(lot);

@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <iterator>
 
+#include "platform/base/feature_table.h"
+#include "platform/base/text.h"
 #include "platform/tools/group_rpc.h"
 #include "sensors/api.h"
 #include "services/catalog/causes.h"
@@ -55,6 +57,14 @@ dispatch::HoldCause outside_hold_cause(const client::Message& change) {
   const std::string station = change.message(dispatch::HoldLot::kChartField).text("station");
   return {dispatch::HoldKind::kChart,
           station.size() <= dispatch::limits::kNameBytes ? station : ""};
+}
+
+/// Returns who gave a command. In a plant with users, the gate admits only the commands in which
+/// the operators service has set these fields.
+Author author_of(const dispatch::Book& book, const client::Message& change) {
+  if (!book.rules().has(feature::kCompleteHistory)) return {};
+  return {cut_text(change.text("who"), dispatch::limits::kNameBytes),
+          !change.has(operators::kEngineerField) || change.flag(operators::kEngineerField)};
 }
 
 }  // namespace
@@ -252,7 +262,9 @@ client::Message SchedulingService::apply_outside_command(const client::Message& 
     answer.set("changes", changes_of(before, state_.book().book(), *command, answer));
     store_attachments(change);
   }
-  publisher_.publish({news::kCommandDone, news::command_done(kGroup, change, answer)});
+  client::Message posting = news::command_done(kGroup, change, answer);
+  posting.erase(operators::kEngineerField);
+  publisher_.publish({news::kCommandDone, std::move(posting)});
   return answer;
 }
 
@@ -297,18 +309,19 @@ client::Message SchedulingService::apply_command(const client::Message& change, 
   if (from_member && std::holds_alternative<dispatch::ChangeModel>(*command)) {
     return apply_plant_file(*command, at_ms);
   }
-  return execute(*command, at_ms, from_member);
+  return execute(*command, at_ms, from_member, author_of(state_.book().book(), change));
 }
 
 client::Message SchedulingService::execute(const dispatch::Command& command,
-                                           dispatch::PlantTime at_ms, bool from_member) {
+                                           dispatch::PlantTime at_ms, bool from_member,
+                                           const Author& author) {
   publisher_.follow();
   const std::optional<dispatch::Order> before = order_named(state_.book().book(), command);
   const std::size_t route_versions = state_.book().book().earlier_routes.size();
-  const dispatch::Applied applied = state_.apply(command, at_ms);
+  const dispatch::Applied applied = state_.apply(command, at_ms, author);
   if (state_.book().book().earlier_routes.size() != route_versions) model_reply_.reset();
   archive_.enqueue(state_.take_archived());
-  journal_.append(command, at_ms);
+  journal_.append(command, at_ms, author);
   past_cuts_.update(state_.book().book());
   row_log_.record(cursor_of(state_), applied.changed);
   publisher_.publish(news_of(state_.book().book(), command, before ? &*before : nullptr, applied),

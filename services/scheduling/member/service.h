@@ -76,7 +76,7 @@ class SchedulingService {
   client::Message apply_command(const client::Message& change, bool from_member);
   /// Applies a parsed command to the book, logs it, and acts on the result.
   client::Message execute(const dispatch::Command& command, dispatch::PlantTime at_ms,
-                          bool from_member);
+                          bool from_member, const Author& author = {});
   /// Of a person, or of another service.
   client::Message apply_outside_command(const client::Message& request);
   void store_attachments(const client::Message& change);

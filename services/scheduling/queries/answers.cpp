@@ -202,7 +202,9 @@ Message answer_from(const SchedulingState& state, const Message& question,
   const Book& book = state.book().book();
   const std::string what = question.text("question");
   if (what == Lots::kQuestion) return said(list_lots(lots, question_of<Lots>(question)));
-  if (what == LotDetail::kQuestion) return said(show_lot(lots, question.text("lot")));
+  if (what == LotDetail::kQuestion) {
+    return said(show_lot(lots, question.text("lot"), question_of<LotDetail>(question).page));
+  }
   if (what == Why::kQuestion) return said(why_lot(lots, question.text("lot")));
   if (what == LotLocation::kQuestion) return said(locate_lot(book, archive, question.text("name")));
   if (what == Trace::kQuestion)

@@ -3,17 +3,15 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <map>
 #include <variant>
 
 #include "platform/base/assert.h"
 #include "services/catalog/causes.h"
 #include "services/dispatch/report.h"
-#include "services/dispatch/rules/wafers.h"
 #include "services/dispatch/types/hold_facts.h"
 #include "services/scheduling/queries/answers.h"
+#include "services/scheduling/queries/history_reply.h"
 #include "services/scheduling/queries/list_answers.h"
-#include "services/scheduling/storage/wafer_history.h"
 #include "services/scheduling/trace.h"
 
 namespace cohort::services::scheduling {
@@ -102,88 +100,6 @@ Result<Lot> find_lot(const LotSources& sources, const std::string& name) {
                     catalog::cause::kLotUnknown);
 }
 
-/// Converts a lot's wafers and steps to the rows of one reply.
-class DetailRows {
- public:
-  DetailRows(const LotSources& sources, const Lot& lot)
-      : sources_(sources), origins_{{lot.serial, lot.id}} {}
-
-  /// Returns the wafer's name, which is derived from the name of its original lot.
-  std::string wafer_name(const dispatch::Wafer& wafer) {
-    const auto [origin, is_new] = origins_.try_emplace(wafer.lot);
-    if (is_new) origin->second = find_origin(wafer);
-    return fmt::format("{}.{:02}", origin->second, wafer.number);
-  }
-
-  /// Converts a history. If the reply has no room for all wafer values, the oldest are omitted.
-  std::vector<LotDetail::Step> steps(const std::vector<dispatch::StepRecord>& records) {
-    std::vector<LotDetail::Step> rows(records.size());
-    for (std::size_t i = records.size(); i-- > 0;) {
-      const dispatch::StepRecord& done = records[i];
-      const auto pass = done.pass > 0 ? std::optional<std::int64_t>(done.pass) : std::nullopt;
-      rows[i] = {done.step,
-                 done.station,
-                 static_cast<std::int64_t>(done.order),
-                 done.is_skipped() ? std::string() : sources_.state.key_of(done.order),
-                 done.started_ms,
-                 done.completed_ms,
-                 done.short_batch,
-                 pass,
-                 done.measured};
-      rows[i].skip_reason = done.skip_reason;
-      add_values(done.values, rows[i]);
-    }
-    return rows;
-  }
-
- private:
-  std::string find_origin(const dispatch::Wafer& wafer) const {
-    if (sources_.archive != nullptr) {
-      const auto origin = sources_.archive->lot(wafer.lot).value_or(std::nullopt);
-      if (origin) return origin->id;
-    }
-    const std::string name = dispatch::wafer_name(sources_.state.book().book(), wafer);
-    return name.substr(0, name.rfind('.'));
-  }
-
-  void add_values(const dispatch::StepValues& values, LotDetail::Step& row) {
-    row.missing_values = values.missing;
-    row.omitted_values = values.omitted;
-    value_count_ += values.wafers.size();
-    if (value_count_ > LotDetail::kMaxWaferValues) {
-      row.omitted_values += std::ssize(values.wafers);
-      return;
-    }
-    for (const auto& [wafer, value] : values.wafers) {
-      row.wafer_values.push_back({wafer.lot == 0 ? "" : wafer_name(wafer), wafer.slot, value});
-    }
-  }
-
-  const LotSources& sources_;
-  std::map<std::uint64_t, std::string> origins_;  ///< Lot names, keyed by serial number.
-  std::size_t value_count_ = 0;
-};
-
-Result<void> add_genealogy(const LotSources& sources, const Lot& lot, DetailRows& rows,
-                           LotDetail& answer) {
-  const auto histories = merged_wafer_histories(sources.state.book().book(), sources.archive, lot);
-  if (!histories) return std::unexpected(histories.error());
-  for (const WaferHistory& history : *histories) {
-    LotDetail::WaferGroup& group = answer.wafer_groups.emplace_back();
-    for (const dispatch::Wafer& wafer : history.wafers) {
-      group.wafers.push_back(rows.wafer_name(wafer));
-    }
-    group.lots = history.lots;
-    group.incomplete = history.incomplete;
-    group.history = rows.steps(history.steps);
-  }
-  for (const dispatch::WaferScrap& scrap : lot.genealogy.scraps) {
-    answer.scraps.push_back({rows.wafer_name(scrap.wafer), scrap.wafer.slot, scrap.step,
-                             scrap.history_size, scrap.at_ms, scrap.reason});
-  }
-  return {};
-}
-
 }  // namespace
 
 Result<Lots> list_lots(const LotSources& sources, const Lots::Question& question) {
@@ -233,12 +149,12 @@ Result<Why> why_lot(const LotSources& sources, const std::string& name) {
   return Why{lot->id, dispatch::why(sources.state.book(), *lot)};
 }
 
-Result<LotDetail> show_lot(const LotSources& sources, const std::string& name) {
+Result<LotDetail> show_lot(const LotSources& sources, const std::string& name,
+                           const HistoryPage& page) {
   const SchedulingState& state = sources.state;
   const auto found = find_lot(sources, name);
   if (!found) return std::unexpected(found.error());
   const Lot& lot = *found;
-  DetailRows rows(sources, lot);
   LotDetail answer;
   static_cast<LotRow&>(answer) = row_of(state.book().book(), lot);
   answer.why = dispatch::why(state.book(), lot);
@@ -248,9 +164,6 @@ Result<LotDetail> show_lot(const LotSources& sources, const std::string& name) {
                             std::string(origin_of(kind)), station,
                             dispatch::recommend_for(lot, hold)});
   }
-  for (const dispatch::Wafer& wafer : lot.wafers) {
-    answer.wafer_slots.push_back({wafer.slot, rows.wafer_name(wafer)});
-  }
   for (const auto& [step, tool] : lot.flow.dedications) answer.dedications.push_back({step, tool});
   for (const auto& [step, count] : lot.flow.reworks) {
     answer.reworks.push_back({step, count, std::nullopt});
@@ -258,11 +171,9 @@ Result<LotDetail> show_lot(const LotSources& sources, const std::string& name) {
     answer.reworks.back().limit =
         state.book().book().route_of(lot).rule_at(step).rework.max_reworks;
   }
-  const auto steps = full_history(sources.archive, lot);
-  if (!steps) return std::unexpected(steps.error());
-  answer.history = rows.steps(*steps);
-  if (auto added = add_genealogy(sources, lot, rows, answer); !added)
+  if (auto added = add_wafers_and_history(sources, lot, page, answer); !added) {
     return std::unexpected(added.error());
+  }
   for (const std::uint64_t order : lot.undone) {
     answer.undone.push_back({static_cast<std::int64_t>(order), state.key_of(order)});
   }
@@ -281,7 +192,8 @@ bool needs_archive(const SchedulingState& state, const wire::Message& question) 
   if (what != LotDetail::kQuestion && what != Why::kQuestion) return false;
   const Lot* const lot = book.lot(question.text("lot"));
   if (lot == nullptr) return true;
-  return what == LotDetail::kQuestion && (lot->earlier.steps > 0 || !lot->genealogy.empty());
+  return what == LotDetail::kQuestion &&
+         (dispatch::has_archived_history(*lot) || !lot->genealogy.empty());
 }
 
 }  // namespace cohort::services::scheduling

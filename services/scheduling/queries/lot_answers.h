@@ -20,7 +20,8 @@ struct LotSources {
 /// Errors: kInvalidArgument (unknown lot or state), and those of the archive.
 Result<Lots> list_lots(const LotSources& sources, const Lots::Question& question);
 Result<Why> why_lot(const LotSources& sources, const std::string& name);
-Result<LotDetail> show_lot(const LotSources& sources, const std::string& name);
+Result<LotDetail> show_lot(const LotSources& sources, const std::string& name,
+                           const HistoryPage& page = {});
 
 /// Returns true if answering the query requires the archive.
 bool needs_archive(const SchedulingState& state, const wire::Message& question);

@@ -97,12 +97,13 @@ void Journal::checkpoint_legacy() {
   if (!state_.log_tail().is_active) legacy_.checkpoint(state_);
 }
 
-void Journal::append(const dispatch::Command& command, dispatch::PlantTime at_ms) {
+void Journal::append(const dispatch::Command& command, dispatch::PlantTime at_ms,
+                     const Author& author) {
   if (state_.log_tail().is_active || state_.book().book().rules().has(feature::kGroupLog)) {
     // These are sent again after a restart, and any job that they create waits for durable().
     const bool is_repeatable = std::holds_alternative<dispatch::Tick>(command) ||
                                std::holds_alternative<dispatch::OrderStarted>(command);
-    append_record(encode_command_record(state_, command, at_ms),
+    append_record(encode_command_record(state_, command, at_ms, author),
                   !is_repeatable || !state_.is_busy());
   } else {
     legacy_.append(state_, command, at_ms);

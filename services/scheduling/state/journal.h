@@ -51,7 +51,8 @@ class Journal {
   /// Stores a state that came from another member, if the legacy journal is still in use.
   void checkpoint_legacy();
   /// Logs the command that has just been applied.
-  void append(const dispatch::Command& command, dispatch::PlantTime at_ms);
+  void append(const dispatch::Command& command, dispatch::PlantTime at_ms,
+              const Author& author = {});
   /// Logs the restart information that has just been set.
   void append_restart_info();
   /// Returns true if the disks are too far behind to accept commands. Equal at all members.

@@ -15,11 +15,13 @@ Result<void> replay_command(wire::Decoder& in, SchedulingState& state) {
   dispatch::PlantTime at_ms = 0;
   wire::ByteReader{in}(position, at_ms);
   const ByteView encoded = in.bytes(limits::kSnapshotFrameBytes);
+  Author author;
+  if (in.left() > 0) wire::ByteReader{in}(author.user, author.may_waive);
   if (const Result<void> finished = in.finish(); !finished) return finished;
   const Result<dispatch::Command> command = dispatch::decode_command(encoded);
   if (!command) return std::unexpected(command.error());
   // Refused commands are logged too, and are refused again on replay.
-  static_cast<void>(state.apply(*command, at_ms));
+  static_cast<void>(state.apply(*command, at_ms, author));
   if (state.position() == position) return {};
   return make_error(Errc::kCorrupt, fmt::format("the scheduling log jumps from command {} to {}",
                                                 state.position().position - 1, position.position));
@@ -39,10 +41,11 @@ Result<void> replay_restart_info(wire::Decoder& in, SchedulingState& state) {
 }  // namespace
 
 Bytes encode_command_record(const SchedulingState& state, const dispatch::Command& command,
-                            dispatch::PlantTime at_ms) {
+                            dispatch::PlantTime at_ms, const Author& author) {
   wire::Encoder out;
   wire::ByteWriter{out}(RecordKind::kCommand, state.position(), at_ms);
   out.bytes(dispatch::encode_command(command));
+  if (author != Author()) wire::ByteWriter{out}(author.user, author.may_waive);
   return out.take();
 }
 

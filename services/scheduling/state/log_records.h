@@ -18,7 +18,7 @@ enum class RecordKind : std::uint8_t {
 
 /// Encodes the command that has just been applied to `state`.
 Bytes encode_command_record(const SchedulingState& state, const dispatch::Command& command,
-                            dispatch::PlantTime at_ms);
+                            dispatch::PlantTime at_ms, const Author& author = {});
 /// Encodes the incarnation number (`life`) and restart information from `state`.
 Bytes encode_restart_record(const SchedulingState& state);
 /// Applies a command record or a restart record. Errors: kCorrupt, kMalformed.

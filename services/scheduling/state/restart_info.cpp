@@ -30,6 +30,13 @@ WallTime RestartInfo::wall_at(stations::PlantTime at_ms) const {
   return WallTime{ns > 0 ? std::llround(std::min(ns, kMaxWallNs)) : 0};
 }
 
+std::optional<stations::PlantClock> RestartInfo::clock() const {
+  const bool is_valid =
+      wall.ns > 0 && plant_ms >= 0 && clock_factor > 0 && std::isfinite(clock_factor);
+  if (!is_valid) return std::nullopt;
+  return stations::PlantClock(wall, plant_ms, clock_factor);
+}
+
 std::optional<Duration> RestartInfo::outage(stations::PlantTime last_ms, WallTime now) const {
   if (COHORT_MUTANT("outage_not_counted")) return Duration{0};
   const Duration elapsed(std::max<std::int64_t>(now.ns, 0) - wall_at(last_ms).ns);

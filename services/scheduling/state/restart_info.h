@@ -8,6 +8,7 @@
 
 #include "platform/base/time.h"
 #include "platform/wire/byte_fields.h"
+#include "stations/model/plant_clock.h"
 #include "stations/model/plant_time.h"
 
 namespace cohort::services::scheduling {
@@ -32,6 +33,8 @@ struct RestartInfo {
 
   /// Converts a plant time to the host's time.
   WallTime wall_at(stations::PlantTime at_ms) const;
+  /// Returns the clock that the readings define, or no value if they are invalid.
+  std::optional<stations::PlantClock> clock() const;
   /// Returns the real time since the plant time `last_ms`, or no value if `now` is implausible.
   std::optional<Duration> outage(stations::PlantTime last_ms, WallTime now) const;
   /// Returns true if a plant file with this modification time is too old to replace the current

@@ -55,9 +55,11 @@ void SchedulingState::set_restart_info(const RestartInfo& info) {
 }
 
 dispatch::Applied SchedulingState::apply(const dispatch::Command& command,
-                                         dispatch::PlantTime at_ms) {
+                                         dispatch::PlantTime at_ms, const Author& author) {
   position_.position += 1;
-  dispatch::Applied applied = book_.apply(command, at_ms);
+  const auto calendar = restart_info_ ? restart_info_->clock() : std::nullopt;
+  dispatch::Applied applied =
+      book_.apply(command, at_ms, {author.user, calendar, author.may_waive});
   std::ranges::move(applied.archived, std::back_inserter(archived_));
   applied.archived.clear();
   if (restart_info_ && !applied.refused && std::holds_alternative<dispatch::ChangeModel>(command)) {

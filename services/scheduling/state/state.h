@@ -33,6 +33,13 @@ struct LogTail {
   std::uint64_t length() const { return logged + pending.size(); }
 };
 
+/// The person who gave a command. It is logged with the command; see dispatch::Origin.
+struct Author {
+  std::string user = {};
+  bool may_waive = true;
+  bool operator==(const Author&) const = default;
+};
+
 class SchedulingState {
  public:
   static constexpr std::size_t kLives = 1000;
@@ -65,8 +72,10 @@ class SchedulingState {
   void close();
 
   // ---- the book
-  /// Counts the command, also if it is refused: its place in the log is taken.
-  dispatch::Applied apply(const dispatch::Command& command, dispatch::PlantTime at_ms);
+  /// Counts the command, also if it is refused: its place in the log is taken. The UTC times in lot
+  /// histories follow from restart_info(), so that all members and every replay record the same.
+  dispatch::Applied apply(const dispatch::Command& command, dispatch::PlantTime at_ms,
+                          const Author& author = {});
   /// What has left the book since the last call, for the archive.
   std::vector<dispatch::ArchiveEntry> take_archived() { return std::exchange(archived_, {}); }
   const dispatch::PlantBook& book() const { return book_; }
