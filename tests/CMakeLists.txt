@@ -30,7 +30,7 @@ foreach(folder soak console sim plant_sim scenarios tidy lab drills deploy fuzz 
 endforeach()
 
 # The programs that scripts and other plain add_test() commands run, by label.
-cohort_label_needs(bench cohort-bench cohort-dispatch-bench cohort-secs-bench)
+cohort_label_needs(bench cohort-bench cohort-dispatch-bench cohort-secs-bench cohort-trace-bench)
 cohort_label_needs(examples typed-programs)
 cohort_label_needs(faults cohort-lab)
 cohort_label_needs(fuzz cohort-fuzz-replay)

@@ -16,6 +16,10 @@ cohort_add_executable(cohort-chart-bench LAYER bench COLD SOURCES chart_bench.cp
   DEPS base task control_charts sensors_sqlite
   EXTERNAL fmt::fmt CLI11::CLI11)
 
+cohort_add_executable(cohort-trace-bench LAYER bench COLD SOURCES trace_bench.cpp
+  DEPS base wire stations dispatch scheduling lot_archive_file
+  EXTERNAL fmt::fmt CLI11::CLI11)
+
 # tests/bench/history runs it.
 cohort_add_executable(cohort-history-bench LAYER bench SOURCES history_bench.cpp
   DEPS base aggregate sensors sensors_sqlite
@@ -57,8 +61,9 @@ add_test(NAME bench_core COMMAND cohort-bench core --order abcast --count 1000)
 add_test(NAME bench_scale COMMAND cohort-bench scale --sites 4 --groups 4)
 add_test(NAME bench_secs COMMAND cohort-secs-bench --items 1000 --trips 1000 --links 4)
 add_test(NAME bench_dispatch COMMAND cohort-dispatch-bench --decisions 200)
+add_test(NAME bench_trace COMMAND cohort-trace-bench ${CMAKE_CURRENT_BINARY_DIR} --lots 160)
 add_test(NAME large_plant_audit COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/live/test_live_audit.py)
-set_tests_properties(large_plant_audit bench_core bench_scale bench_secs bench_dispatch PROPERTIES LABELS bench TIMEOUT 120)
+set_tests_properties(large_plant_audit bench_core bench_scale bench_secs bench_dispatch bench_trace PROPERTIES LABELS bench TIMEOUT 120)
 if(NOT COHORT_SANITIZE)
   add_test(NAME large_plant COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/large-plant --programs ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}
     --factor 3600 --kill-every 3 --kill-stations --idle-seconds 0.5)

@@ -76,6 +76,7 @@ task::Task<void> end_sessions(client::Process* process, WallTime now, std::share
 class TstMesGateway : public QObject {
   Q_OBJECT
 
+  std::unique_ptr<test::Machines> machines_;  ///< Must outlive the plant.
   std::unique_ptr<test::Plant> plant_;
   std::vector<std::shared_ptr<GatewayMember>> gateways_;
   std::vector<std::shared_ptr<SchedulingMember>> schedulers_;
@@ -315,9 +316,55 @@ class TstMesGateway : public QObject {
           change("L", "skip-step", {{"step", 1}, {"reason", "x"}}, 409),
           change_station("b", "Me", "complete-pm", {{"plan", "p"}, {"reason", "x"}}, 409),
           list({"lots"}, {{"product", "Pa"}}, 422), list({"stations"}, {{"limit", "1"}}, 422),
-          list({"stations", "Me"}, {}, 422), list({"jobs"}, {}, 422)}) {
+          list({"stations", "Me"}, {}, 422), list({"jobs"}, {}, 422),
+          list({"trace"}, {{"station", "Me"}}, 422), list({"locate"}, {{"name", "L"}}, 422)}) {
       QVERIFY(refusal.value("detail", "").contains("upgrade every host"));
     }
+  }
+
+  void recall_listsTheWafers_andHoldsEachLotOnce() {
+    model_ = test::bay();
+    set_up();
+    machines_ = std::make_unique<test::Machines>(*plant_, 6'000);
+    std::map<std::string, std::vector<std::string>> owned;
+    for (const stations::Station& station : model_.stations) {
+      machines_->add(station_model(model_, station));
+      owned[services::station_service::owner_of(model_.family_of(station).kind)].push_back(
+          station.name);
+    }
+    for (const auto& [service, names] : owned) {
+      test::add_station_member(*plant_, *machines_, 3, service, names);
+    }
+    const auto& book = schedulers_.front()->service->state().book().book();
+    QVERIFY(plant_->run_until([&book] { return book.level == kNewestLevel; }, seconds(60)));
+    post(0, "a", {}, {{"product", "A"}, {"lot", "L"}, {"wafers", 4}}, 201);
+    post(0, "b", {"L", "hold"}, {{"reason", "wait"}, {"step", 2}}, 200);
+    QVERIFY(plant_->run_until([&book] { return book.lot("L")->step == 2; }, seconds(60)));
+    post(0, "c", {"L", "split"}, {{"wafers", 2}, {"child", "M"}, {"reason", "x"}}, 200);
+    post(0, "d", {"M", "scrap"}, {{"wafers", 1}, {"reason", "x"}}, 200);
+
+    const std::string bottle = book.lot("L")->history.at(0).details.materials.at(0).name;
+    const json wafers = list({"trace"}, {{"material", bottle}})["wafers"];
+    QCOMPARE(wafers.size(), 4U);
+    QVERIFY(wafers[2]["wafer"] == "L.03" && wafers[2]["lot"] == "M" && wafers[2]["slot"] == 3);
+    QVERIFY(wafers[3]["status"] == "scrapped");
+    QVERIFY(list({"trace"}, {{"material", bottle}, {"to_ns", "-1"}})["wafers"].empty());
+    QVERIFY(list({"locate"}, {{"name", "L.03"}})["lot"] == "M");
+    list({"locate"}, {{"name", "L.05"}}, 404);
+    list({"trace"}, {}, 400);
+    list({"trace"}, {{"material", bottle}, {"cursor", "x"}}, 422);
+
+    while (book.lot("M")->holds.size() < services::dispatch::limits::kHoldsPerLot) {
+      change("M", "hold", {{"reason", std::to_string(book.lot("M")->holds.size())}}, 200);
+      plant_->run(millis(100));
+    }
+    for (const char* result : {"held", "already-held"}) {
+      const json holds = keyed("", "trace/hold", {{"material", bottle}}, 200)["holds"];
+      QCOMPARE(holds.size(), 2U);
+      QVERIFY(holds[0]["lot"] == "L" && holds[0]["result"] == result);
+      QVERIFY(holds[1]["lot"] == "M" && holds[1]["result"] == "failed");
+    }
+    QVERIFY(book.lot("L")->holds.back().reason.starts_with("recall: material " + bottle));
   }
 
   void newRequest_forATakenName_isAConflict() {

@@ -48,6 +48,7 @@ cohort_add_test(tst_lot_archive LABEL unit
   SOURCES tst_lot_archive.cpp
   DEPS mini_fab lot_archive_file scheduling dispatch stations wire base)
 cohort_add_test(tst_wafer_history LABEL unit SOURCES tst_wafer_history.cpp DEPS mini_fab lot_archive_file scheduling dispatch stations wire base)
+cohort_add_test(tst_trace LABEL unit SOURCES tst_trace.cpp DEPS mini_fab lot_archive_file scheduling dispatch stations wire base)
 cohort_add_test(tst_measurements LABEL unit SOURCES tst_measurements.cpp service_plant.h
   DEPS mini_fab lot_archive_file scheduling dispatch station_service sensors_service sensors_intake sensors store core client tools tool_host stations wire task base
   EXTERNAL Boost::headers)
