@@ -107,6 +107,7 @@ macro(_cohort_join_test name)
   set_property(TARGET ${program} APPEND PROPERTY COHORT_SOURCES ${ARG_SOURCES})
   target_link_libraries(${program} PRIVATE ${ARG_DEPS} ${ARG_EXTERNAL})
   add_custom_target(${name} DEPENDS ${program})
+  set_property(TARGET ${name} PROPERTY COHORT_PROGRAM ${program})
   file(CREATE_LINK ${program} ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/${name} SYMBOLIC)
 endmacro()
 
@@ -142,42 +143,44 @@ function(_cohort_unite_tests program)
   endforeach()
 endfunction()
 
-# cohort_add_unit_mutants(DEPS our instrumented libraries... [SUPPORT headers...])
-# Deliberate bugs that no simulated seed finds soon: rows of tests/sim/mutants.tsv with the profile "unit".
-# The test that a row names has to fail with its bug; a folder takes the rows of its own tests.
-set(COHORT_MUTANT_REGISTRY ${PROJECT_SOURCE_DIR}/tests/sim/mutants.tsv)
-function(cohort_add_unit_mutants)
-  cmake_parse_arguments(ARG "" "" "DEPS;SUPPORT" ${ARGN})
-  file(STRINGS ${COHORT_MUTANT_REGISTRY} rows REGEX " unit$")
-  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${COHORT_MUTANT_REGISTRY})
-  foreach(row IN LISTS rows)
-    string(REGEX MATCH "^([a-z_]+) +(tst_[a-z_]+)" found "${row}")
-    set(mutant ${CMAKE_MATCH_1})
-    set(test ${CMAKE_MATCH_2})
-    if(NOT EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${test}.cpp)
-      continue()
-    endif()
-    cohort_add_test(
-      mutant_${mutant} LABEL mutants
-      SOURCES ${test}.cpp ${PROJECT_SOURCE_DIR}/tests/unit/mutant_of_environment.cpp ${ARG_SUPPORT}
-      DEPS ${ARG_DEPS}
-      EXTERNAL fmt::fmt ALONE)
-    target_compile_definitions(mutant_${mutant} PRIVATE COHORT_INSTRUMENTED=1)
-    set_tests_properties(mutant_${mutant} PROPERTIES PASS_REGULAR_EXPRESSION "FAIL!")
-    set_property(TEST mutant_${mutant} APPEND PROPERTY ENVIRONMENT COHORT_MUTANT=${mutant})
-  endforeach()
+# cohort_add_unit_mutant(MUTANT TEST [FUNCTION name] DEPS our instrumented libraries...)
+# Adds the test mutant_MUTANT, which checks that the unit test TEST passes without the mutant and fails with it.
+# Call it after TEST's folder has been added.
+function(cohort_add_unit_mutant mutant test)
+  cmake_parse_arguments(ARG "" "FUNCTION" "DEPS" ${ARGN})
+  if(NOT TARGET ${test})
+    message(FATAL_ERROR "mutant ${mutant}: there is no test '${test}'")
+  endif()
+  get_target_property(program ${test} COHORT_PROGRAM)
+  set(folder ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/instrumented)
+  if(NOT program)
+    set(program ${test})
+  else()
+    file(MAKE_DIRECTORY ${folder})
+    file(CREATE_LINK ${program} ${folder}/${test} SYMBOLIC)
+  endif()
+  if(NOT TARGET ${program}-instrumented)
+    _cohort_link_instrumented(${program} ${folder} ${ARG_DEPS})
+  endif()
+  add_test(NAME mutant_${mutant} COMMAND ${PROJECT_SOURCE_DIR}/tests/unit/detect_mutant ${mutant} ${folder}/${test} ${ARG_FUNCTION})
+  set_tests_properties(mutant_${mutant} PROPERTIES LABELS mutants TIMEOUT 1200
+    ENVIRONMENT "QT_QPA_PLATFORM=offscreen;XDG_RUNTIME_DIR=${PROJECT_BINARY_DIR}/xdg")
 endfunction()
 
-# Fails if no folder has added the test of a "unit" row. Call after adding all test folders.
-function(cohort_check_unit_mutants)
-  file(STRINGS ${COHORT_MUTANT_REGISTRY} rows REGEX " unit$")
-  foreach(row IN LISTS rows)
-    string(REGEX MATCH "^[^ ]+" mutant "${row}")
-    if(NOT TARGET mutant_${mutant})
-      message(FATAL_ERROR "${COHORT_MUTANT_REGISTRY}: no test was added for '${mutant}'; "
-                          "check the test's name, and that its folder calls cohort_add_unit_mutants()")
-    endif()
-  endforeach()
+# Links a test program's objects a second time, into `folder`. The instrumented libraries in `ARGN` come first, so the
+# linker prefers them to their normal versions.
+function(_cohort_link_instrumented program folder)
+  set(instrumented ${ARGN})
+  list(TRANSFORM instrumented PREPEND cohort_)
+  get_target_property(libraries ${program} LINK_LIBRARIES)
+  get_target_property(precompiled_code ${program} SOURCES)
+  list(FILTER precompiled_code INCLUDE REGEX "TARGET_OBJECTS")
+  set(target ${program}-instrumented)
+  add_executable(${target} ${PROJECT_SOURCE_DIR}/tests/unit/mutant_of_environment.cpp $<TARGET_OBJECTS:${program}> ${precompiled_code})
+  target_link_libraries(${target} PRIVATE ${instrumented} ${libraries})
+  target_link_options(${target} PRIVATE -Wl,--gc-sections)
+  set_target_properties(${target} PROPERTIES OUTPUT_NAME ${program} RUNTIME_OUTPUT_DIRECTORY ${folder})
+  cohort_label_needs(mutants ${target})
 endfunction()
 
 file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/xdg ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})

@@ -18,3 +18,11 @@ cohort_add_sim_test(sim_determinism 300 run --seeds 5001..5040 --jobs ${jobs} --
 cohort_add_sim_test(sim_explore 600 explore --multicasts 1 --jobs ${jobs} --must-complete --quiet)
 cohort_add_sim_test(sim_explore_cut 600 explore --multicasts 2 --no-crash --cut --jobs ${jobs} --compare 100 --must-complete --quiet)
 cohort_add_sim_test(sim_explore_cold 600 explore --multicasts 0 --no-crash --cut --cold decided-at-one --jobs ${jobs} --must-complete --quiet)
+
+# The mutants that a unit test detects.
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS mutants.tsv)
+file(STRINGS mutants.tsv rows REGEX " unit$")
+foreach(row IN LISTS rows)
+  string(REGEX MATCH "^([^ ]+) +([^ ]+)" row "${row}")
+  cohort_add_unit_mutant(${CMAKE_MATCH_1} ${CMAKE_MATCH_2} DEPS tools_instrumented client_instrumented core_instrumented)
+endforeach()

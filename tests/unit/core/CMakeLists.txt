@@ -3,4 +3,3 @@ foreach(test tst_accusations tst_client_backlog tst_client_port tst_cold_start t
         tst_hosts tst_log_reader tst_memory tst_peer_protocol tst_protocols_process tst_router tst_sessions tst_skips tst_total_order tst_view_acceptor tst_view_change)
   cohort_add_test(${test} LABEL unit SOURCES ${test}.cpp DEPS core wire base)
 endforeach()
-cohort_add_unit_mutants(DEPS core_instrumented wire base)

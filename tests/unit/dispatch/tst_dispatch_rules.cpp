@@ -4,7 +4,9 @@
 
 #include <QtTest>
 
+#include "platform/base/feature_table.h"
 #include "services/dispatch/plant_book.h"
+#include "services/dispatch/types/limits.h"
 #include "unit/stations/mini_fab.h"
 
 using namespace cohort;
@@ -157,6 +159,29 @@ class TstDispatchRules : public QObject {
     QVERIFY((floor.lots("Ma") == Lots{"t"}));
   }
 
+  void batch_waitsForPartners_onlyUntilTheLimit() {
+    for (const Priority priority : {Priority::kNormal, Priority::kHot}) {
+      Floor floor;
+      floor.book.level = feature::kBoundedWaits.level;
+      floor.wait("a", "Pa", 5, 0).priority = priority;
+      floor.wait("partner", "Pa", 3, 0);
+      floor.book.now_ms = (priority == Priority::kHot ? services::dispatch::limits::kMaxHotLotWait
+                                                      : services::dispatch::limits::kMaxWait) -
+                          1;
+      QVERIFY(floor.lots("Ma").empty());
+      ++floor.book.now_ms;
+      QVERIFY((floor.lots("Ma") == Lots{"a"}));
+    }
+  }
+
+  void testWafers_runAlone_ifNoProductHasTheirStep() {
+    Floor floor;
+    floor.book.level = feature::kBoundedWaits.level;
+    std::erase_if(floor.book.model.products, [](const auto& each) { return !each.is_test_wafers; });
+    floor.wait("t", "TW", 5, 10);
+    QVERIFY((floor.lots("Ma") == Lots{"t"}));
+  }
+
   void fullBatch_goesBeforeAShortOne() {
     Floor floor;
     floor.wait("a", "Pb", 5, 10);
@@ -206,6 +231,21 @@ class TstDispatchRules : public QObject {
     floor.book.level = 3;
     QVERIFY(floor.lots("Me").empty());
     floor.wait("second", "Pb", 3, 20);
+    QVERIFY((floor.lots("Me") == Lots{"first"}));
+  }
+
+  void plannedClock_changesTheSetup_forALotOnTheLoadPort() {
+    Floor floor;
+    floor.book.level = feature::kBoundedWaits.level;
+    floor.book.policy = Policy::kPlannedClock;
+    auto entries = floor.book.stations.all();
+    entries.emplace_back(floor.station("Me")).name = "Mf";
+    floor.book.stations.assign(entries);
+    floor.prepare("Me", "Pa");
+    floor.prepare("Mf", "Pb");
+    Lot& lot = floor.wait("first", "Pb", 3, 10);
+    QVERIFY(floor.lots("Me").empty());
+    lot.ports.at = "Me";
     QVERIFY((floor.lots("Me") == Lots{"first"}));
   }
 

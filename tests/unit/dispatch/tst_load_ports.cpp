@@ -265,6 +265,16 @@ class TstLoadPorts : public QObject {
              told.c_str());
   }
 
+  void toolThatBecomesAVehicle_losesItsPorts() {
+    World world(1, 2);
+    stations::PlantModel model = bay();
+    const auto tool = std::ranges::find(model.stations, "MET2", &stations::Station::name);
+    tool->family = world.book.book().station("VEH1")->family;
+    QVERIFY(!world.say(ChangeModel{model}).refused);
+    QVERIFY(world.book.book().station("MET2")->ports == LoadPorts());
+    QVERIFY(PlantBook::decode(world.book.encode()).has_value());
+  }
+
   void olderLevelsAndToolsWithoutPorts_areUnaffected() {
     PlantBook book(bay(), Policy::kFifo);
     book.apply(ReleaseLots{"A", 1, "L1"}, 0);

@@ -99,6 +99,34 @@ class TstMaterials : public QObject {
     QCOMPARE(plant.apply(PlaceBottle{"old", "TRK2"}).refused->code, Errc::kRefused);
   }
 
+  void bottleThatExpiresFirst_isOpenedFirst() {
+    Plant plant;
+    plant.apply(UseLevel{kNewestLevel});
+    for (const auto& [name, hours] : {std::pair("a", 90), {"b", 0}, {"m", 50}, {"z", 70}}) {
+      QVERIFY(!plant.apply(AddBottle{name, "AR", 10 * kLot, hours * kHour}).refused);
+      QVERIFY(!plant.apply(PlaceBottle{name, "TRK1"}).refused);
+    }
+    plant.now = 8 * kHour;
+    plant.release("A1");
+    plant.apply(OrderDone{plant.lot("A1").order, plant.now, plant.now});
+    QCOMPARE(plant.book.book().orders.at(plant.lot("A1").order).supplies.bottle, "m");
+  }
+
+  void quarantine_outlastsTheJobThatMakesAnInspectionDue() {
+    stations::PlantModel model = lithography();
+    model.reticles.front().lots_between_inspections = 1;
+    Plant plant{PlantBook(model, Policy::kFifo)};
+    plant.apply(UseLevel{kNewestLevel});
+    plant.release("A1");
+    for (int order = 0; order < 3; ++order) plant.apply(OrderDone{plant.lot("A1").order, 0, 0});
+    const std::uint64_t exposure = plant.lot("A1").order;
+    plant.apply(OrderStarted{exposure});
+    QVERIFY(!plant.apply(DecideReticle{"M1", false, "haze"}).refused);
+    plant.apply(OrderDone{exposure, 0, 0});
+    QCOMPARE(plant.book.book().reticles.front().lots, 1U);
+    QCOMPARE(plant.book.book().reticles.front().state, ReticleState::kQuarantined);
+  }
+
   void orderThatNeverStarted_givesTheResistBack() {
     Plant plant;
     plant.release("A1");

@@ -11,6 +11,7 @@
 #include "services/dispatch/report.h"
 #include "services/dispatch/rules/rules.h"
 #include "services/dispatch/rules/wafers.h"
+#include "services/dispatch/types/limits.h"
 #include "services/planning/offline_plant.h"
 #include "unit/stations/mini_fab.h"
 
@@ -131,6 +132,20 @@ class TstQueueTime : public QObject {
     book.apply(OrderDone{4, minutes(161), minutes(191), 0}, minutes(191));
     QCOMPARE(lot_of(book).state, LotState::kHeld);
     QCOMPARE(lot_of(book).step, std::uint16_t{3});
+  }
+
+  void hold_doesNotRestartTheWaitAtTheGate() {
+    PlantBook book(test::bay(), Policy::kFifo);
+    book.apply(UseLevel{kNewestLevel}, 0);
+    for (const char* track : {"TRK1", "TRK2"}) {
+      book.apply(SetStation{track, EquipmentState::kEngineering, "test"}, 0);
+    }
+    book.apply(ReleaseLots{"A", 1, "L"}, 0);
+    book.apply(OrderDone{lot_of(book).order, 0, 0}, 0);
+    QVERIFY(!book.apply(HoldLot{"L", "look at it"}, minutes(60)).refused);
+    QVERIFY(!book.apply(ReleaseHold{"L"}, minutes(120)).refused);
+    QVERIFY(book.queues().expired_waits(services::dispatch::limits::kMaxWait - 1).empty());
+    QCOMPARE(book.queues().expired_waits(services::dispatch::limits::kMaxWait).size(), 1U);
   }
 
   void crowdedWay_isNotEntered_andSaysSo() {

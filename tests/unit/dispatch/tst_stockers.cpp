@@ -74,6 +74,23 @@ class TstStockers : public QObject {
     QVERIFY((floor.move()->lots == std::vector<std::string>{"other"}));
   }
 
+  void split_leavesTheNewCarrierOutsideAFullStocker() {
+    for (const std::uint32_t places : {1U, 2U}) {
+      PlantBook plant(bay_with("Anneal", places), Policy::kFifo);
+      plant.apply(UseLevel{kNewestLevel}, 0);
+      plant.apply(ReleaseLots{"A", 1, "L"}, 0);
+      const auto& lots = plant.book().active;
+      while (lots.at("L").step < 5) QVERIFY(!plant.apply(OrderDone{lots.at("L").order}, 0).refused);
+      plant.apply(OrderStarted{lots.at("L").order}, 0);
+      plant.apply(HoldLot{"L", "stay in the stocker"}, 0);
+      plant.apply(OrderDone{lots.at("L").order}, 0);
+      QCOMPARE(lots.at("L").held_in, LotState::kWaiting);
+      QVERIFY(!plant.apply(SplitLot{"L", 5, "child", "test"}, 0).refused);
+      QCOMPARE(lots.at("child").held_in,
+               places == 1 ? LotState::kAwaitingMove : LotState::kWaiting);
+    }
+  }
+
   void batch_doesNotWaitForLotsThatAFullStockerKeepsOut() {
     Floor floor(1);
     floor.put("inside", LotState::kWaiting, "Anneal");

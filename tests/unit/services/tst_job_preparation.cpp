@@ -21,6 +21,8 @@ struct ToolCalls {
   std::vector<bool> preparations;  ///< The value of `is_resumed` in each call.
   std::function<void(Result<void>)> end_preparation;
   std::function<void(const std::string&)> block_job;
+  std::function<void(stations::JobStatus)> end_job;  ///< Set only with `holds_end`.
+  bool holds_end = false;  ///< True if the test reports the end of the job.
   bool fails_preparation = false;
   bool swallows_start = false;  ///< True if a start gets no reply and leaves no record.
   int starts = 0;
@@ -44,6 +46,12 @@ struct PreparingLink : test::MachineLink {
              std::function<void(Result<stations::StartReply>)> done) override {
     ++calls.starts;
     if (!calls.swallows_start) MachineLink::start(job, std::move(done));
+  }
+  std::uint64_t await_completion(const std::string& key,
+                                 std::function<void(stations::JobStatus)> done) override {
+    if (!calls.holds_end) return MachineLink::await_completion(key, std::move(done));
+    calls.end_job = std::move(done);
+    return 1;
   }
   void take_over(const stations::Job&) override { ++calls.takeovers; }
   void abandon(const std::string&) override { ++calls.abandons; }
@@ -144,6 +152,22 @@ class TstJobPreparation : public QObject {
     bay.calls.end_preparation({});
     QVERIFY(bay.reaches(LotState::kProcessing));
     QVERIFY(bay.until(is_blocked));
+  }
+
+  void endThatIsFoundLate_doesNotExtendTheJob() {
+    PreparingBay bay;
+    bay.calls.holds_end = true;
+    bay.calls.end_preparation({});
+    QVERIFY(bay.until([&] { return bay.calls.end_job != nullptr; }));
+    bay.plant.run(seconds(1));  // 100 minutes of plant time
+    stations::JobStatus status;
+    status.state = stations::JobState::kCompleted;
+    status.max_end_age = millis(500);
+    bay.calls.end_job(status);
+    QVERIFY(bay.until([&] { return !bay.book().lot("L")->history.empty(); }));
+    const StepRecord& job = bay.book().lot("L")->history.front();
+    const PlantTime minutes = (job.completed_ms - job.started_ms) / stations::kPlantMinute;
+    QVERIFY2(minutes >= 50 && minutes < 60, std::to_string(minutes).c_str());
   }
 
   void failover_beforeThePermit_resumesTheJob() {

@@ -171,6 +171,20 @@ class TstJobStarts : public QObject {
     }
   }
 
+  void stepWithAnUnknownOutcome_mustBeResolvedBeforeACancel() {
+    Bay bay;
+    bay.run_to(1);
+    bay.permit();
+    bay.set_down();
+    const Applied early = bay.plant.apply(CancelLot{"L", "broken"}, bay.now);
+    QVERIFY(early.refused);
+    QCOMPARE(early.refused->cause, "resolve-required");
+    bay.apply(HoldLot{"L", "stay"});
+    bay.apply(ResolveLot{"L", true, "seen"});
+    bay.apply(CancelLot{"L", "broken"});
+    QCOMPARE(bay.lot().history.size(), 1U);
+  }
+
   void resolve_keepsAHoldThatTheQuestionShared() {
     for (const std::uint32_t level : {3U, 4U}) {
       Bay bay(level);

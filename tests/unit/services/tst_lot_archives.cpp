@@ -303,6 +303,21 @@ class TstLotArchives : public QObject {
     QVERIFY(!std::filesystem::exists(path_of(1) + ".damaged"));
   }
 
+  void powerFailure_whileTheDisksAreFull_losesNoLot() {
+    start_with_archived_lots();
+    rlimit normal{};
+    QCOMPARE(getrlimit(RLIMIT_FSIZE, &normal), 0);
+    const rlimit full{0, normal.rlim_max};
+    QVERIFY(std::signal(SIGXFSZ, SIG_IGN) != SIG_ERR);
+    QCOMPARE(setrlimit(RLIMIT_FSIZE, &full), 0);
+    make_lots(12);
+    plant_->run(seconds(5));
+    QCOMPARE(setrlimit(RLIMIT_FSIZE, &normal), 0);
+    QVERIFY(archives_.at(2)->position().number < book().archive.entries);
+    start(false);
+    check_lots();
+  }
+
   void checkpointWithoutAWal_isNotDurable() {
     folder_ = std::make_unique<QTemporaryDir>();
     const auto archive = LotArchiveFile::open(path_of(1));
@@ -326,6 +341,23 @@ class TstLotArchives : public QObject {
     QVERIFY(book().past.size() < 7);
     QVERIFY(book().archive.entries > 8);
     check_lots();
+  }
+
+  void index_isBuiltOnlyFromLevel5() {
+    for (const std::uint32_t level : {4U, 5U}) {
+      start(true, level);
+      take_out_the_vehicle();
+      plant_->run(seconds(3));
+      make_lots(12);
+      const auto is_indexed = [this] {
+        plant_->run(seconds(2));
+        return run_sql(path_of(1), "SELECT count(*) FROM job_summaries") > 0;
+      };
+      // Indexing waits for the background sync, which takes real time.
+      if (level == 5) QTRY_VERIFY_WITH_TIMEOUT(is_indexed(), 60'000);
+      QCOMPARE(is_indexed(), level == 5);
+      QCOMPARE(run_sql(path_of(1), "PRAGMA user_version"), 1);
+    }
   }
 
   void level1_keepsEveryLotInTheBook() {

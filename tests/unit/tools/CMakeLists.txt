@@ -24,10 +24,6 @@ cohort_add_test(
   SOURCES tst_large_states.cpp plant_harness.h
   DEPS store tools client core wire task base)
 
-cohort_add_unit_mutants(
-  SUPPORT tool_house.h plant_harness.h
-  DEPS tools_instrumented client_instrumented core_instrumented wire task base)
-
 # What each call costs: docs/costs.md. A new tool is measured by a new file costs_of_NAME.cpp.
 file(GLOB costs CONFIGURE_DEPENDS costs/costs_of_*.cpp)
 cohort_add_test(
