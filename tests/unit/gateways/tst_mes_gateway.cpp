@@ -288,6 +288,22 @@ class TstMesGateway : public QObject {
     }
   }
 
+  void comment_isRecordedOnce_andShownWithTheHistory() {
+    set_up_with_busy_vehicle();
+    post(0, "", {}, {{"product", "Pa"}, {"lot", "L"}}, 201);
+    change("L", "comment", {{"text", "no key"}}, 400);
+    for (std::size_t gateway = 0; gateway < 2; ++gateway) {
+      post(gateway, "k1", {"L", "comment"}, {{"text", "edge chip"}}, 200);
+    }
+    change("L", "hold", {{"reason", "x"}}, 200);
+    const json lot = change("L", "skip-step", {{"step", 1}, {"reason", "x"}}, 200);
+    QCOMPARE(lot["notes"].size(), 2U);
+    QVERIFY(lot["notes"][0]["text"] == "edge chip (host)" && lot["notes"][0]["user"] == "host");
+    QVERIFY(lot["history"][0].contains("recipe") && lot["history"][0].contains("completed_utc_ms"));
+    QCOMPARE(list({"lots", "L"}, {{"note_offset", "1"}})["notes"].size(), 1U);
+    QVERIFY(list({"lots", "L"}, {{"job", "999"}}, 404)["cause"] == "job-unknown");
+  }
+
   void processRules_ofAStation_areChangedAndShown() {
     model_.families[model_.station("Me")->family].pm_plans = {{"lamp", true, 500, 100, 60'000}};
     set_up_with_busy_vehicle();

@@ -104,6 +104,7 @@ const std::map<std::string, std::string> kMatrix = {
     {"scheduling release-plan", "-oe-a"},
     {"scheduling hold", "-oe-a"},
     {"scheduling release-hold", "-oe-a"},
+    {"scheduling comment", "-oema"},
     {"scheduling resolve", "-oe-a"},
     {"scheduling split", "-oe-a"},
     {"scheduling merge", "-oe-a"},

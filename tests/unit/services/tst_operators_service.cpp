@@ -361,6 +361,37 @@ class TstOperatorsService : public QObject {
     QCOMPARE(last_event(), std::string("done"));
   }
 
+  void lotHistory_namesTheAuthenticatedUser_whoseRoleDecidesOnWaivers() {
+    namespace dispatch = services::dispatch;
+    stations::PlantModel model = test::mini_fab();
+    model.reviews_quality_holds = true;
+    QVERIFY(tell_scheduling(apply_model(model)));
+    QVERIFY(tell_scheduling(release(1).set("lot", "L")));
+    const auto last_user = [this] {
+      plant_->run(millis(100));
+      return schedulers_.back()->service->state().book().book().lot("L")->notes.back().details.user;
+    };
+    Message comment = scheduling::message_of(dispatch::CommentLot{"L", "x"});
+    QVERIFY(tell_scheduling(comment, Person().named("os-user")));
+    QCOMPARE(last_user(), "os-user");
+
+    const Person anna = add_admin("anna", 1, {});
+    const Seal otto(Bytes(32, 2));
+    QVERIFY(tell_operators(add_user("otto", "operator"), anna) && log_in("otto", otto));
+    QVERIFY(tell_scheduling(comment.set("who", "anna"), person(otto).named("anna")));
+    QCOMPARE(last_user(), "otto");
+
+    Message hold = scheduling::message_of(dispatch::HoldLot{"L", "drift"});
+    hold.set(dispatch::HoldLot::kChartField, Message().set("station", "Ma"));
+    QVERIFY(tell_scheduling(hold, anna));
+    Message waive = scheduling::message_of(dispatch::ReleaseHold{"L", 0, "gauge drift"});
+    const auto refused = tell_scheduling(waive.set(operators::kEngineerField, true), person(otto));
+    QVERIFY(!refused);
+    QCOMPARE(refused.error().cause, "role-required");
+    QVERIFY(tell_scheduling(waive, anna));
+    QCOMPARE(last_user(), "anna");
+  }
+
   void command_thatGoesRoundOperators_isRefusedByScheduling() {
     const auto view = await(client_->process().look_up(scheduling::kGroup));
     const auto answer = await(

@@ -375,6 +375,7 @@ void add_process_rules(std::vector<Row>& rows) {
   add(CompletePm{"TRK1", "nozzle", "replaced"}, {"wafers until PM: 100 -> 500"});
   before = {UseLevel{5}, SetCharts{{{"cd", "TRK1", "coat-12", true}}}, ReleaseLots{"A", 1, "A1"},
             OrderDone{1}, OrderDone{2}};
+  add(CommentLot{"A1", "edge chip on wafer 3"}, {});
   add(WaiveChartCheck{"A1", "urgent"}, {"waits for chart: cd -> -"});
 }
 

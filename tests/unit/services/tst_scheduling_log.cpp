@@ -207,6 +207,48 @@ class TstSchedulingLog : public QObject {
     replayed = empty;
     QVERIFY(!apply_batch(make_batch(live.log_tail()).message, replayed).has_value());
   }
+
+  void usersAndUtcTimes_areTheSameAtAllMembers_andAfterAReplay() {
+    SchedulingHosts hosts;
+    hosts.clock_offsets = {{2, 300ms}, {3, -300ms}};
+    QVERIFY(hosts.serve() && hosts.start_lot("L"));
+    const auto comment = [](client::Process& process) {
+      return scheduling::command(process, dispatch::CommentLot{"L", "x"},
+                                 services::operators::Person().named("anna"));
+    };
+    for (const Duration step : {Duration(0), Duration(-1h), Duration(3h)}) {
+      hosts.shift_clocks(step);
+      hosts.plant.run(5s);
+      QVERIFY(hosts.run_client<client::Message>(comment));
+      const dispatch::StepDetails& details = hosts.book().lot("L")->notes.back().details;
+      QCOMPARE(details.user, "anna");
+      QVERIFY(std::abs(details.completed_utc_ms - hosts.wall(1).ns / 1'000'000) < 2'500);
+    }
+    const std::vector<dispatch::LotNote> notes = hosts.book().lot("L")->notes;
+    for (int life = 0; life < 2; ++life) {
+      for (const auto& [site, member] : hosts.members) {
+        QVERIFY(member->service->state().book().book().lot("L")->notes == notes);
+      }
+      if (life == 0) QVERIFY(hosts.restart(1h));
+    }
+  }
+
+  void refusalForTheRole_isReplayedAsARefusal() {
+    stations::PlantModel model = test::mini_fab();
+    model.reviews_quality_holds = true;
+    scheduling::SchedulingState live({model, dispatch::Policy::kFifo});
+    scheduling::SchedulingState replayed = live;
+    const dispatch::HoldCause chart{dispatch::HoldKind::kChart};
+    for (const dispatch::Command& command : std::vector<dispatch::Command>{
+             dispatch::UseLevel{kNewestLevel}, dispatch::ReleaseLots{"Pa", 1, "L"},
+             dispatch::HoldLot{"L", "drift", 0, chart}, dispatch::ReleaseHold{"L", 1, "fine"}}) {
+      const scheduling::Author author{"otto", false};
+      live.apply(command, 0, author);
+      QVERIFY(replay_record(encode_command_record(live, command, 0, author), replayed));
+    }
+    QCOMPARE(replayed.book().book().lot("L")->holds.size(), 1U);
+    QCOMPARE(replayed.book().digest(), live.book().digest());
+  }
 };
 
 QTEST_GUILESS_MAIN(TstSchedulingLog)

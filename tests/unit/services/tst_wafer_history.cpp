@@ -1,8 +1,9 @@
-// Goal: a lot query reports exactly the steps that each wafer went through, across splits, merges,
-// rework, scrap and archiving.
+// Goal: a lot query reports exactly the steps, notes and values of each wafer, across splits,
+// merges, rework, scrap and archiving, while the book and the reply stay small.
 // Method: run seeded simulations that independently record the orders for each wafer.
 #include <QtTest>
 
+#include "platform/base/limits.h"
 #include "platform/base/rng.h"
 #include "services/dispatch/rules/wafers.h"
 #include "services/dispatch/types/limits.h"
@@ -65,6 +66,86 @@ void add_wafers(const scheduling::LotDetail& lot, OrdersByWafer& shown) {
   for (const auto& slot : lot.wafer_slots) add(slot.wafer, lot.history.size());
   for (const auto& scrap : lot.scraps)
     add(scrap.wafer, static_cast<std::size_t>(scrap.history_size));
+}
+
+using Texts = std::vector<std::string>;
+
+/// A plant at the newest level with an archive, whose lots only measure thickness (395 to 405 nm).
+struct ArchivingPlant {
+  explicit ArchivingPlant(std::size_t steps, bool reviews_quality_holds = false)
+      : state(dispatch::PlantBook(gauge_model(steps, reviews_quality_holds),
+                                  dispatch::Policy::kFifo)) {
+    apply(dispatch::UseLevel{kNewestLevel});
+    apply(dispatch::KeepArchive{{2, dispatch::limits::kStepsKept, dispatch::limits::kYear}});
+    apply(dispatch::ReleaseLots{"A", 1, "L"});
+  }
+  static stations::PlantModel gauge_model(std::size_t steps, bool reviews_quality_holds) {
+    stations::PlantModel model = test::bay();
+    stations::Route& route = model.routes.front();
+    route.steps = std::vector<std::size_t>(steps, route.steps.back());
+    route.queue_limits.clear();
+    model.reviews_quality_holds = reviews_quality_holds;
+    return model;
+  }
+  const dispatch::Book& book() const { return state.book().book(); }
+  const dispatch::Lot& lot(const std::string& name = "L") const { return *book().lot(name); }
+
+  /// Applies a command one millisecond after the last, and returns the cause of any refusal. A copy
+  /// of the book that is decoded first, as a joining member's is, must reach the same state.
+  std::string try_apply(const dispatch::Command& command, const scheduling::Author& author = {}) {
+    scheduling::SchedulingState joiner = state;
+    COHORT_ASSERT(joiner.decode_snapshot(state.encode_snapshot()).has_value(), "the book decodes");
+    joiner.apply(command, ++now_ms, author);
+    const dispatch::Applied applied = state.apply(command, now_ms, author);
+    COHORT_ASSERT(joiner.book().digest() == state.book().digest(), "a joiner decides alike");
+    return applied.refused ? applied.refused->cause : "";
+  }
+  void apply(const dispatch::Command& command, const scheduling::Author& author = {}) {
+    const std::string cause = try_apply(command, author);
+    if (!cause.empty()) qFatal("refused: %s", cause.c_str());
+  }
+  /// Completes the transfers of lot "L".
+  void deliver() {
+    while (lot().order != 0 && book().orders.at(lot().order).kind == dispatch::OrderKind::kMove) {
+      apply(dispatch::OrderDone{lot().order, now_ms, now_ms});
+    }
+  }
+  /// Completes the next step of lot "L" with `sites` equal values for each of 25 wafers.
+  void measure(double value, std::uint16_t sites = 1) {
+    deliver();
+    stations::QuantityResult result{"", "L"};
+    for (std::uint8_t slot = 1; slot <= 25; ++slot) {
+      result.wafers.push_back({slot});
+      for (std::uint16_t site = 1; site <= sites; ++site) {
+        result.wafers.back().sites.push_back({site, value});
+      }
+    }
+    dispatch::OrderDone done{lot().order, now_ms, now_ms + 1};
+    done.results.entries.push_back(std::move(result));
+    apply(done);
+  }
+  Result<scheduling::LotDetail> show(const std::string& name, scheduling::HistoryPage page = {}) {
+    if (auto added = archive->add(state.take_archived()); !added) {
+      return std::unexpected(added.error());
+    }
+    return scheduling::show_lot({state, archive.get()}, name, page);
+  }
+
+  scheduling::SchedulingState state;
+  dispatch::PlantTime now_ms = 0;
+  QTemporaryDir folder;
+  std::unique_ptr<scheduling::LotArchiveFile> archive =
+      scheduling::LotArchiveFile::open(folder.filePath("lots.db").toStdString()).value();
+};
+
+/// Returns the comments as "POSITION TEXT".
+Texts comments_in(const std::vector<scheduling::NoteRow>& notes) {
+  Texts texts;
+  for (const scheduling::NoteRow& note : notes) {
+    if (note.kind == "comment")
+      texts.push_back(std::to_string(note.history_size) + " " + note.text);
+  }
+  return texts;
 }
 
 }  // namespace
@@ -134,6 +215,143 @@ class TstWaferHistory : public QObject {
     QCOMPARE(lot.history[1].skip_reason, "not needed");
     QCOMPARE(lot.steps_done, 3);
     QCOMPARE(lot.steps_skipped, 1);
+  }
+
+  void notes_areArchivedAndInherited_evenBeforeTheFirstStep() {
+    ArchivingPlant plant(3);
+    plant.apply(dispatch::HoldLot{"L", "test"});
+    plant.deliver();
+    Texts expected;
+    for (int i = 0; i < 20; ++i) {
+      plant.apply(dispatch::CommentLot{"L", std::to_string(i)}, {"anna"});
+      expected.push_back("0 " + std::to_string(i));
+      QVERIFY(plant.lot().notes.size() <= dispatch::limits::kMaxNotesKept + 1);
+    }
+    plant.apply(dispatch::SplitLot{"L", 5, "M", "test"});
+    for (int i = 0; i < 20; ++i) plant.apply(dispatch::CommentLot{"L", "after the split"});
+    const wire::Message question = wire::Message().set("question", "lot").set("lot", "M");
+    QVERIFY(scheduling::needs_archive(plant.state, question));
+    const scheduling::LotDetail child = plant.show("M").value();
+    QCOMPARE(comments_in(child.notes), expected);
+    QCOMPARE(child.notes.at(1).details.user, "anna");
+    QCOMPARE(comments_in(plant.show("L")->notes).size(), 40U);
+  }
+
+  void mergedWafers_showOnlyTheNotesOfTheirOwnLots() {
+    ArchivingPlant plant(3);
+    plant.apply(dispatch::HoldLot{"L", "test", 2});
+    plant.apply(dispatch::CommentLot{"L", "both"});
+    plant.measure(400);
+    plant.apply(dispatch::SplitLot{"L", 5, "M", "test"});
+    plant.apply(dispatch::CommentLot{"L", "only L"});
+    plant.apply(dispatch::CommentLot{"M", "only M"});
+    plant.apply(dispatch::MergeLot{"M", "L", "test"});
+    plant.apply(dispatch::ReleaseHold{"L", 0});
+    plant.measure(400);
+    plant.apply(dispatch::CommentLot{"L", "merged"});
+    const scheduling::LotDetail lot = plant.show("L").value();
+    QCOMPARE(comments_in(lot.notes), (Texts{"0 both", "1 only L", "2 merged"}));
+    QCOMPARE(comments_in(lot.wafer_groups.at(0).notes), (Texts{"0 both", "1 only M", "2 merged"}));
+  }
+
+  void manyNotes_arePaged_andLimited() {
+    ArchivingPlant plant(3);
+    const std::string longest(dispatch::limits::kReasonCharacters - 5, 'x');
+    std::size_t count = 0;
+    while (
+        !plant.state.apply(dispatch::CommentLot{"L", longest + std::to_string(count)}, 0).refused) {
+      QVERIFY(++count <= dispatch::limits::kMaxNotesForComments);
+    }
+    QCOMPARE(count, dispatch::limits::kMaxNotesForComments);
+    plant.apply(dispatch::HoldLot{"L", "a hold is never refused for lack of room"});
+    for (std::int64_t offset = 1; count > 0;) {
+      const scheduling::LotDetail page = plant.show("L", {.note_offset = offset}).value();
+      QCOMPARE(page.notes.back().text, longest + std::to_string(count - 1));
+      count -= page.notes.size();
+      offset += std::ssize(page.notes);
+      QCOMPARE(page.omitted_notes, static_cast<std::int64_t>(count));
+    }
+  }
+
+  void manyValues_leaveTheBookAtOnce_andAreAllAvailable() {
+    constexpr std::size_t kSteps = 8;
+    ArchivingPlant plant(kSteps);
+    for (std::size_t step = 0; step < kSteps; ++step) {
+      plant.measure(396 + static_cast<double>(step), 200);
+      const dispatch::StepRecord last = plant.lot().history.back();
+      plant.apply(dispatch::Tick{});
+      QVERIFY(plant.lot().history.empty());
+      QCOMPARE(dispatch::last_started_ms(plant.lot()), last.started_ms);
+      QCOMPARE(dispatch::last_completed_ms(plant.lot()), last.completed_ms);
+    }
+    const scheduling::LotDetail lot = plant.show("L").value();
+    QCOMPARE(lot.history.size(), kSteps);
+    QCOMPARE(lot.history.front().quantities.at(0).omitted_values, 5'000);
+    for (const scheduling::StepRow& step : lot.history) {
+      const scheduling::QuantityRow& summary = step.quantities.at(0);
+      QCOMPARE(summary.mean.value(), static_cast<double>(395 + step.step));
+      QCOMPARE(std::ssize(summary.values) + summary.omitted_values, 5'000);
+      const scheduling::LotDetail job = plant.show("L", {.job = step.order}).value();
+      QCOMPARE(job.history.size(), 1U);
+      const std::vector<scheduling::ValueRow>& values = job.history[0].quantities.at(0).values;
+      QCOMPARE(values.size(), 5'000U);
+      QCOMPARE(values.back(), (scheduling::ValueRow{"L.25", 25, *summary.mean, 200}));
+    }
+    QCOMPARE(plant.show("L", {.job = 999}).error().cause, "job-unknown");
+  }
+
+  void lotThatClosesWithManyNotes_isArchivedToo() {
+    ArchivingPlant plant(1);
+    plant.measure(400);
+    plant.apply(dispatch::HoldLot{"L", "at the exit"});
+    plant.deliver();
+    while (plant.lot().notes.size() < dispatch::limits::kMaxNotesKept) {
+      plant.apply(dispatch::CommentLot{"L", "x"});
+    }
+    plant.apply(dispatch::ReleaseHold{"L", 0});
+    QVERIFY(plant.lot().state == dispatch::LotState::kFinished);
+    plant.apply(dispatch::Tick{});
+    QVERIFY(plant.lot().notes.empty() && plant.lot().history.empty());
+    QCOMPARE(plant.show("L")->notes.size(), dispatch::limits::kMaxNotesKept + 1);
+  }
+
+  void hugeHistory_fitsInOneReply_andSaysWhatItOmits() {
+    ArchivingPlant plant(3);
+    dispatch::StepRecord record{1, 0, "MET1"};
+    record.quantities.assign(dispatch::limits::kMaxQuantities,
+                             {std::string(60, 'q'), "nm", 1.0, 2.0, {{{1, 1, 1}, {{1, 1.5}}}}});
+    dispatch::ArchivedSteps earlier{plant.lot().serial, {}};
+    for (record.order = 1; record.order <= 2'000; ++record.order) earlier.steps.push_back(record);
+    QVERIFY(plant.archive->add({{1, 1, dispatch::encode_content(earlier)}}));
+    const scheduling::LotDetail lot = plant.show("L").value();
+    QVERIFY(wire::to_message(lot).encoded_size() < limits::kPayloadBytes);
+    QCOMPARE(lot.history.size(), 2'000U);
+    QVERIFY(lot.history.front().details_omitted && !lot.history.back().details_omitted);
+    QCOMPARE(plant.show("L", {.job = 1})->history.at(0).quantities.back().values.size(), 1U);
+  }
+
+  void qualityHold_needsAnEngineerAndAReason_onlyIfThePlantSaysSo() {
+    const scheduling::Author engineer{"eve", true};
+    const scheduling::Author handler{"otto", false};
+    ArchivingPlant lax(3);
+    lax.measure(500);
+    lax.apply(dispatch::ReleaseHold{"L", 0}, handler);
+
+    ArchivingPlant plant(3, /*reviews_quality_holds=*/true);
+    plant.measure(500);
+    const std::string hold_reason = plant.lot().holds.at(0).reason;
+    QCOMPARE(plant.try_apply(dispatch::ReleaseHold{"L", 0, "fine"}, handler), "role-required");
+    for (const std::string& reason : Texts{"", " ", hold_reason}) {
+      QCOMPARE(plant.try_apply(dispatch::ReleaseHold{"L", 0, reason}, engineer), "reason-invalid");
+    }
+    plant.apply(dispatch::HoldLot{"L", "lunch"}, handler);
+    plant.apply(dispatch::ReleaseHold{"L", 2}, handler);
+    plant.apply(dispatch::ReleaseHold{"L", 1, "gauge drift"}, engineer);
+    const scheduling::LotDetail lot = plant.show("L").value();
+    QCOMPARE(lot.history.at(0).quantities.at(0).out_of_limits, 25);
+    const scheduling::NoteRow& waiver = lot.notes.back();
+    QCOMPARE((Texts{waiver.kind, waiver.details.user, waiver.reason, waiver.text}),
+             (Texts{"waiver", "eve", "gauge drift", hold_reason}));
   }
 };
 
