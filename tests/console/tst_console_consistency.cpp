@@ -35,6 +35,7 @@
 #include "console/pages/common/elided_label.h"
 #include "console/pages/common/lot_label.h"
 #include "console/pages/incidents/alarm_strip.h"
+#include "console/pages/shell/preferences.h"
 #include "console/pages/shell/state_banner.h"
 #include "console/pages/stations/day_lane.h"
 #include "console/pages/stations/plant_painter.h"
@@ -453,6 +454,25 @@ class TstConsoleConsistency : public QObject {
              QStringLiteral("queued since 13:00, due 24 Nov 14:00"));
     state.plant.clockFactor = 120;
     QCOMPARE(withPlanTimes(state, message, Zone::kUtc), message);
+  }
+
+  void dates_followThePlantsOriginAndZone() {
+    const auto restore = qScopeGuard([zone = qgetenv("TZ")] {
+      zone.isNull() ? qunsetenv("TZ") : qputenv("TZ", zone);
+      tzset();
+    });
+    Preferences preferences(false);
+    preferences.usePlantZone(QStringLiteral("Europe/Berlin"));
+    const Zone zone = preferences.zone();
+    Figures figures = fold(plantWith({}))->figures;
+    figures.originMs = 1'795'082'405'000;  // 2026-11-19 10:00:05 UTC
+    const PlantStatePtr state = fold(plantWith({}) << heardAt(60, figures));
+    QCOMPARE(fullPlanTimeText(*state, kDayMs, zone), u"2026-11-20 11:00:05 CET");
+    QCOMPARE(dateTimeText(utcOfPlant(*state, dayOf(*state, {}, {}, zone).span.fromMs), zone),
+             u"2026-11-23 00:00:00 CET");
+    const auto due = parseDate(QStringLiteral("2026-07-01"), 0, zone, BareDate::kLastSecond);
+    QCOMPARE(dateTimeText(due.value() / kNsPerMs, Zone::kUtc), u"2026-07-01 21:59:59 UTC");
+    QVERIFY(!momentFrom(QStringLiteral("2026-10-25 02:30"), 0, zone));
   }
 
   void typedTime_survivesClockChanges() {

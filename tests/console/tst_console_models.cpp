@@ -222,6 +222,8 @@ class TstConsoleModels : public QObject {
                          << QStringLiteral("2026-11-21 03:10:00 UTC");
     QTest::newRow("last year") << QStringLiteral("24.12. 18:00")
                                << QStringLiteral("2025-12-24 18:00:00 UTC");
+    QTest::newRow("bare date") << "2026-11-01" << "2026-11-01 00:00:00 UTC";
+    QTest::newRow("offset") << "2026-11-01 12:00 +08:00" << "2026-11-01 04:00:00 UTC";
     QTest::newRow("ago") << QStringLiteral("2 h") << QStringLiteral("2026-11-23 12:02:11 UTC");
     QTest::newRow("nonsense") << QStringLiteral("soon") << QString();
     QTest::newRow("short unit") << "90m" << "2026-11-23 12:32:11 UTC";

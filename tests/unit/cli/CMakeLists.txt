@@ -1,4 +1,5 @@
 cohort_add_test(tst_cli_words LABEL unit SOURCES tst_cli_words.cpp DEPS base config wire cli_words)
+cohort_add_test(tst_calendar LABEL unit SOURCES tst_calendar.cpp DEPS base calendar)
 cohort_add_test(tst_audit_rows LABEL unit SOURCES tst_audit_rows.cpp DEPS base wire cli)
 cohort_add_test(tst_option_rules LABEL unit SOURCES tst_option_rules.cpp DEPS base cli)
 cohort_add_test(tst_cli_show LABEL unit SOURCES tst_cli_show.cpp DEPS base config wire task cli)

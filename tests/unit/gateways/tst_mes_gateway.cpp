@@ -126,6 +126,7 @@ class TstMesGateway : public QObject {
     options.hash = hash;
     if (has_operators_ && site == 1) options.user = "mes";
     options.password = kPassword;
+    options.calendar = services::catalog::Calendar::in_zone(site == 1 ? "Asia/Taipei" : "Mars");
     member->service =
         member->app->keep(std::make_shared<MesGateway>(member->app->process(), std::move(options)));
     member->app->spawn(test::start_member(member));
@@ -238,6 +239,22 @@ class TstMesGateway : public QObject {
 
  private slots:
   void init() { model_ = test::mini_fab(); }
+
+  void dueDate_isInThePlantsZone_andIsReturnedInUtc() {
+    set_up_with_busy_vehicle();  // The plant's clocks start in 1970.
+    const json start{{"product", "Pa"}, {"lot", "L"}, {"due", "1970-01-10"}};
+    QVERIFY(post(0, "", {}, start, 201)["due_utc"] == "1970-01-10T15:59:59Z");
+    post(0, "", {}, start, 200);
+    post(0, "", {}, {{"product", "Pa"}, {"lot", "L"}, {"due", "1970-01-11"}}, 409);
+    post(0, "k1", {"L", "expedite"}, {{"due", "1970-02-01 14:00"}}, 200);
+    json lot = list({"lots", "L"}, {});
+    QVERIFY(lot["due_utc"] == "1970-02-01T06:00:00Z" && lot.contains("due_ms"));
+    QVERIFY(lot["why"].get<std::string>().contains("1970-01-01 08:"));
+    QVERIFY(list({"stations"}, {}).contains("plant_time_utc"));
+    post(0, "k2", {"L", "expedite"}, {{"due", "soon"}}, 422);
+    // A gateway that does not know the zone must not guess.
+    post(1, "k3", {"L", "expedite"}, {{"due", "1970-02-02"}}, 503);
+  }
 
   void lists_areFilteredAndPaged() {
     set_up_with_busy_vehicle();

@@ -34,7 +34,7 @@ cohort_add_test(tst_scheduling LABEL unit
   DEPS mini_fab scheduling dispatch station_service news_service store core client tools stations wire task base)
 cohort_add_test(tst_scheduling_restart LABEL unit
   SOURCES tst_scheduling_restart.cpp scheduling_hosts.h service_plant.h
-  DEPS mini_fab scheduling dispatch station_service news_service store core client tools stations wire task base)
+  DEPS mini_fab commands scheduling dispatch station_service news_service store core client tools stations wire task base)
 cohort_add_test(tst_row_follower LABEL unit
   SOURCES tst_row_follower.cpp scheduling_hosts.h service_plant.h
   DEPS mini_fab scheduling dispatch station_service news_service store core client tools stations wire task base)

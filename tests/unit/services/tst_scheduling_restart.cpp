@@ -5,6 +5,7 @@
 #include <QtTest>
 
 #include "scheduling_hosts.h"
+#include "services/commands/plant_origin.h"
 #include "services/gate/service_call.h"
 
 using namespace cohort;
@@ -100,6 +101,37 @@ class TstSchedulingRestart : public QObject {
       QCOMPARE(hosts.book().now_ms / stations::kPlantMinute, level == 3 ? 0 : 120);
       QVERIFY(!hosts.has_alarm("plant.clock"));
     }
+  }
+
+  void dates_stayTheSameAfterAWeekend() {
+    SchedulingHosts hosts;
+    const auto origin = [&hosts] {
+      // The client's clock must not matter.
+      const auto ask = [](client::Process& p) { return services::commands::ask_origin(p, {}); };
+      return hosts.run_client<std::optional<WallTime>>(ask).value();
+    };
+    QVERIFY(hosts.serve() && hosts.start_lot("L"));
+    QVERIFY(hosts.plant.run_until([&] { return hosts.state().restart_info().has_value(); }));
+    constexpr dispatch::PlantTime kDueMs = 100 * stations::kPlantHour;
+    QVERIFY(hosts.command(dispatch::ExpediteLot{"L", {}, 0, kDueMs}));
+    dispatch::ReleaseLots overdue{"Pa", 1, "overdue"};
+    overdue.due_ms = -kDueMs;
+    QVERIFY(hosts.command(overdue));
+    const WallTime before = origin().value();
+    QVERIFY(hosts.restart(62h));
+    QVERIFY(std::chrono::abs(Duration(origin().value().ns - before.ns)) <= 2ms);
+    QVERIFY(std::chrono::abs(Duration(hosts.wall(1).ns - before.ns) - millis(hosts.book().now_ms)) <
+            2s);
+    QCOMPARE(hosts.book().active.at("L").due_ms, kDueMs);
+    QCOMPARE(hosts.book().active.at("overdue").due_ms, -kDueMs);
+    hosts.options.clock_factor = 60;
+    QVERIFY(hosts.restart() && !origin());
+  }
+
+  void dueDate_needsLevel5() {
+    SchedulingHosts hosts(4);
+    QVERIFY(hosts.serve() && hosts.start_lot("L"));
+    QVERIFY(!hosts.command(dispatch::ExpediteLot{"L", {}, 0, stations::kPlantHour}));
   }
 
   void fastClock_countsTheOutageInRealTime() {
