@@ -169,7 +169,7 @@ CalendarUse calendar_use_of(const CLI::App& app) {
   for (const char* name : {"lots", "materials", "recipes", "report", "stations", "transport"}) {
     if (app.got_subcommand(name)) return CalendarUse::kRequired;
   }
-  for (const char* name : {"approve", "audit", "news", "record", "simulate"}) {
+  for (const char* name : {"approve", "audit", "news", "plant", "record", "simulate"}) {
     if (app.got_subcommand(name)) return CalendarUse::kOptional;
   }
   return CalendarUse::kNone;

@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "platform/base/feature_table.h"
-#include "platform/base/time_text.h"
 #include "services/dispatch/book/pm_schedule.h"
 #include "services/dispatch/book/stockers.h"
 #include "services/dispatch/queues/steps_ahead.h"
@@ -325,12 +324,13 @@ std::optional<Stall> StallFinder::find_long_wait(const Lot& lot) const {
            may_visit(book_, tool, lot);
   };
   if (std::ranges::none_of(book_.stations.of_family(family), is_idle)) return std::nullopt;
-  return Stall{std::string(kLongWait),
-               book_.model.families[family].name,
-               fmt::format("has an idle tool, but lot {0} has been waiting for step {1} since {2}; "
-                           "for the reason, see: cohort lots why {0}",
-                           lot.id, lot.step, format_plant_time(lot.since_ms)),
-               {}};
+  return Stall{
+      std::string(kLongWait),
+      book_.model.families[family].name,
+      fmt::format("has an idle tool, but lot {0} has been waiting for step {1} for over {2} min; "
+                  "for the reason, see: cohort lots why {0}",
+                  lot.id, lot.step, max_ms / stations::kPlantMinute),
+      {}};
 }
 
 std::optional<Stall> StallFinder::find_en_route(const Lot& lot, std::uint16_t step) const {

@@ -70,7 +70,8 @@ void print_request(const Context& context, const ApprovalRow& request) {
   print("Status:", approval_status(request));
   print("Expires:", moment_text(request.until));
   context.line(request.preview.empty() ? "Preview:   not available" : "Preview:");
-  for (const std::string& line : request.preview) context.line("  " + harmless(line));
+  for (const std::string& line : request.preview)
+    context.line("  " + harmless(calendar().with_dates(line)));
 }
 
 task::Task<Exit> show_request(Context context, std::uint64_t number) {
