@@ -65,6 +65,8 @@ task::Task<Result<void>> each_is_etched_once(Bench* bench, std::int64_t lots) {
 task::Task<Result<void>> routes_are_edited(Bench* bench) {
   constexpr std::string_view kFirst = "\"etch-oxide\", \"implant-well\"";
   constexpr std::string_view kEdited = "\"measure-9\", \"etch-oxide\", \"implant-well\"";
+  constexpr std::string_view kFirstLimit = "from = 3, to = 4";
+  constexpr std::string_view kEditedLimit = "from = 4, to = 5";
   const std::filesystem::path file = bench->runner().plant().path;
   for (int round = 1; round <= 4; ++round) {
     if (Result<void> more = co_await bench->observer.release_now("A", 5); !more) co_return more;
@@ -72,6 +74,9 @@ task::Task<Result<void>> routes_are_edited(Bench* bench) {
     const bool is_edited = round % 2 == 0;
     Result<void> edited =
         replace_in_file(file, is_edited ? kEdited : kFirst, is_edited ? kFirst : kEdited);
+    if (!edited) co_return edited;
+    edited = replace_in_file(file, is_edited ? kEditedLimit : kFirstLimit,
+                             is_edited ? kFirstLimit : kEditedLimit);
     if (!edited) co_return edited;
     std::vector<std::string> apply{"plant", "apply", "--yes"};
     if (Result<void> done = co_await bench->run_command(std::move(apply)); !done) co_return done;
