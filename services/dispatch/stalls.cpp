@@ -327,9 +327,9 @@ std::optional<Stall> StallFinder::find_long_wait(const Lot& lot) const {
   return Stall{
       std::string(kLongWait),
       book_.model.families[family].name,
-      fmt::format("has an idle tool, but lot {0} has been waiting for step {1} for over {2} min; "
+      fmt::format("has an idle tool, but lot {0} has been waiting for step {1} for over {2} h; "
                   "for the reason, see: cohort lots why {0}",
-                  lot.id, lot.step, max_ms / stations::kPlantMinute),
+                  lot.id, lot.step, max_ms / stations::kPlantHour),
       {}};
 }
 
