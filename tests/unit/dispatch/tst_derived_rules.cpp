@@ -11,7 +11,7 @@
 #include "platform/base/rng.h"
 #include "services/dispatch/rules/derived_rules.h"
 #include "stations/model/step_matching.h"
-#include "tests/unit/dispatch/rule_line.h"
+#include "unit/dispatch/rule_line.h"
 
 using namespace cohort;
 using namespace cohort::services::dispatch;

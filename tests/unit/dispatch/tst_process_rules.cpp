@@ -8,7 +8,7 @@
 #include "services/dispatch/plant_book.h"
 #include "services/dispatch/report.h"
 #include "services/dispatch/stalls.h"
-#include "tests/unit/dispatch/rule_line.h"
+#include "unit/dispatch/rule_line.h"
 
 using namespace cohort;
 using namespace cohort::services::dispatch;

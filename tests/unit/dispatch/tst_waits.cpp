@@ -8,7 +8,7 @@
 #include "services/dispatch/book/pm_schedule.h"
 #include "services/dispatch/report.h"
 #include "services/dispatch/rules/admission.h"
-#include "tests/unit/dispatch/rule_line.h"
+#include "unit/dispatch/rule_line.h"
 
 using namespace cohort;
 using namespace cohort::services::dispatch;
