@@ -8,9 +8,12 @@ list(TRANSFORM libraries APPEND _instrumented)
 cohort_add_library(plant_sim LAYER plant_sim COLD
   SOURCES cluster.cpp cluster.h context.h floor.cpp floor.h host_files.cpp host_files.h programs.cpp tool_link.cpp tool_link.h
     CUT commands.cpp commands.h models.cpp models.h random.h scenario.cpp scenario.h
-    CUT command_judge.cpp command_judge.h judge.cpp judge.h promises.cpp promises.h wafer_judge.cpp wafer_judge.h
+    CUT command_judge.cpp command_judge.h judge.cpp judge.h promises.cpp promises.h approval_judge.h
+        order_judge.cpp order_judge.h
+    CUT process_judge.cpp process_judge.h tracked_wafer.h wafer_judge.cpp wafer_judge.h wafer_state.cpp wafer_state.h
     CUT faults.cpp faults.h people.cpp people.h responder.cpp responder.h run.cpp run.h
     CUT campaign.cpp campaign.h mes_client.cpp mes_client.h
+    CUT history_judge.cpp history_judge.h litho_flow.cpp litho_flow.h scripts.cpp scripts.h users.cpp users.h
     CUT chart_judge.cpp chart_judge.h chart_wait_judge.cpp chart_wait_judge.h record_judge.cpp record_judge.h
     CUT dedications.h route_position.cpp route_position.h rule_generator.cpp rule_generator.h
         tool_judge.cpp tool_judge.h
@@ -23,24 +26,33 @@ cohort_add_executable(cohort-plant-sim LAYER plant_sim COLD SOURCES main.cpp DEP
 
 cohort_add_test(tst_plant_scenario LABEL unit ALONE SOURCES tst_plant_scenario.cpp DEPS plant_sim)
 
-# Each of these scenarios shows a fault of release 0.2. Its first line names the checker that must report it.
-file(GLOB scenarios CONFIGURE_DEPENDS release-0.2/*.scenario)
-foreach(scenario IN LISTS scenarios)
-  get_filename_component(name ${scenario} NAME_WE)
-  file(STRINGS ${scenario} first_line LIMIT_COUNT 1)
-  string(REGEX MATCH "[a-z-]+:" checker "${first_line}")
-  add_test(NAME plant_sim_finds_${name} COMMAND cohort-plant-sim replay --level 3 ${scenario})
-  set_tests_properties(plant_sim_finds_${name} PROPERTIES LABELS sim TIMEOUT 120 PASS_REGULAR_EXPRESSION "failed: ${checker}")
-endforeach()
+# Each scenario in `folder` shows a fault of the release with `level`. Its first line names the checker that must report it.
+function(add_release_scenarios folder level)
+  file(GLOB scenarios CONFIGURE_DEPENDS ${folder}/*.scenario)
+  foreach(scenario IN LISTS scenarios)
+    get_filename_component(name ${scenario} NAME_WE)
+    file(STRINGS ${scenario} first_line LIMIT_COUNT 1)
+    string(REGEX MATCH "[a-z-]+:" checker "${first_line}")
+    add_test(NAME plant_sim_finds_${name} COMMAND cohort-plant-sim replay --level ${level} ${scenario})
+    set_tests_properties(plant_sim_finds_${name} PROPERTIES LABELS sim TIMEOUT 120 PASS_REGULAR_EXPRESSION "failed: ${checker}")
+    if(ARGN STREQUAL "ALSO_FIXED")
+      add_test(NAME plant_sim_fixed_${name} COMMAND cohort-plant-sim replay ${scenario})
+      set_tests_properties(plant_sim_fixed_${name} PROPERTIES LABELS sim TIMEOUT 120)
+    endif()
+  endforeach()
+endfunction()
+add_release_scenarios(release-0.2 3)
+add_release_scenarios(release-0.3 4 ALSO_FIXED)
 
 add_test(NAME plant_sim_seeds COMMAND cohort-plant-sim run --count 150 --keep-going --coverage)
 add_test(NAME plant_sim_dialects COMMAND cohort-plant-sim run --with dialects --count 30 --keep-going --coverage)
 add_test(NAME plant_sim_charts COMMAND cohort-plant-sim run --with charts --count 10 --keep-going)
 add_test(NAME plant_sim_records COMMAND cohort-plant-sim run --with records --count 10 --keep-going)
 add_test(NAME plant_sim_rules COMMAND cohort-plant-sim run --seed 5000001 --count 20 --keep-going --coverage)
+add_test(NAME plant_sim_litho COMMAND cohort-plant-sim run --seed 6000001 --count 10 --keep-going --coverage)
 add_test(NAME plant_sim_batched COMMAND cohort-plant-sim run --with batched-updates --count 10 --keep-going)
 add_test(NAME plant_sim_upgrades COMMAND cohort-plant-sim run --with upgrade --seed 5300001 --count 8 --keep-going)
-set_tests_properties(plant_sim_seeds plant_sim_upgrades plant_sim_batched plant_sim_rules plant_sim_dialects plant_sim_charts plant_sim_records PROPERTIES LABELS sim TIMEOUT 1200 PROCESSORS 2)
+set_tests_properties(plant_sim_seeds plant_sim_upgrades plant_sim_batched plant_sim_rules plant_sim_litho plant_sim_dialects plant_sim_charts plant_sim_records PROPERTIES LABELS sim TIMEOUT 1200 PROCESSORS 2)
 
 # A mutant's seed, scenario or unit test must pass without the mutant, and fail with it.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS mutants.tsv)

@@ -21,10 +21,11 @@ void ChartJudge::save_chart() {
   command.chart.spec.source = {.sensor = kChartedSensor.name, .station = kChartedSensor.station};
   command.chart.spec.rules = charts::spc::rule_bit(1);
   Program& terminal = *people_.terminal(random_);
-  terminal.scheduler.spawn(when_done(charts::save(*terminal.process, command), [this](auto reply) {
-    is_saved_ = reply.has_value();
-    if (!reply) context_.fail("chart", "cannot save the chart: {}", reply.error().text);
-  }));
+  terminal.scheduler.spawn(
+      when_done(charts::save(*terminal.process, command, people_.engineer()), [this](auto reply) {
+        is_saved_ = reply.has_value();
+        if (!reply) context_.fail("chart", "cannot save the chart: {}", reply.error().text);
+      }));
   if (cluster_.book().rules().has(feature::kChartChecks)) waits_.save_charts();
 }
 
@@ -51,7 +52,9 @@ void ChartJudge::add_run(const PhysicalJob& job) {
   sensors::append_run(history, run).value();
   context_.trace("chart: run {} of {}{}", run.name, run.lot_names(),
                  is_violation ? " violates" : "");
-  if (is_violation) awaited_alarm_ = "run " + run.name + ",";
+  if (!is_violation) return;
+  awaited_alarm_ = "run " + run.name + ",";
+  last_violation_at_ = context_.now();
 }
 
 void ChartJudge::poll() {
@@ -101,7 +104,8 @@ void ChartJudge::observe_hold(const std::string& run, const dispatch::Lot& lot,
   if (!violations_.contains(run)) {
     return context_.fail("chart", "lot {} is held for run {}, which is in control", lot.id, run);
   }
-  if (!violations_[run].contains(lot.id)) return;  // Splits and merges pass holds on.
+  if (!violations_[run].contains(lot.id))
+    return context_.exempt("chart", "a split or merge passed the hold on", lot.id);
   ExpectedHold& expected = violations_[run][lot.id];
   if (expected.released_at && context_.now() > *expected.released_at) {
     return context_.fail("chart", "lot {} is held again for run {}", lot.id, run);
@@ -126,14 +130,15 @@ void ChartJudge::disturb(ExpectedHold& expected, const dispatch::ReleaseHold& re
   if (context_.scenario.has_event("merge") || context_.scenario.has_event("experiment")) return;
   Program* const terminal = people_.terminal(random_);
   if (terminal == nullptr || judge_.commands().conflicts(release, cluster_.book())) return;
-  const std::uint64_t id = judge_.on_command(release);
+  const std::uint64_t id = judge_.on_command({release});
   context_.after(seconds(30),
                  [=, this] { judge_.on_answer(id, make_error(Errc::kTimedOut, "no reply")); });
-  terminal->scheduler.spawn(when_done(scheduling::command(*terminal->process, release),
-                                      [this, id, &expected](const auto& reply) {
-                                        judge_.on_answer(id, reply);
-                                        if (reply) expected.released_at = context_.now();
-                                      }));
+  terminal->scheduler.spawn(
+      when_done(scheduling::command(*terminal->process, release, people_.engineer()),
+                [this, id, &expected](const auto& reply) {
+                  judge_.on_answer(id, reply);
+                  if (reply) expected.released_at = context_.now();
+                }));
 }
 
 std::string ChartJudge::unsettled() const {
@@ -157,9 +162,15 @@ std::string ChartJudge::unsettled() const {
     return fmt::format("the chart reports {} holds, but {} were seen and {} released",
                        status_.holds, seen, released);
   }
-  if (context_.scenario.may_lose_data()) return {};
-  if (!awaited_alarm_.empty()) return "no alarm mentions '" + awaited_alarm_ + "'";
-  return status_.failed_holds > 0 && !has_hold_alarm_ ? "a hold failed without an alarm" : "";
+  if (!awaited_alarm_.empty()) {
+    if (last_violation_at_ > context_.data_lost_at)
+      return "no alarm mentions '" + awaited_alarm_ + "'";
+    context_.exempt("chart", "the violation preceded a data loss", awaited_alarm_);
+  }
+  if (status_.failed_holds == 0 || has_hold_alarm_) return {};
+  if (context_.data_lost_at == Duration::min()) return "a hold failed without an alarm";
+  context_.exempt("chart", "the alarm for a failed hold may have been lost", "drift");
+  return {};
 }
 
 }  // namespace cohort::plant_sim

@@ -48,6 +48,7 @@ class ChartJudge {
   /// Expected holds by violating run and lot.
   std::map<std::string, std::map<std::string, ExpectedHold>> violations_;
   std::string awaited_alarm_;  ///< Part of the text of the newest violation, until it is listed.
+  Duration last_violation_at_{0};
   bool has_hold_alarm_ = false;
   scheduling::LogPosition observed_position_;
   Duration next_read_{0};

@@ -26,7 +26,6 @@ bool is_waiver_for(const dispatch::LotNote& note, const PhysicalJob& job) {
 
 void ChartWaitJudge::save_charts() {
   const stations::PlantModel& model = cluster_.book().model;
-  life_at_save_ = cluster_.state().position().life;
   const stations::Route& route = model.route_of(model.products.front());
   std::size_t count = 0;
   for (const std::size_t index : std::set{route.steps.front(), route.steps.back()}) {
@@ -49,10 +48,12 @@ void ChartWaitJudge::save_chart(const std::string& station, const std::string& r
   command.chart.holds_lots = true;
   Program& terminal = *people_.terminal(random_);
   terminal.scheduler.spawn(
-      when_done(services::charts::save(*terminal.process, command), [=, this](const auto& reply) {
-        if (!reply) return context_.fail("chart-wait", "cannot save: {}", reply.error().text);
-        saved_at_[{station, recipe}] = context_.now();
-      }));
+      when_done(services::charts::save(*terminal.process, command, people_.engineer()),
+                [=, this](const auto& reply) {
+                  if (!reply)
+                    return context_.fail("chart-wait", "cannot save: {}", reply.error().text);
+                  saved_at_[{station, recipe}] = context_.now();
+                }));
 }
 
 void ChartWaitJudge::on_completed(const PhysicalJob& job) {
@@ -93,8 +94,9 @@ void ChartWaitJudge::store_run(const Run& run) {
 void ChartWaitJudge::waive_a_check() {
   for (const auto& [name, lot] : cluster_.book().active) {
     if (awaited_check(lot) == nullptr) continue;
-    return people_.send({dispatch::WaiveChartCheck{name, "<urgent>"}},
-                        {random_.between<std::uint64_t>(0, 999'999), "waive"});
+    people_.send({dispatch::WaiveChartCheck{name, "<urgent>"}},
+                 {random_.between<std::uint64_t>(0, 999'999), "waive"});
+    return;
   }
 }
 
@@ -143,7 +145,8 @@ void ChartWaitJudge::observe_lot(const dispatch::Book& book, const dispatch::Lot
   // A person has stated that the job did not run, so the plant repeats its step.
   settle([&](const Run& run) {
     const bool is_undone = std::ranges::count(lot.undone, run.job->order) > 0;
-    if (is_undone) context_.count("exempt: chart result of a job resolved as not done");
+    if (is_undone)
+      context_.exempt("chart-wait", "the job was resolved as not done", run.job->job.key);
     return is_undone;
   });
 }
@@ -154,8 +157,8 @@ void ChartWaitJudge::check_wafer(const std::string& wafer, Duration at, const st
   std::erase_if(owed->second, [&](const Run& run) {
     if (run.job->sent_at >= at) return false;  // The job that is being checked, or a later one.
     if (run.fate == Fate::kGood && run.stored_at <= at) return true;
-    if (context_.scenario.may_lose_data() && cluster_.state().position().life != life_at_save_) {
-      context_.count("exempt: chart result after data loss");
+    if (run.job->sent_at < context_.data_lost_at) {
+      context_.exempt("chart-wait", "the run preceded a data loss", wafer);
       return true;
     }
     context_.fail("chart-wait", "wafer {} {}, but its run {} {} and there is no waiver", wafer,

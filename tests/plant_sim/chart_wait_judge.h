@@ -47,7 +47,6 @@ class ChartWaitJudge {
   Random random_{context_.scenario.seed, "chart waits"};
   /// Time at which each chart was confirmed, by station and recipe.
   std::map<std::pair<std::string, std::string>, Duration> saved_at_;
-  std::uint64_t life_at_save_ = 0;
   std::set<const PhysicalJob*> completed_jobs_;
   std::size_t checked_jobs_ = 0;
   std::map<std::string, std::vector<Run>> owed_;  ///< Keyed by wafer.

@@ -110,7 +110,11 @@ void Cluster::list_added_tools(stations::PlantModel backup) {
   }
   if (backup.stations.size() == known) return;
   context_.trace("listing the added tools in the plant file");
-  file_.model = std::move(backup);
+  write_plant_file(std::move(backup));
+}
+
+void Cluster::write_plant_file(stations::PlantModel model) {
+  file_.model = std::move(model);
   file_modified_ = context_.now();
 }
 

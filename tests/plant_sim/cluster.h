@@ -86,6 +86,8 @@ class Cluster {
   void mark_isolated(SiteId site, Duration until) {
     isolated_until_[site] = std::max(isolated_until_[site], until);
   }
+  /// Replaces the plant file on all hosts.
+  void write_plant_file(stations::PlantModel model);
   /// Lists the tools that were added since `backup` in the plant file, as the manual requires
   /// before a restore.
   void list_added_tools(stations::PlantModel backup);

@@ -62,20 +62,26 @@ bool CommandJudge::conflicts(const dispatch::Command& command, const dispatch::B
                              [this](const std::string& subject) { return is_pending(subject); });
 }
 
-std::uint64_t CommandJudge::on_command(const dispatch::Command& command,
+std::uint64_t CommandJudge::on_command(const GeneratedCommand& generated,
                                        const dispatch::Book& book) {
-  end_holds(command, book);
-  Pending pending{command, book, affected_subjects(command, book)};
+  const dispatch::Command& command = generated.command;
+  // A user means the hold that the preview showed, even if its number now belongs to another.
+  end_holds(command, generated.previewed ? *generated.previewed : book);
+  Pending pending{command, book, affected_subjects(command, book), true, generated.previewed};
   for (const std::string& subject : pending.subjects) {
     if (uncertain_until_[subject] > context_.now()) pending.is_certain = false;
+    for (auto& [id, other] : pending_) {
+      if (contains(other.subjects, subject)) pending.is_certain = other.is_certain = false;
+    }
   }
   pending_.emplace(++last_id_, std::move(pending));
   return last_id_;
 }
 
-bool CommandJudge::matches(const Hold& hold, const dispatch::Hold& shown) const {
+bool CommandJudge::matches(const Hold& hold, const dispatch::Lot& lot,
+                           const dispatch::Hold& shown) {
   // A future hold that is in effect becomes an immediate hold when a loop sends the lot back.
-  const bool may_be_converted = shown.at_step == 0 && context_.scenario.has("rework-loops");
+  const bool may_be_converted = shown.at_step == 0 && lot.pass > 0;
   return shown.reason.contains(hold.reason) && (shown.at_step == hold.at_step || may_be_converted);
 }
 
@@ -86,11 +92,14 @@ void CommandJudge::end_holds(const dispatch::Command& command, const dispatch::B
   if (lot == nullptr) return;
   for (Hold& hold : holds_) {
     const auto is_released = [&](const dispatch::Hold& shown) {
-      return (release->hold == 0 || release->hold == shown.number) && matches(hold, shown);
+      return (release->hold == 0 || release->hold == shown.number) && matches(hold, *lot, shown);
     };
     // A route change invalidates future holds, because they refer to steps of the old route.
     if (release ? std::ranges::none_of(lot->holds, is_released) : hold.at_step == 0) continue;
-    for (const std::string& wafer : wafer_names(book, *lot)) hold.wafers.erase(wafer);
+    for (const std::string& wafer : wafer_names(book, *lot)) {
+      if (hold.wafers.erase(wafer) > 0 && reroute != nullptr)
+        context_.exempt("hold", "a route change renumbered a future hold", wafer);
+    }
   }
 }
 
@@ -106,11 +115,25 @@ bool CommandJudge::on_answer(std::uint64_t id, const Result<wire::Message>& answ
   promises_.remove_if(
       [&](const auto& entry) { return contains(pending.subjects, entry.first.subject); });
   if (answer && pending.is_certain) confirm(pending, *answer);
+  if (answer && !pending.is_certain)
+    context_.exempt("confirmed", "the order of commands is unknown", std::to_string(id));
   if (answer) return pending.is_certain;
   for (const auto& subject : pending.subjects) {
     uncertain_until_[subject] = context_.now() + kUncertainTime;
   }
   return false;
+}
+
+/// Checks that the lot had not gone on to another step between a preview and its confirmation.
+void CommandJudge::check_expectation(const Pending& pending) {
+  const std::string name = services::scheduling::message_of(pending.command).text("lot");
+  const dispatch::Lot* const seen = pending.previewed ? pending.previewed->lot(name) : nullptr;
+  const dispatch::Lot* const lot = pending.before.lot(name);
+  if (seen == nullptr || lot == nullptr || seen->pass != lot->pass) return;
+  context_.count("expectations checked");
+  if (lot->step <= seen->step) return;
+  context_.fail("confirmed", "{} expected step {}, but was accepted at step {}",
+                format_command(pending.command), seen->step, lot->step);
 }
 
 void CommandJudge::check_refusal(const Pending& pending, const Error& error) {
@@ -123,6 +146,7 @@ void CommandJudge::check_refusal(const Pending& pending, const Error& error) {
 }
 
 void CommandJudge::confirm(const Pending& pending, const wire::Message& answer) {
+  check_expectation(pending);
   Confirmation confirmation{format_command(pending.command), context_.now(), {}};
   for (const wire::Message& order : answer.list("may_start")) {
     confirmation.may_start.insert(static_cast<std::uint64_t>(order.integer("order")));
@@ -138,7 +162,8 @@ void CommandJudge::confirm(const Pending& pending, const wire::Message& answer) 
 
 void CommandJudge::check_start(const Confirmation& confirmation, const PhysicalJob& job) {
   const bool is_retry = job.previously_sent_at > confirmation.at;
-  if (confirmation.may_start.contains(job.order) && !is_retry) return;
+  if (confirmation.may_start.contains(job.order) && !is_retry)
+    return context_.exempt("start", "the reply warned of the job", job.job.key);
   context_.fail("start", "{} starts job {} after {} was confirmed at {} ms", job.job.station,
                 job.job.key, confirmation.command, to_millis(confirmation.at));
 }
@@ -185,7 +210,7 @@ void CommandJudge::check_holds(const dispatch::Book& book) {
       if (!lots.contains(wafer)) return false;
       return is_over(lots[wafer]->state) ||
              std::ranges::none_of(lots[wafer]->holds, [&](const dispatch::Hold& shown) {
-               return matches(hold, shown);
+               return matches(hold, *lots[wafer], shown);
              });
     });
     if (lost == hold.wafers.end()) {
@@ -198,6 +223,11 @@ void CommandJudge::check_holds(const dispatch::Book& book) {
 }
 
 void CommandJudge::on_data_loss() {
+  const auto exempt = [this](const Confirmation& confirmation) {
+    context_.exempt("confirmed", "the command preceded a data loss", confirmation.command);
+  };
+  for (const auto& [promise, confirmation] : promises_) exempt(confirmation);
+  for (const Hold& hold : holds_) exempt(hold.confirmation);
   promises_.clear();
   holds_.clear();
   for (auto& [id, pending] : pending_) pending.is_certain = false;

@@ -1,8 +1,8 @@
 /// Checks that confirmed commands take effect. Implements the checkers `confirmed`, `hold` and
 /// `start` (docs/plant-simulator.md).
 ///
-/// At most one command per subject is in flight, so the command order is known without querying the
-/// plant. After a command with an unknown outcome, checks of its subject are temporarily suspended.
+/// Normally, at most one command per subject is in flight, so the command order is known without
+/// querying the plant. Commands that overlap, or follow one with an unknown outcome, are exempt.
 #pragma once
 
 #include <list>
@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "tests/plant_sim/commands.h"
 #include "tests/plant_sim/promises.h"
 
 namespace cohort::plant_sim {
@@ -22,7 +23,7 @@ class CommandJudge {
   /// Returns true if a pending command affects any of the same subjects as `command`.
   bool conflicts(const dispatch::Command& command, const dispatch::Book& book) const;
   /// Records a command before it is sent, and returns an ID to pass to on_answer().
-  std::uint64_t on_command(const dispatch::Command& command, const dispatch::Book& book);
+  std::uint64_t on_command(const GeneratedCommand& generated, const dispatch::Book& book);
   /// Records a command's outcome. Later calls with the same ID are ignored. Returns true if the
   /// command was confirmed and no earlier command can still override it.
   bool on_answer(std::uint64_t id, const Result<wire::Message>& answer);
@@ -42,6 +43,7 @@ class CommandJudge {
     std::vector<std::string> subjects;
     /// True if no earlier command on the same subjects can still take effect.
     bool is_certain = true;
+    std::shared_ptr<const dispatch::Book> previewed = nullptr;
   };
   struct Confirmation {
     std::string command;
@@ -58,9 +60,10 @@ class CommandJudge {
   };
 
   bool is_pending(const std::string& subject) const;
-  bool matches(const Hold& hold, const dispatch::Hold& shown) const;
+  static bool matches(const Hold& hold, const dispatch::Lot& lot, const dispatch::Hold& shown);
   void end_holds(const dispatch::Command& command, const dispatch::Book& book);
   void confirm(const Pending& pending, const wire::Message& answer);
+  void check_expectation(const Pending& pending);
   void check_refusal(const Pending& pending, const Error& error);
   void check_start(const Confirmation& confirmation, const PhysicalJob& job);
   void check_holds(const dispatch::Book& book);

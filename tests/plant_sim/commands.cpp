@@ -2,7 +2,9 @@
 
 #include <limits>
 
+#include "services/dispatch/consequence.h"
 #include "services/dispatch/types/limits.h"
+#include "tests/plant_sim/litho_flow.h"
 #include "tests/plant_sim/models.h"
 
 namespace cohort::plant_sim {
@@ -26,7 +28,13 @@ class CommandGenerator {
   CommandGenerator(const Scenario& scenario, const dispatch::Book& book, Random random)
       : scenario_(scenario), book_(book), random_(random) {}
 
-  const std::string& edit() const { return edit_; }
+  /// Wraps the command that fill() has completed.
+  GeneratedCommand finish(dispatch::Command command) {
+    return {.command = std::move(command),
+            .edit = edit_,
+            .seen = seen_,
+            .gets_approval = random_.chance(0.75)};
+  }
 
   void fill(dispatch::ReleaseLots& command) {
     command.product = name_in(book_.model.products);
@@ -59,6 +67,11 @@ class CommandGenerator {
     command.lot = target.id;
     if (!target.holds.empty() && random_.chance(0.7))
       command.hold = random_.pick(target.holds).number;
+    if (random_.chance(0.5)) command.reason = reason();
+  }
+  void fill(dispatch::CommentLot& command) {
+    command.lot = lot([](const Lot&) { return true; }).id;
+    command.text = rarely() ? reason() : new_name("comment ");
   }
   void fill(dispatch::CancelLot& command) {
     command = {resting_lot().id, reason()};
@@ -88,6 +101,13 @@ class CommandGenerator {
   void fill(dispatch::ReworkLot& command) {
     const Lot& target = lot([](const Lot& each) { return each.order == 0 && each.step > 1; });
     command = {target.id, random_.between<std::uint16_t>(rarely() ? 0 : 1, target.step), reason()};
+    command.bypasses_rework_route = overrides();
+    if (scenario_.seed < kFirstLithoSeed || !book_.active.contains(target.id)) return;
+    const auto& rules = book_.route_of(target).step_rules;
+    const auto loop =
+        std::find_if(rules.lower_bound(target.step), rules.end(),
+                     [](const auto& each) { return each.second.rework.route_steps > 0; });
+    if (loop != rules.end() && random_.chance(0.4)) command.to_step = loop->first + 1;
   }
   void fill(dispatch::ExpediteLot& command) {
     command.lot = resting_lot().id;
@@ -95,8 +115,17 @@ class CommandGenerator {
     command.due_in_ms = time_span();
   }
   void fill(dispatch::ChangeRoute& command) {
-    command = {lot([](const Lot& each) { return each.order == 0 && each.route != 0; }).id,
-               random_.between<std::uint16_t>(0, 4), reason()};
+    const Lot& target = lot([](const Lot& each) { return each.order == 0 && each.route != 0; });
+    command = {target.id, random_.between<std::uint16_t>(0, 4), reason()};
+    command.lifts_restrictions = overrides();
+    if (!has_litho_flows(book_.model) || !book_.active.contains(target.id)) return;
+    const GeneratedCommand sound = change_to_current_route(book_, target);
+    command.next_step = std::get<dispatch::ChangeRoute>(sound.command).next_step;
+    seen_ = sound.seen;
+    // Sometimes leave an inspection behind.
+    const stations::Route& route = book_.model.route_of(book_.product_of(target));
+    if (route.rule_at(command.next_step).rework.to_step != 0 && random_.chance(0.5))
+      command.next_step += 2;
   }
   void fill(dispatch::SetPolicy& command) {
     command.policy = rarely() ? "" : to_string(word<dispatch::Policy>());
@@ -105,6 +134,7 @@ class CommandGenerator {
     command.model = book_.model;
     edit_ = edit_model(scenario_, command.model, random_);
     if (command.model == book_.model) edit_.clear();
+    command.lifts_restrictions = overrides();
   }
   void fill(dispatch::SetStation& command) {
     command = {name_in(book_.model.stations), word<dispatch::EquipmentState>(), reason()};
@@ -186,6 +216,9 @@ class CommandGenerator {
 
  private:
   bool rarely() { return random_.chance(0.06); }
+
+  /// Decides whether a command has the option that overrides a safeguard.
+  bool overrides() { return random_.chance(scenario_.seed < kFirstLithoSeed ? 0.9 : 0.3); }
 
   template <typename Enum>
   Enum word() {
@@ -272,6 +305,7 @@ class CommandGenerator {
   Random random_;
   Lot no_lot_;
   std::string edit_;
+  std::string seen_;
 };
 
 }  // namespace
@@ -283,6 +317,14 @@ std::vector<std::string> command_names() {
   return names;
 }
 
+GeneratedCommand change_to_current_route(const dispatch::Book& book, const Lot& lot) {
+  const auto matches =
+      same_operations(book.model, book.route_of(lot), book.model.route_of(book.product_of(lot)));
+  return {.command =
+              dispatch::ChangeRoute{lot.id, matches.lower_bound(lot.step)->second, "<new route>"},
+          .seen = place_of(lot)};
+}
+
 GeneratedCommand generate_command(const Scenario& scenario, std::string_view name,
                                   const dispatch::Book& book, Random random) {
   CommandGenerator generator(scenario, book, random);
@@ -290,7 +332,7 @@ GeneratedCommand generate_command(const Scenario& scenario, std::string_view nam
   for_each_command([&]<typename Command>(Command command) {
     if (name != Command::kCommand) return;
     generator.fill(command);
-    generated = {std::move(command), generator.edit()};
+    generated = generator.finish(std::move(command));
   });
   return generated;
 }

@@ -1,7 +1,7 @@
 /// Generates the commands that operators and an MES send to the scheduling service.
 #pragma once
 
-#include <optional>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -17,7 +17,16 @@ std::vector<std::string> command_names();
 struct GeneratedCommand {
   dispatch::Command command;
   std::string edit = {};  ///< Name of the model edit. Empty for other commands.
+  std::string seen = {};  ///< Value of the option --expect, if any.
+  /// The book at the time of the preview. Null if there was none.
+  std::shared_ptr<const dispatch::Book> previewed = nullptr;
+  bool may_conflict = false;  ///< True to send it while another command for its lot is pending.
+  bool gets_approval = true;  ///< False if the second person ignores its request.
 };
+
+/// Returns the command that continues a lot at the same operation of its product's current route.
+/// Requires: has_litho_flows(book.model).
+GeneratedCommand change_to_current_route(const dispatch::Book& book, const dispatch::Lot& lot);
 
 /// Generates a command for the plant's current state. Most generated commands are valid, and some
 /// use boundary values.

@@ -6,6 +6,7 @@
 #include <fmt/ranges.h>
 
 #include <functional>
+#include <set>
 #include <string>
 
 #include "platform/sim/world.h"
@@ -31,6 +32,12 @@ struct Context {
   const RunOptions& options;
   sim::World world;
   RunResult result = {};
+  /// Time from which an upgraded plant is known to follow the rules of the new level.
+  Duration upgraded_at = Duration::min();
+  Duration data_lost_at = Duration::min();  ///< Time of the last restore or forced view.
+  Duration rejoined_at =
+      Duration::min();  ///< Time at which the hosts returned after a forced view.
+  std::set<std::pair<std::string, std::string>> exemptions = {};
 
   Duration now() { return world.queue().now(); }
   WallTime wall_now() { return WallTime{1'800'000'000'000'000'000 + now().count()}; }
@@ -38,6 +45,11 @@ struct Context {
     world.queue().after(delay, std::move(action));
   }
   void count(const std::string& name) { ++result.counts[name]; }
+  /// Records that a checker lets `subject` pass unchecked. Each subject counts once per reason.
+  void exempt(const char* checker, const char* reason, const std::string& subject) {
+    const std::string name = fmt::format("exempt {}: {}", checker, reason);
+    if (exemptions.emplace(name, subject).second) count(name);
+  }
 
   template <typename... Args>
   void trace(fmt::format_string<Args...> text, Args&&... args) {

@@ -29,6 +29,7 @@ bool Faults::at_busy_tool(Random random, bool is_in_setup, const ToolAction& act
 void Faults::disconnect(const std::string& name, Duration length) {
   Tool& tool = floor_.tool(name);
   tool.is_reachable = false;
+  tool.may_lack_records = true;
   later(length, [&tool] { tool.is_reachable = !tool.awaits_technician; });
 }
 
@@ -49,6 +50,7 @@ bool Faults::abort_unseen(Random& random) {
 
 bool Faults::run_other_material(Random& random) {
   return at_busy_tool(random, random.chance(0.7), [this](const std::string& name, Random& choice) {
+    floor_.tool(name).has_run_other_material = true;
     cluster_.dialects().tool(name).request_operator_run(choice.duration_ms(500, 4'000));
   });
 }

@@ -4,7 +4,7 @@
 
 #include "platform/base/feature_table.h"
 #include "services/station_service/api.h"
-#include "tests/plant_sim/wafer_judge.h"
+#include "tests/plant_sim/tracked_wafer.h"
 
 namespace cohort::plant_sim {
 
@@ -133,7 +133,8 @@ void EvidenceJudge::check_step(const scheduling::LotDetail::Step& step) {
   if (found == outcomes_.end() || found->second.job == nullptr) return;
   const Outcome& outcome = found->second;
   const PhysicalJob& job = *outcome.job;
-  if (job.sent_at - kRelinkTime < last_old_level_) return;
+  if (job.sent_at - kRelinkTime < last_old_level_)
+    return context_.exempt("values", "the step ran before the upgrade", step.key);
   if (!job.values.empty()) check_values(step, outcome);
   const Dialect& dialect = cluster_.dialects().tool(job.job.station).dialect();
   const bool hides_aborts =
@@ -147,10 +148,11 @@ void EvidenceJudge::check_step(const scheduling::LotDetail::Step& step) {
   // Without events, a job is dated by the last poll that found it running.
   const bool may_miss_poll = dialect.has(Trait::kNoEvents) && dialect.has(Trait::kSlowReplies);
   const Duration tolerance = kClockTolerance + (may_miss_poll ? kProfileT3 : Duration(0));
-  if (outcome.is_undisturbed && !outcome.is_held && recorded + tolerance < actual) {
-    context_.fail("job-times", "job {} took {} ms at {}, but the history shows {} ms", step.key,
-                  to_millis(actual), step.station, to_millis(recorded));
-  }
+  if (recorded + tolerance >= actual) return;
+  if (!outcome.is_undisturbed || outcome.is_held)
+    return context_.exempt("job-times", "a fault touched the job, or the lot was held", step.key);
+  context_.fail("job-times", "job {} took {} ms at {}, but the history shows {} ms", step.key,
+                to_millis(actual), step.station, to_millis(recorded));
 }
 
 void EvidenceJudge::check_values(const scheduling::LotDetail::Step& step, const Outcome& outcome) {
@@ -158,7 +160,7 @@ void EvidenceJudge::check_values(const scheduling::LotDetail::Step& step, const 
   std::map<std::uint8_t, double> missing = job.values;
   const std::vector<std::string>& wafers = job.carriers.front().wafers;
   double sum = 0;
-  for (const auto& [wafer, slot, value] : step.wafer_values) {
+  for (const auto& [wafer, slot, value, site] : step.wafer_values) {
     const auto real = job.values.find(static_cast<std::uint8_t>(slot));
     const auto index = static_cast<std::size_t>(std::distance(job.values.begin(), real));
     if (real == job.values.end() || std::abs(real->second - value) > kValueTolerance ||
@@ -186,11 +188,12 @@ void EvidenceJudge::check_values(const scheduling::LotDetail::Step& step, const 
       dialect.has(Trait::kValuesByCarrier, Trait::kValuesByWaferId, Trait::kNestedValues);
   // An operator's run overwrites the results, and its unnamed values are ambiguous.
   const bool is_alone = outcome.is_undisturbed && !dialect.has(Trait::kOperatorRuns) &&
-                        !context_.scenario.has_event("operator-run");
-  if (step.missing_values > 0 && (has_names ? outcome.has_all_events : is_alone)) {
-    context_.fail("needless-hold", "job {} lacks {} values that {} has reported", step.key,
-                  step.missing_values, step.station);
-  }
+                        !floor_.tool(job.job.station).has_run_other_material;
+  if (step.missing_values == 0) return;
+  if (has_names ? !outcome.has_all_events : !is_alone)
+    return context_.exempt("needless-hold", "the values may have been lost or ambiguous", step.key);
+  context_.fail("needless-hold", "job {} lacks {} values that {} has reported", step.key,
+                step.missing_values, step.station);
 }
 
 }  // namespace cohort::plant_sim

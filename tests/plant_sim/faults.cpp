@@ -27,6 +27,7 @@ const std::map<std::string, std::pair<Faults::Scope, Faults::Injector>>& Faults:
       {"kill-daemon", {Scope::kHost, &Faults::kill_daemon}},
       {"lose-host", {Scope::kHost, &Faults::lose_host}},
       {"isolate-host", {Scope::kHost, &Faults::isolate_host}},
+      {"edit-file", {Scope::kHost, &Faults::edit_plant_file}},
       {"power-failure", {Scope::kHost, &Faults::cut_power}},
       {"full-disk", {Scope::kHost, &Faults::fill_disk}},
       {"slow-disks", {Scope::kHost, &Faults::slow_disks}},
@@ -111,6 +112,17 @@ bool Faults::kill_service(Random& random) {
   const Program* const member = pick_member(random);
   if (member == nullptr) return false;
   for (const Program* const each : cluster_.find(member->name)) cluster_.kill(each->pid);
+  return true;
+}
+
+/// Changes the plant file without an approval, and restarts scheduling on all hosts.
+bool Faults::edit_plant_file(Random& random) {
+  if (!context_.scenario.has("two-person")) return false;
+  stations::PlantModel model = cluster_.book().model;
+  random.pick(model.layout.paths).travel_ms += 1;
+  cluster_.write_plant_file(std::move(model));
+  for (const Program* const member : cluster_.find(scheduling::kGroup)) cluster_.kill(member->pid);
+  judge_.expect_alarm("plant.file");
   return true;
 }
 
@@ -264,12 +276,9 @@ bool Faults::restore_backup(Random& random) {
 }
 
 void Faults::expect_restore_alarm(const dispatch::Book& backup, Duration since) {
-  if (context_.scenario.may_lose_tool_records()) return;
   for (const PhysicalJob& job : floor_.jobs()) {
-    if (job.is_move() || floor_.tool(job.job.station).is_third_party) continue;
-    const bool is_recent = job.sent_at > since;
-    if (is_recent && job.order > backup.counters.orders_created)
-      judge_.expect_alarm("plant.restored");
+    if (!job.is_move() && job.sent_at > since && job.order > backup.counters.orders_created)
+      judge_.expect_restore_alarm(job);
   }
 }
 
@@ -307,6 +316,8 @@ bool Faults::force_view(Random& random) {
       for (const auto& [site, unused] : context_.world.sites()) {
         if (site != survivor) later(seconds(8), [this, site] { cluster_.power_on(site); });
       }
+      when([this] { return cluster_.is_complete(); },
+           [this] { context_.rejoined_at = context_.now(); });
       end_data_fault();
     });
   });
@@ -353,6 +364,7 @@ bool Faults::kill_tool(Random& random) {
   floor_.set_failed(name, true);
   floor_.tool(name).is_reachable = false;
   floor_.tool(name).awaits_technician = true;
+  floor_.tool(name).may_lack_records = true;
   return true;
 }
 

@@ -45,6 +45,7 @@ class Faults {
 
   bool kill_member(Random& random);
   bool kill_service(Random& random);
+  bool edit_plant_file(Random& random);
   bool hang_member(Random& random);
   bool kill_daemon(Random& random);
   bool lose_host(Random& random);

@@ -40,6 +40,10 @@ void Floor::install(const stations::PlantModel& model) {
   poll();
   const bool is_undo = contains(earlier_models_, model);
   earlier_models_.push_back(std::exchange(model_, model));
+  for (auto& [name, tool] : tools_) {
+    const stations::Station* const station = model.station(name);
+    tool.may_lack_records |= !station || model.family_of(*station).name != tool.model.family.name;
+  }
   for (const stations::Station& station : model.stations) {
     const auto [entry, is_new] = tools_.try_emplace(station.name);
     Tool& tool = entry->second;
@@ -55,6 +59,7 @@ void Floor::install(const stations::PlantModel& model) {
     tool.has_dialect = processes && context_.scenario.has("dialects");
     tool.is_third_party |= tool.has_dialect;
     tool.model = std::move(next);
+    tool.may_lack_records |= is_new && earlier_models_.size() > 1;
     const bool keep_memory = !is_new && (same_kind || (processes && processed));
     if (is_undo && !keep_memory) {
       context_.trace("floor: {} is reinstalled without its job records", station.name);
@@ -100,6 +105,7 @@ void Floor::poll() {
     if (status.state == JobState::kUnknown) {
       end(*job, JobState::kAborted, context_.now());
     } else if (status.state != JobState::kRunning) {
+      job->measured = status.measured;
       end(*job, status.state, context_.now() - true_duration(clock() - status.completed_ms));
     }
   }
@@ -162,6 +168,7 @@ stations::StartReply Floor::start(const PhysicalJob& physical) {
   }
   running_.push_back(&jobs_.emplace_back(physical));
   jobs_.back().run_key = job.key;
+  if (const auto* recipe = station.model.recipe(job.recipe)) jobs_.back().limits = recipe->measures;
   on_start(jobs_.back());
   return reply;
 }
@@ -233,6 +240,7 @@ bool Floor::abort_job(const std::string& name) {
 
 void Floor::erase_memory(const std::string& name) {
   poll();
+  tool(name).may_lack_records = true;
   rebuild(tool(name), false);
   poll();
 }

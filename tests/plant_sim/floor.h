@@ -39,8 +39,9 @@ struct PhysicalJob {
   stations::JobState state = stations::JobState::kRunning;
   /// The job's key at the `Machine`, or empty while the job is in a tool's queue.
   std::string run_key;
-  std::map<std::uint8_t, double> values;  ///< Values that a dialect tool measures, by slot.
-  std::optional<stations::Measurement> limits;
+  std::map<std::uint8_t, double> values;        ///< Values that a dialect tool measures, by slot.
+  std::optional<double> measured;               ///< The lot's mean, once the job is complete.
+  std::optional<stations::Measurement> limits;  ///< Unset if the recipe measures nothing.
 
   bool is_move() const { return !job.to.empty(); }
 };
@@ -59,6 +60,9 @@ struct Tool {
   /// True if the tool lost its job records when a model edit was undone, for example by a power
   /// failure. The plant may still expect those records.
   bool is_reinstalled = false;
+  /// True if the tool has ever been offline, reconfigured or without its job records.
+  bool may_lack_records = false;
+  bool has_run_other_material = false;  ///< True after the fault `operator-run`.
   bool is_reachable = true;
   bool is_failed = false;
   /// If true, the tool stays down until an alarm requests its repair.

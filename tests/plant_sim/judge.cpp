@@ -6,36 +6,55 @@ namespace cohort::plant_sim {
 
 namespace {
 constexpr Duration kMaxStockerLag = seconds(60);
-}
+/// Time within which a command or a fault at a station has taken effect.
+constexpr Duration kExcuseTime = seconds(60);
+}  // namespace
 
 Judge::Judge(Context& context, Floor& floor, Cluster& cluster)
-    : context_(context), floor_(floor), cluster_(cluster), wafers_(context), commands_(context) {
+    : context_(context),
+      floor_(floor),
+      cluster_(cluster),
+      wafers_(context, floor),
+      commands_(context) {
   floor.on_request = [this](const PhysicalJob& job) { tools_.on_request(job, cluster_.book()); };
   floor.on_start = [this](const PhysicalJob& job) {
     wafers_.on_start(job, cluster_.book());
     commands_.on_start(job);
+    histories_.on_start(job, cluster_.book());
     tools_.on_start(job, cluster_.book());
   };
   floor.on_end = [this](const PhysicalJob& job) { wafers_.on_end(job); };
 }
 
-std::uint64_t Judge::on_command(const dispatch::Command& command) {
+void Judge::excuse(const std::string& station) {
+  excuses_[station] = {context_.now() + kExcuseTime, cluster_.book().counters.orders_created};
+}
+
+std::uint64_t Judge::on_command(const GeneratedCommand& generated) {
+  const dispatch::Command& command = generated.command;
   const dispatch::Book& book = cluster_.book();
   check_questions(book);
   if (const auto* set = std::get_if<dispatch::SetStation>(&command)) excuse(set->station);
   if (const auto* set = std::get_if<dispatch::SetVehicleLevel>(&command)) excuse(set->vehicle);
-  if (std::holds_alternative<dispatch::ResolveLot>(command)) has_resolved_lots_ = true;
+  if (const auto* resolve = std::get_if<dispatch::ResolveLot>(&command))
+    resolved_orders_.insert(book.active.at(resolve->lot).question.order);
   const auto* const withdraw = std::get_if<dispatch::WithdrawMove>(&command);
   if (withdraw != nullptr && withdraw->by_force && book.orders.contains(withdraw->order)) {
     excuse(book.orders.at(withdraw->order).station);
   }
-  const std::uint64_t id = commands_.on_command(command, book);
+  const std::uint64_t id = commands_.on_command(generated, book);
+  pending_.emplace(id, command);
   wafers_.on_command(id, command, book);
   tools_.on_command(id, command, book);
+  histories_.on_command(id, command, book);
   return id;
 }
 
 void Judge::on_answer(std::uint64_t id, const Result<wire::Message>& answer) {
+  const auto command = pending_.extract(id);
+  if (answer && !command.empty()) approvals_.on_confirmation(command.mapped());
+  if (answer) wafers_.on_reply(id);
+  histories_.on_answer(id, answer.has_value());
   if (!answer && is_refusal(answer.error())) {
     wafers_.on_refusal(id);
     tools_.on_refusal(id);
@@ -46,21 +65,21 @@ void Judge::on_answer(std::uint64_t id, const Result<wire::Message>& answer) {
 }
 
 void Judge::on_data_loss(Duration since) {
-  has_lost_data_ = true;
+  context_.data_lost_at = context_.now();
+  lost_jobs_.clear();
   expected_alarms_.clear();
   shelved_.clear();
   commands_.on_data_loss();
   tools_.on_data_loss();
+  histories_.on_data_loss();
   wafers_.observe(cluster_.book());
-  // Third-party tools keep no job history for the plant to recover from.
-  const bool lacks_records =
-      context_.scenario.has("third-party-tools") || context_.scenario.has("dialects");
-  wafers_.on_data_loss(lacks_records ? Duration(0) : since);
+  wafers_.on_data_loss(since);
 }
 
 void Judge::on_alarms(const services::alarms::Alarms& alarms, Duration asked_at) {
   for (const services::alarms::AlarmRow& row : alarms.alarms) {
     expected_alarms_.erase(row.alarm);
+    if (row.alarm == "plant.restored") lost_jobs_.clear();
     const auto shelved = shelved_.find(row.alarm);
     if (shelved == shelved_.end() || asked_at < shelved->second + seconds(1)) continue;
     if (row.active && !row.shelved_until)
@@ -68,10 +87,18 @@ void Judge::on_alarms(const services::alarms::Alarms& alarms, Duration asked_at)
   }
 }
 
-void Judge::observe_holds() {
+void Judge::observe_change() {
   const scheduling::SchedulingState* const state = cluster_.live_state();
   if (!state || std::exchange(observed_position_, state->position()) == state->position()) return;
-  wafers_.observe_holds(state->book().book());
+  const dispatch::Book& book = state->book().book();
+  if (context_.scenario.has("upgrade") && book.level < context_.options.level)
+    context_.upgraded_at = context_.now() + kClockTolerance;
+  for (auto& [station, excuse] : excuses_) {
+    if (context_.now() < excuse.until)
+      excuse.last_order = std::max(excuse.last_order, book.counters.orders_created);
+  }
+  wafers_.observe_holds(book);
+  orders_.observe(book);
 }
 
 void Judge::check(bool is_calm) {
@@ -86,6 +113,7 @@ void Judge::check(bool is_calm) {
   wafers_.observe(book);
   tools_.observe(book);
   commands_.check(book);
+  approvals_.check(book);
   evidence_.check_links(book);
   if (!is_calm) return;
   const std::set<std::string> differences = stocker_differences(book);
@@ -114,16 +142,29 @@ void Judge::check_storage() {
 
 void Judge::check_questions(const dispatch::Book& book) {
   evidence_.observe(book);
-  if (has_lost_data_) return;
   for (const auto& [id, lot] : book.active) {
     const std::string& station = lot.question.station;
-    if (lot.question.order == 0 || excused_.contains(station)) continue;
-    if (floor_.tool(station).is_reinstalled) continue;
+    if (lot.question.order == 0) continue;
+    const auto exempt = [&](const char* reason) {
+      context_.exempt("needless-hold", reason, std::to_string(lot.question.order));
+    };
+    if (wafers_.predates_data_loss(book, lot)) {
+      exempt("the lot was in the plant at a data loss");
+      continue;
+    }
+    if (floor_.tool(station).is_reinstalled ||
+        (excuses_.contains(station) && lot.question.order <= excuses_.at(station).last_order)) {
+      exempt("a fault or a command interrupted the station");
+      continue;
+    }
     if (floor_.tool(station).is_third_party) third_party_orders_.insert(lot.question.order);
     const std::string evidence = third_party_orders_.contains(lot.question.order)
                                      ? evidence_.evidence_for(lot.question.order)
                                      : "has complete job records";
-    if (evidence.empty()) continue;
+    if (evidence.empty()) {
+      exempt("a third-party tool left no evidence");
+      continue;
+    }
     context_.fail("needless-hold", "lot {} awaits `lots resolve`, but {} {}: {}", id, station,
                   evidence, hold_text(lot));
   }
@@ -157,6 +198,12 @@ std::optional<std::pair<const char*, std::string>> Judge::unsettled() {
   if (!cluster_.is_complete()) return {{"liveness", "a service is missing a member"}};
   if (!expected_alarms_.empty())
     return {{"alarm", *expected_alarms_.begin() + " was never raised"}};
+  for (const PhysicalJob* const job : lost_jobs_) {
+    const Tool& tool = floor_.tool(job->job.station);
+    if (!tool.is_third_party && !tool.may_lack_records)
+      return {{"alarm", "plant.restored was never raised"}};
+    context_.exempt("alarm", "the tool of a lost job may have no record of it", job->job.key);
+  }
   const std::set<std::string> differences = stocker_differences(cluster_.book());
   if (!differences.empty()) return {{"stocker", *differences.begin()}};
   // Skip the comparison if nothing has been archived yet. Old archive contents are ignored until

@@ -7,9 +7,12 @@
 #include <string>
 
 #include "services/alarms/api.h"
+#include "tests/plant_sim/approval_judge.h"
 #include "tests/plant_sim/cluster.h"
 #include "tests/plant_sim/command_judge.h"
 #include "tests/plant_sim/evidence_judge.h"
+#include "tests/plant_sim/history_judge.h"
+#include "tests/plant_sim/order_judge.h"
 #include "tests/plant_sim/tool_judge.h"
 #include "tests/plant_sim/wafer_judge.h"
 
@@ -22,23 +25,28 @@ class Judge {
   WaferJudge& wafers() { return wafers_; }
   CommandJudge& commands() { return commands_; }
   EvidenceJudge& evidence() { return evidence_; }
+  HistoryJudge& histories() { return histories_; }
+  ApprovalJudge& approvals() { return approvals_; }
 
   /// Records a command before it is sent, and returns an ID to pass to on_answer().
-  std::uint64_t on_command(const dispatch::Command& command);
+  std::uint64_t on_command(const GeneratedCommand& generated);
   void on_answer(std::uint64_t id, const Result<wire::Message>& answer);
-  bool has_resolved_lots() const { return has_resolved_lots_; }
-  /// Records that the station may be unable to report the outcomes of its jobs.
-  void excuse(const std::string& station) { excused_.insert(station); }
+  /// Returns true if `lots resolve` may have ended the order.
+  bool was_resolved(std::uint64_t order) const { return resolved_orders_.contains(order); }
+  /// Records that the station may be unable to report the outcomes of its present jobs.
+  void excuse(const std::string& station);
   /// Records that the plant may have lost any updates received after `since`.
   void on_data_loss(Duration since);
   /// Registers an alarm that must be raised before the run ends.
   void expect_alarm(const std::string& alarm) { expected_alarms_.insert(alarm); }
+  /// Registers a job that a restore has removed from the book, and that must raise an alarm.
+  void expect_restore_alarm(const PhysicalJob& job) { lost_jobs_.push_back(&job); }
   void on_shelved(const std::string& alarm) { shelved_[alarm] = context_.now(); }
   void on_unshelve(const std::string& alarm) { shelved_.erase(alarm); }
   void on_alarms(const services::alarms::Alarms& alarms, Duration asked_at);
 
-  /// Records holds, which may be released again before the next periodic check.
-  void observe_holds();
+  /// Records holds and orders, which may be gone before the next periodic check.
+  void observe_change();
   /// Runs the periodic checks. `is_calm` is true once all faults have ended.
   void check(bool is_calm);
   /// Checks that the stored book can be decoded and is consistent across members.
@@ -61,11 +69,19 @@ class Judge {
   EvidenceJudge evidence_{context_, floor_, cluster_};
   scheduling::LogPosition checked_position_;
   scheduling::LogPosition observed_position_;
-  std::set<std::string> excused_;
+  HistoryJudge histories_{context_, floor_};
+  OrderJudge orders_{context_};
+  ApprovalJudge approvals_{context_};
+  std::map<std::uint64_t, dispatch::Command> pending_;  ///< Unanswered commands, by ID.
+  struct Excuse {
+    Duration until{0};
+    std::uint64_t last_order = 0;  ///< The newest order that was created before `until`.
+  };
+  std::map<std::string, Excuse> excuses_;  ///< Keyed by station.
   /// Unresolved orders at third-party tools, which a model edit may later replace.
   std::set<std::uint64_t> third_party_orders_;
-  bool has_resolved_lots_ = false;
-  bool has_lost_data_ = false;
+  std::set<std::uint64_t> resolved_orders_;
+  std::vector<const PhysicalJob*> lost_jobs_;
   std::set<std::string> expected_alarms_;
   std::map<std::string, Duration> shelved_;  ///< Time at which each alarm was shelved.
   /// Time at which each entry of stocker_differences() first appeared.

@@ -4,6 +4,7 @@
 
 #include "platform/base/feature_table.h"
 #include "stations/model/limits.h"
+#include "tests/plant_sim/litho_flow.h"
 #include "tests/plant_sim/rule_generator.h"
 
 namespace cohort::plant_sim {
@@ -47,6 +48,12 @@ class PlantGenerator {
     add_materials();
     if (FeatureSet(level).has(feature::kLargePlants)) add_many_stations();
     if (FeatureSet(level).has(feature::kProcessRules)) add_process_rules();
+    if (FeatureSet(level).has(feature::kProcessRules) && scenario_.has("litho")) {
+      Random random = stream("litho");
+      add_litho_flows(model_, random);
+      if (FeatureSet(level).has(feature::kOperations) && random.chance(0.8))
+        label_operations(model_);
+    }
     file_.policy = static_cast<services::dispatch::Policy>(
         stream("policy").index(stations::kPolicyNames.size()));
     return file_;
@@ -278,6 +285,19 @@ const std::map<std::string, Edit> kEdits = {
     {"remove-resist", [](auto& m, auto& r) { remove_one(m.resists, r); }},
 };
 
+std::string edit_at_random(const Scenario& scenario, PlantModel& model, Random& random) {
+  if (scenario.seed >= kFirstRuleSeed) {
+    const std::string_view feature = random.pick(kRuleFeatures);
+    if (scenario.has(feature) && random.chance(0.6)) {
+      generate_rules(feature, model, random);
+      return std::string(feature);
+    }
+  }
+  const auto& [name, edit] = random.pick(kEdits);
+  edit(model, random);
+  return name;
+}
+
 }  // namespace
 
 PlantFile generate_plant(const Scenario& scenario, std::uint32_t level) {
@@ -292,16 +312,19 @@ std::vector<std::string> edit_names() {
 }
 
 std::string edit_model(const Scenario& scenario, PlantModel& model, Random& random) {
-  if (scenario.seed >= kFirstRuleSeed) {
-    const std::string_view feature = random.pick(kRuleFeatures);
-    if (scenario.has(feature) && random.chance(0.6)) {
-      generate_rules(feature, model, random);
-      return std::string(feature);
-    }
+  if (!has_litho_flows(model)) return edit_at_random(scenario, model, random);
+  PlantModel edited = model;
+  std::string name = edit_at_random(scenario, edited, random);
+  // Random routes and recipe names make no physical sense.
+  if (edited.routes == model.routes && name != "rename-recipe" && name != "reroute-product" &&
+      random.chance(0.5)) {
+    model = std::move(edited);
+    return name;
   }
-  const auto& [name, edit] = random.pick(kEdits);
-  edit(model, random);
-  return name;
+  const std::vector<std::string> names = litho_edit_names();
+  const std::string& litho_edit = random.pick(names);
+  edit_litho_flows(litho_edit, model, random);
+  return litho_edit;
 }
 
 }  // namespace cohort::plant_sim

@@ -1,5 +1,6 @@
 #include "tests/plant_sim/people.h"
 
+#include "services/catalog/causes.h"
 #include "services/gateways/mes/gateway.h"
 #include "tests/plant_sim/mes_client.h"
 
@@ -100,42 +101,86 @@ bool People::inspect(dispatch::ResolveLot& resolve) {
   return true;
 }
 
-void People::send(GeneratedCommand generated, Random random) {
+void People::preview(const std::shared_ptr<GeneratedCommand>& generated, Random random) {
+  Program* const program = terminal(random);
+  if (program == nullptr) return;
+  const scheduling::Foresight::Question question{scheduling::message_of(generated->command)};
+  program->scheduler.spawn(
+      when_done(scheduling::ask<scheduling::Foresight>(*program->process, question),
+                [=, this](const Result<scheduling::Foresight>& reply) {
+                  context_.trace("preview of {}: {}", format_command(generated->command),
+                                 reply ? reply->consequence : reply.error().text);
+                  if (!reply) return;
+                  context_.count("previews");
+                  generated->seen = reply->seen;
+                  generated->previewed = std::make_shared<dispatch::Book>(cluster_.book());
+                }));
+}
+
+void People::approve(const GeneratedCommand& generated, const Error& refusal, Random random) {
+  constexpr std::string_view kAdvice = "cohort approve ";
+  Program* const program = terminal(random);
+  if (program == nullptr || !generated.gets_approval) return;
+  services::operators::AccountCommand approval{"approve"};
+  approval.number = std::stoull(refusal.text.substr(refusal.text.find(kAdvice) + kAdvice.size()));
+  judge_.approvals().on_approval(generated.command);
+  program->scheduler.spawn(when_done(give(*program->process, approval, users_.approver),
+                                     [=, this](const Result<wire::Message>& reply) {
+                                       if (reply) send(generated, random);
+                                     }));
+}
+
+bool People::send(GeneratedCommand generated, Random random) {
   dispatch::Command& command = generated.command;
   Program* const program = terminal(random);
-  if (program == nullptr || judge_.commands().conflicts(command, cluster_.book())) return;
+  if (program == nullptr || (!generated.may_conflict && is_busy_with(command))) return false;
+  // The checkers must not take an option that the plant ignores for a waiver.
+  dispatch::drop_later_options(command, cluster_.book().level);
   auto* const resolve = std::get_if<dispatch::ResolveLot>(&command);
-  if (resolve != nullptr && !inspect(*resolve)) return;
+  if (resolve != nullptr && !inspect(*resolve)) return false;
   // Skipping a step that is in doubt declares that it was not done, so inspect the lot first.
   if (const auto* const skip = std::get_if<dispatch::SkipStep>(&command)) {
     const dispatch::Lot* const lot = cluster_.book().lot(skip->lot);
     dispatch::ResolveLot outcome{skip->lot, false, ""};
-    if (lot != nullptr && lot->question.order != 0 && (!inspect(outcome) || outcome.done)) return;
+    if (lot != nullptr && lot->question.order != 0 && (!inspect(outcome) || outcome.done))
+      return false;
   }
 
-  const std::uint64_t id = judge_.on_command(command);
+  const std::uint64_t id = judge_.on_command(generated);
   const std::string name = scheduling::message_of(command).text("command");
-  const OnAnswer on_answer = [this, id, name, edit = generated.edit](const auto& answer) {
+  const OnAnswer on_answer = [=, this](const Result<wire::Message>& answer) {
     judge_.on_answer(id, answer);
+    if (!answer && answer.error().cause == services::catalog::cause::kApprovalRequired)
+      approve(generated, answer.error(), random);
     if (!answer) return;
     judge_.check_storage();
     context_.count("command " + name);
-    if (!edit.empty()) context_.count("edit " + edit);
+    if (!generated.edit.empty()) context_.count("edit " + generated.edit);
   };
   context_.after(kAnswerTimeout, [=] { on_answer(make_error(Errc::kTimedOut, "no answer")); });
-  const bool uses_mes = context_.scenario.has("mes") && random.chance(0.5);
+  const bool uses_mes =
+      context_.scenario.has("mes") && random.chance(0.5) && generated.seen.empty();
   const auto request =
       uses_mes ? mes_request(command, fmt::format("request-{}", id)) : std::nullopt;
   context_.trace("command {}{}: {} {}", id, request ? " (MES)" : "", format_command(command),
                  generated.edit);
   if (!request) {
-    auto answer = scheduling::command(*program->process, command);
-    return program->scheduler.spawn(when_done(std::move(answer), on_answer));
+    auto answer =
+        scheduling::command(*program->process, command, engineer().seeing(generated.seen));
+    program->scheduler.spawn(when_done(std::move(answer), on_answer));
+  } else if (random.chance(0.6)) {
+    send_to_mes(*request, random, on_answer);
+  } else {
+    send_twice_to_mes(id, *request, random, on_answer);
   }
-  if (random.chance(0.6)) return send_to_mes(*request, random, on_answer);
-  // The MES repeats the request, as it does when a response is lost.
-  send_to_mes(*request, random, [=, this](const Result<wire::Message>& first) {
-    send_to_mes(*request, {id, "repeat"}, [=, this](const Result<wire::Message>& second) {
+  return true;
+}
+
+/// Repeats the request, as an MES does when a response is lost.
+void People::send_twice_to_mes(std::uint64_t id, const services::gateways::HttpRequest& request,
+                               Random random, const OnAnswer& on_answer) {
+  send_to_mes(request, random, [=, this](const Result<wire::Message>& first) {
+    send_to_mes(request, {id, "repeat"}, [=, this](const Result<wire::Message>& second) {
       if (first && !second && second.error().code == Errc::kRefused) {
         context_.fail("confirmed", "the repeat of command {} is refused: {}", id,
                       second.error().text);
@@ -170,7 +215,8 @@ void People::change_alarm(const std::string& change, Random random) {
     judge_.on_unshelve(alarm);
   }
   program->scheduler.spawn(when_done(
-      alarms::command(*program->process, request), [=, this](const Result<wire::Message>& answer) {
+      alarms::command(*program->process, request, engineer()),
+      [=, this](const Result<wire::Message>& answer) {
         context_.trace("{} {}: {}", change, alarm, answer ? "confirmed" : answer.error().text);
         if (answer) context_.count("command " + change);
         if (answer && change == "shelve" && !unshelved_.contains(alarm)) judge_.on_shelved(alarm);

@@ -9,6 +9,7 @@
 #include "services/gateways/mes/http_message.h"
 #include "tests/plant_sim/commands.h"
 #include "tests/plant_sim/judge.h"
+#include "tests/plant_sim/users.h"
 
 namespace cohort::plant_sim {
 
@@ -29,9 +30,17 @@ class People {
   /// Requires: the event's name is in event_names().
   void act(const Event& event);
 
-  /// Sends a command, unless another command on the same subject is pending. For ResolveLot, first
-  /// inspects the lot and fills in the job's actual outcome.
-  void send(GeneratedCommand generated, Random random);
+  /// Sends a command, unless another command on the same subject is pending. Returns true if it
+  /// was sent. For ResolveLot, first inspects the lot and fills in the job's actual outcome.
+  bool send(GeneratedCommand generated, Random random);
+  /// Requests a preview. If the plant gives one, sets the command's `seen` and `previewed`.
+  void preview(const std::shared_ptr<GeneratedCommand>& generated, Random random);
+  /// Returns true if a command on the same subject is pending.
+  bool is_busy_with(const dispatch::Command& command) const {
+    return judge_.commands().conflicts(command, cluster_.book());
+  }
+  void log_in(Users users) { users_ = std::move(users); }
+  const services::operators::Person& engineer() const { return users_.engineer; }
   /// Refreshes alarms().
   void read_alarms();
   /// Returns the active alarms from the last call to read_alarms().
@@ -42,9 +51,13 @@ class People {
  private:
   using OnAnswer = std::function<void(const Result<wire::Message>&)>;
 
+  /// Has the second person approve a refused command, and then repeats the command.
+  void approve(const GeneratedCommand& generated, const Error& refusal, Random random);
   bool inspect(dispatch::ResolveLot& resolve);
   void send_to_mes(const services::gateways::HttpRequest& request, Random random,
                    const OnAnswer& on_answer);
+  void send_twice_to_mes(std::uint64_t id, const services::gateways::HttpRequest& request,
+                         Random random, const OnAnswer& on_answer);
   void change_alarm(const std::string& change, Random random);
   void run_experiment(Random random);
 
@@ -52,6 +65,7 @@ class People {
   Floor& floor_;
   Cluster& cluster_;
   Judge& judge_;
+  Users users_;
   std::optional<GeneratedCommand> last_command_;
   std::vector<services::alarms::AlarmRow> alarms_;
   std::set<std::string> unshelved_;

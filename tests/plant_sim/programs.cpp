@@ -133,8 +133,9 @@ void Cluster::start_service(Program& program) {
                                                 minimums);
   } else if (program.name == services::operators::kGroup) {
     using services::operators::OperatorsService;
-    run_service<OperatorsService>(context_, program,
-                                  OperatorsService::Options{.member = member_options(program)});
+    const OperatorsService::Options options{.member = member_options(program),
+                                            .second_person = context_.scenario.has("two-person")};
+    run_service<OperatorsService>(context_, program, options);
   } else if (program.name == services::charts::kGroup) {
     run_service<services::charts::ChartService>(context_, program, member_options(program),
                                                 sensors::Client(nullptr, {.store = history_}));
@@ -179,6 +180,7 @@ void Cluster::start_scheduling(Program& program) {
   options.policy = file_.policy;
   options.load_ports = file_.load_ports;
   options.clock_factor = options.max_outage_factor = kClockFactor;
+  options.needs_approval = context_.scenario.has("two-person");
   options.random_seed = mix64(program.pid);
   options.file_modified = {context_.wall_now().ns - (context_.now() - file_modified_).count()};
   if (context_.scenario.has("small-book")) {

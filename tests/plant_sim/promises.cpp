@@ -1,7 +1,7 @@
 #include "tests/plant_sim/promises.h"
 
 #include "services/dispatch/types/limits.h"
-#include "tests/plant_sim/wafer_judge.h"
+#include "tests/plant_sim/tracked_wafer.h"
 
 namespace cohort::plant_sim {
 
@@ -129,7 +129,13 @@ struct PromiseBuilder {
     expect_lot(name,
                [pass = before.active.at(name).pass](const Lot& lot) { return lot.pass > pass; });
   }
-  void operator()(const dispatch::ReworkLot& command) { expect_new_pass(command.lot); }
+  void operator()(const dispatch::ReworkLot& command) {
+    if (!before.active.contains(command.lot)) return;
+    const Lot& lot = before.active.at(command.lot);
+    // A rework route that lies ahead is run on the same pass.
+    if (command.to_step > lot.step) return expect_reached(lot.id, lot.pass, command.to_step);
+    expect_new_pass(command.lot);
+  }
   void operator()(const dispatch::ChangeRoute& command) { expect_new_pass(command.lot); }
   void operator()(const dispatch::ExpediteLot& command) {
     if (!command.priority) return;

@@ -22,12 +22,15 @@ void RecordJudge::sign_note() {
   std::string text = fmt::format("note {}", is_confirmed_.size());
   if (random_.chance(0.1)) text.resize(recorder::kMaxNoteCharacters, '.');
   is_confirmed_[text] = false;
-  terminal->scheduler.spawn(when_done(
-      recorder::sign_note(*terminal->process, {"operator", text}, {}), [this, text](auto reply) {
-        context_.trace("{:.10}: {}", text, reply ? "signed" : reply.error().text);
-        is_confirmed_[text] = reply.has_value();
-        if (reply) context_.count("notes signed");
-      }));
+  const Duration sent_at = context_.now();
+  terminal->scheduler.spawn(
+      when_done(recorder::sign_note(*terminal->process, {"operator", text}, people_.engineer()),
+                [=, this](auto reply) {
+                  context_.trace("{:.10}: {}", text, reply ? "signed" : reply.error().text);
+                  is_confirmed_[text] = reply.has_value();
+                  sent_at_[text] = sent_at;
+                  if (reply) context_.count("notes signed");
+                }));
 }
 
 bool RecordJudge::check_notes() {
@@ -55,27 +58,50 @@ void RecordJudge::compare_notes(const std::vector<recorder::Entry>& entries) {
     if (!is_confirmed_.contains(text)) context_.fail("notes", "{:.10} was never signed", text);
     if (!recorded.insert(text).second) context_.fail("notes", "{:.10} is recorded twice", text);
   }
-  if (context_.scenario.may_lose_data()) return;
   for (const auto& [text, is_confirmed] : is_confirmed_) {
-    if (is_confirmed && !recorded.contains(text)) context_.fail("notes", "{:.10} is lost", text);
+    if (!is_confirmed || recorded.contains(text)) continue;
+    if (sent_at_.at(text) > lost_until()) context_.fail("notes", "{:.10} is lost", text);
+    context_.exempt("notes", "the note preceded the end of a data loss", text);
   }
 }
 
 void RecordJudge::collect_events(const std::vector<recorder::Entry>& entries) {
-  if (context_.scenario.may_lose_data()) return;
-  if (std::ranges::count(entries, recorder::kHole, &recorder::Entry::subject) > 0) return;
-  track_outs_.emplace();
+  const auto time_of = [this](const recorder::Entry& entry) {
+    return context_.now() - Duration(context_.wall_now().ns - entry.at.ns);
+  };
+  incomplete_until_ = lost_until();
   std::int64_t last_id = 0;
   for (const recorder::Entry& entry : entries) {
+    const bool is_gap = entry.subject == recorder::kHole;
+    if (is_gap) incomplete_until_ = std::max(incomplete_until_, time_of(entry));
+    // Event IDs can start again after a gap or a data loss.
+    if (is_gap || time_of(entry) <= lost_until()) last_id = 0;
     const std::int64_t id = entry.body.integer(services::news::kEventIdField);
     if (id == 0) continue;
-    if (std::exchange(last_id, id) >= id) {
+    if (time_of(entry) <= lost_until()) {
+      context_.exempt("events", "the event preceded the end of a data loss",
+                      std::to_string(entry.number));
+    } else if (std::exchange(last_id, id) >= id) {
       context_.fail("events", "event {} ({}) is repeated or out of order", id, entry.subject);
     }
-    if (entry.subject == services::news::kLotStepFinished) {
-      track_outs_->insert(entry.body.integer("order"));
-    }
+    if (entry.subject == services::news::kLotStepFinished)
+      track_outs_.insert(entry.body.integer("order"));
   }
+}
+
+void RecordJudge::check_job(const PhysicalJob& job) {
+  const std::string& key = job.job.key;
+  const std::int64_t order = std::stoll(key.substr(key.rfind('-') + 1));
+  const bool was_resolved = judge_.was_resolved(static_cast<std::uint64_t>(order));
+  if (!track_outs_.contains(order)) {
+    if (!was_resolved && job.sent_at > incomplete_until_)
+      context_.fail("events", "the track-out of job {} is not in the record", key);
+    context_.exempt("events", "the job was resolved, or preceded a gap", key);
+  }
+  if (cluster_.runs().contains(key)) return;
+  if (!was_resolved && job.sent_at > std::max(context_.data_lost_at, sensors_last_down_))
+    context_.fail("runs", "job {} has no run", key);
+  context_.exempt("runs", "the job was resolved, or preceded an outage", key);
 }
 
 void RecordJudge::check_runs(const std::vector<scheduling::LotDetail>& lots) {
@@ -84,24 +110,11 @@ void RecordJudge::check_runs(const std::vector<scheduling::LotDetail>& lots) {
   for (const scheduling::LotDetail& lot : lots) {
     for (const auto& step : lot.history) keys_in_history.insert(step.key);
   }
-  // Steps that are recorded by `lots resolve` or by recovery from a restore have no run.
-  const bool expects_runs = !judge_.has_resolved_lots() && !context_.scenario.may_lose_data();
   for (const PhysicalJob& job : floor_.jobs()) {
     if (job.state != stations::JobState::kCompleted) continue;
-    const std::string& key = job.job.key;
-    if (track_outs_ && expects_runs && job.sent_at > *started_at_ &&
-        keys_in_history.contains(key) &&
-        !track_outs_->contains(std::stoll(key.substr(key.rfind('-') + 1)))) {
-      context_.fail("events", "the track-out of job {} is not in the record", key);
-    }
+    if (job.sent_at > *started_at_ && keys_in_history.contains(job.job.key)) check_job(job);
     const auto run = cluster_.runs().find(job.job.key);
-    if (run == cluster_.runs().end()) {
-      const bool was_recording = job.sent_at > std::max(*started_at_, sensors_last_down_);
-      if (expects_runs && was_recording && keys_in_history.contains(job.job.key)) {
-        context_.fail("runs", "job {} has no run", job.job.key);
-      }
-      continue;
-    }
+    if (run == cluster_.runs().end()) continue;
     const bool has_same_lots = std::ranges::is_permutation(run->second.lots, job.carriers, {},
                                                            &sensors::RunLot::name, &Carrier::lot);
     if (!has_same_lots || run->second.station != job.job.station ||

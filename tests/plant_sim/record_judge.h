@@ -22,8 +22,13 @@ class RecordJudge {
   void check_runs(const std::vector<scheduling::LotDetail>& lots);
 
  private:
+  /// Returns the end of the period that a data loss may have removed from the record. A host that a
+  /// forced view excluded keeps its own entries in place of those that were made while it was away.
+  Duration lost_until() const { return std::max(context_.data_lost_at, context_.rejoined_at); }
   void sign_note();
   void compare_notes(const std::vector<services::recorder::Entry>& entries);
+  /// Checks that a job from a lot's history has a track-out event and a run.
+  void check_job(const PhysicalJob& job);
   void collect_events(const std::vector<services::recorder::Entry>& entries);
 
   Context& context_;
@@ -34,8 +39,9 @@ class RecordJudge {
   Random random_{context_.scenario.seed, "notes"};
   std::optional<Duration> started_at_;
   std::map<std::string, bool> is_confirmed_;  ///< Keyed by the note's text.
-  /// Numbers of the orders with a recorded track-out. Unset if the record reports a gap.
-  std::optional<std::set<std::int64_t>> track_outs_;
+  std::map<std::string, Duration> sent_at_;   ///< Keyed by the note's text.
+  std::set<std::int64_t> track_outs_;         ///< Numbers of the orders with a recorded track-out.
+  Duration incomplete_until_{0};              ///< Time of the record's last gap or data loss.
   Duration next_note_{0};
   Duration next_read_{0};
   bool are_notes_checked_ = false;

@@ -3,6 +3,7 @@
 #include <sstream>
 
 #include "services/remote_execution/api.h"
+#include "tests/plant_sim/litho_flow.h"
 
 namespace cohort::plant_sim {
 
@@ -13,6 +14,7 @@ constexpr const char* kAdvised = "<advised by an alarm>";
 }  // namespace
 
 void Responder::respond_to_alarms() {
+  correct_mistyped_waits();
   for (const services::alarms::AlarmRow& alarm : people_.alarms()) {
     if (alarm.alarm.ends_with(".held")) {
       release(alarm.source);
@@ -23,6 +25,23 @@ void Responder::respond_to_alarms() {
     next = context_.now() + kResponseInterval;
     if (alarm.alarm.contains(".restart-")) restart_member(alarm);
     follow_advice(alarm.text);
+  }
+}
+
+/// Corrects only the plant file, and the lots that are on an earlier version of it.
+void Responder::correct_mistyped_waits() {
+  const dispatch::Book& book = cluster_.book();
+  Random random(commands_sent_, "correction");
+  if (std::ranges::any_of(book.model.routes, has_mistyped_wait)) {
+    dispatch::ChangeModel correction{book.model};
+    edit_litho_flows("change-wait", correction.model, random);
+    return send(std::move(correction));
+  }
+  for (const auto& [id, lot] : book.active) {
+    if (lot.route == 0 || lot.order != 0 || !has_mistyped_wait(book.route_of(lot))) continue;
+    GeneratedCommand change = change_to_current_route(book, lot);
+    std::get<dispatch::ChangeRoute>(change.command).lifts_restrictions = true;
+    people_.send(std::move(change), random);
   }
 }
 
@@ -39,10 +58,12 @@ void Responder::release(const std::string& name) {
   if (lot->question.order != 0) return send(dispatch::ResolveLot{name, false, kAdvised});
   // Cancel lots only in upgrade scenarios, because only the previous release can leave a lot in a
   // state that cannot be processed. A split-off lot inherits the hold, which names only its parent.
-  if (context_.scenario.has("upgrade") && hold_text(*lot).contains("cohort lots cancel " + name))
+  if (context_.scenario.has("upgrade") && hold_text(*lot).contains("cohort lots cancel " + name)) {
+    context_.exempt("liveness", "the previous release left the lot unusable", name);
     return send(dispatch::CancelLot{name, kAdvised});
+  }
   for (const dispatch::Hold& hold : lot->holds) {
-    if (hold.at_step <= lot->step) return send(dispatch::ReleaseHold{name, hold.number});
+    if (hold.at_step <= lot->step) return send(dispatch::ReleaseHold{name, hold.number, kAdvised});
   }
 }
 
@@ -58,9 +79,9 @@ void Responder::restart_member(const services::alarms::AlarmRow& alarm) {
   Program* const program = people_.terminal(random);
   if (program == nullptr) return;
   const SiteId site{static_cast<std::uint16_t>(alarm.alarm.back() - '0')};
-  program->scheduler.spawn(
-      when_done(services::remote_execution::start(*program->process, site, alarm.source),
-                [](const auto&) {}));
+  program->scheduler.spawn(when_done(
+      services::remote_execution::start(*program->process, site, alarm.source, people_.engineer()),
+      [](const auto&) {}));
 }
 
 void Responder::follow_advice(const std::string& text) {

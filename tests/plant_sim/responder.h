@@ -15,6 +15,7 @@ class Responder {
   void respond_to_alarms();
 
  private:
+  void correct_mistyped_waits();
   void release(const std::string& lot);
   void cancel_named_job(const std::string& text);
   void restart_member(const services::alarms::AlarmRow& alarm);

@@ -1,6 +1,7 @@
 #include "tests/plant_sim/route_position.h"
 
 #include "stations/model/lot_draws.h"
+#include "tests/plant_sim/random.h"
 
 namespace cohort::plant_sim {
 
@@ -17,7 +18,6 @@ struct PathSearch {
   /// Records that the lot can wait for `step`, and follows a request to skip that step.
   void stop_at(std::uint16_t step, RoutePath path) {
     path.step = step;
-    path.min_step = std::min(path.min_step, step);
     found.paths.push_back(path);
     for (const auto& [id, request] : position.requests) {
       if (!request.is_skip || request.target.step != step || path.requests.contains(id)) continue;
@@ -38,7 +38,7 @@ struct PathSearch {
       stop_at(loop.route_steps == 0 ? loop.to_step : at.step + 1, path);
       path.omits_rework = true;
     }
-    path.wait_ms += route.rule_at(at.step).wait_after_ms;
+    if (!contains(path.passed, at.step)) path.passed.push_back(at.step);
     for (const auto& [inspection, rule] : route.step_rules) {
       const bool ends_rework_route =
           rule.rework.route_steps > 0 && inspection + rule.rework.route_steps == at.step;
@@ -46,8 +46,15 @@ struct PathSearch {
     }
     for (int i = 0; i < loop.route_steps; ++i) found.skipped.insert(++at.step);
     ++at.step;
-    if (draws_at(at).is_sampled(route.rule_at(at.step).sampling_ppm)) return stop_at(at.step, path);
-    skip(route, at, path);
+    const std::uint32_t rate_ppm = route.rule_at(at.step).sampling_ppm;
+    std::set<bool> draws;
+    if (position.samples_by_pass) draws.insert(draws_at(at).is_sampled(rate_ppm));
+    if (position.samples_by_origin) {
+      draws.insert(draws_at({position.origin, 0, at.step}).is_sampled(rate_ppm));
+      if (position.may_owe_results) draws.insert(true);
+    }
+    if (draws.contains(true)) stop_at(at.step, path);
+    if (draws.contains(false)) skip(route, at, path);
   }
 };
 
@@ -62,7 +69,7 @@ NextSteps RoutePosition::next_steps() const {
   }
   for (const auto& [id, request] : requests) {
     if (request.is_skip) continue;
-    search.stop_at(request.target.step, {.requests = {id}, .is_redirected = true});
+    search.stop_at(request.target.step, {.requests = {id}});
   }
   return search.found;
 }

@@ -27,12 +27,9 @@ struct StepRequest {
 
 /// One way to get from a wafer's last step to its next.
 struct RoutePath {
-  std::uint16_t step = 0;  ///< The next step.
-  /// The earliest step on the path. It precedes `step` if a reworked step is then skipped.
-  std::uint16_t min_step = UINT16_MAX;
-  stations::PlantTime wait_ms = 0;
-  std::set<std::uint64_t> requests = {};  ///< IDs of the commands that the path needs.
-  bool is_redirected = false;             ///< True if one of these commands is not a skip.
+  std::uint16_t step = 0;                  ///< The next step.
+  std::vector<std::uint16_t> passed = {};  ///< The steps whose timed waits apply.
+  std::set<std::uint64_t> requests = {};   ///< IDs of the commands that the path needs.
   bool omits_rework = false;  ///< True if the path is valid only at a rework loop's limit.
 };
 
@@ -49,6 +46,12 @@ struct RoutePosition {
   std::vector<stations::Route> routes;
   /// Commands that were not refused, keyed by ID. Each can be used once.
   std::map<std::uint64_t, StepRequest> requests;
+  /// The lot in which the wafer started. From level 5 on, its name determines the sampling.
+  std::string origin;
+  bool samples_by_origin = true;
+  bool samples_by_pass = false;  ///< True if the lot's present name and pass may determine it.
+  /// True if the wafer may run a step for which it was not drawn, because its lot owes a result.
+  bool may_owe_results = false;
 
   NextSteps next_steps() const;
 };

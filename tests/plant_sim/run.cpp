@@ -8,8 +8,10 @@
 #include "stations/model/limits.h"
 #include "tests/plant_sim/chart_judge.h"
 #include "tests/plant_sim/faults.h"
+#include "tests/plant_sim/litho_flow.h"
 #include "tests/plant_sim/record_judge.h"
 #include "tests/plant_sim/responder.h"
+#include "tests/plant_sim/scripts.h"
 
 namespace cohort::plant_sim {
 
@@ -98,7 +100,7 @@ class Run {
       context_.after(kPollInterval, [&is_due] { is_due = true; });
       while (!is_due) {
         context_.world.step();
-        judge_.observe_holds();
+        judge_.observe_change();
         charts_.observe_holds();
       }
       poll();
@@ -115,6 +117,7 @@ class Run {
     floor_.poll();
     cluster_.dialects().poll();
     charts_.poll();
+    scripts_.poll();
     records_.poll(is_calm_);
     if (cluster_.live_state()) judge_.evidence().observe(cluster_.book());
     if (++polls_ % kPollsPerCheck != 0) return;
@@ -157,6 +160,19 @@ class Run {
     people_.send({dispatch::ReleaseLots{file_.model.products[product].name, count, ""}}, {0, ""});
   }
 
+  void start_users() {
+    if (!run_until([this] { return judge_.commands().is_idle(); }, kSettleTimeout)) return;
+    Program& terminal = *cluster_.find(kTerminal).at(0);
+    terminal.scheduler.spawn(
+        when_done(add_users(&context_, terminal.process.get()), [this](const Result<Users>& users) {
+          if (!users) return context_.fail("approval", "cannot add users: {}", users.error().text);
+          people_.log_in(*users);
+        }));
+    if (!run_until([this] { return people_.engineer().logged_in(); }, kSettleTimeout))
+      return context_.fail("approval", "cannot add users: no answer");
+    judge_.approvals().start(cluster_.book());
+  }
+
   void start() {
     if (context_.scenario.has("upgrade") && context_.options.level == kNewestLevel) {
       const std::uint32_t old_level = context_.scenario.level_before_upgrade();
@@ -170,13 +186,14 @@ class Run {
         await_level(old_level);
       }
       // Release 0.2 does not count outages towards queue times.
-      if (!FeatureSet(old_level).has(feature::kRestartInfo)) judge_.wafers().forget_timers();
+      if (!FeatureSet(old_level).has(feature::kRestartInfo)) judge_.wafers().forget_runs();
       await_level(kNewestLevel);
       const stations::PlantModel model = generate_plant(context_.scenario).model;
       if (model != file_.model) people_.send({dispatch::ChangeModel{model}}, {0, ""});
     } else {
       await_level(context_.options.level);
     }
+    if (context_.scenario.has("two-person")) start_users();
     if (context_.scenario.has("charts") &&
         FeatureSet(context_.options.level).has(feature::kCharts)) {
       charts_.save_chart();
@@ -192,11 +209,13 @@ class Run {
     for (const Event& event : events) {
       context_.after(event.at, [this, &event] {
         if (contains(Faults::names(), event.name)) return faults_.inject(event);
-        if (!faults_.is_recovering()) people_.act(event);
+        if (faults_.is_recovering()) return;
+        contains(Scripts::names(), event.name) ? scripts_.start(event) : people_.act(event);
       });
     }
     run_for(seconds(1) + (events.empty() ? Duration(0) : events.back().at));
-    if (run_until([this] { return faults_.are_over(); }, 2 * kSettleTimeout)) return;
+    if (run_until([this] { return faults_.are_over() && scripts_.are_over(); }, 2 * kSettleTimeout))
+      return;
     context_.fail("liveness", "the services did not recover after data loss");
   }
 
@@ -246,6 +265,7 @@ class Run {
           if (!lots) return context_.fail("history", "cannot read the lots: {}", lots.error().text);
           judge_.wafers().check_histories(*lots);
           judge_.wafers().check_violation_count(cluster_.book().counters.queue_limits_exceeded);
+          judge_.histories().check_histories(*lots);
           judge_.evidence().check_histories(*lots);
           records_.check_runs(*lots);
         }));
@@ -262,6 +282,7 @@ class Run {
   People people_{context_, floor_, cluster_, judge_};
   Responder responder_{context_, floor_, cluster_, people_};
   Faults faults_{context_, floor_, cluster_, judge_};
+  Scripts scripts_{context_, cluster_, people_, faults_};
   ChartJudge charts_{context_, floor_, cluster_, judge_, people_};
   RecordJudge records_{context_, floor_, cluster_, judge_, people_};
   std::uint64_t polls_ = 0;
@@ -284,11 +305,27 @@ std::vector<std::string> required_counts(std::uint64_t first_seed, std::uint64_t
   const bool has_dialects = first_seed >= kFirstDialectSeed;
   const bool is_full = !has_dialects || seed_count >= kMinFullCampaignSeeds;
   std::vector<std::string> names;
+  if (first_seed >= kFirstLithoSeed) {
+    names = {"approvals checked",
+             "coats checked",
+             "command comment",
+             "exposures checked",
+             "layers checked",
+             "previews",
+             "results checked",
+             "zone entries checked",
+             "history entries checked",
+             "materials checked",
+             "notes in histories checked"};
+    if (!is_full) return names;
+    for (const std::string& name : Scripts::names()) names.push_back("script " + name);
+    for (const std::string& name : litho_edit_names()) names.push_back("edit " + name);
+  }
   if (first_seed >= kFirstRuleSeed) {
-    names = {"batch limits checked",   "cascaded jobs",         "counted limits checked",
-             "dedications checked",    "PM plans checked",      "qualifications checked",
-             "setup changes",          "skipped steps checked", "timed waits checked",
-             "wafers reworked by rule"};
+    names.insert(names.end(), {"batch limits checked", "cascaded jobs", "counted limits checked",
+                               "dedications checked", "PM plans checked", "qualifications checked",
+                               "setup changes", "skipped steps checked", "timed waits checked",
+                               "wafers reworked by rule"});
     for (const std::string& name : People::event_names()) {
       if (first_seed_with(name) == kFirstRuleSeed) names.push_back("command " + name);
     }
@@ -297,7 +334,8 @@ std::vector<std::string> required_counts(std::uint64_t first_seed, std::uint64_t
     for (const auto name : kRuleFeatures) names.push_back(fmt::format("edit {}", name));
   }
   for (const std::string& name : Faults::names()) {
-    if (Faults::needs_dialects(name) ? has_dialects : is_full) names.push_back("fault " + name);
+    if (first_seed < first_seed_with(name)) continue;
+    if (Faults::needs_dialects(name) || is_full) names.push_back("fault " + name);
   }
   if (has_dialects) {
     names.insert(names.end(), {"misloaded carriers", "operator runs", "values checked"});
@@ -307,9 +345,11 @@ std::vector<std::string> required_counts(std::uint64_t first_seed, std::uint64_t
   if (first_seed >= kFirstChartSeed)
     names.insert(names.end(), {"chart holds", "notes signed", "runs checked"});
   std::vector<std::string> features = feature_names();
-  // Plants with many stations are too rare to meet every other feature.
+  // Plants with many stations are too rare to meet every other feature, and the other two exclude
+  // some features.
   std::erase_if(features, [=](const std::string& name) {
-    return first_seed < first_seed_with(name) || name == "many-stations";
+    return first_seed < first_seed_with(name) || name == "many-stations" || name == "litho" ||
+           name == "two-person";
   });
   std::ranges::copy(feature_pairs(features), std::back_inserter(names));
   names.insert(names.end(), {"lot steps", "archive entries", "wafers checked", "MES requests",

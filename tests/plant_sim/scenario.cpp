@@ -9,6 +9,7 @@
 #include "tests/plant_sim/faults.h"
 #include "tests/plant_sim/people.h"
 #include "tests/plant_sim/random.h"
+#include "tests/plant_sim/scripts.h"
 
 namespace cohort::plant_sim {
 
@@ -25,6 +26,9 @@ constexpr auto kBasicFeatures = std::to_array<std::string_view>(
      "small-book", "operators", "mes", "witness", "upgrade"});
 constexpr auto kRuleCommands =
     std::to_array<std::string_view>({"skip-step", "dedicate", "qualify", "complete-pm"});
+/// The additions of the seeds from kFirstLithoSeed, other than scripts.
+constexpr auto kLithoIngredients =
+    std::to_array<std::string_view>({"litho", "two-person", "comment", "waive-check", "edit-file"});
 
 /// Adds random events drawn from only a few event types, which makes rare combinations of those
 /// types more likely.
@@ -45,8 +49,9 @@ void add_events(Random random, std::vector<std::string> names, int count, int le
 
 std::vector<std::string> fault_names(bool for_dialects) {
   std::vector<std::string> names = Faults::names();
-  std::erase_if(
-      names, [=](const std::string& name) { return Faults::needs_dialects(name) != for_dialects; });
+  std::erase_if(names, [=](const std::string& name) {
+    return Faults::needs_dialects(name) != for_dialects || contains(kLithoIngredients, name);
+  });
   return names;
 }
 
@@ -75,6 +80,34 @@ void add_process_rules(Random random, int length_ms, Scenario& scenario) {
   add_events({scenario.seed, "rule commands"}, names, random.between(5, 30), length_ms, scenario);
 }
 
+void add_litho(Random random, int length_ms, Scenario& scenario) {
+  const auto add = [&](std::vector<std::string> names, int count) {
+    for (; count > 0; --count) {
+      scenario.events.push_back({random.duration_ms(0, length_ms), random.pick(names),
+                                 random.between<std::uint64_t>(0, 999'999)});
+    }
+  };
+  add({"comment", "comment", "waive-check"}, random.between(0, 3));
+  if (random.chance(0.3)) {
+    scenario.features.insert({"two-person", "operators"});
+    // The gateway's session key is random, which would make runs irreproducible.
+    scenario.features.erase("mes");
+    add({"change-plant", "edit-file"}, random.between(2, 5));
+  }
+  if (!random.chance(0.7)) return;
+  scenario.features.insert({"litho", "metrology"});
+  scenario.features.erase("max-batches");
+  add(Scripts::names(), random.between(4, 12));
+  add({"tool-drifts", "change-route", "release-hold"}, random.between(2, 6));
+}
+
+std::vector<std::string> event_names() {
+  std::vector<std::string> names = People::event_names();
+  std::ranges::copy(Scripts::names(), std::back_inserter(names));
+  std::ranges::copy(Faults::names(), std::back_inserter(names));
+  return names;
+}
+
 /// Parses one line. Returns a description of the expected syntax on error, or an empty string on
 /// success.
 std::string parse_line(const std::string& keyword, std::istream& in, Scenario& scenario) {
@@ -97,10 +130,8 @@ std::string parse_line(const std::string& keyword, std::istream& in, Scenario& s
   if (!(in >> at_ms >> event.name >> event.choice) || at_ms < 0 || at_ms > kMaxEventTimeMs) {
     return fmt::format("at MILLISECONDS EVENT CHOICE, within {} ms", kMaxEventTimeMs);
   }
-  if (!contains(People::event_names(), event.name) && !contains(Faults::names(), event.name)) {
-    return fmt::format("one of {}, {}", fmt::join(People::event_names(), ", "),
-                       fmt::join(Faults::names(), ", "));
-  }
+  if (!contains(event_names(), event.name))
+    return fmt::format("one of {}", fmt::join(event_names(), ", "));
   if (scenario.events.size() == kMaxEvents) return fmt::format("at most {} events", kMaxEvents);
   event.at = millis(at_ms);
   scenario.events.push_back(std::move(event));
@@ -117,7 +148,7 @@ const std::vector<std::string>& feature_names() {
   static const std::vector<std::string> kNames = [] {
     std::vector<std::string> names(kBasicFeatures.begin(), kBasicFeatures.end());
     names.insert(names.end(), {"dialects", "charts", "records", "start-options", "many-stations",
-                               "batched-updates"});
+                               "batched-updates", "litho", "two-person"});
     names.insert(names.end(), kRuleFeatures.begin(), kRuleFeatures.end());
     return names;
   }();
@@ -133,11 +164,8 @@ bool Scenario::has_event(std::string_view name) const {
   return std::ranges::count(events, name, &Event::name) > 0;
 }
 
-bool Scenario::may_lose_tool_records() const {
-  return has_event("tool-forgets") || has_event("tool-dies") || has_event("change-plant");
-}
-
 std::uint32_t Scenario::level_before_upgrade() const {
+  if (has("litho")) return 4;
   return seed >= kFirstLevel4UpgradeSeed && Random(seed, "old release").chance(0.7) ? 4 : 3;
 }
 
@@ -156,7 +184,7 @@ Scenario generate_scenario(std::uint64_t seed) {
                                random.between<std::uint64_t>(0, 999'999)});
   }
   std::vector<std::string> commands = People::event_names();
-  std::erase_if(commands, [](const std::string& name) { return contains(kRuleCommands, name); });
+  std::erase_if(commands, [](const std::string& name) { return first_seed_with(name) != 0; });
   add_events({seed, "commands"}, commands, random.between(10, 120), length_ms, scenario);
   add_events({seed, "faults"}, fault_names(false), random.between(0, 10), length_ms, scenario);
   if (seed >= kFirstDialectSeed) add_dialects({seed, "dialects"}, length_ms, scenario);
@@ -167,18 +195,20 @@ Scenario generate_scenario(std::uint64_t seed) {
   if (seed >= kFirstRuleSeed) add_process_rules({seed, "rules"}, length_ms, scenario);
   if (seed >= kFirstBatchedSeed && Random(seed, "batched").chance(0.3))
     scenario.features.emplace("batched-updates");
+  if (seed >= kFirstLithoSeed) add_litho({seed, "litho"}, length_ms, scenario);
   sort_events(scenario.events);
   return scenario;
 }
 
 std::vector<std::string> ingredient_names() {
   std::vector<std::string> names = feature_names();
-  std::ranges::copy(People::event_names(), std::back_inserter(names));
-  std::ranges::copy(Faults::names(), std::back_inserter(names));
+  std::ranges::copy(event_names(), std::back_inserter(names));
   return names;
 }
 
 std::uint64_t first_seed_with(const std::string& ingredient) {
+  if (contains(kLithoIngredients, ingredient) || contains(Scripts::names(), ingredient))
+    return kFirstLithoSeed;
   if (ingredient == "dialects" || contains(fault_names(true), ingredient)) return kFirstDialectSeed;
   if (ingredient == "charts" || ingredient == "records") return kFirstChartSeed;
   if (ingredient == "batched-updates") return kFirstBatchedSeed;

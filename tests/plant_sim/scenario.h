@@ -31,6 +31,8 @@ inline constexpr std::uint64_t kFirstRuleSeed = 5'000'001;
 inline constexpr std::uint64_t kFirstBatchedSeed = 5'200'001;
 /// The first seed whose `upgrade` can start from release 0.3.
 inline constexpr std::uint64_t kFirstLevel4UpgradeSeed = 5'300'001;
+/// The first seed that can have the features `litho` and `two-person`, scripts and comments.
+inline constexpr std::uint64_t kFirstLithoSeed = 6'000'001;
 
 /// A command or a fault. `choice` seeds the selection of its target and values from the plant's
 /// state, so an event remains valid when other events are removed.
@@ -52,9 +54,6 @@ struct Scenario {
   bool has(std::string_view feature) const;
   bool has_event(std::string_view name) const;
   bool may_lose_data() const { return has_event("restore") || has_event("forced-view"); }
-  /// Returns true if a tool's job history may become unavailable before the plant reads it, because
-  /// the tool loses the history, fails or is removed.
-  bool may_lose_tool_records() const;
   /// Returns the level at which the feature `upgrade` starts: that of release 0.2 or 0.3.
   std::uint32_t level_before_upgrade() const;
 };

@@ -1,6 +1,6 @@
 #include "tests/plant_sim/tool_judge.h"
 
-#include "tests/plant_sim/wafer_judge.h"
+#include "tests/plant_sim/tracked_wafer.h"
 
 namespace cohort::plant_sim {
 
@@ -29,21 +29,61 @@ void ToolJudge::reset_log(const stations::Station& station, const dispatch::Book
   logs_.insert_or_assign(station.name, std::move(log));
 }
 
+void ToolJudge::exempt(const char* reason, const std::string& tool) {
+  const stations::Family& family = logs_.at(tool).model.family;
+  if (!family.pm_plans.empty()) context_.exempt("pm", reason, tool);
+  if (family.setup_table.min_run_lots > 0) context_.exempt("setup", reason, tool);
+}
+
+void ToolJudge::on_data_loss() {
+  for (const auto& [tool, log] : logs_) exempt("data was lost", tool);
+  logs_.clear();
+}
+
+/// A tool wears regardless of what its PM plans are called, and a new period counts from the last
+/// PM.
+bool ToolJudge::follow_edit(ToolLog& log, const stations::Station& station,
+                            const dispatch::Book& book) {
+  stations::StationModel edited = station_model(book.model, station);
+  if (edited.family == log.model.family && edited.recipes == log.model.recipes) return true;
+  const std::vector<stations::PmPlan>& plans = edited.family.pm_plans;
+  stations::Family expected = log.model.family;
+  if (edited.recipes != log.model.recipes || plans.size() != expected.pm_plans.size()) return false;
+  std::map<std::string, std::int64_t> pm_due;
+  for (std::size_t i = 0; i < plans.size(); ++i) {
+    stations::PmPlan& plan = expected.pm_plans[i];
+    pm_due[plans[i].name] = log.pm_due.at(plan.name) - plan.period + plans[i].period;
+    const bool is_renamed = plan.name != plans[i].name;
+    plan.name = plans[i].name;
+    if (is_renamed || plans[i].period > plan.period) continue;
+    plan.period = plans[i].period;
+    plan.first = std::min(plan.first, plan.period);
+  }
+  if (expected != edited.family) return false;
+  log.model = std::move(edited);
+  log.pm_due = std::move(pm_due);
+  log.first_pm_order = book.counters.orders_created + 1;
+  return true;
+}
+
 void ToolJudge::observe(const dispatch::Book& book) {
   if (logs_.empty() || book.model != model_) {
     model_ = book.model;
-    std::erase_if(logs_, [this](const auto& entry) {
-      const stations::Station* const station = model_.station(entry.first);
-      if (station == nullptr) return true;
-      const stations::StationModel now = station_model(model_, *station);
-      return now.family != entry.second.model.family || now.recipes != entry.second.model.recipes;
-    });
+    for (auto each = logs_.begin(); each != logs_.end();) {
+      const stations::Station* const station = model_.station(each->first);
+      const bool is_kept = station != nullptr && follow_edit(each->second, *station, book);
+      if (station != nullptr && !is_kept) exempt("its family was edited", each->first);
+      each = is_kept ? std::next(each) : logs_.erase(each);
+    }
     for (const stations::Station& station : model_.stations) {
       if (!logs_.contains(station.name)) reset_log(station, book);
     }
   }
   for (const auto& [id, lot] : book.active) {
-    if (const auto* const station = model_.station(lot.question.station)) reset_log(*station, book);
+    const stations::Station* const station = model_.station(lot.question.station);
+    if (station == nullptr) continue;
+    exempt("a job's outcome is unknown", station->name);
+    reset_log(*station, book);
   }
   for (const auto& [id, sign_off] : sign_offs_) {
     if (!logs_.contains(sign_off.station)) continue;
@@ -186,7 +226,7 @@ void ToolJudge::check_pm(ToolLog& log, const dispatch::Order& order) {
         context_.now() + kClockTolerance >= idle_since + true_duration(plan.length_ms);
     if (!plan.needs_sign_off && was_idle) due = std::max(due, usage + plan.period);
     context_.count("PM plans checked");
-    if (usage < due) continue;
+    if (usage < due || order.id < log.first_pm_order) continue;
     context_.fail("pm", "{} gets order {} at {} {}, but PM {} was due by {}", order.station,
                   order.id, usage, plan.by_wafers ? "wafers" : "ms", plan.name, due);
   }

@@ -24,7 +24,7 @@ class ToolJudge {
   void on_confirmation(std::uint64_t id, const dispatch::Book& book);
   /// Records model edits, and jobs whose outcome the plant does not know.
   void observe(const dispatch::Book& book);
-  void on_data_loss() { logs_.clear(); }
+  void on_data_loss();
 
  private:
   /// A tool's jobs since the last model edit, data loss or unknown outcome that affected it.
@@ -37,11 +37,17 @@ class ToolJudge {
     std::int64_t wafers = 0;
     /// Latest possible due time or wafer count of each PM plan, by name.
     std::map<std::string, std::int64_t> pm_due = {};
+    std::uint64_t first_pm_order = 0;  ///< Earlier orders may precede an edit of the PM plans.
   };
 
   /// Returns the log of the job's tool, or null if the job is not checked.
   ToolLog* find_log(const PhysicalJob& job, const dispatch::Book& book);
   void reset_log(const stations::Station& station, const dispatch::Book& book);
+  /// Adapts a log to a model edit. Returns false if the log must start again.
+  static bool follow_edit(ToolLog& log, const stations::Station& station,
+                          const dispatch::Book& book);
+  /// Counts that a tool's PM and setup counts start again.
+  void exempt(const char* reason, const std::string& tool);
   void check_qualification(const stations::Job& job, const stations::Recipe& recipe);
   void check_batch(const dispatch::Order& order, const stations::Recipe& recipe);
   void check_cascade(const ToolLog& log, const PhysicalJob& job, const dispatch::Book& book);

@@ -1,21 +1,39 @@
 #include "tests/plant_sim/wafer_judge.h"
 
 #include "platform/base/feature_table.h"
+#include "services/dispatch/types/hold_facts.h"
+#include "tests/plant_sim/history_judge.h"
+#include "tests/plant_sim/litho_flow.h"
 
 namespace cohort::plant_sim {
 
 using services::scheduling::LotDetail;
 
-std::ptrdiff_t WaferJudge::Wafer::run_count(std::uint16_t step) const {
-  return std::ranges::count(steps, step, [](const PhysicalJob* job) { return job->job.step; });
+namespace {
+
+/// Period during which an unanswered release may still take effect.
+constexpr Duration kMaxReleaseDelay = seconds(60);
+
+std::optional<WaiverKind> waiver_for(const dispatch::Hold& hold) {
+  using enum dispatch::HoldKind;
+  static const std::map<dispatch::HoldKind, WaiverKind> kWaivers = {
+      {kQueueTime, WaiverKind::kQueueTime},
+      {kOutOfSpec, WaiverKind::kBadResult},
+      {kMissingValues, WaiverKind::kMissingResult},
+      {kResultOwed, WaiverKind::kOwedResult}};
+  const auto found = kWaivers.find(hold_cause(hold).kind);
+  return found == kWaivers.end() ? std::nullopt : std::optional(found->second);
 }
 
-WaferJudge::Wafer& WaferJudge::wafer(const std::string& name) {
+}  // namespace
+
+TrackedWafer& WaferJudge::wafer(const std::string& name) {
   const auto [entry, is_new] = wafers_.try_emplace(name);
-  Wafer& each = entry->second;
+  TrackedWafer& each = entry->second;
   if (!is_new) return each;
-  each.changed_at = context_.now();
-  each.position.last.lot = name.substr(0, name.rfind('.'));
+  each.name = name;
+  each.first_seen_at = each.changed_at = context_.now();
+  each.position.origin = each.position.last.lot = name.substr(0, name.rfind('.'));
   for (const auto& [id, start] : start_steps_) {
     if (start.lot != each.position.last.lot) continue;
     each.position.requests[id] = {start};
@@ -24,84 +42,151 @@ WaferJudge::Wafer& WaferJudge::wafer(const std::string& name) {
   return each;
 }
 
-void WaferJudge::observe_route(Wafer& each, const stations::Route& route) {
+void WaferJudge::stop_following(TrackedWafer& each, const char* reason) {
+  if (std::exchange(each.is_followed, false))
+    context_.exempt("all wafer checkers", reason, each.name);
+}
+
+void WaferJudge::observe_route(TrackedWafer& each, const stations::Route& route,
+                               const dispatch::Book& book) {
+  if (each.route == route) return;
+  if (!each.route.steps.empty()) {
+    if (each.route.steps != route.steps) renumber_steps(each, route, book.model);
+    each.route_edited_at = context_.now();
+    each.last_order_before_edit = book.counters.orders_created;
+  }
+  each.route = route;
   std::vector<stations::Route>& routes = each.position.routes;
   if (!routes.empty() && routes.back().step_rules == route.step_rules) return;
   routes.push_back(route);
   if (routes.size() == 1) return;
   each.has_route_changed = true;
   each.changed_at = context_.now();
-  each.dedications.forget_all();
-  if (each.is_recovering) each.is_followed = false;
+  if (each.is_recovering) stop_following(each, "its rules were edited during a recovery");
 }
 
-PlantTime WaferJudge::go_to(const std::string& name, std::uint16_t step, const std::string& place) {
-  Wafer& each = wafer(name);
+void WaferJudge::renumber_steps(TrackedWafer& each, const stations::Route& route,
+                                const stations::PlantModel& model) {
+  const auto matches = same_operations(model, each.route, route);
+  if (matches.empty() && !each.runs.empty())
+    context_.exempt("queue-time, dedication, result", "it changed to another random route",
+                    each.name);
+  for (const auto& [step, run] : std::exchange(each.runs, {})) {
+    if (matches.contains(step)) each.runs[matches.at(step)] = run;
+  }
+  for (Waiver& waiver : each.waivers)
+    waiver.step = matches.contains(waiver.step) ? matches.at(waiver.step) : 0;
+  each.dedications.renumber(matches);
+}
+
+std::vector<RoutePath> WaferJudge::go_to(TrackedWafer& each, std::uint16_t step,
+                                         const std::string& place) {
   RoutePosition& position = each.position;
+  const std::vector<const PhysicalJob*>& jobs = each.state.jobs;
+  const bool spans_upgrade = each.first_seen_at <= context_.upgraded_at;
+  position.samples_by_origin = FeatureSet(context_.options.level).has(feature::kDerivedRules);
+  position.samples_by_pass = !position.samples_by_origin || spans_upgrade;
+  position.may_owe_results =
+      each.has_route_changed || each.has_extra_reworks || each.first_step > 1 || spans_upgrade;
   NextSteps next = position.next_steps();
   std::set<std::uint16_t> valid;
   for (const RoutePath& path : next.paths) valid.insert(path.step);
   std::erase_if(next.paths, [=](const RoutePath& path) { return path.step != step; });
   if (next.paths.empty()) {
-    context_.fail("route", "wafer {} reaches step {} at {}, but needs step {}", name, step, place,
-                  fmt::join(valid, " or "));
-    return 0;
+    context_.fail("route", "wafer {} reaches step {} at {}, but needs step {}", each.name, step,
+                  place, fmt::join(valid, " or "));
+    return {};
   }
+  if (position.routes.size() > 1 && valid.size() > 1)
+    context_.exempt("route", "either version of edited rules may apply", each.name);
   const std::uint16_t last = position.last.step;
   const bool may_be_at_limit =
       each.has_route_changed || each.has_extra_reworks ||
       each.run_count(last) > position.routes.back().rule_at(last).rework.max_reworks;
-  if (!may_be_at_limit || each.steps.empty() || each.held_at < each.steps.back()->sent_at)
+  if (!may_be_at_limit || jobs.empty() || each.rework_limit_held_at < jobs.back()->sent_at)
     std::erase_if(next.paths, std::mem_fn(&RoutePath::omits_rework));
   if (next.paths.empty()) {
     context_.fail(
         "rework",
-        "wafer {} failed inspection step {}, but was neither reworked nor held at the limit", name,
-        last);
-    return 0;
+        "wafer {} failed inspection step {}, but was neither reworked nor held at the limit",
+        each.name, last);
+    return {};
   }
   const RoutePath path = std::ranges::min(
       next.paths, {}, [](const RoutePath& candidate) { return candidate.requests.size(); });
   if (path.requests.empty() && step <= last) context_.count("wafers reworked by rule");
   for (const std::uint64_t id : path.requests) position.requests.erase(id);
   position.open_step = step;
-  const std::uint16_t min_step = std::ranges::min(next.paths, {}, &RoutePath::min_step).min_step;
-  std::erase_if(each.timers, [&](const QueueTimer& timer) {
-    return path.is_redirected || timer.limit.from_step >= min_step ||
-           next.skipped.contains(timer.limit.to_step);
+  // A step of a rework route has no lasting effect once the wafer has passed the inspection.
+  std::erase_if(each.runs, [&](const auto& entry) {
+    return each.route.rework_origin(entry.first) != 0 && next.skipped.contains(entry.first);
   });
-  for (const std::uint16_t skipped : next.skipped)
-    each.dedications.on_step(position.routes.back(), skipped, "");
-  position.routes.erase(position.routes.begin(), position.routes.end() - 1);
-  return std::ranges::min(next.paths, {}, &RoutePath::wait_ms).wait_ms;
+  return next.paths;
 }
 
-void WaferJudge::check_rules(const std::string& name, const stations::Job& job,
-                             const stations::Route& route, PlantTime wait_ms) {
-  const Wafer& each = wafer(name);
-  if (wait_ms > 0 && !each.steps.empty()) {
-    context_.count("timed waits checked");
-    const Duration until = each.steps.back()->ended_at + true_duration(wait_ms);
-    if (context_.now() + kClockTolerance < until) {
-      context_.fail("timed-wait", "wafer {} starts step {}, but must wait until {} ms", name,
-                    job.step, to_millis(until));
-    }
-  }
-  if (const std::string tool = each.dedications.tool_for(job.step); !tool.empty()) {
-    context_.count("dedications checked");
-    if (tool != job.station && !each.dedications.is_requested(job.step, job.station)) {
-      context_.fail("dedication", "{} starts step {} of wafer {}, which is dedicated to {}",
-                    job.station, job.step, name, tool);
-    }
-  }
-  if (route.rule_at(job.step).rework.to_step == 0 || each.has_route_changed) return;
+void WaferJudge::start_step(TrackedWafer& each, const PhysicalJob& job) {
+  process_.on_start(each, job);
+  check_wait(each, job, go_to(each, job.job.step, job.job.station));
+  check_dedication(each, job);
+  check_rework_limit(each, job.job.step);
+  each.position.routes.erase(each.position.routes.begin(), each.position.routes.end() - 1);
+  each.is_recovering = false;
+}
+
+void WaferJudge::check_wait(const TrackedWafer& each, const PhysicalJob& job,
+                            const std::vector<RoutePath>& paths) {
+  if (paths.empty() || each.state.jobs.empty()) return;
+  const auto shortest_wait = [&](const stations::Route& route) {
+    return std::ranges::min(std::views::transform(paths, [&](const RoutePath& path) {
+      PlantTime wait_ms = 0;
+      for (const std::uint16_t step : path.passed) wait_ms += route.rule_at(step).wait_after_ms;
+      return wait_ms;
+    }));
+  };
+  const PlantTime wait_ms = shortest_wait(each.route);
+  if (wait_ms == 0) return;
+  context_.count("timed waits checked");
+  const PhysicalJob& last = *each.state.jobs.back();
+  const Duration until = last.ended_at + true_duration(wait_ms);
+  if (context_.now() + kClockTolerance >= until) return;
+  if (job.order <= each.last_order_before_edit)
+    return context_.exempt("timed-wait", "the order may precede an edit", each.name);
+  context_.fail("timed-wait", "wafer {} starts step {}, but must wait until {} ms", each.name,
+                job.job.step, to_millis(until));
+}
+
+void WaferJudge::check_dedication(const TrackedWafer& each, const PhysicalJob& job) {
+  const std::uint16_t step = job.job.step;
+  const std::string& station = job.job.station;
+  const PhysicalJob* const source = each.last_run(each.route.rule_at(step).same_tool_as);
+  const std::optional<std::string> decided = each.dedications.decided_tool(step);
+  const std::string tool = decided.value_or(source == nullptr ? "" : source->job.station);
+  if (tool.empty()) return;
+  context_.count("dedications checked");
+  if (tool == station) return;
+  const auto exempt = [&](const char* reason) { context_.exempt("dedication", reason, each.name); };
+  if (each.dedications.is_requested(step, station))
+    return exempt("a command with an unknown effect allows the tool");
+  if (!each.dedications.are_known()) return exempt("a dedicated step has no counterpart");
+  if (!decided && job.order <= each.last_order_before_edit)
+    return exempt("the order may precede an edit");
+  if (each.has_waiver(WaiverKind::kRouteLift, decided ? Duration(0) : source->sent_at))
+    return context_.count("waived dedication");
+  context_.fail("dedication", "{} starts step {} of wafer {}, which is dedicated to {}", station,
+                step, each.name, tool);
+}
+
+void WaferJudge::check_rework_limit(const TrackedWafer& each, std::uint16_t step) {
+  bool is_end_of_loop = false;
   int max_returns = 0;  // Enclosing loops also repeat the step.
-  for (const auto& [inspection, rule] : route.step_rules) {
-    if (rule.rework.to_step <= job.step && job.step <= inspection)
-      max_returns += rule.rework.max_reworks;
+  for (const auto& [inspection, rule] : each.route.step_rules) {
+    if (rule.rework.to_step == 0 || step < rule.rework.to_step || inspection < step) continue;
+    is_end_of_loop = is_end_of_loop || step == rule.rework.to_step || step == inspection;
+    max_returns += rule.rework.max_reworks;
   }
-  if (each.run_count(job.step) <= max_returns) return;
-  context_.fail("rework", "wafer {} returns to step {} more than {} times", name, job.step,
+  if (!is_end_of_loop || each.run_count(step) <= max_returns) return;
+  if (each.has_route_changed) return context_.exempt("rework", "its route was edited", each.name);
+  context_.fail("rework", "wafer {} returns to step {} more than {} times", each.name, step,
                 max_returns);
 }
 
@@ -110,8 +195,8 @@ void WaferJudge::on_start(const PhysicalJob& job, const dispatch::Book& book) {
   if (job.is_move()) check_port(job, book);
   for (const Carrier& carrier : job.carriers) {
     for (const std::string& name : carrier.wafers) {
-      Wafer& each = wafer(name);
-      if (!carrier.route.steps.empty()) observe_route(each, carrier.route);
+      TrackedWafer& each = wafer(name);
+      if (!carrier.route.steps.empty()) observe_route(each, carrier.route, book);
       if (!each.is_followed) continue;
       if (each.running != nullptr) {
         context_.fail("location", "{} starts with wafer {}, which is still in {}", job.job.station,
@@ -122,9 +207,7 @@ void WaferJudge::on_start(const PhysicalJob& job, const dispatch::Book& book) {
                       carrier.area);
       }
       each.running = &job;
-      each.route_length = carrier.route.steps.size();
-      check_held(name);
-      if (!job.is_move()) start_step(name, job, carrier.route);
+      if (!job.is_move()) start_step(each, job);
     }
   }
 }
@@ -138,36 +221,14 @@ void WaferJudge::check_port(const PhysicalJob& move, const dispatch::Book& book)
   }
 }
 
-void WaferJudge::start_step(const std::string& name, const PhysicalJob& job,
-                            const stations::Route& route) {
-  Wafer& each = wafer(name);
-  const std::uint16_t step = job.job.step;
-  check_rules(name, job.job, route, go_to(name, step, job.job.station));
-  each.is_recovering = each.is_late = false;
-  for (const QueueTimer& timer : each.timers) {
-    const bool is_late = context_.now() > timer.deadline + kClockTolerance;
-    if (!is_late || timer.limit.to_step != step) continue;
-    if (contains(route.queue_limits, timer.limit)) each.exceeded = timer;
-    if (contains(route.counted_limits, timer.limit)) each.is_late = true;
-  }
-  std::erase_if(each.timers, [&](const QueueTimer& timer) { return timer.limit.to_step == step; });
-}
-
-void WaferJudge::check_held(const std::string& name) {
-  const auto exceeded = std::exchange(wafer(name).exceeded, std::nullopt);
-  if (!exceeded || wafer(name).held_at >= exceeded->started_at) return;
-  context_.fail("queue-time", "wafer {} started step {} after its deadline ({} ms) without a hold",
-                name, exceeded->limit.to_step, to_millis(exceeded->deadline));
-}
-
 void WaferJudge::on_end(const PhysicalJob& job) {
   const bool completed = job.state == stations::JobState::kCompleted;
-  if (completed && !job.job.to_port.empty() && job.sent_at > data_lost_at_)
+  if (completed && !job.job.to_port.empty() && job.sent_at > context_.data_lost_at)
     ports_[job.job.lots.front()] = job.job.to_port;
   for (std::size_t carrier = 0; carrier < job.carriers.size(); ++carrier) {
     if (completed && !job.is_move()) context_.count("lot steps");
     for (const std::string& name : job.carriers[carrier].wafers) {
-      Wafer& each = wafer(name);
+      TrackedWafer& each = wafer(name);
       const bool was_running = each.running == &job;
       if (was_running) each.running = nullptr;
       if (job.is_move() && was_running) each.area = completed ? job.job.to : job.job.from;
@@ -176,52 +237,85 @@ void WaferJudge::on_end(const PhysicalJob& job) {
   }
 }
 
-void WaferJudge::complete_step(Wafer& each, const PhysicalJob& job, std::size_t carrier) {
-  const std::string& lot = job.carriers[carrier].lot;
-  const stations::Route& route = job.carriers[carrier].route;
-  each.steps.push_back(&job);
-  each.position.last = {lot, job.job.pass_of(carrier), job.job.step};
+void WaferJudge::complete_step(TrackedWafer& each, const PhysicalJob& job, std::size_t index) {
+  const Carrier& carrier = job.carriers[index];
+  const std::uint16_t step = job.job.step;
+  const auto place = std::ranges::find(carrier.wafers, each.name) - carrier.wafers.begin();
+  each.state.apply(job, static_cast<std::size_t>(place));
+  process_.on_completion(each);
+  check_queue_times(each, job, carrier);
+  each.runs[step] = {&job, carrier.route.rework_origin(step) != 0};
+  each.position.last = {carrier.lot, job.job.pass_of(index), step};
   each.position.open_step = 0;
-  if (each.position.routes.size() == 1)
-    each.dedications.on_step(route, job.job.step, job.job.station);
-  if (each.is_late) counted_violations_.emplace(job.job.key, lot);
-  for (const auto* const limits : {&route.queue_limits, &route.counted_limits}) {
-    for (const stations::QueueLimit& limit : *limits) {
-      if (limit.from_step != job.job.step) continue;
-      each.timers.push_back({limit, job.ended_at, job.ended_at + true_duration(limit.limit_ms)});
-    }
+  each.dedications.on_step(each.route, step);
+}
+
+void WaferJudge::check_queue_times(TrackedWafer& each, const PhysicalJob& job,
+                                   const Carrier& carrier) {
+  const auto is_exceeded = [&](const stations::QueueLimit& limit) {
+    const PhysicalJob* const from = each.last_run(limit.from_step);
+    return limit.to_step == job.job.step && from != nullptr &&
+           job.sent_at > from->ended_at + true_duration(limit.limit_ms) + kClockTolerance;
+  };
+  for (const stations::QueueLimit& limit : each.route.queue_limits) {
+    if (!is_exceeded(limit)) continue;
+    each.defects.push_back(
+        {"queue-time",
+         fmt::format("exceeded the limit from step {} to step {}", limit.from_step, limit.to_step),
+         each.last_run(limit.from_step)->sent_at,
+         {WaiverKind::kQueueTime, WaiverKind::kRouteLift},
+         true});
   }
+  if (!each.is_followed || std::ranges::none_of(each.route.counted_limits, is_exceeded)) return;
+  if (each.route_edited_at >= job.sent_at)
+    return context_.exempt("queue-time", "the limit was edited during the step", each.name);
+  if (job.sent_at <= context_.upgraded_at)
+    return context_.exempt("queue-time", "the step ran before the upgrade", each.name);
+  counted_violations_.emplace(job.job.key, carrier.lot);
 }
 
 void WaferJudge::record_lot_command(std::uint64_t id, const dispatch::Command& command,
                                     const dispatch::Book& book, const std::string& lot) {
   if (!book.active.contains(lot)) return;
   const dispatch::Lot& before = book.active.at(lot);
+  const Duration now = context_.now();
   for (const std::string& name : wafer_names(book, before)) {
-    Wafer& each = wafer(name);
-    each.changed_at = context_.now();
+    TrackedWafer& each = wafer(name);
+    each.changed_at = now;
     if (const auto* skip = std::get_if<dispatch::SkipStep>(&command)) {
+      const stations::Route& route = book.route_of(before);
+      if (skip->step == 0 || skip->step >= step_out(route)) continue;
       each.position.requests[id] = {{lot, before.pass, skip->step}, true};
+      each.waivers.push_back({id, WaiverKind::kSkip, now, skip->step,
+                              process_of(book.model.recipe_at(route, skip->step).name)});
     } else if (const auto* rework = std::get_if<dispatch::ReworkLot>(&command)) {
       each.position.requests[id] = {{.step = rework->to_step}};
       each.has_extra_reworks = true;
+      if (rework->bypasses_rework_route) each.waivers.push_back({id, WaiverKind::kBypass, now});
     } else if (const auto* reroute = std::get_if<dispatch::ChangeRoute>(&command)) {
       if (reroute->next_step == 0) continue;
       each.position.requests[id] = {{.step = reroute->next_step}};
-      each.timers.clear();
-      if (before.route == 0) continue;
-      each.has_route_changed = true;
-      each.dedications.forget_all();
+      each.has_route_changed |= before.route != 0;
+      if (reroute->lifts_restrictions) each.waivers.push_back({id, WaiverKind::kRouteLift, now});
     } else if (const auto* dedicate = std::get_if<dispatch::DedicateLot>(&command)) {
-      const std::uint16_t source = book.route_of(before).rule_at(dedicate->step).same_tool_as;
-      each.dedications.on_command(id, *dedicate, before.step <= source);
+      each.dedications.on_command(id, *dedicate);
     } else if (std::holds_alternative<dispatch::MergeLot>(command)) {
       each.has_extra_reworks = true;
-      each.dedications.forget_before(before.step);
     } else if (std::holds_alternative<dispatch::ScrapWafers>(command)) {
       each.may_be_scrapped |= !book.rules().has(feature::kGenealogy);
     }
   }
+}
+
+void WaferJudge::record_merge(const dispatch::MergeLot& merge, const dispatch::Book& book) {
+  std::vector<TrackedWafer*> merged;
+  Dedications all;
+  for (const std::string& lot : {merge.lot, merge.into}) {
+    if (!book.active.contains(lot)) return;
+    for (const std::string& name : wafer_names(book, book.active.at(lot)))
+      all.share(merged.emplace_back(&wafer(name))->dedications);
+  }
+  for (TrackedWafer* const each : merged) each->dedications.share(all);
 }
 
 void WaferJudge::on_command(std::uint64_t id, const dispatch::Command& command,
@@ -246,21 +340,33 @@ void WaferJudge::on_command(std::uint64_t id, const dispatch::Command& command,
   if (const auto* merge = std::get_if<dispatch::MergeLot>(&command)) {
     change(merge->lot);
     change(merge->into);
+    record_merge(*merge, book);
+  }
+  if (const auto* release = std::get_if<dispatch::ReleaseHold>(&command)) {
+    releases_[id] = {*release, context_.now() + kMaxReleaseDelay};
+    observe_holds(book);
   }
   if (const auto* edit = std::get_if<dispatch::ChangeModel>(&command)) {
     // Operators remove carriers from the load ports when stations are reconfigured.
     if (edit->model.stations != book.model.stations ||
         edit->model.families != book.model.families) {
-      ports_.clear();
+      for (const auto& [lot, port] : std::exchange(ports_, {}))
+        context_.exempt("location", "stations were edited while the lot was on a port", lot);
+    }
+    for (auto& [name, each] : wafers_) {
+      if (edit->lifts_restrictions && each.state.coat != nullptr)
+        each.waivers.push_back({id, WaiverKind::kModelLift, context_.now()});
     }
   }
 }
 
 void WaferJudge::on_refusal(std::uint64_t id) {
   start_steps_.erase(id);
+  releases_.erase(id);
   for (auto& [name, each] : wafers_) {
     each.position.requests.erase(id);
     each.dedications.on_refusal(id);
+    std::erase_if(each.waivers, [id](const Waiver& waiver) { return waiver.command == id; });
   }
 }
 
@@ -269,51 +375,98 @@ void WaferJudge::on_confirmation(std::uint64_t id) {
 }
 
 void WaferJudge::observe_holds(const dispatch::Book& book) {
-  // Hold reasons from the command generator start with '<'.
-  const auto is_generated = [](const dispatch::Hold& hold) { return hold.reason.starts_with('<'); };
   for (const auto& [id, lot] : book.active) {
-    if (std::ranges::all_of(lot.holds, is_generated)) continue;
-    for (const std::string& name : wafer_names(book, lot)) wafer(name).held_at = context_.now();
+    const bool is_at_limit = std::ranges::any_of(lot.holds, [](const dispatch::Hold& hold) {
+      return hold.cause ? hold.cause->kind == dispatch::HoldKind::kReworkLimit
+                        : hold.reason.contains("rework limit");
+    });
+    if (!is_at_limit) continue;
+    for (const std::string& name : wafer_names(book, lot))
+      wafer(name).rework_limit_held_at = context_.now();
+  }
+  std::erase_if(releases_,
+                [this](const auto& entry) { return context_.now() > entry.second.until; });
+  for (const auto& [id, release] : releases_) {
+    const auto lot = book.active.find(release.command.lot);
+    if (lot == book.active.end()) continue;
+    for (const dispatch::Hold& hold : lot->second.holds) {
+      if (release.command.hold != 0 && release.command.hold != hold.number) continue;
+      const std::optional<WaiverKind> kind = waiver_for(hold);
+      if (!kind) continue;
+      for (const std::string& name : wafer_names(book, lot->second)) {
+        std::vector<Waiver>& waivers = wafer(name).waivers;
+        const auto is_same = [&](const Waiver& waiver) {
+          return waiver.command == id && waiver.kind == kind;
+        };
+        if (std::ranges::none_of(waivers, is_same)) waivers.push_back({id, *kind, context_.now()});
+      }
+    }
   }
 }
 
 void WaferJudge::observe(const dispatch::Book& book) {
-  observe_holds(book);
   for (const auto& [id, lot] : book.active) {
     const stations::Route& route = book.route_of(lot);
+    if (has_litho_flows(book.model)) observe_resist_limit(book, lot);
     if (std::exchange(observed_routes_[id], route) == route && lot.holds.empty()) continue;
     for (const std::string& name : wafer_names(book, lot)) {
-      Wafer& each = wafer(name);
+      TrackedWafer& each = wafer(name);
       // The lot may have started just before a model edit.
       const stations::Product* const product = observed_model_.product(lot.product);
       if (each.position.routes.empty() && product != nullptr)
-        observe_route(each, observed_model_.route_of(*product));
-      observe_route(each, route);
+        observe_route(each, observed_model_.route_of(*product), book);
+      observe_route(each, route, book);
     }
   }
   if (observed_model_ != book.model) observed_model_ = book.model;
 }
 
+void WaferJudge::observe_resist_limit(const dispatch::Book& book, const dispatch::Lot& lot) {
+  const bool is_in_zone =
+      !book.is_done(lot) && process_of(book.recipe_of(lot).name) == Process::kExpose;
+  const std::vector<stations::QueueLimit>& limits = book.route_of(lot).queue_limits;
+  const auto limit = std::ranges::find(limits, lot.step, &stations::QueueLimit::to_step);
+  for (const std::string& name : wafer_names(book, lot)) {
+    TrackedWafer& each = wafer(name);
+    if (!is_in_zone || each.state.is_exposed)
+      each.resist_limit_ms.reset();
+    else if (limit != limits.end())
+      each.resist_limit_ms = limit->limit_ms;
+  }
+}
+
 void WaferJudge::on_data_loss(Duration since) {
-  // Records can also be missing if an operator resolves a step while the tool is still offline.
-  may_lack_records_ =
-      context_.scenario.may_lose_tool_records() || context_.scenario.has_event("tool-offline");
   ports_.clear();
-  data_lost_at_ = context_.now();
+  for (const auto& [job, lot] : std::exchange(counted_violations_, {}))
+    context_.exempt("queue-time", "a counted violation preceded a data loss", job + lot);
   for (auto& [name, each] : wafers_) {
-    if (each.changed_at >= since) each.is_followed = false;
+    if (each.changed_at >= since) stop_following(each, "a command for it may have been lost");
     each.is_recovering = true;
     // The plant does not read the vehicles' job histories, so operators return carriers to their
     // recorded locations.
     each.area.clear();
     if (each.running != nullptr && each.running->is_move()) each.running = nullptr;
   }
+  for (const PhysicalJob& job : floor_.jobs()) {
+    const bool is_recent = job.state == stations::JobState::kRunning || job.ended_at >= since;
+    if (!is_recent || !floor_.tool(job.job.station).is_third_party) continue;
+    for (const Carrier& carrier : job.carriers) {
+      for (const std::string& name : carrier.wafers)
+        stop_following(wafer(name), "a lost step ran at a tool without job records");
+    }
+  }
 }
 
-void WaferJudge::forget_timers() {
+bool WaferJudge::predates_data_loss(const dispatch::Book& book, const dispatch::Lot& lot) {
+  return std::ranges::any_of(wafer_names(book, lot), [this](const std::string& name) {
+    return wafer(name).first_seen_at <= context_.data_lost_at;
+  });
+}
+
+void WaferJudge::forget_runs() {
   for (auto& [name, each] : wafers_) {
-    each.timers.clear();
-    each.exceeded.reset();
+    if (!std::exchange(each.runs, {}).empty())
+      context_.exempt("queue-time, dedication, result", "the step ran on release 0.2", name);
   }
 }
 
@@ -321,59 +474,59 @@ std::string WaferJudge::area_of(const dispatch::Book& book, const dispatch::Lot&
   return wafer(wafer_names(book, lot).front()).area;
 }
 
-void WaferJudge::check_skips(const std::string& name, std::span<const LotDetail::Step> history) {
-  const Wafer& each = wafer(name);
+void WaferJudge::check_skips(const TrackedWafer& each, History history) {
   std::int64_t next = each.first_step;
   for (const LotDetail::Step& step : history) {
-    if (step.step > next && !each.has_route_changed)
-      context_.fail("history", "wafer {} skipped step {} without a record", name, next);
+    if (step.step > next && each.has_route_changed) {
+      context_.exempt("history", "a route change may explain a gap", each.name);
+    } else if (step.step > next) {
+      context_.fail("history", "wafer {} skipped step {} without a record", each.name, next);
+    }
     if (step.station.empty() == step.skip_reason.empty())
       context_.fail("history", "step {} of wafer {} needs either a tool or a skip reason",
-                    step.step, name);
+                    step.step, each.name);
     if (step.station.empty()) context_.count("skipped steps checked");
     next = step.step + 1;
   }
 }
 
-void WaferJudge::check_steps(const std::string& name, const LotDetail& lot,
-                             std::int64_t step_count) {
-  const Wafer& each = wafer(name);
+void WaferJudge::check_steps(const TrackedWafer& each, const LotDetail& lot,
+                             std::int64_t step_count, bool is_shipped) {
   if (!each.is_followed) return;
-  std::vector<std::string> real;
-  std::vector<std::string> shown;
-  real.reserve(each.steps.size());
-  shown.reserve(lot.history.size());
-  for (const PhysicalJob* const job : each.steps) {
-    real.push_back(fmt::format("{}@{}", job->job.step, job->job.station));
-  }
-  const auto group = std::ranges::find_if(
-      lot.wafer_groups, [&](const auto& candidate) { return contains(candidate.wafers, name); });
+  const std::vector<const PhysicalJob*>& jobs = each.state.jobs;
+  const auto group = std::ranges::find_if(lot.wafer_groups, [&](const auto& candidate) {
+    return contains(candidate.wafers, each.name);
+  });
   auto history = group == lot.wafer_groups.end() ? lot.history : group->history;
   if (group == lot.wafer_groups.end()) history.resize(static_cast<std::size_t>(step_count));
-  check_skips(name, history);
-  for (const LotDetail::Step& step : history) {
-    if (step.station.empty()) continue;
-    const bool is_excused =
-        may_lack_records_ && step.station == "unknown" && shown.size() < real.size();
-    const std::string& tool = is_excused ? each.steps[shown.size()]->job.station : step.station;
-    shown.push_back(fmt::format("{}@{}", step.step, tool));
+  check_skips(each, history);
+  std::erase_if(history, std::mem_fn(&LotDetail::Step::is_skipped));
+  std::vector<std::string> real;
+  std::vector<std::string> shown;
+  for (std::size_t n = 0; n < std::max(jobs.size(), history.size()); ++n) {
+    if (n < jobs.size())
+      real.push_back(fmt::format("{}@{}", jobs[n]->job.step, jobs[n]->job.station));
+    if (n >= history.size()) continue;
+    std::string tool = history[n].station;
+    if (tool == "unknown" && n < jobs.size() && jobs[n]->sent_at < context_.data_lost_at &&
+        floor_.tool(jobs[n]->job.station).may_lack_records) {
+      context_.exempt("history", "neither the plant nor the tool has a record", each.name);
+      tool = jobs[n]->job.station;
+    }
+    shown.push_back(fmt::format("{}@{}", history[n].step, tool));
   }
   if (real != shown) {
-    context_.fail("history", "wafer {} had the steps [{}], but lot {} shows [{}]", name,
-                  fmt::join(real, " "), lot.lot, fmt::join(shown, " "));
+    return context_.fail("history", "wafer {} had the steps [{}], but lot {} shows [{}]", each.name,
+                         fmt::join(real, " "), lot.lot, fmt::join(shown, " "));
+  }
+  for (std::size_t n = 0; n < jobs.size(); ++n) {
+    check_step_details(context_, each, *jobs[n], history[n]);
+    process_.check_record(each, n, history[n], is_shipped);
   }
   context_.count("wafers checked");
 }
 
-void WaferJudge::check_finished(const std::string& name, const std::string& lot) {
-  Wafer& each = wafer(name);
-  if (!each.is_followed) return;
-  check_held(name);
-  go_to(name, static_cast<std::uint16_t>(each.route_length + 1), "the exit in lot " + lot);
-}
-
 void WaferJudge::check_violation_count(std::uint64_t reported) {
-  if (context_.scenario.may_lose_data()) return;
   if (!counted_violations_.empty()) context_.count("counted limits checked");
   if (reported >= counted_violations_.size()) return;
   context_.fail("queue-time", "{} steps violated a counted limit, but the plant reports {}",
@@ -383,19 +536,22 @@ void WaferJudge::check_violation_count(std::uint64_t reported) {
 void WaferJudge::check_histories(const std::vector<LotDetail>& lots) {
   std::set<std::string> listed;
   for (const LotDetail& lot : lots) {
-    const auto check = [&](const std::string& name, std::int64_t step_count) {
+    const auto check = [&](const std::string& name, std::int64_t step_count, bool is_shipped) {
       if (!listed.insert(name).second) context_.fail("history", "wafer {} is in two lots", name);
-      check_steps(name, lot, step_count);
+      TrackedWafer& each = wafer(name);
+      check_steps(each, lot, step_count, is_shipped);
+      if (!is_shipped || !each.is_followed) return;
+      go_to(each, step_out(each.route), "the exit in lot " + lot.lot);
+      process_.check_shipment(each, observed_model_);
     };
-    for (const LotDetail::Scrap& scrap : lot.scraps) check(scrap.wafer, scrap.history_size);
-    for (const LotDetail::Slot& slot : lot.wafer_slots) {
-      check(slot.wafer, std::ssize(lot.history));
-      if (lot.state == "finished") check_finished(slot.wafer, lot.lot);
-    }
+    for (const LotDetail::Scrap& scrap : lot.scraps) check(scrap.wafer, scrap.history_size, false);
+    for (const LotDetail::Slot& slot : lot.wafer_slots)
+      check(slot.wafer, std::ssize(lot.history), lot.state == "finished");
   }
   for (const auto& [name, each] : wafers_) {
-    if (each.steps.empty() || !each.is_followed || each.may_be_scrapped) continue;
-    if (!listed.contains(name)) context_.fail("history", "wafer {} is in no lot", name);
+    if (each.state.jobs.empty() || !each.is_followed || listed.contains(name)) continue;
+    if (!each.may_be_scrapped) context_.fail("history", "wafer {} is in no lot", name);
+    context_.exempt("history", "release 0.2 does not record scrapped wafers", name);
   }
 }
 

@@ -1,6 +1,6 @@
 /// Tracks each wafer through the jobs that the tools actually ran, using the simulator's reference
 /// clock. Implements the checkers `route`, `history`, `queue-time`, `location`, `dedication`,
-/// `rework` and `timed-wait` (docs/plant-simulator.md).
+/// `rework` and `timed-wait` (docs/plant-simulator.md), and passes each wafer to ProcessJudge.
 #pragma once
 
 #include <map>
@@ -10,33 +10,32 @@
 
 #include "services/dispatch/types/command.h"
 #include "services/scheduling/api.h"
-#include "tests/plant_sim/dedications.h"
-#include "tests/plant_sim/floor.h"
-#include "tests/plant_sim/route_position.h"
+#include "tests/plant_sim/process_judge.h"
 
 namespace cohort::plant_sim {
 
-/// Tolerance for the plant's clock, which is updated only once per second.
-inline constexpr Duration kClockTolerance = seconds(2);
-
 class WaferJudge {
  public:
-  explicit WaferJudge(Context& context) : context_(context) {}
+  WaferJudge(Context& context, Floor& floor) : context_(context), floor_(floor) {}
 
   void on_start(const PhysicalJob& job, const dispatch::Book& book);
   void on_end(const PhysicalJob& job);
   /// Records a command before it is sent.
   void on_command(std::uint64_t id, const dispatch::Command& command, const dispatch::Book& book);
   void on_refusal(std::uint64_t id);
+  void on_reply(std::uint64_t id) { releases_.erase(id); }
   void on_confirmation(std::uint64_t id);
   /// Records new wafers, route edits and automatic holds.
   void observe(const dispatch::Book& book);
-  /// Records which wafers the plant has put on hold.
+  /// Records the holds for rework limits, and the holds that a pending release may end.
   void observe_holds(const dispatch::Book& book);
-  /// Stops tracking wafers that operators started, split, merged or rerouted after `since`, because
-  /// the plant may have lost those commands and no tool has a record of them.
+  /// Stops tracking the wafers of which neither the plant nor a tool may know what happened after
+  /// `since`.
   void on_data_loss(Duration since);
-  void forget_timers();
+  /// Returns true if one of the lot's wafers was in the plant at the last data loss.
+  bool predates_data_loss(const dispatch::Book& book, const dispatch::Lot& lot);
+  /// Ends the queue-time limits and dedications from the steps that wafers have completed so far.
+  void forget_runs();
 
   /// Compares the final lot histories reported by the plant with the tools' job records.
   void check_histories(const std::vector<services::scheduling::LotDetail>& lots);
@@ -47,70 +46,49 @@ class WaferJudge {
   std::string area_of(const dispatch::Book& book, const dispatch::Lot& lot);
 
  private:
-  struct QueueTimer {
-    stations::QueueLimit limit;
-    Duration started_at{0};
-    Duration deadline{0};
+  struct PendingRelease {
+    dispatch::ReleaseHold command;
+    Duration until{0};  ///< The command has no effect after this time.
   };
-  struct Wafer {
-    std::vector<const PhysicalJob*> steps;  ///< Completed steps.
-    const PhysicalJob* running = nullptr;
-    RoutePosition position;
-    Dedications dedications;
-    std::uint16_t first_step = 1;    ///< Highest start step that was requested.
-    bool has_route_changed = false;  ///< True after a route change or an edit of the step rules.
-    bool has_extra_reworks = false;  ///< True if a command may have raised the rework counts.
-    /// True from a data loss until the next step, while the book may lag behind the wafer.
-    bool is_recovering = false;
-    bool is_late = false;  ///< True if the current step violates a counted limit.
-    std::size_t route_length = 0;
-    std::string area;
-    std::vector<QueueTimer> timers;
-    /// An exceeded queue-time limit. If set, the wafer must be put on hold before its next step.
-    std::optional<QueueTimer> exceeded;
-    Duration held_at{0};     ///< Time of the last automatic hold.
-    Duration changed_at{0};  ///< Time of the last start, split, merge or reroute.
-    /// True if the wafer may have been scrapped at a plant level that does not record scrapped
-    /// wafers.
-    bool may_be_scrapped = false;
-    bool is_followed = true;
+  using History = std::span<const services::scheduling::LotDetail::Step>;
 
-    /// Returns how often the wafer has completed a step.
-    std::ptrdiff_t run_count(std::uint16_t step) const;
-  };
-
-  Wafer& wafer(const std::string& name);
-  void observe_route(Wafer& each, const stations::Route& route);
+  TrackedWafer& wafer(const std::string& name);
+  void stop_following(TrackedWafer& each, const char* reason);
+  void observe_route(TrackedWafer& each, const stations::Route& route, const dispatch::Book& book);
+  void renumber_steps(TrackedWafer& each, const stations::Route& route,
+                      const stations::PlantModel& model);
+  void observe_resist_limit(const dispatch::Book& book, const dispatch::Lot& lot);
   void record_lot_command(std::uint64_t id, const dispatch::Command& command,
                           const dispatch::Book& book, const std::string& lot);
-  /// Checks that the rules and commands lead the wafer to `step`. Returns the minimum timed wait.
-  PlantTime go_to(const std::string& name, std::uint16_t step, const std::string& place);
-  void check_rules(const std::string& name, const stations::Job& job, const stations::Route& route,
-                   PlantTime wait_ms);
-  void complete_step(Wafer& each, const PhysicalJob& job, std::size_t carrier);
-  /// Checks that a history has no gaps, and gives a reason for each skipped step.
-  void check_skips(const std::string& name,
-                   std::span<const services::scheduling::LotDetail::Step> history);
-  void start_step(const std::string& name, const PhysicalJob& job, const stations::Route& route);
-  void check_held(const std::string& name);
+  void record_merge(const dispatch::MergeLot& merge, const dispatch::Book& book);
+  /// Checks that the rules and commands lead the wafer to `step`. Returns the ways that do.
+  std::vector<RoutePath> go_to(TrackedWafer& each, std::uint16_t step, const std::string& place);
+  void start_step(TrackedWafer& each, const PhysicalJob& job);
+  void check_wait(const TrackedWafer& each, const PhysicalJob& job,
+                  const std::vector<RoutePath>& paths);
+  void check_dedication(const TrackedWafer& each, const PhysicalJob& job);
+  void check_rework_limit(const TrackedWafer& each, std::uint16_t step);
+  void complete_step(TrackedWafer& each, const PhysicalJob& job, std::size_t index);
+  void check_queue_times(TrackedWafer& each, const PhysicalJob& job, const Carrier& carrier);
   void check_port(const PhysicalJob& move, const dispatch::Book& book);
+  /// Checks that a history has no gaps, and gives a reason for each skipped step.
+  void check_skips(const TrackedWafer& each, History history);
   /// Checks a wafer's step history. `step_count` is the number of the lot's own steps that included
   /// the wafer.
-  void check_steps(const std::string& name, const services::scheduling::LotDetail& lot,
-                   std::int64_t step_count);
-  void check_finished(const std::string& name, const std::string& lot);
+  void check_steps(const TrackedWafer& each, const services::scheduling::LotDetail& lot,
+                   std::int64_t step_count, bool is_shipped);
 
   Context& context_;
-  std::map<std::string, Wafer> wafers_;
+  Floor& floor_;
+  ProcessJudge process_{context_};
+  std::map<std::string, TrackedWafer> wafers_;
   std::map<std::string, std::string> ports_;  ///< Current load port of each lot that is on a port.
   stations::PlantModel observed_model_;
   std::map<std::string, stations::Route> observed_routes_;  ///< Keyed by lot.
   std::map<std::uint64_t, LotStep> start_steps_;  ///< Requested start steps, keyed by command ID.
+  std::map<std::uint64_t, PendingRelease> releases_;  ///< Keyed by command ID.
   /// Job keys and lots of the completed steps that violated a counted limit.
   std::set<std::pair<std::string, std::string>> counted_violations_;
-  Duration data_lost_at_{0};  ///< Time of the last restore or forced view.
-  /// True if both the plant and a tool may have lost the record of a step.
-  bool may_lack_records_ = false;
 };
 
 }  // namespace cohort::plant_sim
