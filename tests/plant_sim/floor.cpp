@@ -138,7 +138,11 @@ PhysicalJob Floor::prepare(const stations::Job& job, const dispatch::Book& book,
     if (lot == nullptr) continue;
     carrier.wafers = wafer_names(book, *lot);
     carrier.area = lot->area;
-    if (!is_over(lot->state)) carrier.route = book.route_of(*lot);
+    if (is_over(lot->state)) continue;
+    carrier.route = book.route_of(*lot);
+    const auto tool = lot->flow.dedications.find(job.step);
+    carrier.is_tool_test = book.product_of(*lot).is_test_wafers &&
+                           tool != lot->flow.dedications.end() && tool->second == job.station;
   }
   return physical;
 }

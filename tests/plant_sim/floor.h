@@ -23,6 +23,8 @@ struct Carrier {
   std::vector<std::string> wafers;
   std::string area;
   stations::Route route;
+  /// True for test wafers that are dedicated to the job's tool, which may then be in `engineering`.
+  bool is_tool_test = false;
 };
 
 struct PhysicalJob {

@@ -64,6 +64,11 @@ void OrderJudge::check_zones(const dispatch::Book& book, const dispatch::Lot& lo
         continue;
       const stations::Recipe& recipe = book.model.recipe_at(route, step);
       if (!is_blocked(book, recipe, book.now_ms + kMaxJobMs + limit.limit_ms)) continue;
+      const bool may_use_engineering =
+          book.product_of(lot).is_test_wafers && lot.flow.dedications.contains(step);
+      const dispatch::BookStation* const tool =
+          may_use_engineering ? book.station(lot.flow.dedications.at(step)) : nullptr;
+      if (tool != nullptr && tool->decided == dispatch::EquipmentState::kEngineering) continue;
       context_.fail("zone", "lot {} enters the zone from step {} to {}, but no tool can run {}",
                     lot.id, limit.from_step, limit.to_step, recipe.name);
     }

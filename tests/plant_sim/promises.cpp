@@ -154,14 +154,17 @@ struct PromiseBuilder {
   }
   void operator()(const dispatch::SetStation& command) {
     constexpr auto kStandby = dispatch::EquipmentState::kStandby;
-    promises.push_back({subject,
-                        [=](const Book& book) {
-                          const auto* const station = book.station(command.station);
-                          return !station || station->decided.value_or(kStandby) == command.state;
-                        },
-                        [=](const PhysicalJob& job) {
-                          return command.state != kStandby && job.job.station == command.station;
-                        }});
+    promises.push_back(
+        {subject,
+         [=](const Book& book) {
+           const auto* const station = book.station(command.station);
+           return !station || station->decided.value_or(kStandby) == command.state;
+         },
+         [=](const PhysicalJob& job) {
+           const bool is_test = command.state == dispatch::EquipmentState::kEngineering &&
+                                std::ranges::all_of(job.carriers, &Carrier::is_tool_test);
+           return command.state != kStandby && !is_test && job.job.station == command.station;
+         }});
   }
   void operator()(const dispatch::SetVehicleLevel& command) {
     promises.push_back({subject, [=](const Book& book) {

@@ -107,6 +107,8 @@ void Responder::follow_advice(const std::string& text) {
   } else if (command == "lots dedicate" && value == "--step" && flag == "--clear") {
     send(
         dispatch::DedicateLot{target, static_cast<std::uint16_t>(std::stoi(option)), "", kAdvised});
+  } else if (command == "lots waive-check") {
+    send(dispatch::WaiveChartCheck{target, kAdvised});
   } else if (command == "transport level") {
     send(dispatch::SetVehicleLevel{target, value});
   } else if (command == "materials pass-reticle") {
