@@ -9,7 +9,7 @@
 #include "services/dispatch/plant_book.h"
 #include "services/dispatch/stalls.h"
 
-namespace cohort::services::dispatch::test {
+namespace cohort::services::dispatch::rule_line {
 
 /// Returns a model whose route has the steps r1 to r4, all on the tools A and B.
 inline stations::PlantModel line_model() {
@@ -79,4 +79,4 @@ class RuleLine {
   PlantTime now = 0;
 };
 
-}  // namespace cohort::services::dispatch::test
+}  // namespace cohort::services::dispatch::rule_line

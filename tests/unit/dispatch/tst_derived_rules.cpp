@@ -18,8 +18,8 @@ using namespace cohort::services::dispatch;
 
 namespace {
 
-using services::dispatch::test::line_model;
-using services::dispatch::test::RuleLine;
+using services::dispatch::rule_line::line_model;
+using services::dispatch::rule_line::RuleLine;
 using stations::kPlantHour;
 using stations::PlantModel;
 

@@ -15,7 +15,7 @@ using namespace cohort::services::dispatch;
 
 namespace {
 
-using services::dispatch::test::RuleLine;
+using services::dispatch::rule_line::RuleLine;
 using stations::kPlantHour;
 using stations::kPlantMinute;
 using stations::PlantModel;
@@ -25,7 +25,7 @@ constexpr std::size_t kBayFamily = 2;
 /// Returns a model whose route runs r1 on tool A or B, and then r2 on tool S in another area.
 /// Product T has test wafers.
 PlantModel two_areas() {
-  PlantModel model = services::dispatch::test::line_model();
+  PlantModel model = services::dispatch::rule_line::line_model();
   model.layout = {{"In", "Fab", "Bay", "Out"},
                   {{0, 1, 1000, false, ""}, {1, 2, 1000, false, ""}, {2, 3, 1000, false, ""}}};
   stations::Family& bay = model.families.emplace_back();
