@@ -1,6 +1,7 @@
 /// Lists the features of a large plant that its forecast leaves out.
 #include <algorithm>
 
+#include "platform/base/feature_table.h"
 #include "services/planning/forecast.h"
 
 namespace cohort::services::planning {
@@ -48,8 +49,11 @@ std::vector<std::string> forecast_omissions(const PlantCut& cut) {
   add("test wafer rules", any_of(model.products, &stations::Product::is_test_wafers));
   add("setups of batch tools", any_of(model.families, has_batch_setups));
   add("dedication of batch tools", has_batch_dedication(book));
-  add("holds after queue-time violations",
-      any_of(model.routes, [](const auto& route) { return !route.queue_limits.empty(); }));
+  const bool has_zones =
+      any_of(model.routes, [](const auto& route) { return !route.queue_limits.empty(); });
+  add("holds after queue-time violations", has_zones);
+  add("waiting for blocked queue-time zones",
+      has_zones && book.rules().has(feature::kBlockedZones));
   return omissions;
 }
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "platform/base/feature_table.h"
+#include "services/dispatch/rules/wafer_groups.h"
 #include "stations/model/lot_draws.h"
 
 namespace cohort::services::planning {
@@ -90,6 +91,11 @@ void LotScript::add_past(const Lot& lot, const dispatch::Lot& source) {
   for (const dispatch::WaferGroup& group : source.groups) {
     details.sample_keys.push_back(group.past.sample_key);
     for (const std::uint16_t step : group.past.owed) details.owed.insert(step);
+    for (const dispatch::Visit& visit : group.past.visits) {
+      stations::PlantTime& start_ms =
+          details.zone_starts.try_emplace(visit.step, visit.completed_ms).first->second;
+      start_ms = std::min(start_ms, visit.completed_ms);
+    }
     for (const auto& [step, tool] : group.overrides.dedications) {
       if (!tool.empty()) details.manual_dedications.insert(step);
     }
@@ -234,9 +240,12 @@ NextStep LotScript::on_track_out(std::uint32_t id, Ms now) {
   lot.wait_from = now;
   const ForecastFab::Step& done = step_of(lot);
   const std::uint16_t number = lot.step;
+  const std::uint16_t pass = lot.pass;
   if (done.dedicates) dedicate(lot, index_in_group(lot.tool));
+  if (derives_rules_ && done.starts_limit) details_of(lot).zone_starts[number] = origin_ms_ + now;
   const Ms wait = leave_step(lot);
   if (lot.has_timers || done.starts_limit) update_timers(lot, number, now);
+  if (derives_rules_ && lot.pass != pass) restore_timers(lot);
   return send(lot, now + transfer_ms(lot, done.area), now + wait);
 }
 
@@ -270,6 +279,17 @@ void LotScript::update_timers(Lot& lot, std::uint16_t completed_step, Ms now) {
            timer.from_step >= lot.step;
   });
   lot.has_timers = !timers.empty();
+}
+
+void LotScript::restore_timers(Lot& lot) {
+  LotDetails& details = details_of(lot);
+  details.timers.clear();
+  for (const stations::QueueLimit& limit : fab_.routes[lot.route].route->queue_limits) {
+    const auto start = details.zone_starts.find(limit.from_step);
+    if (start == details.zone_starts.end() || !dispatch::is_in_zone(limit, lot.step)) continue;
+    details.timers.push_back({limit.from_step, limit.to_step, start->second + limit.limit_ms});
+  }
+  lot.has_timers = !details.timers.empty();
 }
 
 Ms LotScript::leave_step(Lot& lot) {

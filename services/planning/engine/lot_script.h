@@ -80,6 +80,8 @@ class LotScript final : public simulation::PlantScript {
     /// rework, which makes it owe the result again.
     dispatch::StepSet owed;
     std::set<std::uint16_t> manual_dedications;  ///< Steps whose tool a person has chosen.
+    /// Time of the last track-out, by step. A rework into a queue-time zone counts from there.
+    std::map<std::uint16_t, stations::PlantTime> zone_starts;
   };
 
   Lot& add_lot(ForecastLot result, std::uint32_t route_version, dispatch::Priority priority);
@@ -97,6 +99,8 @@ class LotScript final : public simulation::PlantScript {
   void set_upstream_of(Lot& lot, int step);
   void dedicate(const Lot& lot, std::uint16_t tool);
   void update_timers(Lot& lot, std::uint16_t completed_step, Ms now);
+  /// Sets the timers of the zones that a reworked lot is in.
+  void restore_timers(Lot& lot);
   /// Advance the lot to the next step that it runs. Return the timed waits on the way.
   Ms leave_step(Lot& lot);
   Ms step_forward(Lot& lot);

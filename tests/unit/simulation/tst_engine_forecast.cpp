@@ -77,8 +77,16 @@ model::PlantModel plant_with_every_rule() {
   return plant;
 }
 
+/// Moves the enforced limit to the implanters, which never block it: the engine does not keep lots
+/// out of blocked zones. A rework of step 8 leads back into this zone.
+model::PlantModel plant_with_open_zone() {
+  model::PlantModel plant = plant_with_every_rule();
+  plant.routes[0].queue_limits = {{6, 7, 2 * sim::kDay}};
+  return plant;
+}
+
 planning::PlantCut cut_after(sim::Ms time, dispatch::Policy policy = dispatch::Policy::kFifo,
-                             const model::PlantModel& source = plant_with_every_rule()) {
+                             const model::PlantModel& source = plant_with_open_zone()) {
   planning::OfflinePlant plant({.model = source, .policy = policy, .seed = kToolSeed});
   bool is_running = plant.command(dispatch::ReleasePlan{.seed = 1}).has_value();
   while (is_running && plant.now_ms() < time) is_running = plant.next(time).value_or(false);
@@ -147,6 +155,29 @@ class TstEngineForecast : public QObject {
                     {});
   }
 
+  void engineMatchesBook_atLevel4() {
+    dispatch::PlantBook book(plant_with_every_rule(), dispatch::Policy::kFifo);
+    QVERIFY(!book.apply(dispatch::UseLevel{4}, 0).refused);
+    QVERIFY(!book.apply(dispatch::ReleasePlan{.seed = 1}, 0).refused);
+    compare_methods({std::move(book), 0}, {});
+  }
+
+  void engineMatchesBook_withSampledStepsAfterSplitsAndReworks() {
+    model::PlantModel plant = plant_with_open_zone();
+    plant.routes[0].step_rules[8].sampling_ppm = 500'000;
+    plant.routes[0].step_rules[10].sampling_ppm = 500'000;
+    const planning::PlantCut cut = cut_after(60 * sim::kHour, dispatch::Policy::kFifo, plant);
+    planning::ForecastOptions options;
+    options.length_ms = 4 * sim::kDay;
+    for (const auto& [id, lot] : cut.book.book().active) {
+      if (lot.state != dispatch::LotState::kWaiting) continue;
+      if (lot.step < 8) options.commands.emplace_back(dispatch::SplitLot{id, 5, id + "s", "test"});
+      if (lot.step == 11) options.commands.emplace_back(dispatch::ReworkLot{id, 7, "test"});
+    }
+    QCOMPARE_GT(options.commands.size(), 2U);
+    compare_methods(cut, options);
+  }
+
   void engineMatchesBook_withWeeklyStartsAndAnOutage() {
     planning::ForecastOptions options;
     options.length_ms = 12 * sim::kDay;
@@ -166,7 +197,7 @@ class TstEngineForecast : public QObject {
   }
 
   void engineMatchesBook_withHoldsAndToolDecisions() {
-    model::PlantModel plant = plant_with_every_rule();
+    model::PlantModel plant = plant_with_open_zone();
     plant.routes[0].step_rules[8].rework = {7, 0, 300'000, 1};
     const planning::PlantCut cut = cut_after(30 * sim::kHour, dispatch::Policy::kFifo, plant);
     planning::ForecastOptions options;
@@ -185,7 +216,8 @@ class TstEngineForecast : public QObject {
     add_tools(plant, "Spare", model::EquipmentKind::kEtcher, 60);
     const planning::PlantCut cut = cut_after(0, dispatch::Policy::kFifo, plant);
     const std::vector<std::string> expected{"waiting for vehicles",
-                                            "holds after queue-time violations"};
+                                            "holds after queue-time violations",
+                                            "waiting for blocked queue-time zones"};
     QCOMPARE(planning::forecast_omissions(cut), expected);
 
     planning::ForecastOptions options;
