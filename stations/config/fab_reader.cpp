@@ -439,7 +439,8 @@ void FabReader::note_model_faults(Reader& fab) {
     Reader& reader = stands_there ? place->second : fab;
     const std::string& key = stands_there ? fault.key : fault.list;
     if (key == "queue_limits" && reader.has_fault_below(reader.full_key("step_rules"))) continue;
-    if (key == "steps" && reader.has_fault_below(reader.full_key("steps["))) continue;
+    const bool needs_steps = key == "steps" || key == "queue_limits";
+    if (needs_steps && reader.has_fault_below(reader.full_key("steps["))) continue;
     if (!reader.has_fault(key)) reader.fault(key, fault.what, fault.allowed);
   }
 }

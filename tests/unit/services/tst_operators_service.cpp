@@ -480,6 +480,7 @@ class TstOperatorsService : public QObject {
   }
 
   void fileAppliedAtStartup_isAuditedOnce_evenIfOperatorsStartsLater() {
+    QVERIFY(tell_scheduling(release(1)).has_value());  // The reply means that the model is logged.
     const std::uint64_t last = state_at(0).trail().last();
     for (const auto& member : operators_) plant_->kill(*member->app);
     for (const auto& member : schedulers_) plant_->kill(*member->app);
