@@ -110,22 +110,23 @@ class TstCalendar : public QObject {
 
   void json_gainsUtcFields_forPointsInTimeOnly() {
     const Calendar calendar = real_time("Asia/Taipei");
-    const char* const json = R"({"pm":[{"due_ms":-1000,"period_ms":5}],"plant_time_ms":0})";
+    const char* const json = "{\"pm\":[{\"due_ms\":-1000,\"period_ms\":5}],\"plant_time_ms\":0}";
     QCOMPARE(calendar.with_utc_fields(json),
-             R"({"pm":[{"due_ms":-1000,"period_ms":5,"due_utc":"2026-03-27T11:59:59Z"}],)"
-             R"("plant_time_ms":0,"plant_time_utc":"2026-03-27T12:00:00Z"})");
+             "{\"pm\":[{\"due_ms\":-1000,\"period_ms\":5,\"due_utc\":\"2026-03-27T11:59:59Z\"}],"
+             "\"plant_time_ms\":0,\"plant_time_utc\":\"2026-03-27T12:00:00Z\"}");
     QCOMPARE(Calendar().with_utc_fields(json), json);
     for (const char* other :
-         {R"({"reason":"{\"due_ms\":1} \\"})", R"({"due_ms":null})",
-          R"({"due_ms":1,"due_utc":"x"})", R"({"due_utc":"x","due_ms":1})", "}\"", ""}) {
+         {"{\"reason\":\"{\\\"due_ms\\\":1} \\\\\"}", "{\"due_ms\":null}",
+          "{\"due_ms\":1,\"due_utc\":\"x\"}", "{\"due_utc\":\"x\",\"due_ms\":1}", "}\"", ""}) {
       QCOMPARE(calendar.with_utc_fields(other), other);
     }
   }
 
   void json_prefersTheRecordedTime() {
     for (const char* json :
-         {R"({"at_ms":0,"at_utc_ms":60000})", R"({"at_utc_ms":60000,"at_ms":0})"}) {
-      QVERIFY(real_time("").with_utc_fields(json).ends_with(R"("at_utc":"1970-01-01T00:01:00Z"})"));
+         {"{\"at_ms\":0,\"at_utc_ms\":60000}", "{\"at_utc_ms\":60000,\"at_ms\":0}"}) {
+      QVERIFY(
+          real_time("").with_utc_fields(json).ends_with("\"at_utc\":\"1970-01-01T00:01:00Z\"}"));
     }
   }
 };

@@ -247,6 +247,7 @@ class TstMesGateway : public QObject {
     post(0, "", {}, start, 200);
     post(0, "", {}, {{"product", "Pa"}, {"lot", "L"}, {"due", "1970-01-11"}}, 409);
     post(0, "k1", {"L", "expedite"}, {{"due", "1970-02-01 14:00"}}, 200);
+    change("L", "hold", {{"reason", "test"}}, 200);
     json lot = list({"lots", "L"}, {});
     QVERIFY(lot["due_utc"] == "1970-02-01T06:00:00Z" && lot.contains("due_ms"));
     QVERIFY(lot["why"].get<std::string>().contains("1970-01-01 08:"));
@@ -474,7 +475,7 @@ class TstMesGateway : public QObject {
     QVERIFY(keyed("d", "lots/L/expedite", {{"priority", "hot"}}, 200)["priority"] == "hot");
     QVERIFY(keyed("e", "lots/L/expedite", json::object(), 400)
                 .value("detail", "")
-                .ends_with("priority, due_in_ms"));
+                .ends_with("priority, due_in_ms, due"));
     QVERIFY(keyed("f", "stations/Me/state", {{"state", "engineering"}, {"reason", "x"}},
                   200)["state"] == "engineering");
     const std::string recipe = list({"recipes"}, {})["recipes"][0]["recipe"];
