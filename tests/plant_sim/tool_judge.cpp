@@ -13,7 +13,7 @@ bool may_force_setup(const dispatch::Book& book, const dispatch::Lot& lot, Plant
         return limit.from_step < lot.step && lot.step <= limit.to_step;
       });
   const int max_wait_hours = lot.priority == dispatch::Priority::kNormal ? 24 : 4;
-  const PlantTime since_ms = lot.history.empty() ? lot.released_ms : lot.history.back().started_ms;
+  const PlantTime since_ms = dispatch::last_started_ms(lot);
   return has_limit || !lot.ports.at.empty() ||
          at_ms - since_ms >= max_wait_hours * stations::kPlantHour;
 }

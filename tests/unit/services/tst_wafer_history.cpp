@@ -303,6 +303,7 @@ class TstWaferHistory : public QObject {
   void lotThatClosesWithManyNotes_isArchivedToo() {
     ArchivingPlant plant(1);
     plant.measure(400);
+    plant.apply(dispatch::PermitStart{plant.lot().order});  // The hold cannot recall the transfer.
     plant.apply(dispatch::HoldLot{"L", "at the exit"});
     plant.deliver();
     while (plant.lot().notes.size() < dispatch::limits::kMaxNotesKept) {
