@@ -10,6 +10,7 @@
 
 #include "platform/base/rng.h"
 #include "services/dispatch/rules/derived_rules.h"
+#include "services/dispatch/types/hold_facts.h"
 #include "stations/model/step_matching.h"
 #include "unit/dispatch/rule_line.h"
 
@@ -55,7 +56,7 @@ void measure(RuleLine& line, const char* lot, double value) {
 std::string hold_kinds(const Lot& lot) {
   std::string kinds;
   for (const Hold& hold : lot.holds)
-    kinds += fmt::format("{} ", services::catalog::name_of(hold.cause->kind));
+    kinds += fmt::format("{} ", services::catalog::name_of(hold_cause(hold).kind));
   return kinds;
 }
 

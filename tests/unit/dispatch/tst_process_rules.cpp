@@ -123,11 +123,11 @@ class TstProcessRules : public QObject {
     QCOMPARE(line.run("L"), "1(2)34");
   }
 
-  void skipAfterRework_doesNotRestoreQueueTime() {
+  void level4_skipAfterRework_doesNotRestoreQueueTime() {
     auto model = line_model();
     model.routes[0].queue_limits = {{1, 2, kPlantHour}};
     model.routes[0].counted_limits = {{1, 3, kPlantHour}};
-    RuleLine line(model);
+    RuleLine line(model, 4);
     line.start("L");
     line.apply(HoldLot{"L", "x", 2});
     line.finish("L");
