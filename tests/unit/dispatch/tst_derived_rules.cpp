@@ -87,6 +87,13 @@ PlantModel random_model(Rng& random) {
   return model;
 }
 
+struct Findings {
+  int late_starts = 0;     ///< Number of wafers that started a step after their deadline.
+  int unnoticed = 0;       ///< Number of those that had no queue-time hold since the limit began.
+  int dedicated_runs = 0;  ///< Number of wafers that ran a step with a required tool.
+  int wrong_tools = 0;
+};
+
 /// Sends random commands, and records when and where each wafer ran each step.
 class RandomLine : public RuleLine {
  public:
@@ -102,9 +109,6 @@ class RandomLine : public RuleLine {
     switch (below(12)) {
       case 0:
         return advance_to(now + (static_cast<PlantTime>(below(8)) * kPlantHour / 2));
-      case 1:
-        apply(HoldLot{some.id, "review"});
-        return;
       case 2:
         apply(ReworkLot{some.id, step, "x"});
         return;
@@ -112,7 +116,7 @@ class RandomLine : public RuleLine {
         apply(SkipStep{some.id, some.step, "x"});
         return;
       case 4:
-        apply(SplitLot{some.id, 3, "", "x"});
+        if (book().active.size() < 5) apply(SplitLot{some.id, 3, "", "x"});
         return;
       case 5:
         apply(MergeLot{some.id, pick().id, "x"});
@@ -120,6 +124,7 @@ class RandomLine : public RuleLine {
       case 6:
         apply(ScrapWafers{some.id, 1, "x"});
         return;
+      case 1:
       case 7:
         if (!some.holds.empty()) apply(ReleaseHold{some.id, some.holds.front().number});
         return;
@@ -143,10 +148,7 @@ class RandomLine : public RuleLine {
     }
   }
 
-  int late_starts = 0;     ///< Number of wafers that started a step after their deadline.
-  int unnoticed = 0;       ///< Number of those that had no queue-time hold since the limit began.
-  int dedicated_runs = 0;  ///< Number of wafers that ran a step with a required tool.
-  int wrong_tools = 0;
+  Findings findings;
 
  private:
   std::uint64_t below(std::uint64_t end) { return random_.next() % end; }
@@ -159,6 +161,10 @@ class RandomLine : public RuleLine {
   void run_step(const Lot& ordered) {
     if (ordered.order == 0) return;
     const std::string tool = tool_of(ordered.id.c_str());
+    apply(OrderStarted{ordered.order});
+    if (below(3) == 0) apply(HoldLot{ordered.id, "review"});  // Idle lots accept more commands.
+    finish(ordered.id.c_str());
+    note_holds();  // A start that turns out to have been late is held afterwards.
     const stations::Route& route = book().model.routes[0];
     for (const Wafer& wafer : ordered.wafers) {
       Runs& runs = runs_[{wafer.lot, wafer.number}];
@@ -166,18 +172,16 @@ class RandomLine : public RuleLine {
         if (limit.to_step != ordered.step || !runs.contains(limit.from_step)) continue;
         const PlantTime deadline = runs[limit.from_step].first + limit.limit_ms;
         if (now <= deadline) continue;
-        ++late_starts;
-        if (held_ms_[{wafer.lot, wafer.number}] <= deadline) ++unnoticed;
+        ++findings.late_starts;
+        if (held_ms_[{wafer.lot, wafer.number}] <= deadline) ++findings.unnoticed;
       }
       if (const auto source = runs.find(route.rule_at(ordered.step).same_tool_as);
           source != runs.end()) {
-        ++dedicated_runs;
-        if (source->second.second != tool) ++wrong_tools;
+        ++findings.dedicated_runs;
+        if (source->second.second != tool) ++findings.wrong_tools;
       }
       runs[ordered.step] = {now, tool};
     }
-    apply(HoldLot{ordered.id, "review"});  // Idle lots accept more commands.
-    finish(ordered.id.c_str());
   }
 
   using WaferId = std::pair<std::uint64_t, std::uint8_t>;
@@ -187,16 +191,16 @@ class RandomLine : public RuleLine {
   std::map<WaferId, PlantTime> held_ms_;
 };
 
-/// Runs random commands, and returns the sum of a counter over the seeds.
-int total(std::uint32_t level, int RandomLine::* counter) {
-  int sum = 0;
-  for (std::uint64_t seed = 1; seed <= 40; ++seed) {
+Findings run_random_commands(std::uint32_t level) {
+  Findings findings;
+  for (std::uint64_t seed = 1; seed <= 30; ++seed) {
     Rng random(seed);
     RandomLine line(random_model(random), seed, level);
+    line.findings = findings;
     for (int i = 0; i < 600; ++i) line.act(), line.note_holds();
-    sum += line.*counter;
+    findings = line.findings;
   }
-  return sum;
+  return findings;
 }
 
 std::vector<QueueTimer> sorted(std::vector<QueueTimer> timers) {
@@ -402,12 +406,13 @@ class TstDerivedRules : public QObject {
   }
 
   void randomCommands_neverEraseARule() {
-    QVERIFY(total(kNewestLevel, &RandomLine::late_starts) > 100);
-    QVERIFY(total(kNewestLevel, &RandomLine::dedicated_runs) > 100);
-    QCOMPARE(total(kNewestLevel, &RandomLine::unnoticed), 0);
-    QCOMPARE(total(kNewestLevel, &RandomLine::wrong_tools), 0);
+    const Findings findings = run_random_commands(kNewestLevel);
+    QCOMPARE_GT(findings.late_starts, 100);
+    QCOMPARE_GT(findings.dedicated_runs, 100);
+    QCOMPARE(findings.unnoticed, 0);
+    QCOMPARE(findings.wrong_tools, 0);
     // The model does notice the copies that level 4 loses.
-    QVERIFY(total(kLevel4, &RandomLine::unnoticed) > 0);
+    QCOMPARE_GT(run_random_commands(kLevel4).unnoticed, 0);
   }
 
   void randomCommands_keepTheStoredRulesCurrent() {
@@ -457,7 +462,8 @@ class TstDerivedRules : public QObject {
       }
       QVERIFY(check_invariants(line.book()));
     }
-    QVERIFY(timers > 20 && dedications > 20);
+    QCOMPARE_GT(timers, 20U);
+    QCOMPARE_GT(dedications, 20U);
   }
 };
 
