@@ -71,10 +71,17 @@ PlantBook book_at(std::uint32_t level, const PlantModel& model) {
 /// Returns a plant whose lot L has run step 1, and waits because the etcher is down.
 PlantBook lot_after_first_step(const PlantModel& model) {
   PlantBook plant = book_at(kNewestLevel, model);
+  const auto finish_transfers = [&plant] {
+    while (const std::uint64_t move = plant.book().station("V")->order) {
+      plant.apply(OrderDone{move}, 0);
+    }
+  };
   plant.apply(ReleaseLots{"P", 1, "L"}, 0);
+  finish_transfers();
   plant.apply(OrderStarted{plant.book().lot("L")->order}, 0);
   plant.apply(SetStation{"E", EquipmentState::kEngineering, "test"}, 0);
   plant.apply(OrderDone{plant.book().lot("L")->order, 0, 1000}, 1000);
+  finish_transfers();
   return plant;
 }
 
