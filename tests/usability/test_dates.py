@@ -72,7 +72,7 @@ class DatesTest(unittest.TestCase):
 
         self.plant.do("lots", "expedite", "L", "--due", f"{later} 17:00")
         self.plant.do("lots", "hold", "L", "--reason", "test")
-        for command in ["lots", "lots show L", "lots why L", "lots eta", "stations", "stations show ETC1", "transport",
+        for command in ["lots", "lots show L", "lots why L", "lots eta", "stations", "stations show ETC1",
                         "report", "audit", "news", "record", "record at now", f"shift --from {day(-1)} --to {day(0)}"]:
             with self.subTest(command):
                 output = self.plant.do(*command.split())

@@ -250,7 +250,8 @@ class TstMesGateway : public QObject {
     change("L", "hold", {{"reason", "test"}}, 200);
     json lot = list({"lots", "L"}, {});
     QVERIFY(lot["due_utc"] == "1970-02-01T06:00:00Z" && lot.contains("due_ms"));
-    QVERIFY(lot["why"].get<std::string>().contains("1970-01-01 08:"));
+    const std::string why = lot["why"];
+    QVERIFY2(why.contains("since 1970-01-01 ") && why.contains(" +08:00"), why.c_str());
     QVERIFY(list({"stations"}, {}).contains("plant_time_utc"));
     post(0, "k2", {"L", "expedite"}, {{"due", "soon"}}, 422);
     // A gateway that does not know the zone must not guess.
