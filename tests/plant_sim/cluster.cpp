@@ -69,6 +69,7 @@ std::uint64_t Cluster::launch(SiteId site, const std::string& name) {
   const std::uint64_t pid = ++last_pid_;
   programs_[pid] = std::make_unique<Program>(context_.world, site, name, pid);
   start_service(*programs_[pid]);
+  if (name == scheduling::kGroup) schedulers_.push_back(programs_[pid].get());
   return pid;
 }
 
@@ -83,6 +84,7 @@ void Cluster::kill(std::uint64_t pid) {
   }
   ended_[program->site].push_back({pid, 0, kSigKill});
   last_exit_ = context_.now();
+  std::erase(schedulers_, program);
   programs_.erase(pid);
   for (const std::uint64_t child : children) kill(child);
 }
@@ -146,9 +148,9 @@ bool Cluster::is_complete() const {
 const scheduling::SchedulingState* Cluster::live_state() const {
   const scheduling::SchedulingState* best = nullptr;
   bool is_best_connected = false;
-  for (const auto& [pid, program] : programs_) {
+  for (const Program* const program : schedulers_) {
     const auto* const state = program->state;
-    if (!state || !state->is_open() || !program->is_responsive()) continue;
+    if (!state->is_open() || !program->is_responsive()) continue;
     if (!program->process->serving()) continue;
     const auto isolated = isolated_until_.find(program->site);
     const bool is_connected =
@@ -166,9 +168,9 @@ const scheduling::SchedulingState* Cluster::live_state() const {
 const scheduling::SchedulingState& Cluster::state() const {
   if (const auto* const live = live_state()) return *live;
   const scheduling::SchedulingState* best = nullptr;
-  for (const auto& [pid, program] : programs_) {
+  for (const Program* const program : schedulers_) {
     const auto* const state = program->state;
-    if (state && state->is_open() && (!best || state->position() > best->position())) best = state;
+    if (state->is_open() && (!best || state->position() > best->position())) best = state;
   }
   return best != nullptr && best->position() >= last_state_.position() ? *best : last_state_;
 }

@@ -147,6 +147,8 @@ class Cluster {
   std::map<std::string, sensors::Run> runs_;
   Duration last_exit_ = Duration::min();
   std::uint64_t last_pid_ = 0;
+  /// The members of scheduling, oldest first. live_state() reads them after every event.
+  std::vector<const Program*> schedulers_;
   std::map<std::uint64_t, std::unique_ptr<Program>> programs_;  ///< Keyed by PID.
 };
 
