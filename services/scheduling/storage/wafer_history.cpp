@@ -31,14 +31,22 @@ void append_stay(const Stay& stay, WaferHistory& history) {
                               ? steps.size()
                               : std::min<std::size_t>(steps.size(), stay.scrap->history_size);
   const std::size_t begin = std::min(stay.first_step, end);
+  const std::ptrdiff_t earlier_notes = std::ssize(history.notes);
   for (const dispatch::LotNote& note : stay.lot->notes) {
     const bool is_before = note.history_size < stay.first_step || note.at_ms < stay.from_ms;
     const bool is_after = stay.scrap != nullptr && (note.history_size > stay.scrap->history_size ||
                                                     note.at_ms > stay.scrap->at_ms);
     if (is_before || is_after) continue;
     const std::size_t position = std::clamp<std::size_t>(note.history_size, begin, end) - begin;
-    history.notes.emplace_back(note).history_size =
-        static_cast<std::uint32_t>(history.steps.size() + position);
+    dispatch::LotNote placed = note;
+    placed.history_size = static_cast<std::uint32_t>(history.steps.size() + position);
+    // A note from before a split is in both lots.
+    const auto earlier_end = history.notes.begin() + earlier_notes;
+    if (note.at_ms == stay.from_ms &&
+        std::find(history.notes.begin(), earlier_end, placed) != earlier_end) {
+      continue;
+    }
+    history.notes.push_back(std::move(placed));
   }
   for (std::size_t index = begin; index < end; ++index) history.steps.push_back(steps[index]);
 }

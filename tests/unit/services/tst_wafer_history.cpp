@@ -254,6 +254,17 @@ class TstWaferHistory : public QObject {
     QCOMPARE(comments_in(lot.wafer_groups.at(0).notes), (Texts{"0 both", "1 only M", "2 merged"}));
   }
 
+  void noteBeforeASplitAndMerge_inTheSameTick_isShownOnce() {
+    ArchivingPlant plant(3);
+    plant.apply(dispatch::HoldLot{"L", "test"});
+    for (const dispatch::Command& command : std::vector<dispatch::Command>{
+             dispatch::CommentLot{"L", "once"}, dispatch::SplitLot{"L", 5, "M", "test"},
+             dispatch::MergeLot{"M", "L", "test"}}) {
+      QVERIFY(!plant.state.apply(command, plant.now_ms).refused);
+    }
+    QCOMPARE(comments_in(plant.show("L")->wafer_groups.at(0).notes), Texts{"0 once"});
+  }
+
   void manyNotes_arePaged_andLimited() {
     ArchivingPlant plant(3);
     const std::string longest(dispatch::limits::kReasonCharacters - 5, 'x');
