@@ -117,7 +117,9 @@ std::string text_of(const wire::Message& value) {
       text += name.substr(0, name.size() - 3) + "=" + moment_text(*moment);
       continue;
     }
-    if (name == "plant_time_ms" || name == "until_ms") {
+    const bool is_date =
+        calendar().has_origin() && !services::catalog::utc_field_name(name).empty();
+    if (is_date || name == "plant_time_ms" || name == "until_ms") {
       text += name.substr(0, name.size() - 3) + "=" + plant_field(value, name);
       continue;
     }

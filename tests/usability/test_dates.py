@@ -77,7 +77,7 @@ class DatesTest(unittest.TestCase):
             with self.subTest(command):
                 output = self.plant.do(*command.split())
                 self.assertIn("+08:00", output)
-                self.assertNotRegex(output, r"\d d \d\d:\d\d")
+                self.assertNotRegex(output, r"\d d \d\d:\d\d|due_ms|due \d+ ms")
         self.assert_fails(2, "is not a valid time", "lots", "expedite", "L", "--due", "03/04/2027")
         self.assert_fails(1, "within the next year", "lots", "expedite", "L", "--due", day(-2))
         self.assert_fails(1, "not both", "lots", "expedite", "L", "--due", due, "--due-in", "4")

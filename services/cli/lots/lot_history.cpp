@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <map>
 #include <sstream>
 #include <string>
@@ -25,7 +26,12 @@ constexpr std::int64_t kMaxListedValues = 50;
 /// Formats the time of a record. The recorded date is preferred, because the relation between plant
 /// time and UTC may have changed since.
 std::string recorded_time(std::int64_t plant_ms, std::int64_t utc_ms) {
-  if (utc_ms <= 0 || !calendar().has_origin()) return plant_cell(plant_ms);
+  // The calendar's origin is rounded. Ignore that difference, so that all times stay in order.
+  constexpr std::int64_t kRoundingMs = 1'000;
+  const std::optional<WallTime> converted = calendar().to_utc(plant_ms);
+  if (utc_ms <= 0 || !converted || std::abs(converted->ns / 1'000'000 - utc_ms) < kRoundingMs) {
+    return plant_cell(plant_ms);
+  }
   return calendar().format(WallTime{utc_ms * 1'000'000}, /*with_seconds=*/true);
 }
 

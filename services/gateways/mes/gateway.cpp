@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <concepts>
 #include <utility>
 
 #include "platform/base/feature_table.h"
@@ -151,17 +152,19 @@ std::expected<Account, HttpResponse> MesGateway::admit(const Operation& operatio
 
 template <typename Answer>
 task::Task<Result<Answer>> MesGateway::ask_scheduling(typename Answer::Question question) {
-  co_return co_await in_time(process_, scheduling::ask<Answer>(process_, std::move(question)));
+  auto answer = co_await in_time(process_, scheduling::ask<Answer>(process_, std::move(question)));
+  if constexpr (std::same_as<Answer, scheduling::LotDetail>) {
+    if (!answer) co_return answer;
+    co_await update_calendar();
+    answer->why = calendar_.with_dates(answer->why);
+  }
+  co_return answer;
 }
 
 task::Task<Result<scheduling::LotDetail>> MesGateway::ask_lot(std::string lot) {
   scheduling::LotDetail::Question question;
   question.lot = std::move(lot);
-  auto detail = co_await ask_scheduling<scheduling::LotDetail>(std::move(question));
-  if (!detail) co_return detail;
-  co_await update_calendar();
-  detail->why = calendar_.with_dates(detail->why);
-  co_return detail;
+  co_return co_await ask_scheduling<scheduling::LotDetail>(std::move(question));
 }
 
 task::Task<std::string> MesGateway::why_not_serving() {
