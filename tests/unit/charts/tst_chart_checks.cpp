@@ -22,8 +22,8 @@ namespace scheduling = services::scheduling;
 
 namespace {
 
-using services::dispatch::test::line_model;
-using services::dispatch::test::RuleLine;
+using services::dispatch::rule_line::line_model;
+using services::dispatch::rule_line::RuleLine;
 
 /// A line on which lot L has just run step `step` on tool A, for which chart "cd" holds lots.
 struct ChartedLine : RuleLine {
