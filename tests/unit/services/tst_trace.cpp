@@ -260,11 +260,12 @@ class RecallPlant {
 };
 
 /// Returns the first difference, or an empty string.
-std::string difference(Listing listed, Listing expected) {
+QString difference(Listing listed, Listing expected) {
   for (const Listing& names : {listed, expected}) {
     for (const auto& [name, ignored] : names) {
       if (listed[name] == expected[name]) continue;
-      return fmt::format("{}: listed '{}', expected '{}'", name, listed[name], expected[name]);
+      return QString::fromStdString(
+          fmt::format("{}: listed '{}', expected '{}'", name, listed[name], expected[name]));
     }
   }
   return {};
@@ -293,7 +294,7 @@ class TstTrace : public QObject {
       for (int i = 0; i < 8; ++i) {
         const TraceFilter filter = plant.random_filter();
         const Listing listing = plant.trace(filter, {.lots = 1 + plant.random.below(40)});
-        QCOMPARE(difference(listing, plant.expected(filter)), "");
+        QCOMPARE(difference(listing, plant.expected(filter)), QString());
         QVERIFY(plant.warnings.empty());
         listed += listing.size();
       }
@@ -371,7 +372,7 @@ class TstTrace : public QObject {
       QVERIFY(plant.warnings.empty());
       const TraceFilter old{
           .station = "TRK1", .from = utc_of(stations::kPlantHour), .to = upgraded};
-      QCOMPARE(difference(plant.trace(old), plant.expected(old)), "");
+      QCOMPARE(difference(plant.trace(old), plant.expected(old)), QString());
       QVERIFY(plant.warnings == Kinds{"times-estimated"});
     }
   }
