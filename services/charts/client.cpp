@@ -6,7 +6,7 @@
 #include "services/catalog/causes.h"
 #include "services/charts/api.h"
 #include "services/gate/service_call.h"
-#include "services/scheduling/chart_api.h"
+#include "services/scheduling/charts/api.h"
 
 namespace cohort::services::charts {
 namespace {

@@ -6,18 +6,18 @@ cohort_add_library(dispatch LAYER services INSTRUMENTED
     rules/moves.cpp rules/moves.h rules/obstacles.cpp rules/obstacles.h rules/orders.cpp rules/orders.h queues/index_set.h CUT queues/planned_clock.cpp queues/planned_clock.h plant_book.cpp plant_book.h
     rules/queue_time.cpp rules/queue_time.h queues/queues.cpp queues/queues.h rules/recipe_states.cpp rules/recipe_states.h rules/release_plan.cpp rules/release_plan.h CUT report.cpp report.h
     rules/routes.cpp rules/routes.h rules/rules.cpp rules/rules.h queues/dispatch_candidates.cpp queues/dispatch_candidates.h rules/station_states.cpp rules/station_states.h book/stockers.cpp book/stockers.h queues/admission_gate.cpp queues/admission_gate.h rules/wafers.cpp rules/wafers.h why.cpp types/words.h
-    types/body_facts.h types/enums.h types/plant_report.h types/replicated_texts.h stalls.cpp stalls.h
+    types/body_facts.h types/enums.h types/plant_report.h types/replicated_texts.h rules/stalls.cpp rules/stalls.h
     CUT rules/permits.cpp rules/permits.h rules/recovery.cpp rules/recovery.h types/start_state.h
-    rules/attachments.cpp types/attachments.h rules/measurements.cpp rules/measurements.h types/lot_values.h rules/level4/wafer_means.cpp rules/level4/wafer_means.h
+    rules/attachments.cpp types/attachments.h rules/measurements.cpp rules/measurements.h types/lot_values.h rules/level4_wafer_means.cpp rules/level4_wafer_means.h
     book/station_table.cpp book/station_table.h queues/place_index.cpp queues/place_index.h
     CUT rules/eligibility.cpp rules/eligibility.h rules/lot_flow.cpp rules/lot_flow.h rules/tool_usage.cpp rules/tool_usage.h
     rules/chart_checks.cpp rules/chart_checks.h types/chart_checks.h
-    book/pm_schedule.cpp book/pm_schedule.h book/process_rule_fields.h queues/tool_timers.h queues/obstacle_index.h rules/command_scope.h
-    CUT rules/records.cpp rules/records.h rules/derived_rules.cpp rules/derived_rules.h rules/wafer_groups.cpp rules/wafer_groups.h
+    book/pm_schedule.cpp book/pm_schedule.h book/level4_pm.cpp book/level4_pm.h book/process_rule_fields.h queues/tool_timers.h queues/obstacle_index.h rules/command_scope.h
+    CUT rules/records.cpp rules/records.h rules/derived_rules.cpp rules/derived_rules.h book/wafer_groups.cpp book/wafer_groups.h
     rules/owed_results.cpp rules/owed_results.h rules/rework.cpp rules/rework.h rules/route_change.cpp
-    rules/level4/copied_rules.h rules/level4/lot_flow.cpp rules/level4/lot_edits.cpp rules/level4/upgrade.cpp types/wafer_past.h book/history_fields.h
+    rules/level4_copied_rules.h rules/level4_lot_flow.cpp rules/level4_lot_edits.cpp rules/level4_upgrade.cpp types/wafer_past.h book/history_fields.h
     CUT rules/admission.cpp rules/admission.h rules/batch_partners.cpp rules/batch_partners.h rules/engineering.cpp rules/engineering.h
     queues/steps_ahead.cpp queues/steps_ahead.h queues/stream.cpp queues/stream.h queues/zone_loads.cpp queues/zone_loads.h
-    rules/level4/dispatching.cpp rules/level4/dispatching.h
+    rules/level4_dispatching.cpp rules/level4_dispatching.h
   DEPS base wire stations catalog dispatch_rules plant_fab
   EXTERNAL fmt::fmt)

@@ -5,10 +5,10 @@
 #include <functional>
 #include <set>
 
+#include "services/dispatch/book/wafer_groups.h"
 #include "services/dispatch/plant_book.h"
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/model_change.h"
-#include "services/dispatch/rules/wafer_groups.h"
 #include "services/dispatch/types/limits.h"
 #include "stations/model/check.h"
 

@@ -29,10 +29,10 @@
 #include "services/dispatch/rules/release_plan.h"
 #include "services/dispatch/rules/rework.h"
 #include "services/dispatch/rules/routes.h"
+#include "services/dispatch/rules/stalls.h"
 #include "services/dispatch/rules/station_states.h"
 #include "services/dispatch/rules/tool_usage.h"
 #include "services/dispatch/rules/wafers.h"
-#include "services/dispatch/stalls.h"
 #include "services/dispatch/types/limits.h"
 
 namespace cohort::services::dispatch {

@@ -1,4 +1,4 @@
-#include "platform/base/feature_table.h"
+#include "services/planning/offline_plant.h"
 
 #include <fmt/format.h>
 

@@ -12,7 +12,7 @@
 #include "services/gate/roles.h"
 #include "services/gate/service_call.h"
 #include "services/scheduling/api.h"
-#include "services/scheduling/trace.h"
+#include "services/scheduling/trace/api.h"
 #include "stations/model/limits.h"
 
 namespace cohort::services::scheduling {

@@ -9,7 +9,7 @@
 #include "services/catalog/causes.h"
 #include "services/dispatch/types/limits.h"
 #include "services/scheduling/api.h"
-#include "services/scheduling/trace.h"
+#include "services/scheduling/trace/api.h"
 
 namespace cohort::services::scheduling {
 namespace {

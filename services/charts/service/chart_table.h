@@ -6,7 +6,7 @@
 
 #include "services/charts/api.h"
 #include "services/news/api.h"
-#include "services/scheduling/chart_api.h"
+#include "services/scheduling/charts/api.h"
 
 namespace cohort::services::charts {
 

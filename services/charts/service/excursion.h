@@ -5,7 +5,7 @@
 #include <string>
 
 #include "services/charts/api.h"
-#include "services/scheduling/chart_api.h"
+#include "services/scheduling/charts/api.h"
 
 namespace cohort::services::charts {
 

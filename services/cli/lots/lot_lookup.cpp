@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "services/scheduling/trace.h"
+#include "services/scheduling/trace/api.h"
 
 namespace cohort::cli {
 

@@ -10,7 +10,7 @@
 #include "services/cli/commands.h"
 #include "services/cli/lots/scheduling_calls.h"
 #include "services/cli/option_rules.h"
-#include "services/scheduling/trace.h"
+#include "services/scheduling/trace/api.h"
 
 namespace cohort::cli {
 namespace {

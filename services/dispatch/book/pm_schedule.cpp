@@ -6,7 +6,7 @@
 
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
-#include "services/dispatch/rules/level4/dispatching.h"
+#include "services/dispatch/book/level4_pm.h"
 
 namespace cohort::services::dispatch {
 namespace {

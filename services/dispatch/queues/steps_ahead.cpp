@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
-#include "services/dispatch/rules/wafer_groups.h"
+#include "services/dispatch/book/wafer_groups.h"
 #include "stations/model/lot_draws.h"
 
 namespace cohort::services::dispatch {

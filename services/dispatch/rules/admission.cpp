@@ -14,7 +14,7 @@
 #include "services/dispatch/queues/steps_ahead.h"
 #include "services/dispatch/rules/eligibility.h"
 #include "services/dispatch/rules/materials.h"
-#include "services/dispatch/stalls.h"
+#include "services/dispatch/rules/stalls.h"
 #include "services/dispatch/types/limits.h"
 #include "services/dispatch_rules/value.h"
 

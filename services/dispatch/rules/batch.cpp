@@ -10,7 +10,7 @@
 #include "services/dispatch/book/stockers.h"
 #include "services/dispatch/rules/admission.h"
 #include "services/dispatch/rules/batch_partners.h"
-#include "services/dispatch/rules/level4/dispatching.h"
+#include "services/dispatch/rules/level4_dispatching.h"
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/queue_time.h"
 #include "services/dispatch/rules/recipe_states.h"

@@ -11,7 +11,7 @@
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "platform/base/time_text.h"
-#include "services/dispatch/rules/wafer_groups.h"
+#include "services/dispatch/book/wafer_groups.h"
 #include "services/dispatch/types/limits.h"
 
 namespace cohort::services::dispatch {
@@ -51,26 +51,26 @@ std::vector<QueueTimer> derive_timers(const std::vector<QueueLimit>& known, cons
   return timers;
 }
 
-/// If wafers of one lot need different tools, no tool has the resulting name, and the lot waits for
-/// a person.
+/// The required tool of a lot whose wafers need different ones. No tool can have this name, so the
+/// lot waits for a person.
+constexpr const char* kSeveralTools = "(several tools)";
+
 void require_tool(DerivedRules& rules, std::uint16_t step, const std::string& tool) {
   if (tool.empty()) return;
   const auto [known, is_new] = rules.dedications.try_emplace(step, tool);
-  if (!is_new && known->second != tool && !known->second.contains(" and ")) {
-    known->second += " and " + tool;
-  }
+  if (!is_new && known->second != tool) known->second = kSeveralTools;
 }
 
 void derive_tools(const Route& route, std::uint16_t next_step, const WaferGroup& group,
                   DerivedRules& rules) {
   const auto& overrides = group.overrides.dedications;
   for (const auto& [step, tool] : overrides) require_tool(rules, step, tool);
-  for (auto each = route.step_rules.lower_bound(next_step); each != route.step_rules.end();
-       ++each) {
-    const std::uint16_t source = each->second.same_tool_as;
-    if (source == 0 || source >= next_step || overrides.contains(each->first)) continue;
-    const Visit* const visit = find_visit(group.past, source);
-    if (visit != nullptr) require_tool(rules, each->first, visit->station);
+  for (const auto& [step, rule] : route.step_rules) {
+    // A source step that is still ahead will choose the tool again.
+    if (rule.same_tool_as == 0 || rule.same_tool_as >= next_step || overrides.contains(step))
+      continue;
+    const Visit* const visit = find_visit(group.past, rule.same_tool_as);
+    if (visit != nullptr) require_tool(rules, step, visit->station);
   }
 }
 

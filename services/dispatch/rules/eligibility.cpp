@@ -5,7 +5,7 @@
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "services/dispatch/rules/derived_rules.h"
-#include "services/dispatch/rules/level4/copied_rules.h"
+#include "services/dispatch/rules/level4_copied_rules.h"
 #include "services/dispatch/rules/lots.h"
 #include "services/dispatch/rules/records.h"
 

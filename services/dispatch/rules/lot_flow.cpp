@@ -5,18 +5,18 @@
 
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
+#include "services/dispatch/book/wafer_groups.h"
 #include "services/dispatch/queues/steps_ahead.h"
 #include "services/dispatch/rules/chart_checks.h"
 #include "services/dispatch/rules/derived_rules.h"
 #include "services/dispatch/rules/holds.h"
-#include "services/dispatch/rules/level4/copied_rules.h"
+#include "services/dispatch/rules/level4_copied_rules.h"
 #include "services/dispatch/rules/lots.h"
 #include "services/dispatch/rules/owed_results.h"
 #include "services/dispatch/rules/queue_time.h"
 #include "services/dispatch/rules/records.h"
 #include "services/dispatch/rules/recovery.h"
 #include "services/dispatch/rules/rework.h"
-#include "services/dispatch/rules/wafer_groups.h"
 #include "stations/model/lot_draws.h"
 
 namespace cohort::services::dispatch {

@@ -8,7 +8,7 @@
 #include "platform/base/assert.h"
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
-#include "services/dispatch/rules/level4/copied_rules.h"
+#include "services/dispatch/rules/level4_copied_rules.h"
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/lot_flow.h"
 #include "services/dispatch/rules/recovery.h"

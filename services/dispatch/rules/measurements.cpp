@@ -12,7 +12,7 @@
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "services/dispatch/rules/holds.h"
-#include "services/dispatch/rules/level4/wafer_means.h"
+#include "services/dispatch/rules/level4_wafer_means.h"
 #include "services/dispatch/types/limits.h"
 
 namespace cohort::services::dispatch {

@@ -7,7 +7,7 @@
 #include "services/dispatch/rules/change_control.h"
 #include "services/dispatch/rules/derived_rules.h"
 #include "services/dispatch/rules/eligibility.h"
-#include "services/dispatch/rules/level4/copied_rules.h"
+#include "services/dispatch/rules/level4_copied_rules.h"
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/materials.h"
 #include "services/dispatch/rules/queue_time.h"

@@ -4,8 +4,8 @@
 
 #include <set>
 
+#include "services/dispatch/book/wafer_groups.h"
 #include "services/dispatch/rules/holds.h"
-#include "services/dispatch/rules/wafer_groups.h"
 
 namespace cohort::services::dispatch {
 namespace {

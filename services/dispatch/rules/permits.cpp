@@ -16,7 +16,7 @@
 #include "services/dispatch/rules/orders.h"
 #include "services/dispatch/rules/queue_time.h"
 #include "services/dispatch/rules/recovery.h"
-#include "services/dispatch/stalls.h"
+#include "services/dispatch/rules/stalls.h"
 
 namespace cohort::services::dispatch {
 namespace {

@@ -4,10 +4,10 @@
 #include <set>
 
 #include "platform/base/feature_table.h"
+#include "services/dispatch/book/wafer_groups.h"
 #include "services/dispatch/rules/derived_rules.h"
 #include "services/dispatch/rules/holds.h"
-#include "services/dispatch/rules/level4/copied_rules.h"
-#include "services/dispatch/rules/wafer_groups.h"
+#include "services/dispatch/rules/level4_copied_rules.h"
 
 namespace cohort::services::dispatch {
 namespace {

@@ -4,14 +4,14 @@
 
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
+#include "services/dispatch/book/wafer_groups.h"
 #include "services/dispatch/rules/derived_rules.h"
 #include "services/dispatch/rules/holds.h"
-#include "services/dispatch/rules/level4/copied_rules.h"
+#include "services/dispatch/rules/level4_copied_rules.h"
 #include "services/dispatch/rules/lot_flow.h"
 #include "services/dispatch/rules/lots.h"
 #include "services/dispatch/rules/owed_results.h"
 #include "services/dispatch/rules/records.h"
-#include "services/dispatch/rules/wafer_groups.h"
 
 namespace cohort::services::dispatch {
 namespace {

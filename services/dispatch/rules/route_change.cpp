@@ -7,17 +7,17 @@
 #include <vector>
 
 #include "platform/base/feature_table.h"
+#include "services/dispatch/book/wafer_groups.h"
 #include "services/dispatch/rules/change.h"
 #include "services/dispatch/rules/derived_rules.h"
 #include "services/dispatch/rules/holds.h"
-#include "services/dispatch/rules/level4/copied_rules.h"
+#include "services/dispatch/rules/level4_copied_rules.h"
 #include "services/dispatch/rules/lots.h"
 #include "services/dispatch/rules/owed_results.h"
 #include "services/dispatch/rules/records.h"
 #include "services/dispatch/rules/recovery.h"
 #include "services/dispatch/rules/rework.h"
 #include "services/dispatch/rules/routes.h"
-#include "services/dispatch/rules/wafer_groups.h"
 #include "services/dispatch/types/limits.h"
 #include "stations/model/step_matching.h"
 

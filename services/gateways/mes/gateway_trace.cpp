@@ -4,7 +4,7 @@
 #include "services/catalog/causes.h"
 #include "services/gateways/mes/gateway.h"
 #include "services/gateways/mes/gateway_answers.h"
-#include "services/scheduling/trace.h"
+#include "services/scheduling/trace/api.h"
 
 namespace cohort::services::gateways {
 namespace {

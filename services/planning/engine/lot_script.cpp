@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "platform/base/feature_table.h"
-#include "services/dispatch/rules/wafer_groups.h"
+#include "services/dispatch/book/wafer_groups.h"
 #include "stations/model/lot_draws.h"
 
 namespace cohort::services::planning {

@@ -9,7 +9,7 @@
 #include "platform/base/instrument.h"
 #include "platform/base/text.h"
 #include "services/dispatch/book/stockers.h"
-#include "services/dispatch/rules/level4/wafer_means.h"
+#include "services/dispatch/rules/level4_wafer_means.h"
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/moves.h"
 #include "services/dispatch/rules/permits.h"

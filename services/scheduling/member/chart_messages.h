@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "services/scheduling/chart_api.h"
+#include "services/scheduling/charts/api.h"
 #include "services/scheduling/state/state.h"
 
 namespace cohort::services::scheduling {

@@ -1,5 +1,5 @@
 /// Raises an alarm for each condition that blocks lots until an operator intervenes
-/// (dispatch/stalls.h), for long waits beside an idle tool, and for each PM that waits for
+/// (dispatch/rules/stalls.h), for long waits beside an idle tool, and for each PM that waits for
 /// sign-off. Every member tracks these conditions, so the alarms survive a failover.
 #pragma once
 
@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "platform/base/time.h"
-#include "services/dispatch/stalls.h"
+#include "services/dispatch/rules/stalls.h"
 #include "services/news/api.h"
 #include "services/scheduling/news/news.h"
 

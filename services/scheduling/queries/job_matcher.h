@@ -5,7 +5,7 @@
 #include <cstdint>
 
 #include "services/scheduling/storage/job_summary.h"
-#include "services/scheduling/trace.h"
+#include "services/scheduling/trace/api.h"
 #include "stations/model/plant_clock.h"
 
 namespace cohort::services::scheduling {

@@ -12,7 +12,7 @@
 #include "services/scheduling/queries/answers.h"
 #include "services/scheduling/queries/history_reply.h"
 #include "services/scheduling/queries/list_answers.h"
-#include "services/scheduling/trace.h"
+#include "services/scheduling/trace/api.h"
 
 namespace cohort::services::scheduling {
 

@@ -5,7 +5,7 @@
 
 #include "services/dispatch/book/book.h"
 #include "services/scheduling/storage/lot_archive.h"
-#include "services/scheduling/trace.h"
+#include "services/scheduling/trace/api.h"
 
 namespace cohort::services::scheduling {
 

@@ -9,7 +9,7 @@
 
 #include "services/dispatch/book/book.h"
 #include "services/scheduling/storage/lot_archive.h"
-#include "services/scheduling/trace.h"
+#include "services/scheduling/trace/api.h"
 #include "stations/model/plant_clock.h"
 
 namespace cohort::services::scheduling {

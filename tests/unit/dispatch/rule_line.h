@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "services/dispatch/plant_book.h"
-#include "services/dispatch/stalls.h"
+#include "services/dispatch/rules/stalls.h"
 
 namespace cohort::services::dispatch::rule_line {
 

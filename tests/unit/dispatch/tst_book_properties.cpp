@@ -9,7 +9,7 @@
 #include "random_plant.h"
 #include "services/catalog/released_texts.h"
 #include "services/dispatch/report.h"
-#include "services/dispatch/stalls.h"
+#include "services/dispatch/rules/stalls.h"
 #include "services/dispatch/types/limits.h"
 #include "unit/stations/mini_fab.h"
 

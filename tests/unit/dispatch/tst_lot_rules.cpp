@@ -7,7 +7,7 @@
 #include "services/dispatch/plant_book.h"
 #include "services/dispatch/report.h"
 #include "services/dispatch/rules/obstacles.h"
-#include "services/dispatch/stalls.h"
+#include "services/dispatch/rules/stalls.h"
 
 using namespace cohort;
 using namespace cohort::services::dispatch;

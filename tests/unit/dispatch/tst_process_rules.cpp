@@ -7,7 +7,7 @@
 #include "services/dispatch/book/book_codec.h"
 #include "services/dispatch/plant_book.h"
 #include "services/dispatch/report.h"
-#include "services/dispatch/stalls.h"
+#include "services/dispatch/rules/stalls.h"
 #include "unit/dispatch/rule_line.h"
 
 using namespace cohort;

@@ -2,9 +2,9 @@
 #include <limits>
 #include <vector>
 
+#include "services/dispatch/book/wafer_groups.h"
 #include "services/dispatch/rules/derived_rules.h"
-#include "services/dispatch/rules/level4/copied_rules.h"
-#include "services/dispatch/rules/wafer_groups.h"
+#include "services/dispatch/rules/level4_copied_rules.h"
 
 namespace cohort::services::dispatch::level4 {
 namespace {

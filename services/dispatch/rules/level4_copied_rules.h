@@ -10,7 +10,7 @@
 
 namespace cohort::services::dispatch::level4 {
 
-// ---- lot_flow.cpp
+// ---- level4_lot_flow.cpp
 
 /// Advances a new lot past the first steps of its route if they are not sampled.
 void skip_unsampled_steps(const Book& book, Lot& lot);
@@ -22,7 +22,7 @@ Result<void> rework(const Book& book, Lot& lot, std::uint16_t to_step);
 /// Holds the lot for its first exceeded timer, and drops all exceeded timers.
 void expire_timers(Book& book, Lot& lot);
 
-// ---- lot_edits.cpp
+// ---- level4_lot_edits.cpp
 
 /// Adds the timers, dedications, wait and rework counts of `from` to `into`.
 void merge_rules(Lot& into, const Lot& from);
@@ -33,7 +33,7 @@ void drop_stale_timers(const Book& book, Lot& lot);
 /// Sets a dedication, or removes it if `tool` is empty.
 void dedicate(Lot& lot, std::uint16_t step, const std::string& tool);
 
-// ---- upgrade.cpp
+// ---- level4_upgrade.cpp
 
 /// Builds the lot's WaferGroup from its history and its copies, such that derive_rules() yields the
 /// same running timers, wait, dedications and rework counts.

@@ -1,4 +1,4 @@
-#include "services/dispatch/rules/wafer_groups.h"
+#include "services/dispatch/book/wafer_groups.h"
 
 #include <algorithm>
 #include <cstddef>

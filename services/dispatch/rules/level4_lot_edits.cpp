@@ -3,7 +3,7 @@
 #include <utility>
 #include <vector>
 
-#include "services/dispatch/rules/level4/copied_rules.h"
+#include "services/dispatch/rules/level4_copied_rules.h"
 
 namespace cohort::services::dispatch::level4 {
 namespace {

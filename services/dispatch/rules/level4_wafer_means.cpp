@@ -1,4 +1,4 @@
-#include "services/dispatch/rules/level4/wafer_means.h"
+#include "services/dispatch/rules/level4_wafer_means.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

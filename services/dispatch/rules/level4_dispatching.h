@@ -1,4 +1,4 @@
-/// The dispatching and PM rules of level 4 and below, where level 5 has replaced them.
+/// The dispatching rules of level 4 and below, where level 5 has replaced them.
 #pragma once
 
 #include <cstddef>
@@ -15,9 +15,5 @@ std::size_t count_partners(const Stream& stream, std::uint16_t step);
 /// Returns all later steps of the queue-time zones that the lot's next step starts, including those
 /// that the lot will skip.
 std::vector<std::uint16_t> zone_steps_ahead(const stations::Route& route, const Lot& lot);
-
-/// Returns the tool's counters for the current PM plans. Plans are identified by name, and a known
-/// plan keeps its due value unless that is more than a first interval and a period away.
-std::vector<PmCounter> current_pm_counters(const Book& book, const BookStation& tool);
 
 }  // namespace cohort::services::dispatch::level4

@@ -1,4 +1,4 @@
-#include "services/dispatch/stalls.h"
+#include "services/dispatch/rules/stalls.h"
 
 #include <fmt/format.h>
 
@@ -11,7 +11,7 @@
 #include "services/dispatch/book/stockers.h"
 #include "services/dispatch/queues/steps_ahead.h"
 #include "services/dispatch/rules/engineering.h"
-#include "services/dispatch/rules/level4/dispatching.h"
+#include "services/dispatch/rules/level4_dispatching.h"
 #include "services/dispatch/rules/materials.h"
 #include "services/dispatch/rules/moves.h"
 #include "services/dispatch/rules/recipe_states.h"

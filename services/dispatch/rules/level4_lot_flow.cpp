@@ -1,11 +1,10 @@
-#include "services/dispatch/rules/lot_flow.h"
-
 #include <algorithm>
 #include <utility>
 #include <vector>
 
 #include "services/dispatch/rules/holds.h"
-#include "services/dispatch/rules/level4/copied_rules.h"
+#include "services/dispatch/rules/level4_copied_rules.h"
+#include "services/dispatch/rules/lot_flow.h"
 #include "services/dispatch/rules/queue_time.h"
 #include "stations/model/lot_draws.h"
 
