@@ -59,14 +59,21 @@ void Queues::update(Book& book) {
   const bool same_settings = indexes_.level == book.level && indexes_.policy == book.policy &&
                              indexes_.steps_kept == book.archive.rules.steps;
   if (!is_initialized() || changes.all || edits.all || !same_settings) return rebuild(book);
+  const bool is_current = changes.names.empty() && edits.indices.empty() &&
+                          indexes_.updated_ms == book.now_ms &&
+                          indexes_.lots_released == book.counters.lots_released;
+  if (is_current) return update_timetables(book);
   const LotTable& lots = book.active;
   for (std::string& name : changes.names) {
     remove(book, name);
     const auto lot = lots.find(name);
     if (lot != lots.end()) {
       add(book, lot->second);
-    } else if (const Lot* const closed = std::as_const(book).lot(name)) {
-      index_history(book, *closed);
+    } else {
+      if (const auto gone = indexes_.lots.extract(name)) {
+        indexes_.start_times.erase(gone.mapped().start_time);
+      }
+      if (const Lot* const closed = std::as_const(book).lot(name)) index_history(book, *closed);
     }
     indexes_.obstacles.on_lot_changed(name);
     indexes_.changed.lots.push_back(std::move(name));
@@ -190,13 +197,17 @@ void Queues::update_timetables(const Book& book) {
 // ---- lots
 
 void Queues::add(const Book& book, const Lot& lot) {
-  Entry& entry = indexes_.lots[lot.id];
+  const auto [known, is_new] = indexes_.lots.try_emplace(lot.id);
+  Entry& entry = known->second;
+  const auto start_time = std::exchange(entry, Entry()).start_time;
+  const bool keeps_start_time = !is_new && *start_time == lot.released_ms;
+  if (!is_new && !keeps_start_time) indexes_.start_times.erase(start_time);
   entry.lot = &lot;
   entry.stream.first = lot.route;
   entry.step = lot.step;
   entry.state = lot.state;
   entry.serial = lot.serial;
-  entry.start_time = indexes_.start_times.insert(lot.released_ms);
+  entry.start_time = keeps_start_time ? start_time : indexes_.start_times.insert(lot.released_ms);
   if (lot.state == LotState::kHeld) indexes_.held.insert(lot.id);
   entry.wait_until_ms = lot.flow.wait_until_ms;
   if (entry.wait_until_ms != 0) {
@@ -310,7 +321,8 @@ void Queues::add_waiting(const Book& book, const Lot& lot, const Stream& stream,
   indexes_.candidates.on_queue_changed(std::min(entry.queue, vehicle_queue));
 }
 
-/// Uses only the index entry, because the lot may already have been destroyed.
+/// Uses only the index entry, because the lot may already have been destroyed. Keeps the entry and
+/// its start time, which add() reuses; update() erases them if the lot is gone.
 void Queues::remove(const Book& book, const std::string& name) {
   const auto found = indexes_.lots.find(name);
   if (found == indexes_.lots.end()) return;
@@ -323,7 +335,6 @@ void Queues::remove(const Book& book, const std::string& name) {
   indexes_.excess_histories.erase(name);
   indexes_.held.erase(name);
   indexes_.pending_checks.erase(name);
-  indexes_.start_times.erase(entry.start_time);
   const std::uint32_t route = entry.stream.first;
   if (route != 0 && --indexes_.route_lots.at(route) == 0) indexes_.route_lots.erase(route);
   indexes_.places.remove(name, entry.place);
@@ -340,7 +351,6 @@ void Queues::remove(const Book& book, const std::string& name) {
     // uses it.
     if (stream->second.lots == 0) indexes_.streams.erase(stream);
   }
-  indexes_.lots.erase(found);
 }
 
 void Queues::leave_queue(const Book& book, const Entry& entry) {

@@ -339,7 +339,7 @@ void divert_carriers(Change& change) {
 
 void free_stocker_places(Change& change) {
   Book& book = change.book;
-  if (!book.rules().has(feature::kUsefulWaits)) return;
+  if (!book.rules().has(feature::kUsefulWaits) || !change.queues.places().has_places()) return;
   change.queues.update(book);
   while (const auto id =
              change.queues.places().find_lot_to_take_out(book.now_ms + limits::kTransferLead)) {
