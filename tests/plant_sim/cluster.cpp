@@ -1,6 +1,7 @@
 #include "tests/plant_sim/cluster.h"
 
 #include "services/remote_execution/api.h"
+#include "services/scheduling/api.h"
 
 namespace cohort::plant_sim {
 
