@@ -38,7 +38,8 @@ void Responder::correct_mistyped_waits() {
     return send(std::move(correction));
   }
   for (const auto& [id, lot] : book.active) {
-    if (lot.route == 0 || lot.order != 0 || !has_mistyped_wait(book.route_of(lot))) continue;
+    const bool is_idle = lot.order == 0 && lot.question.order == 0;
+    if (lot.route == 0 || !is_idle || !has_mistyped_wait(book.route_of(lot))) continue;
     GeneratedCommand change = change_to_current_route(book, lot);
     std::get<dispatch::ChangeRoute>(change.command).lifts_restrictions = true;
     people_.send(std::move(change), random);
