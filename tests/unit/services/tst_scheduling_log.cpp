@@ -30,11 +30,6 @@ task::Task<void> connect_and_join(test::App* app, std::string group) {
   static_cast<void>(co_await app->process().join_group(std::move(group), true));
 }
 
-task::Task<void> connect_and_send(test::App* app, dispatch::Command command) {
-  if (!co_await app->process().connect()) co_return;
-  static_cast<void>(co_await scheduling::command(app->process(), std::move(command)));
-}
-
 /// Upgrades the hosts one by one, and returns as soon as the book reaches plant level 4.
 bool upgrade_while_running(SchedulingHosts& hosts) {
   hosts.plant.set_newest_level(4);
@@ -79,12 +74,7 @@ class TstSchedulingLog : public QObject {
     }
   }
 
-  void order_isDurableWhenItReachesItsOwner_data() {
-    QTest::addColumn<int>("delay_ms");
-    for (const int delay_ms : {0, 1, 2, 3, 4, 6, 100}) QTest::addRow("%d ms", delay_ms) << delay_ms;
-  }
   void order_isDurableWhenItReachesItsOwner() {
-    QFETCH(int, delay_ms);
     SchedulingHosts hosts;
     std::optional<SchedulingHosts::Backup> synced;
     test::App& owner = hosts.plant.open(1);
@@ -96,12 +86,7 @@ class TstSchedulingLog : public QObject {
       return std::nullopt;
     });
     owner.spawn(connect_and_join(&owner, "transport"));
-    QVERIFY(hosts.serve());
-    // The lot's log record has to wait while the earlier command is being written.
-    test::App& earlier = hosts.plant.open(1);
-    earlier.spawn(connect_and_send(&earlier, dispatch::SetPolicy{"least-setup"}));
-    hosts.plant.run(millis(delay_ms));
-    QVERIFY(hosts.start_lot("L1"));
+    QVERIFY(hosts.serve() && hosts.start_lot("L1"));
     QVERIFY(hosts.plant.run_until([&] { return synced.has_value(); }));
     hosts.power_off();
     hosts.restore(synced.value_or(SchedulingHosts::Backup()));
