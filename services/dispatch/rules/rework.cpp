@@ -82,13 +82,15 @@ Result<ReworkPlan> plan_rework(const Route& route, const Lot& lot, std::uint16_t
     const ReworkLoop& loop = rule.rework;
     const int last_step = inspection + loop.route_steps;
     if (loop.to_step == 0 || last_step < to_step) continue;
-    if (last_step < from_step || (inspection == entered && from_step <= inspection)) {
+    const bool repeats_target = to_step <= loop.to_step && loop.to_step < from_step;
+    if (last_step < from_step ||
+        ((inspection == entered || repeats_target) && from_step <= inspection)) {
       plan.counted.push_back(inspection);
     } else if (innermost == 0 && loop.to_step < from_step && from_step <= inspection) {
       innermost = inspection;
     }
-    const bool repeats_target = entered == 0 && to_step <= loop.to_step && loop.to_step < from_step;
-    if (repeats_target && loop.route_steps > 0 && plan.bypassed == 0) plan.bypassed = inspection;
+    const bool is_bypassed = repeats_target && entered == 0 && loop.route_steps > 0;
+    if (is_bypassed && plan.bypassed == 0) plan.bypassed = inspection;
   }
   // A lot on a rework route was counted when it entered the route.
   if (plan.counted.empty() && innermost != 0 && route.rework_origin(from_step) == 0) {

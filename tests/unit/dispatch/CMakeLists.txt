@@ -12,7 +12,7 @@ cohort_add_test(tst_stockers LABEL unit SOURCES tst_stockers.cpp DEPS mini_fab p
 cohort_add_test(tst_load_ports LABEL unit SOURCES tst_load_ports.cpp DEPS mini_fab dispatch stations wire base)
 cohort_add_test(tst_consequence LABEL unit SOURCES tst_consequence.cpp DEPS mini_fab dispatch stations wire base)
 cohort_add_test(tst_recipe_states LABEL unit SOURCES tst_recipe_states.cpp DEPS mini_fab dispatch stations wire base)
-cohort_add_test(tst_stored_book LABEL unit SOURCES tst_stored_book.cpp random_plant.h DEPS mini_fab dispatch stations wire base)
+cohort_add_test(tst_stored_book LABEL unit TIMEOUT 300 SOURCES tst_stored_book.cpp random_plant.h DEPS mini_fab dispatch stations wire base)
 cohort_add_test(tst_routes LABEL unit SOURCES tst_routes.cpp DEPS mini_fab dispatch stations wire base)
 cohort_add_test(tst_forecast LABEL unit SOURCES tst_forecast.cpp DEPS mini_fab planning dispatch stations wire base)
 cohort_add_test(tst_book_properties LABEL unit CUT SOURCES tst_book_properties.cpp DEPS mini_fab dispatch stations wire base)

@@ -396,6 +396,16 @@ class TstDerivedRules : public QObject {
     QCOMPARE(note_kinds(line.lot("L")), "hold correction waiver ");
   }
 
+  void rework_countsAgainstEveryLoopThatItRepeats() {
+    auto model = line_model();
+    model.routes[0].step_rules[2].rework = {.to_step = 1, .max_reworks = 1};
+    model.routes[0].step_rules[4].rework = {.to_step = 3, .max_reworks = 1};
+    RuleLine line(model);
+    park(line, 4);
+    QVERIFY(line.apply(ReworkLot{"L", 1, "x"}));
+    QCOMPARE(line.lot("L").flow.reworks.size(), 2U);
+  }
+
   void holdNumbers_areNeverReused() {
     RuleLine line(line_model());
     line.start("L");
