@@ -25,8 +25,8 @@ namespace cohort::services::operators {
 inline constexpr const char* kGroup = "operators";
 
 /// Entry for user requests (coordinator-cohort). The request is an envelope from Person::close()
-/// that contains {service, change, seen, who, serial}, or {session, serial} for a login. The reply is
-/// the target service's {ok, error, ...}. It includes {unknown: true} if the outcome is unknown,
+/// that contains {service, change, seen, who, serial}, or {session, serial} for a login. The reply
+/// is the target service's {ok, error, ...}. It includes {unknown: true} if the outcome is unknown,
 /// and {not_yet: true} if the command was not executed because a service is starting or not
 /// running.
 inline constexpr std::uint8_t kRequestEntry = 16;
