@@ -145,8 +145,8 @@ void Judge::check_questions(const dispatch::Book& book) {
   for (const auto& [id, lot] : book.active) {
     const std::string& station = lot.question.station;
     if (lot.question.order == 0) continue;
-    const auto exempt = [&](const char* reason) {
-      context_.exempt("needless-hold", reason, std::to_string(lot.question.order));
+    const auto exempt = [this, job = lot.question.order](const char* reason) {
+      context_.exempt("needless-hold", reason, std::to_string(job));
     };
     if (wafers_.predates_data_loss(book, lot)) {
       exempt("the lot was in the plant at a data loss");

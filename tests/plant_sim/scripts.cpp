@@ -113,7 +113,7 @@ std::optional<Scripts::Target> Scripts::pick_exposure(Random& random) const {
   std::vector<Target> targets;
   for (const auto& [id, lot] : book.active) {
     const stations::Route& route = book.route_of(lot);
-    const int last = std::min(lot.step + 3, step_out(route) - 1);
+    const auto last = static_cast<std::uint16_t>(std::min(lot.step + 3, step_out(route) - 1));
     for (std::uint16_t step = lot.step + 1; step <= last; ++step) {
       if (process_of(book.model.recipe_at(route, step).name) == Process::kExpose)
         targets.push_back({id, step});

@@ -37,6 +37,7 @@ std::string recorded_time(std::int64_t plant_ms, std::int64_t utc_ms) {
 
 std::string materials_cell(const DetailsRow& details) {
   std::vector<std::string> names;
+  names.reserve(details.materials.size());
   for (const DetailsRow::Material& material : details.materials) names.push_back(material.name);
   return cell(names);
 }

@@ -145,7 +145,8 @@ void renumber_steps(Lot& lot, const StepMatches& matches) {
   for (WaferGroup& group : lot.groups) {
     WaferPast& past = group.past;
     const StepSet completed = std::exchange(past.completed, {});
-    for (std::uint16_t step = 1; step < matches.size(); ++step) {
+    const auto end = static_cast<std::uint16_t>(matches.size());
+    for (std::uint16_t step = 1; step < end; ++step) {
       if (completed.contains(step) && matches[step] != 0) past.completed.insert(matches[step]);
     }
     for (Visit& visit : past.visits) visit.step = matches[visit.step];

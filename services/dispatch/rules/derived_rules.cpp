@@ -134,6 +134,7 @@ void update_rules(const Book& book, Lot& lot) {
 
 std::string format_restrictions(const Lot& lot) {
   std::vector<std::string> parts;
+  parts.reserve(lot.timers.size());
   for (const QueueTimer& timer : lot.timers) {
     parts.push_back(
         fmt::format("{} until {}", format_timer(timer), format_plant_time(timer.until_ms)));

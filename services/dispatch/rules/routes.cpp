@@ -199,8 +199,12 @@ std::string step_text(const Book& book, const Lot& lot) {
 std::string difference_text(const Book& book, const Lot& lot, std::uint16_t next_step) {
   const Route& old_route = book.route_of(lot);
   const Route& new_route = book.model.route_of(book.product_of(lot));
+  // A lot on a rework route has yet to repeat its loop, or has not run all of it.
+  const std::uint16_t inspection = old_route.rework_origin(lot.step);
+  const std::uint16_t first_open =
+      inspection == 0 ? lot.step : old_route.rule_at(inspection).rework.to_step;
   std::multiset<std::size_t> done(old_route.steps.begin(),
-                                  old_route.steps.begin() + (lot.step - 1));
+                                  old_route.steps.begin() + (first_open - 1));
   std::vector<std::string> left_out;
   std::vector<std::string> again;
   for (std::size_t at = 1; at <= new_route.steps.size(); ++at) {

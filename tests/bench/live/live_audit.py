@@ -42,17 +42,20 @@ def mix(value: int) -> int:
 
 
 def expected_visits(lot: LotRow, route: Any) -> Iterator[Visit]:
-    """Follows a converted route, which has no rework-only steps."""
+    """Follows a converted route, which has no rework-only steps and no measurements."""
     key = mix(0)
     for byte in lot["lot"].encode():
         key = mix(key ^ byte)
     key = mix(key + GAMMA)
     rules = {rule["step"]: rule for rule in route.get("step_rules", [])}
     step, is_forced, rework_pass, wait_ms = int(lot["step"] or 1), bool(lot["step"]), 0, 0.0
+    completed: set[int] = set()  # After a rework, these steps run again despite sampling.
     while step <= len(route["steps"]):
         rule = rules.get(step, {})
         seed = mix(key ^ (rework_pass << 16 | step))
-        if is_forced or mix(seed) % 10**6 < round(rule.get("sampling_percent", 100) * 10**4):
+        is_sampled = mix(mix(key ^ step)) % 10**6 < round(rule.get("sampling_percent", 100) * 10**4)
+        if is_forced or is_sampled or step in completed:
+            completed.add(step)
             yield Visit(rework_pass, step, wait_ms, rule.get("same_tool_as"))
             wait_ms = 0
             if "rework" in rule and mix(seed + 1) % 10**6 < round(rule["rework"]["percent"] * 10**4):
