@@ -63,6 +63,7 @@ StepRecord make_step(std::uint64_t lot, std::uint64_t step) {
 /// Returns a lot's entry number `part`. The last part closes the lot.
 ArchiveContent make_entry(std::uint64_t lot, std::uint64_t part) {
   std::vector<StepRecord> steps;
+  steps.reserve(kStepsPerEntry);
   for (std::uint64_t i = 0; i < kStepsPerEntry; ++i) {
     steps.push_back(make_step(lot, (part * kStepsPerEntry) + i));
   }
