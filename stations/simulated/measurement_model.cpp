@@ -42,8 +42,8 @@ std::vector<WaferResult> spread_over_sites(std::uint32_t wafers, std::size_t sit
   std::vector<WaferResult> results;
   for (const std::uint8_t slot : slots) {
     results.push_back({slot});
-    for (std::uint16_t site = 1; site <= sites; ++site)
-      results.back().sites.push_back({site, mean + step * offset++});
+    for (std::size_t site = 1; site <= sites; ++site)
+      results.back().sites.push_back({static_cast<std::uint16_t>(site), mean + step * offset++});
   }
   return results;
 }

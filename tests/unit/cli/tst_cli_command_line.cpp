@@ -5,6 +5,7 @@
 
 #include <QFile>
 #include <QTest>
+#include <set>
 #include <sstream>
 
 #include "services/cli/simulate/what_if.h"
@@ -19,6 +20,25 @@ std::variant<Invocation, Answered> parse(const char* line) {
   std::istringstream in(line);
   for (std::string word; in >> word;) words.push_back(word);
   return parse_command_line(std::move(words));
+}
+
+/// CLI11 lists the options that an option excludes in the order of their addresses, which varies.
+std::string with_sorted_exclusions(std::string help) {
+  const std::string label = " Excludes:";
+  for (std::size_t at = help.find(label); at != std::string::npos; at = help.find(label, at)) {
+    at += label.size();
+    const std::size_t start = at;
+    std::set<std::string> options;
+    while (help.compare(at, 3, " --") == 0) {
+      const std::size_t end = help.find_first_of(" \n", at + 1);
+      options.insert(help.substr(at, end - at));
+      at = end;
+    }
+    std::string sorted;
+    for (const std::string& option : options) sorted += option;
+    help.replace(start, at - start, sorted);
+  }
+  return help;
 }
 
 config::PlantFile plant() {
@@ -289,7 +309,7 @@ class TstCliCommandLine : public QObject {
         "# Command reference\n\n<!-- Generated; do not edit. To update: " + regenerate +
         " -->\n\nThis page lists the `--help` output of every `cohort` command. "
         "For an introduction, see the [command-line guide](../guide/command-line.md).\n" +
-        command_reference());
+        with_sorted_exclusions(command_reference()));
     QFile page(COHORT_SOURCE_DIR "/docs/reference/commands.md");
     if (qEnvironmentVariableIsSet("COHORT_REWRITE")) {
       QVERIFY(page.open(QIODevice::WriteOnly));
