@@ -184,6 +184,12 @@ inline constexpr Feature kUsefulWaits{5};
 inline constexpr Feature kLastPm{5};
 /// A model change lifts no active restriction implicitly, and cannot bypass approval.
 inline constexpr Feature kChangeControl{5};
+/// People can track lots in and out, at manual tools and in plants without vehicles.
+inline constexpr Feature kManualJobs{5};
+/// Lots can have the fab's own box and wafer IDs, and existing WIP can be imported.
+inline constexpr Feature kLotImport{5};
+/// A lot can have a private route version, for an experiment or an unplanned rework.
+inline constexpr Feature kPrivateRoutes{5};
 
 // ---- Level 5 (unreleased): other services
 
@@ -191,5 +197,7 @@ inline constexpr Feature kChangeControl{5};
 inline constexpr Feature kAlarmFacts{5};
 /// An approval request stores a description and a preview of its command.
 inline constexpr Feature kApprovalPreviews{5};
+/// A stored run can be marked as void.
+inline constexpr Feature kVoidRuns{5};
 
 }  // namespace cohort::feature
