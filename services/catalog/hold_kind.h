@@ -23,13 +23,14 @@ enum class HoldKind : std::uint8_t {
   kRecipeMismatch,
   kRecordsLost,
   kResultOwed,
+  kLateEntry,
 };
 
 /// Stable names of the kinds, in declaration order.
 inline constexpr auto kHoldKindNames = std::to_array<std::string_view>(
     {"user", "chart", "out-of-spec", "missing-values", "rework-limit", "queue-time",
      "outcome-unknown", "suspect-wafers", "resist-expired", "lot-name", "recipe-mismatch",
-     "records-lost", "result-owed"});
+     "records-lost", "result-owed", "late-entry"});
 
 constexpr HoldKind last_of(HoldKind) {
   return static_cast<HoldKind>(kHoldKindNames.size() - 1);
@@ -44,7 +45,8 @@ constexpr bool is_quality_hold(HoldKind kind) {
   return kind == HoldKind::kChart || kind == HoldKind::kOutOfSpec ||
          kind == HoldKind::kMissingValues || kind == HoldKind::kReworkLimit ||
          kind == HoldKind::kQueueTime || kind == HoldKind::kSuspectWafers ||
-         kind == HoldKind::kResistExpired || kind == HoldKind::kResultOwed;
+         kind == HoldKind::kResistExpired || kind == HoldKind::kResultOwed ||
+         kind == HoldKind::kLateEntry;
 }
 
 /// Origin of the holds that people and their systems place.

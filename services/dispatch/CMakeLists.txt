@@ -19,5 +19,8 @@ cohort_add_library(dispatch LAYER services INSTRUMENTED
     CUT rules/admission.cpp rules/admission.h rules/batch_partners.cpp rules/batch_partners.h rules/engineering.cpp rules/engineering.h
     queues/steps_ahead.cpp queues/steps_ahead.h queues/stream.cpp queues/stream.h queues/zone_loads.cpp queues/zone_loads.h
     rules/level4_dispatching.cpp rules/level4_dispatching.h
+    CUT rules/track_in.cpp rules/track_in.h rules/track_in_checks.cpp rules/track_in_checks.h rules/track_out.cpp rules/track_out.h
+    rules/typed_values.cpp rules/typed_values.h rules/manual_transport.cpp rules/manual_transport.h
+    types/manual_commands.h types/manual_state.h book/manual_fields.h
   DEPS base wire stations catalog dispatch_rules plant_fab
   EXTERNAL fmt::fmt)

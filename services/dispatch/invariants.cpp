@@ -96,7 +96,7 @@ Result<void> check_order(const Book& book, const Order& order) {
   for (const std::string& id : order.lots) {
     const auto lot = book.active.find(id);
     if (lot == book.active.end() || lot->second.order != order.id ||
-        lot->second.step != order.step) {
+        (lot->second.step != order.step && !order.track_in.awaits_track_out)) {
       return corrupt("job {} is not the current job of lot {}", order.id, id);
     }
     const bool moving = lot->second.state == LotState::kMoving;
@@ -134,7 +134,8 @@ Result<void> check_stations(const Book& book) {
 /// Its references lead somewhere: to what a sound model has.
 Result<void> check_earlier_routes(const Book& book) {
   for (const auto& [number, earlier] : book.earlier_routes) {
-    const auto& [name, steps, queue_limits, counted_limits, step_rules, operations] = earlier.route;
+    const auto& [name, steps, queue_limits, counted_limits, step_rules, operations, step_specs] =
+        earlier.route;
     const bool has_recipes = std::ranges::all_of(
         steps, [&book](std::size_t recipe) { return recipe < book.model.recipes.size(); });
     const bool has_steps =
@@ -196,6 +197,34 @@ Result<void> check_recipes(const Book& book) {
   return {};
 }
 
+/// Requires: the lots and orders have been checked.
+Result<void> check_manual_state(const Book& book) {
+  const ManualState& manual = book.manual;
+  std::size_t open_steps = 0;
+  for (const auto& [id, lot] : book.active) {
+    const bool is_open = manual.open_steps.contains(id);
+    const bool is_in_tool = lot.order != 0 && book.orders.at(lot.order).track_in.awaits_track_out;
+    const bool is_unresolved = lot.question.order != 0 && !book.is_done(lot);
+    if (is_in_tool != is_open && !(is_open && is_unresolved)) {
+      return corrupt("lot {}: its track-in does not match its job", id);
+    }
+    open_steps += is_open ? 1 : 0;
+  }
+  if (open_steps != manual.open_steps.size()) return corrupt("a closed lot is tracked in");
+  for (const auto& [id, point] : manual.undo_points) {
+    if (!book.active.contains(id)) return corrupt("closed lot {} has an undo record", id);
+    Lot lot = book.active.at(id);
+    if (point.history_size != history_size(lot) || point.pass != lot.pass) continue;
+    lot.groups = point.groups;
+    const stations::Route& route = book.route_of(lot);
+    if (point.step < 1 || point.step > route.steps.size() || point.record >= point.history_size ||
+        !has_valid_groups(route, lot)) {
+      return corrupt("lot {}: the record for undoing its track-out is invalid", id);
+    }
+  }
+  return {};
+}
+
 }  // namespace
 
 Result<void> check_invariants(const Book& book) {
@@ -223,6 +252,7 @@ Result<void> check_invariants(const Book& book) {
     if (auto sound = check_order(book, order); !sound) return sound;
   }
   if (auto sound = check_ports(book); !sound) return sound;
+  if (auto sound = check_manual_state(book); !sound) return sound;
   std::set<std::string> planned_names;
   for (const PlannedLot& planned : book.plan) {
     if (book.model.product(planned.product) == nullptr) {

@@ -16,6 +16,7 @@
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/lot_flow.h"
 #include "services/dispatch/rules/lots.h"
+#include "services/dispatch/rules/manual_transport.h"
 #include "services/dispatch/rules/materials.h"
 #include "services/dispatch/rules/model_change.h"
 #include "services/dispatch/rules/moves.h"
@@ -32,6 +33,8 @@
 #include "services/dispatch/rules/stalls.h"
 #include "services/dispatch/rules/station_states.h"
 #include "services/dispatch/rules/tool_usage.h"
+#include "services/dispatch/rules/track_in.h"
+#include "services/dispatch/rules/track_out.h"
 #include "services/dispatch/rules/wafers.h"
 #include "services/dispatch/types/limits.h"
 
@@ -152,6 +155,7 @@ Applied PlantBook::apply(const Command& command, PlantTime at_ms, const Origin& 
     drop_surplus_entries(book_);
     has_surplus_entries_ = has_surplus_entries(book_);
   }
+  skip_transfers(change);
   free_stocker_places(change);
   divert_carriers(change);
   dispatch_jobs(change);

@@ -9,8 +9,8 @@ namespace cohort::stations {
 namespace {
 
 constexpr std::array<std::string_view, kEquipmentKinds> kNames{
-    "track",     "scanner",     "etcher",  "implanter",          "furnace",
-    "metrology", "transporter", "stocker", "transfer-controller"};
+    "track",     "scanner",     "etcher",  "implanter",           "furnace",
+    "metrology", "transporter", "stocker", "transfer-controller", "process"};
 
 }  // namespace
 

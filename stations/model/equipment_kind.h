@@ -19,8 +19,9 @@ enum class EquipmentKind : std::uint8_t {
   kTransporter,  ///< moves carriers between areas
   kStocker,      ///< keeps the carriers that wait in its area
   kTransferController,  ///< moves carriers by vehicles of its own
+  kProcess,             ///< Any other process tool. It needs level 5.
 };
-inline constexpr std::size_t kEquipmentKinds = 9;
+inline constexpr std::size_t kEquipmentKinds = 10;
 
 /// Whether its jobs are moves.
 inline bool moves_carriers(EquipmentKind kind) {
@@ -28,7 +29,7 @@ inline bool moves_carriers(EquipmentKind kind) {
 }
 
 /// "track", "scanner", "etcher", "implanter", "furnace", "metrology", "transporter", "stocker",
-/// "transfer-controller".
+/// "transfer-controller", "process".
 std::string_view to_string(EquipmentKind kind);
 std::optional<EquipmentKind> parse_equipment_kind(std::string_view text);
 /// All of them, for a message to people.

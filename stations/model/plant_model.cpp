@@ -58,6 +58,12 @@ const StepRule& Route::rule_at(std::uint16_t step) const {
   return found == step_rules.end() ? kDefaults : found->second;
 }
 
+const StepSpec& Route::spec_at(std::uint16_t step) const {
+  static const StepSpec kEmpty;
+  const auto found = step_specs.find(step);
+  return found == step_specs.end() ? kEmpty : found->second;
+}
+
 std::uint16_t Route::rework_origin(std::uint16_t step) const {
   for (auto rule = std::make_reverse_iterator(step_rules.lower_bound(step));
        rule != step_rules.rend() && rule->first + limits::kMaxReworkRouteSteps >= step; ++rule) {
@@ -90,9 +96,34 @@ bool has_process_rules(const PlantModel& model) {
 
 bool has_level5_fields(const PlantModel& model) {
   const auto in_recipe = [](const Recipe& recipe) { return !recipe.more_measures.empty(); };
-  const auto in_route = [](const Route& route) { return !route.operations.empty(); };
-  return model.reviews_quality_holds || std::ranges::any_of(model.recipes, in_recipe) ||
+  const auto in_route = [](const Route& route) {
+    return !route.operations.empty() || !route.step_specs.empty();
+  };
+  const auto in_family = [](const Family& each) { return each.kind == EquipmentKind::kProcess; };
+  return model.reviews_quality_holds || model.has_manual_transport ||
+         std::ranges::any_of(model.stations, &Station::is_manual) ||
+         std::ranges::any_of(model.families, in_family) ||
+         std::ranges::any_of(model.recipes, in_recipe) ||
          std::ranges::any_of(model.routes, in_route);
+}
+
+std::vector<PlannedMeasurement> measurement_plan(const PlantModel& model, const Route& route,
+                                                 std::uint16_t step) {
+  std::vector<PlannedMeasurement> plan;
+  for (const Measurement* const each : quantities_of(model.recipe_at(route, step))) {
+    plan.push_back({.quantity = *each, .sites = PlannedMeasurement::kAnySites});
+  }
+  for (const PlannedMeasurement& own : route.spec_at(step).measures) {
+    const auto same = std::ranges::find_if(plan, [&own](const PlannedMeasurement& each) {
+      return each.quantity.name == own.quantity.name;
+    });
+    (same == plan.end() ? plan.emplace_back() : *same) = own;
+  }
+  return plan;
+}
+
+bool is_measuring_step(const PlantModel& model, const Route& route, std::uint16_t step) {
+  return model.recipe_at(route, step).measures || !route.spec_at(step).measures.empty();
 }
 
 std::string step_title(const PlantModel& model, const Route& route, std::uint16_t step) {

@@ -18,6 +18,7 @@
 #include "stations/model/materials.h"
 #include "stations/model/plant_time.h"
 #include "stations/model/process_rules.h"
+#include "stations/model/step_spec.h"
 
 namespace cohort::stations {
 
@@ -96,6 +97,7 @@ struct Family {
 struct Station {
   std::string name;
   std::size_t family = 0;
+  bool is_manual = false;  ///< True if the tool has no host link, so that people report its jobs.
   bool operator==(const Station&) const = default;
 };
 
@@ -103,16 +105,6 @@ struct RecipeParameter {
   std::string name;
   double value = 0;
   bool operator==(const RecipeParameter&) const = default;
-};
-
-/// What a recipe finds out about a lot, and what it may be.
-struct Measurement {
-  std::string name;
-  std::string unit;
-  double low = 0;
-  double high = 0;
-  bool is_within(double value) const { return value >= low && value <= high; }
-  bool operator==(const Measurement&) const = default;
 };
 
 /// What a family does with a lot.
@@ -158,6 +150,7 @@ struct Route {
   std::map<std::uint16_t, StepRule> step_rules = {};  ///< Keyed by step number.
   /// The steps' operation labels, in the order of `steps`. Empty if no step has a label.
   std::vector<std::string> operations = {};
+  std::map<std::uint16_t, StepSpec> step_specs = {};  ///< Keyed by step number; none is empty.
   bool operator==(const Route&) const = default;
 
   /// Returns the step's operation label, or an empty string if it has none.
@@ -166,6 +159,8 @@ struct Route {
   std::uint16_t find_operation(std::string_view label) const;
   /// Returns the rules of a step, or the defaults if it has none.
   const StepRule& rule_at(std::uint16_t step) const;
+  /// Returns the specification of a step, or an empty one if it has none.
+  const StepSpec& spec_at(std::uint16_t step) const;
   /// Returns the inspection step whose rework route contains `step`, or zero if there is none.
   std::uint16_t rework_origin(std::uint16_t step) const;
   /// Scales a time by the fraction of lots that run the step, ignoring rework.
@@ -193,6 +188,9 @@ struct PlantModel {
   std::vector<Resist> resists;
   /// True if only an engineer who gives a reason may release a quality hold.
   bool reviews_quality_holds = false;
+  /// True if people carry the lots. There are then no vehicles, paths or stockers, and every job
+  /// starts with a track-in.
+  bool has_manual_transport = false;
   bool operator==(const PlantModel&) const = default;
 
   /// Null: there is none of this name.
@@ -217,6 +215,14 @@ struct PlantModel {
 inline std::uint16_t step_out(const Route& route) {
   return static_cast<std::uint16_t>(route.steps.size() + 1);
 }
+
+/// Returns everything that a step measures: the recipe's quantities, on one wafer and any number of
+/// sites, followed by the step's own. A step's quantity replaces the recipe's of the same name.
+/// Requires: the route has the step.
+std::vector<PlannedMeasurement> measurement_plan(const PlantModel& model, const Route& route,
+                                                 std::uint16_t step);
+/// Returns true if measurement_plan() is not empty.
+bool is_measuring_step(const PlantModel& model, const Route& route, std::uint16_t step);
 
 /// Names the work of a step for users: "coat", or "op 1090, coat" if the step has a label.
 /// Requires: the route has the step.

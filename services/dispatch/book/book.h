@@ -22,6 +22,7 @@
 #include "services/dispatch/types/enums.h"
 #include "services/dispatch/types/equipment_state.h"
 #include "services/dispatch/types/lot.h"
+#include "services/dispatch/types/manual_state.h"
 #include "services/dispatch/types/start_state.h"
 #include "services/dispatch_rules/learned_wait.h"
 #include "stations/equipment.h"
@@ -71,6 +72,7 @@ struct Order : stations::Job {
   MoveTerms move;  ///< moves only
   Supplies supplies;
   OrderStart start = {};
+  TrackInTerms track_in = {};
   bool operator==(const Order&) const = default;
 };
 
@@ -247,7 +249,8 @@ struct Book {
   ArchiveState archive;
   Attachments attachments;
   std::vector<BookChart> charts;  ///< The saved control charts, sorted by name.
-  Origin origin;                  ///< Origin of the command that is being applied. Not encoded.
+  ManualState manual;
+  Origin origin;  ///< Origin of the command that is being applied. Not encoded.
   bool operator==(const Book&) const = default;
 
   /// Returns the rule set that the book follows at its level.
@@ -290,6 +293,7 @@ struct Applied {
   std::vector<Warning> warned;         ///< new ones
   std::vector<Warning> calmed;         ///< that are over
   std::vector<ArchiveEntry> archived;  ///< that have left the book for the archives
+  std::vector<ManualRun> manual_runs;  ///< Steps that were tracked out, or whose record was voided.
   std::uint32_t planned = 0;           ///< lots added to the plan
   bool repeated = false;               ///< the order was over already; no change
   /// The command was refused; what the time alone led to has happened all the same.

@@ -7,6 +7,7 @@
 #include "platform/base/feature_table.h"
 #include "platform/wire/byte_fields.h"
 #include "services/dispatch/book/history_fields.h"
+#include "services/dispatch/book/manual_fields.h"
 #include "services/dispatch/book/operation_fields.h"
 #include "services/dispatch/book/process_rule_fields.h"
 #include "services/dispatch/types/limits.h"
@@ -180,7 +181,8 @@ bool has_complete_history(const ArchiveContent& content) {
   if (past == nullptr) return false;
   const Lot& lot = past->lot;
   return !lot.notes.empty() || lot.last_hold != 0 || lot.job != StepDetails() ||
-         !lot.groups.empty() || std::ranges::any_of(lot.history, has_details);
+         !lot.groups.empty() || lot.ids != LotIds() ||
+         std::ranges::any_of(lot.history, has_details);
 }
 
 void entry_history_fields(auto& io, Of<ArchiveContent> auto& content) {
@@ -237,8 +239,19 @@ void take_content(wire::ByteReader io, std::size_t kind, ArchiveContent& content
   (take(std::integral_constant<std::size_t, Places>{}), ...);
 }
 
+void mark_manual_tools(Book& book) {
+  for (const stations::Station& station : book.model.stations) {
+    if (!station.is_manual) continue;
+    for (const std::size_t index : book.stations.named(station.name)) {
+      book.stations.edit(index).is_manual = true;
+    }
+  }
+}
+
 std::uint8_t version_of(const Book& book) {
-  const auto has_labels = [](const auto& entry) { return !entry.second.route.operations.empty(); };
+  const auto has_labels = [](const auto& entry) {
+    return !entry.second.route.operations.empty() || !entry.second.route.step_specs.empty();
+  };
   if (stations::has_level5_fields(book.model) ||
       std::ranges::any_of(book.earlier_routes, has_labels)) {
     return kOperationsVersion;
@@ -273,6 +286,7 @@ Bytes encode_book(const Book& book) {
     if (book.rules().has(feature::kLastPm)) pm_origin_fields(io, book);
     if (book.rules().has(feature::kCompleteHistory)) history_fields(io, book);
     if (book.rules().has(feature::kChartChecks)) io(at_most(limits::kMaxCharts, book.charts));
+    if (book.rules().has(feature::kManualJobs)) manual_fields(io, book);
     const bool has_usual_waits = !book.waits.usual_ms.empty();
     if (!book.bodies.empty() || has_usual_waits) approved_bodies(io, book);
     if (has_usual_waits) io(at_most(stations::limits::kFamilies, book.waits.usual_ms));
@@ -309,10 +323,12 @@ Result<Book> decode_book(ByteView bytes) {
     if (book.rules().has(feature::kLastPm)) pm_origin_fields(io, book);
     if (book.rules().has(feature::kCompleteHistory)) history_fields(io, book);
     if (book.rules().has(feature::kChartChecks)) io(at_most(limits::kMaxCharts, book.charts));
+    if (book.rules().has(feature::kManualJobs)) manual_fields(io, book);
     if (in.left() > 0) approved_bodies(io, book);
     if (in.left() > 0) io(at_most(stations::limits::kFamilies, book.waits.usual_ms));
   }
   if (auto finished = in.finish(); !finished) return std::unexpected(finished.error());
+  mark_manual_tools(book);
   return book;
 }
 

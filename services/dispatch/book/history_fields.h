@@ -18,14 +18,19 @@ void fields(auto& io, Of<QuantityValues> auto& x) {
 }
 void fields(auto& io, Of<Material> auto& x) {
   io(x.kind, x.name);
+  if (x.kind == MaterialKind::kBatch) io(x.substance);
 }
 void fields(auto& io, Of<StepDetails> auto& x) {
   io(x.operation, x.recipe, x.recipe_version, x.user, x.started_utc_ms, x.completed_utc_ms);
-  io(at_most(limits::kMaxMaterials, x.materials));
+  io(at_most(limits::kMaxMaterials, x.materials), x.started_by);
 }
 void fields(auto& io, Of<LotNote> auto& x) {
   io(x.kind, x.history_size, step(x.step), x.at_ms, x.hold, x.station, x.text, reason(x.reason));
   io(x.details);
+  if (x.kind == NoteKind::kVoid) io(x.void_records);
+}
+void fields(auto& io, Of<WaferId> auto& x) {
+  io(x.lot, x.number, x.id);
 }
 
 void fields(auto& io, Of<Visit> auto& x) {
@@ -57,6 +62,7 @@ void history_fields(auto& io, auto& steps, auto& notes) {
 void history_fields(auto& io, Of<Lot> auto& lot) {
   history_fields(io, lot.history, lot.notes);
   io(lot.last_hold, lot.job, at_most(limits::kWafersPerLot, lot.groups));
+  io(lot.ids.box, at_most(limits::kMaxTrackedWafers, lot.ids.wafers));
 }
 
 void history_fields(auto& io, Of<Book> auto& book) {

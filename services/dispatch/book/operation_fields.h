@@ -1,19 +1,30 @@
-/// Field lists for what level 5 adds to a model: operation labels, further quantities and the
-/// review of quality holds. They follow the process rules. Private to this library.
+/// Field lists for what level 5 adds to a model, such as operation labels, step specifications and
+/// manual tools. They follow the process rules. Private to this library.
 #pragma once
 
 #include "services/dispatch/book/book_fields.h"
 
 namespace cohort::stations {
 
+void fields(auto& io, Of<PlannedMeasurement> auto& x) {
+  io(x.quantity, x.target, x.wafers, x.sites);
+}
+void fields(auto& io, Of<StepSpec> auto& x) {
+  io(x.module, at_most(limits::kMaxInstructionBytes, x.instructions));
+  io(at_most(limits::kMaxMaterialsPerStep, x.materials), x.mask);
+  io(at_most(limits::kMaxQuantitiesPerRecipe, x.measures));
+}
+
 void operation_fields(auto& io, Of<Route> auto& route) {
   io(at_most(limits::kStepsPerRoute, route.operations));
+  io(at_most(limits::kStepsPerRoute, route.step_specs));
 }
 
 void operation_fields(auto& io, Of<PlantModel> auto& model) {
   for (auto& x : model.recipes) io(at_most(limits::kMaxQuantitiesPerRecipe, x.more_measures));
   for (auto& route : model.routes) operation_fields(io, route);
-  io(model.reviews_quality_holds);
+  for (auto& station : model.stations) io(station.is_manual);
+  io(model.reviews_quality_holds, model.has_manual_transport);
 }
 
 }  // namespace cohort::stations

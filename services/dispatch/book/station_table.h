@@ -73,6 +73,7 @@ struct BookStation {
   std::size_t family = 0;                        ///< Index into the model's families.
   VehicleLevel level = VehicleLevel::kUtilized;  ///< Used only for vehicles.
   Condition condition = Condition::kUp;          ///< Last reported condition.
+  bool is_manual = false;  ///< Copy of stations::Station::is_manual. Not encoded.
   StateLog log;
   std::string name;
   stations::Tooling tooling;  ///< Setup left by the last order.

@@ -8,6 +8,7 @@
 #include "services/dispatch/queues/planned_clock.h"
 #include "services/dispatch/types/limits.h"
 #include "stations/model/passage.h"
+#include "stations/model/recipe_text.h"
 
 namespace cohort::services::dispatch {
 namespace {
@@ -153,8 +154,18 @@ void Queues::update_tool(const Book& book, std::size_t index) {
   if (indexes_.places.update_tool(book, index)) indexes_.candidates.on_ports_changed(index);
 }
 
+const std::string& Queues::recipe_version(const Book& book, std::size_t recipe) {
+  std::string& version = indexes_.recipe_versions[recipe];
+  if (version.empty()) {
+    const stations::Recipe& known = book.model.recipes[recipe];
+    version = stations::recipe_version(recipe_text(book.model.families[known.family], known));
+  }
+  return version;
+}
+
 void Queues::index_model(const Book& book) {
   const stations::PlantModel& model = book.model;
+  indexes_.recipe_versions.resize(model.recipes.size());
   indexes_.waiting.resize((2 * model.families.size()) + 1);
   indexes_.kinds.resize(model.families.size());
   for (const stations::Recipe& recipe : model.recipes) {

@@ -147,6 +147,8 @@ class Queues {
   const std::set<BatchKind>& kinds(std::size_t family) const { return indexes_.kinds[family]; }
   /// Returns the recipe's process time divided by the lot capacity of its family.
   PlantTime work_share(std::size_t recipe) const { return indexes_.work_shares[recipe]; }
+  /// Returns stations::recipe_version() of the recipe's text. The result is cached.
+  const std::string& recipe_version(const Book& book, std::size_t recipe);
   /// Returns stations::passage_time(). The result is cached for the queue-time limits of the routes
   /// that lots are on.
   PlantTime passage_ms(const Book& book, const stations::Route& route,
@@ -190,6 +192,7 @@ class Queues {
     ChangedRows changed;
     std::vector<std::set<BatchKind>> kinds;
     std::vector<PlantTime> work_shares;
+    std::vector<std::string> recipe_versions;  ///< Empty strings until they are needed.
     std::map<const stations::QueueLimit*, PlantTime> passages;
     std::map<std::string, Entry> lots;
     /// One queue per tool family, followed by the queues of lots waiting for a vehicle: one for

@@ -28,7 +28,8 @@ inline CommandScope scope_of(const Command& command, std::uint32_t level) {
   using Kind = CommandScope::Kind;
   const auto classify = [level]<typename Part>(const Part& part) -> CommandScope {
     if constexpr (OneOf<Part, Tick, OrderStarted, OrderDone, OrderFailed, PermitStart, ReturnPermit,
-                        OrderWaits, CarriersRefused, RecordRequest, ReportChartResults>) {
+                        OrderWaits, CarriersRefused, RecordRequest, ReportChartResults,
+                        ConfirmRun>) {
       return {Kind::kRoutine};
     }
     if (!FeatureSet(level).has(feature::kLargePlants)) return {};

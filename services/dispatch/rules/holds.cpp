@@ -67,19 +67,24 @@ void count_as_done(Book& book, Lot& lot, const OpenQuestion& question,
     lot.area = book.next_area(lot);
   }
   const std::string tool = details.is_from_recovery ? recorded_tool(book, lot) : question.station;
+  const auto open = book.manual.open_steps.find(lot.id);
+  const bool is_start_known = open != book.manual.open_steps.end();
   lot.history.push_back(
       {lot.step, question.order, tool, details.earliest_ms, book.now_ms, false, lot.pass});
   complete_job_record(book, lot);
   record_charted_run(book, lot, /*has_run=*/false);
-  if (book.rules().has(feature::kDerivedRules) && book.recipe_of(lot).measures) {
+  if (book.rules().has(feature::kDerivedRules) &&
+      stations::is_measuring_step(book.model, book.route_of(lot), lot.step)) {
     add_hold(book, lot, HoldCause{HoldKind::kMissingValues, tool},
              fmt::format("measurements missing at step {}: the job was resolved without values; "
                          "measure again with cohort lots rework",
                          lot.step));
   }
-  // The job's times are unknown, so queue times assume the latest start and the earliest end.
-  finish_step(book, lot, book.now_ms,
-              COHORT_MUTANT("resolve_restarts_queue_time") ? book.now_ms : details.earliest_ms);
+  // Where the job's times are unknown, queue times assume the latest start and the earliest end.
+  const PlantTime end_ms =
+      is_start_known ? open->second.ended_ms.value_or(details.earliest_ms) : details.earliest_ms;
+  finish_step(book, lot, is_start_known ? open->second.started_ms : book.now_ms,
+              COHORT_MUTANT("resolve_restarts_queue_time") ? book.now_ms : end_ms);
   lot.held_in = LotState::kAwaitingMove;
 }
 
@@ -137,15 +142,14 @@ void record_release(const Book& book, Lot& lot, const Hold& hold, const std::str
   if (cause.kind == HoldKind::kResultOwed) waive_results_left_behind(book, lot);
 }
 
-/// Finishes a lot that was held at the exit. `lot` is no longer valid afterwards.
+}  // namespace
+
 void finish_at_exit(Change& change, Lot& lot) {
   lot.state = LotState::kFinished;
   lot.finished_ms = change.book.now_ms;
   change.applied.finished.push_back(lot.id);
   retire(change.book, change.applied.finished.back());
 }
-
-}  // namespace
 
 void let_go(const Book& book, Lot& lot) {
   if (lot.state != LotState::kHeld || must_hold(lot)) return;
@@ -263,9 +267,13 @@ void open_question(Book& book, Lot& lot, OpenQuestion question, const std::strin
 
 void hold_for_resolve(Change& change, Lot& lot, const Order& order, const std::string& reason) {
   lot.held_in = lot.state == LotState::kMoving ? LotState::kAwaitingMove : LotState::kWaiting;
-  open_question(change.book, lot, {order.id, order.station, order.to}, reason,
-                {.earliest_ms = std::max(order.created_ms, order.start.earliest_ms),
-                 .may_still_start = may_have_begun(order) && !order.started});
+  const auto open = change.book.manual.open_steps.find(lot.id);
+  const PlantTime earliest_ms = open == change.book.manual.open_steps.end()
+                                    ? std::max(order.created_ms, order.start.earliest_ms)
+                                    : open->second.started_ms;
+  open_question(
+      change.book, lot, {order.id, order.station, order.to}, reason,
+      {.earliest_ms = earliest_ms, .may_still_start = may_have_begun(order) && !order.started});
   enter(change.book, lot, LotEvent::kOutcomeUnknown, change.book.now_ms);
   change.applied.held.push_back(lot.id);
 }
@@ -358,6 +366,7 @@ Result<void> carry_out(Change& change, const ResolveLot& resolve) {
   const bool done = resolve.done || was_found;
   if (done) count_as_done(book, lot, question, details);
   if (!done && !was_moved) allow_repeated_step(book, lot, details);
+  book.manual.open_steps.erase(lot.id);
   if (done && lot.held_in == LotState::kWaiting && book.is_done(lot)) {
     if (!is_kept_at_exit(book, lot) || COHORT_MUTANT("hold_lost_on_resolve")) {
       finish_at_exit(change, lot);

@@ -26,6 +26,8 @@ void apply_pending_holds(Change& change, Lot& lot);
 /// Returns true if the lot has reached the exit but cannot be completed because of a hold or an
 /// outstanding chart result.
 bool is_kept_at_exit(const Book& book, const Lot& lot);
+/// Finishes an idle lot that has completed its route. Invalidates `lot`.
+void finish_at_exit(Change& change, Lot& lot);
 /// Attaches an OpenQuestion (an unknown job outcome) and the corresponding hold to the lot, without
 /// changing the lot's state.
 void open_question(Book& book, Lot& lot, OpenQuestion question, const std::string& reason,

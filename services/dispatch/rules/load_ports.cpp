@@ -151,11 +151,13 @@ void update_lot_at_port(Book& book, const BookStation& tool, const std::string& 
 }  // namespace
 
 std::set<std::size_t> families_with_ports(const Book& book) {
+  if (book.model.has_manual_transport) return {};
   std::set<std::size_t> with;
   std::set<std::size_t> without;
   for (const BookStation& station : book.stations) {
     const std::string& area = book.model.layout.areas[book.family_of(station).area];
-    const bool has_them = station.ports.count > 0 && stocker_at(book, area) == nullptr;
+    const bool has_them =
+        station.ports.count > 0 && !station.is_manual && stocker_at(book, area) == nullptr;
     (has_them ? with : without).insert(station.family);
   }
   for (const std::size_t family : without) with.erase(family);
@@ -227,6 +229,7 @@ bool can_receive_more(const Book& book, const BookStation& station) {
 }
 
 bool is_in_place(const Book& book, const Lot& lot) {
+  if (book.model.has_manual_transport) return true;
   if (lot.area != book.next_area(lot)) return false;
   if (lot.ports.at.empty()) return !needs_port(book, lot);
   return does_next_step(book, *book.station(lot.ports.at), lot);

@@ -17,6 +17,7 @@
 #include "services/dispatch/rules/records.h"
 #include "services/dispatch/rules/recovery.h"
 #include "services/dispatch/rules/rework.h"
+#include "services/dispatch/rules/routes.h"
 #include "stations/model/lot_draws.h"
 
 namespace cohort::services::dispatch {
@@ -141,7 +142,12 @@ void record_run(const Book& book, Lot& lot, PlantTime completed_ms) {
 
 void skip_step(Book& book, Lot& lot, const std::string& reason) {
   if (!book.rules().has(feature::kDerivedRules)) return level4::skip_step(book, lot, reason);
-  if (owes_result(lot, lot.step) || book.recipe_of(lot).measures) {
+  const stations::Route& route = book.route_of(lot);
+  if (route.rework_origin(lot.step) != 0) {
+    add_note(book, lot, NoteKind::kWaiver,
+             {fmt::format("step {} of the rework route is bypassed", lot.step), reason});
+  }
+  if (owes_result(lot, lot.step) || stations::is_measuring_step(book.model, route, lot.step)) {
     add_note(book, lot, NoteKind::kWaiver,
              {fmt::format("the result of step {} is waived", lot.step), reason});
   }
@@ -227,6 +233,13 @@ Result<void> carry_out(Change& change, const SkipStep& skip) {
                    skip.step, lot.id, lot.step);
   }
   if (lot.question.order != 0) close_question(book, lot);
+  const stations::Route& route = book.route_of(lot);
+  if (const std::uint16_t inspection = route.rework_origin(lot.step);
+      inspection != 0 && book.rules().has(feature::kDerivedRules)) {
+    change.applied.notice = fmt::format(
+        "{} is part of a rework route; the wafers will repeat {} without it",
+        step_name(route, lot.step), step_name(route, route.rule_at(inspection).rework.to_step));
+  }
   skip_step(book, lot, skip.reason);
   // A lot that waits for a transfer still needs it: it has no place in a stocker yet.
   if (waits_for_step(lot)) queue_for_next_step(book, lot);

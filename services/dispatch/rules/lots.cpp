@@ -257,6 +257,8 @@ void retire(Book& book, const std::string& id) {
   // Clear the reference so that a closed lot does not prevent deletion of its route version.
   node.mapped().route = 0;
   node.mapped().groups = {};
+  book.manual.open_steps.erase(id);
+  book.manual.undo_points.erase(id);
   book.past.insert(std::move(node));
 }
 

@@ -23,30 +23,24 @@ static_assert(limits::kMaxQuantities == stations::limits::kMaxQuantitiesPerJob);
 constexpr std::size_t kMaxNamedValues = 5;
 constexpr std::size_t kMaxNamedQuantities = 3;
 
-/// Converts a result that has only wafer means or the job's mean. Such results come from jobs that
-/// were dispatched at a lower level, and from simulated metrology tools.
-stations::JobResults convert_means(const Lot& lot, const OrderDone& done) {
-  stations::JobResults results;
-  for (const LotValues& group : done.values) {
-    stations::QuantityResult& entry = results.entries.emplace_back();
-    entry.lot = group.lot;
-    entry.missing = group.missing;
-    for (const SlotValue& each : group.values)
-      entry.wafers.push_back({each.slot, {{0, each.value}}});
-  }
-  if (done.values.empty() && done.measured) {
-    const stations::WaferResult any_wafer{0, {{0, *done.measured}}};
-    results.entries.push_back({"", lot.id, {any_wafer}});
-  }
-  return results;
+/// Completes a sentence whose subject is `count` values outside the limits.
+std::string describe_limits(const QuantityValues& quantity, std::size_t count) {
+  if (quantity.unit == stations::kPassFailUnit) return {};
+  const char* const verb = count > 1 ? "are" : "is";
+  if (!quantity.low) return fmt::format(" {} above {:.6g}", verb, quantity.high.value_or(0));
+  if (!quantity.high) return fmt::format(" {} below {:.6g}", verb, *quantity.low);
+  return fmt::format(" {} not within {:.6g} to {:.6g}", verb, *quantity.low, *quantity.high);
 }
 
 /// Collects a lot's values for its step record, and notes those that are out of limits.
 class ValueCollector {
  public:
-  ValueCollector(const stations::Recipe& recipe, const Lot& lot) : recipe_(recipe), lot_(lot) {
-    for (const stations::Measurement* const each : stations::quantities_of(recipe))
-      quantities_.push_back({each->name, each->unit, each->low, each->high, {}});
+  ValueCollector(std::span<const stations::PlannedMeasurement> plan, const Lot& lot)
+      : plan_(plan), lot_(lot) {
+    for (const stations::PlannedMeasurement& planned : plan) {
+      const stations::Measurement& each = planned.quantity;
+      quantities_.push_back({each.name, each.unit, each.low_limit(), each.high_limit(), {}});
+    }
     outliers_.resize(quantities_.size());
   }
 
@@ -54,7 +48,7 @@ class ValueCollector {
   void add(const stations::JobResults& results) {
     is_truncated_ = results.is_truncated;
     // A tool's profile expects values from every job, even if the recipe measures nothing.
-    if (!recipe_.measures && results.value_count() == 0) return;
+    if (plan_.empty() && results.value_count() == 0) return;
     for (const std::string& owner : {lot_.id, std::string()}) {
       for (const stations::QuantityResult& entry : results.entries) {
         if (entry.lot == owner) add_entry(entry);
@@ -74,10 +68,10 @@ class ValueCollector {
       const auto& [named, count] = outliers_[index];
       if (count == 0) continue;
       const QuantityValues& quantity = quantities_[index];
-      parts.push_back(fmt::format(
-          "{} {}{} {} not within {:.6g} to {:.6g}", quantity.name, fmt::join(named, ", "),
-          count > named.size() ? fmt::format(" and {} more", count - named.size()) : "",
-          count > 1 ? "are" : "is", quantity.low.value_or(0), quantity.high.value_or(0)));
+      parts.push_back(
+          fmt::format("{} {}{}{}", quantity.name, fmt::join(named, ", "),
+                      count > named.size() ? fmt::format(" and {} more", count - named.size()) : "",
+                      describe_limits(quantity, count)));
     }
     return join_quantities(std::move(parts), "; ");
   }
@@ -129,7 +123,7 @@ class ValueCollector {
   }
 
   void add_entry(const stations::QuantityResult& entry) {
-    const std::string name = recorded_name(&recipe_, entry.quantity);
+    const std::string name = recorded_name(plan_, entry.quantity);
     const auto index = static_cast<std::size_t>(
         std::ranges::find(quantities_, name, &QuantityValues::name) - quantities_.begin());
     if (index == limits::kMaxQuantities) {
@@ -159,21 +153,21 @@ class ValueCollector {
   void check(std::size_t index, std::uint8_t slot, const stations::SiteResult& site,
              bool is_lot_known) {
     const QuantityValues& quantity = quantities_[index];
-    if (!quantity.low || !quantity.high) return;
-    if (site.value >= *quantity.low && site.value <= *quantity.high) return;
+    if (index >= plan_.size() || plan_[index].quantity.is_within(site.value)) return;
     if (slot != 0 && COHORT_MUTANT("wafer_limits_unchecked")) return;
     if (++outliers_[index].count > kMaxNamedValues) return;
     std::string text = fmt::format("{:.6g}", site.value);
-    if (!quantity.unit.empty()) text += " " + quantity.unit;
+    if (!quantity.unit.empty() && quantity.unit != "1") text += " " + quantity.unit;
+    if (plan_[index].quantity.is_pass_fail()) text = "failed";
     if (slot != 0) text += fmt::format(" in slot {}", slot);
     if (site.site != 0) text += fmt::format(" at site {}", site.site);
     outliers_[index].named.push_back(is_lot_known ? text : text + " (lot unknown)");
   }
 
-  const stations::Recipe& recipe_;
+  std::span<const stations::PlannedMeasurement> plan_;
   const Lot& lot_;
-  std::vector<QuantityValues> quantities_;  ///< The recipe's quantities come first.
-  std::vector<Outliers> outliers_;          ///< One for each of the recipe's quantities.
+  std::vector<QuantityValues> quantities_;  ///< The planned quantities come first.
+  std::vector<Outliers> outliers_;          ///< One for each planned quantity.
   std::size_t value_count_ = 0;
   bool is_truncated_ = false;
 };
@@ -202,15 +196,33 @@ void summarize_first_quantity(StepRecord& record) {
 
 }  // namespace
 
-std::string recorded_name(const stations::Recipe* recipe, const std::string& quantity) {
+stations::JobResults convert_means(const Lot& lot, const OrderDone& done) {
+  stations::JobResults results;
+  for (const LotValues& group : done.values) {
+    stations::QuantityResult& entry = results.entries.emplace_back();
+    entry.lot = group.lot;
+    entry.missing = group.missing;
+    for (const SlotValue& each : group.values)
+      entry.wafers.push_back({each.slot, {{0, each.value}}});
+  }
+  if (done.values.empty() && done.measured) {
+    const stations::WaferResult any_wafer{0, {{0, *done.measured}}};
+    results.entries.push_back({"", lot.id, {any_wafer}});
+  }
+  return results;
+}
+
+std::string recorded_name(std::span<const stations::PlannedMeasurement> plan,
+                          const std::string& quantity) {
   if (!quantity.empty()) return quantity;
-  return recipe != nullptr && recipe->measures ? recipe->measures->name : "value";
+  return plan.empty() ? "value" : plan.front().quantity.name;
 }
 
 void record_measurements(const Book& book, Lot& lot, const OrderDone& done) {
   if (!book.rules().has(feature::kNamedValues)) return level4::record_wafer_means(book, lot, done);
-  const stations::Recipe& recipe = book.recipe_of(lot);
-  ValueCollector collector(recipe, lot);
+  const auto plan = stations::measurement_plan(book.model, book.route_of(lot), lot.step);
+  if (plan.empty() && done.results.empty() && done.values.empty() && !done.measured) return;
+  ValueCollector collector(plan, lot);
   if (done.results.empty()) {
     collector.add(convert_means(lot, done));
   } else {

@@ -9,6 +9,7 @@
 #include "services/dispatch/rules/eligibility.h"
 #include "services/dispatch/rules/level4_copied_rules.h"
 #include "services/dispatch/rules/load_ports.h"
+#include "services/dispatch/rules/manual_transport.h"
 #include "services/dispatch/rules/materials.h"
 #include "services/dispatch/rules/queue_time.h"
 #include "services/dispatch/rules/routes.h"
@@ -202,6 +203,7 @@ std::vector<BookStation> stations_for(const stations::PlantModel& model,
       if (n >= count && (entry.order == 0 || COHORT_MUTANT("model_drops_busy_vehicle"))) continue;
       entry.name = station.name;
       entry.family = station.family;
+      entry.is_manual = station.is_manual;
       entries.push_back(std::move(entry));
     }
   }
@@ -247,6 +249,8 @@ Result<void> carry_out(Change& change, const ChangeModel& to) {
     if (auto valid = validate_edit(book, to.model); !valid) return valid;
   }
   if (auto kept = check_nothing_lifted(book, to, versions); !kept) return kept;
+  if (auto idle = check_tool_modes(book, to.model); !idle) return idle;
+  const bool had_manual_transport = book.model.has_manual_transport;
   book.stations.assign(stations_for(to.model, book.stations));
   take_materials(book, to.model);
   book.model = to.model;
@@ -277,6 +281,7 @@ Result<void> carry_out(Change& change, const ChangeModel& to) {
   }
   if (!COHORT_MUTANT("model_keeps_load_ports")) clear_invalid_ports(book);
   update_ports(book);
+  update_manual_modes(book, had_manual_transport);
   if (derives_rules) {  // A new or shorter limit may have expired; hold its lots before
                         // dispatching.
     change.queues.update(book);

@@ -23,16 +23,20 @@
 #include "services/dispatch/rules/rules.h"
 #include "services/dispatch/rules/station_states.h"
 #include "services/dispatch/rules/tool_usage.h"
+#include "services/dispatch/rules/track_in_checks.h"
+#include "services/dispatch/rules/track_out.h"
 #include "services/dispatch/types/limits.h"
 
 namespace cohort::services::dispatch {
 namespace {
 
-/// Finds the order that a result refers to. Returns null if the result is a duplicate and the order
-/// is already closed.
+/// Finds the order that a station's report refers to. Returns null if the report is a duplicate,
+/// because the order is closed or the station has finished its part.
 Result<Order*> find_order(Change& change, std::uint64_t id) {
   const auto found = change.book.orders.find(id);
-  if (found != change.book.orders.end()) return &found->second;
+  if (found != change.book.orders.end() && !found->second.track_in.awaits_track_out) {
+    return &found->second;
+  }
   if (id == 0 || id > change.book.counters.orders_created) {
     return invalid<texts::kUnknownJob>(cause::kJobUnknown, change.book, id);
   }
@@ -43,44 +47,6 @@ Result<Order*> find_order(Change& change, std::uint64_t id) {
 
 BookStation& station_of(Change& change, std::uint64_t order) {
   return change.book.stations.edit(change.queues.candidates().station_with(order));
-}
-
-void issue_order(Change& change, std::size_t index, Order order) {
-  Book& book = change.book;
-  BookStation& station = book.stations.edit(index);
-  const bool is_step = order.kind == OrderKind::kStep;
-  order.id = ++book.counters.orders_created;
-  order.station = station.name;
-  order.created_ms = book.now_ms;
-  if (book.rules().has(feature::kPermits)) order.start.state = StartState::kNotSent;
-  if (!is_step) order.move = move_terms(book, station, order);
-  take_supplies(book, station, order.supplies);
-  if (!is_step) reserve_ports(book, order);
-  for (const std::string& id : order.lots) {
-    Lot& lot = book.active.at(id);
-    COHORT_ASSERT(lot.order == 0 && lot.step == order.step,
-                  "the lot must be idle and at the dispatched step");
-    COHORT_ASSERT(!is_step || check_history(lot), "a step must be dispatched once per pass");
-    if (is_step) {
-      learn_wait(book, lot);
-      lot.ports.lost.clear();
-      begin_job_record(book, lot, order);
-      // The wait is over, and an edit of the rules must not revive it during the job.
-      for (WaferGroup& group : lot.groups) group.past.passed.clear();
-    }
-    lot.order = order.id;
-    enter(book, lot, is_step ? LotEvent::kStepOrdered : LotEvent::kMoveOrdered, book.now_ms);
-  }
-  (station.order == 0 ? station.order : station.next_order) = order.id;
-  change.queues.candidates().on_order_issued(index, order.id);
-  if (order.short_batch) {
-    ++book.counters.short_batches;
-    if (book.short_batches.size() < limits::kShortBatchesListed) {
-      book.short_batches.push_back({order.id, order.station, order.step, order.lots});
-    }
-  }
-  change.applied.orders.push_back(order);
-  book.orders.emplace(order.id, std::move(order));
 }
 
 /// Returns the latest time at which a completed job could have started. This time is used to check
@@ -119,7 +85,69 @@ bool is_station_fault(const Book& book, const Order& order, const OrderFailed& f
          failed.position.empty();
 }
 
-/// Requeues a lot whose order never started.
+void complete_move(Change& change, Lot& lot, const Order& order, PlantTime at_ms) {
+  lot.area = order.to;
+  arrive(change.book, lot);
+  const bool out = change.book.is_done(lot);
+  if (out && is_kept_at_exit(change.book, lot) && !COHORT_MUTANT("hold_lost_on_last_move")) {
+    lot.state = LotState::kAwaitingMove;  // The caller puts the lot on hold.
+    return;
+  }
+  enter(change.book, lot, out ? LotEvent::kMovedOut : LotEvent::kMoved, at_ms);
+  request_move_if_needed(change.book, lot);
+  if (!out) return;
+  COHORT_ASSERT(check_history(lot).has_value(), "a finished lot must have completed every step");
+  lot.finished_ms = at_ms;
+  change.applied.finished.push_back(lot.id);
+}
+
+/// Counts a job against its tool if it may have run although no start was reported.
+void record_unreported_start(Change& change, const Order& order) {
+  if (!order.started) record_track_in(change.book, station_of(change, order.id), order);
+}
+
+}  // namespace
+
+Order& issue_order(Change& change, std::size_t index, Order order) {
+  Book& book = change.book;
+  BookStation& station = book.stations.edit(index);
+  const bool is_step = order.kind == OrderKind::kStep;
+  order.id = ++book.counters.orders_created;
+  order.station = station.name;
+  order.created_ms = book.now_ms;
+  if (book.rules().has(feature::kPermits)) order.start.state = StartState::kNotSent;
+  if (!is_step) order.move = move_terms(book, station, order);
+  take_supplies(book, station, order.supplies);
+  if (!is_step) reserve_ports(book, order);
+  for (const std::string& id : order.lots) {
+    Lot& lot = book.active.at(id);
+    COHORT_ASSERT(lot.order == 0 && (lot.step == order.step || order.track_in.awaits_track_out),
+                  "the lot must be idle and at the dispatched step");
+    COHORT_ASSERT(!is_step || check_history(lot), "a step must be dispatched once per pass");
+    if (is_step) {
+      learn_wait(book, lot);
+      lot.ports.lost.clear();
+      begin_job_record(book, change.queues, lot, order);
+      book.manual.undo_points.erase(id);
+      // The wait is over, and an edit of the rules must not revive it during the job.
+      for (WaferGroup& group : lot.groups) group.past.passed.clear();
+    }
+    lot.order = order.id;
+    enter(book, lot, is_step ? LotEvent::kStepOrdered : LotEvent::kMoveOrdered, book.now_ms);
+  }
+  (station.order == 0 ? station.order : station.next_order) = order.id;
+  change.queues.candidates().on_order_issued(index, order.id);
+  if (order.short_batch) {
+    ++book.counters.short_batches;
+    if (book.short_batches.size() < limits::kShortBatchesListed) {
+      book.short_batches.push_back({order.id, order.station, order.step, order.lots});
+    }
+  }
+  change.applied.orders.push_back(order);
+  const std::uint64_t number = order.id;
+  return book.orders.emplace(number, std::move(order)).first->second;
+}
+
 void requeue_lot(Change& change, Lot& lot, const Order& order) {
   lot.job = {};
   if (order.move.is_diverted) lot.ports.lost = lot.ports.ahead;
@@ -145,27 +173,6 @@ void complete_step(Book& book, Lot& lot, const Order& order, const OrderDone& do
   enter(book, lot, LotEvent::kStepDone, done.completed_ms);
 }
 
-void complete_move(Change& change, Lot& lot, const Order& order, PlantTime at_ms) {
-  lot.area = order.to;
-  arrive(change.book, lot);
-  const bool out = change.book.is_done(lot);
-  if (out && is_kept_at_exit(change.book, lot) && !COHORT_MUTANT("hold_lost_on_last_move")) {
-    lot.state = LotState::kAwaitingMove;  // The caller puts the lot on hold.
-    return;
-  }
-  enter(change.book, lot, out ? LotEvent::kMovedOut : LotEvent::kMoved, at_ms);
-  request_move_if_needed(change.book, lot);
-  if (!out) return;
-  COHORT_ASSERT(check_history(lot).has_value(), "a finished lot must have completed every step");
-  lot.finished_ms = at_ms;
-  change.applied.finished.push_back(lot.id);
-}
-
-/// Counts a job against its tool if it may have run although no start was reported.
-void record_unreported_start(Change& change, const Order& order) {
-  if (!order.started) record_track_in(change.book, station_of(change, order.id), order);
-}
-
 void close_unfinished_order(Change& change, std::uint64_t id) {
   BookStation& station = station_of(change, id);
   if (overlapping_job(change.book, station, id) == nullptr) {
@@ -174,8 +181,6 @@ void close_unfinished_order(Change& change, std::uint64_t id) {
   close_order(change, id);
 }
 
-}  // namespace
-
 void dispatch_jobs(Change& change) {
   change.queues.update(change.book);
   DispatchCandidates& candidates = change.queues.candidates();
@@ -183,6 +188,10 @@ void dispatch_jobs(Change& change) {
   bool may_have_moves = true;
   for (auto index = candidates.next(0); index; index = candidates.next(*index + 1)) {
     const BookStation& station = change.book.stations[*index];
+    if (needs_track_in(change.book, station)) {
+      candidates.mark_checked(*index);
+      continue;
+    }
     if (!station.is_free(change.book.now_ms) && !is_free_for_engineering(change.book, station)) {
       continue;
     }
@@ -222,6 +231,18 @@ Result<void> carry_out(Change& change, const OrderStarted& started) {
     change.applied.repeated = true;
     return {};
   }
+  start_order(change, order);
+  if (order.kind == OrderKind::kMove) return {};
+  if (started.remark.empty()) {
+    book.remarks.erase(order.station);
+  } else {
+    book.remarks[order.station] = started.remark;
+  }
+  return {};
+}
+
+void start_order(Change& change, Order& order) {
+  Book& book = change.book;
   order.started = true;
   record_track_in(book, station_of(change, order.id), order);
   if (order.start.state == StartState::kPermitted) {
@@ -230,16 +251,10 @@ Result<void> carry_out(Change& change, const OrderStarted& started) {
   update_equipment_state(book, station_of(change, order.id), book.now_ms, true);
   change.queues.update_station(book, change.queues.candidates().station_with(order.id));
   clear_obstacle(book, order.station);
-  if (order.kind == OrderKind::kMove) return {};
-  if (started.remark.empty()) {
-    book.remarks.erase(order.station);
-  } else {
-    book.remarks[order.station] = started.remark;
-  }
+  if (order.kind == OrderKind::kMove) return;
   for (const std::string& id : order.lots) {
     enter(book, book.active.at(id), LotEvent::kStepStarted, book.now_ms);
   }
-  return {};
 }
 
 Result<void> carry_out(Change& change, const OrderDone& done) {
@@ -252,6 +267,12 @@ Result<void> carry_out(Change& change, const OrderDone& done) {
   if (!found) return std::unexpected(found.error());
   if (*found == nullptr) return {};
   book.now_ms = std::max(book.now_ms, done.completed_ms);
+  if (needs_typed_values(book, **found, done)) {
+    const PlantTime started_ms = latest_start(book, **found, done);
+    if (!(*found)->started) start_order(change, **found);
+    await_track_out(book, **found, done, started_ms);
+    return {};
+  }
   const Order order = **found;
   record_unreported_start(change, order);
   const bool is_step = order.kind == OrderKind::kStep;
@@ -262,6 +283,13 @@ Result<void> carry_out(Change& change, const OrderDone& done) {
     if (!is_over(lot.state)) hold_if_in_doubt(change, lot);
     apply_pending_holds(change, lot);
   }
+  finish_order(change, order, done);
+  for (const std::string& id : order.lots) retire(book, id);
+  return {};
+}
+
+void finish_order(Change& change, const Order& order, const OrderDone& done) {
+  Book& book = change.book;
   BookStation& station = station_of(change, order.id);
   ++station.jobs;
   if (const Order* const other = overlapping_job(book, station, order.id)) {
@@ -277,7 +305,7 @@ Result<void> carry_out(Change& change, const OrderDone& done) {
   if (obstacle != nullptr && (station.next_order == 0 || obstacle->lots == order.lots)) {
     clear_obstacle(book, order.station);
   }
-  if (is_step) {
+  if (order.kind == OrderKind::kStep) {
     station.tooling.recipe = order.recipe;
     station.tooling.product = order.product;
   } else {
@@ -287,8 +315,6 @@ Result<void> carry_out(Change& change, const OrderDone& done) {
   ++book.counters.orders_done;
   book.counters.duplicates_refused += done.duplicates_refused;
   close_order(change, order.id);
-  for (const std::string& id : order.lots) retire(book, id);
-  return {};
 }
 
 Result<void> carry_out(Change& change, const OrderFailed& failed) {

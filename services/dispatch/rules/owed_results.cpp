@@ -30,7 +30,7 @@ void owe_repeated_results(const Book& book, Lot& lot, std::uint16_t first, std::
   const stations::Route& route = book.route_of(lot);
   for (std::uint16_t step = first; step < end; ++step) {
     if (route.rework_origin(step) != 0) continue;
-    bool is_owed = book.model.recipe_at(route, step).measures.has_value();
+    bool is_owed = stations::is_measuring_step(book.model, route, step);
     if (route.rule_at(step).sampling_ppm != stations::kAlwaysPpm) {
       for (const WaferGroup& group : lot.groups)
         is_owed = is_owed || group.past.completed.contains(step);

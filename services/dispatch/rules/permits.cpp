@@ -65,6 +65,7 @@ bool needs_stocker_that_is_down(const Book& book, const Order& order) {
 bool enters_blocked_zone(Change& change, const Order& order) {
   const Book& book = change.book;
   if (order.kind != OrderKind::kStep || !book.rules().has(feature::kBlockedZones)) return false;
+  if (order.track_in.is_tracked_in) return false;  // The operator has been warned.
   change.queues.update(change.book);
   return std::ranges::any_of(order.lots, [&](const std::string& id) {
     const Lot& lot = book.active.at(id);
@@ -193,6 +194,8 @@ Result<void> carry_out(Change& change, const PermitStart& permit) {
   const auto found = book.orders.find(permit.order);
   if (found == book.orders.end() || found->second.start.state == StartState::kUntracked) return {};
   Order& order = found->second;
+  if (order.track_in.awaits_track_out)
+    return refused(cause::kLotBusy, "the job has run, and is waiting for its track-out");
   if (!order.move.withdrawal.empty())
     return refused(cause::kTransferWithdrawn, "the transfer was withdrawn");
   // The station has no record of the job, but the job may still have run if the station's records

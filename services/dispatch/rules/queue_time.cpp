@@ -8,24 +8,33 @@
 #include "services/dispatch/rules/derived_rules.h"
 #include "services/dispatch/rules/holds.h"
 #include "services/dispatch/rules/level4_copied_rules.h"
+#include "services/dispatch/rules/records.h"
 
 namespace cohort::services::dispatch {
 namespace {
+
+std::string describe_violation(const QueueTimer& timer) {
+  return fmt::format("queue time from step {} to step {} exceeded", timer.from_step, timer.to_step);
+}
+
+/// Like is_exceeded(), but an unresolved step that was tracked in counts as started.
+bool has_expired(const Book& book, const Lot& lot, const QueueTimer& timer) {
+  return is_exceeded(lot, timer, book.now_ms) &&
+         (lot.step != timer.to_step || !book.manual.open_steps.contains(lot.id));
+}
 
 /// Wafers of a merged lot can exceed one limit at different times; one hold covers them all.
 void hold_for_violation(Book& book, Lot& lot, const QueueTimer& timer) {
   for (WaferGroup& group : lot.groups) {
     record_violation(group.past, {timer.from_step, timer.to_step, book.now_ms - 1});
   }
-  const std::string reason =
-      fmt::format("queue time from step {} to step {} exceeded", timer.from_step, timer.to_step);
-  if (add_hold_once(book, lot, {HoldKind::kQueueTime}, reason))
+  if (add_hold_once(book, lot, {HoldKind::kQueueTime}, describe_violation(timer)))
     ++book.counters.queue_limits_exceeded;
 }
 
 void hold_for_violations(Book& book, Lot& lot) {
   for (const QueueTimer& timer : lot.timers) {
-    if (is_exceeded(lot, timer, book.now_ms)) hold_for_violation(book, lot, timer);
+    if (has_expired(book, lot, timer)) hold_for_violation(book, lot, timer);
   }
   update_rules(book, lot);
 }
@@ -56,9 +65,30 @@ void check_arrival(Book& book, Lot& lot, PlantTime started_ms) {
   }
 }
 
+void withdraw_violations(Book& book, Lot& lot, PlantTime started_ms, const std::string& reason) {
+  Lot unheld = lot;
+  for (WaferGroup& group : unheld.groups) group.past.violations.clear();
+  for (const QueueTimer& timer : derive_rules(book.route_of(lot), unheld, book.now_ms).timers) {
+    if (timer.to_step != lot.step || started_ms > timer.until_ms) continue;
+    std::size_t withdrawn = 0;
+    for (WaferGroup& group : lot.groups) {
+      withdrawn += std::erase_if(group.past.violations, [&timer](const HeldViolation& held) {
+        return held.from_step == timer.from_step && held.to_step == timer.to_step;
+      });
+    }
+    if (withdrawn == 0) continue;  // Any hold for this limit is about an earlier pass.
+    const auto hold = std::ranges::find(lot.holds, describe_violation(timer), &Hold::reason);
+    if (hold == lot.holds.end() || hold->cause != HoldCause{HoldKind::kQueueTime}) continue;
+    add_note(book, lot, NoteKind::kRelease, {hold->reason, reason, hold->number});
+    lot.holds.erase(hold);
+    if (book.counters.queue_limits_exceeded > 0) --book.counters.queue_limits_exceeded;
+  }
+  update_rules(book, lot);
+}
+
 void expire_timers(Change& change) {
-  const auto is_late = [now = change.book.now_ms](const Lot& lot) {
-    return [now, &lot](const QueueTimer& timer) { return is_exceeded(lot, timer, now); };
+  const auto is_late = [&book = change.book](const Lot& lot) {
+    return [&book, &lot](const QueueTimer& timer) { return has_expired(book, lot, timer); };
   };
   std::set<std::string> late;  // all members note them in the same order
   for (const Lot* const lot : change.queues.overdue(change.book.now_ms)) {

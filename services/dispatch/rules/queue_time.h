@@ -3,6 +3,7 @@
 #pragma once
 
 #include <optional>
+#include <string>
 
 #include "services/dispatch/book/book.h"
 #include "services/dispatch/queues/queues.h"
@@ -23,6 +24,9 @@ struct Change;
 /// Holds the lot, or counts a violation, for each limit that ends at its step and had expired when
 /// the step started.
 void check_arrival(Book& book, Lot& lot, PlantTime started_ms);
+/// Releases the holds for the limits that end at the lot's step, if a late entry shows that the
+/// step started in time.
+void withdraw_violations(Book& book, Lot& lot, PlantTime started_ms, const std::string& reason);
 /// Lots that have waited too long for a step come to a hold.
 void expire_timers(Change& change);
 

@@ -6,7 +6,6 @@
 #include "platform/base/text.h"
 #include "services/dispatch/rules/lots.h"
 #include "services/dispatch/types/limits.h"
-#include "stations/model/recipe_text.h"
 
 namespace cohort::services::dispatch {
 namespace {
@@ -38,16 +37,19 @@ StepDetails describe_step(const Book& book, const Lot& lot) {
   return details;
 }
 
-void begin_job_record(const Book& book, Lot& lot, const Order& order) {
+void begin_job_record(const Book& book, Queues& queues, Lot& lot, const Order& order) {
   if (!keeps_records(book)) return;
-  const stations::Recipe& recipe = book.recipe_of(lot);
+  const stations::Route& route = book.route_of(lot);
   lot.job = describe_step(book, lot);
   lot.job.completed_utc_ms = 0;
-  lot.job.recipe_version =
-      stations::recipe_version(stations::recipe_text(book.model.families[recipe.family], recipe));
+  lot.job.recipe_version = queues.recipe_version(book, route.steps[lot.step - 1U]);
   const Supplies& supplies = order.supplies;
   if (!supplies.reticle.empty())
     lot.job.materials.push_back({MaterialKind::kReticle, supplies.reticle});
+  if (const std::string& mask = route.spec_at(lot.step).mask;
+      !mask.empty() && mask != supplies.reticle) {
+    lot.job.materials.push_back({MaterialKind::kReticle, mask});
+  }
   if (!supplies.bottle.empty())
     lot.job.materials.push_back({MaterialKind::kBottle, supplies.bottle});
 }
@@ -74,6 +76,7 @@ void record_unfinished_job(const Book& book, Lot& lot, const std::string& statio
   details.recipe_version = std::move(job.recipe_version);
   details.materials = std::move(job.materials);
   details.started_utc_ms = job.started_utc_ms;
+  details.started_by = std::move(job.started_by);
 }
 
 void add_note(const Book& book, Lot& lot, NoteKind kind, NoteContent content) {

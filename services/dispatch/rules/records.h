@@ -12,7 +12,7 @@ namespace cohort::services::dispatch {
 StepDetails describe_step(const Book& book, const Lot& lot);
 
 /// Stores in Lot::job what a newly dispatched order will do to the lot.
-void begin_job_record(const Book& book, Lot& lot, const Order& order);
+void begin_job_record(const Book& book, Queues& queues, Lot& lot, const Order& order);
 /// Moves Lot::job to the lot's last history record, and adds the record's UTC times.
 /// Requires: that record is for the lot's current step.
 void complete_job_record(const Book& book, Lot& lot);

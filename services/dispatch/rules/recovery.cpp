@@ -80,9 +80,38 @@ bool store_lost_steps(Book& book, const std::vector<LostStep>& steps) {
   return true;
 }
 
-bool runs_steps(const Book& book, const BookStation& station) {
+bool keeps_job_records(const Book& book, const BookStation& station) {
   const stations::EquipmentKind kind = book.family_of(station).kind;
-  return !stations::moves_carriers(kind) && kind != stations::EquipmentKind::kStocker;
+  return !stations::moves_carriers(kind) && kind != stations::EquipmentKind::kStocker &&
+         !station.is_manual;
+}
+
+/// Returns true if automatic dispatch could repeat, on a connected tool, a step that was done at
+/// this manual tool. Elsewhere the traveler check at track-in prevents that.
+bool has_dispatched_sibling(const Book& book, const BookStation& tool) {
+  if (!tool.is_manual || book.model.has_manual_transport) return false;
+  return std::ranges::any_of(book.stations.of_family(tool.family), [&book](std::size_t index) {
+    return !book.stations[index].is_manual;
+  });
+}
+
+/// Treats manual tools as tools whose records are lost, where has_dispatched_sibling() requires it.
+void check_manual_tools(Change& change) {
+  Book& book = change.book;
+  bool has_doubts = false;
+  for (const BookStation& station : book.stations) {
+    if (!station.is_manual) continue;
+    book.recovery.tools.erase(station.name);
+    if (!has_dispatched_sibling(book, station)) continue;
+    book.recovery.tools[station.name].check = ToolCheck::kRecordsMissing;
+    has_doubts = true;
+  }
+  if (!has_doubts) return;
+  for (const std::string& id : std::set(book.recovery.unverified)) {
+    if (!book.active.contains(id)) continue;
+    const Lot& lot = std::as_const(book.active).at(id);
+    if (lot.order == 0 && is_in_doubt(book, lot)) hold_if_in_doubt(change, book.active.at(id));
+  }
 }
 
 /// Requests the job records of tools that were added since the restart. A tool that is missing from
@@ -92,7 +121,7 @@ void check_added_tools(Book& book) {
   if (std::ranges::none_of(book.recovery.unverified, is_active)) return;
   if (COHORT_MUTANT("added_tool_not_reconciled")) return;
   for (const BookStation& station : book.stations) {
-    if (!runs_steps(book, station) || book.recovery.tools.contains(station.name)) continue;
+    if (!keeps_job_records(book, station) || book.recovery.tools.contains(station.name)) continue;
     book.recovery.tools[station.name].check = ToolCheck::kPending;
   }
 }
@@ -134,7 +163,7 @@ bool needs_baseline(const Book& book, const std::string& tool) {
     if (known.memory_since_ns != 0 || known.check == ToolCheck::kPending) return false;
   }
   const BookStation* const station = book.station(tool);
-  return station != nullptr && runs_steps(book, *station);
+  return station != nullptr && keeps_job_records(book, *station);
 }
 
 std::string find_awaited_tool(const Book& book, const Order& order, bool any_family) {
@@ -164,8 +193,9 @@ Result<void> carry_out(Change& change, const BeginRecovery& begin) {
     if (id.size() <= limits::kNameBytes) recovery.unverified.insert(id);
   }
   for (const BookStation& station : book.stations) {
-    if (runs_steps(book, station)) recovery.tools[station.name].check = ToolCheck::kPending;
+    if (keeps_job_records(book, station)) recovery.tools[station.name].check = ToolCheck::kPending;
   }
+  check_manual_tools(change);
   return {};
 }
 
@@ -287,6 +317,7 @@ void update_recovery(Change& change, const Command& command) {
     std::erase_if(recovery.tools,
                   [&book](const auto& tool) { return book.station(tool.first) == nullptr; });
     check_added_tools(change.book);
+    check_manual_tools(change);
   }
 }
 

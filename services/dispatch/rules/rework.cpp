@@ -52,6 +52,9 @@ Result<void> rework_lot(const Book& book, Lot& lot, const ReworkLot& rework) {
         {fmt::format("the rework route of step {} is bypassed", plan->bypassed), rework.reason});
   }
   apply_rework(book, lot, *plan);
+  for (Hold& hold : lot.holds) {
+    if (hold.at_step <= lot.step) hold.at_step = 0;  // A hold that is in effect stays in effect.
+  }
   for (; lot.step < rework.to_step; ++lot.step) record_skip(book, lot, "sent to rework");
   if (!is_ahead) ++lot.pass;
   lot.step = rework.to_step;

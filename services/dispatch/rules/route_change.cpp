@@ -76,6 +76,29 @@ void hold_for_removed_results(const Book& book, const Lot& lot, Lot& moved,
   }
 }
 
+/// Describes the part of a running rework that the lot would leave out by continuing at
+/// `next_step` of the new route, or returns an empty string.
+std::string describe_abandoned_rework(const Route& old_route, const Lot& lot, const Route& route,
+                                      std::uint16_t next_step,
+                                      const std::vector<std::uint16_t>& matches) {
+  const std::uint16_t inspection = old_route.rework_origin(lot.step);
+  if (inspection == 0) return {};
+  const stations::ReworkLoop& loop = old_route.rule_at(inspection).rework;
+  const std::uint16_t entered = route.rework_origin(next_step);
+  const std::uint16_t repeated = entered == 0 ? next_step : route.rule_at(entered).rework.to_step;
+  for (std::uint16_t step = loop.to_step; step <= inspection; ++step) {
+    if (matches[step] != 0 && matches[step] < repeated) {
+      return fmt::format("the repetition of step {} after its rework", step);
+    }
+  }
+  for (std::size_t step = lot.step; step <= std::size_t{inspection} + loop.route_steps; ++step) {
+    if (entered == 0 || (matches[step] != 0 && matches[step] < next_step)) {
+      return fmt::format("the rework route of step {}", inspection);
+    }
+  }
+  return {};
+}
+
 Result<void> change_route(const Book& book, Lot& lot, const ChangeRoute& to) {
   const Route& route = book.model.route_of(book.product_of(lot));
   const auto matches = stations::match_steps(book.model, book.route_of(lot), book.model, route);
@@ -90,6 +113,9 @@ Result<void> change_route(const Book& book, Lot& lot, const ChangeRoute& to) {
     }
     apply_rework(book, moved, *plan);
   }
+  const std::string abandoned =
+      describe_abandoned_rework(book.route_of(lot), lot, route, to.next_step, matches);
+  if (!abandoned.empty() && std::ranges::count(lifted, abandoned) == 0) lifted.push_back(abandoned);
   for (std::string& each : lifted_restrictions(book, lot, route, moved, matches)) {
     lifted.push_back(std::move(each));
   }
@@ -124,6 +150,12 @@ Result<void> carry_out(Change& change, const ChangeRoute& to) {
   if (lot.route == 0) {
     return refused<texts::kRouteIsCurrent>(cause::kRouteCurrent, book, lot.id,
                                            route_text(book, lot));
+  }
+  if (lot.question.order != 0 && book.rules().has(feature::kDerivedRules)) {
+    return refused(cause::kResolveRequired,
+                   "the outcome of the last job of lot {0} is unknown; first run: cohort lots "
+                   "resolve {0}",
+                   lot.id);
   }
   if (is_ordered(lot.state) || lot.question.order != 0) {
     return refused<texts::kHoldBeforeRouteChange>(

@@ -190,6 +190,11 @@ std::string route_text(const EarlierRoute& version) {
                      format_plant_time(version.until_ms));
 }
 
+std::string step_name(const stations::Route& route, std::uint16_t step) {
+  const std::string_view label = route.operation_at(step);
+  return label.empty() ? fmt::format("step {}", step) : fmt::format("op {}", label);
+}
+
 std::string step_text(const Book& book, const Lot& lot) {
   if (book.is_done(lot)) return "the exit transfer";
   return fmt::format("S{} ({})", lot.step,

@@ -47,7 +47,7 @@ Result<void> carry_out(Change& change, const StationCondition& reported) {
     return invalid(cause::kStationUnknown, "station '{}' is unknown", reported.station);
   for (BookStation* const station : entries) {
     // The same report may come again, by another way.
-    if (reported.at_ms < station->reported_ms) continue;
+    if (reported.at_ms < station->reported_ms || station->is_manual) continue;
     station->reported_ms = reported.at_ms;
     // People who work on it may switch it off.
     const bool is_attended =

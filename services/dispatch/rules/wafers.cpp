@@ -145,6 +145,16 @@ void record_split(Book& book, Lot& parent, Lot& child) {
   }
 }
 
+/// Moves the IDs of the child's wafers to the child, which needs a box of its own.
+void split_ids(Lot& parent, Lot& child) {
+  child.ids = {};
+  for (WaferId& id : std::exchange(parent.ids.wafers, {})) {
+    const bool leaves = std::ranges::any_of(
+        child.wafers, [&id](const Wafer& wafer) { return wafer.is_same({id.lot, id.number}); });
+    (leaves ? child : parent).ids.wafers.push_back(std::move(id));
+  }
+}
+
 /// Leaves the new carrier of a split outside a full stocker. Requires: `child` is not in the book.
 void wait_for_stocker_place(Change& change, Lot& child) {
   change.queues.update(change.book);
@@ -205,6 +215,7 @@ Result<void> carry_out(Change& change, const SplitLot& split) {
     return invalid(cause::kWaferCountInvalid, "lot {} has {} wafers; 1 to {} can be split off",
                    lot.id, lot.wafers.size(), lot.wafers.size() - 1);
   }
+  book.manual.undo_points.erase(lot.id);
   Lot child = lot;
   child.id = name;
   child.serial = ++book.counters.lots_released;
@@ -212,6 +223,7 @@ Result<void> carry_out(Change& change, const SplitLot& split) {
   child.wafers = std::move(*gone);
   child.carrier = take_carrier(book);
   child.ports = {};
+  split_ids(lot, child);
   for (Lot* const part : {&lot, &child}) {
     drop_absent_wafers(*part);
     update_rules(book, *part);
@@ -236,7 +248,8 @@ Result<void> carry_out(Change& change, const MergeLot& merge) {
   Lot& gone = **from;
   Lot& whole = **into;
   const bool alike = gone.id != whole.id && gone.product == whole.product &&
-                     gone.step == whole.step && gone.area == whole.area;
+                     gone.step == whole.step &&
+                     (gone.area == whole.area || change.book.model.has_manual_transport);
   if (!alike) {
     return refused<texts::kLotsNotMergeable>(cause::kMergeMismatch, change.book, gone.id, whole.id);
   }
@@ -260,6 +273,11 @@ Result<void> carry_out(Change& change, const MergeLot& merge) {
     if (auto fits = check_merge_limits(change.book, whole, gone); !fits) return fits;
     if (auto agrees = check_dedications_agree(whole, gone); !agrees) return agrees;
     record_merge(change.book, whole, gone);
+  }
+  change.book.manual.undo_points.erase(whole.id);
+  for (const Wafer& wafer : gone.wafers) {
+    const std::string_view id = gone.ids.find(wafer);
+    if (!id.empty()) whole.ids.wafers.push_back({wafer.lot, wafer.number, std::string(id)});
   }
   put_wafers(change.book, whole, gone.wafers);
   if (change.book.rules().has(feature::kDerivedRules)) {
@@ -286,6 +304,7 @@ Result<void> carry_out(Change& change, const ScrapWafers& scrap) {
   if (!broken) return std::unexpected(broken.error());
   if (change.book.rules().has(feature::kGenealogy))
     record_scrap(change.book, lot, *broken, scrap.reason);
+  change.book.manual.undo_points.erase(lot.id);
   drop_absent_wafers(lot);
   update_rules(change.book, lot);
   if (lot.wafers.empty()) end_lot(change.book, lot, LotEvent::kScrap, scrap.reason);

@@ -25,6 +25,7 @@
 #include "services/dispatch/types/equipment_state.h"
 #include "services/dispatch/types/lot.h"
 #include "services/dispatch/types/lot_values.h"
+#include "services/dispatch/types/manual_commands.h"
 #include "services/dispatch/types/start_state.h"
 #include "stations/host/recipe_format.h"
 #include "stations/job_results.h"
@@ -528,7 +529,8 @@ using Command =
                  ChangeRoute, KeepArchive, OrderWaits, ApproveBody, SetLoadPorts, CarriersRefused,
                  PermitStart, ReturnPermit, OrderRejected, BeginRecovery, ReconcileTool,
                  SetConnections, RecordRequest, SkipStep, DedicateLot, QualifyTool, CompletePm,
-                 CommentLot, SetCharts, ReportChartResults, HoldForChart, WaiveChartCheck>;
+                 CommentLot, SetCharts, ReportChartResults, HoldForChart, WaiveChartCheck, TrackIn,
+                 TrackOut, AbortStep, UndoTrackOut, ConfirmRun>;
 
 /// Returns the level that a plant needs for the command, from its type and its fields.
 std::uint32_t level_of(const Command& command);

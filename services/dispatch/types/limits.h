@@ -57,6 +57,8 @@ inline constexpr std::size_t kMaxNotesKept = 8;
 inline constexpr std::size_t kMaxValuesKept = 50;
 inline constexpr std::size_t kMaxMaterials = 16;   ///< Maximum per step.
 inline constexpr std::size_t kMaxQuantities = 64;  ///< Maximum per step.
+/// Number of runs that may wait to be copied to the sensor history before track-outs are refused.
+inline constexpr std::size_t kMaxUnsentRuns = 10'000;
 /// Number of recent visits that wafers remember for rules that may be added later.
 inline constexpr std::size_t kRecentVisits = 6;
 inline constexpr std::size_t kShortBatchesListed = 1'000;

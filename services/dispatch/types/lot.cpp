@@ -30,6 +30,7 @@ constexpr std::array kTransitions{
     Transition{LotState::kReserved, LotEvent::kNeverStarted, LotState::kWaiting},
     Transition{LotState::kReserved, LotEvent::kOutcomeUnknown, LotState::kHeld},
     Transition{LotState::kProcessing, LotEvent::kStepDone, LotState::kAwaitingMove},
+    Transition{LotState::kProcessing, LotEvent::kNeverStarted, LotState::kWaiting},
     Transition{LotState::kProcessing, LotEvent::kOutcomeUnknown, LotState::kHeld},
     Transition{LotState::kHeld, LotEvent::kCancel, LotState::kCancelled},
     Transition{LotState::kAwaitingMove, LotEvent::kScrap, LotState::kScrapped},

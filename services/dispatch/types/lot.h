@@ -111,14 +111,15 @@ struct QuantityValues {
   bool operator==(const QuantityValues&) const = default;
 };
 
-enum class MaterialKind : std::uint8_t { kReticle, kBottle };
+enum class MaterialKind : std::uint8_t { kReticle, kBottle, kBatch };
 constexpr auto words(MaterialKind) {
-  return std::to_array<std::string_view>({"reticle", "bottle"});
+  return std::to_array<std::string_view>({"reticle", "bottle", "batch"});
 }
 
 struct Material {
   MaterialKind kind = MaterialKind::kReticle;
   std::string name;
+  std::string substance = {};  ///< The material that a batch consists of, such as "HPR504".
   bool operator==(const Material&) const = default;
 };
 
@@ -131,6 +132,7 @@ struct StepDetails {
   std::int64_t started_utc_ms = 0;  ///< Unix time; zero if unknown.
   std::int64_t completed_utc_ms = 0;
   std::vector<Material> materials;
+  std::string started_by = {};  ///< The user who tracked the lot in, if any.
   bool operator==(const StepDetails&) const = default;
 };
 
@@ -162,10 +164,11 @@ enum class NoteKind : std::uint8_t {
   kWaiver,         ///< A person accepted a bad or missing result, or lifted a restriction.
   kCorrection,     ///< A rework, route change, dedication or resolved outcome.
   kUnfinishedJob,  ///< A job that may have touched the wafers without completing its step.
+  kVoid,           ///< An undone track-out, which voids the step records just before the note.
 };
 constexpr auto words(NoteKind) {
   return std::to_array<std::string_view>(
-      {"comment", "hold", "release", "waiver", "correction", "unfinished-job"});
+      {"comment", "hold", "release", "waiver", "correction", "unfinished-job", "void"});
 }
 
 /// An entry of a lot's history other than a step.
@@ -180,7 +183,13 @@ struct LotNote {
   std::string text;        ///< The comment, or what happened.
   std::string reason;      ///< The reason that a person gave for a decision.
   StepDetails details;     ///< Details of `step`, with the note's user and time.
+  std::uint32_t void_records = 0;  ///< Number of step records that a kVoid note voids.
   bool operator==(const LotNote&) const = default;
+
+  /// Returns true if the note voids the step record at this position in the lot's history.
+  bool voids(std::uint32_t position) const {
+    return position < history_size && position + void_records >= history_size;
+  }
 };
 
 /// The lot has to begin with a step in time (stations::QueueLimit).
@@ -272,8 +281,31 @@ struct LotFlow {
   std::map<std::uint16_t, std::string> dedications;  ///< Required tool, by step.
   std::map<std::uint16_t, std::uint16_t> reworks;    ///< Rework count, by inspection step.
   std::vector<QueueTimer> counted_timers;            ///< Timers of Route::counted_limits.
-  std::uint32_t skipped_steps = 0;  ///< Number of skipped steps, including archived ones.
+  std::uint32_t skipped_steps = 0;  ///< Number of skipped or void steps, archived ones included.
   bool operator==(const LotFlow&) const = default;
+};
+
+/// The ID that is marked on a wafer.
+struct WaferId {
+  std::uint64_t lot = 0;  ///< As in Wafer.
+  std::uint8_t number = 0;
+  std::string id;
+  bool operator==(const WaferId&) const = default;
+};
+
+/// The fab's own IDs of a lot's box and wafers. Empty without feature::kLotImport.
+struct LotIds {
+  std::string box;              ///< Empty if the plant's carrier name applies.
+  std::vector<WaferId> wafers;  ///< Includes the wafers that were scrapped in this lot.
+  bool operator==(const LotIds&) const = default;
+
+  /// Returns the wafer's ID, or an empty string if it has none.
+  std::string_view find(const Wafer& wafer) const {
+    for (const WaferId& each : wafers) {
+      if (each.lot == wafer.lot && each.number == wafer.number) return each.id;
+    }
+    return {};
+  }
 };
 
 struct Lot {
@@ -316,6 +348,7 @@ struct Lot {
   std::vector<LotNote> notes = {};  ///< Notes that are not archived yet, oldest first.
   std::uint32_t last_hold = 0;      ///< Highest hold number used so far.
   StepDetails job = {};  ///< Details of the step that is dispatched, or whose outcome is unknown.
+  LotIds ids = {};
   bool operator==(const Lot&) const = default;
 };
 

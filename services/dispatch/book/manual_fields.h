@@ -1,0 +1,49 @@
+/// Field lists for the jobs that people track in and out. Private to this library.
+#pragma once
+
+#include "services/dispatch/book/history_fields.h"
+
+namespace cohort::stations {
+
+void fields(auto& io, Of<SiteResult> auto& x) {
+  io(x.site, x.value);
+}
+void fields(auto& io, Of<WaferResult> auto& x) {
+  io(x.slot, at_most(limits::kMaxValuesPerJob, x.sites));
+}
+void fields(auto& io, Of<QuantityResult> auto& x) {
+  io(x.quantity, x.lot, at_most(limits::kMaxValuesPerJob, x.wafers), x.missing);
+}
+
+}  // namespace cohort::stations
+
+namespace cohort::services::dispatch {
+
+void fields(auto& io, Of<OpenStep> auto& x) {
+  io(x.station, x.started_ms, x.ended_ms, x.tool_results.is_truncated);
+  io(at_most(stations::JobResults::kMaxEntries, x.tool_results.entries));
+}
+void fields(auto& io, Of<UndoPoint> auto& x) {
+  io(x.open_step, step(x.step), x.job, at_most(limits::kWafersPerLot, x.groups), x.record, x.run);
+  io(x.first_hold, x.end_hold, x.history_size, x.pass);
+}
+void fields(auto& io, Of<ManualRun> auto& x) {
+  io(x.id, x.is_void, x.station, x.recipe, x.lot, step(x.step));
+  io(at_most(limits::kWafersPerLot, x.slots), x.started_ms, x.completed_ms);
+  io(at_most(limits::kMaxQuantities, x.quantities));
+}
+
+/// Requires: the book's orders have been read.
+void manual_fields(auto& io, Of<Book> auto& book) {
+  for (auto& [id, order] : book.orders) {
+    io(order.track_in.is_tracked_in);
+    if (!order.track_in.is_tracked_in) continue;
+    io(order.track_in.awaits_track_out, order.track_in.has_used_supplies);
+    io(at_most(stations::limits::kLotsPerJob, order.track_in.ports));
+  }
+  io(at_most(limits::kLotsActive, book.manual.open_steps));
+  io(at_most(limits::kLotsActive, book.manual.undo_points));
+  io(at_most(limits::kMaxUnsentRuns, book.manual.unsent_runs));
+}
+
+}  // namespace cohort::services::dispatch

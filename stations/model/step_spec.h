@@ -1,0 +1,63 @@
+/// What people need in order to run a route step: instructions, materials and measurements
+/// (docs/protocol/manual-jobs.md). These parts of a model need format level 5.
+#pragma once
+
+#include <cmath>
+#include <cstdint>
+#include <limits>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace cohort::stations {
+
+/// Unit of a quantity that is a verdict. Its values are kPass and kFail, and both limits are kPass.
+inline constexpr std::string_view kPassFailUnit = "pass/fail";
+inline constexpr double kPass = 1;
+inline constexpr double kFail = 0;
+
+/// A measured quantity and its specification limits. Only a step's quantities may lack a limit.
+struct Measurement {
+  /// The value of `high`, or negated of `low`, if there is no such limit.
+  static constexpr double kNoLimit = std::numeric_limits<double>::infinity();
+
+  std::string name;
+  std::string unit;
+  double low = 0;
+  double high = 0;
+  bool operator==(const Measurement&) const = default;
+
+  bool is_within(double value) const { return value >= low && value <= high; }
+  bool is_pass_fail() const { return unit == kPassFailUnit; }
+  std::optional<double> low_limit() const { return finite(low); }
+  std::optional<double> high_limit() const { return finite(high); }
+
+ private:
+  static std::optional<double> finite(double limit) {
+    return std::isfinite(limit) ? std::optional(limit) : std::nullopt;
+  }
+};
+
+/// A quantity, and the sample that a person must enter for it at track-out.
+struct PlannedMeasurement {
+  static constexpr std::uint8_t kAllWafers = 0;
+  static constexpr std::uint16_t kAnySites = 0;
+
+  Measurement quantity;
+  std::optional<double> target = std::nullopt;
+  std::uint8_t wafers = 1;  ///< Minimum number of wafers, limited to the size of the lot.
+  std::uint16_t sites = 1;  ///< Number of values per wafer.
+  bool operator==(const PlannedMeasurement&) const = default;
+};
+
+struct StepSpec {
+  std::string module;  ///< Name of the process module, such as "Gate". For display only.
+  std::string instructions;
+  std::vector<std::string> materials;  ///< Materials whose batch ID must be given at track-in.
+  std::string mask;                    ///< Recorded as the step's reticle. Empty if there is none.
+  std::vector<PlannedMeasurement> measures;
+  bool operator==(const StepSpec&) const = default;
+};
+
+}  // namespace cohort::stations
