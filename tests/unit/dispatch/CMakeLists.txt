@@ -21,3 +21,5 @@ cohort_add_test(tst_derived_rules LABEL unit SOURCES tst_derived_rules.cpp DEPS 
 cohort_add_test(tst_lot_rules LABEL unit SOURCES tst_lot_rules.cpp DEPS mini_fab dispatch stations wire base)
 cohort_add_test(tst_planned_clock LABEL unit SOURCES tst_planned_clock.cpp DEPS mini_fab planning dispatch stations wire base)
 cohort_add_test(tst_waits LABEL unit CUT SOURCES tst_waits.cpp DEPS dispatch stations wire base)
+cohort_add_test(tst_track_in LABEL unit SOURCES tst_track_in.cpp manual_line.h DEPS dispatch stations wire base)
+cohort_add_test(tst_track_out LABEL unit SOURCES tst_track_out.cpp DEPS dispatch stations wire base)

@@ -360,8 +360,36 @@ class TstDerivedRules : public QObject {
     QVERIFY(line.apply(ReworkLot{"L", 4, "bad coat"}));
     model.routes[0].steps.push_back(5);
     QVERIFY(line.apply(ChangeModel{model}));
-    QVERIFY(line.apply(ChangeRoute{"L", 5, "x"}));
+    QVERIFY(line.apply(ChangeRoute{"L", 5, "x", true}));
     QCOMPARE(hold_kinds(line.lot("L")), "user result-owed ");
+  }
+
+  void routeChange_leavesAReworkOnlyIfItIsLifted() {
+    for (std::uint16_t step = 1; step <= 6; ++step) {
+      auto model = litho_model();
+      RuleLine line(model);
+      park(line, 2);
+      QVERIFY(line.apply(ReworkLot{"L", 4, "bad coat"}));
+      model.routes[0].steps.push_back(5);
+      QVERIFY(line.apply(ChangeModel{model}));
+      QCOMPARE(line.apply(ChangeRoute{"L", step, "x"}), step == 4);
+    }
+  }
+
+  void skipOfAReworkStep_isAWaiver() {
+    RuleLine line(litho_model());
+    park(line, 2);
+    QVERIFY(line.apply(ReworkLot{"L", 4, "bad coat"}));
+    QCOMPARE(line.lot("L").state, LotState::kHeld);
+    QVERIFY(line.apply(SkipStep{"L", 4, "stripped by hand"}));
+    QCOMPARE(note_kinds(line.lot("L")), "hold correction waiver ");
+  }
+
+  void rework_keepsAFutureHoldThatHasTakenEffect() {
+    RuleLine line(line_model());
+    park(line, 3);
+    QVERIFY(line.apply(ReworkLot{"L", 1, "x"}));
+    QCOMPARE(line.lot("L").state, LotState::kHeld);
   }
 
   void resolvedMeasurement_isHeld() {
