@@ -12,6 +12,7 @@
 #include "services/recorder/record_state.h"
 #include "services/scheduling/state/state.h"
 #include "services/station_service/order_table.h"
+#include "unit/dispatch/manual_line.h"
 #include "unit/stations/mini_fab.h"
 
 namespace cohort::fuzz {
@@ -64,6 +65,27 @@ Target command() {
             require(again.has_value(), "a command led to a book that breaks its own rules");
           },
           each_command(std::make_index_sequence<std::variant_size_v<Command>>{})};
+}
+
+/// Uses the text as the lists of a track-in, and then as the values of a track-out.
+Target typed_entry() {
+  namespace dispatch = services::dispatch;
+  return {"typed_entry",
+          [](ByteView bytes) {
+            const std::string text = to_text(bytes);
+            dispatch::manual_line::ManualLine line;
+            line.start("L", 2);
+            line.start("M", 4);
+            line.track_in("L", "OVEN", "20");
+            const std::vector<dispatch::Command> commands{
+                dispatch::TrackIn{.lot = "M", .station = "LITHO", .steps = text, .more_lots = text},
+                dispatch::TrackIn{.lot = "M", .station = "LITHO", .steps = "4", .materials = text},
+                dispatch::TrackOut{.lot = "L", .step = 2, .values = text}};
+            for (const dispatch::Command& each : commands) {
+              require(line.apply(each) == "ok" || line.last.refused, "an entry damaged the book");
+            }
+          },
+          {to_bytes("thickness@2=9.5,10.5"), to_bytes("resist=B-1207")}};
 }
 
 /// For states that are decoded into an object made before.
@@ -236,6 +258,7 @@ Target ntp_answer() {
 void add_service_targets(std::vector<Target>& all) {
   all.push_back(plant_book());
   all.push_back(command());
+  all.push_back(typed_entry());
   all.push_back(scheduling_state());
   all.push_back(scheduling_snapshot());
   all.push_back(order_table());
