@@ -62,7 +62,7 @@ def validate(path: Path, table: Table) -> list[str]:
     sections = {**table, "plant": [table.get("plant")], "sites": table.get("sites") or [None]}
     required: dict[str, dict[str, type]] = {
         "plant": {"name": str}, "sites": {"number": int, "address": str}, "services": {"name": str, "sites": list},
-        "stations": {"name": str, "address": str}, "programs": {"file": str, "sites": list}}
+        "stations": {"name": str}, "programs": {"file": str, "sites": list}}
     for section, keys in required.items():
         for entry in sections.get(section, []):
             for key, kind in keys.items():
@@ -97,7 +97,7 @@ class Plant:
         """Returns the names of the stations at an address. An entry with a count describes several."""
         names: list[str] = []
         for entry in self.table.get("stations", []):
-            if entry["address"] == address:
+            if entry.get("address") == address:
                 names += [f"{entry['name']}{index + 1}" for index in range(entry["count"])] if "count" in entry else [entry["name"]]
         return names
 

@@ -60,6 +60,8 @@ struct Job {
   /// Names of the quantities that the recipe measures, for the host's use. Unset if the recipe is
   /// unknown, or the plant stores only wafer means.
   std::optional<std::vector<std::string>> quantities = {};
+  /// True if a person has loaded the carriers, so that only LotCarrier::port says where they are.
+  bool is_hand_loaded = false;
 
   LotCarrier carrier_of(std::size_t lot) const {
     return lot < carriers.size() ? carriers[lot] : LotCarrier{lots[lot], kFullCarrier};

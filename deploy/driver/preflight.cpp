@@ -36,6 +36,14 @@ Result<void> validate_programs(const fs::path& programs) {
 Result<void> validate_plant(const fs::path& path) {
   const Result<stations::FabFile> file = stations::read_fab_file(path);
   if (!file) return std::unexpected(file.error());
+  if (file->model.has_manual_transport ||
+      std::ranges::any_of(file->model.stations, &stations::Station::is_manual)) {
+    return make_error(
+        Errc::kInvalidArgument,
+        fmt::format("{0}: the demo cannot operate manual tools or carry lots by hand; "
+                    "run the plant with: cohort plant run {0}",
+                    path.string()));
+  }
   const auto& services = file->plant.services;
   for (const char* name : {"scheduling", "news"}) {
     if (std::ranges::find(services, name, &config::Service::name) != services.end()) continue;

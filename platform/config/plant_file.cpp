@@ -352,9 +352,7 @@ class PlantReader {
       UniqueCheck prefixes("name", "one name");
       station.name = name_of(reader, is_counted ? prefixes : names);
       station.family = reader.text("family", "a family name from fab.families").value_or("");
-      station.address = address_of(reader);
-      station.port = port_of(reader, station.address);
-      if (reader.has("profile")) station.profile = profile_of(reader);
+      read_link(reader, station);
       if (is_counted) {
         add_counted_stations(reader, station, names);
       } else {
@@ -362,6 +360,26 @@ class PlantReader {
       }
       reader.finish();
     }
+  }
+
+  /// Leaves the address empty if the station is a manual tool.
+  void read_link(TableReader& reader, Station& station) {
+    if (reader.has("manual") && reader.flag("manual").value_or(!reader.has("address"))) {
+      for (const char* const key : {"address", "port", "profile"}) {
+        if (!reader.has(key)) continue;
+        reader.fault(key, "is set on a manual tool",
+                     "either manual = true, or an address, a port and optionally a profile");
+      }
+      return;
+    }
+    if (!reader.has("address") && !reader.has("port")) {
+      static_cast<void>(reader.has("profile"));
+      return reader.fault("address", "is missing",
+                          "an address and a port, or manual = true for a tool without a host link");
+    }
+    station.address = address_of(reader);
+    station.port = port_of(reader, station.address);
+    if (reader.has("profile")) station.profile = profile_of(reader);
   }
 
   /// Adds the stations NAME1 to NAMEn on consecutive ports. Stops at the first error.
@@ -380,9 +398,11 @@ class PlantReader {
     for (std::int64_t index = 0; index < count; ++index) {
       Station& station = file_.stations.emplace_back(first);
       station.name += std::to_string(index + 1);
-      station.port = static_cast<std::uint16_t>(first.port + index);
       names.use(station.name, "name", reader);
-      if (index > 0) ports_.use(station.address, station.port, reader);
+      if (index > 0 && !first.address.empty()) {
+        station.port = static_cast<std::uint16_t>(first.port + index);
+        ports_.use(station.address, station.port, reader);
+      }
       const auto is_invalid = [&reader](const char* key) { return reader.has_fault(key); };
       if (std::ranges::any_of(std::array{"name", "address", "port", "count"}, is_invalid)) return;
     }

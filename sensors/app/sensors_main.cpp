@@ -18,7 +18,6 @@
 #include "services/app/member_options.h"
 #include "stations/config/fab_file.h"
 #include "stations/config/profile_file.h"
-#include "stations/model/equipment_tables.h"
 
 namespace {
 
@@ -94,15 +93,10 @@ Result<Collector::Sources> sources_of(const client::Host& host) {
   // A plant without stations may have Modbus devices, or readings that are imported.
   const auto fab = stations::read_fab_file(host.plant().path);
   if (!fab) return std::unexpected(fab.error());
-  const stations::PlantModel& model = fab->model;
   auto devices = sensors::modbus::read_device_file(host.plant().path);
   if (!devices) return std::unexpected(devices.error());
   Collector::Sources sources;
-  std::ranges::copy_if(host.plant().stations, std::back_inserter(sources.stations),
-                       [&model](const config::Station& station) {
-                         const auto kind = model.family_of(*model.station(station.name)).kind;
-                         return !stations::sensors_of(kind).empty();
-                       });
+  sources.stations = stations::connected_stations(fab->plant);
   for (config::Station& station : sources.stations) {
     const auto port = stations::readings_port_of(station);
     if (!port) return std::unexpected(port.error());

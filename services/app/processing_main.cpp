@@ -7,9 +7,9 @@ int main(int argc, char** argv) {
   cohort::services::app::StationProgram program;
   program.service = cohort::services::processing::kGroup;
   program.description =
-      "Runs the processing service at one site. Controls etchers, implanters, furnaces and "
-      "metrology tools, and runs each job exactly once.";
+      "Runs the processing service at one site. Controls all connected tools except tracks and "
+      "scanners, and runs each job exactly once.";
   program.kinds = {EquipmentKind::kEtcher, EquipmentKind::kImplanter, EquipmentKind::kFurnace,
-                   EquipmentKind::kMetrology};
+                   EquipmentKind::kMetrology, EquipmentKind::kProcess};
   return cohort::services::app::run_station_service(argc, argv, program);
 }

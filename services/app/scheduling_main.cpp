@@ -43,11 +43,8 @@ Result<std::unique_ptr<services::scheduling::LotArchiveFile>> open_archive(
 std::map<std::string, std::uint8_t> load_ports_of(client::Host& host,
                                                   const stations::PlantModel& model) {
   std::map<std::string, std::uint8_t> all;
-  for (const config::Station& station : host.plant().stations) {
-    const auto kind = model.family_of(*model.station(station.name)).kind;
-    const bool is_tool =
-        !stations::moves_carriers(kind) && kind != stations::EquipmentKind::kStocker;
-    if (!is_tool) continue;
+  for (const config::Station& station : stations::connected_stations(host.plant())) {
+    if (!stations::is_process_tool(model.family_of(*model.station(station.name)).kind)) continue;
     if (station.profile.empty()) {
       all[station.name] = 0;
     } else if (const auto file = stations::read_profile_file(station.profile)) {

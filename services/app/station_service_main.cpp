@@ -64,7 +64,9 @@ class StationClients {
       : host_(host),
         relay_(std::move(relay)),
         file_modified_(modification_time(host.plant().path)) {
-    for (const config::Station& station : host.plant().stations) local_[station.name] = station;
+    for (const config::Station& station : stations::connected_stations(host.plant())) {
+      local_[station.name] = station;
+    }
   }
 
   stations::StationClient* add(const config::Station& station, bool is_controller,
@@ -132,7 +134,7 @@ Result<Member<StationService>> make(client::Host& host, const StationProgram& pr
                          connections.get()](const station_service::StationConnection& station) {
     return clients->connect(station);
   };
-  for (const config::Station& station : host.plant().stations) {
+  for (const config::Station& station : stations::connected_stations(host.plant())) {
     const auto kind = model->family_of(*model->station(station.name)).kind;
     const bool stores = kind == stations::EquipmentKind::kStocker;
     if (!stores && std::ranges::find(program.kinds, kind) == program.kinds.end()) continue;

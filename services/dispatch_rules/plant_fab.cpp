@@ -151,7 +151,7 @@ void FabBuilder::add_transfer_delay(std::span<const ProductRoute> routes) {
 void FabBuilder::add_family(std::size_t number) {
   const Family& family = model_.families[number];
   const std::uint16_t stations = stations_of(number);
-  if (family.kind >= stations::EquipmentKind::kTransporter || stations == 0) return;
+  if (!stations::is_process_tool(family.kind) || stations == 0) return;
   ToolGroup group;
   group.name = family.name;
   group.tools = stations;

@@ -151,12 +151,13 @@ int serve(const stations::FabFile& fab, const CommandLine& line) {
   cohort::client::Loop loop;
   std::deque<RunningStation> running;
   const cohort::MonotonicTime origin = cohort::net::Runtime::now();
-  for (const config::Station& station : fab.plant.stations) {
+  for (const config::Station& station : stations::connected_stations(fab.plant)) {
     if (!line.all && !names.contains(station.name)) continue;
     const int code = start(loop, fab, station, line, origin, running.emplace_back());
     if (code != 0) return code;
   }
-  if (running.empty()) return fail(kExitUsage, line.config + ": the plant has no stations");
+  if (running.empty())
+    return fail(kExitUsage, line.config + ": the plant has no stations with an address");
   loop.on_terminate([&running, &loop] {
     for (const RunningStation& each : running) each.log->write(LogLevel::kInfo, "stop requested");
     loop.stop(0);
@@ -191,7 +192,12 @@ int main(int argc, char** argv) {
   const auto fab = stations::read_fab_file(line.config);
   if (!fab) return fail(kExitUsage, fab.error().text);
   for (const std::string& name : line.stations) {
-    if (fab->plant.station(name) != nullptr) continue;
+    const config::Station* const station = fab->plant.station(name);
+    if (station != nullptr && stations::is_manual(*station)) {
+      return fail(kExitUsage, fmt::format("{}: {} is a manual tool, so it cannot be simulated",
+                                          line.config, name));
+    }
+    if (station != nullptr) continue;
     return fail(kExitUsage, fmt::format("{}: unknown station '{}'; available stations: {}",
                                         line.config, name, known_stations(fab->plant)));
   }

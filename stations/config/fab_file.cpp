@@ -23,6 +23,12 @@ Result<FabFile> with_model(const config::OtherTables& more, const Read& read) {
 
 }  // namespace
 
+std::vector<config::Station> connected_stations(const config::PlantFile& plant) {
+  std::vector<config::Station> stations = plant.stations;
+  std::erase_if(stations, is_manual);
+  return stations;
+}
+
 Result<FabFile> read_fab_file(const std::filesystem::path& path, const config::OtherTables& more) {
   return with_model(more, [&path](const config::OtherTables& other) {
     return config::read_plant_file(path, other);

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "platform/base/result.h"
 #include "platform/config/plant_file.h"
@@ -20,9 +21,17 @@ struct FabFile {
   std::string policy = {};
 };
 
+/// Returns true if the station is a manual tool, which has no address, port or profile.
+inline bool is_manual(const config::Station& station) {
+  return station.address.empty();
+}
+
+/// Returns the stations that have a host link, in the file's order.
+std::vector<config::Station> connected_stations(const config::PlantFile& plant);
+
 /// Reads and checks the whole file.
 /// Ensures: the model is sound (check_model) and its stations are the file's, in its order; each
-/// has both its ports for itself.
+/// connected one has both its ports for itself.
 /// Errors: as config::read_plant_file, with the model's faults among the others. Blocks: for the
 /// file. `more` reads what other layers keep there.
 Result<FabFile> read_fab_file(const std::filesystem::path& path,

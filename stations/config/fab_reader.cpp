@@ -11,7 +11,10 @@
 #include <set>
 
 #include "platform/config/plant_checks.h"
+#include "stations/config/fab_file.h"
 #include "stations/config/process_rules_reader.h"
+#include "stations/config/step_spec_reader.h"
+#include "stations/model/check.h"
 #include "stations/model/equipment_tables.h"
 #include "stations/model/limits.h"
 #include "stations/model/policy_names.h"
@@ -24,6 +27,10 @@ constexpr double kMinutesMost = 7 * 24 * 60;
 constexpr double kHoursMost = 52 * 7 * 24;
 /// The target of a reference that has been reported already.
 constexpr std::size_t kNowhere = SIZE_MAX;
+/// Default areas of a plant with manual transport.
+constexpr const char* kEntryArea = "In";
+constexpr const char* kExitArea = "Out";
+constexpr const char* kDefaultRoom = "Fab";
 
 /// A rule of the model, and a part of the file that it judges besides: while something is wrong
 /// there, nobody knows whether the rule is kept.
@@ -34,6 +41,7 @@ struct Source {
 };
 constexpr std::array kSources{Source{"layout", "paths", "fab.layout"},
                               Source{"families", "area", "fab.layout"},
+                              Source{"stations", "manual", "fab.families["},
                               Source{"families", "area", "stations["},
                               Source{"stations", "", "stations["},
                               Source{"stations", "", "fab.families["},
@@ -82,8 +90,12 @@ PlantModel FabReader::read() {
       root_.table("fab", "the production model: [fab.layout], [[fab.families]] ...");
   if (table == nullptr) return {};
   Reader fab = root_.reader_of(*table, "fab");
-  read_layout(fab);
+  if (fab.has("transport")) read_transport(fab);
+  derives_areas_ = model_.has_manual_transport && !fab.has("layout");
+  if (derives_areas_) model_.layout.areas = {kEntryArea};
+  if (!derives_areas_) read_layout(fab);
   read_families(fab);
+  if (derives_areas_) model_.layout.areas.emplace_back(kExitArea);
   read_stations();
   read_recipes(fab);
   read_routes(fab);
@@ -164,13 +176,44 @@ void FabReader::read_policy(Reader& fab) {
   }
 }
 
+void FabReader::read_transport(Reader& fab) {
+  constexpr const char* kModes = "vehicles, manual";
+  const std::string mode = fab.text("transport", kModes).value_or("vehicles");
+  if (mode != "vehicles" && mode != "manual") {
+    fab.fault("transport", fmt::format("'{}' is unknown", mode), kModes);
+  }
+  // After a typo, do not also complain that a plant without a layout has no paths or vehicles.
+  model_.has_manual_transport = fab.has_fault("transport") ? !fab.has("layout") : mode == "manual";
+}
+
+/// Adds the family's room to the areas, unless an earlier family is in the same room.
+std::size_t FabReader::read_room(Reader& family) {
+  constexpr const char* kRule =
+      "a room name of 1 to 64 bytes, other than In and Out, where lots enter and leave the plant";
+  const std::string room =
+      family.has("area") ? family.text("area", kRule).value_or(kDefaultRoom) : kDefaultRoom;
+  std::vector<std::string>& areas = model_.layout.areas;
+  if (const auto known = areas_.find(room); known != areas_.end()) return known->second;
+  if (room.empty() || !is_label(room) || room == kEntryArea || room == kExitArea) {
+    family.fault("area", fmt::format("{:?} is not a valid name", room), kRule);
+    return 0;
+  }
+  if (areas.size() + 2 > limits::kAreas) {
+    family.fault("area", "adds too many rooms", fmt::format("at most {}", limits::kAreas - 2));
+    return 0;
+  }
+  areas.push_back(room);
+  return areas_.emplace(room, areas.size() - 1).first->second;
+}
+
 void FabReader::read_layout(Reader& fab) {
-  const toml::table* const table = fab.table("layout", "the table [fab.layout]");
+  const toml::table* const table =
+      fab.table("layout", "the table [fab.layout], or fab.transport = \"manual\"");
   if (table == nullptr) return;
   Reader layout = fab.reader_of(*table, "fab.layout");
   model_.layout.areas = layout.texts("areas", "area names").value_or(std::vector<std::string>{});
   for (const std::string& area : model_.layout.areas) areas_.emplace(area, areas_.size());
-  each(layout, "paths", "{ between = [AREA, AREA], minutes = N }", [this](Reader& reader) {
+  const auto read_path = [this](Reader& reader) {
     constexpr const char* kRule = "two names from fab.layout.areas";
     const auto ends = reader.texts("between", kRule);
     Path path;
@@ -185,7 +228,10 @@ void FabReader::read_layout(Reader& fab) {
     path.from = areas_.at(ends->front());
     path.to = areas_.at(ends->back());
     model_.layout.paths.push_back(path);
-  });
+  };
+  if (!model_.has_manual_transport || layout.has("paths")) {
+    each(layout, "paths", "{ between = [AREA, AREA], minutes = N }", read_path);
+  }
   layout.finish();
   places_.emplace(std::pair(std::string("layout"), 0), layout);
 }
@@ -200,7 +246,9 @@ void FabReader::read_families(Reader& fab) {
       if (!known) reader.fault("kind", fmt::format("'{}' is unknown", *kind), kinds);
       family.kind = known.value_or(family.kind);
     }
-    family.area = reference(reader, "area", areas_, "a name from fab.layout.areas");
+    family.area = derives_areas_
+                      ? read_room(reader)
+                      : reference(reader, "area", areas_, "a name from fab.layout.areas");
     reader.alias("max_lots", "lots");
     reader.alias("capacity", "places");
     if (reader.has("max_lots")) {
@@ -263,6 +311,7 @@ void FabReader::read_stations() {
     const std::size_t entry = plant_.stations[i].entry;
     Reader reader = root_.reader_of(*tables.at(entry), fmt::format("stations[{}]", entry + 1));
     Station station{plant_.stations[i].name, kNowhere};
+    station.is_manual = is_manual(plant_.stations[i]) && !reader.has_fault("address");
     if (i > 0 && plant_.stations[i - 1].entry == entry) {
       station.family = model_.stations.back().family;
     } else if (reader.has("family")) {
@@ -293,17 +342,42 @@ void FabReader::read_recipes(Reader& fab) {
   });
 }
 
+/// Returns true if the family has a station that can only be a simulated one: it has an address but
+/// no profile, and the plant does not run in real time.
+bool FabReader::is_simulated(std::size_t family) const {
+  if (plant_.plant.clock_factor == 1) return false;
+  return std::ranges::any_of(plant_.stations, [&](const config::Station& station) {
+    return station.family == model_.families[family].name && !is_manual(station) &&
+           station.profile.empty();
+  });
+}
+
 void FabReader::read_parameters(Reader& reader, Recipe& recipe) {
   const toml::table* const table = reader.table("parameters", "{ NAME = NUMBER, ... }");
   if (table == nullptr) return;
   Reader parameters = reader.reader_of(*table, reader.full_key("parameters"));
-  for (const ParameterTable& known : parameters_of(model_.families[recipe.family].kind)) {
-    const std::string name(known.name);
-    if (!parameters.has(name)) continue;
-    const double value = parameters.real(name, known.least, known.most).value_or(known.least);
-    recipe.parameters.push_back({name, value});
+  const EquipmentKind kind = model_.families[recipe.family].kind;
+  const bool uses_table = kind != EquipmentKind::kProcess && is_simulated(recipe.family);
+  const auto add = [&](const std::string& name, double min, double max) {
+    recipe.parameters.push_back({name, parameters.real(name, min, max).value_or(0)});
+  };
+  // A recipe's version depends on the order of its parameters, so the table's always come first.
+  for (const ParameterTable& known : parameters_of(kind)) {
+    if (!parameters.has(known.name)) continue;
+    add(std::string(known.name), uses_table ? known.least : -limits::kMaxMagnitude,
+        uses_table ? known.most : limits::kMaxMagnitude);
   }
-  parameters.finish();
+  if (uses_table) return parameters.finish();
+  for (const auto& [key, node] : *table) {
+    const std::string name(key.str());
+    if (std::ranges::count(recipe.parameters, name, &RecipeParameter::name) > 0) continue;
+    if (!name.empty() && is_label(name) && !name.contains(' ')) {
+      add(name, -limits::kMaxMagnitude, limits::kMaxMagnitude);
+    } else {
+      reader.fault("parameters", fmt::format("{:?} is not a valid name", name),
+                   "1 to 64 bytes, without spaces or control characters");
+    }
+  }
 }
 
 void FabReader::read_measurements(Reader& reader, Recipe& recipe) {
@@ -375,8 +449,12 @@ void FabReader::read_steps(Reader& reader, Route& route) {
     } else if (node.is_table()) {
       Reader step = reader.reader_of(*node.as_table(),
                                      fmt::format("{}[{}]", reader.full_key("steps"), number));
-      operation = read_part_name(step, "op");
+      if (step.has("op")) operation = read_part_name(step, "op");
       route.steps.push_back(reference(step, "recipe", recipes_, "a name from fab.recipes"));
+      StepSpec spec = read_step_spec(step);
+      if (spec != StepSpec() && number <= limits::kStepsPerRoute) {
+        route.step_specs.emplace(static_cast<std::uint16_t>(number), std::move(spec));
+      }
       step.finish();
     } else {
       reader.fault("steps", fmt::format("step {} has the wrong type", number),
@@ -384,6 +462,8 @@ void FabReader::read_steps(Reader& reader, Route& route) {
       route.steps.push_back(kNowhere);
     }
   }
+  if (std::ranges::all_of(route.operations, [](const auto& label) { return label.empty(); }))
+    route.operations.clear();
 }
 
 void FabReader::read_queue_limits(Reader& reader, Route& route) {
@@ -453,6 +533,7 @@ void FabReader::check_data_ports() {
   std::set<std::size_t> reported;
   for (std::size_t i = 0; i < plant_.stations.size(); ++i) {
     const config::Station& station = plant_.stations[i];
+    if (is_manual(station)) continue;
     if (!station.profile.empty()) continue;  // which says what ports the tool has
     const int data_port = station.port + kDataPortOffset;
     if (!taken.contains({station.address, data_port}) && data_port <= 65535) continue;

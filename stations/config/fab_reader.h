@@ -33,7 +33,9 @@ class FabReader {
   using Names = std::map<std::string, std::size_t, std::less<>>;
 
   void read_policy(Reader& fab);
+  void read_transport(Reader& fab);
   void read_layout(Reader& fab);
+  std::size_t read_room(Reader& family);
   void read_families(Reader& fab);
   void read_stations();
   void read_recipes(Reader& fab);
@@ -41,6 +43,7 @@ class FabReader {
   void read_breakdowns(Reader& reader, Family& family);
   void read_measurements(Reader& reader, Recipe& recipe);
   Measurement read_quantity(Reader reader);
+  bool is_simulated(std::size_t family) const;
   void read_parameters(Reader& reader, Recipe& recipe);
   void read_routes(Reader& fab);
   void read_steps(Reader& reader, Route& route);
@@ -68,6 +71,7 @@ class FabReader {
   const config::PlantFile& plant_;
   PlantModel model_;
   std::string policy_;
+  bool derives_areas_ = false;  ///< True if the areas are the rooms that the families name.
   Names areas_;
   Names families_;
   Names recipes_;

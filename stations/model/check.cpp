@@ -9,6 +9,7 @@
 
 #include "stations/model/fault_text.h"
 #include "stations/model/limits.h"
+#include "stations/model/way.h"
 
 namespace cohort::stations {
 namespace {
@@ -51,6 +52,7 @@ class Checker {
     check_stations();
     check_recipes();
     check_process_rules(model_, faults_);  // Queue-time limits depend on valid waits.
+    check_manual_line(model_, faults_);
     check_routes();
     check_products();
     check_materials(model_, faults_);
@@ -94,6 +96,7 @@ class Checker {
       fault("layout", 0, "areas", fault_text::kBadAreas, limits::kAreas);
       return;
     }
+    if (model_.has_manual_transport) return;
     const bool sound = std::all_of(layout.paths.begin(), layout.paths.end(), [&](const Path& path) {
       return path.from < layout.areas.size() && path.to < layout.areas.size() &&
              is_time(path.travel_ms) && path.block.size() <= limits::kNameBytes;
@@ -109,7 +112,8 @@ class Checker {
   }
 
   void check_way(const std::string& from, const std::string& to) {
-    if (is_time(model_.layout.travel_time(from, to))) return;
+    const std::optional<Way> way = way_between(model_.layout, from, to);
+    if (way && is_time(way->travel_ms)) return;
     fault("layout", 0, "paths", fault_text::kUnreachableArea, from, to);
   }
 
@@ -162,7 +166,7 @@ class Checker {
       if (model_.stations[place].family < model_.families.size()) continue;
       fault("stations", place, "family", fault_text::kUnknownFamily);
     }
-    if (!has_vehicles()) {
+    if (!model_.has_manual_transport && !has_vehicles()) {
       fault("stations", 0, "", fault_text::kNoTransporter);
     }
   }
@@ -219,7 +223,7 @@ class Checker {
       }
       if (recipe.family >= model_.families.size()) {
         fault("recipes", place, "family", fault_text::kUnknownFamily);
-      } else if (model_.families[recipe.family].kind >= EquipmentKind::kTransporter) {
+      } else if (!is_process_tool(model_.families[recipe.family].kind)) {
         fault("recipes", place, "family", fault_text::kNotAProcessFamily);
       } else if (!families_with_stations.contains(recipe.family)) {
         fault("recipes", place, "family", fault_text::kEmptyFamily);

@@ -1,6 +1,8 @@
 /// Parts of faults_of() (plant_model.h) that have a file of their own.
 #pragma once
 
+#include <string>
+#include <string_view>
 #include <vector>
 
 #include "stations/model/plant_model.h"
@@ -9,9 +11,21 @@ namespace cohort::stations {
 
 void check_materials(const PlantModel& model, std::vector<ModelFault>& faults);
 void check_process_rules(const PlantModel& model, std::vector<ModelFault>& faults);
+void check_manual_line(const PlantModel& model, std::vector<ModelFault>& faults);
+void check_step_specs(const Route& route, std::size_t place, std::vector<ModelFault>& faults);
 
-/// Returns true if the route's operation labels, step rules and counted limits are valid.
-/// Only faults_of() checks that a dedication stays within one family.
+struct StepSpecFault {
+  std::string key;  ///< The step's key in the plant file, such as "materials".
+  std::string what;
+  std::string allowed;
+};
+std::vector<StepSpecFault> faults_of(const StepSpec& spec);
+
+/// Returns true if the text is short enough for a name, and has no control characters.
+bool is_label(std::string_view text);
+
+/// Returns true if the route's operation labels, step rules, step specifications and counted limits
+/// are valid. Only faults_of() checks them against the model's recipes and tools.
 bool has_valid_rules(const Route& route);
 
 }  // namespace cohort::stations

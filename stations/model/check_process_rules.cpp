@@ -41,12 +41,8 @@ bool is_rule_name(const std::string& name) {
   return !name.empty() && name.size() <= limits::kNameBytes;
 }
 
-bool has_process_tools(const Family& family) {
-  return family.kind < EquipmentKind::kTransporter;
-}
-
 bool supports_setups_and_cascading(const Family& family) {
-  return has_process_tools(family) && family.lots_most == 1 && family.setup == SetupTimes();
+  return is_process_tool(family.kind) && family.lots_most == 1 && family.setup == SetupTimes();
 }
 
 void check_setup_table(const Family& family, const PartFaults& faults) {
@@ -71,7 +67,7 @@ void check_setup_table(const Family& family, const PartFaults& faults) {
 }
 
 void check_pm_plans(const Family& family, const PartFaults& faults) {
-  if (!family.pm_plans.empty() && !has_process_tools(family)) {
+  if (!family.pm_plans.empty() && !is_process_tool(family.kind)) {
     faults.add("pm", "is not supported by this family", "only for process or metrology tools");
   }
   faults.check_size("pm", family.pm_plans.size(), limits::kMaintenancePerFamily);
@@ -215,6 +211,7 @@ void check_operations(const Route& route, const PartFaults& faults) {
 
 void check_route_rules(const Route& route, const PartFaults& faults) {
   check_operations(route, faults);
+  check_step_specs(route, faults.place, faults.faults);
   for (const auto& [step, rule] : route.step_rules) check_step_rule(route, step, faults);
   faults.check_size("queue_limits", route.counted_limits.size(), limits::kQueueLimitsPerRoute);
   for (const QueueLimit& limit : route.counted_limits) {

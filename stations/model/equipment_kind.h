@@ -28,6 +28,11 @@ inline bool moves_carriers(EquipmentKind kind) {
   return kind == EquipmentKind::kTransporter || kind == EquipmentKind::kTransferController;
 }
 
+/// Returns true if stations of this kind run route steps, rather than move or store carriers.
+inline bool is_process_tool(EquipmentKind kind) {
+  return !moves_carriers(kind) && kind != EquipmentKind::kStocker;
+}
+
 /// "track", "scanner", "etcher", "implanter", "furnace", "metrology", "transporter", "stocker",
 /// "transfer-controller", "process".
 std::string_view to_string(EquipmentKind kind);

@@ -43,6 +43,8 @@ constexpr std::array kMetrologyParameters{ParameterTable{"sites", "1", 1, 1'000}
 constexpr std::array kMetrologySensors{SensorTable{"temperature", "degC", 22, 22.1, 0.02, 0.02},
                                        SensorTable{"vibration", "um/s", 2, 3, 0.5, 0.5}};
 
+constexpr std::array kProcessSensors{SensorTable{"temperature", "degC", 22, 22, 0.1, 0.2}};
+
 constexpr std::array kStockerSensors{SensorTable{"temperature", "degC", 22, 22, 0.1, 0.2},
                                      SensorTable{"humidity", "%", 40, 40, 1, 2}};
 
@@ -58,6 +60,7 @@ constexpr std::array<FailureTable, kEquipmentKinds> kFailures{{
     {"carrier not seated correctly", 2},         // transporter
     {"crane motion fault", 4},                   // stocker
     {"vehicles not responding", 4},              // transfer controller
+    {"process fault", 4},                        // process
 }};
 
 }  // namespace
@@ -80,6 +83,7 @@ std::span<const ParameterTable> parameters_of(EquipmentKind kind) {
       return kFurnaceParameters;
     case EquipmentKind::kMetrology:
       return kMetrologyParameters;
+    case EquipmentKind::kProcess:
     case EquipmentKind::kTransporter:
     case EquipmentKind::kTransferController:
     case EquipmentKind::kStocker:
@@ -102,6 +106,8 @@ std::span<const SensorTable> sensors_of(EquipmentKind kind) {
       return kFurnaceSensors;
     case EquipmentKind::kMetrology:
       return kMetrologySensors;
+    case EquipmentKind::kProcess:
+      return kProcessSensors;
     case EquipmentKind::kStocker:
       return kStockerSensors;
     case EquipmentKind::kTransporter:

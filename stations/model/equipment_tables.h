@@ -1,5 +1,5 @@
-/// What all equipment of a kind has in common: its sensors, the parameters that its recipes may
-/// set, and what brings it down.
+/// The sensors, recipe parameters and failure of each kind of simulated station. Real tools are not
+/// bound by these tables, and a simulated station of kind "process" accepts any parameter.
 #pragma once
 
 #include <cstdint>

@@ -95,7 +95,7 @@ inline constexpr FaultText kUnknownFamily{
 };
 inline constexpr FaultText kNoTransporter{
     .what = "the plant has no transporter",
-    .allowed = "at least one transporter or transfer controller",
+    .allowed = "at least one transporter or transfer controller, or fab.transport = \"manual\"",
     .legacy = "has no transporter; allowed: at least one station that moves lots",
 };
 inline constexpr FaultText kBadCount{

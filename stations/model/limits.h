@@ -36,7 +36,12 @@ inline constexpr std::size_t kRoutes = 100;
 inline constexpr std::size_t kStepsPerRoute = 1'000;
 inline constexpr std::size_t kQueueLimitsPerRoute = 300;
 inline constexpr std::size_t kMaxInstructionBytes = 4'000;  ///< per step
+/// Maximum total size of the instructions and names in all steps. A model must fit in one message.
+inline constexpr std::size_t kMaxStepTextBytes = 2'000'000;
 inline constexpr std::size_t kMaxMaterialsPerStep = 8;
+inline constexpr std::uint8_t kMaxSampledWafers = 25;
+/// Maximum magnitude of a recipe parameter, or of a step's limit or target.
+inline constexpr double kMaxMagnitude = 1e30;
 inline constexpr std::uint16_t kMaxTypedSites = 100;    ///< per wafer and quantity
 inline constexpr std::size_t kMaxSetupChanges = 2'000;  ///< per family
 inline constexpr std::uint16_t kMaxReworkRouteSteps = 20;

@@ -17,6 +17,26 @@ std::string format_ppm(std::uint32_t ppm) {
   return fmt::format("{} %", 100.0 * ppm / kAlwaysPpm);
 }
 
+/// Formats a step's quantity, such as "(90 to 110 nm, target 100, 1 wafer, 5 sites)".
+std::string format_plan(const PlannedMeasurement& planned) {
+  const Measurement& quantity = planned.quantity;
+  const std::optional<double> low = quantity.low_limit();
+  const std::optional<double> high = quantity.high_limit();
+  std::string text = low && high ? fmt::format("{} to {}", *low, *high)
+                     : low       ? fmt::format("at least {}", *low)
+                     : high      ? fmt::format("at most {}", *high)
+                                 : "no limits";
+  if (!quantity.unit.empty()) text += (low || high ? " " : ", in ") + quantity.unit;
+  if (quantity.is_pass_fail()) text = quantity.unit;
+  if (planned.target) text += fmt::format(", target {}", *planned.target);
+  const auto count = [](unsigned number, const char* noun) {
+    return fmt::format("{} {}{}", number, noun, number == 1 ? "" : "s");
+  };
+  const bool is_all = planned.wafers == PlannedMeasurement::kAllWafers;
+  return fmt::format("({}, {}, {})", text, is_all ? "all wafers" : count(planned.wafers, "wafer"),
+                     count(planned.sites, "site"));
+}
+
 /// Walks a model once for both wordings, so that neither can miss a setting.
 class SettingLister {
  public:
@@ -32,6 +52,7 @@ class SettingLister {
     for (const Station& station : model_.stations) {
       part_ = "station " + station.name;
       add(pick("", "family"), model_.family_of(station).name);
+      if (!is_audit_ || station.is_manual) add_flag("manual", station.is_manual);
     }
     for (const Family& family : model_.families) add_family(family);
     add_layout();
@@ -39,6 +60,9 @@ class SettingLister {
     part_ = "plant";
     if (!is_audit_ || model_.reviews_quality_holds) {
       add_flag("review of quality holds", model_.reviews_quality_holds);
+    }
+    if (!is_audit_ || model_.has_manual_transport) {
+      add("transport", model_.has_manual_transport ? "manual" : "vehicles");
     }
     return std::move(settings_);
   }
@@ -66,6 +90,7 @@ class SettingLister {
 
   void add_route(const Route& route);
   void add_step_rule(const Route& route, std::uint16_t step, const StepRule& rule);
+  void add_step_spec(const Route& route, std::uint16_t step, const StepSpec& spec);
   void add_product(const Product& product);
   void add_recipe(const Recipe& recipe);
   void add_family(const Family& family);
@@ -97,6 +122,22 @@ void SettingLister::add_route(const Route& route) {
   add_limits(pick("time", "queue-time limit"), route.queue_limits);
   add_limits(pick("counted time", "counted queue-time limit"), route.counted_limits);
   for (const auto& [step, rule] : route.step_rules) add_step_rule(route, step, rule);
+  for (const auto& [step, spec] : route.step_specs) add_step_spec(route, step, spec);
+}
+
+void SettingLister::add_step_spec(const Route& route, std::uint16_t step, const StepSpec& spec) {
+  const std::string name = step_text(route, step);
+  const auto label = [&](const std::string& key) {
+    return pick(name + " " + key, key + " of " + name);
+  };
+  for (const PlannedMeasurement& planned : spec.measures) {
+    add(label("measurement " + planned.quantity.name), format_plan(planned));
+  }
+  add(label("materials"), fmt::format("{}", fmt::join(spec.materials, ", ")));
+  add(label("mask"), spec.mask);
+  add(label("module"), spec.module);
+  if (!spec.instructions.empty())
+    add(label("instructions"), fmt::format("{:?}", spec.instructions));
 }
 
 void SettingLister::add_step_rule(const Route& route, std::uint16_t step, const StepRule& rule) {

@@ -25,6 +25,7 @@ bool Layout::has(std::string_view area) const {
 
 PlantTime Layout::travel_time(std::string_view from, std::string_view to) const {
   constexpr PlantTime kFar = std::numeric_limits<PlantTime>::max() / 4;
+  if (paths.empty()) return 0;
   const auto way = way_between(*this, from, to);
   return way ? way->travel_ms : kFar;
 }

@@ -42,8 +42,9 @@ struct Layout {
   const std::string& entry() const { return areas.front(); }
   const std::string& exit() const { return areas.back(); }
   bool has(std::string_view area) const;
-  /// Along the shortest way (way.h); zero within an area; longer than any plant's life where no
-  /// path leads there. Requires: both are areas of the layout.
+  /// Returns the time along the shortest way (way.h), or a time longer than any plant's life if
+  /// there is no way. Returns zero if the layout has no paths, because people carry the lots.
+  /// Requires: both are areas of the layout.
   PlantTime travel_time(std::string_view from, std::string_view to) const;
 };
 

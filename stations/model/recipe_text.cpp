@@ -116,6 +116,7 @@ std::string recipe_fault(const Family& family, const std::string& name, std::str
     return fmt::format("the recipe is for family {}, but this station is in family {}",
                        read->family, family.name);
   }
+  if (family.kind == EquipmentKind::kProcess) return {};
   for (const RecipeParameter& each : read->recipe.parameters) {
     const auto known = parameters_of(family.kind);
     const auto row = std::ranges::find(known, each.name, &ParameterTable::name);

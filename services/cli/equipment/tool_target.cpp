@@ -28,6 +28,12 @@ Result<ToolTarget> station_target(const std::string& name, const Invocation& par
     return make_error(Errc::kInvalidArgument, fmt::format("{} has no station '{}'; available:{}",
                                                           parsed.config.string(), name, names));
   }
+  if (stations::is_manual(*station)) {
+    return make_error(Errc::kInvalidArgument,
+                      fmt::format("{} is a manual tool and has no address; to test a link to it, "
+                                  "give a profile with --address and --port",
+                                  name));
+  }
   ToolTarget target;
   target.tool = {station->address, station->port, {}};
   target.station = name;

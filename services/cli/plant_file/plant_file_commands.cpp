@@ -139,7 +139,7 @@ Exit check_for_simulation(const std::filesystem::path& path, bool json, Printer&
 Bytes encode_connections(const config::PlantFile& plant, const stations::PlantModel& model) {
   services::station_service::StationConnections connections;
   const auto folder = std::filesystem::absolute(plant.path).lexically_normal().parent_path();
-  for (const config::Station& station : plant.stations) {
+  for (const config::Station& station : stations::connected_stations(plant)) {
     connections.stations.push_back({station.name, station.address, station.port});
     const stations::Station* const modelled = model.station(station.name);
     if (station.profile.empty() || modelled == nullptr) continue;

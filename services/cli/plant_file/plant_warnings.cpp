@@ -20,8 +20,9 @@ void warn_about_services(const stations::FabFile& fab, wire::Message::List& warn
   std::map<std::string, std::vector<std::string>> stations_by_service;
   for (const stations::Station& station : fab.model.stations) {
     const stations::EquipmentKind kind = fab.model.families[station.family].kind;
-    stations_by_service[services::station_service::owner_of(kind)].push_back(station.name);
     stations_by_service[services::scheduling::kGroup].push_back(station.name);
+    if (station.is_manual) continue;
+    stations_by_service[services::station_service::owner_of(kind)].push_back(station.name);
   }
   for (const auto& [service, names] : stations_by_service) {
     if (fab.plant.service(service) != nullptr) continue;

@@ -39,7 +39,11 @@ Result<void> keeps_lot(const Book& book, const stations::PlantModel& model,
                    lot.id, lot.step);
   }
   const std::string& next = model.area_at(route, lot.step);
-  if (!model.layout.has(lot.area) || (waits_for_step(lot) && next != lot.area)) {
+  // A hand-carried lot waits wherever its last step has left it.
+  const bool is_hand_carried =
+      lot.order == 0 && (book.model.has_manual_transport || model.has_manual_transport);
+  if (!is_hand_carried &&
+      (!model.layout.has(lot.area) || (waits_for_step(lot) && next != lot.area))) {
     return refused<texts::kStepRelocated>(cause::kModelInUse, book, lot.id, lot.area, lot.step);
   }
   // The area to which the lot is, or may have been, moved; empty: none.
@@ -267,6 +271,7 @@ Result<void> carry_out(Change& change, const ChangeModel& to) {
   const bool derives_rules = book.rules().has(feature::kDerivedRules);
   for (auto& [id, lot] : book.active) {
     lot.route = versions.by_lot.at(id);
+    if (!book.model.layout.has(lot.area)) lot.area = book.model.layout.entry();
     if (derives_rules) {
       update_rules(book, lot);
     } else {

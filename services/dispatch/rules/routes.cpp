@@ -150,7 +150,8 @@ Result<void> check_model_supported(const Book& book, const PlantModel& model) {
   }
   if (!book.rules().has(feature::kOperations) && stations::needs_level5(model)) {
     return refused(cause::kUpgradeRequired,
-                   "cannot use operation labels, fab.review_quality_holds, several quantities per "
+                   "cannot use manual tools or transport, the kind 'process', operation labels, "
+                   "step instructions, fab.review_quality_holds, several quantities per "
                    "recipe or measurements outside single-lot metrology until every host is "
                    "upgraded; to list the remaining hosts, run: cohort sites");
   }

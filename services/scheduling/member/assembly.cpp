@@ -194,7 +194,7 @@ task::Task<void> SchedulingService::keep_load_ports() {
       const dispatch::Book& book = state_.book().book();
       const bool may_set = book.rules().has(feature::kLoadPorts);
       const dispatch::BookStation* const tool = may_set ? book.station(station) : nullptr;
-      if (tool == nullptr || tool->ports.count == ports) continue;
+      if (tool == nullptr || tool->is_manual || tool->ports.count == ports) continue;
       client::Message change = internal_change(dispatch::SetLoadPorts{station, ports}, plant_now());
       static_cast<void>(co_await changes_.update(std::move(change)));
     }

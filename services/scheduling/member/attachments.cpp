@@ -90,6 +90,7 @@ std::optional<wire::Message> answer_connections(const dispatch::Book& book,
   auto applied = applied_connections(book);
   StationConnections answer;
   for (const stations::Station& station : book.model.stations) {
+    if (station.is_manual) continue;
     const stations::EquipmentKind kind = book.model.family_of(station).kind;
     StationConnection& row = answer.stations.emplace_back(std::move(applied[station.name]));
     row.name = station.name;

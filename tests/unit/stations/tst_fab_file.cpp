@@ -51,6 +51,7 @@ class TstFabFile : public QObject {
     QTest::newRow("bay") << "bay.toml" << 16;
     QTest::newRow("300 tools") << "fab300.toml" << 302;
     QTest::newRow("one tool") << "one-tool.toml" << 2;
+    QTest::newRow("manual line") << "manual-line.toml" << 4;
   }
   void shippedPlants_areSound() {
     QFETCH(QString, file);

@@ -179,7 +179,7 @@ class TstProcessRuleKeys : public QObject {
          "'well' is too long or listed twice"},
         {" 'bake', {", " { op = 'a b', recipe = 'bake' }, {", "steps[3].op': 'a b' is not a valid"},
         {" 'bake', {", " { op = 30, recipe = 'bake' }, {", "steps[3].op"},
-        {" 'bake', {", " { recipe = 'bake' }, {", "steps[3].op': is missing"},
+        {" 'bake', {", " { op = 'x' }, {", "steps[3].recipe': is missing"},
         {" 'bake', {", " { op = 'x', recipe = 'cook' }, {", "steps[3].recipe': 'cook' is unknown"},
         {" 'bake', {", " 7, {", "step 3 has the wrong type"},
         {"'index'", "'oxide'", "duplicate name"},
