@@ -22,5 +22,6 @@ cohort_add_library(dispatch LAYER services INSTRUMENTED
     CUT rules/track_in.cpp rules/track_in.h rules/track_in_checks.cpp rules/track_in_checks.h rules/track_out.cpp rules/track_out.h
     rules/typed_values.cpp rules/typed_values.h rules/manual_transport.cpp rules/manual_transport.h
     types/manual_commands.h types/manual_state.h book/manual_fields.h
+    rules/lot_ids.cpp rules/lot_ids.h rules/lot_import.cpp rules/lot_import.h types/import_commands.h
   DEPS base wire stations catalog dispatch_rules plant_fab
   EXTERNAL fmt::fmt)

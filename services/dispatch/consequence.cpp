@@ -9,6 +9,7 @@
 #include "services/dispatch/rules/change_control.h"
 #include "services/dispatch/rules/chart_checks.h"
 #include "services/dispatch/rules/derived_rules.h"
+#include "services/dispatch/rules/lot_import.h"
 #include "services/dispatch/rules/routes.h"
 
 namespace cohort::services::dispatch {
@@ -173,6 +174,13 @@ Result<std::string> consequence_of(const PlantBook& book, const Command& command
   PlantBook after = before;
   const Applied applied = after.apply(command, at_ms);
   if (applied.refused) return std::unexpected(*applied.refused);
+  if (const auto* const wip = std::get_if<ImportLots>(&command)) {
+    return describe_import(before.book(), after.book(), *wip);
+  }
+  if (const auto* const label = std::get_if<LabelLot>(&command)) {
+    return fmt::format("the history of lot {} will record: {}", label->lot,
+                       after.book().lot(label->lot)->notes.back().text);
+  }
   std::vector<std::string> lines;
   std::set<std::string> told;
   if (const auto* const moved = std::get_if<ChangeRoute>(&command)) {

@@ -15,6 +15,8 @@
 #include "services/dispatch/rules/holds.h"
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/lot_flow.h"
+#include "services/dispatch/rules/lot_ids.h"
+#include "services/dispatch/rules/lot_import.h"
 #include "services/dispatch/rules/lots.h"
 #include "services/dispatch/rules/manual_transport.h"
 #include "services/dispatch/rules/materials.h"

@@ -36,6 +36,13 @@ struct CommandWriter {
       to.set(name, dispatch::to_string(value));
     } else if constexpr (std::same_as<T, Bytes>) {
       if (!value.empty()) wire::FieldWriter{to}.each(name, "slot", value);
+    } else if constexpr (std::same_as<T, std::vector<dispatch::ImportedLot>>) {
+      Message::List rows;
+      for (const dispatch::ImportedLot& row : value) {
+        CommandWriter io{rows.emplace_back()};
+        dispatch::ImportedLot::fields(io, row);
+      }
+      to.set(name, std::move(rows));
     } else if (std::same_as<T, bool> || value != T{}) {
       wire::FieldWriter{to}(name, value);
     }
@@ -73,6 +80,12 @@ struct CommandReader {
       for (const Message& row : from.list(name)) {
         value.push_back(
             static_cast<std::uint8_t>(std::clamp<std::int64_t>(row.integer("slot"), 0, 255)));
+      }
+    } else if constexpr (std::same_as<T, std::vector<dispatch::ImportedLot>>) {
+      for (const Message& row : from.list(name)) {
+        CommandReader io{row, level};
+        dispatch::ImportedLot::fields(io, value.emplace_back());
+        if (!fault) fault = io.fault;
       }
     } else if constexpr (std::same_as<T, std::string>) {
       value = from.text(name, value);
@@ -138,6 +151,7 @@ struct CommandReader {
 std::uint32_t required_level(const Message& request) {
   const std::string query = request.text("question");
   if (request.has("due_ms")) return feature::kDerivedRules.level;
+  if (request.has("box") || request.has("wafer_ids")) return feature::kLotImport.level;
   if (query.empty()) {
     const std::uint32_t level = operators::first_level_of(kGroup, request.text("command"));
     return request.has(kOperationField) ? std::max(level, feature::kOperations.level) : level;

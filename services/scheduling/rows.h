@@ -58,6 +58,8 @@ struct LotRow {
   std::int64_t route_version = 0;
   LeadingHold hold = {};
   std::string operation = {};  ///< Label of `step`; empty if it has none or the lot is closed.
+  /// The fab's own ID of the lot's box, which is then also `carrier`. A closed lot keeps its last.
+  std::string box = {};
   bool operator==(const LotRow&) const = default;
 
   static void fields(auto& io, auto& x) {
@@ -73,7 +75,7 @@ struct LotRow {
     io.unless_default("outcome_unknown", x.outcome_unknown);
     io.unless_default("steps_skipped", x.steps_skipped);
     io.unless_default("wait_until_ms", x.wait_until_ms);
-    io.unless_default("route_version", x.route_version);
+    io.unless_default("route_version", x.route_version), io.unless_default("box", x.box);
     io.unless_default("operation", x.operation);
   }
 };

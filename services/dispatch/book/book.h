@@ -250,6 +250,9 @@ struct Book {
   Attachments attachments;
   std::vector<BookChart> charts;  ///< The saved control charts, sorted by name.
   ManualState manual;
+  /// True once any lot has had a box or wafer ID. Other plants need not search for such IDs.
+  bool has_own_ids = false;
+  std::set<std::uint64_t> imported_rows;  ///< Hashes of all rows that ImportLots has loaded.
   Origin origin;  ///< Origin of the command that is being applied. Not encoded.
   bool operator==(const Book&) const = default;
 

@@ -222,6 +222,10 @@ void attachment_fields(auto& io, Of<Attachments> auto& x) {
   io(at_most(Attachments::kMaxConnectionsBytes, x.connections), x.applied_ns);
 }
 
+void import_fields(auto& io, Of<Book> auto& book) {
+  io(book.has_own_ids, at_most(ImportLots::kMaxLotsEver, book.imported_rows));
+}
+
 /// Behind all else, and only if there is one: books without them are as they were.
 template <typename Io, typename AnyBook>
 void approved_bodies(Io& io, AnyBook& book) {
@@ -287,6 +291,7 @@ Bytes encode_book(const Book& book) {
     if (book.rules().has(feature::kCompleteHistory)) history_fields(io, book);
     if (book.rules().has(feature::kChartChecks)) io(at_most(limits::kMaxCharts, book.charts));
     if (book.rules().has(feature::kManualJobs)) manual_fields(io, book);
+    if (book.rules().has(feature::kLotImport)) import_fields(io, book);
     const bool has_usual_waits = !book.waits.usual_ms.empty();
     if (!book.bodies.empty() || has_usual_waits) approved_bodies(io, book);
     if (has_usual_waits) io(at_most(stations::limits::kFamilies, book.waits.usual_ms));
@@ -324,6 +329,7 @@ Result<Book> decode_book(ByteView bytes) {
     if (book.rules().has(feature::kCompleteHistory)) history_fields(io, book);
     if (book.rules().has(feature::kChartChecks)) io(at_most(limits::kMaxCharts, book.charts));
     if (book.rules().has(feature::kManualJobs)) manual_fields(io, book);
+    if (book.rules().has(feature::kLotImport)) import_fields(io, book);
     if (in.left() > 0) approved_bodies(io, book);
     if (in.left() > 0) io(at_most(stations::limits::kFamilies, book.waits.usual_ms));
   }

@@ -24,6 +24,9 @@ struct UnnamedFields {
     using T = std::remove_cvref_t<decltype(value)>;
     if constexpr (std::same_as<T, std::string> || std::same_as<T, Bytes>) {
       io(at_most(std::numeric_limits<std::uint32_t>::max(), value));
+    } else if constexpr (std::same_as<T, std::vector<ImportedLot>>) {
+      io(wire::elements(std::numeric_limits<std::uint32_t>::max(), value,
+                        [this](auto&, auto& row) { ImportedLot::fields(*this, row); }));
     } else {
       io(value);
     }
@@ -81,8 +84,18 @@ bool has_obstacle_cause(const Command& command) {
   return waits != nullptr && !waits->cause.empty();
 }
 
+bool has_start_ids(const ReleaseLots& start) {
+  return !start.box.empty() || !start.wafer_ids.empty();
+}
+
+void start_id_fields(auto io, Of<ReleaseLots> auto& start) {
+  constexpr std::uint32_t kAnyLength = std::numeric_limits<std::uint32_t>::max();
+  io(at_most(kAnyLength, start.box), at_most(kAnyLength, start.wafer_ids));
+}
+
 bool has_later_options(const Command& command) {
-  if (const auto* const start = std::get_if<ReleaseLots>(&command)) return start->due_ms != 0;
+  if (const auto* const start = std::get_if<ReleaseLots>(&command))
+    return start->due_ms != 0 || has_start_ids(*start);
   if (const auto* const expedite = std::get_if<ExpediteLot>(&command)) return expedite->due_ms != 0;
   if (const auto* const release = std::get_if<ReleaseHold>(&command))
     return !release->reason.empty();
@@ -139,7 +152,11 @@ bool has_appended_fields(const Command& command) {
 
 void drop_later_options(Command& command, std::uint32_t level) {
   if (FeatureSet(level).has(feature::kDerivedRules)) return;
-  if (auto* const start = std::get_if<ReleaseLots>(&command)) start->due_ms = 0;
+  if (auto* const start = std::get_if<ReleaseLots>(&command)) {
+    start->due_ms = 0;
+    start->box.clear();
+    start->wafer_ids.clear();
+  }
   if (auto* const expedite = std::get_if<ExpediteLot>(&command)) expedite->due_ms = 0;
   if (auto* const release = std::get_if<ReleaseHold>(&command)) release->reason.clear();
   if (auto* const rework = std::get_if<ReworkLot>(&command)) rework->bypasses_rework_route = false;
@@ -204,7 +221,8 @@ Bytes encode_command(const Command& command) {
   if (has_named_values(command)) wire::Packer{out}(std::get<OrderDone>(command).results);
   if (has_level5_model_change(command)) level5_model_fields(io, std::get<ChangeModel>(command));
   const auto* const start = std::get_if<ReleaseLots>(&command);
-  if (start != nullptr && start->due_ms != 0) io(start->due_ms);
+  if (start != nullptr && has_later_options(command)) io(start->due_ms);
+  if (start != nullptr && has_start_ids(*start)) start_id_fields(io, *start);
   return out.take();
 }
 
@@ -229,7 +247,10 @@ Result<Command> decode_command(ByteView bytes) {
     if (auto* const start = std::get_if<ReleaseLots>(&command); start != nullptr && in.left() > 0) {
       wire::ByteReader io(in);
       io(start->due_ms);
-      if (start->due_ms == 0) in.fail("unexpected bytes after the command");
+      const bool has_ids = in.left() > 0;
+      if (has_ids) start_id_fields(io, *start);
+      if (has_ids ? !has_start_ids(*start) : start->due_ms == 0)
+        in.fail("unexpected bytes after the command");
     }
     if (!has_appended_fields(command)) in.fail("unexpected bytes after the command");
   }

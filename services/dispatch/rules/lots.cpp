@@ -11,6 +11,7 @@
 #include "services/dispatch/rules/level4_copied_rules.h"
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/lot_flow.h"
+#include "services/dispatch/rules/lot_ids.h"
 #include "services/dispatch/rules/recovery.h"
 #include "services/dispatch/rules/release_plan.h"
 #include "services/dispatch/rules/rules.h"
@@ -22,6 +23,10 @@ namespace {
 
 bool is_within_plan(const Book& book, PlantTime at_ms) {
   return at_ms >= book.now_ms - limits::kPlanAhead && at_ms <= book.now_ms + limits::kPlanAhead;
+}
+
+bool has_wafer_id(const LotIds& ids, const std::string& id) {
+  return std::ranges::find(ids.wafers, id, &WaferId::id) != ids.wafers.end();
 }
 
 Result<void> check_start_options(const Book& book, const ReleaseLots& release) {
@@ -66,11 +71,15 @@ Result<void> carry_out(Change& change, const ReleaseLots& release) {
     if (auto fresh = check_new_lot(book, release.lot); !fresh) return fresh;
   }
   if (auto valid = check_start_options(book, release); !valid) return valid;
+  const auto ids = check_start_ids(book, release);
+  if (!ids) return std::unexpected(ids.error());
   if (auto room = check_capacity(book, release.count); !room) return room;
   for (std::uint32_t i = 0; i < release.count; ++i) {
-    const std::string name = release.lot.empty() ? next_name(book, release.product) : release.lot;
+    std::string name = release.lot;
+    while (name.empty() || has_wafer_id(*ids, name)) name = next_name(book, release.product);
     release_lot(change, name, release.product, book.now_ms, release.options);
     book.active.at(name).priority = release.priority;
+    set_ids(book, book.active.at(name), *ids);
     if (release.due_ms != 0) book.active.at(name).due_ms = release.due_ms;
   }
   return {};
@@ -175,7 +184,7 @@ Result<void> check_new_lot(const Book& book, const std::string& id) {
   if (!is_lot_name(id)) {
     return invalid<texts::kBadLotName>(cause::kNameInvalid, book, limits::kNameBytes);
   }
-  if (!is_name_used(book, id)) return {};
+  if (!is_name_used(book, id)) return check_not_an_id(book, id);
   return make_error(Errc::kAlreadyExists, format_text<texts::kLotExists>(book.level, id),
                     cause::kNameInUse);
 }
@@ -204,7 +213,7 @@ std::string next_name(Book& book, const std::string& product) {
   std::uint32_t& number = book.counters.last_number[product];
   while (true) {
     std::string name = generated_name(book, product, lot_name("", ++number));
-    if (!is_name_used(book, name) && !has_lost_steps(book, name)) return name;
+    if (!is_name_used(book, name) && !has_lost_steps(book, name) && !is_own_id(book, name)) return name;
   }
 }
 

@@ -9,6 +9,7 @@
 #include "services/dispatch/rules/eligibility.h"
 #include "services/dispatch/rules/level4_copied_rules.h"
 #include "services/dispatch/rules/load_ports.h"
+#include "services/dispatch/rules/lot_ids.h"
 #include "services/dispatch/rules/manual_transport.h"
 #include "services/dispatch/rules/materials.h"
 #include "services/dispatch/rules/queue_time.h"
@@ -254,6 +255,7 @@ Result<void> carry_out(Change& change, const ChangeModel& to) {
   }
   if (auto kept = check_nothing_lifted(book, to, versions); !kept) return kept;
   if (auto idle = check_tool_modes(book, to.model); !idle) return idle;
+  if (auto unique = check_new_station_names(book, to.model); !unique) return unique;
   const bool had_manual_transport = book.model.has_manual_transport;
   book.stations.assign(stations_for(to.model, book.stations));
   take_materials(book, to.model);

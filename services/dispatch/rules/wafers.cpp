@@ -13,6 +13,7 @@
 #include "services/dispatch/rules/holds.h"
 #include "services/dispatch/rules/level4_copied_rules.h"
 #include "services/dispatch/rules/load_ports.h"
+#include "services/dispatch/rules/lot_ids.h"
 #include "services/dispatch/rules/lots.h"
 #include "services/dispatch/rules/routes.h"
 #include "services/dispatch/types/hold_facts.h"
@@ -43,7 +44,7 @@ Result<std::vector<Wafer>> take_wafers(const Book& book, Lot& lot, std::uint32_t
     (slots.contains(wafer.slot) ? taken : left).push_back(wafer);
   }
   if (taken.size() != wanted) {
-    return invalid<texts::kBadSlots>(cause::kSlotsInvalid, book, carrier_name(lot.carrier));
+    return invalid<texts::kBadSlots>(cause::kSlotsInvalid, book, carrier_name(lot));
   }
   lot.wafers = std::move(left);
   return taken;
@@ -72,7 +73,7 @@ void put_wafers(const Book& book, Lot& lot, std::vector<Wafer> wafers) {
 std::string child_name(const Book& book, const std::string& parent) {
   for (std::uint32_t number = 1;; ++number) {
     std::string name = generated_name(book, parent, fmt::format("-{}", number));
-    if (!is_name_used(book, name)) return name;
+    if (!is_name_used(book, name) && !is_own_id(book, name)) return name;
   }
 }
 
@@ -185,6 +186,28 @@ std::vector<Wafer> new_wafers(std::uint64_t lot) {
 
 std::string carrier_name(std::uint32_t carrier) {
   return fmt::format("C{:04}", carrier);
+}
+
+std::string carrier_name(const Lot& lot) {
+  return lot.ids.box.empty() ? carrier_name(lot.carrier) : lot.ids.box;
+}
+
+std::string format_slots(const Lot& lot) {
+  std::string text;
+  for (std::size_t first = 0; first < lot.wafers.size();) {
+    std::size_t last = first;
+    while (last + 1 < lot.wafers.size() && lot.wafers[last + 1].slot == lot.wafers[last].slot + 1)
+      ++last;
+    text += fmt::format("{}{}", text.empty() ? "" : " ", lot.wafers[first].slot);
+    if (last > first) text += fmt::format("-{}", lot.wafers[last].slot);
+    first = last + 1;
+  }
+  return text;
+}
+
+std::string wafer_name(const Book& book, const Lot& lot, const Wafer& wafer) {
+  const std::string_view id = lot.ids.find(wafer);
+  return id.empty() ? wafer_name(book, wafer) : std::string(id);
 }
 
 std::string wafer_name(const Book& book, const Wafer& wafer) {

@@ -18,6 +18,13 @@ std::string carrier_name(std::uint32_t carrier);
 /// "Pa-001.07": the lot in which it came into the plant, and its number there.
 std::string wafer_name(const Book& book, const Wafer& wafer);
 
+/// Returns the name that people and tools use: the fab's own ID, or else the generated name.
+std::string carrier_name(const Lot& lot);
+/// The same for one of the lot's wafers.
+std::string wafer_name(const Book& book, const Lot& lot, const Wafer& wafer);
+/// Formats the occupied slots, such as "1-4 6".
+std::string format_slots(const Lot& lot);
+
 // ---- private to this library
 
 struct Change;

@@ -23,6 +23,7 @@
 #include "services/dispatch/types/chart_checks.h"
 #include "services/dispatch/types/enums.h"
 #include "services/dispatch/types/equipment_state.h"
+#include "services/dispatch/types/import_commands.h"
 #include "services/dispatch/types/lot.h"
 #include "services/dispatch/types/lot_values.h"
 #include "services/dispatch/types/manual_commands.h"
@@ -51,6 +52,9 @@ struct ReleaseLots {
   } options = {};
   /// Absolute due time, which overrides Options::due_in_ms unless zero. See drop_later_options().
   PlantTime due_ms = 0;
+  /// The IDs of a single lot, as in LabelLot. See drop_later_options().
+  std::string box = {};
+  catalog::TextList wafer_ids = {};
 
   static constexpr const char* kCommand = "release";
   static void fields(auto& io, auto& x) {
@@ -62,6 +66,7 @@ struct ReleaseLots {
       io.unless_default("due_in_ms", x.options.due_in_ms);
       io.unless_default("step", x.options.step);
       io.unless_default("due_ms", x.due_ms);
+      io.unless_default("box", x.box), io.unless_default("wafer_ids", x.wafer_ids);
     }
   }
 };
@@ -530,7 +535,7 @@ using Command =
                  PermitStart, ReturnPermit, OrderRejected, BeginRecovery, ReconcileTool,
                  SetConnections, RecordRequest, SkipStep, DedicateLot, QualifyTool, CompletePm,
                  CommentLot, SetCharts, ReportChartResults, HoldForChart, WaiveChartCheck, TrackIn,
-                 TrackOut, AbortStep, UndoTrackOut, ConfirmRun>;
+                 TrackOut, AbortStep, UndoTrackOut, ConfirmRun, LabelLot, ImportLots>;
 
 /// Returns the level that a plant needs for the command, from its type and its fields.
 std::uint32_t level_of(const Command& command);

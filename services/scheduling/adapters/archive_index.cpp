@@ -17,17 +17,20 @@ constexpr int kMaxUnindexedHolders = 1'000;
 
 constexpr const char* kCreateIndexTables =
     "DROP TABLE IF EXISTS index_position; DROP TABLE IF EXISTS job_summaries;"
-    "DROP TABLE IF EXISTS wafer_holders;"
+    "DROP TABLE IF EXISTS wafer_holders; DROP TABLE IF EXISTS wafer_ids;"
     "CREATE TABLE index_position (number INTEGER, digest INTEGER, first_gap INTEGER) STRICT;"
     "INSERT INTO index_position VALUES (0, 0, 0);"
     "CREATE TABLE job_summaries (lot INTEGER PRIMARY KEY, bits BLOB,"
     " dated_from INTEGER, dated_to INTEGER, undated_from INTEGER, undated_to INTEGER,"
     " undetailed_from INTEGER, undetailed_to INTEGER) STRICT;"
+    "CREATE TABLE wafer_ids (id TEXT, lot INTEGER, PRIMARY KEY (id, lot)) STRICT, WITHOUT ROWID;"
     "CREATE TABLE wafer_holders (origin INTEGER, lot INTEGER, PRIMARY KEY (origin, lot))"
     " STRICT, WITHOUT ROWID";
 constexpr const char* kDeletePurgedRows =
     "DELETE FROM job_summaries"
     " WHERE NOT EXISTS (SELECT 1 FROM entries WHERE entries.lot = job_summaries.lot);"
+    "DELETE FROM wafer_ids"
+    " WHERE NOT EXISTS (SELECT 1 FROM entries WHERE entries.lot = wafer_ids.lot);"
     "DELETE FROM wafer_holders"
     " WHERE NOT EXISTS (SELECT 1 FROM entries WHERE entries.lot = wafer_holders.lot)";
 
@@ -37,6 +40,21 @@ std::int64_t to_column(std::uint64_t value) {
 
 std::uint64_t unsigned_at(const sqlite::Statement& row, int column) {
   return static_cast<std::uint64_t>(row.integer(column));
+}
+
+/// Returns a query for the newest closed lots whose entries follow the last indexed one.
+std::string select_unindexed_lots(std::uint64_t last_indexed) {
+  return fmt::format(
+      "SELECT lot FROM entries INDEXED BY lots WHERE state IS NOT NULL AND number > {}"
+      " ORDER BY lot DESC LIMIT {}",
+      last_indexed, kMaxUnindexedHolders);
+}
+
+Result<std::vector<std::uint64_t>> read_serials(sqlite::Statement& rows) {
+  std::vector<std::uint64_t> lots;
+  while (rows.step()) lots.push_back(unsigned_at(rows, 0));
+  if (auto done = rows.finish(); !done) return std::unexpected(done.error());
+  return lots;
 }
 
 /// Decodes a row of job_summaries.
@@ -71,7 +89,8 @@ class ArchiveIndex::Batch {
         is_closed_(database.prepare(
             "SELECT 1 FROM entries INDEXED BY lots WHERE state IS NOT NULL AND lot = ?"
             " AND number < ?")),
-        add_holder_(database.prepare("INSERT OR IGNORE INTO wafer_holders VALUES (?, ?)")) {}
+        add_holder_(database.prepare("INSERT OR IGNORE INTO wafer_holders VALUES (?, ?)")),
+        add_id_(database.prepare("INSERT OR IGNORE INTO wafer_ids VALUES (?, ?)")) {}
 
   void add(std::uint64_t number, const dispatch::ArchiveContent& content) {
     if (const auto* const part = std::get_if<dispatch::ArchivedSteps>(&content)) {
@@ -98,7 +117,7 @@ class ArchiveIndex::Batch {
       insert.step();
       insert.reset();
     }
-    for (const sqlite::Statement* statement : {&select_, &is_closed_, &add_holder_, &insert}) {
+    for (const sqlite::Statement* statement : {&select_, &is_closed_, &add_holder_, &add_id_, &insert}) {
       if (auto done = statement->finish(); !done) return done;
     }
     return has_purge_ ? database_.run(kDeletePurgedRows) : Result<void>();
@@ -136,12 +155,17 @@ class ArchiveIndex::Batch {
       add_holder_.bind(to_column(origin)).bind(to_column(lot.serial)).step();
       add_holder_.reset();
     }
+    for (const dispatch::WaferId& wafer : lot.ids.wafers) {
+      add_id_.bind(std::string_view(wafer.id)).bind(to_column(lot.serial)).step();
+      add_id_.reset();
+    }
   }
 
   const sqlite::Connection& database_;
   sqlite::Statement select_;
   sqlite::Statement is_closed_;
   sqlite::Statement add_holder_;
+  sqlite::Statement add_id_;
   std::map<std::uint64_t, JobSummary> summaries_;
   bool has_purge_ = false;
 };
@@ -149,7 +173,7 @@ class ArchiveIndex::Batch {
 Result<void> ArchiveIndex::load() {
   forget();
   const auto tables =
-      database_.integer("SELECT count(*) FROM sqlite_schema WHERE name = 'index_position'");
+      database_.integer("SELECT count(*) FROM sqlite_schema WHERE name = 'wafer_ids'");
   if (!tables) return std::unexpected(tables.error());
   if (*tables == 0) return {};
   // The join fails if a release without this index has replaced entries.
@@ -217,20 +241,26 @@ Result<std::map<std::uint64_t, JobSummary>> ArchiveIndex::summaries(std::uint64_
 }
 
 Result<std::vector<std::uint64_t>> ArchiveIndex::possible_holders(std::uint64_t origin) const {
-  std::string query = fmt::format(
-      "SELECT lot FROM entries INDEXED BY lots WHERE state IS NOT NULL AND number > {}"
-      " ORDER BY lot DESC LIMIT {}",
-      position_.number, kMaxUnindexedHolders);
+  std::string query = select_unindexed_lots(position_.number);
   if (position_.number > 0) {
     query =
         fmt::format("SELECT lot FROM wafer_holders WHERE origin = {} UNION ALL SELECT * FROM ({})",
                     to_column(origin), query);
   }
   sqlite::Statement rows = database_.prepare(query);
-  std::vector<std::uint64_t> lots;
-  while (rows.step()) lots.push_back(unsigned_at(rows, 0));
-  if (auto done = rows.finish(); !done) return std::unexpected(done.error());
-  return lots;
+  return read_serials(rows);
+}
+
+Result<std::vector<std::uint64_t>> ArchiveIndex::possible_holders_of_id(std::string_view id) const {
+  std::string query = select_unindexed_lots(position_.number);
+  if (position_.number > 0) {
+    query = fmt::format(
+        "SELECT lot FROM wafer_ids WHERE id = ? UNION ALL SELECT * FROM ({}) ORDER BY lot DESC",
+        query);
+  }
+  sqlite::Statement rows = database_.prepare(query);
+  if (position_.number > 0) rows.bind(id);
+  return read_serials(rows);
 }
 
 }  // namespace cohort::services::scheduling

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <string_view>
 #include <vector>
 
 #include "platform/sqlite/connection.h"
@@ -33,11 +34,12 @@ class ArchiveIndex {
   Result<void> rewind(ArchivePosition position);
 
   std::uint64_t last_indexed() const { return position_.number; }
-  /// See LotArchive for these three.
+  /// See LotArchive for these four.
   bool has_gap() const { return first_gap_ != 0; }
   Result<std::map<std::uint64_t, JobSummary>> summaries(std::uint64_t first,
                                                         std::uint64_t last) const;
   Result<std::vector<std::uint64_t>> possible_holders(std::uint64_t origin) const;
+  Result<std::vector<std::uint64_t>> possible_holders_of_id(std::string_view id) const;
 
  private:
   class Batch;

@@ -45,6 +45,9 @@ class LotArchiveFile final : public scheduling::LotArchive {
   Result<std::vector<std::uint64_t>> possible_holders(std::uint64_t origin) const override {
     return index_.possible_holders(origin);
   }
+  Result<std::vector<std::uint64_t>> possible_holders_of_id(std::string_view id) const override {
+    return index_.possible_holders_of_id(id);
+  }
   bool has_gap() const override { return index_.has_gap(); }
 
  private:

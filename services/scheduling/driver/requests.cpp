@@ -26,7 +26,7 @@ namespace {
 stations::LotCarrier carrier_of(const dispatch::Book& book, const std::string& name) {
   const dispatch::Lot* const lot = book.lot(name);
   if (lot == nullptr) return {name, 0};
-  stations::LotCarrier carrier{dispatch::carrier_name(lot->carrier), 0};
+  stations::LotCarrier carrier{dispatch::carrier_name(*lot), 0};
   for (const dispatch::Wafer& wafer : lot->wafers) carrier.wafers |= 1U << (wafer.slot - 1);
   return carrier;
 }
@@ -59,7 +59,7 @@ std::string reason_for(const dispatch::Book& book, const dispatch::Lot& lot,
     if (suspect.lot != lot.id || wafer == lot.wafers.end()) continue;
     const std::string named = fmt::format("{} {} ({:.1f} degC)",
                                           reason.empty() ? "suspect, baked out of tolerance:" : ",",
-                                          dispatch::wafer_name(book, *wafer), suspect.degrees);
+                                          dispatch::wafer_name(book, lot, *wafer), suspect.degrees);
     const bool fits = reason.size() + named.size() + kRoomForMore <= dispatch::limits::kReasonBytes;
     if (fits) reason += named;
     if (!fits) ++unnamed;

@@ -100,6 +100,18 @@ struct Describe {
     add_lot(values, book, command.into, command.into + " ");
     return values;
   }
+  Values operator()(const dispatch::LabelLot& command) const {
+    Values values;
+    const Lot* const labeled = book.lot(command.lot);
+    if (labeled == nullptr) return values;
+    values.set("box", labeled->ids.box);
+    for (const dispatch::Wafer& wafer : labeled->wafers) {
+      values.set(fmt::format("wafer ID in slot {}", wafer.slot),
+                 std::string(labeled->ids.find(wafer)));
+    }
+    return values;
+  }
+  Values operator()(const dispatch::ImportLots&) const { return {}; }  // See changes_of().
   Values operator()(const dispatch::ReleasePlan&) const {
     return Values().set("planned lots", std::to_string(book.plan.size()));
   }

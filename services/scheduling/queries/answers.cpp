@@ -279,7 +279,8 @@ LotRow row_of(const Book& book, const Lot& lot) {
   row.priority = text_of(lot.priority);
   row.due_ms = lot.due_ms;
   row.wafers = static_cast<std::int64_t>(lot.wafers.size());
-  if (!is_over) row.carrier = dispatch::carrier_name(lot.carrier);
+  if (!is_over) row.carrier = dispatch::carrier_name(lot);
+  row.box = lot.ids.box;
   row.parent = lot.parent;
   row.into = lot.into;
   row.area = lot.area;

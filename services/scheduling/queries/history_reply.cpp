@@ -10,6 +10,7 @@
 #include "platform/base/limits.h"
 #include "services/catalog/causes.h"
 #include "services/dispatch/rules/wafers.h"
+#include "services/scheduling/queries/lot_lookup.h"
 #include "services/scheduling/storage/wafer_history.h"
 
 namespace cohort::services::scheduling {
@@ -90,12 +91,17 @@ QuantityRow summarize_quantity(const dispatch::QuantityValues& quantity) {
 class HistoryRows {
  public:
   HistoryRows(const LotSources& sources, const dispatch::Lot& lot)
-      : sources_(sources), origins_{{lot.serial, lot.id}} {}
+      : sources_(sources), lot_(lot), origins_{{lot.serial, lot.id}} {}
 
-  /// Returns the wafer's name, which is derived from the name of its original lot. Returns an empty
-  /// string for a wafer that was not identified.
+  /// Returns the wafer's own ID, or else the name that is derived from its original lot. Returns an
+  /// empty string for a wafer that was not identified.
   std::string wafer_name(const dispatch::Wafer& wafer) {
     if (wafer.lot == 0) return {};
+    const auto [id, is_new_wafer] = own_ids_.try_emplace({wafer.lot, wafer.number});
+    if (is_new_wafer) {
+      id->second = find_wafer_id(sources_.state.book().book(), sources_.archive, lot_, wafer);
+    }
+    if (!id->second.empty()) return id->second;
     const auto [origin, is_new] = origins_.try_emplace(wafer.lot);
     if (is_new) origin->second = find_origin(wafer);
     return fmt::format("{}.{:02}", origin->second, wafer.number);
@@ -181,6 +187,8 @@ class HistoryRows {
   }
 
   const LotSources& sources_;
+  const dispatch::Lot& lot_;
+  std::map<std::pair<std::uint64_t, std::uint8_t>, std::string> own_ids_;  ///< Keyed by wafer.
   std::map<std::uint64_t, std::string> origins_;  ///< Lot names, keyed by serial number.
   std::size_t wafer_value_count_ = 0;
   std::size_t site_value_count_ = 0;

@@ -2,8 +2,11 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <charconv>
 #include <optional>
+#include <type_traits>
+#include <vector>
 
 #include "services/catalog/causes.h"
 #include "services/dispatch/rules/wafers.h"
@@ -49,25 +52,64 @@ std::optional<LotLocation> locate_wafer_in(const dispatch::Lot& lot, const dispa
   return std::nullopt;
 }
 
-Result<std::optional<LotLocation>> locate_wafer(const dispatch::Book& book,
-                                                const LotArchive* archive,
-                                                const dispatch::Wafer& wafer) {
+/// Returns the first match of `locate` in the archived lots with these serial numbers.
+template <typename Locate>
+Result<std::invoke_result_t<Locate, const dispatch::Lot&>> search_archived_lots(
+    const LotArchive& archive, const std::vector<std::uint64_t>& serials, Locate locate) {
+  for (const std::uint64_t serial : serials) {
+    const auto lot = archive.lot(serial);
+    if (!lot) return std::unexpected(lot.error());
+    if (!*lot) continue;
+    if (auto match = locate(**lot)) return match;
+  }
+  return std::nullopt;
+}
+
+/// Returns the first match of `locate` in the lots that may have the wafer.
+template <typename Locate>
+Result<std::invoke_result_t<Locate, const dispatch::Lot&>> search_holders(
+    const dispatch::Book& book, const LotArchive* archive, const dispatch::Wafer& wafer,
+    Locate locate) {
   for (const auto* lots : {&book.active, &book.past}) {
     for (const auto& [name, lot] : *lots) {
-      if (auto location = locate_wafer_in(lot, wafer)) return location;
+      if (auto match = locate(lot)) return match;
     }
   }
   if (archive == nullptr) return std::nullopt;
   auto serials = archive->possible_holders(wafer.lot);
   if (!serials) return std::unexpected(serials.error());
   serials->insert(serials->begin(), wafer.lot);
-  for (const std::uint64_t serial : *serials) {
-    const auto lot = archive->lot(serial);
-    if (!lot) return std::unexpected(lot.error());
-    if (!*lot) continue;
-    if (auto location = locate_wafer_in(**lot, wafer)) return location;
+  return search_archived_lots(*archive, *serials, locate);
+}
+
+Result<std::optional<LotLocation>> locate_wafer(const dispatch::Book& book,
+                                                const LotArchive* archive,
+                                                const dispatch::Wafer& wafer) {
+  return search_holders(book, archive, wafer,
+                        [&wafer](const dispatch::Lot& lot) { return locate_wafer_in(lot, wafer); });
+}
+
+/// Finds a wafer by the fab's own ID. A closed lot frees its IDs, so the newest use wins.
+Result<std::optional<LotLocation>> locate_wafer_id(const dispatch::Book& book,
+                                                   const LotArchive* archive,
+                                                   const std::string& id) {
+  if (!book.has_own_ids) return std::nullopt;
+  const auto locate = [&id](const dispatch::Lot& lot) -> std::optional<LotLocation> {
+    const auto own = std::ranges::find(lot.ids.wafers, id, &dispatch::WaferId::id);
+    if (own == lot.ids.wafers.end()) return std::nullopt;
+    return locate_wafer_in(lot, {own->lot, own->number});
+  };
+  for (const auto* lots : {&book.active, &book.past}) {
+    const dispatch::Lot* newest = nullptr;
+    for (const auto& [name, lot] : *lots) {
+      if ((newest == nullptr || lot.serial > newest->serial) && locate(lot)) newest = &lot;
+    }
+    if (newest != nullptr) return locate(*newest);
   }
-  return std::nullopt;
+  if (archive == nullptr) return std::nullopt;
+  const auto serials = archive->possible_holders_of_id(id);
+  if (!serials) return std::unexpected(serials.error());
+  return search_archived_lots(*archive, *serials, locate);
 }
 
 }  // namespace
@@ -78,8 +120,11 @@ Result<LotLocation> locate_lot(const dispatch::Book& book, const LotArchive* arc
   if (!serial) return std::unexpected(serial.error());
   if (*serial) return LotLocation{name, "lot"};
   for (const auto& [id, lot] : book.active) {
-    if (dispatch::carrier_name(lot.carrier) == name) return LotLocation{id, "carrier"};
+    if (dispatch::carrier_name(lot) == name) return LotLocation{id, "carrier"};
   }
+  const auto marked = locate_wafer_id(book, archive, name);
+  if (!marked) return std::unexpected(marked.error());
+  if (*marked) return **marked;
   const auto wafer = parse_wafer_name(book, archive, name);
   if (!wafer) return std::unexpected(wafer.error());
   std::string detail = "no loaded carrier or wafer has this name either";
@@ -92,6 +137,18 @@ Result<LotLocation> locate_lot(const dispatch::Book& book, const LotArchive* arc
   }
   return make_error(Errc::kInvalidArgument, fmt::format("lot '{}' is unknown; {}", name, detail),
                     catalog::cause::kLotUnknown);
+}
+
+std::string find_wafer_id(const dispatch::Book& book, const LotArchive* archive,
+                          const dispatch::Lot& lot, const dispatch::Wafer& wafer) {
+  const auto id_in = [&wafer](const dispatch::Lot& holder) -> std::optional<std::string> {
+    if (!locate_wafer_in(holder, wafer)) return std::nullopt;
+    return std::string(holder.ids.find(wafer));
+  };
+  std::optional<std::string> id = id_in(lot);
+  if (!id && book.has_own_ids) id = search_holders(book, archive, wafer, id_in).value_or(std::nullopt);
+  // A merged lot keeps the IDs that its wafers had, which serve if their holder is purged.
+  return id.value_or(std::string(lot.ids.find(wafer)));
 }
 
 }  // namespace cohort::services::scheduling

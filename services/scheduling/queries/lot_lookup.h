@@ -1,4 +1,4 @@
-/// Finds a lot by its name, its carrier or one of its wafers.
+/// Finds a lot by its name, its carrier or one of its wafers, including the fab's own IDs.
 #pragma once
 
 #include <string>
@@ -13,5 +13,10 @@ namespace cohort::services::scheduling {
 /// Errors: kInvalidArgument if nothing has this name, and those of the archive.
 Result<LotLocation> locate_lot(const dispatch::Book& book, const LotArchive* archive,
                                const std::string& name);
+
+/// Returns the fab's own ID of a wafer that is or was in `lot`, or an empty string if it has none.
+/// The ID is kept by the lot that has the wafer now, which may be archived. Blocks on disk I/O.
+std::string find_wafer_id(const dispatch::Book& book, const LotArchive* archive,
+                          const dispatch::Lot& lot, const dispatch::Wafer& wafer);
 
 }  // namespace cohort::services::scheduling

@@ -265,7 +265,8 @@ class PageTracer {
     const WaferMatches found = trace_wafer(lot, wafer, scrap);
     if (found.count == 0) return;
     Trace::Wafer& row = page_.wafers.emplace_back();
-    row.wafer = wafer_name(wafer);
+    row.wafer = lot.ids.find(wafer);
+    if (row.wafer.empty()) row.wafer = wafer_name(wafer);
     row.id = (100 * wafer.lot) + wafer.number;
     row.lot = lot.id;
     row.slot = wafer.slot;
@@ -282,7 +283,7 @@ class PageTracer {
       row.status = Trace::kWip;
       row.out = book_.is_done(lot);
       if (!row.out) row.operation = book_.route_of(lot).operation_at(lot.step);
-      row.carrier = dispatch::carrier_name(lot.carrier);
+      row.carrier = dispatch::carrier_name(lot);
       row.area = lot.area;
     }
   }

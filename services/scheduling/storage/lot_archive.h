@@ -2,6 +2,7 @@
 /// All members hold the same entries.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -85,6 +86,13 @@ class LotArchive {
   /// `origin`. The list may be incomplete while the index is far behind.
   virtual Result<std::vector<std::uint64_t>> possible_holders(std::uint64_t /*origin*/) const {
     return serials({}, 0, count({}));
+  }
+  /// Returns the closed lots that may hold, or have scrapped, a wafer with this ID, newest first.
+  /// The list may be incomplete while the index is far behind.
+  virtual Result<std::vector<std::uint64_t>> possible_holders_of_id(std::string_view /*id*/) const {
+    auto all = serials({}, 0, count({}));
+    if (all) std::ranges::reverse(*all);
+    return all;
   }
   /// Returns true if indexing has found that entries were lost.
   virtual bool has_gap() const { return false; }
