@@ -45,6 +45,15 @@ Field due_date_field(Presence presence) {
           presence};
 }
 
+Field box_field(Presence presence) {
+  return {"box", "--box", "Box", "ID on the label of the lot's box", FieldType::kNewName, presence};
+}
+
+Field wafer_ids_field(Presence presence) {
+  return list_field("wafer_ids", "--wafer-id", "Wafer IDs",
+                    "ID of the wafer in a slot, as SLOT=ID; repeat for each wafer", presence);
+}
+
 void describe_starts(Table& table) {
   table.push_back(
       {.name = "lots start",
@@ -73,7 +82,9 @@ void describe_starts(Table& table) {
                   due_date_field(Presence::kOptional),
                   step_field("First step", "first step, if the earlier steps were done elsewhere",
                              Presence::kOptional),
-                  operation_field()},
+                  operation_field(),
+                  box_field(Presence::kOptional),
+                  wafer_ids_field(Presence::kOptional)},
        .console = Form::kCustom,
        .action = 3,
        .route = "lots",
@@ -161,6 +172,33 @@ void describe_comment(Table& table) {
                    .action = 49,
                    .route = "lots/{lot}/comment",
                    .operation = "commentLot"});
+}
+
+void describe_ids(Table& table) {
+  table.push_back(
+      {.name = "lots label",
+       .message = "label",
+       .target = Target::kLot,
+       .roles = Role::kOperator,
+       .feature = feature::kLotImport,
+       .summary = "Set or correct the IDs of a lot's box and wafers",
+       .title = "Set the IDs of lot {lot}",
+       .effect = "The IDs are used in scans, lists and travelers. The history records the change.",
+       .done = "IDs set: {lot}",
+       .fields = {lot_field(), box_field(Presence::kAnyOf), wafer_ids_field(Presence::kAnyOf),
+                  flag_field("clear_box", "--clear-box", "No box",
+                             "remove the box ID, so that another lot can use the box",
+                             Presence::kAnyOf),
+                  optional_reason_field("reason, for the lot history and the audit trail")},
+       .action = 57,
+       .route = "lots/{lot}/label",
+       .operation = "labelLot"});
+  table.push_back({.name = "lots import",
+                   .message = "import",
+                   .roles = Role::kEngineer,
+                   .feature = feature::kLotImport,
+                   .command_line = Form::kCustom,
+                   .console = Form::kNone});
 }
 
 void describe_resolve(Table& table) {
@@ -412,6 +450,7 @@ void describe_lot_commands(Table& table) {
   describe_starts(table);
   describe_holds(table);
   describe_comment(table);
+  describe_ids(table);
   describe_resolve(table);
   describe_route_changes(table);
   describe_dispatch_controls(table);

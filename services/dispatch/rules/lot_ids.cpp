@@ -66,7 +66,8 @@ bool is_generated_carrier_name(std::string_view id) {
   return number != 0 && carrier_name(number) == id;
 }
 
-/// Finds the active wafer that has no ID of its own and is therefore known as `id`, such as "L1.07".
+/// Finds the active wafer that has no ID of its own and is therefore known as `id`, such as
+/// "L1.07".
 std::optional<IdClaim> find_generated_wafer_name(const Book& book, const std::string& id) {
   const std::size_t dot = id.rfind('.');
   if (dot == std::string::npos) return std::nullopt;

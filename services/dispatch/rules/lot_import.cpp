@@ -136,7 +136,8 @@ Result<void> resolve_imported_times(const Book& book, const ImportLots& command,
   if (*last && *zone && **zone > **last) {
     return invalid(cause::kTimeInvalid, "its queue time starts after its last operation");
   }
-  if (*due && (**due < book.now_ms - limits::kPlanAhead || **due > book.now_ms + limits::kPlanAhead)) {
+  if (*due &&
+      (**due < book.now_ms - limits::kPlanAhead || **due > book.now_ms + limits::kPlanAhead)) {
     return invalid(cause::kDueDateInvalid, "the due date must be within {} weeks of now",
                    limits::kPlanAhead / stations::kPlantWeek);
   }
@@ -297,7 +298,8 @@ void import_row(Change& change, const CheckedRow& checked) {
   if (lot.step > 1) note += "; the earlier steps are not recorded here";
   if (checked.last_step_ms) {
     const PlantTime minutes = (book.now_ms - *checked.last_step_ms) / stations::kPlantMinute;
-    note += fmt::format("; last operation {} h {} min before the import", minutes / 60, minutes % 60);
+    note +=
+        fmt::format("; last operation {} h {} min before the import", minutes / 60, minutes % 60);
   }
   add_note(book, lot, NoteKind::kComment, {note + describe_unknown_tools(route, lot.step)});
   if (!row.comment.empty()) add_note(book, lot, NoteKind::kComment, {row.comment});

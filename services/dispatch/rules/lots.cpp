@@ -213,7 +213,8 @@ std::string next_name(Book& book, const std::string& product) {
   std::uint32_t& number = book.counters.last_number[product];
   while (true) {
     std::string name = generated_name(book, product, lot_name("", ++number));
-    if (!is_name_used(book, name) && !has_lost_steps(book, name) && !is_own_id(book, name)) return name;
+    if (!is_name_used(book, name) && !has_lost_steps(book, name) && !is_own_id(book, name))
+      return name;
   }
 }
 

@@ -117,7 +117,8 @@ class ArchiveIndex::Batch {
       insert.step();
       insert.reset();
     }
-    for (const sqlite::Statement* statement : {&select_, &is_closed_, &add_holder_, &add_id_, &insert}) {
+    for (const sqlite::Statement* statement :
+         {&select_, &is_closed_, &add_holder_, &add_id_, &insert}) {
       if (auto done = statement->finish(); !done) return done;
     }
     return has_purge_ ? database_.run(kDeletePurgedRows) : Result<void>();

@@ -146,7 +146,8 @@ std::string find_wafer_id(const dispatch::Book& book, const LotArchive* archive,
     return std::string(holder.ids.find(wafer));
   };
   std::optional<std::string> id = id_in(lot);
-  if (!id && book.has_own_ids) id = search_holders(book, archive, wafer, id_in).value_or(std::nullopt);
+  if (!id && book.has_own_ids)
+    id = search_holders(book, archive, wafer, id_in).value_or(std::nullopt);
   // A merged lot keeps the IDs that its wafers had, which serve if their holder is purged.
   return id.value_or(std::string(lot.ids.find(wafer)));
 }

@@ -36,6 +36,7 @@ constexpr const char* kFileTransfer = "transfers a file";
 /// The messages that an interface cannot send. A name without a message stands for a service.
 const std::map<std::string, Omission> kOmissions = {
     {"scheduling change-plant", {true, true, kFileTransfer}},
+    {"scheduling import", {true, true, kFileTransfer}},
     {"scheduling approve-recipe", {true, true, kFileTransfer}},
     {"processing download-recipe", {true, true, kFileTransfer}},
     {"sensors import", {true, true, kFileTransfer}},
