@@ -7,6 +7,8 @@
 #include <charconv>
 #include <cmath>
 
+#include "platform/base/time_text.h"
+
 namespace cohort::services::catalog {
 namespace {
 
@@ -23,7 +25,7 @@ std::optional<Number> parse_decimal(std::string_view text) {
   return value;
 }
 
-std::vector<std::string_view> split_list(std::string_view text) {
+std::vector<std::string_view> split_at_commas(std::string_view text) {
   std::vector<std::string_view> items;
   for (std::size_t comma = text.find(','); comma != text.npos; comma = text.find(',')) {
     items.push_back(text.substr(0, comma));
@@ -39,14 +41,16 @@ Result<void> check_integer(const Field& field, std::string_view text) {
   const bool has_limits = field.min != 0 || field.max != 0;
   if (!has_limits || (*value >= field.min && *value <= field.max)) return {};
   if (field.type == FieldType::kDuration) return invalid("the duration is out of range");
-  return invalid("{} is out of range; allowed: {} to {}", *value, field.min, field.max);
+  const bool may_be_label = field.type == FieldType::kStep && *value > field.max;
+  return invalid("{} is out of range; allowed: {} to {}{}", *value, field.min, field.max,
+                 may_be_label ? fmt::format("; for an operation label, use --op {}", *value) : "");
 }
 
 /// Quotes a value unless a shell would take it literally.
 std::string quote_for_shell(std::string_view value) {
   const auto is_plain = [](char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-           std::string_view("_-./,:@+").contains(c);
+           std::string_view("_-./,:@+=").contains(c);
   };
   if (!value.empty() && std::ranges::all_of(value, is_plain)) return std::string(value);
   std::string quoted = "'";
@@ -77,12 +81,25 @@ std::optional<double> number_of(const Arguments& arguments, std::string_view nam
 std::vector<std::int64_t> slots_of(const Arguments& arguments, std::string_view name) {
   const std::string text = text_of(arguments, name);
   std::vector<std::int64_t> slots;
-  for (const std::string_view item : split_list(text)) {
+  for (const std::string_view item : split_at_commas(text)) {
     const auto slot = parse_decimal<std::int64_t>(item);
     if (!slot) return {};
     slots.push_back(*slot);
   }
   return slots;
+}
+
+std::optional<std::int64_t> parse_duration_ms(std::string_view text) {
+  constexpr double kMaxHours = 1e12;
+  const bool is_negative = text.starts_with('-');
+  if (is_negative || text.starts_with('+')) text.remove_prefix(1);
+  std::optional<std::int64_t> ms;
+  if (const auto hours = parse_decimal<double>(text)) {
+    if (*hours >= 0 && *hours < kMaxHours) ms = std::llround(*hours * kMsPerHour);
+  } else if (const auto length = parse_duration(text)) {
+    ms = std::chrono::round<std::chrono::milliseconds>(*length).count();
+  }
+  return ms && is_negative ? std::optional(-*ms) : ms;
 }
 
 Result<void> check_value(const Field& field, std::string_view value) {
@@ -93,7 +110,11 @@ Result<void> check_value(const Field& field, std::string_view value) {
     case FieldType::kNewName:
     case FieldType::kText:
     case FieldType::kDate:
+    case FieldType::kEventTime:
       return {};
+    case FieldType::kList:
+      if (value.size() <= kMaxListBytes) return {};
+      return invalid("the list has {} bytes; allowed: at most {}", value.size(), kMaxListBytes);
     case FieldType::kInteger:
     case FieldType::kStep:
     case FieldType::kDuration:
@@ -109,7 +130,7 @@ Result<void> check_value(const Field& field, std::string_view value) {
       if (value == kTrue) return {};
       return invalid("'{}' is not a valid flag value", value);
     case FieldType::kSlots:
-      for (const std::string_view slot : split_list(value)) {
+      for (const std::string_view slot : split_at_commas(value)) {
         if (auto valid = check_integer(field, slot); !valid) return valid;
       }
   }
@@ -170,6 +191,7 @@ std::string_view placeholder_of(const Field& field) {
     case FieldType::kNewName:
       return field.replaces.empty() ? "NAME" : "LABEL";
     case FieldType::kText:
+    case FieldType::kList:
       return "TEXT";
     case FieldType::kInteger:
     case FieldType::kStep:
@@ -178,6 +200,7 @@ std::string_view placeholder_of(const Field& field) {
     case FieldType::kDuration:
       return "HOURS";
     case FieldType::kTime:
+    case FieldType::kEventTime:
       return "TIME";
     case FieldType::kDate:
       return "DATE";
@@ -199,7 +222,15 @@ std::string format_command_line(const Command& command, const Arguments& argumen
     const bool is_replaced = substitute != nullptr && arguments.contains(substitute->name);
     if (!is_given && (is_replaced || field.presence != Presence::kRequired)) continue;
     const bool is_positional = !field.option.starts_with('-');
-    if (!is_positional) line += fmt::format(" {}", split_list(field.option).front());
+    const std::string option =
+        is_positional ? "" : fmt::format(" {}", split_at_commas(field.option).front());
+    if (is_given && field.type == FieldType::kList) {
+      for (const std::string& item : split_list(text_of(arguments, field.name))) {
+        line += option + " " + quote_for_shell(item);
+      }
+      continue;
+    }
+    line += option;
     if (field.type == FieldType::kFlag) continue;
     const std::string_view placeholder = is_positional ? field.option : placeholder_of(field);
     line += " " + (is_given ? format_option_value(field, arguments) : std::string(placeholder));

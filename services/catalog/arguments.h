@@ -11,6 +11,7 @@
 
 #include "platform/base/result.h"
 #include "services/catalog/command.h"
+#include "services/catalog/text_list.h"
 
 namespace cohort::services::catalog {
 
@@ -19,12 +20,18 @@ using Arguments = std::map<std::string, std::string, std::less<>>;
 
 inline constexpr std::string_view kTrue = "true";
 inline constexpr std::int64_t kMsPerHour = 3'600'000;
+/// Maximum size of a value of type kList.
+inline constexpr std::size_t kMaxListBytes = 65'536;
 
 // These functions return an empty value if the field is absent or has another type.
 std::string text_of(const Arguments& arguments, std::string_view name);
 std::optional<std::int64_t> integer_of(const Arguments& arguments, std::string_view name);
 std::optional<double> number_of(const Arguments& arguments, std::string_view name);
 std::vector<std::int64_t> slots_of(const Arguments& arguments, std::string_view name);
+
+/// Converts a user's input for a field of type kDuration: a number of hours, or a duration with
+/// units such as "2d". Both may have a sign. Returns no value if the text is malformed.
+std::optional<std::int64_t> parse_duration_ms(std::string_view text);
 
 /// Checks a value against the field's type and limits. The error does not name the field.
 /// Errors: kInvalidArgument.

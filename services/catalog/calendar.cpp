@@ -146,9 +146,10 @@ std::string Calendar::format_plant(std::int64_t plant_ms, bool with_seconds) con
   return time ? format(*time, with_seconds) : format_plant_time(plant_ms, with_seconds);
 }
 
-std::string Calendar::with_dates(std::string_view message) const {
+std::string Calendar::with_dates(std::string_view message,
+                                 std::span<const std::string> user_texts) const {
   if (!has_origin()) return std::string(message);
-  return replace_plant_times(message, std::bind_front(&Calendar::format_plant, this));
+  return replace_plant_times(message, std::bind_front(&Calendar::format_plant, this), user_texts);
 }
 
 // Works on the text, because a list of lots is too large to parse and serialize again.
@@ -224,6 +225,15 @@ Result<Calendar::Parsed> Calendar::parse(std::string_view text, BareDate bare_da
   return Parsed{{times.first * kSecondNs + written->local_ns() % kSecondNs}, written->unit_ns};
 }
 
+std::optional<Result<Calendar::Parsed>> Calendar::parse_time_of_day(std::string_view text,
+                                                                    WallTime day) const {
+  const std::size_t digits = text.find_first_not_of("0123456789");
+  if ((digits != 1 && digits != 2) || text[digits] != ':') return std::nullopt;
+  const std::string date_time = format(day);
+  return parse(fmt::format("{} {}{}", date_time.substr(0, date_time.find(' ')),
+                           digits == 1 ? "0" : "", text));
+}
+
 std::string format_utc(WallTime time) {
   return format_civil(unix_seconds(time), 'T', /*with_seconds=*/true) + "Z";
 }
@@ -241,11 +251,19 @@ std::string utc_field_name(std::string_view field) {
 
 std::string replace_plant_times(
     std::string_view message,
-    const std::function<std::string(std::int64_t plant_ms, bool with_seconds)>& format) {
+    const std::function<std::string(std::int64_t plant_ms, bool with_seconds)>& format,
+    std::span<const std::string> user_texts) {
+  const auto is_in_user_text = [&](std::size_t at) {
+    return std::ranges::any_of(user_texts, [&](const std::string& quoted) {
+      const std::size_t start = message.rfind(quoted);
+      return start <= at && at - start < quoted.size();
+    });
+  };
   std::string text;
   for (std::size_t at = 0; at < message.size();) {
     const bool starts_word = at == 0 || std::string_view(" (\n").contains(message[at - 1]);
-    if (const auto time = starts_word ? scan_plant_time(message.substr(at)) : std::nullopt) {
+    const auto time = starts_word ? scan_plant_time(message.substr(at)) : std::nullopt;
+    if (time && !is_in_user_text(at)) {
       text += format(time->ms, time->with_seconds);
       at += time->size;
     } else {

@@ -8,6 +8,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -61,7 +62,9 @@ class Calendar {
   /// Formats a plant time like format() if there is an origin, and as "41 d 05:00" otherwise.
   std::string format_plant(std::int64_t plant_ms, bool with_seconds = false) const;
   /// Converts the plant times in a message from a service with format_plant().
-  std::string with_dates(std::string_view message) const;
+  /// `user_texts` are quoted in the message, and are left unchanged.
+  std::string with_dates(std::string_view message,
+                         std::span<const std::string> user_texts = {}) const;
   /// Adds a field such as "due_utc" for each plant time such as "due_ms" in a JSON reply of the
   /// scheduling service. A recorded time, such as "started_utc_ms", takes precedence. Changes
   /// nothing else, and nothing at all if there is no origin.
@@ -73,6 +76,9 @@ class Calendar {
   /// Errors: kInvalidArgument. A time without an offset is rejected if the calendar has no zone, or
   /// if a clock change skips or repeats that time.
   Result<Parsed> parse(std::string_view text, BareDate bare_date = BareDate::kStartOfDay) const;
+  /// Parses a time of day, such as "14:30", on the date that the calendar's zone has at `day`.
+  /// Returns no value if the text does not start like a time of day. Errors: those of parse().
+  std::optional<Result<Parsed>> parse_time_of_day(std::string_view text, WallTime day) const;
 
  private:
   std::shared_ptr<const TimeZone> zone_;
@@ -85,9 +91,11 @@ std::string format_utc(WallTime time);
 /// Returns "due_utc" for "due_ms", or an empty string if the field is not a point in plant time.
 std::string utc_field_name(std::string_view field);
 
-/// Replaces each output of format_plant_time() in `message` with the result of `format`.
+/// Replaces each output of format_plant_time() in `message` with the result of `format`, except in
+/// the last occurrence of each of `user_texts`.
 std::string replace_plant_times(
     std::string_view message,
-    const std::function<std::string(std::int64_t plant_ms, bool with_seconds)>& format);
+    const std::function<std::string(std::int64_t plant_ms, bool with_seconds)>& format,
+    std::span<const std::string> user_texts = {});
 
 }  // namespace cohort::services::catalog

@@ -47,6 +47,7 @@ inline constexpr std::string_view kModelInUse = "model-in-use";
 inline constexpr std::string_view kModelInvalid = "model-invalid";
 inline constexpr std::string_view kNameInUse = "name-in-use";
 inline constexpr std::string_view kNameInvalid = "name-invalid";
+inline constexpr std::string_view kNameUnknown = "name-unknown";
 inline constexpr std::string_view kNothingToResolve = "nothing-to-resolve";
 inline constexpr std::string_view kNothingToUndo = "nothing-to-undo";
 inline constexpr std::string_view kNothingToWaive = "nothing-to-waive";

@@ -26,10 +26,16 @@ const Field* Command::field(std::string_view field_name) const {
   return found == fields.end() ? nullptr : &*found;
 }
 
+const Field* Command::field_of_type(FieldType type) const {
+  const auto found = std::ranges::find(fields, type, &Field::type);
+  return found == fields.end() ? nullptr : &*found;
+}
+
 std::span<const Command> all_commands() {
   static const Table kCommands = [] {
     Table table;
     describe_lot_commands(table);
+    describe_tracking_commands(table);
     describe_equipment_commands(table);
     describe_monitoring_commands(table);
     describe_administration_commands(table);

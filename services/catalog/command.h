@@ -44,12 +44,16 @@ enum class FieldType : std::uint8_t {
   kInteger,   ///< Decimal integer.
   kStep,      ///< Number of a step in the route of the command's lot.
   kNumber,    ///< Finite decimal number.
-  kDuration,  ///< Plant time in milliseconds. People enter it in hours.
+  kDuration,  ///< Plant time in milliseconds. See parse_duration_ms().
   kTime,      ///< UTC in nanoseconds since 1970.
   kChoice,    ///< One of Field::choices.
   kFlag,      ///< "true"; a flag that is not set is absent.
   kSlots,     ///< Carrier slots, such as "3,7".
   kDate,      ///< A due date, as text for Calendar::parse().
+  kList,      ///< Short texts, as a TextList.
+  /// The time of a late entry: "now", a time of day today, or a date with a time. The message gets
+  /// it as plant time, in a field with the suffix "_ms".
+  kEventTime,
 };
 
 enum class Presence : std::uint8_t {
@@ -121,6 +125,8 @@ struct Command {
 
   /// Returns the field with this name, or null.
   const Field* field(std::string_view field_name) const;
+  /// Returns the first field of this type, or null.
+  const Field* field_of_type(FieldType type) const;
   /// Returns the field that can replace the named one, or null.
   const Field* substitute_for(std::string_view field_name) const;
 };

@@ -4,21 +4,6 @@
 namespace cohort::services::catalog {
 namespace {
 
-Field step_field(std::string_view label, std::string_view help,
-                 Presence presence = Presence::kRequired) {
-  return {"step", "--step", label, help, FieldType::kStep, presence, Target::kNone, 1, kMaxStep};
-}
-
-/// Returns the field that names the command's step by its label. Scheduling resolves the label.
-Field operation_field() {
-  return {.name = "op",
-          .option = "--op",
-          .label = "Operation",
-          .help = "operation label of the step, instead of its number",
-          .type = FieldType::kName,
-          .replaces = "step"};
-}
-
 Field priority_field(Presence presence) {
   return choice_field("priority", "--priority", "Priority", "normal, hot or super-hot",
                       {"normal", "hot", "super-hot"}, presence);

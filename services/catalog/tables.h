@@ -11,12 +11,14 @@ namespace cohort::services::catalog {
 using Table = std::vector<Command>;
 
 void describe_lot_commands(Table& table);
+void describe_tracking_commands(Table& table);
 void describe_equipment_commands(Table& table);
 void describe_monitoring_commands(Table& table);
 void describe_administration_commands(Table& table);
 
 // The services define these limits; tst_catalog checks that the copies are equal.
 inline constexpr std::int64_t kMaxStep = 1'000;
+inline constexpr std::int64_t kMaxPass = 100;
 inline constexpr std::int64_t kMaxWafers = 25;
 inline constexpr std::int64_t kMaxLotsPerStart = 1'000;
 inline constexpr std::int64_t kMaxShelveMinutes = 720;
@@ -45,6 +47,21 @@ inline Field station_field() {
   return name_field("station", "STATION", "Station", "station name", Target::kStation);
 }
 
+inline Field step_field(std::string_view label, std::string_view help,
+                        Presence presence = Presence::kRequired) {
+  return {"step", "--step", label, help, FieldType::kStep, presence, Target::kNone, 1, kMaxStep};
+}
+
+/// Returns the field that names the command's step by its label. Scheduling resolves the label.
+inline Field operation_field() {
+  return {.name = "op",
+          .option = "--op",
+          .label = "Operation",
+          .help = "operation label of the step, instead of its number",
+          .type = FieldType::kName,
+          .replaces = "step"};
+}
+
 inline Field reason_field(std::string_view help = "reason, for the audit trail") {
   return {.name = "reason",
           .option = "--reason",
@@ -63,6 +80,11 @@ inline Field optional_reason_field(std::string_view help = "reason, for the audi
 inline Field flag_field(std::string_view name, std::string_view option, std::string_view label,
                         std::string_view help, Presence presence = Presence::kOptional) {
   return {name, option, label, help, FieldType::kFlag, presence};
+}
+
+inline Field list_field(std::string_view name, std::string_view option, std::string_view label,
+                        std::string_view help, Presence presence = Presence::kOptional) {
+  return {name, option, label, help, FieldType::kList, presence};
 }
 
 inline Field integer_field(std::string_view name, std::string_view option, std::string_view label,

@@ -9,6 +9,7 @@ cohort_add_library(cli LAYER services_cli COLD UNIT_SIZE 20
   SOURCES
     alarm_commands.cpp command.cpp command.h commands.h console_recording.cpp console_recording.h context.h
     derived/derived_commands.cpp derived/derived_commands.h derived/refinements.cpp guard_note.h
+    derived/tracking.cpp derived/tracking.h lots/next_step.cpp lots/next_step.h
     invocation.cpp invocation.h news_command.cpp option_rules.cpp option_rules.h output_path.h record_commands.cpp session.cpp
     shared_option_rules.cpp shared_option_rules.h shift_commands.cpp show.cpp show.h
     charts/chart_commands.cpp charts/chart_output.cpp charts/chart_output.h

@@ -18,6 +18,8 @@ namespace cohort::cli {
 
 namespace {
 
+constexpr Duration kDay = std::chrono::hours(24);
+
 /// A whole number that is all of the text.
 template <typename T>
 std::optional<T> whole_number(std::string_view text) {
@@ -108,7 +110,11 @@ Result<table::ParsedTime> parse_written_moment(std::string_view text, WallTime n
                                                BareDate bare_date) {
   if (text == "now") return table::ParsedTime{now};
   if (!text.starts_with('-')) {
-    const auto moment = calendar().parse(text, bare_date);
+    auto time_of_day = calendar().parse_time_of_day(text, now);
+    if (time_of_day && *time_of_day && (*time_of_day)->time > now) {
+      time_of_day = calendar().parse_time_of_day(text, WallTime{now.ns - kDay.count()});
+    }
+    const auto moment = time_of_day ? *time_of_day : calendar().parse(text, bare_date);
     if (moment) return table::ParsedTime{moment->time, moment->unit_ns};
     return make_error(Errc::kInvalidArgument,
                       moment.error().text + "; you can also use now, or -5m for five minutes ago");

@@ -42,9 +42,10 @@ Result<Duration> parse_length(std::string_view text);
 
 using services::catalog::BareDate;
 
-/// Parses a date or timestamp (see Calendar::parse()), "now", or a relative time such as "-5m". The
-/// plant's time zone is known only after the plant file has been read, so call this from a
-/// command's complete() or later. Errors: kInvalidArgument.
+/// Parses a date or timestamp (see Calendar::parse()), "now", a relative time such as "-5m", or a
+/// time of day such as "18:00", which stands for its last occurrence. The plant's time zone is
+/// known only after the plant file has been read, so call this from a command's complete() or
+/// later. Errors: kInvalidArgument.
 Result<table::ParsedTime> parse_written_moment(std::string_view text, WallTime now,
                                                BareDate bare_date = BareDate::kStartOfDay);
 Result<WallTime> parse_moment(std::string_view text, WallTime now,

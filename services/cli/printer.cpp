@@ -87,6 +87,17 @@ void Printer::line(std::string_view text) {
   std::fflush(out_);
 }
 
+void Printer::paragraph(std::string_view text, std::string_view indent) {
+  std::string prefix;
+  do {
+    const std::size_t end = std::min(text.find('\n'), text.size());
+    const bool has_return = text.substr(0, end).ends_with('\r');
+    line(prefix + harmless(text.substr(0, has_return ? end - 1 : end)));
+    text.remove_prefix(std::min(end + 1, text.size()));
+    prefix = indent;
+  } while (!text.empty());
+}
+
 void Printer::table(const Table& table) {
   write(out_, table.text());
   std::fflush(out_);

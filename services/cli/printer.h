@@ -48,6 +48,8 @@ class Printer {
   Printer(std::FILE* out, std::FILE* problems) : out_(out), problems_(problems) {}
 
   void line(std::string_view text);
+  /// Prints a text that may span lines, each made harmless(). All but the first get `indent`.
+  void paragraph(std::string_view text, std::string_view indent = "  ");
   void table(const Table& table);
   /// "cohort: " and the text.
   void problem(std::string_view text);

@@ -23,7 +23,7 @@ struct Request {
   WallTime now = {};
   /// Identifier that makes scheduling execute the request only once. Other services ignore it.
   std::optional<std::int64_t> id = {};
-  /// Interprets arguments of type kDate. If it has no origin, the origin is fetched when needed.
+  /// Interprets dates and times. If it has no origin, the origin is fetched when needed.
   catalog::Calendar calendar = {};
 };
 

@@ -12,7 +12,7 @@ cohort_add_library(dispatch LAYER services INSTRUMENTED
     book/station_table.cpp book/station_table.h queues/place_index.cpp queues/place_index.h
     CUT rules/eligibility.cpp rules/eligibility.h rules/lot_flow.cpp rules/lot_flow.h rules/tool_usage.cpp rules/tool_usage.h
     rules/chart_checks.cpp rules/chart_checks.h types/chart_checks.h
-    book/pm_schedule.cpp book/pm_schedule.h book/level4_pm.cpp book/level4_pm.h book/process_rule_fields.h queues/tool_timers.h queues/obstacle_index.h rules/command_scope.h
+    book/book_time.h book/pm_schedule.cpp book/pm_schedule.h book/level4_pm.cpp book/level4_pm.h book/process_rule_fields.h queues/tool_timers.h queues/obstacle_index.h rules/command_scope.h
     CUT rules/records.cpp rules/records.h rules/derived_rules.cpp rules/derived_rules.h book/wafer_groups.cpp book/wafer_groups.h
     rules/owed_results.cpp rules/owed_results.h rules/rework.cpp rules/rework.h rules/route_change.cpp
     rules/level4_copied_rules.h rules/level4_lot_flow.cpp rules/level4_lot_edits.cpp rules/level4_upgrade.cpp types/wafer_past.h book/history_fields.h

@@ -162,8 +162,9 @@ bool has_moved_on(const Lot& lot, const std::string& seen) {
 Result<std::string> consequence_of(const PlantBook& book, const Command& command, PlantTime at_ms) {
   // The effects of time alone are not consequences of the command.
   std::optional<PlantBook> advanced;
+  const Origin origin{.user = {}, .clock = book.book().origin.clock};
   if (const auto due = book.next_tick(); due && *due <= at_ms) {
-    advanced.emplace(book).apply(Tick{}, at_ms);
+    advanced.emplace(book).apply(Tick{}, at_ms, origin);
   }
   const PlantBook& before = advanced ? *advanced : book;
   const auto* const to = std::get_if<ChangeModel>(&command);
@@ -172,7 +173,7 @@ Result<std::string> consequence_of(const PlantBook& book, const Command& command
     if (!safe) return std::unexpected(safe.error());
   }
   PlantBook after = before;
-  const Applied applied = after.apply(command, at_ms);
+  const Applied applied = after.apply(command, at_ms, origin);
   if (applied.refused) return std::unexpected(*applied.refused);
   if (const auto* const wip = std::get_if<ImportLots>(&command)) {
     return describe_import(before.book(), after.book(), *wip);
@@ -186,8 +187,8 @@ Result<std::string> consequence_of(const PlantBook& book, const Command& command
   if (const auto* const moved = std::get_if<ChangeRoute>(&command)) {
     told.insert(moved->lot);
     lines.push_back(change_of_route(before.book(), *moved));
-    const std::string now = format_restrictions(*before.book().lot(moved->lot));
-    const std::string then = format_restrictions(*after.book().lot(moved->lot));
+    const std::string now = format_restrictions(before.book(), *before.book().lot(moved->lot));
+    const std::string then = format_restrictions(after.book(), *after.book().lot(moved->lot));
     if (now != then)
       lines.push_back(fmt::format("restrictions now: {}; afterwards: {}", now, then));
   }
@@ -209,8 +210,9 @@ Result<std::string> consequence_of(const PlantBook& book, const Command& command
   }
   if (const auto* const waive = std::get_if<WaiveChartCheck>(&command)) {
     told.insert(waive->lot);
-    lines.push_back(fmt::format("lot {} will no longer wait for {}", waive->lot,
-                                describe_awaited_check(*before.book().lot(waive->lot))));
+    lines.push_back(
+        fmt::format("lot {} will no longer wait for {}", waive->lot,
+                    describe_awaited_check(before.book(), *before.book().lot(waive->lot))));
   }
   if (to != nullptr) add_versions(before.book(), after.book(), told, lines);
   if (!applied.notice.empty()) lines.push_back(applied.notice);

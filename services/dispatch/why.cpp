@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "platform/base/time_text.h"
+#include "services/dispatch/book/book_time.h"
 #include "services/dispatch/book/stockers.h"
 #include "services/dispatch/report.h"
 #include "services/dispatch/rules/admission.h"
@@ -24,7 +24,8 @@ namespace {
 std::string queue_time_text(const Book& book, const Lot& lot) {
   const auto deadline = deadline_of(lot);
   if (!deadline) return {};
-  std::string text = fmt::format("; queue-time limit expires at {}", format_plant_time(*deadline));
+  std::string text =
+      fmt::format("; queue-time limit expires at {}", format_book_time(book, *deadline));
   for (const QueueTimer& timer : lot.timers) {
     if (!is_running_out(lot, timer, book.now_ms)) continue;
     text += fmt::format("; over {} % of the allowed queue time from step S{} to S{} has elapsed",
@@ -35,7 +36,7 @@ std::string queue_time_text(const Book& book, const Lot& lot) {
 
 std::string why_ordered(const Book& book, const Lot& lot) {
   const Order& order = book.orders.at(lot.order);
-  const std::string since = format_plant_time(order.created_ms);
+  const std::string since = format_book_time(book, order.created_ms);
   std::string pending = queue_time_text(book, lot);
   if (must_hold(lot)) {
     pending += fmt::format("; hold pending after this job: {}", hold_text(lot));
@@ -76,12 +77,12 @@ std::string why_one_station(const Book& book, const Queues& queues, const BookSt
   if (station.log.state != EquipmentState::kStandby &&
       !is_engineering_run(book, station, lot, lot.step)) {
     return fmt::format("{} has been {} since {}: {}", name, to_string(station.log.state),
-                       format_plant_time(station.log.since_ms), station.log.reason);
+                       format_book_time(book, station.log.since_ms), station.log.reason);
   }
   if (station.paused_until_ms > book.now_ms) {
     const Obstacle* const obstacle = obstacle_at(book, name);
     return fmt::format("{} could not start a job (retry at {}){}{}", name,
-                       format_plant_time(station.paused_until_ms), obstacle ? ": " : "",
+                       format_book_time(book, station.paused_until_ms), obstacle ? ": " : "",
                        obstacle ? obstacle->reason : "");
   }
   if (!may_enter(book, queues, lot)) {
@@ -106,7 +107,7 @@ std::string why_one_station(const Book& book, const Queues& queues, const BookSt
 
 std::string why_in_timed_wait(const Book& book, const Lot& lot) {
   return fmt::format("is in a timed wait at {} before step S{}, until {}{}", lot.area, lot.step,
-                     format_plant_time(lot.flow.wait_until_ms), queue_time_text(book, lot));
+                     format_book_time(book, lot.flow.wait_until_ms), queue_time_text(book, lot));
 }
 
 /// Returns what keeps a waiting lot from its step at every tool, or an empty string.
@@ -125,7 +126,7 @@ std::string why_waiting(const Book& book, const Queues& queues, const Lot& lot) 
   if (lot.flow.wait_until_ms != 0) return why_in_timed_wait(book, lot);
   if (const std::string obstacle = step_obstacle(book, queues, lot); !obstacle.empty()) {
     return fmt::format("has been waiting at {} for step S{} since {}: {}{}", lot.area, lot.step,
-                       format_plant_time(lot.since_ms), obstacle, queue_time_text(book, lot));
+                       format_book_time(book, lot.since_ms), obstacle, queue_time_text(book, lot));
   }
   const std::size_t family = book.recipe_of(lot).family;
   std::vector<std::string> reasons;
@@ -140,7 +141,7 @@ std::string why_waiting(const Book& book, const Queues& queues, const Lot& lot) 
   }
   if (reasons.empty()) reasons.push_back("no tool can run this step");
   return fmt::format("has been waiting at {} for step S{} since {}: {}{}", lot.area, lot.step,
-                     format_plant_time(lot.since_ms), fmt::join(reasons, "; "),
+                     format_book_time(book, lot.since_ms), fmt::join(reasons, "; "),
                      queue_time_text(book, lot));
 }
 
@@ -151,7 +152,7 @@ std::string why_awaiting_move(const Book& book, const Queues& queues, const Lot&
   const Places* const places = queues.places().stocker(book.next_area(lot));
   if (places != nullptr && places->is_down) {
     return fmt::format("has been waiting at {} for a transfer to {} since {}: {}{}", lot.area,
-                       book.next_area(lot), format_plant_time(lot.since_ms),
+                       book.next_area(lot), format_book_time(book, lot.since_ms),
                        stocker_outage_text(*stocker_at(book, book.next_area(lot))),
                        queue_time_text(book, lot));
   }
@@ -163,7 +164,7 @@ std::string why_awaiting_move(const Book& book, const Queues& queues, const Lot&
   }
   if (const std::string ports = ports_obstacle(book, lot); !ports.empty()) {
     return fmt::format("has been waiting at {} for a load port since {}: {}{}", lot.area,
-                       format_plant_time(lot.since_ms), ports, queue_time_text(book, lot));
+                       format_book_time(book, lot.since_ms), ports, queue_time_text(book, lot));
   }
   std::ptrdiff_t ahead = 0;
   for (const auto& [family, lots] : queues.awaiting_move()) {
@@ -174,8 +175,8 @@ std::string why_awaiting_move(const Book& book, const Queues& queues, const Lot&
   const std::string port = port_text(book, lot);
   return fmt::format(
       "has been waiting at {} for a transfer to {} since {}: queue position {}{}{}{}", lot.area,
-      book.next_area(lot), format_plant_time(lot.since_ms), ahead + 1, port.empty() ? "" : "; ",
-      port, queue_time_text(book, lot));
+      book.next_area(lot), format_book_time(book, lot.since_ms), ahead + 1,
+      port.empty() ? "" : "; ", port, queue_time_text(book, lot));
 }
 
 }  // namespace
@@ -196,26 +197,26 @@ std::string why(const PlantBook& plant, const Lot& lot) {
       words = why_ordered(book, lot);
       break;
     case LotState::kHeld:
-      words = fmt::format("has been on hold since {}: {}", format_plant_time(lot.since_ms),
-                          hold_text(lot));
+      words = fmt::format("has been on hold since {}: {}{}", format_book_time(book, lot.since_ms),
+                          hold_text(lot), queue_time_text(book, lot));
       break;
     case LotState::kFinished:
-      words = fmt::format("finished at {}", format_plant_time(lot.finished_ms));
+      words = fmt::format("finished at {}", format_book_time(book, lot.finished_ms));
       break;
     case LotState::kScrapped:
-      words =
-          fmt::format("was scrapped at {}: {}", format_plant_time(lot.finished_ms), lot.end_reason);
+      words = fmt::format("was scrapped at {}: {}", format_book_time(book, lot.finished_ms),
+                          lot.end_reason);
       break;
     case LotState::kMerged:
       words = fmt::format("was merged into lot {} at {}: {}", lot.into,
-                          format_plant_time(lot.finished_ms), lot.end_reason);
+                          format_book_time(book, lot.finished_ms), lot.end_reason);
       break;
     case LotState::kCancelled:
-      words = fmt::format("was cancelled at {}: {}", format_plant_time(lot.finished_ms),
+      words = fmt::format("was cancelled at {}: {}", format_book_time(book, lot.finished_ms),
                           lot.end_reason);
       break;
   }
-  if (const std::string check = describe_awaited_check(lot);
+  if (const std::string check = describe_awaited_check(book, lot);
       !check.empty() && !is_over(lot.state)) {
     const bool is_only_reason = (lot.state == LotState::kWaiting && lot.flow.wait_until_ms == 0) ||
                                 (lot.state == LotState::kAwaitingMove && book.is_done(lot));

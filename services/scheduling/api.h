@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <type_traits>
 #include <vector>
 
 #include "platform/base/levels.h"
@@ -87,9 +88,14 @@ struct Why {
   std::string lot;
   std::string why;
   std::int64_t plant_time_ms = 0;
+  /// The texts of users in `why` that may look like plant time (Calendar::with_dates()).
+  std::vector<std::string> user_texts = {};
 
-  static void fields(auto& io, auto& x) {
+  template <typename Self>
+  static void fields(auto& io, Self& x) {
     io("lot", x.lot), io("why", x.why), io("plant_time_ms", x.plant_time_ms);
+    if (!std::is_const_v<Self> || !x.user_texts.empty())
+      io.each("user_texts", "text", x.user_texts);
   }
 };
 
@@ -198,14 +204,20 @@ struct LotDetail : LotRow {
   std::vector<Note> notes = {};  ///< The newest notes after HistoryPage::note_offset, oldest first.
   std::int64_t omitted_notes = 0;  ///< Number of older notes.
   HistoryPage page = {};           ///< The page that was requested.
+  /// Unset if the lot has no step left, and without feature::kManualJobs.
+  std::optional<NextStepRow> next_step = {};
+  std::vector<std::string> user_texts = {};  ///< As in Why.
 
-  static void fields(auto& io, auto& x) {
+  template <typename Self>
+  static void fields(auto& io, Self& x) {
     io("lot", x.lot), io("why", x.why), LotRow::fields(io, x), io.unless_default("holds", x.holds);
     io("slots", x.wafer_slots), io("history", x.history), io.unless_default("undone", x.undone);
     io.unless_default("wafer_groups", x.wafer_groups), io.unless_default("scraps", x.scraps);
     io.unless_default("dedications", x.dedications), io.unless_default("reworks", x.reworks);
     io.unless_default("notes", x.notes), io.unless_default("omitted_notes", x.omitted_notes);
-    HistoryPage::fields(io, x.page);
+    HistoryPage::fields(io, x.page), io("next_step", x.next_step);
+    if (!std::is_const_v<Self> || !x.user_texts.empty())
+      io.each("user_texts", "text", x.user_texts);
     io("plant_time_ms", x.plant_time_ms);
   }
 };
@@ -533,7 +545,7 @@ struct ModelVersions {
   /// A superseded version of a route that lots are still on.
   struct EarlierRoute {
     std::int64_t version = 0;  ///< Matches LotRow::route_version.
-    std::string description;   ///< Matches LotRow::route.
+    std::string description;   ///< Matches LotRow::route below level 5.
     stations::Route route;     ///< Its steps refer to the recipes of `model`.
   };
   stations::PlantModel model;

@@ -49,7 +49,12 @@ struct CommandWriter {
   }
   template <typename T>
   void operator()(std::string_view name, const std::optional<T>& value) {
-    if (value) (*this)(name, *value);
+    if (!value) return;
+    if constexpr (std::integral<T>) {
+      wire::FieldWriter{to}(name, *value);  // Zero differs from an absent value.
+    } else {
+      (*this)(name, *value);
+    }
   }
   template <typename T>
   void unless_default(std::string_view name, const T& value) {

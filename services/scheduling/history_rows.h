@@ -22,11 +22,12 @@ struct ValueRow {
   std::string wafer;      ///< Empty if the wafer was not identified.
   std::int64_t slot = 0;  ///< Slot at the time of the measurement; zero if unknown.
   double value = 0;
-  std::int64_t site = 0;  ///< Zero if the value is not for one site.
+  std::int64_t site = 0;     ///< Zero if the value is not for one site.
+  std::string verdict = {};  ///< "pass" or "fail" if the quantity is a verdict; otherwise empty.
   bool operator==(const ValueRow&) const = default;
   static void fields(auto& io, auto& x) {
     io.unless_default("wafer", x.wafer), io.unless_default("slot", x.slot), io("value", x.value);
-    io.unless_default("site", x.site);
+    io.unless_default("site", x.site), io.unless_default("verdict", x.verdict);
   }
 };
 
@@ -44,33 +45,40 @@ struct QuantityRow {
   std::int64_t missing = 0;  ///< Number of expected wafers whose values are incomplete.
   std::vector<ValueRow> values = {};
   std::int64_t omitted_values = 0;  ///< Number of values that need HistoryPage::job.
+  /// For a pass/fail quantity with values: "fail" if any value fails, else "pass". Otherwise empty.
+  std::string verdict = {};
   bool operator==(const QuantityRow&) const = default;
   static void fields(auto& io, auto& x) {
     io("name", x.name), io.unless_default("unit", x.unit), io("low", x.low), io("high", x.high);
     io("count", x.count), io("mean", x.mean), io("min", x.min), io("max", x.max);
     io.unless_default("out_of_limits", x.out_of_limits), io.unless_default("missing", x.missing);
     io.unless_default("values", x.values), io.unless_default("omitted_values", x.omitted_values);
+    io.unless_default("verdict", x.verdict);
   }
 };
 
 /// What was done, with what, and by whom. Empty in records from below feature::kCompleteHistory.
 struct DetailsRow {
   struct Material {
-    std::string kind;  ///< Name of a dispatch::MaterialKind.
-    std::string name;
+    std::string kind;            ///< Name of a dispatch::MaterialKind.
+    std::string name;            ///< ID of the reticle, mask, bottle or batch.
+    std::string substance = {};  ///< The material that a batch consists of, such as "HPR504".
     bool operator==(const Material&) const = default;
-    static void fields(auto& io, auto& x) { io("kind", x.kind), io("name", x.name); }
+    static void fields(auto& io, auto& x) {
+      io("kind", x.kind), io("name", x.name), io.unless_default("substance", x.substance);
+    }
   };
   std::string operation = {};
   std::string recipe = {};
   std::string recipe_version = {};
-  std::string user = {};
+  std::string user = {};  ///< The user who tracked out, skipped or resolved, or wrote the note.
   std::vector<Material> materials = {};
+  std::string started_by = {};  ///< The user who tracked the lot in.
   bool operator==(const DetailsRow&) const = default;
   static void fields(auto& io, auto& x) {
     io.unless_default("operation", x.operation), io.unless_default("recipe", x.recipe);
     io.unless_default("recipe_version", x.recipe_version), io.unless_default("user", x.user);
-    io.unless_default("materials", x.materials);
+    io.unless_default("materials", x.materials), io.unless_default("started_by", x.started_by);
   }
 };
 
@@ -94,6 +102,7 @@ struct StepRow {
   std::vector<QuantityRow> quantities = {};
   /// True if the reply had no room for the details, UTC times and values; see HistoryPage::job.
   bool details_omitted = false;
+  bool is_void = false;  ///< True if an undone track-out has voided the record.
   bool operator==(const StepRow&) const = default;
 
   /// Returns true if no tool ran the step. `order` is then zero, and `key` is empty.
@@ -110,11 +119,11 @@ struct StepRow {
     io.unless_default("started_utc_ms", x.started_utc_ms);
     io.unless_default("completed_utc_ms", x.completed_utc_ms);
     io.unless_default("quantities", x.quantities);
-    io.unless_default("details_omitted", x.details_omitted);
+    io.unless_default("details_omitted", x.details_omitted), io.unless_default("void", x.is_void);
   }
 };
 
-/// A comment, hold, release, waiver, correction or unfinished job.
+/// An entry of the history other than a step, such as a comment or a hold.
 struct NoteRow {
   std::string kind = {};          ///< Name of a dispatch::NoteKind.
   std::int64_t history_size = 0;  ///< Number of step rows before the note.
@@ -132,6 +141,43 @@ struct NoteRow {
     io("at_ms", x.at_ms), io.unless_default("at_utc_ms", x.at_utc_ms);
     io.unless_default("hold", x.hold), io.unless_default("station", x.station), io("text", x.text);
     io.unless_default("reason", x.reason), DetailsRow::fields(io, x.details);
+  }
+};
+
+/// A measurement that the track-out of a step must supply.
+struct PlannedValueRow {
+  std::string name = {};
+  std::string unit = {};  ///< stations::kPassFailUnit for a verdict, which has no limits here.
+  std::optional<double> low = {};
+  std::optional<double> high = {};
+  std::optional<double> target = {};
+  std::int64_t wafers = 0;  ///< Minimum number of wafers.
+  std::int64_t sites = 0;   ///< Number of values per wafer; zero for any number.
+  bool operator==(const PlannedValueRow&) const = default;
+  static void fields(auto& io, auto& x) {
+    io("name", x.name), io.unless_default("unit", x.unit), io("low", x.low), io("high", x.high);
+    io("target", x.target), io("wafers", x.wafers), io.unless_default("sites", x.sites);
+  }
+};
+
+/// The step that a lot is running or must run next, as its operator needs to know it.
+struct NextStepRow {
+  std::string recipe = {};
+  std::string module = {};
+  std::string instructions = {};
+  std::vector<std::string> stations = {};   ///< The tools that may run the step.
+  std::vector<std::string> materials = {};  ///< Materials whose batch ID a track-in must give.
+  std::string mask = {};
+  std::vector<PlannedValueRow> values = {};
+  bool needs_track_in = false;    ///< True if any of `stations` starts its jobs with a track-in.
+  bool awaits_track_out = false;  ///< True if a track-out would complete the step now.
+  bool operator==(const NextStepRow&) const = default;
+  static void fields(auto& io, auto& x) {
+    io("recipe", x.recipe), io.unless_default("module", x.module);
+    io.unless_default("instructions", x.instructions), io.each("stations", "name", x.stations);
+    io.each("materials", "name", x.materials), io.unless_default("mask", x.mask);
+    io("values", x.values), io.unless_default("needs_track_in", x.needs_track_in);
+    io.unless_default("awaits_track_out", x.awaits_track_out);
   }
 };
 

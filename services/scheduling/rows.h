@@ -32,8 +32,7 @@ struct LotRow {
   std::string product;
   std::string state;  ///< Name of a dispatch::LotState.
   std::int64_t step = 0;
-  /// Number of steps that tools have completed, at most `step` - 1. Excludes skipped steps.
-  std::int64_t steps_done = 0;  ///< Number of steps before `step` that were not skipped.
+  std::int64_t steps_done = 0;  ///< Number of steps before `step`, minus `steps_skipped`.
   std::int64_t pass = 0;        ///< Rework count.
   std::string priority;
   std::int64_t due_ms = 0;
@@ -52,7 +51,7 @@ struct LotRow {
   std::optional<std::int64_t> finished_ms;  ///< Time at which the lot was closed; unset until then.
   std::string hold_reason;
   bool outcome_unknown = false;
-  std::int64_t steps_skipped = 0;  ///< Number of skipped steps in all passes.
+  std::int64_t steps_skipped = 0;  ///< Number of skipped and void steps in all passes.
   std::int64_t wait_until_ms = 0;  ///< End of the current timed wait; zero if there is none.
   /// Number of an earlier route version. Zero for the current one, and from releases 0.1 to 0.3.
   std::int64_t route_version = 0;
@@ -60,6 +59,8 @@ struct LotRow {
   std::string operation = {};  ///< Label of `step`; empty if it has none or the lot is closed.
   /// The fab's own ID of the lot's box, which is then also `carrier`. A closed lot keeps its last.
   std::string box = {};
+  /// Number of completed steps in all passes, without skipped and void ones. Unset below level 5.
+  std::optional<std::int64_t> moves = {};
   bool operator==(const LotRow&) const = default;
 
   static void fields(auto& io, auto& x) {
@@ -76,7 +77,7 @@ struct LotRow {
     io.unless_default("steps_skipped", x.steps_skipped);
     io.unless_default("wait_until_ms", x.wait_until_ms);
     io.unless_default("route_version", x.route_version), io.unless_default("box", x.box);
-    io.unless_default("operation", x.operation);
+    io.unless_default("operation", x.operation), io("moves", x.moves);
   }
 };
 

@@ -125,6 +125,12 @@ task::Task<Result<Trace>> trace_pages(client::Process& process, Trace::Question 
     question.cursor = page->next;
     pages.add(std::move(*page));
   } while (!question.cursor.empty() && pages.trace().wafers.size() < enough);
+  // A name that jobs have recorded is no typo, even if the plant has no list that contains it.
+  if (!pages.trace().wafers.empty()) {
+    std::erase_if(pages.trace().warnings, [](const Trace::Warning& warning) {
+      return warning.kind == Trace::kNameUnknown;
+    });
+  }
   co_return std::move(pages.trace());
 }
 

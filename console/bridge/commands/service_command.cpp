@@ -81,6 +81,9 @@ task::Task<Foresight> foresee(client::Process& process, CommandDraft draft) {
   // The user enters the reason last, and the effect does not depend on it.
   commands::Request request = requestOf(draft, QStringLiteral("preview"), {});
   const catalog::Command& command = *request.command;
+  // A track-in or track-out takes a reason only as a late entry.
+  const catalog::Field* const time = command.field_of_type(catalog::FieldType::kEventTime);
+  if (time != nullptr && !request.arguments.contains(time->name)) request.arguments.erase("reason");
   if (command.fields.empty() || !catalog::check_presence(command, request.arguments)) {
     co_return foresight;
   }

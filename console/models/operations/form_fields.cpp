@@ -18,7 +18,7 @@ using catalog::Presence;
 using catalog::Target;
 
 constexpr int kWafersPerCarrier = 25;
-constexpr double kMaxInputHours = 1e6;
+constexpr std::int64_t kMaxInputHours = 1'000'000;
 
 /// Returns the kind of object that the field names.
 Target objectKindOf(const catalog::Command& form, const catalog::Field& field) {
@@ -185,8 +185,9 @@ std::unexpected<Error> invalidInput(const QString& text) {
 catalog::Command formOf(const PlantState& state, CommandAction action) {
   catalog::Command form = commandOf(action);
   std::erase_if(form.fields, [&state](const catalog::Field& field) {
+    const bool needsDates = field.type == FieldType::kDate || field.type == FieldType::kEventTime;
     return field.name == "reason" || !field.replaces.empty() ||
-           (field.type == FieldType::kDate && state.plant.clockFactor != 1) ||
+           (needsDates && state.plant.clockFactor != 1) ||
            (field.name == "who" && !state.person.user.isEmpty());
   });
   for (catalog::Field& field : form.fields) {
@@ -276,12 +277,20 @@ Result<std::string> parseInput(const catalog::Field& field, const QString& input
                                Zone zone) {
   QString value = input;
   if (field.type == FieldType::kDuration) {
-    bool isNumber = false;
-    const double hours = input.toDouble(&isNumber);
-    if (!isNumber || !(std::abs(hours) <= kMaxInputHours)) {
-      return invalidInput(tr("enter a number of hours, such as 1.5"));
+    const auto ms = catalog::parse_duration_ms(input.trimmed().toStdString());
+    if (!ms || std::abs(*ms) > kMaxInputHours * catalog::kMsPerHour) {
+      return invalidInput(tr("enter a number of hours, such as 1.5, or a duration such as 2d"));
     }
-    value = QString::number(std::llround(hours * double(catalog::kMsPerHour)));
+    value = QString::number(*ms);
+  } else if (field.type == FieldType::kEventTime && input != u"now") {
+    const std::optional<qint64> ns = momentFrom(input, nowMs * kNsPerMs, zone);
+    if (!ns || !input.contains(u':')) {
+      return invalidInput(tr("enter a time, such as 13:42 or 2026-11-23 13:42"));
+    }
+    value = toQString(catalog::format_utc(WallTime{*ns}));
+  } else if (field.type == FieldType::kList) {
+    static const QRegularExpression kLineBreak(QStringLiteral("\\s*\\n\\s*"));
+    value = input.split(kLineBreak, Qt::SkipEmptyParts).join(QLatin1Char('\n'));
   } else if (field.type == FieldType::kTime) {
     const BareDate bareDate = field.name == "to_ns" ? BareDate::kEndOfDay : BareDate::kStartOfDay;
     const std::optional<qint64> ns = momentFrom(input, nowMs * kNsPerMs, zone, bareDate);

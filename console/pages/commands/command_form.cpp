@@ -51,7 +51,8 @@ void CommandForm::addEditor(const catalog::Field& field, QFormLayout* layout, QW
   editor->setText(value);
   QString label = toQString(field.label);
   if (field.type == catalog::FieldType::kDuration) label = tr("%1 (plant hours)").arg(label);
-  if (field.type == catalog::FieldType::kTime || field.type == catalog::FieldType::kDate) {
+  if (field.type == catalog::FieldType::kTime || field.type == catalog::FieldType::kDate ||
+      field.type == catalog::FieldType::kEventTime) {
     label = tr("%1 (%2)").arg(label, zoneText(state_->heardMs, zone_));
   }
   addFormRow(layout, label, editor->widget());

@@ -5,6 +5,7 @@
 #include <QCompleter>
 #include <QGridLayout>
 #include <QLineEdit>
+#include <QPlainTextEdit>
 #include <QRadioButton>
 #include <QSpinBox>
 #include <QToolButton>
@@ -23,6 +24,7 @@ using Changed = std::function<void()>;
 constexpr int kMaxInputLength = 200;
 constexpr int kPickerCharacters = 24;
 constexpr int kSlotColumns = 13;
+constexpr int kListLines = 2;
 
 class TextEditor : public FieldEditor {
  public:
@@ -39,6 +41,25 @@ class TextEditor : public FieldEditor {
 
  private:
   QLineEdit* edit_;
+};
+
+/// A text box with one item per line.
+class ListEditor : public FieldEditor {
+ public:
+  ListEditor(const catalog::Field& field, QWidget* parent, const Changed& changed)
+      : edit_(new QPlainTextEdit(parent)) {
+    edit_->setPlaceholderText(tr("One per line: %1").arg(toQString(field.help)));
+    edit_->setTabChangesFocus(true);
+    const int margin = int(edit_->document()->documentMargin()) + edit_->frameWidth();
+    edit_->setFixedHeight(kListLines * edit_->fontMetrics().lineSpacing() + 2 * margin);
+    QObject::connect(edit_, &QPlainTextEdit::textChanged, edit_, changed);
+  }
+  QWidget* widget() const override { return edit_; }
+  QString text() const override { return edit_->toPlainText().trimmed(); }
+  void setText(const QString& text) override { edit_->setPlainText(text); }
+
+ private:
+  QPlainTextEdit* edit_;
 };
 
 /// A text box for slot numbers, with a button for each slot.
@@ -203,6 +224,7 @@ std::unique_ptr<FieldEditor> editorForType(const catalog::Command& form,
   }
   if (field.type == FieldType::kFlag) return std::make_unique<FlagEditor>(field, parent, changed);
   if (field.type == FieldType::kSlots) return std::make_unique<SlotEditor>(field, parent, changed);
+  if (field.type == FieldType::kList) return std::make_unique<ListEditor>(field, parent, changed);
   const bool fitsSpinBox = field.type == FieldType::kInteger && field.min == 1 &&
                            field.max <= std::numeric_limits<int>::max();
   if (fitsSpinBox) return std::make_unique<IntegerEditor>(field, parent, changed);

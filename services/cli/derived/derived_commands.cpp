@@ -1,17 +1,18 @@
 #include "services/cli/derived/derived_commands.h"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <CLI/CLI.hpp>
-#include <cmath>
 #include <memory>
 
+#include "services/catalog/causes.h"
 #include "services/cli/arguments.h"
 #include "services/cli/commands.h"
 #include "services/cli/simulate/due_dates.h"
 #include "services/cli/words.h"
 #include "services/commands/book_command.h"
 #include "services/commands/client.h"
+#include "stations/model/limits.h"
 
 namespace cohort::cli {
 namespace {
@@ -36,6 +37,25 @@ void store_argument(Arguments& arguments, const Field& field, std::string value)
   arguments[std::string(field.name)] = std::move(value);
 }
 
+/// Converts hours or a duration to milliseconds. Throws CLI::ValidationError if that fails.
+std::string to_duration_argument(const std::string& option, const std::string& text) {
+  if (const auto ms = catalog::parse_duration_ms(text)) return std::to_string(*ms);
+  throw CLI::ValidationError(
+      option, fmt::format("'{}' is not a valid duration, or is out of range; use a number of "
+                          "hours, or units as in 90m, 2d or '2 d 4 h'",
+                          harmless(text)));
+}
+
+/// Joins the values of a repeated option. Throws CLI::ValidationError if one would be lost or
+/// split.
+std::string to_list_argument(const std::string& option, const std::vector<std::string>& items) {
+  for (const std::string& item : items) {
+    if (item.empty()) throw CLI::ValidationError(option, "the value is empty");
+    if (item.contains('\n')) throw CLI::ValidationError(option, "the value contains a line break");
+  }
+  return catalog::join_list(items);
+}
+
 CLI::Option* add_typed_option(CLI::App& app, const Field& field,
                               const std::shared_ptr<Arguments>& arguments) {
   const std::string name(field.option);
@@ -58,14 +78,19 @@ CLI::Option* add_typed_option(CLI::App& app, const Field& field,
       return app.add_option_function<double>(
           name, [store](double value) { store(fmt::format("{}", value)); }, help);
     case FieldType::kDuration:
-      return app.add_option_function<double>(
-          name,
-          [store, name](double hours) {
-            if (!(std::abs(hours) < 1e12))
-              throw CLI::ValidationError(name, "the value is out of range");
-            store(std::to_string(std::llround(hours * catalog::kMsPerHour)));
-          },
-          help);
+      return app.add_option_function<std::string>(
+          name, [store, name](const std::string& text) { store(to_duration_argument(name, text)); },
+          help + "; in hours, or with units such as 2d");
+    case FieldType::kList:
+      // An option takes one item at a time, so that it cannot swallow the lot names after it.
+      return app
+          .add_option_function<std::vector<std::string>>(
+              name,
+              [store, name](const std::vector<std::string>& items) {
+                store(to_list_argument(name, items));
+              },
+              help)
+          ->allow_extra_args(!name.starts_with('-'));
     case FieldType::kSlots:
       return app
           .add_option_function<std::vector<int>>(
@@ -78,6 +103,7 @@ CLI::Option* add_typed_option(CLI::App& app, const Field& field,
     case FieldType::kText:
     case FieldType::kChoice:
     case FieldType::kDate:
+    case FieldType::kEventTime:
       break;
   }
   return app.add_option_function<std::string>(name, store, help);
@@ -115,7 +141,16 @@ void require_substituted_options(const catalog::Command& command, const Argument
 }
 
 /// Reports a malformed date as a usage error. The plant's time zone is unknown during parsing.
-Result<void> check_due_date(const Arguments& arguments) {
+Result<void> check_dates(const catalog::Command& command, const Arguments& arguments) {
+  const Field* const field = command.field_of_type(FieldType::kEventTime);
+  if (field != nullptr && arguments.contains(field->name)) {
+    const auto time = services::commands::parse_event_time(catalog::text_of(arguments, field->name),
+                                                           calendar(), client::Loop::wall_now());
+    if (!time) {
+      return make_error(Errc::kInvalidArgument,
+                        fmt::format("{}: {}", field->option, time.error().text));
+    }
+  }
   if (!arguments.contains("due")) return {};
   const auto date = calendar().parse(catalog::text_of(arguments, "due"));
   if (!date) return make_error(Errc::kInvalidArgument, "--due: " + date.error().text);
@@ -138,8 +173,8 @@ void add_derived_command(CLI::App& app, Invocation& invocation, const catalog::C
     const Result<void> complete = catalog::check_presence(command, *arguments);
     if (!complete) throw CLI::ValidationError(complete.error().text);
     invocation.changes = invocation.foresees = true;
-    invocation.prepare = [arguments](Invocation&, const config::PlantFile&) {
-      return check_due_date(*arguments);
+    invocation.prepare = [&command, arguments](Invocation&, const config::PlantFile&) {
+      return check_dates(command, *arguments);
     };
     invocation.run = [&command, arguments, refinement](Context context) {
       const bool is_refined = refinement != nullptr && refinement->run != nullptr;
@@ -149,17 +184,42 @@ void add_derived_command(CLI::App& app, Invocation& invocation, const catalog::C
   });
 }
 
+/// Reports a refusal. If its step number may have been meant as an operation label, says so.
+task::Task<Exit> report_refusal(Context context, services::commands::Request request, Error error,
+                                bool changes) {
+  Arguments& arguments = request.arguments;
+  const bool has_list = arguments.contains("steps");
+  const char* const step_name = has_list ? "steps" : "step";
+  const char* const label_name = has_list ? "operations" : "op";
+  const bool may_be_about_step = error.cause == catalog::cause::kStepInvalid ||
+                                 error.cause == catalog::cause::kInvalidArgument;
+  if (may_be_about_step && arguments.contains(step_name) &&
+      request.command->field(label_name) != nullptr) {
+    const std::string label = catalog::text_of(arguments, step_name);
+    arguments.erase(step_name);
+    arguments[label_name] = label;
+    const bool is_too_high = catalog::integer_of(arguments, label_name).value_or(0) >
+                             std::int64_t{stations::limits::kStepsPerRoute};
+    const auto preview = co_await services::commands::preview(context.process(), request);
+    if (preview || is_too_high) {
+      error.text += fmt::format("; for an operation label, use --op {}",
+                                fmt::join(catalog::split_list(label), " --op "));
+    }
+  }
+  co_return failed(context, error, changes);
+}
+
 task::Task<Exit> print_preview(Context context, services::commands::Request request) {
   const catalog::Command& command = *request.command;
   const auto preview = co_await services::commands::preview(context.process(), request);
-  if (!preview) co_return failed(context, preview.error(), false);
+  if (!preview) co_return co_await report_refusal(context, request, preview.error(), false);
   std::string text = preview->consequence.empty()
                          ? catalog::fill_in(command.effect, request.arguments)
                          : preview->consequence;
   if (command.service == "scheduling") {
     if (preview->step != 0) request.arguments["step"] = std::to_string(preview->step);
-    auto book_command =
-        services::commands::to_book_command(command, request.arguments, request.calendar);
+    auto book_command = services::commands::to_book_command(command, request.arguments,
+                                                            request.calendar, request.now);
     if (book_command) text += co_await effect_on_due_dates(context, std::move(*book_command));
   }
   co_return foreseen(context, text, preview->seen);
@@ -167,21 +227,29 @@ task::Task<Exit> print_preview(Context context, services::commands::Request requ
 
 }  // namespace
 
-task::Task<Exit> run_command(Context context, const catalog::Command* command, Arguments arguments,
-                             std::string done) {
-  if (done.empty()) done = catalog::fill_in(command->done, arguments);
+task::Task<std::variant<Exit, client::Message>> send_command(Context context,
+                                                             const catalog::Command* command,
+                                                             Arguments arguments) {
   services::commands::Request request{command, std::move(arguments), context.person(), user_name(),
                                       client::Loop::wall_now()};
   request.calendar = calendar();
   if (context.dry_run) co_return co_await print_preview(context, std::move(request));
-  const auto reply = co_await services::commands::send(context.process(), std::move(request));
-  if (!reply) co_return failed(context, reply.error(), true);
-  if (context.json) {
-    context.line(reply->to_json());
-    co_return Exit::kOk;
-  }
+  auto reply = co_await services::commands::send(context.process(), request);
+  if (!reply) co_return co_await report_refusal(context, std::move(request), reply.error(), true);
+  if (!context.json) co_return std::move(*reply);
+  context.line(reply->to_json());
+  co_return Exit::kOk;
+}
+
+task::Task<Exit> run_command(Context context, const catalog::Command* command, Arguments arguments,
+                             std::string done) {
+  if (done.empty()) done = catalog::fill_in(command->done, arguments);
+  const auto outcome = co_await send_command(context, command, std::move(arguments));
+  const auto* const reply = std::get_if<client::Message>(&outcome);
+  if (reply == nullptr) co_return std::get<Exit>(outcome);
   if (reply->has("lots")) done += " " + field_text(*reply, "lots");
-  context.line(harmless(reply->has("notice") ? "accepted, but " + reply->text("notice") : done));
+  if (reply->has("notice")) done = "accepted, but " + calendar().with_dates(reply->text("notice"));
+  context.line(harmless(done));
   for (const client::Message& order : reply->list("may_start")) {
     context.line(harmless(
         fmt::format("warning: job {} ({}) was already sent to {} and may still start",

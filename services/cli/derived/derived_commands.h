@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <variant>
 
 #include "services/catalog/arguments.h"
 #include "services/cli/context.h"
@@ -21,6 +22,11 @@ struct Refinement {
 
 /// Returns the refinement of a command, or null if it has none.
 const Refinement* find_refinement(std::string_view command);
+
+/// Sends a command, and returns the reply if the caller must still confirm it to the user. Prints a
+/// refusal, a preview (--dry-run) or a JSON reply itself, and then returns the exit status.
+task::Task<std::variant<Exit, client::Message>> send_command(
+    Context context, const services::catalog::Command* command, Arguments arguments);
 
 /// Sends a command and prints the outcome, or with --dry-run, prints a preview. On success, prints
 /// `done`, or if that is empty, the confirmation from the catalog.

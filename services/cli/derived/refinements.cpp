@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "services/cli/derived/derived_commands.h"
+#include "services/cli/derived/tracking.h"
 #include "services/cli/lots/scheduling_calls.h"
 #include "services/cli/simulate/what_if.h"
 
@@ -92,6 +93,10 @@ constexpr Refinement kRefinements[] = {
     {.command = "lots start-week", .run = plan_week},
     {.command = "lots change-route", .run = change_route},
     {.command = "lots merge", .run = merge_lots},
+    {.command = "lots track-in", .run = run_track_in},
+    {.command = "lots track-out", .run = run_step_report},
+    {.command = "lots abort", .run = run_step_report},
+    {.command = "lots undo-track-out", .run = run_step_report},
     {.command = "lots expedite", .check = check_expedite},
     {.command = "lots dispatch-rule", .check = check_dispatch_rule},
     {.command = "stations set", .check = check_station_state},

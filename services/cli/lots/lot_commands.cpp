@@ -4,6 +4,7 @@
 #include "services/cli/commands.h"
 #include "services/cli/lots/lot_history.h"
 #include "services/cli/lots/lot_lookup.h"
+#include "services/cli/lots/next_step.h"
 #include "services/cli/lots/scheduling_calls.h"
 #include "services/cli/option_rules.h"
 
@@ -28,8 +29,8 @@ void print_lots(const Context& context, const scheduling::Lots& answer, bool is_
       "HOLD REASON");
   for (const LotRow& lot : answer.lots) {
     table.row({lot.lot, lot.product, cell(lot.wafers), cell(lot.carrier), lot.state,
-               next_step_cell(lot), cell(lot.steps_done), lot.priority, plant_cell(lot.due_ms),
-               cell(lot.station), lot.area, plant_cell(lot.released_ms),
+               next_step_cell(lot), cell(lot.moves.value_or(lot.steps_done)), lot.priority,
+               plant_cell(lot.due_ms), cell(lot.station), lot.area, plant_cell(lot.released_ms),
                plant_cell(lot.finished_ms), cell(lot.hold_reason)});
   }
   if (!table.empty()) context.printer->table(table);
@@ -82,25 +83,30 @@ void print_process_rules(const Context& context, const scheduling::LotDetail& lo
   }
 }
 
+void print_lot_status(const Context& context, const scheduling::LotDetail& lot) {
+  // Each hold has a line of its own.
+  const std::string reasons = ": " + lot.hold_reason;
+  const std::size_t repeated = lot.hold_reason.empty() ? lot.why.npos : lot.why.find(reasons);
+  std::string status = lot.why;
+  if (!lot.holds.empty() && repeated != lot.why.npos) status.erase(repeated, reasons.size());
+  context.printer->paragraph("status: " + calendar().with_dates(status, lot.user_texts));
+  print_holds(context, lot);
+  if (!lot.next_step || (!lot.next_step->needs_track_in && lot.next_step->instructions.empty()))
+    return;
+  print_next_step(context, lot);
+  print_step_instructions(context, lot);
+}
+
 void print_lot(const Context& context, const scheduling::LotDetail& lot) {
   context.line(harmless("lot " + lot.lot + ", " + count_text(lot.wafers, "wafer", "wafers") +
                         (lot.parent.empty() ? "" : " split from " + lot.parent) + ", product " +
                         lot.product + ": " + lot.state + ", step " + next_step_cell(lot) +
                         ", started at " + plant_cell(lot.released_ms)));
   if (!lot.route.empty()) {
-    context.line(harmless("route: " + lot.route +
+    context.line(harmless("route: " + calendar().with_dates(lot.route) +
                           "; use cohort lots change-route to move the lot to the current version"));
   }
-  // Each hold has a line of its own.
-  const std::string reasons = ": " + lot.hold_reason;
-  const bool repeats = !lot.holds.empty() && lot.why.ends_with(reasons);
-  context.line(
-      harmless("status: " + calendar().with_dates(lot.why.substr(
-                                0, lot.why.size() - (repeats ? reasons.size() : std::size_t{0})))));
-  for (const auto& hold : lot.holds) {
-    const std::string when = hold.step > 0 ? ", from step " + step_cell(hold.step) : "";
-    context.line(harmless("hold " + cell(hold.hold) + when + ": " + hold.reason));
-  }
+  print_lot_status(context, lot);
   print_process_rules(context, lot);
   for (const auto& undone : lot.undone) {
     context.line("job " + cell(undone.order) + " was reported as not done");
@@ -114,7 +120,7 @@ void print_lot(const Context& context, const scheduling::LotDetail& lot) {
 }
 
 void print_why(const Context& context, const scheduling::Why& answer) {
-  context.line(harmless(calendar().with_dates(answer.why)));
+  context.printer->paragraph(calendar().with_dates(answer.why, answer.user_texts));
 }
 
 /// A question about one lot.

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "services/cli/show.h"
+#include "stations/model/step_spec.h"
 
 namespace cohort::cli {
 namespace {
@@ -22,6 +23,8 @@ using services::scheduling::ValueRow;
 
 /// A step with more values shows only their statistics, unless its job is selected.
 constexpr std::int64_t kMaxListedValues = 50;
+/// Indentation of the continuation lines of a note.
+constexpr std::string_view kNoteIndent = "      ";
 
 /// Formats the time of a record. The recorded date is preferred, because the relation between plant
 /// time and UTC may have changed since.
@@ -38,8 +41,17 @@ std::string recorded_time(std::int64_t plant_ms, std::int64_t utc_ms) {
 std::string materials_cell(const DetailsRow& details) {
   std::vector<std::string> names;
   names.reserve(details.materials.size());
-  for (const DetailsRow::Material& material : details.materials) names.push_back(material.name);
+  for (const DetailsRow::Material& material : details.materials) {
+    names.push_back(material.substance.empty() ? material.name
+                                               : material.substance + "=" + material.name);
+  }
   return cell(names);
+}
+
+/// Formats the mean of the step's first quantity, or its verdict.
+std::string measured_cell(const StepRow& step) {
+  const bool is_verdict = !step.quantities.empty() && !step.quantities.front().verdict.empty();
+  return is_verdict ? step.quantities.front().verdict : text_of(step.measured);
 }
 
 /// Returns the columns of the step table. Details that no step has are left out.
@@ -55,7 +67,8 @@ Columns<StepRow> step_columns(const std::vector<StepRow>& steps) {
     };
     columns.emplace_back(heading, unless_skipped, align);
   };
-  columns.emplace_back("STEP", [](const StepRow& s) { return step_cell(s.step); });
+  columns.emplace_back(
+      "STEP", [](const StepRow& s) { return step_cell(s.step) + (s.is_void ? " (void)" : ""); });
   columns.emplace_back("PASS", &StepRow::pass, Align::kRight);
   add_detail("OP", [](const StepRow& s) { return cell(s.details.operation); });
   add_detail("RECIPE", [](const StepRow& s) { return cell(s.details.recipe); });
@@ -72,9 +85,14 @@ Columns<StepRow> step_columns(const std::vector<StepRow>& steps) {
       Align::kRight);
   add_job_column("PARTIAL BATCH", Align::kLeft,
                  [](const StepRow& s) { return text_of(s.short_batch); });
-  columns.emplace_back("MEASURED", &StepRow::measured, Align::kRight);
+  columns.emplace_back(
+      "MEASURED", [](const StepRow& s) { return measured_cell(s); }, Align::kRight);
   add_detail("MATERIALS", [](const StepRow& s) { return materials_cell(s.details); });
-  add_detail("USER", [](const StepRow& s) { return cell(s.details.user); });
+  add_detail("IN BY", [](const StepRow& s) { return cell(s.details.started_by); });
+  const bool has_track_ins =
+      std::ranges::any_of(steps, [](const StepRow& s) { return !s.details.started_by.empty(); });
+  add_detail(has_track_ins ? "OUT BY" : "USER",
+             [](const StepRow& s) { return cell(s.details.user); });
   return columns;
 }
 
@@ -88,14 +106,16 @@ std::string note_title(const NoteRow& note) {
 std::string note_line(const NoteRow& note) {
   const DetailsRow& details = note.details;
   // Only texts that the plant has written can contain plant times.
-  const bool is_plant_text = note.kind == "waiver" || (note.kind == "hold" && details.user.empty());
+  const bool is_plant_text = note.kind == "waiver" || note.kind == "correction" ||
+                             (note.kind == "hold" && details.user.empty());
   std::string line =
       fmt::format("  {}  {}{}: {}", recorded_time(note.at_ms, note.at_utc_ms), note_title(note),
                   details.user.empty() ? "" : " by " + details.user,
                   is_plant_text ? calendar().with_dates(note.text) : note.text);
   if (!details.materials.empty()) line += "; materials: " + materials_cell(details);
+  if (!details.started_by.empty()) line += "; tracked in by " + details.started_by;
   if (!note.reason.empty() && note.reason != note.text) line += "; reason: " + note.reason;
-  return harmless(line);
+  return line;
 }
 
 void print_steps_and_notes(const Context& context, const std::vector<StepRow>& steps,
@@ -107,10 +127,10 @@ void print_steps_and_notes(const Context& context, const std::vector<StepRow>& s
   for (std::int64_t printed_steps = 0; std::getline(table, line); ++printed_steps) {
     context.line(line);
     for (; note != notes.end() && note->history_size <= printed_steps; ++note) {
-      context.line(note_line(*note));
+      context.printer->paragraph(note_line(*note), kNoteIndent);
     }
   }
-  for (; note != notes.end(); ++note) context.line(note_line(*note));
+  for (; note != notes.end(); ++note) context.printer->paragraph(note_line(*note), kNoteIndent);
 }
 
 std::string number_or_nothing(std::int64_t number) {
@@ -127,17 +147,16 @@ void print_wafer_means(const Context& context, const StepRow& step) {
 }
 
 void print_quantities(const Context& context, const StepRow& step, bool lists_all_values) {
-  print_table(context, step.quantities,
-              {{"QUANTITY", &QuantityRow::name},
-               {"UNIT", &QuantityRow::unit},
-               {"LOW", &QuantityRow::low, Align::kRight},
-               {"HIGH", &QuantityRow::high, Align::kRight},
-               {"VALUES", &QuantityRow::count},
-               {"MEAN", &QuantityRow::mean, Align::kRight},
-               {"MIN", &QuantityRow::min, Align::kRight},
-               {"MAX", &QuantityRow::max, Align::kRight},
-               {"OUT OF LIMITS", &QuantityRow::out_of_limits},
-               {"MISSING", &QuantityRow::missing}});
+  Table summary("QUANTITY|UNIT|>LOW|>HIGH|>VALUES|>MEAN|>MIN|>MAX|>OUT OF LIMITS|>MISSING");
+  for (const QuantityRow& each : step.quantities) {
+    const auto number = [&each](const std::optional<double>& value) {
+      return each.unit == stations::kPassFailUnit ? std::string(kNothing) : text_of(value);
+    };
+    summary.row({each.name, cell(each.unit), number(each.low), number(each.high), cell(each.count),
+                 each.verdict.empty() ? number(each.mean) : each.verdict, number(each.min),
+                 number(each.max), cell(each.out_of_limits), cell(each.missing)});
+  }
+  context.printer->table(summary);
   std::int64_t count = 0;
   for (const QuantityRow& quantity : step.quantities) count += quantity.count;
   std::int64_t listed = 0;
@@ -147,7 +166,8 @@ void print_quantities(const Context& context, const StepRow& step, bool lists_al
     listed += std::ssize(quantity.values);
     for (const ValueRow& each : quantity.values) {
       table.row({quantity.name, number_or_nothing(each.slot), cell(each.wafer),
-                 number_or_nothing(each.site), number_text(each.value)});
+                 number_or_nothing(each.site),
+                 each.verdict.empty() ? number_text(each.value) : each.verdict});
     }
   }
   if (!table.empty()) context.printer->table(table);
@@ -162,6 +182,7 @@ void print_measurements(const Context& context, const StepRow& step, bool lists_
   if (!has_means && step.quantities.empty()) return;
   std::string heading =
       "measurements at step " + step_cell(step.step) + ", job " + cell(step.order);
+  if (step.is_void) heading += " (void)";
   if (step.quantities.empty()) {
     if (step.missing_values > 0) heading += ", " + cell(step.missing_values) + " missing";
     if (step.omitted_values > 0) heading += ", " + cell(step.omitted_values) + " not shown";
@@ -172,16 +193,25 @@ void print_measurements(const Context& context, const StepRow& step, bool lists_
   print_quantities(context, step, lists_all_values);
 }
 
+void print_skipped_steps(const Context& context, const std::vector<StepRow>& steps) {
+  std::map<std::string, std::map<std::int64_t, int>> counts_by_reason;
+  for (const StepRow& step : steps) {
+    if (step.is_skipped() && !step.is_void) ++counts_by_reason[step.skip_reason][step.step];
+  }
+  for (const auto& [reason, counts] : counts_by_reason) {
+    std::vector<std::string> names;
+    names.reserve(counts.size());
+    for (const auto& [step, count] : counts) {
+      names.push_back(step_cell(step) + (count > 1 ? fmt::format(" ({} times)", count) : ""));
+    }
+    context.printer->paragraph("skipped " + cell(names) + ": " + reason);
+  }
+}
+
 void print_history(const Context& context, const std::vector<StepRow>& steps,
                    const std::vector<NoteRow>& notes, bool lists_all_values) {
   print_steps_and_notes(context, steps, notes);
-  std::map<std::string, std::vector<std::string>> skipped;
-  for (const StepRow& step : steps) {
-    if (step.is_skipped()) skipped[step.skip_reason].push_back(step_cell(step.step));
-  }
-  for (const auto& [reason, names] : skipped) {
-    context.line(harmless("skipped " + cell(names) + ": " + reason));
-  }
+  print_skipped_steps(context, steps);
   if (const auto abridged = std::ranges::count_if(steps, &StepRow::details_omitted); abridged > 0) {
     context.line("details of " + count_text(abridged, "step", "steps") + " not shown; use --job");
   }
@@ -219,8 +249,11 @@ void print_lot_history(const Context& context, const services::scheduling::LotDe
     }
     if (group.history != lot.history) {
       print_history(context, group.history, group.notes, lists_all_values);
-    } else if (group.notes != lot.notes) {
-      print_steps_and_notes(context, {}, group.notes);
+    } else {
+      std::vector<NoteRow> own = group.notes;
+      std::erase_if(
+          own, [&lot](const NoteRow& note) { return std::ranges::count(lot.notes, note) > 0; });
+      print_steps_and_notes(context, {}, own);
     }
   }
 }

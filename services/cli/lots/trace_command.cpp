@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "services/catalog/causes.h"
 #include "services/cli/arguments.h"
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
@@ -109,16 +110,33 @@ Exit show_recall(const Context& context, const scheduling::Recall& recall) {
   return Exit::kRefused;
 }
 
+/// Fails if a name in the filter is unknown, so that a typo cannot pass for an all-clear.
+Result<void> check_traced_names(const scheduling::Trace& trace) {
+  for (const scheduling::Trace::Warning& warning : trace.warnings) {
+    if (warning.kind != scheduling::Trace::kNameUnknown || !trace.wafers.empty()) continue;
+    return make_error(Errc::kRefused, "no wafers found: " + warning.text,
+                      services::catalog::cause::kNameUnknown);
+  }
+  return {};
+}
+
 task::Task<Exit> trace_lots(Context context, TraceOptions options) {
   services::operators::prefer_local_reads(context.process());
   if (options.hold && !context.dry_run) {
-    const auto recall = co_await scheduling::hold_traced(
-        context.process(), options.filter, options.reason, context.person(), options.timeout);
+    const services::operators::Person person = context.person().named(user_name());
+    const auto recall = co_await scheduling::hold_traced(context.process(), options.filter,
+                                                         options.reason, person, options.timeout);
     if (!recall) co_return failed_at(context, scheduling::kGroup, recall.error(), true);
+    if (const auto known = check_traced_names(recall->trace); !known) {
+      co_return failed(context, known.error(), false);
+    }
     co_return show_recall(context, *recall);
   }
   auto trace = co_await scheduling::trace_all(context.process(), options.filter, options.timeout);
   if (!trace) co_return failed_at(context, scheduling::kGroup, trace.error(), false);
+  if (const auto known = check_traced_names(*trace); !known) {
+    co_return failed(context, known.error(), false);
+  }
   if (options.hold) co_return show_recall(context, preview_recall(std::move(*trace)));
   if (context.json) context.line(wire::to_message(*trace).to_json());
   if (!context.json) print_traced_wafers(context, *trace);
@@ -135,7 +153,7 @@ void add_trace_command(CLI::App& lots, Invocation& invocation) {
                                  trace_lots, {.foresees = true});
   scheduling::TraceFilter& filter = trace.options.filter;
   add_filter_option(*trace.app, "--material", filter.material,
-                    "only jobs that used this bottle or reticle");
+                    "only jobs that used this bottle, reticle, mask or material batch");
   add_filter_option(*trace.app, "--station", filter.station, "only jobs at this station");
   add_filter_option(*trace.app, "--recipe", filter.recipe, "only jobs that ran this recipe");
   trace

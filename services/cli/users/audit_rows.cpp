@@ -22,18 +22,19 @@ std::string outcome_text(const Message& end) {
   return (event == "asked" ? "in progress" : event) + (text.empty() ? "" : ": " + text);
 }
 
-/// Replaces the argument "due 2842248000 ms" with a date, if the plant has dates.
-std::string format_due_date(std::string text) {
-  constexpr std::string_view kPrefix = ", due ";
+/// Replaces the value of an argument such as "due 2842248000 ms" with a date, if the plant has
+/// dates.
+std::string format_plant_argument(std::string text, const std::string& name) {
   constexpr std::string_view kUnit = " ms";
-  const std::size_t prefix = text.find(kPrefix);
-  if (prefix == text.npos || !calendar().has_origin()) return text;
-  const char* const number = text.data() + prefix + kPrefix.size();
-  std::int64_t due_ms = 0;
-  const auto [end, error] = std::from_chars(number, text.c_str() + text.size(), due_ms);
+  const std::size_t found = (", " + text).find(", " + name + " ");
+  if (found == text.npos || !calendar().has_origin()) return text;
+  const std::size_t start = found + name.size() + 1;
+  const char* const number = text.data() + start;
+  std::int64_t plant_ms = 0;
+  const auto [end, error] = std::from_chars(number, text.c_str() + text.size(), plant_ms);
   if (error != std::errc() || !std::string_view(end).starts_with(kUnit)) return text;
   const auto size = static_cast<std::size_t>(end - number) + kUnit.size();
-  return text.replace(prefix + kPrefix.size(), size, plant_text(due_ms));
+  return text.replace(start, size, plant_text(plant_ms));
 }
 
 }  // namespace
@@ -82,7 +83,9 @@ Message::List audit_rows(const std::vector<Message>& records, std::int64_t first
     for (const char* name : {"who", "service", "command", "reason"}) {
       if (command->has(name)) row.set(name, command->text(name));
     }
-    row.set("what", format_due_date(format_timestamps(command->text("what"))));
+    std::string what = format_timestamps(command->text("what"));
+    std::ranges::replace(what, '\n', ' ');  // Lists have one item per line.
+    row.set("what", format_plant_argument(format_plant_argument(what, "due"), "at"));
     row.set("changes", changes_text(end->list("changes"))).set("outcome", outcome_text(*end));
   }
   return rows;

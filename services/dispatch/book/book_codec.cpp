@@ -186,7 +186,10 @@ bool has_complete_history(const ArchiveContent& content) {
 }
 
 void entry_history_fields(auto& io, Of<ArchiveContent> auto& content) {
-  if (auto* const past = std::get_if<ArchivedLot>(&content)) history_fields(io, past->lot);
+  if (auto* const past = std::get_if<ArchivedLot>(&content)) {
+    history_fields(io, past->lot);
+    io(past->lot.earlier.steps);
+  }
   if (auto* const part = std::get_if<ArchivedSteps>(&content)) {
     history_fields(io, part->steps, part->notes);
   }

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "platform/base/feature_table.h"
-#include "platform/base/time_text.h"
+#include "services/dispatch/book/book_time.h"
 #include "services/dispatch/book/pm_schedule.h"
 #include "services/dispatch/book/stockers.h"
 #include "services/dispatch/queues/steps_ahead.h"
@@ -109,7 +109,7 @@ class OutageForecast {
     if (tool.condition == Condition::kMaintenance) return tool.name + " reports maintenance";
     if (tool.paused_until_ms > book_.now_ms && is_too_late(tool.paused_until_ms)) {
       return fmt::format("{} could not start a job (retry at {})", tool.name,
-                         format_plant_time(tool.paused_until_ms));
+                         format_book_time(book_, tool.paused_until_ms));
     }
     std::string reason = find_pm(tool);
     return reason.empty() ? find_resist_gap(tool) : reason;
@@ -129,7 +129,7 @@ class OutageForecast {
       free_ms = *tool.pm.started_ms + running->length_ms;
       if (is_too_late(free_ms)) {
         return fmt::format("{} is in PM {} until {}", tool.name, running->name,
-                           format_plant_time(free_ms));
+                           format_book_time(book_, free_ms));
       }
     } else if (tool.order != 0 && tool.order != lot_.order) {
       const Order& job = book_.orders.at(tool.order);

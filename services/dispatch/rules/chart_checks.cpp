@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "platform/base/instrument.h"
-#include "platform/base/time_text.h"
+#include "services/dispatch/book/book_time.h"
 #include "services/dispatch/rules/holds.h"
 #include "services/dispatch/rules/lots.h"
 #include "services/dispatch/rules/records.h"
@@ -97,11 +97,11 @@ void record_charted_skip(Book& book, const Lot& lot) {
   }
 }
 
-std::string describe_awaited_check(const Lot& lot) {
+std::string describe_awaited_check(const Book& book, const Lot& lot) {
   const PendingCheck* const check = awaited_check(lot);
   if (check == nullptr) return {};
   return fmt::format("the result of control chart {} (job {} at {}, ended {})", check->chart,
-                     check->order, check->station, format_plant_time(check->since_ms));
+                     check->order, check->station, format_book_time(book, check->since_ms));
 }
 
 Result<void> carry_out(Change& change, const SetCharts& set) {

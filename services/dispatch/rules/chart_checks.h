@@ -19,7 +19,7 @@ void record_charted_run(Book& book, Lot& lot, bool has_run);
 void record_charted_skip(Book& book, const Lot& lot);
 
 /// Explains which result the lot waits for, or returns an empty string.
-std::string describe_awaited_check(const Lot& lot);
+std::string describe_awaited_check(const Book& book, const Lot& lot);
 
 Result<void> carry_out(Change& change, const SetCharts& set);
 Result<void> carry_out(Change& change, const ReportChartResults& report);

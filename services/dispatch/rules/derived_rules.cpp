@@ -10,7 +10,7 @@
 
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
-#include "platform/base/time_text.h"
+#include "services/dispatch/book/book_time.h"
 #include "services/dispatch/book/wafer_groups.h"
 #include "services/dispatch/types/limits.h"
 
@@ -132,15 +132,15 @@ void update_rules(const Book& book, Lot& lot) {
   lot.flow.reworks = std::move(rules.reworks);
 }
 
-std::string format_restrictions(const Lot& lot) {
+std::string format_restrictions(const Book& book, const Lot& lot) {
   std::vector<std::string> parts;
   parts.reserve(lot.timers.size());
   for (const QueueTimer& timer : lot.timers) {
     parts.push_back(
-        fmt::format("{} until {}", format_timer(timer), format_plant_time(timer.until_ms)));
+        fmt::format("{} until {}", format_timer(timer), format_book_time(book, timer.until_ms)));
   }
   if (lot.flow.wait_until_ms != 0) {
-    parts.push_back("the wait until " + format_plant_time(lot.flow.wait_until_ms));
+    parts.push_back("the wait until " + format_book_time(book, lot.flow.wait_until_ms));
   }
   for (const auto& [step, tool] : lot.flow.dedications) {
     if (step >= lot.step) parts.push_back(format_dedication(step, tool));

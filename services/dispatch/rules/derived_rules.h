@@ -30,7 +30,7 @@ DerivedRules derive_rules(const stations::Route& route, const Lot& lot, PlantTim
 void update_rules(const Book& book, Lot& lot);
 
 /// Lists the lot's running timers, wait and required tools for people, or returns "none".
-std::string format_restrictions(const Lot& lot);
+std::string format_restrictions(const Book& book, const Lot& lot);
 
 /// Describes the running timers, wait and required tools of a lot that would no longer apply under
 /// `route`, an edit of its route with the same steps. A changed duration is not listed.

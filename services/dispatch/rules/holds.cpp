@@ -203,6 +203,11 @@ std::uint32_t record_hold(const Book& book, Lot& lot, const Hold& hold) {
                                : fmt::format("before step {}: {}", hold.at_step, hold.reason);
   add_note(book, lot, NoteKind::kHold,
            {text, {}, hold.number, hold.cause ? hold.cause->station : ""});
+  // A rule has no author, even if a person's command led to the hold.
+  const bool is_automatic = hold.cause && hold.cause->kind != HoldKind::kUser;
+  if (is_automatic && book.rules().has(feature::kCompleteHistory)) {
+    lot.notes.back().details.user.clear();
+  }
   return hold.number;
 }
 

@@ -6,7 +6,7 @@
 
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
-#include "platform/base/time_text.h"
+#include "services/dispatch/book/book_time.h"
 #include "services/dispatch/rules/change.h"
 #include "services/dispatch/types/limits.h"
 
@@ -58,7 +58,7 @@ std::string objection(const Book& book, const BookBottle& bottle, std::int64_t m
   }
   if (book.now_ms < bottle.warm_ms) {
     return fmt::format("bottle {} is warming up until {}", bottle.name,
-                       format_plant_time(bottle.warm_ms));
+                       format_book_time(book, bottle.warm_ms));
   }
   if (bottle.left_microlitres < microlitres) {
     return fmt::format("bottle {} has only {} ml left", bottle.name,
@@ -286,7 +286,7 @@ Result<void> carry_out(Change& change, const PlaceBottle& place) {
   }
   if (bottle.expires_ms != 0 && book.now_ms >= bottle.expires_ms) {
     return refused(cause::kBottleExpired, "bottle {} expired at {}", bottle.name,
-                   format_plant_time(bottle.expires_ms));
+                   format_book_time(book, bottle.expires_ms));
   }
   bottle.station = place.station;
   return {};

@@ -8,7 +8,7 @@
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "platform/base/text.h"
-#include "platform/base/time_text.h"
+#include "services/dispatch/book/book_time.h"
 #include "services/dispatch/rules/holds.h"
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/orders.h"
@@ -188,8 +188,9 @@ Result<void> carry_out(Change& change, const WithdrawMove& withdraw) {
                                             order.station);
   }
   if (!order.move.withdrawal.empty() && !withdraw.by_force) {
-    return refused<texts::kAlreadyWithdrawn>(cause::kTransferWithdrawn, change.book, order.id,
-                                             format_plant_time(order.move.withdrawn_ms));
+    return refused<texts::kAlreadyWithdrawn>(
+        cause::kTransferWithdrawn, change.book, order.id,
+        format_book_time(change.book, order.move.withdrawn_ms));
   }
   order.move.withdrawal = withdraw.reason;
   order.move.withdrawn_ms = change.book.now_ms;

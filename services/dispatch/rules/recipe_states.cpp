@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "platform/base/feature_table.h"
-#include "platform/base/time_text.h"
+#include "services/dispatch/book/book_time.h"
 #include "services/dispatch/rules/change.h"
 #include "services/dispatch/types/limits.h"
 
@@ -24,7 +24,7 @@ std::string obstacle_text(const Book& book, const stations::Recipe& recipe) {
   const RecipeDecision* const decision = decision_on(book, recipe);
   if (decision == nullptr) return {};
   return fmt::format("recipe {} has been {} since {}: {}", recipe.name, to_string(decision->state),
-                     format_plant_time(decision->since_ms), decision->reason);
+                     format_book_time(book, decision->since_ms), decision->reason);
 }
 
 }  // namespace

@@ -10,6 +10,7 @@
 
 #include "platform/base/feature_table.h"
 #include "platform/base/time_text.h"
+#include "services/dispatch/book/book_time.h"
 #include "services/dispatch/rules/change.h"
 #include "services/dispatch/rules/lots.h"
 #include "services/dispatch/types/limits.h"
@@ -183,12 +184,12 @@ std::string lots_text(const std::vector<std::string>& lots) {
 
 std::string route_text(const Book& book, const Lot& lot) {
   if (lot.route == 0) return "route " + book.route_of(lot).name;
-  return route_text(book.earlier_routes.at(lot.route));
+  return route_text(book.earlier_routes.at(lot.route), shows_dates(book));
 }
 
-std::string route_text(const EarlierRoute& version) {
+std::string route_text(const EarlierRoute& version, bool with_seconds) {
   return fmt::format("route {} as it was until {}", version.route.name,
-                     format_plant_time(version.until_ms));
+                     format_plant_time(version.until_ms, with_seconds));
 }
 
 std::string step_name(const stations::Route& route, std::uint16_t step) {

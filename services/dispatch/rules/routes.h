@@ -34,7 +34,7 @@ Result<void> check_model_supported(const Book& book, const stations::PlantModel&
 std::string lots_text(const std::vector<std::string>& lots);
 /// Formats the lot's route version, such as "route bay" or "route bay as it was until 0 d 03:12".
 std::string route_text(const Book& book, const Lot& lot);
-std::string route_text(const EarlierRoute& version);
+std::string route_text(const EarlierRoute& version, bool with_seconds = false);
 /// Names a step as people know it: "op 1090", or "step 5" if it has no label.
 std::string step_name(const stations::Route& route, std::uint16_t step);
 /// Formats the lot's next step, such as "S4 (implant-well)" or "the exit transfer".

@@ -332,8 +332,9 @@ void record_late_track_in(Change& change, Lot& lot, const TrackIn& track_in,
 
 }  // namespace
 
-Result<void> carry_out(Change& change, const TrackIn& track_in) {
+Result<void> carry_out(Change& change, const TrackIn& given) {
   Book& book = change.book;
+  const TrackIn track_in = allow_for_clock_lag(book, given);
   const auto tool = find_tracked_tool(book, track_in.station);
   if (!tool) return std::unexpected(tool.error());
   auto job = approve(book, **tool, track_in);

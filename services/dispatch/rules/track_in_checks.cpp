@@ -8,6 +8,7 @@
 
 #include "platform/base/instrument.h"
 #include "platform/base/time_text.h"
+#include "services/dispatch/book/book_time.h"
 #include "services/dispatch/rules/admission.h"
 #include "services/dispatch/rules/chart_checks.h"
 #include "services/dispatch/rules/derived_rules.h"
@@ -43,7 +44,7 @@ Result<void> check_tool_state(const Book& book, const BookStation& tool, const L
   const bool is_down = !tool.is_up() && tool.log.since_ms <= at_ms.value_or(book.now_ms);
   if (is_down) {
     return refused(cause::kStationDown, "{} has been {} since {}{}", tool.name,
-                   to_string(tool.log.state), format_plant_time(tool.log.since_ms),
+                   to_string(tool.log.state), format_book_time(book, tool.log.since_ms),
                    tool.log.reason.empty() ? "" : " (" + tool.log.reason + ")");
   }
   if (at_ms) return {};
@@ -68,7 +69,7 @@ Result<void> check_lot_is_ready(const Book& book, const Lot& lot, std::optional<
   }
   // The verdict on a late entry's previous step still holds the lot when it arrives.
   if (at_ms) return {};
-  if (const std::string check = describe_awaited_check(lot); !check.empty()) {
+  if (const std::string check = describe_awaited_check(book, lot); !check.empty()) {
     return refused(cause::kLotNotReady, "lot {} is waiting for {}", lot.id, check);
   }
   if (book.model.has_manual_transport || waits_for_step(lot)) return {};
@@ -203,7 +204,7 @@ Result<void> check_tool_is_free(const Book& book, const BookStation& tool, bool 
   if (tool.order == 0 || may_follow || (is_late && tool.next_order == 0)) return {};
   const Order& order = book.orders.at(tool.order);
   return refused(cause::kStationBusy, "{} has been busy with {} since {}{}", tool.name,
-                 lots_text(order.lots), format_plant_time(order.created_ms),
+                 lots_text(order.lots), format_book_time(book, order.created_ms),
                  order.track_in.awaits_track_out ? "; track out first" : "");
 }
 

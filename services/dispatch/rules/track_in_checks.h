@@ -2,6 +2,7 @@
 /// of automatic dispatch, except that a queue-time zone ahead only causes a warning.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <span>
@@ -46,6 +47,16 @@ Result<void> check_process_rules(const Book& book, const BookStation& tool, cons
 /// Checks that the tool has room for a job. A late entry may overlap the job that runs now.
 Result<void> check_tool_is_free(const Book& book, const BookStation& tool, bool is_late);
 Result<void> check_batch(const Book& book, const BookStation& tool, std::span<Lot* const> lots);
+/// Returns the command with its time set to the present, if that time is only slightly ahead. The
+/// book's clock advances once per second, so it lags behind the user's.
+template <typename Tracking>
+Tracking allow_for_clock_lag(const Book& book, Tracking command) {
+  constexpr PlantTime kMaxLeadMs = 5'000;
+  if (command.at_ms && *command.at_ms <= book.now_ms + kMaxLeadMs) {
+    command.at_ms = std::min(*command.at_ms, book.now_ms);
+  }
+  return command;
+}
 /// Checks the time and reason of a late entry.
 Result<void> check_late_entry(const Book& book, PlantTime at_ms, PlantTime earliest_ms,
                               const std::string& reason);

@@ -9,6 +9,7 @@
 #include "platform/base/instrument.h"
 #include "platform/base/text.h"
 #include "platform/base/time_text.h"
+#include "services/dispatch/book/book_time.h"
 #include "services/dispatch/rules/derived_rules.h"
 #include "services/dispatch/rules/holds.h"
 #include "services/dispatch/rules/lot_flow.h"
@@ -209,7 +210,7 @@ std::string describe_undone_step(const Book& book, const Lot& lot, const std::st
   for (const QueueTimer& timer : lot.timers) {
     if (timer.to_step != lot.step) continue;
     text += fmt::format("; if it was not done, the queue-time limit from {} ends at {}",
-                        step_name(route, timer.from_step), format_plant_time(timer.until_ms));
+                        step_name(route, timer.from_step), format_book_time(book, timer.until_ms));
   }
   return text;
 }
@@ -252,8 +253,9 @@ void await_track_out(Book& book, Order& order, const OrderDone& done, PlantTime 
   }
 }
 
-Result<void> carry_out(Change& change, const TrackOut& track_out) {
+Result<void> carry_out(Change& change, const TrackOut& given) {
   Book& book = change.book;
+  const TrackOut track_out = allow_for_clock_lag(book, given);
   const auto found = find_at_step(book, track_out.lot, track_out.step, track_out.pass);
   if (!found) return std::unexpected(found.error());
   Lot& lot = **found;

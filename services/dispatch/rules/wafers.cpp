@@ -1,5 +1,7 @@
 #include "services/dispatch/rules/wafers.h"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -15,6 +17,7 @@
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/lot_ids.h"
 #include "services/dispatch/rules/lots.h"
+#include "services/dispatch/rules/records.h"
 #include "services/dispatch/rules/routes.h"
 #include "services/dispatch/types/hold_facts.h"
 #include "services/dispatch/types/limits.h"
@@ -67,6 +70,14 @@ void put_wafers(const Book& book, Lot& lot, std::vector<Wafer> wafers) {
     lot.wafers.push_back(wafer);
   }
   std::ranges::sort(lot.wafers, {}, &Wafer::slot);
+}
+
+/// Formats the slots of wafers for a note, such as "slot 3" or "slots 3, 7".
+std::string format_wafer_slots(const std::vector<Wafer>& wafers) {
+  std::vector<int> numbers;
+  numbers.reserve(wafers.size());
+  for (const Wafer& wafer : wafers) numbers.push_back(wafer.slot);
+  return fmt::format("{} {}", numbers.size() == 1 ? "slot" : "slots", fmt::join(numbers, ", "));
 }
 
 /// The first free name of "LOT-1", "LOT-2" ...
@@ -239,6 +250,9 @@ Result<void> carry_out(Change& change, const SplitLot& split) {
                    lot.id, lot.wafers.size(), lot.wafers.size() - 1);
   }
   book.manual.undo_points.erase(lot.id);
+  add_note(book, lot, NoteKind::kSplit,
+           {fmt::format("{} of lot {} to lot {}", format_wafer_slots(*gone), lot.id, name),
+            split.reason});
   Lot child = lot;
   child.id = name;
   child.serial = ++book.counters.lots_released;
@@ -302,6 +316,10 @@ Result<void> carry_out(Change& change, const MergeLot& merge) {
     const std::string_view id = gone.ids.find(wafer);
     if (!id.empty()) whole.ids.wafers.push_back({wafer.lot, wafer.number, std::string(id)});
   }
+  add_note(
+      change.book, whole, NoteKind::kMerge,
+      {fmt::format("{} of lot {} into lot {}", format_wafer_slots(gone.wafers), gone.id, whole.id),
+       merge.reason});
   put_wafers(change.book, whole, gone.wafers);
   if (change.book.rules().has(feature::kDerivedRules)) {
     merge_groups(whole, gone);
@@ -327,6 +345,8 @@ Result<void> carry_out(Change& change, const ScrapWafers& scrap) {
   if (!broken) return std::unexpected(broken.error());
   if (change.book.rules().has(feature::kGenealogy))
     record_scrap(change.book, lot, *broken, scrap.reason);
+  add_note(change.book, lot, NoteKind::kScrap,
+           {fmt::format("{} of lot {}", format_wafer_slots(*broken), lot.id), scrap.reason});
   change.book.manual.undo_points.erase(lot.id);
   drop_absent_wafers(lot);
   update_rules(change.book, lot);

@@ -165,10 +165,13 @@ enum class NoteKind : std::uint8_t {
   kCorrection,     ///< A rework, route change, dedication or resolved outcome.
   kUnfinishedJob,  ///< A job that may have touched the wafers without completing its step.
   kVoid,           ///< An undone track-out, which voids the step records just before the note.
+  kSplit,
+  kMerge,
+  kScrap,
 };
 constexpr auto words(NoteKind) {
-  return std::to_array<std::string_view>(
-      {"comment", "hold", "release", "waiver", "correction", "unfinished-job", "void"});
+  return std::to_array<std::string_view>({"comment", "hold", "release", "waiver", "correction",
+                                          "unfinished-job", "void", "split", "merge", "scrap"});
 }
 
 /// An entry of a lot's history other than a step.

@@ -107,8 +107,11 @@ void set(wire::Message& message, const std::string& name, const json& value) {
   if (value.is_number_integer()) message.set(name, value.get<std::int64_t>());
   if (value.is_number_float()) message.set(name, value.get<double>());
   if (!value.is_array()) return;
-  std::string list;  // Only slots are arrays; see catalog::FieldType::kSlots.
-  for (const json& element : value) list += (list.empty() ? "" : ",") + element.dump();
+  std::string list;  // See kSlots and kList in catalog::FieldType.
+  for (const json& element : value) {
+    if (!list.empty()) list += element.is_string() ? '\n' : ',';
+    list += element.is_string() ? element.get<std::string>() : element.dump();
+  }
   message.set(name, list);
 }
 
@@ -243,6 +246,9 @@ Result<void> ApiDocument::check(const json& schema, const json& value,
   if (type != "array") return {};
   for (const json& element : value) {
     if (auto sound = check(known.at("items"), element, name); !sound) return sound;
+    if (element.is_string() && element.get<std::string>().contains('\n')) {
+      return invalid(fmt::format("an item of '{}' contains a line break", name));
+    }
   }
   return {};
 }

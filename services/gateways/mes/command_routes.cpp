@@ -87,6 +87,7 @@ json field_schema(const Field& field) {
       return name_schema(field);
     case FieldType::kText:
     case FieldType::kDate:
+    case FieldType::kEventTime:
       return {{"type", "string"}, {"minLength", 1}, {"maxLength", kMaxTextCharacters}};
     case FieldType::kInteger:
     case FieldType::kStep:
@@ -101,6 +102,8 @@ json field_schema(const Field& field) {
       return {{"type", "boolean"}};
     case FieldType::kSlots:
       return {{"type", "array"}, {"items", integer_schema(field)}};
+    case FieldType::kList:
+      return {{"type", "array"}, {"items", {{"type", "string"}, {"minLength", 1}}}};
   }
   return {};
 }
@@ -202,6 +205,7 @@ catalog::Arguments to_arguments(const catalog::Command& command, const wire::Mes
     if (const auto* number = std::get_if<double>(value))
       arguments[name] = fmt::format("{}", *number);
     if (request.flag(name)) arguments[name] = catalog::kTrue;
+    if (field.type == FieldType::kList && request.text(name).empty()) arguments.erase(name);
   }
   return arguments;
 }

@@ -156,7 +156,7 @@ task::Task<Result<Answer>> MesGateway::ask_scheduling(typename Answer::Question 
   if constexpr (std::same_as<Answer, scheduling::LotDetail>) {
     if (!answer) co_return answer;
     co_await update_calendar();
-    answer->why = calendar_.with_dates(answer->why);
+    answer->why = calendar_.with_dates(answer->why, answer->user_texts);
   }
   co_return answer;
 }

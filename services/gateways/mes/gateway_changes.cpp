@@ -102,6 +102,9 @@ std::optional<HttpResponse> MesGateway::complete_request(const Call& call,
   if (command.message == dispatch::CommentLot::kCommand) {
     arguments["text"] = signed_by(text_of(arguments, "text"), call.account);
   }
+  if (const auto comment = arguments.find("comment"); comment != arguments.end()) {
+    comment->second = signed_by(comment->second, call.account);
+  }
   request.who = signed_by(text_of(arguments, "who"), call.account);
   arguments.erase("who");
   if (request.who.size() <= alarms::kMaxTextBytes) return std::nullopt;
@@ -119,7 +122,7 @@ task::Task<HttpResponse> MesGateway::change(Call call) {
   commands::Request request{&command, to_arguments(command, call.said), user_.person()};
   request.now = options_.member.wall_now();
   if (auto invalid = complete_request(call, request)) co_return std::move(*invalid);
-  if (request.arguments.contains("due")) {
+  if (commands::needs_calendar(command, request.arguments)) {
     if (!options_.calendar) co_return problem(503, "unavailable", options_.calendar.error().text);
     co_await update_calendar();
     request.calendar = calendar_;
@@ -182,6 +185,7 @@ task::Task<HttpResponse> MesGateway::change_lot(Call call, commands::Request req
     Message body = describe_lot(*lot, command);
     for (const Message& job : done->list("may_start"))
       body.set("may_start_at", job.text("station"));
+    if (done->has("notice")) body.set("notice", calendar_.with_dates(done->text("notice")));
     const bool is_new =
         command.target == Target::kProduct && !done->flag(dispatch::kAlreadyDoneField);
     co_return described(call.operation, is_new ? 201 : 200, body);

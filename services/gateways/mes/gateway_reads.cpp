@@ -14,6 +14,38 @@ namespace {
 
 using wire::Message;
 
+Message describe_measurement(const stations::PlannedMeasurement& planned) {
+  const stations::Measurement& quantity = planned.quantity;
+  Message row;
+  row.set("name", quantity.name).set("unit", quantity.unit);
+  if (!quantity.is_pass_fail()) {
+    if (const auto low = quantity.low_limit()) row.set("low", *low);
+    if (const auto high = quantity.high_limit()) row.set("high", *high);
+  }
+  if (planned.target) row.set("target", *planned.target);
+  if (planned.wafers == stations::PlannedMeasurement::kAllWafers) {
+    row.set("all_wafers", true);
+  } else {
+    row.set("wafers", std::int64_t{planned.wafers});
+  }
+  if (planned.sites != stations::PlannedMeasurement::kAnySites) row.set("sites", planned.sites);
+  return row;
+}
+
+/// Adds what an operator needs in order to run the step.
+void add_work_instructions(const stations::PlantModel& model, const stations::Recipe& recipe,
+                           const stations::StepSpec& spec, Message& row) {
+  wire::FieldWriter io(row);
+  io.unless_default("module", spec.module), io.unless_default("instructions", spec.instructions);
+  io.unless_default("mask", spec.mask);
+  if (!spec.materials.empty()) io.each("materials", "name", spec.materials);
+  std::vector<std::string> manual;
+  for (const stations::Station& station : model.stations) {
+    if (station.is_manual && station.family == recipe.family) manual.push_back(station.name);
+  }
+  if (!manual.empty()) io.each("manual_stations", "name", manual);
+}
+
 Message describe_step(const stations::PlantModel& model, const stations::Route& route,
                       std::uint16_t step) {
   const stations::Recipe& recipe = model.recipe_at(route, step);
@@ -24,10 +56,10 @@ Message describe_step(const stations::PlantModel& model, const stations::Route& 
   if (const std::string_view label = route.operation_at(step); !label.empty())
     row.set("operation", label);
   Message::List quantities;
-  for (const stations::Measurement* const quantity : stations::quantities_of(recipe)) {
-    const auto& [name, unit, low, high] = *quantity;
-    quantities.emplace_back().set("name", name).set("unit", unit).set("low", low).set("high", high);
+  for (const auto& planned : stations::measurement_plan(model, route, step)) {
+    quantities.push_back(describe_measurement(planned));
   }
+  add_work_instructions(model, recipe, route.spec_at(step), row);
   if (!quantities.empty()) row.set("measures", quantities.front()).set("quantities", quantities);
   if (rule.sampling_ppm != stations::kAlwaysPpm) {
     row.set("sampling_percent", 100.0 * rule.sampling_ppm / stations::kAlwaysPpm);

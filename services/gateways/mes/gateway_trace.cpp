@@ -42,8 +42,8 @@ task::Task<HttpResponse> MesGateway::hold_traced_lots(Call call) {
   const std::string reason =
       signed_by(call.said.text("reason", scheduling::default_recall_reason(*filter)), call.account);
   const commands::Request request{catalog::find_command("lots hold"), {}, user_.person()};
-  auto recall =
-      co_await scheduling::hold_traced(process_, *filter, reason, request.person, kPatience);
+  const operators::Person person = request.person.named(call.account);
+  auto recall = co_await scheduling::hold_traced(process_, *filter, reason, person, kPatience);
   if (!recall && recall.error().code == Errc::kRefused) {
     std::optional<HttpResponse> refused = co_await refused_by_plant(recall.error(), request);
     if (refused) co_return std::move(*refused);

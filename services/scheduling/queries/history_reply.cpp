@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <span>
 #include <utility>
@@ -44,8 +45,10 @@ std::size_t encoded_size_of(const auto& row) {
 DetailsRow to_details_row(const dispatch::StepDetails& details) {
   DetailsRow row{details.operation, details.recipe, details.recipe_version, details.user};
   for (const dispatch::Material& material : details.materials) {
-    row.materials.push_back({std::string(dispatch::to_string(material.kind)), material.name});
+    row.materials.push_back(
+        {std::string(dispatch::to_string(material.kind)), material.name, material.substance});
   }
+  row.started_by = details.started_by;
   return row;
 }
 
@@ -71,6 +74,28 @@ std::vector<NoteRow> to_note_rows(std::span<const dispatch::LotNote> notes, Byte
   return rows;
 }
 
+/// Returns "pass" or "fail" for a value of a pass/fail quantity, and otherwise an empty string.
+std::string verdict_of(const dispatch::QuantityValues& quantity, double value) {
+  if (quantity.unit != stations::kPassFailUnit) return {};
+  return value == stations::kPass ? "pass" : "fail";
+}
+
+std::vector<dispatch::LotNote> void_notes_in(std::span<const dispatch::LotNote> notes) {
+  std::vector<dispatch::LotNote> found;
+  std::ranges::copy_if(notes, std::back_inserter(found), [](const dispatch::LotNote& note) {
+    return note.kind == dispatch::NoteKind::kVoid;
+  });
+  return found;
+}
+
+const dispatch::LotNote* find_void_note(std::span<const dispatch::LotNote> notes,
+                                        std::size_t position) {
+  const auto found = std::ranges::find_if(notes, [position](const dispatch::LotNote& note) {
+    return note.voids(static_cast<std::uint32_t>(position));
+  });
+  return found == notes.end() ? nullptr : &*found;
+}
+
 QuantityRow summarize_quantity(const dispatch::QuantityValues& quantity) {
   QuantityRow row{quantity.name, quantity.unit, quantity.low, quantity.high};
   row.missing = quantity.missing;
@@ -84,6 +109,7 @@ QuantityRow summarize_quantity(const dispatch::QuantityValues& quantity) {
       if (!is_within) ++row.out_of_limits;
     }
   }
+  if (row.min) row.verdict = verdict_of(quantity, *row.min);
   return row;
 }
 
@@ -109,10 +135,12 @@ class HistoryRows {
 
   /// Converts the newest records whose basic rows fit, and then adds the details, newest first.
   /// Returns the rows oldest first.
-  std::vector<StepRow> steps(std::span<const dispatch::StepRecord> records, ByteBudget& budget) {
+  std::vector<StepRow> steps(std::span<const dispatch::StepRecord> records,
+                             std::span<const dispatch::LotNote> void_notes, ByteBudget& budget) {
     std::vector<StepRow> rows;
     for (auto record = records.rbegin(); record != records.rend(); ++record) {
       StepRow row = basic_row(*record);
+      row.is_void = find_void_note(void_notes, records.size() - 1 - rows.size()) != nullptr;
       if (!budget.try_take(encoded_size_of(row))) break;
       rows.push_back(std::move(row));
     }
@@ -182,7 +210,9 @@ class HistoryRows {
     }
     for (const auto& [wafer, sites] : quantity.wafers) {
       const std::string name = wafer_name(wafer);
-      for (const auto& [site, value] : sites) row.values.push_back({name, wafer.slot, value, site});
+      for (const auto& [site, value] : sites) {
+        row.values.push_back({name, wafer.slot, value, site, verdict_of(quantity, value)});
+      }
     }
   }
 
@@ -201,7 +231,7 @@ LotDetail::WaferGroup to_wafer_group(WaferHistory history, HistoryRows& rows, By
   }
   ByteBudget for_notes(budget.left() / 4);
   budget.try_take(for_notes.left());
-  group.history = rows.steps(history.steps, budget);
+  group.history = rows.steps(history.steps, void_notes_in(history.notes), budget);
   keep_newest_steps(history, group.history.size());
   group.notes = to_note_rows(history.notes, for_notes);
   group.omitted_notes = std::ssize(history.notes) - std::ssize(group.notes);
@@ -210,17 +240,27 @@ LotDetail::WaferGroup to_wafer_group(WaferHistory history, HistoryRows& rows, By
   return group;
 }
 
+/// Keeps only the records of one job, and the notes that void them.
+void keep_job(std::int64_t job, std::vector<dispatch::StepRecord>& steps,
+              std::vector<dispatch::LotNote>& notes) {
+  std::vector<dispatch::StepRecord> all_steps = std::exchange(steps, {});
+  const std::vector<dispatch::LotNote> all_notes = std::exchange(notes, {});
+  for (std::size_t position = 0; position < all_steps.size(); ++position) {
+    dispatch::StepRecord& record = all_steps[position];
+    if (record.is_skipped() || !std::cmp_equal(record.order, job)) continue;
+    steps.push_back(std::move(record));
+    if (const dispatch::LotNote* const note = find_void_note(all_notes, position)) {
+      dispatch::LotNote& kept = notes.emplace_back(*note);
+      kept.history_size = static_cast<std::uint32_t>(steps.size());
+      kept.void_records = 1;
+    }
+  }
+}
+
 /// Reduces the histories to the records of one job. Returns false if none has such a record.
 bool select_job(std::int64_t job, dispatch::ArchivedSteps& own, std::vector<WaferHistory>& merged) {
-  const auto is_other_job = [job](const dispatch::StepRecord& record) {
-    return record.is_skipped() || !std::cmp_equal(record.order, job);
-  };
-  std::erase_if(own.steps, is_other_job);
-  own.notes.clear();
-  for (WaferHistory& history : merged) {
-    std::erase_if(history.steps, is_other_job);
-    history.notes.clear();
-  }
+  keep_job(job, own.steps, own.notes);
+  for (WaferHistory& history : merged) keep_job(job, history.steps, history.notes);
   std::erase_if(merged, [&own](const WaferHistory& history) {
     return history.steps.empty() || history.steps == own.steps;
   });
@@ -250,11 +290,12 @@ Result<void> add_wafers_and_history(const LotSources& sources, const dispatch::L
                              scrap.history_size, scrap.at_ms, scrap.reason});
   }
   ByteBudget budget(kMaxHistoryBytes);
+  const std::vector<dispatch::LotNote> void_notes = void_notes_in(own->notes);
   const auto skipped = std::clamp<std::int64_t>(page.note_offset, 0, std::ssize(own->notes));
   own->notes.erase(own->notes.end() - skipped, own->notes.end());
   answer.notes = to_note_rows(own->notes, budget);
   answer.omitted_notes = std::ssize(own->notes) - std::ssize(answer.notes);
-  answer.history = rows.steps(own->steps, budget);
+  answer.history = rows.steps(own->steps, void_notes, budget);
   if (answer.history.size() < own->steps.size()) {
     return make_error(Errc::kLimit,
                       fmt::format("the history of lot {} has {} steps, which do not fit in one "

@@ -6,8 +6,15 @@
 #include <variant>
 
 #include "platform/base/assert.h"
+#include "platform/base/feature_table.h"
 #include "services/catalog/causes.h"
 #include "services/dispatch/report.h"
+#include "services/dispatch/rules/eligibility.h"
+#include "services/dispatch/rules/recipe_states.h"
+#include "services/dispatch/rules/rules.h"
+#include "services/dispatch/rules/track_in_checks.h"
+#include "services/dispatch/rules/track_out.h"
+#include "services/dispatch/rules/typed_values.h"
 #include "services/dispatch/types/hold_facts.h"
 #include "services/scheduling/queries/answers.h"
 #include "services/scheduling/queries/history_reply.h"
@@ -100,6 +107,68 @@ Result<Lot> find_lot(const LotSources& sources, const std::string& name) {
                     catalog::cause::kLotUnknown);
 }
 
+PlannedValueRow to_planned_value_row(const stations::PlannedMeasurement& planned, const Lot& lot) {
+  const stations::Measurement& quantity = planned.quantity;
+  PlannedValueRow row{.name = quantity.name,
+                      .unit = quantity.unit,
+                      .target = planned.target,
+                      .wafers = static_cast<std::int64_t>(dispatch::required_wafers(planned, lot)),
+                      .sites = planned.sites};
+  if (quantity.is_pass_fail()) return row;
+  row.low = quantity.low_limit();
+  row.high = quantity.high_limit();
+  return row;
+}
+
+std::optional<NextStepRow> describe_next_step(const Book& book, const Lot& lot) {
+  if (!book.rules().has(feature::kManualJobs) || dispatch::is_over(lot.state) ||
+      book.is_done(lot)) {
+    return std::nullopt;
+  }
+  const stations::Recipe& recipe = book.recipe_of(lot);
+  const stations::StepSpec& spec = book.route_of(lot).spec_at(lot.step);
+  NextStepRow row{.recipe = recipe.name,
+                  .module = spec.module,
+                  .instructions = spec.instructions,
+                  .materials = spec.materials,
+                  .mask = spec.mask,
+                  .awaits_track_out = book.manual.open_steps.contains(lot.id)};
+  for (const std::size_t index : book.stations.of_family(recipe.family)) {
+    const dispatch::BookStation& tool = book.stations[index];
+    if (!dispatch::may_visit(book, tool, lot)) continue;
+    row.stations.push_back(tool.name);
+    row.needs_track_in = row.needs_track_in || dispatch::needs_track_in(book, tool);
+  }
+  if (!row.needs_track_in && !row.awaits_track_out) return row;
+  for (const stations::PlannedMeasurement& planned : dispatch::values_to_enter(book, lot)) {
+    row.values.push_back(to_planned_value_row(planned, lot));
+  }
+  return row;
+}
+
+/// Returns the users' reasons in a lot's status that a client could mistake for plant times.
+std::vector<std::string> find_user_texts(const Book& book, const Lot& lot, const std::string& why) {
+  std::vector<std::string> texts;
+  const auto add = [&](const std::string& text) {
+    const bool may_have_time = text.contains(" d ");
+    if (may_have_time && why.contains(text) && std::ranges::count(texts, text) == 0) {
+      texts.push_back(text);
+    }
+  };
+  add(lot.end_reason);
+  for (const dispatch::Hold& hold : lot.holds) {
+    if (dispatch::hold_cause(hold).kind == dispatch::HoldKind::kUser) add(hold.reason);
+  }
+  for (const dispatch::LotNote& note : lot.notes) add(note.reason);
+  if (dispatch::is_over(lot.state) || book.is_done(lot)) return texts;
+  const stations::Recipe& recipe = book.recipe_of(lot);
+  if (const auto* const decision = dispatch::decision_on(book, recipe)) add(decision->reason);
+  for (const std::size_t index : book.stations.of_family(recipe.family)) {
+    add(book.stations[index].decided_reason);
+  }
+  return texts;
+}
+
 }  // namespace
 
 Result<Lots> list_lots(const LotSources& sources, const Lots::Question& question) {
@@ -146,7 +215,9 @@ Result<Lots> list_lots(const LotSources& sources, const Lots::Question& question
 Result<Why> why_lot(const LotSources& sources, const std::string& name) {
   const auto lot = find_lot(sources, name);
   if (!lot) return std::unexpected(lot.error());
-  return Why{lot->id, dispatch::why(sources.state.book(), *lot)};
+  Why answer{lot->id, dispatch::why(sources.state.book(), *lot)};
+  answer.user_texts = find_user_texts(sources.state.book().book(), *lot, answer.why);
+  return answer;
 }
 
 Result<LotDetail> show_lot(const LotSources& sources, const std::string& name,
@@ -158,6 +229,8 @@ Result<LotDetail> show_lot(const LotSources& sources, const std::string& name,
   LotDetail answer;
   static_cast<LotRow&>(answer) = row_of(state.book().book(), lot);
   answer.why = dispatch::why(state.book(), lot);
+  answer.user_texts = find_user_texts(state.book().book(), lot, answer.why);
+  answer.next_step = describe_next_step(state.book().book(), lot);
   for (const dispatch::Hold& hold : lot.holds) {
     const auto [kind, station] = dispatch::hold_cause(hold);
     answer.holds.push_back({hold.number, hold.reason, hold.at_step, std::string(name_of(kind)),

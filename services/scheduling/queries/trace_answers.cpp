@@ -1,11 +1,12 @@
 #include "services/scheduling/queries/trace_answers.h"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <charconv>
 #include <limits>
 #include <map>
+#include <numeric>
 #include <optional>
 #include <utility>
 
@@ -196,7 +197,7 @@ class PageTracer {
     std::vector<JobMatch>& matches = cached->second;
     if (!is_new) return matches;
     std::uint32_t archived_steps = lot.earlier.steps;
-    // A closed lot's entry does not say how many steps precede it, so they must be counted.
+    // Below level 5, a closed lot's entry does not say how many steps precede it.
     const bool is_archived = !in_book_.contains(lot.serial);
     if (!error_ && (is_archived || archive_may_match(lot.serial))) {
       const dispatch::ArchivedSteps earlier = checked(archive_->earlier_history(lot.serial));
@@ -309,24 +310,61 @@ class PageTracer {
   std::map<std::uint64_t, bool> sources_;  ///< Results of source_may_match().
 };
 
+/// Returns the number of characters that must be inserted, deleted or replaced, ignoring case.
+std::size_t edit_distance(std::string_view from, std::string_view to) {
+  const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c; };
+  std::vector<std::size_t> row(to.size() + 1);
+  std::iota(row.begin(), row.end(), std::size_t{0});
+  for (const char letter : from) {
+    std::size_t diagonal = row[0]++;
+    for (std::size_t at = 1; at < row.size(); ++at) {
+      const std::size_t replaced = diagonal + (lower(letter) == lower(to[at - 1]) ? 0U : 1U);
+      diagonal = std::exchange(row[at], std::min({replaced, row[at] + 1, row[at - 1] + 1}));
+    }
+  }
+  return row.back();
+}
+
+/// Returns a text such as " (did you mean ETC1?)", or an empty string if no name is similar.
+std::string suggest_name(const auto& objects, const std::string& typed) {
+  constexpr std::size_t kMaxDistance = 2;
+  std::size_t best_distance = std::min(kMaxDistance, typed.size() / 2) + 1;
+  std::string best;
+  for (const auto& object : objects) {
+    const std::size_t distance = edit_distance(typed, object.name);
+    if (distance >= best_distance) continue;
+    best_distance = distance;
+    best = object.name;
+  }
+  return best.empty() ? best : fmt::format(" (did you mean {}?)", best);
+}
+
 /// Warns about a likely typo, which would otherwise look like a trace without affected wafers.
+/// Material batches have no inventory, so trace_pages() drops the warning if any wafer matches.
 void warn_about_unknown_names(const dispatch::Book& book, const TraceFilter& filter, Trace& page) {
   const auto contains = [](const auto& list, const std::string& name) {
     return std::ranges::any_of(list, [&name](const auto& each) { return each.name == name; });
   };
-  const auto warn = [&page](std::string_view label, const std::string& name) {
-    if (name.empty()) return;
-    page.add_warning({"name-unknown", fmt::format("the plant has no {} named '{}'; unless it was "
-                                                  "removed, check the spelling",
-                                                  label, name)});
-  };
+  std::vector<std::string> problems;
   const std::string& material = filter.material;
-  if (!book.bottles.contains(material) && !book.counters.bottles_seen.contains(material) &&
-      !contains(book.reticles, material) && !dispatch::is_retired_bottle_name(book, material)) {
-    warn("bottle or reticle", material);
+  if (!material.empty() && !book.bottles.contains(material) &&
+      !book.counters.bottles_seen.contains(material) && !contains(book.reticles, material) &&
+      !dispatch::is_retired_bottle_name(book, material)) {
+    problems.push_back(fmt::format(
+        "'{}' is no known bottle or reticle, and no matching job used a batch or mask with this ID",
+        material));
   }
-  if (book.station(filter.station) == nullptr) warn("station", filter.station);
-  if (!contains(book.model.recipes, filter.recipe)) warn("recipe", filter.recipe);
+  if (!filter.station.empty() && book.station(filter.station) == nullptr) {
+    problems.push_back(fmt::format("the plant has no station named '{}'{}", filter.station,
+                                   suggest_name(book.model.stations, filter.station)));
+  }
+  if (!filter.recipe.empty() && !contains(book.model.recipes, filter.recipe)) {
+    problems.push_back(fmt::format("the plant has no recipe named '{}'{}", filter.recipe,
+                                   suggest_name(book.model.recipes, filter.recipe)));
+  }
+  if (problems.empty()) return;
+  page.add_warning({std::string(Trace::kNameUnknown),
+                    fmt::format("{}; check the spelling", fmt::join(problems, "; "))});
 }
 
 void warn_about_archive(const dispatch::Book& book, const LotArchive* archive,

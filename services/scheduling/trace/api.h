@@ -19,7 +19,7 @@ namespace cohort::services::scheduling {
 
 /// The conditions of a trace. One job must meet all of those that are set.
 struct TraceFilter {
-  std::string material = {};  ///< Name of a bottle or reticle.
+  std::string material = {};  ///< ID of a bottle, reticle, mask or material batch.
   std::string station = {};
   std::string recipe = {};
   /// The period [from, to), which the job must overlap.
@@ -92,6 +92,7 @@ struct Trace {
     }
   };
   static constexpr std::string_view kWip = "wip";
+  static constexpr std::string_view kNameUnknown = "name-unknown";
 
   std::vector<Wafer> wafers;
   std::vector<Warning> warnings;  ///< At most one of each kind.
