@@ -190,6 +190,7 @@ Result<Order> order_of(const wire::Message& message) {
   order.watchers = message.group("watchers");
   order.permit_memory_ns = message.integer("permit_memory_ns");
   order.is_cascaded = message.flag("cascaded");
+  order.is_hand_loaded = message.flag("hand_loaded");
   order.was_sent = message.flag("again");
   return order;
 }
@@ -210,6 +211,7 @@ wire::Message to_message(const Order& order) {
   if (order.needs_permit) message.set("permit", true);
   if (order.permit_memory_ns != 0) message.set("permit_memory_ns", order.permit_memory_ns);
   if (order.is_cascaded) message.set("cascaded", true);
+  if (order.is_hand_loaded) message.set("hand_loaded", true);
   if (order.was_sent) message.set("again", true);
   if (!order.recipe_text.empty()) message.set("recipe_text", order.recipe_text);
   if (!order.bodies.empty()) message.set("bodies", to_rows(order.bodies));

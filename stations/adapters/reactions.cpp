@@ -16,8 +16,14 @@ bool is_same_carrier(const ToolEvent& first, const ToolEvent& second) {
          (first.port != 0 && first.port == second.port);
 }
 
+bool names_only_port(const ToolEvent& event) {
+  return event.port != 0 && event.jobs.empty() && event.carriers.empty();
+}
+
 bool supersedes(const ToolEvent& later, const ToolEvent& earlier) {
   if (later.digest == earlier.digest) return true;
+  // The earlier event was about the port's previous carrier, whose removal was not reported.
+  if (names_only_port(earlier) && later.id == earlier.id && later.port == earlier.port) return true;
   const bool are_waits = later.means == Meaning::kCarrierWaiting && earlier.means == later.means;
   return (are_waits || later.means == Meaning::kCarrierRemoved) && is_same_carrier(later, earlier);
 }

@@ -21,6 +21,7 @@ stations::Job job_of(const Book& book, const Order& order, std::string key) {
   stations::Job job = order;
   job.key = std::move(key);
   job.passes = passes_of(book, order);
+  job.is_hand_loaded = order.track_in.is_tracked_in;
   return job;
 }
 

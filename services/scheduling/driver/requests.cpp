@@ -218,6 +218,9 @@ station_service::Order request_of(const dispatch::Book& book, const dispatch::Or
   if (is_step || book.rules().has(feature::kMovedCarriers)) {
     request.carriers = carriers_at(book, station, request.lots);
   }
+  if (const auto& ports = order.track_in.ports; ports.size() == request.carriers.size()) {
+    for (std::size_t lot = 0; lot < ports.size(); ++lot) request.carriers[lot].port = ports[lot];
+  }
   request.leads_out = dispatch::leads_out(book, order);
   request.needs_permit = order.start.state != dispatch::StartState::kUntracked;
   request.tell_start = is_step && !(request.needs_permit && order.started);

@@ -33,6 +33,12 @@ carriers.notify = false
 steps.go = [{ use = "start-control-job", when = {} }]
 )";
 
+/// A tool without an ID reader, which waits until the host accepts the carrier on a port.
+constexpr const char* kPortOnlyEvents = R"(events = [{ id = 1, port = 11, run = "accept" }]
+job.method = "remote-command"
+steps.accept = [{ send = 'S2F41 W <L <A "ACCEPT"> <U1 {port}>>' }]
+)";
+
 std::string shipped_profile(const std::string& name) {
   return read_profile_file(COHORT_SOURCE_DIR "/deploy/config/profiles/" + name + ".toml")
       .value()
@@ -287,6 +293,46 @@ steps.connect = [{ send = 'S1F13 W <L <A "FAB"> <A "2">>' }, { send = 'S2F41 W <
     QCOMPARE(bench.state(), "running");
     bench.emit_event(852);
     QCOMPARE(bench.state(), "completed");
+  }
+
+  void handLoadedJob_runsOnItsConfirmedPort() {
+    ToolBench bench(shipped_profile("monarch25"));
+    bench.job.is_hand_loaded = true;
+    bench.job.carriers[0].port = 2;
+    bench.event_after = {
+        {"CLAMP", 742}, {"LOAD", 792}, {"PP_SELECT", 521}, {"UNLOAD", 802}, {"UNCLAMP", 752}};
+    bench.connect();
+    bench.emit_event(3, {{6102, "<U1 1>"}});  // Someone else's carrier.
+    bench.start();
+    QVERIFY(bench.last["START"].items().at(1).items().at(1) ==
+            sml_item("<L <A 'PORT_ID'> <A '2'>>"));
+    bench.emit_event(852, {{5114, "<A 'L1'>"}, {6102, "<U1 2>"}});
+    QCOMPARE(bench.state(), "completed");
+  }
+
+  void handLoadedJob_acceptsOnlyTheLatestCarrierOnItsPort() {
+    ToolBench bench(std::string(kPortOnlyEvents) + "carriers.ports = 2");
+    bench.job.is_hand_loaded = true;
+    bench.job.carriers[0].port = 2;
+    bench.connect();
+    // The two events for port 2 differ in their bytes, as they would by their DATAID.
+    for (const char* port : {"<U2 2>", "<U1 1>", "<U1 2>"}) bench.emit_event(1, {{11, port}});
+    bench.start();
+    QCOMPARE(bench.outcome, "started");
+    QCOMPARE(QString::fromStdString(bench.commands).count("ACCEPT"), 1);
+    QVERIFY(bench.last["ACCEPT"] == sml_item("<L <A 'ACCEPT'> <U1 2>>"));
+  }
+
+  void handLoadedJob_withoutPort_isRefused() {
+    ToolBench bench(kPortOnlyEvents);
+    bench.job.is_hand_loaded = true;
+    bench.job.carriers[0].port = 0;
+    bench.connect();
+    bench.emit_event(1, {{11, "<U1 1>"}});
+    bench.start();
+    QCOMPARE(bench.outcome, "refused");
+    QVERIFY2(bench.reason.contains("set carriers.ports"), bench.reason.c_str());
+    QCOMPARE(bench.commands, "");
   }
 
   void fluidMoveProfile_knowsVendorCodes() {
