@@ -27,6 +27,7 @@ cohort_add_library(cli LAYER services_cli COLD UNIT_SIZE 20
     lots/scheduling_calls.h lots/lot_history.cpp lots/lot_history.h lots/lot_lookup.cpp lots/lot_lookup.h lots/trace_command.cpp lots/transport_commands.cpp
     plant_file/plant_convert_command.cpp plant_file/plant_convert_command.h plant_file/plant_file_commands.cpp
     plant_file/plant_new_command.cpp plant_file/plant_new_command.h plant_file/plant_warnings.cpp plant_file/plant_warnings.h
+    plant_file/plant_run_command.cpp plant_file/plant_run_command.h plant_file/site_supervisor.cpp plant_file/site_supervisor.h
     plant_file/sensor_checks.cpp plant_file/sensor_checks.h
     simulate/best_cases.cpp simulate/best_cases.h simulate/due_dates.cpp simulate/due_dates.h simulate/estimates.h
     simulate/live_forecast.cpp simulate/live_forecast.h simulate/model_study.cpp simulate/model_study.h simulate/outcome_json.cpp

@@ -31,7 +31,8 @@ bool lacks_confirmed_port(const ToolProfile& profile, const Job& job) {
            !rule.fields.job;
   };
   return job.is_hand_loaded && std::ranges::any_of(profile.events, names_only_its_port) &&
-         std::ranges::any_of(carriers_of(job), [](const LotCarrier& each) { return each.port == 0; });
+         std::ranges::any_of(carriers_of(job),
+                             [](const LotCarrier& each) { return each.port == 0; });
 }
 
 std::string rejection_text(const Job& job, const std::string& error,
@@ -92,9 +93,10 @@ void JobStarter::prepare(const Job& job, bool is_resumed, Prepared done) {
 
 void JobStarter::begin(const Handle& preparation, Prepared done) {
   if (lacks_confirmed_port(*parts_.link.profile(), preparation->job)) {
-    return done(make_error(Errc::kInvalidArgument,
-                           "the tool identifies carriers only by their load port, but none was "
-                           "confirmed; set carriers.ports in its profile, and track in with --port"));
+    return done(
+        make_error(Errc::kInvalidArgument,
+                   "the tool identifies carriers only by their load port, but none was "
+                   "confirmed; set carriers.ports in its profile, and track in with --port"));
   }
   const bool is_exclusive = has_steps_before_mark(*parts_.link.profile());
   for (const auto& [key, other] : preparations_) {

@@ -52,6 +52,7 @@ ARGUMENT_CASES = {
     "cohort plant convert --output": [Case(CONVERT + " --output {path}", OUTPUT, 1)],
     "cohort plant convert --lots": [Case(CONVERT + " --output live.toml --lots {path}", OUTPUT, 1)],
     "cohort plant check FILE": [Case("cohort plant check {path}"), Case("cohort plant check --simulation {path}")],
+    "cohort plant run FILE": [Case("cohort plant run {path}")],
     "cohort tool learn --messages": [Case("cohort tool learn --port {tool_port} --messages {path}",
                                           INPUT | dict.fromkeys(("empty", "binary"), "no SML messages"))],
     "cohort tool check PROFILE": [Case("cohort tool check --port {tool_port} {path}", PROFILE)],

@@ -1,4 +1,4 @@
-/// plant: check, apply.
+/// plant: check, run, apply.
 #include <fmt/format.h>
 
 #include <iostream>
@@ -14,6 +14,7 @@
 #include "services/cli/commands.h"
 #include "services/cli/plant_file/plant_convert_command.h"
 #include "services/cli/plant_file/plant_new_command.h"
+#include "services/cli/plant_file/plant_run_command.h"
 #include "services/cli/plant_file/plant_warnings.h"
 #include "services/cli/plant_file/sensor_checks.h"
 #include "services/cli/show.h"
@@ -253,13 +254,34 @@ task::Task<Exit> apply(Context context, bool lifts_restrictions, ConfirmedDiffer
   });
 }
 
+void add_plant_run_command(CLI::App& plant, Invocation& invocation) {
+  const auto file = std::make_shared<std::filesystem::path>();
+  CLI::App* const command = plant.add_subcommand(
+      "run", "Run a plant on this machine in real time, until Ctrl-C or SIGTERM; keeps its data");
+  command->add_option("FILE", *file,
+                      "the plant file, which must have one site (default: --config)");
+  command->callback([&invocation, file] {
+    invocation.offline = [file](const Invocation& asked, Printer& printer) {
+      const std::filesystem::path& path = file->empty() ? asked.config : *file;
+      if (path.empty()) {
+        printer.problem("no plant file specified; use cohort plant run FILE");
+        return Exit::kUsage;
+      }
+      const Exit checked = check(path, asked.json, asked.strict, printer);
+      return checked == Exit::kOk ? run_plant_on_this_host(path, asked.json, printer) : checked;
+    };
+  });
+}
+
 }  // namespace
 
 void add_plant_file_commands(CLI::App& app, Invocation& invocation) {
-  CLI::App* const plant = app.add_subcommand("plant", "Create, check and apply the plant file");
+  CLI::App* const plant =
+      app.add_subcommand("plant", "Create, check, run and apply the plant file");
   plant->require_subcommand(1);
   add_plant_new_command(*plant, invocation);
   add_plant_convert_command(*plant, invocation);
+  add_plant_run_command(*plant, invocation);
 
   const auto file = std::make_shared<std::filesystem::path>();
   const auto is_for_simulation = std::make_shared<bool>(false);

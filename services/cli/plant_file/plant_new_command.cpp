@@ -123,12 +123,6 @@ std::string replace_all(std::string text, std::string_view from, std::string_vie
   return text;
 }
 
-std::string shell_quote(const std::string& path) {
-  const bool is_safe = std::ranges::all_of(
-      path, [](unsigned char c) { return is_plant_name_character(c) || c == '.' || c == '/'; });
-  return is_safe ? path : "'" + replace_all(path, "'", "'\\''") + "'";
-}
-
 Exit write_starter_plant(const std::filesystem::path& path, bool json, Printer& printer) {
   const std::string name = derive_plant_name(path);
   const std::string text = replace_all(std::string(kStarterPlant), "@NAME@", name);
@@ -150,6 +144,12 @@ Exit write_starter_plant(const std::filesystem::path& path, bool json, Printer& 
 }
 
 }  // namespace
+
+std::string shell_quote(const std::string& path) {
+  const bool is_safe = std::ranges::all_of(
+      path, [](unsigned char c) { return is_plant_name_character(c) || c == '.' || c == '/'; });
+  return is_safe ? path : "'" + replace_all(path, "'", "'\\''") + "'";
+}
 
 void add_plant_new_command(CLI::App& plant, Invocation& invocation) {
   const auto file = std::make_shared<std::string>(fmt::format("{}.toml", kDefaultPlantName));

@@ -77,8 +77,9 @@ class TstManualLineKeys : public QObject {
 
   void family_mixesManualAndConnectedTools() {
     const auto file = parse_example(
-        {{"[fab]", "[[stations]]\nname = 'W'\nfamily = 'wet-bench'\nmanual = true\ncount = 3\n"
-                   "[[stations]]\nname = 'X'\nfamily = 'wet-bench'\naddress = '::1'\nport = 1\n[fab]"}});
+        {{"[fab]",
+          "[[stations]]\nname = 'W'\nfamily = 'wet-bench'\nmanual = true\ncount = 3\n"
+          "[[stations]]\nname = 'X'\nfamily = 'wet-bench'\naddress = '::1'\nport = 1\n[fab]"}});
     QVERIFY2(file, file ? "" : file.error().text.c_str());
     QVERIFY(file->model.station("W3")->is_manual && !file->model.station("X")->is_manual);
     QCOMPARE(connected_stations(file->plant).size(), 1U);
@@ -104,7 +105,8 @@ class TstManualLineKeys : public QObject {
         {{"low = 90", "low = -inf"}, "measures[1].low"},
         {{"wafers = 1", "wafers = 0"}, "allowed: 1 to 25, or \"all\""},
         {{"sites = 5", "sites = 101"}, "measures[1].sites': is 101"},
-        {{"\"all\" }", "'all', sites = 100 }, { name = 'a', wafers = 25, sites = 100 }, { name = 'b' }"},
+        {{"\"all\" }",
+          "'all', sites = 100 }, { name = 'a', wafers = 25, sites = 100 }, { name = 'b' }"},
          "needs 5001 values"},
         {{"\"pass/fail\"", "'pass/fail', low = 0"}, "low': is set on a pass/fail result"},
         {{"[\"resist\"]", "['a=b']"}, "steps[3].materials': \"a=b\" is invalid"},
@@ -169,16 +171,18 @@ class TstManualLineKeys : public QObject {
     const PlantModel model = example_model({scanner, {"dose = 340", "a = 1, focus = 2, dose = 3"}});
     const std::string text = recipe_text(model.families[3], model.recipes[3]);
     QVERIFY2(text.ends_with("dose 3\nparameter focus 2\nparameter a 1\n"), text.c_str());
-    QCOMPARE(recipe_fault(model.families[3], "EXPOSE", text), "dose is 3 but must be from 5 to 200 mJ/cm2");
+    QCOMPARE(recipe_fault(model.families[3], "EXPOSE", text),
+             "dose is 3 but must be from 5 to 200 mJ/cm2");
     QCOMPARE(recipe_fault(example_model().families[3], "EXPOSE", text), "");
   }
 
   void preview_listsChangedSpecificationsAndModes() {
-    const PlantModel after = example_model(
-        {kConnectCoater,
-         {"low = 90, ", ""},
-         {"Spin at 3000 rpm. Bake", "Bake"},
-         {"[[fab.routes.steps]]\n", "[[fab.routes.steps]]\nrecipe = 'RCA'\n[[fab.routes.steps]]\n"}});
+    const PlantModel after =
+        example_model({kConnectCoater,
+                       {"low = 90, ", ""},
+                       {"Spin at 3000 rpm. Bake", "Bake"},
+                       {"[[fab.routes.steps]]\n",
+                        "[[fab.routes.steps]]\nrecipe = 'RCA'\n[[fab.routes.steps]]\n"}});
     QStringList lines;
     for (const std::string& line : describe_differences(example_model(), after)) {
       lines.push_back(QString::fromStdString(line));
