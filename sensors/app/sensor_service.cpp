@@ -210,6 +210,11 @@ void SensorService::store_runs(const client::Message& message) {
     if (is_broken(stored)) return check(stored);
     if (!stored && member_.oldest()) report_drop(run.station, stored.error().text);
   }
+  for (const VoidRun& mark : batch->void_runs) {
+    const Result<void> stored = void_run(store_, mark);
+    if (is_broken(stored)) return check(stored);
+    if (!stored && member_.oldest()) report_drop(mark.station, stored.error().text);
+  }
 }
 
 void SensorService::look_at_shares() {

@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <type_traits>
 #include <vector>
 
 #include "sensors/runs/run.h"
@@ -22,8 +23,19 @@ struct RunsAnswer {
   std::vector<Run> runs;    ///< Sorted by track-out, then by station and name.
   std::uint64_t total = 0;  ///< Number of matching runs, including those beyond the limit.
 
-  static void fields(auto& io, auto& x) {
+  template <typename Self>
+  static void fields(auto& io, Self& x) {
     io.packed("rows", [&x](auto& row) { row.list(kMaxRunsPerQuery, x.runs), row(x.total); });
+    std::vector<std::size_t> void_rows;
+    for (std::size_t index = 0; index < x.runs.size(); ++index) {
+      if (x.runs[index].is_void) void_rows.push_back(index);
+    }
+    if (!std::is_const_v<Self> || !void_rows.empty()) io.each("void", "row", void_rows);
+    if constexpr (!std::is_const_v<Self>) {
+      for (const std::size_t index : void_rows) {
+        if (index < x.runs.size()) x.runs[index].is_void = true;
+      }
+    }
   }
 };
 
@@ -41,11 +53,12 @@ struct RunsQuery {
   WallTime to = {limits::kTimeNs};
   std::size_t limit = kMaxRunsPerQuery;
   bool newest = true;  ///< Whether the limit keeps the newest runs or the oldest.
+  bool includes_void = false;
 
   static void fields(auto& io, auto& x) {
     io("station", x.station), io("recipe", x.recipe), io("lot", x.lot), io("name", x.name);
     io("label", x.label), io("route_step", x.route_step), io("after", x.after), io("to", x.to);
-    io("limit", x.limit), io("newest", x.newest);
+    io("limit", x.limit), io("newest", x.newest), io.unless_default("void", x.includes_void);
   }
 };
 

@@ -51,6 +51,8 @@ struct Run {
   WallTime measured_to = {};
   /// Time of the import that can withdraw this run, or zero. Set by the sensor service.
   WallTime imported_at = {};
+  /// True if the run's track-out was undone. It is not packed: queries derive it from a VoidRun.
+  bool is_void = false;
   bool operator==(const Run&) const = default;
 
   bool has_lot(const std::string& lot) const;
@@ -71,6 +73,18 @@ struct Run {
 /// Checks the texts, times and limits of a run. Errors: kInvalidArgument.
 Result<void> check_run(const Run& run);
 
+/// A mark that a run's track-out was undone. Requires feature::kVoidRuns.
+struct VoidRun {
+  std::string name;
+  std::string station;
+  WallTime time;  ///< No earlier than the run's track-out.
+  bool operator==(const VoidRun&) const = default;
+
+  static void fields(auto& io, auto& x) {
+    io("run", x.name), io("station", x.station), io("time_ns", x.time);
+  }
+};
+
 /// A message with runs to store.
 struct RunBatch {
   /// ABCAST from scheduling. Importers add these fields to a protocol::kImport message instead.
@@ -78,9 +92,11 @@ struct RunBatch {
   static constexpr std::size_t kMaxSize = 32;  ///< Keeps the largest batch below 1 MiB.
   std::vector<Run> runs;
   std::int64_t import = 0;  ///< Number of the import, or zero.
+  std::vector<VoidRun> void_runs = {};
 
   static void fields(auto& io, auto& x) {
     io.packed("runs", [&x](auto& row) { row.list(kMaxSize, x.runs), row(x.import); });
+    io.unless_default("void_runs", x.void_runs);
   }
 };
 

@@ -12,6 +12,7 @@ inline wire::Message run_json(const Run& run) {
   json.set("from_ns", run.from.ns).set("to_ns", run.to.ns);
   if (run.route_step != 0) json.set("step", std::int64_t{run.route_step});
   if (!run.label.empty()) json.set("label", run.label);
+  if (run.is_void) json.set("void", true);
   wire::Message::List lots;
   for (const RunLot& lot : run.lots) {
     lots.emplace_back().set("name", lot.name).set("wafers", lot.wafers);

@@ -13,7 +13,7 @@ namespace {
 
 static_assert(kMaxRuns == kMaxRunRecords, "a query must be able to read all stored runs");
 
-/// Station of the records that mark withdrawn imports. check_run() rejects this name.
+/// Station of the records that mark withdrawn imports and void runs. check_run() rejects it.
 constexpr const char* kTombstoneStation = "\twithdrawn";
 
 /// Encodes a run in hexadecimal, because the event table has only text columns.
@@ -62,13 +62,25 @@ Result<void> withdraw_runs(Store& store, WallTime imported_at, WallTime last) {
                              .who = std::to_string(imported_at.ns)});
 }
 
+Result<void> void_run(Store& store, const VoidRun& mark) {
+  const Run named{.name = mark.name, .station = mark.station, .from = mark.time, .to = mark.time};
+  if (auto valid = check_run(named); !valid) return valid;
+  return store.append_event({.from = mark.time,
+                             .to = mark.time,
+                             .kind = kRunRecord,
+                             .station = kTombstoneStation,
+                             .who = mark.name,
+                             .text = mark.station});
+}
+
 Result<std::vector<Run>> read_runs(const StoreView& store, WallTime from, WallTime to,
                                    const std::string& station) {
   const auto tombstones =
       store.events(from, {limits::kTimeNs}, {{kRunRecord}, kTombstoneStation}, kMaxRuns);
   if (!tombstones) return std::unexpected(tombstones.error());
-  std::set<std::string> withdrawn;
-  for (const Event& tombstone : *tombstones) withdrawn.insert(tombstone.who);
+  // A mark is either the station and name of a void run, or no station and the time of an import.
+  std::set<std::pair<std::string, std::string>> marks;
+  for (const Event& tombstone : *tombstones) marks.emplace(tombstone.text, tombstone.who);
   const auto records = store.events(from, to, {{kRunRecord}, station}, kMaxRuns);
   if (!records) return std::unexpected(records.error());
   std::vector<Run> runs;
@@ -80,8 +92,9 @@ Result<std::vector<Run>> read_runs(const StoreView& store, WallTime from, WallTi
       return make_error(Errc::kCorrupt,
                         "the record of run '" + record.who + "' is corrupt: " + run.error().text);
     }
-    if (run->imported_at.ns != 0 && withdrawn.contains(std::to_string(run->imported_at.ns)))
+    if (run->imported_at.ns != 0 && marks.contains({"", std::to_string(run->imported_at.ns)}))
       continue;
+    run->is_void = !marks.empty() && marks.contains({run->station, run->name});
     if (seen.emplace(record.station, record.who).second) runs.push_back(std::move(*run));
   }
   return runs;

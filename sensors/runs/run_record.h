@@ -14,6 +14,8 @@ namespace cohort::sensors {
 Result<void> append_run(Store& store, const Run& run);
 /// Hides all runs of an import. `last` is no earlier than their latest track-out.
 Result<void> withdraw_runs(Store& store, WallTime imported_at, WallTime last);
+/// Marks a run as void, even if it has not been stored yet. Errors: as for append_run().
+Result<void> void_run(Store& store, const VoidRun& mark);
 /// Returns the runs that overlap [from, to], sorted by track-in. An empty `station` selects all
 /// stations. A run that was reported twice is returned once.
 Result<std::vector<Run>> read_runs(const StoreView& store, WallTime from, WallTime to,

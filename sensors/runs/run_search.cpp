@@ -25,7 +25,7 @@ bool matches_pattern(std::string_view text, std::string_view pattern) {
 }
 
 bool is_selected(const Run& run, const RunsQuery& query) {
-  return run.to > query.after && run.to <= query.to &&
+  return run.to > query.after && run.to <= query.to && (!run.is_void || query.includes_void) &&
          (!query.recipe || run.recipe == *query.recipe) &&
          (query.lot.empty() || run.has_lot(query.lot)) &&
          (query.name.empty() || matches_pattern(run.name, query.name)) &&

@@ -30,7 +30,10 @@ task::Task<bool> until_scheduling_knows(client::Process& process, dispatch::Char
 }  // namespace
 
 dispatch::ChartScope scope_of(const SavedChart& chart) {
-  return {chart.name, chart.spec.source.station, chart.spec.source.recipe, chart.holds_lots};
+  const auto& source = chart.spec.source;
+  const std::string prefix = source.station + ".measured_";
+  return {chart.name, source.station, source.recipe, chart.holds_lots,
+          source.sensor.starts_with(prefix) ? source.sensor.substr(prefix.size()) : ""};
 }
 
 std::string format_state(const ChartStatus& status) {

@@ -11,6 +11,7 @@
 #include "services/dispatch/rules/derived_rules.h"
 #include "services/dispatch/rules/lot_import.h"
 #include "services/dispatch/rules/routes.h"
+#include "services/dispatch/rules/track_in_checks.h"
 
 namespace cohort::services::dispatch {
 
@@ -117,6 +118,7 @@ void add_lots(const Book& before, const Book& after, const std::set<std::string>
               std::vector<std::string>& lines) {
   std::vector<std::string> taken;
   std::size_t others = 0;
+  const std::size_t max_lines = std::max(kLotsNamed, lines.size());
   for (const auto& [name, was] : before.active) {
     const Lot* const is = after.lot(name);
     if (is == nullptr || told.contains(name)) continue;
@@ -128,9 +130,9 @@ void add_lots(const Book& before, const Book& after, const std::set<std::string>
       ++others;
     }
   }
-  if (lines.size() > kLotsNamed) {
-    const std::size_t more = lines.size() - kLotsNamed;
-    lines.resize(kLotsNamed);
+  if (lines.size() > max_lines) {
+    const std::size_t more = lines.size() - max_lines;
+    lines.resize(max_lines);
     lines.push_back(fmt::format("other lots affected: {}", more));
   }
   if (!taken.empty())
@@ -141,6 +143,49 @@ void add_lots(const Book& before, const Book& after, const std::set<std::string>
         fmt::format("no immediate change for {} other {}", others, others == 1 ? "lot" : "lots"));
   }
   if (lines.empty()) lines.emplace_back("no immediate change");
+}
+
+/// Describes what follows a track-out. The lot may have finished.
+std::string describe_track_out(const Book& before, const Book& after, const Lot& lot) {
+  const Lot& was = *before.lot(lot.id);
+  const std::string done =
+      fmt::format("lot {} will complete {}", lot.id, step_name(before.route_of(was), was.step));
+  if (lot.state == LotState::kHeld) return done + " and be held: " + hold_text(lot);
+  if (is_over(lot.state) || after.is_done(lot)) return done + ", its last step";
+  return fmt::format("{}; next: {} on {}", done, step_name(after.route_of(lot), lot.step),
+                     format_allowed_tools(after, lot));
+}
+
+/// Describes an accepted track-in, track-out, abort or undo, and adds its lots to `told`.
+void add_tracking(const Book& before, const Book& after, const Command& command,
+                  std::set<std::string>& told, std::vector<std::string>& lines) {
+  const auto next_step = [&after](const Lot& lot) {
+    return step_name(after.route_of(lot), lot.step);
+  };
+  if (const auto* const track_in = std::get_if<TrackIn>(&command)) {
+    std::vector<std::string> names = catalog::split_list(track_in->more_lots);
+    names.insert(names.begin(), track_in->lot);
+    for (const std::string& name : names) {
+      told.insert(name);
+      lines.push_back(fmt::format("lot {} will be tracked in at {} for {}", name, track_in->station,
+                                  next_step(*after.lot(name))));
+    }
+  } else if (const auto* const track_out = std::get_if<TrackOut>(&command)) {
+    told.insert(track_out->lot);
+    lines.push_back(describe_track_out(before, after, *after.lot(track_out->lot)));
+  } else if (const auto* const abort = std::get_if<AbortStep>(&command)) {
+    told.insert(abort->lot);
+    const Lot& lot = *after.lot(abort->lot);
+    lines.push_back(
+        lot.question.order == 0
+            ? fmt::format("lot {} will wait for {} again", lot.id, next_step(lot))
+            : fmt::format("lot {} will be held until {} is resolved", lot.id, next_step(lot)));
+  } else if (const auto* const undo = std::get_if<UndoTrackOut>(&command)) {
+    told.insert(undo->lot);
+    lines.push_back(fmt::format(
+        "the record of {} will be void, and lot {} will be held until that step is resolved",
+        next_step(*after.lot(undo->lot)), undo->lot));
+  }
 }
 
 }  // namespace
@@ -214,6 +259,7 @@ Result<std::string> consequence_of(const PlantBook& book, const Command& command
         fmt::format("lot {} will no longer wait for {}", waive->lot,
                     describe_awaited_check(before.book(), *before.book().lot(waive->lot))));
   }
+  add_tracking(before.book(), after.book(), command, told, lines);
   if (to != nullptr) add_versions(before.book(), after.book(), told, lines);
   if (!applied.notice.empty()) lines.push_back(applied.notice);
   if (applied.planned > 0) lines.push_back(fmt::format("planned starts: {}", applied.planned));

@@ -96,6 +96,7 @@ std::optional<PlantTime> tick_of(const Book& book, const Queues& queues) {
 void break_gridlock(Change& change) {
   const Book& book = change.book;
   if (!book.orders.empty() || !book.rules().has(feature::kBoundedWaits)) return;
+  if (book.model.has_manual_transport) return;
   const std::vector<const Lot*> expired = change.queues.expired_waits(book.now_ms);
   if (expired.empty() || change.queues.has_timed_waits()) return;
   const bool will_retry = std::ranges::any_of(book.stations, [&book](const BookStation& station) {

@@ -125,6 +125,15 @@ PlantTime busy_between(const Book& book, std::string_view station, PlantTime fro
   return busy;
 }
 
+std::uint8_t confirmed_port(const Book& book, const Lot& lot) {
+  const auto found = book.orders.find(lot.order);
+  if (found == book.orders.end()) return 0;
+  const Order& order = found->second;
+  const auto index =
+      static_cast<std::size_t>(std::ranges::find(order.lots, lot.id) - order.lots.begin());
+  return index < order.track_in.ports.size() ? order.track_in.ports[index] : std::uint8_t{0};
+}
+
 std::vector<std::size_t> queue_lengths(const PlantBook& plant) {
   const Book& book = plant.book();
   const Queues& queues = plant.queues();

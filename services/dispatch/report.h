@@ -23,6 +23,9 @@ PlantTime busy_between(const Book& book, std::string_view station, PlantTime fro
 /// that need a vehicle, or that are inside a stocker.
 std::vector<std::size_t> queue_lengths(const PlantBook& plant);
 
+/// Returns the load port that was confirmed at the lot's track-in, or zero if there is none.
+std::uint8_t confirmed_port(const Book& book, const Lot& lot);
+
 /// The reason for the lot's place and what it waits for; for people, on one line.
 /// Requires: the lot is in the book.
 std::string why(const PlantBook& plant, const Lot& lot);

@@ -15,7 +15,10 @@
 #include "services/dispatch/rules/obstacles.h"
 #include "services/dispatch/rules/queue_time.h"
 #include "services/dispatch/rules/recipe_states.h"
+#include "services/dispatch/rules/routes.h"
 #include "services/dispatch/rules/rules.h"
+#include "services/dispatch/rules/track_in_checks.h"
+#include "services/dispatch/rules/track_out.h"
 #include "services/dispatch/types/limits.h"
 
 namespace cohort::services::dispatch {
@@ -32,6 +35,28 @@ std::string queue_time_text(const Book& book, const Lot& lot) {
                         limits::kQueueTimeWarnedPercent, timer.from_step, timer.to_step);
   }
   return text;
+}
+
+std::string why_tracked_in(const Book& book, const Lot& lot, const Order& order) {
+  const auto open = book.manual.open_steps.find(lot.id);
+  const OpenStep* const step = open == book.manual.open_steps.end() ? nullptr : &open->second;
+  std::string text = fmt::format("was tracked in at {} for {}", order.station,
+                                 step_name(book.route_of(lot), lot.step));
+  if (!lot.job.started_by.empty()) text += " by " + lot.job.started_by;
+  const bool is_manual_job = step != nullptr && !step->ended_ms;
+  text +=
+      fmt::format(" at {} (job {}",
+                  format_plant_time(is_manual_job ? step->started_ms : order.created_ms), order.id);
+  if (order.lots.size() > 1) text += fmt::format(", batch of {}", order.lots.size());
+  if (const unsigned port = confirmed_port(book, lot)) text += fmt::format(", load port {}", port);
+  if (is_manual_job) return text + ") and is waiting for track-out";
+  if (step == nullptr) {
+    return text + (order.started ? ") and is running" : ") and is waiting for the tool to start");
+  }
+  std::vector<std::string> names;
+  for (const auto& planned : values_to_enter(book, lot)) names.push_back(planned.quantity.name);
+  text += "); the tool has finished, and the lot is waiting for track-out";
+  return names.empty() ? text : fmt::format("{} with values for {}", text, fmt::join(names, ", "));
 }
 
 std::string why_ordered(const Book& book, const Lot& lot) {
@@ -54,6 +79,7 @@ std::string why_ordered(const Book& book, const Lot& lot) {
   const auto remark = book.remarks.find(order.station);
   if (remark != book.remarks.end())
     pending += fmt::format("; {}: {}", order.station, remark->second);
+  if (order.track_in.is_tracked_in) return why_tracked_in(book, lot, order) + pending;
   const std::string partners =
       order.lots.size() > 1 ? fmt::format(" in a batch of {}", order.lots.size()) : std::string();
   return fmt::format("{} step S{} at {}{} (job {}, since {}){}",
@@ -64,6 +90,10 @@ std::string why_ordered(const Book& book, const Lot& lot) {
 std::string why_one_station(const Book& book, const Queues& queues, const BookStation& station,
                             const Lot& lot) {
   const std::string& name = station.name;
+  if (needs_track_in(book, station)) {
+    const Result<void> allowed = check_track_in(book, station, lot);
+    return allowed ? "waiting for track-in at " + name : allowed.error().text;
+  }
   if (!is_qualified(station, book.recipe_of(lot))) {
     return fmt::format("{} is not qualified for {}", name, book.recipe_of(lot).name);
   }
@@ -122,8 +152,42 @@ std::string step_obstacle(const Book& book, const Queues& queues, const Lot& lot
                      zone->reason);
 }
 
+/// Names the tools at which the lot can be tracked in now, or else the obstacle at each tool.
+std::string why_awaiting_track_in(const Book& book, const Queues& queues, const Lot& lot) {
+  std::vector<std::string> ready;
+  std::vector<std::string> obstacles;
+  const std::string* const dedicated = dedicated_tool(lot, lot.step);
+  for (const std::size_t index : book.stations.of_family(book.recipe_of(lot).family)) {
+    const BookStation& tool = book.stations[index];
+    if (dedicated != nullptr && *dedicated != tool.name) continue;
+    const Result<void> allowed = check_track_in(book, tool, lot);
+    if (allowed) {
+      ready.push_back(tool.name);
+    } else if (std::ranges::count(obstacles, allowed.error().text) == 0) {
+      obstacles.push_back(allowed.error().text);
+    }
+  }
+  const std::string step = step_name(book.route_of(lot), lot.step);
+  const std::string since = format_plant_time(lot.since_ms);
+  if (ready.empty()) {
+    if (obstacles.empty()) obstacles.emplace_back("no tool can run this step");
+    return fmt::format("has been waiting for {} since {}: {}{}", step, since,
+                       fmt::join(obstacles, "; "), queue_time_text(book, lot));
+  }
+  std::string text =
+      fmt::format("is waiting for track-in at {} ({}, since {}){}", format_tools(std::move(ready)),
+                  step, since, queue_time_text(book, lot));
+  if (const std::string warning = admission_warning(book, queues, lot); !warning.empty()) {
+    text += "; warning: " + warning;
+  }
+  if (needs_traveler_check(book, lot))
+    text += "; check its traveler first, because the plant has restarted";
+  return text;
+}
+
 std::string why_waiting(const Book& book, const Queues& queues, const Lot& lot) {
   if (lot.flow.wait_until_ms != 0) return why_in_timed_wait(book, lot);
+  if (needs_track_in(book, lot)) return why_awaiting_track_in(book, queues, lot);
   if (const std::string obstacle = step_obstacle(book, queues, lot); !obstacle.empty()) {
     return fmt::format("has been waiting at {} for step S{} since {}: {}{}", lot.area, lot.step,
                        format_book_time(book, lot.since_ms), obstacle, queue_time_text(book, lot));
@@ -146,6 +210,10 @@ std::string why_waiting(const Book& book, const Queues& queues, const Lot& lot) 
 }
 
 std::string why_awaiting_move(const Book& book, const Queues& queues, const Lot& lot) {
+  if (book.model.has_manual_transport && lot.flow.wait_until_ms != 0) {
+    return fmt::format("has completed its route, and is in a timed wait until {}",
+                       format_plant_time(lot.flow.wait_until_ms));
+  }
   if (is_in_long_wait(book, lot) && choose_destination(book, queues, lot).room == 0) {
     return why_in_timed_wait(book, lot);
   }

@@ -49,10 +49,15 @@ inline constexpr const char* kEventIdField = "event_id";
 
 /// Lot started: {lot, product}
 inline constexpr const char* kLotReleased = "lot.released";
-/// Track-in: {order, station, step, lots, plant_time_ms}
+/// Track-in: {order, station, step, lots, plant_time_ms, and the other fields of
+/// scheduling::OrderNews}. A manual batch has one item for each of its lots' steps.
 inline constexpr const char* kLotStepStarted = "lot.step-started";
-/// Track-out: {order, station, step, lots, plant_time_ms}
+/// Track-out, with the same fields. People track the lots of a batch out one by one.
 inline constexpr const char* kLotStepFinished = "lot.step-finished";
+/// A user has ended a lot's track-in without completing the step: the same fields, and `reason`.
+inline constexpr const char* kLotStepAborted = "lot.step-aborted";
+/// A user has undone a track-out: the same fields, and `reason`. `order` is that of the track-out.
+inline constexpr const char* kLotStepVoided = "lot.step-voided";
 /// Transfer completed: {order, station, from, to (areas), lots, plant_time_ms}
 inline constexpr const char* kLotMoveFinished = "lot.move-finished";
 /// Lot completed: {lot, product, cycle_time_ms, plant_time_ms}

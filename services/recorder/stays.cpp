@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 #include "services/news/api.h"
 #include "services/recorder/api.h"
@@ -24,26 +25,44 @@ Stay stay_of(const wire::Message& body) {
   return stay;
 }
 
+/// Ends the stay of the lots that have left. The rest of their batch stays in the tool. Returns
+/// true if no lot is left.
+bool end_stay(std::vector<Stay>& stays, std::size_t index, Stay left, WallTime at) {
+  Stay& stay = stays[index];
+  const auto has_left = [&left](const std::string& lot) {
+    return std::ranges::count(left.lots, lot) > 0;
+  };
+  const bool is_last = std::ranges::all_of(stay.lots, has_left);
+  Stay& ended = is_last ? stay : left;
+  ended.to = at;
+  ended.from = stay.from;
+  if (ended.from && at < *ended.from) ended.from.reset();  // dated by a clock that was ahead
+  if (is_last) return true;
+  std::erase_if(stay.lots, has_left);
+  for (const std::string& carrier : left.carriers) std::erase(stay.carriers, carrier);
+  stays.push_back(std::move(left));
+  return false;
+}
+
 }  // namespace
 
 std::vector<Stay> stays_of(const std::vector<Entry>& entries) {
   std::vector<Stay> stays;
-  std::map<std::int64_t, std::size_t> open;  // by order
+  std::map<std::pair<std::int64_t, std::int64_t>, std::size_t> open;  // by order and step
   for (const auto& [number, at, plant_ms, subject, body] : entries) {
     const bool is_start = subject == news::kLotStepStarted;
-    if (!is_start && subject != news::kLotStepFinished) continue;
-    const auto found = open.find(body.integer("order"));
+    const bool is_finish = subject == news::kLotStepFinished;
+    if (!is_start && !is_finish && subject != news::kLotStepAborted) continue;
+    const std::pair key(body.integer("started_order", body.integer("order")), body.integer("step"));
+    const auto found = open.find(key);
     if (is_start) {
       if (found != open.end()) continue;  // posted again
-      open[body.integer("order")] = stays.size();
+      open[key] = stays.size();
       stays.push_back(stay_of(body));
       stays.back().from = at;
     } else if (found != open.end()) {
-      Stay& stay = stays[found->second];
-      stay.to = at;
-      if (stay.from && at < *stay.from) stay.from.reset();  // dated by a clock that was ahead
-      open.erase(found);
-    } else {
+      if (end_stay(stays, found->second, stay_of(body), at)) open.erase(found);
+    } else if (is_finish && !body.flag("correction")) {
       stays.push_back(stay_of(body));
       stays.back().to = at;
     }

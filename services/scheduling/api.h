@@ -207,11 +207,13 @@ struct LotDetail : LotRow {
   /// Unset if the lot has no step left, and without feature::kManualJobs.
   std::optional<NextStepRow> next_step = {};
   std::vector<std::string> user_texts = {};  ///< As in Why.
+  std::int64_t port = 0;  ///< The load port confirmed at track-in; zero if there is none.
 
   template <typename Self>
   static void fields(auto& io, Self& x) {
     io("lot", x.lot), io("why", x.why), LotRow::fields(io, x), io.unless_default("holds", x.holds);
     io("slots", x.wafer_slots), io("history", x.history), io.unless_default("undone", x.undone);
+    io.unless_default("port", x.port);
     io.unless_default("wafer_groups", x.wafer_groups), io.unless_default("scraps", x.scraps);
     io.unless_default("dedications", x.dedications), io.unless_default("reworks", x.reworks);
     io.unless_default("notes", x.notes), io.unless_default("omitted_notes", x.omitted_notes);
@@ -263,14 +265,23 @@ struct StationDetail : StationRow {
       io.unless_default("reason", x.reason);
     }
   };
+  /// A load port, with the lot that is on it or on its way there.
+  struct LoadPort {
+    std::int64_t port = 0;
+    std::string lot;
+    bool operator==(const LoadPort&) const = default;
+    static void fields(auto& io, auto& x) { io("port", x.port), io("lot", x.lot); }
+  };
   std::int64_t lots_to_run = 0;  ///< Number of lots to run before the setup may change.
   std::vector<Pm> pm;
   std::vector<Qualification> qualifications;  ///< One per recipe of the station's family.
   std::int64_t plant_time_ms = 0;
+  std::vector<LoadPort> load_ports = {};  ///< The ports in use.
 
   static void fields(auto& io, auto& x) {
     StationRow::fields(io, x), io.unless_default("lots_to_run", x.lots_to_run), io("pm", x.pm);
     io("qualifications", x.qualifications), io("plant_time_ms", x.plant_time_ms);
+    io.unless_default("load_ports", x.load_ports);
   }
 };
 

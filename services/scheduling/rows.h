@@ -164,12 +164,19 @@ struct OrderNews {
   std::vector<std::string> lots;
   std::int64_t plant_time_ms = 0;
   std::string operation = {};  ///< Label of `step` in the first lot's route; may be empty.
+  /// The order of the track-in, if the lot has left its batch early and so has a record of its own.
+  std::optional<std::int64_t> started_order = {};
+  std::optional<std::int64_t> actual_ms = {};  ///< Time of the event, if it was entered later.
+  bool is_correction = false;  ///< True if a track-out resolves an aborted or undone step.
+  std::string reason = {};     ///< Reason for an abort or an undo.
 
   static void fields(auto& io, auto& x) {
     io("order", x.order), io("station", x.station), io("step", x.step);
     io.unless_default("from", x.from), io.unless_default("to", x.to);
     io.each("lots", "name", x.lots), io("plant_time_ms", x.plant_time_ms);
-    io.unless_default("operation", x.operation);
+    io.unless_default("operation", x.operation), io("started_order", x.started_order);
+    io("actual_ms", x.actual_ms), io.unless_default("correction", x.is_correction);
+    io.unless_default("reason", x.reason);
   }
 };
 

@@ -23,6 +23,7 @@ bool LotTracker::apply(const recorder::Entry& entry) {
     for (auto& [name, lot] : lots_) lot.is_confirmed = false;
   }
   if (entry.subject == news::kLotStepFinished) count_track_out(body);
+  if (entry.subject == news::kLotStepVoided) ++totals_.undone;
   bool is_complete = true;
   for (const wire::Message& row : body.list("changed")) is_complete &= apply_row(row);
   if (entry.subject == news::kLotFinished) close(body.text("lot"), "finished", entry.plant_ms);
@@ -36,7 +37,9 @@ void LotTracker::count_track_out(const wire::Message& body) {
     ++totals_.moves;
     // Advance the step now, so that the lot's next row is not counted as another move.
     const auto lot = lots_.find(name.text("name"));
-    if (lot != lots_.end()) lot->second.step = body.integer("step") + 1;
+    if (lot == lots_.end()) continue;
+    lot->second.step = body.integer("step") + 1;
+    lot->second.outcome_unknown = false;
   }
 }
 
@@ -69,7 +72,8 @@ bool LotTracker::apply_row(const wire::Message& row) {
 bool LotTracker::recover_move(const Lot& lot, const wire::Message& row) {
   if (row.integer("pass") != lot.pass) {
     if (!lot.is_confirmed) return false;  // A rework may or may not have followed a move.
-    ++totals_.moves;
+    // A step that is resolved as not done starts a new pass at the same step.
+    if (row.integer("step") != lot.step) ++totals_.moves;
     return true;
   }
   const std::int64_t skipped = row.integer("steps_skipped") - lot.skipped_steps;
@@ -119,6 +123,8 @@ std::optional<std::int64_t> LotTracker::wip() const {
 
 void LotTracker::finish(std::int64_t end_ms, Report& report) const {
   report.totals = totals_;
+  // The undone track-out may belong to an earlier interval.
+  report.totals.moves = std::max<std::int64_t>(0, totals_.moves - totals_.undone);
   report.wip_end = wip();
   report.holds = holds_;
   std::multimap<std::int64_t, std::string> overdue;

@@ -39,9 +39,10 @@ struct Totals {
   std::int64_t late_outs = 0;
   std::int64_t splits = 0;
   std::int64_t removed = 0;  ///< Lots that were cancelled, scrapped or merged.
+  std::int64_t undone = 0;   ///< Track-outs that were undone. Each is subtracted from `moves`.
   static void fields(auto& io, auto& x) {
     io("moves", x.moves), io("starts", x.starts), io("outs", x.outs), io("late_outs", x.late_outs);
-    io("splits", x.splits), io("removed", x.removed);
+    io("splits", x.splits), io("removed", x.removed), io.unless_default("undone", x.undone);
   }
 };
 

@@ -53,6 +53,7 @@ std::vector<Sheet::Figure> make_figures(const Report& report) {
                                      {"WIP", wip(report.wip_start) + " → " + wip(report.wip_end)}};
   if (totals.splits > 0) figures.push_back({"Splits", count(totals.splits)});
   if (totals.removed > 0) figures.push_back({"Removed", count(totals.removed)});
+  if (totals.undone > 0) figures.push_back({"Undone", count(totals.undone)});
   return figures;
 }
 

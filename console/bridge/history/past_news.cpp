@@ -44,6 +44,7 @@ std::vector<ListingQuery> questionsOf(const PastNewsQuestion& question) {
   for (const QString& station : question.stations) {
     add(news::kLotStepStarted, station.toStdString());
     add(news::kLotStepFinished, station.toStdString());
+    add(news::kLotStepAborted, station.toStdString());
   }
   for (const char* subject : {"service.*", "command.*", "site.*", news::kLotHeld}) add(subject, "");
   return questions;

@@ -125,13 +125,15 @@ EventLane stationLane(const QList<NewsRow>& news, const QString& station, qint64
   QHash<QString, qsizetype> open;
   for (const NewsRow& row : news) {
     const bool begins = row.subject == QStringLiteral("lot.step-started");
-    if (!begins && row.subject != QStringLiteral("lot.step-finished")) continue;
-    if (fieldOf(row, "station") != station) continue;
+    const bool ends = row.subject == u"lot.step-finished" || row.subject == u"lot.step-aborted";
+    if ((!begins && !ends) || fieldOf(row, "station") != station) continue;
     const QString lots = fieldOf(row, "lots");
     const qint64 at = row.atMs * kNsPerMs;
-    endBar(lane.marks, open, lots, at);
+    // The lots of a manual batch leave one by one, and each extends the bar.
+    const QStringList names = lots.split(QStringLiteral(", "));
+    for (const QString& lot : names) endBar(lane.marks, open, lot, at);
     if (!begins) continue;
-    open.insert(lots, lane.marks.size());
+    for (const QString& lot : names) open.insert(lot, lane.marks.size());
     const QString tip = tr("%1: step %2 of %3").arg(station, fieldOf(row, "step"), lots);
     lane.marks.append({{at, at}, true, CellMark::kNone, CellFrame::kPlain, lots, tip});
   }
@@ -139,9 +141,9 @@ EventLane stationLane(const QList<NewsRow>& news, const QString& station, qint64
 }
 
 bool isOfThePlant(const QString& subject) {
-  for (const char* begin :
-       {"service.", "command.", "program.", "site.", "audit.", "drill.", "lot.held",
-        "lot.sent-back", "lot.cancelled", "station.condition", "station.duplicate"}) {
+  for (const char* begin : {"service.", "command.", "program.", "site.", "audit.", "drill.",
+                            "lot.held", "lot.sent-back", "lot.step-voided", "lot.cancelled",
+                            "station.condition", "station.duplicate"}) {
     if (subject.startsWith(QLatin1String(begin))) return true;
   }
   return false;

@@ -1,5 +1,6 @@
 #include "console/models/incidents/production_history.h"
 
+#include <QSet>
 #include <algorithm>
 #include <cmath>
 #include <limits>
@@ -45,12 +46,14 @@ void sumUp(ProductionSeries& series, const ProductionTime& time, qint64 knownFro
 QList<ProductionSeries> workDone(const PlantState& state, const ProductionTime& time) {
   ProductionSeries steps = emptyCountSeries("Moves");
   ProductionSeries moves = emptyCountSeries("Transfers");
+  QSet<QString> undone;
   qint64 knownFromMs = state.news.isEmpty() ? time.toMs : state.news.first().atMs;
   for (auto row = state.news.crbegin(); row != state.news.crend(); ++row) {
     if (row->gapTo == 0 && row->atMs < time.fromMs) break;
     if (isNewsGap(*row) && time.has(row->atMs)) knownFromMs = std::max(knownFromMs, row->atMs);
+    if (row->subject == u"lot.step-voided") undone.insert(fieldOf(*row, "order"));
     if (!time.has(row->atMs)) continue;
-    if (row->subject == QStringLiteral("lot.step-finished")) {
+    if (row->subject == u"lot.step-finished" && !undone.contains(fieldOf(*row, "order"))) {
       // Each lot of a batch is one move, as in the shift report.
       steps.values[time.slotOf(row->atMs)] += double(fieldOf(*row, "lots").count(u',') + 1);
     }

@@ -17,6 +17,14 @@ QString stepStarted(const NewsFields& n) {
 QString stepFinished(const NewsFields& n) {
   return tr("%1: track-out of %3 at S%2").arg(n.name("station"), n.name("step"), n.name("lots"));
 }
+QString stepAborted(const NewsFields& n) {
+  return tr("%1: S%2 of %3 aborted%4")
+      .arg(n.name("station"), n.name("step"), n.name("lots"), n.because());
+}
+QString stepVoided(const NewsFields& n) {
+  return tr("%1: track-out of %3 at S%2 undone%4")
+      .arg(n.name("station"), n.name("step"), n.name("lots"), n.because());
+}
 QString moveFinished(const NewsFields& n) {
   return tr("%1 transferred %2 from %3 to %4")
       .arg(n.name("station"), n.name("lots"), n.name("from"), n.name("to"));
@@ -134,6 +142,8 @@ NewsFormatters productionFormatters() {
   return {{"lot.released", released},
           {"lot.step-started", stepStarted},
           {"lot.step-finished", stepFinished},
+          {"lot.step-aborted", stepAborted},
+          {"lot.step-voided", stepVoided},
           {"lot.move-finished", moveFinished},
           {"lot.finished", finished},
           {"lot.held", held},

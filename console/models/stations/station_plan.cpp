@@ -112,13 +112,17 @@ void Plan::addPast() {
     const bool followsRestart = row + 1 != news.crend() && row[1].number > row->number;
     if (isNewsGap(*row) || followsRestart)
       knownFromMs = std::max(knownFromMs, plantAtUtc(state_, row->atMs));
-    const bool ends = row->subject == u"lot.step-finished";
+    const bool ends = row->subject == u"lot.step-finished" || row->subject == u"lot.step-aborted";
     if (!ends && row->subject != u"lot.step-started") continue;
     const QString station = fieldOf(*row, "station");
     if (!places_.contains(station)) continue;
     const qint64 at = fieldOf(*row, "plant_time_ms").toLongLong();
     if (at < span_.fromMs && unpaired.isEmpty()) break;
     const QString order = fieldOf(*row, "order");
+    // A job ends when its last lot leaves, and a correction has no job.
+    const bool endsNoJob =
+        !fieldOf(*row, "started_order").isEmpty() || !fieldOf(*row, "correction").isEmpty();
+    if (ends && (endsNoJob || unpaired.contains(order))) continue;
     if (ends && at >= span_.fromMs) unpaired.insert(order, {places_.value(station), at});
     if (ends || !unpaired.contains(order)) continue;
     const QStringList lots = fieldOf(*row, "lots").split(QStringLiteral(", "), Qt::SkipEmptyParts);

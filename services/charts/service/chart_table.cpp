@@ -143,6 +143,10 @@ void check_run(ChartState& state, const ChartProgress& progress, const spc::RunS
   const spc::ProcessEstimate& process = chart.baseline.process;
   const spc::RuleSet violations = state.checker.add(process, *subgroup, chart.spec.rules);
   status.is_out_of_control = violations != 0;
+  if (progress.keeps_results) {
+    if (state.points.size() >= kRememberedPoints) state.points.erase(state.points.begin());
+    state.points.push_back({run.run, *subgroup, violations != 0, run.is_imported});
+  }
   status.last_result =
       fmt::format("run {}, value {}", run.run, spc::format_value(subgroup->mean, process.sigma));
   if (violations == 0) {
@@ -161,6 +165,27 @@ void check_run(ChartState& state, const ChartProgress& progress, const spc::RunS
   for (const std::string& lot : run.lots) {
     state.pending_holds.push_back({hold_request_id(chart.name, run, lot), lot, reason, run.run});
   }
+}
+
+/// Removes a void run from the counters and the rules' history. Holds that were placed remain.
+void forget_void_run(ChartState& state, const std::string& run) {
+  const auto found = std::ranges::find(state.points, run, &ChartState::Point::run);
+  if (found == state.points.end()) return;
+  ChartStatus& status = state.status;
+  --status.checked_runs;
+  if (found->is_violation) --status.violations;
+  state.points.erase(found);
+  std::erase_if(state.pending_holds, [&run](const PendingHold& hold) { return hold.run == run; });
+  const bool was_last_good = state.last_good_run == run;
+  if (was_last_good) state.last_good_run.clear();
+  state.checker = {};
+  status.is_out_of_control = false;
+  for (const ChartState::Point& point : state.points) {
+    status.is_out_of_control =
+        state.checker.add(status.chart.baseline.process, point.value, status.chart.spec.rules) != 0;
+    if (was_last_good && !point.is_violation && !point.is_imported) state.last_good_run = point.run;
+  }
+  status.last_result = fmt::format("run {} is void", run);
 }
 
 void finish_hold(ChartState& state, const ChartProgress::HoldResult& result) {
@@ -266,6 +291,7 @@ Result<void> ChartTable::execute(const SaveChart& command) {
     state.last_good_run.clear();
   }
   state.checker = {};
+  state.points.clear();
   state.revision = ++last_revision_;
   return {};
 }
@@ -285,6 +311,7 @@ Result<void> ChartTable::execute(const ChartProgress& progress) {
   for (ChartState::Alarm* const alarm : {&state.violation_alarm, &state.hold_alarm}) {
     if (std::ranges::count(progress.listed_alarms, alarm->text) > 0) alarm->is_pending = false;
   }
+  for (const std::string& run : progress.void_runs) forget_void_run(state, run);
   for (const spc::RunSample& run : progress.overdue_runs) check_run(state, progress, run);
   for (const spc::RunSample& run : progress.runs) {
     if (!state.needs_check(run.run, run.end)) continue;

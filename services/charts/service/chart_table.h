@@ -14,6 +14,9 @@ namespace cohort::services::charts {
 inline constexpr std::size_t kRememberedRuns = 32;
 /// Number of results that a chart keeps, so that it can repeat them to scheduling.
 inline constexpr std::size_t kRememberedResults = 200;
+/// Number of points that a chart keeps, so that the rules' history can be rebuilt without a void
+/// run.
+inline constexpr std::size_t kRememberedPoints = 16;
 
 struct PendingHold {
   std::int64_t request_id = 0;  ///< Derived from the chart, run and lot.
@@ -30,6 +33,16 @@ struct ChartState {
     WallTime end = {};
     std::string run = {};
     static void fields(auto& io, auto& x) { io("end_ns", x.end), io("run", x.run); }
+  };
+  struct Point {
+    std::string run = {};
+    spc::Subgroup value = {};
+    bool is_violation = false;
+    bool is_imported = false;
+    static void fields(auto& io, auto& x) {
+      io("run", x.run), io("mean", x.value.mean), io("deviation", x.value.deviation);
+      io("size", x.value.size), io("violation", x.is_violation), io("imported", x.is_imported);
+    }
   };
   /// An alarm that stays active at least until the alarm service has listed it.
   struct Alarm {
@@ -52,6 +65,7 @@ struct ChartState {
   // The following fields are set only with feature::kChartChecks.
   std::vector<scheduling::RunResult> results = {};  ///< Oldest first.
   std::string last_good_run = {};
+  std::vector<Point> points = {};  ///< The points that were checked last, oldest first.
 
   bool needs_check(const std::string& run, WallTime end) const;
   /// Returns null if the run's result is unknown.
@@ -67,6 +81,7 @@ struct ChartState {
     io("pending_holds", x.pending_holds), io("violation_alarm", x.violation_alarm);
     io("hold_alarm", x.hold_alarm), io("results", x.results);
     io.unless_default("last_good_run", x.last_good_run);
+    io("points", x.points);
   }
 };
 
@@ -95,16 +110,18 @@ struct ChartProgress {
   std::vector<std::string> missing_runs = {};
   /// Set if one of the runs violates a rule, unless scheduling did not answer.
   std::optional<scheduling::ChartPassages> passages = {};
+  std::vector<std::string> void_runs = {};  ///< Checked runs whose track-out was undone.
 
   bool is_empty() const {
     return runs.empty() && holds.empty() && listed_alarms.empty() && !problem &&
-           overdue_runs.empty() && missing_runs.empty();
+           overdue_runs.empty() && missing_runs.empty() && void_runs.empty();
   }
   static void fields(auto& io, auto& x) {
     io("chart", x.name), io("revision", x.revision), io("runs", x.runs), io("holds", x.holds);
     io.each("listed_alarms", "text", x.listed_alarms), io("problem", x.problem);
     io.unless_default("keeps_results", x.keeps_results), io("overdue_runs", x.overdue_runs);
     io.each("missing_runs", "name", x.missing_runs), io("passages", x.passages);
+    io.each("void_runs", "name", x.void_runs);
   }
 };
 

@@ -120,10 +120,12 @@ task::Task<void> ChartMonitor::poll(std::string name, Checks checks) {
 task::Task<Result<void>> ChartMonitor::check_runs(ChartState state, Checks checks) {
   // An awaited run can be older than an idle poll looks back, for example after an outage.
   if (!checks.empty()) waits_[state.status.chart.name].idle_since.reset();
-  auto runs = co_await read_new_runs(state);
+  std::vector<std::string> void_runs;
+  auto runs = co_await read_new_runs(state, &void_runs);
   if (!runs) co_return std::unexpected(runs.error());
   ChartProgress progress{state.status.chart.name, state.revision, std::move(*runs)};
   progress.keeps_results = has_chart_checks_;
+  progress.void_runs = std::move(void_runs);
   auto extended = co_await add_overdue_runs(state, std::move(checks), progress);
   if (extended) progress = std::move(*extended);
   std::vector<spc::RunSample> all = progress.overdue_runs;
@@ -184,7 +186,8 @@ task::Task<Result<std::vector<spc::RunSample>>> ChartMonitor::read_samples(
   co_return std::move(series->runs);
 }
 
-task::Task<Result<std::vector<spc::RunSample>>> ChartMonitor::read_new_runs(ChartState state) {
+task::Task<Result<std::vector<spc::RunSample>>> ChartMonitor::read_new_runs(
+    ChartState state, std::vector<std::string>* void_runs) {
   const SavedChart& chart = state.status.chart;
   const spc::ChartSource& source = chart.spec.source;
   // Runs dated in the future must wait, or the chart would move past the present.
@@ -202,11 +205,18 @@ task::Task<Result<std::vector<spc::RunSample>>> ChartMonitor::read_new_runs(Char
                                  .after = std::max(state.checked_until, earliest),
                                  .to = latest,
                                  .limit = state.recent_runs.size() + kMaxRunsPerPoll,
-                                 .newest = false};
+                                 .newest = false,
+                                 .includes_void = true};
   auto listed = co_await history_.ask(query);
   if (!listed) co_return std::unexpected(listed.error());
-  std::erase_if(listed->runs,
-                [&state](const sensors::Run& run) { return !state.needs_check(run.name, run.to); });
+  for (const sensors::Run& run : listed->runs) {
+    if (run.is_void && std::ranges::count(state.points, run.name, &ChartState::Point::run) > 0) {
+      void_runs->push_back(run.name);
+    }
+  }
+  std::erase_if(listed->runs, [&state](const sensors::Run& run) {
+    return run.is_void || !state.needs_check(run.name, run.to);
+  });
   if (listed->runs.empty()) {
     waits.idle_since = idle_since.value_or(member_.process().scheduler().now());
     co_return std::vector<spc::RunSample>();

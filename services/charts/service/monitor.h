@@ -48,7 +48,9 @@ class ChartMonitor {
                                                      ChartProgress progress);
   task::Task<Result<std::vector<spc::RunSample>>> read_samples(SavedChart chart,
                                                                std::vector<sensors::Run> runs);
-  task::Task<Result<std::vector<spc::RunSample>>> read_new_runs(ChartState state);
+  /// Also adds the chart's points whose runs have become void to `void_runs`.
+  task::Task<Result<std::vector<spc::RunSample>>> read_new_runs(
+      ChartState state, std::vector<std::string>* void_runs);
   task::Task<Result<ChartProgress::HoldResult>> send_hold(PendingHold hold, SavedChart chart);
   task::Task<Result<void>> send_results(ChartState state, Checks checks);
   task::Task<Result<wire::Message>> send_to_scheduling(wire::Message command);

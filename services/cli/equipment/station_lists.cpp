@@ -62,6 +62,9 @@ void print_station_detail(const Context& context, const StationDetail& station) 
   context.line(harmless("family: " + station.family));
   if (station.lots_to_run > 0)
     context.line("lots to run before the next setup change: " + cell(station.lots_to_run));
+  for (const auto& [port, lot] : station.load_ports) {
+    context.line(harmless("load port " + cell(port) + ": " + lot));
+  }
   Table plans("PM PLAN|>EVERY|>DUE|>STARTED|SIGN-OFF");
   for (const StationDetail::Pm& pm : station.pm) {
     plans.row({pm.plan,

@@ -72,7 +72,8 @@ task::Task<services::run_review::Lineage> read_lineage(Context context, std::str
 }
 
 task::Task<Result<sensors::RunsAnswer>> select_runs(Context context, RunSelection selection,
-                                                    TimeOptions times, std::size_t limit) {
+                                                    TimeOptions times, std::size_t limit,
+                                                    bool includes_void) {
   context.archive = nullptr;  // An archive has readings, but no runs.
   const Result<void> supported = co_await sensors::check_runs_supported(context.process());
   if (!supported) co_return std::unexpected(supported.error());
@@ -81,7 +82,8 @@ task::Task<Result<sensors::RunsAnswer>> select_runs(Context context, RunSelectio
                            .name = selection.run,
                            .label = selection.label,
                            .route_step = selection.route_step,
-                           .limit = limit};
+                           .limit = limit,
+                           .includes_void = includes_void};
   if (!selection.recipe.empty()) query.recipe = selection.recipe;
   if (auto ok = apply_times(times, query); !ok) co_return std::unexpected(ok.error());
   const auto lineage = co_await read_lineage(context, selection.lot);

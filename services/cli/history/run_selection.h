@@ -35,7 +35,8 @@ task::Task<services::run_review::Lineage> read_lineage(Context context, std::str
 
 /// Returns the newest `limit` matching runs. Errors: kRefused if a selection matches no run.
 task::Task<Result<sensors::RunsAnswer>> select_runs(Context context, RunSelection selection,
-                                                    TimeOptions times, std::size_t limit);
+                                                    TimeOptions times, std::size_t limit,
+                                                    bool includes_void = false);
 /// Prints a warning if --last has excluded some runs.
 void report_omitted_runs(const Context& context, const sensors::RunsAnswer& answer);
 

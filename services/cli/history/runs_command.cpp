@@ -24,7 +24,7 @@ void print_runs(const Context& context, const std::vector<sensors::Run>& runs) {
                text_of(run.wafer_lists()),
                text_of(run.route_step == 0 ? "" : "S" + text_of(run.route_step)),
                moment_text(run.from), length_text((run.to.ns - run.from.ns) / 1'000'000),
-               text_of(run.label)});
+               run.is_void ? "VOID" : text_of(run.label)});
   }
   if (context.json) return;
   if (runs.empty()) return context.line("no runs found; a run is recorded when a job completes");
@@ -65,10 +65,12 @@ task::Task<Exit> print_run_statistics(Context context, std::vector<sensors::Run>
 }
 
 task::Task<Exit> list_runs(Context context, RunsOptions options) {
-  const auto found = co_await select_runs(context, options.selection, options.times, options.last);
+  const bool shows_statistics = options.statistics || !options.sensors.empty();
+  const auto found = co_await select_runs(context, options.selection, options.times, options.last,
+                                          /*includes_void=*/!shows_statistics);
   if (!found) co_return failed(context, found.error(), false);
   report_omitted_runs(context, *found);
-  if (!found->runs.empty() && (options.statistics || !options.sensors.empty())) {
+  if (!found->runs.empty() && shows_statistics) {
     co_return co_await print_run_statistics(context, found->runs, options.sensors);
   }
   print_runs(context, found->runs);

@@ -29,8 +29,9 @@ void fields(auto& io, Of<UndoPoint> auto& x) {
 }
 void fields(auto& io, Of<ManualRun> auto& x) {
   io(x.id, x.is_void, x.station, x.recipe, x.lot, step(x.step));
-  io(at_most(limits::kWafersPerLot, x.slots), x.started_ms, x.completed_ms);
-  io(at_most(limits::kMaxQuantities, x.quantities));
+  io(at_most(limits::kWafersPerLot, x.wafer_slots), x.started_ms, x.completed_ms);
+  io(at_most(limits::kMaxQuantities, x.quantities), x.operation);
+  io(x.started_utc_ms, x.completed_utc_ms, x.entered_utc_ms);
 }
 
 /// Requires: the book's orders have been read.
@@ -43,7 +44,7 @@ void manual_fields(auto& io, Of<Book> auto& book) {
   }
   io(at_most(limits::kLotsActive, book.manual.open_steps));
   io(at_most(limits::kLotsActive, book.manual.undo_points));
-  io(at_most(limits::kMaxUnsentRuns, book.manual.unsent_runs));
+  io(at_most(limits::kMaxUnsentRuns, book.manual.unsent_runs), book.manual.next_entry_utc_ms);
 }
 
 }  // namespace cohort::services::dispatch

@@ -19,6 +19,20 @@ bool covers(const ChartScope& scope, const std::string& station, const std::stri
   return scope.station == station && scope.recipe == recipe;
 }
 
+/// Returns true if the lot's route measures the quantity at other steps, but not at its next one.
+/// One inspection recipe often serves many steps, each with measurements of its own.
+bool is_measured_elsewhere(const Book& book, const Lot& lot, const std::string& quantity) {
+  const auto has_name = [&quantity](const stations::PlannedMeasurement& each) {
+    return each.quantity.name == quantity;
+  };
+  const stations::Route& route = book.route_of(lot);
+  const auto lists_it = [&has_name](const auto& entry) {
+    return std::ranges::any_of(entry.second.measures, has_name);
+  };
+  return std::ranges::any_of(route.step_specs, lists_it) &&
+         std::ranges::none_of(stations::measurement_plan(book.model, route, lot.step), has_name);
+}
+
 void add_passage(BookChart& chart, ChartPassage passage) {
   if (chart.passages.size() == limits::kMaxChartPassages) chart.passages.pop_front();
   chart.passages.push_back(std::move(passage));
@@ -79,6 +93,7 @@ void record_charted_run(Book& book, Lot& lot, bool has_run) {
   const StepRecord& record = lot.history.back();
   for (BookChart& chart : book.charts) {
     if (!covers(chart.scope, record.station, book.recipe_of(lot).name)) continue;
+    if (is_measured_elsewhere(book, lot, chart.scope.quantity)) continue;
     const PlantTime reached_ms =
         lot.history.size() > 1 ? lot.history[lot.history.size() - 2].completed_ms : lot.released_ms;
     add_passage(chart, {lot.id, record.order, reached_ms});

@@ -16,6 +16,7 @@
 #include "services/dispatch/rules/moves.h"
 #include "services/dispatch/rules/recipe_states.h"
 #include "services/dispatch/rules/rules.h"
+#include "services/dispatch/rules/track_in_checks.h"
 #include "services/dispatch/types/hold_facts.h"
 #include "services/dispatch/types/limits.h"
 
@@ -114,6 +115,24 @@ std::optional<Stall> recipe_stall(const Book& book, const stations::Recipe& reci
       {"recipes set", {{"recipe", recipe.name}, {"state", can_release ? "released" : "draft"}}}};
 }
 
+Stall stall_of(const BookReticle& unfit) {
+  return Stall{
+      "reticle",
+      unfit.name,
+      fmt::format("reticle {} is {}; inspect it first", unfit.name, to_string(unfit.state)),
+      {"materials pass-reticle", {{"reticle", unfit.name}}}};
+}
+
+/// Returns a stall if the mask of the lot's next step is a reticle that cannot be used.
+std::optional<Stall> mask_stall(const Book& book, const Lot& lot) {
+  const std::string& mask = book.route_of(lot).spec_at(lot.step).mask;
+  const auto reticle = std::ranges::find(book.reticles, mask, &BookReticle::name);
+  const bool is_unfit =
+      reticle != book.reticles.end() && (reticle->state == ReticleState::kInspectionDue ||
+                                         reticle->state == ReticleState::kQuarantined);
+  return is_unfit ? std::optional(stall_of(*reticle)) : std::nullopt;
+}
+
 std::optional<Stall> reticle_stall(const Book& book, std::size_t recipe) {
   const BookReticle* unfit = nullptr;
   for (std::size_t index = 0; index < book.reticles.size(); ++index) {
@@ -124,11 +143,7 @@ std::optional<Stall> reticle_stall(const Book& book, std::size_t recipe) {
     if (unfit == nullptr || is_due) unfit = &reticle;
   }
   if (unfit == nullptr) return std::nullopt;
-  return Stall{
-      "reticle",
-      unfit->name,
-      fmt::format("reticle {} is {}; inspect it first", unfit->name, to_string(unfit->state)),
-      {"materials pass-reticle", {{"reticle", unfit->name}}}};
+  return stall_of(*unfit);
 }
 
 std::optional<Stall> resist_stall(const Book& book, const BookStation& track, std::size_t recipe,
@@ -295,6 +310,8 @@ std::optional<Stall> StallFinder::find(const Lot& lot) {
   }
   if (lot.state != LotState::kWaiting) return std::nullopt;
   if (auto stall = find_at_step(lot, lot.step)) return stall;
+  // Obstacles further ahead only cause a warning at track-in.
+  if (needs_track_in(book_, lot)) return mask_stall(book_, lot);
   if (queues_.places().is_cut_off(book_.recipe_of(lot).family)) {
     if (auto stall = find_en_route(lot, lot.step)) return stall;
   }
@@ -317,6 +334,7 @@ std::optional<Stall> StallFinder::find_long_wait(const Lot& lot) const {
   const std::size_t family = book_.recipe_of(lot).family;
   const auto is_idle = [&](std::size_t index) {
     const BookStation& tool = book_.stations[index];
+    if (needs_track_in(book_, tool)) return false;  // People go home at night.
     // A tool that is only between two jobs does not count, or the alarm would chatter.
     const bool is_available =
         tool.is_in_service() || is_engineering_run(book_, tool, lot, lot.step);

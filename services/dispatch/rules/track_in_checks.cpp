@@ -89,6 +89,13 @@ Result<void> check_mask_is_usable(const Book& book, const Lot& lot) {
 
 }  // namespace
 
+bool needs_track_in(const Book& book, const Lot& lot) {
+  const auto is_manual = [&book](std::size_t index) { return book.stations[index].is_manual; };
+  const auto tools = book.stations.of_family(book.recipe_of(lot).family);
+  return book.model.has_manual_transport ||
+         (!tools.empty() && std::ranges::all_of(tools, is_manual));
+}
+
 bool needs_traveler_check(const Book& book, const Lot& lot) {
   if (!book.recovery.unverified.contains(lot.id) || book.is_done(lot)) return false;
   return std::ranges::any_of(book.stations.of_family(book.recipe_of(lot).family),
@@ -96,11 +103,15 @@ bool needs_traveler_check(const Book& book, const Lot& lot) {
 }
 
 std::string format_allowed_tools(const Book& book, const Lot& lot) {
-  constexpr std::size_t kMaxListed = 6;
   std::vector<std::string> names;
   for (const std::size_t index : book.stations.of_family(book.recipe_of(lot).family)) {
     if (may_visit(book, book.stations[index], lot)) names.push_back(book.stations[index].name);
   }
+  return format_tools(std::move(names));
+}
+
+std::string format_tools(std::vector<std::string> names) {
+  constexpr std::size_t kMaxListed = 6;
   if (names.empty()) return "no tool";
   if (names.size() > kMaxListed) {
     const std::size_t others = names.size() - (kMaxListed - 1);

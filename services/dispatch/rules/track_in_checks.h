@@ -17,10 +17,16 @@ inline bool needs_track_in(const Book& book, const BookStation& tool) {
   return tool.is_manual || book.model.has_manual_transport;
 }
 
+/// Returns true if no tool of the lot's next step gets its jobs from automatic dispatch. Requires:
+/// the lot has a step left.
+bool needs_track_in(const Book& book, const Lot& lot);
+
 /// Returns true if the lot's last step must be compared with its traveler at the next track-in,
 /// because the plant has restarted and may have lost steps that were done at manual tools.
 bool needs_traveler_check(const Book& book, const Lot& lot);
 
+/// Lists alternatives, such as "WET-1 or WET-2", or returns "no tool". Abbreviates a long list.
+std::string format_tools(std::vector<std::string> names);
 /// Lists the tools that may run the lot's next step, such as "WET-1 or WET-2", or returns "no
 /// tool". Requires: the lot has a step left.
 std::string format_allowed_tools(const Book& book, const Lot& lot);

@@ -81,7 +81,23 @@ Result<void> check_run_backlog(const Book& book) {
                         limits::kMaxUnsentRuns);
 }
 
-void queue_run(Change& change, ManualRun run) {
+/// Reserves timestamps for the run's values. Several runs can be entered at the same book time, and
+/// a sensor has only one reading per timestamp.
+std::int64_t reserve_value_times(Book& book, const Lot& lot, const ManualRun& run) {
+  constexpr std::int64_t kValuesPerMs = 1'000;
+  constexpr std::int64_t kMaxLeadMs = 60'000;  // A greater lead means that a clock was set back.
+  const std::int64_t now_ms = describe_step(book, lot).completed_utc_ms;
+  std::int64_t& next_ms = book.manual.next_entry_utc_ms;
+  if (next_ms < now_ms || next_ms > now_ms + kMaxLeadMs) next_ms = now_ms;
+  std::int64_t count = 0;
+  for (const QuantityValues& quantity : run.quantities) {
+    for (const WaferValues& wafer : quantity.wafers) count += std::ssize(wafer.sites);
+  }
+  return std::exchange(next_ms, next_ms + 1 + (count / kValuesPerMs));
+}
+
+void queue_run(Change& change, const Lot& lot, ManualRun run) {
+  run.entered_utc_ms = reserve_value_times(change.book, lot, run);
   change.applied.manual_runs.push_back(run);
   change.book.manual.unsent_runs.push_back(std::move(run));
 }
@@ -92,17 +108,21 @@ ManualRun run_of(const Lot& lot, const UndoPoint& point) {
                 .recipe = point.job.recipe,
                 .lot = lot.id,
                 .step = point.step,
-                .slots = {},
+                .wafer_slots = {},
                 .started_ms = point.open_step.started_ms,
-                .completed_ms = point.open_step.ended_ms.value_or(0)};
-  for (const Wafer& wafer : lot.wafers) run.slots.push_back(wafer.slot);
+                .completed_ms = point.open_step.ended_ms.value_or(0),
+                .operation = point.job.operation};
+  for (const Wafer& wafer : lot.wafers) run.wafer_slots.push_back(wafer.slot);
   return run;
 }
 
 /// Removes the lot from a batch that has other lots left. Returns false if it is the only lot.
 bool leave_batch(Change& change, Order& order, Lot& lot) {
   if (order.lots.size() == 1) return false;
-  std::erase(order.lots, lot.id);
+  const auto place = std::ranges::find(order.lots, lot.id);
+  std::vector<std::uint8_t>& ports = order.track_in.ports;
+  if (ports.size() == order.lots.size()) ports.erase(ports.begin() + (place - order.lots.begin()));
+  order.lots.erase(place);
   order.step = std::as_const(change.book.active).at(order.lots.front()).step;
   lot.order = 0;
   change.book.stations.mark_changed(order.station);
@@ -155,8 +175,11 @@ void record_track_out(Change& change, Lot& lot, const Order& job, const OrderDon
   point.history_size = history_size(lot);
   point.pass = lot.pass;
   ManualRun run = run_of(lot, point);
-  run.quantities = lot.history[index].quantities;
-  queue_run(change, std::move(run));
+  const StepRecord& record = lot.history[index];
+  run.quantities = record.quantities;
+  run.started_utc_ms = record.details.started_utc_ms;
+  run.completed_utc_ms = record.details.completed_utc_ms;
+  queue_run(change, lot, std::move(run));
 }
 
 /// Returns the lot's undo record, or null if it has none or has changed since.
@@ -377,7 +400,6 @@ Result<void> carry_out(Change& change, const UndoTrackOut& undo) {
   release_void_holds(book, lot, point, undo.reason);
   lot.step = point.step;
   ++lot.pass;
-  ++lot.flow.skipped_steps;
   lot.job = point.job;
   if (!COHORT_MUTANT("undo_keeps_past")) restore_past(lot, point);
   update_rules(book, lot);
@@ -387,7 +409,7 @@ Result<void> carry_out(Change& change, const UndoTrackOut& undo) {
   lot.notes.back().void_records = history_size(lot) - point.record;
   ManualRun run = run_of(lot, point);
   run.is_void = true;
-  queue_run(change, std::move(run));
+  queue_run(change, lot, std::move(run));
   book.manual.open_steps[lot.id] = point.open_step;
   open_question(book, lot, {++book.counters.orders_created, station, {}},
                 describe_undone_step(book, lot, station),

@@ -16,7 +16,7 @@ namespace cohort::services::dispatch {
 
 namespace limits {
 inline constexpr std::size_t kMaxCharts = 200;
-/// Maximum length of a chart's name, station or recipe.
+/// Maximum length of a chart's name, station, recipe or quantity.
 inline constexpr std::size_t kMaxChartTextBytes = 256;
 /// Number of lots that the book remembers for each chart.
 inline constexpr std::size_t kMaxChartPassages = 250;
@@ -32,15 +32,16 @@ struct ChartScope {
   std::string station = {};
   std::string recipe = {};
   bool holds_lots = false;
+  std::string quantity = {};  ///< Empty unless the chart plots wafer values.
   bool operator==(const ChartScope&) const = default;
 
   static void fields(auto& io, auto& x) {
     io("chart", x.chart), io("station", x.station), io("recipe", x.recipe);
-    io("hold", x.holds_lots);
+    io("hold", x.holds_lots), io.unless_default("quantity", x.quantity);
   }
 };
 void fields(auto& io, wire::Of<ChartScope> auto& x) {
-  for (auto* const text : {&x.chart, &x.station, &x.recipe}) {
+  for (auto* const text : {&x.chart, &x.station, &x.recipe, &x.quantity}) {
     io(wire::at_most(limits::kMaxChartTextBytes, *text));
   }
   io(x.holds_lots);

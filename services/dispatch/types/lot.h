@@ -284,7 +284,7 @@ struct LotFlow {
   std::map<std::uint16_t, std::string> dedications;  ///< Required tool, by step.
   std::map<std::uint16_t, std::uint16_t> reworks;    ///< Rework count, by inspection step.
   std::vector<QueueTimer> counted_timers;            ///< Timers of Route::counted_limits.
-  std::uint32_t skipped_steps = 0;  ///< Number of skipped or void steps, archived ones included.
+  std::uint32_t skipped_steps = 0;  ///< Number of skipped steps, including archived ones.
   bool operator==(const LotFlow&) const = default;
 };
 

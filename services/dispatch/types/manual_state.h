@@ -60,10 +60,17 @@ struct ManualRun {
   std::string recipe;
   std::string lot;
   std::uint16_t step = 0;
-  std::vector<std::uint8_t> slots;
+  std::vector<std::uint8_t> wafer_slots;
   PlantTime started_ms = 0;
   PlantTime completed_ms = 0;
   std::vector<QuantityValues> quantities = {};  ///< Empty if the run is void.
+  std::string operation = {};
+  /// The step's times in Unix time. They are stored so that every member sends the same run.
+  std::int64_t started_utc_ms = 0;
+  std::int64_t completed_utc_ms = 0;
+  /// Unix time of the entry, from which the values are dated at intervals of a microsecond. The
+  /// values of two runs never overlap.
+  std::int64_t entered_utc_ms = 0;
   bool operator==(const ManualRun&) const = default;
 };
 
@@ -73,6 +80,7 @@ struct ManualState {
   std::map<std::string, UndoPoint> undo_points;  ///< Keyed by lot.
   /// The runs that have not been copied to the sensor history yet, oldest first.
   std::deque<ManualRun> unsent_runs;
+  std::int64_t next_entry_utc_ms = 0;  ///< End of the time range that the last run's values took.
   bool operator==(const ManualState&) const = default;
 };
 

@@ -13,6 +13,7 @@
 #include "services/dispatch/rules/command_scope.h"
 #include "services/dispatch/rules/obstacles.h"
 #include "services/dispatch/rules/permits.h"
+#include "services/dispatch/rules/track_out.h"
 #include "services/dispatch/types/limits.h"
 #include "services/scheduling/api.h"
 #include "services/scheduling/driver/requests.h"
@@ -78,7 +79,9 @@ Driver::Driver(ServiceMember& member, SchedulingState& state, Journal& journal,
                         [this](dispatch::Command command) { return hand_in(std::move(command)); },
                         [this] { return journal_.durable(); }})),
       permits_(std::make_shared<PermitServer>(context_)),
-      stockers_(std::make_shared<StockerSync>(context_)) {
+      stockers_(std::make_shared<StockerSync>(context_)),
+      manual_runs_(std::make_shared<ManualRunSender>(
+          context_, backlog_, [&member](std::string_view text) { member.log(text); })) {
   member.process().bind_task(
       station_service::kPermitEntry, client::EntryRule(),
       [server = permits_](client::Delivery request) { return server->serve(std::move(request)); });
@@ -91,6 +94,13 @@ Driver::~Driver() {
 
 bool Driver::drives() const {
   return state_.is_open() && member_.group().valid() && member_.oldest();
+}
+
+const dispatch::Order* Driver::find_station_order(std::uint64_t number) const {
+  const auto& orders = state_.book().book().orders;
+  const auto found = orders.find(number);
+  return found == orders.end() || found->second.track_in.awaits_track_out ? nullptr
+                                                                          : &found->second;
 }
 
 dispatch::PlantTime Driver::plant_now() const {
@@ -111,6 +121,7 @@ void Driver::start() {
 void Driver::look() {
   const bool drove = std::exchange(shared_->drove, drives());
   if (!shared_->drove) return;
+  manual_runs_->update();
   const auto& orders = state_.book().book().orders;
   std::set<std::uint64_t> numbers = std::exchange(shared_->unattended, {});
   if (!drove) shared_->last_order = 0;
@@ -120,7 +131,7 @@ void Driver::look() {
     if (!drove) shared_->sent.insert(order->first);
   }
   for (const std::uint64_t number : numbers) {
-    if (!orders.contains(number)) {
+    if (find_station_order(number) == nullptr) {
       shared_->sent.erase(number);
     } else if (shared_->under_way.insert(number).second) {
       member_.process().scheduler().spawn(carry_out(shared_, number));
@@ -152,7 +163,7 @@ void Driver::order_started(std::uint64_t order, std::string remark) {
 }
 
 void Driver::order_waits(std::uint64_t number, std::string reason, std::string cause) {
-  if (!drives() || !state_.book().book().orders.contains(number)) return;
+  if (!drives() || find_station_order(number) == nullptr) return;
   if (!state_.book().book().rules().has(feature::kCauses)) cause.clear();
   pending_obstacles_[number] = {number, cut_text(std::move(reason), dispatch::limits::kReasonBytes),
                                 cut_text(std::move(cause), dispatch::limits::kReasonBytes)};
@@ -245,7 +256,7 @@ task::Task<void> Driver::follow_level(std::shared_ptr<Shared> shared) {
 }
 
 task::Task<void> Driver::carry_out(std::shared_ptr<Shared> shared, std::uint64_t order) {
-  while (!shared->stopped && drives() && state_.book().book().orders.contains(order)) {
+  while (!shared->stopped && drives() && find_station_order(order) != nullptr) {
     const bool over = co_await attempt(order);
     if (shared->stopped || over) break;
     co_await member_.process().scheduler().sleep_for(kRetryPause);
@@ -260,15 +271,14 @@ task::Task<bool> Driver::attempt(std::uint64_t number) {
   client::Process& process = member_.process();
   const bool durable = co_await journal_.durable();
   if (!durable) co_return false;
-  const auto found = state_.book().book().orders.find(number);
-  if (found == state_.book().book().orders.end()) co_return true;
-  dispatch::Order order = found->second;
+  const dispatch::Order* const found = find_station_order(number);
+  if (found == nullptr) co_return true;
+  dispatch::Order order = *found;
   // While this task waits, the order may get its permit or be recalled.
   const auto refresh = [this, &order] {
-    const auto& orders = state_.book().book().orders;
-    const auto current = orders.find(order.id);
-    if (current != orders.end()) order = current->second;
-    return current != orders.end();
+    const dispatch::Order* const current = find_station_order(order.id);
+    if (current != nullptr) order = *current;
+    return current != nullptr;
   };
   const dispatch::BookStation* const station = state_.book().book().station(order.station);
   COHORT_ASSERT(station != nullptr, "the job's station must be in the plant book");
@@ -296,21 +306,8 @@ task::Task<bool> Driver::attempt(std::uint64_t number) {
     co_return false;
   }
   const auto reply = station_service::parse_message<station_service::OrderResult>(*result);
-  HistoryBacklog* const backlog =
-      dispatch::is_charted(state_.book().book(), order.station, order.recipe) ? &shared_->backlog
-                                                                              : nullptr;
-  if (reply.measured_ns != 0) {
-    // Sent before the order ends, so that a successor repeats the message if this member fails.
-    auto values =
-        measurements_of(state_.book().book(), order, reply, plant_at({reply.measured_ns}));
-    for (sensors::Measurements& each : values)
-      co_await send_measurements(&member_, std::move(each), backlog);
-  }
-  if (order.kind == dispatch::OrderKind::kStep &&
-      state_.book().book().rules().has(feature::kRuns)) {
-    auto run = completed_run(*this, state_, order, reply, member_.options().wall_now());
-    if (run) co_await send_run(&member_, std::move(*run), backlog);
-  }
+  refresh();
+  co_await record_result(order, reply);
   const auto holds = holds_after(state_.book().book(), order, reply);
   for (const dispatch::HoldLot& hold : holds) {
     dispatch::Command command = hold;
@@ -324,7 +321,34 @@ task::Task<bool> Driver::attempt(std::uint64_t number) {
   co_return handed_in;
 }
 
+task::Task<void> Driver::record_result(dispatch::Order order, station_service::OrderResult result) {
+  if (order.track_in.is_tracked_in && state_.book().book().orders.contains(order.id)) {
+    const dispatch::Book& book = state_.book().book();
+    if (find_station_order(order.id) == nullptr) co_return;
+    const dispatch::Command outcome =
+        outcome_of(book, order, result, plant_now(), state_.clock().factor());
+    const auto* const done = std::get_if<dispatch::OrderDone>(&outcome);
+    if (done != nullptr && dispatch::needs_typed_values(book, order, *done)) co_return;
+  }
+  HistoryBacklog* const backlog =
+      dispatch::is_charted(state_.book().book(), order.station, order.recipe) ? backlog_.get()
+                                                                              : nullptr;
+  if (result.measured_ns != 0) {
+    // Sent before the order ends, so that a successor repeats the message if this member fails.
+    auto values =
+        measurements_of(state_.book().book(), order, result, plant_at({result.measured_ns}));
+    for (sensors::Measurements& each : values)
+      co_await send_measurements(&member_, std::move(each), backlog);
+  }
+  if (order.kind == dispatch::OrderKind::kStep &&
+      state_.book().book().rules().has(feature::kRuns)) {
+    auto run = completed_run(*this, state_, order, result, member_.options().wall_now());
+    if (run) co_await send_run(&member_, std::move(*run), backlog);
+  }
+}
+
 task::Task<void> Driver::watch_orders(std::shared_ptr<Shared> shared) {
+  const std::shared_ptr<HistoryBacklog> backlog = backlog_;  // The task may outlive the driver.
   task::Scheduler& scheduler = member_.process().scheduler();
   while (!shared->stopped && !member_.process().closed()) {
     if (context_->is_active()) {
@@ -334,7 +358,7 @@ task::Task<void> Driver::watch_orders(std::shared_ptr<Shared> shared) {
         member_.post(news::PlantAlarm::kSubject, wire::to_message(alarm));
       }
     }
-    co_await shared->backlog.resend(member_.process());
+    co_await backlog->resend(member_.process());
     co_await scheduler.sleep_for(kOrderWatchInterval);
   }
 }

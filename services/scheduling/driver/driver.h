@@ -15,6 +15,7 @@
 #include "services/member/service_member.h"
 #include "services/scheduling/driver/carrier_notices.h"
 #include "services/scheduling/driver/command_sender.h"
+#include "services/scheduling/driver/manual_run_sender.h"
 #include "services/scheduling/driver/measurement_feed.h"
 #include "services/scheduling/driver/order_alarms.h"
 #include "services/scheduling/driver/permit_server.h"
@@ -64,15 +65,18 @@ class Driver {
     std::uint64_t last_order = 0;       ///< The newest order that look() has seen.
     std::set<std::uint64_t> unattended =
         {};  ///< Orders whose task has ended since the last look().
-    HistoryBacklog backlog = {};
   };
   bool drives() const;
+  /// Returns the order if it is open and its station has yet to end it; otherwise returns null.
+  const dispatch::Order* find_station_order(std::uint64_t number) const;
   bool is_known(const std::string& station, const std::string& obstacle) const;
   task::Task<void> tick(std::shared_ptr<Shared> shared);
   /// Until the book is kept by the newest level: looks whether all hosts know it.
   task::Task<void> follow_level(std::shared_ptr<Shared> shared);
   task::Task<void> carry_out(std::shared_ptr<Shared> shared, std::uint64_t order);
   task::Task<bool> attempt(std::uint64_t order);
+  /// Copies a job's values and run to the sensor history, unless its track-outs will.
+  task::Task<void> record_result(dispatch::Order order, station_service::OrderResult result);
   /// Sends a command without waiting for it. Returns false if it cannot be sent.
   bool tell_all(const dispatch::Command& command);
   /// Sends a few of the pending obstacles, so that a flood of them cannot delay the permits.
@@ -92,6 +96,8 @@ class Driver {
   std::shared_ptr<DriverContext> context_;
   std::shared_ptr<PermitServer> permits_;
   std::shared_ptr<StockerSync> stockers_;
+  std::shared_ptr<HistoryBacklog> backlog_ = std::make_shared<HistoryBacklog>();
+  std::shared_ptr<ManualRunSender> manual_runs_;
   OrderAlarms alarms_;
   /// The latest report of each order.
   std::map<std::uint64_t, dispatch::OrderWaits> pending_obstacles_;

@@ -9,27 +9,24 @@
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "platform/base/text.h"
+#include "platform/wire/history.h"
 #include "sensors/api.h"
 #include "sensors/store/limits.h"
 #include "services/dispatch/rules/measurements.h"
+#include "services/scheduling/driver/requests.h"
 
 namespace cohort::services::scheduling {
 
 namespace {
 
-task::Task<Result<void>> send_to_history(client::Process& process, std::uint8_t entry,
-                                         client::Message message) {
-  const Result<client::GroupView> view = co_await process.look_up(sensors::protocol::kGroup);
-  if (!view) co_return std::unexpected(view.error());
-  client::Destinations to;
-  to.groups.push_back(view->group);
-  co_return process.multicast(client::Order::kTotal, std::move(to), entry, message);
-}
-
-/// Formats the lot's occupied slots as ranges, such as "1-12,14".
-std::string format_slots(const dispatch::Lot& lot) {
+std::set<int> occupied_slots(const dispatch::Lot& lot) {
   std::set<int> slots;
   for (const dispatch::Wafer& wafer : lot.wafers) slots.insert(wafer.slot);
+  return slots;
+}
+
+/// Formats slots as ranges, such as "1-12,14".
+std::string format_slots(const std::set<int>& slots) {
   std::string text;
   for (const int slot : slots) {
     if (!slots.contains(slot - 1)) {
@@ -76,32 +73,122 @@ sensors::Measurements::Series wafer_series(const dispatch::Order& order,
   return series;
 }
 
-std::string unit_of(const stations::Recipe* recipe, const std::string& quantity) {
-  if (recipe == nullptr) return {};
-  for (const stations::Measurement* const each : stations::quantities_of(*recipe)) {
-    if (each->name == quantity) return each->unit;
+std::string unit_of(const std::vector<stations::PlannedMeasurement>& plan,
+                    const std::string& quantity) {
+  for (const stations::PlannedMeasurement& each : plan) {
+    if (each.quantity.name == quantity) return each.quantity.unit;
   }
   return {};
 }
 
+/// Shortens a quantity's name so that STATION.measured_NAME is a valid sensor name. A digest keeps
+/// long names apart. A recipe's first quantity keeps the sensor that released versions gave it.
+std::string sensor_quantity(const dispatch::Book& book, const dispatch::Order& order,
+                            std::string name) {
+  constexpr std::size_t kSuffixBytes = 9;
+  constexpr std::size_t kMinStemBytes = 4;
+  const std::size_t prefix_bytes = order.station.size() + std::string_view(".measured_").size();
+  if (prefix_bytes + name.size() <= cohort::limits::kNameBytes ||
+      prefix_bytes + kSuffixBytes + kMinStemBytes > cohort::limits::kNameBytes) {
+    return name;
+  }
+  const auto recipe = std::ranges::find(book.model.recipes, order.recipe, &stations::Recipe::name);
+  if (recipe != book.model.recipes.end() && recipe->measures && recipe->measures->name == name) {
+    return name;
+  }
+  const auto digest =
+      static_cast<std::uint32_t>(wire::history_digest(Bytes(name.begin(), name.end())));
+  const std::size_t stem_bytes = cohort::limits::kNameBytes - prefix_bytes - kSuffixBytes;
+  return fmt::format("{}~{:08x}", cut_text(std::move(name), stem_bytes), digest);
+}
+
+stations::QuantityResult result_of(const std::string& lot,
+                                   const dispatch::QuantityValues& quantity) {
+  stations::QuantityResult result{quantity.name, lot};
+  for (const auto& [wafer, sites] : quantity.wafers) {
+    stations::WaferResult& each = result.wafers.emplace_back();
+    each.slot = wafer.slot;
+    each.sites.reserve(sites.size());
+    for (const auto& [site, value] : sites) each.sites.push_back({site, value});
+  }
+  return result;
+}
+
+WallTime from_utc_ms(std::int64_t utc_ms) {
+  return {std::clamp<std::int64_t>(utc_ms, 0, sensors::limits::kTimeNs / 1'000'000) * 1'000'000};
+}
+
 }  // namespace
+
+task::Task<Result<void>> send_to_history(client::Process& process, std::uint8_t entry,
+                                         client::Message message) {
+  const Result<client::GroupView> view = co_await process.look_up(sensors::protocol::kGroup);
+  if (!view) co_return std::unexpected(view.error());
+  client::Destinations to;
+  to.groups.push_back(view->group);
+  co_return process.multicast(client::Order::kTotal, std::move(to), entry, message);
+}
+
+std::vector<std::pair<std::uint8_t, client::Message>> history_messages_of(
+    const dispatch::Book& book, const dispatch::ManualRun& run, const std::string& key) {
+  std::vector<std::pair<std::uint8_t, client::Message>> messages;
+  const WallTime entered = from_utc_ms(run.entered_utc_ms);
+  sensors::RunBatch batch;
+  if (run.is_void) {
+    // The mark must not predate its run, even if the clock has been corrected in between.
+    constexpr std::int64_t kMarginMs = 60'000;
+    batch.void_runs.push_back({key, run.station, from_utc_ms(run.entered_utc_ms + kMarginMs)});
+    messages.emplace_back(sensors::RunBatch::kEntry, wire::to_message(batch));
+    return messages;
+  }
+  dispatch::Order job;
+  job.id = run.id;
+  job.station = run.station;
+  job.recipe = run.recipe;
+  job.step = run.step;
+  std::int64_t max_values = 0;
+  for (const dispatch::QuantityValues& quantity : run.quantities) {
+    sensors::Measurements::Series series = site_series(job, result_of(run.lot, quantity));
+    if (series.values.empty()) continue;
+    max_values = std::max<std::int64_t>(max_values, std::ssize(series.values));
+    const sensors::Measurements values{run.station,      sensor_quantity(book, job, quantity.name),
+                                       quantity.unit,    entered,
+                                       run.completed_ms, {std::move(series)}};
+    messages.emplace_back(sensors::protocol::kMeasurements, wire::to_message(values));
+  }
+  sensors::Run& record = batch.runs.emplace_back();
+  record.name = key;
+  record.station = run.station;
+  record.recipe = run.recipe;
+  record.from = from_utc_ms(run.started_utc_ms);
+  record.to = from_utc_ms(run.completed_utc_ms);
+  record.lots.push_back({run.lot, format_slots({run.wafer_slots.begin(), run.wafer_slots.end()})});
+  record.route_step = run.step;
+  if (max_values > 0) {
+    record.measured_from = entered;
+    record.measured_to.ns =
+        entered.ns + ((max_values - 1) * sensors::Measurements::kValueSpacingNs);
+  }
+  messages.emplace_back(sensors::RunBatch::kEntry, wire::to_message(batch));
+  return messages;
+}
 
 std::vector<sensors::Measurements> measurements_of(const dispatch::Book& book,
                                                    const dispatch::Order& order,
                                                    const station_service::OrderResult& result,
                                                    dispatch::PlantTime plant_ms) {
   if (!book.rules().has(feature::kWaferValues)) return {};
-  const auto found = std::ranges::find(book.model.recipes, order.recipe, &stations::Recipe::name);
-  const stations::Recipe* const recipe = found == book.model.recipes.end() ? nullptr : &*found;
+  const std::vector<stations::PlannedMeasurement> plan = planned_measurements(book, order);
   std::vector<sensors::Measurements> messages;
   const auto add = [&](const std::string& quantity, sensors::Measurements::Series series) {
     if (series.values.empty()) return;
-    const std::string name = dispatch::recorded_name(recipe, quantity);
+    const std::string recorded = dispatch::recorded_name(plan, quantity);
+    const std::string name = sensor_quantity(book, order, recorded);
     auto message = std::ranges::find(messages, name, &sensors::Measurements::quantity);
     if (message == messages.end()) {
       message = messages.insert(
           message,
-          {order.station, name, unit_of(recipe, name), {result.measured_ns}, plant_ms, {}});
+          {order.station, name, unit_of(plan, recorded), {result.measured_ns}, plant_ms, {}});
     }
     message->series.push_back(std::move(series));
   };
@@ -151,7 +238,7 @@ sensors::Run describe_run(const dispatch::Book& book, const dispatch::Order& ord
   run.route_step = order.step;
   for (const std::string& name : order.lots) {
     const dispatch::Lot* const lot = book.lot(name);
-    run.lots.push_back({name, lot == nullptr ? "" : format_slots(*lot)});
+    run.lots.push_back({name, lot == nullptr ? "" : format_slots(occupied_slots(*lot))});
     if (COHORT_MUTANT("run_lists_one_lot")) break;
   }
   auto values = static_cast<std::int64_t>(result.results.value_count());

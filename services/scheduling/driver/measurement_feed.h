@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -16,8 +17,8 @@
 
 namespace cohort::services::scheduling {
 
-/// The messages of charted jobs that could not be sent because the sensor service was down. They
-/// are lost if this member fails.
+/// The messages of charted and manual jobs that could not be sent because the sensor service was
+/// down. They are lost if this member fails.
 class HistoryBacklog {
  public:
   static constexpr std::size_t kMaxBytes = 16 * 1024 * 1024;
@@ -31,6 +32,17 @@ class HistoryBacklog {
   std::deque<std::pair<std::uint8_t, client::Message>> messages_;
   std::size_t bytes_ = 0;
 };
+
+/// Multicasts a message to the sensor service, without waiting for a reply.
+/// Errors: kUnknownGroup if the service is not running.
+task::Task<Result<void>> send_to_history(client::Process& process, std::uint8_t entry,
+                                         client::Message message);
+
+/// Builds the messages for a run that was tracked out or voided, with their entries, in the order
+/// in which they must be sent. The messages are the same at every member. `key` is the run's job
+/// key.
+std::vector<std::pair<std::uint8_t, client::Message>> history_messages_of(
+    const dispatch::Book& book, const dispatch::ManualRun& run, const std::string& key);
 
 /// Builds one message per quantity for the sensor history. Returns none if the result has no values
 /// or the book lacks feature::kWaferValues. `plant_ms` is the plant time of `result.measured_ns`.

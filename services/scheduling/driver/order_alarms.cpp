@@ -58,9 +58,31 @@ bool is_order_overdue(const dispatch::Book& book, const dispatch::Order& order) 
   return book.now_ms - since > 2 * planned + stations::kPlantHour;
 }
 
+/// Builds the alarm for a track-out that has probably been forgotten.
+std::optional<news::PlantAlarm> alarm_for_track_out(const dispatch::Book& book,
+                                                    const dispatch::Order& order) {
+  // Long enough for a job that is left in its tool overnight.
+  constexpr dispatch::PlantTime kMargin = 16 * stations::kPlantHour;
+  const dispatch::PlantTime limit_ms = (2 * max_planned_time(book, order)) + kMargin;
+  if (book.now_ms - order.created_ms <= limit_ms) return std::nullopt;
+  const dispatch::Lot& lot = book.active.at(order.lots.front());
+  Advice advice{"; if the step is done, run: ", {"lots track-out", {{"lot", lot.id}}}};
+  const std::string label(book.route_of(lot).operation_at(lot.step));
+  advice.recommended.arguments[label.empty() ? "step" : "op"] =
+      label.empty() ? std::to_string(lot.step) : label;
+  news::PlantAlarm alarm =
+      advised_alarm("plant.stalled." + order.station, order.station,
+                    fmt::format("job {} is overdue: lot {} has been tracked in for over {} h",
+                                order.id, lot.id, limit_ms / stations::kPlantHour),
+                    std::move(advice), order.lots);
+  alarm.priority = 3;
+  return alarm;
+}
+
 std::optional<news::PlantAlarm> alarm_for_order(const dispatch::Book& book,
                                                 const dispatch::BookStation& station) {
   const dispatch::Order& order = book.orders.at(station.order);
+  if (order.track_in.awaits_track_out) return alarm_for_track_out(book, order);
   const std::string tool = order.started ? "" : dispatch::find_awaited_tool(book, order, false);
   if (!tool.empty()) {
     const std::string cause =

@@ -107,7 +107,8 @@ const dispatch::Order* PermitServer::find_order(std::uint64_t number,
                                                 const std::string& key) const {
   const auto& orders = context_->book().orders;
   const auto found = orders.find(number);
-  if (found == orders.end()) return nullptr;
+  // For its station, a job that awaits a track-out is over.
+  if (found == orders.end() || found->second.track_in.awaits_track_out) return nullptr;
   return context_->state.key_of(found->first) == key ? &found->second : nullptr;
 }
 

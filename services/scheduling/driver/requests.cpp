@@ -187,6 +187,21 @@ std::string approved_text(const dispatch::Book& book, std::string_view recipe) {
                                 : stations::recipe_text(book.model.families[found->family], *found);
 }
 
+std::vector<stations::PlannedMeasurement> planned_measurements(const dispatch::Book& book,
+                                                               const dispatch::Order& order) {
+  const dispatch::Lot* const lot = order.lots.empty() ? nullptr : book.lot(order.lots.front());
+  if (order.kind == dispatch::OrderKind::kStep && lot != nullptr && lot->order == order.id) {
+    return stations::measurement_plan(book.model, book.route_of(*lot), lot->step);
+  }
+  std::vector<stations::PlannedMeasurement> plan;
+  const auto recipe = std::ranges::find(book.model.recipes, order.recipe, &stations::Recipe::name);
+  if (recipe == book.model.recipes.end()) return plan;
+  for (const stations::Measurement* const each : stations::quantities_of(*recipe)) {
+    plan.push_back({.quantity = *each});
+  }
+  return plan;
+}
+
 station_service::Order request_of(const dispatch::Book& book, const dispatch::Order& order,
                                   std::string key) {
   const bool is_step = order.kind == dispatch::OrderKind::kStep;
@@ -203,10 +218,10 @@ station_service::Order request_of(const dispatch::Book& book, const dispatch::Or
   if (is_step) {
     request.recipe_text = approved_text(book, order.recipe);
     if (book.rules().has(feature::kNamedValues)) {
-      const auto& recipes = book.model.recipes;
-      const auto recipe = std::ranges::find(recipes, order.recipe, &stations::Recipe::name);
-      request.quantities.emplace();
-      if (recipe != recipes.end()) request.quantities = stations::quantity_names(*recipe);
+      std::vector<std::string>& names = request.quantities.emplace();
+      for (const auto& planned : planned_measurements(book, order)) {
+        names.push_back(planned.quantity.name);
+      }
     }
     for (const dispatch::ApprovedBody& each : dispatch::bodies_of(book, order.recipe)) {
       request.bodies.push_back({each.tool, each.body});

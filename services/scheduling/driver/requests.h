@@ -16,6 +16,11 @@ namespace cohort::services::scheduling {
 /// What a station has to hold before it works by the recipe.
 std::string approved_text(const dispatch::Book& book, std::string_view recipe);
 
+/// Returns what the step of an order measures. If the order's first lot is no longer at that step,
+/// returns only the recipe's quantities.
+std::vector<stations::PlannedMeasurement> planned_measurements(const dispatch::Book& book,
+                                                               const dispatch::Order& order);
+
 /// The order as its owner gets it.
 station_service::Order request_of(const dispatch::Book& book, const dispatch::Order& order,
                                   std::string key);

@@ -80,7 +80,7 @@ task::Task<void> VehicleNotices::run(std::shared_ptr<Shared> shared) {
       shared->withdrawn.clear();
       shared->out.reset();
       shared->is_current = false;
-    } else if (shared->is_current) {
+    } else if (shared->is_current || book.model.has_manual_transport) {
       std::erase_if(shared->withdrawn, [&](std::uint64_t id) { return !book.orders.contains(id); });
     } else if (const dispatch::Order* const order = withdrawn_move(book, shared->withdrawn)) {
       const std::uint64_t number = order->id;

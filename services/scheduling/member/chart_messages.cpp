@@ -26,8 +26,8 @@ Result<dispatch::Command> parse_chart_list(const wire::Message& change) {
   Result<ChartList> list = wire::from_message<ChartList>(change);
   if (!list) return std::unexpected(list.error());
   const auto is_too_long = [](const dispatch::ChartScope& scope) {
-    return std::max({scope.chart.size(), scope.station.size(), scope.recipe.size()}) >
-           dispatch::limits::kMaxChartTextBytes;
+    return std::max({scope.chart.size(), scope.station.size(), scope.recipe.size(),
+                     scope.quantity.size()}) > dispatch::limits::kMaxChartTextBytes;
   };
   if (list->charts.size() > dispatch::limits::kMaxCharts ||
       std::ranges::any_of(list->charts, is_too_long)) {

@@ -59,6 +59,20 @@ dispatch::HoldCause outside_hold_cause(const client::Message& change) {
           station.size() <= dispatch::limits::kNameBytes ? station : ""};
 }
 
+/// Moves the time of a late entry back to the book's time if it is slightly ahead. The book's time
+/// lags the clocks by up to a tick, so `--at now` would otherwise be refused as a future time.
+void clamp_entry_time(const SchedulingState& state, dispatch::Command& command) {
+  constexpr double kMaxBookLagMs = 5'000;
+  const dispatch::PlantTime now_ms = state.book().book().now_ms;
+  const auto clamp = [&](std::optional<dispatch::PlantTime>& at_ms) {
+    if (!at_ms || *at_ms <= now_ms) return;
+    if (static_cast<double>(*at_ms - now_ms) <= kMaxBookLagMs * state.clock().factor())
+      at_ms = now_ms;
+  };
+  if (auto* const track_in = std::get_if<dispatch::TrackIn>(&command)) clamp(track_in->at_ms);
+  if (auto* const track_out = std::get_if<dispatch::TrackOut>(&command)) clamp(track_out->at_ms);
+}
+
 /// Returns who gave a command. In a plant with users, the gate admits only the commands in which
 /// the operators service has set these fields.
 Author author_of(const dispatch::Book& book, const client::Message& change) {
@@ -280,6 +294,7 @@ Result<dispatch::Command> SchedulingService::parse(const client::Message& change
   if (change.text("command") != "internal") {
     Result<dispatch::Command> command = command_of(change, state_.book().book().level);
     if (command) dispatch::drop_later_options(*command, state_.book().book().level);
+    if (command) clamp_entry_time(state_, *command);
     // Members of an older release do not know it, and do not count it as applied.
     if (command && dispatch::level_of(*command) > state_.book().book().level) {
       return make_error(

@@ -44,6 +44,10 @@ void add_lot(Values& values, const Book& book, const std::string& id, const std:
       .set(prefix + "area", lot->area);
   values.set(prefix + "wafers in slots", fmt::format("{}", fmt::join(slots, " ")));
   values.set(prefix + "holds", holds_text(*lot)).set(prefix + "end", lot->end_reason);
+  if (const auto order = book.orders.find(lot->order);
+      order != book.orders.end() && order->second.track_in.is_tracked_in) {
+    values.set(prefix + "tracked in at", order->second.station);
+  }
   if (const dispatch::PendingCheck* const check = dispatch::awaited_check(*lot)) {
     values.set(prefix + "waits for chart", check->chart);
   }
@@ -93,6 +97,13 @@ struct Describe {
     Values values = lot(command.lot);
     const auto found = book.active.find(command.lot);
     if (found != book.active.end()) values.set("route", dispatch::route_text(book, found->second));
+    return values;
+  }
+  Values operator()(const dispatch::TrackIn& command) const {
+    Values values = lot(command.lot);
+    std::vector<std::string> others = catalog::split_list(command.more_lots);
+    others.resize(std::min(others.size(), stations::limits::kLotsPerJob));
+    for (const std::string& id : others) add_lot(values, book, id, id + " ");
     return values;
   }
   Values operator()(const dispatch::MergeLot& command) const {

@@ -11,6 +11,7 @@
 #include "services/dispatch/types/hold_facts.h"
 #include "services/dispatch/types/limits.h"
 #include "services/news/api.h"
+#include "services/scheduling/news/tracking_news.h"
 #include "services/scheduling/queries/answers.h"
 
 namespace cohort::services::scheduling {
@@ -67,6 +68,10 @@ void add_order(const Book& book, const Command& command, const dispatch::Order& 
   const bool is_start = std::holds_alternative<dispatch::OrderStarted>(command);
   const bool is_end = std::holds_alternative<dispatch::OrderDone>(command);
   if (!is_end && !(is_start && is_step)) return;
+  // A job that stays open for typed values ends with the track-outs of its lots.
+  if (is_end && book.orders.contains(order.id) &&
+      book.orders.at(order.id).track_in.awaits_track_out)
+    return;
   OrderNews body;
   body.order = static_cast<std::int64_t>(order.id);
   body.station = order.station;
@@ -182,7 +187,10 @@ std::optional<dispatch::Order> order_named(const Book& book, const Command& comm
   if (const auto* started = std::get_if<dispatch::OrderStarted>(&command)) number = started->order;
   if (const auto* done = std::get_if<dispatch::OrderDone>(&command)) number = done->order;
   if (const auto* failed = std::get_if<dispatch::OrderFailed>(&command)) number = failed->order;
-  const auto found = book.orders.find(number);
+  const Lot* lot = nullptr;
+  if (const auto* out = std::get_if<dispatch::TrackOut>(&command)) lot = book.lot(out->lot);
+  if (const auto* abort = std::get_if<dispatch::AbortStep>(&command)) lot = book.lot(abort->lot);
+  const auto found = book.orders.find(lot == nullptr ? number : lot->order);
   return found == book.orders.end() ? std::nullopt : std::optional(found->second);
 }
 
@@ -191,6 +199,7 @@ std::vector<NewsItem> news_of(const Book& book, const Command& command,
   std::vector<NewsItem> items;
   const bool counts = order != nullptr && !applied.repeated && !applied.refused;
   if (counts) add_order(book, command, *order, items);
+  if (!applied.refused) add_tracking_news(book, command, order, applied, items);
   add_lots(book, applied, items);
   for (const auto& warning : applied.warned) items.push_back(warning_news(book, warning, true));
   for (const auto& warning : applied.calmed) items.push_back(warning_news(book, warning, false));

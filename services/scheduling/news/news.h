@@ -21,7 +21,8 @@ struct NewsItem {
   wire::Message body;
 };
 
-/// Returns the outstanding order that the command refers to. Call before applying the command.
+/// Returns the outstanding order that the command refers to, or that a track-out or abort ends.
+/// Call before applying the command.
 std::optional<dispatch::Order> order_named(const dispatch::Book& book,
                                            const dispatch::Command& command);
 

@@ -115,6 +115,14 @@ Result<StationDetail> describe_station(const Book& book, const std::string& name
   StationDetail answer;
   static_cast<StationRow&>(answer) = row_of(book, station);
   answer.lots_to_run = station.lots_to_run;
+  for (const auto& [port, lot] : station.ports.taken) answer.load_ports.push_back({port, lot});
+  for (const std::uint64_t number : {station.order, station.next_order}) {
+    if (number == 0) continue;
+    for (const std::string& lot : book.orders.at(number).lots) {
+      const std::uint8_t port = dispatch::confirmed_port(book, book.active.at(lot));
+      if (port != 0) answer.load_ports.push_back({port, lot});
+    }
+  }
   for (const stations::PmPlan& plan : book.family_of(station).pm_plans) {
     answer.pm.push_back(describe_pm(station.pm, plan));
   }

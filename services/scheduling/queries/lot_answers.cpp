@@ -231,6 +231,7 @@ Result<LotDetail> show_lot(const LotSources& sources, const std::string& name,
   answer.why = dispatch::why(state.book(), lot);
   answer.user_texts = find_user_texts(state.book().book(), lot, answer.why);
   answer.next_step = describe_next_step(state.book().book(), lot);
+  answer.port = dispatch::confirmed_port(state.book().book(), lot);
   for (const dispatch::Hold& hold : lot.holds) {
     const auto [kind, station] = dispatch::hold_cause(hold);
     answer.holds.push_back({hold.number, hold.reason, hold.at_step, std::string(name_of(kind)),

@@ -128,5 +128,8 @@ cohort_add_test(tst_recorder LABEL unit
   SOURCES tst_recorder.cpp memory_shelf.h service_plant.h
   DEPS mini_fab shift operators_service recorder_service alarms_service news_service station_service store core client tools
     stations wire task base EXTERNAL fmt::fmt)
+cohort_add_test(tst_manual_services LABEL unit SOURCES tst_manual_services.cpp scheduling_hosts.h service_plant.h
+  DEPS charts_service scheduling dispatch mini_fab station_service sensors_service sensors_intake store core client tools tool_host stations sensors wire task base)
+cohort_add_test(tst_manual_reports LABEL unit SOURCES tst_manual_reports.cpp DEPS shift record scheduling dispatch stations wire base)
 # Times labelled UTC must not depend on the host's time zone.
 set_property(TEST tst_alarms APPEND PROPERTY ENVIRONMENT TZ=JST-9)
