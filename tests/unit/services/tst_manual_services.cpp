@@ -105,7 +105,7 @@ class TstManualServices : public QObject {
     hosts.start_sensors();
     QVERIFY(hosts.command(
         TrackIn{.lot = "A", .station = "WET-1", .operations = "10", .more_lots = "B"}));
-    const PlantTime end_ms = hosts.book().now_ms + 5'000;
+    const PlantTime end_ms = hosts.book().manual.open_steps.at("A").started_ms + 5'000;
     hosts.plant.run(seconds(20));
     for (const auto& [name, values] : {std::pair("A", "=1,3"), std::pair("B", "=11,13")}) {
       QVERIFY(hosts.command(TrackOut{.lot = name,
