@@ -1,5 +1,7 @@
 #include "services/cli/show.h"
 
+#include <algorithm>
+
 #include "services/gate/question.h"
 #include "services/news/api.h"
 
@@ -41,8 +43,10 @@ void print_event(const Context& context, WallTime at, std::optional<std::uint64_
                  std::string subject, const wire::Message& body) {
   constexpr std::size_t kSubjectWidth = 24;
   if (subject.size() < kSubjectWidth) subject.resize(kSubjectWidth, ' ');
+  std::string fields = text_of(services::news::for_people(body));
+  std::ranges::replace(fields, '\n', ' ');  // Lists and comments may have several lines.
   context.line(moment_text(at) + "  " + (number ? text_of(*number) + "  " : "") +
-               harmless(subject + "  " + text_of(services::news::for_people(body))));
+               harmless(subject + "  " + fields));
 }
 
 }  // namespace cohort::cli

@@ -1,6 +1,6 @@
 #include "services/operators/state.h"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -10,6 +10,8 @@
 #include "platform/base/text.h"
 #include "platform/wire/values.h"
 #include "services/catalog/causes.h"
+#include "services/catalog/command.h"
+#include "services/catalog/text_list.h"
 #include "services/gate/api.h"
 #include "services/gate/limits.h"
 #include "services/gate/seal.h"
@@ -37,6 +39,18 @@ wire::Message without_contents(const wire::Message& change) {
     }
   }
   return known;
+}
+
+/// Puts the items of each list field on one line, so that the record has them instead of a digest.
+wire::Message with_lists_on_one_line(const std::string& service, wire::Message change) {
+  const catalog::Command* const command = catalog::find_message(service, change.text("command"));
+  if (command == nullptr) return change;
+  for (const catalog::Field& field : command->fields) {
+    const std::string list = change.text(field.name);
+    if (field.type != catalog::FieldType::kList || !list.contains('\n')) continue;
+    change.set(field.name, fmt::format("({})", fmt::join(catalog::split_list(list), "; ")));
+  }
+  return change;
 }
 
 /// The person's own words, which sensors' commands bring as their text.
@@ -209,8 +223,10 @@ Result<void> OperatorsState::open(const wire::Message& envelope, Asked& asked) {
   asked.event.service = body->text("service");
   asked.event.command = command_of(asked.event.service, asked.change);
   const std::string& service = asked.event.service;
-  asked.event.what =
-      asked.event.in_full ? all_words_of(service, asked.change) : some_words_of(asked.change);
+  const wire::Message shown = FeatureSet(asked.level).has(feature::kManualJobs)
+                                  ? with_lists_on_one_line(service, asked.change)
+                                  : asked.change;
+  asked.event.what = asked.event.in_full ? all_words_of(service, shown) : some_words_of(shown);
   asked.event.reason =
       asked.event.in_full ? reason_in(service, asked.change) : asked.change.text("reason");
   asked.event.seen = body->text("seen");

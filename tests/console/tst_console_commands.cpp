@@ -146,6 +146,9 @@ std::string fill(QWidget* input, const catalog::Field& field) {
   if (field.type == FieldType::kDuration) typed = "1.5", expected = "5400000";
   if (field.type == FieldType::kTime) typed = "2026-11-23 13:00", expected = "1795438800000000000";
   if (field.type == FieldType::kDate) typed = "2026-11-23", expected = "2026-11-23T23:59:59Z";
+  if (field.type == FieldType::kEventTime) {
+    typed = "2026-11-23 13:00", expected = "2026-11-23T13:00:00Z";
+  }
   QTest::keyClick(input, Qt::Key_A, Qt::ControlModifier);
   QTest::keyClicks(input, text(typed));
   return expected != nullptr ? expected : typed;

@@ -218,6 +218,9 @@ QString noteText(const LotNote& note) {
   if (note.kind == u"release") title = tr("Hold %1 released").arg(hold);
   if (note.kind == u"waiver")
     title = note.hold == 0 ? tr("Waiver") : tr("Hold %1 waived").arg(hold);
+  if (note.kind == u"split") title = tr("Split");
+  if (note.kind == u"merge") title = tr("Merge");
+  if (note.kind == u"scrap") title = tr("Scrap");
   if (note.kind == u"unfinished-job") title = tr("Unfinished job");
   if (!note.mergedFrom.isEmpty()) title = tr("%1 (wafers from %2)").arg(title, note.mergedFrom);
   const QString text = tr("%1: %2").arg(title, note.text);

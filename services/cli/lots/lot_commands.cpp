@@ -99,6 +99,7 @@ void print_lot_status(const Context& context, const scheduling::LotDetail& lot) 
 
 void print_lot(const Context& context, const scheduling::LotDetail& lot) {
   context.line(harmless("lot " + lot.lot + ", " + count_text(lot.wafers, "wafer", "wafers") +
+                        (lot.box.empty() ? "" : " in box " + lot.box) +
                         (lot.parent.empty() ? "" : " split from " + lot.parent) + ", product " +
                         lot.product + ": " + lot.state + ", step " + next_step_cell(lot) +
                         ", started at " + plant_cell(lot.released_ms)));

@@ -83,8 +83,7 @@ Message::List audit_rows(const std::vector<Message>& records, std::int64_t first
     for (const char* name : {"who", "service", "command", "reason"}) {
       if (command->has(name)) row.set(name, command->text(name));
     }
-    std::string what = format_timestamps(command->text("what"));
-    std::ranges::replace(what, '\n', ' ');  // Lists have one item per line.
+    const std::string what = format_timestamps(command->text("what"));
     row.set("what", format_plant_argument(format_plant_argument(what, "due"), "at"));
     row.set("changes", changes_text(end->list("changes"))).set("outcome", outcome_text(*end));
   }

@@ -108,6 +108,23 @@ class TstCalendar : public QObject {
     }
   }
 
+  void usersText_isNotTakenForPlantTime() {
+    const std::string reason = "0 d 01:00";
+    QCOMPARE(real_time("").with_dates("since 0 d 01:00:30: 0 d 01:00; until 0 d 02:00", {&reason, 1}),
+             "since 2026-03-27 13:00:30 UTC: 0 d 01:00; until 2026-03-27 14:00 UTC");
+  }
+
+  void timeOfDay_isOnTheLocalDate() {
+    const Calendar taipei = real_time("Asia/Taipei");
+    const WallTime now = utc("2026-03-27T20:00Z");  // The next day has begun in Taipei.
+    QCOMPARE(format_utc(taipei.parse_time_of_day("2:30", now).value().value().time),
+             "2026-03-27T18:30:00Z");
+    QVERIFY(!real_time("").parse_time_of_day("02:30", now).value());
+    for (const char* other : {"", "14", "2026-03-27 14:00"}) {
+      QVERIFY2(!taipei.parse_time_of_day(other, now), other);
+    }
+  }
+
   void json_gainsUtcFields_forPointsInTimeOnly() {
     const Calendar calendar = real_time("Asia/Taipei");
     const char* const json = "{\"pm\":[{\"due_ms\":-1000,\"period_ms\":5}],\"plant_time_ms\":0}";

@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "platform/base/time_text.h"
 #include "services/alarms/api.h"
 #include "services/catalog/released_texts.h"
 #include "services/catalog/tables.h"
@@ -66,6 +67,7 @@ std::string sample_value(const Field& field) {
   if (field.type == FieldType::kFlag) return std::string(kTrue);
   if (field.type == FieldType::kChoice) return std::string(field.choices.back());
   if (field.type == FieldType::kSlots) return "3,7";
+  if (field.type == FieldType::kList) return "3=A\n7=B";
   const bool is_text = field.type == FieldType::kName || field.type == FieldType::kNewName ||
                        field.type == FieldType::kText;
   return is_text ? "some-" + std::string(field.name) : "7";
@@ -145,6 +147,7 @@ class TstCatalog : public QObject {
 
   void limitsAndChoices_areThoseOfTheServices() {
     QCOMPARE(kMaxStep, std::int64_t{stations::limits::kStepsPerRoute});
+    QCOMPARE(kMaxPass, std::int64_t{dispatch::limits::kPassesPerLot});
     QCOMPARE(kMaxWafers, std::int64_t{dispatch::limits::kWafersPerLot});
     QCOMPARE(kMaxLotsPerStart, std::int64_t{dispatch::limits::kLotsPerRelease});
     QCOMPARE(std::chrono::minutes(kMaxShelveMinutes), services::alarms::kMaxShelveTime);
@@ -160,7 +163,7 @@ class TstCatalog : public QObject {
   // A field whose name differs from the one in the command's struct would be dropped silently.
   void everyField_reachesTheBookCommand() {
     // These only select an alternative, or go into the audit trail alone.
-    // A due date is converted, and has its own test.
+    // Dates and times are converted, and have their own tests.
     // Scheduling turns "op" into a step.
     const std::set<std::string_view> not_in_book = {"due", "not_done", "clear", "reason", "op"};
     for (const Command& command : all_commands()) {
@@ -169,11 +172,14 @@ class TstCatalog : public QObject {
       for (const Field& field : command.fields)
         arguments[std::string(field.name)] = sample_value(field);
       arguments.erase("due");
+      const Field* const time = command.field_of_type(FieldType::kEventTime);
+      if (time != nullptr) arguments.erase(std::string(time->name));
       if (arguments.empty()) continue;
       const auto book_command = services::commands::to_book_command(command, arguments);
       QVERIFY2(book_command.has_value(), std::string(command.name).c_str());
       const wire::Message message = services::scheduling::message_of(*book_command);
       for (const Field& field : command.fields) {
+        if (&field == time) continue;
         const std::string where = std::string(command.name) + " " + std::string(field.name);
         QVERIFY2(message.has(field.name) || not_in_book.contains(field.name), where.c_str());
       }
@@ -202,6 +208,51 @@ class TstCatalog : public QObject {
     }
     QCOMPARE(format_command_line(*find_command("lots hold"), {{"lot", "it's; rm"}}),
              std::string("cohort lots hold 'it'\\''s; rm' --reason TEXT"));
+  }
+
+  void list_isRepeatedOnTheCommandLine() {
+    const Arguments arguments{
+        {"lot", "A"}, {"more_lots", "B\nC"}, {"station", "S"}, {"materials", "a b=1\nc=2"}, {"steps", "4"}};
+    QCOMPARE(format_command_line(*find_command("lots track-in"), arguments),
+             "cohort lots track-in A B C --station S --step 4 --material 'a b=1' --material c=2");
+  }
+
+  void firstPass_isNotTakenForAnOmittedOne() {
+    const auto command = services::commands::to_book_command(
+        *find_command("lots track-out"), {{"lot", "L"}, {"step", "1"}, {"pass", "0"}});
+    const auto sent = services::scheduling::command_of(services::scheduling::message_of(command.value()));
+    QVERIFY(std::get<dispatch::TrackOut>(sent.value()).pass == 0);
+  }
+
+  void eventTime_isConvertedToPlantTime() {
+    Calendar calendar = Calendar::with_offset(std::chrono::hours(8));
+    const WallTime origin = calendar.parse("2027-01-15 07:00").value().time;
+    const WallTime now = calendar.parse("2027-01-15 15:00").value().time;
+    const auto time_of = [&](const char* at) -> std::string {
+      const auto command = services::commands::to_book_command(
+          *find_command("lots track-out"), {{"lot", "L"}, {"step", "1"}, {"at", at}}, calendar, now);
+      if (!command) return command.error().cause + ": " + command.error().text;
+      const auto sent = services::scheduling::message_of(*command);
+      return format_plant_time(sent.integer("at_ms", -1));
+    };
+    QVERIFY(time_of("14:30").starts_with("time-invalid: a late entry needs a plant that runs in"));
+    calendar.set_origin(origin);
+    QCOMPARE(time_of("14:30"), "0 d 07:30");
+    QCOMPARE(time_of("7:00"), "0 d 00:00");
+    QCOMPARE(time_of("2027-01-16 07:05"), "1 d 00:05");
+    QCOMPARE(time_of("now"), "0 d 08:00");
+    for (const char* text : {"2027-01-15", "25:00", "soon"}) {
+      QVERIFY2(time_of(text).starts_with("time-invalid: "), text);
+    }
+  }
+
+  void duration_isHoursOrHasUnits() {
+    QVERIFY(parse_duration_ms("-2.5") == -5 * kMsPerHour / 2);
+    QVERIFY(parse_duration_ms("30d") == 720 * kMsPerHour);
+    QVERIFY(parse_duration_ms("-1 d 2 h") == -26 * kMsPerHour);
+    for (const char* text : {"", "-", "--1", "nan", "inf", "1e13", "2 parsecs"}) {
+      QVERIFY2(!parse_duration_ms(text), text);
+    }
   }
 
   void everyStep_canBeGivenAsALabel_butNotBoth() {

@@ -12,6 +12,7 @@
 #include "services/gateways/mes/repeats.h"
 #include "services/operators/service.h"
 #include "services/scheduling/member/service.h"
+#include "unit/dispatch/manual_line.h"
 #include "unit/services/service_plant.h"
 
 using namespace cohort;
@@ -323,6 +324,32 @@ class TstMesGateway : public QObject {
     QVERIFY(list({"lots", "L"}, {{"job", "999"}}, 404)["cause"] == "job-unknown");
   }
 
+  void manualStep_isTrackedOnce_andShownWithItsValues() {
+    model_ = services::dispatch::manual_line::manual_model();
+    model_.routes[0].step_specs[2].measures.push_back({{"look", "pass/fail", 1, 1}});
+    model_.routes[0].step_specs[2].measures[0].quantity.high = stations::Measurement::kNoLimit;
+    set_up();
+    const auto& book = schedulers_.front()->service->state().book().book();
+    QVERIFY(plant_->run_until([&book] { return book.level == kNewestLevel; }, seconds(60)));
+    const json step = list({"routes", "route"}, {})["steps"][1];
+    QVERIFY(step["manual_stations"][0]["name"] == "OVEN" && step["measures"]["low"] == 9);
+    QVERIFY(!step["measures"].contains("high"));
+    post(0, "", {}, {{"product", "P"}, {"lot", "L"}, {"step", 2}}, 201);
+    const json in{{"station", "OVEN"}, {"operations", json::array({"20"})}, {"ports", json::array()}};
+    for (std::size_t gateway = 0; gateway < 2; ++gateway) {
+      json lot = post(gateway, "in", {"L", "track-in"}, in, 200);
+      QVERIFY(lot["state"] == "processing" && lot["next_step"]["values"][0]["sites"] == 2);
+    }
+    QVERIFY(post(0, "again", {"L", "track-in"}, in, 409)["cause"] == "lot-busy");
+    json out{{"op", "20"}, {"values", json::array({"thickness=10,12\nlook=pass"})}};
+    post(0, "out", {"L", "track-out"}, out, 400);
+    out.update({{"values", json::array({"thickness=10,12", "look=pass"})}, {"at", "now"}, {"reason", "x"}});
+    json record = post(0, "out", {"L", "track-out"}, out, 200)["history"][0];
+    QVERIFY(record["started_by"] == "host" && record["quantities"][1]["verdict"] == "pass");
+    json lot = post(0, "undo", {"L", "undo-track-out"}, {{"op", "20"}, {"reason", "x"}}, 200);
+    QVERIFY(lot["history"][0]["void"] == true && lot["moves"] == 0);
+  }
+
   void processRules_ofAStation_areChangedAndShown() {
     model_.families[model_.station("Me")->family].pm_plans = {{"lamp", true, 500, 100, 60'000}};
     set_up_with_busy_vehicle();
@@ -400,6 +427,7 @@ class TstMesGateway : public QObject {
       QVERIFY(holds[1]["lot"] == "M" && holds[1]["result"] == "failed");
     }
     QVERIFY(book.lot("L")->holds.back().reason.starts_with("recall: material " + bottle));
+    QVERIFY(list({"lots", "L"}, {})["notes"].back()["user"] == "host");
   }
 
   void newRequest_forATakenName_isAConflict() {

@@ -21,6 +21,7 @@
 #include "services/scheduling/member/values.h"
 #include "services/scheduling/queries/answers.h"
 #include "services/sites/api.h"
+#include "unit/dispatch/manual_line.h"
 #include "unit/stations/mini_fab.h"
 
 using namespace cohort;
@@ -379,6 +380,25 @@ void add_process_rules(std::vector<Row>& rows) {
   add(WaiveChartCheck{"A1", "urgent"}, {"waits for chart: cd -> -"});
 }
 
+void add_manual_jobs(std::vector<Row>& rows) {
+  PlantBook book(manual_line::manual_model(), Policy::kFifo);
+  book.apply(UseLevel{kNewestLevel}, 0);
+  book.apply(ReleaseLots{"P", 1, "A1"}, 0);
+  const auto add = [&](const Command& command, std::vector<std::string> expected) {
+    const wire::Values values = scheduling::values_of(book.book(), command);
+    const Message answer = scheduling::accepted(book.apply(command, 0));
+    rows.push_back({scheduling::kGroup, scheduling::message_of(command),
+                    scheduling::changes_of(values, book.book(), command, answer),
+                    std::move(expected)});
+  };
+  const TrackIn track_in{.lot = "A1", .station = "WET-1", .operations = "10"};
+  add(track_in, {"state: waiting -> processing"});
+  add(AbortStep{"A1", 1, 0, true, "wrong box"}, {"state: processing -> waiting"});
+  book.apply(track_in, 0);
+  add(TrackOut{"A1", 1}, {"step: 1 -> 2"});
+  add(UndoTrackOut{"A1", 1, "too early"}, {"step: 2 -> 1", "state: waiting -> held"});
+}
+
 void add_sensors(std::vector<Row>& rows) {
   using Request = sensors::ChangeRequest;
   const auto add = [&rows](const std::vector<Request>& before, const Request& request,
@@ -442,6 +462,7 @@ std::vector<Row> all_commands() {
   std::vector<Row> rows;
   add_scheduling(rows);
   add_process_rules(rows);
+  add_manual_jobs(rows);
   add_sensors(rows);
   add_charts(rows);
   const std::pair<const char*, const char*> of_alarms[] = {
@@ -540,6 +561,13 @@ class TstRecordedCommands : public QObject {
       if (!is_note) QCOMPARE(reason, given);
       QVERIFY2(given.empty() || is_note || what.find(given) == std::string::npos, what.c_str());
     }
+  }
+
+  void list_isRecordedWithAllItsItems() {
+    const Message change =
+        scheduling::message_of(TrackOut{.lot = "A1", .step = 2, .values = "a@1=9,10\nb=pass"});
+    QCOMPARE(record_of(scheduling::kGroup, change, kNewestLevel).text("what"),
+             "lot A1, step 2, values (a@1=9,10; b=pass)");
   }
 
   void plantWithAnOldHost_writesRecordsAsThatDoes() {

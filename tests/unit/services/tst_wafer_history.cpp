@@ -217,6 +217,24 @@ class TstWaferHistory : public QObject {
     QCOMPARE(lot.steps_skipped, 1);
   }
 
+  void moves_countEveryPass_evenInTheArchive() {
+    ArchivingPlant plant(3);
+    plant.apply(dispatch::HoldLot{"L", "test", 3});
+    for (int step = 0; step < 2; ++step) plant.measure(400, 3);
+    plant.apply(dispatch::ReworkLot{"L", 1, "again"});
+    for (int step = 0; step < 2; ++step) plant.measure(400, 3);
+    QVERIFY(plant.show("L")->moves == 4);
+    plant.apply(dispatch::CancelLot{"L", "test"});
+    for (const char* name : {"M", "N", "O"}) {
+      plant.apply(dispatch::ReleaseLots{"A", 1, name});
+      plant.apply(dispatch::HoldLot{name, "test"});
+      plant.apply(dispatch::CancelLot{name, "test"});
+    }
+    plant.apply(dispatch::Tick{});
+    QVERIFY(plant.book().lot("L") == nullptr);
+    QVERIFY(plant.show("L")->moves == 4);
+  }
+
   void notes_areArchivedAndInherited_evenBeforeTheFirstStep() {
     ArchivingPlant plant(3);
     plant.apply(dispatch::HoldLot{"L", "test"});
