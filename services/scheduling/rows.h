@@ -116,6 +116,7 @@ struct StationRow {
   std::optional<NextJob> next_job = {};
   std::string setup = {};   ///< Current named setup.
   std::string pm_due = {};  ///< The PM plan that is due or in progress.
+  bool is_manual = false;
   bool operator==(const StationRow&) const = default;
 
   static void fields(auto& io, auto& x) {
@@ -126,6 +127,7 @@ struct StationRow {
     io.unless_default("product", x.product), io("since_ms", x.since_ms);
     io.unless_default("out", x.out), io("waiting", x.waiting), io("next_job", x.next_job);
     io.unless_default("setup", x.setup), io.unless_default("pm_due", x.pm_due);
+    io.unless_default("manual", x.is_manual);
   }
 };
 

@@ -331,6 +331,7 @@ StationRow row_of(const Book& book, const dispatch::BookStation& station) {
     row.remark = "keeps lots waiting: " + obstacle->second.reason;
   row.setup = station.tooling.setup;
   row.pm_due = station.pm.due_plan;
+  row.is_manual = station.is_manual;
   if (const auto next = book.orders.find(station.next_order); next != book.orders.end()) {
     const dispatch::Order& job = next->second;
     row.next_job = {static_cast<std::int64_t>(job.id), job.step, job.lots, job.product,

@@ -110,8 +110,9 @@ class TstCalendar : public QObject {
 
   void usersText_isNotTakenForPlantTime() {
     const std::string reason = "0 d 01:00";
-    QCOMPARE(real_time("").with_dates("since 0 d 01:00:30: 0 d 01:00; until 0 d 02:00", {&reason, 1}),
-             "since 2026-03-27 13:00:30 UTC: 0 d 01:00; until 2026-03-27 14:00 UTC");
+    QCOMPARE(
+        real_time("").with_dates("since 0 d 01:00:30: 0 d 01:00; until 0 d 02:00", {&reason, 1}),
+        "since 2026-03-27 13:00:30 UTC: 0 d 01:00; until 2026-03-27 14:00 UTC");
   }
 
   void timeOfDay_isOnTheLocalDate() {

@@ -211,8 +211,11 @@ class TstCatalog : public QObject {
   }
 
   void list_isRepeatedOnTheCommandLine() {
-    const Arguments arguments{
-        {"lot", "A"}, {"more_lots", "B\nC"}, {"station", "S"}, {"materials", "a b=1\nc=2"}, {"steps", "4"}};
+    const Arguments arguments{{"lot", "A"},
+                              {"more_lots", "B\nC"},
+                              {"station", "S"},
+                              {"materials", "a b=1\nc=2"},
+                              {"steps", "4"}};
     QCOMPARE(format_command_line(*find_command("lots track-in"), arguments),
              "cohort lots track-in A B C --station S --step 4 --material 'a b=1' --material c=2");
   }
@@ -220,7 +223,8 @@ class TstCatalog : public QObject {
   void firstPass_isNotTakenForAnOmittedOne() {
     const auto command = services::commands::to_book_command(
         *find_command("lots track-out"), {{"lot", "L"}, {"step", "1"}, {"pass", "0"}});
-    const auto sent = services::scheduling::command_of(services::scheduling::message_of(command.value()));
+    const auto sent =
+        services::scheduling::command_of(services::scheduling::message_of(command.value()));
     QVERIFY(std::get<dispatch::TrackOut>(sent.value()).pass == 0);
   }
 
@@ -230,7 +234,8 @@ class TstCatalog : public QObject {
     const WallTime now = calendar.parse("2027-01-15 15:00").value().time;
     const auto time_of = [&](const char* at) -> std::string {
       const auto command = services::commands::to_book_command(
-          *find_command("lots track-out"), {{"lot", "L"}, {"step", "1"}, {"at", at}}, calendar, now);
+          *find_command("lots track-out"), {{"lot", "L"}, {"step", "1"}, {"at", at}}, calendar,
+          now);
       if (!command) return command.error().cause + ": " + command.error().text;
       const auto sent = services::scheduling::message_of(*command);
       return format_plant_time(sent.integer("at_ms", -1));

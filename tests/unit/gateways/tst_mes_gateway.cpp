@@ -333,9 +333,10 @@ class TstMesGateway : public QObject {
     QVERIFY(plant_->run_until([&book] { return book.level == kNewestLevel; }, seconds(60)));
     const json step = list({"routes", "route"}, {})["steps"][1];
     QVERIFY(step["manual_stations"][0]["name"] == "OVEN" && step["measures"]["low"] == 9);
-    QVERIFY(!step["measures"].contains("high"));
+    QVERIFY(!step["measures"].contains("high") && list({"stations", "OVEN"}, {})["manual"] == true);
     post(0, "", {}, {{"product", "P"}, {"lot", "L"}, {"step", 2}}, 201);
-    const json in{{"station", "OVEN"}, {"operations", json::array({"20"})}, {"ports", json::array()}};
+    const json in{
+        {"station", "OVEN"}, {"operations", json::array({"20"})}, {"ports", json::array()}};
     for (std::size_t gateway = 0; gateway < 2; ++gateway) {
       json lot = post(gateway, "in", {"L", "track-in"}, in, 200);
       QVERIFY(lot["state"] == "processing" && lot["next_step"]["values"][0]["sites"] == 2);
@@ -343,7 +344,9 @@ class TstMesGateway : public QObject {
     QVERIFY(post(0, "again", {"L", "track-in"}, in, 409)["cause"] == "lot-busy");
     json out{{"op", "20"}, {"values", json::array({"thickness=10,12\nlook=pass"})}};
     post(0, "out", {"L", "track-out"}, out, 400);
-    out.update({{"values", json::array({"thickness=10,12", "look=pass"})}, {"at", "now"}, {"reason", "x"}});
+    out.update({{"values", json::array({"thickness=10,12", "look=pass"})},
+                {"at", "now"},
+                {"reason", "x"}});
     json record = post(0, "out", {"L", "track-out"}, out, 200)["history"][0];
     QVERIFY(record["started_by"] == "host" && record["quantities"][1]["verdict"] == "pass");
     json lot = post(0, "undo", {"L", "undo-track-out"}, {{"op", "20"}, {"reason", "x"}}, 200);
