@@ -44,9 +44,9 @@ std::string why_tracked_in(const Book& book, const Lot& lot, const Order& order)
                                  step_name(book.route_of(lot), lot.step));
   if (!lot.job.started_by.empty()) text += " by " + lot.job.started_by;
   const bool is_manual_job = step != nullptr && !step->ended_ms;
-  text +=
-      fmt::format(" at {} (job {}",
-                  format_plant_time(is_manual_job ? step->started_ms : order.created_ms), order.id);
+  text += fmt::format(" at {} (job {}",
+                      format_book_time(book, is_manual_job ? step->started_ms : order.created_ms),
+                      order.id);
   if (order.lots.size() > 1) text += fmt::format(", batch of {}", order.lots.size());
   if (const unsigned port = confirmed_port(book, lot)) text += fmt::format(", load port {}", port);
   if (is_manual_job) return text + ") and is waiting for track-out";
@@ -168,7 +168,7 @@ std::string why_awaiting_track_in(const Book& book, const Queues& queues, const 
     }
   }
   const std::string step = step_name(book.route_of(lot), lot.step);
-  const std::string since = format_plant_time(lot.since_ms);
+  const std::string since = format_book_time(book, lot.since_ms);
   if (ready.empty()) {
     if (obstacles.empty()) obstacles.emplace_back("no tool can run this step");
     return fmt::format("has been waiting for {} since {}: {}{}", step, since,
@@ -212,7 +212,7 @@ std::string why_waiting(const Book& book, const Queues& queues, const Lot& lot) 
 std::string why_awaiting_move(const Book& book, const Queues& queues, const Lot& lot) {
   if (book.model.has_manual_transport && lot.flow.wait_until_ms != 0) {
     return fmt::format("has completed its route, and is in a timed wait until {}",
-                       format_plant_time(lot.flow.wait_until_ms));
+                       format_book_time(book, lot.flow.wait_until_ms));
   }
   if (is_in_long_wait(book, lot) && choose_destination(book, queues, lot).room == 0) {
     return why_in_timed_wait(book, lot);

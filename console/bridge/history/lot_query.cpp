@@ -61,6 +61,7 @@ LotDetails lotDetailsFrom(const scheduling::LotDetail& detail) {
   LotDetails details;
   details.lot = textFrom(detail.lot);
   details.why = textFrom(detail.why);
+  for (const std::string& text : detail.user_texts) details.userTexts += textFrom(text);
   for (const auto& hold : detail.holds) {
     details.holds.append({int(hold.hold), textFrom(hold.reason), int(hold.step)});
   }

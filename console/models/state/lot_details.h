@@ -75,6 +75,7 @@ struct LotDetails {
   QMap<int, QString> dedications = {};  ///< Required tool, by step.
   QList<LotNote> notes = {};            ///< Notes of merged wafers, then the lot's own.
   int omittedNotes = 0;                 ///< Number of older notes.
+  QStringList userTexts = {};           ///< Users' texts in `why` that may look like plant time.
   bool operator==(const LotDetails&) const = default;
 };
 

@@ -43,13 +43,17 @@ QString fullPlanTimeText(const PlantState& state, qint64 plantMs, Zone zone) {
   return hasDates(state) ? dateTimeText(utcOfPlant(state, plantMs), zone) : plantTimeText(plantMs);
 }
 
-QString withPlanTimes(const PlantState& state, const QString& message, Zone zone) {
+QString withPlanTimes(const PlantState& state, const QString& message, Zone zone,
+                      const QStringList& userTexts) {
   if (!hasDates(state)) return message;
+  std::vector<std::string> quoted;
+  quoted.reserve(std::size_t(userTexts.size()));
+  for (const QString& text : userTexts) quoted.push_back(text.toStdString());
   const auto format = [&](std::int64_t plantMs, bool withSeconds) {
     return (withSeconds ? fullPlanTimeText : planTimeText)(state, plantMs, zone).toStdString();
   };
   return QString::fromStdString(
-      services::catalog::replace_plant_times(message.toStdString(), format));
+      services::catalog::replace_plant_times(message.toStdString(), format, quoted));
 }
 
 }  // namespace cohort::console

@@ -25,7 +25,9 @@ qint64 plantAtUtc(const PlantState& state, qint64 utcMs);
 QString planTimeText(const PlantState& state, qint64 plantMs, Zone zone);
 /// Formats a time in full: "2026-12-24 17:14:00 UTC", or "plant 3 d 17:14" if there are no dates.
 QString fullPlanTimeText(const PlantState& state, qint64 plantMs, Zone zone);
-/// Rewrites the plant times in a message from a service with planTimeText().
-QString withPlanTimes(const PlantState& state, const QString& message, Zone zone);
+/// Rewrites the plant times in a message from a service with planTimeText(), except in the
+/// `userTexts` that it quotes.
+QString withPlanTimes(const PlantState& state, const QString& message, Zone zone,
+                      const QStringList& userTexts = {});
 
 }  // namespace cohort::console

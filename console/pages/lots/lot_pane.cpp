@@ -112,7 +112,7 @@ void LotPane::present(const Snapshot& snapshot, const Lot* lot, const LotDetails
   const PlantState& state = *snapshot.state;
   const bool known = details.lot == lot->name;
   const LotDetails shown = known ? details : LotDetails{};
-  why_->setText(known ? withPlanTimes(state, details.why, snapshot.zone)
+  why_->setText(known ? withPlanTimes(state, details.why, snapshot.zone, details.userTexts)
                       : LotStatusFormatter(state, snapshot.zone).textOf(*lot));
   const QStringList holds = holdLines(*lot, shown);
   holds_->setText(holds.join(QLatin1Char('\n')));

@@ -10,7 +10,7 @@
 
 #include "platform/base/feature_table.h"
 #include "platform/base/text.h"
-#include "platform/base/time_text.h"
+#include "services/dispatch/book/book_time.h"
 #include "services/dispatch/book/wafer_groups.h"
 #include "services/dispatch/rules/derived_rules.h"
 #include "services/dispatch/rules/holds.h"
@@ -319,10 +319,10 @@ std::string describe_imported_lot(const Book& book, const Lot& lot) {
   if (lot.priority != Priority::kNormal) text += fmt::format(", {}", to_string(lot.priority));
   for (const QueueTimer& timer : lot.timers) {
     text += fmt::format("; must start {} by {}", step_name(route, timer.to_step),
-                        format_plant_time(timer.until_ms));
+                        format_book_time(book, timer.until_ms));
   }
   if (lot.flow.wait_until_ms != 0) {
-    text += "; timed wait until " + format_plant_time(lot.flow.wait_until_ms);
+    text += "; timed wait until " + format_book_time(book, lot.flow.wait_until_ms);
   }
   text += describe_unknown_tools(route, lot.step);
   if (must_hold(lot)) text += "; ON HOLD: " + hold_text(lot);
