@@ -4,6 +4,19 @@ cohort_add_library(cli_words LAYER services_cli COLD
   DEPS base calendar config wire stations table_cells
   EXTERNAL fmt::fmt)
 
+# The reader for `lots import`. Opens no files, so tests and fuzzers can pass any bytes.
+cohort_add_library(wip_sheet LAYER services_cli COLD
+  SOURCES wip/wip_columns.cpp wip/wip_columns.h wip/wip_sheet.cpp wip/wip_sheet.h
+  DEPS base calendar catalog dispatch stations table_cells table_reader
+  EXTERNAL fmt::fmt)
+
+# Printable travelers and tool labels.
+cohort_add_library(traveler LAYER services_cli COLD
+  SOURCES traveler/printed_page.cpp traveler/printed_page.h traveler/tool_labels.cpp traveler/tool_labels.h
+    traveler/traveler_page.cpp traveler/traveler_page.h
+  DEPS base calendar catalog cli_words dispatch services_protocols stations
+  EXTERNAL fmt::fmt ${COHORT_ZINT})
+
 # Everything but main, so that tests can parse command lines.
 cohort_add_library(cli LAYER services_cli COLD UNIT_SIZE 20
   SOURCES
@@ -25,6 +38,7 @@ cohort_add_library(cli LAYER services_cli COLD UNIT_SIZE 20
     history/store_forecast.cpp history/store_forecast.h
     lots/eta_command.cpp lots/lot_commands.cpp lots/material_commands.cpp lots/scheduling_calls.cpp
     lots/scheduling_calls.h lots/lot_history.cpp lots/lot_history.h lots/lot_lookup.cpp lots/lot_lookup.h lots/trace_command.cpp lots/transport_commands.cpp
+    lots/import_command.cpp lots/traveler_commands.cpp
     plant_file/plant_convert_command.cpp plant_file/plant_convert_command.h plant_file/plant_file_commands.cpp
     plant_file/plant_new_command.cpp plant_file/plant_new_command.h plant_file/plant_warnings.cpp plant_file/plant_warnings.h
     plant_file/plant_run_command.cpp plant_file/plant_run_command.h plant_file/site_supervisor.cpp plant_file/site_supervisor.h
@@ -41,7 +55,7 @@ cohort_add_library(cli LAYER services_cli COLD UNIT_SIZE 20
     users/audit_commands.cpp users/audit_rows.cpp users/audit_rows.h users/approve_command.cpp users/approve_command.h users/people_commands.cpp
   DEPS base config wire task client client_adapters tools aggregate table_files readings_import run_review sensors sensors_client cli_words
        services_protocols operators_service gate dispatch secs stations stations_config integration integration_adapters sensors_config gateways_config postgres_archive record playback shift
-       simulation simulation_report simulation_study fab_tables plant_fab planning simulation_config fab_sheets charts_client commands
+       simulation simulation_report simulation_study fab_tables plant_fab planning simulation_config fab_sheets charts_client commands wip_sheet traveler
   EXTERNAL fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json)
 
 cohort_add_executable(cohort LAYER services_cli SOURCES main.cpp DEPS cli)

@@ -22,6 +22,7 @@ void add_shift_commands(CLI::App& app, Invocation& invocation);        ///< shif
 void add_lot_commands(CLI::App& app, Invocation& invocation);          ///< lots ...
 void add_eta_command(CLI::App& lots, Invocation& invocation);          ///< lots eta
 void add_trace_command(CLI::App& lots, Invocation& invocation);        ///< lots trace
+void add_lot_import_command(CLI::App& lots, Invocation& invocation);   ///< lots import
 void add_material_commands(CLI::App& app, Invocation& invocation);     ///< materials ...
 void add_people_commands(CLI::App& app, Invocation& invocation);       ///< login ... users, approve
 void add_audit_commands(CLI::App& app, Invocation& invocation);        ///< audit ...
@@ -37,6 +38,8 @@ void add_tool_commands(CLI::App& app, Invocation& invocation);         ///< tool
 void add_tool_integration(CLI::App& app, Invocation& invocation);      ///< tool ...
 void add_transaction_commands(CLI::App& app, Invocation& invocation);  ///< transactions ...
 
+/// Adds `lots traveler` and `stations labels`. Requires: their parents have been added.
+void add_traveler_commands(CLI::App& app, Invocation& invocation);
 /// Adds the subcommands that the catalog describes. Requires: their parents have been added.
 void add_derived_commands(CLI::App& app, Invocation& invocation);
 

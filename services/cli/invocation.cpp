@@ -85,6 +85,7 @@ std::unique_ptr<CLI::App> make_app(Invocation& invocation) {
   add_history_commands(*app, invocation);
   add_clock_command(*app, invocation);
   add_simulate_command(*app, invocation);
+  add_traveler_commands(*app, invocation);
   add_derived_commands(*app, invocation);
   allow_trailing_options(*app);
   return app;

@@ -1,11 +1,13 @@
 // Tables that users supply: delimited text, workbooks and files of readings.
 #include <algorithm>
 #include <cmath>
+#include <set>
 #include <sstream>
 
 #include "fuzz/target.h"
 #include "sensors/import/import_plan.h"
 #include "sensors/table/line_reader.h"
+#include "services/cli/wip/wip_sheet.h"
 #include "unit/table_files/sample_workbook.h"
 
 namespace cohort::fuzz {
@@ -129,12 +131,39 @@ Target workbook_xml() {
                     "\"h\";@'/></numFmts><cellXfs><xf/><xf numFmtId='22'/></cellXfs>")}};
 }
 
+void read_wip(ByteView bytes) {
+  const auto file = table::TableFile::from_bytes(to_text(bytes), "f");
+  if (!file) return;
+  table::ReadReport report;
+  const auto lots = cli::read_wip_sheet(*file, {.product = "P"}, report);
+  if (!lots) return require(!lots.error().text.empty(), "a refusal without a reason");
+  for (const services::dispatch::ImportedLot& lot : *lots) {
+    const std::set<std::uint8_t> distinct(lot.wafer_slots.begin(), lot.wafer_slots.end());
+    require(!distinct.empty() && distinct.size() == lot.wafer_slots.size() &&
+                *distinct.begin() >= 1 && *distinct.rbegin() <= 25,
+            "an invalid slot map was accepted");
+    const std::size_t ids = services::catalog::split_list(lot.wafer_ids).size();
+    require(ids == 0 || ids == distinct.size(), "the wafer IDs do not match the slots");
+    require(lot.idle_ms >= 0 && lot.in_zone_ms >= 0, "an age is negative");
+  }
+}
+
+Target wip_sheet() {
+  return {"wip_sheet",
+          read_wip,
+          {to_bytes("Lot,Next op,Box,Slots,Wafer IDs,Hours since last op,Hold,Priority\n"
+                    "A-1,20,B1,\"1-2, 6\",a b c,1.5,streaks,hot\n"),
+           to_bytes("Lot ID;Step;Qty;Last move;Days in zone;Due\n"
+                    "A;3;25;2027-01-05 10:00 +01:00;1 d 4 h;31.03.2027\n")}};
+}
+
 }  // namespace
 
 void add_table_targets(std::vector<Target>& all) {
   all.push_back(csv_table());
   all.push_back(workbook_xml());
   all.push_back(reading_file());
+  all.push_back(wip_sheet());
 }
 
 }  // namespace cohort::fuzz

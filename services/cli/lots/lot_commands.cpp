@@ -169,6 +169,7 @@ void add_lot_commands(CLI::App& app, Invocation& invocation) {
   add_question(*lots, invocation, "Explain what a lot is waiting for", print_why, "why");
   add_eta_command(*lots, invocation);
   add_trace_command(*lots, invocation);
+  add_lot_import_command(*lots, invocation);
 }
 
 }  // namespace cohort::cli

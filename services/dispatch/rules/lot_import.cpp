@@ -3,6 +3,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <charconv>
 #include <optional>
 #include <set>
 #include <utility>
@@ -63,7 +64,11 @@ Result<std::uint16_t> resolve_imported_step(const Book& book, const ImportedLot&
   if (row.operation.empty() == (row.step == 0)) {
     return invalid(cause::kStepInvalid, "specify either its next operation or its next step");
   }
-  const std::uint16_t step = row.step != 0 ? row.step : route.find_operation(row.operation);
+  std::uint16_t step = row.step != 0 ? row.step : route.find_operation(row.operation);
+  if (step == 0 && route.operations.empty()) {  // People know such steps by their numbers.
+    const char* const end = row.operation.data() + row.operation.size();
+    if (std::from_chars(row.operation.data(), end, step).ptr != end) step = 0;
+  }
   if (step == 0) {
     return invalid(cause::kStepInvalid, "route {} has no operation {}{}", route.name,
                    quoted_cell(row.operation),

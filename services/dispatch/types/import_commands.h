@@ -32,7 +32,8 @@ struct LabelLot {
 struct ImportedLot {
   std::string lot;
   std::string product;
-  /// The next step, by label or by number. Exactly one of the two is required.
+  /// The next step, by label or by number. Exactly one of the two is required. In a route
+  /// without labels, `operation` may hold the number.
   std::string operation = {};
   std::uint16_t step = 0;
   std::vector<std::uint8_t> wafer_slots = {};  ///< Required. A wafer's number is its slot.

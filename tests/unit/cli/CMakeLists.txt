@@ -16,3 +16,5 @@ cohort_add_test(tst_replications LABEL unit SOURCES tst_replications.cpp DEPS ba
 cohort_add_test(tst_best_cases LABEL unit SOURCES tst_best_cases.cpp DEPS base cli)
 cohort_add_test(tst_catalog LABEL unit ALONE SOURCES tst_catalog.cpp DEPS base mini_fab catalog commands dispatch mes_gateway cli)
 target_compile_definitions(tst_catalog PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+cohort_add_test(tst_wip_sheet LABEL unit SOURCES tst_wip_sheet.cpp DEPS base dispatch scheduling lot_archive_file wip_sheet)
+cohort_add_test(tst_traveler LABEL unit SOURCES tst_traveler.cpp DEPS base dispatch traveler)

@@ -23,3 +23,4 @@ cohort_add_test(tst_planned_clock LABEL unit SOURCES tst_planned_clock.cpp DEPS 
 cohort_add_test(tst_waits LABEL unit CUT SOURCES tst_waits.cpp DEPS dispatch stations wire base)
 cohort_add_test(tst_track_in LABEL unit SOURCES tst_track_in.cpp manual_line.h DEPS dispatch stations wire base)
 cohort_add_test(tst_track_out LABEL unit SOURCES tst_track_out.cpp DEPS dispatch stations wire base)
+cohort_add_test(tst_lot_import LABEL unit SOURCES tst_lot_import.cpp DEPS dispatch stations wire base)

@@ -109,6 +109,8 @@ const std::map<std::string, std::string> kMatrix = {
     {"scheduling track-out", "-oe-a"},
     {"scheduling abort", "-oe-a"},
     {"scheduling undo-track-out", "--e-a"},
+    {"scheduling label", "-oe-a"},
+    {"scheduling import", "--e-a"},
     {"scheduling resolve", "-oe-a"},
     {"scheduling split", "-oe-a"},
     {"scheduling merge", "-oe-a"},
