@@ -62,7 +62,7 @@ ARGUMENT_CASES = {
                                   Case("cohort audit verify {path}", {"binary": "verification failed"}, 1)],
     "cohort shift --html": [Case("cohort --config {plant} shift --html {path}", OUTPUT, 1)],
     "cohort lots import FILE": [Case("cohort --config {plant} lots import {path}", INPUT | {"binary": "UTF-8|headings"})],
-    "cohort lots traveler --html": [Case("cohort --config {plant} lots traveler LOT --html {path}", OUTPUT, 1)],
+    "cohort lots traveler --html": [Case("cohort --config {plant} lots traveler L1 --html {path}", OUTPUT, 1)],
     "cohort stations labels --html": [Case("cohort --config {plant} stations labels --html {path}", OUTPUT, 1)],
     "cohort record export FILE": [Case("cohort --config {plant} record export {path}", OUTPUT, 1)],
     "cohort recipes upload --file": [Case("cohort --config {plant} recipes upload Etcher1 etch-oxide --file {path}", OUTPUT, 1)],

@@ -118,6 +118,7 @@ def start_plant(plant):
     plant.start_daemons()
     plant.start_services(["news", "operators", "scheduling", "processing", "recorder", "sensors"], plant.sites)
     until("the station has its recipe", lambda: plant.run("recipes", "download", "Etcher1", "etch-oxide")[0] == 0)
+    plant.do("lots", "start", "Chip", "--lot", "L1")
     plant.do("record", "export", plant.path("ready.jsonl"))
     plant.do("history", "export", plant.path("ready.csv"))
 

@@ -40,7 +40,8 @@ Result<void> read_wip_file(WipImport& wip, Invocation& invocation) {
   wip.sheet.calendar = calendar();
   auto in = config::open_input_file(wip.path);
   if (!in) return std::unexpected(in.error());
-  const auto file = table::TableFile::open(std::make_unique<std::ifstream>(std::move(*in)), wip.path);
+  const auto file =
+      table::TableFile::open(std::make_unique<std::ifstream>(std::move(*in)), wip.path);
   if (!file) return std::unexpected(file.error());
   if (!file->is_workbook() && !wip.sheet.format.sheet.empty()) {
     invocation.warnings.emplace_back("--sheet has no effect because the file is not a workbook");
@@ -120,8 +121,9 @@ void add_lot_import_command(CLI::App& lots, Invocation& invocation) {
   CLI::App* const command = lots.add_subcommand(
       "import", "Load existing WIP from a CSV file or workbook: all of its lots, or none");
   command
-      ->add_option("FILE", wip->path,
-                   fmt::format("one row per lot, up to {}", services::dispatch::ImportLots::kMaxLots))
+      ->add_option(
+          "FILE", wip->path,
+          fmt::format("one row per lot, up to {}", services::dispatch::ImportLots::kMaxLots))
       ->required();
   command
       ->add_option("--column", wip->sheet.columns,

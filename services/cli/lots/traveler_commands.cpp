@@ -78,7 +78,8 @@ void add_traveler_commands(CLI::App& app, Invocation& invocation) {
   traveler->add_option("LOT", traveler.options.lot, "lot, box or wafer name")->required();
   const auto labels = add_command(*app.get_subcommand("stations"), invocation, "labels",
                                   "Save printable barcode labels for the tools", save_tool_labels);
-  labels->add_option("STATION", labels.options.stations, "only these stations (default: all tools)");
+  labels->add_option("STATION", labels.options.stations,
+                     "only these stations (default: all tools)");
   for (const auto& command : {traveler, labels}) {
     command->add_option("--html", command.options.html, "the page to write")
         ->type_name("FILE")

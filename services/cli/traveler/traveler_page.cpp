@@ -66,7 +66,8 @@ std::string quantity_heading(const std::string& name, const std::string& unit,
   std::string html = "<b>" + escape(name) + "</b>";
   if (unit == stations::kPassFailUnit) return html;
   if (!unit.empty()) html += " (" + escape(unit) + ")";
-  if (low && high) return fmt::format("{}: {} to {}", html, exact_number(*low), exact_number(*high));
+  if (low && high)
+    return fmt::format("{}: {} to {}", html, exact_number(*low), exact_number(*high));
   if (low) return html + ": at least " + exact_number(*low);
   return high ? html + ": at most " + exact_number(*high) : html;
 }
@@ -94,8 +95,9 @@ std::string recorded_quantity(const QuantityRow& quantity) {
       html_line(quantity_heading(quantity.name, quantity.unit, quantity.low, quantity.high)) +
       html_line(values);
   if (quantity.omitted_values > 0) {
-    html += html_line(fmt::format("{} values, not listed: mean {}, out of limits {}", quantity.count,
-                                  exact_number(quantity.mean.value_or(0)), quantity.out_of_limits));
+    html +=
+        html_line(fmt::format("{} values, not listed: mean {}, out of limits {}", quantity.count,
+                              exact_number(quantity.mean.value_or(0)), quantity.out_of_limits));
   }
   if (quantity.missing > 0) html += html_line(fmt::format("<b>missing: {}</b>", quantity.missing));
   return html;
@@ -149,7 +151,8 @@ class TravelerWriter {
     add_history();
     if (route_ != nullptr) {
       const std::uint16_t end = stations::step_out(*route_);
-      for (auto step = static_cast<std::uint16_t>(lot_.step); step < end; ++step) add_open_step(step);
+      for (auto step = static_cast<std::uint16_t>(lot_.step); step < end; ++step)
+        add_open_step(step);
     }
     // The heading is repeated on every sheet, so it identifies the lot.
     return fmt::format(
@@ -195,13 +198,14 @@ class TravelerWriter {
   }
 
   std::string signature(const std::string& user, std::int64_t utc_ms, std::int64_t plant_ms) const {
-    return html_line(escape(user)) +
-           html_line(utc_ms > 0 ? calendar_.format(WallTime{utc_ms * 1'000'000})
-                                : calendar_.format_plant(plant_ms));
+    return html_line(escape(user)) + html_line(utc_ms > 0
+                                                   ? calendar_.format(WallTime{utc_ms * 1'000'000})
+                                                   : calendar_.format_plant(plant_ms));
   }
 
   void add_row(std::string_view kind, const std::vector<std::string>& cells) {
-    rows_ += fmt::format("<tr class=\"{}\"><td>{}</td></tr>\n", kind, fmt::join(cells, "</td><td>"));
+    rows_ +=
+        fmt::format("<tr class=\"{}\"><td>{}</td></tr>\n", kind, fmt::join(cells, "</td><td>"));
   }
 
   void add_remark(const std::string& html) {
@@ -214,16 +218,17 @@ class TravelerWriter {
   }
 
   void add_note(const NoteRow& note) {
-    add_remark(fmt::format(
-        "{}{} &ndash; {}: {}{}",
-        note.at_utc_ms > 0 ? calendar_.format(WallTime{note.at_utc_ms * 1'000'000})
-                           : calendar_.format_plant(note.at_ms),
-        note.details.user.empty() ? "" : ", " + escape(note.details.user), escape(note.kind),
-        escape_multiline(note.text),
-        note.reason.empty() ? "" : " (reason: " + escape_multiline(note.reason) + ")"));
+    add_remark(
+        fmt::format("{}{} &ndash; {}: {}{}",
+                    note.at_utc_ms > 0 ? calendar_.format(WallTime{note.at_utc_ms * 1'000'000})
+                                       : calendar_.format_plant(note.at_ms),
+                    note.details.user.empty() ? "" : ", " + escape(note.details.user),
+                    escape(note.kind), escape_multiline(note.text),
+                    note.reason.empty() ? "" : " (reason: " + escape_multiline(note.reason) + ")"));
   }
 
-  /// Returns the step of the lot's route that a record belongs to, or zero if the route has changed.
+  /// Returns the step of the lot's route that a record belongs to, or zero if the route has
+  /// changed.
   std::uint16_t route_step_of(const StepRow& record) const {
     if (route_ == nullptr) return 0;
     const std::string& label = record.details.operation;
@@ -256,7 +261,8 @@ class TravelerWriter {
 
   void add_history() {
     if (lot_.omitted_notes > 0) {
-      add_remark(fmt::format("Older notes not shown: {}; see cohort lots show", lot_.omitted_notes));
+      add_remark(
+          fmt::format("Older notes not shown: {}; see cohort lots show", lot_.omitted_notes));
     }
     auto note = lot_.notes.begin();
     for (std::int64_t position = 0; const StepRow& record : lot_.history) {
@@ -279,13 +285,14 @@ class TravelerWriter {
     }
     std::vector<std::string> tools;
     for (const stations::Station& station : model_.stations) {
-      const bool is_qualified =
-          recipe.qualified_tools.empty() || std::ranges::count(recipe.qualified_tools, station.name) > 0;
+      const bool is_qualified = recipe.qualified_tools.empty() ||
+                                std::ranges::count(recipe.qualified_tools, station.name) > 0;
       if (station.family == recipe.family && is_qualified) tools.push_back(station.name);
     }
     std::string html;
     for (const std::string& tool : tools) {
-      html += html_line((tools.size() > 1 ? empty_box("tick") : "") + "<b>" + escape(tool) + "</b>");
+      html +=
+          html_line((tools.size() > 1 ? empty_box("tick") : "") + "<b>" + escape(tool) + "</b>");
     }
     return html;
   }
@@ -325,14 +332,14 @@ class TravelerWriter {
                                    ? in_lot
                                    : std::min<std::size_t>(plan.wafers, in_lot);
     if (wafers * plan.sites > kMaxValueBoxes) {
-      return html + html_line(fmt::format("{} wafers, {} sites each: attach a sheet", wafers,
-                                          plan.sites));
+      return html +
+             html_line(fmt::format("{} wafers, {} sites each: attach a sheet", wafers, plan.sites));
     }
-    std::string boxes = plan.sites == stations::PlannedMeasurement::kAnySites ? empty_box("wide") : "";
+    std::string boxes =
+        plan.sites == stations::PlannedMeasurement::kAnySites ? empty_box("wide") : "";
     for (std::size_t site = 0; site < plan.sites; ++site) {
-      boxes += quantity.is_pass_fail()
-                   ? fmt::format("{0}pass {0}fail ", empty_box("tick"))
-                   : empty_box();
+      boxes += quantity.is_pass_fail() ? fmt::format("{0}pass {0}fail ", empty_box("tick"))
+                                       : empty_box();
     }
     for (std::size_t i = 0; i < wafers; ++i) {
       html += html_line(fmt::format(

@@ -175,7 +175,8 @@ Result<WipColumns> find_wip_columns(const table::Table& table, const WipMapping&
       }
       usage.use(index, std::string(info_of(*field).meaning));
     } else if (!column.is_empty()) {
-      usage.warn(index, "map it with --column FIELD=HEADING, or confirm with --column ignore=HEADING");
+      usage.warn(index,
+                 "map it with --column FIELD=HEADING, or confirm with --column ignore=HEADING");
     }
   }
   for (const auto& [heading, field] : mapping) {

@@ -71,7 +71,8 @@ std::optional<SlotList> parse_slot_list(std::string_view text) {
 
 /// Returns true if a cell says that there is nothing to enter.
 bool is_blank_cell(std::string_view text) {
-  return table::is_one_of(table::lowercase(text), {"", "-", "--", "\u2013", "\u2014", "n/a", "none"});
+  return table::is_one_of(table::lowercase(text),
+                          {"", "-", "--", "\u2013", "\u2014", "n/a", "none"});
 }
 
 /// Converts the rows of one table, and collects the errors in their cells.
@@ -249,7 +250,8 @@ class WipRowReader {
     std::string reason = text(WipField::kHoldReason);
     const std::string word = table::lowercase(hold);
     if (table::is_one_of(word, {"no", "n", "false", "0"})) {
-      if (!reason.empty()) reject(WipField::kHold, "contradicts the hold reason; clear one of them");
+      if (!reason.empty())
+        reject(WipField::kHold, "contradicts the hold reason; clear one of them");
       return {};
     }
     if (table::is_one_of(word, {"yes", "y", "true", "1", "x", "hold", "on hold"})) {

@@ -22,8 +22,9 @@ struct WipSheetOptions {
 /// Lists the fields that WipSheetOptions::columns accepts, separated by commas.
 std::string wip_field_names();
 
-/// Reads all rows, but does not check them against a plant. Fills `report` even if a row is invalid.
-/// Errors: kInvalidArgument, with one line per invalid cell; kLimit; those of table::Table.
+/// Reads all rows, but does not check them against a plant. Fills `report` even if a row is
+/// invalid. Errors: kInvalidArgument, with one line per invalid cell; kLimit; those of
+/// table::Table.
 Result<std::vector<services::dispatch::ImportedLot>> read_wip_sheet(const table::TableFile& file,
                                                                     const WipSheetOptions& options,
                                                                     table::ReadReport& report);

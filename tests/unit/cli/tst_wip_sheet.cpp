@@ -1,5 +1,5 @@
-// Goal: every cell of a WIP list reaches the plant as it was meant, or is reported; and the IDs lead
-// to their lots, also in the archive.
+// Goal: every cell of a WIP list reaches the plant as it was meant, or is reported; and the IDs
+// lead to their lots, also in the archive.
 #include "services/cli/wip/wip_sheet.h"
 
 #include <fmt/ranges.h>
@@ -67,8 +67,8 @@ class TstWipSheet : public QObject {
                                .comment = "thin"};
     QVERIFY(reading.lots == std::vector{expected});
     QVERIFY(reading.report.warnings.empty());
-    const auto sent =
-        services::scheduling::command_of(services::scheduling::message_of(ImportLots{{expected}, 7}));
+    const auto sent = services::scheduling::command_of(
+        services::scheduling::message_of(ImportLots{{expected}, 7}));
     QVERIFY(std::get<ImportLots>(sent.value()).rows == reading.lots);
     QCOMPARE(std::get<ImportLots>(sent.value()).origin_utc_ms, 7);
   }
@@ -101,7 +101,8 @@ class TstWipSheet : public QObject {
   void dates_areInThePlantsZone_unlessTheyHaveTheirOwn() {
     constexpr std::int64_t kEightUtc = 1'800'000'000'000;
     const cli::WipSheetOptions east{
-        .product = "P", .calendar = services::catalog::Calendar::with_offset(std::chrono::hours(1))};
+        .product = "P",
+        .calendar = services::catalog::Calendar::with_offset(std::chrono::hours(1))};
     QCOMPARE(read_wip_cell("Last move", "15.01.2027 09:00", east).lots.at(0).last_step_utc_ms,
              kEightUtc);
     QCOMPARE(read_wip_cell("Last move", "2027-01-15T10:00+02:00", east).lots.at(0).last_step_utc_ms,
