@@ -33,6 +33,16 @@ struct IsSoAlready {
     return owner == NameOwner::kSameKey || (owner == NameOwner::kUnknown && !lot.finished_ms);
   }
 
+  bool has_ids_of(const dispatch::ReleaseLots& release) const {
+    const auto has_wafer = [this](const std::string& item) {
+      return std::ranges::any_of(lot.wafer_slots, [&item](const auto& known) {
+        return item == std::to_string(known.slot) + "=" + known.wafer;
+      });
+    };
+    return (release.box.empty() || release.box == lot.box) &&
+           std::ranges::all_of(catalog::split_list(release.wafer_ids), has_wafer);
+  }
+
   bool operator()(const dispatch::ReleaseLots& release) const {
     // A lot may have been made hot since; that it was asked for as hot, and is not, is news.
     const bool is_as_hot = release.priority == dispatch::Priority::kNormal ||
@@ -42,7 +52,7 @@ struct IsSoAlready {
                              (due_in_ms == 0 || lot.due_ms == lot.released_ms + due_in_ms) &&
                              (release.due_ms == 0 || lot.due_ms == release.due_ms);
     return may_be_own_lot() && lot.parent.empty() && has_options &&
-           lot.product == release.product && is_as_hot;
+           lot.product == release.product && is_as_hot && has_ids_of(release);
   }
   bool operator()(const dispatch::HoldLot& hold) const {
     return !lot.finished_ms && std::ranges::any_of(lot.holds, [&](const auto& known) {
