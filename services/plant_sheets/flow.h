@@ -1,0 +1,74 @@
+/// What the sheets say about a line, with valid names. Private to this library.
+#pragma once
+
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "stations/model/step_spec.h"
+
+namespace cohort::services::sheets {
+
+using ToolSet = std::set<std::string>;
+
+/// Unset values are not in the sheets, so an existing plant file keeps its own.
+struct FlowTool {
+  std::string name;
+  std::string group;  ///< The tool's own name if it has no group.
+  std::optional<std::string> room = {};
+  std::optional<int> max_lots = {};
+};
+
+struct FlowRecipe {
+  std::string name;
+  ToolSet tools;
+  std::optional<double> minutes = {};
+  bool mixes_products = false;
+};
+
+struct FlowStep {
+  std::string location;  ///< The recipe's cell, for messages.
+  std::string op = {};   ///< Empty if the sheet has no labels.
+  std::optional<double> sequence = {};
+  ToolSet tools = {};
+  std::string recipe = {};
+  std::optional<double> minutes = {};
+  stations::StepSpec spec = {};
+  std::optional<double> max_wait_before = {};  ///< In minutes, like `max_wait_after`.
+  std::string max_wait_since = {};  ///< Label at which `max_wait_before` starts; may be empty.
+  std::optional<double> max_wait_after = {};
+  std::string wait_location = {};
+};
+
+struct FlowQueueLimit {
+  std::size_t from = 0;  ///< Index of the step.
+  std::size_t to = 0;
+  double minutes = 0;
+};
+
+struct FlowRoute {
+  std::string name;
+  std::string sheet;
+  std::vector<FlowStep> steps = {};
+  std::vector<FlowQueueLimit> queue_limits = {};
+
+  /// Returns the step with this label, or null. "10" also finds "010" and "10.0".
+  FlowStep* find_step(std::string_view label);
+};
+
+struct FlowProduct {
+  std::string name;
+  std::string route;
+  std::optional<int> weekly_lots = {};
+};
+
+struct Flow {
+  std::vector<FlowTool> tools;
+  std::vector<FlowRecipe> recipes;
+  std::vector<FlowRoute> routes;
+  std::vector<FlowProduct> products;
+};
+
+}  // namespace cohort::services::sheets

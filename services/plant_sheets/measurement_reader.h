@@ -1,0 +1,17 @@
+/// Reads measurements and their limits. Private to this library.
+#pragma once
+
+#include "services/plant_sheets/flow.h"
+#include "services/plant_sheets/flow_sheet.h"
+#include "services/plant_sheets/names.h"
+
+namespace cohort::services::sheets {
+
+/// Adds the row's measurement, if it has one, to the step. The row can be on a route sheet or on a
+/// measurement sheet.
+void add_measurement(const FlowSheet& sheet, const table::Row& row, FlowStep& step);
+
+/// Adds the measurements of a measurement sheet to the routes' steps.
+void read_measurement_sheet(const FlowSheet& sheet, std::vector<FlowRoute>& routes);
+
+}  // namespace cohort::services::sheets

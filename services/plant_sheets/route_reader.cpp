@@ -1,0 +1,383 @@
+#include "services/plant_sheets/route_reader.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "services/plant_sheets/measurement_reader.h"
+#include "stations/model/limits.h"
+
+namespace cohort::services::sheets {
+namespace {
+
+namespace limits = stations::limits;
+
+std::optional<double> label_number(std::string_view label) {
+  const auto number = table::parse_quantity(label, table::DecimalMark::kPoint);
+  return number && number->unit.empty() ? std::optional(number->value) : std::nullopt;
+}
+
+/// The names that all route sheets share.
+struct RouteNames {
+  NameTable routes{"route", NameStyle::kLabel};
+  NameTable ops{"operation", NameStyle::kLabel};
+  NameTable recipes{"recipe", NameStyle::kLabel};
+};
+
+/// Reads one sheet. A row starts a step, continues the step above, or is a title.
+class RouteReader {
+ public:
+  RouteReader(const FlowSheet& sheet, ToolList& tools, RouteNames& names,
+              std::vector<FlowRoute>& routes)
+      : sheet_(sheet), log_(sheet.log()), tools_(tools), names_(names), routes_(routes) {}
+
+  void read() {
+    warn_about_wait_heading();
+    for (table::Row row : sheet_.rows()) {
+      if (read_title(row)) continue;
+      if (!select_route(row)) return;
+      if (continues_step(row)) {
+        log_.note_row(sheet_.name(), row.line, "the row continues the operation above");
+        add_details(row, routes_[route_].steps.back());
+        continue;
+      }
+      if (routes_[route_].steps.size() == limits::kStepsPerRoute) {
+        return sheet_.error(
+            row, Column::kOp,
+            fmt::format("a route can have at most {} steps", limits::kStepsPerRoute));
+      }
+      sheet_.fill_down(row, step_row_);
+      add_step(row);
+      step_row_ = std::move(row);
+    }
+    if (route_ == kNoRoute) log_.error(sheet_.name() + ": there are no operations below the header");
+  }
+
+ private:
+  static constexpr std::size_t kNoRoute = SIZE_MAX;
+
+  void warn_about_wait_heading() {
+    for (const std::size_t index : sheet_.indexes(Column::kMaxWaitBefore)) {
+      const std::string heading = table::excerpt(sheet_.header().text(index));
+      if (compact(heading).contains("before") || sheet_.is_mapped(Column::kMaxWaitBefore, index) ||
+          sheet_.has(Column::kMaxWaitSince)) {
+        continue;
+      }
+      log_.warn(fmt::format(
+          "{0}: '{1}' is read as the longest wait before its row's operation; confirm this with "
+          "--column 'routes.MaxWaitBefore={1}', or use --column 'routes.MaxWaitAfter={1}'",
+          sheet_.location(sheet_.header(), Column::kMaxWaitBefore), heading));
+    }
+  }
+
+  /// Handles a row that only names a route or module, or has totals. Returns false for other rows.
+  bool read_title(const table::Row& row) {
+    const auto is_filled = [](const table::InputCell& cell) { return !cell.text.empty(); };
+    const auto first = std::ranges::find_if(row.cells, is_filled);
+    if (first == row.cells.end()) return true;
+    const std::string& text = first->text;
+    const bool has_tool = !sheet_.cell(row, Column::kTool).empty();
+    if (!has_tool && table::is_one_of(compact(text), {"total", "totals", "sum", "totaltime"})) {
+      log_.note_row(sheet_.name(), row.line, "not used (totals)");
+      return true;
+    }
+    if (row.filled_cells() > 1 || has_tool) return false;
+    if (text == sheet_.cell(row, Column::kRoute)) {
+      route_text_ = text;
+    } else if (text == sheet_.cell(row, Column::kModule)) {
+      next_module_ = text;
+    } else if (text == sheet_.cell(row, Column::kOp) && !label_number(text)) {
+      const bool is_module = !sheet_.has(Column::kModule) && text.size() <= limits::kNameBytes;
+      if (is_module) next_module_ = text;
+      log_.warn_row(sheet_.name(), row.line,
+                    is_module ? "read as the title of a module, not as an operation"
+                              : "not used, because the row has only a title");
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  std::string default_route_name() const {
+    const bool is_generic = table::is_one_of(compact(sheet_.title()), {"route", "routes", "sheet1"});
+    const std::string name = to_valid_name(sheet_.title(), NameStyle::kLabel);
+    return is_generic || name.empty() ? "main" : name;
+  }
+
+  bool select_route(const table::Row& row) {
+    if (!sheet_.text(row, Column::kRoute).empty()) {
+      route_text_ = sheet_.text(row, Column::kRoute);
+    } else if (route_text_.empty()) {
+      route_text_ = default_route_name();
+      log_.note(fmt::format("{}: the route is named {}; change it with --default routes.Route=NAME",
+                            sheet_.name(), route_text_));
+    } else if (sheet_.has(Column::kRoute)) {
+      log_.note_row(sheet_.name(), row.line, "Route is repeated from above");
+    }
+    const std::string name = names_.routes.add(route_text_, sheet_.location(row, Column::kRoute), log_);
+    if (route_ != kNoRoute && routes_[route_].name == name) return true;
+    const auto known = std::ranges::find(routes_, name, &FlowRoute::name);
+    if (known != routes_.end() && known->sheet != sheet_.name()) {
+      sheet_.error(row, Column::kRoute,
+                   fmt::format("route {} is also in {}; choose one with --sheet routes=NAME", name,
+                               known->sheet));
+      return false;
+    }
+    if (known == routes_.end() && routes_.size() == limits::kRoutes) {
+      sheet_.error(row, Column::kRoute, fmt::format("a plant has at most {} routes", limits::kRoutes));
+      return false;
+    }
+    route_ = static_cast<std::size_t>(known - routes_.begin());
+    if (known == routes_.end()) routes_.push_back({name, sheet_.name()});
+    step_row_ = {};
+    module_.clear();
+    return true;
+  }
+
+  /// Returns true if the row repeats or omits everything that identifies the step above.
+  bool continues_step(const table::Row& row) const {
+    using enum Column;
+    if (step_row_.cells.empty()) return false;
+    for (const Column column : {kOp, kSequence, kTool, kRecipe, kTitle, kTime, kMask, kMaxWaitBefore,
+                                kMaxWaitSince, kMaxWaitAfter}) {
+      const std::string_view text = sheet_.cell(row, column);
+      if (!text.empty() && text != sheet_.cell(step_row_, column)) return false;
+    }
+    if (sheet_.cell(row, kOp).empty() && sheet_.cell(row, kSequence).empty()) {
+      return sheet_.cell(row, kTool).empty() && sheet_.cell(row, kRecipe).empty();
+    }
+    // An exact copy of a row is more likely a repeated operation that lacks its own label.
+    return sheet_.cell(row, kTool).empty() ||
+           sheet_.cell(row, kParameter) != sheet_.cell(step_row_, kParameter) ||
+           sheet_.cell(row, kMaterial) != sheet_.cell(step_row_, kMaterial);
+  }
+
+  std::string read_label(const table::Row& row, const FlowRoute& route) {
+    const std::string_view text = sheet_.cell(row, Column::kOp);
+    if (text.empty()) {
+      if (sheet_.has(Column::kOp)) sheet_.error(row, Column::kOp, "the operation has no label");
+      return {};
+    }
+    std::string label = names_.ops.add(text, sheet_.location(row, Column::kOp), log_);
+    if (std::ranges::find(route.steps, label, &FlowStep::op) != route.steps.end()) {
+      sheet_.error(row, Column::kOp,
+                   fmt::format("route {} already has an operation {}; give each its own label, or "
+                               "name another column with --column routes.Op=HEADING",
+                               route.name, label));
+    }
+    return label;
+  }
+
+  void read_module(const table::Row& row, FlowStep& step) {
+    if (!next_module_.empty()) module_ = std::exchange(next_module_, {});
+    if (!sheet_.text(row, Column::kModule).empty()) {
+      module_ = sheet_.text(row, Column::kModule);
+      check_length(row, Column::kModule, module_, limits::kNameBytes);
+    } else if (!module_.empty() && sheet_.has(Column::kModule)) {
+      log_.note_row(sheet_.name(), row.line, "Module is repeated from above");
+    }
+    step.spec.module = module_;
+  }
+
+  void add_step(const table::Row& row) {
+    FlowRoute& route = routes_[route_];
+    FlowStep step{.location = sheet_.location(row, Column::kRecipe), .op = read_label(row, route)};
+    if (sheet_.text(row, Column::kTool).empty()) {
+      sheet_.error(row, Column::kTool,
+                   "the operation has no tool; enter one, or add --fill-down routes.Tool for merged "
+                   "cells or --default routes.Tool=NAME");
+    } else {
+      step.tools = tools_.resolve(sheet_, row);
+    }
+    if (const std::string_view recipe = sheet_.text(row, Column::kRecipe); !recipe.empty()) {
+      step.recipe = names_.recipes.add(recipe, step.location, log_);
+    } else {
+      log_.note_row(sheet_.name(), row.line, "no recipe, so it is named TOOL.OPERATION");
+    }
+    if (const auto number = sheet_.quantity(row, Column::kSequence)) {
+      step.sequence = number->value;
+    } else if (sheet_.has(Column::kSequence) && sheet_.text(row, Column::kSequence).empty()) {
+      sheet_.error(row, Column::kSequence, "the operation has no sequence number");
+    }
+    step.minutes = sheet_.minutes(row, Column::kTime);
+    step.max_wait_before = sheet_.minutes(row, Column::kMaxWaitBefore);
+    step.max_wait_after = sheet_.minutes(row, Column::kMaxWaitAfter);
+    step.max_wait_since = sheet_.text(row, Column::kMaxWaitSince);
+    step.wait_location = sheet_.location(
+        row, step.max_wait_after && !step.max_wait_before ? Column::kMaxWaitAfter : Column::kMaxWaitBefore);
+    step.spec.mask = sheet_.text(row, Column::kMask);
+    check_length(row, Column::kMask, step.spec.mask, limits::kNameBytes);
+    read_module(row, step);
+    step.spec.instructions = sheet_.text(row, Column::kTitle);
+    add_details(row, step);
+    route.steps.push_back(std::move(step));
+  }
+
+  /// Reads the columns that a step can also have on its further rows.
+  void add_details(const table::Row& row, FlowStep& step) {
+    add_instructions(row, step.spec.instructions);
+    std::vector<std::string>& materials = step.spec.materials;
+    for (const std::size_t index : sheet_.indexes(Column::kMaterial)) {
+      const auto parts = split_cell(sheet_.cell_at(row, index), {";", ", ", "\n", " + "});
+      if (parts.size() > 1) {
+        log_.note_row(sheet_.name(), row.line, "separate materials: " + format_some(parts));
+      }
+      for (const std::string& part : parts) {
+        check_length(row, Column::kMaterial, part, limits::kNameBytes);
+        if (part.contains('=')) sheet_.error(row, Column::kMaterial, "a material cannot contain '='");
+        if (std::ranges::find(materials, part) != materials.end()) continue;
+        if (materials.size() == limits::kMaxMaterialsPerStep) {
+          return sheet_.error(row, Column::kMaterial,
+                              fmt::format("an operation has at most {} materials", materials.size()));
+        }
+        materials.push_back(part);
+      }
+    }
+    add_measurement(sheet_, row, step);
+  }
+
+  void add_instructions(const table::Row& row, std::string& instructions) {
+    if (instructions.size() > limits::kMaxInstructionBytes) {
+      return check_length(row, Column::kTitle, instructions, limits::kMaxInstructionBytes);
+    }
+    const std::vector<std::size_t> indexes = sheet_.indexes(Column::kInstructions);
+    for (const std::size_t index : indexes) {
+      std::string text(sheet_.cell_at(row, index));
+      if (text.empty()) continue;
+      // A cell such as "950" means nothing without its heading.
+      const bool is_number = table::classify_number(text).shape != table::NumberShape::kNotANumber;
+      if (sheet_.is_mapped(Column::kInstructions, index) && (is_number || indexes.size() > 1)) {
+        text.insert(0, std::string(sheet_.header().text(index)) + ": ");
+      }
+      if (instructions == text || instructions.ends_with("\n" + text)) continue;
+      instructions += (instructions.empty() ? "" : "\n") + text;
+    }
+    std::erase(instructions, '\r');
+    check_length(row, Column::kInstructions, instructions, limits::kMaxInstructionBytes);
+  }
+
+  void check_length(const table::Row& row, Column column, std::string_view text, std::size_t max) {
+    if (text.size() <= max) return;
+    sheet_.error(row, column,
+                 fmt::format("{} has {} bytes; shorten it to {}", name_of(column), text.size(), max));
+  }
+
+  const FlowSheet& sheet_;
+  ConversionLog& log_;
+  ToolList& tools_;
+  RouteNames& names_;
+  std::vector<FlowRoute>& routes_;
+  std::size_t route_ = kNoRoute;  ///< Index of the current route.
+  std::string route_text_;
+  std::string module_;
+  std::string next_module_;  ///< From a title row, which can precede a change of route.
+  table::Row step_row_;      ///< First row of the current step.
+};
+
+void order_steps(FlowRoute& route, ConversionLog& log) {
+  std::vector<FlowStep>& steps = route.steps;
+  if (std::ranges::all_of(steps, [](const FlowStep& step) { return step.sequence.has_value(); })) {
+    if (!std::ranges::is_sorted(steps, {}, &FlowStep::sequence)) {
+      log.note(fmt::format("{}: route {} is sorted by Sequence", route.sheet, route.name));
+      std::ranges::sort(steps, {}, &FlowStep::sequence);
+    }
+    const auto same = std::ranges::adjacent_find(steps, {}, &FlowStep::sequence);
+    if (same == steps.end()) return;
+    return log.error(fmt::format("{}: two operations have the sequence number {:g}; renumber them",
+                                 same->location, same->sequence.value_or(0)));
+  }
+  for (std::size_t i = 1; i < steps.size(); ++i) {
+    // Labels such as 1.9 and 1.10 are not decimal numbers.
+    const auto before = steps[i - 1].op.contains('.') ? std::nullopt : label_number(steps[i - 1].op);
+    const auto after = label_number(steps[i].op);
+    if (!before || !after || *before < *after) continue;
+    return log.warn(
+        fmt::format("{}: operation {} follows {}, because the route keeps the order of the rows; "
+                    "to sort by the labels, add --column routes.Sequence=HEADING",
+                    steps[i].location, steps[i].op, steps[i - 1].op));
+  }
+}
+
+void add_queue_limit(FlowRoute& route, FlowQueueLimit limit, const std::string& location,
+                     ConversionLog& log) {
+  double between = 0;
+  for (std::size_t i = limit.from + 1; i < limit.to; ++i) {
+    between += route.steps[i].minutes.value_or(0);
+  }
+  if (limit.minutes <= between) {
+    return log.error(
+        fmt::format("{}: a queue-time limit of {:g} min cannot be met; give more than {:g} min, or "
+                    "leave the cell empty for no limit",
+                    location, limit.minutes, between));
+  }
+  for (const FlowQueueLimit& other : route.queue_limits) {
+    if (other.from != limit.from || other.to != limit.to) continue;
+    if (other.minutes == limit.minutes) return;
+    return log.error(location + ": the row above gives another limit for this wait; remove one");
+  }
+  route.queue_limits.push_back(limit);
+}
+
+void collect_queue_limits(FlowRoute& route, ConversionLog& log) {
+  for (std::size_t i = 0; i < route.steps.size(); ++i) {
+    const FlowStep& step = route.steps[i];
+    const std::string& location = step.wait_location;
+    const FlowStep* const since =
+        step.max_wait_since.empty() ? nullptr : route.find_step(step.max_wait_since);
+    if (!step.max_wait_since.empty() && (since == nullptr || since >= &step)) {
+      log.error(fmt::format("{}: the wait starts at '{}', which is not an earlier operation",
+                            location, table::excerpt(step.max_wait_since)));
+    } else if (step.max_wait_before && i == 0) {
+      log.warn(location + ": the first operation has no wait before it, so the limit is not used");
+    } else if (step.max_wait_before) {
+      const std::size_t from =
+          since == nullptr ? i - 1 : static_cast<std::size_t>(since - route.steps.data());
+      add_queue_limit(route, {from, i, *step.max_wait_before}, location, log);
+    } else if (since != nullptr) {
+      log.error(location + ": the wait has a start but no limit; enter the longest wait");
+    }
+    if (step.max_wait_after && i + 1 == route.steps.size()) {
+      log.warn(location + ": the last operation has no wait after it, so the limit is not used");
+    } else if (step.max_wait_after) {
+      add_queue_limit(route, {i, i + 1, *step.max_wait_after}, location, log);
+    }
+  }
+}
+
+}  // namespace
+
+FlowStep* FlowRoute::find_step(std::string_view label) {
+  const std::string wanted = to_valid_name(label, NameStyle::kLabel);
+  if (wanted.empty()) return nullptr;
+  const auto exact = std::ranges::find(steps, wanted, &FlowStep::op);
+  if (exact != steps.end()) return &*exact;
+  const std::optional<double> number = label_number(wanted);
+  const auto similar = std::ranges::find_if(steps, [&](const FlowStep& step) {
+    return number ? label_number(step.op) == number
+                  : table::lowercase(step.op) == table::lowercase(wanted);
+  });
+  return similar == steps.end() ? nullptr : &*similar;
+}
+
+std::vector<FlowRoute> read_routes(const std::vector<FlowSheet>& sheets, ToolList& tools) {
+  std::vector<FlowRoute> routes;
+  RouteNames names;
+  for (const FlowSheet& sheet : sheets) {
+    if (sheet.kind() != SheetKind::kRoutes) continue;
+    const std::size_t first = routes.size();
+    RouteReader(sheet, tools, names, routes).read();
+    if (!sheet.has(Column::kOp)) {
+      sheet.log().warn(sheet.name() +
+                       ": there are no operation labels, so commands need --step; if a column has "
+                       "them, add --column routes.Op=HEADING");
+    }
+    for (std::size_t i = first; i < routes.size(); ++i) {
+      order_steps(routes[i], sheet.log());
+      collect_queue_limits(routes[i], sheet.log());
+    }
+  }
+  return routes;
+}
+
+}  // namespace cohort::services::sheets

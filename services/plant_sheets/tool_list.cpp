@@ -1,0 +1,121 @@
+#include "services/plant_sheets/tool_list.h"
+
+#include <fmt/format.h>
+
+#include "stations/model/limits.h"
+
+namespace cohort::services::sheets {
+namespace {
+
+constexpr int kMaxEqualTools = 100;
+
+std::string tool_key(std::string_view text) {
+  return table::lowercase(to_valid_name(text, NameStyle::kTool));
+}
+
+}  // namespace
+
+void ToolList::read(const FlowSheet& sheet) {
+  sheet_title_ = sheet.title();
+  table::Row above;
+  for (table::Row row : sheet.rows()) {
+    if (sheet.cell(row, Column::kTool).empty()) {
+      sheet.log().warn_row(sheet.name(), row.line, "not used, because there is no tool name");
+      continue;
+    }
+    if (tools_.size() >= stations::limits::kStations) {
+      return sheet.error(row, Column::kTool,
+                         fmt::format("a plant has at most {} tools", stations::limits::kStations));
+    }
+    sheet.fill_down(row, above);
+    read_row(sheet, row);
+    above = std::move(row);
+  }
+}
+
+void ToolList::read_row(const FlowSheet& sheet, const table::Row& row) {
+  ConversionLog& log = sheet.log();
+  const std::string name =
+      names_.add(sheet.cell(row, Column::kTool), sheet.location(row, Column::kTool), log);
+  FlowTool tool{name, name};
+  if (const std::string_view group = sheet.text(row, Column::kGroup); !group.empty()) {
+    tool.group = names_.add(group, sheet.location(row, Column::kGroup), log);
+  }
+  if (const std::string_view room = sheet.text(row, Column::kRoom); !room.empty()) {
+    tool.room = std::string(room);
+    if (room.size() > stations::limits::kNameBytes) {
+      sheet.error(row, Column::kRoom, "a room's name can have at most 64 bytes");
+    }
+  } else if (sheet.has(Column::kRoom)) {
+    log.note_row(sheet.name(), row.line, "no room; for merged cells, add --fill-down tools.Room");
+  }
+  if (sheet.has(Column::kMaxLots)) {
+    const auto lots = sheet.count(row, Column::kMaxLots, 1, int{stations::limits::kLotsPerJob});
+    if (!lots) log.note_row(sheet.name(), row.line, "MaxLots is 1 by default");
+    tool.max_lots = lots.value_or(1);
+  }
+  const std::string link = compact(sheet.text(row, Column::kInterface));
+  if (!table::is_one_of(link, {"", "manual", "no"})) {
+    log.note_row(sheet.name(), row.line,
+                 "the tool is manual until you add its address to the plant file");
+  }
+  const int quantity = sheet.count(row, Column::kQuantity, 1, kMaxEqualTools).value_or(1);
+  if (quantity > 1) {
+    log.note(fmt::format("{0}: the {1} tools are named {2}-1 to {2}-{1}",
+                         sheet.location(row, Column::kQuantity), quantity, name));
+  }
+  ToolSet members;
+  for (int number = 1; number <= quantity; ++number) {
+    if (quantity > 1) tool.name = fmt::format("{}-{}", name, number);
+    members.insert(tool.name);
+    tools_.push_back(tool);
+    if (!by_tool_.try_emplace(tool_key(tool.name), ToolSet{tool.name}).second) {
+      sheet.error(row, Column::kTool, fmt::format("tool {} is listed twice", tool.name));
+    }
+  }
+  if (quantity > 1) by_group_[tool_key(name)].insert(members.begin(), members.end());
+  by_group_[tool_key(tool.group)].insert(members.begin(), members.end());
+}
+
+const ToolSet* ToolList::find(std::string_view text) const {
+  const std::string key = tool_key(text);
+  if (const auto tool = by_tool_.find(key); tool != by_tool_.end()) return &tool->second;
+  const auto group = by_group_.find(key);
+  return group == by_group_.end() ? nullptr : &group->second;
+}
+
+ToolSet ToolList::resolve(const FlowSheet& sheet, const table::Row& row) {
+  const std::string_view text = sheet.text(row, Column::kTool);
+  if (const ToolSet* const whole = find(text); whole != nullptr && !sheet_title_.empty()) {
+    return *whole;
+  }
+  const std::string location = sheet.location(row, Column::kTool);
+  ToolSet tools;
+  const std::vector<std::string> parts = split_cell(text, {",", ";", "/", "|", "\n", " or ", " OR "});
+  for (const std::string& part : parts) {
+    if (const ToolSet* const known = find(part)) {
+      tools.insert(known->begin(), known->end());
+      if (!sheet_title_.empty() || known->contains(to_valid_name(part, NameStyle::kTool))) continue;
+      sheet.log().note_row(sheet.name(), row.line,
+                           fmt::format("'{}' is read as {}", table::excerpt(part), *known->begin()));
+    } else if (sheet_title_.empty() && tools_.size() < stations::limits::kStations) {
+      const std::string name = names_.add(part, location, sheet.log());
+      tools_.push_back({name, name});
+      by_tool_[tool_key(name)] = {name};
+      tools.insert(name);
+    } else {
+      sheet.error(row, Column::kTool,
+                  fmt::format("tool '{}' is not in the tool sheet; add it there, or name the column "
+                              "that has it with --column tools.Tool=HEADING or tools.Group=HEADING",
+                              table::excerpt(part)));
+    }
+  }
+  if (parts.empty()) sheet.error(row, Column::kTool, "the cell has no tool name");
+  if (parts.size() > 1) {
+    const std::vector<std::string> names(tools.begin(), tools.end());
+    sheet.log().note_row(sheet.name(), row.line, "alternative tools: " + format_some(names));
+  }
+  return tools;
+}
+
+}  // namespace cohort::services::sheets
