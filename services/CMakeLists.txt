@@ -5,6 +5,7 @@ add_subdirectory(simulation)
 add_subdirectory(dispatch)
 add_subdirectory(transport)
 add_subdirectory(planning)
+add_subdirectory(plant_sheets)
 
 # Who may command a service, and how people prove who they are.
 add_subdirectory(gate)

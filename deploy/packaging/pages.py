@@ -24,6 +24,8 @@ PAGES = {
     "docs/formats/config.md": "config.md",
     "docs/formats/tool-profile.md": "tool-profile.md",
     "docs/formats/tool-conversations.md": "tool-conversations.md",
+    "docs/formats/line-sheets.md": "line-sheets.md",
+    "docs/guide/pilot-line.md": "pilot-line.md",
     "docs/reference/commands.md": "commands.md",
     "docs/reference/causes.md": "causes.md",
     "docs/guide/command-line.md": "command-line.md",

@@ -42,7 +42,7 @@ cohort_add_library(cli LAYER services_cli COLD UNIT_SIZE 20
     plant_file/plant_convert_command.cpp plant_file/plant_convert_command.h plant_file/plant_file_commands.cpp
     plant_file/plant_new_command.cpp plant_file/plant_new_command.h plant_file/plant_warnings.cpp plant_file/plant_warnings.h
     plant_file/plant_run_command.cpp plant_file/plant_run_command.h plant_file/site_supervisor.cpp plant_file/site_supervisor.h
-    plant_file/sensor_checks.cpp plant_file/sensor_checks.h
+    plant_file/sensor_checks.cpp plant_file/sensor_checks.h plant_file/sheet_conversion.cpp plant_file/sheet_conversion.h
     simulate/best_cases.cpp simulate/best_cases.h simulate/due_dates.cpp simulate/due_dates.h simulate/estimates.h
     simulate/live_forecast.cpp simulate/live_forecast.h simulate/model_study.cpp simulate/model_study.h simulate/outcome_json.cpp
     simulate/outcome_json.h simulate/outcome_text.cpp simulate/outcome_text.h simulate/progress_line.h simulate/remote_runner.cpp
@@ -55,7 +55,7 @@ cohort_add_library(cli LAYER services_cli COLD UNIT_SIZE 20
     users/audit_commands.cpp users/audit_rows.cpp users/audit_rows.h users/approve_command.cpp users/approve_command.h users/people_commands.cpp
   DEPS base config wire task client client_adapters tools aggregate table_files readings_import run_review sensors sensors_client cli_words
        services_protocols operators_service gate dispatch secs stations stations_config integration integration_adapters sensors_config gateways_config postgres_archive record playback shift
-       simulation simulation_report simulation_study fab_tables plant_fab planning simulation_config fab_sheets charts_client commands wip_sheet traveler
+       simulation simulation_report simulation_study fab_tables plant_fab planning simulation_config fab_sheets plant_sheets charts_client commands wip_sheet traveler
   EXTERNAL fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json)
 
 cohort_add_executable(cohort LAYER services_cli SOURCES main.cpp DEPS cli)

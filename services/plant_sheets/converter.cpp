@@ -23,8 +23,10 @@ constexpr std::string_view kNewPlant =
 
 # The services, and the sites that run them. Keep this list above the first [table].
 services = [
-  # Lot tracking; control of connected tools.
-  {{ name = "scheduling", sites = [1] }}, {{ name = "processing", sites = [1] }},
+  # Lot tracking.
+  {{ name = "scheduling", sites = [1] }},
+  # Control of connected tools: emulsion runs tracks and scanners, processing runs the other tools.
+  {{ name = "emulsion", sites = [1] }}, {{ name = "processing", sites = [1] }},
   # Events, alarms, measured values, control charts and the timeline that the console shows.
   {{ name = "news", sites = [1] }}, {{ name = "alarms", sites = [1] }},
   {{ name = "sensors", sites = [1] }}, {{ name = "charts", sites = [1] }},
@@ -51,16 +53,11 @@ port = 7401
 [fab]
 transport = "manual"
 review_quality_holds = true  # releasing a quality hold needs an engineer and a reason
-layout.areas = ["Start", "Finish"]  # lots enter at the first area and leave at the last
 )";
 
 std::optional<stations::PlantModel> read_old_model(const ConversionTarget& target,
                                                    ConversionLog& log) {
-  if (target.old_text.empty()) {
-    stations::PlantModel empty;
-    empty.layout.areas = {"Start", "Finish"};
-    return empty;
-  }
+  if (target.old_text.empty()) return stations::PlantModel();
   if (!target.old_text.contains(kSheetMark)) {
     log.error(target.path.string() +
               ": the file already exists and was not written from sheets; choose another --output");

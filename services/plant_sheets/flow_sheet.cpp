@@ -275,6 +275,14 @@ void FlowSheet::error(const table::Row& row, Column column, std::string_view tex
   log_->error(fmt::format("{}: {}", location(row, column), text));
 }
 
+std::string single_line(std::string_view text) {
+  std::string line;
+  for (const std::string& part : split_cell(text, {"\n", "\t"})) {
+    line += (line.empty() ? "" : " ") + part;
+  }
+  return line;
+}
+
 std::vector<std::string> split_cell(std::string_view text,
                                     std::initializer_list<std::string_view> separators) {
   std::vector<std::string> parts;

@@ -76,6 +76,9 @@ class FlowSheet {
   std::vector<table::Row> rows_;
 };
 
+/// Replaces the line breaks of a wrapped cell with spaces.
+std::string single_line(std::string_view text);
+
 /// Splits a cell at any of the separators, and drops empty parts.
 std::vector<std::string> split_cell(std::string_view text,
                                     std::initializer_list<std::string_view> separators);

@@ -6,6 +6,7 @@
 #include <array>
 #include <cmath>
 
+#include "stations/model/check.h"
 #include "stations/model/limits.h"
 
 namespace cohort::services::sheets {
@@ -13,8 +14,6 @@ namespace {
 
 using stations::Measurement;
 using stations::PlannedMeasurement;
-
-constexpr int kMaxSampleWafers = 25;
 
 bool is_verdict(std::string_view text) {
   return table::is_one_of(compact(text), {"passfail", "pf", "oknok", "okng", "gonogo", "yesno", "yn",
@@ -158,9 +157,9 @@ class LimitReader {
   void check() const {
     const Measurement& quantity = planned_.quantity;
     const Column column = sheet_.has(Column::kLsl) ? Column::kLsl : Column::kSpec;
-    if (quantity.low >= quantity.high) {
+    if (quantity.low > quantity.high) {
       sheet_.error(row_, column,
-                   fmt::format("the lower limit {:g} must be below the upper limit {:g}",
+                   fmt::format("the lower limit {:g} is above the upper limit {:g}",
                                quantity.low, quantity.high));
     } else if (planned_.target && !quantity.is_within(*planned_.target)) {
       sheet_.error(row_, Column::kTarget,
@@ -188,7 +187,7 @@ void read_sample(const FlowSheet& sheet, const table::Row& row, PlannedMeasureme
     planned.wafers = PlannedMeasurement::kAllWafers;
   } else {
     planned.wafers = static_cast<std::uint8_t>(
-        sheet.count(row, Column::kWafers, 1, kMaxSampleWafers).value_or(1));
+        sheet.count(row, Column::kWafers, 1, stations::limits::kMaxSampledWafers).value_or(1));
   }
   planned.sites = static_cast<std::uint16_t>(
       sheet.count(row, Column::kSites, 1, stations::limits::kMaxTypedSites).value_or(1));
@@ -267,18 +266,23 @@ void add_measurement(const FlowSheet& sheet, const table::Row& row, FlowStep& st
     LimitReader(sheet, row, planned).read();
   }
   read_sample(sheet, row, planned);
-  std::vector<PlannedMeasurement>& measures = step.spec.measures;
-  const auto is_same = [&](const auto& other) { return other.quantity.name == quantity.name; };
-  if (std::ranges::any_of(measures, is_same)) {
-    sheet.error(row, Column::kParameter,
-                fmt::format("this operation already measures {}; rename or remove one of the two",
-                            quantity.name));
-  } else if (measures.size() == stations::limits::kMaxQuantitiesPerRecipe) {
-    sheet.error(row, Column::kParameter,
-                fmt::format("an operation can have at most {} measurements", measures.size()));
-  } else {
-    measures.push_back(std::move(planned));
+  step.spec.measures.push_back(std::move(planned));
+  if (check_step_spec(sheet, row, step.spec)) return;
+  step.spec.measures.pop_back();
+}
+
+bool check_step_spec(const FlowSheet& sheet, const table::Row& row, const stations::StepSpec& spec) {
+  const std::vector<stations::StepSpecFault> faults = stations::faults_of(spec);
+  for (const stations::StepSpecFault& fault : faults) {
+    Column column = Column::kParameter;
+    if (fault.key == "module") column = Column::kModule;
+    if (fault.key == "mask") column = Column::kMask;
+    if (fault.key == "instructions") column = Column::kInstructions;
+    if (fault.key == "materials") column = Column::kMaterial;
+    sheet.error(row, column,
+                fmt::format("{}: {}; allowed: {}", fault.key, fault.what, fault.allowed));
   }
+  return faults.empty();
 }
 
 void read_measurement_sheet(const FlowSheet& sheet, std::vector<FlowRoute>& routes) {

@@ -11,6 +11,9 @@ namespace cohort::services::sheets {
 /// measurement sheet.
 void add_measurement(const FlowSheet& sheet, const table::Row& row, FlowStep& step);
 
+/// Logs the faults of a step that the row has just added to. Returns true if there are none.
+bool check_step_spec(const FlowSheet& sheet, const table::Row& row, const stations::StepSpec& spec);
+
 /// Adds the measurements of a measurement sheet to the routes' steps.
 void read_measurement_sheet(const FlowSheet& sheet, std::vector<FlowRoute>& routes);
 

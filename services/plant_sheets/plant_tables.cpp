@@ -15,7 +15,6 @@ constexpr std::string_view kFamilyList = "fab.families";
 constexpr std::string_view kRecipeList = "fab.recipes";
 constexpr std::string_view kRouteList = "fab.routes";
 constexpr std::string_view kProductList = "fab.products";
-constexpr std::string_view kDefaultArea = "Cleanroom";
 
 /// Twelve digits hide the rounding errors of a tolerance or a unit conversion.
 std::string toml_number(double value) {
@@ -217,24 +216,18 @@ class FlowWriter {
   }
 
   void write_families() {
-    std::vector<std::string> areas = before_.layout.areas;
     for (const ToolFamily& family : families_) {
       const std::optional<std::string> room = family.room();
-      const std::string area = room.value_or(std::string(kDefaultArea));
-      const bool needs_area = room || !text_.contains(kFamilyList, family.name);
-      if (needs_area && std::ranges::count(areas, area) == 0) areas.insert(areas.end() - 1, area);
-      std::vector<TableKey> keys{{"kind", "\"process\"", true},
-                                 {"area", toml_string(area), !room.has_value()}};
+      std::vector<TableKey> keys{{"kind", "\"process\"", true}};
+      if (room) keys.push_back({"area", toml_string(*room)});
       if (const auto lots = family.max_lots()) keys.push_back({"max_lots", std::to_string(*lots)});
       update(kFamilyList, family.name, keys);
       for (const FlowTool* const tool : family.tools) {
         if (!tool->room || tool->room == room) continue;
         log_.note(fmt::format("tool {} is shown in {}, like the rest of its family {}", tool->name,
-                              area, family.name));
+                              room.value_or(""), family.name));
       }
     }
-    if (areas == before_.layout.areas || text_.replace("fab.layout.areas", toml_strings(areas))) return;
-    log_.error("cannot add rooms to the plant file; set fab.layout.areas = " + toml_strings(areas));
   }
 
   void write_recipe(const FlowRecipe& recipe) {

@@ -9,7 +9,7 @@
 namespace cohort::services::sheets {
 
 /// Updates the marked tables of `text`, and adds those that are missing. `before` is the model that
-/// `text` describes; for a new file it has only its areas. Marked tables that are no longer in the
+/// `text` describes; it is empty for a new file. Marked tables that are no longer in the
 /// flow are removed with `prunes`, and otherwise kept, because lots in WIP may still need them.
 void write_flow(Flow flow, const stations::PlantModel& before, bool prunes, PlantText& text,
                 ConversionLog& log);

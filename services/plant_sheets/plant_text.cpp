@@ -150,10 +150,6 @@ std::vector<std::string> PlantText::marked_names(std::string_view list) const {
   return names;
 }
 
-bool PlantText::contains(std::string_view list, std::string_view name) const {
-  return find(list, name) < tables_.size();
-}
-
 bool PlantText::has_value(std::string_view list, std::string_view key, std::string_view text) const {
   const auto matches_value = [&](const Statement& statement) {
     return statement.key() == key && bare(statement.value()) == text;
@@ -207,18 +203,6 @@ void PlantText::remove(std::string_view list, std::string_view name) {
   const auto first = tables_.begin() + static_cast<std::ptrdiff_t>(index);
   tables_.erase(first + 1, tables_.begin() + static_cast<std::ptrdiff_t>(end_of(index)));
   tables_[index] = {"", {tables_[index].header.before, "", ""}};
-}
-
-bool PlantText::replace(std::string_view full_key, const std::string& value) {
-  for (Table& each : tables_) {
-    for (Statement& statement : each.statements) {
-      const std::string key = statement.key();
-      if ((each.path.empty() ? key : each.path + "." + key) != full_key) continue;
-      statement.code = fmt::format("{} = {}", key, value);
-      return true;
-    }
-  }
-  return false;
 }
 
 }  // namespace cohort::services::sheets

@@ -30,7 +30,6 @@ class PlantText {
 
   /// Returns the names of the list's tables that have the mark.
   std::vector<std::string> marked_names(std::string_view list) const;
-  bool contains(std::string_view list, std::string_view name) const;
   /// Returns true if any table of the list has this text as the value of `key`.
   bool has_value(std::string_view list, std::string_view key, std::string_view text) const;
   /// Returns true if the table has a subtable, or a key that is not in `keys`.
@@ -42,8 +41,6 @@ class PlantText {
   bool update(std::string_view list, std::string_view name, const std::vector<TableKey>& keys);
   /// Removes a table and its subtables, except for the comments above it.
   void remove(std::string_view list, std::string_view name);
-  /// Replaces the value of a key such as "fab.layout.areas". Returns false if it is not there.
-  bool replace(std::string_view full_key, const std::string& value);
 
  private:
   struct Statement {

@@ -86,10 +86,10 @@ class RouteReader {
     if (text == sheet_.cell(row, Column::kRoute)) {
       route_text_ = text;
     } else if (text == sheet_.cell(row, Column::kModule)) {
-      next_module_ = text;
+      next_module_ = single_line(text);
     } else if (text == sheet_.cell(row, Column::kOp) && !label_number(text)) {
       const bool is_module = !sheet_.has(Column::kModule) && text.size() <= limits::kNameBytes;
-      if (is_module) next_module_ = text;
+      if (is_module) next_module_ = single_line(text);
       log_.warn_row(sheet_.name(), row.line,
                     is_module ? "read as the title of a module, not as an operation"
                               : "not used, because the row has only a title");
@@ -172,8 +172,7 @@ class RouteReader {
   void read_module(const table::Row& row, FlowStep& step) {
     if (!next_module_.empty()) module_ = std::exchange(next_module_, {});
     if (!sheet_.text(row, Column::kModule).empty()) {
-      module_ = sheet_.text(row, Column::kModule);
-      check_length(row, Column::kModule, module_, limits::kNameBytes);
+      module_ = single_line(sheet_.text(row, Column::kModule));
     } else if (!module_.empty() && sheet_.has(Column::kModule)) {
       log_.note_row(sheet_.name(), row.line, "Module is repeated from above");
     }
@@ -206,8 +205,7 @@ class RouteReader {
     step.max_wait_since = sheet_.text(row, Column::kMaxWaitSince);
     step.wait_location = sheet_.location(
         row, step.max_wait_after && !step.max_wait_before ? Column::kMaxWaitAfter : Column::kMaxWaitBefore);
-    step.spec.mask = sheet_.text(row, Column::kMask);
-    check_length(row, Column::kMask, step.spec.mask, limits::kNameBytes);
+    step.spec.mask = single_line(sheet_.text(row, Column::kMask));
     read_module(row, step);
     step.spec.instructions = sheet_.text(row, Column::kTitle);
     add_details(row, step);
@@ -219,28 +217,23 @@ class RouteReader {
     add_instructions(row, step.spec.instructions);
     std::vector<std::string>& materials = step.spec.materials;
     for (const std::size_t index : sheet_.indexes(Column::kMaterial)) {
-      const auto parts = split_cell(sheet_.cell_at(row, index), {";", ", ", "\n", " + "});
+      const auto parts = split_cell(sheet_.cell_at(row, index), {";", ",", "\n", " + "});
       if (parts.size() > 1) {
         log_.note_row(sheet_.name(), row.line, "separate materials: " + format_some(parts));
       }
       for (const std::string& part : parts) {
-        check_length(row, Column::kMaterial, part, limits::kNameBytes);
-        if (part.contains('=')) sheet_.error(row, Column::kMaterial, "a material cannot contain '='");
-        if (std::ranges::find(materials, part) != materials.end()) continue;
-        if (materials.size() == limits::kMaxMaterialsPerStep) {
-          return sheet_.error(row, Column::kMaterial,
-                              fmt::format("an operation has at most {} materials", materials.size()));
-        }
-        materials.push_back(part);
+        if (std::ranges::count(materials, part) == 0) materials.push_back(part);
+        if (materials.size() > limits::kMaxMaterialsPerStep) break;
       }
     }
-    add_measurement(sheet_, row, step);
+    if (check_step_spec(sheet_, row, step.spec)) {
+      add_measurement(sheet_, row, step);
+    } else {
+      step.spec = {};
+    }
   }
 
   void add_instructions(const table::Row& row, std::string& instructions) {
-    if (instructions.size() > limits::kMaxInstructionBytes) {
-      return check_length(row, Column::kTitle, instructions, limits::kMaxInstructionBytes);
-    }
     const std::vector<std::size_t> indexes = sheet_.indexes(Column::kInstructions);
     for (const std::size_t index : indexes) {
       std::string text(sheet_.cell_at(row, index));
@@ -254,13 +247,6 @@ class RouteReader {
       instructions += (instructions.empty() ? "" : "\n") + text;
     }
     std::erase(instructions, '\r');
-    check_length(row, Column::kInstructions, instructions, limits::kMaxInstructionBytes);
-  }
-
-  void check_length(const table::Row& row, Column column, std::string_view text, std::size_t max) {
-    if (text.size() <= max) return;
-    sheet_.error(row, column,
-                 fmt::format("{} has {} bytes; shorten it to {}", name_of(column), text.size(), max));
   }
 
   const FlowSheet& sheet_;

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "stations/model/check.h"
 #include "stations/model/limits.h"
 
 namespace cohort::services::sheets {
@@ -42,9 +43,9 @@ void ToolList::read_row(const FlowSheet& sheet, const table::Row& row) {
     tool.group = names_.add(group, sheet.location(row, Column::kGroup), log);
   }
   if (const std::string_view room = sheet.text(row, Column::kRoom); !room.empty()) {
-    tool.room = std::string(room);
-    if (room.size() > stations::limits::kNameBytes) {
-      sheet.error(row, Column::kRoom, "a room's name can have at most 64 bytes");
+    tool.room = single_line(room);
+    if (!stations::is_label(*tool.room) || table::is_one_of(room, {"In", "Out"})) {
+      sheet.error(row, Column::kRoom, "a room needs a name of at most 64 bytes, other than In and Out");
     }
   } else if (sheet.has(Column::kRoom)) {
     log.note_row(sheet.name(), row.line, "no room; for merged cells, add --fill-down tools.Room");

@@ -8,6 +8,7 @@
 #include "sensors/import/import_plan.h"
 #include "sensors/table/line_reader.h"
 #include "services/cli/wip/wip_sheet.h"
+#include "services/plant_sheets/converter.h"
 #include "unit/table_files/sample_workbook.h"
 
 namespace cohort::fuzz {
@@ -157,6 +158,40 @@ Target wip_sheet() {
                     "A;3;25;2027-01-05 10:00 +01:00;1 d 4 h;31.03.2027\n")}};
 }
 
+/// Converts up to three sheets, separated by form feeds. A fourth part is appended to the result,
+/// as if by a user. Converting the same sheets again must then keep the file as it is.
+void convert_line_sheets(ByteView bytes) {
+  namespace sheets = services::sheets;
+  std::istringstream in(to_text(bytes));
+  sheets::SheetFiles files;
+  std::string part;
+  for (const char* const name : {"routes.csv", "a.csv", "b.csv"}) {
+    if (std::getline(in, part, '\f') && !part.empty()) files[name] = part;
+  }
+  sheets::ConversionLog log;
+  sheets::ConversionTarget target{.path = "/line.toml", .plant_name = "line"};
+  const auto first = convert_sheets(files, {}, target, log);
+  require(first.has_value() != log.has_errors(), "the result and the errors disagree");
+  if (!first) return;
+  const bool is_edited = static_cast<bool>(std::getline(in, part, '\f'));
+  target.old_text = first->text + (is_edited ? part + "\n" : "");
+  const auto second = convert_sheets(files, {}, target, log);
+  require(second || is_edited, "a converted file cannot be updated");
+  if (!second || (is_edited && part.contains("from the sheets"))) return;
+  require(second->text == target.old_text, "an update without edits changes the file");
+}
+
+Target line_sheets() {
+  return {"line_sheets",
+          convert_line_sheets,
+          {to_bytes("Title\nStep,Equipment,Description,Minutes,Check,Spec\nGATE,,,,,\n"
+                    "10,A or B,Clean,30,,\n20,B,\"a \"\"b\"\"\",0:10:00,x (nm),25 +/- 2\n,,,,y,<5\n"),
+           to_bytes("Route;Op;Tool;Recipe;Time (h);Material;Max wait before (h)\n"
+                    "R;1;G;X;1,5;a + b;\n;2;T-1;X;2;;4\n\fTool,Group,Qty,Max lots,Room\nT,G,2,3,Bay\n"
+                    "\fOp,Parameter,Unit,LSL,USL,Wafers\n1,p,nm,1,2,all\n,q,pass/fail,,,\n"
+                    "\f[people] # c\nsession_minutes = 5\n")}};
+}
+
 }  // namespace
 
 void add_table_targets(std::vector<Target>& all) {
@@ -164,6 +199,7 @@ void add_table_targets(std::vector<Target>& all) {
   all.push_back(workbook_xml());
   all.push_back(reading_file());
   all.push_back(wip_sheet());
+  all.push_back(line_sheets());
 }
 
 }  // namespace cohort::fuzz

@@ -49,6 +49,8 @@ ARGUMENT_CASES = {
     "cohort plant new FILE": [Case("cohort plant new {path}", dict.fromkeys(INPUT, "already exists") | only(INPUT, "missing"), 1)],
     "cohort plant convert MODEL": [Case("cohort plant convert {path} --output live.toml")],
     "cohort plant convert --smt2020": [Case("cohort plant convert --smt2020 {path} --output live.toml", INPUT_FOLDER)],
+    "cohort plant convert --sheets": [Case("cohort plant convert --sheets {path} --output live.toml",
+                                           INPUT | {"folder": "missing", "binary": "binary|no header"})],
     "cohort plant convert --output": [Case(CONVERT + " --output {path}", OUTPUT, 1)],
     "cohort plant convert --lots": [Case(CONVERT + " --output live.toml --lots {path}", OUTPUT, 1)],
     "cohort plant check FILE": [Case("cohort plant check {path}"), Case("cohort plant check --simulation {path}")],

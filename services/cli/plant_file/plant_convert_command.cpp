@@ -11,6 +11,7 @@
 #include "platform/config/output_file.h"
 #include "sensors/export/table_writer.h"
 #include "services/cli/option_rules.h"
+#include "services/cli/plant_file/sheet_conversion.h"
 #include "services/cli/simulate/simulated_fab.h"
 #include "services/dispatch/types/words.h"
 #include "services/simulation/config/live_lots.h"
@@ -28,6 +29,7 @@ struct ConvertOptions {
   std::filesystem::path output;
   std::filesystem::path lots;
   std::uint32_t days = 30;
+  SheetConversion sheets;
 };
 
 struct Conversion {
@@ -49,7 +51,7 @@ std::string_view choose_policy(const SimulatedFab& source, simulation::LiveModel
 
 Result<SimulatedFab> read_source(const ConvertOptions& options) {
   if (options.source.empty()) {
-    return make_error(Errc::kInvalidArgument, "no model specified; give MODEL or --smt2020 FOLDER");
+    return make_error(Errc::kInvalidArgument, "no model specified; give --sheets PATH, MODEL or --smt2020 FOLDER");
   }
   auto source = read_simulated_fab(options.source);
   if (!source) return source;
@@ -175,12 +177,42 @@ Exit run_conversion(const ConvertOptions& options, bool json, Printer& printer) 
   return Exit::kOk;
 }
 
+void add_sheet_options(CLI::App& command, SheetConversion& sheets, Invocation& invocation) {
+  command
+      .add_option("--sheets", sheets.path,
+                  "convert the spreadsheets of a hand-operated line: a folder, workbook or CSV file")
+      ->type_name("PATH")
+      ->excludes("MODEL", "--smt2020");
+  OptionRules rules(command, invocation);
+  const auto add_list = [&](const char* name, std::vector<std::string>& values, const char* help) {
+    command.add_option(name, values, help)->type_name("SETTING")->allow_extra_args(false);
+    rules.needs(name, "--sheets");
+  };
+  add_list("--sheet", sheets.options.sheets,
+           "KIND=NAME: read this file or worksheet as routes, tools, measurements or products, or "
+           "leave it unused");
+  add_list("--column", sheets.options.columns,
+           "KIND.COLUMN=HEADING: the heading of a column, as in routes.Tool=Machine");
+  add_list("--unit", sheets.options.units,
+           "KIND.COLUMN=UNIT: the unit of a column of times, as in routes.Time=min");
+  add_list("--default", sheets.options.defaults,
+           "KIND.COLUMN=VALUE: the value of empty cells, or of a missing column");
+  add_list("--fill-down", sheets.options.fill_down,
+           "KIND.COLUMN: empty cells repeat the cell above, as in merged cells");
+  command.add_option("--decimal", sheets.decimal_mark, "decimal mark in --sheets (default: detected)")
+      ->check(CLI::IsMember({"point", "comma"}));
+  command.add_flag("--prune", sheets.prunes,
+                   "remove the tools, recipes, routes and products that are no longer in the sheets");
+  rules.needs("--decimal", "--sheets").needs("--prune", "--sheets");
+  rules.ignored_with("--lots", "--sheets");
+}
+
 }  // namespace
 
 void add_plant_convert_command(CLI::App& plant, Invocation& invocation) {
   const auto options = std::make_shared<ConvertOptions>();
   CLI::App* const command = plant.add_subcommand(
-      "convert", "Convert a simulation model to a live plant with three sites on this host");
+      "convert", "Write or update a plant file from a line's spreadsheets, or write one from a simulation model");
   CLI::Option* const model =
       command->add_option("MODEL", options->source.plant, "a file with a [simulation] table");
   model->type_name("FILE");
@@ -194,9 +226,13 @@ void add_plant_convert_command(CLI::App& plant, Invocation& invocation) {
       ->type_name("FILE");
   command->add_option("--days", options->days, "days of lot starts to write (default: 30)")
       ->check(CLI::Range(0, 3650));
+  add_sheet_options(*command, options->sheets, invocation);
   OptionRules(*command, invocation).needs("--days", "--lots");
   command->callback([&invocation, options] {
     invocation.offline = [options](const Invocation& parsed, Printer& printer) {
+      if (!options->sheets.path.empty()) {
+        return run_sheet_conversion(options->sheets, options->output, parsed.json, printer);
+      }
       return run_conversion(*options, parsed.json, printer);
     };
   });

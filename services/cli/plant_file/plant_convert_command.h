@@ -1,4 +1,4 @@
-/// `cohort plant convert`: turns a simulation model into a live plant.
+/// `cohort plant convert`: turns spreadsheets or a simulation model into a live plant.
 #pragma once
 
 #include "services/cli/invocation.h"

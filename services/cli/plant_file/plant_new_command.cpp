@@ -106,16 +106,6 @@ bool is_plant_name_character(unsigned char c) {
   return std::isalnum(c) != 0 || c == '-' || c == '_';
 }
 
-/// Derives the plant name from the file name if possible, so that plants in the same folder do not
-/// share data.
-std::string derive_plant_name(const std::filesystem::path& path) {
-  const std::string stem = path.stem();
-  const bool is_valid = !stem.empty() && stem.size() <= kMaxDerivedNameLength &&
-                        std::isalpha(static_cast<unsigned char>(stem.front())) != 0 &&
-                        std::ranges::all_of(stem, is_plant_name_character);
-  return is_valid ? stem : std::string(kDefaultPlantName);
-}
-
 std::string replace_all(std::string text, std::string_view from, std::string_view to) {
   for (auto at = text.find(from); at != std::string::npos; at = text.find(from, at + to.size())) {
     text.replace(at, from.size(), to);
@@ -144,6 +134,14 @@ Exit write_starter_plant(const std::filesystem::path& path, bool json, Printer& 
 }
 
 }  // namespace
+
+std::string derive_plant_name(const std::filesystem::path& path) {
+  const std::string stem = path.stem();
+  const bool is_valid = !stem.empty() && stem.size() <= kMaxDerivedNameLength &&
+                        std::isalpha(static_cast<unsigned char>(stem.front())) != 0 &&
+                        std::ranges::all_of(stem, is_plant_name_character);
+  return is_valid ? stem : std::string(kDefaultPlantName);
+}
 
 std::string shell_quote(const std::string& path) {
   const bool is_safe = std::ranges::all_of(

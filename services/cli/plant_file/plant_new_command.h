@@ -1,6 +1,7 @@
 /// `cohort plant new`: writes a starter plant file.
 #pragma once
 
+#include <filesystem>
 #include <string>
 
 #include "services/cli/invocation.h"
@@ -10,6 +11,10 @@ class App;
 }
 
 namespace cohort::cli {
+
+/// Derives the plant name from the file name if possible, so that plants in the same folder do not
+/// share data.
+std::string derive_plant_name(const std::filesystem::path& path);
 
 /// Quotes a path for a suggested command line, if the shell would otherwise misread it.
 std::string shell_quote(const std::string& path);

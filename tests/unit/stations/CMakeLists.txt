@@ -31,3 +31,5 @@ cohort_add_test(tst_tool_integration LABEL unit SOURCES tst_tool_integration.cpp
 cohort_add_test(tst_shared_query LABEL unit SOURCES tst_shared_query.cpp DEPS tool_host secs base)
 cohort_add_test(tst_manual_line_keys LABEL unit ALONE SOURCES tst_manual_line_keys.cpp DEPS stations_config stations base)
 target_compile_definitions(tst_manual_line_keys PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+cohort_add_test(tst_plant_sheets LABEL unit ALONE SOURCES tst_plant_sheets.cpp DEPS plant_sheets stations base)
+target_compile_definitions(tst_plant_sheets PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")

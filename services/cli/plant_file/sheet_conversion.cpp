@@ -1,0 +1,135 @@
+#include "services/cli/plant_file/sheet_conversion.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "platform/config/files.h"
+#include "services/cli/plant_file/plant_new_command.h"
+#include "services/plant_sheets/converter.h"
+#include "services/simulation/tables/folder.h"
+
+namespace cohort::cli {
+namespace {
+
+using services::sheets::ConversionLog;
+using services::sheets::ConversionTarget;
+using services::sheets::ConvertedPlant;
+
+std::string format_sheet_options(const SheetConversion& conversion) {
+  std::string text;
+  const auto add = [&text](std::string_view option, const std::vector<std::string>& values) {
+    for (const std::string& value : values) {
+      text += fmt::format("{}{} {}", text.empty() ? "" : " ", option, shell_quote(value));
+    }
+  };
+  add("--sheet", conversion.options.sheets);
+  add("--column", conversion.options.columns);
+  add("--unit", conversion.options.units);
+  add("--default", conversion.options.defaults);
+  add("--fill-down", conversion.options.fill_down);
+  if (!conversion.decimal_mark.empty()) add("--decimal", {conversion.decimal_mark});
+  return text;
+}
+
+Result<ConversionTarget> read_conversion_target(const SheetConversion& conversion,
+                                                const std::filesystem::path& output) {
+  ConversionTarget target{.path = output,
+                          .plant_name = derive_plant_name(output),
+                          .options_text = format_sheet_options(conversion),
+                          .prunes = conversion.prunes};
+  std::error_code ignored;  // Writing reports a path that cannot be used.
+  if (!std::filesystem::is_regular_file(output, ignored)) return target;
+  auto text = config::read_text_file(output, {.allow_empty = true});
+  if (!text) return std::unexpected(text.error());
+  target.old_text = std::move(*text);
+  return target;
+}
+
+/// Prints each line separately, so that text from a sheet cannot control the terminal.
+void print_conversion_log(const ConversionLog& log, Printer& printer) {
+  for (const std::string& note : log.notes()) printer.problem(harmless(note));
+  for (const std::string& warning : log.warnings()) printer.warning(harmless(warning));
+  for (std::string_view rest : log.errors()) {
+    for (const char* prefix = "error: "; !rest.empty(); prefix = "  ") {
+      const std::size_t end = std::min(rest.find('\n'), rest.size());
+      printer.problem(prefix + harmless(rest.substr(0, end)));
+      rest.remove_prefix(std::min(end + 1, rest.size()));
+    }
+  }
+}
+
+void print_converted_plant(const ConversionTarget& target, const ConvertedPlant& plant,
+                           const ConversionLog& log, bool json, Printer& printer) {
+  const stations::PlantModel& model = plant.model;
+  std::size_t steps = 0;
+  std::size_t measurements = 0;
+  std::size_t queue_limits = 0;
+  for (const stations::Route& route : model.routes) {
+    steps += route.steps.size();
+    queue_limits += route.queue_limits.size();
+    for (const auto& [step, spec] : route.step_specs) measurements += spec.measures.size();
+  }
+  const bool is_new = target.old_text.empty();
+  if (json) {
+    const nlohmann::json summary = {
+        {"created", is_new},            {"stations", model.stations.size()},
+        {"recipes", model.recipes.size()}, {"routes", model.routes.size()},
+        {"steps", steps},               {"measurements", measurements},
+        {"queue_limits", queue_limits}, {"changes", plant.changes},
+        {"notes", log.notes()},         {"warnings", log.warnings()}};
+    return printer.line(summary.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
+  }
+  const std::string file = shell_quote(harmless(target.path.string()));
+  if (!is_new && plant.changes.empty()) return printer.line(file + " already matches the sheets.");
+  printer.line(fmt::format(
+      "{} {}: tools {}, recipes {}, routes {}, operations {}, measurements {}, queue-time limits {}",
+      is_new ? "Wrote" : "Updated", file, model.stations.size(), model.recipes.size(),
+      model.routes.size(), steps, measurements, queue_limits));
+  if (is_new) {
+    std::vector<std::string> products;
+    products.reserve(model.products.size());
+    for (const stations::Product& product : model.products) products.push_back(product.name);
+    printer.line("Products: " + services::sheets::format_some(products));
+    return printer.line("Next, start the plant: cohort plant run " + file);
+  }
+  printer.line("Changes:");
+  for (const std::string& change : plant.changes) printer.line("  " + harmless(change));
+  printer.line(
+      fmt::format("Next, apply them to the running plant: cohort --config {} plant apply", file));
+}
+
+}  // namespace
+
+Exit run_sheet_conversion(const SheetConversion& conversion, const std::filesystem::path& output,
+                          bool json, Printer& printer) {
+  const auto fail = [&printer](const Error& error, Exit exit) {
+    printer.problem(error.text);
+    return exit;
+  };
+  auto files = services::simulation::read_folder(conversion.path);
+  if (!files) return fail(files.error(), Exit::kUsage);
+  if (files->size() > 1 && output.extension() == ".toml") files->erase(output.filename().string());
+  const auto target = read_conversion_target(conversion, output);
+  if (!target) return fail(target.error(), Exit::kUsage);
+  services::sheets::SheetOptions options = conversion.options;
+  if (const auto mark = table::parse_decimal_mark(conversion.decimal_mark)) {
+    options.decimal_mark = *mark;
+  }
+  ConversionLog log;
+  const std::optional<ConvertedPlant> plant = convert_sheets(*files, options, *target, log);
+  print_conversion_log(log, printer);
+  if (!plant) return Exit::kUsage;
+  if (const auto accepted = printer.check_strict(); !accepted) {
+    return fail(accepted.error(), Exit::kUsage);
+  }
+  if (plant->text != target->old_text) {
+    const auto written = config::write_file(output, plant->text);
+    if (!written) return fail(written.error(), Exit::kRefused);
+  }
+  print_converted_plant(*target, *plant, log, json, printer);
+  return Exit::kOk;
+}
+
+}  // namespace cohort::cli

@@ -1,0 +1,23 @@
+/// `cohort plant convert --sheets`: writes or updates a plant file from a line's spreadsheets.
+#pragma once
+
+#include <filesystem>
+#include <string>
+
+#include "services/cli/printer.h"
+#include "services/plant_sheets/sheet_options.h"
+
+namespace cohort::cli {
+
+struct SheetConversion {
+  std::filesystem::path path;
+  services::sheets::SheetOptions options;
+  std::string decimal_mark;  ///< "point", "comma", or empty to detect it.
+  bool prunes = false;
+};
+
+/// Leaves `output` unchanged unless the whole conversion succeeds.
+Exit run_sheet_conversion(const SheetConversion& conversion, const std::filesystem::path& output,
+                          bool json, Printer& printer);
+
+}  // namespace cohort::cli

@@ -1,0 +1,351 @@
+// Conversion of a line's spreadsheets to a plant file, and updates of that file. The test of the
+// published CMOS flow needs COHORT_TEST_DATA.
+#include <QtTest>
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <iterator>
+
+#include "services/plant_sheets/converter.h"
+#include "unit/table_files/sample_workbook.h"
+
+namespace {
+
+using namespace cohort;
+using services::sheets::SheetFiles;
+using services::sheets::SheetOptions;
+using Texts = std::vector<std::string>;
+
+struct SheetOutcome {
+  bool is_ok = false;
+  std::string text;
+  stations::PlantModel model;
+  Texts changes;
+  QString notes;
+  QString warnings;
+  QString errors;
+
+  const stations::Route& route() const { return model.routes.at(0); }
+  const stations::Recipe& recipe(std::uint16_t step) const { return model.recipe_at(route(), step); }
+  const stations::StepSpec& spec(std::uint16_t step) const { return route().spec_at(step); }
+};
+
+QString join_messages(const Texts& messages) {
+  std::string text;
+  for (const std::string& message : messages) text += message + "\n";
+  return QString::fromStdString(text);
+}
+
+SheetOutcome convert_files(const SheetFiles& files, const SheetOptions& options = {},
+                           const std::string& old_text = {}, bool prunes = false) {
+  services::sheets::ConversionLog log;
+  const auto plant = convert_sheets(
+      files, options, {.path = "/line.toml", .plant_name = "line", .old_text = old_text, .prunes = prunes},
+      log);
+  SheetOutcome outcome;
+  outcome.notes = join_messages(log.notes());
+  outcome.warnings = join_messages(log.warnings());
+  outcome.errors = join_messages(log.errors());
+  if (!plant) return outcome;
+  outcome.is_ok = true;
+  outcome.text = plant->text;
+  outcome.model = plant->model;
+  outcome.changes = plant->changes;
+  return outcome;
+}
+
+SheetFiles load_sheet_folder(const std::filesystem::path& folder) {
+  SheetFiles files;
+  for (const auto& entry : std::filesystem::directory_iterator(folder)) {
+    std::ifstream in(entry.path(), std::ios::binary);
+    files[entry.path().filename().string()].assign(std::istreambuf_iterator<char>(in), {});
+  }
+  return files;
+}
+
+SheetFiles example_sheets() {
+  return load_sheet_folder(COHORT_SOURCE_DIR "/deploy/config/diode-line");
+}
+
+void replace_first(std::string& text, std::string_view from, std::string_view to) {
+  text.replace(text.find(from), from.size(), to);
+}
+
+std::string worksheet_rows(const std::vector<Texts>& rows) {
+  std::string xml;
+  for (const Texts& row : rows) {
+    xml += "<row>";
+    for (const std::string& cell : row) xml += "<c t='inlineStr'><is><t>" + cell + "</t></is></c>";
+    xml += "</row>";
+  }
+  return xml;
+}
+
+}  // namespace
+
+#define VERIFY_CONVERTED(outcome) QVERIFY2((outcome).is_ok, qPrintable((outcome).errors))
+#define VERIFY_MENTIONS(messages, text) QVERIFY2((messages).contains(text), qPrintable(messages))
+
+class PlantSheetsTest : public QObject {
+  Q_OBJECT
+
+ private slots:
+  void converts_the_example() {
+    const SheetOutcome line = convert_files(example_sheets());
+    VERIFY_CONVERTED(line);
+    QCOMPARE(line.warnings, QString());
+    QVERIFY(line.model.has_manual_transport && line.model.reviews_quality_holds);
+    QVERIFY(std::ranges::all_of(line.model.stations, &stations::Station::is_manual));
+    QCOMPARE(line.model.stations.size(), 14U);
+    QCOMPARE(line.route().steps.size(), 24U);
+    QCOMPARE(line.model.station("CLEAN-1")->family, line.model.station("CLEAN-2")->family);
+    QCOMPARE(line.model.families[line.recipe(2).family].lots_most, 4U);
+    QVERIFY(line.route().queue_limits.front() == (stations::QueueLimit{1, 2, 4 * 3'600'000}));
+    QCOMPARE(line.spec(4).materials, Texts{"Resist"});
+    QCOMPARE(line.spec(5).mask, "DIODE-ANODE");
+    QVERIFY(line.spec(3).measures.at(0) ==
+            (stations::PlannedMeasurement{{"thickness", "nm", 470, 530}, 500, 2, 3}));
+    QVERIFY(!line.spec(24).measures.at(1).quantity.low_limit());
+    QCOMPARE(line.model.products.at(0).weekly_lots, 3U);
+    VERIFY_MENTIONS(line.notes, "wip.csv: not used here");
+    VERIFY_MENTIONS(line.notes, "B 'Description': not used");
+  }
+
+  void converts_the_published_flow_unedited() {
+    const std::filesystem::path folder = qgetenv("COHORT_TEST_DATA").toStdString() + "/pilot-line";
+    if (!std::filesystem::exists(folder)) {
+      QSKIP("set COHORT_TEST_DATA to a folder with pilot-line (docs/testing.md)");
+    }
+    const SheetOutcome line = convert_files(load_sheet_folder(folder));
+    VERIFY_CONVERTED(line);
+    QCOMPARE(line.warnings, QString());
+    QVERIFY(!line.notes.contains("becomes"));
+    QCOMPARE(line.model.stations.size(), 36U);
+    QCOMPARE(line.model.recipes.size(), 78U);
+    QCOMPARE(line.route().steps.size(), 243U);
+    std::size_t measurements = 0;
+    std::size_t masks = 0;
+    for (std::uint16_t step = 1; step <= 243; ++step) {
+      QCOMPARE(std::string(line.route().operation_at(step)), std::to_string(10 * step));
+      QVERIFY(!line.spec(step).instructions.empty() && !line.spec(step).module.empty());
+      measurements += line.spec(step).measures.size();
+      masks += line.spec(step).mask.empty() ? 0U : 1U;
+    }
+    QCOMPARE(measurements, 42U);
+    QCOMPARE(masks, 20U);
+  }
+
+  void reads_a_run_sheet_with_its_limits() {
+    const SheetOutcome line = convert_files({{"MOS cap.csv",
+                                              "Run sheet, revision 3\n\n"
+                                              "Operation,Step,Equipment,Minutes,Check,Spec\n"
+                                              ",GATE STACK,,,,\n"
+                                              "Clean,10,WB 1 or WB 2,30,,\n"
+                                              "Oxidize,20,4 inch tube,120,Oxide thickness,25 ± 10% \n"
+                                              ",,,,Haze,pass/fail\n"
+                                              ",,,,Particles,< 5\n"
+                                              "Rinse,30,wb 2,5,Resistivity (MΩ cm),15-18.2\n"
+                                              "Total,,,155,,\n"}});
+    VERIFY_CONVERTED(line);
+    QCOMPARE(line.route().name, "MOS-cap");
+    QCOMPARE(line.route().operations, (Texts{"10", "20", "30"}));
+    QCOMPARE(line.spec(3).module, "GATE STACK");
+    QCOMPARE(line.spec(2).instructions, "Oxidize");
+    QCOMPARE(line.recipe(2).name, "T4-inch-tube.20");
+    QCOMPARE(line.recipe(2).process_ms, 120 * 60'000);
+    QCOMPARE(line.recipe(1).qualified_tools, Texts{});
+    QCOMPARE(line.recipe(3).qualified_tools, Texts{"WB-2"});
+    const auto& measures = line.spec(2).measures;
+    QCOMPARE(measures.size(), 3U);
+    QVERIFY(measures[0].quantity == (stations::Measurement{"Oxide_thickness", "", 22.5, 27.5}));
+    QVERIFY(measures[1].quantity.is_pass_fail());
+    QVERIFY(measures[2].quantity.high == 5 && !measures[2].quantity.low_limit());
+    QVERIFY(line.spec(3).measures.at(0).quantity ==
+            (stations::Measurement{"Resistivity", "MΩ cm", 15, 18.2}));
+    VERIFY_MENTIONS(line.notes, "'4 inch tube' is not a valid name, and becomes T4-inch-tube");
+    VERIFY_MENTIONS(line.notes, "no recipe");
+    VERIFY_MENTIONS(line.notes, "there is no tool sheet");
+  }
+
+  void maps_foreign_headings_with_options() {
+    const SheetFiles files{{"Ablauf.csv",
+                            "Nr;Anlage;Dauer;Temperatur;Liegezeit;Kommentar\n"
+                            "20;Ofen Süd;1,5;950;0,5;x\n30;;0,25;;;\n10;Becken;0,5;;;\n"}};
+    VERIFY_MENTIONS(convert_files(files).errors, "--column 'routes.Tool=HEADING'");
+    SheetOptions options{.columns = {"routes.Tool=Anlage", "routes.Time=dauer",
+                                     "routes.Instructions=Temperatur", "routes.Sequence=Nr",
+                                     "routes.max-wait-before=Liegezeit"}};
+    const QString errors = convert_files(files, options).errors;
+    VERIFY_MENTIONS(errors, "Ablauf.csv:1:C: Time has no known unit of time; add --unit routes.Time");
+    VERIFY_MENTIONS(errors, "Ablauf.csv:3:B: the operation has no tool");
+    options.units = {"routes.Time=h", "routes.MaxWaitBefore=h"};
+    options.fill_down = {"routes.Tool"};
+    options.defaults = {"routes.Route=Main"};
+    const SheetOutcome line = convert_files(files, options);
+    VERIFY_CONVERTED(line);
+    QCOMPARE(line.route().name, "Main");
+    QCOMPARE(line.route().operations, (Texts{"10", "20", "30"}));
+    QCOMPARE(line.recipe(2).process_ms, 90 * 60'000);
+    QCOMPARE(line.recipe(3).name, "Ofen-Sued.30");
+    QCOMPARE(line.spec(2).instructions, "Temperatur: 950");
+    QVERIFY(line.route().queue_limits.at(0) == (stations::QueueLimit{1, 2, 30 * 60'000}));
+    VERIFY_MENTIONS(line.warnings, "column 'Kommentar' is not used");
+  }
+
+  void reads_several_routes_and_tool_groups() {
+    const SheetOutcome line = convert_files(
+        {{"a.csv", "Equipment ID,Family,Qty,Lots per batch\nTUBE,Furnace,2,4\nRTP,Furnace,,1\nSEM,,,\n"},
+         {"b.csv",
+          "Flow,Op,Tool,Recipe,Time,Max wait since,Max wait before (h)\n,,,,min,,\n"
+          "A,010,Furnace,OX,30,,\n,020,SEM,CD,0:10:00,,\n,030,TUBE,SINTER,1 h,10,2\n"
+          "B,010,sem,CD,,,\n"},
+         {"c.csv", "Flow,Op,Parameter,Nominal,Tol,Unit\nA,20,cd,1,0.1,um\n,,angle,90,2,deg\n"}});
+    VERIFY_CONVERTED(line);
+    QCOMPARE(line.model.routes.size(), 2U);
+    QCOMPARE(line.model.products.size(), 2U);
+    QCOMPARE(line.model.recipes.size(), 3U);
+    QCOMPARE(line.recipe(1).max_batch_lots, 1);
+    QCOMPARE(line.recipe(2).process_ms, 10 * 60'000);
+    QCOMPARE(line.recipe(3).qualified_tools, (Texts{"TUBE-1", "TUBE-2"}));
+    QVERIFY(line.route().queue_limits.at(0) == (stations::QueueLimit{1, 3, 2 * 3'600'000}));
+    QCOMPARE(line.spec(2).measures.at(1).quantity.high, 92.0);
+  }
+
+  void reads_a_workbook() {
+    const table::SampleWorkbook book{worksheet_rows(
+        {{"Tool", "Op", "Recipe", "Instructions"}, {"WB", "1", "DIP", "Say \"when\"\nC:\\x"}})};
+    const SheetOutcome line = convert_files({{"line.xlsx", book.bytes()}});
+    VERIFY_CONVERTED(line);
+    QCOMPARE(line.spec(1).instructions, "Say \"when\"\nC:\\x");
+    VERIFY_MENTIONS(line.warnings, "line.xlsx[Cover]: not used");
+    VERIFY_MENTIONS(line.warnings, "no process time for DIP");
+  }
+
+  void splits_a_recipe_with_two_tools_or_times() {
+    const SheetOutcome line = convert_files({{"routes.csv",
+                                              "Op,Tool,Recipe,Time (min)\n1,A,DRY,5\n2,B,DRY,5\n"
+                                              "3,F,BAKE,30\n4,F,BAKE,90\n5,A,DRY,5\n"}});
+    VERIFY_CONVERTED(line);
+    Texts names;
+    for (std::uint16_t step = 1; step <= 5; ++step) names.push_back(line.recipe(step).name);
+    QCOMPARE(names, (Texts{"DRY.A", "DRY.B", "BAKE.30min", "BAKE.90min", "DRY.A"}));
+    VERIFY_MENTIONS(line.warnings, "routes.csv:3:C: recipe DRY has other tools");
+    VERIFY_MENTIONS(line.warnings, "routes.csv:5:C: recipe BAKE has another time");
+  }
+
+  void rejects_data() {
+    QTest::addColumn<QString>("routes");
+    QTest::addColumn<QString>("error");
+    QTest::newRow("label twice") << "Op,Tool\n1,A\n1,A\n" << "routes.csv:3:A: route main already";
+    QTest::newRow("no label") << "Op,Tool\n1,A\n,B\n" << "routes.csv:3:A: the operation has no label";
+    QTest::newRow("formula") << "Op,Tool\n1,#REF!\n" << "routes.csv:2:B: the spreadsheet's formula";
+    QTest::newRow("shifted") << "Op,Tool,Details\n1,A,wash, dry\n" << "routes.csv:2:D: the row has more";
+    QTest::newRow("same name") << "Op,Tool,Recipe\n1,A,a b\n2,A,a/b\n" << "both become a-b";
+    QTest::newRow("clock") << "Op,Tool,Time\n1,A,1:30\n" << "routes.csv:2:C: '1:30' is not a clear";
+    QTest::newRow("limits") << "Op,Tool,Parameter,Min,Max\n1,A,x,5,4\n" << "routes.csv:2:D: the lower";
+    QTest::newRow("units") << "Op,Tool,Parameter,Min,Max\n1,A,x,5 nm,6 um\n" << "'nm' and 'um'";
+    QTest::newRow("range") << "Op,Tool,Parameter,Spec\n1,A,x,90nm-110nm\n" << "routes.csv:2:D: cannot";
+    QTest::newRow("no name") << "Op,Tool,Parameter,Max\n1,A,,4\n" << "--default routes.Parameter";
+    QTest::newRow("material") << "Op,Tool,Material\n1,A,a=b\n" << "routes.csv:2:C: materials";
+    QTest::newRow("zero wait") << "Op,Tool,Max wait (h)\n1,A,\n2,A,0\n" << "routes.csv:3:C: a queue";
+    QTest::newRow("empty") << "Op,Tool\n" << "no operations";
+  }
+  void rejects() {
+    QFETCH(QString, routes);
+    QFETCH(QString, error);
+    const SheetOutcome line = convert_files({{"routes.csv", routes.toStdString()}});
+    QVERIFY(!line.is_ok);
+    VERIFY_MENTIONS(line.errors, error);
+  }
+
+  void rejects_references_and_options_that_match_nothing() {
+    SheetFiles files = example_sheets();
+    VERIFY_MENTIONS(convert_files(files, {.columns = {"routes.Mask=Maske"}}).errors, "selects no column");
+    VERIFY_MENTIONS(convert_files(files, {.columns = {"routes.Maks=Mask"}}).errors, "unknown column");
+    VERIFY_MENTIONS(convert_files(files, {.sheets = {"routes=flow"}}).errors, "no such sheet");
+    files["routes old.csv"] = files["routes.csv"];
+    VERIFY_MENTIONS(convert_files(files).errors, "route Diode is also in");
+    const SheetOptions newest{.sheets = {"routes=routes.csv"}};
+    VERIFY_CONVERTED(convert_files(files, newest));
+    replace_first(files["measurements.csv"], "\n30,", "\n35,");
+    VERIFY_MENTIONS(convert_files(files, newest).errors, "measurements.csv:2:A: operation '35'");
+    replace_first(files["routes.csv"], "ELLIPSO", "ELIPSO");
+    VERIFY_MENTIONS(convert_files(files, newest).errors, "routes.csv:4:D: tool 'ELIPSO'");
+  }
+
+  void update_changes_only_what_the_sheets_own() {
+    SheetFiles files = example_sheets();
+    std::string text = convert_files(files).text;
+    replace_first(text, "[fab]\n",
+                  "[[sites]]\nnumber = 2\nname = \"beta\"\naddress = \"127.0.0.1\"\nport = 7402\n\n"
+                  "[people]\nsession_minutes = 60 # [[stations]]\n\n[fab]\n");
+    replace_first(text, "\"scheduling\", sites = [1]", "\"scheduling\", sites = [1, 2]");
+    replace_first(text, "family = \"COATER\"\nmanual = true\n",
+                  "family = 'COATER' # ours\n# Connected in May.\naddress = \"10.0.0.9\"\nport = 5000\n"
+                  "profile = \"coater.toml\"\n");
+    replace_first(text, "max_lots = 4\n",
+                  "max_lots = 4\n[[fab.families.pm]]\nname = \"tube\"\nevery_hours = 500\nminutes = 60\n");
+    text += "\n[[fab.recipes]]\nname = \"OWN\"\nfamily = \"STRIP\"\nminutes = 5\n# The end.\n";
+    const SheetOutcome same = convert_files(files, {}, text);
+    VERIFY_CONVERTED(same);
+    QCOMPARE(same.changes, Texts{});
+    replace_first(text, "'COATER'", "\"COATER\"");
+    QCOMPARE(same.text, text);
+
+    replace_first(files["routes.csv"], "Diode,240", "Diode,235,Test,SEM,CD,Look.,10,,,\nDiode,240");
+    replace_first(files["routes.csv"], "20 min.,70", "20 min.,75");
+    files["tools.csv"] += "SEM,,Basement,1\n";
+    const SheetOutcome edited = convert_files(files, {}, text);
+    VERIFY_CONVERTED(edited);
+    QCOMPARE(edited.route().operation_at(24), "235");
+    QCOMPARE(edited.recipe(23).process_ms, 75 * 60'000);
+    QVERIFY(!edited.model.station("COATER")->is_manual && edited.model.station("SEM")->is_manual);
+    VERIFY_MENTIONS(join_messages(edited.changes), "SINTER");
+    // Undoing the edit restores the file, byte for byte.
+    QCOMPARE(convert_files(example_sheets(), {}, edited.text, true).text, text);
+  }
+
+  void update_keeps_old_recipes_and_tools_for_lots_in_wip() {
+    const std::string first =
+        convert_files({{"routes.csv", "Op,Tool,Recipe\n1,A/B,WET\n2,C,OLD\n3,D,DRY\n"}}).text;
+    const SheetFiles files{{"routes.csv", "Op,Tool,Recipe\n1,A,WET\n2,D/C,NEW\n3,D,DRY\n"}};
+    const SheetOutcome kept = convert_files(files, {}, first);
+    VERIFY_CONVERTED(kept);
+    QVERIFY(kept.model.station("B") != nullptr);
+    QCOMPARE(kept.recipe(1).qualified_tools, Texts{"A"});
+    const auto old = std::ranges::find(kept.model.recipes, "OLD", &stations::Recipe::name);
+    QVERIFY(old != kept.model.recipes.end());
+    QCOMPARE(old->qualified_tools, Texts{"C"});
+    QCOMPARE(old->family, kept.model.station("C")->family);
+    VERIFY_MENTIONS(kept.warnings, "--prune");
+    QCOMPARE(convert_files(files, {}, kept.text).text, kept.text);
+
+    const SheetOutcome pruned = convert_files(files, {}, kept.text, true);
+    VERIFY_CONVERTED(pruned);
+    QVERIFY(pruned.model.station("B") == nullptr);
+    QCOMPARE(pruned.model.recipes.size(), 3U);
+    QCOMPARE(pruned.model.families.size(), 2U);
+  }
+
+  void update_leaves_unmarked_tables_and_foreign_files_alone() {
+    const SheetFiles files{{"routes.csv", "Op,Tool,Recipe,Time (min)\n1,A,WET,5\n"}};
+    std::string text = convert_files(files).text;
+    replace_first(text, "[[fab.recipes]]  # from the sheets", "[[fab.recipes]]");
+    replace_first(text, "minutes = 5", "minutes = 7");
+    const SheetOutcome line = convert_files(files, {}, text);
+    QCOMPARE(line.text, text);
+    VERIFY_MENTIONS(line.warnings, "WET is not updated");
+    VERIFY_MENTIONS(convert_files(files, {}, "[plant]\n").errors, "not written from sheets");
+    VERIFY_MENTIONS(convert_files(files, {}, text + "oops").errors, "until its errors are fixed");
+  }
+
+  void update_warns_about_forgotten_options() {
+    const SheetFiles files{{"routes.csv", "Op,Tool,Recipe,Time (min)\n1,A,WET,5\n"}};
+    std::string text = convert_files(files).text;
+    replace_first(text, "conversion: none", "conversion: --fill-down routes.Mask");
+    VERIFY_MENTIONS(convert_files(files, {}, text).warnings, "--fill-down routes.Mask");
+  }
+};
+
+QTEST_GUILESS_MAIN(PlantSheetsTest)
+#include "tst_plant_sheets.moc"
