@@ -14,10 +14,10 @@ namespace {
 constexpr std::array<std::string_view, 6> kKindNames{"routes",   "tools", "measurements",
                                                      "products", "wip",   "unused"};
 constexpr std::array<std::string_view, 32> kColumnNames{
-    "Route",        "Op",           "Sequence",  "Module",   "Tool",     "Recipe",
-    "Title",        "Instructions", "Time",      "Material", "Mask",     "MaxWaitBefore",
-    "MaxWaitSince", "MaxWaitAfter", "Parameter", "Unit",     "LSL",      "Target",
-    "USL",          "Tolerance",    "Spec",      "Wafers",   "Sites",    "Group",
+    "Route",        "Op",           "Sequence",  "Module",    "Tool",    "Recipe",
+    "Title",        "Instructions", "Time",      "Material",  "Mask",    "MaxWaitBefore",
+    "MaxWaitSince", "MaxWaitAfter", "Parameter", "Unit",      "LSL",     "Target",
+    "USL",          "Tolerance",    "Spec",      "Wafers",    "Sites",   "Group",
     "Room",         "Quantity",     "MaxLots",   "Interface", "Product", "WeeklyLots",
     "Lot",          "Unused"};
 static_assert(kColumnNames.size() == static_cast<std::size_t>(Column::kUnused) + 1);
@@ -45,8 +45,10 @@ void add_limit_columns(Schema& schema) {
   schema.insert(
       schema.end(),
       {{kUnit, "unit units uom"},
-       {kLsl, "lsl lowerlimit lowerspec lowerspeclimit lowlimit specmin minspec lower low min minimum"},
-       {kUsl, "usl upperlimit upperspec upperspeclimit highlimit specmax maxspec upper high max maximum"},
+       {kLsl,
+        "lsl lowerlimit lowerspec lowerspeclimit lowlimit specmin minspec lower low min minimum"},
+       {kUsl,
+        "usl upperlimit upperspec upperspeclimit highlimit specmax maxspec upper high max maximum"},
        {kTarget, "target targetvalue nominal nom"},
        {kTolerance, "tolerance tol"},
        {kSpec, "spec specs specification limits speclimits range acceptance"},
@@ -110,9 +112,10 @@ Schema make_schema(SheetKind kind) {
             {kOp, "nextop nextoperation nextstep currentop currentstep op operation step"},
             {kWafers, "slots wafers waferids"}};
   }
-  Schema schema{{kRoute, kRouteHeadings},
-                {kOp, kOpHeadings},
-                {kParameter, "parameter measurement measure characteristic quantity check item name"}};
+  Schema schema{
+      {kRoute, kRouteHeadings},
+      {kOp, kOpHeadings},
+      {kParameter, "parameter measurement measure characteristic quantity check item name"}};
   add_limit_columns(schema);
   return schema;
 }

@@ -23,7 +23,8 @@ std::optional<int> read_weekly_lots(const FlowSheet& sheet, const table::Row& ro
     return std::nullopt;
   }
   const double whole = std::ceil(lots->value);
-  if (whole != lots->value) sheet.log().note_row(sheet.name(), row.line, "WeeklyLots is rounded up");
+  if (whole != lots->value)
+    sheet.log().note_row(sheet.name(), row.line, "WeeklyLots is rounded up");
   return static_cast<int>(whole);
 }
 
@@ -76,7 +77,8 @@ void report_tool_defaults(const Flow& flow, bool has_tool_sheet, ConversionLog& 
   std::vector<std::string> names;
   std::vector<std::string> unused;
   ToolSet used;
-  for (const FlowRecipe& recipe : flow.recipes) used.insert(recipe.tools.begin(), recipe.tools.end());
+  for (const FlowRecipe& recipe : flow.recipes)
+    used.insert(recipe.tools.begin(), recipe.tools.end());
   for (const FlowTool& tool : flow.tools) {
     names.push_back(tool.name);
     if (!used.contains(tool.name)) unused.push_back(tool.name);
@@ -86,7 +88,8 @@ void report_tool_defaults(const Flow& flow, bool has_tool_sheet, ConversionLog& 
              format_some(names, 100));
   }
   if (!unused.empty()) log.note("tools that no route uses: " + format_some(unused));
-  if (std::ranges::none_of(flow.tools, [](const FlowTool& tool) { return tool.max_lots.has_value(); })) {
+  if (std::ranges::none_of(flow.tools,
+                           [](const FlowTool& tool) { return tool.max_lots.has_value(); })) {
     log.note(
         "new tools take one lot at a time; for batches, add a tool sheet with the column 'Max "
         "lots', or set max_lots in the plant file");
@@ -120,7 +123,8 @@ std::optional<Flow> read_flow(const SheetFiles& files, const SheetOptions& optio
   flow.recipes = assign_recipes(flow.routes, log);
   if (log.has_errors()) return std::nullopt;
   add_default_products(flow, log);
-  report_tool_defaults(flow, std::ranges::count(sheets, SheetKind::kTools, &FlowSheet::kind) > 0, log);
+  report_tool_defaults(flow, std::ranges::count(sheets, SheetKind::kTools, &FlowSheet::kind) > 0,
+                       log);
   return flow;
 }
 

@@ -96,7 +96,8 @@ void FlowSheet::report_columns() const {
       } else if (column == Column::kSequence && used == indexes(Column::kOp)) {
         usage.use(index, "Op and Sequence");
       } else {
-        usage.use(index, std::string(name_of(column)), is_duration(column) ? time_unit(column) : "");
+        usage.use(index, std::string(name_of(column)),
+                  is_duration(column) ? time_unit(column) : "");
       }
     }
   }

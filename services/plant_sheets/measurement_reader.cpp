@@ -16,8 +16,8 @@ using stations::Measurement;
 using stations::PlannedMeasurement;
 
 bool is_verdict(std::string_view text) {
-  return table::is_one_of(compact(text), {"passfail", "pf", "oknok", "okng", "gonogo", "yesno", "yn",
-                                          "pass", "ok"});
+  return table::is_one_of(
+      compact(text), {"passfail", "pf", "oknok", "okng", "gonogo", "yesno", "yn", "pass", "ok"});
 }
 
 /// Makes the spellings of a unit such as "um" comparable.
@@ -159,8 +159,8 @@ class LimitReader {
     const Column column = sheet_.has(Column::kLsl) ? Column::kLsl : Column::kSpec;
     if (quantity.low > quantity.high) {
       sheet_.error(row_, column,
-                   fmt::format("the lower limit {:g} is above the upper limit {:g}",
-                               quantity.low, quantity.high));
+                   fmt::format("the lower limit {:g} is above the upper limit {:g}", quantity.low,
+                               quantity.high));
     } else if (planned_.target && !quantity.is_within(*planned_.target)) {
       sheet_.error(row_, Column::kTarget,
                    fmt::format("the target {:g} is outside the limits", *planned_.target));
@@ -176,14 +176,16 @@ class LimitReader {
 
 bool has_numeric_limits(const FlowSheet& sheet, const table::Row& row) {
   using enum Column;
-  return std::ranges::any_of(std::array{kLsl, kTarget, kUsl, kTolerance, kSpec}, [&](Column column) {
-    return !sheet.cell(row, column).empty() && !is_verdict(sheet.cell(row, column));
-  });
+  return std::ranges::any_of(
+      std::array{kLsl, kTarget, kUsl, kTolerance, kSpec}, [&](Column column) {
+        return !sheet.cell(row, column).empty() && !is_verdict(sheet.cell(row, column));
+      });
 }
 
 void read_sample(const FlowSheet& sheet, const table::Row& row, PlannedMeasurement& planned) {
   const std::string_view wafers = sheet.text(row, Column::kWafers);
-  if (table::is_one_of(compact(wafers), {"all", "each", "every", "allwafers"}) || wafers == "100%") {
+  if (table::is_one_of(compact(wafers), {"all", "each", "every", "allwafers"}) ||
+      wafers == "100%") {
     planned.wafers = PlannedMeasurement::kAllWafers;
   } else {
     planned.wafers = static_cast<std::uint8_t>(
@@ -243,9 +245,10 @@ void add_measurement(const FlowSheet& sheet, const table::Row& row, FlowStep& st
       has_limits ? sheet.text(row, Column::kParameter) : sheet.cell(row, Column::kParameter);
   if (text.empty()) {
     if (!has_limits && sheet.kind() == SheetKind::kRoutes) return;
-    return sheet.error(row, Column::kParameter,
-                       fmt::format("the measurement has no name; enter one, or add --default {}=NAME",
-                                   sheet.option_name(Column::kParameter)));
+    return sheet.error(
+        row, Column::kParameter,
+        fmt::format("the measurement has no name; enter one, or add --default {}=NAME",
+                    sheet.option_name(Column::kParameter)));
   }
   PlannedMeasurement planned;
   Measurement& quantity = planned.quantity;
@@ -258,7 +261,8 @@ void add_measurement(const FlowSheet& sheet, const table::Row& row, FlowStep& st
                       .add(heading.name, sheet.location(row, Column::kParameter), sheet.log());
   if (is_verdict(quantity.unit) || is_verdict(sheet.cell(row, Column::kSpec)) ||
       is_verdict(sheet.cell(row, Column::kTarget))) {
-    quantity = {quantity.name, std::string(stations::kPassFailUnit), stations::kPass, stations::kPass};
+    quantity = {quantity.name, std::string(stations::kPassFailUnit), stations::kPass,
+                stations::kPass};
     if (has_limits) sheet.error(row, Column::kUnit, "a pass/fail check cannot have numeric limits");
   } else {
     quantity.low = -Measurement::kNoLimit;
@@ -271,7 +275,8 @@ void add_measurement(const FlowSheet& sheet, const table::Row& row, FlowStep& st
   step.spec.measures.pop_back();
 }
 
-bool check_step_spec(const FlowSheet& sheet, const table::Row& row, const stations::StepSpec& spec) {
+bool check_step_spec(const FlowSheet& sheet, const table::Row& row,
+                     const stations::StepSpec& spec) {
   const std::vector<stations::StepSpecFault> faults = stations::faults_of(spec);
   for (const stations::StepSpecFault& fault : faults) {
     Column column = Column::kParameter;

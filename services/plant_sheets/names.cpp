@@ -38,8 +38,9 @@ std::string to_valid_name(std::string_view text, NameStyle style) {
     const std::string_view piece = is_respelled ? spelling->ascii : text.substr(0, 1);
     text.remove_prefix(is_respelled ? spelling->letter.size() : 1);
     const char first = piece.front();
-    const bool is_punctuation = first == '-' || first == '_' ||
-                                (first == '.' && style == NameStyle::kLabel && !name.ends_with('.'));
+    const bool is_punctuation =
+        first == '-' || first == '_' ||
+        (first == '.' && style == NameStyle::kLabel && !name.ends_with('.'));
     if (is_ascii_letter(first) || table::is_digit(first)) {
       const bool is_separated = name.empty() || name.ends_with('-') || name.ends_with('_');
       if (needs_separator && !is_separated) name += separator;

@@ -30,10 +30,11 @@ std::string toml_strings(const Texts& texts) {
 
 std::string format_measurement(const stations::PlannedMeasurement& planned) {
   const stations::Measurement& quantity = planned.quantity;
-  std::string text =
-      fmt::format("{{ name = {}, unit = {}", toml_string(quantity.name), toml_string(quantity.unit));
+  std::string text = fmt::format("{{ name = {}, unit = {}", toml_string(quantity.name),
+                                 toml_string(quantity.unit));
   const auto add = [&](std::string_view key, std::optional<double> value) {
-    if (value && !quantity.is_pass_fail()) text += fmt::format(", {} = {}", key, toml_number(*value));
+    if (value && !quantity.is_pass_fail())
+      text += fmt::format(", {} = {}", key, toml_number(*value));
   };
   add("low", quantity.low_limit());
   add("target", planned.target);
@@ -57,7 +58,8 @@ std::string format_step(const FlowStep& step) {
   if (!spec.mask.empty()) add("mask", toml_string(spec.mask));
   if (!spec.instructions.empty()) add("instructions", toml_string(spec.instructions));
   std::string measures;
-  for (const auto& planned : spec.measures) measures += "    " + format_measurement(planned) + ",\n";
+  for (const auto& planned : spec.measures)
+    measures += "    " + format_measurement(planned) + ",\n";
   if (!measures.empty()) add("measures", "[\n" + measures + "  ]");
   return "{ " + text + " }";
 }
@@ -116,7 +118,8 @@ class FlowWriter {
     for (const FlowRoute& route : flow_.routes) update(kRouteList, route.name, route_keys(route));
     for (const FlowProduct& product : flow_.products) {
       std::vector<TableKey> keys{{"route", toml_string(product.route)}};
-      if (product.weekly_lots) keys.push_back({"weekly_lots", std::to_string(*product.weekly_lots)});
+      if (product.weekly_lots)
+        keys.push_back({"weekly_lots", std::to_string(*product.weekly_lots)});
       update(kProductList, product.name, keys);
     }
     remove_empty_families();
@@ -140,10 +143,10 @@ class FlowWriter {
       for (const std::string& name : names) text_.remove(list, name);
       return {};
     }
-    std::string message =
-        fmt::format("{} that are no longer in the sheets are kept for lots in WIP: {}; remove them "
-                    "later with --prune",
-                    what, format_some(names));
+    std::string message = fmt::format(
+        "{} that are no longer in the sheets are kept for lots in WIP: {}; remove them "
+        "later with --prune",
+        what, format_some(names));
     if (list == kRecipeList) {
       log_.note(std::move(message));
     } else {
@@ -174,7 +177,8 @@ class FlowWriter {
         const stations::Station* const station = before_.station(tool.name);
         const auto& qualified = recipe.qualified_tools;
         if (station == nullptr || station->family != recipe.family) continue;
-        if (qualified.empty() || std::ranges::count(qualified, tool.name) > 0) tools.insert(tool.name);
+        if (qualified.empty() || std::ranges::count(qualified, tool.name) > 0)
+          tools.insert(tool.name);
       }
       if (!tools.empty()) flow_.recipes.push_back({recipe.name, std::move(tools)});
     }
@@ -236,7 +240,8 @@ class FlowWriter {
     std::vector<TableKey> keys{
         {"family", toml_string(family.name)},
         {"minutes", toml_number(recipe.minutes.value_or(kDefaultMinutes)), !recipe.minutes},
-        {"qualified_tools", is_restricted ? std::optional(toml_strings(recipe.tools)) : std::nullopt}};
+        {"qualified_tools",
+         is_restricted ? std::optional(toml_strings(recipe.tools)) : std::nullopt}};
     const std::optional<int> family_lots = family.max_lots();
     if (family_lots) {
       int lots = *family_lots;
@@ -260,7 +265,8 @@ class FlowWriter {
   void remove_empty_families() {
     for (const std::string& name : text_.marked_names(kFamilyList)) {
       if (text_.has_value(kStationList, "family", name)) continue;
-      if (prunes_ || !text_.has_other_keys(kFamilyList, name, {"name", "kind", "area", "max_lots"})) {
+      if (prunes_ ||
+          !text_.has_other_keys(kFamilyList, name, {"name", "kind", "area", "max_lots"})) {
         text_.remove(kFamilyList, name);
         continue;
       }

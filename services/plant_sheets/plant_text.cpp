@@ -150,7 +150,8 @@ std::vector<std::string> PlantText::marked_names(std::string_view list) const {
   return names;
 }
 
-bool PlantText::has_value(std::string_view list, std::string_view key, std::string_view text) const {
+bool PlantText::has_value(std::string_view list, std::string_view key,
+                          std::string_view text) const {
   const auto matches_value = [&](const Statement& statement) {
     return statement.key() == key && bare(statement.value()) == text;
   };

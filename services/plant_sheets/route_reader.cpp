@@ -51,7 +51,8 @@ class RouteReader {
       add_step(row);
       step_row_ = std::move(row);
     }
-    if (route_ == kNoRoute) log_.error(sheet_.name() + ": there are no operations below the header");
+    if (route_ == kNoRoute)
+      log_.error(sheet_.name() + ": there are no operations below the header");
   }
 
  private:
@@ -100,7 +101,8 @@ class RouteReader {
   }
 
   std::string default_route_name() const {
-    const bool is_generic = table::is_one_of(compact(sheet_.title()), {"route", "routes", "sheet1"});
+    const bool is_generic =
+        table::is_one_of(compact(sheet_.title()), {"route", "routes", "sheet1"});
     const std::string name = to_valid_name(sheet_.title(), NameStyle::kLabel);
     return is_generic || name.empty() ? "main" : name;
   }
@@ -115,7 +117,8 @@ class RouteReader {
     } else if (sheet_.has(Column::kRoute)) {
       log_.note_row(sheet_.name(), row.line, "Route is repeated from above");
     }
-    const std::string name = names_.routes.add(route_text_, sheet_.location(row, Column::kRoute), log_);
+    const std::string name =
+        names_.routes.add(route_text_, sheet_.location(row, Column::kRoute), log_);
     if (route_ != kNoRoute && routes_[route_].name == name) return true;
     const auto known = std::ranges::find(routes_, name, &FlowRoute::name);
     if (known != routes_.end() && known->sheet != sheet_.name()) {
@@ -125,7 +128,8 @@ class RouteReader {
       return false;
     }
     if (known == routes_.end() && routes_.size() == limits::kRoutes) {
-      sheet_.error(row, Column::kRoute, fmt::format("a plant has at most {} routes", limits::kRoutes));
+      sheet_.error(row, Column::kRoute,
+                   fmt::format("a plant has at most {} routes", limits::kRoutes));
       return false;
     }
     route_ = static_cast<std::size_t>(known - routes_.begin());
@@ -139,8 +143,8 @@ class RouteReader {
   bool continues_step(const table::Row& row) const {
     using enum Column;
     if (step_row_.cells.empty()) return false;
-    for (const Column column : {kOp, kSequence, kTool, kRecipe, kTitle, kTime, kMask, kMaxWaitBefore,
-                                kMaxWaitSince, kMaxWaitAfter}) {
+    for (const Column column : {kOp, kSequence, kTool, kRecipe, kTitle, kTime, kMask,
+                                kMaxWaitBefore, kMaxWaitSince, kMaxWaitAfter}) {
       const std::string_view text = sheet_.cell(row, column);
       if (!text.empty() && text != sheet_.cell(step_row_, column)) return false;
     }
@@ -183,9 +187,10 @@ class RouteReader {
     FlowRoute& route = routes_[route_];
     FlowStep step{.location = sheet_.location(row, Column::kRecipe), .op = read_label(row, route)};
     if (sheet_.text(row, Column::kTool).empty()) {
-      sheet_.error(row, Column::kTool,
-                   "the operation has no tool; enter one, or add --fill-down routes.Tool for merged "
-                   "cells or --default routes.Tool=NAME");
+      sheet_.error(
+          row, Column::kTool,
+          "the operation has no tool; enter one, or add --fill-down routes.Tool for merged "
+          "cells or --default routes.Tool=NAME");
     } else {
       step.tools = tools_.resolve(sheet_, row);
     }
@@ -203,8 +208,9 @@ class RouteReader {
     step.max_wait_before = sheet_.minutes(row, Column::kMaxWaitBefore);
     step.max_wait_after = sheet_.minutes(row, Column::kMaxWaitAfter);
     step.max_wait_since = sheet_.text(row, Column::kMaxWaitSince);
-    step.wait_location = sheet_.location(
-        row, step.max_wait_after && !step.max_wait_before ? Column::kMaxWaitAfter : Column::kMaxWaitBefore);
+    step.wait_location =
+        sheet_.location(row, step.max_wait_after && !step.max_wait_before ? Column::kMaxWaitAfter
+                                                                          : Column::kMaxWaitBefore);
     step.spec.mask = single_line(sheet_.text(row, Column::kMask));
     read_module(row, step);
     step.spec.instructions = sheet_.text(row, Column::kTitle);
@@ -275,7 +281,8 @@ void order_steps(FlowRoute& route, ConversionLog& log) {
   }
   for (std::size_t i = 1; i < steps.size(); ++i) {
     // Labels such as 1.9 and 1.10 are not decimal numbers.
-    const auto before = steps[i - 1].op.contains('.') ? std::nullopt : label_number(steps[i - 1].op);
+    const auto before =
+        steps[i - 1].op.contains('.') ? std::nullopt : label_number(steps[i - 1].op);
     const auto after = label_number(steps[i].op);
     if (!before || !after || *before < *after) continue;
     return log.warn(

@@ -50,8 +50,9 @@ void add_sources(const std::string& name, const std::string& bytes, bool is_only
   const std::filesystem::path path(name);
   const std::string stem = path.stem().string();
   const Setting* const given = find_sheet_setting(settings, {name, stem});
-  const bool is_table = table::is_one_of(table::lowercase(path.extension().string()),
-                                         {".csv", ".tsv", ".txt", ".xlsx", ".xlsm", ".xls", ".ods"});
+  const bool is_table =
+      table::is_one_of(table::lowercase(path.extension().string()),
+                       {".csv", ".tsv", ".txt", ".xlsx", ".xlsm", ".xls", ".ods"});
   // Spreadsheet programs keep lock files next to an open workbook.
   const bool is_hidden = name.starts_with("~$") || name.starts_with('.');
   if (given != nullptr && given->kind == SheetKind::kUnused) {
@@ -78,7 +79,9 @@ std::optional<SheetKind> kind_from_title(std::string_view title) {
   std::vector<SheetKind> kinds;
   const std::vector<std::string> words = words_of(title);
   const auto suggest = [&](SheetKind kind, std::initializer_list<std::string_view> known) {
-    const auto is_known = [known](const std::string& word) { return table::is_one_of(word, known); };
+    const auto is_known = [known](const std::string& word) {
+      return table::is_one_of(word, known);
+    };
     if (std::ranges::any_of(words, is_known)) kinds.push_back(kind);
   };
   suggest(SheetKind::kRoutes, {"route", "routes", "flow", "flows", "traveler", "runsheet"});
@@ -195,7 +198,8 @@ std::optional<OpenedSheet> open_source(const SheetSource& source, bool is_only_s
                     source.name(), source.title));
   } else if (*kind == SheetKind::kWip) {
     log.note(source.name() + ": not used here; load its lots with `cohort lots import`");
-  } else if (*kind == SheetKind::kUnused || (given == nullptr && has_sheet_setting(settings, *kind))) {
+  } else if (*kind == SheetKind::kUnused ||
+             (given == nullptr && has_sheet_setting(settings, *kind))) {
     log.note(source.name() + ": not used (--sheet)");
   } else {
     return opened ? std::move(opened) : open_known(source, *kind, settings, log);

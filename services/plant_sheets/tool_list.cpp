@@ -45,7 +45,8 @@ void ToolList::read_row(const FlowSheet& sheet, const table::Row& row) {
   if (const std::string_view room = sheet.text(row, Column::kRoom); !room.empty()) {
     tool.room = single_line(room);
     if (!stations::is_label(*tool.room) || table::is_one_of(room, {"In", "Out"})) {
-      sheet.error(row, Column::kRoom, "a room needs a name of at most 64 bytes, other than In and Out");
+      sheet.error(row, Column::kRoom,
+                  "a room needs a name of at most 64 bytes, other than In and Out");
     }
   } else if (sheet.has(Column::kRoom)) {
     log.note_row(sheet.name(), row.line, "no room; for merged cells, add --fill-down tools.Room");
@@ -92,23 +93,26 @@ ToolSet ToolList::resolve(const FlowSheet& sheet, const table::Row& row) {
   }
   const std::string location = sheet.location(row, Column::kTool);
   ToolSet tools;
-  const std::vector<std::string> parts = split_cell(text, {",", ";", "/", "|", "\n", " or ", " OR "});
+  const std::vector<std::string> parts =
+      split_cell(text, {",", ";", "/", "|", "\n", " or ", " OR "});
   for (const std::string& part : parts) {
     if (const ToolSet* const known = find(part)) {
       tools.insert(known->begin(), known->end());
       if (!sheet_title_.empty() || known->contains(to_valid_name(part, NameStyle::kTool))) continue;
-      sheet.log().note_row(sheet.name(), row.line,
-                           fmt::format("'{}' is read as {}", table::excerpt(part), *known->begin()));
+      sheet.log().note_row(
+          sheet.name(), row.line,
+          fmt::format("'{}' is read as {}", table::excerpt(part), *known->begin()));
     } else if (sheet_title_.empty() && tools_.size() < stations::limits::kStations) {
       const std::string name = names_.add(part, location, sheet.log());
       tools_.push_back({name, name});
       by_tool_[tool_key(name)] = {name};
       tools.insert(name);
     } else {
-      sheet.error(row, Column::kTool,
-                  fmt::format("tool '{}' is not in the tool sheet; add it there, or name the column "
-                              "that has it with --column tools.Tool=HEADING or tools.Group=HEADING",
-                              table::excerpt(part)));
+      sheet.error(
+          row, Column::kTool,
+          fmt::format("tool '{}' is not in the tool sheet; add it there, or name the column "
+                      "that has it with --column tools.Tool=HEADING or tools.Group=HEADING",
+                      table::excerpt(part)));
     }
   }
   if (parts.empty()) sheet.error(row, Column::kTool, "the cell has no tool name");

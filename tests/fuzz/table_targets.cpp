@@ -182,14 +182,15 @@ void convert_line_sheets(ByteView bytes) {
 }
 
 Target line_sheets() {
-  return {"line_sheets",
-          convert_line_sheets,
-          {to_bytes("Title\nStep,Equipment,Description,Minutes,Check,Spec\nGATE,,,,,\n"
-                    "10,A or B,Clean,30,,\n20,B,\"a \"\"b\"\"\",0:10:00,x (nm),25 +/- 2\n,,,,y,<5\n"),
-           to_bytes("Route;Op;Tool;Recipe;Time (h);Material;Max wait before (h)\n"
-                    "R;1;G;X;1,5;a + b;\n;2;T-1;X;2;;4\n\fTool,Group,Qty,Max lots,Room\nT,G,2,3,Bay\n"
-                    "\fOp,Parameter,Unit,LSL,USL,Wafers\n1,p,nm,1,2,all\n,q,pass/fail,,,\n"
-                    "\f[people] # c\nsession_minutes = 5\n")}};
+  return {
+      "line_sheets",
+      convert_line_sheets,
+      {to_bytes("Title\nStep,Equipment,Description,Minutes,Check,Spec\nGATE,,,,,\n"
+                "10,A or B,Clean,30,,\n20,B,\"a \"\"b\"\"\",0:10:00,x (nm),25 +/- 2\n,,,,y,<5\n"),
+       to_bytes("Route;Op;Tool;Recipe;Time (h);Material;Max wait before (h)\n"
+                "R;1;G;X;1,5;a + b;\n;2;T-1;X;2;;4\n\fTool,Group,Qty,Max lots,Room\nT,G,2,3,Bay\n"
+                "\fOp,Parameter,Unit,LSL,USL,Wafers\n1,p,nm,1,2,all\n,q,pass/fail,,,\n"
+                "\f[people] # c\nsession_minutes = 5\n")}};
 }
 
 }  // namespace

@@ -51,7 +51,8 @@ std::string_view choose_policy(const SimulatedFab& source, simulation::LiveModel
 
 Result<SimulatedFab> read_source(const ConvertOptions& options) {
   if (options.source.empty()) {
-    return make_error(Errc::kInvalidArgument, "no model specified; give --sheets PATH, MODEL or --smt2020 FOLDER");
+    return make_error(Errc::kInvalidArgument,
+                      "no model specified; give --sheets PATH, MODEL or --smt2020 FOLDER");
   }
   auto source = read_simulated_fab(options.source);
   if (!source) return source;
@@ -179,8 +180,9 @@ Exit run_conversion(const ConvertOptions& options, bool json, Printer& printer) 
 
 void add_sheet_options(CLI::App& command, SheetConversion& sheets, Invocation& invocation) {
   command
-      .add_option("--sheets", sheets.path,
-                  "convert the spreadsheets of a hand-operated line: a folder, workbook or CSV file")
+      .add_option(
+          "--sheets", sheets.path,
+          "convert the spreadsheets of a hand-operated line: a folder, workbook or CSV file")
       ->type_name("PATH")
       ->excludes("MODEL", "--smt2020");
   OptionRules rules(command, invocation);
@@ -199,10 +201,12 @@ void add_sheet_options(CLI::App& command, SheetConversion& sheets, Invocation& i
            "KIND.COLUMN=VALUE: the value of empty cells, or of a missing column");
   add_list("--fill-down", sheets.options.fill_down,
            "KIND.COLUMN: empty cells repeat the cell above, as in merged cells");
-  command.add_option("--decimal", sheets.decimal_mark, "decimal mark in --sheets (default: detected)")
+  command
+      .add_option("--decimal", sheets.decimal_mark, "decimal mark in --sheets (default: detected)")
       ->check(CLI::IsMember({"point", "comma"}));
-  command.add_flag("--prune", sheets.prunes,
-                   "remove the tools, recipes, routes and products that are no longer in the sheets");
+  command.add_flag(
+      "--prune", sheets.prunes,
+      "remove the tools, recipes, routes and products that are no longer in the sheets");
   rules.needs("--decimal", "--sheets").needs("--prune", "--sheets");
   rules.ignored_with("--lots", "--sheets");
 }
@@ -211,8 +215,10 @@ void add_sheet_options(CLI::App& command, SheetConversion& sheets, Invocation& i
 
 void add_plant_convert_command(CLI::App& plant, Invocation& invocation) {
   const auto options = std::make_shared<ConvertOptions>();
-  CLI::App* const command = plant.add_subcommand(
-      "convert", "Write or update a plant file from a line's spreadsheets, or write one from a simulation model");
+  CLI::App* const command =
+      plant.add_subcommand("convert",
+                           "Write or update a plant file from a line's spreadsheets, or write one "
+                           "from a simulation model");
   CLI::Option* const model =
       command->add_option("MODEL", options->source.plant, "a file with a [simulation] table");
   model->type_name("FILE");
@@ -229,8 +235,10 @@ void add_plant_convert_command(CLI::App& plant, Invocation& invocation) {
   add_sheet_options(*command, options->sheets, invocation);
   OptionRules(*command, invocation).needs("--days", "--lots");
   command->callback([&invocation, options] {
+    invocation.foresees = !options->sheets.path.empty();
     invocation.offline = [options](const Invocation& parsed, Printer& printer) {
       if (!options->sheets.path.empty()) {
+        options->sheets.is_dry_run = parsed.dry_run;
         return run_sheet_conversion(options->sheets, options->output, parsed.json, printer);
       }
       return run_conversion(*options, parsed.json, printer);

@@ -61,7 +61,7 @@ void print_conversion_log(const ConversionLog& log, Printer& printer) {
 }
 
 void print_converted_plant(const ConversionTarget& target, const ConvertedPlant& plant,
-                           const ConversionLog& log, bool json, Printer& printer) {
+                           const ConversionLog& log, bool json, bool is_dry_run, Printer& printer) {
   const stations::PlantModel& model = plant.model;
   std::size_t steps = 0;
   std::size_t measurements = 0;
@@ -73,29 +73,37 @@ void print_converted_plant(const ConversionTarget& target, const ConvertedPlant&
   }
   const bool is_new = target.old_text.empty();
   if (json) {
-    const nlohmann::json summary = {
-        {"created", is_new},            {"stations", model.stations.size()},
-        {"recipes", model.recipes.size()}, {"routes", model.routes.size()},
-        {"steps", steps},               {"measurements", measurements},
-        {"queue_limits", queue_limits}, {"changes", plant.changes},
-        {"notes", log.notes()},         {"warnings", log.warnings()}};
+    const nlohmann::json summary = {{"created", is_new},
+                                    {"stations", model.stations.size()},
+                                    {"recipes", model.recipes.size()},
+                                    {"routes", model.routes.size()},
+                                    {"steps", steps},
+                                    {"measurements", measurements},
+                                    {"queue_limits", queue_limits},
+                                    {"changes", plant.changes},
+                                    {"notes", log.notes()},
+                                    {"warnings", log.warnings()}};
     return printer.line(summary.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
   }
   const std::string file = shell_quote(harmless(target.path.string()));
   if (!is_new && plant.changes.empty()) return printer.line(file + " already matches the sheets.");
-  printer.line(fmt::format(
-      "{} {}: tools {}, recipes {}, routes {}, operations {}, measurements {}, queue-time limits {}",
-      is_new ? "Wrote" : "Updated", file, model.stations.size(), model.recipes.size(),
-      model.routes.size(), steps, measurements, queue_limits));
+  const char* const verb = is_new ? "Wrote" : "Updated";
+  printer.line(
+      fmt::format("{} {}: tools {}, recipes {}, routes {}, operations {}, measurements {}, "
+                  "queue-time limits {}",
+                  is_dry_run ? "Would write" : verb, file, model.stations.size(),
+                  model.recipes.size(), model.routes.size(), steps, measurements, queue_limits));
   if (is_new) {
     std::vector<std::string> products;
     products.reserve(model.products.size());
     for (const stations::Product& product : model.products) products.push_back(product.name);
     printer.line("Products: " + services::sheets::format_some(products));
-    return printer.line("Next, start the plant: cohort plant run " + file);
+    if (!is_dry_run) printer.line("Next, start the plant: cohort plant run " + file);
+    return;
   }
   printer.line("Changes:");
   for (const std::string& change : plant.changes) printer.line("  " + harmless(change));
+  if (is_dry_run) return;
   printer.line(
       fmt::format("Next, apply them to the running plant: cohort --config {} plant apply", file));
 }
@@ -124,11 +132,11 @@ Exit run_sheet_conversion(const SheetConversion& conversion, const std::filesyst
   if (const auto accepted = printer.check_strict(); !accepted) {
     return fail(accepted.error(), Exit::kUsage);
   }
-  if (plant->text != target->old_text) {
+  if (plant->text != target->old_text && !conversion.is_dry_run) {
     const auto written = config::write_file(output, plant->text);
     if (!written) return fail(written.error(), Exit::kRefused);
   }
-  print_converted_plant(*target, *plant, log, json, printer);
+  print_converted_plant(*target, *plant, log, json, conversion.is_dry_run, printer);
   return Exit::kOk;
 }
 

@@ -14,6 +14,7 @@ struct SheetConversion {
   services::sheets::SheetOptions options;
   std::string decimal_mark;  ///< "point", "comma", or empty to detect it.
   bool prunes = false;
+  bool is_dry_run = false;
 };
 
 /// Leaves `output` unchanged unless the whole conversion succeeds.

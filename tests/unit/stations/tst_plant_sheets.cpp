@@ -26,7 +26,9 @@ struct SheetOutcome {
   QString errors;
 
   const stations::Route& route() const { return model.routes.at(0); }
-  const stations::Recipe& recipe(std::uint16_t step) const { return model.recipe_at(route(), step); }
+  const stations::Recipe& recipe(std::uint16_t step) const {
+    return model.recipe_at(route(), step);
+  }
   const stations::StepSpec& spec(std::uint16_t step) const { return route().spec_at(step); }
 };
 
@@ -40,8 +42,8 @@ SheetOutcome convert_files(const SheetFiles& files, const SheetOptions& options 
                            const std::string& old_text = {}, bool prunes = false) {
   services::sheets::ConversionLog log;
   const auto plant = convert_sheets(
-      files, options, {.path = "/line.toml", .plant_name = "line", .old_text = old_text, .prunes = prunes},
-      log);
+      files, options,
+      {.path = "/line.toml", .plant_name = "line", .old_text = old_text, .prunes = prunes}, log);
   SheetOutcome outcome;
   outcome.notes = join_messages(log.notes());
   outcome.warnings = join_messages(log.warnings());
@@ -136,16 +138,17 @@ class PlantSheetsTest : public QObject {
   }
 
   void reads_a_run_sheet_with_its_limits() {
-    const SheetOutcome line = convert_files({{"MOS cap.csv",
-                                              "Run sheet, revision 3\n\n"
-                                              "Operation,Step,Equipment,Minutes,Check,Spec\n"
-                                              ",GATE STACK,,,,\n"
-                                              "Clean,10,WB 1 or WB 2,30,,\n"
-                                              "Oxidize,20,4 inch tube,120,Oxide thickness,25 ± 10% \n"
-                                              ",,,,Haze,pass/fail\n"
-                                              ",,,,Particles,< 5\n"
-                                              "Rinse,30,wb 2,5,Resistivity (MΩ cm),15-18.2\n"
-                                              "Total,,,155,,\n"}});
+    const SheetOutcome line =
+        convert_files({{"MOS cap.csv",
+                        "Run sheet, revision 3\n\n"
+                        "Operation,Step,Equipment,Minutes,Check,Spec\n"
+                        ",GATE STACK,,,,\n"
+                        "Clean,10,WB 1 or WB 2,30,,\n"
+                        "Oxidize,20,4 inch tube,120,Oxide thickness,25 ± 10% \n"
+                        ",,,,Haze,pass/fail\n"
+                        ",,,,Particles,< 5\n"
+                        "Rinse,30,wb 2,5,Resistivity (MΩ cm),15-18.2\n"
+                        "Total,,,155,,\n"}});
     VERIFY_CONVERTED(line);
     QCOMPARE(line.route().name, "MOS-cap");
     QCOMPARE(line.route().operations, (Texts{"10", "20", "30"}));
@@ -176,7 +179,8 @@ class PlantSheetsTest : public QObject {
                                      "routes.Instructions=Temperatur", "routes.Sequence=Nr",
                                      "routes.max-wait-before=Liegezeit"}};
     const QString errors = convert_files(files, options).errors;
-    VERIFY_MENTIONS(errors, "Ablauf.csv:1:C: Time has no known unit of time; add --unit routes.Time");
+    VERIFY_MENTIONS(errors,
+                    "Ablauf.csv:1:C: Time has no known unit of time; add --unit routes.Time");
     VERIFY_MENTIONS(errors, "Ablauf.csv:3:B: the operation has no tool");
     options.units = {"routes.Time=h", "routes.MaxWaitBefore=h"};
     options.fill_down = {"routes.Tool"};
@@ -194,7 +198,8 @@ class PlantSheetsTest : public QObject {
 
   void reads_several_routes_and_tool_groups() {
     const SheetOutcome line = convert_files(
-        {{"a.csv", "Equipment ID,Family,Qty,Lots per batch\nTUBE,Furnace,2,4\nRTP,Furnace,,1\nSEM,,,\n"},
+        {{"a.csv",
+          "Equipment ID,Family,Qty,Lots per batch\nTUBE,Furnace,2,4\nRTP,Furnace,,1\nSEM,,,\n"},
          {"b.csv",
           "Flow,Op,Tool,Recipe,Time,Max wait since,Max wait before (h)\n,,,,min,,\n"
           "A,010,Furnace,OX,30,,\n,020,SEM,CD,0:10:00,,\n,030,TUBE,SINTER,1 h,10,2\n"
@@ -237,17 +242,22 @@ class PlantSheetsTest : public QObject {
     QTest::addColumn<QString>("routes");
     QTest::addColumn<QString>("error");
     QTest::newRow("label twice") << "Op,Tool\n1,A\n1,A\n" << "routes.csv:3:A: route main already";
-    QTest::newRow("no label") << "Op,Tool\n1,A\n,B\n" << "routes.csv:3:A: the operation has no label";
+    QTest::newRow("no label") << "Op,Tool\n1,A\n,B\n"
+                              << "routes.csv:3:A: the operation has no label";
     QTest::newRow("formula") << "Op,Tool\n1,#REF!\n" << "routes.csv:2:B: the spreadsheet's formula";
-    QTest::newRow("shifted") << "Op,Tool,Details\n1,A,wash, dry\n" << "routes.csv:2:D: the row has more";
+    QTest::newRow("shifted") << "Op,Tool,Details\n1,A,wash, dry\n"
+                             << "routes.csv:2:D: the row has more";
     QTest::newRow("same name") << "Op,Tool,Recipe\n1,A,a b\n2,A,a/b\n" << "both become a-b";
     QTest::newRow("clock") << "Op,Tool,Time\n1,A,1:30\n" << "routes.csv:2:C: '1:30' is not a clear";
-    QTest::newRow("limits") << "Op,Tool,Parameter,Min,Max\n1,A,x,5,4\n" << "routes.csv:2:D: the lower";
+    QTest::newRow("limits") << "Op,Tool,Parameter,Min,Max\n1,A,x,5,4\n"
+                            << "routes.csv:2:D: the lower";
     QTest::newRow("units") << "Op,Tool,Parameter,Min,Max\n1,A,x,5 nm,6 um\n" << "'nm' and 'um'";
-    QTest::newRow("range") << "Op,Tool,Parameter,Spec\n1,A,x,90nm-110nm\n" << "routes.csv:2:D: cannot";
+    QTest::newRow("range") << "Op,Tool,Parameter,Spec\n1,A,x,90nm-110nm\n"
+                           << "routes.csv:2:D: cannot";
     QTest::newRow("no name") << "Op,Tool,Parameter,Max\n1,A,,4\n" << "--default routes.Parameter";
     QTest::newRow("material") << "Op,Tool,Material\n1,A,a=b\n" << "routes.csv:2:C: materials";
-    QTest::newRow("zero wait") << "Op,Tool,Max wait (h)\n1,A,\n2,A,0\n" << "routes.csv:3:C: a queue";
+    QTest::newRow("zero wait") << "Op,Tool,Max wait (h)\n1,A,\n2,A,0\n"
+                               << "routes.csv:3:C: a queue";
     QTest::newRow("empty") << "Op,Tool\n" << "no operations";
   }
   void rejects() {
@@ -260,8 +270,10 @@ class PlantSheetsTest : public QObject {
 
   void rejects_references_and_options_that_match_nothing() {
     SheetFiles files = example_sheets();
-    VERIFY_MENTIONS(convert_files(files, {.columns = {"routes.Mask=Maske"}}).errors, "selects no column");
-    VERIFY_MENTIONS(convert_files(files, {.columns = {"routes.Maks=Mask"}}).errors, "unknown column");
+    VERIFY_MENTIONS(convert_files(files, {.columns = {"routes.Mask=Maske"}}).errors,
+                    "selects no column");
+    VERIFY_MENTIONS(convert_files(files, {.columns = {"routes.Maks=Mask"}}).errors,
+                    "unknown column");
     VERIFY_MENTIONS(convert_files(files, {.sheets = {"routes=flow"}}).errors, "no such sheet");
     files["routes old.csv"] = files["routes.csv"];
     VERIFY_MENTIONS(convert_files(files).errors, "route Diode is also in");
@@ -280,11 +292,13 @@ class PlantSheetsTest : public QObject {
                   "[[sites]]\nnumber = 2\nname = \"beta\"\naddress = \"127.0.0.1\"\nport = 7402\n\n"
                   "[people]\nsession_minutes = 60 # [[stations]]\n\n[fab]\n");
     replace_first(text, "\"scheduling\", sites = [1]", "\"scheduling\", sites = [1, 2]");
-    replace_first(text, "family = \"COATER\"\nmanual = true\n",
-                  "family = 'COATER' # ours\n# Connected in May.\naddress = \"10.0.0.9\"\nport = 5000\n"
-                  "profile = \"coater.toml\"\n");
-    replace_first(text, "max_lots = 4\n",
-                  "max_lots = 4\n[[fab.families.pm]]\nname = \"tube\"\nevery_hours = 500\nminutes = 60\n");
+    replace_first(
+        text, "family = \"COATER\"\nmanual = true\n",
+        "family = 'COATER' # ours\n# Connected in May.\naddress = \"10.0.0.9\"\nport = 5000\n"
+        "profile = \"coater.toml\"\n");
+    replace_first(
+        text, "max_lots = 4\n",
+        "max_lots = 4\n[[fab.families.pm]]\nname = \"tube\"\nevery_hours = 500\nminutes = 60\n");
     text += "\n[[fab.recipes]]\nname = \"OWN\"\nfamily = \"STRIP\"\nminutes = 5\n# The end.\n";
     const SheetOutcome same = convert_files(files, {}, text);
     VERIFY_CONVERTED(same);
