@@ -23,5 +23,6 @@ cohort_add_library(dispatch LAYER services INSTRUMENTED
     rules/typed_values.cpp rules/typed_values.h rules/manual_transport.cpp rules/manual_transport.h
     types/manual_commands.h types/manual_state.h book/manual_fields.h
     rules/lot_ids.cpp rules/lot_ids.h rules/lot_import.cpp rules/lot_import.h types/import_commands.h
+    CUT rules/private_routes.cpp rules/private_routes.h rules/private_steps.cpp rules/private_steps.h rules/route_change.h types/route_edit.h
   DEPS base wire stations catalog dispatch_rules plant_fab
   EXTERNAL fmt::fmt)

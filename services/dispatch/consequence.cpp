@@ -95,7 +95,9 @@ void add_versions(const Book& before, const Book& after, std::set<std::string>& 
                   std::vector<std::string>& lines) {
   std::vector<std::string> kept;
   std::vector<std::string> back;
+  std::vector<std::string> unaffected;
   for (const auto& [name, lot] : after.active) {
+    if (lot.route != 0 && is_private(after.route_of(lot))) unaffected.push_back(name);
     const auto was = before.active.find(name);
     if (was == before.active.end() || was->second.route == lot.route) continue;
     told.insert(name);
@@ -107,6 +109,9 @@ void add_versions(const Book& before, const Book& after, std::set<std::string>& 
         fmt::format("{} will stay on the previous route version; to switch a lot, run: cohort lots "
                     "change-route",
                     lots_text(kept)));
+  }
+  if (!unaffected.empty() && before.model.routes != after.model.routes) {
+    lines.push_back(fmt::format("route changes do not reach the private route of {}", lots_text(unaffected)));
   }
   if (!back.empty()) {
     lines.push_back(fmt::format("{} {} back on the current route version", lots_text(back),
@@ -237,6 +242,7 @@ Result<std::string> consequence_of(const PlantBook& book, const Command& command
     if (now != then)
       lines.push_back(fmt::format("restrictions now: {}; afterwards: {}", now, then));
   }
+  if (const auto* const edit = std::get_if<EditRoute>(&command)) told.insert(edit->lot);
   if (const auto* const skip = std::get_if<SkipStep>(&command)) {
     told.insert(skip->lot);
     lines.push_back(fmt::format("lot {} will skip {}; next: {}", skip->lot,

@@ -25,6 +25,7 @@
 #include "services/dispatch/rules/obstacles.h"
 #include "services/dispatch/rules/orders.h"
 #include "services/dispatch/rules/permits.h"
+#include "services/dispatch/rules/private_routes.h"
 #include "services/dispatch/rules/queue_time.h"
 #include "services/dispatch/rules/recipe_states.h"
 #include "services/dispatch/rules/records.h"

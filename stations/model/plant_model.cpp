@@ -127,8 +127,16 @@ bool is_measuring_step(const PlantModel& model, const Route& route, std::uint16_
   return model.recipe_at(route, step).measures || !route.spec_at(step).measures.empty();
 }
 
+std::string recorded_recipe(const Recipe& recipe, const std::string& variant) {
+  return variant.empty() ? recipe.name : recipe.name + "+" + variant;
+}
+
+std::string recorded_recipe(const PlantModel& model, const Route& route, std::uint16_t step) {
+  return recorded_recipe(model.recipe_at(route, step), route.spec_at(step).variant);
+}
+
 std::string step_title(const PlantModel& model, const Route& route, std::uint16_t step) {
-  const std::string& recipe = model.recipe_at(route, step).name;
+  const std::string recipe = recorded_recipe(model, route, step);
   const std::string operation(route.operation_at(step));
   return operation.empty() ? recipe : "op " + operation + ", " + recipe;
 }

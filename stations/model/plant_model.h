@@ -225,6 +225,12 @@ std::vector<PlannedMeasurement> measurement_plan(const PlantModel& model, const 
 /// Returns true if measurement_plan() is not empty.
 bool is_measuring_step(const PlantModel& model, const Route& route, std::uint16_t step);
 
+/// Returns the name under which a recipe's variant is recorded, such as "oxide+short". Returns the
+/// recipe's own name if `variant` is empty.
+std::string recorded_recipe(const Recipe& recipe, const std::string& variant);
+/// Returns that name for a step. Requires: the route has the step.
+std::string recorded_recipe(const PlantModel& model, const Route& route, std::uint16_t step);
+
 /// Names the work of a step for users: "coat", or "op 1090, coat" if the step has a label.
 /// Requires: the route has the step.
 std::string step_title(const PlantModel& model, const Route& route, std::uint16_t step);

@@ -51,13 +51,26 @@ struct PlannedMeasurement {
   bool operator==(const PlannedMeasurement&) const = default;
 };
 
+/// How a step of a private route differs from the plant file (docs/protocol/private-routes.md).
+enum class StepEdit : std::uint8_t { kNone, kReplaced, kInserted, kReworkOnly };
+constexpr StepEdit last_of(StepEdit) {
+  return StepEdit::kReworkOnly;
+}
+
 struct StepSpec {
   std::string module;  ///< Name of the process module, such as "Gate". For display only.
   std::string instructions;
   std::vector<std::string> materials;  ///< Materials whose batch ID must be given at track-in.
   std::string mask;                    ///< Recorded as the step's reticle. Empty if there is none.
   std::vector<PlannedMeasurement> measures;
+  StepEdit edit = StepEdit::kNone;
+  /// Name of the settings that `instructions` prescribe instead of the recipe's; empty if the recipe
+  /// runs unchanged. Only private routes have variants, and only manual tools run them.
+  std::string variant = {};
   bool operator==(const StepSpec&) const = default;
+
+  /// Returns true if the plant file has no counterpart of the step.
+  bool is_added() const { return edit == StepEdit::kInserted || edit == StepEdit::kReworkOnly; }
 };
 
 }  // namespace cohort::stations

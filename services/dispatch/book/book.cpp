@@ -59,6 +59,10 @@ const stations::Recipe& Book::recipe_of(const Lot& lot) const {
   return model.recipe_at(route_of(lot), lot.step);
 }
 
+std::string Book::recorded_recipe(const Lot& lot) const {
+  return stations::recorded_recipe(model, route_of(lot), lot.step);
+}
+
 const std::string& Book::next_area(const Lot& lot) const {
   return model.area_at(route_of(lot), lot.step);
 }

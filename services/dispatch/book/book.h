@@ -138,10 +138,11 @@ struct ApprovedBody {
 
 // ---- the book
 
-/// A version of a route that the plant file no longer has, while lots are on it.
+/// A route version that lots are on, and that is not in the plant file: one that the file used to
+/// have, or a private route (see is_private()).
 struct EarlierRoute {
-  stations::Route route;   ///< of recipes of the present model
-  PlantTime until_ms = 0;  ///< when the file's next one took its place
+  stations::Route route;   ///< Its steps refer to the recipes of the current model.
+  PlantTime until_ms = 0;  ///< Time at which it was superseded, or a private route was created.
   bool operator==(const EarlierRoute&) const = default;
 };
 
@@ -254,6 +255,8 @@ struct Book {
   bool has_own_ids = false;
   std::set<std::uint64_t> imported_rows;  ///< Hashes of all rows that ImportLots has loaded.
   Origin origin;  ///< Origin of the command that is being applied. Not encoded.
+  /// True in a forecast, where every tool gets its jobs from automatic dispatch. Not encoded.
+  bool simulates_operators = false;
   bool operator==(const Book&) const = default;
 
   /// Returns the rule set that the book follows at its level.
@@ -274,6 +277,8 @@ struct Book {
   bool is_done(const Lot& lot) const;
   /// What the lot's next step asks for. Requires: !is_done(lot).
   const stations::Recipe& recipe_of(const Lot& lot) const;
+  /// Returns the name under which that step is recorded (stations::recorded_recipe()).
+  std::string recorded_recipe(const Lot& lot) const;
   /// The area that the lot has to go to next.
   const std::string& next_area(const Lot& lot) const;
 };

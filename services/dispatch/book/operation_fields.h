@@ -12,7 +12,7 @@ void fields(auto& io, Of<PlannedMeasurement> auto& x) {
 void fields(auto& io, Of<StepSpec> auto& x) {
   io(x.module, at_most(limits::kMaxInstructionBytes, x.instructions));
   io(at_most(limits::kMaxMaterialsPerStep, x.materials), x.mask);
-  io(at_most(limits::kMaxQuantitiesPerRecipe, x.measures));
+  io(at_most(limits::kMaxQuantitiesPerRecipe, x.measures), x.edit, x.variant);
 }
 
 void operation_fields(auto& io, Of<Route> auto& route) {

@@ -360,7 +360,11 @@ void Queues::remove(const Book& book, const std::string& name) {
     on_step_left(book, stream->second, entry.step);
     // Erase the empty stream to avoid a dangling pointer: its route version is deleted once no lot
     // uses it.
-    if (stream->second.lots == 0) indexes_.streams.erase(stream);
+    if (stream->second.lots > 0) return;
+    if (route != 0) {  // A later private route may reuse the addresses of these limits.
+      for (const auto& limit : stream->second.route->queue_limits) indexes_.passages.erase(&limit);
+    }
+    indexes_.streams.erase(stream);
   }
 }
 

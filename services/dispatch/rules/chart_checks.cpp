@@ -92,7 +92,7 @@ bool is_charted(const Book& book, const std::string& station, const std::string&
 void record_charted_run(Book& book, Lot& lot, bool has_run) {
   const StepRecord& record = lot.history.back();
   for (BookChart& chart : book.charts) {
-    if (!covers(chart.scope, record.station, book.recipe_of(lot).name)) continue;
+    if (!covers(chart.scope, record.station, book.recorded_recipe(lot))) continue;
     if (is_measured_elsewhere(book, lot, chart.scope.quantity)) continue;
     const PlantTime reached_ms =
         lot.history.size() > 1 ? lot.history[lot.history.size() - 2].completed_ms : lot.released_ms;
@@ -107,7 +107,7 @@ void record_charted_run(Book& book, Lot& lot, bool has_run) {
 
 void record_charted_skip(Book& book, const Lot& lot) {
   for (BookChart& chart : book.charts) {
-    if (chart.scope.recipe == book.recipe_of(lot).name)
+    if (chart.scope.recipe == book.recorded_recipe(lot))
       add_passage(chart, {lot.id, 0, book.now_ms});
   }
 }

@@ -75,6 +75,10 @@ bool is_qualified(const BookStation& tool, const stations::Recipe& recipe) {
   return result || COHORT_MUTANT("qualification_ignored");
 }
 
+bool excludes_variant(const Book& book, const BookStation& tool, const Lot& lot, std::uint16_t step) {
+  return lot.route != 0 && !tool.is_manual && !book.route_of(lot).spec_at(step).variant.empty();
+}
+
 const std::string* dedicated_tool(const Lot& lot, std::uint16_t step) {
   const auto found = lot.flow.dedications.find(step);
   if (found == lot.flow.dedications.end() || COHORT_MUTANT("dedication_ignored")) return nullptr;
@@ -83,13 +87,13 @@ const std::string* dedicated_tool(const Lot& lot, std::uint16_t step) {
 
 bool may_visit(const Book& book, const BookStation& tool, const Lot& lot, std::uint16_t step) {
   const stations::Recipe& recipe = book.model.recipe_at(book.route_of(lot), step);
-  if (!is_qualified(tool, recipe)) return false;
+  if (!is_qualified(tool, recipe) || excludes_variant(book, tool, lot, step)) return false;
   if (const std::string* const required = dedicated_tool(lot, step)) return *required == tool.name;
   return !book.product_of(lot).is_test_wafers || admits_test_wafers(book, tool, lot, recipe);
 }
 
 bool may_visit(const Book& book, const BookStation& tool, const WaitingLot& lot) {
-  if (lot.stream->product->is_test_wafers) return may_visit(book, tool, *lot.lot);
+  if (lot.stream->product->is_test_wafers || lot.lot->route != 0) return may_visit(book, tool, *lot.lot);
   const std::string* const required = dedicated_tool(*lot.lot, lot.step);
   return (required == nullptr || *required == tool.name) &&
          is_qualified(tool, book.model.recipes[lot.recipe]);

@@ -55,7 +55,8 @@ void skip_unsampled_steps(Book& book, Lot& lot) {
     const bool is_drawn =
         is_sampled(lot, lot.step, rate_ppm) && !COHORT_MUTANT("sampling_skips_all");
     if (owes_result(lot, lot.step) || is_drawn) return owe_result(lot, lot.step);
-    record_skip(book, lot, "not sampled");
+    const bool runs_once = route.spec_at(lot.step).edit == stations::StepEdit::kReworkOnly;
+    record_skip(book, lot, runs_once ? "rework only" : "not sampled");
     record_charted_skip(book, lot);
     step_forward(book, lot);
   }

@@ -28,7 +28,15 @@ std::set<std::uint16_t> results_left_behind(const Book& book, const Lot& lot) {
 
 void owe_repeated_results(const Book& book, Lot& lot, std::uint16_t first, std::uint16_t end) {
   const stations::Route& route = book.route_of(lot);
+  bool has_reached_base_step = false;
   for (std::uint16_t step = first; step < end; ++step) {
+    const stations::StepSpec& spec = route.spec_at(step);
+    has_reached_base_step = has_reached_base_step || !spec.is_added();
+    // The steps of an unplanned rework run again only if the lot is sent to them.
+    if (spec.edit == stations::StepEdit::kReworkOnly) {
+      if (!has_reached_base_step) owe_result(lot, step);
+      continue;
+    }
     if (route.rework_origin(step) != 0) continue;
     bool is_owed = stations::is_measuring_step(book.model, route, step);
     if (route.rule_at(step).sampling_ppm != stations::kAlwaysPpm) {

@@ -30,7 +30,7 @@ StepDetails describe_step(const Book& book, const Lot& lot) {
   if (!keeps_records(book)) return details;
   if (!book.is_done(lot)) {
     details.operation = book.route_of(lot).operation_at(lot.step);
-    details.recipe = book.recipe_of(lot).name;
+    details.recipe = book.recorded_recipe(lot);
   }
   details.user = book.origin.user;
   details.started_utc_ms = details.completed_utc_ms = utc_ms(book, book.now_ms);
@@ -42,7 +42,9 @@ void begin_job_record(const Book& book, Queues& queues, Lot& lot, const Order& o
   const stations::Route& route = book.route_of(lot);
   lot.job = describe_step(book, lot);
   lot.job.completed_utc_ms = 0;
-  lot.job.recipe_version = queues.recipe_version(book, route.steps[lot.step - 1U]);
+  if (route.spec_at(lot.step).variant.empty()) {
+    lot.job.recipe_version = queues.recipe_version(book, route.steps[lot.step - 1U]);
+  }
   const Supplies& supplies = order.supplies;
   if (!supplies.reticle.empty())
     lot.job.materials.push_back({MaterialKind::kReticle, supplies.reticle});

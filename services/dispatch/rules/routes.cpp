@@ -14,6 +14,7 @@
 #include "services/dispatch/rules/change.h"
 #include "services/dispatch/rules/lots.h"
 #include "services/dispatch/types/limits.h"
+#include "stations/model/step_matching.h"
 
 namespace cohort::services::dispatch {
 namespace {
@@ -69,6 +70,19 @@ std::string obstacle_to(const Book& book, const Lot& lot,
   return format_text<texts::kRecipeRemoved>(book.level, gone->name);
 }
 
+/// Explains why a variant ahead of the lot could not run under the new model, or returns an empty
+/// string. Requires: all recipes of the lot's route still exist.
+std::string variant_obstacle(const Route& route, const Lot& lot, const PlantModel& model,
+                             const std::vector<RecipeMapping>& mappings) {
+  for (const auto& [step, spec] : route.step_specs) {
+    if (step < lot.step || spec.variant.empty()) continue;
+    const stations::Recipe& recipe = model.recipes[mappings[route.steps[step - 1U]].place.value_or(0)];
+    std::string problem = find_variant_problem(model, recipe, spec.variant);
+    if (!problem.empty()) return problem;
+  }
+  return {};
+}
+
 bool has_same_steps(const Route& left, const std::vector<RecipeMapping>& mappings,
                     const Route& right) {
   // A lot must not find itself on a rework route, or off one, because of an edit.
@@ -92,7 +106,7 @@ std::uint32_t retain_version(const Book& book, const Lot& lot,
   EarlierRoute version{book.route_of(lot), is_new ? book.now_ms : before->second.until_ms};
   for (std::size_t& recipe : version.route.steps) recipe = *mappings[recipe].place;
   for (const auto& [number, known] : kept) {
-    if (known == version) return number;
+    if (known == version && !is_private(version.route)) return number;
   }
   const auto last = [](const auto& versions) {
     return versions.empty() ? 0 : versions.rbegin()->first;
@@ -107,7 +121,97 @@ std::string listed(const std::vector<std::string>& steps) {
   return steps.empty() ? "none" : fmt::format("{}", fmt::join(steps, ", "));
 }
 
+/// A route without the steps that were added to it.
+struct BaseRoute {
+  Route route;  ///< Only its steps and labels are set.
+  std::vector<std::uint16_t> numbers = {0};  ///< The number of each step in the full route.
+
+  explicit BaseRoute(const Route& full) {
+    for (std::uint16_t step = 1; step < stations::step_out(full); ++step) {
+      if (full.spec_at(step).is_added()) continue;
+      route.steps.push_back(full.steps[step - 1U]);
+      route.operations.emplace_back(full.operation_at(step));
+      numbers.push_back(step);
+    }
+    numbers.push_back(stations::step_out(full));
+  }
+};
+
+/// Works like difference_text() for a lot on a private route, whose recipes do not identify steps.
+std::string private_difference_text(const Book& book, const Lot& lot, std::uint16_t first_open,
+                                    std::uint16_t next_step) {
+  const Route& old_route = book.route_of(lot);
+  const Route& new_route = book.model.route_of(book.product_of(lot));
+  const auto name = [&book](const Route& route, std::uint16_t step) {
+    return fmt::format("S{} ({})", step, stations::step_title(book.model, route, step));
+  };
+  const std::vector<std::uint16_t> matches = match_versions(book.model, old_route, new_route);
+  const std::set<std::uint16_t> done(matches.begin(), matches.begin() + first_open);
+  std::vector<std::string> left_out;
+  std::vector<std::string> again;
+  for (std::uint16_t step = 1; step < stations::step_out(new_route); ++step) {
+    if ((step >= next_step) != done.contains(step)) continue;
+    (step >= next_step ? again : left_out).push_back(name(new_route, step));
+  }
+  std::vector<std::string> dropped;
+  for (const auto& [step, spec] : old_route.step_specs) {
+    if (step >= lot.step && spec.edit != stations::StepEdit::kNone) dropped.push_back(name(old_route, step));
+  }
+  return fmt::format("skipped steps: {}; repeated steps: {}; private steps that will not run: {}",
+                     listed(left_out), listed(again), listed(dropped));
+}
+
 }  // namespace
+
+bool is_private(const Route& route) {
+  return std::ranges::any_of(route.step_specs, [](const auto& entry) {
+    return entry.second.edit != stations::StepEdit::kNone;
+  });
+}
+
+std::vector<std::uint16_t> match_versions(const PlantModel& model, const Route& from, const Route& to) {
+  if (!is_private(from) && !is_private(to)) return stations::match_steps(model, from, model, to);
+  BaseRoute before(from);
+  const BaseRoute after(to);
+  if (before.route.operations == after.route.operations) {
+    // Undo the replacements, so that they match even if they have no label and another family.
+    for (std::size_t step = 1; step <= before.route.steps.size(); ++step) {
+      const bool is_replaced = from.spec_at(before.numbers[step]).edit == stations::StepEdit::kReplaced ||
+                               to.spec_at(after.numbers[step]).edit == stations::StepEdit::kReplaced;
+      if (is_replaced) before.route.steps[step - 1] = after.route.steps[step - 1];
+    }
+  }
+  const auto base_matches = stations::match_steps(model, before.route, model, after.route);
+  std::vector<std::uint16_t> matches(from.steps.size() + 2);
+  for (std::size_t step = 1; step < base_matches.size(); ++step) {
+    matches[before.numbers[step]] = after.numbers[base_matches[step]];
+  }
+  for (const auto& [step, spec] : from.step_specs) {
+    const std::uint16_t namesake = spec.is_added() ? to.find_operation(from.operation_at(step)) : std::uint16_t{0};
+    if (namesake == 0 || std::ranges::count(matches, namesake) > 0) continue;
+    if (to.steps[namesake - 1U] == from.steps[step - 1U]) matches[step] = namesake;
+  }
+  return matches;
+}
+
+std::string find_variant_problem(const PlantModel& model, const stations::Recipe& recipe,
+                                 const std::string& variant) {
+  if (variant.empty()) return {};
+  const std::string name = stations::recorded_recipe(recipe, variant);
+  if (name.size() > limits::kNameBytes || std::ranges::count(model.recipes, name, &stations::Recipe::name) > 0) {
+    return fmt::format("the variant's name {} must have at most {} bytes, and differ from every recipe",
+                       name, limits::kNameBytes);
+  }
+  const auto can_run = [&recipe](const stations::Station& tool) {
+    return tool.is_manual && tool.family == recipe.family;
+  };
+  if (std::ranges::any_of(model.stations, can_run)) return {};
+  return fmt::format(
+      "the variant {} needs a manual tool in family {}, because a connected tool would run {} "
+      "unchanged; add a recipe for the experiment to the plant file, and select it with cohort lots "
+      "edit-route --recipe",
+      name, model.families[recipe.family].name, recipe.name);
+}
 
 const Route& RouteAssignment::route_of(const PlantModel& model, const Lot& lot) const {
   const std::uint32_t number = by_lot.at(lot.id);
@@ -124,8 +228,9 @@ RouteAssignment assign_routes(const Book& book, const PlantModel& model) {
     const Route& old_route = book.route_of(lot);
     const Route& new_route = model.route_of(*product);
     const auto [same, is_new] = compared.try_emplace({&old_route, &new_route});
-    if (is_new) same->second = has_same_steps(old_route, mappings, new_route);
+    if (is_new) same->second = !is_private(old_route) && has_same_steps(old_route, mappings, new_route);
     std::string obstacle = obstacle_to(book, lot, mappings, !same->second);
+    if (obstacle.empty() && !same->second) obstacle = variant_obstacle(old_route, lot, model, mappings);
     if (!obstacle.empty()) {
       after.obstacles[std::move(obstacle)].push_back(id);
       continue;
@@ -188,6 +293,7 @@ std::string route_text(const Book& book, const Lot& lot) {
 }
 
 std::string route_text(const EarlierRoute& version, bool with_seconds) {
+  if (is_private(version.route)) return "a private route based on " + version.route.name;
   return fmt::format("route {} as it was until {}", version.route.name,
                      format_plant_time(version.until_ms, with_seconds));
 }
@@ -210,6 +316,7 @@ std::string difference_text(const Book& book, const Lot& lot, std::uint16_t next
   const std::uint16_t inspection = old_route.rework_origin(lot.step);
   const std::uint16_t first_open =
       inspection == 0 ? lot.step : old_route.rule_at(inspection).rework.to_step;
+  if (is_private(old_route)) return private_difference_text(book, lot, first_open, next_step);
   std::multiset<std::size_t> done(old_route.steps.begin(),
                                   old_route.steps.begin() + (first_open - 1));
   std::vector<std::string> left_out;

@@ -30,9 +30,21 @@ RouteAssignment assign_routes(const Book& book, const stations::PlantModel& mode
 /// Errors: kRefused.
 Result<void> check_model_supported(const Book& book, const stations::PlantModel& model);
 
+/// Returns true if an engineer has edited the route for one lot (docs/protocol/private-routes.md).
+bool is_private(const stations::Route& route);
+/// Works like stations::match_steps() for two routes of one model, which may be private. A replaced
+/// step matches the step that it replaces, and an inserted step only one with its label and recipe.
+std::vector<std::uint16_t> match_versions(const stations::PlantModel& model,
+                                          const stations::Route& from, const stations::Route& to);
+/// Explains why the plant cannot run this variant of one of its recipes. Returns an empty string if
+/// it can, or if `variant` is empty.
+std::string find_variant_problem(const stations::PlantModel& model, const stations::Recipe& recipe,
+                                 const std::string& variant);
+
 /// Formats lot names, such as "lot A-1" or "lots and 3 more".
 std::string lots_text(const std::vector<std::string>& lots);
-/// Formats the lot's route version, such as "route bay" or "route bay as it was until 0 d 03:12".
+/// Formats the lot's route version, such as "route bay", "route bay as it was until 0 d 03:12" or
+/// "a private route based on bay".
 std::string route_text(const Book& book, const Lot& lot);
 std::string route_text(const EarlierRoute& version, bool with_seconds = false);
 /// Names a step as people know it: "op 1090", or "step 5" if it has no label.

@@ -151,7 +151,7 @@ Result<void> check_position(const Book& book, const Lot& lot, std::uint16_t step
   }
   if (step != lot.step) {
     return refused(cause::kStepInvalid, "lot {} is at {} ({} on {}), not at {}{}", lot.id,
-                   step_name(route, lot.step), book.recipe_of(lot).name,
+                   step_name(route, lot.step), book.recorded_recipe(lot),
                    format_allowed_tools(book, lot), step_name(route, step),
                    describe_completion(book, lot, step));
   }
@@ -184,7 +184,7 @@ Result<void> check_lot_fits_tool(const Book& book, const BookStation& tool, cons
   }
   if (tool.family != book.recipe_of(lot).family) {
     return refused(cause::kStationUnsuitable, "{} of lot {} ({}) runs on {}, not on {}", step,
-                   lot.id, book.recipe_of(lot).name, format_allowed_tools(book, lot), tool.name);
+                   lot.id, book.recorded_recipe(lot), format_allowed_tools(book, lot), tool.name);
   }
   return check_verified(book, lot);
 }
@@ -197,6 +197,9 @@ Result<void> check_process_rules(const Book& book, const BookStation& tool, cons
     std::string reason = "these test wafers have already been there";
     if (const std::string* const required = dedicated_tool(lot, lot.step)) {
       reason = "the step is dedicated to " + *required;
+    }
+    if (excludes_variant(book, tool, lot, lot.step)) {
+      reason = "only a manual tool can run the variant " + book.recorded_recipe(lot);
     }
     if (!is_qualified(tool, recipe)) reason = "it is not qualified for " + recipe.name;
     return refused(cause::kStationUnsuitable, "{} cannot run lot {}: {}; allowed: {}", tool.name,
@@ -232,10 +235,16 @@ Result<void> check_batch(const Book& book, const BookStation& tool, std::span<Lo
   const Lot* production = nullptr;
   const Lot* test_wafers = nullptr;
   for (const Lot* const lot : lots) {
-    if (book.recipe_of(*lot).name != recipe.name) {
+    if (book.recorded_recipe(*lot) != book.recorded_recipe(first)) {
       return refused(cause::kBatchInvalid,
                      "lots {} and {} cannot share a batch: they need the recipes {} and {}",
-                     first.id, lot->id, recipe.name, book.recipe_of(*lot).name);
+                     first.id, lot->id, book.recorded_recipe(first), book.recorded_recipe(*lot));
+    }
+    const stations::StepSpec& spec = book.route_of(*lot).spec_at(lot->step);
+    if (!spec.variant.empty() && spec.instructions != book.route_of(first).spec_at(first.step).instructions) {
+      return refused(cause::kBatchInvalid,
+                     "lots {} and {} cannot share a batch: their instructions for {} differ",
+                     first.id, lot->id, book.recorded_recipe(first));
     }
     const bool is_test = book.product_of(*lot).is_test_wafers;
     const Lot*& peer = is_test ? test_wafers : production;

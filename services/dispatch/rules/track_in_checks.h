@@ -14,7 +14,7 @@ namespace cohort::services::dispatch {
 
 /// Returns true if the tool's jobs start with a track-in instead of being dispatched.
 inline bool needs_track_in(const Book& book, const BookStation& tool) {
-  return tool.is_manual || book.model.has_manual_transport;
+  return (tool.is_manual || book.model.has_manual_transport) && !book.simulates_operators;
 }
 
 /// Returns true if no tool of the lot's next step gets its jobs from automatic dispatch. Requires:

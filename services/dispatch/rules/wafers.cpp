@@ -18,6 +18,7 @@
 #include "services/dispatch/rules/lot_ids.h"
 #include "services/dispatch/rules/lots.h"
 #include "services/dispatch/rules/records.h"
+#include "services/dispatch/rules/route_change.h"
 #include "services/dispatch/rules/routes.h"
 #include "services/dispatch/types/hold_facts.h"
 #include "services/dispatch/types/limits.h"
@@ -128,6 +129,43 @@ Result<void> check_merge_limits(const Book& book, const Lot& into, const Lot& fr
       "cannot merge lot {0} into {1}: with its scrapped wafers it would have {2}, more than {3}; "
       "merge {1} into {0} instead",
       from.id, into.id, wafers, limits::kMaxTrackedWafers);
+}
+
+/// Returns copies of the two lots. If a private route is involved, they are moved to a common route.
+Result<std::pair<Lot, Lot>> lots_to_merge(const Book& book, const Lot& from, const Lot& into) {
+  const bool has_private_route = is_private(book.route_of(from)) || is_private(book.route_of(into));
+  if (from.route == into.route || from.product != into.product || !has_private_route) {
+    return std::pair(from, into);
+  }
+  return align_for_merge(book, from, into);
+}
+
+Result<void> check_merge(const Book& book, const Lot& gone, const Lot& whole) {
+  const bool alike = gone.id != whole.id && gone.product == whole.product &&
+                     gone.step == whole.step &&
+                     (gone.area == whole.area || book.model.has_manual_transport);
+  if (!alike) {
+    return refused<texts::kLotsNotMergeable>(cause::kMergeMismatch, book, gone.id, whole.id);
+  }
+  if (gone.route != whole.route) {
+    return refused(cause::kMergeMismatch,
+                   "lots {} and {} cannot be merged: one is on {}, the other on {}", gone.id,
+                   whole.id, route_text(book, gone), route_text(book, whole));
+  }
+  if (gone.state == LotState::kHeld && whole.state != LotState::kHeld) {
+    return refused(
+        cause::kMergeMismatch,
+        "lot {} is on hold and lot {} is not: hold {} too, or release the hold of {} first",
+        gone.id, whole.id, whole.id, gone.id);
+  }
+  const std::size_t wafers = gone.wafers.size() + whole.wafers.size();
+  if (wafers > limits::kWafersPerLot) {
+    return limit_exceeded<texts::kTooManyWafers>(cause::kWaferCountInvalid, book,
+                                                 limits::kWafersPerLot, wafers);
+  }
+  if (!book.rules().has(feature::kGenealogy)) return {};
+  if (auto fits = check_merge_limits(book, whole, gone); !fits) return fits;
+  return check_dedications_agree(whole, gone);
 }
 
 /// Carries the urgency and the past of `from` over. Requires: its wafers have not been moved yet.
@@ -282,35 +320,20 @@ Result<void> carry_out(Change& change, const MergeLot& merge) {
   if (!from) return std::unexpected(from.error());
   const auto into = find_idle(change.book, merge.into, merge.reason);
   if (!into) return std::unexpected(into.error());
-  Lot& gone = **from;
+  auto aligned = lots_to_merge(change.book, **from, **into);
+  if (!aligned) return std::unexpected(aligned.error());
+  const Lot& gone = aligned->first;
+  if (auto valid = check_merge(change.book, gone, aligned->second); !valid) return valid;
   Lot& whole = **into;
-  const bool alike = gone.id != whole.id && gone.product == whole.product &&
-                     gone.step == whole.step &&
-                     (gone.area == whole.area || change.book.model.has_manual_transport);
-  if (!alike) {
-    return refused<texts::kLotsNotMergeable>(cause::kMergeMismatch, change.book, gone.id, whole.id);
+  const bool changes_route = whole.route != aligned->second.route;
+  whole = std::move(aligned->second);
+  if (changes_route) {
+    add_note(change.book, whole, NoteKind::kCorrection,
+             {fmt::format("the merge with lot {} returns the lot to {}", gone.id,
+                          route_text(change.book, whole)),
+              merge.reason});
   }
-  if (gone.route != whole.route) {
-    return refused(cause::kMergeMismatch,
-                   "lots {} and {} cannot be merged: one is on {}, the other on {}", gone.id,
-                   whole.id, route_text(change.book, gone), route_text(change.book, whole));
-  }
-  if (gone.state == LotState::kHeld && whole.state != LotState::kHeld) {
-    return refused(
-        cause::kMergeMismatch,
-        "lot {} is on hold and lot {} is not: hold {} too, or release the hold of {} first",
-        gone.id, whole.id, whole.id, gone.id);
-  }
-  const std::size_t wafers = gone.wafers.size() + whole.wafers.size();
-  if (wafers > limits::kWafersPerLot) {
-    return limit_exceeded<texts::kTooManyWafers>(cause::kWaferCountInvalid, change.book,
-                                                 limits::kWafersPerLot, wafers);
-  }
-  if (change.book.rules().has(feature::kGenealogy)) {
-    if (auto fits = check_merge_limits(change.book, whole, gone); !fits) return fits;
-    if (auto agrees = check_dedications_agree(whole, gone); !agrees) return agrees;
-    record_merge(change.book, whole, gone);
-  }
+  if (change.book.rules().has(feature::kGenealogy)) record_merge(change.book, whole, gone);
   change.book.manual.undo_points.erase(whole.id);
   for (const Wafer& wafer : gone.wafers) {
     const std::string_view id = gone.ids.find(wafer);
@@ -327,13 +350,13 @@ Result<void> carry_out(Change& change, const MergeLot& merge) {
   } else {
     level4::merge_rules(whole, gone);
   }
-  gone.wafers.clear();
   for (const Hold& hold : gone.holds) {
     const bool is_there = has_equal_hold(change.book, whole, hold);
     if (!is_there) add_hold(change.book, whole, hold.cause, hold.reason, hold.at_step);
   }
-  gone.into = whole.id;
-  end_lot(change.book, gone, LotEvent::kMerge, merge.reason);
+  (*from)->wafers.clear();
+  (*from)->into = whole.id;
+  end_lot(change.book, **from, LotEvent::kMerge, merge.reason);
   return {};
 }
 

@@ -27,6 +27,7 @@
 #include "services/dispatch/types/lot.h"
 #include "services/dispatch/types/lot_values.h"
 #include "services/dispatch/types/manual_commands.h"
+#include "services/dispatch/types/route_edit.h"
 #include "services/dispatch/types/start_state.h"
 #include "stations/host/recipe_format.h"
 #include "stations/job_results.h"
@@ -535,7 +536,7 @@ using Command =
                  PermitStart, ReturnPermit, OrderRejected, BeginRecovery, ReconcileTool,
                  SetConnections, RecordRequest, SkipStep, DedicateLot, QualifyTool, CompletePm,
                  CommentLot, SetCharts, ReportChartResults, HoldForChart, WaiveChartCheck, TrackIn,
-                 TrackOut, AbortStep, UndoTrackOut, ConfirmRun, LabelLot, ImportLots>;
+                 TrackOut, AbortStep, UndoTrackOut, ConfirmRun, LabelLot, ImportLots, EditRoute>;
 
 /// Returns the level that a plant needs for the command, from its type and its fields.
 std::uint32_t level_of(const Command& command);

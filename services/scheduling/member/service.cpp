@@ -334,7 +334,10 @@ client::Message SchedulingService::execute(const dispatch::Command& command,
   const std::optional<dispatch::Order> before = order_named(state_.book().book(), command);
   const std::size_t route_versions = state_.book().book().earlier_routes.size();
   const dispatch::Applied applied = state_.apply(command, at_ms, author);
-  if (state_.book().book().earlier_routes.size() != route_versions) model_reply_.reset();
+  if (state_.book().book().earlier_routes.size() != route_versions ||
+      std::holds_alternative<dispatch::EditRoute>(command)) {
+    model_reply_.reset();
+  }
   archive_.enqueue(state_.take_archived());
   journal_.append(command, at_ms, author);
   past_cuts_.update(state_.book().book());

@@ -93,9 +93,11 @@ struct Describe {
     }
     return values.set("state", tool.state);
   }
-  Values operator()(const dispatch::ChangeRoute& command) const {
-    Values values = lot(command.lot);
-    const auto found = book.active.find(command.lot);
+  Values operator()(const dispatch::ChangeRoute& command) const { return lot_and_route(command.lot); }
+  Values operator()(const dispatch::EditRoute& command) const { return lot_and_route(command.lot); }
+  Values lot_and_route(const std::string& id) const {
+    Values values = lot(id);
+    const auto found = book.active.find(id);
     if (found != book.active.end()) values.set("route", dispatch::route_text(book, found->second));
     return values;
   }

@@ -187,6 +187,7 @@ Cut cut_of(const Book& book) {
     for (dispatch::WaferGroup& group : lot.groups) group.past.pending_checks.clear();
   }
   present.orders = book.orders;
+  present.manual.open_steps = book.manual.open_steps;
   present.empty_carriers = book.empty_carriers;
   present.reticles = book.reticles;
   present.bottles = book.bottles;
