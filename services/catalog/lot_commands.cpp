@@ -255,6 +255,48 @@ void describe_route_changes(Table& table) {
        .operation = "changeRoute"});
 }
 
+void describe_route_edit(Table& table) {
+  table.push_back(
+      {.name = "lots edit-route",
+       .message = "edit-route",
+       .target = Target::kLot,
+       .roles = Role::kEngineer,
+       .feature = feature::kPrivateRoutes,
+       .summary = "Replace or insert steps for one lot, for an experiment or an unplanned rework",
+       .title = "Edit the route of lot {lot}",
+       .effect = "The lot will get a private route. The plant file and other lots are not affected.",
+       .done = "route edited: {lot}",
+       .fields = {lot_field(),
+                  choice_field("edit", "EDIT", "Edit",
+                               "replace, insert-before, insert-after, or rework: run the new steps, "
+                               "then go back to the given step",
+                               {"replace", "insert-before", "insert-after", "rework"}),
+                  step_field("Step", "the step to replace, to insert next to, or to go back to"),
+                  operation_field(),
+                  list_field("recipes", "--recipe", "Recipes",
+                             "recipe of a new step, from the plant file; repeat for each step"),
+                  list_field("copies", "--copy", "Copy of operations",
+                             "operation label, or step such as S12, to copy with its instructions, "
+                             "materials and limits; repeat for each step"),
+                  {"variant", "--variant", "Variant",
+                   "name for running the recipe with other settings, at a manual tool", FieldType::kNewName},
+                  {"label", "--label", "Label", "operation label of an inserted step", FieldType::kNewName},
+                  {"instructions", "--instructions", "Instructions", "instructions for the operator"},
+                  list_field("measures", "--measure", "Measurements",
+                             "NAME=LOW..HIGH or NAME=pass/fail, optionally followed by ,unit=U "
+                             ",target=X ,wafers=N and ,sites=N; repeat for each quantity"),
+                  list_field("materials", "--material", "Materials",
+                             "material whose batch ID the operator must give; repeat for each one"),
+                  {"mask", "--mask", "Mask", "mask of the step", FieldType::kNewName},
+                  reason_field("reason, for the lot history and the audit trail"),
+                  flag_field("lift_restrictions", "--lift-restrictions", "Lift restrictions",
+                             "allow the edit to end a dedication, drop a measurement or bypass a "
+                             "rework route")},
+       .action = 58,
+       .route = "lots/{lot}/edit-route",
+       .operation = "editRoute"});
+}
+
 void describe_dispatch_controls(Table& table) {
   table.push_back({.name = "lots expedite",
                    .message = "expedite",
@@ -438,6 +480,7 @@ void describe_lot_commands(Table& table) {
   describe_ids(table);
   describe_resolve(table);
   describe_route_changes(table);
+  describe_route_edit(table);
   describe_dispatch_controls(table);
   describe_step_overrides(table);
   describe_genealogy(table);

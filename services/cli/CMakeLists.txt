@@ -36,6 +36,7 @@ cohort_add_library(cli LAYER services_cli COLD UNIT_SIZE 20
     history/import_files.cpp history/import_files.h history/import_runs.cpp history/import_runs.h history/named_archive.cpp
     history/named_archive.h history/run_selection.cpp history/run_selection.h history/runs_command.cpp history/stay_commands.cpp
     history/store_forecast.cpp history/store_forecast.h
+    lots/lot_compare_command.cpp lots/lot_comparison.cpp lots/lot_comparison.h
     lots/eta_command.cpp lots/lot_commands.cpp lots/material_commands.cpp lots/scheduling_calls.cpp
     lots/scheduling_calls.h lots/lot_history.cpp lots/lot_history.h lots/lot_lookup.cpp lots/lot_lookup.h lots/trace_command.cpp lots/transport_commands.cpp
     lots/import_command.cpp lots/traveler_commands.cpp

@@ -128,11 +128,16 @@ void FabBuilder::add_vehicles() {
     group.unload = family.unload_ms;
     carried_ = std::max(carried_, family.lots_most);
   }
+  if (model_.has_manual_transport) {  // One vehicle stands for the people, who need no time.
+    group.name = "manual transport";
+    group.tools = 1;
+  }
   fab_.groups.push_back(std::move(group));
   fab_.vehicles = vehicles_;
 }
 
 void FabBuilder::add_transfer_delay(std::span<const ProductRoute> routes) {
+  if (model_.has_manual_transport) return;
   Ms sum = 0;
   std::int64_t count = 0;
   for (const auto& [product, route] : routes) {
@@ -302,7 +307,8 @@ void FabBuilder::add_step(const Product& product, const stations::Route& route,
   });
   const std::uint32_t max_lots =
       recipe.max_batch_lots > 0 ? recipe.max_batch_lots : model_.families[recipe.family].lots_most;
-  const std::uint32_t min_lots = recipe.min_batch_lots > 0 ? recipe.min_batch_lots : max_lots;
+  const std::uint32_t usual_lots = is_hand_loaded(model_, recipe.family) ? 1 : max_lots;
+  const std::uint32_t min_lots = recipe.min_batch_lots > 0 ? recipe.min_batch_lots : usual_lots;
   step.max_batch_wafers = static_cast<std::uint16_t>(max_lots * kWafers);
   step.min_batch_wafers = static_cast<std::uint16_t>((has_deadline ? 1 : min_lots) * kWafers);
   const std::string mixed = recipe.mixes_products ? "" : partner_of(product, number, place).name;
@@ -352,6 +358,13 @@ void FabBuilder::check_reticles() {
 
 }  // namespace
 
+bool is_hand_loaded(const PlantModel& model, std::size_t family) {
+  return model.has_manual_transport ||
+         std::ranges::any_of(model.stations, [family](const stations::Station& station) {
+           return station.is_manual && station.family == family;
+         });
+}
+
 Result<PlantFab> fab_of(const PlantModel& model) {
   if (model.weekly_lots() == 0) {
     return make_error(
@@ -363,8 +376,13 @@ Result<PlantFab> fab_of(const PlantModel& model) {
   const bool has_route_rules = std::ranges::any_of(routes, [](const ProductRoute& each) {
     return !each.route->step_rules.empty() || !each.route->counted_limits.empty();
   });
-  PlantFab made =
-      FabBuilder(model, has_route_rules ? Transfers::kDelay : Transfers::kVehicles).make(routes);
+  const bool has_vehicles = !has_route_rules && !model.has_manual_transport;
+  PlantFab made = FabBuilder(model, has_vehicles ? Transfers::kVehicles : Transfers::kDelay).make(routes);
+  if (model.has_manual_transport || std::ranges::any_of(model.stations, &stations::Station::is_manual)) {
+    made.left_out.push_back(fmt::format(
+        "operators are not simulated: manual steps start at once, at any time of day{}",
+        model.has_manual_transport ? ", and carrying a lot takes no time" : ""));
+  }
   if (auto valid = check(made.fab); !valid) return std::unexpected(valid.error());
   return made;
 }

@@ -64,7 +64,7 @@ struct ForecastLot {
 bool is_large_plant(const PlantCut& cut);
 
 /// Returns a short phrase for each feature of the plant that run_forecast() leaves out. The list is
-/// empty unless the plant is large.
+/// empty unless the plant is large or needs operators.
 std::vector<std::string> forecast_omissions(const PlantCut& cut);
 
 /// Simulates one run. Returns the current WIP and the lots started during the run, sorted by name.

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "platform/base/feature_table.h"
+#include "services/planning/simulated_operators.h"
 
 namespace cohort::services::planning {
 namespace {
@@ -72,12 +73,13 @@ std::string OfflinePlant::key_of(std::uint64_t order) {
 OfflinePlant::OfflinePlant(const PlanOptions& options) : book_(options.model, options.policy) {
   // Plans that the first release can make keep its results.
   if (options.policy == dispatch::Policy::kPlannedClock ||
-      stations::has_process_rules(options.model) ||
+      stations::has_process_rules(options.model) || needs_operators(options.model) ||
       stations::exceeds_legacy_limits(options.model)) {
     book_.apply(dispatch::UseLevel{kNewestLevel}, 0);
   }
+  book_ = with_simulated_operators(book_);
   for (const stations::Station& station : options.model.stations) {
-    const stations::StationModel model = stations::station_model(options.model, station);
+    const stations::StationModel model = stations::station_model(book_.book().model, station);
     if (model.family.kind == stations::EquipmentKind::kTransferController) {
       fleets_.emplace(station.name, stations::Fleet(model));
       continue;
@@ -138,6 +140,10 @@ std::vector<stations::EquipmentEvent> OfflinePlant::advance_stations(
         dispatch::CompletePm{name, book_.book().station(name)->pm.due_plan, "simulated"});
     sign_offs_.set(name, std::nullopt);
   }
+  for (const std::string& name : track_outs_.due(now_ms_)) {
+    changes.emplace_back(dispatch::TrackOut{name, book_.book().lot(name)->step});
+    track_outs_.set(name, std::nullopt);
+  }
   return completed;
 }
 
@@ -147,7 +153,7 @@ Result<bool> OfflinePlant::next(std::optional<PlantTime> until_ms) {
     if (event && (!at || *event < *at)) at = event;
   };
   consider(until_ms);
-  for (const Agenda* agenda : {&machine_events_, &fleet_events_, &sign_offs_})
+  for (const Agenda* agenda : {&machine_events_, &fleet_events_, &sign_offs_, &track_outs_})
     consider(agenda->next_ms());
   for (const std::string& name : on_blocks_) consider(machines_.at(name).next_area(now_ms_));
   if (!at) return false;

@@ -57,7 +57,8 @@ struct PlantCut {
   stations::Tooling tooling_before_jobs(const dispatch::BookStation& station) const;
 };
 
-/// The plant of run_plan(), step by step. PMs are signed off after their planned length.
+/// The plant of run_plan(), step by step. PMs are signed off after their planned length, and manual
+/// tools run like connected ones (simulated_operators.h).
 class OfflinePlant {
  public:
   explicit OfflinePlant(const PlanOptions& options);
@@ -93,11 +94,12 @@ class OfflinePlant {
   const std::map<std::string, stations::Machine>& machines() const { return machines_; }
 
  private:
-  explicit OfflinePlant(const PlantCut& cut)
-      : book_(cut.book), now_ms_(cut.now_ms), worked_ms_(cut.now_ms) {}
+  explicit OfflinePlant(const PlantCut& cut);
   void take_station(const dispatch::BookStation& station, stations::Tooling tooling,
                     std::uint64_t seed);
   Result<void> take_order(const dispatch::Order& order);
+  /// Schedules the end of a job that only a track-out can complete.
+  void plan_track_outs(const dispatch::Order& order);
 
   Result<void> carry_out(const std::vector<dispatch::Order>& orders);
   Result<void> complete(const stations::EquipmentEvent& event);
@@ -127,6 +129,7 @@ class OfflinePlant {
   Agenda machine_events_;
   Agenda fleet_events_;
   Agenda sign_offs_;
+  Agenda track_outs_;  ///< Keyed by lot.
   stations::PlantTime now_ms_ = 0;
   stations::PlantTime worked_ms_ = 0;  ///< when a job completed last
   Watcher watcher_;

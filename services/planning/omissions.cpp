@@ -1,8 +1,9 @@
-/// Lists the features of a large plant that its forecast leaves out.
+/// Lists the features of a plant that its forecast leaves out.
 #include <algorithm>
 
 #include "platform/base/feature_table.h"
 #include "services/planning/forecast.h"
+#include "services/planning/simulated_operators.h"
 
 namespace cohort::services::planning {
 namespace {
@@ -31,14 +32,17 @@ bool has_batch_setups(const stations::Family& family) {
 }  // namespace
 
 std::vector<std::string> forecast_omissions(const PlantCut& cut) {
-  if (!is_large_plant(cut)) return {};
   using std::ranges::any_of;
   const dispatch::Book& book = cut.book.book();
   const stations::PlantModel& model = book.model;
-  std::vector<std::string> omissions = {"waiting for vehicles"};
+  std::vector<std::string> omissions;
   const auto add = [&omissions](const char* feature, bool is_used) {
     if (is_used) omissions.emplace_back(feature);
   };
+  add("waiting for operators, including nights and weekends", needs_operators(model));
+  add("the time to carry lots", model.has_manual_transport);
+  if (!is_large_plant(cut)) return omissions;
+  add("waiting for vehicles", !model.has_manual_transport);
   add("track blocks",
       any_of(model.layout.paths, [](const auto& path) { return !path.block.empty(); }));
   add("stocker capacity",

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "services/planning/offline_plant.h"
+#include "services/planning/simulated_operators.h"
 
 namespace cohort::services::planning {
 namespace {
@@ -49,6 +50,9 @@ stations::Tooling PlantCut::tooling_before_jobs(const dispatch::BookStation& sta
   return tooling;
 }
 
+OfflinePlant::OfflinePlant(const PlantCut& cut)
+    : book_(with_simulated_operators(cut.book)), now_ms_(cut.now_ms), worked_ms_(cut.now_ms) {}
+
 Result<OfflinePlant> OfflinePlant::go_on(const PlantCut& cut, std::uint64_t seed) {
   OfflinePlant plant(cut);
   const dispatch::Book& book = plant.book_.book();
@@ -72,6 +76,9 @@ Result<OfflinePlant> OfflinePlant::go_on(const PlantCut& cut, std::uint64_t seed
   }
   plant.plan_sign_offs({});
   if (auto departed = plant.let_depart(); !departed) return std::unexpected(departed.error());
+  if (needs_operators(book.model)) {  // Idle manual tools get their first jobs.
+    if (auto started = plant.command(dispatch::Tick{}); !started) return std::unexpected(started.error());
+  }
   return plant;
 }
 
@@ -88,7 +95,22 @@ void OfflinePlant::take_station(const dispatch::BookStation& station, stations::
   machine->second.begin_upkeep(now_ms_, seed);
 }
 
+void OfflinePlant::plan_track_outs(const dispatch::Order& order) {
+  const dispatch::Book& book = book_.book();
+  for (const std::string& name : order.lots) {
+    const dispatch::OpenStep& open = book.manual.open_steps.at(name);
+    const stations::Recipe& recipe = book.recipe_of(book.active.at(name));
+    const stations::Family& family = book.model.families[recipe.family];
+    const PlantTime due_ms = open.started_ms + family.load_ms + recipe.process_ms + family.unload_ms;
+    track_outs_.set(name, std::max(now_ms_, open.ended_ms.value_or(due_ms)));
+  }
+}
+
 Result<void> OfflinePlant::take_order(const dispatch::Order& order) {
+  if (order.track_in.awaits_track_out) {
+    plan_track_outs(order);
+    return {};
+  }
   if (!order.started) {
     if (way_.ask(order.id, stations::blocks_of(order.move.way))) departing_.push_back(order.id);
     return {};

@@ -13,7 +13,8 @@ FabRoute routeFrom(const stations::PlantModel& model, const stations::Route& rou
     const stations::Recipe& recipe = model.recipes[place];
     const stations::Family& family = model.families[recipe.family];
     RouteStep step;
-    step.recipe = textFrom(recipe.name);
+    const auto number = static_cast<std::uint16_t>(result.steps.size() + 1);
+    step.recipe = textFrom(stations::recorded_recipe(model, route, number));
     step.family = textFrom(family.name);
     step.area = textFrom(model.layout.areas[family.area]);
     step.workMs = family.load_ms + recipe.process_ms + family.unload_ms;
@@ -23,7 +24,6 @@ FabRoute routeFrom(const stations::PlantModel& model, const stations::Route& rou
       step.low = recipe.measures->low;
       step.high = recipe.measures->high;
     }
-    const auto number = std::uint16_t(result.steps.size() + 1);
     const stations::StepRule& rule = route.rule_at(number);
     step.skipShare = 1 - double(rule.sampling_ppm) / stations::kAlwaysPpm;
     step.isReworkOnly = route.rework_origin(number) != 0;

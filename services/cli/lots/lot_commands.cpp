@@ -170,6 +170,7 @@ void add_lot_commands(CLI::App& app, Invocation& invocation) {
   add_eta_command(*lots, invocation);
   add_trace_command(*lots, invocation);
   add_lot_import_command(*lots, invocation);
+  add_lot_compare_command(*lots, invocation);
 }
 
 }  // namespace cohort::cli

@@ -206,13 +206,12 @@ Result<void> check_edited_route(const Book& book, const Lot& lot, const EditedRo
   }
   stations::PlantModel model = book.model;
   Route& route = model.routes[book.product_of(lot).route];
-  std::string name = route.name;
-  route = edited.route;
-  route.name = std::move(name);
+  const std::string name = std::exchange(route, edited.route).name;
+  route.name = name;
   const std::vector<stations::ModelFault> faults = stations::faults_of(model);
   if (faults.empty()) return {};
-  return refused(cause::kModelInvalid, "the edited route of lot {} is invalid: {}: {}; allowed: {}",
-                 lot.id, faults.front().key, faults.front().what, faults.front().allowed);
+  return refused(cause::kModelInvalid, "the edited route of lot {} is invalid: {}; allowed: {}",
+                 lot.id, cut_text(faults.front().what, limits::kReasonBytes), faults.front().allowed);
 }
 
 /// Returns an estimate of a route's encoded size.

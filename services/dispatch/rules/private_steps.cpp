@@ -31,15 +31,6 @@ std::optional<Number> read_number(std::string_view text) {
   return is_whole && std::isfinite(value) ? std::optional(value) : std::nullopt;
 }
 
-/// Returns true for a name that an operator can type in front of '=' or '@'.
-bool is_entry_name(std::string_view name) {
-  const auto is_reserved = [](char letter) {
-    return static_cast<unsigned char>(letter) < ' ' || letter == '=' || letter == '@';
-  };
-  return !name.empty() && name.size() <= limits::kNameBytes && !name.starts_with(' ') &&
-         !name.ends_with(' ') && std::ranges::none_of(name, is_reserved);
-}
-
 /// Reads "LOW..HIGH", where either limit may be absent, or "pass/fail".
 bool read_spec_limits(std::string_view text, PlannedMeasurement& planned) {
   stations::Measurement& quantity = planned.quantity;
@@ -78,7 +69,7 @@ bool read_measure_option(std::string_view text, PlannedMeasurement& planned) {
     planned.sites = static_cast<std::uint16_t>(count);
     return true;
   }
-  if (key == "unit" && is_numeric && is_entry_name(value) && value != stations::kPassFailUnit) {
+  if (key == "unit" && is_numeric && value != stations::kPassFailUnit) {
     planned.quantity.unit = value;
     return true;
   }
@@ -92,7 +83,7 @@ Result<PlannedMeasurement> parse_measure(std::string_view item,
                                          const std::vector<PlannedMeasurement>& known) {
   const std::size_t equals = item.find('=');
   const std::string_view name = item.substr(0, equals);
-  if (equals == std::string_view::npos || !is_entry_name(name)) {
+  if (equals == std::string_view::npos || name.empty() || name.size() > limits::kNameBytes) {
     return invalid(cause::kValuesInvalid,
                    "cannot read the measurement {}; use NAME=LOW..HIGH or NAME=pass/fail",
                    quoted_input(item));
@@ -146,34 +137,7 @@ Result<void> apply_measures(const PlantModel& model, const EditRoute& edit, Priv
   return {};
 }
 
-Result<void> apply_materials(const EditRoute& edit, stations::StepSpec& spec) {
-  if (!edit.mask.empty()) {
-    if (!is_entry_name(edit.mask)) {
-      return invalid(cause::kMaterialInvalid, "{} is not a mask name; use 1 to {} bytes without = or @",
-                     quoted_input(edit.mask), limits::kNameBytes);
-    }
-    spec.mask = edit.mask;
-  }
-  std::vector<std::string> names = catalog::split_list(edit.materials);
-  if (names.empty()) return {};
-  const bool are_valid = names.size() <= stations::limits::kMaxMaterialsPerStep &&
-                         std::ranges::all_of(names, is_entry_name) &&
-                         std::set(names.begin(), names.end()).size() == names.size();
-  if (!are_valid) {
-    return invalid(cause::kMaterialInvalid,
-                   "name at most {} different materials, each with 1 to {} bytes and without = or "
-                   "@; operators give the batch IDs at track-in",
-                   stations::limits::kMaxMaterialsPerStep, limits::kNameBytes);
-  }
-  spec.materials = std::move(names);
-  return {};
-}
-
 Result<void> apply_step_options(const PlantModel& model, const EditRoute& edit, PrivateStep& step) {
-  if (edit.instructions.size() > stations::limits::kMaxInstructionBytes) {
-    return invalid(cause::kInvalidArgument, "the instructions have {} bytes; allowed: at most {}",
-                   edit.instructions.size(), stations::limits::kMaxInstructionBytes);
-  }
   if (!edit.instructions.empty()) step.spec.instructions = edit.instructions;
   if (!edit.variant.empty()) {
     if (!is_plain_name(edit.variant)) {
@@ -187,7 +151,8 @@ Result<void> apply_step_options(const PlantModel& model, const EditRoute& edit, 
     }
     step.spec.variant = edit.variant;
   }
-  if (auto valid = apply_materials(edit, step.spec); !valid) return valid;
+  if (!edit.mask.empty()) step.spec.mask = edit.mask;
+  if (!edit.materials.empty()) step.spec.materials = catalog::split_list(edit.materials);
   return apply_measures(model, edit, step);
 }
 

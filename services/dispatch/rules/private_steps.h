@@ -17,6 +17,7 @@ struct PrivateStep {
 };
 
 /// Returns the steps that the command inserts, or the one that replaces its step.
+/// The caller validates their specifications.
 /// Requires: `route` has that step. Errors: kInvalidArgument.
 Result<std::vector<PrivateStep>> build_private_steps(const stations::PlantModel& model,
                                                      const stations::Route& route,

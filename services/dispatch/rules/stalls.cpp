@@ -186,6 +186,11 @@ std::optional<Stall> dedication_stall(const Book& book, const Lot& lot, std::uin
         "not a tool of family " + book.model.families[recipe.family].name,
         {"lots dedicate", {{"lot", lot.id}, {"step", std::to_string(step)}, {"clear", "true"}}});
   }
+  if (excludes_variant(book, *tool, lot, step)) {
+    return advise(
+        "connected, and cannot run a variant of " + recipe.name,
+        {"lots dedicate", {{"lot", lot.id}, {"step", std::to_string(step)}, {"clear", "true"}}});
+  }
   if (!is_qualified(*tool, recipe)) {
     return advise(fmt::format("not qualified for {}; qualify the tool first", recipe.name),
                   {"stations qualify", {{"station", name}, {"recipe", recipe.name}}});

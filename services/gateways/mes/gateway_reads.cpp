@@ -51,7 +51,8 @@ Message describe_step(const stations::PlantModel& model, const stations::Route& 
   const stations::Recipe& recipe = model.recipe_at(route, step);
   const stations::StepRule& rule = route.rule_at(step);
   Message row;
-  row.set("step", step).set("recipe", recipe.name).set("process_ms", recipe.process_ms);
+  row.set("step", step).set("recipe", stations::recorded_recipe(model, route, step));
+  row.set("process_ms", recipe.process_ms);
   row.set("family", model.families[recipe.family].name).set("area", model.area_at(route, step));
   if (const std::string_view label = route.operation_at(step); !label.empty())
     row.set("operation", label);

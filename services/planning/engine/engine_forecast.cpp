@@ -8,6 +8,7 @@
 #include "services/dispatch/rules/release_plan.h"
 #include "services/planning/engine/lot_script.h"
 #include "services/planning/forecast_methods.h"
+#include "services/planning/simulated_operators.h"
 #include "services/simulation/engine.h"
 
 namespace cohort::services::planning {
@@ -133,13 +134,15 @@ Result<std::vector<ForecastLot>> run_engine(const PlantCut& cut, const ForecastO
 Result<std::vector<ForecastLot>> forecast_with_engine(const PlantCut& cut,
                                                       const ForecastOptions& options,
                                                       std::uint64_t seed) {
-  if (options.commands.empty()) return run_engine(cut, options, seed);
+  if (options.commands.empty() && !needs_operators(cut.book.book().model)) {
+    return run_engine(cut, options, seed);
+  }
   PlantCut changed = cut;
   for (const dispatch::Command& command : options.commands) {
     const dispatch::Applied applied = changed.book.apply(command, cut.now_ms);
     if (applied.refused) return std::unexpected(*applied.refused);
   }
-  return run_engine(changed, options, seed);
+  return run_engine({with_simulated_operators(changed.book), cut.now_ms}, options, seed);
 }
 
 }  // namespace cohort::services::planning

@@ -319,8 +319,9 @@ void LotScript::close_loop(Lot& lot, std::uint16_t inspection) {
   lot.step = route.rule_at(inspection).rework.to_step;
   if (!derives_rules_) return;
   for (std::uint16_t step = lot.step; step <= inspection; ++step) {
-    const auto& recipe = fab_.book.model.recipes[fab_.steps[lot.first_step + step - 1].recipe];
-    if (step == lot.step || step == inspection || recipe.measures)
+    const bool is_measured = stations::is_measuring_step(fab_.book.model, route, step) &&
+                             route.spec_at(step).edit != stations::StepEdit::kReworkOnly;
+    if (step == lot.step || step == inspection || is_measured)
       details_of(lot).owed.insert(step);
   }
 }

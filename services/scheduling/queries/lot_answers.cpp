@@ -127,7 +127,7 @@ std::optional<NextStepRow> describe_next_step(const Book& book, const Lot& lot) 
   }
   const stations::Recipe& recipe = book.recipe_of(lot);
   const stations::StepSpec& spec = book.route_of(lot).spec_at(lot.step);
-  NextStepRow row{.recipe = recipe.name,
+  NextStepRow row{.recipe = book.recorded_recipe(lot),
                   .module = spec.module,
                   .instructions = spec.instructions,
                   .materials = spec.materials,
