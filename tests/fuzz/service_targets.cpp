@@ -67,7 +67,7 @@ Target command() {
           each_command(std::make_index_sequence<std::variant_size_v<Command>>{})};
 }
 
-/// Uses the text as the lists of a track-in, and then as the values of a track-out.
+/// Uses the text as the lists of a track-in, a track-out and a route edit.
 Target typed_entry() {
   namespace dispatch = services::dispatch;
   return {"typed_entry",
@@ -80,12 +80,15 @@ Target typed_entry() {
             const std::vector<dispatch::Command> commands{
                 dispatch::TrackIn{.lot = "M", .station = "LITHO", .steps = text, .more_lots = text},
                 dispatch::TrackIn{.lot = "M", .station = "LITHO", .steps = "4", .materials = text},
-                dispatch::TrackOut{.lot = "L", .step = 2, .values = text}};
+                dispatch::TrackOut{.lot = "L", .step = 2, .values = text},
+                dispatch::EditRoute{.lot = "L", .step = 4, .reason = "x", .copies = text},
+                dispatch::EditRoute{.lot = "L", .step = 5, .reason = "x", .measures = text}};
             for (const dispatch::Command& each : commands) {
               require(line.apply(each) == "ok" || line.last.refused, "an entry damaged the book");
             }
           },
-          {to_bytes("thickness@2=9.5,10.5"), to_bytes("resist=B-1207")}};
+          {to_bytes("thickness@2=9.5,10.5"), to_bytes("resist=B-1207"), to_bytes("S2"),
+ to_bytes("depth=1.8..2.2,unit=um,target=2,wafers=all,sites=3")}};
 }
 
 /// For states that are decoded into an object made before.

@@ -24,3 +24,5 @@ cohort_add_test(tst_waits LABEL unit CUT SOURCES tst_waits.cpp DEPS dispatch sta
 cohort_add_test(tst_track_in LABEL unit SOURCES tst_track_in.cpp manual_line.h DEPS dispatch stations wire base)
 cohort_add_test(tst_track_out LABEL unit SOURCES tst_track_out.cpp DEPS dispatch stations wire base)
 cohort_add_test(tst_lot_import LABEL unit SOURCES tst_lot_import.cpp DEPS dispatch stations wire base)
+cohort_add_test(tst_private_routes LABEL unit CUT SOURCES tst_private_routes.cpp DEPS dispatch stations wire base)
+cohort_add_test(tst_manual_forecast LABEL unit SOURCES tst_manual_forecast.cpp DEPS planning plant_fab dispatch stations wire base)

@@ -393,6 +393,8 @@ void add_manual_jobs(std::vector<Row>& rows) {
                     scheduling::changes_of(values, book.book(), command, answer),
                     std::move(expected)});
   };
+  add(EditRoute{.lot = "A1", .step = 4, .reason = "trial", .recipes = "expose"},
+      {"route: route route -> a private route based on route"});
   const TrackIn track_in{.lot = "A1", .station = "WET-1", .operations = "10"};
   add(track_in, {"state: waiting -> processing"});
   add(AbortStep{"A1", 1, 0, true, "wrong box"}, {"state: processing -> waiting"});

@@ -1,0 +1,100 @@
+// Goal: forecasts and simulations finish the lots of a manual line, at the times that an operator who
+// is always there would achieve. Method: a line whose steps all take ten minutes.
+#include <QtTest>
+
+#include "services/dispatch_rules/plant_fab.h"
+#include "services/planning/forecast.h"
+#include "unit/dispatch/manual_line.h"
+
+using namespace cohort;
+
+namespace {
+
+namespace manual_line = services::dispatch::manual_line;
+
+/// Returns "LOT:MINUTES " for each lot, with the time at which it finishes.
+std::string finish_minutes(const manual_line::ManualLine& line) {
+  const auto lots = services::planning::run_forecast({line.plant, line.now}, {}, 1);
+  if (!lots) return lots.error().text;
+  std::string text;
+  for (const services::planning::ForecastLot& lot : *lots) {
+    text += fmt::format("{}:{} ", lot.lot, lot.finished_ms.value_or(0) / stations::kPlantMinute);
+  }
+  return text;
+}
+
+/// Adds enough idle tools to make the forecast use the simulation engine.
+stations::PlantModel manual_model_of_size(bool is_large) {
+  stations::PlantModel model = manual_line::manual_model();
+  for (int i = 0; is_large && i < 70; ++i) model.stations.push_back({fmt::format("SPARE-{}", i), 0, true});
+  return model;
+}
+
+}  // namespace
+
+class TstManualForecast : public QObject {
+  Q_OBJECT
+
+ private slots:
+  void initTestCase_data() {
+    QTest::addColumn<bool>("is_large");
+    QTest::newRow("book") << false;
+    QTest::newRow("engine") << true;
+  }
+
+  void lots_doNotWaitForBatchPartnersOrValues() {
+    QFETCH_GLOBAL(bool, is_large);
+    manual_line::ManualLine line(manual_model_of_size(is_large));
+    line.start("A");
+    line.start("B", 3);
+    QCOMPARE(services::planning::is_large_plant({line.plant, 0}), is_large);
+    QCOMPARE(finish_minutes(line), "A:50 B:30 ");
+    QCOMPARE(services::planning::forecast_omissions({line.plant, 0}).front(),
+             "waiting for operators, including nights and weekends");
+  }
+
+  void openBatchAtTwoSteps_endsAfterItsProcessTime() {
+    QFETCH_GLOBAL(bool, is_large);
+    manual_line::ManualLine line(manual_model_of_size(is_large));
+    line.start("A");
+    line.start("B", 3);
+    QCOMPARE(line.apply(services::dispatch::TrackIn{
+                 .lot = "A", .station = "WET-1", .operations = "10,30", .more_lots = "B"}),
+             "ok");
+    line.advance_to(4 * stations::kPlantMinute);
+    QCOMPARE(finish_minutes(line), "A:50 B:30 ");
+    line.advance_to(100 * stations::kPlantMinute);
+    QCOMPARE(finish_minutes(line), "A:140 B:120 ");
+  }
+
+  void privateSteps_areIncluded() {
+    QFETCH_GLOBAL(bool, is_large);
+    using services::dispatch::EditRoute;
+    manual_line::ManualLine line(manual_model_of_size(is_large));
+    line.start("A", 5);
+    QCOMPARE(line.apply(EditRoute{.lot = "A",
+                                  .kind = services::dispatch::RouteEditKind::kRework,
+                                  .step = 4,
+                                  .reason = "strip",
+                                  .copies = "10\n20"}),
+             "ok");
+    QCOMPARE(line.apply(EditRoute{.lot = "A", .step = 6, .reason = "trial", .variant = "thin", .instructions = "fast"}), "ok");
+    QCOMPARE(finish_minutes(line), "A:40 ");
+  }
+
+  void plantFile_canBeSimulated() {
+    QFETCH_GLOBAL(bool, is_large);
+    stations::PlantModel model = manual_model_of_size(is_large);
+    model.products[0].weekly_lots = 7;
+    const auto plan = services::planning::run_plan({.model = model});
+    QVERIFY2(plan.has_value(), plan ? "" : plan.error().text.c_str());
+    const auto made = services::simulation::fab_of(model);
+    QVERIFY2(made.has_value(), made ? "" : made.error().text.c_str());
+    QCOMPARE(made->fab.transport.mean, 0);
+    QCOMPARE(made->fab.steps.front().min_batch_wafers, services::simulation::kWafersPerLot);
+    QVERIFY(made->left_out.back().starts_with("operators are not simulated"));
+  }
+};
+
+QTEST_GUILESS_MAIN(TstManualForecast)
+#include "tst_manual_forecast.moc"
