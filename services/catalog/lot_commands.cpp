@@ -264,13 +264,15 @@ void describe_route_edit(Table& table) {
        .feature = feature::kPrivateRoutes,
        .summary = "Replace or insert steps for one lot, for an experiment or an unplanned rework",
        .title = "Edit the route of lot {lot}",
-       .effect = "The lot will get a private route. The plant file and other lots are not affected.",
+       .effect =
+           "The lot will get a private route. The plant file and other lots are not affected.",
        .done = "route edited: {lot}",
        .fields = {lot_field(),
-                  choice_field("edit", "EDIT", "Edit",
-                               "replace, insert-before, insert-after, or rework: run the new steps, "
-                               "then go back to the given step",
-                               {"replace", "insert-before", "insert-after", "rework"}),
+                  choice_field(
+                      "edit", "EDIT", "Edit",
+                      "replace, insert-before, insert-after, or rework: run the new steps, "
+                      "then go back to the given step",
+                      {"replace", "insert-before", "insert-after", "rework"}),
                   step_field("Step", "the step to replace, to insert next to, or to go back to"),
                   operation_field(),
                   list_field("recipes", "--recipe", "Recipes",
@@ -279,9 +281,12 @@ void describe_route_edit(Table& table) {
                              "operation label, or step such as S12, to copy with its instructions, "
                              "materials and limits; repeat for each step"),
                   {"variant", "--variant", "Variant",
-                   "name for running the recipe with other settings, at a manual tool", FieldType::kNewName},
-                  {"label", "--label", "Label", "operation label of an inserted step", FieldType::kNewName},
-                  {"instructions", "--instructions", "Instructions", "instructions for the operator"},
+                   "name for running the recipe with other settings, at a manual tool",
+                   FieldType::kNewName},
+                  {"label", "--label", "Label", "operation label of an inserted step",
+                   FieldType::kNewName},
+                  {"instructions", "--instructions", "Instructions",
+                   "instructions for the operator"},
                   list_field("measures", "--measure", "Measurements",
                              "NAME=LOW..HIGH or NAME=pass/fail, optionally followed by ,unit=U "
                              ",target=X ,wafers=N and ,sites=N; repeat for each quantity"),

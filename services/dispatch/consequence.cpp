@@ -111,7 +111,8 @@ void add_versions(const Book& before, const Book& after, std::set<std::string>& 
                     lots_text(kept)));
   }
   if (!unaffected.empty() && before.model.routes != after.model.routes) {
-    lines.push_back(fmt::format("route changes do not reach the private route of {}", lots_text(unaffected)));
+    lines.push_back(
+        fmt::format("route changes do not reach the private route of {}", lots_text(unaffected)));
   }
   if (!back.empty()) {
     lines.push_back(fmt::format("{} {} back on the current route version", lots_text(back),

@@ -98,7 +98,8 @@ std::string why_one_station(const Book& book, const Queues& queues, const BookSt
     return fmt::format("{} is not qualified for {}", name, book.recipe_of(lot).name);
   }
   if (excludes_variant(book, station, lot, lot.step)) {
-    return fmt::format("{} is connected, and only a manual tool can run {}", name, book.recorded_recipe(lot));
+    return fmt::format("{} is connected, and only a manual tool can run {}", name,
+                       book.recorded_recipe(lot));
   }
   if (!may_visit(book, station, lot)) {
     return fmt::format("{} is excluded (a test wafer lot visits each tool once)", name);

@@ -377,11 +377,13 @@ Result<PlantFab> fab_of(const PlantModel& model) {
     return !each.route->step_rules.empty() || !each.route->counted_limits.empty();
   });
   const bool has_vehicles = !has_route_rules && !model.has_manual_transport;
-  PlantFab made = FabBuilder(model, has_vehicles ? Transfers::kVehicles : Transfers::kDelay).make(routes);
-  if (model.has_manual_transport || std::ranges::any_of(model.stations, &stations::Station::is_manual)) {
-    made.left_out.push_back(fmt::format(
-        "operators are not simulated: manual steps start at once, at any time of day{}",
-        model.has_manual_transport ? ", and carrying a lot takes no time" : ""));
+  PlantFab made =
+      FabBuilder(model, has_vehicles ? Transfers::kVehicles : Transfers::kDelay).make(routes);
+  if (model.has_manual_transport ||
+      std::ranges::any_of(model.stations, &stations::Station::is_manual)) {
+    made.left_out.push_back(
+        fmt::format("operators are not simulated: manual steps start at once, at any time of day{}",
+                    model.has_manual_transport ? ", and carrying a lot takes no time" : ""));
   }
   if (auto valid = check(made.fab); !valid) return std::unexpected(valid.error());
   return made;

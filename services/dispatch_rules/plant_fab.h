@@ -27,9 +27,8 @@ inline constexpr std::uint8_t kPlantPriority = 10;
 bool is_hand_loaded(const stations::PlantModel& model, std::size_t family);
 
 /// Builds the fab to simulate. If a route has step rules or counted limits, the fab has no
-/// vehicles, and every transfer takes the plant's mean transfer time. Manual transport takes no time.
-/// Requires: a valid model.
-/// Errors: kInvalidArgument (no planned starts), kLimit.
+/// vehicles, and every transfer takes the plant's mean transfer time. Manual transport takes no
+/// time. Requires: a valid model. Errors: kInvalidArgument (no planned starts), kLimit.
 Result<PlantFab> fab_of(const stations::PlantModel& model);
 
 /// Builds the fab for live dispatching, including products without planned starts. Routes are in

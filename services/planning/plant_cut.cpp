@@ -77,7 +77,8 @@ Result<OfflinePlant> OfflinePlant::go_on(const PlantCut& cut, std::uint64_t seed
   plant.plan_sign_offs({});
   if (auto departed = plant.let_depart(); !departed) return std::unexpected(departed.error());
   if (needs_operators(book.model)) {  // Idle manual tools get their first jobs.
-    if (auto started = plant.command(dispatch::Tick{}); !started) return std::unexpected(started.error());
+    if (auto started = plant.command(dispatch::Tick{}); !started)
+      return std::unexpected(started.error());
   }
   return plant;
 }
@@ -101,7 +102,8 @@ void OfflinePlant::plan_track_outs(const dispatch::Order& order) {
     const dispatch::OpenStep& open = book.manual.open_steps.at(name);
     const stations::Recipe& recipe = book.recipe_of(book.active.at(name));
     const stations::Family& family = book.model.families[recipe.family];
-    const PlantTime due_ms = open.started_ms + family.load_ms + recipe.process_ms + family.unload_ms;
+    const PlantTime due_ms =
+        open.started_ms + family.load_ms + recipe.process_ms + family.unload_ms;
     track_outs_.set(name, std::max(now_ms_, open.ended_ms.value_or(due_ms)));
   }
 }

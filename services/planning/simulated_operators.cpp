@@ -39,8 +39,9 @@ dispatch::PlantBook with_simulated_operators(const dispatch::PlantBook& source) 
   const auto has_specs = [](const stations::Route& route) { return !route.step_specs.empty(); };
   const bool is_affected =
       needs_operators(live.model) || std::ranges::any_of(live.model.routes, has_specs) ||
-      std::ranges::any_of(live.earlier_routes, has_specs,
-                          [](const auto& entry) -> const stations::Route& { return entry.second.route; });
+      std::ranges::any_of(
+          live.earlier_routes, has_specs,
+          [](const auto& entry) -> const stations::Route& { return entry.second.route; });
   if (!is_affected || live.simulates_operators) return source;
   dispatch::Book book = live;
   book.simulates_operators = true;

@@ -64,8 +64,8 @@ struct StepSpec {
   std::string mask;                    ///< Recorded as the step's reticle. Empty if there is none.
   std::vector<PlannedMeasurement> measures;
   StepEdit edit = StepEdit::kNone;
-  /// Name of the settings that `instructions` prescribe instead of the recipe's; empty if the recipe
-  /// runs unchanged. Only private routes have variants, and only manual tools run them.
+  /// Name of the settings that `instructions` prescribe instead of the recipe's; empty if the
+  /// recipe runs unchanged. Only private routes have variants, and only manual tools run them.
   std::string variant = {};
   bool operator==(const StepSpec&) const = default;
 

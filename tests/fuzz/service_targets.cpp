@@ -88,7 +88,7 @@ Target typed_entry() {
             }
           },
           {to_bytes("thickness@2=9.5,10.5"), to_bytes("resist=B-1207"), to_bytes("S2"),
- to_bytes("depth=1.8..2.2,unit=um,target=2,wafers=all,sites=3")}};
+           to_bytes("depth=1.8..2.2,unit=um,target=2,wafers=all,sites=3")}};
 }
 
 /// For states that are decoded into an object made before.

@@ -45,11 +45,12 @@ std::vector<scheduling::StepRow*> all_step_rows(scheduling::LotDetail& lot) {
 
 bool has_omitted_values(const scheduling::StepRow& step) {
   const auto is_cut = [](const scheduling::QuantityRow& each) { return each.omitted_values > 0; };
-  return !step.is_skipped() && (step.details_omitted || std::ranges::any_of(step.quantities, is_cut));
+  return !step.is_skipped() &&
+         (step.details_omitted || std::ranges::any_of(step.quantities, is_cut));
 }
 
-/// Fetches the record of each job whose values did not fit into the lot's reply. Errors: those of the
-/// query; kLimit if a record cannot be completed.
+/// Fetches the record of each job whose values did not fit into the lot's reply. Errors: those of
+/// the query; kLimit if a record cannot be completed.
 task::Task<Result<void>> fetch_omitted_values(Context context, scheduling::LotDetail* lot) {
   const std::vector<scheduling::StepRow*> rows = all_step_rows(*lot);
   for (scheduling::StepRow* const row : rows) {
@@ -68,8 +69,9 @@ task::Task<Result<void>> fetch_omitted_values(Context context, scheduling::LotDe
       if (!has_omitted_values(*row)) break;
     }
     if (!has_omitted_values(*row)) continue;
-    co_return make_error(Errc::kLimit, fmt::format("job {} of lot {} has too many values to compare",
-                                                   row->order, lot->lot));
+    co_return make_error(
+        Errc::kLimit,
+        fmt::format("job {} of lot {} has too many values to compare", row->order, lot->lot));
   }
   co_return Result<void>();
 }
@@ -115,15 +117,17 @@ void print_lot_comparison(const Context& context, const LotComparison& compariso
     const bool is_verdict = row.unit == stations::kPassFailUnit;
     table.row({row.operation, row.quantity, cell(row.unit), row.group,
                row.wafers == 0 ? none : cell(row.wafers), cell(row.count),
-               is_verdict ? cell(row.count - row.out_of_limits) + " pass" : fmt::format("{:.6g}", row.mean),
+               is_verdict ? cell(row.count - row.out_of_limits) + " pass"
+                          : fmt::format("{:.6g}", row.mean),
                is_verdict || !row.deviation ? none : fmt::format("{:.3g}", *row.deviation),
                is_verdict ? none : number_text(row.min), is_verdict ? none : number_text(row.max),
                cell(row.out_of_limits)});
   }
   context.printer->table(table);
   if (!has_unassigned) return;
-  context.line(fmt::format("{}: values without a slot, from a job that had wafers of several groups",
-                           LotComparison::kUnassigned));
+  context.line(
+      fmt::format("{}: values without a slot, from a job that had wafers of several groups",
+                  LotComparison::kUnassigned));
 }
 
 task::Task<Exit> compare_lots(Context context, LotCompareOptions options) {
@@ -146,8 +150,9 @@ void add_lot_compare_command(CLI::App& lots, Invocation& invocation) {
                   "Compare the measurements of groups of wafers, such as the parts of a split lot",
                   compare_lots);
   compare
-      ->add_option("LOT", compare.options.lots,
-                   "lots to compare; by default, wafers are grouped by the lot they were merged from")
+      ->add_option(
+          "LOT", compare.options.lots,
+          "lots to compare; by default, wafers are grouped by the lot they were merged from")
       ->required()
       ->expected(1, kMaxComparedLots);
   CLI::Option* const operation =
@@ -157,8 +162,9 @@ void add_lot_compare_command(CLI::App& lots, Invocation& invocation) {
           ->check(require_text)
           ->type_name("LABEL");
   compare
-      ->add_option("--slots", compare.options.slot_lists,
-                   "one group of wafers, by their current slots, such as 1-3,6; repeat for each group")
+      ->add_option(
+          "--slots", compare.options.slot_lists,
+          "one group of wafers, by their current slots, such as 1-3,6; repeat for each group")
       ->allow_extra_args(false)
       ->excludes(operation)
       ->type_name("TEXT");

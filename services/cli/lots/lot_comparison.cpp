@@ -21,7 +21,7 @@ using services::scheduling::StepRow;
 struct ComparedWafer {
   std::string name;
   std::int64_t slot = 0;
-  std::string group;  ///< Empty if the wafer is left out.
+  std::string group;                                  ///< Empty if the wafer is left out.
   std::map<std::string, const StepRow*> latest = {};  ///< Valid records, by operation.
 };
 
@@ -81,7 +81,9 @@ Result<void> group_by_slot(std::vector<ComparedWafer>& wafers,
       if (names.emplace(slot, group.name).second) continue;
       return make_error(Errc::kInvalidArgument, fmt::format("slot {} is in two groups", slot));
     }
-    const auto is_member = [&group](const ComparedWafer& each) { return group.members.contains(each.slot); };
+    const auto is_member = [&group](const ComparedWafer& each) {
+      return group.members.contains(each.slot);
+    };
     if (std::ranges::any_of(wafers, is_member)) continue;
     return make_error(Errc::kInvalidArgument, fmt::format("there is no wafer in {}", group.name));
   }
@@ -139,7 +141,8 @@ struct GroupSample {
     row.mean += difference / static_cast<double>(++row.count);
     squares += difference * (value - row.mean);
     if (row.count > 1) row.deviation = std::sqrt(squares / static_cast<double>(row.count - 1));
-    if (value < quantity.low.value_or(value) || value > quantity.high.value_or(value)) ++row.out_of_limits;
+    if (value < quantity.low.value_or(value) || value > quantity.high.value_or(value))
+      ++row.out_of_limits;
     if (!wafer.empty()) wafers.insert(wafer);
     row.wafers = std::ssize(wafers);
   }
@@ -153,17 +156,20 @@ std::vector<LotComparison::Row> summarize_jobs(const std::vector<ComparedJob>& j
   std::map<std::tuple<std::size_t, std::size_t, std::ptrdiff_t>, GroupSample> samples;
   for (const ComparedJob& job : jobs) {
     const std::string operation = operation_key(*job.step);
-    const std::size_t operation_rank = operations.try_emplace(operation, operations.size()).first->second;
+    const std::size_t operation_rank =
+        operations.try_emplace(operation, operations.size()).first->second;
     for (const QuantityRow& quantity : job.step->quantities) {
       const std::size_t quantity_rank =
-          quantities.try_emplace({operation, quantity.name, quantity.unit}, quantities.size()).first->second;
+          quantities.try_emplace({operation, quantity.name, quantity.unit}, quantities.size())
+              .first->second;
       for (const services::scheduling::ValueRow& value : quantity.values) {
         const std::string group = group_of_value(job, value.wafer);
         if (group.empty()) continue;
         const std::ptrdiff_t group_rank =
             std::ranges::find(groups, group, &LotComparison::Group::group) - groups.begin();
-        const auto sample = samples.try_emplace({operation_rank, quantity_rank, group_rank},
-                                                GroupSample{{operation, quantity.name, quantity.unit, group}});
+        const auto sample =
+            samples.try_emplace({operation_rank, quantity_rank, group_rank},
+                                GroupSample{{operation, quantity.name, quantity.unit, group}});
         sample.first->second.add(quantity, value.wafer, value.value);
       }
     }
@@ -198,7 +204,8 @@ Result<WaferGrouping::SlotGroup> parse_slot_group(const std::string& text) {
                                 text, kMaxSlot));
 }
 
-Result<LotComparison> compare_wafers(std::span<const LotDetail> lots, const WaferGrouping& grouping) {
+Result<LotComparison> compare_wafers(std::span<const LotDetail> lots,
+                                     const WaferGrouping& grouping) {
   std::vector<ComparedWafer> wafers = list_compared_wafers(lots);
   Result<void> grouped;
   if (!grouping.operation.empty()) grouped = group_by_recipe(wafers, grouping.operation);

@@ -13,8 +13,8 @@
 
 namespace cohort::cli {
 
-/// How wafers are divided into groups. By default, a wafer belongs to the lot from which it was last
-/// merged, or else to its own lot.
+/// How wafers are divided into groups. By default, a wafer belongs to the lot from which it was
+/// last merged, or else to its own lot.
 struct WaferGrouping {
   std::string operation = {};  ///< If set, wafers are grouped by the recipe that they ran there.
   struct SlotGroup {
@@ -31,7 +31,9 @@ struct LotComparison {
   struct Group {
     std::string group;
     std::vector<std::string> wafers = {};
-    static void fields(auto& io, auto& x) { io("group", x.group), io.each("wafers", "name", x.wafers); }
+    static void fields(auto& io, auto& x) {
+      io("group", x.group), io.each("wafers", "name", x.wafers);
+    }
   };
   /// The values of one quantity at one operation, for one group.
   struct Row {
@@ -41,7 +43,7 @@ struct LotComparison {
     std::string group;
     std::int64_t wafers = 0;  ///< Number of identified wafers that have values.
     std::int64_t count = 0;
-    double mean = 0;  ///< For a pass/fail quantity, the fraction of passes.
+    double mean = 0;                       ///< For a pass/fail quantity, the fraction of passes.
     std::optional<double> deviation = {};  ///< Sample standard deviation; unset for a single value.
     double min = 0;
     double max = 0;

@@ -235,7 +235,9 @@ class TravelerWriter {
     const auto step =
         label.empty() ? static_cast<std::uint16_t>(record.step) : route_->find_operation(label);
     if (step == 0 || step > route_->steps.size()) return 0;
-    return model_.recipe_at(*route_, step).name == record.details.recipe ? step : std::uint16_t{0};
+    return stations::recorded_recipe(model_, *route_, step) == record.details.recipe
+               ? step
+               : std::uint16_t{0};
   }
 
   void add_completed_step(const StepRow& record) {
@@ -287,7 +289,8 @@ class TravelerWriter {
     for (const stations::Station& station : model_.stations) {
       const bool is_qualified = recipe.qualified_tools.empty() ||
                                 std::ranges::count(recipe.qualified_tools, station.name) > 0;
-      if (station.family == recipe.family && is_qualified) tools.push_back(station.name);
+      const bool can_run = station.is_manual || route_->spec_at(step).variant.empty();
+      if (station.family == recipe.family && is_qualified && can_run) tools.push_back(station.name);
     }
     std::string html;
     for (const std::string& tool : tools) {
@@ -355,6 +358,7 @@ class TravelerWriter {
     begin_module(spec.module);
     std::string instructions = html_line(escape_multiline(spec.instructions));
     for (const stations::RecipeParameter& parameter : recipe.parameters) {
+      if (!spec.variant.empty()) break;  // The instructions replace the recipe's settings.
       instructions += html_line(escape(parameter.name) + " = " + exact_number(parameter.value));
     }
     std::string entries;
@@ -370,8 +374,9 @@ class TravelerWriter {
     const bool is_running = is_next && lot_.state == "processing";
     add_row(is_next ? "open next" : "open",
             {"<b>" + (label.empty() ? fmt::format("S{}", step) : escape(label)) + "</b>",
-             tools_for(step) + html_line(escape(recipe.name)), instructions + rules_for(step),
-             entries, is_running ? signature("", 0, lot_.since_ms) : "", ""});
+             tools_for(step) + html_line(escape(stations::recorded_recipe(recipe, spec.variant))),
+             instructions + rules_for(step), entries,
+             is_running ? signature("", 0, lot_.since_ms) : "", ""});
   }
 
   const LotDetail& lot_;

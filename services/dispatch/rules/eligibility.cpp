@@ -75,7 +75,8 @@ bool is_qualified(const BookStation& tool, const stations::Recipe& recipe) {
   return result || COHORT_MUTANT("qualification_ignored");
 }
 
-bool excludes_variant(const Book& book, const BookStation& tool, const Lot& lot, std::uint16_t step) {
+bool excludes_variant(const Book& book, const BookStation& tool, const Lot& lot,
+                      std::uint16_t step) {
   return lot.route != 0 && !tool.is_manual && !book.route_of(lot).spec_at(step).variant.empty();
 }
 
@@ -93,7 +94,8 @@ bool may_visit(const Book& book, const BookStation& tool, const Lot& lot, std::u
 }
 
 bool may_visit(const Book& book, const BookStation& tool, const WaitingLot& lot) {
-  if (lot.stream->product->is_test_wafers || lot.lot->route != 0) return may_visit(book, tool, *lot.lot);
+  if (lot.stream->product->is_test_wafers || lot.lot->route != 0)
+    return may_visit(book, tool, *lot.lot);
   const std::string* const required = dedicated_tool(*lot.lot, lot.step);
   return (required == nullptr || *required == tool.name) &&
          is_qualified(tool, book.model.recipes[lot.recipe]);

@@ -12,7 +12,8 @@ namespace cohort::services::dispatch {
 bool is_qualified(const BookStation& tool, const stations::Recipe& recipe);
 /// Returns true if the step is a variant and the tool is connected, so that it would run the recipe
 /// unchanged.
-bool excludes_variant(const Book& book, const BookStation& tool, const Lot& lot, std::uint16_t step);
+bool excludes_variant(const Book& book, const BookStation& tool, const Lot& lot,
+                      std::uint16_t step);
 
 /// Returns the name of the tool that must run the step, or null if there is none.
 const std::string* dedicated_tool(const Lot& lot, std::uint16_t step);

@@ -41,10 +41,11 @@ struct EditedRoute {
 };
 
 /// Returns the number that the first changed step will have.
-Result<std::uint16_t> find_edit_position(const Route& route, const Lot& lot, const EditRoute& edit) {
+Result<std::uint16_t> find_edit_position(const Route& route, const Lot& lot,
+                                         const EditRoute& edit) {
   if (edit.step < 1 || edit.step > route.steps.size()) {
-    return invalid(cause::kStepInvalid, "lot {} has no step {}; allowed: 1 to {}", lot.id, edit.step,
-                   route.steps.size());
+    return invalid(cause::kStepInvalid, "lot {} has no step {}; allowed: 1 to {}", lot.id,
+                   edit.step, route.steps.size());
   }
   const std::string name = step_name(route, edit.step);
   if (const std::uint16_t inspection = route.rework_origin(edit.step);
@@ -55,14 +56,16 @@ Result<std::uint16_t> find_edit_position(const Route& route, const Lot& lot, con
   }
   if (edit.kind == RouteEditKind::kRework) {
     if (edit.step < lot.step) return edit.step;
-    return refused(cause::kStepInvalid,
-                   "cannot rework lot {} to {}: the lot has not passed it; to add steps in front of "
-                   "it, use insert-before",
-                   lot.id, name);
+    return refused(
+        cause::kStepInvalid,
+        "cannot rework lot {} to {}: the lot has not passed it; to add steps in front of "
+        "it, use insert-before",
+        lot.id, name);
   }
   std::uint16_t position = edit.step;
   if (edit.kind == RouteEditKind::kInsertAfter) {
-    position = static_cast<std::uint16_t>(edit.step + 1 + route.rule_at(edit.step).rework.route_steps);
+    position =
+        static_cast<std::uint16_t>(edit.step + 1 + route.rule_at(edit.step).rework.route_steps);
   }
   if (position >= lot.step) return position;
   return refused(cause::kStepInvalid,
@@ -94,12 +97,14 @@ EditedRoute with_replaced_step(const Book& book, const Lot& lot, std::uint16_t s
                                PrivateStep replacement) {
   const Route& old_route = book.route_of(lot);
   const stations::StepSpec& old_spec = old_route.spec_at(step);
-  EditedRoute edited{old_route, unchanged_numbers(old_route), step, static_cast<std::uint16_t>(step + 1)};
+  EditedRoute edited{old_route, unchanged_numbers(old_route), step,
+                     static_cast<std::uint16_t>(step + 1)};
   replacement.spec.module = old_spec.module;
   replacement.spec.edit = old_spec.is_added() ? old_spec.edit : StepEdit::kReplaced;
   edited.route.steps[step - 1U] = replacement.recipe;
   edited.route.step_specs[step] = std::move(replacement.spec);
-  if (book.model.recipe_at(old_route, step).family != book.model.recipe_at(edited.route, step).family) {
+  if (book.model.recipe_at(old_route, step).family !=
+      book.model.recipe_at(edited.route, step).family) {
     drop_dedications_of(lot, step, edited);
   }
   const auto plan = stations::measurement_plan(book.model, edited.route, step);
@@ -108,8 +113,8 @@ EditedRoute with_replaced_step(const Book& book, const Lot& lot, std::uint16_t s
       return after.quantity.name == before.quantity.name;
     };
     if (std::ranges::any_of(plan, is_same)) continue;
-    edited.lifted.push_back(
-        fmt::format("the measurement of {} at {}", before.quantity.name, step_name(old_route, step)));
+    edited.lifted.push_back(fmt::format("the measurement of {} at {}", before.quantity.name,
+                                        step_name(old_route, step)));
   }
   return edited;
 }
@@ -145,10 +150,12 @@ std::string label_stem(const Route& route, std::uint16_t position, bool is_rewor
 Result<EditedRoute> with_inserted_steps(const Route& old_route, std::uint16_t position,
                                         std::vector<PrivateStep> steps, const EditRoute& edit) {
   if (old_route.steps.size() + steps.size() > stations::limits::kStepsPerRoute) {
-    return limit_exceeded(cause::kLimitExceeded, "the route of lot {} would have more than {} steps",
-                          edit.lot, stations::limits::kStepsPerRoute);
+    return limit_exceeded(cause::kLimitExceeded,
+                          "the route of lot {} would have more than {} steps", edit.lot,
+                          stations::limits::kStepsPerRoute);
   }
-  if (!edit.label.empty() && (!is_lot_name(edit.label) || old_route.find_operation(edit.label) != 0)) {
+  if (!edit.label.empty() &&
+      (!is_lot_name(edit.label) || old_route.find_operation(edit.label) != 0)) {
     return invalid(cause::kNameInvalid,
                    "cannot label the step '{}'; use letters, digits, '-', '_' and '.', and a label "
                    "that is not in the route yet",
@@ -200,8 +207,8 @@ Result<EditedRoute> build_edited_route(const Book& book, const Lot& lot, const E
 /// Checks the route as if it were in the plant file.
 Result<void> check_edited_route(const Book& book, const Lot& lot, const EditedRoute& edited) {
   for (std::uint16_t step = edited.first; step < edited.end; ++step) {
-    const std::string problem = find_variant_problem(book.model, book.model.recipe_at(edited.route, step),
-                                                     edited.route.spec_at(step).variant);
+    const std::string problem = find_variant_problem(
+        book.model, book.model.recipe_at(edited.route, step), edited.route.spec_at(step).variant);
     if (!problem.empty()) return refused(cause::kStationUnsuitable, "{}", problem);
   }
   stations::PlantModel model = book.model;
@@ -211,7 +218,8 @@ Result<void> check_edited_route(const Book& book, const Lot& lot, const EditedRo
   const std::vector<stations::ModelFault> faults = stations::faults_of(model);
   if (faults.empty()) return {};
   return refused(cause::kModelInvalid, "the edited route of lot {} is invalid: {}; allowed: {}",
-                 lot.id, cut_text(faults.front().what, limits::kReasonBytes), faults.front().allowed);
+                 lot.id, cut_text(faults.front().what, limits::kReasonBytes),
+                 faults.front().allowed);
 }
 
 /// Returns an estimate of a route's encoded size.
@@ -219,7 +227,8 @@ std::size_t estimate_route_bytes(const Route& route) {
   constexpr std::size_t kBytesPerItem = 64;
   std::size_t bytes = route.steps.size() * kBytesPerItem;
   for (const auto& [step, spec] : route.step_specs) {
-    bytes += spec.instructions.size() + (spec.measures.size() + spec.materials.size()) * kBytesPerItem;
+    bytes +=
+        spec.instructions.size() + (spec.measures.size() + spec.materials.size()) * kBytesPerItem;
   }
   return bytes;
 }
@@ -263,8 +272,9 @@ std::string describe_edit(const Book& book, const Lot& lot, const EditedRoute& e
                        book.is_done(lot) ? "the exit" : step_name(old_route, lot.step), name,
                        fmt::join(steps, "; "));
   }
-  return fmt::format("inserted {} {}: {}", edit.kind == RouteEditKind::kInsertAfter ? "after" : "before",
-                     name, fmt::join(steps, "; "));
+  return fmt::format("inserted {} {}: {}",
+                     edit.kind == RouteEditKind::kInsertAfter ? "after" : "before", name,
+                     fmt::join(steps, "; "));
 }
 
 /// Makes the lot run the changed steps, and the step that they lead to, whatever the sampling says.
@@ -289,7 +299,8 @@ Result<void> carry_out(Change& change, const EditRoute& edit) {
   if (auto room = check_room_for_route(book, edited->route); !room) return room;
   if (auto room = check_room_on_route(book, lot, edited->route); !room) return room;
 
-  Lot moved = renumbered(book, lot, edited->route, std::min(lot.step, edited->first), edited->matches);
+  Lot moved =
+      renumbered(book, lot, edited->route, std::min(lot.step, edited->first), edited->matches);
   if (edited->first <= lot.step) begin_rerouted_pass(moved);
   std::vector<std::string> lifted = edited->lifted;
   std::optional<ReworkPlan> rework;

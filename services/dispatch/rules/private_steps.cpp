@@ -62,7 +62,8 @@ bool read_measure_option(std::string_view text, PlannedMeasurement& planned) {
   const std::size_t count = read_number<std::size_t>(value).value_or(0);
   const bool is_numeric = !planned.quantity.is_pass_fail();
   if (key == "wafers" && (value == "all" || (count >= 1 && count <= limits::kWafersPerLot))) {
-    planned.wafers = value == "all" ? PlannedMeasurement::kAllWafers : static_cast<std::uint8_t>(count);
+    planned.wafers =
+        value == "all" ? PlannedMeasurement::kAllWafers : static_cast<std::uint8_t>(count);
     return true;
   }
   if (key == "sites" && count >= 1 && count <= stations::limits::kMaxTypedSites) {
@@ -94,11 +95,13 @@ Result<PlannedMeasurement> parse_measure(std::string_view item,
   planned.quantity.name = name;
   if (planned.sites == PlannedMeasurement::kAnySites) planned.sites = 1;
   std::size_t end = std::min(item.find(',', equals), item.size());
-  if (const auto range = item.substr(equals + 1, end - equals - 1); !read_spec_limits(range, planned)) {
-    return invalid(cause::kValuesInvalid,
-                   "{}: cannot read the limits {}; use LOW..HIGH with LOW below HIGH, LOW.., ..HIGH, "
-                   ".. or pass/fail",
-                   name, quoted_input(range));
+  if (const auto range = item.substr(equals + 1, end - equals - 1);
+      !read_spec_limits(range, planned)) {
+    return invalid(
+        cause::kValuesInvalid,
+        "{}: cannot read the limits {}; use LOW..HIGH with LOW below HIGH, LOW.., ..HIGH, "
+        ".. or pass/fail",
+        name, quoted_input(range));
   }
   while (end < item.size()) {
     const std::size_t begin = end + 1;
@@ -216,13 +219,15 @@ Result<PrivateStep> replacement_for(const PlantModel& model, const Route& route,
   PrivateStep step = listed.empty() ? old : listed.front();
   if (!listed.empty() && edit.copies.empty()) {
     step.spec.measures = old.spec.measures;
-    if (step.recipe == old.recipe && old.spec.variant.empty()) step.spec.instructions = old.spec.instructions;
+    if (step.recipe == old.recipe && old.spec.variant.empty())
+      step.spec.instructions = old.spec.instructions;
     if (model.recipes[step.recipe].family == model.recipes[old.recipe].family) {
       step.spec.materials = old.spec.materials;
       step.spec.mask = old.spec.mask;
     }
   }
-  const bool keeps_name = step.recipe == old.recipe && step.spec.variant.empty() && edit.variant.empty();
+  const bool keeps_name =
+      step.recipe == old.recipe && step.spec.variant.empty() && edit.variant.empty();
   if (keeps_name && !edit.instructions.empty() && !old.spec.is_added()) {
     return invalid(cause::kInvalidArgument,
                    "with other instructions, the step would still be recorded as recipe {}; add "
@@ -243,7 +248,8 @@ std::string describe_planned(const PlannedMeasurement& planned) {
   const auto low = quantity.low_limit();
   const auto high = quantity.high_limit();
   if (!low && !high) return quantity.name + " (no limits)";
-  std::string range = low ? fmt::format("at least {}", *low) : fmt::format("at most {}", quantity.high);
+  std::string range =
+      low ? fmt::format("at least {}", *low) : fmt::format("at most {}", quantity.high);
   if (low && high) range = fmt::format("{} to {}", *low, *high);
   return fmt::format("{} ({}{}{})", quantity.name, range, quantity.unit.empty() ? "" : " ",
                      quantity.unit);

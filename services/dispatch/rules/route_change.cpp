@@ -130,14 +130,17 @@ bool is_same_work(const Route& left, std::uint16_t left_step, const Route& right
 }
 
 /// Returns the first remaining steps of two lots that differ, or nothing if all are equal.
-std::optional<std::pair<std::uint16_t, std::uint16_t>> find_difference(
-    const Route& left, std::uint16_t left_step, const Route& right, std::uint16_t right_step) {
+std::optional<std::pair<std::uint16_t, std::uint16_t>> find_difference(const Route& left,
+                                                                       std::uint16_t left_step,
+                                                                       const Route& right,
+                                                                       std::uint16_t right_step) {
   while (left_step < stations::step_out(left) && right_step < stations::step_out(right) &&
          is_same_work(left, left_step, right, right_step)) {
     ++left_step;
     ++right_step;
   }
-  if (left_step == stations::step_out(left) && right_step == stations::step_out(right)) return std::nullopt;
+  if (left_step == stations::step_out(left) && right_step == stations::step_out(right))
+    return std::nullopt;
   return std::pair(left_step, right_step);
 }
 
@@ -229,11 +232,14 @@ void begin_rerouted_pass(Lot& lot) {
 }
 
 Result<void> check_room_on_route(const Book& book, const Lot& lot, const Route& route) {
-  if (lot.pass < limits::kPassesPerLot && history_size(lot) + route.steps.size() <= limits::kStepsDone) return {};
+  if (lot.pass < limits::kPassesPerLot &&
+      history_size(lot) + route.steps.size() <= limits::kStepsDone)
+    return {};
   return limit_exceeded<texts::kReworkLimit>(cause::kReworkLimit, book, lot.id, lot.pass);
 }
 
-Result<void> check_lifting(const Lot& lot, const std::vector<std::string>& lifted, bool is_allowed) {
+Result<void> check_lifting(const Lot& lot, const std::vector<std::string>& lifted,
+                           bool is_allowed) {
   if (lifted.empty() || is_allowed) return {};
   return refused(cause::kRestrictionLifted,
                  "the change would free lot {} from {}; if that is intended, add "
@@ -256,12 +262,13 @@ Result<std::pair<Lot, Lot>> align_for_merge(const Book& book, const Lot& from, c
                          stations::recorded_recipe(book.model, route, step),
                          route.spec_at(step).edit == stations::StepEdit::kNone ? "" : ", private");
     };
-    return refused(cause::kMergeMismatch,
-                   "cannot merge lots {0} and {1}: their remaining steps differ, beginning with {2} "
-                   "for {0} and {3} for {1}; merge when both have reached the same operation after "
-                   "their private steps",
-                   from.id, into.id, title(from_route, difference->first),
-                   title(into_route, difference->second));
+    return refused(
+        cause::kMergeMismatch,
+        "cannot merge lots {0} and {1}: their remaining steps differ, beginning with {2} "
+        "for {0} and {3} for {1}; merge when both have reached the same operation after "
+        "their private steps",
+        from.id, into.id, title(from_route, difference->first),
+        title(into_route, difference->second));
   }
   if (!is_private(into_route)) return both_continued_on(book, from, into, into.route);
   if (!is_private(from_route)) return both_continued_on(book, from, into, from.route);

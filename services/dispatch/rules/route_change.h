@@ -21,9 +21,9 @@ Result<void> check_room_on_route(const Book& book, const Lot& lot, const station
 /// Refuses a change that lifts restrictions, unless `is_allowed`. Errors: kRefused.
 Result<void> check_lifting(const Lot& lot, const std::vector<std::string>& lifted, bool is_allowed);
 
-/// Returns copies of two lots, in this order, at the same step of the route on which they can merge.
-/// Requires: the lots have the same product, and at least one is on a private route.
-/// Errors: kRefused if their remaining steps differ or a restriction would be lifted; kLimit.
+/// Returns copies of two lots, in this order, at the same step of the route on which they can
+/// merge. Requires: the lots have the same product, and at least one is on a private route. Errors:
+/// kRefused if their remaining steps differ or a restriction would be lifted; kLimit.
 Result<std::pair<Lot, Lot>> align_for_merge(const Book& book, const Lot& from, const Lot& into);
 
 }  // namespace cohort::services::dispatch

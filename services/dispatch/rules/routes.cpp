@@ -76,7 +76,8 @@ std::string variant_obstacle(const Route& route, const Lot& lot, const PlantMode
                              const std::vector<RecipeMapping>& mappings) {
   for (const auto& [step, spec] : route.step_specs) {
     if (step < lot.step || spec.variant.empty()) continue;
-    const stations::Recipe& recipe = model.recipes[mappings[route.steps[step - 1U]].place.value_or(0)];
+    const stations::Recipe& recipe =
+        model.recipes[mappings[route.steps[step - 1U]].place.value_or(0)];
     std::string problem = find_variant_problem(model, recipe, spec.variant);
     if (!problem.empty()) return problem;
   }
@@ -123,7 +124,7 @@ std::string listed(const std::vector<std::string>& steps) {
 
 /// A route without the steps that were added to it.
 struct BaseRoute {
-  Route route;  ///< Only its steps and labels are set.
+  Route route;                               ///< Only its steps and labels are set.
   std::vector<std::uint16_t> numbers = {0};  ///< The number of each step in the full route.
 
   explicit BaseRoute(const Route& full) {
@@ -155,7 +156,8 @@ std::string private_difference_text(const Book& book, const Lot& lot, std::uint1
   }
   std::vector<std::string> dropped;
   for (const auto& [step, spec] : old_route.step_specs) {
-    if (step >= lot.step && spec.edit != stations::StepEdit::kNone) dropped.push_back(name(old_route, step));
+    if (step >= lot.step && spec.edit != stations::StepEdit::kNone)
+      dropped.push_back(name(old_route, step));
   }
   return fmt::format("skipped steps: {}; repeated steps: {}; private steps that will not run: {}",
                      listed(left_out), listed(again), listed(dropped));
@@ -169,15 +171,17 @@ bool is_private(const Route& route) {
   });
 }
 
-std::vector<std::uint16_t> match_versions(const PlantModel& model, const Route& from, const Route& to) {
+std::vector<std::uint16_t> match_versions(const PlantModel& model, const Route& from,
+                                          const Route& to) {
   if (!is_private(from) && !is_private(to)) return stations::match_steps(model, from, model, to);
   BaseRoute before(from);
   const BaseRoute after(to);
   if (before.route.operations == after.route.operations) {
     // Undo the replacements, so that they match even if they have no label and another family.
     for (std::size_t step = 1; step <= before.route.steps.size(); ++step) {
-      const bool is_replaced = from.spec_at(before.numbers[step]).edit == stations::StepEdit::kReplaced ||
-                               to.spec_at(after.numbers[step]).edit == stations::StepEdit::kReplaced;
+      const bool is_replaced =
+          from.spec_at(before.numbers[step]).edit == stations::StepEdit::kReplaced ||
+          to.spec_at(after.numbers[step]).edit == stations::StepEdit::kReplaced;
       if (is_replaced) before.route.steps[step - 1] = after.route.steps[step - 1];
     }
   }
@@ -187,7 +191,8 @@ std::vector<std::uint16_t> match_versions(const PlantModel& model, const Route& 
     matches[before.numbers[step]] = after.numbers[base_matches[step]];
   }
   for (const auto& [step, spec] : from.step_specs) {
-    const std::uint16_t namesake = spec.is_added() ? to.find_operation(from.operation_at(step)) : std::uint16_t{0};
+    const std::uint16_t namesake =
+        spec.is_added() ? to.find_operation(from.operation_at(step)) : std::uint16_t{0};
     if (namesake == 0 || std::ranges::count(matches, namesake) > 0) continue;
     if (to.steps[namesake - 1U] == from.steps[step - 1U]) matches[step] = namesake;
   }
@@ -198,9 +203,11 @@ std::string find_variant_problem(const PlantModel& model, const stations::Recipe
                                  const std::string& variant) {
   if (variant.empty()) return {};
   const std::string name = stations::recorded_recipe(recipe, variant);
-  if (name.size() > limits::kNameBytes || std::ranges::count(model.recipes, name, &stations::Recipe::name) > 0) {
-    return fmt::format("the variant's name {} must have at most {} bytes, and differ from every recipe",
-                       name, limits::kNameBytes);
+  if (name.size() > limits::kNameBytes ||
+      std::ranges::count(model.recipes, name, &stations::Recipe::name) > 0) {
+    return fmt::format(
+        "the variant's name {} must have at most {} bytes, and differ from every recipe", name,
+        limits::kNameBytes);
   }
   const auto can_run = [&recipe](const stations::Station& tool) {
     return tool.is_manual && tool.family == recipe.family;
@@ -208,7 +215,8 @@ std::string find_variant_problem(const PlantModel& model, const stations::Recipe
   if (std::ranges::any_of(model.stations, can_run)) return {};
   return fmt::format(
       "the variant {} needs a manual tool in family {}, because a connected tool would run {} "
-      "unchanged; add a recipe for the experiment to the plant file, and select it with cohort lots "
+      "unchanged; add a recipe for the experiment to the plant file, and select it with cohort "
+      "lots "
       "edit-route --recipe",
       name, model.families[recipe.family].name, recipe.name);
 }
@@ -228,9 +236,11 @@ RouteAssignment assign_routes(const Book& book, const PlantModel& model) {
     const Route& old_route = book.route_of(lot);
     const Route& new_route = model.route_of(*product);
     const auto [same, is_new] = compared.try_emplace({&old_route, &new_route});
-    if (is_new) same->second = !is_private(old_route) && has_same_steps(old_route, mappings, new_route);
+    if (is_new)
+      same->second = !is_private(old_route) && has_same_steps(old_route, mappings, new_route);
     std::string obstacle = obstacle_to(book, lot, mappings, !same->second);
-    if (obstacle.empty() && !same->second) obstacle = variant_obstacle(old_route, lot, model, mappings);
+    if (obstacle.empty() && !same->second)
+      obstacle = variant_obstacle(old_route, lot, model, mappings);
     if (!obstacle.empty()) {
       after.obstacles[std::move(obstacle)].push_back(id);
       continue;

@@ -241,7 +241,8 @@ Result<void> check_batch(const Book& book, const BookStation& tool, std::span<Lo
                      first.id, lot->id, book.recorded_recipe(first), book.recorded_recipe(*lot));
     }
     const stations::StepSpec& spec = book.route_of(*lot).spec_at(lot->step);
-    if (!spec.variant.empty() && spec.instructions != book.route_of(first).spec_at(first.step).instructions) {
+    if (!spec.variant.empty() &&
+        spec.instructions != book.route_of(first).spec_at(first.step).instructions) {
       return refused(cause::kBatchInvalid,
                      "lots {} and {} cannot share a batch: their instructions for {} differ",
                      first.id, lot->id, book.recorded_recipe(first));

@@ -131,7 +131,8 @@ Result<void> check_merge_limits(const Book& book, const Lot& into, const Lot& fr
       from.id, into.id, wafers, limits::kMaxTrackedWafers);
 }
 
-/// Returns copies of the two lots. If a private route is involved, they are moved to a common route.
+/// Returns copies of the two lots. If a private route is involved, they are moved to a common
+/// route.
 Result<std::pair<Lot, Lot>> lots_to_merge(const Book& book, const Lot& from, const Lot& into) {
   const bool has_private_route = is_private(book.route_of(from)) || is_private(book.route_of(into));
   if (from.route == into.route || from.product != into.product || !has_private_route) {

@@ -1,5 +1,5 @@
-/// The command that gives a lot a private route (docs/protocol/private-routes.md). See command.h for
-/// the conventions.
+/// The command that gives a lot a private route (docs/protocol/private-routes.md). See command.h
+/// for the conventions.
 #pragma once
 
 #include <array>

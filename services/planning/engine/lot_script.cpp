@@ -321,8 +321,7 @@ void LotScript::close_loop(Lot& lot, std::uint16_t inspection) {
   for (std::uint16_t step = lot.step; step <= inspection; ++step) {
     const bool is_measured = stations::is_measuring_step(fab_.book.model, route, step) &&
                              route.spec_at(step).edit != stations::StepEdit::kReworkOnly;
-    if (step == lot.step || step == inspection || is_measured)
-      details_of(lot).owed.insert(step);
+    if (step == lot.step || step == inspection || is_measured) details_of(lot).owed.insert(step);
   }
 }
 

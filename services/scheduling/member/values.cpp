@@ -93,7 +93,9 @@ struct Describe {
     }
     return values.set("state", tool.state);
   }
-  Values operator()(const dispatch::ChangeRoute& command) const { return lot_and_route(command.lot); }
+  Values operator()(const dispatch::ChangeRoute& command) const {
+    return lot_and_route(command.lot);
+  }
   Values operator()(const dispatch::EditRoute& command) const { return lot_and_route(command.lot); }
   Values lot_and_route(const std::string& id) const {
     Values values = lot(id);

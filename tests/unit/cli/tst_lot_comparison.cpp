@@ -31,12 +31,15 @@ services::scheduling::LotDetail merged_lot() {
   ComparedStep typo = measured_step(6, "25", "dry", {{"W1", 1, 400}});
   typo.is_void = true;
   lot.history = {before, measured_step(2, "20", "oxide", {{"W1", 1, 99}}),
-                 measured_step(4, "20", "oxide", {{"W1", 1, 38}, {"W1", 1, 40}, {"W2", 2, 45}}), typo, after};
-  lot.wafer_groups = {{{"W3", "W4"}, {"X"}, {before, measured_step(5, "20", "oxide+short", {{"", 0, 30}}), after}}};
+                 measured_step(4, "20", "oxide", {{"W1", 1, 38}, {"W1", 1, 40}, {"W2", 2, 45}}),
+                 typo, after};
+  lot.wafer_groups = {
+      {{"W3", "W4"}, {"X"}, {before, measured_step(5, "20", "oxide+short", {{"", 0, 30}}), after}}};
   return lot;
 }
 
-std::string compared(const services::scheduling::LotDetail& lot, const cli::WaferGrouping& grouping) {
+std::string compared(const services::scheduling::LotDetail& lot,
+                     const cli::WaferGrouping& grouping) {
   const auto comparison = cli::compare_wafers(std::span(&lot, 1), grouping);
   if (!comparison) return comparison.error().text;
   std::string text;
@@ -61,7 +64,8 @@ class TstLotComparison : public QObject {
     const auto lot = merged_lot();
     const cli::LotComparison comparison = cli::compare_wafers(std::span(&lot, 1), {}).value();
     const cli::LotComparison::Row& row = comparison.rows.at(2);
-    QCOMPARE(fmt::format("{} {} {} {}", row.wafers, row.min, row.max, row.out_of_limits), "2 38 45 1");
+    QCOMPARE(fmt::format("{} {} {} {}", row.wafers, row.min, row.max, row.out_of_limits),
+             "2 38 45 1");
     QCOMPARE(row.deviation.value(), std::sqrt(13.0));
     QVERIFY(!comparison.rows.at(3).deviation);
   }
@@ -73,8 +77,9 @@ class TstLotComparison : public QObject {
 
   void slotGroups_leaveOutOtherWafers() {
     const auto group = [](const char* text) { return cli::parse_slot_group(text).value(); };
-    QCOMPARE(compared(merged_lot(), {"", {group("2"), group("3-4")}}),
-             "10 slots 3-4: 1 x 3; 20 slots 2: 1 x 45; 20 slots 3-4: 1 x 30; 30 (no slot): 1 x 7; ");
+    QCOMPARE(
+        compared(merged_lot(), {"", {group("2"), group("3-4")}}),
+        "10 slots 3-4: 1 x 3; 20 slots 2: 1 x 45; 20 slots 3-4: 1 x 30; 30 (no slot): 1 x 7; ");
     QCOMPARE(compared(merged_lot(), {"", {group("1,2"), group("2")}}), "slot 2 is in two groups");
     QCOMPARE(compared(merged_lot(), {"", {group("9")}}), "there is no wafer in slots 9");
     for (const char* text : {"", "0", "26", "3-1", "1,", "1-", "1 2", "-1"}) {

@@ -1,5 +1,5 @@
-// Goal: forecasts and simulations finish the lots of a manual line, at the times that an operator who
-// is always there would achieve. Method: a line whose steps all take ten minutes.
+// Goal: forecasts and simulations finish the lots of a manual line, at the times that an operator
+// who is always there would achieve. Method: a line whose steps all take ten minutes.
 #include <QtTest>
 
 #include "services/dispatch_rules/plant_fab.h"
@@ -26,7 +26,8 @@ std::string finish_minutes(const manual_line::ManualLine& line) {
 /// Adds enough idle tools to make the forecast use the simulation engine.
 stations::PlantModel manual_model_of_size(bool is_large) {
   stations::PlantModel model = manual_line::manual_model();
-  for (int i = 0; is_large && i < 70; ++i) model.stations.push_back({fmt::format("SPARE-{}", i), 0, true});
+  for (int i = 0; is_large && i < 70; ++i)
+    model.stations.push_back({fmt::format("SPARE-{}", i), 0, true});
   return model;
 }
 
@@ -78,7 +79,10 @@ class TstManualForecast : public QObject {
                                   .reason = "strip",
                                   .copies = "10\n20"}),
              "ok");
-    QCOMPARE(line.apply(EditRoute{.lot = "A", .step = 6, .reason = "trial", .variant = "thin", .instructions = "fast"}), "ok");
+    QCOMPARE(
+        line.apply(EditRoute{
+            .lot = "A", .step = 6, .reason = "trial", .variant = "thin", .instructions = "fast"}),
+        "ok");
     QCOMPARE(finish_minutes(line), "A:40 ");
   }
 

@@ -21,15 +21,19 @@ using services::dispatch::manual_line::ManualLine;
 using stations::kPlantHour;
 using enum RouteEditKind;
 
-EditRoute variant_of(const std::string& name, std::uint16_t step, const std::string& variant = "short") {
-  return {.lot = name, .step = step, .reason = "trial", .variant = variant, .instructions = "5 min"};
+EditRoute variant_of(const std::string& name, std::uint16_t step,
+                     const std::string& variant = "short") {
+  return {
+      .lot = name, .step = step, .reason = "trial", .variant = variant, .instructions = "5 min"};
 }
 
-EditRoute with_recipes(const std::string& name, RouteEditKind kind, std::uint16_t step, const char* recipes) {
+EditRoute with_recipes(const std::string& name, RouteEditKind kind, std::uint16_t step,
+                       const char* recipes) {
   return {.lot = name, .kind = kind, .step = step, .reason = "trial", .recipes = recipes};
 }
 
-/// Runs the lot's next step with good values. Returns "LABEL:RECIPE" from its record, or the refusal.
+/// Runs the lot's next step with good values. Returns "LABEL:RECIPE" from its record, or the
+/// refusal.
 std::string run_next(ManualLine& line, const std::string& name) {
   const Lot lot = line.lot(name.c_str());
   const stations::StepSpec spec = line.book().route_of(lot).spec_at(lot.step);
@@ -71,7 +75,7 @@ std::string refusal_of(ManualLine& line, const Command& command) {
 struct ExpectedStep {
   std::string label;
   std::string recipe;
-  bool is_base = true;    ///< False for an inserted step.
+  bool is_base = true;  ///< False for an inserted step.
   bool runs_once = false;
   bool is_due = true;
 };
@@ -85,7 +89,8 @@ struct ExpectedLot {
 
   std::string remaining() const {
     std::string text;
-    for (std::size_t i = next; i < steps.size(); ++i) text += steps[i].label + ":" + steps[i].recipe + " ";
+    for (std::size_t i = next; i < steps.size(); ++i)
+      text += steps[i].label + ":" + steps[i].recipe + " ";
     return text;
   }
 };
@@ -118,18 +123,22 @@ class RandomEngineer {
  private:
   std::string fresh(const char* prefix) { return prefix + std::to_string(++counter_); }
   std::string random_lot() {
-    return std::next(lots_.begin(), static_cast<std::ptrdiff_t>(random_.below(lots_.size())))->first;
+    return std::next(lots_.begin(), static_cast<std::ptrdiff_t>(random_.below(lots_.size())))
+        ->first;
   }
   std::string expect(const Command& command, const char* expected = "ok") {
     const std::string result = line_.apply(command);
-    return result == expected ? "" : fmt::format("expected {}, got {} {}", expected, result, line_.refusal());
+    return result == expected
+               ? ""
+               : fmt::format("expected {}, got {} {}", expected, result, line_.refusal());
   }
   static std::uint16_t number(std::size_t index) { return static_cast<std::uint16_t>(index + 1); }
 
   std::string run(const std::string& name) {
     ExpectedLot& lot = lots_.at(name);
     ExpectedStep& step = lot.steps[lot.next];
-    for (const Wafer& wafer : line_.lot(name.c_str()).wafers) ran_[{wafer.lot, wafer.number}].insert(step.label);
+    for (const Wafer& wafer : line_.lot(name.c_str()).wafers)
+      ran_[{wafer.lot, wafer.number}].insert(step.label);
     const std::string done = run_next(line_, name);
     if (done != step.label + ":" + step.recipe) return "ran " + done + ", not " + lot.remaining();
     step.is_due = !step.runs_once;
@@ -152,7 +161,8 @@ class RandomEngineer {
   std::string edit_ahead(const std::string& name) {
     ExpectedLot& lot = lots_.at(name);
     if (lot.steps.size() > 12) return {};
-    const std::size_t at = lot.next + random_.below(std::min<std::size_t>(2, lot.steps.size() - lot.next));
+    const std::size_t at =
+        lot.next + random_.below(std::min<std::size_t>(2, lot.steps.size() - lot.next));
     lot.version = ++counter_;
     if (random_.chance(0.5)) {
       ExpectedStep& step = lot.steps[at];
@@ -162,7 +172,8 @@ class RandomEngineer {
       return expect(variant_of(name, number(at), variant));
     }
     const bool is_after = random_.chance(0.5);
-    EditRoute edit = with_recipes(name, is_after ? kInsertAfter : kInsertBefore, number(at), "clean");
+    EditRoute edit =
+        with_recipes(name, is_after ? kInsertAfter : kInsertBefore, number(at), "clean");
     edit.label = fresh("i");
     lot.steps.insert(lot.steps.begin() + static_cast<std::ptrdiff_t>(at) + (is_after ? 1 : 0),
                      {edit.label, "clean", false});
@@ -179,7 +190,8 @@ class RandomEngineer {
     EditRoute edit = with_recipes(name, kRework, number(target), "coat");
     edit.label = fresh("r");
     lot.version = ++counter_;
-    lot.steps.insert(lot.steps.begin() + static_cast<std::ptrdiff_t>(target), {edit.label, "coat", false, true});
+    lot.steps.insert(lot.steps.begin() + static_cast<std::ptrdiff_t>(target),
+                     {edit.label, "coat", false, true});
     return expect(edit);
   }
 
@@ -187,9 +199,11 @@ class RandomEngineer {
     const ExpectedLot from = lots_.at(from_name);
     ExpectedLot& into = lots_.at(into_name);
     const MergeLot command{from_name, into_name, "done"};
-    if (from_name == into_name || from.remaining() != into.remaining()) return expect(command, "merge-mismatch");
+    if (from_name == into_name || from.remaining() != into.remaining())
+      return expect(command, "merge-mismatch");
     const std::size_t left = from.steps.size() - from.next;
-    for (std::size_t i = 0; i < left; ++i) into.steps[into.next + i].is_due |= from.steps[from.next + i].is_due;
+    for (std::size_t i = 0; i < left; ++i)
+      into.steps[into.next + i].is_due |= from.steps[from.next + i].is_due;
     ExpectedLot production;
     production.next = production.steps.size() - std::min(left, production.steps.size());
     if (from.version != into.version) {
@@ -205,19 +219,22 @@ class RandomEngineer {
       const Lot& lot = line_.lot(name.c_str());
       const stations::Route& route = line_.book().route_of(lot);
       if (lot.step != number(expected.next) || (lot.route == 0) != (expected.version == 0)) {
-        return fmt::format("{} is at step {} of version {}, not at {}", name, lot.step, lot.route, expected.remaining());
+        return fmt::format("{} is at step {} of version {}, not at {}", name, lot.step, lot.route,
+                           expected.remaining());
       }
       for (const Wafer& wafer : lot.wafers) {
         const auto ran = ran_.find({wafer.lot, wafer.number});
-        const auto group = std::ranges::find_if(
-            lot.groups, [&wafer](const WaferGroup& each) { return ((each.slot_mask >> wafer.slot) & 1U) != 0; });
+        const auto group = std::ranges::find_if(lot.groups, [&wafer](const WaferGroup& each) {
+          return ((each.slot_mask >> wafer.slot) & 1U) != 0;
+        });
         for (const char* label : {"10", "20", "30", "40", "50"}) {
           const bool has_run = ran != ran_.end() && ran->second.contains(label);
           if (group->past.completed.contains(route.find_operation(label)) == has_run) continue;
           return fmt::format("slot {} of {} has a wrong past at op {}", wafer.slot, name, label);
         }
       }
-      const bool is_timed = lot.step > route.find_operation("10") && lot.step <= route.find_operation("20");
+      const bool is_timed =
+          lot.step > route.find_operation("10") && lot.step <= route.find_operation("20");
       if (is_timed == lot.timers.empty()) return name + " has wrong queue timers";
     }
     return line_.book().model == manual_model() ? "" : "the model changed";
@@ -265,7 +282,9 @@ class TstPrivateRoutes : public QObject {
     ManualLine line = split_line();
     line.apply(SetCharts{{{"particles", "WET-1", "clean", true}}});
     QCOMPARE(line.apply(variant_of("X", 1)), "ok");
-    QCOMPARE(line.apply(TrackIn{.lot = "L", .station = "WET-1", .operations = "10", .more_lots = "X"}), "batch-invalid");
+    QCOMPARE(
+        line.apply(TrackIn{.lot = "L", .station = "WET-1", .operations = "10", .more_lots = "X"}),
+        "batch-invalid");
     QCOMPARE(run_next(line, "X"), "10:clean+short");
     QVERIFY(awaited_check(line.lot("X")) == nullptr);
     QCOMPARE(run_next(line, "L"), "10:clean");
@@ -288,7 +307,8 @@ class TstPrivateRoutes : public QObject {
     ManualLine line = split_line();
     run_next(line, "X");
     QCOMPARE(line.apply(variant_of("X", 2)), "ok");
-    QCOMPARE(line.apply(TrackIn{.lot = "X", .station = "OVEN", .steps = "2", .passes = "0"}), "step-invalid");
+    QCOMPARE(line.apply(TrackIn{.lot = "X", .station = "OVEN", .steps = "2", .passes = "0"}),
+             "step-invalid");
     run_next(line, "L");
     QCOMPARE(line.apply(variant_of("L", 4)), "ok");
     QCOMPARE(line.apply(UndoTrackOut{"L", 1, "typo"}), "nothing-to-undo");
@@ -321,7 +341,9 @@ class TstPrivateRoutes : public QObject {
     run_steps(line, "L", 4);
     line.advance_to(10 * kPlantHour);
     line.apply(HoldLot{"L", "streaks"});
-    QCOMPARE(line.apply(EditRoute{.lot = "L", .kind = kRework, .step = 4, .reason = "strip", .copies = "30\nS2"}), "ok");
+    QCOMPARE(line.apply(EditRoute{
+                 .lot = "L", .kind = kRework, .step = 4, .reason = "strip", .copies = "30\nS2"}),
+             "ok");
     QCOMPARE(line.state("L"), "held");
     QCOMPARE(line.lot("L").pass, 1);
     line.apply(ReleaseHold{"L"});
@@ -396,8 +418,10 @@ class TstPrivateRoutes : public QObject {
     line.apply(variant_of("X", 3));
     run_next(line, "X");
     const auto preview = consequence_of(line.plant, ChangeRoute{"X", 1, "cancelled"}, 0);
-    QVERIFY2(preview->contains("skipped steps: none; repeated steps: none; private steps that will not "
-                               "run: S3 (op 20, oxidize+short)"), preview->c_str());
+    QVERIFY2(
+        preview->contains("skipped steps: none; repeated steps: none; private steps that will not "
+                          "run: S3 (op 20, oxidize+short)"),
+        preview->c_str());
     QCOMPARE(line.apply(ChangeRoute{"X", 1, "cancelled"}), "ok");
     QCOMPARE(run_steps(line, "X", 2), "10:clean 20:oxidize");
   }
@@ -440,7 +464,8 @@ class TstPrivateRoutes : public QObject {
   void privateRoutes_areLimited() {
     ManualLine line;
     line.apply(ReleaseLots{"P", 101, ""});
-    for (const auto& [name, lot] : Book(line.book()).active) line.last = line.plant.apply(variant_of(name, 2), 0);
+    for (const auto& [name, lot] : Book(line.book()).active)
+      line.last = line.plant.apply(variant_of(name, 2), 0);
     QCOMPARE(line.book().earlier_routes.size(), std::size_t{100});
     QCOMPARE(std::string(line.last.refused.value().cause), "limit-exceeded");
   }
@@ -452,7 +477,8 @@ class TstPrivateRoutes : public QObject {
       RandomEngineer engineer(seed);
       for (int action = 0; action < 120; ++action) {
         const std::string problem = engineer.act();
-        QVERIFY2(problem.empty(), fmt::format("seed {}, action {}: {}", seed, action, problem).c_str());
+        QVERIFY2(problem.empty(),
+                 fmt::format("seed {}, action {}: {}", seed, action, problem).c_str());
       }
       private_merges += engineer.private_merges;
       finished += engineer.finished;
