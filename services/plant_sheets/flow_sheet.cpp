@@ -18,10 +18,6 @@ bool is_blank_cell(std::string_view text) {
          table::is_one_of(table::lowercase(text), {"\u2013", "\u2014", "n/a", "n.a.", "none"});
 }
 
-bool is_ditto_mark(std::string_view text) {
-  return table::is_one_of(table::lowercase(text), {"\"", "''", "\u3003", "\u201d", "ditto"});
-}
-
 bool is_formula_error(std::string_view text) {
   return text.starts_with('#') && table::is_missing_value(text);
 }
@@ -274,6 +270,10 @@ std::string FlowSheet::option_name(Column column) const {
 
 void FlowSheet::error(const table::Row& row, Column column, std::string_view text) const {
   log_->error(fmt::format("{}: {}", location(row, column), text));
+}
+
+bool is_ditto_mark(std::string_view text) {
+  return table::is_one_of(table::lowercase(text), {"\"", "''", "\u3003", "\u201d", "ditto"});
 }
 
 std::string single_line(std::string_view text) {

@@ -76,6 +76,8 @@ class FlowSheet {
   std::vector<table::Row> rows_;
 };
 
+bool is_ditto_mark(std::string_view text);
+
 /// Replaces the line breaks of a wrapped cell with spaces.
 std::string single_line(std::string_view text);
 

@@ -108,8 +108,9 @@ class RouteReader {
   }
 
   bool select_route(const table::Row& row) {
-    if (!sheet_.text(row, Column::kRoute).empty()) {
-      route_text_ = sheet_.text(row, Column::kRoute);
+    const std::string_view text = sheet_.text(row, Column::kRoute);
+    if (!text.empty() && !is_ditto_mark(text)) {
+      route_text_ = text;
     } else if (route_text_.empty()) {
       route_text_ = default_route_name();
       log_.note(fmt::format("{}: the route is named {}; change it with --default routes.Route=NAME",
