@@ -12,6 +12,7 @@
 #include "services/gate/roles.h"
 #include "services/gate/service_call.h"
 #include "services/scheduling/api.h"
+#include "services/scheduling/operate/api.h"
 #include "services/scheduling/trace/api.h"
 #include "stations/model/limits.h"
 
@@ -162,6 +163,9 @@ std::uint32_t required_level(const Message& request) {
     return request.has(kOperationField) ? std::max(level, feature::kOperations.level) : level;
   }
   if (query == Foresight::kQuestion) return required_level(request.message("change"));
+  if (query == OperateView::kQuestion || query == ScanMatch::kQuestion) {
+    return feature::kManualJobs.level;
+  }
   if (query == Trace::kQuestion || query == LotLocation::kQuestion) {
     return feature::kCompleteHistory.level;
   }

@@ -4,6 +4,7 @@
 #include "services/cli/arguments.h"
 #include "services/cli/commands.h"
 #include "services/cli/equipment/station_lists.h"
+#include "services/cli/equipment/station_queue.h"
 #include "services/cli/lots/scheduling_calls.h"
 #include "services/emulsion/api.h"
 #include "services/processing/api.h"
@@ -166,6 +167,7 @@ void add_station_commands(CLI::App& app, Invocation& invocation) {
       app.add_subcommand("stations", "List the stations and their current jobs");
   stations->require_subcommand(0, 1);
   add_station_lists(*stations, invocation);
+  add_station_queue(*stations, invocation);
   stations
       ->add_subcommand("times",
                        "Show each station's time in each state, availability, MTBF and MTTR")

@@ -20,6 +20,7 @@
 #include "services/scheduling/member/values.h"
 #include "services/scheduling/queries/answers.h"
 #include "services/scheduling/queries/lot_answers.h"
+#include "services/scheduling/queries/operate_answers.h"
 #include "services/scheduling/queries/operation_labels.h"
 #include "services/station_service/api.h"
 
@@ -116,7 +117,7 @@ SchedulingService::SchedulingService(client::Process& process, Options options, 
     const std::string what = question.message.text("question");
     // A saved chart is confirmed once scheduling lists it.
     const bool may_confirm = what == LotDetail::kQuestion || what == RequestStatus::kQuestion ||
-                             what == ChartChecks::kQuestion;
+                             what == ChartChecks::kQuestion || what == OperateView::kQuestion;
     if (!result || !may_confirm || !journal_.has_pending_answers()) return result;
     return journal_.answer_when_durable(question, std::move(*result));
   });
@@ -435,6 +436,9 @@ client::Message SchedulingService::answer(const client::Message& question) const
   }
   const bool has_past = state_.book().book().archive.entries > 0;
   const LotArchive* const past = has_past ? archive_.archive() : nullptr;
+  if (auto reply = answer_operate_query(state_.book(), past, question, plant_now())) {
+    return std::move(*reply);
+  }
   client::Message answer = what == State::kQuestion ? wire::to_message(describe_state())
                            : what == Foresight::kQuestion
                                ? foresee(state_.book(), question, plant_now())

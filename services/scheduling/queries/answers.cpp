@@ -230,7 +230,7 @@ Message answer_from(const SchedulingState& state, const Message& question,
   return Message().set("error",
                        fmt::format("unknown query '{}'; allowed: lots, lot, why, report, stations, "
                                    "station, orders, waiting, rows, materials, recipes, transport, "
-                                   "consequence, cut, model, state, trace, locate",
+                                   "consequence, cut, model, state, trace, locate, operate, scan",
                                    what));
 }
 

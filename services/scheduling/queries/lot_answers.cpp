@@ -120,6 +120,31 @@ PlannedValueRow to_planned_value_row(const stations::PlannedMeasurement& planned
   return row;
 }
 
+/// Returns the users' reasons in a lot's status that a client could mistake for plant times.
+std::vector<std::string> find_user_texts(const Book& book, const Lot& lot, const std::string& why) {
+  std::vector<std::string> texts;
+  const auto add = [&](const std::string& text) {
+    const bool may_have_time = text.contains(" d ");
+    if (may_have_time && why.contains(text) && std::ranges::count(texts, text) == 0) {
+      texts.push_back(text);
+    }
+  };
+  add(lot.end_reason);
+  for (const dispatch::Hold& hold : lot.holds) {
+    if (dispatch::hold_cause(hold).kind == dispatch::HoldKind::kUser) add(hold.reason);
+  }
+  for (const dispatch::LotNote& note : lot.notes) add(note.reason);
+  if (dispatch::is_over(lot.state) || book.is_done(lot)) return texts;
+  const stations::Recipe& recipe = book.recipe_of(lot);
+  if (const auto* const decision = dispatch::decision_on(book, recipe)) add(decision->reason);
+  for (const std::size_t index : book.stations.of_family(recipe.family)) {
+    add(book.stations[index].decided_reason);
+  }
+  return texts;
+}
+
+}  // namespace
+
 std::optional<NextStepRow> describe_next_step(const Book& book, const Lot& lot) {
   if (!book.rules().has(feature::kManualJobs) || dispatch::is_over(lot.state) ||
       book.is_done(lot)) {
@@ -145,31 +170,6 @@ std::optional<NextStepRow> describe_next_step(const Book& book, const Lot& lot) 
   }
   return row;
 }
-
-/// Returns the users' reasons in a lot's status that a client could mistake for plant times.
-std::vector<std::string> find_user_texts(const Book& book, const Lot& lot, const std::string& why) {
-  std::vector<std::string> texts;
-  const auto add = [&](const std::string& text) {
-    const bool may_have_time = text.contains(" d ");
-    if (may_have_time && why.contains(text) && std::ranges::count(texts, text) == 0) {
-      texts.push_back(text);
-    }
-  };
-  add(lot.end_reason);
-  for (const dispatch::Hold& hold : lot.holds) {
-    if (dispatch::hold_cause(hold).kind == dispatch::HoldKind::kUser) add(hold.reason);
-  }
-  for (const dispatch::LotNote& note : lot.notes) add(note.reason);
-  if (dispatch::is_over(lot.state) || book.is_done(lot)) return texts;
-  const stations::Recipe& recipe = book.recipe_of(lot);
-  if (const auto* const decision = dispatch::decision_on(book, recipe)) add(decision->reason);
-  for (const std::size_t index : book.stations.of_family(recipe.family)) {
-    add(book.stations[index].decided_reason);
-  }
-  return texts;
-}
-
-}  // namespace
 
 Result<Lots> list_lots(const LotSources& sources, const Lots::Question& question) {
   const Book& book = sources.state.book().book();

@@ -2,6 +2,7 @@
 /// I/O.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "platform/base/result.h"
@@ -22,6 +23,10 @@ Result<Lots> list_lots(const LotSources& sources, const Lots::Question& question
 Result<Why> why_lot(const LotSources& sources, const std::string& name);
 Result<LotDetail> show_lot(const LotSources& sources, const std::string& name,
                            const HistoryPage& page = {});
+
+/// Describes the step that a lot is running or must run next. Returns no value if it has none, or
+/// without feature::kManualJobs.
+std::optional<NextStepRow> describe_next_step(const dispatch::Book& book, const dispatch::Lot& lot);
 
 /// Returns true if answering the query requires the archive.
 bool needs_archive(const SchedulingState& state, const wire::Message& question);

@@ -133,3 +133,4 @@ cohort_add_test(tst_manual_services LABEL unit SOURCES tst_manual_services.cpp s
 cohort_add_test(tst_manual_reports LABEL unit SOURCES tst_manual_reports.cpp DEPS shift record scheduling dispatch stations wire base)
 # Times labelled UTC must not depend on the host's time zone.
 set_property(TEST tst_alarms APPEND PROPERTY ENVIRONMENT TZ=JST-9)
+cohort_add_test(tst_operate_query LABEL unit SOURCES tst_operate_query.cpp DEPS scheduling dispatch stations wire base)
