@@ -83,5 +83,6 @@ cohort_add_library(console_pages
     common/wrap_layout.cpp
     CUT shift/shift_page.cpp
     CUT charts/charts_page.cpp charts/control_chart_view.cpp
+    CUT operate/operate_page.cpp operate/operate_panels.cpp operate/step_form.cpp operate/touch_widgets.cpp
   DEPS console_models base catalog
   EXTERNAL Qt6::Widgets)

@@ -173,3 +173,8 @@ add_test(NAME demo_arguments COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/demo/tst_argume
 add_test(NAME demo_run COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/demo/tst_run)
 set_tests_properties(demo_arguments demo_run PROPERTIES LABELS lab TIMEOUT 400
   ENVIRONMENT COHORT_PROGRAMS=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+
+# The Operate screen on a manual line.
+cohort_add_test(tst_console_operator LABEL lab GUI ALONE SOURCES console/tst_console_operator.cpp
+  DEPS config console_bridge console_pages console_models lab_plant TIMEOUT 300)
+add_dependencies(tst_console_operator cohortd cohort cohort-news cohort-scheduling cohort-alarms cohort-operators)

@@ -22,6 +22,7 @@ commands::Request requestOf(const CommandDraft& draft, const QString& reason,
   request.arguments = argumentsOf(draft, reason.isEmpty() ? defaultReason(draft.action) : reason);
   request.person = person.seeing(draft.seen.toStdString());
   request.now = client::Loop::wall_now();
+  if (draft.requestId != 0) request.id = draft.requestId;
   return request;
 }
 

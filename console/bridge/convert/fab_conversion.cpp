@@ -6,6 +6,19 @@ namespace cohort::console {
 
 namespace {
 
+QList<StepQuantity> stepQuantitiesFrom(const stations::PlantModel& model,
+                                       const stations::Route& route, std::uint16_t step) {
+  QList<StepQuantity> quantities;
+  if (route.spec_at(step).measures.empty()) return quantities;
+  for (const auto& planned : stations::measurement_plan(model, route, step)) {
+    const std::optional<double> low = planned.quantity.low_limit();
+    const std::optional<double> high = planned.quantity.high_limit();
+    quantities.append({textFrom(planned.quantity.name), textFrom(planned.quantity.unit),
+                       low.has_value(), high.has_value(), low.value_or(0), high.value_or(0)});
+  }
+  return quantities;
+}
+
 FabRoute routeFrom(const stations::PlantModel& model, const stations::Route& route) {
   FabRoute result{textFrom(route.name), {}};
   result.steps.reserve(qsizetype(route.steps.size()));
@@ -29,6 +42,7 @@ FabRoute routeFrom(const stations::PlantModel& model, const stations::Route& rou
     step.isReworkOnly = route.rework_origin(number) != 0;
     step.waitAfterMs = rule.wait_after_ms;
     step.operation = textFrom(std::string(route.operation_at(number)));
+    step.quantities = stepQuantitiesFrom(model, route, number);
     result.steps.append(step);
   }
   return result;
@@ -38,12 +52,13 @@ FabRoute routeFrom(const stations::PlantModel& model, const stations::Route& rou
 
 FabInfo fabInfoFrom(const stations::PlantModel& model) {
   FabInfo info;
+  info.hasManualTransport = model.has_manual_transport;
   for (const std::string& area : model.layout.areas) info.areas.append(textFrom(area));
   for (const stations::Station& station : model.stations) {
     const stations::Family& family = model.family_of(station);
     info.stations.append({textFrom(station.name), textFrom(family.name),
                           QString::fromLatin1(stations::to_string(family.kind)),
-                          textFrom(model.layout.areas[family.area])});
+                          textFrom(model.layout.areas[family.area]), station.is_manual});
   }
   for (const stations::Route& route : model.routes) info.routes.append(routeFrom(model, route));
   for (const stations::Product& product : model.products) {

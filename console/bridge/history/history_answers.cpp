@@ -8,6 +8,7 @@
 #include "console/bridge/history/chart_query.h"
 #include "console/bridge/history/lot_query.h"
 #include "console/bridge/history/object_lists.h"
+#include "console/bridge/history/operate_query.h"
 #include "console/bridge/history/past_alarms.h"
 #include "console/bridge/history/past_news.h"
 #include "console/bridge/history/run_answers.h"
@@ -123,6 +124,16 @@ task::Task<Result<LotDetails>> about(Past past, LotDetailsQuery question) {
 task::Task<Result<ObjectList>> about(Past past, ObjectListQuery query) {
   if (past.plant != nullptr) co_return co_await readObjectList(*past.plant, std::move(query));
   co_return ObjectList{};
+}
+
+task::Task<Result<OperateData>> about(Past past, OperateQuery query) {
+  if (past.plant != nullptr) co_return co_await readOperateData(*past.plant, std::move(query));
+  co_return make_error(Errc::kRefused, "this is a recording; connect to a running plant");
+}
+
+task::Task<Result<ScanResult>> about(Past past, ScanQuery query) {
+  if (past.plant != nullptr) co_return co_await readScanResult(*past.plant, std::move(query));
+  co_return make_error(Errc::kRefused, "this is a recording; connect to a running plant");
 }
 
 task::Task<Result<RunComparison>> about(Past past, RunComparisonQuery query) {

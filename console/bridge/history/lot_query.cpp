@@ -25,7 +25,11 @@ LotStepDone stepFrom(const scheduling::StepRow& step) {
                    textFrom(step.details.recipe),
                    textFrom(step.details.operation),
                    textFrom(step.details.user)};
-  for (const auto& material : step.details.materials) done.materials += textFrom(material.name);
+  done.startedBy = textFrom(step.details.started_by);
+  done.isVoid = step.is_void;
+  for (const auto& material : step.details.materials) {
+    done.materials += textFrom(material.substance + ' ' + material.name).trimmed();
+  }
   for (const scheduling::QuantityRow& each : step.quantities) {
     done.quantities.append({textFrom(each.name), textFrom(each.unit), each.mean, each.low,
                             each.high, int(each.count), int(each.out_of_limits)});

@@ -39,6 +39,7 @@ QString answerText(const client::Message& answer) {
   for (const client::Message& order : answer.list("may_start")) {
     parts += tr("a job already sent to %1 may still start").arg(textFrom(order.text("station")));
   }
+  if (answer.has("notice")) parts += textFrom(answer.text("notice"));
   return parts.join(QStringLiteral(", "));
 }
 

@@ -210,7 +210,8 @@ void LiveSource::noteAttended() {
 
 void LiveSource::submit(const CommandDraft& draft, const QString& user, const QString& reason) {
   CommandRecord record;
-  record.id = QUuid::createUuid().toString(QUuid::WithoutBraces);
+  record.id = draft.requestId != 0 ? QString::number(draft.requestId)
+                                   : QUuid::createUuid().toString(QUuid::WithoutBraces);
   record.action = draft.action;
   record.target = draft.target;
   record.site = draft.site;

@@ -17,13 +17,19 @@ void visit(A& a, ServiceInfo& v) {
 template <typename A>
 void visit(A& a, FabStation& v) {
   a("station", v.name), a("family", v.family), a("kind", v.kind), a("area", v.area);
+  a("manual", v.isManual);
+}
+template <typename A>
+void visit(A& a, StepQuantity& v) {
+  a("name", v.name), a("unit", v.unit), a("has_low", v.hasLow), a("has_high", v.hasHigh);
+  a("low", v.low), a("high", v.high);
 }
 template <typename A>
 void visit(A& a, RouteStep& v) {
   a("recipe", v.recipe), a("family", v.family), a("area", v.area), a("work_ms", v.workMs);
   a("measures", v.measures), a("unit", v.unit), a("low", v.low), a("high", v.high);
   a("skip_share", v.skipShare), a("rework_only", v.isReworkOnly), a("wait_after_ms", v.waitAfterMs);
-  a("operation", v.operation);
+  a("operation", v.operation), a("quantities", v.quantities);
 }
 template <typename A>
 void visit(A& a, FabRoute& v) {
@@ -41,6 +47,7 @@ template <typename A>
 void visit(A& a, FabInfo& v) {
   a("areas", v.areas), a("stations", v.stations), a("routes", v.routes);
   a("products", v.products), a("earlier_routes", v.earlierRoutes), a("error", v.error);
+  a("manual_transport", v.hasManualTransport);
 }
 template <typename A>
 void visit(A& a, PlantInfo& v) {

@@ -8,6 +8,7 @@
 #include <variant>
 
 #include "console/models/charts/control_chart.h"
+#include "console/models/history/operate_queries.h"
 #include "console/models/history/past_alarms.h"
 #include "console/models/history/past_plant.h"
 #include "console/models/history/run_queries.h"
@@ -147,7 +148,7 @@ struct HistoryQuestion {
   std::variant<TrendQuestion, StatisticsQuestion, ReadingsQuestion, PageQuestion, EventsQuestion,
                PastNewsQuestion, PastAlarmsQuery, LotDetailsQuery, WhatIfQuery, StationStatesQuery,
                PastPlantQuery, AuditQuery, ShiftQuery, RunComparisonQuery, RunExportQuery,
-               LotRunsQuery, ControlChartQuery, ObjectListQuery>
+               LotRunsQuery, ControlChartQuery, ObjectListQuery, OperateQuery, ScanQuery>
       body;
 };
 /// The body answers the question's alternative of the same place.
@@ -156,7 +157,7 @@ struct HistoryAnswer {
   QString fault;  ///< why there is no answer, in words; empty: there is one
   std::variant<Trend, Statistics, Readings, ReadingsPage, Events, PastNews, PastAlarms, LotDetails,
                WhatIf, StationStates, PastPlant, AuditPart, ShiftReport, RunComparison, RunExport,
-               LotRuns, ControlChart, ObjectList>
+               LotRuns, ControlChart, ObjectList, OperateData, ScanResult>
       body;
 };
 

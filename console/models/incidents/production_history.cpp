@@ -60,6 +60,7 @@ QList<ProductionSeries> workDone(const PlantState& state, const ProductionTime& 
     if (row->subject == QStringLiteral("lot.move-finished")) ++moves.values[time.slotOf(row->atMs)];
   }
   sumUp(steps, time, knownFromMs);
+  if (state.plant.fab.hasManualTransport) return {steps};
   sumUp(moves, time, knownFromMs);
   return {steps, moves};
 }

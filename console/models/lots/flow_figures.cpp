@@ -114,6 +114,21 @@ FlowFigure cycleFigure(const PlantState& state) {
   return figure;
 }
 
+/// Returns the figure that replaces the failovers in a line without connected tools.
+FlowFigure toolsFigure(const Figures& figures) {
+  int productive = 0;
+  int down = 0;
+  for (const StationState& station : figures.stations) {
+    if (station.state == u"productive") ++productive;
+    if (station.state.endsWith(u"down")) ++down;
+  }
+  return {tr("Tools in use"),
+          tr("%1 of %2").arg(productive).arg(figures.stations.size()),
+          tr("%1 down").arg(down),
+          {},
+          down > 0};
+}
+
 QString outsContext(const Figures& figures) {
   if (figures.totalsUnknown && figures.finished + figures.cancelled >= kMaxRecordedClosedLots) {
     return tr("last %1 lots only").arg(kMaxRecordedClosedLots);
@@ -144,6 +159,10 @@ QList<FlowFigure> flowFigures(const PlantState& state) {
            : tr("%1 refused, %2 partial batches").arg(f.refused).arg(f.shortBatches),
        trendOf(state, [](const FigurePoint& p) { return double(p.takeovers); }), false}};
   if (f.totalsUnknown) figures.last() = {figures.last().name, {}, tr("not recorded"), {}, false};
+  const FabInfo& fab = state.plant.fab;
+  if (fab.hasManualTransport && std::ranges::all_of(fab.stations, &FabStation::isManual)) {
+    figures.last() = toolsFigure(f);
+  }
   const bool isUnknown = !state.lotsUnknown.isEmpty() || f == Figures{};
   for (FlowFigure& figure : figures) {
     if (isUnknown) figure = {figure.name, {}, tr("unknown"), {}, false};

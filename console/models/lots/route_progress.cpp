@@ -42,15 +42,43 @@ QString measuredText(const RouteStep* step, double value) {
   return within ? text : tr("%1, outside %2 to %3").arg(text).arg(step->low).arg(step->high);
 }
 
+bool isVerdictUnit(const QString& unit) {
+  return unit == u"pass/fail";
+}
+
+QString verdictText(const MeasuredQuantity& quantity) {
+  if (quantity.outOfLimits == 0) return tr("%1 pass").arg(quantity.name);
+  if (quantity.count == 1) return tr("%1 fail").arg(quantity.name);
+  return tr("%1 fail (%2 of %3)")
+      .arg(quantity.name, QString::number(quantity.outOfLimits), QString::number(quantity.count));
+}
+
+QString violatedLimitsText(const MeasuredQuantity& quantity) {
+  if (quantity.low && quantity.high) {
+    return tr("outside %1 to %2").arg(*quantity.low).arg(*quantity.high);
+  }
+  return quantity.low ? tr("below %1").arg(*quantity.low)
+                      : tr("above %1").arg(quantity.high.value_or(0));
+}
+
+/// Describes a planned measurement, such as "depth at most 5 nm".
+QString plannedQuantityText(const StepQuantity& quantity) {
+  if (isVerdictUnit(quantity.unit)) return tr("%1 pass/fail").arg(quantity.name);
+  const QString limits =
+      limitsText(quantity.hasLow ? std::optional(quantity.low) : std::nullopt,
+                 quantity.hasHigh ? std::optional(quantity.high) : std::nullopt, quantity.unit);
+  return tr("%1 %2").arg(quantity.name, limits).trimmed();
+}
+
 QString quantityText(const MeasuredQuantity& quantity) {
+  if (quantity.count > 0 && isVerdictUnit(quantity.unit)) return verdictText(quantity);
   if (!quantity.mean) return tr("%1 missing").arg(quantity.name);
   const QString text =
       tr("%1 %2 %3")
           .arg(quantity.name, QString::number(*quantity.mean, 'g', 5), quantity.unit)
           .trimmed();
   if (quantity.outOfLimits == 0) return text;
-  const QString limits =
-      tr("outside %1 to %2").arg(quantity.low.value_or(0)).arg(quantity.high.value_or(0));
+  const QString limits = violatedLimitsText(quantity);
   if (quantity.count == 1) return tr("%1, %2").arg(text, limits);
   return tr("%1, %2 of %3 values %4")
       .arg(text, QString::number(quantity.outOfLimits), QString::number(quantity.count), limits);
@@ -72,13 +100,17 @@ void addDone(const PlantState& state, const Lot& lot, const QList<LotStepDone>& 
     QStringList remarks;
     const bool isSkipped = one.station.isEmpty();
     if (isSkipped) remarks += tr("skipped: %1").arg(one.skipReason);
+    if (one.isVoid) remarks += tr("void");
     for (const MeasuredQuantity& quantity : one.quantities) remarks += quantityText(quantity);
     if (one.measured && one.quantities.isEmpty()) remarks += measuredText(planned, *one.measured);
     remarks += one.materials;
+    if (!one.startedBy.isEmpty() && one.startedBy != one.user) {
+      remarks += tr("tracked in by %1").arg(one.startedBy);
+    }
     if (!one.user.isEmpty()) remarks += tr("by %1").arg(one.user);
     if (one.shortBatch) remarks += tr("partial batch");
     if (one.pass > 0) remarks += tr("pass %1").arg(one.pass + 1);
-    course.append({isSkipped ? StepKind::kSkipped : StepKind::kDone, one.step,
+    course.append({isSkipped || one.isVoid ? StepKind::kSkipped : StepKind::kDone, one.step,
                    doneTitle(one, planned), one.station, one.beginMs, one.endMs,
                    lot.dueMs != 0 && one.endMs > lot.dueMs, remarks.join(QStringLiteral(", "))});
   }
@@ -95,6 +127,9 @@ QString holdBefore(int step, const LotDetails& details) {
 QStringList ruleRemarks(const RouteStep& step, bool isCurrent) {
   QStringList remarks;
   if (step.isReworkOnly) remarks += tr("rework only");
+  QStringList quantities;
+  for (const StepQuantity& quantity : step.quantities) quantities += plannedQuantityText(quantity);
+  if (!quantities.isEmpty()) remarks += tr("measure %1").arg(quantities.join(QStringLiteral(", ")));
   if (step.skipShare > 0 && !isCurrent) {
     remarks += tr("sampled (%1 of lots)").arg(percentText(1 - step.skipShare));
   }
@@ -222,6 +257,10 @@ QString noteText(const LotNote& note) {
   if (note.kind == u"merge") title = tr("Merge");
   if (note.kind == u"scrap") title = tr("Scrap");
   if (note.kind == u"unfinished-job") title = tr("Unfinished job");
+  if (note.kind == u"void") title = tr("Undo");
+  if (note.kind == u"split") title = tr("Split");
+  if (note.kind == u"merge") title = tr("Merge");
+  if (note.kind == u"scrap") title = tr("Scrap");
   if (!note.mergedFrom.isEmpty()) title = tr("%1 (wafers from %2)").arg(title, note.mergedFrom);
   const QString text = tr("%1: %2").arg(title, note.text);
   if (note.reason.isEmpty() || note.reason == note.text) return text;

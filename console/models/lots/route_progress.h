@@ -7,6 +7,7 @@
 namespace cohort::console {
 
 struct StepProgress {
+  /// kSkipped also stands for a void record.
   enum class Kind { kDone, kSkipped, kNow, kPlanned };
   Kind kind = Kind::kPlanned;
   int step = 0;

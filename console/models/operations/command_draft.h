@@ -15,6 +15,9 @@ struct CommandDraft {
   /// Values of the command's other fields. A "reason" is only a suggestion for the form.
   catalog::Arguments arguments;
   QString seen;  ///< State of the target as the user saw it, in its service's words.
+  /// Identifier with which scheduling executes the command only once, however often it is sent.
+  /// It is also the CommandRecord::id. Zero if the command is never sent again.
+  qint64 requestId = 0;
 
   // Commands for services and hosts have no fields in the catalog, and use these members.
   int site = 0;

@@ -26,6 +26,7 @@ constexpr qsizetype kMinCommandLetters = 3;
 QString screenKeywords(const QString& screen) {
   static const QHash<QString, const char*> kWords = {
       {QStringLiteral("overview"), "plant picture machines tools equipment stations home"},
+      {QStringLiteral("operate"), "scan barcode operator terminal dispatch queue"},
       {QStringLiteral("incidents"), "alarms failures problems errors faults"},
       {QStringLiteral("lots"), "batches wafers orders wip work late overdue risk due"},
       {QStringLiteral("charts"), "control spc drift capability cpk"},

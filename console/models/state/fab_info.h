@@ -14,7 +14,19 @@ struct FabStation {
   QString family;  ///< Stations of the same family are interchangeable.
   QString kind;
   QString area;
+  bool isManual = false;  ///< True if the tool has no host link, so that people report its jobs.
   bool operator==(const FabStation&) const = default;
+};
+
+/// A quantity that a step measures. A limit applies only if its flag is set.
+struct StepQuantity {
+  QString name;
+  QString unit;
+  bool hasLow = false;
+  bool hasHigh = false;
+  double low = 0;
+  double high = 0;
+  bool operator==(const StepQuantity&) const = default;
 };
 
 struct RouteStep {
@@ -30,6 +42,8 @@ struct RouteStep {
   bool isReworkOnly = false;
   qint64 waitAfterMs = 0;
   QString operation = {};  ///< Operation label; empty if the step has none.
+  /// Everything that the step measures, if it has measurements of its own; otherwise empty.
+  QList<StepQuantity> quantities = {};
   bool operator==(const RouteStep&) const = default;
 };
 
@@ -69,8 +83,14 @@ struct FabInfo {
   QList<EarlierFabRoute> earlierRoutes = {};
   /// Why the model of a running plant could not be fetched. All lists are then empty.
   QString error = {};
+  bool hasManualTransport = false;  ///< True if people carry the lots.
   bool operator==(const FabInfo&) const = default;
 };
+
+/// Returns true if the station's jobs start with a track-in instead of being dispatched.
+inline bool needsTrackIn(const FabInfo& fab, const FabStation& station) {
+  return station.isManual || fab.hasManualTransport;
+}
 
 /// These functions look up a product's current route or a step of it, and return null if it is
 /// unknown. Do not use them for a lot, which may be on an earlier version.

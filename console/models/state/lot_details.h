@@ -62,6 +62,8 @@ struct LotStepDone {
   QString user = {};
   QStringList materials = {};
   QList<MeasuredQuantity> quantities = {};
+  QString startedBy = {};  ///< The user who tracked the lot in, if any.
+  bool isVoid = false;     ///< True if the track-out was undone.
   bool operator==(const LotStepDone&) const = default;
 };
 

@@ -232,6 +232,10 @@ enum class CommandAction : int {
   kSaveChart = 43,
   kAnnotate = 47,
   kApprove = 48,
+  kTrackIn = 53,
+  kTrackOut = 54,
+  kAbortStep = 55,
+  kUndoTrackOut = 56,
 };
 enum class CommandPhase { kSent, kAccepted, kReported, kRejected, kOutcomeUnknown };
 

@@ -38,6 +38,7 @@ class TileReader {
     facts.work = workOf(station);
     facts.lots = station.lots + station.secondLots;
     facts.places = station.places;
+    if (state_.plant.fab.hasManualTransport) facts.queued = station.waiting;
     const bool isStopped = facts.work == StationWork::kDown || facts.work == StationWork::kOff;
     if (isStopped && station.stateSinceMs > 0) {
       const qint64 since = plantNowMs(state_) - station.stateSinceMs;
@@ -228,7 +229,10 @@ void PlantMapModel::countLots(QList<AreaData>& areas) const {
   for (const Lot& lot : state_->lots) {
     if (lot.stage == LotStage::kFinished && lot.finishedMs / kDayMs == today) left.append(&lot);
     if (isOver(lot) || lot.stage == LotStage::kProcessing || carried.contains(lot.name)) continue;
-    const int area = places.value(lot.area, -1);
+    // A lot that is carried by hand has no known place, so it counts where it is needed next.
+    const QString next =
+        state_->plant.fab.hasManualTransport ? nextArea(state_->plant.fab, lot) : QString();
+    const int area = places.value(next.isEmpty() ? QString(lot.area) : next, -1);
     if (area < 0) continue;
     ++areas[area].waiting;
     const bool held = lot.stage == LotStage::kHeld;

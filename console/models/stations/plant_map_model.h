@@ -41,6 +41,7 @@ struct TileData {
   /// Minutes since the station went down or out of service; -1 if unknown or not applicable.
   int stateMinutes = -1;
   QList<ExpectedJob> next;          ///< Up to kMaxNextJobs upcoming jobs.
+  int queued = 0;                   ///< Lots that wait for the tool, if people carry them there.
   int places = 0;                   ///< Capacity of a stocker.
   QString at;                       ///< Current area of a vehicle.
   QString to;                       ///< Destination; empty if the vehicle is idle.

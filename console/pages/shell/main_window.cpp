@@ -22,6 +22,7 @@
 #include "console/pages/incidents/incidents_page.h"
 #include "console/pages/lots/lots_page.h"
 #include "console/pages/news/news_page.h"
+#include "console/pages/operate/operate_page.h"
 #include "console/pages/shell/about_page.h"
 #include "console/pages/shell/nav_rail.h"
 #include "console/pages/shell/navigator.h"
@@ -143,6 +144,17 @@ void MainWindow::makePages(Preferences* preferences) {
   connect(overview, &OverviewPage::asked, source_, &PlantSource::ask);
   connect(source_, &PlantSource::answered, overview, &OverviewPage::take);
   addPage(QStringLiteral("overview"), overview, QStringLiteral("O"), false);
+  auto* operate = new OperatePage(userName(PlantState()), stack_);
+  connect(operate, &OperatePage::asked, source_, &PlantSource::ask);
+  connect(operate, &OperatePage::submitted, source_, &PlantSource::submit);
+  connect(operate, &OperatePage::logInWanted, source_, &PlantSource::logIn);
+  connect(operate, &OperatePage::logOutWanted, source_, &PlantSource::logOut);
+  connect(source_, &PlantSource::answered, operate, [this, operate](const HistoryAnswer& answer) {
+    guard_->setPlantUpdating(true);
+    operate->take(answer);
+    guard_->setPlantUpdating(false);
+  });
+  addPage(QStringLiteral("operate"), operate, QStringLiteral("P"), false);
   auto* incidents = new IncidentsPage(stack_);
   connect(incidents, &IncidentsPage::asked, source_, &PlantSource::ask);
   connect(source_, &PlantSource::answered, incidents, &IncidentsPage::take);

@@ -80,6 +80,7 @@ void KeyFigures::setState(const PlantStatePtr& state, bool stale) {
   const bool same =
       state_ != nullptr && stale == stale_ && isDark_ == theme().dark &&
       state->lots.isSharedWith(state_->lots) && state->lotsUnknown == state_->lotsUnknown &&
+      state->figures.stations.isSharedWith(state_->figures.stations) &&
       state->trend.isSharedWith(state_->trend) && state->outlook.plantMs == state_->outlook.plantMs;
   if (same) return;
   const QList<FlowFigure> figures = flowFigures(*state);

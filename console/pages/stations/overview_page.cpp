@@ -148,6 +148,13 @@ void OverviewPage::addAct(const QString& text, CommandAction action) {
 }
 
 void OverviewPage::makeActions() {
+  operate_ = new QPushButton(tr("Operate"), this);
+  operate_->setFixedHeight(kButtonHeight);
+  operate_->setAutoDefault(false);
+  setTip(operate_, tr("Shows this tool's dispatch list, for track-in and track-out."));
+  connect(operate_, &QPushButton::clicked, this,
+          [this] { emit goTo(QStringLiteral("operate"), station_->station()); });
+  station_->acts()->addWidget(operate_);
   addAct(tr("Log down…"), CommandAction::kSetStationDown);
   addAct(tr("Return to production…"), CommandAction::kSetStationStandby);
   addAct(tr("Take out…"), CommandAction::kTakeVehicleOut);
@@ -285,6 +292,9 @@ void OverviewPage::showActs() {
   for (const auto& [action, button] : std::as_const(acts_)) {
     setApplicable(button, station != nullptr && appliesTo(action, *station));
   }
+  const FabInfo& fab = state().plant.fab;
+  const auto tool = std::ranges::find(fab.stations, station_->station(), &FabStation::name);
+  setApplicable(operate_, tool != fab.stations.cend() && needsTrackIn(fab, *tool));
   const bool live = snapshot().shell == ShellState::kLive && !state().recorded;
   whatIf_->setEnabled(live && station != nullptr);
   setTip(whatIf_, live ? tr("Compares forecasts with and without an outage of this station.")

@@ -72,6 +72,7 @@ class OverviewPage : public Page {
   DataTable* newsTable_ = nullptr;
   StationPane* station_ = nullptr;
   QList<std::pair<CommandAction, QPushButton*>> acts_;
+  QPushButton* operate_ = nullptr;
   QPushButton* whatIf_ = nullptr;
 };
 

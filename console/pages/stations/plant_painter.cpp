@@ -128,7 +128,8 @@ QString tileLoadText(const TileData& facts) {
   if (facts.work == StationWork::kDown) return tr("DOWN");
   if (facts.work == StationWork::kOff) return tr("offline");
   if (facts.work == StationWork::kUnknown) return tr("unknown");
-  if (facts.lots.isEmpty()) return tr("standby");
+  if (facts.lots.isEmpty())
+    return facts.queued > 0 ? tr("%1 queued").arg(facts.queued) : tr("standby");
   return abbreviateLots(facts.lots);
 }
 
@@ -191,13 +192,18 @@ void paintName(QPainter& painter, const QRect& place, const QString& name, const
     const QRect mark(inside.right() - kMarkSize + 1, inside.top(), kMarkSize, inside.height());
     paintTileMark(painter, mark, facts, style);
     inside.setRight(mark.left() - 2);
+  } else if (facts.queued > 0) {
+    const QString count = QString::number(facts.queued);
+    drawText(painter, inside, count, strongFont(), tileInk(facts, style, theme().text),
+             Qt::AlignRight);
+    inside.setRight(inside.right() - QFontMetrics(strongFont()).horizontalAdvance(count) - 4);
   } else if (facts.donePercent >= 0 && inside.width() > 90) {
     const QRect bar(inside.right() - 39, inside.center().y() - 1, 40, kProgressHeight);
     paintProgress(painter, bar, facts.donePercent, style);
     inside.setRight(bar.left() - 4);
   }
   const bool strong = facts.work == StationWork::kDown;
-  const bool idle = facts.work == StationWork::kIdle;
+  const bool idle = facts.work == StationWork::kIdle && facts.queued == 0;
   drawText(painter, inside, name, strong ? strongFont() : textFont(),
            tileInk(facts, style, idle ? theme().muted : theme().text));
 }

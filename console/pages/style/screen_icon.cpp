@@ -20,6 +20,12 @@ void drawOverview(QPainter& p) {
   }
 }
 
+void drawOperate(QPainter& p) {
+  for (const double x : {3.0, 6.0, 7.5, 11.0, 14.0, 15.5, 17.0}) {
+    p.drawLine(QPointF(x, 4.5), QPointF(x, 15.5));
+  }
+}
+
 void drawGroups(QPainter& p) {
   p.drawEllipse(QPointF(10, 5), 2.5, 2.5);
   p.drawEllipse(QPointF(4.5, 14.5), 2.5, 2.5);
@@ -105,7 +111,8 @@ QIcon screenIcon(const QString& screen, int size) {
       {QStringLiteral("lots"), drawLots},           {QStringLiteral("history"), drawHistory},
       {QStringLiteral("hosts"), drawHosts},         {QStringLiteral("audit"), drawAudit},
       {QStringLiteral("settings"), drawSettings},   {QStringLiteral("about"), drawAbout},
-      {QStringLiteral("shift"), drawShift},         {QStringLiteral("charts"), drawCharts}};
+      {QStringLiteral("shift"), drawShift},         {QStringLiteral("charts"), drawCharts},
+      {QStringLiteral("operate"), drawOperate}};
   constexpr int kScale = 2;  // Crisp if the screen has twice the pixels.
   QPixmap pixmap(size * kScale, size * kScale);
   pixmap.setDevicePixelRatio(kScale);

@@ -33,7 +33,8 @@ void print_station_queue(const Context& context, const scheduling::StationQueue&
                            : station.needs_track_in ? "connected, loaded by hand"
                                                     : "automatic dispatch";
   const std::string reason = station.state_reason.empty() ? "" : ": " + station.state_reason;
-  context.line(harmless(fmt::format("{} ({}): {}{}", station.station, mode, station.state, reason)));
+  context.line(
+      harmless(fmt::format("{} ({}): {}{}", station.station, mode, station.state, reason)));
   Table running("IN PROCESS|OP|STEP|>PASS|RECIPE|USER|>SINCE");
   for (const scheduling::RunningLot& lot : station.running) {
     running.row({lot.lot, cell(lot.operation), step_cell(lot.step), cell(lot.pass), lot.recipe,
@@ -71,9 +72,9 @@ task::Task<Exit> show_station_queue(Context context, scheduling::OperateView::Qu
 }  // namespace
 
 void add_station_queue(CLI::App& stations, Invocation& invocation) {
-  const auto queue = add_command(stations, invocation, "queue",
-                                 "Show a station's current job and its dispatch list",
-                                 show_station_queue);
+  const auto queue =
+      add_command(stations, invocation, "queue",
+                  "Show a station's current job and its dispatch list", show_station_queue);
   queue->add_option("STATION", queue.options.station, "station name")
       ->required()
       ->check(require_text);

@@ -18,9 +18,9 @@ struct QueuedLot {
   std::string priority;
   std::int64_t wafers = 0;
   std::int64_t step = 0;
-  std::int64_t pass = 0;  ///< The value that a command's `pass` must have.
-  std::string operation;  ///< Empty if the step has no label.
-  std::string recipe;     ///< Empty if the lot has no step left.
+  std::int64_t pass = 0;     ///< The value that a command's `pass` must have.
+  std::string operation;     ///< Empty if the step has no label.
+  std::string recipe;        ///< Empty if the lot has no step left.
   std::int64_t wait_ms = 0;  ///< Time since the lot entered its current state.
   /// Time until the earliest queue-time limit ends; negative if it has been exceeded.
   std::optional<std::int64_t> queue_time_left_ms;

@@ -164,10 +164,10 @@ LotStep describe_lot_step(const dispatch::PlantBook& plant, const BookStation* t
   answer.hold = dispatch::hold_text(*lot);
   answer.box = dispatch::carrier_name(*lot);
   for (const dispatch::Wafer& wafer : lot->wafers) {
-    answer.wafer_slots.push_back(
-        {wafer.slot, dispatch::wafer_name(book, *lot, wafer)});
+    answer.wafer_slots.push_back({wafer.slot, dispatch::wafer_name(book, *lot, wafer)});
   }
-  if (const std::uint16_t step = dispatch::undoable_step(book, *lot); step != 0 && lot->order == 0) {
+  if (const std::uint16_t step = dispatch::undoable_step(book, *lot);
+      step != 0 && lot->order == 0) {
     answer.undoable_step = step;
     answer.undoable_operation = book.route_of(*lot).operation_at(step);
   }

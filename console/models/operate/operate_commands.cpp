@@ -1,0 +1,249 @@
+// The OperateSession methods that send commands and compose the message.
+#include <QRandomGenerator>
+#include <algorithm>
+#include <limits>
+
+#include "console/models/common/translate.h"
+#include "console/models/operate/operate_session.h"
+#include "console/models/operate/operate_text.h"
+#include "console/models/operations/command_text.h"
+#include "console/models/state/plan_time.h"
+
+namespace cohort::console {
+
+namespace {
+
+using Tone = OperateMessage::Tone;
+
+/// Time without a reply after which a command's outcome is shown as unknown.
+constexpr qint64 kReplyTimeoutMs = 10'000;
+/// Time without a reply after which the data is shown as outdated.
+constexpr qint64 kDataTimeoutMs = 3'000;
+
+QString joinSentences(const QString& first, const QString& second) {
+  return (first + u' ' + second).trimmed();
+}
+
+/// Turns a service's text into a sentence.
+QString asSentence(const QString& text) {
+  if (text.isEmpty()) return text;
+  return text.left(1).toUpper() + text.mid(1) + (text.endsWith(u'.') ? QString() : tr("."));
+}
+
+}  // namespace
+
+bool OperateSession::canSend(CommandAction action) const {
+  const bool isSettled = isDataCurrent_ && !pending_ && !isScanRequested_ && scans_.isEmpty();
+  if (!isSettled || isOutdated() || !commandRefused(*state_, shell_, action).isEmpty())
+    return false;
+  if (action == CommandAction::kTrackIn) {
+    return isReadyForTrackIn() && std::ranges::all_of(data_.lots, &OperateLot::canTrackIn) &&
+           trackIn_.missing(data_.station, data_.lots).isEmpty();
+  }
+  const OperateLot* const lot = singleLot();
+  if (lot == nullptr) return false;
+  if (action == CommandAction::kAbortStep) return lot->canAbort;
+  if (action == CommandAction::kUndoTrackOut) return lot->undoable.step != 0;
+  return lot->canTrackOut && trackOuts_.last().second.values.missing().isEmpty();
+}
+
+void OperateSession::trackIn() {
+  if (!canSend(CommandAction::kTrackIn)) return;
+  const OperateStation& tool = data_.station;
+  const QString text = tool.isManual ? tr("Start processing %1 on %2, recipe %3.")
+                                     : tr("Tracked in %1. %2 will start recipe %3 by itself.");
+  send(trackIn_.draft(tool, data_.lots), {},
+       text.arg(lotNames_.join(QStringLiteral(", ")), tool.name,
+                data_.lots.constFirst().position.recipe));
+}
+
+void OperateSession::trackOut() {
+  if (!canSend(CommandAction::kTrackOut)) return;
+  const auto& [lot, entries] = trackOuts_.constLast();
+  send(entries.draft(lot), {}, tr("Tracked out %1 from %2.").arg(lot, stepName(entries.position)));
+}
+
+void OperateSession::abort(bool isNotStarted, const QString& reason) {
+  if (!canSend(CommandAction::kAbortStep) || reason.isEmpty()) return;
+  const OperateLot& lot = data_.lots.constFirst();
+  send(abortDraft(lot, isNotStarted), reason,
+       tr("Aborted %1 of %2.").arg(stepName(lot.position), lot.name));
+}
+
+void OperateSession::undo(const QString& reason) {
+  if (!canSend(CommandAction::kUndoTrackOut) || reason.isEmpty()) return;
+  const OperateLot& lot = data_.lots.constFirst();
+  send(undoDraft(lot), reason,
+       tr("Undid the track-out of %1 from %2.").arg(lot.name, stepName(lot.undoable)));
+}
+
+void OperateSession::send(CommandDraft draft, const QString& reason, const QString& confirmation) {
+  draft.requestId =
+      QRandomGenerator::system()->bounded(qint64{1}, std::numeric_limits<qint64>::max());
+  pending_ = PendingCommand{draft, reason, confirmation, nowMs_, state_->linkChangedMs};
+  dismissMessage();
+  submit_(draft, reason);
+}
+
+void OperateSession::sendAgain() {
+  if (!pending_ || !canSendAgain()) return;
+  const QString id = QString::number(pending_->draft.requestId);
+  const auto record = std::ranges::find(state_->commands, id, &CommandRecord::id);
+  pending_->previousAttemptMs = record == state_->commands.cend() ? 0 : record->changedMs;
+  pending_->sentMs = nowMs_;
+  pending_->linkChangedMs = state_->linkChangedMs;
+  pending_->isOutcomeUnknown = false;
+  dismissMessage();
+  submit_(pending_->draft, pending_->reason);
+}
+
+void OperateSession::followCommand() {
+  if (!pending_) return;
+  const QString id = QString::number(pending_->draft.requestId);
+  const auto record = std::ranges::find(state_->commands, id, &CommandRecord::id);
+  const bool hasReply = record != state_->commands.cend() && !isPending(*record) &&
+                        record->changedMs != pending_->previousAttemptMs;
+  if (hasReply && record->phase != CommandPhase::kOutcomeUnknown) return finishCommand(*record);
+  // A reply cannot arrive over another connection.
+  if (hasReply || state_->linkChangedMs != pending_->linkChangedMs ||
+      nowMs_ - pending_->sentMs > kReplyTimeoutMs) {
+    pending_->isOutcomeUnknown = true;
+  }
+}
+
+void OperateSession::finishCommand(const CommandRecord& record) {
+  if (!pending_) return;
+  const PendingCommand command = *std::exchange(pending_, std::nullopt);
+  if (record.phase == CommandPhase::kRejected) {
+    const QString text = command.previousAttemptMs
+                             ? tr("The repeated command was refused: %1 Check below whether the "
+                                  "first one took effect.")
+                             : tr("Refused: %1");
+    setMessage(Tone::kError, text.arg(asSentence(record.answer)));
+    return requestData();
+  }
+  setMessage(record.answer.isEmpty() ? Tone::kDone : Tone::kWarning,
+             joinSentences(command.confirmation, asSentence(record.answer)));
+  confirmedAction_ = command.draft.action;
+  hasSentCommand_ = true;
+  trackIn_ = {};
+  // The lots of a batch are tracked out one by one.
+  lotNames_ = {command.draft.target};
+  data_.lots = data_.lots.mid(0, 1);
+  for (auto& [lot, entries] : trackOuts_) {
+    if (lot == command.draft.target) entries.position = {};  // Discards them at the next reply.
+  }
+  requestData();
+}
+
+QString OperateSession::connectionProblem() const {
+  if (shell_ == ShellState::kPast) {
+    return tr("This screen shows no past data. Press Esc to return to live data.");
+  }
+  if (shell_ != ShellState::kLive || state_->recorded) {
+    return commandRefused(*state_, shell_, CommandAction::kTrackIn);
+  }
+  if (!fault_.isEmpty()) return tr("Cannot update this screen: %1").arg(asSentence(fault_));
+  const bool isOverdue = isDataRequested_ && nowMs_ - requestedMs_ > kDataTimeoutMs;
+  return isOverdue ? tr("Cannot update this screen: the scheduling service is not responding.")
+                   : QString();
+}
+
+OperateMessage OperateSession::message() const {
+  if (pending_) {
+    const QString title = commandTitle(*state_, pending_->draft);
+    if (!pending_->isOutcomeUnknown) {
+      return {Tone::kPrompt,
+              joinSentences(tr("%1: waiting for the reply…").arg(title), message_.text)};
+    }
+    const QString warning = pending_->draft.action == CommandAction::kTrackIn
+                                ? tr("%1: no reply. Do not start processing.")
+                                : tr("%1: no reply, so the outcome is unknown.");
+    const QString advice = canSendAgain() ? tr("Tap Send again; it cannot take effect twice.")
+                                          : tr("Send it again when the connection is back.");
+    return {Tone::kError, joinSentences(warning.arg(title), advice)};
+  }
+  if (const QString problem = connectionProblem(); !problem.isEmpty()) {
+    const bool isExpected = state_->recorded || shell_ == ShellState::kPast;
+    return {isExpected ? Tone::kPrompt : Tone::kError, problem};
+  }
+  OperateMessage shown = confirmedAction_ ? confirmation() : message_;
+  if (shown.tone == Tone::kPrompt) {
+    shown = guidance();
+    shown.text = joinSentences(message_.text, shown.text);
+  }
+  shown.text = withPlanTimes(*state_, shown.text, zone_);
+  return shown;
+}
+
+/// Returns the message that confirms a command, followed by what happens to the lot next.
+OperateMessage OperateSession::confirmation() const {
+  const OperateLot* const lot = singleLot();
+  if (lot == nullptr || !isDataCurrent_ || confirmedAction_ == CommandAction::kTrackIn) {
+    return message_;
+  }
+  if (!lot->hold.isEmpty()) {
+    return {Tone::kWarning, joinSentences(message_.text, tr("On hold: %1.").arg(lot->hold))};
+  }
+  const QString next =
+      lot->position.recipe.isEmpty()
+          ? asSentence(lot->status)
+          : tr("Next: %1 on %2.").arg(stepName(lot->position), allowedToolsText(*lot));
+  return {message_.tone, joinSentences(message_.text, next)};
+}
+
+OperateMessage OperateSession::guidance() const {
+  if (state_->person.hasUsers && state_->person.user.isEmpty()) {
+    return {Tone::kWarning, tr("Log in to track lots in and out.")};
+  }
+  if (!isDataCurrent_) return {Tone::kPrompt, tr("Loading…")};
+  if (data_.lots.isEmpty()) {
+    return {Tone::kPrompt, stationName_.isEmpty() ? tr("Scan a tool or a lot.")
+                                                  : tr("Scan a lot, or tap one in the list.")};
+  }
+  const OperateLot* const lot = singleLot();
+  if (lot != nullptr && lot->canTrackOut) return trackOutGuidance(*lot);
+  if (lot != nullptr && !isReadyForTrackIn()) return {Tone::kPrompt, asSentence(lot->status)};
+  return trackInGuidance();
+}
+
+OperateMessage OperateSession::trackInGuidance() const {
+  if (stationName_.isEmpty()) {
+    return {Tone::kPrompt, tr("Scan the tool: %1.").arg(allowedToolsText(data_.lots.first()))};
+  }
+  QString warnings;
+  for (const OperateLot& lot : data_.lots) {
+    if (!lot.canTrackIn) {
+      return {Tone::kError,
+              tr("Cannot track in: %1.").arg(lot.refusal.isEmpty() ? lot.status : lot.refusal)};
+    }
+    warnings = joinSentences(warnings, asSentence(lot.warning));
+  }
+  const QString refusal = commandRefused(*state_, shell_, CommandAction::kTrackIn);
+  if (!refusal.isEmpty()) return {Tone::kWarning, asSentence(refusal)};
+  QString next = trackIn_.missing(data_.station, data_.lots);
+  if (next.isEmpty()) {
+    next = data_.lots.size() < data_.lots.first().maxBatchLots
+               ? tr("Tap Track in, or scan another lot for the batch.")
+               : tr("Tap Track in.");
+  }
+  return {warnings.isEmpty() ? Tone::kPrompt : Tone::kWarning, joinSentences(warnings, next)};
+}
+
+OperateMessage OperateSession::trackOutGuidance(const OperateLot& lot) const {
+  const QString refusal = commandRefused(*state_, shell_, CommandAction::kTrackOut);
+  if (!refusal.isEmpty()) return {Tone::kWarning, asSentence(refusal)};
+  const ValueSheet& values = trackOuts_.last().second.values;
+  QString next = values.missing();
+  if (next.isEmpty()) {
+    next = lot.job ? tr("Tap Track out when the step is complete.")
+                   : tr("The lot is on hold. Tap Track out only if the step was completed.");
+  }
+  const int violations = values.countViolations();
+  if (violations == 0) return {Tone::kPrompt, next};
+  const QString count = violations == 1 ? tr("1 value is") : tr("%1 values are").arg(violations);
+  return {Tone::kWarning,
+          joinSentences(tr("%1 out of spec, so the lot will be held.").arg(count), next)};
+}
+
+}  // namespace cohort::console

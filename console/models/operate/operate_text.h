@@ -1,0 +1,49 @@
+/// The texts and list rows of the Operate screen.
+#pragma once
+
+#include "console/models/common/time_text.h"
+#include "console/models/history/operate_queries.h"
+#include "console/models/state/plant_state.h"
+
+namespace cohort::console {
+
+/// Names a step: "op 1090", or "step 5" if it has no label.
+QString stepName(const StepPosition& position);
+/// Names a step with its recipe, such as "op 1090, GATE-OX" or "op 1090, GATE-OX, pass 2".
+QString positionText(const StepPosition& position);
+/// Lists the tools that may run the lot's step, such as "WET-1 or WET-2".
+QString allowedToolsText(const OperateLot& lot);
+/// Names the selected lots and their step, such as "2649-01 · op 1090, GATE-OX".
+QString lotsTitle(const QList<OperateLot>& lots);
+/// Describes the lot's product, box and slots, and where it is being processed or must go.
+QString lotFactsText(const PlantState& state, const OperateLot& lot, Zone zone);
+/// Returns the instructions for a batch. If they differ, each is preceded by its lot's name.
+QString instructionsText(const QList<OperateLot>& lots);
+/// Formats a heading such as "thickness: 9 to 11 nm, target 10".
+QString plannedValueText(const PlannedValue& planned);
+
+/// A row of the list beside the lot: a tool, a running lot or a queued lot.
+struct OperateRow {
+  QString name;
+  bool isStation = false;
+  QString status;  ///< Short text beside the name.
+  QString detail;
+  QString note = {};  ///< A third line; usually empty.
+  bool isUrgent = false;
+  bool isBlocked = false;  ///< True if the lot could not be tracked in even if the tool were free.
+  bool operator==(const OperateRow&) const = default;
+};
+
+inline constexpr qsizetype kMaxToolRows = 200;
+
+/// Lists the running lots, then the dispatch list.
+QList<OperateRow> queueRows(const PlantState& state, const OperateStation& station, Zone zone);
+/// Lists the tools that need a track-in, starting with those that have lots. If `only` is not
+/// empty, lists only those tools.
+QList<OperateRow> toolRows(const PlantState& state, const QStringList& only);
+/// Returns the text below a list of `rows` rows, which says why it is empty or incomplete.
+/// `stationName` is empty if the list shows tools.
+QString listNote(const PlantState& state, const QString& stationName, const OperateStation& station,
+                 qsizetype rows);
+
+}  // namespace cohort::console

@@ -1,0 +1,71 @@
+/// The measurements that an operator types for a track-out.
+#pragma once
+
+#include <QMap>
+#include <tuple>
+
+#include "console/models/history/operate_queries.h"
+
+namespace cohort::console {
+
+/// Parses a number with a decimal point or a decimal comma, and without digit grouping.
+std::optional<double> parseTypedNumber(const QString& text);
+
+/// The position of one value.
+struct ValueCell {
+  QString quantity;
+  int slot = 0;
+  int site = 1;
+  bool operator==(const ValueCell&) const = default;
+  bool operator<(const ValueCell& other) const {
+    return std::tie(quantity, slot, site) < std::tie(other.quantity, other.slot, other.site);
+  }
+};
+
+enum class ValueStatus { kEmpty, kInvalid, kWithinLimits, kTooLow, kTooHigh, kFailed };
+
+class ValueSheet {
+ public:
+  static constexpr int kSitesPerLine = 5;
+
+  /// Sets what is to be measured. The values that have been typed remain.
+  void setPlan(const QList<PlannedValue>& plan, const WaferSlots& wafers);
+  const QList<PlannedValue>& plan() const { return plan_; }
+  const WaferSlots& wafers() const { return wafers_; }
+
+  /// Returns true if only some wafers need values, so that the operator must choose them.
+  bool isSampled(const PlannedValue& planned) const { return planned.wafers < wafers_.size(); }
+  /// Returns the wafers that need values: all of them, or the chosen ones.
+  WaferSlots measuredWafers(const PlannedValue& planned) const;
+  void toggleWafer(const QString& quantity, int slot);
+  /// Returns the number of cells to offer. If any number of sites is allowed, the count grows by a
+  /// line as the cells fill up.
+  int siteCount(const PlannedValue& planned, int slot) const;
+
+  /// Returns a value as it was typed, or "pass" or "fail".
+  QString text(const ValueCell& cell) const { return texts_.value(cell); }
+  void setText(const ValueCell& cell, const QString& text) { texts_[cell] = text; }
+  void setVerdict(const ValueCell& cell, bool passes);
+  /// Sets the verdicts that are still empty to "pass".
+  void passRemaining(const QString& quantity);
+
+  ValueStatus status(const ValueCell& cell) const;
+  /// Returns the number of values that are outside their limits or have failed.
+  int countViolations() const;
+  /// Says what the operator must enter or correct next. Returns an empty string if nothing remains.
+  QString missing() const;
+  /// Returns the items of the track-out's `values`. Requires: missing() is empty.
+  QStringList items() const;
+
+ private:
+  /// Returns the cells of a wafer that must have a value.
+  QList<ValueCell> requiredCells(const PlannedValue& planned, int slot) const;
+  int lastFilledSite(const QString& quantity, int slot) const;
+
+  QList<PlannedValue> plan_;
+  WaferSlots wafers_;
+  QMap<QString, QList<int>> chosenSlots_;  ///< Keyed by quantity.
+  QMap<ValueCell, QString> texts_;
+};
+
+}  // namespace cohort::console

@@ -1,0 +1,210 @@
+#include "console/pages/operate/operate_panels.h"
+
+#include <QBoxLayout>
+#include <QGridLayout>
+
+#include "console/pages/common/label.h"
+#include "console/pages/operate/touch_widgets.h"
+#include "console/pages/style/theme.h"
+
+namespace cohort::console {
+
+namespace {
+
+constexpr int kReasonSuggestions = 3;
+constexpr int kMaxRecentUsers = 6;
+constexpr int kMaxUserNameLength = 64;
+constexpr int kMaxUserPasswordLength = 256;
+
+QVBoxLayout* makePanelLayout(QWidget* panel) {
+  auto* const box = new QVBoxLayout(panel);
+  box->setContentsMargins(0, 0, 0, 0);
+  box->setSpacing(kGap);
+  return box;
+}
+
+void addButtonRow(QVBoxLayout* box, const QList<TouchButton*>& buttons) {
+  auto* const row = new QHBoxLayout;
+  for (TouchButton* const button : buttons) row->addWidget(button, 1);
+  box->addLayout(row);
+}
+
+}  // namespace
+
+ReasonPanel::ReasonPanel(OperateSession* session, QWidget* parent)
+    : QWidget(parent),
+      session_(session),
+      heading_(makeTouchLabel(touchFont(24, true), this)),
+      effect_(makeTouchLabel(touchFont(18), this)),
+      reason_(new TouchEdit(tr("Reason"), this)),
+      notStarted_(new TouchButton(tr("Not started"), this, TouchButton::Kind::kPrimary)),
+      confirm_(new TouchButton({}, this, TouchButton::Kind::kPrimary)) {
+  reason_->setPlaceholderText(tr("Type a reason, or tap one"));
+  connect(reason_, &QLineEdit::textChanged, this, &ReasonPanel::present);
+  connect(reason_, &QLineEdit::returnPressed, this, &ReasonPanel::focusReleased);
+  for (int index = 0; index < kReasonSuggestions; ++index) {
+    auto* const button = new TouchButton({}, this);
+    connect(button, &QPushButton::clicked, this,
+            [this, button] { reason_->setText(button->text()); });
+    suggestions_.append(button);
+  }
+  auto* const back = new TouchButton(tr("Back"), this);
+  connect(back, &QPushButton::clicked, this, &ReasonPanel::finished);
+  connect(notStarted_, &QPushButton::clicked, this, [this] { confirm(true); });
+  connect(confirm_, &QPushButton::clicked, this, [this] { confirm(false); });
+  QVBoxLayout* const box = makePanelLayout(this);
+  box->addWidget(heading_);
+  box->addWidget(effect_);
+  addButtonRow(box, suggestions_);
+  box->addWidget(reason_);
+  addButtonRow(box, {back, notStarted_, confirm_});
+}
+
+void ReasonPanel::begin(CommandAction action) {
+  const OperateLot& lot = session_->lots().first();
+  const bool isAbort = action == CommandAction::kAbortStep;
+  action_ = action;
+  lot_ = lot.name;
+  position_ = lot.position;
+  heading_->setText(
+      isAbort ? tr("Abort %1 of %2").arg(stepName(lot.position), lot.name)
+              : tr("Undo the track-out of %1 from %2").arg(lot.name, stepName(lot.undoable)));
+  effect_->setText(isAbort ? tr("Not started: the wafers are untouched, and the lot returns to the "
+                                "queue.\nAbort and hold: the lot waits for an engineer's decision.")
+                           : toQString(commandOf(action).effect));
+  const QStringList reasons =
+      isAbort ? QStringList{tr("Wrong lot"), tr("Wrong tool"), tr("Tool fault")}
+              : QStringList{tr("Wrong lot"), tr("Wrong value"), tr("Tracked out too early")};
+  for (int index = 0; index < kReasonSuggestions; ++index) {
+    suggestions_.at(index)->setText(reasons.at(index));
+  }
+  notStarted_->setVisible(isAbort);
+  confirm_->setText(isAbort ? tr("Abort and hold") : tr("Undo track-out"));
+  reason_->clear();
+  reason_->setFocus();
+}
+
+bool ReasonPanel::present() {
+  const QList<OperateLot>& lots = session_->lots();
+  const bool isSame =
+      lots.size() == 1 && lots.first().name == lot_ && lots.first().position == position_;
+  const bool isReady = isSame && session_->canSend(action_) && !reason_->text().trimmed().isEmpty();
+  notStarted_->setEnabled(isReady);
+  confirm_->setEnabled(isReady);
+  return isSame;
+}
+
+void ReasonPanel::confirm(bool isNotStarted) {
+  const QString reason = reason_->text().trimmed();
+  if (action_ == CommandAction::kAbortStep) {
+    session_->abort(isNotStarted, reason);
+  } else {
+    session_->undo(reason);
+  }
+  emit finished();
+}
+
+UserPanel::UserPanel(const QString& account, QWidget* parent)
+    : QWidget(parent),
+      enteredName_(account),
+      notice_(makeTouchLabel(touchFont(18), this)),
+      name_(new TouchEdit(tr("User name"), this)),
+      password_(new TouchEdit(tr("Password"), this)),
+      logOut_(new TouchButton(tr("Log out"), this)),
+      confirm_(new TouchButton({}, this, TouchButton::Kind::kPrimary)) {
+  name_->setPlaceholderText(tr("Scan your badge, or type your name"));
+  name_->setMaxLength(kMaxUserNameLength);
+  password_->setPlaceholderText(tr("Password"));
+  password_->setMaxLength(kMaxUserPasswordLength);
+  password_->setEchoMode(QLineEdit::Password);
+  connect(name_, &QLineEdit::returnPressed, this, &UserPanel::takeName);
+  connect(password_, &QLineEdit::returnPressed, this, &UserPanel::logIn);
+  connect(confirm_, &QPushButton::clicked, this,
+          [this] { password_->text().isEmpty() ? takeName() : logIn(); });
+  connect(logOut_, &QPushButton::clicked, this, [this] {
+    emit logOutWanted();
+    emit finished();
+  });
+  for (int index = 0; index < kMaxRecentUsers; ++index) {
+    auto* const button = new TouchButton({}, this);
+    button->hide();
+    connect(button, &QPushButton::clicked, this, [this, index] {
+      name_->setText(recentNames_.value(index));
+      takeName();
+    });
+    recent_.append(button);
+  }
+  auto* const back = new TouchButton(tr("Back"), this);
+  connect(back, &QPushButton::clicked, this, &UserPanel::finished);
+  QVBoxLayout* const box = makePanelLayout(this);
+  box->addWidget(makeTouchLabel(touchFont(24, true), this, tr("Change user")));
+  box->addWidget(notice_);
+  addButtonRow(box, recent_);
+  box->addWidget(name_);
+  box->addWidget(password_);
+  addButtonRow(box, {back, logOut_, confirm_});
+}
+
+QString UserPanel::user() const {
+  return state_->person.hasUsers ? state_->person.user : enteredName_;
+}
+
+void UserPanel::begin() {
+  remember(user());
+  for (int index = 0; index < kMaxRecentUsers; ++index) {
+    recent_.at(index)->setText(buttonText(recentNames_.value(index)));
+    recent_.at(index)->setVisible(index < recentNames_.size());
+  }
+  isWaiting_ = false;
+  notice_->setText(
+      state_->person.hasUsers
+          ? tr("The lot history records the user of each step.")
+          : tr("This plant has no users, so your name is recorded without a password."));
+  name_->clear();
+  password_->clear();
+  name_->setFocus();
+}
+
+void UserPanel::remember(const QString& name) {
+  if (name.isEmpty()) return;
+  recentNames_.removeAll(name);
+  recentNames_.prepend(name);
+  recentNames_ = recentNames_.mid(0, kMaxRecentUsers);
+}
+
+void UserPanel::present(const PlantStatePtr& state) {
+  const PlantStatePtr before = std::exchange(state_, state);
+  const bool hasUsers = state->person.hasUsers;
+  password_->setVisible(hasUsers);
+  logOut_->setVisible(!state->person.user.isEmpty());
+  confirm_->setText(hasUsers ? tr("Log in") : tr("Use this name"));
+  if (!isWaiting_) return;
+  if (state->logInsAnswered != before->logInsAnswered) {
+    isWaiting_ = false;
+    notice_->setText(tr("Login failed: %1").arg(state->logInFault));
+    if (state->logInFault.isEmpty()) emit finished();
+  } else if (state->linkChangedMs != before->linkChangedMs) {
+    isWaiting_ = false;
+    notice_->setText(tr("The connection to the plant was lost. Please try again."));
+  }
+}
+
+void UserPanel::takeName() {
+  const QString name = name_->text().trimmed();
+  if (name.isEmpty()) return name_->setFocus();
+  if (state_->person.hasUsers) return password_->setFocus();
+  enteredName_ = name;
+  emit finished();
+}
+
+void UserPanel::logIn() {
+  const QString name = name_->text().trimmed();
+  const QString password = password_->text();
+  if (isWaiting_ || name.isEmpty() || password.isEmpty()) return;
+  isWaiting_ = true;
+  password_->clear();
+  notice_->setText(tr("Logging in…"));
+  emit logInWanted(name, password);
+}
+
+}  // namespace cohort::console

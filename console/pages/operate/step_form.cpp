@@ -1,0 +1,325 @@
+#include "console/pages/operate/step_form.h"
+
+#include <QGridLayout>
+#include <QVBoxLayout>
+#include <utility>
+
+#include "console/pages/common/label.h"
+#include "console/pages/operate/touch_widgets.h"
+#include "console/pages/style/theme.h"
+
+namespace cohort::console {
+
+namespace {
+
+constexpr int kChoicesPerLine = 13;
+constexpr int kValueColumns = ValueSheet::kSitesPerLine + 1;
+constexpr int kMaxValueLength = 32;
+
+QString cellName(const ValueCell& cell) {
+  return QObject::tr("%1, slot %2, site %3")
+      .arg(cell.quantity, QString::number(cell.slot), QString::number(cell.site));
+}
+
+Label* makeWaferLabel(const std::pair<int, QString>& wafer, const QString& suffix,
+                      QWidget* parent) {
+  const QString slot = QObject::tr("Slot %1").arg(wafer.first) + suffix;
+  Label* const label = makeTouchLabel(touchFont(16), parent, slot + u'\n' + wafer.second);
+  label->setWordWrap(false);
+  return label;
+}
+
+}  // namespace
+
+StepForm::StepForm(OperateSession* session, QWidget* parent) : QWidget(parent), session_(session) {
+  (new QVBoxLayout(this))->setContentsMargins(0, 0, 0, 0);
+}
+
+TrackInEntries& StepForm::trackIn() {
+  TrackInEntries* const entries = session_->trackInEntries();
+  return entries != nullptr ? *entries : noTrackIn_;
+}
+
+TrackOutEntries& StepForm::trackOut() {
+  TrackOutEntries* const entries = session_->trackOutEntries();
+  return entries != nullptr ? *entries : noTrackOut_;
+}
+
+QStringList StepForm::structure() const {
+  QStringList parts;
+  for (const OperateLot& lot : session_->lots()) {
+    parts << lot.name << positionText(lot.position) << lot.mask << lot.materials
+          << QString::number(int(lot.needsTravelerCheck));
+  }
+  if (session_->trackInEntries() != nullptr)
+    parts << QString::number(session_->station().loadPorts);
+  const TrackOutEntries* const entries = session_->trackOutEntries();
+  if (entries == nullptr) return parts;
+  const ValueSheet& sheet = entries->values;
+  parts << QStringLiteral("track-out");
+  for (const auto& wafer : sheet.wafers()) parts << wafer.second;
+  for (const PlannedValue& planned : sheet.plan()) {
+    parts << plannedValueText(planned) << QString::number(planned.wafers);
+    for (const auto& wafer : sheet.measuredWafers(planned)) {
+      parts << QString::number(wafer.first)
+            << QString::number(sheet.siteCount(planned, wafer.first));
+    }
+  }
+  return parts;
+}
+
+void StepForm::present() {
+  if (const QStringList needed = structure(); needed != structure_) {
+    structure_ = needed;
+    rebuild();
+  }
+  for (const auto& updateWidget : std::as_const(updaters_)) updateWidget();
+}
+
+void StepForm::rebuild() {
+  QWidget* const old = std::exchange(fields_, new QWidget(this));
+  updaters_.clear();
+  valueEdits_.clear();
+  box_ = new QVBoxLayout(fields_);
+  box_->setContentsMargins(0, 0, 0, 0);
+  box_->setSpacing(kGap / 2);
+  if (session_->trackInEntries() != nullptr) addTrackInFields();
+  if (const TrackOutEntries* const entries = session_->trackOutEntries()) {
+    addTrackOutFields(entries->values);
+  }
+  layout()->addWidget(fields_);
+  fields_->show();
+  if (old == nullptr) return;
+  // Keep the focus in a value that is being typed while the grid grows.
+  const QWidget* const focused = window()->focusWidget();
+  if (focused != nullptr && old->isAncestorOf(focused)) {
+    const auto same = std::ranges::find(std::as_const(valueEdits_), focused->accessibleName(),
+                                        &QWidget::accessibleName);
+    if (same == valueEdits_.cend()) emit focusReleased();
+    if (same != valueEdits_.cend()) (*same)->setFocus();
+  }
+  old->hide();
+  old->deleteLater();  // One of its widgets may be handling an event.
+}
+
+void StepForm::addHeading(const QString& text) {
+  box_->addSpacing(kGap / 2);
+  box_->addWidget(makeTouchLabel(touchFont(18, true), fields_, text));
+}
+
+QGridLayout* StepForm::addGrid(int columns) {
+  auto* const grid = new QGridLayout;
+  grid->setSpacing(kGap / 2);
+  for (int column = 0; column < columns; ++column) grid->setColumnStretch(column, 1);
+  box_->addLayout(grid);
+  return grid;
+}
+
+TouchButton* StepForm::makeChoice(const QString& text, const QString& accessibleName,
+                                  bool isFailure, std::function<bool()> isChosen,
+                                  std::function<void()> choose) {
+  using Kind = TouchButton::Kind;
+  auto* const button =
+      new TouchButton(buttonText(text), fields_, isFailure ? Kind::kFailure : Kind::kPlain);
+  button->setAccessibleName(accessibleName);
+  button->setCheckable(true);
+  updaters_.append([button, test = std::move(isChosen)] { button->setChecked(test()); });
+  connect(button, &QPushButton::clicked, this, [this, edit = std::move(choose)] {
+    edit();
+    emit focusReleased();
+    emit edited();
+  });
+  return button;
+}
+
+TouchEdit* StepForm::makeField(const QString& name, std::function<QString()> read,
+                               std::function<void(const QString&)> write) {
+  auto* const field = new TouchEdit(name, fields_);
+  updaters_.append([field, current = std::move(read)] {
+    if (const QString text = current(); text != field->text()) field->setText(text);
+  });
+  connect(field, &QLineEdit::textEdited, this,
+          [this, edit = std::move(write)](const QString& text) {
+            edit(text);
+            emit edited();
+          });
+  return field;
+}
+
+void StepForm::addTrackInFields() {
+  const QList<OperateLot>& lots = session_->lots();
+  if (const QString mask = lots.first().mask; !mask.isEmpty()) {
+    Label* const label = makeTouchLabel(touchFont(20, true), fields_);
+    box_->addWidget(label);
+    updaters_.append([this, label, mask] {
+      label->setText((trackIn().mask.isEmpty() ? tr("Mask: %1") : tr("Mask: %1 ✓")).arg(mask));
+    });
+  }
+  QGridLayout* const grid = addGrid(kValueColumns);
+  for (const QString& material : materialsOf(lots)) addMaterialField(material, grid);
+  for (const OperateLot& lot : lots) {
+    if (session_->station().loadPorts > 0) addPortButtons(lot.name);
+    if (lot.needsTravelerCheck) addTravelerButton(lot);
+  }
+}
+
+void StepForm::addMaterialField(const QString& material, QGridLayout* grid) {
+  const QString name = tr("Batch of %1").arg(material);
+  TouchEdit* const field = makeField(
+      name, [this, material] { return trackIn().batches.value(material); },
+      [this, material](const QString& text) { trackIn().batches[material] = text; });
+  field->setPlaceholderText(tr("Scan the container"));
+  connect(field, &QLineEdit::returnPressed, this, &StepForm::focusReleased);
+  const int row = grid->count() / 3;
+  grid->addWidget(makeTouchLabel(touchFont(18, true), fields_, name), row, 0, 1, 2);
+  grid->addWidget(field, row, 2, 1, 3);
+  grid->addWidget(makeChoice(
+                      tr("Clear"), tr("Clear %1").arg(material), false, [] { return false; },
+                      [this, material] { trackIn().batches.remove(material); }),
+                  row, kValueColumns - 1);
+}
+
+void StepForm::addPortButtons(const QString& lot) {
+  addHeading(tr("Load port of %1").arg(lot));
+  QGridLayout* const grid = addGrid(kValueColumns);
+  for (int port = 1; port <= session_->station().loadPorts; ++port) {
+    TouchButton* const button = makeChoice(
+        tr("Port %1").arg(port), tr("%1 on port %2").arg(lot, QString::number(port)), false,
+        [this, lot, port] { return trackIn().ports.value(lot) == port; },
+        [this, lot, port] { trackIn().ports[lot] = port; });
+    grid->addWidget(button, (port - 1) / kValueColumns, (port - 1) % kValueColumns);
+  }
+}
+
+void StepForm::addTravelerButton(const OperateLot& lot) {
+  const QString name = lot.name;
+  box_->addWidget(makeChoice(
+      tr("The traveler of %1 shows %2 as the first step not yet done")
+          .arg(name, stepName(lot.position)),
+      tr("Traveler of %1 checked").arg(name), false,
+      [this, name] { return trackIn().checkedTravelers.contains(name); },
+      [this, name] {
+        QStringList& checked = trackIn().checkedTravelers;
+        if (!checked.removeOne(name)) checked.append(name);
+      }));
+}
+
+void StepForm::addTrackOutFields(const ValueSheet& sheet) {
+  if (const QString mask = session_->lots().first().mask; !mask.isEmpty()) {
+    box_->addWidget(makeTouchLabel(touchFont(20, true), fields_, tr("Mask: %1").arg(mask)));
+  }
+  for (const PlannedValue& planned : sheet.plan()) {
+    addHeading(plannedValueText(planned));
+    if (sheet.isSampled(planned)) addSlotButtons(sheet, planned);
+    if (planned.isPassFail) {
+      addVerdictButtons(sheet, planned);
+    } else {
+      addNumberCells(sheet, planned);
+    }
+  }
+  TouchEdit* const comment = makeField(
+      tr("Comment"), [this] { return trackOut().comment; },
+      [this](const QString& text) { trackOut().comment = text; });
+  comment->setPlaceholderText(tr("Comment (optional)"));
+  connect(comment, &QLineEdit::returnPressed, this, &StepForm::focusReleased);
+  box_->addSpacing(kGap / 2);
+  box_->addWidget(comment);
+}
+
+void StepForm::addSlotButtons(const ValueSheet& sheet, const PlannedValue& planned) {
+  QGridLayout* const grid = addGrid(kChoicesPerLine);
+  const QString hint =
+      planned.wafers == 1 ? tr("Slot measured") : tr("%1 slots measured").arg(planned.wafers);
+  grid->addWidget(makeTouchLabel(touchFont(16), fields_, hint), 0, 0, 1, 2);
+  int position = 2;
+  for (const auto& wafer : sheet.wafers()) {
+    const ValueCell first{planned.name, wafer.first, 1};
+    TouchButton* const button = makeChoice(
+        QString::number(first.slot),
+        tr("%1 on slot %2").arg(planned.name, QString::number(first.slot)), false,
+        [this, planned, wafer] {
+          return trackOut().values.measuredWafers(planned).contains(wafer);
+        },
+        [this, first] { trackOut().values.toggleWafer(first.quantity, first.slot); });
+    // This runs after the form has been rebuilt with the wafer's cells.
+    connect(button, &QPushButton::clicked, this, [this, first] {
+      for (TouchEdit* const edit : std::as_const(valueEdits_)) {
+        if (edit->accessibleName() == cellName(first)) edit->setFocus(Qt::TabFocusReason);
+      }
+    });
+    grid->addWidget(button, position / kChoicesPerLine, position % kChoicesPerLine);
+    ++position;
+  }
+}
+
+void StepForm::addNumberCells(const ValueSheet& sheet, const PlannedValue& planned) {
+  QGridLayout* const grid = addGrid(kValueColumns);
+  int row = -1;
+  for (const auto& wafer : sheet.measuredWafers(planned)) {
+    const int sites = sheet.siteCount(planned, wafer.first);
+    grid->addWidget(makeWaferLabel(wafer, {}, fields_), row + 1, 0);
+    for (int site = 1; site <= sites; ++site) {
+      const ValueCell cell{planned.name, wafer.first, site};
+      TouchEdit* const edit = makeField(
+          cellName(cell), [this, cell] { return trackOut().values.text(cell); },
+          [this, cell](const QString& text) { trackOut().values.setText(cell, text); });
+      edit->setMaxLength(kMaxValueLength);
+      edit->setInputMethodHints(Qt::ImhFormattedNumbersOnly);
+      edit->setPlaceholderText(sites > 1 ? tr("site %1").arg(site) : planned.unit);
+      updaters_.append([this, edit, cell] { edit->setStatus(trackOut().values.status(cell)); });
+      connect(edit, &QLineEdit::returnPressed, this, [this, edit] { focusNextValue(edit); });
+      valueEdits_.append(edit);
+      const int column = (site - 1) % ValueSheet::kSitesPerLine;
+      if (column == 0) ++row;
+      grid->addWidget(edit, row, column + 1);
+    }
+  }
+}
+
+void StepForm::focusNextValue(const TouchEdit* after) {
+  if (after->status() == ValueStatus::kInvalid) return;
+  const qsizetype next = valueEdits_.indexOf(after) + 1;
+  if (next > 0 && next < valueEdits_.size()) {
+    valueEdits_.at(next)->setFocus(Qt::TabFocusReason);
+  } else {
+    emit focusReleased();
+  }
+}
+
+void StepForm::addVerdictButtons(const ValueSheet& sheet, const PlannedValue& planned) {
+  const WaferSlots wafers = sheet.measuredWafers(planned);
+  QGridLayout* const grid = addGrid(kValueColumns);
+  const QString quantity = planned.name;
+  constexpr int kColumnsPerVerdict = 3;
+  int position = 0;
+  if (wafers.size() > 1) {
+    TouchButton* const all = makeChoice(
+        tr("Pass all that are not marked"), tr("%1: pass all").arg(quantity), false,
+        [] { return false; }, [this, quantity] { trackOut().values.passRemaining(quantity); });
+    grid->addWidget(all, 0, 0, 1, kColumnsPerVerdict);
+    position = kColumnsPerVerdict;
+  }
+  for (const auto& wafer : wafers) {
+    const int sites = sheet.siteCount(planned, wafer.first);
+    for (int site = 1; site <= sites; ++site, position += kColumnsPerVerdict) {
+      const ValueCell cell{quantity, wafer.first, site};
+      const int row = position / kValueColumns;
+      const int column = position % kValueColumns;
+      Label* const label =
+          makeWaferLabel(wafer, sites > 1 ? tr(", site %1").arg(site) : QString(), fields_);
+      label->setIndent(column == 0 ? 0 : 2 * kGap);
+      grid->addWidget(label, row, column);
+      for (const bool passes : {true, false}) {
+        const QString verdict = passes ? tr("Pass") : tr("Fail");
+        const ValueStatus chosen = passes ? ValueStatus::kWithinLimits : ValueStatus::kFailed;
+        TouchButton* const button = makeChoice(
+            verdict, tr("%1: %2").arg(cellName(cell), verdict), !passes,
+            [this, cell, chosen] { return trackOut().values.status(cell) == chosen; },
+            [this, cell, passes] { trackOut().values.setVerdict(cell, passes); });
+        grid->addWidget(button, row, column + (passes ? 1 : 2));
+      }
+    }
+  }
+}
+
+}  // namespace cohort::console
