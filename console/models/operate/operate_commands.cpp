@@ -125,6 +125,7 @@ void OperateSession::finishCommand(const CommandRecord& record) {
   setMessage(record.answer.isEmpty() ? Tone::kDone : Tone::kWarning,
              joinSentences(command.confirmation, asSentence(record.answer)));
   confirmedAction_ = command.draft.action;
+  messageMs_ = record.changedMs;  // Another screen may have been shown since then.
   hasSentCommand_ = true;
   trackIn_ = {};
   // The lots of a batch are tracked out one by one.

@@ -54,7 +54,7 @@ void OperateSession::update(const PlantStatePtr& state, ShellState shell, qint64
   if (shell == ShellState::kPast || state->recorded) return;
   nowMs_ = nowMs;
   followCommand();
-  if (message_.tone == Tone::kDone && nowMs - messageMs_ > kConfirmationMs) dismissMessage();
+  if (confirmedAction_ && nowMs - messageMs_ > kConfirmationMs) dismissMessage();
   const bool hasSelection = !stationName_.isEmpty() || !lotNames_.isEmpty() || !newLot_.isEmpty();
   if (!hasSelection || isDataRequested_ || std::abs(nowMs - requestedMs_) < kOperatePollMs) return;
   const bool isCurrent = isDataCurrent_;
