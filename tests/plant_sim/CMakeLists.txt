@@ -17,6 +17,7 @@ cohort_add_library(plant_sim LAYER plant_sim COLD
     CUT chart_judge.cpp chart_judge.h chart_wait_judge.cpp chart_wait_judge.h record_judge.cpp record_judge.h
     CUT dedications.h route_position.cpp route_position.h rule_generator.cpp rule_generator.h
         tool_judge.cpp tool_judge.h
+    CUT reroute_judge.cpp reroute_judge.h trace_judge.cpp trace_judge.h
     CUT dialect_faults.cpp evidence_judge.cpp evidence_judge.h
     CUT dialects/dialect.cpp dialects/dialect.h dialects/dialect_requests.cpp dialects/dialect_tool.cpp dialects/dialect_tool.h
         dialects/dialect_tools.cpp dialects/dialect_tools.h dialects/gem_port.cpp dialects/gem_port.h dialects/network.cpp dialects/network.h

@@ -3,7 +3,9 @@
 #include <limits>
 
 #include "services/dispatch/consequence.h"
+#include "services/dispatch/rules/wafers.h"
 #include "services/dispatch/types/limits.h"
+#include "stations/model/limits.h"
 #include "tests/plant_sim/litho_flow.h"
 #include "tests/plant_sim/models.h"
 
@@ -33,7 +35,8 @@ class CommandGenerator {
     return {.command = std::move(command),
             .edit = edit_,
             .seen = seen_,
-            .gets_approval = random_.chance(0.75)};
+            .gets_approval = random_.chance(0.75),
+ .mistake = mistake_};
   }
 
   void fill(dispatch::ReleaseLots& command) {
@@ -213,8 +216,63 @@ class CommandGenerator {
       command = {station.name, name_in(plans), reason()};
     }
   }
+  void fill(dispatch::LabelLot& command) {
+    const Lot& target = lot([](const Lot&) { return true; });
+    command.lot = target.id;
+    command.clears_box = rarely();
+    if (!command.clears_box) command.box = rarely() ? "BOX" : new_name("BOX");
+    // The dialect tools report wafer IDs of their own making.
+    if (scenario_.has("dialects") || !book_.active.contains(target.id)) return;
+    const dispatch::Wafer& wafer = random_.pick(target.wafers);
+    command.wafer_ids = fmt::format("{}={}{}", wafer.slot, kWaferMark, wafer_name(book_, wafer));
+  }
+  void fill(dispatch::ImportLots& command) {
+    for (int count = random_.between(1, 2); count > 0; --count) {
+      dispatch::ImportedLot& row = command.rows.emplace_back();
+      row.lot = new_lot_name();
+      row.product = name_in(book_.model.products);
+      row.step = random_.between<std::uint16_t>(1, 3);
+      row.idle_ms = random_.pick({0, 5, 30, 120}) * stations::kPlantMinute;
+      if (random_.chance(0.5)) row.box = new_name("BOX");
+      if (random_.chance(0.3)) row.hold = "<imported on hold>";
+      for (std::uint8_t slot = 1; slot <= dispatch::limits::kWafersPerLot; ++slot) {
+        if (!random_.chance(0.3)) continue;
+        row.wafer_slots.push_back(slot);
+        if (!scenario_.has("dialects"))
+          row.wafer_ids += fmt::format("{}{}.{:02}\n", kWaferMark, row.lot, slot);
+      }
+    }
+  }
+
+  // These four name a step that the lot has left. The tool operators send the valid ones.
+  void fill(dispatch::TrackIn& command) {
+    const Lot& target = resting_lot();
+    command.lot = target.id;
+    command.steps = std::to_string(stale_step(target));
+    command.passes = std::to_string(target.pass);
+    command.is_traveler_checked = true;
+    if (book_.active.contains(target.id) && !book_.is_done(target))
+      command.station = tool_for(book_.recipe_of(target));
+  }
+  void fill(dispatch::TrackOut& command) {
+    const Lot& target = lot([](const Lot& each) { return each.order != 0; });
+    command = {target.id, stale_step(target), target.pass};
+  }
+  void fill(dispatch::AbortStep& command) {
+    const Lot& target = lot([](const Lot& each) { return each.order != 0; });
+    command = {target.id, stale_step(target), target.pass, random_.chance(0.5), reason()};
+  }
+  void fill(dispatch::UndoTrackOut& command) {
+    mistake_ = "wrong-step";
+    command = {resting_lot().id, stations::limits::kStepsPerRoute, reason()};
+  }
 
  private:
+  std::uint16_t stale_step(const Lot& target) {
+    mistake_ = "wrong-step";
+    return static_cast<std::uint16_t>(target.step - 1);
+  }
+
   bool rarely() { return random_.chance(0.06); }
 
   /// Decides whether a command has the option that overrides a safeguard.
@@ -306,6 +364,7 @@ class CommandGenerator {
   Lot no_lot_;
   std::string edit_;
   std::string seen_;
+  std::string mistake_;
 };
 
 }  // namespace

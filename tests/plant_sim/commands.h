@@ -14,6 +14,14 @@ namespace cohort::plant_sim {
 /// unless it handles them all.
 std::vector<std::string> command_names();
 
+/// Prefix that turns the plant's name for a wafer into the ID that the simulated fab marks on it.
+inline constexpr std::string_view kWaferMark = "W-";
+
+/// Returns the name by which the checkers know a wafer that a reply may list under the fab's ID.
+inline std::string unmarked(const std::string& wafer) {
+  return wafer.starts_with(kWaferMark) ? wafer.substr(kWaferMark.size()) : wafer;
+}
+
 struct GeneratedCommand {
   dispatch::Command command;
   std::string edit = {};  ///< Name of the model edit. Empty for other commands.
@@ -22,6 +30,7 @@ struct GeneratedCommand {
   std::shared_ptr<const dispatch::Book> previewed = nullptr;
   bool may_conflict = false;  ///< True to send it while another command for its lot is pending.
   bool gets_approval = true;  ///< False if the second person ignores its request.
+  std::string mistake = {};  ///< If set, the name of the mistake for which it must be refused.
 };
 
 /// Returns the command that continues a lot at the same operation of its product's current route.

@@ -40,7 +40,8 @@ struct Context {
   std::set<std::pair<std::string, std::string>> exemptions = {};
 
   Duration now() { return world.queue().now(); }
-  WallTime wall_now() { return WallTime{1'800'000'000'000'000'000 + now().count()}; }
+  static WallTime wall_time(Duration at) { return {1'800'000'000'000'000'000 + at.count()}; }
+  WallTime wall_now() { return wall_time(now()); }
   void after(Duration delay, std::function<void()> action) {
     world.queue().after(delay, std::move(action));
   }

@@ -105,10 +105,10 @@ void EvidenceJudge::check_links(const dispatch::Book& book) {
   if (!context_.scenario.has("dialects") || !book.rules().has(feature::kPermits)) return;
   floor_.install(book.model);
   const auto earlier = std::exchange(unlinked_since_, {});
-  for (const auto& [name, family, is_manual] : book.model.stations) {
-    if (is_manual) continue;
+  for (const stations::Station& station : book.model.stations) {
+    const std::string& name = station.name;
     const Tool& tool = floor_.tool(name);
-    if (!tool.has_dialect || !tool.is_reachable ||
+    if (station.is_manual || !tool.has_dialect || !tool.is_reachable ||
         now <= std::max(host_fault_until_, tool.lossy_until))
       continue;
     if (cluster_.dialects().tool(name).gem().is_communicating()) continue;

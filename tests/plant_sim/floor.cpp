@@ -18,6 +18,13 @@ std::vector<std::string> wafer_names(const dispatch::Book& book, const dispatch:
   return names;
 }
 
+std::set<std::string> PhysicalJob::materials_of(const Carrier& carrier) const {
+  std::set<std::string> ids = {supplies.reticle, supplies.bottle, carrier.mask};
+  for (const auto& [material, id] : carrier.batches) ids.insert(id);
+  ids.erase("");
+  return ids;
+}
+
 std::span<Machine> Tool::machines() {
   if (fleet) return fleet->vehicles();
   return machine ? std::span(&*machine, 1) : std::span<Machine>();

@@ -25,6 +25,9 @@ struct Carrier {
   stations::Route route;
   /// True for test wafers that are dedicated to the job's tool, which may then be in `engineering`.
   bool is_tool_test = false;
+  std::string mask;  ///< The mask that the step calls for, if any.
+  /// IDs of the material batches that an operator has used, by the material's name.
+  std::map<std::string, std::string> batches;
 };
 
 struct PhysicalJob {
@@ -46,6 +49,8 @@ struct PhysicalJob {
   std::optional<stations::Measurement> limits;  ///< Unset if the recipe measures nothing.
 
   bool is_move() const { return !job.to.empty(); }
+  /// Returns the IDs of the materials that touch the wafers of one of the job's carriers.
+  std::set<std::string> materials_of(const Carrier& carrier) const;
 };
 
 /// A tool, vehicle, transfer controller or stocker.

@@ -62,6 +62,11 @@ void HistoryJudge::on_command(std::uint64_t id, const dispatch::Command& command
     expect({comment->lot, NoteKind::kComment, comment->text});
   if (const auto* hold = std::get_if<dispatch::HoldLot>(&command))
     expect({hold->lot, NoteKind::kHold, hold->reason});
+  const auto* const skip = std::get_if<dispatch::SkipStep>(&command);
+  if (skip != nullptr && book.active.contains(skip->lot) &&
+      book.route_of(book.active.at(skip->lot)).rework_origin(skip->step) != 0) {
+    expect({skip->lot, NoteKind::kWaiver, fmt::format("step {} of the rework route", skip->step)});
+  }
   const auto* const release = std::get_if<dispatch::ReleaseHold>(&command);
   if (release == nullptr || !book.active.contains(release->lot)) return;
   for (const dispatch::Hold& hold : book.active.at(release->lot).holds) {
@@ -138,8 +143,9 @@ void check_step_details(Context& context, const TrackedWafer& wafer, const Physi
   if (!has_complete_history(context, job.sent_at - kClockTolerance)) return;
   if (record.key != job.job.key && job.sent_at < context.data_lost_at)
     return context.exempt("history", "the details of a step were lost with the data", wafer.name);
-  std::set<std::string> used = {job.supplies.reticle, job.supplies.bottle};
-  used.erase("");
+  const auto carrier = std::ranges::find_if(
+      job.carriers, [&](const Carrier& each) { return contains(each.wafers, wafer.name); });
+  const std::set<std::string> used = job.materials_of(*carrier);
   std::set<std::string> recorded;
   for (const auto& material : record.details.materials) recorded.insert(material.name);
   if (!used.empty()) context.count("materials checked");
@@ -147,8 +153,6 @@ void check_step_details(Context& context, const TrackedWafer& wafer, const Physi
     context.fail("history", "wafer {} ran {} with {} at step {}, but its record shows {} with {}",
                  wafer.name, job.job.recipe, used, record.step, record.details.recipe, recorded);
   }
-  const auto carrier = std::ranges::find_if(
-      job.carriers, [&](const Carrier& each) { return contains(each.wafers, wafer.name); });
   if (carrier->route.operation_at(job.job.step) == record.details.operation) return;
   if (job.order <= wafer.last_order_before_edit)
     return context.exempt("history", "an operation may have been renamed", wafer.name);

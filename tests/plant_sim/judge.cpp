@@ -43,7 +43,8 @@ std::uint64_t Judge::on_command(const GeneratedCommand& generated) {
     excuse(book.orders.at(withdraw->order).station);
   }
   const std::uint64_t id = commands_.on_command(generated, book);
-  pending_.emplace(id, command);
+  pending_.emplace(id, generated);
+  reroutes_.on_command(id, command, book);
   wafers_.on_command(id, command, book);
   tools_.on_command(id, command, book);
   histories_.on_command(id, command, book);
@@ -52,12 +53,22 @@ std::uint64_t Judge::on_command(const GeneratedCommand& generated) {
 
 void Judge::on_answer(std::uint64_t id, const Result<wire::Message>& answer) {
   const auto command = pending_.extract(id);
-  if (answer && !command.empty()) approvals_.on_confirmation(command.mapped());
+  if (answer && !command.empty()) {
+    const GeneratedCommand& generated = command.mapped();
+    approvals_.on_confirmation(generated.command);
+    if (const auto* const wip = std::get_if<dispatch::ImportLots>(&generated.command))
+      wafers_.on_import(*wip, cluster_.book());
+    if (!generated.mistake.empty()) {
+      context_.fail("authorization", "{} was confirmed despite the mistake {}",
+                    format_command(generated.command), generated.mistake);
+    }
+  }
   if (answer) wafers_.on_reply(id);
   histories_.on_answer(id, answer.has_value());
   if (!answer && is_refusal(answer.error())) {
     wafers_.on_refusal(id);
     tools_.on_refusal(id);
+    reroutes_.on_refusal(id, answer.error());
   }
   if (!commands_.on_answer(id, answer)) return;
   wafers_.on_confirmation(id);
@@ -72,6 +83,7 @@ void Judge::on_data_loss(Duration since) {
   commands_.on_data_loss();
   tools_.on_data_loss();
   histories_.on_data_loss();
+  reroutes_.on_data_loss();
   wafers_.observe(cluster_.book());
   wafers_.on_data_loss(since);
 }
@@ -98,6 +110,7 @@ void Judge::observe_change() {
       excuse.last_order = std::max(excuse.last_order, book.counters.orders_created);
   }
   wafers_.observe_holds(book);
+  reroutes_.observe(book);
   orders_.observe(book);
 }
 

@@ -13,6 +13,7 @@
 #include "tests/plant_sim/evidence_judge.h"
 #include "tests/plant_sim/history_judge.h"
 #include "tests/plant_sim/order_judge.h"
+#include "tests/plant_sim/reroute_judge.h"
 #include "tests/plant_sim/tool_judge.h"
 #include "tests/plant_sim/wafer_judge.h"
 
@@ -72,7 +73,8 @@ class Judge {
   HistoryJudge histories_{context_, floor_};
   OrderJudge orders_{context_};
   ApprovalJudge approvals_{context_};
-  std::map<std::uint64_t, dispatch::Command> pending_;  ///< Unanswered commands, by ID.
+  RerouteJudge reroutes_{context_, wafers_};
+  std::map<std::uint64_t, GeneratedCommand> pending_;  ///< Unanswered commands, by ID.
   struct Excuse {
     Duration until{0};
     std::uint64_t last_order = 0;  ///< The newest order that was created before `until`.

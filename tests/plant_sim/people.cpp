@@ -15,6 +15,12 @@ constexpr Duration kAnswerTimeout = seconds(20);
 /// WIP limit, which bounds the duration of a run.
 constexpr std::size_t kMaxWip = 14;
 
+/// Returns true if the command has list fields, which the simulated MES cannot encode.
+bool has_lists(const dispatch::Command& command) {
+  return std::holds_alternative<dispatch::LabelLot>(command) ||
+         std::holds_alternative<dispatch::ImportLots>(command);
+}
+
 }  // namespace
 
 std::vector<std::string> People::event_names() {
@@ -32,13 +38,14 @@ void People::act(const Event& event) {
   const Random random(event.choice, event.name);
   const dispatch::Book& book = cluster_.book();
   const bool adds_lots = event.name == "release" || event.name == "release-plan" ||
-                         event.name == "split" || event.name == "experiment";
+                         event.name == "split" || event.name == "experiment" || event.name == "import";
   if (adds_lots && book.active.size() + book.plan.size() >= kMaxWip) return;
   if (contains(command_names(), event.name)) {
     last_command_ = generate_command(context_.scenario, event.name, book, random);
     send(*last_command_, random);
   } else if (event.name == "repeat") {
-    if (!last_command_) return;
+    // A restore can make a stale command valid again.
+    if (!last_command_ || !last_command_->mistake.empty()) return;
     context_.count("command repeat");
     send(*std::exchange(last_command_, std::nullopt), random);
   } else if (event.name == "experiment") {
@@ -152,6 +159,8 @@ bool People::send(GeneratedCommand generated, Random random) {
     judge_.on_answer(id, answer);
     if (!answer && answer.error().cause == services::catalog::cause::kApprovalRequired)
       approve(generated, answer.error(), random);
+    if (!answer && is_refusal(answer.error()) && !generated.mistake.empty())
+      context_.count("refused " + name);
     if (!answer) return;
     judge_.check_storage();
     context_.count("command " + name);
@@ -159,7 +168,7 @@ bool People::send(GeneratedCommand generated, Random random) {
   };
   context_.after(kAnswerTimeout, [=] { on_answer(make_error(Errc::kTimedOut, "no answer")); });
   const bool uses_mes =
-      context_.scenario.has("mes") && random.chance(0.5) && generated.seen.empty();
+      context_.scenario.has("mes") && random.chance(0.5) && generated.seen.empty() && !has_lists(command) && generated.mistake.empty();
   const auto request =
       uses_mes ? mes_request(command, fmt::format("request-{}", id)) : std::nullopt;
   context_.trace("command {}{}: {} {}", id, request ? " (MES)" : "", format_command(command),

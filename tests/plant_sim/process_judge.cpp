@@ -41,7 +41,7 @@ void ProcessJudge::on_completion(TrackedWafer& wafer) {
 
 void ProcessJudge::check_exposure(TrackedWafer& wafer, const PhysicalJob& job) {
   const PhysicalJob& coat = *wafer.state.coat;
-  Defect defect{"resist", {}, coat.sent_at, {WaiverKind::kQueueTime, WaiverKind::kRouteLift}, true};
+  Defect defect{"resist", {}, coat.sent_at, {WaiverKind::kQueueTime}, true};
   const auto limit =
       std::ranges::find(wafer.route.queue_limits, job.job.step, &stations::QueueLimit::to_step);
   std::optional<PlantTime> max_age_ms = wafer.resist_limit_ms;
@@ -54,7 +54,10 @@ void ProcessJudge::check_exposure(TrackedWafer& wafer, const PhysicalJob& job) {
   context_.count("exposures checked");
   const Duration age = job.sent_at - coat.ended_at;
   if (age <= true_duration(*max_age_ms) + kClockTolerance) return;
-  const bool is_from_other_layer = wafer.last_run(job.job.step - 1) != &coat;
+  const auto coat_step = static_cast<std::uint16_t>(job.job.step - 1);
+  if (wafer.is_lifted(WaiverKind::kLiftedLimit, coat_step, job.job.step, coat.sent_at))
+    return context_.count("waived resist");
+  const bool is_from_other_layer = wafer.last_run(coat_step) != &coat;
   if (is_from_other_layer && is_strip_waived(wafer)) return context_.count("waived resist");
   defect.text = fmt::format("was exposed with resist that was {} ms old, against a limit of {} ms",
                             to_millis(age), to_millis(true_duration(*max_age_ms)));
@@ -113,7 +116,8 @@ void ProcessJudge::check_owed_results(const TrackedWafer& wafer) {
     if (!is_outdated || run.is_rework_only || wafer.route.rework_origin(step) != 0) continue;
     const bool is_waived = std::ranges::any_of(wafer.waivers, [&](const Waiver& waiver) {
       return waiver.at >= processed_at &&
-             (waiver.kind == WaiverKind::kOwedResult || waiver.step == step);
+             (waiver.kind == WaiverKind::kOwedResult ||
+ (waiver.kind == WaiverKind::kSkip && waiver.step == step));
     });
     if (is_waived) {
       context_.count("waived result");

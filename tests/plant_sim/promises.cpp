@@ -74,6 +74,20 @@ struct PromiseBuilder {
     });
     expect_reached(command.lot, 0, options.step);
   }
+  void operator()(const dispatch::ImportLots& command) {
+    for (const dispatch::ImportedLot& row : command.rows) {
+      if (knows_lot(before, row.lot)) continue;  // A repeated import changes nothing.
+      expect_new(row.lot);
+      expect_reached(row.lot, 0, row.step);
+      expect_lot(row.lot, [row](const Lot& lot) {
+        return lot.ids.box == row.box &&
+               std::ranges::equal(lot.wafers, row.wafer_slots, {}, &dispatch::Wafer::slot);
+      });
+    }
+  }
+  void operator()(const dispatch::LabelLot& command) {
+    expect_lot(command.lot, [=](const Lot& lot) { return lot.ids.box == command.box; });
+  }
   void operator()(const dispatch::SkipStep& command) {
     if (!before.active.contains(command.lot)) return;
     expect_reached(command.lot, before.active.at(command.lot).pass, command.step + 1);
@@ -229,6 +243,12 @@ std::vector<std::string> subjects_of(const dispatch::Command& command) {
         if constexpr (requires { each.lot; }) add("lot", each.lot);
         if constexpr (requires { each.into; }) add("lot", each.into);
         if constexpr (requires { each.child; }) add("lot", each.child);
+        if constexpr (requires { each.more_lots; }) {
+          for (const auto& lot : services::catalog::split_list(each.more_lots)) add("lot", lot);
+        }
+        if constexpr (requires { each.rows; }) {
+          for (const auto& row : each.rows) add("lot", row.lot);
+        }
         if constexpr (requires { each.vehicle; }) add("vehicle", each.vehicle);
         if constexpr (requires { each.reticle; }) add("reticle", each.reticle);
         if constexpr (requires { each.bottle; }) add("bottle", each.bottle);

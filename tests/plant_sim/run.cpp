@@ -12,6 +12,7 @@
 #include "tests/plant_sim/record_judge.h"
 #include "tests/plant_sim/responder.h"
 #include "tests/plant_sim/scripts.h"
+#include "tests/plant_sim/trace_judge.h"
 
 namespace cohort::plant_sim {
 
@@ -58,6 +59,14 @@ std::vector<std::string> feature_pairs(const auto& features) {
 
 using LotDetails = std::vector<scheduling::LotDetail>;
 
+void unmark_wafers(scheduling::LotDetail& lot) {
+  for (auto& slot : lot.wafer_slots) slot.wafer = unmarked(slot.wafer);
+  for (auto& scrap : lot.scraps) scrap.wafer = unmarked(scrap.wafer);
+  for (auto& group : lot.wafer_groups) {
+    for (std::string& wafer : group.wafers) wafer = unmarked(wafer);
+  }
+}
+
 task::Task<Result<LotDetails>> read_all_lots(client::Process* process) {
   const scheduling::Lots::Question all;
   const auto lots = co_await scheduling::ask_all_lots(*process, all);
@@ -67,6 +76,7 @@ task::Task<Result<LotDetails>> read_all_lots(client::Process* process) {
     const scheduling::LotDetail::Question question{row.lot};
     auto detail = co_await scheduling::ask<scheduling::LotDetail>(*process, question);
     if (!detail) co_return std::unexpected(detail.error());
+    unmark_wafers(*detail);
     details.push_back(std::move(*detail));
   }
   co_return details;
@@ -78,7 +88,7 @@ class Run {
       : context_{scenario, options, sim::World(world_options(scenario, options))} {}
 
   RunResult execute() {
-    for (const auto phase : {&Run::start, &Run::play, &Run::drain, &Run::audit}) {
+    for (const auto phase : {&Run::start, &Run::play, &Run::drain, &Run::audit, &Run::recall}) {
       if (context_.result.passed()) (this->*phase)();
     }
     for (const std::string& pair : feature_pairs(context_.scenario.features)) context_.count(pair);
@@ -268,9 +278,16 @@ class Run {
           judge_.histories().check_histories(*lots);
           judge_.evidence().check_histories(*lots);
           records_.check_runs(*lots);
+          final_lots_ = *lots;
         }));
     if (run_until([this] { return is_audited_; }, kSettleTimeout)) return;
     context_.fail("history", "cannot read the lots: no answer");
+  }
+
+  void recall() {
+    traces_.start(*cluster_.find(kTerminal).at(0), final_lots_);
+    if (run_until([this] { return traces_.is_done(); }, kSettleTimeout)) return;
+    context_.fail("trace", "cannot trace: no answer");
   }
 
   Context context_;
@@ -285,6 +302,8 @@ class Run {
   Scripts scripts_{context_, cluster_, people_, faults_};
   ChartJudge charts_{context_, floor_, cluster_, judge_, people_};
   RecordJudge records_{context_, floor_, cluster_, judge_, people_};
+  TraceJudge traces_{context_, floor_, judge_.wafers()};
+  LotDetails final_lots_;
   std::uint64_t polls_ = 0;
   bool is_calm_ = false;
   bool is_audited_ = false;
@@ -312,13 +331,16 @@ std::vector<std::string> required_counts(std::uint64_t first_seed, std::uint64_t
              "exposures checked",
              "layers checked",
              "previews",
+"recalls checked",
              "results checked",
              "zone entries checked",
              "history entries checked",
              "materials checked",
              "notes in histories checked"};
     if (!is_full) return names;
-    for (const std::string& name : Scripts::names()) names.push_back("script " + name);
+    for (const std::string& name : Scripts::names()) {
+      if (first_seed >= first_seed_with(name)) names.push_back("script " + name);
+    }
     for (const std::string& name : litho_edit_names()) names.push_back("edit " + name);
   }
   if (first_seed >= kFirstRuleSeed) {

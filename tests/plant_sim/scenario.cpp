@@ -29,6 +29,9 @@ constexpr auto kRuleCommands =
 /// The additions of the seeds from kFirstLithoSeed, other than scripts.
 constexpr auto kLithoIngredients =
     std::to_array<std::string_view>({"litho", "two-person", "comment", "waive-check", "edit-file"});
+/// The commands and scripts of the seeds from kFirstManualSeed.
+constexpr auto kPilotLineEvents = std::to_array<std::string_view>(
+    {"track-in", "track-out", "abort", "undo-track-out", "label", "import", "reroute-in-rework"});
 
 /// Adds random events drawn from only a few event types, which makes rare combinations of those
 /// types more likely.
@@ -97,8 +100,18 @@ void add_litho(Random random, int length_ms, Scenario& scenario) {
   if (!random.chance(0.7)) return;
   scenario.features.insert({"litho", "metrology"});
   scenario.features.erase("max-batches");
-  add(Scripts::names(), random.between(4, 12));
+  std::vector<std::string> scripts = Scripts::names();
+  std::erase_if(scripts, [&](const std::string& name) { return scenario.seed < first_seed_with(name); });
+  add(scripts, random.between(4, 12));
   add({"tool-drifts", "change-route", "release-hold"}, random.between(2, 6));
+}
+
+void add_pilot_line(Random random, int length_ms, Scenario& scenario) {
+  for (int count = random.between(3, 12); count > 0; --count) {
+    scenario.events.push_back({random.duration_ms(0, length_ms),
+                               std::string(random.pick(kPilotLineEvents)),
+                               random.between<std::uint64_t>(0, 999'999)});
+  }
 }
 
 std::vector<std::string> event_names() {
@@ -196,6 +209,7 @@ Scenario generate_scenario(std::uint64_t seed) {
   if (seed >= kFirstBatchedSeed && Random(seed, "batched").chance(0.3))
     scenario.features.emplace("batched-updates");
   if (seed >= kFirstLithoSeed) add_litho({seed, "litho"}, length_ms, scenario);
+  if (seed >= kFirstManualSeed) add_pilot_line({seed, "pilot line"}, length_ms, scenario);
   sort_events(scenario.events);
   return scenario;
 }
@@ -207,6 +221,7 @@ std::vector<std::string> ingredient_names() {
 }
 
 std::uint64_t first_seed_with(const std::string& ingredient) {
+  if (contains(kPilotLineEvents, ingredient)) return kFirstManualSeed;
   if (contains(kLithoIngredients, ingredient) || contains(Scripts::names(), ingredient))
     return kFirstLithoSeed;
   if (ingredient == "dialects" || contains(fault_names(true), ingredient)) return kFirstDialectSeed;

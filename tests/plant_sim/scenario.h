@@ -33,6 +33,8 @@ inline constexpr std::uint64_t kFirstBatchedSeed = 5'200'001;
 inline constexpr std::uint64_t kFirstLevel4UpgradeSeed = 5'300'001;
 /// The first seed that can have the features `litho` and `two-person`, scripts and comments.
 inline constexpr std::uint64_t kFirstLithoSeed = 6'000'001;
+/// The first seed that can have manual tools, manual transport and the commands of a pilot line.
+inline constexpr std::uint64_t kFirstManualSeed = 20'000'001;
 
 /// A command or a fault. `choice` seeds the selection of its target and values from the plant's
 /// state, so an event remains valid when other events are removed.

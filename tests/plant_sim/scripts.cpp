@@ -28,6 +28,7 @@ const std::map<std::string, Scripts::Writer>& Scripts::writers() {
       {"rework-coat", &Scripts::rework_coat},
       {"rework-bad-lot", &Scripts::rework_bad_lot},
       {"reroute-in-zone", &Scripts::reroute_in_zone},
+      {"reroute-in-rework", &Scripts::reroute_in_rework},
       {"count-then-hold", &Scripts::count_then_hold},
       {"mistyped-wait", &Scripts::mistype_wait},
       {"stale-release", &Scripts::release_stale_hold},
@@ -137,7 +138,7 @@ Scripts::Actions Scripts::undo_rework(Random& random) {
   const std::optional<Target> target = pick_exposure(random);
   if (!target) return {};
   const auto coat = static_cast<std::uint16_t>(target->step - 1);
-  // A second hold keeps the lot in place, because a rework turns the first into a future hold.
+  // A second hold keeps the lot in place on release 0.3, where a rework suspends the first.
   return before_exposure(*target,
                          {send(dispatch::HoldLot{target->lot, "<mistake>"}),
                           send(dispatch::ReworkLot{target->lot, coat, "<mistake>", true}),
@@ -179,6 +180,30 @@ Scripts::Actions Scripts::reroute_in_zone(Random& random) {
   return before_exposure(
       *target, {edit(random.chance(0.7) ? "switch-recipe" : "toggle-step", random), change_route},
       random);
+}
+
+/// Sends a coated lot to its strip, and then tries to continue without the strip.
+Scripts::Actions Scripts::reroute_in_rework(Random& random) {
+  const std::optional<Target> target = pick_exposure(random);
+  if (!target) return {};
+  const int steps_back = random.pick({2, 2, 3});
+  const auto leave_rework = [&](bool lifts_restrictions) {
+    return send_for(target->lot, [=, this](const Lot& lot) -> std::optional<GeneratedCommand> {
+      const dispatch::Book& book = cluster_.book();
+      if (lot.route == 0 || book.route_of(lot).rework_origin(lot.step) == 0) return std::nullopt;
+      GeneratedCommand generated = change_to_current_route(book, lot);
+      auto& change = std::get<dispatch::ChangeRoute>(generated.command);
+      change.next_step = static_cast<std::uint16_t>(change.next_step - steps_back);
+      change.lifts_restrictions = lifts_restrictions;
+      return generated;
+    });
+  };
+  const auto strip = static_cast<std::uint16_t>(target->step + 2);
+  return before_exposure(*target,
+                         {edit("switch-recipe", random),
+                          send(dispatch::ReworkLot{target->lot, strip, "<bad coat>"}),
+                          leave_rework(false), leave_rework(true)},
+                         random);
 }
 
 Scripts::Actions Scripts::count_then_hold(Random& random) {

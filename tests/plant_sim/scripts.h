@@ -43,6 +43,7 @@ class Scripts {
   Actions rework_coat(Random& random);
   Actions rework_bad_lot(Random& random);
   Actions reroute_in_zone(Random& random);
+  Actions reroute_in_rework(Random& random);
   Actions count_then_hold(Random& random);
   Actions mistype_wait(Random& random);
   Actions release_stale_hold(Random& random);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -21,8 +22,9 @@ enum class WaiverKind : std::uint8_t {
   kMissingResult,  ///< The release of a `missing-values` hold.
   kOwedResult,     ///< The release of a `result-owed` hold.
   kSkip,           ///< `lots skip-step`.
-  kBypass,         ///< `lots rework --bypass-rework-route`.
-  kRouteLift,      ///< `lots change-route --lift-restrictions`.
+  kBypass,         ///< `--bypass-rework-route`, or a route change that records the same.
+  kLiftedLimit,    ///< A queue-time limit that a route change records as lifted.
+  kLiftedDedication,  ///< A dedication that a route change records as lifted.
   kModelLift,      ///< `plant apply --lift-restrictions`.
 };
 
@@ -31,8 +33,9 @@ struct Waiver {
   std::uint64_t command = 0;
   WaiverKind kind = WaiverKind::kSkip;
   Duration at{0};
-  std::uint16_t step = 0;             ///< The skipped step.
+  std::uint16_t step = 0;  ///< The skipped or dedicated step, or the last step of a limit.
   Process process = Process::kOther;  ///< The effect that the skipped step would have had.
+  std::uint16_t from_step = 0;  ///< The first step of a limit.
 };
 
 /// A bad outcome of a wafer's last job. The wafer may not go on without a waiver.
@@ -55,6 +58,8 @@ struct TrackedWafer {
   WaferState state;
   std::vector<Waiver> waivers;
   std::vector<Defect> defects;
+  /// The jobs whose own records are in the wafer's final history. Filled in at the end of the run.
+  std::set<const PhysicalJob*> recorded_jobs;
 
   stations::Route route;              ///< The version that the wafer was last seen on.
   std::map<std::uint16_t, Run> runs;  ///< Keyed by step of `route`.
@@ -92,6 +97,13 @@ struct TrackedWafer {
   bool has_waiver(WaiverKind kind, Duration since, Duration until = Duration::max()) const {
     return std::ranges::any_of(waivers, [=](const Waiver& waiver) {
       return waiver.kind == kind && since <= waiver.at && waiver.at <= until;
+    });
+  }
+  /// Returns true if a route change after `since` has lifted the rule with these steps.
+  bool is_lifted(WaiverKind kind, std::uint16_t from_step, std::uint16_t step, Duration since) const {
+    return std::ranges::any_of(waivers, [=](const Waiver& waiver) {
+      return waiver.kind == kind && waiver.from_step == from_step && waiver.step == step &&
+             since <= waiver.at;
     });
   }
 };

@@ -25,6 +25,11 @@ std::optional<WaiverKind> waiver_for(const dispatch::Hold& hold) {
   return found == kWaivers.end() ? std::nullopt : std::optional(found->second);
 }
 
+void renumber(Waiver& waiver, const std::map<std::uint16_t, std::uint16_t>& matches) {
+  for (std::uint16_t* const step : {&waiver.step, &waiver.from_step})
+    *step = matches.contains(*step) ? matches.at(*step) : 0;
+}
+
 }  // namespace
 
 TrackedWafer& WaferJudge::wafer(const std::string& name) {
@@ -74,8 +79,7 @@ void WaferJudge::renumber_steps(TrackedWafer& each, const stations::Route& route
   for (const auto& [step, run] : std::exchange(each.runs, {})) {
     if (matches.contains(step)) each.runs[matches.at(step)] = run;
   }
-  for (Waiver& waiver : each.waivers)
-    waiver.step = matches.contains(waiver.step) ? matches.at(waiver.step) : 0;
+  for (Waiver& waiver : each.waivers) renumber(waiver, matches);
   each.dedications.renumber(matches);
 }
 
@@ -170,7 +174,7 @@ void WaferJudge::check_dedication(const TrackedWafer& each, const PhysicalJob& j
   if (!each.dedications.are_known()) return exempt("a dedicated step has no counterpart");
   if (!decided && job.order <= each.last_order_before_edit)
     return exempt("the order may precede an edit");
-  if (each.has_waiver(WaiverKind::kRouteLift, decided ? Duration(0) : source->sent_at))
+  if (each.is_lifted(WaiverKind::kLiftedDedication, 0, step, decided ? Duration(0) : source->sent_at))
     return context_.count("waived dedication");
   context_.fail("dedication", "{} starts step {} of wafer {}, which is dedicated to {}", station,
                 step, each.name, tool);
@@ -259,11 +263,16 @@ void WaferJudge::check_queue_times(TrackedWafer& each, const PhysicalJob& job,
   };
   for (const stations::QueueLimit& limit : each.route.queue_limits) {
     if (!is_exceeded(limit)) continue;
+    const Duration since = each.last_run(limit.from_step)->sent_at;
+    if (each.is_lifted(WaiverKind::kLiftedLimit, limit.from_step, limit.to_step, since)) {
+      context_.count("waived queue-time");
+      continue;
+    }
     each.defects.push_back(
         {"queue-time",
          fmt::format("exceeded the limit from step {} to step {}", limit.from_step, limit.to_step),
-         each.last_run(limit.from_step)->sent_at,
-         {WaiverKind::kQueueTime, WaiverKind::kRouteLift},
+         since,
+         {WaiverKind::kQueueTime},
          true});
   }
   if (!each.is_followed || std::ranges::none_of(each.route.counted_limits, is_exceeded)) return;
@@ -296,7 +305,6 @@ void WaferJudge::record_lot_command(std::uint64_t id, const dispatch::Command& c
       if (reroute->next_step == 0) continue;
       each.position.requests[id] = {{.step = reroute->next_step}};
       each.has_route_changed |= before.route != 0;
-      if (reroute->lifts_restrictions) each.waivers.push_back({id, WaiverKind::kRouteLift, now});
     } else if (const auto* dedicate = std::get_if<dispatch::DedicateLot>(&command)) {
       each.dedications.on_command(id, *dedicate);
     } else if (std::holds_alternative<dispatch::MergeLot>(command)) {
@@ -329,7 +337,11 @@ void WaferJudge::on_command(std::uint64_t id, const dispatch::Command& command,
   if (const auto* skip = std::get_if<dispatch::SkipStep>(&command)) change(skip->lot);
   if (const auto* dedicate = std::get_if<dispatch::DedicateLot>(&command)) change(dedicate->lot);
   if (const auto* start = std::get_if<dispatch::ReleaseLots>(&command)) {
-    if (start->options.step != 0) start_steps_[id] = {start->lot, 0, start->options.step};
+    if (start->options.step != 0) start_steps_.emplace(id, LotStep{start->lot, 0, start->options.step});
+  }
+  if (const auto* wip = std::get_if<dispatch::ImportLots>(&command)) {
+    for (const dispatch::ImportedLot& row : wip->rows)
+      start_steps_.emplace(id, LotStep{row.lot, 0, row.step});
   }
   if (const auto* resolve = std::get_if<dispatch::ResolveLot>(&command)) {
     ports_.erase(resolve->lot);
@@ -360,6 +372,14 @@ void WaferJudge::on_command(std::uint64_t id, const dispatch::Command& command,
   }
 }
 
+void WaferJudge::waive(const dispatch::Book& book, const dispatch::Lot& lot,
+                       const stations::Route& route, const Waiver& waiver) {
+  for (const std::string& name : wafer_names(book, lot)) {
+    TrackedWafer& each = wafer(name);
+    renumber(each.waivers.emplace_back(waiver), same_operations(book.model, route, each.route));
+  }
+}
+
 void WaferJudge::on_refusal(std::uint64_t id) {
   start_steps_.erase(id);
   releases_.erase(id);
@@ -372,6 +392,19 @@ void WaferJudge::on_refusal(std::uint64_t id) {
 
 void WaferJudge::on_confirmation(std::uint64_t id) {
   for (auto& [name, each] : wafers_) each.dedications.on_confirmation(id);
+}
+
+void WaferJudge::on_import(const dispatch::ImportLots& command, const dispatch::Book& book) {
+  for (const dispatch::ImportedLot& row : command.rows) {
+    if (row.idle_ms == 0 || row.step < 2 || !book.active.contains(row.lot)) continue;
+    const dispatch::Lot& lot = book.active.at(row.lot);
+    const auto previous = static_cast<std::uint16_t>(row.step - 1);
+    if (history_size(lot) + lot.pass > 0 || book.route_of(lot).rework_origin(previous) != 0) continue;
+    PhysicalJob& run = imported_runs_.emplace_back();
+    run.ended_at = context_.now() - true_duration(row.idle_ms);
+    for (const std::string& name : wafer_names(book, lot))
+      wafer(name).runs.try_emplace(previous, TrackedWafer::Run{&run});
+  }
 }
 
 void WaferJudge::observe_holds(const dispatch::Book& book) {
@@ -490,7 +523,7 @@ void WaferJudge::check_skips(const TrackedWafer& each, History history) {
   }
 }
 
-void WaferJudge::check_steps(const TrackedWafer& each, const LotDetail& lot,
+void WaferJudge::check_steps(TrackedWafer& each, const LotDetail& lot,
                              std::int64_t step_count, bool is_shipped) {
   if (!each.is_followed) return;
   const std::vector<const PhysicalJob*>& jobs = each.state.jobs;
@@ -500,7 +533,7 @@ void WaferJudge::check_steps(const TrackedWafer& each, const LotDetail& lot,
   auto history = group == lot.wafer_groups.end() ? lot.history : group->history;
   if (group == lot.wafer_groups.end()) history.resize(static_cast<std::size_t>(step_count));
   check_skips(each, history);
-  std::erase_if(history, std::mem_fn(&LotDetail::Step::is_skipped));
+  std::erase_if(history, [](const auto& step) { return step.is_skipped() || step.is_void; });
   std::vector<std::string> real;
   std::vector<std::string> shown;
   for (std::size_t n = 0; n < std::max(jobs.size(), history.size()); ++n) {
@@ -520,6 +553,7 @@ void WaferJudge::check_steps(const TrackedWafer& each, const LotDetail& lot,
                          fmt::join(real, " "), lot.lot, fmt::join(shown, " "));
   }
   for (std::size_t n = 0; n < jobs.size(); ++n) {
+    if (history[n].key == jobs[n]->job.key) each.recorded_jobs.insert(jobs[n]);
     check_step_details(context_, each, *jobs[n], history[n]);
     process_.check_record(each, n, history[n], is_shipped);
   }

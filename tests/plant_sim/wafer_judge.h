@@ -3,6 +3,7 @@
 /// `rework` and `timed-wait` (docs/plant-simulator.md), and passes each wafer to ProcessJudge.
 #pragma once
 
+#include <deque>
 #include <map>
 #include <set>
 #include <string>
@@ -22,9 +23,14 @@ class WaferJudge {
   void on_end(const PhysicalJob& job);
   /// Records a command before it is sent.
   void on_command(std::uint64_t id, const dispatch::Command& command, const dispatch::Book& book);
+  /// Gives the lot's wafers a waiver whose step numbers refer to `route`.
+  void waive(const dispatch::Book& book, const dispatch::Lot& lot, const stations::Route& route,
+             const Waiver& waiver);
   void on_refusal(std::uint64_t id);
   void on_reply(std::uint64_t id) { releases_.erase(id); }
   void on_confirmation(std::uint64_t id);
+  /// Records the steps that a confirmed import names, so that their queue-time limits are checked.
+  void on_import(const dispatch::ImportLots& command, const dispatch::Book& book);
   /// Records new wafers, route edits and automatic holds.
   void observe(const dispatch::Book& book);
   /// Records the holds for rework limits, and the holds that a pending release may end.
@@ -42,6 +48,10 @@ class WaferJudge {
   /// Checks that the plant has reported at least the violations of counted queue-time limits.
   void check_violation_count(std::uint64_t reported);
 
+  /// Returns the wafer with this name, or null if it has never been seen.
+  const TrackedWafer* find(const std::string& name) const {
+    return wafers_.contains(name) ? &wafers_.at(name) : nullptr;
+  }
   /// Returns the lot's actual area, or an empty string if no vehicle has moved the lot.
   std::string area_of(const dispatch::Book& book, const dispatch::Lot& lot);
 
@@ -75,7 +85,7 @@ class WaferJudge {
   void check_skips(const TrackedWafer& each, History history);
   /// Checks a wafer's step history. `step_count` is the number of the lot's own steps that included
   /// the wafer.
-  void check_steps(const TrackedWafer& each, const services::scheduling::LotDetail& lot,
+  void check_steps(TrackedWafer& each, const services::scheduling::LotDetail& lot,
                    std::int64_t step_count, bool is_shipped);
 
   Context& context_;
@@ -85,7 +95,9 @@ class WaferJudge {
   std::map<std::string, std::string> ports_;  ///< Current load port of each lot that is on a port.
   stations::PlantModel observed_model_;
   std::map<std::string, stations::Route> observed_routes_;  ///< Keyed by lot.
-  std::map<std::uint64_t, LotStep> start_steps_;  ///< Requested start steps, keyed by command ID.
+  /// Requested start steps, keyed by command ID.
+  std::multimap<std::uint64_t, LotStep> start_steps_;
+  std::deque<PhysicalJob> imported_runs_;  ///< Steps that ran before their lots were imported.
   std::map<std::uint64_t, PendingRelease> releases_;  ///< Keyed by command ID.
   /// Job keys and lots of the completed steps that violated a counted limit.
   std::set<std::pair<std::string, std::string>> counted_violations_;

@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "platform/base/instrument.h"
 #include "services/dispatch/rules/change.h"
 #include "services/dispatch/types/limits.h"
 
@@ -115,6 +116,7 @@ void archive_history(Change& change, Lot& lot) {
   const std::size_t kept = is_bulky(lot) ? 0 : change.book.archive.rules.steps / 2;
   const auto end = lot.history.end() - static_cast<std::ptrdiff_t>(kept);
   ArchivedSteps past{lot.serial, {}, std::exchange(lot.notes, {})};
+  if (COHORT_MUTANT("archive_drops_notes")) past.notes.clear();
   std::move(lot.history.begin(), end, std::back_inserter(past.steps));
   lot.history.erase(lot.history.begin(), end);
   lot.earlier.steps += static_cast<std::uint32_t>(past.steps.size());

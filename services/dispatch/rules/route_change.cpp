@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "platform/base/feature_table.h"
+#include "platform/base/instrument.h"
 #include "services/dispatch/book/wafer_groups.h"
 #include "services/dispatch/rules/change.h"
 #include "services/dispatch/rules/derived_rules.h"
@@ -56,7 +57,7 @@ std::string describe_abandoned_rework(const Route& old_route, const Lot& lot, co
                                       std::uint16_t next_step,
                                       const std::vector<std::uint16_t>& matches) {
   const std::uint16_t inspection = old_route.rework_origin(lot.step);
-  if (inspection == 0) return {};
+  if (inspection == 0 || COHORT_MUTANT("route_change_abandons_rework")) return {};
   const stations::ReworkLoop& loop = old_route.rule_at(inspection).rework;
   const std::uint16_t entered = route.rework_origin(next_step);
   const std::uint16_t repeated = entered == 0 ? next_step : route.rule_at(entered).rework.to_step;

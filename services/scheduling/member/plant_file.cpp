@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "platform/base/feature_table.h"
+#include "platform/base/instrument.h"
 #include "services/dispatch/rules/routes.h"
 #include "services/gate/seal.h"
 #include "services/gate/service_call.h"
@@ -38,7 +39,7 @@ void SchedulingService::compare_plant_file() {
     member_.log("plant file ignored: " + file_refusal_);
     return;
   }
-  if (options_.needs_approval) {
+  if (options_.needs_approval && !COHORT_MUTANT("unapproved_file_applied")) {
     note_file(
         fmt::format("the file at site {} differs from the applied model, and changes need "
                     "two-person approval. Restore the file, or run: cohort plant apply",

@@ -10,6 +10,7 @@
 #include <optional>
 #include <utility>
 
+#include "platform/base/instrument.h"
 #include "services/dispatch/rules/permits.h"
 #include "services/dispatch/rules/wafers.h"
 #include "services/scheduling/queries/job_matcher.h"
@@ -202,7 +203,8 @@ class PageTracer {
     if (!error_ && (is_archived || archive_may_match(lot.serial))) {
       const dispatch::ArchivedSteps earlier = checked(archive_->earlier_history(lot.serial));
       count_records(earlier);
-      match_records(earlier.steps, earlier.notes, 0, matches);
+      if (!COHORT_MUTANT("trace_skips_archived_steps"))
+        match_records(earlier.steps, earlier.notes, 0, matches);
       const auto count = static_cast<std::uint32_t>(earlier.steps.size());
       if (count < archived_steps) page_.add_warning(incomplete_archive_warning());
       archived_steps = std::max(archived_steps, count);

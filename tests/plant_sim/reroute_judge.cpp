@@ -1,0 +1,93 @@
+#include "tests/plant_sim/reroute_judge.h"
+
+#include "platform/base/feature_table.h"
+#include "services/catalog/causes.h"
+
+namespace cohort::plant_sim {
+
+RerouteJudge::Snapshot RerouteJudge::snapshot_of(const dispatch::Lot& lot) {
+  return {lot.step, lot.order == 0, lot.question.order != 0, lot.earlier.notes + lot.notes.size(),
+          lot.rerouted.size()};
+}
+
+void RerouteJudge::on_command(std::uint64_t id, const dispatch::Command& command,
+                              const dispatch::Book& book) {
+  const auto* const change = std::get_if<dispatch::ChangeRoute>(&command);
+  if (change == nullptr || !book.rules().has(feature::kDerivedRules)) return;
+  if (!book.active.contains(change->lot)) return;
+  observe(book);
+  const dispatch::Lot& lot = book.active.at(change->lot);
+  Watch& watch = watches_[lot.id];
+  watch.route = book.route_of(lot);
+  watch.before = snapshot_of(lot);
+  if (change->lifts_restrictions) watch.lifting.insert(id);
+  if (watch.before.is_unresolved) watch.unresolved.insert(id);
+}
+
+void RerouteJudge::on_refusal(std::uint64_t id, const Error& error) {
+  for (auto& [lot, watch] : watches_) {
+    watch.lifting.erase(id);
+    if (watch.unresolved.erase(id) == 0) continue;
+    context_.count("route changes of unresolved lots");
+    if (error.cause != services::catalog::cause::kLotNotHeld) continue;
+    context_.fail("confirmed", "lot {} needs `lots resolve`, but the refusal asks for a hold: {}",
+                  lot, error.text);
+  }
+}
+
+void RerouteJudge::observe(const dispatch::Book& book) {
+  std::erase_if(watches_, [&](const auto& entry) { return !book.active.contains(entry.first); });
+  for (auto& [name, watch] : watches_) {
+    const dispatch::Lot& lot = book.active.at(name);
+    if (lot.rerouted.size() > watch.before.reroutes) check_change(watch, book, lot);
+    if (watch.route != book.route_of(lot)) watch.route = book.route_of(lot);
+    watch.before = snapshot_of(lot);
+    if (!watch.before.is_unresolved) watch.unresolved.clear();
+  }
+}
+
+std::vector<Waiver> RerouteJudge::read_waivers(const Watch& watch, const dispatch::Lot& lot) {
+  std::vector<Waiver> waivers;
+  const auto add = [&](WaiverKind kind, std::uint16_t step, std::uint16_t from_step) {
+    waivers.push_back({.kind = kind, .at = context_.now(), .step = step, .from_step = from_step});
+  };
+  for (std::size_t i = watch.before.notes - lot.earlier.notes; i < lot.notes.size(); ++i) {
+    const std::string& text = lot.notes[i].text;
+    if (lot.notes[i].kind != dispatch::NoteKind::kWaiver || !text.ends_with(" is lifted")) continue;
+    if (watch.lifting.empty())
+      context_.fail("confirmed", "lot {} lacks --lift-restrictions, but {}", lot.id, text);
+    if (text.starts_with("the rework route") || text.starts_with("the repetition"))
+      add(WaiverKind::kBypass, 0, 0);
+    for (const stations::QueueLimit& limit : watch.route.queue_limits) {
+      if (text.starts_with(fmt::format("the queue-time limit from step {} to step {} ",
+                                       limit.from_step, limit.to_step)))
+        add(WaiverKind::kLiftedLimit, limit.to_step, limit.from_step);
+    }
+    for (std::uint16_t step = 1; step < step_out(watch.route); ++step) {
+      if (text.starts_with(fmt::format("the dedication of step {} ", step)))
+        add(WaiverKind::kLiftedDedication, step, 0);
+    }
+  }
+  return waivers;
+}
+
+void RerouteJudge::check_change(const Watch& watch, const dispatch::Book& book,
+                                const dispatch::Lot& lot) {
+  context_.count("route changes checked");
+  if (watch.before.is_unresolved)
+    return context_.fail("confirmed", "lot {} changes its route before it is resolved", lot.id);
+  if (lot.earlier.notes > watch.before.notes)
+    return context_.exempt("rework", "the notes of a route change were archived at once", lot.id);
+  const std::vector<Waiver> waivers = read_waivers(watch, lot);
+  for (const Waiver& waiver : waivers) wafers_.waive(book, lot, watch.route, waiver);
+  const bool leaves_rework = watch.before.is_idle &&
+                             watch.route.rework_origin(watch.before.step) != 0 &&
+                             book.route_of(lot).rework_origin(lot.step) == 0;
+  if (!leaves_rework) return;
+  if (std::ranges::count(waivers, WaiverKind::kBypass, &Waiver::kind) > 0)
+    return context_.count("waived rework");
+  context_.fail("rework", "lot {} leaves its rework route at step {} without a recorded waiver",
+                lot.id, watch.before.step);
+}
+
+}  // namespace cohort::plant_sim
