@@ -87,20 +87,25 @@ bool CommandJudge::matches(const Hold& hold, const dispatch::Lot& lot,
 }
 
 void CommandJudge::end_holds(const dispatch::Command& command, const dispatch::Book& book) {
+  // Future holds refer to the steps of the old route.
+  for (const std::string& name : renumbered_lots(command, book)) {
+    if (book.lot(name) == nullptr) continue;
+    for (const std::string& wafer : wafer_names(book, *book.lot(name))) {
+      for (Hold& hold : holds_) {
+        if (hold.at_step != 0 && hold.wafers.erase(wafer) > 0)
+          context_.exempt("hold", "a route change renumbered a future hold", wafer);
+      }
+    }
+  }
   const auto* const release = std::get_if<dispatch::ReleaseHold>(&command);
-  const auto* const reroute = std::get_if<dispatch::ChangeRoute>(&command);
-  const dispatch::Lot* const lot = book.lot(release ? release->lot : reroute ? reroute->lot : "");
+  const dispatch::Lot* const lot = release == nullptr ? nullptr : book.lot(release->lot);
   if (lot == nullptr) return;
   for (Hold& hold : holds_) {
     const auto is_released = [&](const dispatch::Hold& shown) {
       return (release->hold == 0 || release->hold == shown.number) && matches(hold, *lot, shown);
     };
-    // A route change invalidates future holds, because they refer to steps of the old route.
-    if (release ? std::ranges::none_of(lot->holds, is_released) : hold.at_step == 0) continue;
-    for (const std::string& wafer : wafer_names(book, *lot)) {
-      if (hold.wafers.erase(wafer) > 0 && reroute != nullptr)
-        context_.exempt("hold", "a route change renumbered a future hold", wafer);
-    }
+    if (std::ranges::none_of(lot->holds, is_released)) continue;
+    for (const std::string& wafer : wafer_names(book, *lot)) hold.wafers.erase(wafer);
   }
 }
 

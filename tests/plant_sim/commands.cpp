@@ -36,7 +36,7 @@ class CommandGenerator {
             .edit = edit_,
             .seen = seen_,
             .gets_approval = random_.chance(0.75),
- .mistake = mistake_};
+            .mistake = mistake_};
   }
 
   void fill(dispatch::ReleaseLots& command) {
@@ -225,6 +225,22 @@ class CommandGenerator {
     if (scenario_.has("dialects") || !book_.active.contains(target.id)) return;
     const dispatch::Wafer& wafer = random_.pick(target.wafers);
     command.wafer_ids = fmt::format("{}={}{}", wafer.slot, kWaferMark, wafer_name(book_, wafer));
+  }
+  void fill(dispatch::EditRoute& command) {
+    const Lot& target = resting_lot();
+    command = {target.id, word<dispatch::RouteEditKind>(), target.step, reason()};
+    command.recipes = name_in(book_.model.recipes);
+    const bool goes_back = command.kind == dispatch::RouteEditKind::kRework;
+    command.step = random_.between<std::uint16_t>(goes_back ? 1 : target.step,
+                                                  goes_back ? target.step : target.step + 2);
+    if (!has_litho_flows(book_.model)) return;
+    // Only another version of the same recipe keeps a litho flow sound.
+    command.kind = dispatch::RouteEditKind::kReplace;
+    command.recipes.clear();
+    if (!book_.active.contains(target.id) || command.step >= step_out(book_.route_of(target)))
+      return;
+    command.recipes =
+        other_version(book_.model.recipe_at(book_.route_of(target), command.step).name);
   }
   void fill(dispatch::ImportLots& command) {
     for (int count = random_.between(1, 2); count > 0; --count) {

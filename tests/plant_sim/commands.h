@@ -30,7 +30,7 @@ struct GeneratedCommand {
   std::shared_ptr<const dispatch::Book> previewed = nullptr;
   bool may_conflict = false;  ///< True to send it while another command for its lot is pending.
   bool gets_approval = true;  ///< False if the second person ignores its request.
-  std::string mistake = {};  ///< If set, the name of the mistake for which it must be refused.
+  std::string mistake = {};   ///< If set, the name of the mistake for which it must be refused.
 };
 
 /// Returns the command that continues a lot at the same operation of its product's current route.

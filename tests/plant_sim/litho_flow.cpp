@@ -184,6 +184,13 @@ void edit_litho_flows(const std::string& name, PlantModel& model, Random& random
   for (Route& route : model.routes) kLithoEdits.at(name)(model, route, random);
 }
 
+std::string other_version(std::string_view recipe) {
+  for (std::size_t index = kCoat; index <= kNewExpose; ++index) {
+    if (kLithoNames[index] == recipe) return std::string(kLithoNames[index ^ 1U]);
+  }
+  return {};
+}
+
 bool has_mistyped_wait(const Route& route) {
   return std::ranges::any_of(route.step_rules, [](const auto& entry) {
     return entry.second.wait_after_ms == kMistypedWaitMs;

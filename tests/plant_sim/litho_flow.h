@@ -20,6 +20,8 @@ bool has_litho_flows(const stations::PlantModel& model);
 std::vector<std::string> litho_edit_names();
 /// Applies an edit to both routes. Requires: has_litho_flows(model); `name` is a listed edit.
 void edit_litho_flows(const std::string& name, stations::PlantModel& model, Random& random);
+/// Returns the name of the recipe's other version, or an empty string if it has none.
+std::string other_version(std::string_view recipe);
 /// Returns true if the route has the wait of the edit `mistype-wait`.
 bool has_mistyped_wait(const stations::Route& route);
 

@@ -18,6 +18,7 @@ constexpr std::size_t kMaxWip = 14;
 /// Returns true if the command has list fields, which the simulated MES cannot encode.
 bool has_lists(const dispatch::Command& command) {
   return std::holds_alternative<dispatch::LabelLot>(command) ||
+         std::holds_alternative<dispatch::EditRoute>(command) ||
          std::holds_alternative<dispatch::ImportLots>(command);
 }
 
@@ -38,7 +39,8 @@ void People::act(const Event& event) {
   const Random random(event.choice, event.name);
   const dispatch::Book& book = cluster_.book();
   const bool adds_lots = event.name == "release" || event.name == "release-plan" ||
-                         event.name == "split" || event.name == "experiment" || event.name == "import";
+                         event.name == "split" || event.name == "experiment" ||
+                         event.name == "import";
   if (adds_lots && book.active.size() + book.plan.size() >= kMaxWip) return;
   if (contains(command_names(), event.name)) {
     last_command_ = generate_command(context_.scenario, event.name, book, random);
@@ -167,8 +169,8 @@ bool People::send(GeneratedCommand generated, Random random) {
     if (!generated.edit.empty()) context_.count("edit " + generated.edit);
   };
   context_.after(kAnswerTimeout, [=] { on_answer(make_error(Errc::kTimedOut, "no answer")); });
-  const bool uses_mes =
-      context_.scenario.has("mes") && random.chance(0.5) && generated.seen.empty() && !has_lists(command) && generated.mistake.empty();
+  const bool uses_mes = context_.scenario.has("mes") && random.chance(0.5) &&
+                        generated.seen.empty() && !has_lists(command) && generated.mistake.empty();
   const auto request =
       uses_mes ? mes_request(command, fmt::format("request-{}", id)) : std::nullopt;
   context_.trace("command {}{}: {} {}", id, request ? " (MES)" : "", format_command(command),

@@ -117,7 +117,7 @@ void ProcessJudge::check_owed_results(const TrackedWafer& wafer) {
     const bool is_waived = std::ranges::any_of(wafer.waivers, [&](const Waiver& waiver) {
       return waiver.at >= processed_at &&
              (waiver.kind == WaiverKind::kOwedResult ||
- (waiver.kind == WaiverKind::kSkip && waiver.step == step));
+              (waiver.kind == WaiverKind::kSkip && waiver.step == step));
     });
     if (is_waived) {
       context_.count("waived result");

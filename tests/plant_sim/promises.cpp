@@ -1,5 +1,6 @@
 #include "tests/plant_sim/promises.h"
 
+#include "services/dispatch/rules/routes.h"
 #include "services/dispatch/types/limits.h"
 #include "tests/plant_sim/tracked_wafer.h"
 
@@ -84,6 +85,12 @@ struct PromiseBuilder {
                std::ranges::equal(lot.wafers, row.wafer_slots, {}, &dispatch::Wafer::slot);
       });
     }
+  }
+  void operator()(const dispatch::EditRoute& command) {
+    promises.push_back({subject, [=](const Book& book) {
+                          return !book.active.contains(command.lot) ||
+                                 is_on_private_route(book, command.lot);
+                        }});
   }
   void operator()(const dispatch::LabelLot& command) {
     expect_lot(command.lot, [=](const Lot& lot) { return lot.ids.box == command.box; });
@@ -228,6 +235,20 @@ struct PromiseBuilder {
 };
 
 }  // namespace
+
+bool is_on_private_route(const Book& book, const std::string& lot) {
+  return book.active.contains(lot) && dispatch::is_private(book.route_of(book.active.at(lot)));
+}
+
+std::vector<std::string> renumbered_lots(const dispatch::Command& command, const Book& book) {
+  if (const auto* change = std::get_if<dispatch::ChangeRoute>(&command)) return {change->lot};
+  if (const auto* edit = std::get_if<dispatch::EditRoute>(&command)) return {edit->lot};
+  const auto* const merge = std::get_if<dispatch::MergeLot>(&command);
+  if (merge != nullptr &&
+      (is_on_private_route(book, merge->lot) || is_on_private_route(book, merge->into)))
+    return {merge->lot, merge->into};
+  return {};
+}
 
 std::string qualification_subject(const std::string& station, const std::string& recipe) {
   return fmt::format("qualification {} {}", station, recipe);

@@ -23,6 +23,11 @@ struct Promise {
   std::function<bool(const PhysicalJob&)> forbids = nullptr;
 };
 
+bool is_on_private_route(const dispatch::Book& book, const std::string& lot);
+/// Lists the lots whose steps may get new numbers through the command.
+std::vector<std::string> renumbered_lots(const dispatch::Command& command,
+                                         const dispatch::Book& book);
+
 /// Returns the subject for a tool's qualification for a recipe.
 std::string qualification_subject(const std::string& station, const std::string& recipe);
 /// Lists the entities that a command modifies, such as "lot A-001" or "station ETC1".

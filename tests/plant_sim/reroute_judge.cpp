@@ -2,6 +2,7 @@
 
 #include "platform/base/feature_table.h"
 #include "services/catalog/causes.h"
+#include "tests/plant_sim/promises.h"
 
 namespace cohort::plant_sim {
 
@@ -13,6 +14,9 @@ RerouteJudge::Snapshot RerouteJudge::snapshot_of(const dispatch::Lot& lot) {
 void RerouteJudge::on_command(std::uint64_t id, const dispatch::Command& command,
                               const dispatch::Book& book) {
   const auto* const change = std::get_if<dispatch::ChangeRoute>(&command);
+  for (const std::string& lot : renumbered_lots(command, book)) {
+    if (change == nullptr) watches_.erase(lot);
+  }
   if (change == nullptr || !book.rules().has(feature::kDerivedRules)) return;
   if (!book.active.contains(change->lot)) return;
   observe(book);

@@ -325,18 +325,10 @@ std::vector<std::string> required_counts(std::uint64_t first_seed, std::uint64_t
   const bool is_full = !has_dialects || seed_count >= kMinFullCampaignSeeds;
   std::vector<std::string> names;
   if (first_seed >= kFirstLithoSeed) {
-    names = {"approvals checked",
-             "coats checked",
-             "command comment",
-             "exposures checked",
-             "layers checked",
-             "previews",
-"recalls checked",
-             "results checked",
-             "zone entries checked",
-             "history entries checked",
-             "materials checked",
-             "notes in histories checked"};
+    names = {"approvals checked",       "coats checked",     "command comment",
+             "exposures checked",       "layers checked",    "previews",
+             "recalls checked",         "results checked",   "zone entries checked",
+             "history entries checked", "materials checked", "notes in histories checked"};
     if (!is_full) return names;
     for (const std::string& name : Scripts::names()) {
       if (first_seed >= first_seed_with(name)) names.push_back("script " + name);

@@ -30,8 +30,9 @@ constexpr auto kRuleCommands =
 constexpr auto kLithoIngredients =
     std::to_array<std::string_view>({"litho", "two-person", "comment", "waive-check", "edit-file"});
 /// The commands and scripts of the seeds from kFirstManualSeed.
-constexpr auto kPilotLineEvents = std::to_array<std::string_view>(
-    {"track-in", "track-out", "abort", "undo-track-out", "label", "import", "reroute-in-rework"});
+constexpr auto kPilotLineEvents =
+    std::to_array<std::string_view>({"track-in", "track-out", "abort", "undo-track-out", "label",
+                                     "edit-route", "import", "reroute-in-rework"});
 
 /// Adds random events drawn from only a few event types, which makes rare combinations of those
 /// types more likely.
@@ -101,7 +102,8 @@ void add_litho(Random random, int length_ms, Scenario& scenario) {
   scenario.features.insert({"litho", "metrology"});
   scenario.features.erase("max-batches");
   std::vector<std::string> scripts = Scripts::names();
-  std::erase_if(scripts, [&](const std::string& name) { return scenario.seed < first_seed_with(name); });
+  std::erase_if(scripts,
+                [&](const std::string& name) { return scenario.seed < first_seed_with(name); });
   add(scripts, random.between(4, 12));
   add({"tool-drifts", "change-route", "release-hold"}, random.between(2, 6));
 }

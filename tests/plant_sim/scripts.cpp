@@ -199,11 +199,11 @@ Scripts::Actions Scripts::reroute_in_rework(Random& random) {
     });
   };
   const auto strip = static_cast<std::uint16_t>(target->step + 2);
-  return before_exposure(*target,
-                         {edit("switch-recipe", random),
-                          send(dispatch::ReworkLot{target->lot, strip, "<bad coat>"}),
-                          leave_rework(false), leave_rework(true)},
-                         random);
+  return before_exposure(
+      *target,
+      {edit("switch-recipe", random), send(dispatch::ReworkLot{target->lot, strip, "<bad coat>"}),
+       leave_rework(false), leave_rework(true)},
+      random);
 }
 
 Scripts::Actions Scripts::count_then_hold(Random& random) {

@@ -25,8 +25,8 @@ class TraceJudge {
  private:
   /// What one recall must say about a wafer that has met its subject.
   struct Expectation {
-    bool is_allowed = false;        ///< True if a job may lie within the period.
-    std::int64_t min_jobs = 0;      ///< Number of jobs that the plant must know.
+    bool is_allowed = false;          ///< True if a job may lie within the period.
+    std::int64_t min_jobs = 0;        ///< Number of jobs that the plant must know.
     const char* exemption = nullptr;  ///< The reason why the plant may not know another job.
   };
 

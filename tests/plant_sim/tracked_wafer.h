@@ -17,15 +17,15 @@ namespace cohort::plant_sim {
 inline constexpr Duration kClockTolerance = seconds(2);
 
 enum class WaiverKind : std::uint8_t {
-  kQueueTime,      ///< The release of a `queue-time` hold.
-  kBadResult,      ///< The release of an `out-of-spec` hold.
-  kMissingResult,  ///< The release of a `missing-values` hold.
-  kOwedResult,     ///< The release of a `result-owed` hold.
-  kSkip,           ///< `lots skip-step`.
-  kBypass,         ///< `--bypass-rework-route`, or a route change that records the same.
-  kLiftedLimit,    ///< A queue-time limit that a route change records as lifted.
+  kQueueTime,         ///< The release of a `queue-time` hold.
+  kBadResult,         ///< The release of an `out-of-spec` hold.
+  kMissingResult,     ///< The release of a `missing-values` hold.
+  kOwedResult,        ///< The release of a `result-owed` hold.
+  kSkip,              ///< `lots skip-step`.
+  kBypass,            ///< `--bypass-rework-route`, or a route change that records the same.
+  kLiftedLimit,       ///< A queue-time limit that a route change records as lifted.
   kLiftedDedication,  ///< A dedication that a route change records as lifted.
-  kModelLift,      ///< `plant apply --lift-restrictions`.
+  kModelLift,         ///< `plant apply --lift-restrictions`.
 };
 
 /// An explicit decision to accept an outcome, in a command that the plant has not refused.
@@ -35,7 +35,7 @@ struct Waiver {
   Duration at{0};
   std::uint16_t step = 0;  ///< The skipped or dedicated step, or the last step of a limit.
   Process process = Process::kOther;  ///< The effect that the skipped step would have had.
-  std::uint16_t from_step = 0;  ///< The first step of a limit.
+  std::uint16_t from_step = 0;        ///< The first step of a limit.
 };
 
 /// A bad outcome of a wafer's last job. The wafer may not go on without a waiver.
@@ -100,7 +100,8 @@ struct TrackedWafer {
     });
   }
   /// Returns true if a route change after `since` has lifted the rule with these steps.
-  bool is_lifted(WaiverKind kind, std::uint16_t from_step, std::uint16_t step, Duration since) const {
+  bool is_lifted(WaiverKind kind, std::uint16_t from_step, std::uint16_t step,
+                 Duration since) const {
     return std::ranges::any_of(waivers, [=](const Waiver& waiver) {
       return waiver.kind == kind && waiver.from_step == from_step && waiver.step == step &&
              since <= waiver.at;

@@ -4,6 +4,7 @@
 #include "services/dispatch/types/hold_facts.h"
 #include "tests/plant_sim/history_judge.h"
 #include "tests/plant_sim/litho_flow.h"
+#include "tests/plant_sim/promises.h"
 
 namespace cohort::plant_sim {
 
@@ -174,7 +175,8 @@ void WaferJudge::check_dedication(const TrackedWafer& each, const PhysicalJob& j
   if (!each.dedications.are_known()) return exempt("a dedicated step has no counterpart");
   if (!decided && job.order <= each.last_order_before_edit)
     return exempt("the order may precede an edit");
-  if (each.is_lifted(WaiverKind::kLiftedDedication, 0, step, decided ? Duration(0) : source->sent_at))
+  if (each.is_lifted(WaiverKind::kLiftedDedication, 0, step,
+                     decided ? Duration(0) : source->sent_at))
     return context_.count("waived dedication");
   context_.fail("dedication", "{} starts step {} of wafer {}, which is dedicated to {}", station,
                 step, each.name, tool);
@@ -305,6 +307,10 @@ void WaferJudge::record_lot_command(std::uint64_t id, const dispatch::Command& c
       if (reroute->next_step == 0) continue;
       each.position.requests[id] = {{.step = reroute->next_step}};
       each.has_route_changed |= before.route != 0;
+    } else if (const auto* edit = std::get_if<dispatch::EditRoute>(&command)) {
+      each.has_route_changed = true;
+      if (edit->kind == dispatch::RouteEditKind::kRework)
+        each.position.requests[id] = {{.step = edit->step}};
     } else if (const auto* dedicate = std::get_if<dispatch::DedicateLot>(&command)) {
       each.dedications.on_command(id, *dedicate);
     } else if (std::holds_alternative<dispatch::MergeLot>(command)) {
@@ -315,7 +321,8 @@ void WaferJudge::record_lot_command(std::uint64_t id, const dispatch::Command& c
   }
 }
 
-void WaferJudge::record_merge(const dispatch::MergeLot& merge, const dispatch::Book& book) {
+void WaferJudge::record_merge(std::uint64_t id, const dispatch::MergeLot& merge,
+                              const dispatch::Book& book) {
   std::vector<TrackedWafer*> merged;
   Dedications all;
   for (const std::string& lot : {merge.lot, merge.into}) {
@@ -324,6 +331,16 @@ void WaferJudge::record_merge(const dispatch::MergeLot& merge, const dispatch::B
       all.share(merged.emplace_back(&wafer(name))->dedications);
   }
   for (TrackedWafer* const each : merged) each->dedications.share(all);
+  if (renumbered_lots(merge, book).empty()) return;
+  // The wafers may continue on the other lot's route.
+  const dispatch::Lot& into = book.active.at(merge.into);
+  const dispatch::Lot& from = book.active.at(merge.lot);
+  for (TrackedWafer* const each : merged) {
+    each->has_route_changed = true;
+    const bool is_from = contains(wafer_names(book, from), each->name);
+    if (from.step != into.step)
+      each->position.requests[id] = {{.step = (is_from ? into : from).step}};
+  }
 }
 
 void WaferJudge::on_command(std::uint64_t id, const dispatch::Command& command,
@@ -335,9 +352,11 @@ void WaferJudge::on_command(std::uint64_t id, const dispatch::Command& command,
   if (const auto* rework = std::get_if<dispatch::ReworkLot>(&command)) change(rework->lot);
   if (const auto* reroute = std::get_if<dispatch::ChangeRoute>(&command)) change(reroute->lot);
   if (const auto* skip = std::get_if<dispatch::SkipStep>(&command)) change(skip->lot);
+  if (const auto* edit = std::get_if<dispatch::EditRoute>(&command)) change(edit->lot);
   if (const auto* dedicate = std::get_if<dispatch::DedicateLot>(&command)) change(dedicate->lot);
   if (const auto* start = std::get_if<dispatch::ReleaseLots>(&command)) {
-    if (start->options.step != 0) start_steps_.emplace(id, LotStep{start->lot, 0, start->options.step});
+    if (start->options.step != 0)
+      start_steps_.emplace(id, LotStep{start->lot, 0, start->options.step});
   }
   if (const auto* wip = std::get_if<dispatch::ImportLots>(&command)) {
     for (const dispatch::ImportedLot& row : wip->rows)
@@ -352,7 +371,7 @@ void WaferJudge::on_command(std::uint64_t id, const dispatch::Command& command,
   if (const auto* merge = std::get_if<dispatch::MergeLot>(&command)) {
     change(merge->lot);
     change(merge->into);
-    record_merge(*merge, book);
+    record_merge(id, *merge, book);
   }
   if (const auto* release = std::get_if<dispatch::ReleaseHold>(&command)) {
     releases_[id] = {*release, context_.now() + kMaxReleaseDelay};
@@ -399,7 +418,8 @@ void WaferJudge::on_import(const dispatch::ImportLots& command, const dispatch::
     if (row.idle_ms == 0 || row.step < 2 || !book.active.contains(row.lot)) continue;
     const dispatch::Lot& lot = book.active.at(row.lot);
     const auto previous = static_cast<std::uint16_t>(row.step - 1);
-    if (history_size(lot) + lot.pass > 0 || book.route_of(lot).rework_origin(previous) != 0) continue;
+    if (history_size(lot) + lot.pass > 0 || book.route_of(lot).rework_origin(previous) != 0)
+      continue;
     PhysicalJob& run = imported_runs_.emplace_back();
     run.ended_at = context_.now() - true_duration(row.idle_ms);
     for (const std::string& name : wafer_names(book, lot))
@@ -523,8 +543,8 @@ void WaferJudge::check_skips(const TrackedWafer& each, History history) {
   }
 }
 
-void WaferJudge::check_steps(TrackedWafer& each, const LotDetail& lot,
-                             std::int64_t step_count, bool is_shipped) {
+void WaferJudge::check_steps(TrackedWafer& each, const LotDetail& lot, std::int64_t step_count,
+                             bool is_shipped) {
   if (!each.is_followed) return;
   const std::vector<const PhysicalJob*>& jobs = each.state.jobs;
   const auto group = std::ranges::find_if(lot.wafer_groups, [&](const auto& candidate) {

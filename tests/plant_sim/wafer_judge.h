@@ -70,7 +70,7 @@ class WaferJudge {
   void observe_resist_limit(const dispatch::Book& book, const dispatch::Lot& lot);
   void record_lot_command(std::uint64_t id, const dispatch::Command& command,
                           const dispatch::Book& book, const std::string& lot);
-  void record_merge(const dispatch::MergeLot& merge, const dispatch::Book& book);
+  void record_merge(std::uint64_t id, const dispatch::MergeLot& merge, const dispatch::Book& book);
   /// Checks that the rules and commands lead the wafer to `step`. Returns the ways that do.
   std::vector<RoutePath> go_to(TrackedWafer& each, std::uint16_t step, const std::string& place);
   void start_step(TrackedWafer& each, const PhysicalJob& job);
