@@ -17,7 +17,8 @@ cohort_add_library(plant_sim LAYER plant_sim COLD
     CUT chart_judge.cpp chart_judge.h chart_wait_judge.cpp chart_wait_judge.h record_judge.cpp record_judge.h
     CUT dedications.h route_position.cpp route_position.h rule_generator.cpp rule_generator.h
         tool_judge.cpp tool_judge.h
-    CUT reroute_judge.cpp reroute_judge.h trace_judge.cpp trace_judge.h
+    CUT reroute_judge.cpp reroute_judge.h trace_judge.cpp trace_judge.h authorization_judge.cpp authorization_judge.h
+    CUT manual_line.cpp manual_line.h operator_mistakes.cpp tool_operators.cpp tool_operators.h travelers.cpp
     CUT dialect_faults.cpp evidence_judge.cpp evidence_judge.h
     CUT dialects/dialect.cpp dialects/dialect.h dialects/dialect_requests.cpp dialects/dialect_tool.cpp dialects/dialect_tool.h
         dialects/dialect_tools.cpp dialects/dialect_tools.h dialects/gem_port.cpp dialects/gem_port.h dialects/network.cpp dialects/network.h
@@ -53,7 +54,8 @@ add_test(NAME plant_sim_rules COMMAND cohort-plant-sim run --seed 5000001 --coun
 add_test(NAME plant_sim_litho COMMAND cohort-plant-sim run --seed 6000001 --count 10 --keep-going --coverage)
 add_test(NAME plant_sim_batched COMMAND cohort-plant-sim run --with batched-updates --count 10 --keep-going)
 add_test(NAME plant_sim_upgrades COMMAND cohort-plant-sim run --with upgrade --seed 5300001 --count 8 --keep-going)
-set_tests_properties(plant_sim_seeds plant_sim_upgrades plant_sim_batched plant_sim_rules plant_sim_litho plant_sim_dialects plant_sim_charts plant_sim_records PROPERTIES LABELS sim TIMEOUT 1200 PROCESSORS 2)
+add_test(NAME plant_sim_manual COMMAND cohort-plant-sim run --seed 20000001 --count 12 --keep-going --coverage)
+set_tests_properties(plant_sim_manual plant_sim_seeds plant_sim_upgrades plant_sim_batched plant_sim_rules plant_sim_litho plant_sim_dialects plant_sim_charts plant_sim_records PROPERTIES LABELS sim TIMEOUT 1200 PROCESSORS 2)
 
 # A mutant's seed, scenario or unit test must pass without the mutant, and fail with it.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS mutants.tsv)

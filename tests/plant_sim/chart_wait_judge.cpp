@@ -18,7 +18,7 @@ sensors::SensorInfo gauge_of(const std::string& station) {
 bool is_waiver_for(const dispatch::LotNote& note, const PhysicalJob& job) {
   return note.text.contains("run " + job.job.key + ",") ||
          note.text.contains("run " + job.job.key + " skipped") ||
-         (note.text.ends_with(fmt::format("for job {}", job.order)) &&
+         (note.text.ends_with(fmt::format("for job {}", job.run_id)) &&
           !note.reason.starts_with("the chart was removed"));
 }
 
@@ -76,7 +76,7 @@ void ChartWaitJudge::on_completed(const PhysicalJob& job) {
 void ChartWaitJudge::store_run(const Run& run) {
   const stations::Job& job = run.job->job;
   // The offset keeps the readings of simultaneous runs apart.
-  const WallTime end{context_.wall_now().ns + (10 * static_cast<std::int64_t>(run.job->order))};
+  const WallTime end{context_.wall_now().ns + (10 * static_cast<std::int64_t>(run.job->run_id))};
   sensors::Run stored{job.key, job.station, job.recipe, {end.ns - 1}, end};
   stored.route_step = job.step;
   for (const Carrier& carrier : run.job->carriers) stored.lots.push_back({carrier.lot});
@@ -103,7 +103,7 @@ void ChartWaitJudge::waive_a_check() {
 void ChartWaitJudge::poll() {
   if (saved_at_.empty()) return;
   for (const PhysicalJob& job : floor_.jobs()) {
-    if (job.is_move() || job.state != stations::JobState::kCompleted) continue;
+    if (job.is_move() || job.state != stations::JobState::kCompleted || job.awaits_entry) continue;
     if (completed_jobs_.insert(&job).second) on_completed(job);
   }
   for (; checked_jobs_ < floor_.jobs().size(); ++checked_jobs_) {

@@ -47,6 +47,10 @@ bool is_refusal(const Error& error) {
          error.code == Errc::kUnknownGroup || error.code == Errc::kInvalidArgument;
 }
 
+bool is_decision(const Error& error) {
+  return error.code == Errc::kRefused || error.code == Errc::kInvalidArgument;
+}
+
 std::string format_command(const dispatch::Command& command) {
   if (std::holds_alternative<dispatch::ChangeModel>(command))
     return dispatch::ChangeModel::kCommand;
@@ -56,6 +60,12 @@ std::string format_command(const dispatch::Command& command) {
 bool CommandJudge::is_pending(const std::string& subject) const {
   return std::ranges::any_of(
       pending_, [&](const auto& entry) { return contains(entry.second.subjects, subject); });
+}
+
+bool CommandJudge::is_settled(const std::string& subject) const {
+  const auto uncertain = uncertain_until_.find(subject);
+  return !is_pending(subject) &&
+         (uncertain == uncertain_until_.end() || uncertain->second <= context_.now());
 }
 
 bool CommandJudge::conflicts(const dispatch::Command& command, const dispatch::Book& book) const {
@@ -191,6 +201,8 @@ void CommandJudge::keep_holds_in_effect(const dispatch::Book& before, const std:
 }
 
 void CommandJudge::check_start(const Confirmation& confirmation, const PhysicalJob& job) {
+  if (job.requested_at < confirmation.at)
+    return context_.exempt("start", "the command overlapped the job's track-in", job.run_key);
   const bool is_retry = job.previously_sent_at > confirmation.at;
   if (confirmation.may_start.contains(job.order) && !is_retry)
     return context_.exempt("start", "the reply warned of the job", job.job.key);

@@ -27,6 +27,8 @@ class CommandJudge {
   /// Records a command's outcome. Later calls with the same ID are ignored. Returns true if the
   /// command was confirmed and no earlier command can still override it.
   bool on_answer(std::uint64_t id, const Result<wire::Message>& answer);
+  /// Returns true if no command on the subject can still take effect.
+  bool is_settled(const std::string& subject) const;
   bool is_idle() const { return pending_.empty(); }
 
   void on_start(const PhysicalJob& job);
@@ -80,6 +82,8 @@ class CommandJudge {
 
 /// Returns true if the error indicates that the command had no effect.
 bool is_refusal(const Error& error);
+/// Returns true if the error is a refusal of the command itself, rather than a sign of an outage.
+bool is_decision(const Error& error);
 /// Formats a command for the trace.
 std::string format_command(const dispatch::Command& command);
 

@@ -119,7 +119,11 @@ bool Faults::kill_service(Random& random) {
 bool Faults::edit_plant_file(Random& random) {
   if (!context_.scenario.has("two-person")) return false;
   stations::PlantModel model = cluster_.book().model;
-  random.pick(model.layout.paths).travel_ms += 1;
+  if (model.layout.paths.empty()) {
+    model.families.front().load_ms += 1;
+  } else {
+    random.pick(model.layout.paths).travel_ms += 1;
+  }
   cluster_.write_plant_file(std::move(model));
   for (const Program* const member : cluster_.find(scheduling::kGroup)) cluster_.kill(member->pid);
   judge_.expect_alarm("plant.file");
@@ -277,7 +281,8 @@ bool Faults::restore_backup(Random& random) {
 
 void Faults::expect_restore_alarm(const dispatch::Book& backup, Duration since) {
   for (const PhysicalJob& job : floor_.jobs()) {
-    if (!job.is_move() && job.sent_at > since && job.order > backup.counters.orders_created)
+    if (!job.is_move() && !job.is_manual && job.sent_at > since &&
+        job.order > backup.counters.orders_created)
       judge_.expect_restore_alarm(job);
   }
 }

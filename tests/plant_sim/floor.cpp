@@ -10,6 +10,8 @@ using stations::Machine;
 /// Maximum delay between the last status query to a station and the job start. Allows for a delayed
 /// reply and for obtaining the start permit.
 constexpr Duration kMaxStartDelay = seconds(8);
+/// Prefix of a manual job's key, until the plant has given the job one of its own.
+constexpr std::string_view kManualKey = "manual-";
 
 std::vector<std::string> wafer_names(const dispatch::Book& book, const dispatch::Lot& lot) {
   std::vector<std::string> names;
@@ -23,6 +25,11 @@ std::set<std::string> PhysicalJob::materials_of(const Carrier& carrier) const {
   for (const auto& [material, id] : carrier.batches) ids.insert(id);
   ids.erase("");
   return ids;
+}
+
+const Carrier& PhysicalJob::carrier_with(const std::string& wafer) const {
+  return *std::ranges::find_if(carriers,
+                               [&](const Carrier& each) { return contains(each.wafers, wafer); });
 }
 
 std::span<Machine> Tool::machines() {
@@ -66,6 +73,8 @@ void Floor::install(const stations::PlantModel& model) {
     tool.has_dialect = processes && context_.scenario.has("dialects");
     tool.is_third_party |= tool.has_dialect;
     tool.model = std::move(next);
+    tool.was_manual |= station.is_manual;
+    tool.may_lack_records |= station.is_manual;
     tool.may_lack_records |= is_new && earlier_models_.size() > 1;
     const bool keep_memory = !is_new && (same_kind || (processes && processed));
     if (is_undo && !keep_memory) {
@@ -107,7 +116,12 @@ Tool& Floor::tool(const std::string& name) {
 
 void Floor::poll() {
   for (PhysicalJob* const job : std::vector(running_)) {
-    if (job->run_key.empty()) continue;
+    if (job->is_manual && tool(job->job.station).is_failed) {
+      end(*job, JobState::kAborted, context_.now());
+    } else if (job->is_manual && context_.now() >= job->planned_end) {
+      end(*job, JobState::kCompleted, job->planned_end);
+    }
+    if (job->is_manual || job->run_key.empty()) continue;
     const stations::JobStatus status = tool(job->job.station).query(job->run_key);
     if (status.state == JobState::kUnknown) {
       end(*job, JobState::kAborted, context_.now());
@@ -131,7 +145,8 @@ PhysicalJob Floor::prepare(const stations::Job& job, const dispatch::Book& book,
   install(book.model);
   PhysicalJob physical;
   physical.job = job;
-  physical.order = order;
+  physical.order = physical.run_id = order;
+  physical.is_manual = job.key.starts_with(kManualKey);
   physical.sent_at = context_.now();
   physical.previously_sent_at = std::exchange(last_sent_[job.key], physical.sent_at);
   if (book.orders.contains(order)) {
@@ -150,8 +165,56 @@ PhysicalJob Floor::prepare(const stations::Job& job, const dispatch::Book& book,
     const auto tool = lot->flow.dedications.find(job.step);
     carrier.is_tool_test = book.product_of(*lot).is_test_wafers &&
                            tool != lot->flow.dedications.end() && tool->second == job.station;
+    if (physical.is_move() || lot->step != job.step || book.is_done(*lot)) continue;
+    const stations::StepSpec& spec = carrier.route.spec_at(job.step);
+    carrier.mask = spec.mask;
+    if (!physical.is_manual && !book.model.has_manual_transport) continue;
+    carrier.batches = batches_for(book, *lot);
+    carrier.readings = measure(
+        context_.scenario.seed, *lot,
+        physical.is_manual ? measurement_plan(book.model, carrier.route, job.step) : spec.measures);
+    physical.awaits_entry |= physical.is_manual || !carrier.readings.empty();
   }
   return physical;
+}
+
+PhysicalJob& Floor::start_by_hand(const dispatch::Book& book, const dispatch::Lot& lot,
+                                  const std::string& station, Duration requested_at) {
+  const stations::Recipe& recipe = book.recipe_of(lot);
+  stations::Job job;
+  job.key = fmt::format("{}{}", kManualKey, jobs_.size());
+  job.station = station;
+  job.step = lot.step;
+  job.lots = {lot.id};
+  job.passes = {lot.pass};
+  job.recipe = recipe.name;
+  PhysicalJob prepared = prepare(job, book, lot.order);
+  prepared.run_key = job.key;
+  prepared.requested_at = requested_at;
+  prepared.planned_end = context_.now() + millis(200) + true_duration(recipe.process_ms);
+  context_.trace("floor: {} started {}: {} step {} {}{}", station, job.key, lot.id, job.step,
+                 job.recipe, lot.order == 0 ? " on paper" : "");
+  on_request(prepared);
+  running_.push_back(&jobs_.emplace_back(std::move(prepared)));
+  on_start(jobs_.back());
+  return jobs_.back();
+}
+
+bool Floor::is_busy(const std::string& station) const {
+  return std::ranges::any_of(running_,
+                             [&](const auto* job) { return job->job.station == station; });
+}
+
+bool Floor::is_in_tool(const std::string& lot) const {
+  return std::ranges::any_of(
+      running_, [&](const auto* job) { return job->is_manual && contains(job->job.lots, lot); });
+}
+
+PhysicalJob* Floor::find_job(const std::string& key) {
+  for (PhysicalJob& job : std::views::reverse(jobs_)) {
+    if (job.job.key == key) return &job;
+  }
+  return nullptr;
 }
 
 stations::StartReply Floor::start(const PhysicalJob& physical) {
@@ -242,6 +305,11 @@ void Floor::repair(const std::string& name) {
 }
 
 bool Floor::abort_job(const std::string& name) {
+  std::vector<PhysicalJob*> batch = running_;
+  std::erase_if(batch,
+                [&](const auto* job) { return !job->is_manual || job->job.station != name; });
+  for (PhysicalJob* const job : batch) end(*job, JobState::kAborted, context_.now());
+  if (!batch.empty()) return true;
   Tool& station = tool(name);
   Machine& machine = station.machines().front();
   if (station.model.moves() || station.model.stores() || machine.running() == nullptr) return false;

@@ -13,6 +13,7 @@
 
 #include "stations/simulated/fleet.h"
 #include "tests/plant_sim/context.h"
+#include "tests/plant_sim/manual_line.h"
 
 namespace cohort::plant_sim {
 
@@ -28,6 +29,7 @@ struct Carrier {
   std::string mask;  ///< The mask that the step calls for, if any.
   /// IDs of the material batches that an operator has used, by the material's name.
   std::map<std::string, std::string> batches;
+  std::vector<Reading> readings;  ///< The values that an operator measures after the step.
 };
 
 struct PhysicalJob {
@@ -46,9 +48,22 @@ struct PhysicalJob {
   std::string run_key;
   std::map<std::uint8_t, double> values;        ///< Values that a dialect tool measures, by slot.
   std::optional<double> measured;               ///< The lot's mean, once the job is complete.
-  std::optional<stations::Measurement> limits;  ///< Unset if the recipe measures nothing.
+  std::optional<stations::Measurement> limits;  ///< Unset if the tool measures nothing.
+
+  bool is_manual = false;  ///< True at a manual tool, where each lot of a batch has its own job.
+  /// Time at which an operator asked to start a manual job. The plant approved it some time later.
+  Duration requested_at = Duration::max();
+  Duration planned_end{0};    ///< Set only for a manual job.
+  bool awaits_entry = false;  ///< True until the track-out that creates the job's run is confirmed.
+  std::uint64_t run_id = 0;   ///< ID of the run: that of the order, or one that a track-out chose.
 
   bool is_move() const { return !job.to.empty(); }
+  bool measures() const {
+    return limits || std::ranges::any_of(
+                         carriers, [](const Carrier& each) { return !each.readings.empty(); });
+  }
+  /// Returns the carrier that holds a wafer. Requires: the wafer is in the job.
+  const Carrier& carrier_with(const std::string& wafer) const;
   /// Returns the IDs of the materials that touch the wafers of one of the job's carriers.
   std::set<std::string> materials_of(const Carrier& carrier) const;
 };
@@ -69,6 +84,7 @@ struct Tool {
   bool is_reinstalled = false;
   /// True if the tool has ever been offline, reconfigured or without its job records.
   bool may_lack_records = false;
+  bool was_manual = false;              ///< True if the tool is manual, or ever was.
   bool has_run_other_material = false;  ///< True after the fault `operator-run`.
   bool is_reachable = true;
   bool is_failed = false;
@@ -97,6 +113,9 @@ class Floor {
   /// Captures a job's details at the time its start request is sent.
   PhysicalJob prepare(const stations::Job& job, const dispatch::Book& book, std::uint64_t order);
   stations::StartReply start(const PhysicalJob& job);
+  /// Starts a lot's next step at a manual tool, with or without a track-in.
+  PhysicalJob& start_by_hand(const dispatch::Book& book, const dispatch::Lot& lot,
+                             const std::string& station, Duration requested_at);
   /// Accepts a job into a dialect tool's queue, even if it is a duplicate. The checkers count this
   /// as the job's start. Returns null if the tool cannot run the job.
   PhysicalJob* enqueue(const PhysicalJob& job);
@@ -116,6 +135,10 @@ class Floor {
   /// handling the lot.
   bool take_out(const std::string& lot, const std::string& key);
 
+  bool is_busy(const std::string& station) const;
+  bool is_in_tool(const std::string& lot) const;
+  /// Returns the last job with this key, or null.
+  PhysicalJob* find_job(const std::string& key);
   /// Returns all process and transfer jobs, ordered by start time.
   const std::deque<PhysicalJob>& jobs() const { return jobs_; }
 

@@ -35,6 +35,23 @@ bool has_complete_history(const Context& context, Duration at) {
          at > context.upgraded_at;
 }
 
+void check_typed_values(Context& context, const Carrier& carrier, const LotDetail::Step& record) {
+  for (const auto& quantity : record.quantities) {
+    std::multiset<std::pair<std::int64_t, double>> measured;
+    for (const Reading& reading : carrier.readings) {
+      if (reading.quantity.name != quantity.name) continue;
+      for (const double value : reading.sites) measured.emplace(reading.slot, value);
+    }
+    if (measured.empty() || quantity.omitted_values > 0) continue;
+    std::multiset<std::pair<std::int64_t, double>> recorded;
+    for (const auto& row : quantity.values) recorded.emplace(row.slot, row.value);
+    context.count("typed values checked");
+    if (recorded == measured) continue;
+    context.fail("values", "lot {} measured {} as {} at step {}, but its record shows {}",
+                 carrier.lot, quantity.name, measured, record.step, recorded);
+  }
+}
+
 }  // namespace
 
 void HistoryJudge::on_start(const PhysicalJob& job, const dispatch::Book& book) {
@@ -141,11 +158,11 @@ void HistoryJudge::check_histories(const std::vector<LotDetail>& lots) {
 void check_step_details(Context& context, const TrackedWafer& wafer, const PhysicalJob& job,
                         const LotDetail::Step& record) {
   if (!has_complete_history(context, job.sent_at - kClockTolerance)) return;
+  const Carrier& carrier = job.carrier_with(wafer.name);
+  check_typed_values(context, carrier, record);
   if (record.key != job.job.key && job.sent_at < context.data_lost_at)
     return context.exempt("history", "the details of a step were lost with the data", wafer.name);
-  const auto carrier = std::ranges::find_if(
-      job.carriers, [&](const Carrier& each) { return contains(each.wafers, wafer.name); });
-  const std::set<std::string> used = job.materials_of(*carrier);
+  const std::set<std::string> used = job.materials_of(carrier);
   std::set<std::string> recorded;
   for (const auto& material : record.details.materials) recorded.insert(material.name);
   if (!used.empty()) context.count("materials checked");
@@ -153,11 +170,11 @@ void check_step_details(Context& context, const TrackedWafer& wafer, const Physi
     context.fail("history", "wafer {} ran {} with {} at step {}, but its record shows {} with {}",
                  wafer.name, job.job.recipe, used, record.step, record.details.recipe, recorded);
   }
-  if (carrier->route.operation_at(job.job.step) == record.details.operation) return;
+  if (carrier.route.operation_at(job.job.step) == record.details.operation) return;
   if (job.order <= wafer.last_order_before_edit)
     return context.exempt("history", "an operation may have been renamed", wafer.name);
   context.fail("history", "wafer {} ran operation '{}', but its record shows '{}'", wafer.name,
-               carrier->route.operation_at(job.job.step), record.details.operation);
+               carrier.route.operation_at(job.job.step), record.details.operation);
 }
 
 }  // namespace cohort::plant_sim

@@ -38,6 +38,10 @@ std::uint64_t Judge::on_command(const GeneratedCommand& generated) {
   if (const auto* set = std::get_if<dispatch::SetVehicleLevel>(&command)) excuse(set->vehicle);
   if (const auto* resolve = std::get_if<dispatch::ResolveLot>(&command))
     resolved_orders_.insert(book.active.at(resolve->lot).question.order);
+  const auto* const abort = std::get_if<dispatch::AbortStep>(&command);
+  if (abort != nullptr && !abort->is_not_started) doubted_steps_.emplace(abort->lot, abort->step);
+  if (const auto* undo = std::get_if<dispatch::UndoTrackOut>(&command))
+    doubted_steps_.emplace(undo->lot, undo->step);
   const auto* const withdraw = std::get_if<dispatch::WithdrawMove>(&command);
   if (withdraw != nullptr && withdraw->by_force && book.orders.contains(withdraw->order)) {
     excuse(book.orders.at(withdraw->order).station);
@@ -45,6 +49,7 @@ std::uint64_t Judge::on_command(const GeneratedCommand& generated) {
   const std::uint64_t id = commands_.on_command(generated, book);
   pending_.emplace(id, generated);
   reroutes_.on_command(id, command, book);
+  authorizations_.on_command(id, generated, book);
   wafers_.on_command(id, command, book);
   tools_.on_command(id, command, book);
   histories_.on_command(id, command, book);
@@ -58,11 +63,8 @@ void Judge::on_answer(std::uint64_t id, const Result<wire::Message>& answer) {
     approvals_.on_confirmation(generated.command);
     if (const auto* const wip = std::get_if<dispatch::ImportLots>(&generated.command))
       wafers_.on_import(*wip, cluster_.book());
-    if (!generated.mistake.empty()) {
-      context_.fail("authorization", "{} was confirmed despite the mistake {}",
-                    format_command(generated.command), generated.mistake);
-    }
   }
+  if (!command.empty()) authorizations_.on_answer(id, command.mapped(), answer, cluster_.book());
   if (answer) wafers_.on_reply(id);
   histories_.on_answer(id, answer.has_value());
   if (!answer && is_refusal(answer.error())) {
@@ -84,6 +86,7 @@ void Judge::on_data_loss(Duration since) {
   tools_.on_data_loss();
   histories_.on_data_loss();
   reroutes_.on_data_loss();
+  authorizations_.on_data_loss();
   wafers_.observe(cluster_.book());
   wafers_.on_data_loss(since);
 }
@@ -157,12 +160,17 @@ void Judge::check_questions(const dispatch::Book& book) {
   evidence_.observe(book);
   for (const auto& [id, lot] : book.active) {
     const std::string& station = lot.question.station;
-    if (lot.question.order == 0) continue;
+    if (lot.question.order == 0 || doubted_steps_.contains({id, lot.step})) continue;
     const auto exempt = [this, job = lot.question.order](const char* reason) {
       context_.exempt("needless-hold", reason, std::to_string(job));
     };
     if (wafers_.predates_data_loss(book, lot)) {
       exempt("the lot was in the plant at a data loss");
+      continue;
+    }
+    if (floor_.tool(station).was_manual && !book.model.has_manual_transport &&
+        book.recovery.unverified.contains(id)) {
+      exempt("a restart left a manual tool's step open to automatic dispatch");
       continue;
     }
     if (floor_.tool(station).is_reinstalled ||

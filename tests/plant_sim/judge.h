@@ -8,6 +8,7 @@
 
 #include "services/alarms/api.h"
 #include "tests/plant_sim/approval_judge.h"
+#include "tests/plant_sim/authorization_judge.h"
 #include "tests/plant_sim/cluster.h"
 #include "tests/plant_sim/command_judge.h"
 #include "tests/plant_sim/evidence_judge.h"
@@ -73,6 +74,7 @@ class Judge {
   HistoryJudge histories_{context_, floor_};
   OrderJudge orders_{context_};
   ApprovalJudge approvals_{context_};
+  AuthorizationJudge authorizations_{context_};
   RerouteJudge reroutes_{context_, wafers_};
   std::map<std::uint64_t, GeneratedCommand> pending_;  ///< Unanswered commands, by ID.
   struct Excuse {
@@ -83,6 +85,8 @@ class Judge {
   /// Unresolved orders at third-party tools, which a model edit may later replace.
   std::set<std::uint64_t> third_party_orders_;
   std::set<std::uint64_t> resolved_orders_;
+  /// The lots and steps that an abort or an undo has put in doubt.
+  std::set<std::pair<std::string, std::uint16_t>> doubted_steps_;
   std::vector<const PhysicalJob*> lost_jobs_;
   std::set<std::string> expected_alarms_;
   std::map<std::string, Duration> shelved_;  ///< Time at which each alarm was shelved.

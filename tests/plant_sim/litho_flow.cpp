@@ -91,6 +91,9 @@ void toggle_bake(const PlantModel&, Route& route, Random&) {
     for (QueueLimit& limit : *limits)
       limit = {shift(limit.from_step), shift(limit.to_step), limit.limit_ms};
   }
+  if (removes) route.step_specs.erase(1);
+  for (auto& [step, spec] : std::exchange(route.step_specs, {}))
+    route.step_specs[shift(step)] = spec;
   for (auto& [step, rule] : std::exchange(route.step_rules, {})) {
     rule.same_tool_as = shift(rule.same_tool_as);
     rule.rework.to_step = shift(rule.rework.to_step);

@@ -5,6 +5,7 @@
 #include "platform/base/feature_table.h"
 #include "stations/model/limits.h"
 #include "tests/plant_sim/litho_flow.h"
+#include "tests/plant_sim/manual_line.h"
 #include "tests/plant_sim/rule_generator.h"
 
 namespace cohort::plant_sim {
@@ -37,13 +38,15 @@ class PlantGenerator {
   explicit PlantGenerator(const Scenario& scenario) : scenario_(scenario) {}
 
   PlantFile generate(std::uint32_t level) {
+    const bool may_be_manual = FeatureSet(level).has(feature::kManualJobs);
+    model_.has_manual_transport = may_be_manual && scenario_.has("manual-transport");
     add_layout();
     add_tools("TRK", EquipmentKind::kTrack);
     add_tools("SCN", EquipmentKind::kScanner);
     add_tools("ETC", EquipmentKind::kEtcher);
     add_tools("FUR", EquipmentKind::kFurnace);
     add_tools("MET", EquipmentKind::kMetrology);
-    add_transport();
+    if (!model_.has_manual_transport) add_transport();
     add_products();
     add_materials();
     if (FeatureSet(level).has(feature::kLargePlants)) add_many_stations();
@@ -54,6 +57,7 @@ class PlantGenerator {
       if (FeatureSet(level).has(feature::kOperations) && random.chance(0.8))
         label_operations(model_);
     }
+    if (may_be_manual) add_manual_line();
     file_.policy = static_cast<services::dispatch::Policy>(
         stream("policy").index(stations::kPolicyNames.size()));
     return file_;
@@ -80,7 +84,7 @@ class PlantGenerator {
     }
     const bool one_way = random.chance(0.3);
     const std::size_t areas = model_.layout.areas.size();
-    for (std::size_t area = 0; area < areas; ++area) {
+    for (std::size_t area = 0; area < areas && !model_.has_manual_transport; ++area) {
       const std::string block = scenario_.has("blocks") ? name(fmt::format("B{}", area / 2)) : "";
       model_.layout.paths.push_back(
           {area, (area + 1) % areas, random.pick({0, 20'000, 40'000}), one_way, block});
@@ -151,6 +155,9 @@ class PlantGenerator {
       for (std::size_t& step : route.steps) step = random.index(model_.recipes.size());
       if (scenario_.has("dialects") && scenario_.has("metrology"))
         random.pick(route.steps) = kMetrologyRecipe + model_.routes.size();
+      // An operator can batch the lots of these two steps.
+      if (scenario_.has("manual-tools") && scenario_.has("batches") && model_.routes.empty())
+        route.steps.insert(route.steps.begin(), 2, kFurnaceRecipe);
       if (scenario_.has("max-batches") && model_.routes.empty()) {
         route.steps = {kFurnaceRecipe, route.steps.front()};
       }
@@ -200,6 +207,14 @@ class PlantGenerator {
       Random random = stream(feature);
       if (scenario_.has(feature)) generate_rules(feature, model_, random);
     }
+  }
+
+  void add_manual_line() {
+    Random random = stream("manual-tools");
+    if (scenario_.has("manual-tools")) add_manual_tools(model_, random);
+    random = stream("step specs");
+    // The checkers expect a dialect tool to be the only source of its recipe's values.
+    add_step_specs(model_, !scenario_.has("dialects"), random);
   }
 
   const Scenario& scenario_;
@@ -266,7 +281,9 @@ const std::map<std::string, Edit> kEdits = {
     {"change-capacities", change_capacities},
     {"rename-area", [](auto& m, auto& r) { r.pick(m.layout.areas) = new_name("Area", r); }},
     {"change-path",
-     [](auto& m, auto& r) { r.pick(m.layout.paths).travel_ms = r.between(0, 60'000); }},
+     [](auto& m, auto& r) {
+       if (!m.layout.paths.empty()) r.pick(m.layout.paths).travel_ms = r.between(0, 60'000);
+     }},
     {"change-recipe",
      [](auto& m, auto& r) { r.pick(m.recipes).process_ms = r.between(0, 9) * kPlantMinute; }},
     {"rename-recipe", [](auto& m, auto& r) { r.pick(m.recipes).name = new_name("recipe", r); }},
@@ -312,6 +329,11 @@ std::vector<std::string> edit_names() {
 }
 
 std::string edit_model(const Scenario& scenario, PlantModel& model, Random& random) {
+  if (scenario.has("manual-tools") && random.chance(0.25)) {
+    stations::Station& station = random.pick(model.stations);
+    station.is_manual = !station.is_manual;
+    return station.is_manual ? "disconnect-tool" : "connect-tool";
+  }
   if (!has_litho_flows(model)) return edit_at_random(scenario, model, random);
   PlantModel edited = model;
   std::string name = edit_at_random(scenario, edited, random);

@@ -34,7 +34,8 @@ void OrderJudge::observe(const dispatch::Book& book) {
   for (auto each = book.orders.upper_bound(known); each != book.orders.end(); ++each) {
     const dispatch::Order& order = each->second;
     if (order.kind == dispatch::OrderKind::kMove) check_destination(book, order);
-    if (order.kind != dispatch::OrderKind::kStep) continue;
+    // A track-in into a blocked zone only causes a warning.
+    if (order.kind != dispatch::OrderKind::kStep || order.track_in.is_tracked_in) continue;
     for (const std::string& lot : order.lots) check_zones(book, book.active.at(lot));
   }
 }

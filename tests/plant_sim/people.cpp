@@ -143,6 +143,7 @@ bool People::send(GeneratedCommand generated, Random random) {
   dispatch::Command& command = generated.command;
   Program* const program = terminal(random);
   if (program == nullptr || (!generated.may_conflict && is_busy_with(command))) return false;
+  if (!may_send(command)) return false;
   // The checkers must not take an option that the plant ignores for a waiver.
   dispatch::drop_later_options(command, cluster_.book().level);
   auto* const resolve = std::get_if<dispatch::ResolveLot>(&command);

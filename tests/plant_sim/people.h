@@ -48,6 +48,9 @@ class People {
   /// Returns a terminal on a running host, or null.
   Program* terminal(Random& random) const;
 
+  /// Returns false if a command must wait, because the screen is known to be wrong about a lot.
+  std::function<bool(const dispatch::Command&)> may_send;
+
  private:
   using OnAnswer = std::function<void(const Result<wire::Message>&)>;
 

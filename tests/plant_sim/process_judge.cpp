@@ -29,6 +29,7 @@ void ProcessJudge::on_completion(TrackedWafer& wafer) {
   if (wafer.state.is_exposed && process_of(job.job.recipe) == Process::kExpose)
     check_exposure(wafer, job);
   wafer.resist_limit_ms.reset();
+  check_readings(wafer, job);
   if (!job.limits || !wafer.state.result) return;
   context_.count("results checked");
   if (job.limits->is_within(*wafer.state.result)) return;
@@ -37,6 +38,19 @@ void ProcessJudge::on_completion(TrackedWafer& wafer) {
                                        *wafer.state.result, job.job.step),
                            job.sent_at,
                            {WaiverKind::kBadResult, WaiverKind::kMissingResult}});
+}
+
+/// A sample stands for all wafers of its box.
+void ProcessJudge::check_readings(TrackedWafer& wafer, const PhysicalJob& job) {
+  for (const Reading& reading : job.carrier_with(wafer.name).readings) {
+    const auto is_within = [&](double value) { return reading.quantity.is_within(value); };
+    if (std::ranges::all_of(reading.sites, is_within)) continue;
+    wafer.defects.push_back(
+        {"result",
+         fmt::format("has {} outside its limits at step {}", reading.quantity.name, job.job.step),
+         job.sent_at,
+         {WaiverKind::kBadResult, WaiverKind::kMissingResult}});
+  }
 }
 
 void ProcessJudge::check_exposure(TrackedWafer& wafer, const PhysicalJob& job) {
@@ -87,7 +101,7 @@ void ProcessJudge::check_record(const TrackedWafer& wafer, std::size_t n,
   const std::vector<const PhysicalJob*>& jobs = wafer.state.jobs;
   const PhysicalJob& job = *jobs[n];
   const bool is_last = n + 1 == jobs.size();
-  if (!job.limits || (record.measured && record.missing_values == 0)) return;
+  if (!job.measures() || (record.measured && record.missing_values == 0)) return;
   if (is_last && !is_shipped) return;
   const Duration until = is_last ? Duration::max() : jobs[n + 1]->sent_at;
   if (wafer.has_waiver(WaiverKind::kMissingResult, job.sent_at, until))
@@ -111,7 +125,7 @@ void ProcessJudge::check_shipment(TrackedWafer& wafer, const stations::PlantMode
 void ProcessJudge::check_owed_results(const TrackedWafer& wafer) {
   Duration processed_at = Duration::min();  // Latest start of any earlier step.
   for (const auto& [step, run] : wafer.runs) {
-    const bool is_outdated = run.job->limits && run.job->sent_at < processed_at;
+    const bool is_outdated = run.job->measures() && run.job->sent_at < processed_at;
     processed_at = std::max(processed_at, run.job->sent_at);
     if (!is_outdated || run.is_rework_only || wafer.route.rework_origin(step) != 0) continue;
     const bool is_waived = std::ranges::any_of(wafer.waivers, [&](const Waiver& waiver) {

@@ -23,6 +23,7 @@ class ProcessJudge {
 
  private:
   void check_defects(TrackedWafer& wafer);
+  static void check_readings(TrackedWafer& wafer, const PhysicalJob& job);
   void check_exposure(TrackedWafer& wafer, const PhysicalJob& job);
   void check_owed_results(const TrackedWafer& wafer);
   void check_layers(const TrackedWafer& wafer, const stations::PlantModel& model);

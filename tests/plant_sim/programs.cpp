@@ -179,6 +179,9 @@ void Cluster::start_scheduling(Program& program) {
   options.model = file_.model;
   options.policy = file_.policy;
   options.load_ports = file_.load_ports;
+  for (const stations::Station& station : book().model.stations) {
+    if (station.is_manual) options.load_ports.erase(station.name);
+  }
   options.clock_factor = options.max_outage_factor = kClockFactor;
   options.needs_approval = context_.scenario.has("two-person");
   options.random_seed = mix64(program.pid);
@@ -243,6 +246,7 @@ void Cluster::start_station_service(Program& program) {
         *program.process, dialects_.network().attach(network_node(program)), options.member.log);
   }
   for (const stations::Station& station : file_.model.stations) {
+    if (station.is_manual) continue;
     const stations::EquipmentKind kind = file_.model.family_of(station).kind;
     if (kind == stations::EquipmentKind::kStocker) {
       options.stockers[station.name] = connect(program, station.name).equipment;

@@ -12,6 +12,7 @@
 #include "tests/plant_sim/record_judge.h"
 #include "tests/plant_sim/responder.h"
 #include "tests/plant_sim/scripts.h"
+#include "tests/plant_sim/tool_operators.h"
 #include "tests/plant_sim/trace_judge.h"
 
 namespace cohort::plant_sim {
@@ -20,6 +21,7 @@ namespace {
 
 constexpr Duration kPollInterval = millis(100);
 constexpr int kPollsPerCheck = 10;
+constexpr int kMaxApplyAttempts = 60;
 /// Timeout for the plant to start up, or to reach a stable state after its last lot finishes.
 constexpr Duration kSettleTimeout = seconds(120);
 /// Maximum time without a job start, about 42 plant hours.
@@ -126,6 +128,7 @@ class Run {
     cluster_.poll();
     floor_.poll();
     cluster_.dialects().poll();
+    operators_.poll();
     charts_.poll();
     scripts_.poll();
     records_.poll(is_calm_);
@@ -146,6 +149,11 @@ class Run {
     Program& poster = *terminals.front();
     if (std::exchange(condition_poster_, poster.pid) != poster.pid) conditions_.clear();
     for (const stations::Station& station : cluster_.book().model.stations) {
+      if (station.is_manual) {
+        conditions_.erase(station.name);
+        reached_at_[station.name] = context_.now();
+        continue;
+      }
       const Tool& tool = floor_.tool(station.name);
       if (tool.is_reachable) reached_at_[station.name] = context_.now();
       const bool is_silent = context_.now() - reached_at_[station.name] > kSilenceTimeout;
@@ -183,6 +191,19 @@ class Run {
     judge_.approvals().start(cluster_.book());
   }
 
+  /// Applies the parts of the model that the old release lacked. The plant refuses a change to
+  /// manual operation while the affected stations are working, so that one is repeated.
+  void apply_new_features() {
+    const stations::PlantModel model = generate_plant(context_.scenario).model;
+    if (model != file_.model) people_.send({dispatch::ChangeModel{model}}, {0, ""});
+    if (context_.scenario.seed < kFirstManualSeed) return;
+    for (int attempt = 0; attempt < kMaxApplyAttempts && cluster_.book().model != model;
+         ++attempt) {
+      run_for(seconds(1));
+      people_.send({dispatch::ChangeModel{model}}, {0, ""});
+    }
+  }
+
   void start() {
     if (context_.scenario.has("upgrade") && context_.options.level == kNewestLevel) {
       const std::uint32_t old_level = context_.scenario.level_before_upgrade();
@@ -198,8 +219,7 @@ class Run {
       // Release 0.2 does not count outages towards queue times.
       if (!FeatureSet(old_level).has(feature::kRestartInfo)) judge_.wafers().forget_runs();
       await_level(kNewestLevel);
-      const stations::PlantModel model = generate_plant(context_.scenario).model;
-      if (model != file_.model) people_.send({dispatch::ChangeModel{model}}, {0, ""});
+      apply_new_features();
     } else {
       await_level(context_.options.level);
     }
@@ -219,6 +239,8 @@ class Run {
     for (const Event& event : events) {
       context_.after(event.at, [this, &event] {
         if (contains(Faults::names(), event.name)) return faults_.inject(event);
+        if (contains(ToolOperators::mistake_names(), event.name))
+          return operators_.plan_mistake(event.name);
         if (faults_.is_recovering()) return;
         contains(Scripts::names(), event.name) ? scripts_.start(event) : people_.act(event);
       });
@@ -300,6 +322,7 @@ class Run {
   Responder responder_{context_, floor_, cluster_, people_};
   Faults faults_{context_, floor_, cluster_, judge_};
   Scripts scripts_{context_, cluster_, people_, faults_};
+  ToolOperators operators_{context_, floor_, cluster_, judge_, people_, faults_};
   ChartJudge charts_{context_, floor_, cluster_, judge_, people_};
   RecordJudge records_{context_, floor_, cluster_, judge_, people_};
   TraceJudge traces_{context_, floor_, judge_.wafers()};
@@ -324,11 +347,22 @@ std::vector<std::string> required_counts(std::uint64_t first_seed, std::uint64_t
   const bool has_dialects = first_seed >= kFirstDialectSeed;
   const bool is_full = !has_dialects || seed_count >= kMinFullCampaignSeeds;
   std::vector<std::string> names;
+  if (first_seed >= kFirstManualSeed) {
+    names = {"authorizations checked", "command abort",       "command track-in",
+             "command track-in --at",  "command track-out",   "command track-out --at",
+             "command undo-track-out", "hand-loaded jobs",    "jobs on paper",
+             "traveler checks",        "typed values checked"};
+    for (const std::string& name : ToolOperators::mistake_names())
+      names.push_back("mistake " + name);
+    if (!is_full) return names;
+    names.insert(names.end(), {"batches of different steps", "command import", "command label",
+                               "edit connect-tool", "values typed at connected tools"});
+  }
   if (first_seed >= kFirstLithoSeed) {
-    names = {"approvals checked",       "coats checked",     "command comment",
-             "exposures checked",       "layers checked",    "previews",
-             "recalls checked",         "results checked",   "zone entries checked",
-             "history entries checked", "materials checked", "notes in histories checked"};
+    names.insert(names.end(), {"approvals checked", "coats checked", "command comment",
+                               "exposures checked", "layers checked", "previews", "recalls checked",
+                               "results checked", "zone entries checked", "history entries checked",
+                               "materials checked", "notes in histories checked"});
     if (!is_full) return names;
     for (const std::string& name : Scripts::names()) {
       if (first_seed >= first_seed_with(name)) names.push_back("script " + name);

@@ -10,6 +10,7 @@
 #include "tests/plant_sim/people.h"
 #include "tests/plant_sim/random.h"
 #include "tests/plant_sim/scripts.h"
+#include "tests/plant_sim/tool_operators.h"
 
 namespace cohort::plant_sim {
 
@@ -109,17 +110,25 @@ void add_litho(Random random, int length_ms, Scenario& scenario) {
 }
 
 void add_pilot_line(Random random, int length_ms, Scenario& scenario) {
-  for (int count = random.between(3, 12); count > 0; --count) {
-    scenario.events.push_back({random.duration_ms(0, length_ms),
-                               std::string(random.pick(kPilotLineEvents)),
-                               random.between<std::uint64_t>(0, 999'999)});
-  }
+  if (random.chance(0.8)) scenario.features.emplace("manual-tools");
+  if (random.chance(0.6)) scenario.features.emplace("manual-transport");
+  const auto add = [&](const auto& names, int count) {
+    for (; count > 0; --count) {
+      scenario.events.push_back({random.duration_ms(0, length_ms), std::string(random.pick(names)),
+                                 random.between<std::uint64_t>(0, 999'999)});
+    }
+  };
+  add(kPilotLineEvents, random.between(3, 12));
+  add(ToolOperators::mistake_names(), random.between(5, 25));
+  // These faults put the screen and the travelers out of step.
+  add(std::array{"power-failure", "restore", "kill-service", "tool-aborts"}, random.between(0, 2));
 }
 
 std::vector<std::string> event_names() {
   std::vector<std::string> names = People::event_names();
   std::ranges::copy(Scripts::names(), std::back_inserter(names));
   std::ranges::copy(Faults::names(), std::back_inserter(names));
+  std::ranges::copy(ToolOperators::mistake_names(), std::back_inserter(names));
   return names;
 }
 
@@ -162,8 +171,9 @@ void sort_events(std::vector<Event>& events) {
 const std::vector<std::string>& feature_names() {
   static const std::vector<std::string> kNames = [] {
     std::vector<std::string> names(kBasicFeatures.begin(), kBasicFeatures.end());
-    names.insert(names.end(), {"dialects", "charts", "records", "start-options", "many-stations",
-                               "batched-updates", "litho", "two-person"});
+    names.insert(names.end(),
+                 {"dialects", "charts", "records", "start-options", "many-stations",
+                  "batched-updates", "litho", "two-person", "manual-tools", "manual-transport"});
     names.insert(names.end(), kRuleFeatures.begin(), kRuleFeatures.end());
     return names;
   }();
@@ -223,7 +233,9 @@ std::vector<std::string> ingredient_names() {
 }
 
 std::uint64_t first_seed_with(const std::string& ingredient) {
-  if (contains(kPilotLineEvents, ingredient)) return kFirstManualSeed;
+  if (contains(kPilotLineEvents, ingredient) || ingredient.starts_with("manual-") ||
+      contains(ToolOperators::mistake_names(), ingredient))
+    return kFirstManualSeed;
   if (contains(kLithoIngredients, ingredient) || contains(Scripts::names(), ingredient))
     return kFirstLithoSeed;
   if (ingredient == "dialects" || contains(fault_names(true), ingredient)) return kFirstDialectSeed;

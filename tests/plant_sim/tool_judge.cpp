@@ -135,10 +135,14 @@ void ToolJudge::on_request(const PhysicalJob& job, const dispatch::Book& book) {
 void ToolJudge::on_start(const PhysicalJob& job, const dispatch::Book& book) {
   ToolLog* const log = find_log(job, book);
   if (log == nullptr) return;
-  check_setup(*log, job, book);
-  check_pm(*log, book.orders.at(job.order));
+  const bool joins_batch =
+      job.is_manual && !log->jobs.empty() && log->jobs.back()->order == job.order;
+  if (!joins_batch) {
+    check_setup(*log, job, book);
+    check_pm(*log, book.orders.at(job.order));
+  }
   for (const Carrier& carrier : job.carriers) log->wafers += std::ssize(carrier.wafers);
-  if (!log->jobs.empty() && log->jobs.back()->state == stations::JobState::kRunning)
+  if (!joins_batch && !log->jobs.empty() && log->jobs.back()->state == stations::JobState::kRunning)
     context_.count("cascaded jobs");
   log->jobs.push_back(&job);
 }
@@ -163,6 +167,7 @@ void ToolJudge::check_batch(const dispatch::Order& order, const stations::Recipe
     context_.fail("batch", "{} receives {} lots; the maximum for {} is {}", order.station, size,
                   recipe.name, recipe.max_batch_lots);
   }
+  if (order.track_in.is_tracked_in) return;  // The size of the batch is the operator's choice.
   if (recipe.min_batch_lots != 0 && order.short_batch != (size < recipe.min_batch_lots)) {
     context_.fail("batch", "{} lots at {} count as a {} batch; the minimum is {}", size,
                   order.station, order.short_batch ? "partial" : "full", recipe.min_batch_lots);
@@ -177,7 +182,7 @@ void ToolJudge::check_cascade(const ToolLog& log, const PhysicalJob& job,
   };
   std::vector<const PhysicalJob*> inside;
   for (const PhysicalJob* const other : log.jobs) {
-    if (other->job.key == job.job.key) return;
+    if (other->job.key == job.job.key || (job.is_manual && other->order == job.order)) return;
     if (other->state == stations::JobState::kRunning && book.orders.contains(other->order))
       inside.push_back(other);
   }
@@ -201,7 +206,7 @@ void ToolJudge::check_setup(ToolLog& log, const PhysicalJob& job, const dispatch
     const bool is_forced = std::ranges::any_of(order.lots, [&](const std::string& lot) {
       return may_force_setup(book, book.active.at(lot), order.created_ms);
     });
-    if (log.lots_to_run > 0 && !is_forced) {
+    if (log.lots_to_run > 0 && !is_forced && !order.track_in.is_tracked_in) {
       context_.fail("setup", "{} changes from {} to {}, {} lots before the end of its minimum run",
                     job.job.station, log.setup, setup, log.lots_to_run);
     }

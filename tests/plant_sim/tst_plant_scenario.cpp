@@ -21,6 +21,23 @@ class PlantScenarioTest : public QObject {
     }
   }
 
+  void manualPlants_areValid_andOnlyInTheirOwnSeeds() {
+    for (std::uint64_t i = 0; i < 200; ++i) {
+      const Scenario scenario = generate_scenario(kFirstManualSeed + i);
+      const stations::PlantModel model = generate_plant(scenario).model;
+      const Result<void> valid = check_model(model);
+      QCOMPARE(valid ? QString() : QString::fromStdString(valid.error().text), QString());
+      QCOMPARE(model.has_manual_transport, scenario.has("manual-transport"));
+      QCOMPARE(std::ranges::any_of(model.stations, &stations::Station::is_manual),
+               scenario.has("manual-tools"));
+      const Scenario earlier = generate_scenario(kFirstManualSeed - 1 - i);
+      for (const std::string& name : earlier.features)
+        QVERIFY(first_seed_with(name) <= earlier.seed);
+      for (const Event& event : earlier.events)
+        QVERIFY(first_seed_with(event.name) <= earlier.seed);
+    }
+  }
+
   void ruleFeatures_addValidRules_onlyAtTheirLevel() {
     for (const std::string_view feature : kRuleFeatures) {
       int plants_with_rules = 0;

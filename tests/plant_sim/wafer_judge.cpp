@@ -208,6 +208,7 @@ void WaferJudge::on_start(const PhysicalJob& job, const dispatch::Book& book) {
         context_.fail("location", "{} starts with wafer {}, which is still in {}", job.job.station,
                       name, each.running->job.station);
       }
+      if (book.model.has_manual_transport) each.area.clear();
       if (!each.area.empty() && each.area != carrier.area) {
         context_.fail("location", "wafer {} is in {}, but the book has it in {}", name, each.area,
                       carrier.area);
@@ -354,6 +355,14 @@ void WaferJudge::on_command(std::uint64_t id, const dispatch::Command& command,
   if (const auto* skip = std::get_if<dispatch::SkipStep>(&command)) change(skip->lot);
   if (const auto* edit = std::get_if<dispatch::EditRoute>(&command)) change(edit->lot);
   if (const auto* dedicate = std::get_if<dispatch::DedicateLot>(&command)) change(dedicate->lot);
+  if (const auto* undo = std::get_if<dispatch::UndoTrackOut>(&command)) change(undo->lot);
+  const auto* const track_in = std::get_if<dispatch::TrackIn>(&command);
+  if (track_in != nullptr && track_in->at_ms && book.active.contains(track_in->lot)) {
+    // An operator puts the box where the late entry says it is.
+    ports_.erase(track_in->lot);
+    for (const std::string& name : wafer_names(book, book.active.at(track_in->lot)))
+      wafer(name).area.clear();
+  }
   if (const auto* start = std::get_if<dispatch::ReleaseLots>(&command)) {
     if (start->options.step != 0)
       start_steps_.emplace(id, LotStep{start->lot, 0, start->options.step});
@@ -502,11 +511,19 @@ void WaferJudge::on_data_loss(Duration since) {
   }
   for (const PhysicalJob& job : floor_.jobs()) {
     const bool is_recent = job.state == stations::JobState::kRunning || job.ended_at >= since;
-    if (!is_recent || !floor_.tool(job.job.station).is_third_party) continue;
+    if (!is_recent || job.is_manual || !floor_.tool(job.job.station).is_third_party) continue;
     for (const Carrier& carrier : job.carriers) {
       for (const std::string& name : carrier.wafers)
         stop_following(wafer(name), "a lost step ran at a tool without job records");
     }
+  }
+}
+
+void WaferJudge::on_new_pass(const PhysicalJob& job) {
+  for (const std::string& name : job.carriers.front().wafers) {
+    TrackedWafer& each = wafer(name);
+    if (!each.state.jobs.empty() && each.state.jobs.back() == &job)
+      each.position.last.pass = job.job.pass_of(0);
   }
 }
 

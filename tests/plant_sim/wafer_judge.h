@@ -38,6 +38,12 @@ class WaferJudge {
   /// Stops tracking the wafers of which neither the plant nor a tool may know what happened after
   /// `since`.
   void on_data_loss(Duration since);
+  /// Exempts a wafer from all checkers.
+  void stop_following(const std::string& name, const char* reason) {
+    stop_following(wafer(name), reason);
+  }
+  /// Records that an undo has moved a job to the pass that it now names.
+  void on_new_pass(const PhysicalJob& job);
   /// Returns true if one of the lot's wafers was in the plant at the last data loss.
   bool predates_data_loss(const dispatch::Book& book, const dispatch::Lot& lot);
   /// Ends the queue-time limits and dedications from the steps that wafers have completed so far.

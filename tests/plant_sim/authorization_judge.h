@@ -1,0 +1,41 @@
+/// The checker `authorization`: each step is tracked in and out at most once per pass, a mistaken
+/// command is refused, and a plainly valid track-in is not (docs/plant-simulator.md).
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <tuple>
+
+#include "tests/plant_sim/commands.h"
+
+namespace cohort::plant_sim {
+
+/// Returns true if no rule can forbid the lot's next step at the tool. Unlike the plant's own
+/// check, it also returns false if the answer depends on materials, test wafers or a recovery.
+bool is_plainly_valid(const dispatch::Book& book, const dispatch::BookStation& tool,
+                      const dispatch::Lot& lot);
+
+class AuthorizationJudge {
+ public:
+  explicit AuthorizationJudge(Context& context) : context_(context) {}
+
+  /// Records a command before it is sent.
+  void on_command(std::uint64_t id, const GeneratedCommand& generated, const dispatch::Book& book);
+  void on_answer(std::uint64_t id, const GeneratedCommand& generated,
+                 const Result<wire::Message>& answer, const dispatch::Book& book);
+  void on_data_loss() { confirmed_.clear(); }
+
+ private:
+  /// The lot, command name, pass and step.
+  using Key = std::tuple<std::string, std::string, std::string, std::string>;
+
+  void confirm(const Key& key);
+
+  Context& context_;
+  std::set<Key> confirmed_;
+  /// Send times of the pending track-ins that were plainly valid, keyed by command ID.
+  std::map<std::uint64_t, Duration> valid_since_;
+};
+
+}  // namespace cohort::plant_sim
