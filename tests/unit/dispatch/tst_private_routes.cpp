@@ -109,11 +109,11 @@ class RandomEngineer {
     const std::string name = random_lot();
     const std::uint64_t choice = random_.below(16);
     std::string problem;
-    if (choice < 7) problem = run(name);
+    if (choice < 7) problem = run(last_lot());
     if (choice == 7 || choice == 8) problem = split(name);
     if (choice == 9 || choice == 10) problem = edit_ahead(name);
     if (choice == 11) problem = rework(name);
-    if (choice > 11) problem = merge(name, random_lot());
+    if (choice > 11) problem = merge(name, merge_partner(name));
     return problem.empty() ? check_lots() : problem;
   }
 
@@ -125,6 +125,19 @@ class RandomEngineer {
   std::string random_lot() {
     return std::next(lots_.begin(), static_cast<std::ptrdiff_t>(random_.below(lots_.size())))
         ->first;
+  }
+  /// Returns the lot with the most steps left, so that the parts of a split meet again.
+  std::string last_lot() const {
+    const auto steps_left = [](const auto& entry) {
+      return entry.second.steps.size() - entry.second.next;
+    };
+    return std::ranges::max_element(lots_, {}, steps_left)->first;
+  }
+  std::string merge_partner(const std::string& name) {
+    for (const auto& [other, lot] : lots_) {
+      if (other != name && lot.remaining() == lots_.at(name).remaining()) return other;
+    }
+    return random_lot();
   }
   std::string expect(const Command& command, const char* expected = "ok") {
     const std::string result = line_.apply(command);
@@ -473,7 +486,7 @@ class TstPrivateRoutes : public QObject {
   void randomEdits_runExactlyTheExpectedSteps() {
     int private_merges = 0;
     int finished = 0;
-    for (std::uint64_t seed = 1; seed <= 40; ++seed) {
+    for (std::uint64_t seed = 1; seed <= 60; ++seed) {
       RandomEngineer engineer(seed);
       for (int action = 0; action < 120; ++action) {
         const std::string problem = engineer.act();
@@ -483,7 +496,7 @@ class TstPrivateRoutes : public QObject {
       private_merges += engineer.private_merges;
       finished += engineer.finished;
     }
-    QCOMPARE_GE(private_merges, 10);
+    QCOMPARE_GE(private_merges, 25);
     QCOMPARE_GE(finished, 100);
   }
 };
