@@ -61,7 +61,7 @@ QueuedLot describe_queued_lot(const dispatch::PlantBook& plant, const BookStatio
   row.wait_ms = std::max<std::int64_t>(0, now_ms - lot.since_ms);
   if (!has_step_left(book, lot)) return row;
   row.operation = book.route_of(lot).operation_at(lot.step);
-  row.recipe = book.recipe_of(lot).name;
+  row.recipe = book.recorded_recipe(lot);
   if (const auto deadline = dispatch::deadline_of(lot)) row.queue_time_left_ms = *deadline - now_ms;
   if (tool != nullptr) add_track_in_verdict(plant, *tool, lot, row);
   return row;
@@ -75,7 +75,7 @@ RunningLot describe_running_lot(const Book& book, const dispatch::Order& order, 
       .step = lot.step,
       .pass = lot.pass,
       .operation = std::string(book.route_of(lot).operation_at(lot.step)),
-      .recipe = order.recipe,
+      .recipe = book.recorded_recipe(lot),
       .user = lot.job.started_by,
       .since_ms = open == book.manual.open_steps.end() ? order.created_ms : open->second.started_ms,
       .awaits_track_out = order.track_in.awaits_track_out};
