@@ -5,6 +5,7 @@
 
 #include "scheduling_hosts.h"
 #include "sensors/app/sensor_service.h"
+#include "sensors/runs/queries.h"
 #include "sensors/store/memory_store.h"
 #include "services/charts/service/service.h"
 #include "unit/dispatch/manual_line.h"
