@@ -178,3 +178,7 @@ set_tests_properties(demo_arguments demo_run PROPERTIES LABELS lab TIMEOUT 400
 cohort_add_test(tst_console_operator LABEL lab GUI ALONE SOURCES console/tst_console_operator.cpp
   DEPS config console_bridge console_pages console_models lab_plant TIMEOUT 300)
 add_dependencies(tst_console_operator cohortd cohort cohort-news cohort-scheduling cohort-alarms cohort-operators)
+
+# A scripted operator on the example line.
+add_test(NAME pilot_line COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_pilot_line.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+set_tests_properties(pilot_line PROPERTIES LABELS lab TIMEOUT 400)
