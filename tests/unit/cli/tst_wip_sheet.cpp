@@ -168,7 +168,7 @@ class TstWipSheet : public QObject {
       const auto found = scheduling::locate_lot(line.book(), archive.get(), name);
       return found ? fmt::format("{} {} {}", found->kind, found->lot, found->slot) : "unknown";
     };
-    QVERIFY(apply(dispatch::KeepArchive{{1, 1, 1'000 * stations::kPlantHour}}));
+    QVERIFY(apply(dispatch::KeepArchive{{2, 2, 1'000 * stations::kPlantHour}}));
     QVERIFY(apply(ImportLots{read_wip_text("Lot,Op,Box,Slots,Wafer IDs\n"
                                            "A,30,B1,2 5,K2 K5\nB,30,B2,1,\nC,30,B3,1,\n")
                                  .lots}));

@@ -166,15 +166,18 @@ class TstLotImport : public QObject {
 
   void repetition_changesNothing_evenAfterTheLotsHaveLeft() {
     ManualLine line;
-    line.apply(KeepArchive{{1, 1, 1'000 * kPlantHour}});
-    ImportLots wip{{wip_row("A", "50"), wip_row("B", "50"), wip_row("C", "30")}};
+    QCOMPARE(line.apply(KeepArchive{{2, 2, 1'000 * kPlantHour}}), "ok");
+    ImportLots wip{
+        {wip_row("A", "50"), wip_row("B", "50"), wip_row("C", "30"), wip_row("E", "50")}};
     QCOMPARE(line.apply(wip), "ok");
-    for (const char* lot : {"A", "B"}) {
+    for (const char* lot : {"A", "B", "E"}) {
+      line.now += kPlantMinute;
       QCOMPARE(line.track_in(lot, "LITHO", "50"), "ok");
       QCOMPARE(line.track_out(lot, 5), "ok");
     }
     QCOMPARE(line.apply(LabelLot{"C", "A-box"}), "ok");
     line.advance_to(kPlantHour);
+    QVERIFY(line.book().lot("A") == nullptr);
     const Bytes before = line.plant.encode();
     QCOMPARE(line.apply(wip), "ok");
     QVERIFY(line.plant.encode() == before);
