@@ -43,10 +43,11 @@ struct Terminal : Bench {
       const HistoryQuestion question = source.questions.takeFirst();
       if (const auto* const scan = std::get_if<ScanQuery>(&question.body)) {
         const ScanResult result{scan->text == u"T" ? scan->text : QString(),
-                                scan->text == u"L" ? scan->text : QString()};
+                                scan->text.startsWith(u'L') ? scan->text : QString()};
         emit source.answered({question.number, {}, result});
       } else if (const auto* const query = std::get_if<OperateQuery>(&question.body)) {
-        data.lots = QList<OperateLot>(query->lots.size(), lot);
+        data.lots.clear();
+        for (const QString& name : query->lots) data.lots.emplace_back(lot).name = name;
         emit source.answered({question.number, {}, data});
       }
     }
@@ -190,7 +191,7 @@ class TstConsoleOperate : public QObject {
     terminal.hands.enter("9,5");
     terminal.hands.tap("Track out");
     terminal.reply(CommandPhase::kRejected, "try again later");
-    QCOMPARE(terminal.hands.message(), u("Refused: Try again later."));
+    QCOMPARE(terminal.hands.message(), u("Refused. Try again later."));
     terminal.setLinked(false);
     terminal.setLinked(true);
     terminal.hands.tap("Deselect");
@@ -200,6 +201,23 @@ class TstConsoleOperate : public QObject {
     ++terminal.lot.position.pass;
     terminal.pass(1'000);
     QCOMPARE(terminal.hands.textOf(cell), QString());
+  }
+
+  void scanAfterACommand_startsANewSelection() {
+    Terminal terminal;
+    terminal.lot.maxBatchLots = 2;
+    terminal.putInProcess();
+    terminal.hands.tap("Track out");
+    terminal.lot.job.reset();
+    terminal.lot.canTrackOut = false;
+    terminal.lot.canTrackIn = true;
+    terminal.reply(CommandPhase::kReported);
+    terminal.hands.enter("L2");
+    terminal.answerAll();
+    QVERIFY(terminal.hands.canTap("Track in"));
+    terminal.hands.enter("L");
+    terminal.answerAll();
+    QVERIFY(terminal.hands.canTap("Track in 2 lots"));
   }
 
   void lotThatChangesUnderTheFinger_ignoresTheTap() {

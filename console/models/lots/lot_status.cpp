@@ -53,7 +53,7 @@ QString stepText(const PlantState& state, const Lot& lot) {
       lot.steps > 0 ? tr("S%1 of %2").arg(lot.step).arg(lot.steps) : tr("S%1").arg(lot.step);
   const RouteStep* const step = stepOf(state.plant.fab, lot, lot.step);
   if (step == nullptr) return number;
-  return number + QLatin1Char(' ') + step->recipe;
+  return number + QLatin1Char(' ') + workTitle(*step);
 }
 
 QString stageName(LotStage stage) {

@@ -94,6 +94,7 @@ bool isNewsGap(const NewsRow& row) {
 
 QString commandSentence(const NewsFields& n) {
   QString what = commanded(n);
+  if (what.isEmpty() && n.has("lot")) what = tr("%1 %2").arg(n.name("command"), n.name("lot"));
   if (what.isEmpty()) what = tr("%1 (%2)").arg(n.name("command"), n.name("service"));
   const QString who = n.has("who") ? n.name("who") : tr("Command");
   if (n.is("ok")) return tr("%1: %2%3").arg(who, what, n.because());

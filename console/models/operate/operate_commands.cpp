@@ -116,9 +116,9 @@ void OperateSession::finishCommand(const CommandRecord& record) {
   const PendingCommand command = *std::exchange(pending_, std::nullopt);
   if (record.phase == CommandPhase::kRejected) {
     const QString text = command.previousAttemptMs
-                             ? tr("The repeated command was refused: %1 Check below whether the "
+                             ? tr("The repeated command was refused. %1 Check below whether the "
                                   "first one took effect.")
-                             : tr("Refused: %1");
+                             : tr("Refused. %1");
     setMessage(Tone::kError, text.arg(asSentence(record.answer)));
     return requestData();
   }
@@ -144,7 +144,7 @@ QString OperateSession::connectionProblem() const {
   if (shell_ != ShellState::kLive || state_->recorded) {
     return commandRefused(*state_, shell_, CommandAction::kTrackIn);
   }
-  if (!fault_.isEmpty()) return tr("Cannot update this screen: %1").arg(asSentence(fault_));
+  if (!fault_.isEmpty()) return tr("Cannot update this screen. %1").arg(asSentence(fault_));
   const bool isOverdue = isDataRequested_ && nowMs_ - requestedMs_ > kDataTimeoutMs;
   return isOverdue ? tr("Cannot update this screen: the scheduling service is not responding.")
                    : QString();
@@ -182,6 +182,11 @@ OperateMessage OperateSession::confirmation() const {
   const OperateLot* const lot = singleLot();
   if (lot == nullptr || !isDataCurrent_ || confirmedAction_ == CommandAction::kTrackIn) {
     return message_;
+  }
+  if (lot->canTrackOut) {
+    return {Tone::kWarning,
+            joinSentences(message_.text,
+                          tr("The lot is on hold until it is tracked out or resolved."))};
   }
   if (!lot->hold.isEmpty()) {
     return {Tone::kWarning, joinSentences(message_.text, tr("On hold: %1.").arg(lot->hold))};

@@ -171,8 +171,7 @@ void OperateSession::selectLot(const QString& name) {
   if (!beginSelection()) return;
   if (lotNames_.contains(name)) {
     const bool isDoubleScan = confirmedAction_ && nowMs_ - messageMs_ < kDoubleScanMs;
-    if (isDoubleScan) return;
-    dismissMessage();
+    if (!isDoubleScan) dismissMessage();
     hasSentCommand_ = false;
     selectedMs_ = nowMs_;
     return;

@@ -84,7 +84,13 @@ PlantPlan planOf(const PlantState& state) {
     }
     plan.areas[places.value(area)].stations.append({name, kind});
   };
-  for (const QString& area : inOrder(fab)) {
+  QStringList areas = inOrder(fab);
+  // A lot that is carried by hand is drawn at its next step, so the entry would always be empty.
+  if (fab.hasManualTransport && !areas.isEmpty() &&
+      std::ranges::count(fab.stations, areas.first(), &FabStation::area) == 0) {
+    areas.removeFirst();
+  }
+  for (const QString& area : std::as_const(areas)) {
     places[area] = plan.areas.size();
     plan.areas.append({area, {}});
   }

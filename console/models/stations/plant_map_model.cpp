@@ -38,7 +38,8 @@ class TileReader {
     facts.work = workOf(station);
     facts.lots = station.lots + station.secondLots;
     facts.places = station.places;
-    if (state_.plant.fab.hasManualTransport) facts.queued = station.waiting;
+    facts.isHandLoaded = state_.plant.fab.hasManualTransport;
+    if (facts.isHandLoaded) facts.queued = station.waiting;
     const bool isStopped = facts.work == StationWork::kDown || facts.work == StationWork::kOff;
     if (isStopped && station.stateSinceMs > 0) {
       const qint64 since = plantNowMs(state_) - station.stateSinceMs;

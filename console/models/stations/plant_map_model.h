@@ -40,8 +40,9 @@ struct TileData {
   int donePercent = -1;  ///< Job progress; -1 if idle or unknown.
   /// Minutes since the station went down or out of service; -1 if unknown or not applicable.
   int stateMinutes = -1;
-  QList<ExpectedJob> next;          ///< Up to kMaxNextJobs upcoming jobs.
-  int queued = 0;                   ///< Lots that wait for the tool, if people carry them there.
+  QList<ExpectedJob> next;  ///< Up to kMaxNextJobs upcoming jobs.
+  int queued = 0;           ///< Lots that wait for the tool, if people carry them there.
+  bool isHandLoaded = false;
   int places = 0;                   ///< Capacity of a stocker.
   QString at;                       ///< Current area of a vehicle.
   QString to;                       ///< Destination; empty if the vehicle is idle.

@@ -2,6 +2,7 @@
 
 #include <QPushButton>
 #include <QVBoxLayout>
+#include <algorithm>
 
 #include "console/models/common/time_cell.h"
 #include "console/models/common/translate.h"
@@ -21,12 +22,12 @@ namespace cohort::console {
 namespace {
 
 constexpr int kVisibleNewsRows = 10;
-constexpr int kVisibleNoteRows = 5;
+constexpr int kMaxVisibleNoteRows = 8;
 
 QList<Column> noteColumns() {
   return {{tr("Time"), QStringLiteral("time"), true, 12},
           {tr("User"), QStringLiteral("user"), false, 8},
-          {tr("Note"), QStringLiteral("note"), false, 26}};
+          {tr("Comments and holds"), QStringLiteral("note"), false, 26}};
 }
 
 QList<Column> newsColumns() {
@@ -89,7 +90,6 @@ LotPane::LotPane(QWidget* parent)
   acts()->addWidget(allSteps_);
   content()->addWidget(route_);
   connect(route_, &RouteLine::stepClicked, this, &LotPane::stepClicked);
-  notesTable_->setMinimumHeight(kVisibleNoteRows * kRowHeight);
   notesTable_->hide();
   content()->addWidget(notesTable_);
   newsTable_->setEmptyText(tr("No events recorded for this lot."));
@@ -146,6 +146,7 @@ void LotPane::showNotes(const Snapshot& snapshot, const LotDetails& details) {
   notes_.assign(rows);
   notes_.resort();
   notesTable_->setVisible(!rows.isEmpty());
+  notesTable_->setVisibleRows(std::min(int(rows.size()), kMaxVisibleNoteRows));
 }
 
 /// Shows the lot's history from the plant's record. During playback or when a past state is

@@ -168,12 +168,12 @@ void OperatePage::focusMain() {
   scan_->setFocus();
 }
 
-/// Outside a text field, a scanner's keys would trigger shortcuts or press a button.
+/// Outside this screen's text fields, a scanner's keys would trigger shortcuts or press a button.
 void OperatePage::keepFocus(QWidget* focused) {
   if (!isVisible() || focused == nullptr || focused->window() != window()) return;
   QTimer::singleShot(0, this, [this] {
     auto* const field = qobject_cast<QLineEdit*>(window()->focusWidget());
-    if (field == nullptr && isVisible()) focusMain();
+    if (!isAncestorOf(field) && isVisible()) focusMain();
     if (field != nullptr && panels_->isAncestorOf(field)) {
       panels_->ensureWidgetVisible(field, 0, kTouchHeight);
     }
@@ -241,7 +241,13 @@ void OperatePage::redraw() {
     focusMain();
     showPanel(lotPanel_);
   }
-  banner_->setMessage(session_.message());
+  OperateMessage shown = session_.message();
+  if (currentPanel_ != lotPanel_ && shown.tone != OperateMessage::Tone::kError) {
+    shown = {OperateMessage::Tone::kPrompt, currentPanel_ == userPanel_
+                                                ? tr("Enter your name.")
+                                                : tr("Give a reason, then confirm.")};
+  }
+  banner_->setMessage(shown);
   const QString name = userPanel_->user();
   user_->setText(name.isEmpty() ? tr("Log in") : tr("User\n%1").arg(buttonText(name.left(12))));
   user_->setEnabled(!state().recorded && !snapshot().past);

@@ -150,7 +150,6 @@ QString UserPanel::user() const {
 }
 
 void UserPanel::begin() {
-  remember(user());
   for (int index = 0; index < kMaxRecentUsers; ++index) {
     recent_.at(index)->setText(buttonText(recentNames_.value(index)));
     recent_.at(index)->setVisible(index < recentNames_.size());
@@ -175,6 +174,7 @@ void UserPanel::remember(const QString& name) {
 void UserPanel::present(const PlantStatePtr& state) {
   const PlantStatePtr before = std::exchange(state_, state);
   const bool hasUsers = state->person.hasUsers;
+  if (isHidden()) remember(state->person.user);
   password_->setVisible(hasUsers);
   logOut_->setVisible(!state->person.user.isEmpty());
   confirm_->setText(hasUsers ? tr("Log in") : tr("Use this name"));
@@ -194,6 +194,7 @@ void UserPanel::takeName() {
   if (name.isEmpty()) return name_->setFocus();
   if (state_->person.hasUsers) return password_->setFocus();
   enteredName_ = name;
+  remember(name);
   emit finished();
 }
 

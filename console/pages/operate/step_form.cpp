@@ -12,7 +12,7 @@ namespace cohort::console {
 
 namespace {
 
-constexpr int kChoicesPerLine = 13;
+constexpr int kChoicesPerLine = 12;
 constexpr int kValueColumns = ValueSheet::kSitesPerLine + 1;
 constexpr int kMaxValueLength = 32;
 

@@ -265,6 +265,9 @@ void MainWindow::refresh() {
   const Snapshot live = snapshot_;
   time_->present(snapshot_);
   pastFrame_->setVisible(snapshot_.past.has_value());
+  // On Operate, the timeline would be an easy miss for the buttons just above it.
+  time_->bar()->setVisible(currentScreen() != u"operate" || snapshot_.past ||
+                           snapshot_.state->recorded);
   const PlantState& state = *snapshot_.state;
   const QString name = state.plant.name.isEmpty() ? tr("no plant data") : state.plant.name;
   setWindowTitle(

@@ -185,6 +185,23 @@ void paintFacts(QPainter& painter, const QRect& place, const QString& name, cons
   }
 }
 
+/// Paints the queue length at the right end of a one-line tile, and the lot if there is room.
+/// Returns the right edge of the space that remains for the name.
+int paintHandLoad(QPainter& painter, QRect line, const QString& name, const TileData& facts,
+                  const TileStyle& style) {
+  const QColor ink = tileInk(facts, style, theme().text);
+  if (facts.queued > 0) {
+    const QString count = QString::number(facts.queued);
+    drawText(painter, line, count, strongFont(), ink, Qt::AlignRight);
+    line.setRight(line.right() - QFontMetrics(strongFont()).horizontalAdvance(count) - kInset);
+  }
+  const QString lots = abbreviateLots(facts.lots);
+  if (QFontMetrics(textFont()).horizontalAdvance(name + lots) + kInset <= line.width()) {
+    drawText(painter, line, lots, textFont(), ink, Qt::AlignRight);
+  }
+  return line.right();
+}
+
 void paintName(QPainter& painter, const QRect& place, const QString& name, const TileData& facts,
                const TileStyle& style) {
   QRect inside = place.adjusted(4, 2, -4, -2);
@@ -192,11 +209,8 @@ void paintName(QPainter& painter, const QRect& place, const QString& name, const
     const QRect mark(inside.right() - kMarkSize + 1, inside.top(), kMarkSize, inside.height());
     paintTileMark(painter, mark, facts, style);
     inside.setRight(mark.left() - 2);
-  } else if (facts.queued > 0) {
-    const QString count = QString::number(facts.queued);
-    drawText(painter, inside, count, strongFont(), tileInk(facts, style, theme().text),
-             Qt::AlignRight);
-    inside.setRight(inside.right() - QFontMetrics(strongFont()).horizontalAdvance(count) - 4);
+  } else if (facts.isHandLoaded) {
+    inside.setRight(paintHandLoad(painter, inside, name, facts, style));
   } else if (facts.donePercent >= 0 && inside.width() > 90) {
     const QRect bar(inside.right() - 39, inside.center().y() - 1, 40, kProgressHeight);
     paintProgress(painter, bar, facts.donePercent, style);

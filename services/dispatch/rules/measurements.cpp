@@ -160,7 +160,8 @@ class ValueCollector {
     if (!quantity.unit.empty() && quantity.unit != "1") text += " " + quantity.unit;
     if (plan_[index].quantity.is_pass_fail()) text = "failed";
     if (slot != 0) text += fmt::format(" in slot {}", slot);
-    if (site.site != 0) text += fmt::format(" at site {}", site.site);
+    // Without the "#", the console would replace the site with the name of a host.
+    if (site.site != 0) text += fmt::format(" at site #{}", site.site);
     outliers_[index].named.push_back(is_lot_known ? text : text + " (lot unknown)");
   }
 

@@ -62,7 +62,11 @@ QueuedLot describe_queued_lot(const dispatch::PlantBook& plant, const BookStatio
   if (!has_step_left(book, lot)) return row;
   row.operation = book.route_of(lot).operation_at(lot.step);
   row.recipe = book.recorded_recipe(lot);
-  if (const auto deadline = dispatch::deadline_of(lot)) row.queue_time_left_ms = *deadline - now_ms;
+  for (const dispatch::QueueTimer& timer : lot.timers) {
+    if (timer.to_step == lot.step && lot.state == dispatch::LotState::kProcessing) continue;
+    const std::int64_t left_ms = timer.until_ms - now_ms;
+    row.queue_time_left_ms = std::min(left_ms, row.queue_time_left_ms.value_or(left_ms));
+  }
   if (tool != nullptr) add_track_in_verdict(plant, *tool, lot, row);
   return row;
 }

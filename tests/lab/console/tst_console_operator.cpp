@@ -4,6 +4,7 @@
 #include <QtTest>
 
 #include "console/bridge/live/live_source.h"
+#include "console/models/news/news_text.h"
 #include "console/operator_hands.h"
 #include "console/pages/common/data_table.h"
 #include "console/pages/operate/touch_widgets.h"
@@ -233,6 +234,10 @@ class TstConsoleOperator : public QObject {
     picture("lot");
     QVERIFY(until([&] {
       return findLot(*window.snapshot().state, "2650-01")->station == QStringLiteral("FURNACE-2");
+    }));
+    const PlantState& state = *window.snapshot().state;
+    QVERIFY(std::ranges::any_of(state.news, [&state](const NewsRow& row) {
+      return newsSentence(state.plant, row).contains(u"118 nm in slot 2 at site #3");
     }));
     for (const char* screen : {"overview", "incidents", "groups", "shift", "news"}) {
       window.goTo(screen);

@@ -379,7 +379,7 @@ class TstMeasurements : public QObject {
 
     QVERIFY(furnace.lot().holds.empty());
     QCOMPARE(hold_text(furnace.lot("M")),
-             "index 1.5 in slot 7 at site 30 is not within 1.45 to 1.47");
+             "index 1.5 in slot 7 at site #30 is not within 1.45 to 1.47");
     const StepRecord& record = furnace.lot("M").history.at(0);
     QCOMPARE(record.quantities.size(), 2U);
     for (const QuantityValues& each : record.quantities) QCOMPARE(count_values(each), 25U * 49U);

@@ -78,6 +78,8 @@ class TstOperateQuery : public QObject {
     QCOMPARE(lot.next_step.values.at(0).sites, 2);
     QCOMPARE(lot.wafer_slots.size(), 3U);
     QVERIFY(lot.can_track_in && !lot.can_abort && !lot.job);
+    QCOMPARE(line.track_in("A", "OVEN", "20"), "ok");
+    QVERIFY(!view_of(line, "", {"A"}).lots.at(0).queue_time_left_ms);
   }
 
   void finishedAndUnknownLots_haveOnlyAStatus() {
