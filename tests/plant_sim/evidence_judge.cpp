@@ -161,7 +161,7 @@ void EvidenceJudge::check_values(const scheduling::LotDetail::Step& step, const 
   std::map<std::uint8_t, double> missing = job.values;
   const std::vector<std::string>& wafers = job.carriers.front().wafers;
   double sum = 0;
-  for (const auto& [wafer, slot, value, site] : step.wafer_values) {
+  for (const auto& [wafer, slot, value, site, verdict] : step.wafer_values) {
     const auto real = job.values.find(static_cast<std::uint8_t>(slot));
     const auto index = static_cast<std::size_t>(std::distance(job.values.begin(), real));
     if (real == job.values.end() || std::abs(real->second - value) > kValueTolerance ||
