@@ -264,6 +264,7 @@ class TstTrackOut : public QObject {
     model.stations[2].is_manual = false;
     ManualLine line(model);
     load_oven(line);
+    line.apply(PermitStart{line.lot("L").order});
     line.advance_to(3 * kPlantHour);
     const OrderDone done{line.lot("L").order, kPlantHour, 3 * kPlantHour};
     QCOMPARE(line.apply(done), "ok");
