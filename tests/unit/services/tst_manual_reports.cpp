@@ -7,6 +7,7 @@
 #include "services/recorder/api.h"
 #include "services/recorder/stays.h"
 #include "services/scheduling/driver/order_alarms.h"
+#include "services/scheduling/member/values.h"
 #include "services/scheduling/news/news.h"
 #include "services/scheduling/news/stall_watch.h"
 #include "services/scheduling/queries/answers.h"
@@ -217,6 +218,20 @@ class TstManualReports : public QObject {
     const wire::Message& held = line.events.at(1).body;
     QCOMPARE(held.text("hold_kind") + " " + held.text("hold_station"), "late-entry WET-1");
     QCOMPARE(held.message("recommended").text("command"), "lots release-hold");
+  }
+
+  void auditValues_coverEveryLotOfABatch() {
+    ReportedLine line;
+    line.start("A"), line.start("B");
+    const TrackIn track_in{.lot = "A", .station = "WET-1", .operations = "10", .more_lots = "B"};
+    const wire::Values before = scheduling::values_of(line.book(), track_in);
+    line.apply(track_in);
+    std::map<std::string, std::string> changes;
+    for (const auto& row : scheduling::changes_of(before, line.book(), track_in, {})) {
+      changes[row.text("value")] = row.text("after");
+    }
+    QCOMPARE(changes["tracked in at"], "WET-1");
+    QCOMPARE(changes["B state"], "processing");
   }
 
   void previews_describeEachCommand() {

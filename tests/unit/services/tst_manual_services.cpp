@@ -184,7 +184,7 @@ class TstManualServices : public QObject {
     QCOMPARE(hosts.book().manual.unsent_runs.size(), 1U);
   }
 
-  void trackIn_isConfirmedQuickly_withItsNoticeAndAuditValues() {
+  void trackIn_isConfirmedQuickly_withItsNotice() {
     ManualHosts hosts;
     QVERIFY(hosts.serve() && hosts.start("A") && hosts.start("B"));
     QVERIFY(hosts.command(SetStation{"OVEN", EquipmentState::kUnscheduledDown, "broken"}));
@@ -193,10 +193,6 @@ class TstManualServices : public QObject {
         hosts.send(TrackIn{.lot = "A", .station = "WET-1", .operations = "10", .more_lots = "B"});
     QVERIFY(hosts.plant.now() - sent_at < millis(100));
     QVERIFY(reply.value().text("notice").contains("OVEN"));
-    std::map<std::string, std::string> changes;
-    for (const auto& row : reply->list("changes")) changes[row.text("value")] = row.text("after");
-    QCOMPARE(changes["tracked in at"], "WET-1");
-    QCOMPARE(changes["B state"], "processing");
     hosts.plant.run(seconds(5));
     QVERIFY(!hosts.members.at(1)->said_something_with("job"));
   }
