@@ -40,6 +40,9 @@ std::vector<std::string> forecast_omissions(const PlantCut& cut) {
     if (is_used) omissions.emplace_back(feature);
   };
   add("waiting for operators, including nights and weekends", needs_operators(model));
+  const bool has_zones =
+      any_of(model.routes, [](const auto& route) { return !route.queue_limits.empty(); });
+  add("queue-time limits at hand-loaded tools", has_zones && needs_operators(model));
   add("the time to carry lots", model.has_manual_transport);
   if (!is_large_plant(cut)) return omissions;
   add("waiting for vehicles", !model.has_manual_transport);
@@ -53,8 +56,6 @@ std::vector<std::string> forecast_omissions(const PlantCut& cut) {
   add("test wafer rules", any_of(model.products, &stations::Product::is_test_wafers));
   add("setups of batch tools", any_of(model.families, has_batch_setups));
   add("dedication of batch tools", has_batch_dedication(book));
-  const bool has_zones =
-      any_of(model.routes, [](const auto& route) { return !route.queue_limits.empty(); });
   add("holds after queue-time violations", has_zones);
   add("waiting for blocked queue-time zones",
       has_zones && book.rules().has(feature::kBlockedZones));

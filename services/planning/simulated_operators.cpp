@@ -3,13 +3,19 @@
 #include <algorithm>
 #include <utility>
 
+#include "services/dispatch/rules/derived_rules.h"
 #include "services/dispatch_rules/plant_fab.h"
 
 namespace cohort::services::planning {
 namespace {
 
-void remove_step_measurements(stations::Route& route) {
+/// Operators can meet a queue-time limit in ways that dispatch cannot, such as by batching lots at
+/// different steps. Enforcing the limit would leave such lots on hold, without an ETA.
+void remove_operator_duties(const stations::PlantModel& model, stations::Route& route) {
   for (auto& [step, spec] : route.step_specs) spec.measures.clear();
+  std::erase_if(route.queue_limits, [&](const stations::QueueLimit& limit) {
+    return simulation::is_hand_loaded(model, model.recipe_at(route, limit.to_step).family);
+  });
 }
 
 /// Gives each variant a recipe of its own, because automatic dispatch forms batches by recipe.
@@ -52,11 +58,12 @@ dispatch::PlantBook with_simulated_operators(const dispatch::PlantBook& source) 
     recipe.measures.reset();
     recipe.more_measures.clear();
   }
-  for (stations::Route& route : book.model.routes) remove_step_measurements(route);
+  for (stations::Route& route : book.model.routes) remove_operator_duties(book.model, route);
   for (auto& [number, version] : book.earlier_routes) {
-    remove_step_measurements(version.route);
+    remove_operator_duties(book.model, version.route);
     add_variant_recipes(book, version.route);
   }
+  for (auto& [name, lot] : book.active) dispatch::update_rules(book, lot);
   return dispatch::PlantBook(std::move(book));
 }
 

@@ -42,6 +42,17 @@ task::Task<Exit> change_route(Context context, const catalog::Command* command,
   co_return Exit::kUsage;
 }
 
+/// Edits a lot's route, and prints the resulting steps.
+task::Task<Exit> edit_route(Context context, const catalog::Command* command, Arguments arguments) {
+  const std::string done = catalog::fill_in(command->done, arguments);
+  const auto outcome = co_await send_command(context, command, std::move(arguments));
+  const auto* const reply = std::get_if<client::Message>(&outcome);
+  if (reply == nullptr) co_return std::get<Exit>(outcome);
+  context.line(harmless(done));
+  if (reply->has("notice")) context.line(harmless(reply->text("notice")));
+  co_return Exit::kOk;
+}
+
 /// Merges the lots and reports the wafers that changed slots.
 task::Task<Exit> merge_lots(Context context, const catalog::Command* command, Arguments arguments) {
   if (context.json || context.dry_run) co_return co_await run_command(context, command, arguments);
@@ -92,6 +103,7 @@ void check_station_state(const Arguments& arguments) {
 constexpr Refinement kRefinements[] = {
     {.command = "lots start-week", .run = plan_week},
     {.command = "lots change-route", .run = change_route},
+    {.command = "lots edit-route", .run = edit_route},
     {.command = "lots merge", .run = merge_lots},
     {.command = "lots track-in", .run = run_track_in},
     {.command = "lots track-out", .run = run_step_report},

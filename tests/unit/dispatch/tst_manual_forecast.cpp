@@ -68,6 +68,18 @@ class TstManualForecast : public QObject {
     QCOMPARE(finish_minutes(line), "A:140 B:120 ");
   }
 
+  void queueTimeAtABusyTool_doesNotCostTheEta() {
+    QFETCH_GLOBAL(bool, is_large);
+    manual_line::ManualLine line(manual_model_of_size(is_large));
+    for (const char* name : {"A", "B"}) {
+      line.start(name);
+      line.track_in(name, "WET-1", "10");
+      QCOMPARE(line.track_out(name, 1), "ok");
+    }
+    line.advance_to(115 * stations::kPlantMinute);
+    QVERIFY2(!finish_minutes(line).contains(":0 "), finish_minutes(line).c_str());
+  }
+
   void privateSteps_areIncluded() {
     QFETCH_GLOBAL(bool, is_large);
     using services::dispatch::EditRoute;
