@@ -131,7 +131,7 @@ class TrackingTest(unittest.TestCase):
         self.assert_fails(1, "check the spelling", "lots trace --material B-1270 --hold")
         self.cohort(f"lots trace --station WET-1 --from {datetime.datetime.now(TAIPEI) - datetime.timedelta(minutes=5):%H:%M}", "4 wafers")
         self.assert_fails(2, "has no time of day", "lots track-in L --station GAUGE --op 1050 --at 2027-01-15 --reason outage")
-        self.assert_fails(1, "in the future", "lots track-in L --station GAUGE --op 1050 --at '2200-01-15 10:00' --reason outage")
+        self.assert_fails(1, "in the future", "lots track-in L --station GAUGE --op 1050 --at '2099-01-15 10:00' --reason outage")
         self.cohort("lots track-in L --station GAUGE --op 1050 --at now --reason outage", "late entry recorded")
         self.cohort("lots expedite L --due-in 2d")
         lot = self.lot()

@@ -30,7 +30,8 @@ PaletteQuery::PaletteQuery(const QString& text, const QStringList& kinds, const 
   QStringList names;
   for (const QString& word : typed) {
     const bool isFirst = names.isEmpty() && acts_.isEmpty();
-    if (begins(acts, word, isFirst)) {
+    // The article in "Skip a step" must not select a command such as "abort".
+    if (word != u"a" && begins(acts, word, isFirst)) {
       acts_ += word;
     } else if (!begins(kinds, word, isFirst)) {
       names += word;

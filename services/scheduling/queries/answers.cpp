@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "platform/base/feature_table.h"
 #include "services/catalog/causes.h"
 #include "services/dispatch/book/book_codec.h"
 #include "services/dispatch/book/stockers.h"
@@ -276,12 +275,6 @@ LotRow row_of(const Book& book, const Lot& lot) {
   row.step = lot.step;
   row.steps_skipped = lot.flow.skipped_steps;
   row.steps_done = std::max<std::int64_t>(0, row.step - 1 - row.steps_skipped);
-  // The archive entries of earlier levels do not say how many steps precede them.
-  const bool has_step_count =
-      !is_over || lot.history.empty() || lot.history.back().details != dispatch::StepDetails();
-  if (has_step_count && book.rules().has(feature::kCompleteHistory)) {
-    row.moves = std::max<std::int64_t>(0, dispatch::history_size(lot) - row.steps_skipped);
-  }
   row.wait_until_ms = lot.flow.wait_until_ms;
   row.pass = lot.pass;
   row.priority = text_of(lot.priority);

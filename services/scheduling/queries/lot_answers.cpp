@@ -19,6 +19,7 @@
 #include "services/scheduling/queries/answers.h"
 #include "services/scheduling/queries/history_reply.h"
 #include "services/scheduling/queries/list_answers.h"
+#include "services/scheduling/storage/wafer_history.h"
 #include "services/scheduling/trace/api.h"
 
 namespace cohort::services::scheduling {
@@ -82,14 +83,43 @@ Result<std::vector<LotRef>> page_of(const std::vector<const Lot*>& lots, const L
   return page;
 }
 
-Result<LotRow> row_at(const LotSources& sources, const LotRef& place) {
+bool has_tracked_tools(const Book& book) {
+  return book.model.has_manual_transport ||
+         std::ranges::any_of(book.model.stations, &stations::Station::is_manual);
+}
+
+/// Counts the lot's completed steps in all passes. Returns no value if the count is unknown.
+std::optional<std::int64_t> count_moves(const LotSources& sources, const Lot& lot) {
   const Book& book = sources.state.book().book();
-  if (const auto* const lot = std::get_if<const Lot*>(&place)) return row_of(book, **lot);
+  // The archive entries of earlier levels do not say how many steps precede them.
+  const bool has_step_count = !dispatch::is_over(lot.state) || lot.history.empty() ||
+                              lot.history.back().details != dispatch::StepDetails();
+  if (!has_step_count || !book.rules().has(feature::kCompleteHistory)) return std::nullopt;
+  std::int64_t moves = std::int64_t{dispatch::history_size(lot)} - lot.flow.skipped_steps;
+  // An undo starts a pass, and voids one completed step. Only its note records that.
+  if (lot.pass > 0 && has_tracked_tools(book)) {
+    const auto history = full_history(sources.archive, lot);
+    if (!history) return std::nullopt;
+    moves -=
+        std::ranges::count(history->notes, dispatch::NoteKind::kVoid, &dispatch::LotNote::kind);
+  }
+  return std::max<std::int64_t>(0, moves);
+}
+
+LotRow row_with_moves(const LotSources& sources, const Lot& lot) {
+  LotRow row = row_of(sources.state.book().book(), lot);
+  row.moves = count_moves(sources, lot);
+  return row;
+}
+
+Result<LotRow> row_at(const LotSources& sources, const LotRef& place) {
+  if (const auto* const lot = std::get_if<const Lot*>(&place))
+    return row_with_moves(sources, **lot);
   COHORT_ASSERT(sources.archive != nullptr, "the archive must be open to read an archived lot");
   const auto past = sources.archive->lot(std::get<std::uint64_t>(place));
   if (!past) return std::unexpected(past.error());
   if (!*past) return make_error(Errc::kCorrupt, "a lot in the archive index has no entry");
-  return row_of(book, **past);
+  return row_with_moves(sources, **past);
 }
 
 Result<Lot> find_lot(const LotSources& sources, const std::string& name) {
@@ -227,7 +257,7 @@ Result<LotDetail> show_lot(const LotSources& sources, const std::string& name,
   if (!found) return std::unexpected(found.error());
   const Lot& lot = *found;
   LotDetail answer;
-  static_cast<LotRow&>(answer) = row_of(state.book().book(), lot);
+  static_cast<LotRow&>(answer) = row_with_moves(sources, lot);
   answer.why = dispatch::why(state.book(), lot);
   answer.user_texts = find_user_texts(state.book().book(), lot, answer.why);
   answer.next_step = describe_next_step(state.book().book(), lot);

@@ -222,6 +222,8 @@ class TstWaferHistory : public QObject {
     plant.apply(dispatch::HoldLot{"L", "test", 3});
     for (int step = 0; step < 2; ++step) plant.measure(400, 3);
     plant.apply(dispatch::ReworkLot{"L", 1, "again"});
+    plant.apply(dispatch::ReleaseHold{"L", 0});
+    plant.apply(dispatch::HoldLot{"L", "test", 3});
     for (int step = 0; step < 2; ++step) plant.measure(400, 3);
     QVERIFY(plant.show("L")->moves == 4);
     plant.apply(dispatch::CancelLot{"L", "test"});
