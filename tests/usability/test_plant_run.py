@@ -14,7 +14,8 @@ from typing import Any
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "lab"))
 from process_plant import TIMEOUT_S, Plant, answers, enter_own_network, read, until  # noqa: E402
 
-EXAMPLE = (Path(__file__).resolve().parents[2] / "deploy/config/manual-line.toml").read_text().replace("manual-line-data", "data")
+PROJECT = Path(__file__).resolve().parents[2]
+EXAMPLE = (PROJECT / "deploy/config/manual-line.toml").read_text().replace("manual-line-data", "data")
 MORE_SITES = "".join(f'[[sites]]\nnumber = {site}\nname = "s{site}"\naddress = "127.0.0.{site}"\nport = 7401\n' for site in (2, 3))
 
 
@@ -91,6 +92,23 @@ class PlantRunTest(unittest.TestCase):
         self.do("lots track-in L1 --station FURNACE-1 --op 20")
         until("the tool has run the step", lambda: self.lot()["step"] == 3)
         self.assertEqual(self.lot()["state"], "waiting")
+
+    def test_hand_loaded_tool_runs_on_the_confirmed_port(self) -> None:
+        # The mock rejects unannounced carriers, and this profile announces only those on port 2.
+        profile = (PROJECT / "tests/peers/etcher_300mm.toml").read_text().replace("etch-oxide", "OXIDE-100")
+        Path(self.plant.path("oryx.toml")).write_text(profile + 'steps.announce = [{ use = "bind-carrier", when = { port = 2 } }]\n')
+        self.plant.launch("tool", [sys.executable, "-B", PROJECT / "tests/peers/etcher_300mm.py", "--port", "7501", "--wafer-s", "0.01"])
+        self.start()
+        self.plant.write_plant_file(EXAMPLE.replace('"furnace"\nmanual = true', '"furnace"\naddress = "127.0.0.1"\nport = 7501\nprofile = "oryx.toml"'))
+        self.do("plant apply --yes")
+        self.do("lots start Diode --lot L1 --step 2")
+        track_in = "lots track-in L1 --station FURNACE-1 --op 20"
+        until("the plant knows the tool's ports", lambda: "allowed: 1 to 2" in self.do(track_in + " --port 3", 1))
+        self.assertIn("confirm it with --port", self.do(track_in, 1))
+        self.do(track_in + " --port 2")
+        until("the tool has finished", lambda: self.plant.run("lots", "track-out", "L1", "--op", "20", "--value", "thickness=99,99,99,99,99")[0] == 0)
+        self.assertEqual(len(read(self.plant.path("wafers.jsonl")).splitlines()), 25)
+        self.assertEqual((self.lot()["step"], self.lot()["state"]), (3, "waiting"))
 
     def test_plant_grows_to_three_sites(self) -> None:
         self.start()
