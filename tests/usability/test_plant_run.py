@@ -93,6 +93,13 @@ class PlantRunTest(unittest.TestCase):
         until("the tool has run the step", lambda: self.lot()["step"] == 3)
         self.assertEqual(self.lot()["state"], "waiting")
 
+    def test_edited_instructions_reach_lots_in_wip(self) -> None:
+        self.start()
+        self.do("lots start Diode --lot L1")
+        self.plant.write_plant_file(EXAMPLE.replace("Rinse and dry.", "Rinse twice."))
+        self.assertIn("instructions of step 1 (op 10, RCA) changed", self.do("plant apply --yes"))
+        self.assertIn("Rinse twice.", self.do("lots track-in L1 --station WET-1 --op 10"))
+
     def test_hand_loaded_tool_runs_on_the_confirmed_port(self) -> None:
         # The mock rejects unannounced carriers, and this profile announces only those on port 2.
         profile = (PROJECT / "tests/peers/etcher_300mm.toml").read_text().replace("etch-oxide", "OXIDE-100")
