@@ -42,7 +42,7 @@ class WipImportTest(unittest.TestCase):
         return first
 
     def test_import_is_previewed_confirmed_and_repeatable(self) -> None:
-        self.assertRegex(self.do(f"--dry-run lots import {self.sheet}"), r"(?s)'Slots': slots.*A: .*must start op 20 by 2.*B: .*ON HOLD")
+        self.assertRegex(self.do(f"--dry-run lots import {self.sheet}"), r"(?s)A: .*must start op 20 by 2.*B: .*ON HOLD.*'Slots': slots")
         self.assertIn("--yes", self.do(f"lots import {self.sheet}", 2))
         self.assertEqual(self.lot("A"), {})
         self.assertIn("imported: 2 lots", self.do(f"lots import {self.sheet} --yes"))
@@ -75,6 +75,11 @@ class WipImportTest(unittest.TestCase):
         page = self.plant.path("page.html")
         self.do(f"lots traveler BOX-9 --html {page}")
         self.assertRegex(read(page), r"(?s)<b>A-1</b>.*<b>BOX-9</b>.*K6b.*imported at op 20.*103\.25.*Spin at 3000 rpm")
+        self.do("lots edit-route A-1 replace --op 30 --recipe COAT --variant SLOW --instructions Half-speed --reason trial")
+        self.do(f"lots traveler A-1 --html {page}")
+        self.assertIn("Half-speed", read(page))
+        self.do(f"lots traveler A --html {page}")
+        self.assertNotIn("Half-speed", read(page))
         self.do(f"stations labels --html {page}")
         self.assertIn("<b>FURNACE-1</b>", read(page))
 

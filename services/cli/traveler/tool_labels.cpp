@@ -10,7 +10,8 @@ namespace {
 
 constexpr std::string_view kToolLabelStyle = R"(
 figure { display: inline-block; box-sizing: border-box; vertical-align: top; min-width: 50%; padding: 6mm 3mm; border: 1px dashed #888 }
-figcaption b { display: block; font-size: 18pt }
+figcaption { display: flex; flex-direction: column-reverse }
+figcaption b { font-size: 18pt }
 )";
 
 }  // namespace

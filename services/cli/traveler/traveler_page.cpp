@@ -44,7 +44,7 @@ tr { break-inside: avoid }
 .box { display: inline-block; box-sizing: border-box; width: 14mm; height: 6mm; margin: .3mm; border: 1px solid #000; vertical-align: middle }
 .box.wide { width: 32mm }
 .box.slot { width: 7mm }
-.box.tick { width: 4mm; height: 4mm }
+.box.tick { width: 4mm; height: 4mm; margin-left: 2.5mm }
 )";
 
 std::string html_line(std::string_view html) {
@@ -219,10 +219,11 @@ class TravelerWriter {
 
   void add_note(const NoteRow& note) {
     add_remark(
-        fmt::format("{}{} &ndash; {}: {}{}",
+        fmt::format("{}{}{} &ndash; {}: {}{}",
                     note.at_utc_ms > 0 ? calendar_.format(WallTime{note.at_utc_ms * 1'000'000})
                                        : calendar_.format_plant(note.at_ms),
                     note.details.user.empty() ? "" : ", " + escape(note.details.user),
+                    note.details.operation.empty() ? "" : ", op " + escape(note.details.operation),
                     escape(note.kind), escape_multiline(note.text),
                     note.reason.empty() ? "" : " (reason: " + escape_multiline(note.reason) + ")"));
   }
@@ -361,17 +362,18 @@ class TravelerWriter {
       if (!spec.variant.empty()) break;  // The instructions replace the recipe's settings.
       instructions += html_line(escape(parameter.name) + " = " + exact_number(parameter.value));
     }
+    const bool is_next = step == lot_.step;
+    const bool is_running = is_next && lot_.state == "processing";
     std::string entries;
     if (!spec.mask.empty()) entries += html_line("Mask <b>" + escape(spec.mask) + "</b>");
     for (const std::string& material : spec.materials) {
-      entries += html_line("<b>" + escape(material) + "</b> batch " + empty_box("wide"));
+      entries += html_line("<b>" + escape(material) + "</b> batch " +
+                           (is_running ? "recorded at track-in" : empty_box("wide")));
     }
     for (const auto& plan : stations::measurement_plan(model_, *route_, step)) {
       entries += value_boxes(plan);
     }
     const std::string_view label = route_->operation_at(step);
-    const bool is_next = step == lot_.step;
-    const bool is_running = is_next && lot_.state == "processing";
     add_row(is_next ? "open next" : "open",
             {"<b>" + (label.empty() ? fmt::format("S{}", step) : escape(label)) + "</b>",
              tools_for(step) + html_line(escape(stations::recorded_recipe(recipe, spec.variant))),

@@ -9,6 +9,7 @@
 
 #include "services/scheduling/adapters/lot_archive_file.h"
 #include "services/scheduling/api.h"
+#include "services/scheduling/driver/requests.h"
 #include "services/scheduling/queries/lot_lookup.h"
 #include "unit/dispatch/manual_line.h"
 
@@ -150,6 +151,20 @@ class TstWipSheet : public QObject {
     const WipReading reading = read_wip_text({std::istreambuf_iterator<char>(in), {}}, {});
     QCOMPARE(reading.lots.size(), 6U);
     QVERIFY(reading.report.warnings.empty() && reading.report.omissions.empty());
+  }
+
+  void connectedTool_getsTheBoxId_whichThenCannotChange() {
+    namespace dispatch = services::dispatch;
+    stations::PlantModel model = dispatch::manual_line::manual_model();
+    model.stations[0].is_manual = false;
+    dispatch::manual_line::ManualLine line(model);
+    QCOMPARE(line.apply(ImportLots{read_wip_text("Lot,Op,Box,Slots\nA,10,B1,1 3\n").lots}), "ok");
+    QCOMPARE(line.track_in("A", "WET-1", "10"), "ok");
+    const dispatch::Order& order = line.book().orders.at(line.lot("A").order);
+    const auto carrier = services::scheduling::request_of(line.book(), order, "key").carriers.at(0);
+    QCOMPARE(carrier.id, "B1");
+    QCOMPARE(carrier.wafers, 0b101U);
+    QCOMPARE(line.apply(dispatch::LabelLot{"A", "B2"}), "lot-busy");
   }
 
   void boxAndWaferIds_leadToTheirLot_evenInTheArchive() {
