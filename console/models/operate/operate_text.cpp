@@ -49,9 +49,7 @@ QString stepName(const StepPosition& position) {
 }
 
 QString positionText(const StepPosition& position) {
-  const QString text = tr("%1, %2").arg(stepName(position), position.recipe);
-  return position.pass == 0 ? text
-                            : tr("%1, pass %2").arg(text, QString::number(position.pass + 1));
+  return tr("%1, %2").arg(stepName(position), position.recipe);
 }
 
 QString allowedToolsText(const OperateLot& lot) {

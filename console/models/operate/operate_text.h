@@ -9,7 +9,8 @@ namespace cohort::console {
 
 /// Names a step: "op 1090", or "step 5" if it has no label.
 QString stepName(const StepPosition& position);
-/// Names a step with its recipe, such as "op 1090, GATE-OX" or "op 1090, GATE-OX, pass 2".
+/// Names a step with its recipe, such as "op 1090, GATE-OX". The pass is left out,
+/// because it stays raised for all steps after an undo or rework.
 QString positionText(const StepPosition& position);
 /// Lists the tools that may run the lot's step, such as "WET-1 or WET-2".
 QString allowedToolsText(const OperateLot& lot);

@@ -27,7 +27,7 @@ constexpr int kMaxVisibleNoteRows = 8;
 QList<Column> noteColumns() {
   return {{tr("Time"), QStringLiteral("time"), true, 12},
           {tr("User"), QStringLiteral("user"), false, 8},
-          {tr("Comments and holds"), QStringLiteral("note"), false, 26}};
+          {tr("Note"), QStringLiteral("note"), false, 26}};
 }
 
 QList<Column> newsColumns() {

@@ -220,6 +220,27 @@ class TstConsoleOperator : public QObject {
     QVERIFY2(history.contains("B-1207") && history.contains("D-88"), history.constData());
   }
 
+  void repeatedRequest_succeedsWithoutEffect() {
+    CommandDraft draft = draftOf(CommandAction::kTrackIn, QStringLiteral("2651-01"),
+                                 {{"station", "WET-5"}, {"steps", "1"}});
+    draft.requestId = 68;
+    QList<CommandPhase> replies;
+    const QObject listener;
+    connect(&terminal_->source, &PlantSource::batch, &listener,
+            [&](const QList<PlantEvent>& events) {
+              for (const PlantEvent& event : events) {
+                const auto* const change = std::get_if<CommandChange>(&event.body);
+                if (change != nullptr && !isPending(change->record))
+                  replies += change->record.phase;
+              }
+            });
+    for (const int count : {1, 2}) {
+      terminal_->source.submit(draft, QStringLiteral("maria"), {});
+      QVERIFY(until([&] { return replies.size() == count; }));
+      QCOMPARE(replies.last(), CommandPhase::kReported);
+    }
+  }
+
   void otherScreens_showTheLine() {
     run("lots track-in 2650-01 --station FURNACE-2 --op 20");
     MainWindow& window = terminal_->window;

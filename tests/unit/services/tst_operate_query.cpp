@@ -109,5 +109,5 @@ class TstOperateQuery : public QObject {
   }
 };
 
-QTEST_APPLESS_MAIN(TstOperateQuery)
+QTEST_GUILESS_MAIN(TstOperateQuery)
 #include "tst_operate_query.moc"
