@@ -6,6 +6,7 @@
 #include <array>
 #include <cmath>
 
+#include "services/plant_sheets/names.h"
 #include "stations/model/check.h"
 #include "stations/model/limits.h"
 
@@ -182,6 +183,22 @@ bool has_numeric_limits(const FlowSheet& sheet, const table::Row& row) {
       });
 }
 
+/// Replaces the characters that separate the parts of NAME@SLOT=VALUE,VALUE.
+std::string read_parameter_name(const FlowSheet& sheet, const table::Row& row,
+                                std::string_view text) {
+  std::string name;
+  const std::string line = single_line(text);
+  for (const std::string& part : split_cell(line, {"@", "=", ","})) {
+    name += (name.empty() ? "" : " ") + part;
+  }
+  if (name != line) {
+    sheet.log().note(fmt::format("{}: parameter '{}' is not a valid name, and becomes '{}'",
+                                 sheet.location(row, Column::kParameter), table::excerpt(line),
+                                 table::excerpt(name)));
+  }
+  return name;
+}
+
 void read_sample(const FlowSheet& sheet, const table::Row& row, PlannedMeasurement& planned) {
   const std::string_view wafers = sheet.text(row, Column::kWafers);
   if (table::is_one_of(compact(wafers), {"all", "each", "every", "allwafers"}) ||
@@ -257,8 +274,7 @@ void add_measurement(const FlowSheet& sheet, const table::Row& row, FlowStep& st
   table::Heading heading = table::split_heading(text);
   if (!quantity.unit.empty() && quantity.unit != heading.unit) heading = {std::string(text), {}};
   if (quantity.unit.empty()) quantity.unit = heading.unit;
-  quantity.name = NameTable("parameter", NameStyle::kParameter)
-                      .add(heading.name, sheet.location(row, Column::kParameter), sheet.log());
+  quantity.name = read_parameter_name(sheet, row, heading.name);
   if (is_verdict(quantity.unit) || is_verdict(sheet.cell(row, Column::kSpec)) ||
       is_verdict(sheet.cell(row, Column::kTarget))) {
     quantity = {quantity.name, std::string(stations::kPassFailUnit), stations::kPass,
@@ -309,6 +325,9 @@ void read_measurement_sheet(const FlowSheet& sheet, std::vector<FlowRoute>& rout
     }
     if (!sheet.text(row, Column::kOp).empty()) {
       op = sheet.text(row, Column::kOp);
+    } else if (op.empty()) {
+      sheet.error(row, Column::kOp, "the first measurement has no operation");
+      continue;
     } else {
       sheet.log().note_row(sheet.name(), row.line, "Op is repeated from above");
     }

@@ -3,7 +3,6 @@
 
 #include "services/plant_sheets/flow.h"
 #include "services/plant_sheets/flow_sheet.h"
-#include "services/plant_sheets/names.h"
 
 namespace cohort::services::sheets {
 

@@ -28,7 +28,6 @@ bool is_ascii_letter(char letter) {
 }  // namespace
 
 std::string to_valid_name(std::string_view text, NameStyle style) {
-  const char separator = style == NameStyle::kParameter ? '_' : '-';
   std::string name;
   bool needs_separator = false;
   while (!text.empty()) {
@@ -43,7 +42,7 @@ std::string to_valid_name(std::string_view text, NameStyle style) {
         (first == '.' && style == NameStyle::kLabel && !name.ends_with('.'));
     if (is_ascii_letter(first) || table::is_digit(first)) {
       const bool is_separated = name.empty() || name.ends_with('-') || name.ends_with('_');
-      if (needs_separator && !is_separated) name += separator;
+      if (needs_separator && !is_separated) name += '-';
     } else if (!is_punctuation || name.empty()) {
       needs_separator = true;
       continue;
@@ -51,8 +50,8 @@ std::string to_valid_name(std::string_view text, NameStyle style) {
     name += piece;
     needs_separator = false;
   }
-  if (style != NameStyle::kLabel && !name.empty() && !is_ascii_letter(name.front())) {
-    name.insert(0, style == NameStyle::kTool ? "T" : "P");
+  if (style == NameStyle::kTool && !name.empty() && !is_ascii_letter(name.front())) {
+    name.insert(0, "T");
   }
   name.resize(std::min(name.size(), stations::limits::kNameBytes));
   if (name.ends_with('.')) name.pop_back();

@@ -11,9 +11,8 @@
 namespace cohort::services::sheets {
 
 enum class NameStyle : std::uint8_t {
-  kTool,       ///< Starts with a letter and has no dots. Spaces become '-'.
-  kParameter,  ///< Like kTool, but spaces become '_'.
-  kLabel,      ///< Routes, recipes, products and operations. May start with a digit and have dots.
+  kTool,   ///< Starts with a letter and has no dots.
+  kLabel,  ///< Routes, recipes, products and operations. May start with a digit and have dots.
 };
 
 /// Returns `text` if it is valid, or else the closest valid name, which may be empty.

@@ -120,8 +120,13 @@ class RouteReader {
     }
     const std::string name =
         names_.routes.add(route_text_, sheet_.location(row, Column::kRoute), log_);
-    if (route_ != kNoRoute && routes_[route_].name == name) return true;
-    const auto known = std::ranges::find(routes_, name, &FlowRoute::name);
+    const auto known = std::ranges::find_if(routes_, [&name](const FlowRoute& route) {
+      return table::lowercase(route.name) == table::lowercase(name);
+    });
+    if (known != routes_.end() && known->name != name) {
+      log_.note_row(sheet_.name(), row.line, fmt::format("'{}' is read as {}", name, known->name));
+    }
+    if (static_cast<std::size_t>(known - routes_.begin()) == route_) return true;
     if (known != routes_.end() && known->sheet != sheet_.name()) {
       sheet_.error(row, Column::kRoute,
                    fmt::format("route {} is also in {}; choose one with --sheet routes=NAME", name,

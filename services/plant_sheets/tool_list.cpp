@@ -24,6 +24,10 @@ void ToolList::read(const FlowSheet& sheet) {
       sheet.log().warn_row(sheet.name(), row.line, "not used, because there is no tool name");
       continue;
     }
+    if (table::is_one_of(compact(sheet.cell(row, Column::kTool)), {"total", "totals", "sum"})) {
+      sheet.log().note_row(sheet.name(), row.line, "not used (totals)");
+      continue;
+    }
     if (tools_.size() >= stations::limits::kStations) {
       return sheet.error(row, Column::kTool,
                          fmt::format("a plant has at most {} tools", stations::limits::kStations));

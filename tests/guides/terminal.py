@@ -18,6 +18,7 @@ state=$1/.shell
 [[ -e $state ]] && source "$state" 2>/dev/null
 eval "$2"
 code=$?
+[[ $3 == background ]] && exit $code  # Its variables are out of date by now.
 { declare -p | grep -vE '^declare -[a-zA-Z]*r'; printf 'cd %q\\n' "$PWD"; } >"$state"
 exit $code
 """
@@ -91,7 +92,7 @@ class Reader:
         """Starts a long-running command in its own terminal and waits for it to print `until`."""
         log = self.folder / f".terminal-{len(self.background)}"
         with log.open("wb") as out:
-            program = subprocess.Popen(["/bin/bash", *self.words(command)], cwd=self.folder, env=self.environment,
+            program = subprocess.Popen(["/bin/bash", *self.words(command), "background"], cwd=self.folder, env=self.environment,
                                        stdin=subprocess.PIPE, stdout=out, stderr=out, start_new_session=True)
         self.background.append((program, log))
         self.wait_for(lambda text: until in text, f"'{until}'")

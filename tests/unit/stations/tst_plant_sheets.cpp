@@ -146,7 +146,7 @@ class PlantSheetsTest : public QObject {
                         "Clean,10,WB 1 or WB 2,30,,\n"
                         "Oxidize,20,4 inch tube,120,Oxide thickness,25 ± 10% \n"
                         ",,,,Haze,pass/fail\n"
-                        ",,,,Particles,< 5\n"
+                        ",,,,Particles @ edge,< 5\n"
                         "Rinse,30,wb 2,5,Resistivity (MΩ cm),15-18.2\n"
                         "Total,,,155,,\n"}});
     VERIFY_CONVERTED(line);
@@ -160,8 +160,9 @@ class PlantSheetsTest : public QObject {
     QCOMPARE(line.recipe(3).qualified_tools, Texts{"WB-2"});
     const auto& measures = line.spec(2).measures;
     QCOMPARE(measures.size(), 3U);
-    QVERIFY(measures[0].quantity == (stations::Measurement{"Oxide_thickness", "", 22.5, 27.5}));
+    QVERIFY(measures[0].quantity == (stations::Measurement{"Oxide thickness", "", 22.5, 27.5}));
     QVERIFY(measures[1].quantity.is_pass_fail());
+    QCOMPARE(measures[2].quantity.name, "Particles edge");
     QVERIFY(measures[2].quantity.high == 5 && !measures[2].quantity.low_limit());
     QVERIFY(line.spec(3).measures.at(0).quantity ==
             (stations::Measurement{"Resistivity", "MΩ cm", 15, 18.2}));
@@ -199,13 +200,15 @@ class PlantSheetsTest : public QObject {
   void reads_several_routes_and_tool_groups() {
     const SheetOutcome line = convert_files(
         {{"a.csv",
-          "Equipment ID,Family,Qty,Lots per batch\nTUBE,Furnace,2,4\nRTP,Furnace,,1\nSEM,,,\n"},
+          "Equipment ID,Family,Qty,Lots per "
+          "batch\nTUBE,Furnace,2,4\nRTP,Furnace,,1\nSEM,,,\nTotal,,4,\n"},
          {"b.csv",
           "Flow,Op,Tool,Recipe,Time,Max wait since,Max wait before (h)\n,,,,min,,\n"
-          "A,010,Furnace,OX,30,,\n,020,SEM,CD,0:10:00,,\n,030,TUBE,SINTER,1 h,10,2\n"
+          "A,010,Furnace,OX,30,,\n,020,SEM,CD,0:10:00,,\na,030,TUBE,SINTER,1 h,10,2\n"
           "B,010,sem,CD,,,\n"},
          {"c.csv", "Flow,Op,Parameter,Nominal,Tol,Unit\nA,20,cd,1,0.1,um\n,,angle,90,2,deg\n"}});
     VERIFY_CONVERTED(line);
+    QCOMPARE(line.model.stations.size(), 4U);
     QCOMPARE(line.model.routes.size(), 2U);
     QCOMPARE(line.model.products.size(), 2U);
     QCOMPARE(line.model.recipes.size(), 3U);
