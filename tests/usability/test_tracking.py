@@ -138,7 +138,7 @@ class TrackingTest(unittest.TestCase):
         self.assertAlmostEqual(lot["due_ms"] - lot["plant_time_ms"], 48 * 3_600_000, delta=60_000)
 
         Path(self.plant.file).write_text(Path(self.plant.file).read_text() + '[[fab.routes.steps]]\nop = "1070"\nrecipe = "coat"\n')
-        self.cohort("plant apply")
+        self.cohort("plant apply --yes")
         self.assertRegex(self.cohort("lots show L"), r"as it was until \d{4}-")
 
     def test_plant_without_calendar(self) -> None:

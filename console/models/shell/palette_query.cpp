@@ -30,7 +30,8 @@ PaletteQuery::PaletteQuery(const QString& text, const QStringList& kinds, const 
   QStringList names;
   for (const QString& word : typed) {
     const bool isFirst = names.isEmpty() && acts_.isEmpty();
-    // The article in "Skip a step" must not select a command such as "abort".
+    // "a" is an article inside a command's title, and otherwise the beginning of a name.
+    if (word == u"a" && !acts_.isEmpty() && &word != &typed.last()) continue;
     if (word != u"a" && begins(acts, word, isFirst)) {
       acts_ += word;
     } else if (!begins(kinds, word, isFirst)) {
