@@ -34,6 +34,7 @@ std::uint64_t Judge::on_command(const GeneratedCommand& generated) {
   const dispatch::Command& command = generated.command;
   const dispatch::Book& book = cluster_.book();
   check_questions(book);
+  check_log_record(command);
   if (const auto* set = std::get_if<dispatch::SetStation>(&command)) excuse(set->station);
   if (const auto* set = std::get_if<dispatch::SetVehicleLevel>(&command)) excuse(set->vehicle);
   if (const auto* resolve = std::get_if<dispatch::ResolveLot>(&command))
@@ -154,6 +155,15 @@ void Judge::check_storage() {
     if (member->state->book().book() == copy->book()) continue;
     context_.fail("storage", "the member on host {} has a different book", member->site.value);
   }
+}
+
+void Judge::check_log_record(const dispatch::Command& command) {
+  const auto received = scheduling::command_of(scheduling::message_of(command));
+  if (!received) return;
+  const auto logged = dispatch::decode_command(encode_command(*received));
+  if (logged) return;
+  context_.fail("storage", "{} cannot be read back from the log: {}", format_command(command),
+                logged.error().text);
 }
 
 void Judge::check_questions(const dispatch::Book& book) {

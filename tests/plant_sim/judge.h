@@ -57,6 +57,8 @@ class Judge {
   std::optional<std::pair<const char*, std::string>> unsettled();
 
  private:
+  /// Checks that a restart could replay the command. Refused commands are logged too.
+  void check_log_record(const dispatch::Command& command);
   void check_questions(const dispatch::Book& book);
   /// Lists the lots for which a stocker's actual inventory differs from the inventory recorded in
   /// the book.

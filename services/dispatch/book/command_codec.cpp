@@ -31,7 +31,7 @@ struct UnnamedFields {
       io(value);
     }
   }
-  void unless_default(std::string_view, auto& value) { io(value); }
+  void unless_default(std::string_view name, auto& value) { (*this)(name, value); }
   void thousandths(std::string_view, auto& value) { io(value); }
   void own(auto&... values) { io(values...); }
   void own_text(auto& text) { io(reason(text)); }

@@ -278,6 +278,18 @@ class TstTrackOut : public QObject {
     QCOMPARE(line.lot("L").history.back().completed_ms, 3 * kPlantHour);
   }
 
+  void longTexts_areReadBackFromTheLog() {
+    const std::string text(5'000, 'x');
+    for (const Command& command :
+         {Command(TrackIn{.lot = "L", .station = "OVEN", .more_lots = text, .reason = text}),
+          Command(TrackOut{.lot = "L", .values = text, .comment = text}),
+          Command(LabelLot{.lot = "L", .wafer_ids = text}),
+          Command(EditRoute{.lot = "L", .reason = "x", .instructions = text})}) {
+      const Result<Command> read = decode_command(encode_command(command));
+      QVERIFY(read && encode_command(*read) == encode_command(command));
+    }
+  }
+
   void randomCommands_recordOnlyAuthorizedSteps() {
     std::map<std::size_t, int> accepted;
     for (std::uint64_t seed = 1; seed <= 40; ++seed) {
