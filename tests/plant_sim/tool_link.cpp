@@ -140,7 +140,10 @@ class ToolLink final : public stations::Equipment, public std::enable_shared_fro
   /// A callback that monitors a tool. It returns true when monitoring is complete.
   using Watcher = std::function<bool(Tool&)>;
 
-  bool is_up() { return floor_.tool(name_).is_reachable && is_kept_.value_or(true); }
+  bool is_up() {
+    return floor_.tool(name_).is_reachable &&
+           (!profile_.link.persistent || is_kept_.value_or(true));
+  }
 
   /// Runs `act` at the station and passes its result to `done`. Passes `timeout` instead if the
   /// request or the reply is lost.

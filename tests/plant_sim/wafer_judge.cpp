@@ -26,6 +26,17 @@ std::optional<WaiverKind> waiver_for(const dispatch::Hold& hold) {
   return found == kWaivers.end() ? std::nullopt : std::optional(found->second);
 }
 
+/// Returns the effect of the first step that a lot on a rework route does not repeat, if it goes
+/// straight back to `to_step`.
+Process omitted_process(const dispatch::Book& book, const dispatch::Lot& lot,
+                        std::uint16_t to_step) {
+  const stations::Route& route = book.route_of(lot);
+  const std::uint16_t inspection = route.rework_origin(lot.step);
+  const std::uint16_t target = route.rule_at(inspection).rework.to_step;
+  if (inspection == 0 || to_step <= target || to_step > inspection) return Process::kOther;
+  return process_of(book.model.recipe_at(route, target).name);
+}
+
 void renumber(Waiver& waiver, const std::map<std::uint16_t, std::uint16_t>& matches) {
   for (std::uint16_t* const step : {&waiver.step, &waiver.from_step})
     *step = matches.contains(*step) ? matches.at(*step) : 0;
@@ -303,7 +314,9 @@ void WaferJudge::record_lot_command(std::uint64_t id, const dispatch::Command& c
     } else if (const auto* rework = std::get_if<dispatch::ReworkLot>(&command)) {
       each.position.requests[id] = {{.step = rework->to_step}};
       each.has_extra_reworks = true;
-      if (rework->bypasses_rework_route) each.waivers.push_back({id, WaiverKind::kBypass, now});
+      if (!rework->bypasses_rework_route) continue;
+      each.waivers.push_back(
+          {id, WaiverKind::kBypass, now, 0, omitted_process(book, before, rework->to_step)});
     } else if (const auto* reroute = std::get_if<dispatch::ChangeRoute>(&command)) {
       if (reroute->next_step == 0) continue;
       each.position.requests[id] = {{.step = reroute->next_step}};

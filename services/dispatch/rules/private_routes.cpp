@@ -310,6 +310,8 @@ Result<void> carry_out(Change& change, const EditRoute& edit) {
     if (plan->bypassed != 0) {
       lifted.push_back("the rework route of " + step_name(edited->route, plan->bypassed));
     }
+    std::string abandoned = describe_cut_rework(book.route_of(lot), lot.step, edit.step);
+    if (!abandoned.empty()) lifted.push_back(std::move(abandoned));
     rework = std::move(*plan);
   }
   for (std::string& each : lifted_restrictions(book, lot, edited->route, moved, edited->matches)) {

@@ -43,6 +43,13 @@ Result<void> rework_lot(const Book& book, Lot& lot, const ReworkLot& rework) {
                    "first, use --step {2}; to omit it, add --bypass-rework-route",
                    lot.id, route.rule_at(plan->bypassed).rework.to_step, plan->bypassed + 1);
   }
+  const std::string abandoned = describe_cut_rework(route, lot.step, rework.to_step);
+  if (!abandoned.empty() && !rework.bypasses_rework_route) {
+    return refused(cause::kReworkRouteBypassed,
+                   "lot {} is being reworked, and would leave out {}; if that is intended, add "
+                   "--bypass-rework-route",
+                   lot.id, abandoned);
+  }
   add_note(
       book, lot, NoteKind::kCorrection,
       {fmt::format("rework from step {} to step {}", lot.step, rework.to_step), rework.reason});
@@ -50,6 +57,9 @@ Result<void> rework_lot(const Book& book, Lot& lot, const ReworkLot& rework) {
     add_note(
         book, lot, NoteKind::kWaiver,
         {fmt::format("the rework route of step {} is bypassed", plan->bypassed), rework.reason});
+  }
+  if (!abandoned.empty()) {
+    add_note(book, lot, NoteKind::kWaiver, {"the lot leaves out " + abandoned, rework.reason});
   }
   apply_rework(book, lot, *plan);
   for (Hold& hold : lot.holds) {
@@ -70,6 +80,17 @@ bool is_at_rework_limit(const Lot& lot, std::uint16_t inspection, const ReworkLo
     const auto count = group.past.reworks.find(inspection);
     return count != group.past.reworks.end() && count->second >= loop.max_reworks;
   });
+}
+
+std::string describe_cut_rework(const Route& route, std::uint16_t from_step,
+                                std::uint16_t to_step) {
+  const std::uint16_t inspection = route.rework_origin(from_step);
+  if (inspection == 0 || to_step > inspection) return {};
+  const std::uint16_t target = route.rule_at(inspection).rework.to_step;
+  if (to_step <= target) return {};
+  return fmt::format("the rework route of step {} and the repetition of {}", inspection,
+                     to_step == target + 1 ? fmt::format("step {}", target)
+                                           : fmt::format("steps {} to {}", target, to_step - 1));
 }
 
 void count_rework(Lot& lot, std::uint16_t inspection) {

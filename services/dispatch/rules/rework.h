@@ -30,4 +30,9 @@ void apply_rework(const Book& book, Lot& lot, const ReworkPlan& plan);
 
 Result<void> carry_out(Change& change, const ReworkLot& rework);
 
+/// Describes what a lot on a rework route would leave out by returning to a step behind its loop's
+/// target. Returns an empty string for any other rework.
+std::string describe_cut_rework(const stations::Route& route, std::uint16_t from_step,
+                                std::uint16_t to_step);
+
 }  // namespace cohort::services::dispatch

@@ -376,6 +376,16 @@ class TstDerivedRules : public QObject {
     }
   }
 
+  void rework_leavesAReworkRouteOnlyWithAWaiver() {
+    RuleLine line(litho_model());
+    park(line, 2);
+    QVERIFY(line.apply(ReworkLot{"L", 4, "bad coat"}));
+    QVERIFY(!line.apply(ReworkLot{"L", 3, "x"}));
+    QVERIFY(line.apply(ReworkLot{"L", 3, "x", true}));
+    QCOMPARE(line.lot("L").notes.back().text,
+             "the lot leaves out the rework route of step 3 and the repetition of steps 1 to 2");
+  }
+
   void skipOfAReworkStep_isAWaiver() {
     RuleLine line(litho_model());
     park(line, 2);
