@@ -194,6 +194,19 @@ void add_tracking(const Book& before, const Book& after, const Command& command,
   }
 }
 
+/// Describes the effect of an import or a change of IDs. Returns no value for other commands.
+std::optional<std::string> describe_new_ids(const Book& before, const Book& after,
+                                            const Command& command) {
+  if (const auto* const wip = std::get_if<ImportLots>(&command)) {
+    return describe_import(before, after, *wip);
+  }
+  if (const auto* const label = std::get_if<LabelLot>(&command)) {
+    return fmt::format("the history of lot {} will record: {}", label->lot,
+                       after.lot(label->lot)->notes.back().text);
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 std::string place_of(const Lot& lot) {
@@ -226,13 +239,7 @@ Result<std::string> consequence_of(const PlantBook& book, const Command& command
   PlantBook after = before;
   const Applied applied = after.apply(command, at_ms, origin);
   if (applied.refused) return std::unexpected(*applied.refused);
-  if (const auto* const wip = std::get_if<ImportLots>(&command)) {
-    return describe_import(before.book(), after.book(), *wip);
-  }
-  if (const auto* const label = std::get_if<LabelLot>(&command)) {
-    return fmt::format("the history of lot {} will record: {}", label->lot,
-                       after.book().lot(label->lot)->notes.back().text);
-  }
+  if (auto own = describe_new_ids(before.book(), after.book(), command)) return *own;
   std::vector<std::string> lines;
   std::set<std::string> told;
   if (const auto* const moved = std::get_if<ChangeRoute>(&command)) {

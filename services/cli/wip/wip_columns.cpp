@@ -58,6 +58,13 @@ const WipFieldInfo& info_of(WipField field) {
   return *std::ranges::find(kWipFields, field, &WipFieldInfo::field);
 }
 
+std::optional<WipField> field_named(std::string_view name) {
+  for (const WipFieldInfo& info : kWipFields) {
+    if (info.name == name) return info.field;
+  }
+  return std::nullopt;
+}
+
 std::vector<std::string> heading_words(std::string_view heading) {
   const std::string text = normalize_words(heading);
   std::vector<std::string> words;
@@ -127,13 +134,13 @@ Result<WipMapping> parse_wip_mapping(const std::vector<std::string>& items) {
     const std::size_t equals = std::min(item.find('='), item.size());
     const std::string name = table::lowercase(table::trimmed(item.substr(0, equals)));
     const std::string heading = normalize_words(item.substr(equals));
-    const auto info = std::ranges::find(kWipFields, name, &WipFieldInfo::name);
-    if (info == kWipFields.end() || heading.empty()) {
+    const std::optional<WipField> field = field_named(name);
+    if (!field || heading.empty()) {
       return make_error(Errc::kInvalidArgument,
                         fmt::format("--column '{}' is invalid; use FIELD=HEADING with one of: {}",
                                     table::excerpt(item), wip_field_names()));
     }
-    if (!mapping.emplace(heading, info->field).second) {
+    if (!mapping.emplace(heading, *field).second) {
       return make_error(Errc::kInvalidArgument,
                         fmt::format("--column names the heading '{}' twice", heading));
     }
