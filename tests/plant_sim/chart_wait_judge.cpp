@@ -136,11 +136,20 @@ void ChartWaitJudge::observe_lot(const dispatch::Book& book, const dispatch::Lot
       if (owed_.contains(wafer)) std::erase_if(owed_.at(wafer), is_settled);
     }
   };
-  for (const dispatch::LotNote& note : lot.notes) {
-    if (note.kind != dispatch::NoteKind::kWaiver) continue;
-    if (!seen_waivers_.emplace(lot.serial, note.at_ms, note.text).second) continue;
-    settle([&note](const Run& run) { return is_waiver_for(note, *run.job); });
+  const auto read = [&](const std::vector<dispatch::LotNote>& notes) {
+    for (const dispatch::LotNote& note : notes) {
+      if (note.kind != dispatch::NoteKind::kWaiver) continue;
+      if (!seen_waivers_.emplace(lot.serial, note.at_ms, note.text).second) continue;
+      settle([&note](const Run& run) { return is_waiver_for(note, *run.job); });
+    }
+  };
+  // A note can move to the archive between two observations.
+  if (std::size_t& count = archived_note_counts_[lot.serial]; count != lot.earlier.notes) {
+    const std::vector<dispatch::LotNote> archived = cluster_.archived_notes(lot);
+    count = archived.size();
+    read(archived);
   }
+  read(lot.notes);
   if (lot.undone.empty()) return;
   // A person has stated that the job did not run, so the plant repeats its step.
   settle([&](const Run& run) {

@@ -52,6 +52,7 @@ class ChartWaitJudge {
   std::map<std::string, std::vector<Run>> owed_;  ///< Keyed by wafer.
   /// Waivers that have been applied, by lot serial, time and text.
   std::set<std::tuple<std::uint64_t, PlantTime, std::string>> seen_waivers_;
+  std::map<std::uint64_t, std::size_t> archived_note_counts_;  ///< Keyed by lot serial.
   std::set<std::uint64_t> finished_lots_;
 };
 

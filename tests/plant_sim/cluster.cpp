@@ -146,6 +146,13 @@ bool Cluster::is_complete() const {
          });
 }
 
+std::vector<dispatch::LotNote> Cluster::archived_notes(const dispatch::Lot& lot) const {
+  const auto member = std::ranges::find(schedulers_, live_state(), &Program::state);
+  if (member == schedulers_.end()) return {};
+  auto history = (*member)->archive->earlier_history(lot.serial);
+  return history ? std::move(history->notes) : std::vector<dispatch::LotNote>();
+}
+
 const scheduling::SchedulingState* Cluster::live_state() const {
   const scheduling::SchedulingState* best = nullptr;
   bool is_best_connected = false;

@@ -15,6 +15,7 @@
 #include "services/member/service_member.h"
 #include "services/remote_execution/program_runner.h"
 #include "services/scheduling/state/state.h"
+#include "services/scheduling/storage/lot_archive.h"
 #include "tests/plant_sim/dialects/dialect_tools.h"
 #include "tests/plant_sim/floor.h"
 #include "tests/plant_sim/host_files.h"
@@ -66,6 +67,7 @@ struct Program {
   Duration ready_at{0};
   bool must_exit = false;
   const scheduling::SchedulingState* state = nullptr;  ///< Set only for the scheduling service.
+  const scheduling::LotArchive* archive = nullptr;     ///< Set only for the scheduling service.
   services::gateways::MesGateway* gateway = nullptr;   ///< Set only for the MES gateway.
 };
 
@@ -113,6 +115,8 @@ class Cluster {
   /// Returns the most up-to-date state among the active scheduling members, or null if there is
   /// none. Avoids isolated members, which may have applied commands that will be lost.
   const scheduling::SchedulingState* live_state() const;
+  /// Returns the lot's notes that the member with live_state() has archived so far.
+  std::vector<dispatch::LotNote> archived_notes(const dispatch::Lot& lot) const;
   /// Returns live_state() if available, otherwise the last known state.
   const scheduling::SchedulingState& state() const;
   const dispatch::Book& book() const { return state().book().book(); }

@@ -197,6 +197,7 @@ void Cluster::start_scheduling(Program& program) {
   options.on_failure = [&program](const Error&) { program.must_exit = true; };
   auto& journal = program.keep(open_journal(files_[program.site], program.scheduler));
   auto& archive = program.keep(open_archive(files_[program.site], program.scheduler));
+  program.archive = &archive;
   program.state =
       &run_service<scheduling::SchedulingService>(context_, program, options, journal, &archive)
            .state();
