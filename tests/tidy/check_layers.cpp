@@ -111,6 +111,7 @@ constexpr std::string_view kServiceLibraries[] = {"services/app/",
                                                   "services/playback/",
                                                   "services/restart/",
                                                   "services/simulation/",
+                                                  "services/plant_sheets/",
                                                   "services/transport/blocks/",
                                                   "services/html/",
                                                   "services/shift/"};
