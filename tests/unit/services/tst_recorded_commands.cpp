@@ -377,7 +377,8 @@ void add_process_rules(std::vector<Row>& rows) {
   before = {UseLevel{5}, SetCharts{{{"cd", "TRK1", "coat-12", true}}}, ReleaseLots{"A", 1, "A1"},
             OrderDone{1}, OrderDone{2}};
   add(CommentLot{"A1", "edge chip on wafer 3"}, {});
-  add(ImportLots{{{.lot = "OLD", .product = "A", .step = 1, .wafer_slots = {1}}}}, {});
+  add(ImportLots{{{.lot = "OLD", .product = "A", .step = 1, .wafer_slots = {1}}}},
+      {"new lots: - -> OLD"});
   add(WaiveChartCheck{"A1", "urgent"}, {"waits for chart: cd -> -"});
   before = held_at_second_step("A1");
   before.emplace_back(UseLevel{5});
