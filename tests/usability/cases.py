@@ -50,7 +50,7 @@ ARGUMENT_CASES = {
     "cohort plant convert MODEL": [Case("cohort plant convert {path} --output live.toml")],
     "cohort plant convert --smt2020": [Case("cohort plant convert --smt2020 {path} --output live.toml", INPUT_FOLDER)],
     "cohort plant convert --sheets": [Case("cohort plant convert --sheets {path} --output live.toml",
-                                           INPUT | {"folder": "missing", "binary": "binary|no header"})],
+                                           INPUT | {"folder": "no files", "binary": "binary"})],
     "cohort plant convert --output": [Case(CONVERT + " --output {path}", OUTPUT, 1)],
     "cohort plant convert --lots": [Case(CONVERT + " --output live.toml --lots {path}", OUTPUT, 1)],
     "cohort plant check FILE": [Case("cohort plant check {path}"), Case("cohort plant check --simulation {path}")],

@@ -118,6 +118,10 @@ Exit run_sheet_conversion(const SheetConversion& conversion, const std::filesyst
   };
   auto files = services::simulation::read_folder(conversion.path);
   if (!files) return fail(files.error(), Exit::kUsage);
+  if (files->empty()) {
+    printer.problem(conversion.path.string() + ": no files found; give the folder with the sheets");
+    return Exit::kUsage;
+  }
   if (files->size() > 1 && output.extension() == ".toml") files->erase(output.filename().string());
   const auto target = read_conversion_target(conversion, output);
   if (!target) return fail(target.error(), Exit::kUsage);
