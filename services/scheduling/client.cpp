@@ -12,7 +12,7 @@
 #include "services/gate/roles.h"
 #include "services/gate/service_call.h"
 #include "services/scheduling/api.h"
-#include "services/scheduling/operate/api.h"
+#include "services/scheduling/query_names.h"
 #include "services/scheduling/trace/api.h"
 #include "stations/model/limits.h"
 
@@ -163,7 +163,7 @@ std::uint32_t required_level(const Message& request) {
     return request.has(kOperationField) ? std::max(level, feature::kOperations.level) : level;
   }
   if (query == Foresight::kQuestion) return required_level(request.message("change"));
-  if (query == OperateView::kQuestion || query == ScanMatch::kQuestion) {
+  if (query == kOperateQuery || query == kScanQuery) {
     return feature::kManualJobs.level;
   }
   if (query == Trace::kQuestion || query == LotLocation::kQuestion) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "services/scheduling/api.h"
+#include "services/scheduling/query_names.h"
 
 namespace cohort::services::scheduling {
 
@@ -116,7 +117,7 @@ struct LotStep : QueuedLot {
 
 /// A station and some lots at one moment. The reply shows only commands that are on disk.
 struct OperateView {
-  static constexpr const char* kQuestion = "operate";
+  static constexpr const char* kQuestion = kOperateQuery;
   struct Question : Page {
     std::string station = {};            ///< May be empty.
     std::vector<std::string> lots = {};  ///< At most stations::limits::kLotsPerJob + 1.
@@ -135,7 +136,7 @@ struct OperateView {
 
 /// The object that a scanned text names: a station, lot, box or wafer, tried in that order.
 struct ScanMatch {
-  static constexpr const char* kQuestion = "scan";
+  static constexpr const char* kQuestion = kScanQuery;
   struct Question {
     std::string text;
     static void fields(auto& io, auto& x) { io("text", x.text); }
