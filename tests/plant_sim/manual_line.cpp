@@ -27,12 +27,13 @@ std::vector<PlannedMeasurement> generate_measures(Random& random) {
 
 void add_manual_tools(stations::PlantModel& model, Random& random) {
   const std::size_t needed = model.recipes[random.pick(model.routes.front().steps)].family;
+  const bool is_all_manual = random.chance(0.3);
   for (std::size_t index = 0; index < model.families.size(); ++index) {
     stations::Family& family = model.families[index];
     if (!is_process_tool(family.kind)) continue;
     if (family.kind == stations::EquipmentKind::kEtcher && random.chance(0.5))
       family.kind = stations::EquipmentKind::kProcess;
-    const double share = index == needed ? 1.0 : random.pick({0.0, 0.5, 1.0, 1.0});
+    const double share = is_all_manual || index == needed ? 1.0 : random.pick({0.0, 0.5, 1.0, 1.0});
     for (stations::Station& station : model.stations) {
       if (station.family == index) station.is_manual = random.chance(share);
     }

@@ -14,7 +14,7 @@ constexpr int kForbiddenStartsPerEvent = 5;
 std::vector<std::string> ToolOperators::mistake_names() {
   return {"double-scan",     "two-terminals",  "stale-screen",    "wrong-tool",
           "wrong-material",  "wrong-batch",    "forbidden-start", "mistype-value",
-          "early-track-out", "late-track-out", "cancel-track-in"};
+          "early-track-out", "late-track-out", "cancel-track-in", "unscanned-job"};
 }
 
 void ToolOperators::plan_mistake(const std::string& name) {
@@ -70,6 +70,17 @@ bool ToolOperators::try_forbidden_start(const Lot& lot) {
   std::erase_if(tools, [&](const auto* tool) { return is_allowed(*tool, lot); });
   if (!is_there || tools.empty() || !random_.chance(0.2) || !makes("forbidden-start")) return false;
   send_track_in(make_track_in(*random_.pick(tools), {&lot}), {&lot});
+  return true;
+}
+
+/// Runs a step without its track-in, and enters it some time later.
+bool ToolOperators::try_unscanned_job(Box& box, const Lot& lot) {
+  int& planned = planned_mistakes_["unscanned-job"];
+  if (planned == 0 || lot.state != dispatch::LotState::kWaiting || is_ahead(box, lot)) return false;
+  if (!start_on_paper(box, book(), lot)) return false;
+  --planned;
+  context_.count("mistake unscanned-job");
+  box.idle_until = context_.now() + random_.duration_ms(0, 15'000);
   return true;
 }
 

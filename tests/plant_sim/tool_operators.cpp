@@ -52,7 +52,7 @@ void ToolOperators::poll() {
   if (!is_served && context_.now() < last_served_at_ + kOutageBeforePaper) return;
   floor_.install(book().model);
   for (const auto& [name, lot] : book().active)
-    is_served ? attend(boxes_[name], lot) : work_on_paper(boxes_[name], lot);
+    is_served ? attend(boxes_[name], lot) : work_in_outage(boxes_[name], lot);
   if (!is_served) return;
   try_stale_screen();
   log_dead_tools();
@@ -72,7 +72,9 @@ void ToolOperators::attend(Box& box, const Lot& lot) {
   // After a restore, an operator relies on the screen until the plant asks for the traveler.
   if (entry != nullptr && (entry->is_on_paper || box.is_traveler_open || is_in_tool))
     return enter_late(box, lot, *entry->job);
-  if (!is_in_tool && !try_forbidden_start(lot)) track_in(lot);
+  if (is_in_tool || try_forbidden_start(lot)) return;
+  if (entry == nullptr && try_unscanned_job(box, lot)) return;
+  track_in(lot);
 }
 
 /// Starts the job of a confirmed track-in. Returns false if the permission has lapsed.
@@ -91,18 +93,18 @@ bool ToolOperators::use_permission(Box& box, const Lot& lot) {
   const dispatch::OpenStep& open = book().manual.open_steps.at(lot.id);
   if (open.started_ms < plant_time(context_.now() - kMaxTrackInAge) || makes("cancel-track-in"))
     return false;
-  start_job(box, lot, open.station, requested_at);
+  start_job(box, book(), lot, open.station, requested_at);
   return true;
 }
 
-void ToolOperators::start_job(Box& box, const Lot& lot, const std::string& station,
-                              Duration requested_at) {
+void ToolOperators::start_job(Box& box, const dispatch::Book& screen, const Lot& lot,
+                              const std::string& station, Duration requested_at) {
   const std::vector<std::string> listed = wafer_names(book(), lot);
   if (box.may_be_sorted) box.wafers = listed;
   box.may_be_sorted = !is_settled(lot);
   if (box.wafers != listed)
     context_.fail("location", "the box of lot {} has other wafers than the book lists", lot.id);
-  PhysicalJob& job = floor_.start_by_hand(book(), lot, station, requested_at);
+  PhysicalJob& job = floor_.start_by_hand(screen, lot, station, requested_at);
   box.traveler.push_back({&job, lot.order == 0, random_.chance(0.25)});
   if (makes("late-track-out"))
     box.traveler.back().track_out_delay = random_.duration_ms(1'000, 15'000);

@@ -88,7 +88,8 @@ class ToolOperators {
   void attend(Box& box, const Lot& lot);
   bool use_permission(Box& box, const Lot& lot);
   void attend_open_step(Box& box, const Lot& lot, Entry* entry);
-  void start_job(Box& box, const Lot& lot, const std::string& station, Duration requested_at);
+  void start_job(Box& box, const dispatch::Book& screen, const Lot& lot, const std::string& station,
+                 Duration requested_at);
   /// Lists the working, empty tools of the lot's next step that need a track-in.
   std::vector<const dispatch::BookStation*> free_tools(const Lot& lot);
   bool is_allowed(const dispatch::BookStation& tool, const Lot& lot) const;
@@ -112,7 +113,11 @@ class ToolOperators {
   bool is_ahead(const Box& box, const Lot& lot) const;
   /// Returns true if an engineer who looks at the boxes would send the command now.
   bool permits(const dispatch::Command& command);
-  void work_on_paper(Box& box, const Lot& lot);
+  /// Starts a step without a track-in if `screen` allows it, unless the plant would have chosen a
+  /// material. Returns true if it did.
+  bool start_on_paper(Box& box, const dispatch::Book& screen, const Lot& lot);
+  bool may_continue_on_paper(const Lot& lot, const PhysicalJob& job) const;
+  void work_in_outage(Box& box, const Lot& lot);
   void enter_late(Box& box, const Lot& lot, const PhysicalJob& job);
   void on_data_loss();
   /// Discards a traveler, and exempts its wafers from the checkers.
@@ -124,6 +129,7 @@ class ToolOperators {
   /// Sends a wrong track-in in place of the right one. Returns false if none is planned.
   bool try_wrong_track_in(const Lot& lot, dispatch::TrackIn command);
   bool try_forbidden_start(const Lot& lot);
+  bool try_unscanned_job(Box& box, const Lot& lot);
   void try_second_track_in(const Lots& lots, const dispatch::TrackIn& command);
   bool try_typo(Box& box, const Lot& lot, PhysicalJob& job, dispatch::TrackOut command);
   void try_early_track_out(Box& box, const Lot& lot, PhysicalJob& job);

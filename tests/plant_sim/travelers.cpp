@@ -46,19 +46,48 @@ bool ToolOperators::permits(const dispatch::Command& command) {
   return true;
 }
 
-/// Runs the step that the last screen allowed, unless the plant would have chosen a material.
-void ToolOperators::work_on_paper(Box& box, const Lot& lot) {
-  if (lot.state != dispatch::LotState::kWaiting || !random_.chance(0.05)) return;
-  if (box.permission || box.wrong_track_out || is_ahead(box, lot) || !is_settled(lot)) return;
-  const stations::Recipe& recipe = book().recipe_of(lot);
-  if (!is_hand_operated(book().model, recipe.family) || floor_.is_in_tool(lot.id)) return;
+bool ToolOperators::start_on_paper(Box& box, const dispatch::Book& screen, const Lot& lot) {
+  const stations::Recipe& recipe = screen.recipe_of(lot);
+  if (!is_hand_operated(screen.model, recipe.family) || !is_settled(lot)) return false;
   for (const dispatch::BookStation* const tool : free_tools(lot)) {
-    if (!tool->is_manual || !is_allowed(*tool, lot)) continue;
-    const auto supplies = supplies_for(book(), *tool, recipe, lot.wafers.size());
+    if (!tool->is_manual || !check_track_in(screen, *tool, lot)) continue;
+    const auto supplies = supplies_for(screen, *tool, recipe, lot.wafers.size());
     if (!supplies || *supplies != dispatch::Supplies()) continue;
     context_.count("jobs on paper");
-    return start_job(box, lot, tool->name, context_.now());
+    start_job(box, screen, lot, tool->name, context_.now());
+    return true;
   }
+  return false;
+}
+
+/// Returns true if the printed traveler alone shows that the lot may run its next step.
+bool ToolOperators::may_continue_on_paper(const Lot& lot, const PhysicalJob& job) const {
+  const stations::Route& route = book().route_of(lot);
+  const auto next = static_cast<std::uint16_t>(lot.step + 1);
+  const auto ends_here = [&](const stations::QueueLimit& limit) {
+    return limit.to_step == lot.step;
+  };
+  return book().model.has_manual_transport && job.state == stations::JobState::kCompleted &&
+         !job.measures() && book().charts.empty() && lot.holds.empty() && next < step_out(route) &&
+         route.rework_origin(lot.step) == 0 && route.rule_at(lot.step) == stations::StepRule() &&
+         route.rule_at(next).sampling_ppm == stations::kAlwaysPpm &&
+         std::ranges::none_of(route.queue_limits, ends_here);
+}
+
+/// Runs the step that the last screen offered, or the one after the job that it showed.
+void ToolOperators::work_in_outage(Box& box, const Lot& lot) {
+  if (box.permission || box.wrong_track_out || is_ahead(box, lot) || floor_.is_in_tool(lot.id))
+    return;
+  if (!random_.chance(0.2)) return;
+  const Entry* const entry = find_entry(box, lot);
+  if (lot.state == dispatch::LotState::kWaiting) start_on_paper(box, book(), lot);
+  if (entry == nullptr || lot.order == 0 || !may_continue_on_paper(lot, *entry->job)) return;
+  dispatch::Book screen = book();
+  Lot& next = screen.active.at(lot.id);
+  ++next.step;
+  next.order = 0;
+  next.state = dispatch::LotState::kWaiting;
+  start_on_paper(box, screen, next);
 }
 
 void ToolOperators::enter_late(Box& box, const Lot& lot, const PhysicalJob& job) {
