@@ -88,7 +88,7 @@ class Operator:
             self.has_mistyped = True
             self.plant.do(*words, *mistyped)
             check(self.lot(box)["state"] == "held", f"the mistyped value did not hold {box.name}")
-            self.plant.do("lots", "undo-track-out", box.name, "--op", op, "--reason", "typing error", "--yes")
+            self.plant.do("lots", "undo-track-out", box.name, "--op", op, "--reason", "typing error")
         self.send(words + values, lambda: self.has_completed(box))
 
     def recorded_operations(self, box):
