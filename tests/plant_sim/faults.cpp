@@ -126,7 +126,7 @@ bool Faults::edit_plant_file(Random& random) {
   }
   cluster_.write_plant_file(std::move(model));
   for (const Program* const member : cluster_.find(scheduling::kGroup)) cluster_.kill(member->pid);
-  judge_.expect_alarm("plant.file");
+  judge_.expect_file_alarm();
   return true;
 }
 

@@ -92,6 +92,13 @@ void Judge::on_data_loss(Duration since) {
   wafers_.on_data_loss(since);
 }
 
+void Judge::expect_file_alarm() {
+  constexpr Duration kRestartAndPoll = seconds(7);
+  expect_alarm("plant.file");
+  model_at_file_edit_ = cluster_.book().model;
+  file_alarm_due_at_ = context_.now() + kRestartAndPoll;
+}
+
 void Judge::on_alarms(const services::alarms::Alarms& alarms, Duration asked_at) {
   for (const services::alarms::AlarmRow& row : alarms.alarms) {
     expected_alarms_.erase(row.alarm);
@@ -112,6 +119,10 @@ void Judge::observe_change() {
   for (auto& [station, excuse] : excuses_) {
     if (context_.now() < excuse.until)
       excuse.last_order = std::max(excuse.last_order, book.counters.orders_created);
+  }
+  if (context_.now() < file_alarm_due_at_ && book.model != model_at_file_edit_ &&
+      expected_alarms_.erase("plant.file") > 0) {
+    context_.exempt("alarm", "a model change replaced the differing file at once", "plant.file");
   }
   wafers_.observe_holds(book);
   reroutes_.observe(book);

@@ -41,6 +41,8 @@ class Judge {
   void on_data_loss(Duration since);
   /// Registers an alarm that must be raised before the run ends.
   void expect_alarm(const std::string& alarm) { expected_alarms_.insert(alarm); }
+  /// Registers the alarm for a differing plant file, which ends with the next model change.
+  void expect_file_alarm();
   /// Registers a job that a restore has removed from the book, and that must raise an alarm.
   void expect_restore_alarm(const PhysicalJob& job) { lost_jobs_.push_back(&job); }
   void on_shelved(const std::string& alarm) { shelved_[alarm] = context_.now(); }
@@ -91,6 +93,8 @@ class Judge {
   std::set<std::pair<std::string, std::uint16_t>> doubted_steps_;
   std::vector<const PhysicalJob*> lost_jobs_;
   std::set<std::string> expected_alarms_;
+  stations::PlantModel model_at_file_edit_;
+  Duration file_alarm_due_at_{0};
   std::map<std::string, Duration> shelved_;  ///< Time at which each alarm was shelved.
   /// Time at which each entry of stocker_differences() first appeared.
   std::map<std::string, Duration> differing_since_;
