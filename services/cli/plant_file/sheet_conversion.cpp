@@ -122,7 +122,13 @@ Exit run_sheet_conversion(const SheetConversion& conversion, const std::filesyst
     printer.problem(conversion.path.string() + ": no files found; give the folder with the sheets");
     return Exit::kUsage;
   }
-  if (files->size() > 1 && output.extension() == ".toml") files->erase(output.filename().string());
+  if (std::error_code ignored; !std::filesystem::is_directory(conversion.path, ignored)) {
+    auto file = files->extract(files->begin());
+    file.key() = conversion.path.string();  // Messages name the file as the user did.
+    files->insert(std::move(file));
+  } else if (output.extension() == ".toml") {
+    files->erase(output.filename().string());
+  }
   const auto target = read_conversion_target(conversion, output);
   if (!target) return fail(target.error(), Exit::kUsage);
   services::sheets::SheetOptions options = conversion.options;
