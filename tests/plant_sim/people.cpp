@@ -101,10 +101,12 @@ bool People::inspect(dispatch::ResolveLot& resolve) {
     return true;
   }
   for (const PhysicalJob& job : floor_.jobs()) {
-    if (job.is_move() || job.state != stations::JobState::kCompleted) continue;
+    if (job.is_move() || job.run_key.empty()) continue;
     for (std::size_t i = 0; i < job.job.lots.size(); ++i) {
-      resolve.done |= job.job.lots[i] == lot->id && job.job.step == lot->step &&
-                      job.job.pass_of(i) == lot->pass;
+      // A restore can make a step run twice. The question is about the last run.
+      if (job.job.lots[i] == lot->id && job.job.step == lot->step &&
+          job.job.pass_of(i) == lot->pass)
+        resolve.done = job.state == stations::JobState::kCompleted;
     }
   }
   return true;
