@@ -124,6 +124,8 @@ bool Faults::edit_plant_file(Random& random) {
   } else {
     random.pick(model.layout.paths).travel_ms += 1;
   }
+  // Members refuse an invalid file when they read it, which is not simulated.
+  if (!stations::check_model(model)) return false;
   cluster_.write_plant_file(std::move(model));
   for (const Program* const member : cluster_.find(scheduling::kGroup)) cluster_.kill(member->pid);
   judge_.expect_file_alarm();

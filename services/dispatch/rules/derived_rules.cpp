@@ -127,7 +127,9 @@ void update_rules(const Book& book, Lot& lot) {
   DerivedRules rules = derive_rules(route, lot, book.now_ms);
   lot.timers = std::move(rules.timers);
   lot.flow.counted_timers = std::move(rules.counted_timers);
-  lot.flow.wait_until_ms = rules.wait_until_ms;
+  // An edit must not revive the wait before a step that has been dispatched.
+  const bool is_dispatched = is_ordered(lot.state) && waits_for_step(lot);
+  lot.flow.wait_until_ms = is_dispatched ? 0 : rules.wait_until_ms;
   lot.flow.dedications = std::move(rules.dedications);
   lot.flow.reworks = std::move(rules.reworks);
 }

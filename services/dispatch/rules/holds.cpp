@@ -9,6 +9,7 @@
 #include "platform/base/instrument.h"
 #include "platform/base/text.h"
 #include "services/dispatch/rules/chart_checks.h"
+#include "services/dispatch/rules/derived_rules.h"
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/lot_flow.h"
 #include "services/dispatch/rules/lots.h"
@@ -280,6 +281,7 @@ void hold_for_resolve(Change& change, Lot& lot, const Order& order, const std::s
       change.book, lot, {order.id, order.station, order.to}, reason,
       {.earliest_ms = earliest_ms, .may_still_start = may_have_begun(order) && !order.started});
   enter(change.book, lot, LotEvent::kOutcomeUnknown, change.book.now_ms);
+  update_rules(change.book, lot);  // The job may not have run, so a lengthened wait applies.
   change.applied.held.push_back(lot.id);
 }
 

@@ -9,6 +9,7 @@
 #include "services/dispatch/queues/planned_clock.h"
 #include "services/dispatch/rules/admission.h"
 #include "services/dispatch/rules/chart_checks.h"
+#include "services/dispatch/rules/derived_rules.h"
 #include "services/dispatch/rules/engineering.h"
 #include "services/dispatch/rules/holds.h"
 #include "services/dispatch/rules/load_ports.h"
@@ -129,8 +130,6 @@ Order& issue_order(Change& change, std::size_t index, Order order) {
       lot.ports.lost.clear();
       begin_job_record(book, change.queues, lot, order);
       book.manual.undo_points.erase(id);
-      // The wait is over, and an edit of the rules must not revive it during the job.
-      for (WaferGroup& group : lot.groups) group.past.passed.clear();
     }
     lot.order = order.id;
     enter(book, lot, is_step ? LotEvent::kStepOrdered : LotEvent::kMoveOrdered, book.now_ms);
@@ -153,6 +152,7 @@ void requeue_lot(Change& change, Lot& lot, const Order& order) {
   if (order.move.is_diverted) lot.ports.lost = lot.ports.ahead;
   cancel_port_reservation(change.book, lot);
   enter(change.book, lot, LotEvent::kNeverStarted, change.book.now_ms);
+  update_rules(change.book, lot);  // A wait may have been lengthened since the order was issued.
   request_move_if_needed(change.book, lot);
   hold_if_name_too_long(change.book, lot);
   hold_if_in_doubt(change, lot);

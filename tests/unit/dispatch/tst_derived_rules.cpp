@@ -386,6 +386,19 @@ class TstDerivedRules : public QObject {
              "the lot leaves out the rework route of step 3 and the repetition of steps 1 to 2");
   }
 
+  void lengthenedWait_appliesAfterARecalledJob() {
+    auto model = line_model();
+    RuleLine line(model);
+    line.start("L");
+    line.finish("L");
+    model.routes[0].step_rules[1].wait_after_ms = kPlantHour;
+    QVERIFY(line.apply(ChangeModel{model}));
+    QCOMPARE(line.lot("L").flow.wait_until_ms, 0);
+    QVERIFY(line.apply(OrderFailed{line.lot("L").order, true, "not ready"}));
+    QCOMPARE(line.tool_of("L"), "none");
+    QCOMPARE(line.lot("L").flow.wait_until_ms, kPlantHour);
+  }
+
   void skipOfAReworkStep_isAWaiver() {
     RuleLine line(litho_model());
     park(line, 2);
