@@ -8,6 +8,13 @@ namespace {
 constexpr Duration kMaxStockerLag = seconds(60);
 /// Time within which a command or a fault at a station has taken effect.
 constexpr Duration kExcuseTime = seconds(60);
+bool has_no_job_since_erasure(Floor& floor, const std::string& station) {
+  const std::optional<Duration> erased_at = floor.tool(station).erased_at;
+  return erased_at && std::ranges::none_of(floor.jobs(), [&](const PhysicalJob& job) {
+           return job.job.station == station && job.sent_at > *erased_at;
+         });
+}
+
 }  // namespace
 
 Judge::Judge(Context& context, Floor& floor, Cluster& cluster)
@@ -197,6 +204,12 @@ void Judge::check_questions(const dispatch::Book& book) {
     if (floor_.tool(station).is_reinstalled ||
         (excuses_.contains(station) && lot.question.order <= excuses_.at(station).last_order)) {
       exempt("a fault or a command interrupted the station");
+      continue;
+    }
+    const auto details = book.recovery.questions.find(id);
+    if (details != book.recovery.questions.end() && details->second.is_from_recovery &&
+        has_no_job_since_erasure(floor_, station)) {
+      exempt("the tool has lost its job records since its last job");
       continue;
     }
     if (floor_.tool(station).is_third_party) third_party_orders_.insert(lot.question.order);

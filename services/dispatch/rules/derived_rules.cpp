@@ -106,9 +106,11 @@ DerivedRules derive_rules(const Route& route, const Lot& lot, PlantTime now_ms) 
   rules.timers = derive_timers(route.queue_limits, lot);
   rules.counted_timers = derive_timers(route.counted_limits, lot);
   for (QueueTimer& timer : rules.counted_timers) timer.warn_ms = 0;
+  // An edit must not revive the wait before a step whose job is open or unresolved.
+  const bool has_job = !lot.job.recipe.empty();
   for (const WaferGroup& group : lot.groups) {
     const PlantTime wait_ms =
-        COHORT_MUTANT("timed_wait_ignored") ? 0 : total_wait(route, group.past);
+        has_job || COHORT_MUTANT("timed_wait_ignored") ? 0 : total_wait(route, group.past);
     if (wait_ms > 0 && group.past.idle_since_ms + wait_ms > now_ms) {
       rules.wait_until_ms = std::max(rules.wait_until_ms, group.past.idle_since_ms + wait_ms);
     }
@@ -127,9 +129,7 @@ void update_rules(const Book& book, Lot& lot) {
   DerivedRules rules = derive_rules(route, lot, book.now_ms);
   lot.timers = std::move(rules.timers);
   lot.flow.counted_timers = std::move(rules.counted_timers);
-  // An edit must not revive the wait before a step that has been dispatched.
-  const bool is_dispatched = is_ordered(lot.state) && waits_for_step(lot);
-  lot.flow.wait_until_ms = is_dispatched ? 0 : rules.wait_until_ms;
+  lot.flow.wait_until_ms = rules.wait_until_ms;
   lot.flow.dedications = std::move(rules.dedications);
   lot.flow.reworks = std::move(rules.reworks);
 }

@@ -281,7 +281,6 @@ void hold_for_resolve(Change& change, Lot& lot, const Order& order, const std::s
       change.book, lot, {order.id, order.station, order.to}, reason,
       {.earliest_ms = earliest_ms, .may_still_start = may_have_begun(order) && !order.started});
   enter(change.book, lot, LotEvent::kOutcomeUnknown, change.book.now_ms);
-  update_rules(change.book, lot);  // The job may not have run, so a lengthened wait applies.
   change.applied.held.push_back(lot.id);
 }
 
@@ -373,6 +372,7 @@ Result<void> carry_out(Change& change, const ResolveLot& resolve) {
   const bool done = resolve.done || was_found;
   if (done) count_as_done(book, lot, question, details);
   if (!done && !was_moved) allow_repeated_step(book, lot, details);
+  if (!done) update_rules(book, lot);  // A wait may have been lengthened during the job.
   book.manual.open_steps.erase(lot.id);
   if (done && lot.held_in == LotState::kWaiting && book.is_done(lot)) {
     if (!is_kept_at_exit(book, lot) || COHORT_MUTANT("hold_lost_on_resolve")) {

@@ -49,8 +49,9 @@ void keep_timers(const std::vector<QueueLimit>& limits, const std::vector<QueueT
   }
 }
 
-void keep_wait(const Route& route, const Lot& lot, WaferPast& past) {
-  if (lot.flow.wait_until_ms == 0) return;
+void keep_wait(const Route& route, const Lot& lot, PlantTime now_ms, WaferPast& past) {
+  const bool is_running = lot.flow.wait_until_ms != 0;
+  if (!is_running && (lot.history.empty() || lot.history.back().pass != lot.pass)) return;
   for (auto record = lot.history.rbegin(); record != lot.history.rend(); ++record) {
     const bool is_rework_only = record->is_skipped() && route.rework_origin(record->step) != 0;
     const bool is_new = std::ranges::find(past.passed, record->step) == past.passed.end();
@@ -58,6 +59,12 @@ void keep_wait(const Route& route, const Lot& lot, WaferPast& past) {
       past.passed.push_back(record->step);
     }
     if (!record->is_skipped()) break;
+  }
+  if (!is_running) {
+    // The wait is over, but an edit can still lengthen it.
+    past.idle_since_ms =
+        std::min(lot.history.back().completed_ms, now_ms - total_wait(route, past));
+    return;
   }
   // The step that has the wait may be archived already.
   const bool is_explained = total_wait(route, past) > 0;
@@ -111,7 +118,7 @@ void reconstruct_past(const Book& book, Lot& lot) {
   replay_history(route, lot, group.past);
   keep_timers(route.queue_limits, lot.timers, lot, group.past);
   keep_timers(route.counted_limits, lot.flow.counted_timers, lot, group.past);
-  keep_wait(route, lot, group.past);
+  keep_wait(route, lot, book.now_ms, group.past);
   keep_dedications(route, lot, group);
   keep_obligations(book, route, lot);
   update_rules(book, lot);

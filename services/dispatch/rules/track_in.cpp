@@ -119,6 +119,7 @@ Result<void> check_positions(const Book& book, const Batch& lots, const TrackIn&
 }
 
 Result<void> check_travelers(const Book& book, const Batch& lots, const TrackIn& track_in) {
+  if (track_in.at_ms) return {};  // A late entry is copied from the traveler.
   if (track_in.is_traveler_checked || COHORT_MUTANT("traveler_check_skipped")) return {};
   for (const Lot* const lot : lots) {
     if (!needs_traveler_check(book, *lot)) continue;
@@ -348,7 +349,8 @@ Result<void> carry_out(Change& change, const TrackIn& given) {
     lot.state = LotState::kWaiting;  // The holds of a late entry take effect again at track-out.
     leave_ports(book, lot);
     lot.area = book.next_area(lot);
-    if (is_manual_job) mark_verified(book, lot.id);
+    // The traveler may have further steps after that of a late entry.
+    if (is_manual_job && !track_in.at_ms) mark_verified(book, lot.id);
     if (is_manual_job) book.manual.open_steps[lot.id] = {track_in.station, started_ms};
   }
   Order& order =

@@ -399,6 +399,16 @@ class TstDerivedRules : public QObject {
     QCOMPARE(line.lot("L").flow.wait_until_ms, kPlantHour);
   }
 
+  void lengthenedWait_reachesALotFromBeforeTheUpgrade() {
+    auto model = line_model();
+    RuleLine line(model, kLevel4);
+    park(line, 2);
+    QVERIFY(line.apply(UseLevel{kNewestLevel}));
+    model.routes[0].step_rules[1].wait_after_ms = kPlantHour;
+    QVERIFY(line.apply(ChangeModel{model}));
+    QCOMPARE(line.lot("L").flow.wait_until_ms, kPlantHour);
+  }
+
   void skipOfAReworkStep_isAWaiver() {
     RuleLine line(litho_model());
     park(line, 2);

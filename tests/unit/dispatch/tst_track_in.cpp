@@ -173,6 +173,15 @@ class TstTrackIn : public QObject {
     QCOMPARE(line.track_in("L", "OVEN", "20"), "ok");
   }
 
+  void afterARestart_aLateEntryDoesNotReplaceTheCheck() {
+    ManualLine line;
+    line.start("L");
+    line.apply(BeginRecovery{2});
+    QCOMPARE(line.apply(late_track_in("WET-1", "10", 0)), "ok");
+    line.track_out("L", 1);
+    QCOMPARE(line.track_in("L", "OVEN", "20"), "traveler-check-required");
+  }
+
   void afterARestart_aMixedFamilyIsNotDispatchedBlindly() {
     auto model = manual_model();
     model.has_manual_transport = false;
