@@ -320,7 +320,7 @@ bool Floor::abort_job(const std::string& name) {
 void Floor::erase_memory(const std::string& name) {
   poll();
   tool(name).may_lack_records = true;
-  tool(name).erased_at = context_.now();
+  tool(name).erased_at.push_back(context_.now());
   rebuild(tool(name), false);
   poll();
 }

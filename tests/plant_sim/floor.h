@@ -84,7 +84,7 @@ struct Tool {
   bool is_reinstalled = false;
   /// True if the tool has ever been offline, reconfigured or without its job records.
   bool may_lack_records = false;
-  std::optional<Duration> erased_at;    ///< Time at which the tool last lost its job records.
+  std::vector<Duration> erased_at;      ///< Times at which the tool lost its job records.
   bool was_manual = false;              ///< True if the tool is manual, or ever was.
   bool has_run_other_material = false;  ///< True after the fault `operator-run`.
   bool is_reachable = true;

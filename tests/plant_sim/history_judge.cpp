@@ -111,9 +111,21 @@ void HistoryJudge::expect_unfinished_jobs() {
     if (job.is_move() || job.state != stations::JobState::kAborted || job.run_key.empty()) continue;
     if (!has_complete_history(context_, job.sent_at) || job.sent_at < context_.data_lost_at)
       continue;
-    for (const std::string& lot : job.job.lots)
+    for (const std::string& lot : job.job.lots) {
+      // The operator finds the step done, so the aborted job is recorded as that step.
+      const auto is_lost_run = [&](const PhysicalJob& other) {
+        return !other.is_move() && other.state == stations::JobState::kCompleted &&
+               other.sent_at < context_.data_lost_at && other.job.step == job.job.step &&
+               std::ranges::count(other.job.lots, lot) > 0;
+      };
+      if (std::ranges::any_of(floor_.jobs(), is_lost_run)) {
+        context_.exempt("history", "the aborted job repeated a step that a data loss had erased",
+                        lot);
+        continue;
+      }
       expected_.push_back(
           {.lot = lot, .kind = NoteKind::kUnfinishedJob, .station = job.job.station});
+    }
   }
 }
 

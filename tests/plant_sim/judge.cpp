@@ -8,11 +8,13 @@ namespace {
 constexpr Duration kMaxStockerLag = seconds(60);
 /// Time within which a command or a fault at a station has taken effect.
 constexpr Duration kExcuseTime = seconds(60);
-bool has_no_job_since_erasure(Floor& floor, const std::string& station) {
-  const std::optional<Duration> erased_at = floor.tool(station).erased_at;
-  return erased_at && std::ranges::none_of(floor.jobs(), [&](const PhysicalJob& job) {
-           return job.job.station == station && job.sent_at > *erased_at;
-         });
+/// Returns true if the tool lost its job records, and had no further job before `restarted_at`.
+bool had_no_records(Floor& floor, const std::string& station, Duration restarted_at) {
+  return std::ranges::any_of(floor.tool(station).erased_at, [&](Duration erased_at) {
+    return std::ranges::none_of(floor.jobs(), [&](const PhysicalJob& job) {
+      return job.job.station == station && job.sent_at > erased_at && job.sent_at < restarted_at;
+    });
+  });
 }
 
 }  // namespace
@@ -131,6 +133,8 @@ void Judge::observe_change() {
       expected_alarms_.erase("plant.file") > 0) {
     context_.exempt("alarm", "a model change replaced the differing file at once", "plant.file");
   }
+  if (std::exchange(life_, book.recovery.life) != book.recovery.life)
+    restarted_at_ = context_.now();
   wafers_.observe_holds(book);
   reroutes_.observe(book);
   orders_.observe(book);
@@ -208,7 +212,7 @@ void Judge::check_questions(const dispatch::Book& book) {
     }
     const auto details = book.recovery.questions.find(id);
     if (details != book.recovery.questions.end() && details->second.is_from_recovery &&
-        has_no_job_since_erasure(floor_, station)) {
+        had_no_records(floor_, station, restarted_at_)) {
       exempt("the tool has lost its job records since its last job");
       continue;
     }

@@ -95,6 +95,8 @@ class Judge {
   std::set<std::string> expected_alarms_;
   stations::PlantModel model_at_file_edit_;
   Duration file_alarm_due_at_{0};
+  std::uint64_t life_ = 1;
+  Duration restarted_at_{0};                 ///< Time of the last total restart.
   std::map<std::string, Duration> shelved_;  ///< Time at which each alarm was shelved.
   /// Time at which each entry of stocker_differences() first appeared.
   std::map<std::string, Duration> differing_since_;
