@@ -216,6 +216,14 @@ void Judge::check_questions(const dispatch::Book& book) {
       exempt("the tool has lost its job records since its last job");
       continue;
     }
+    const auto is_lost_and_queued = [&](const PhysicalJob& job) {
+      return job.job.station == station && job.sent_at < context_.data_lost_at &&
+             job.state == stations::JobState::kRunning && job.run_key.empty() && !job.is_manual;
+    };
+    if (std::ranges::any_of(floor_.jobs(), is_lost_and_queued)) {
+      exempt("the tool still queues a job that a data loss has erased");
+      continue;
+    }
     if (floor_.tool(station).is_third_party) third_party_orders_.insert(lot.question.order);
     const std::string evidence = third_party_orders_.contains(lot.question.order)
                                      ? evidence_.evidence_for(lot.question.order)

@@ -54,7 +54,7 @@ class TstPlantBook : public QObject {
         QVERIFY(!is_over(static_cast<LotState>(state)));
       }
     }
-    QCOMPARE(legal, std::size_t{23});
+    QCOMPARE(legal, std::size_t{24});
   }
 
   void lot_releasedAlone_goesThroughAllSixStepsInShortBatches() {
