@@ -216,9 +216,10 @@ void Judge::check_questions(const dispatch::Book& book) {
       exempt("the tool has lost its job records since its last job");
       continue;
     }
+    const std::string reasons = hold_text(lot);
     const auto is_lost_and_queued = [&](const PhysicalJob& job) {
-      return job.job.station == station && job.sent_at < context_.data_lost_at &&
-             job.state == stations::JobState::kRunning && job.run_key.empty() && !job.is_manual;
+      return job.sent_at < context_.data_lost_at && job.run_key.empty() &&
+             reasons.contains("already has job " + job.job.key + " ");
     };
     if (std::ranges::any_of(floor_.jobs(), is_lost_and_queued)) {
       exempt("the tool still queues a job that a data loss has erased");

@@ -19,7 +19,8 @@ const FabRoute* findEarlierRoute(const FabInfo& fab, const Lot& lot) {
   const QString description = lot.route;
   const FabRoute* found = nullptr;
   for (const EarlierFabRoute& earlier : fab.earlierRoutes) {
-    if (earlier.description != description) continue;
+    // A lot's description can add seconds to that of its version.
+    if (!description.startsWith(earlier.description)) continue;
     if (lot.routeVersion != 0 && earlier.version != lot.routeVersion) continue;
     if (found != nullptr) return nullptr;
     found = &earlier.route;

@@ -209,7 +209,7 @@ class TstOperatorsService : public QObject {
     QCOMPARE(second.earlier_routes.size(), std::size_t{1});
     QVERIFY(second.earlier_routes[0].route == original);
     const auto row = await(scheduling::ask<scheduling::LotDetail>(client_->process(), {lot}));
-    QCOMPARE(row->route, second.earlier_routes[0].description);
+    QVERIFY(row->route.starts_with(second.earlier_routes[0].description));
     QCOMPARE(row->route_version, second.earlier_routes[0].version);
 
     Message cancel;
