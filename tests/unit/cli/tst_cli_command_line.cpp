@@ -29,9 +29,13 @@ std::string with_sorted_exclusions(std::string help) {
     at += label.size();
     const std::size_t start = at;
     std::set<std::string> options;
-    while (help.compare(at, 3, " --") == 0) {
+    while (help[at] == ' ') {
       const std::size_t end = help.find_first_of(" \n", at + 1);
-      options.insert(help.substr(at, end - at));
+      const std::string word = help.substr(at, end - at);
+      const bool is_positional =
+          word.size() > 2 && word.find_first_not_of(" ABCDEFGHIJKLMNOPQRSTUVWXYZ_") == word.npos;
+      if (!word.starts_with(" --") && !is_positional) break;
+      options.insert(word);
       at = end;
     }
     std::string sorted;
