@@ -104,6 +104,8 @@ std::vector<RoutePath> WaferJudge::go_to(TrackedWafer& each, std::uint16_t step,
   position.samples_by_pass = !position.samples_by_origin || spans_upgrade;
   position.may_owe_results =
       each.has_route_changed || each.has_extra_reworks || each.first_step > 1 || spans_upgrade;
+  position.steps_run.clear();
+  for (const auto& entry : each.runs) position.steps_run.insert(entry.first);
   NextSteps next = position.next_steps();
   std::set<std::uint16_t> valid;
   for (const RoutePath& path : next.paths) valid.insert(path.step);
