@@ -11,7 +11,8 @@ from process_plant import Failure, Plant, until
 
 SITES = [1, 2, 3]
 SERVICES = ["news", "scheduling", "alarms", "operators", "recorder", "sensors", "charts", "processing"]
-UNREACHABLE = 3
+#: Exit statuses of a command whose service could not be reached, or whose reply was lost.
+NO_ANSWER = (3, 4)
 
 
 class PilotPlant(Plant):

@@ -13,7 +13,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 sys.dont_write_bytecode = True
-from pilot_plant import UNREACHABLE, PilotPlant, check  # noqa: E402
+from pilot_plant import NO_ANSWER, PilotPlant, check  # noqa: E402
 from process_plant import enter_own_network, until  # noqa: E402
 
 USES_PER_BATCH = 4
@@ -63,10 +63,13 @@ class Operator:
         self.commands += 1
         run = self.plant.run_during_kill if self.commands % self.plan.commands_per_kill == 0 else self.plant.run
         code, _, errors = run(*words)
-        while code == UNREACHABLE:
+        while code in NO_ANSWER:
             if is_done():
                 return
             code, _, errors = self.plant.run(*words)
+            # The first attempt may have taken effect just before the repetition, which is then refused.
+            if code != 0 and is_done():
+                return
         check(code == 0, f"cohort {' '.join(words)} ended with {code}: {errors}")
 
     def value_options(self, box, op, scale=1):
@@ -75,7 +78,7 @@ class Operator:
             if row["Unit"] == "pass/fail":
                 options += ["--value", row["Parameter"] + "=pass"]
                 continue
-            value = str(float(row["Target"] or row["USL"] or row["LSL"]) * scale)
+            value = str(float(row["Target"] or row["USL"] or row["LSL"] or 1) * scale)
             for slot in list(box.wafers)[:None if row["Wafers"] == "all" else int(row["Wafers"])]:
                 options += ["--value", f"{row['Parameter']}@{slot}=" + ",".join([value] * int(row["Sites"]))]
         return options
