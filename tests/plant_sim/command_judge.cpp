@@ -91,7 +91,7 @@ std::uint64_t CommandJudge::on_command(const GeneratedCommand& generated,
 
 bool CommandJudge::matches(const Hold& hold, const dispatch::Lot& lot,
                            const dispatch::Hold& shown) {
-  // A future hold that is in effect becomes an immediate hold when the lot is reworked.
+  // A future hold that is in effect becomes an immediate hold when a loop sends the lot back.
   const bool may_be_converted = shown.at_step == 0 && (lot.pass > 0 || lot.step > hold.at_step);
   return shown.reason.contains(hold.reason) && (shown.at_step == hold.at_step || may_be_converted);
 }
@@ -178,26 +178,10 @@ void CommandJudge::confirm(const Pending& pending, const wire::Message& answer) 
         holds_.back().wafers.insert(fmt::format("{}.{:02}", row.lot, slot));
     }
   }
-  if (const auto* const rework = std::get_if<dispatch::ReworkLot>(&pending.command))
-    keep_holds_in_effect(pending.before, rework->lot);
   const auto* const hold = std::get_if<dispatch::HoldLot>(&pending.command);
   if (hold == nullptr || !pending.before.active.contains(hold->lot)) return;
   const auto wafers = wafer_names(pending.before, pending.before.active.at(hold->lot));
   holds_.push_back({confirmation, hold->reason, hold->at_step, {wafers.begin(), wafers.end()}});
-}
-
-void CommandJudge::keep_holds_in_effect(const dispatch::Book& before, const std::string& name) {
-  if (!before.rules().has(feature::kDerivedRules) || !before.active.contains(name)) return;
-  const dispatch::Lot& lot = before.active.at(name);
-  std::list<Hold> immediate;
-  for (Hold& hold : holds_) {
-    if (hold.at_step == 0 || hold.at_step > lot.step) continue;
-    immediate.push_back({hold.confirmation, hold.reason, 0, {}});
-    for (const std::string& wafer : wafer_names(before, lot))
-      immediate.back().wafers.insert(hold.wafers.extract(wafer));
-    if (!immediate.back().wafers.empty()) context_.count("holds kept through a rework");
-  }
-  holds_.splice(holds_.end(), immediate);
 }
 
 void CommandJudge::check_start(const Confirmation& confirmation, const PhysicalJob& job) {

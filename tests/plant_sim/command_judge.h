@@ -65,8 +65,6 @@ class CommandJudge {
   static bool matches(const Hold& hold, const dispatch::Lot& lot, const dispatch::Hold& shown);
   void end_holds(const dispatch::Command& command, const dispatch::Book& book);
   void confirm(const Pending& pending, const wire::Message& answer);
-  /// Expects the future holds that a reworked lot had reached to apply at every step.
-  void keep_holds_in_effect(const dispatch::Book& before, const std::string& name);
   void check_expectation(const Pending& pending);
   void check_refusal(const Pending& pending, const Error& error);
   void check_start(const Confirmation& confirmation, const PhysicalJob& job);

@@ -138,7 +138,7 @@ Scripts::Actions Scripts::undo_rework(Random& random) {
   const std::optional<Target> target = pick_exposure(random);
   if (!target) return {};
   const auto coat = static_cast<std::uint16_t>(target->step - 1);
-  // A second hold keeps the lot in place on release 0.3, where a rework suspends the first.
+  // A second hold keeps the lot in place, because a rework turns the first into a future hold.
   return before_exposure(*target,
                          {send(dispatch::HoldLot{target->lot, "<mistake>"}),
                           send(dispatch::ReworkLot{target->lot, coat, "<mistake>", true}),

@@ -62,9 +62,6 @@ Result<void> rework_lot(const Book& book, Lot& lot, const ReworkLot& rework) {
     add_note(book, lot, NoteKind::kWaiver, {"the lot leaves out " + abandoned, rework.reason});
   }
   apply_rework(book, lot, *plan);
-  for (Hold& hold : lot.holds) {
-    if (hold.at_step <= lot.step) hold.at_step = 0;  // A hold that is in effect stays in effect.
-  }
   for (; lot.step < rework.to_step; ++lot.step) record_skip(book, lot, "sent to rework");
   if (!is_ahead) ++lot.pass;
   lot.step = rework.to_step;
@@ -152,12 +149,17 @@ Result<void> carry_out(Change& change, const ReworkLot& rework) {
   const auto found = find_idle(change.book, rework.lot, rework.reason);
   if (!found) return std::unexpected(found.error());
   Lot& lot = **found;
+  const bool was_held = lot.state == LotState::kHeld;
   const Result<void> done = book.rules().has(feature::kDerivedRules)
                                 ? rework_lot(book, lot, rework)
                                 : level4::rework(book, lot, rework.to_step);
   if (!done) return done;
   queue_for_next_step(book, lot);
   apply_pending_holds(change, lot);
+  if (was_held && lot.state != LotState::kHeld && book.rules().has(feature::kDerivedRules)) {
+    change.applied.notice =
+        fmt::format("lot {} can run now; its future hold applies again at its own step", lot.id);
+  }
   return {};
 }
 

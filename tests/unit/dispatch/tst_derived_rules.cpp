@@ -418,11 +418,11 @@ class TstDerivedRules : public QObject {
     QCOMPARE(note_kinds(line.lot("L")), "hold correction waiver ");
   }
 
-  void rework_keepsAFutureHoldThatHasTakenEffect() {
+  void rework_saysThatAFutureHoldIsSuspended() {
     RuleLine line(line_model());
     park(line, 3);
-    QVERIFY(line.apply(ReworkLot{"L", 1, "x"}));
-    QCOMPARE(line.lot("L").state, LotState::kHeld);
+    QVERIFY(line.plant.apply(ReworkLot{"L", 1, "x"}, 0).notice.starts_with("lot L can run now"));
+    QCOMPARE(line.lot("L").holds.at(0).at_step, 3);
   }
 
   void resolvedMeasurement_isHeld() {
