@@ -8,9 +8,12 @@ add_subdirectory(zone)
 cohort_add_library(sensors LAYER sensors
   SOURCES query/aggregates.cpp query/answers.cpp api.h protocol/changes.h store/digest.cpp store/digest.h store/event.cpp store/event.h store/limits.h protocol/members.h protocol/measurements.h
           store/memory_store.cpp store/memory_store.h modbus/device.cpp modbus/device.h query/questions.h store/reading.cpp store/reading.h
-          store/removal.h store/retention.h store/slices.cpp store/slices.h store/store.cpp store/store.h store/taken.h query/window.cpp store/withdrawal.h
+          store/chunk_codec.cpp store/chunk_codec.h store/columns.cpp store/columns.h store/chunk.cpp store/chunk.h
+          store/removal.h store/retention.cpp store/retention.h store/slices.cpp store/slices.h store/store.cpp store/store.h store/taken.h query/window.cpp store/withdrawal.h
           runs/run_pages.h runs/queries.h runs/run.cpp runs/run.h runs/run_record.cpp runs/run_record.h runs/run_search.cpp runs/run_summary.cpp
-  DEPS base wire task aggregate)
+          runs/stored_statistics.cpp runs/stored_statistics.h protocol/copies.h
+  DEPS base wire task aggregate
+  EXTERNAL Boost::headers)
 # The way to the plant's store, for programs that are its clients.
 cohort_add_library(sensors_client LAYER sensors
   SOURCES client.cpp run_client.cpp run_client.h unit_support.h
@@ -32,7 +35,6 @@ cohort_add_library(sensors_intake LAYER sensors_intake
   DEPS base wire sensors sensors_catalogue
   EXTERNAL fmt::fmt)
 add_subdirectory(import)
-add_subdirectory(codec)
 add_subdirectory(adapters)
 add_subdirectory(forward)
 add_subdirectory(config)

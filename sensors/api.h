@@ -46,7 +46,7 @@ inline constexpr std::uint8_t kImport = 207;
 inline constexpr std::uint8_t kForwardedReadings = 208;
 /// ABCAST: Measurements (protocol/measurements.h) from scheduling, from plant level 4.
 inline constexpr std::uint8_t kMeasurements = 209;
-// Entry 210 is SensorRemoval::kEntry (store/removal.h).
+// Entries 210 to 213 are SensorRemoval, RunBatch, CopyQuery and StatisticsBatch.
 
 /// Posted when a station alarm changes, and for all alarms when a station connects: {station, alarm
 /// (number), text, set}. Alarms that concern a station's data are identified by `name` instead of a
@@ -62,6 +62,9 @@ inline constexpr const char* kSensorLimit = "sensor.limit";
 inline constexpr const char* kDeviceSilent = "device.silent";
 /// Posted when a member's store cannot write, and when it recovers: {site, reason, set}.
 inline constexpr const char* kStoreDisk = "sensors.disk";
+/// Posted when a site will soon keep less of a class of history than its minimum, and when that
+/// ends: {site, class: "readings" | "results" | "record", text, set}.
+inline constexpr const char* kRetentionShort = "history.retention";
 
 }  // namespace protocol
 

@@ -63,7 +63,14 @@ task::Task<Result<std::vector<MemberDigest>>> all_hours(client::Process& process
     if (!next) co_return next;
     for (MemberDigest& each : *next) {
       const auto known = std::ranges::find(*all, each.member, &MemberDigest::member);
-      if (known != all->end()) each.hours.merge(known->hours);
+      if (known == all->end()) continue;
+      // Pages of different members end at different hours, so they can overlap.
+      known->hours.erase(known->hours.upper_bound(after), known->hours.end());
+      each.hours.merge(known->hours);
+      if (!each.classes || !known->classes) continue;
+      HourDigests& results = known->classes->result_hours;
+      results.erase(results.upper_bound(after), results.end());
+      each.classes->result_hours.merge(results);
     }
     all = std::move(next);
   }

@@ -199,5 +199,9 @@ inline constexpr Feature kAlarmFacts{5};
 inline constexpr Feature kApprovalPreviews{5};
 /// A stored run can be marked as void.
 inline constexpr Feature kVoidRuns{5};
+/// Sensor stores copy whole chunks, store run statistics, and delete their files of format 3.
+inline constexpr Feature kLongHistory{5};
+/// Closed record chapters are compressed and indexed, and handover notes outlive them.
+inline constexpr Feature kPackedRecord{5};
 
 }  // namespace cohort::feature

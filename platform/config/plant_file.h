@@ -85,6 +85,20 @@ struct People {
   bool second_person = false;          ///< dangerous commands need one
 };
 
+/// How much of one class of history a site keeps (docs/guide/retention.md).
+struct RetentionRule {
+  std::int64_t min_days = 0;  ///< Period below which an alarm is raised. Zero for no alarm.
+  std::int64_t max_days = 0;  ///< Age at which data is deleted. Zero for no limit.
+  std::int64_t max_mb = 0;    ///< Disk budget. By default, a share of Plant::files_mb.
+  bool has_explicit_budget = false;
+};
+
+struct Retention {
+  RetentionRule readings;
+  RetentionRule record;
+  RetentionRule results;
+};
+
 struct PlantFile {
   std::filesystem::path path;  ///< of the file itself, absolute
   Plant plant;
@@ -93,6 +107,7 @@ struct PlantFile {
   std::vector<Program> programs;  ///< as in the file
   std::vector<Station> stations;  ///< as in the file
   People people;
+  Retention retention = {};
 
   const Site* site(SiteId number) const;
   const Site* site_named(std::string_view name) const;

@@ -15,7 +15,7 @@
 #include "platform/base/assert.h"
 #include "sensors/adapters/store_reader.h"
 #include "sensors/adapters/store_writer.h"
-#include "sensors/codec/chunk.h"
+#include "sensors/store/chunk_codec.h"
 #include "sensors/store/limits.h"
 #include "sensors/store/reading.h"
 #include "sensors/store/removal.h"

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "sensors/adapters/catalogue.h"
-#include "sensors/codec/chunk.h"
+#include "sensors/store/chunk_codec.h"
 
 namespace cohort::sensors {
 

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "sensors/codec/chunk.h"
+#include "sensors/store/chunk_codec.h"
 
 namespace cohort::sensors {
 

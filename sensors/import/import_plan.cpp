@@ -233,11 +233,11 @@ ImportPlan::ImportPlan(const std::map<std::string, SensorInfo>& known, std::stri
 }
 
 Result<void> ImportPlan::add(const ImportedReading& imported) {
-  if (readings_ == limits::kReadingsKept) {
+  if (readings_ == limits::kMaxReadingsPerImport) {
     return make_error(
         Errc::kLimit,
         fmt::format("the import exceeds the store's capacity of {} readings; split it",
-                    limits::kReadingsKept));
+                    limits::kMaxReadingsPerImport));
   }
   const auto place = find(imported.sensor, imported.line);
   if (!place) return std::unexpected(place.error());

@@ -10,6 +10,7 @@
 #include "sensors/store/digest.h"
 #include "sensors/store/event.h"
 #include "sensors/store/reading.h"
+#include "sensors/store/retention.h"
 #include "sensors/store/slices.h"
 
 namespace cohort::sensors {
@@ -138,33 +139,57 @@ struct DigestQuery {
 struct StoreUsage {
   std::int64_t bytes = 0;
   std::int64_t free_bytes = 0;  ///< free space on the store's disk
-  /// Capacity in readings. When the store is full, the oldest 10% are deleted.
+  /// Capacity in readings. It is an estimate if the limit is in bytes.
   std::int64_t readings_kept = 0;
   bool operator==(const StoreUsage&) const = default;
   static void pack(auto& io, auto& x) { io(x.bytes, x.free_bytes, x.readings_kept); }
+};
+
+/// The part of a MemberDigest that releases before 0.4 do not send.
+struct ClassDigests {
+  PerClass<ClassUsage> usage;
+  HourDigests result_hours;              ///< The results' part of MemberDigest::hours.
+  std::optional<WallTime> damaged_from;  ///< Start of the earliest corrupt data, if any.
+  bool operator==(const ClassDigests&) const = default;
+
+  static void fields(auto& io, auto& x) {
+    io("usage", x.usage), io("damaged_from", x.damaged_from);
+    io.packed("result_hours",
+              [&x](auto& all) { all.list(limits::kHoursPerAnswer, x.result_hours, PackHours{}); });
+  }
 };
 
 struct MemberDigest {
   ProcessId member;
   bool is_whole = false;              ///< true once the member has caught up
   std::vector<std::string> stations;  ///< Stations from which the member collects readings.
-  WallTime kept_from;  ///< Data before this time may have been deleted to free space.
-  HourDigests hours;   ///< Hourly digests, limited to limits::kHoursPerAnswer entries.
-  bool more = false;   ///< True if digests for later hours are available.
+  WallTime kept_from;                 ///< The later of the two classes' horizons.
+  HourDigests hours;  ///< Hourly digests, limited to limits::kHoursPerAnswer entries.
+  bool more = false;  ///< True if digests for later hours are available.
   StoreUsage room = {};
   RecentSlices recent = {};  ///< Empty from releases 0.1 and 0.2.
+  std::optional<ClassDigests> classes = {};
   bool operator==(const MemberDigest&) const = default;
+
+  /// Returns the hourly digests of one class. Requires: `classes` is set.
+  HourDigests hours_of(DataClass which) const {
+    if (which == DataClass::kResults) return classes.value().result_hours;
+    HourDigests readings = hours;
+    subtract_hours(readings, classes.value().result_hours);
+    return readings;
+  }
+  WallTime complete_from(DataClass which) const {
+    return classes ? classes->usage[which].complete_from : kept_from;
+  }
 
   static void pack(auto& io, auto& x) {
     io(x.member, x.is_whole), io.list(limits::kStations, x.stations, PackName{}), io(x.kept_from);
-    io.list(limits::kHoursPerAnswer, x.hours, [](auto& each, auto& hour, auto& digest) {
-      each(hour, digest.readings, digest.events), each.fixed(digest.sum);
-    });
+    io.list(limits::kHoursPerAnswer, x.hours, PackHours{});
     io(x.more, x.room);
   }
   static void fields(auto& io, auto& x) {
     io.packed("digest", [&x](auto& all) { pack(all, x); });
-    io.unless_default("recent", x.recent);
+    io.unless_default("recent", x.recent), io("classes", x.classes);
   }
 };
 

@@ -9,23 +9,34 @@
 
 #include "sensors/runs/run.h"
 #include "sensors/store/reading.h"
+#include "sensors/store/retention.h"
 
 namespace cohort::sensors {
 
 class StoreView;
+struct SensorId;
 
 inline constexpr std::size_t kMaxRunsPerQuery = 10'000;
+/// Number of stored runs after which a query that has reached its limit stops counting.
+inline constexpr std::size_t kMaxRunsCounted = 100'000;
+/// Maximum number of stored runs that a query examines to reach its limit.
+inline constexpr std::size_t kMaxRunsExamined = 1'000'000;
 inline constexpr std::size_t kMaxTracePoints = 500;
 
 // ---- runs
 
 struct RunsAnswer {
-  std::vector<Run> runs;    ///< Sorted by track-out, then by station and name.
-  std::uint64_t total = 0;  ///< Number of matching runs, including those beyond the limit.
+  std::vector<Run> runs;          ///< Sorted by track-out, then by station and name.
+  std::uint64_t total = 0;        ///< Number of matching runs, including those beyond the limit.
+  bool is_total_partial = false;  ///< True if counting stopped early, so more runs may match.
+  /// The horizon of results if the query's period starts before it, and otherwise zero.
+  WallTime expired_before = {};
 
   template <typename Self>
   static void fields(auto& io, Self& x) {
     io.packed("rows", [&x](auto& row) { row.list(kMaxRunsPerQuery, x.runs), row(x.total); });
+    io.unless_default("partial_total", x.is_total_partial);
+    io.unless_default("expired_before", x.expired_before);
     std::vector<std::size_t> void_rows;
     for (std::size_t index = 0; index < x.runs.size(); ++index) {
       if (x.runs[index].is_void) void_rows.push_back(index);
@@ -70,9 +81,12 @@ struct RunStatistics {
   double mean = 0;
   double min = 0;
   double max = 0;
-  double deviation = 0;  ///< Sample standard deviation (n - 1). Zero for a single reading.
+  double deviation = 0;          ///< Sample standard deviation (n - 1). Zero for a single reading.
+  std::int64_t duration_ns = 0;  ///< Time from the first usable reading to the last.
+  bool has_gap = false;          ///< True if readings may be missing, even if the count is zero.
   bool operator==(const RunStatistics&) const = default;
 
+  /// Packs the fields of release 0.3.
   static void pack(auto& io, auto& x) { io(x.count, x.mean, x.min, x.max, x.deviation); }
 };
 
@@ -82,10 +96,14 @@ struct RunSummary {
   std::vector<RunStatistics> steps;  ///< One entry for each of Run::recipe_steps.
   /// Number of readings without a usable value. This includes magnitudes above 1e100.
   std::uint64_t bad = 0;
-  bool has_gap = false;     ///< True if a recorded gap overlaps the run.
+  /// True if a gap overlaps the run, or if readings expired before the run was summarized.
+  bool has_gap = false;
   bool is_pending = false;  ///< True if the station's readings have not reached track-out yet.
   /// Mean of each time bucket after track-in, if requested. Empty for buckets without readings.
   std::vector<std::optional<double>> trace;
+  /// True if the run starts before the horizon, so that its trace may have expired. The statistics
+  /// are still complete unless `has_gap` is set.
+  bool is_expired = false;
   bool operator==(const RunSummary&) const = default;
 
   /// Returns the statistics of one of `run`'s recipe steps, or `overall` if `step` is empty. The
@@ -96,6 +114,11 @@ struct RunSummary {
     io(x.overall, x.bad, x.has_gap, x.is_pending);
     io.list(kMaxRecipeSteps, x.steps), io.list(kMaxTracePoints, x.trace);
   }
+  /// Packs the fields that release 0.3 lacks. Requires: `steps` has its final size.
+  static void pack_details(auto& io, auto& x) {
+    io(x.is_expired, x.overall.duration_ns, x.overall.has_gap);
+    for (auto& step : x.steps) io(step.duration_ns, step.has_gap);
+  }
 };
 
 struct RunSummaryAnswer {
@@ -103,9 +126,17 @@ struct RunSummaryAnswer {
   /// Summaries in the order of the query's runs. If the runs have too many readings for one reply,
   /// only the first runs are covered, but always at least one.
   std::vector<RunSummary> summaries;
+  bool has_details = true;  ///< False in replies from release 0.3; see RunSummary::pack_details().
 
-  static void fields(auto& io, auto& x) {
+  template <typename Self>
+  static void fields(auto& io, Self& x) {
     io.packed("rows", [&x](auto& row) { row(x.sensor), row.list(kMaxRunsPerQuery, x.summaries); });
+    if constexpr (!std::is_const_v<Self>) x.has_details = false;
+    io.unless_default("has_details", x.has_details);
+    if (!x.has_details) return;
+    io.packed("details", [&x](auto& row) {
+      for (auto& summary : x.summaries) RunSummary::pack_details(row, summary);
+    });
   }
 };
 
@@ -125,8 +156,6 @@ struct RunSummaryQuery {
   }
 };
 
-/// Returns true for a sensor that holds wafer values rather than a trace.
-bool is_measurement(const SensorInfo& sensor);
 /// Returns the closed time range of the sensor's readings that belong to the run.
 std::pair<WallTime, WallTime> reading_range(const Run& run, const SensorInfo& sensor);
 
@@ -135,5 +164,10 @@ std::pair<WallTime, WallTime> reading_range(const Run& run, const SensorInfo& se
 /// run has too many readings or the runs do not fit in a reply; any error of the store.
 Result<RunsAnswer> execute(const StoreView& store, const RunsQuery& query);
 Result<RunSummaryAnswer> execute(const StoreView& store, const RunSummaryQuery& query);
+
+/// Summarizes the query's runs from their readings alone, ignoring stored statistics and
+/// RunSummaryQuery::sensor. The result and the errors are as for execute().
+Result<RunSummaryAnswer> summarize_readings(const StoreView& store, SensorId sensor,
+                                            const RunSummaryQuery& query);
 
 }  // namespace cohort::sensors

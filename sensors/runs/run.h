@@ -11,8 +11,6 @@
 
 namespace cohort::sensors {
 
-/// Number of runs that a store keeps. The oldest are deleted first.
-inline constexpr std::size_t kMaxRuns = 100'000;
 inline constexpr std::size_t kMaxLotsPerRun = 24;
 inline constexpr std::size_t kMaxRecipeSteps = 256;
 inline constexpr std::size_t kMaxWaferListBytes = 400;

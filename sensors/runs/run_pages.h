@@ -17,7 +17,7 @@ struct RunPage {
     io.packed("rows", [&x](auto& rows) {
       rows.list(kMaxRecords, x.records, [](auto& row, auto& record) {
         row(record.from, record.to), row.set(record.kind, kRunRecord);
-        row.text(kMaxRunRecordBytes, record.station, record.who, record.text);
+        row.text(kMaxRecordBytes, record.station, record.who, record.text);
       });
     });
   }

@@ -10,6 +10,9 @@ namespace {
 /// FNV-1a of the text, then each word mixed in whole (the finalizer of SplitMix64).
 class Hash {
  public:
+  Hash() = default;
+  explicit Hash(DigestSeed seed) : value_(seed.value) {}
+
   void add(std::string_view text) {
     for (const char c : text) value_ = (value_ ^ static_cast<unsigned char>(c)) * 0x100000001b3ULL;
     add(text.size());
@@ -44,9 +47,14 @@ HourDigest& HourDigest::operator-=(const HourDigest& other) {
   return *this;
 }
 
-HourDigest digest_of(std::string_view sensor, const Reading& reading) {
+DigestSeed digest_seed(std::string_view sensor) {
   Hash hash;
   hash.add(sensor);
+  return {hash.value()};
+}
+
+HourDigest digest_of(DigestSeed sensor, const Reading& reading) {
+  Hash hash(sensor);
   hash.add(reading.time.ns);
   hash.add(reading.time_error_ns);
   hash.add(reading.plant_ms);
@@ -67,6 +75,18 @@ HourDigest digest_of(const Event& event) {
   hash.add(std::uint64_t{event.value.has_value()});
   hash.add(event.value.value_or(0));
   return {0, 1, hash.value()};
+}
+
+void add_hours(HourDigests& hours, const HourDigests& more) {
+  for (const auto& [hour, digest] : more) {
+    if ((hours[hour] += digest) == HourDigest{}) hours.erase(hour);
+  }
+}
+
+void subtract_hours(HourDigests& hours, const HourDigests& less) {
+  for (const auto& [hour, digest] : less) {
+    if ((hours[hour] -= digest) == HourDigest{}) hours.erase(hour);
+  }
 }
 
 HourDigest total(const HourDigests& hours, std::int64_t from_hour) {

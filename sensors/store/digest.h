@@ -21,6 +21,9 @@ struct HourDigest {
 
   HourDigest& operator+=(const HourDigest& other);
   HourDigest& operator-=(const HourDigest& other);
+  std::uint64_t items() const { return readings + events; }
+
+  static void pack(auto& io, auto& x) { io(x.readings, x.events), io.fixed(x.sum); }
 };
 
 inline constexpr std::int64_t kHourNs = 3'600'000'000'000;
@@ -32,9 +35,27 @@ inline std::int64_t hour_of(WallTime time) {
 /// By hour; empty ones are left out.
 using HourDigests = std::map<std::int64_t, HourDigest>;
 
+/// Serializer for the elements of HourDigests.
+struct PackHours {
+  void operator()(auto& io, auto& hour, auto& digest) const { io(hour, digest); }
+};
+
+/// The hash of a sensor's storage name, from which the digests of its readings start.
+struct DigestSeed {
+  std::uint64_t value = 0;
+};
+DigestSeed digest_seed(std::string_view sensor);
+
 /// Of every bit of the reading, and of the sensor's name.
-HourDigest digest_of(std::string_view sensor, const Reading& reading);
+HourDigest digest_of(DigestSeed sensor, const Reading& reading);
+inline HourDigest digest_of(std::string_view sensor, const Reading& reading) {
+  return digest_of(digest_seed(sensor), reading);
+}
 HourDigest digest_of(const Event& event);
+
+/// Adds or subtracts hour by hour, and removes the hours that become empty.
+void add_hours(HourDigests& hours, const HourDigests& more);
+void subtract_hours(HourDigests& hours, const HourDigests& less);
 
 /// Of a whole store from that hour on.
 HourDigest total(const HourDigests& hours, std::int64_t from_hour = 0);

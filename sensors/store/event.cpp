@@ -5,7 +5,6 @@
 #include <cmath>
 
 #include "platform/base/limits.h"
-#include "sensors/store/retention.h"
 
 namespace cohort::sensors {
 
@@ -42,7 +41,7 @@ std::optional<EventKind> event_kind_of(std::string_view name) {
 
 bool matches(const Event& event, const EventFilter& filter) {
   const bool is_wanted = filter.kinds.empty()
-                             ? event.kind != kRunRecord
+                             ? !is_record(event.kind)
                              : std::ranges::find(filter.kinds, event.kind) != filter.kinds.end();
   return is_wanted && event.from >= filter.min_start &&
          (filter.station.empty() || filter.station == event.station) &&
@@ -57,7 +56,7 @@ Result<void> check_event(const Event& event) {
             std::to_string(event.to.ns) +
             " ns: an event must be between 1970 and 2100 and must not end before it starts");
   }
-  if (event.kind == kRunRecord) return check_length("text", event.text, kMaxRunRecordBytes);
+  if (is_record(event.kind)) return check_length("text", event.text, kMaxRecordBytes);
   if (static_cast<std::size_t>(event.kind) >= kEventKinds) {
     return make_error(Errc::kInvalidArgument, "unknown event kind");
   }

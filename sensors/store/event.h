@@ -29,6 +29,16 @@ enum class EventKind : std::uint8_t {
 };
 inline constexpr std::size_t kEventKinds = 11;
 
+// Records that a store keeps with its events (sensors/runs/run_record.h). They are not enumerators
+// because clients never receive them: StoreView::events() returns them only if the filter lists
+// one of these kinds alone.
+inline constexpr EventKind kRunRecord{32};
+inline constexpr EventKind kRunStatistics{33};
+inline constexpr std::size_t kMaxRecordBytes = 65'536;
+constexpr bool is_record(EventKind kind) {
+  return kind == kRunRecord || kind == kRunStatistics;
+}
+
 /// "annotation", "view change" ...
 std::string_view to_string(EventKind kind);
 /// Empty: no kind has that name.
@@ -57,9 +67,13 @@ struct EventFilter {
   std::vector<EventKind> kinds = {};
   std::string station = {};  ///< its own events and those of its sensors
   std::string sensor = {};
-  // These two are for copying between stores, and are not sent in queries.
+  // The remaining fields are not sent in queries.
   WallTime min_start = {};   ///< Excludes events that began earlier.
   std::uint32_t offset = 0;  ///< Number of matching events to skip.
+  bool newest_first = false;
+  bool stored_only = false;  ///< Excludes the gaps that stand for this store's corrupt data.
+  /// Lets a store skip the run records of other lots. The caller must still check each run.
+  std::string lot = {};
 };
 
 bool matches(const Event& event, const EventFilter& filter);

@@ -6,16 +6,14 @@
 
 namespace cohort::sensors::limits {
 
-inline constexpr std::size_t kSensors = 16'384;            ///< in one plant
-inline constexpr std::size_t kQueuedReadings = 100'000;    ///< received, not yet on disk
-inline constexpr std::size_t kBatchReadings = 1'000;       ///< of a multicast, of a transaction
-inline constexpr std::size_t kBatchEvents = 1'024;         ///< of a multicast
-inline constexpr std::size_t kStations = 8'192;            ///< whose readings are collected
-inline constexpr std::size_t kParts = 16;                  ///< that one sensor is derived from
-inline constexpr std::size_t kScales = 64;                 ///< that one sensor has had
-inline constexpr std::int64_t kReadingsKept = 10'000'000;  ///< on disk; the oldest go first
-inline constexpr std::int64_t kGapsKept = 100'000;
-inline constexpr std::int64_t kEventsKept = 100'000;  ///< beside the gaps
+inline constexpr std::size_t kSensors = 16'384;          ///< in one plant
+inline constexpr std::size_t kQueuedReadings = 100'000;  ///< received, not yet on disk
+inline constexpr std::size_t kBatchReadings = 1'000;     ///< of a multicast, of a transaction
+inline constexpr std::size_t kBatchEvents = 1'024;       ///< of a multicast
+inline constexpr std::size_t kStations = 8'192;          ///< whose readings are collected
+inline constexpr std::size_t kParts = 16;                ///< that one sensor is derived from
+inline constexpr std::size_t kScales = 64;               ///< that one sensor has had
+inline constexpr std::int64_t kMaxReadingsPerImport = 10'000'000;
 /// Maximum number of sensors, and of stations, in releases 0.1 and 0.2.
 inline constexpr std::size_t kMaxLegacySensors = 1'024;
 /// Maximum number of sensors that people have added, renamed, rescaled or retired.

@@ -4,7 +4,6 @@
 
 #include "platform/base/assert.h"
 #include "sensors/store/removal.h"
-#include "sensors/store/retention.h"
 
 namespace cohort::sensors {
 
@@ -38,7 +37,10 @@ Result<void> MemoryStore::append(SensorId sensor, const Reading& reading) {
   if (!state.newest || (!is_told && state.newest->time < reading.time)) state.newest = reading;
   state.time_error_max_ns = std::max(state.time_error_max_ns, reading.time_error_ns);
   if (history.readings.size() > kept_) {
-    kept_from_ = std::max(kept_from_, WallTime{history.readings.begin()->first.ns + 1});
+    const DataClass which = class_of(state.info);
+    const Reading& oldest = history.readings.begin()->second;
+    complete_from_[which] = std::max(complete_from_[which], WallTime{oldest.time.ns + 1});
+    expired_sums_[which] += digest_of(state.info.name, oldest).sum;
     history.readings.erase(history.readings.begin());
   }
   state.readings = history.readings.size();
@@ -50,22 +52,7 @@ Result<void> MemoryStore::append_event(const Event& event) {
   if (!complete) return std::unexpected(complete.error());
   if (std::ranges::find(events_, *complete) != events_.end()) return {};
   events_.push_back(*complete);
-  trim_events(complete->kind);
   return {};
-}
-
-/// The one that began first goes, so that it is the same one in every store.
-void MemoryStore::trim_events(EventKind kind) {
-  const Retention retention = retention_of(kind);
-  if (std::ssize(events_) <= max_records(retention)) return;
-  std::vector<const Event*> kept;
-  for (const Event& event : events_) {
-    if (retention_of(event.kind) == retention) kept.push_back(&event);
-  }
-  if (std::ssize(kept) <= max_records(retention)) return;
-  const Event* const first = *std::ranges::min_element(kept, {}, &Event::from);
-  kept_from_ = std::max(kept_from_, WallTime{first->from.ns + 1});
-  events_.erase(events_.begin() + (first - events_.data()));
 }
 
 Result<void> MemoryStore::append_progress(const std::map<SensorId, Progress>& progress) {
@@ -93,25 +80,41 @@ Result<void> MemoryStore::withdraw(const Withdrawal& withdrawal) {
   return {};
 }
 
-std::future<Result<StoreDigest>> MemoryStore::digest() {
-  StoreDigest digest;
+std::future<Result<StoreDigest>> MemoryStore::digest(HourPage page) {
+  PerClass<HourDigests> hours;
   SliceRing readings;
   SliceRing events;
-  const auto add = [&digest](SliceRing& slices, WallTime time, const HourDigest& one) {
-    digest.hours[hour_of(time)] += one;
+  const auto add = [&](DataClass which, SliceRing& slices, WallTime time, const HourDigest& one) {
+    hours[which][hour_of(time)] += one;
     slices.add(time, one);
   };
   for (const auto& [sensor, history] : histories_) {
+    const DataClass which = class_of(history.state.info);
+    const DigestSeed seed = digest_seed(history.state.info.name);
     for (const auto& [time, reading] : history.readings) {
-      add(readings, time, digest_of(history.state.info.name, reading));
+      add(which, readings, time, digest_of(seed, reading));
     }
   }
-  for (const Event& event : events_) add(events, event.from, digest_of(event));
+  for (const Event& event : events_) add(DataClass::kResults, events, event.from, digest_of(event));
+  StoreDigest digest = page_of(hours, page);
   digest.recent = {readings.sums(), events.sums()};
-  digest.kept_from = kept_from_;
+  for (const DataClass which : kDataClasses) {
+    const HourDigest all = total(hours[which]);
+    ClassUsage& usage = digest.usage[which];
+    usage.items = static_cast<std::int64_t>(all.items());
+    if (!hours[which].empty()) usage.oldest.ns = hours[which].begin()->first * kHourNs;
+    usage.complete_from = complete_from_[which];
+    usage.lifetime_sum = all.sum + expired_sums_[which];
+  }
   std::promise<Result<StoreDigest>> done;
   done.set_value(std::move(digest));
   return done.get_future();
+}
+
+void MemoryStore::adopt_horizon(DataClass which, WallTime horizon, std::uint64_t correction) {
+  // Sensors are trimmed separately, so the horizon cannot move back.
+  complete_from_[which] = std::max(complete_from_[which], horizon);
+  expired_sums_[which] += correction;
 }
 
 const MemoryStore::History& MemoryStore::history(SensorId sensor) const {
@@ -140,6 +143,7 @@ Result<std::vector<Event>> MemoryStore::events(WallTime from, WallTime to,
     if (event.from > to || event.to < from || !matches(event, filter)) continue;
     found.insert(std::ranges::upper_bound(found, event.from, {}, &Event::from), event);
   }
+  if (filter.newest_first) std::ranges::reverse(found);
   found.erase(found.begin(), std::ranges::next(found.begin(), filter.offset, found.end()));
   if (found.size() > limit) found.resize(limit);
   return found;

@@ -5,7 +5,7 @@
 
 namespace cohort::sensors {
 
-/// Single-threaded. Keeps at most `kept` readings a sensor, the oldest go first.
+/// Single-threaded. Keeps the newest `kept` readings of each sensor, and all events.
 class MemoryStore final : public Store {
  public:
   explicit MemoryStore(std::size_t kept = 1'000'000) : kept_(kept) {}
@@ -17,7 +17,9 @@ class MemoryStore final : public Store {
   Result<void> withdraw(const Withdrawal& withdrawal) override;
   std::int64_t withdrawn() const override { return withdrawn_; }
   Result<void> flush() override { return {}; }
-  std::future<Result<StoreDigest>> digest() override;
+  std::future<Result<StoreDigest>> digest(HourPage page = {}) override;
+  void adopt_horizon(DataClass which, WallTime horizon, std::uint64_t correction) override;
+  WallTime complete_from(DataClass which) const override { return complete_from_[which]; }
   std::map<std::string, SensorId> sensors() const override { return names_; }
   SensorState state(SensorId sensor) const override;
   Result<void> visit_runs(SensorId sensor, WallTime from, WallTime to, const Offer& offer,
@@ -31,13 +33,13 @@ class MemoryStore final : public Store {
     std::map<WallTime, Reading> readings;
   };
   const History& history(SensorId sensor) const;
-  void trim_events(EventKind kind);
 
   std::size_t kept_;
   std::map<std::string, SensorId> names_;
   std::map<SensorId, History> histories_;
   std::vector<Event> events_;  ///< as they were added
-  WallTime kept_from_;
+  PerClass<WallTime> complete_from_;
+  PerClass<std::uint64_t> expired_sums_;
   std::int64_t withdrawn_ = 0;
 };
 

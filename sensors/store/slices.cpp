@@ -11,6 +11,10 @@ void SliceRing::add(WallTime time, const HourDigest& digest) {
   if (slice == slot.slice) slot.sum += digest.sum;
 }
 
+void SliceRing::restore(const SliceSums& sums) {
+  for (const auto& [slice, sum] : sums) add({slice * kSliceNs}, {.sum = sum});
+}
+
 SliceSums SliceRing::sums() const {
   SliceSums all;
   for (const Slot& slot : slots_) {

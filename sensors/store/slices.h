@@ -23,6 +23,8 @@ class SliceRing {
  public:
   void add(WallTime time, const HourDigest& digest);
   SliceSums sums() const;
+  /// Adds the result of another ring's sums().
+  void restore(const SliceSums& sums);
 
  private:
   struct Slot {

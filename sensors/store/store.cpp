@@ -1,6 +1,23 @@
 #include "sensors/store/store.h"
 
+#include <algorithm>
+
+#include "sensors/store/chunk_codec.h"
+
 namespace cohort::sensors {
+
+StoreDigest page_of(const PerClass<HourDigests>& hours, HourPage page) {
+  StoreDigest digest;
+  digest.result_hours.insert(hours.results.upper_bound(page.after), hours.results.end());
+  digest.hours.insert(hours.readings.upper_bound(page.after), hours.readings.end());
+  add_hours(digest.hours, digest.result_hours);
+  digest.has_more_hours = digest.hours.size() > page.limit;
+  if (!digest.has_more_hours) return digest;
+  const auto end = std::next(digest.hours.begin(), static_cast<std::ptrdiff_t>(page.limit));
+  digest.result_hours.erase(digest.result_hours.lower_bound(end->first), digest.result_hours.end());
+  digest.hours.erase(end, digest.hours.end());
+  return digest;
+}
 
 Result<Event> Store::completed(Event event, const std::map<std::string, SensorId>& names) const {
   if (auto ok = check_event(event); !ok) return std::unexpected(ok.error());
@@ -24,13 +41,59 @@ Result<void> Store::append_gap(SensorId sensor, const Gap& gap) {
 
 Result<std::vector<Gap>> StoreView::gaps(SensorId sensor, WallTime from, WallTime to,
                                          std::size_t limit) const {
-  const EventFilter filter{.kinds = {EventKind::kGap}, .sensor = state(sensor).info.name};
+  const SensorInfo info = state(sensor).info;
+  const EventFilter filter{.kinds = {EventKind::kGap}, .sensor = info.name};
   const auto found = events(from, to, filter, limit);
   if (!found) return std::unexpected(found.error());
   std::vector<Gap> gaps;
+  const WallTime horizon = complete_from(class_of(info));
+  if (horizon.ns > 0 && from < horizon) gaps.push_back({{}, horizon, kExpiredReason});
   for (const Event& event : *found)
     gaps.push_back({event.from, event.to, clipped_reason(event.text)});
+  gaps.resize(std::min(gaps.size(), limit));
   return gaps;
+}
+
+Result<void> StoreView::visit_events(WallTime from, WallTime to, EventFilter filter,
+                                     const std::function<bool(Event&)>& visitor) const {
+  constexpr std::size_t kMaxPageSize = 4'096;
+  filter.stored_only = true;
+  // Pages grow, because many callers stop after a few events.
+  for (std::size_t size = 64;; size = std::min(4 * size, kMaxPageSize)) {
+    auto page = events(from, to, filter, size);
+    if (!page) return std::unexpected(page.error());
+    for (Event& event : *page) {
+      // The next page starts at this time, after the events that have been visited.
+      WallTime& cursor = filter.newest_first ? to : filter.min_start;
+      filter.offset = event.from == cursor ? filter.offset + 1 : 1;
+      cursor = event.from;
+      if (!visitor(event)) return {};
+    }
+    if (page->size() < size) return {};
+  }
+}
+
+Result<void> Store::append_chunks(SensorChunks chunks) {
+  for (const auto& [sensor, list] : chunks) {
+    for (const Chunk& chunk : list) {
+      const auto readings = codec::decode_chunk(chunk.bytes);
+      if (!readings) continue;  // The digests still differ, so it is fetched again.
+      for (const Reading& reading : *readings) {
+        if (auto stored = append(sensor, reading); is_broken(stored)) return stored;
+      }
+    }
+  }
+  return {};
+}
+
+Result<std::vector<Chunk>> Store::read_chunks(SensorId sensor, WallTime from, WallTime to) const {
+  std::vector<Reading> readings;
+  const auto visited = visit(sensor, from, to, [&readings](const Reading& reading) {
+    readings.push_back(reading);
+    return true;
+  });
+  if (!visited) return std::unexpected(visited.error());
+  return make_chunks(digest_seed(state(sensor).info.name), readings);
 }
 
 Result<SensorId> StoreView::find(const std::string& name) const {

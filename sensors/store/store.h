@@ -4,15 +4,18 @@
 #include <cstdint>
 #include <functional>
 #include <future>
+#include <limits>
 #include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "platform/base/result.h"
+#include "sensors/store/chunk.h"
 #include "sensors/store/digest.h"
 #include "sensors/store/event.h"
 #include "sensors/store/reading.h"
+#include "sensors/store/retention.h"
 #include "sensors/store/slices.h"
 #include "sensors/store/withdrawal.h"
 
@@ -35,10 +38,33 @@ struct Progress {
 
 /// What a whole store holds, to be compared with another one's.
 struct StoreDigest {
-  HourDigests hours;
-  /// Readings before it may have been dropped for want of room; so may events.
-  WallTime kept_from;
+  HourDigests hours;              ///< Both classes.
+  HourDigests result_hours = {};  ///< The results' part of `hours`.
+  bool has_more_hours = false;
   RecentSlices recent = {};
+  PerClass<ClassUsage> usage = {};
+  /// Start of the earliest data that was found corrupt and has not been resolved.
+  std::optional<WallTime> damaged_from = {};
+  std::int64_t last_damage = 0;  ///< Argument for Store::resolve_damage().
+};
+
+/// Selects the first `limit` hours with data that are later than `after`.
+struct HourPage {
+  std::int64_t after = -1;
+  std::size_t limit = std::numeric_limits<std::size_t>::max();
+};
+
+/// Returns a digest with the selected hours of both classes, and nothing else.
+StoreDigest page_of(const PerClass<HourDigests>& hours, HourPage page);
+
+/// The hours that have changed since their runs were last summarized, each with a number that
+/// grows with every change.
+using ChangedHours = std::map<std::int64_t, std::uint64_t>;
+
+/// Work that a store needs from its service.
+struct StoreNeeds {
+  bool repair = false;      ///< Corrupt data must be fetched from another member.
+  bool statistics = false;  ///< Readings are due to expire, but their runs are not summarized.
 };
 
 /// What the store knows of a sensor without reading its history.
@@ -62,6 +88,9 @@ using Visitor = std::function<bool(const Reading&)>;
 /// Takes many good readings in a row; false: it wants them one by one.
 using Offer = std::function<bool(const ReadingRun&)>;
 
+/// Reason of the gap that stands for everything before a horizon.
+inline constexpr const char* kExpiredReason = "expired: older data is no longer retained";
+
 /// The content of a store, for questions.
 class StoreView {
  public:
@@ -80,6 +109,13 @@ class StoreView {
   virtual bool is_connected(const std::string& /*station*/) const { return false; }
   /// Requires: declared.
   virtual SensorState state(SensorId sensor) const = 0;
+  /// Returns the horizon of a class: earlier data may have expired, although some may remain. It
+  /// can advance during a query, so check it after reading.
+  virtual WallTime complete_from(DataClass /*which*/) const { return {}; }
+  /// Returns the hours in [first, last] whose stored run statistics may be outdated.
+  virtual ChangedHours changed_hours(std::int64_t /*first*/, std::int64_t /*last*/) const {
+    return {};
+  }
 
   /// Hands over the readings with from <= time <= to in order of time, until the visitor returns
   /// false. Many of them may be offered as one run first; `offer` may be empty.
@@ -93,7 +129,11 @@ class StoreView {
   /// `limit`.
   virtual Result<std::vector<Event>> events(WallTime from, WallTime to, const EventFilter& filter,
                                             std::size_t limit) const = 0;
-  /// Of these the sensor's gaps.
+  /// Visits any number of stored events in the order of events(), until the visitor returns false.
+  Result<void> visit_events(WallTime from, WallTime to, EventFilter filter,
+                            const std::function<bool(Event&)>& visitor) const;
+  /// Returns the sensor's first `limit` gaps that overlap [from, to]. If the range starts before
+  /// the horizon, the first gap is {0, horizon, kExpiredReason}.
   Result<std::vector<Gap>> gaps(SensorId sensor, WallTime from, WallTime to,
                                 std::size_t limit) const;
   /// Errors: kInvalidArgument, and what to do.
@@ -111,8 +151,18 @@ class Store : public StoreView {
 
   /// Adds a reading. Of two with the same sensor and time the first is kept, the second counted.
   /// Visible to queries after the next flush at the latest. Errors: kLimit: the oldest queued
-  /// reading was dropped to make room, and a gap is recorded. Blocks: never.
+  /// readings were dropped to make room, and a gap is recorded. kRefused: the reading is dated
+  /// before ClassUsage::accepts_from. Blocks: never.
   virtual Result<void> append(SensorId sensor, const Reading& reading) = 0;
+
+  using SensorChunks = std::map<SensorId, std::vector<Chunk>>;
+  /// Adds chunks from another store, except for the readings that this store has or would reject.
+  /// They wait in memory, so wait for digest() before adding more. Errors: kIo, kCorrupt.
+  virtual Result<void> append_chunks(SensorChunks chunks);
+  /// Returns the sensor's readings in [from, to] as chunks, sorted by their start. Chunks may
+  /// overlap. Errors: kIo, kCorrupt.
+  virtual Result<std::vector<Chunk>> read_chunks(SensorId sensor, WallTime from, WallTime to) const;
+
   /// Adds an event; one that equals a kept one is not added again. Its station may be left out if
   /// it names a sensor. Errors: kInvalidArgument (check_event(), an unknown sensor), kIo.
   virtual Result<void> append_event(const Event& event) = 0;
@@ -133,7 +183,20 @@ class Store : public StoreView {
 
   /// Of all that was appended before the call; the answer is there when all that is on disk. Costs:
   /// only for changes. Errors: those of flush().
-  virtual std::future<Result<StoreDigest>> digest() = 0;
+  virtual std::future<Result<StoreDigest>> digest(HourPage page = {}) = 0;
+
+  /// Sets a horizon after catching up with another store, and adds `correction` to the class's
+  /// lifetime sum. The horizon stays at or after ClassUsage::accepts_from.
+  virtual void adopt_horizon(DataClass which, WallTime horizon, std::uint64_t correction) = 0;
+  virtual StoreNeeds needs() const { return {}; }
+  /// Forgets the corrupt data up to StoreDigest::last_damage. Unless it has been fetched again,
+  /// gaps are stored in its place.
+  virtual void resolve_damage(std::int64_t /*last_damage*/, bool /*is_repaired*/) {}
+  /// Removes an hour from changed_hours(), unless it has changed again since `change`.
+  virtual void mark_summarized(std::int64_t /*hour*/, std::uint64_t /*change*/) {}
+  /// Notifies the store that the plant has feature::kLongHistory. It deletes the files of earlier
+  /// releases, and from now on lets readings expire only after their runs are summarized.
+  virtual void finish_upgrade() {}
 
  protected:
   /// Validates the event and fills in its sensor's station. `names` must equal sensors().

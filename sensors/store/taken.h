@@ -15,7 +15,7 @@ namespace cohort::sensors {
 /// How far a reader has come in one store; the default is before everything. Not valid in another
 /// store: there a ReadingKey finds the place.
 struct TakenPlace {
-  std::int64_t volume = 0;
+  std::int64_t store = 0;  ///< Identifies the store, so that a replaced one is recognized.
   std::int64_t batch = 0;  ///< all up to this one
   std::int64_t chunk = 0;  ///< and of what was taken after it, all in chunks up to this one
   auto operator<=>(const TakenPlace&) const = default;

@@ -37,7 +37,7 @@ struct Library {
 constexpr Library kLibraries[] = {
     {"boost/",
      {"platform/net/", "platform/daemon/", "/adapters/", "/app/", "services/cli/",
-      "console/bridge/", "deploy/driver/", "sensors/reconcile/", "sensors/codec/", "sensors/table/",
+      "console/bridge/", "deploy/driver/", "sensors/reconcile/", "sensors/store/", "sensors/table/",
       "sensors/runs/", "tests/"}},
     {"absl/", {"sensors/zone/"}},
     {"expat.h", {"sensors/table/"}},

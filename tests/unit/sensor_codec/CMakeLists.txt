@@ -1,1 +1,1 @@
-cohort_add_test(tst_reading_chunk LABEL unit SOURCES tst_reading_chunk.cpp DEPS base sensors codec)
+cohort_add_test(tst_reading_chunk LABEL unit SOURCES tst_reading_chunk.cpp DEPS base sensors)

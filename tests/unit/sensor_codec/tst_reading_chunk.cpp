@@ -1,6 +1,6 @@
 // Goal: readings come back to the last bit, in few bytes, and damaged ones are refused.
 // Method: signals as stations have them; numbers that are hard to keep; random and damaged bytes.
-#include "sensors/codec/chunk.h"
+#include "sensors/store/chunk_codec.h"
 
 #include <QtTest>
 #include <bit>
@@ -8,7 +8,7 @@
 #include <limits>
 
 #include "platform/base/rng.h"
-#include "sensors/codec/columns.h"
+#include "sensors/store/columns.h"
 
 using namespace cohort;
 using namespace cohort::codec;

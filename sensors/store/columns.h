@@ -17,11 +17,12 @@ class BitWriter {
   void put(std::uint64_t value, unsigned width);
   /// The rest of the last byte is zeros.
   Bytes take();
-  std::size_t bits() const { return bytes_.size() * 8 - free_; }
+  std::size_t bits() const { return bytes_.size() * 8 + pending_bits_; }
 
  private:
   Bytes bytes_;
-  unsigned free_ = 0;  ///< bits of the last byte
+  std::uint64_t pending_ = 0;  ///< The lowest `pending_bits_` bits are not yet in `bytes_`.
+  unsigned pending_bits_ = 0;
 };
 
 /// Beyond the end it gives zeros and says so.

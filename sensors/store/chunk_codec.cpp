@@ -1,12 +1,10 @@
-#include "sensors/codec/chunk.h"
+#include "sensors/store/chunk_codec.h"
 
 #include <algorithm>
 #include <boost/crc.hpp>
-#include <cmath>
-#include <utility>
 
 #include "platform/base/assert.h"
-#include "sensors/codec/columns.h"
+#include "sensors/store/columns.h"
 
 namespace cohort::codec {
 namespace {
@@ -62,13 +60,6 @@ bool is_whole(const Columns& columns) {
          });
 }
 
-sensors::ReadingRun run_of(std::span<const Reading> readings) {
-  std::vector<aggregate::Point> points;
-  points.reserve(readings.size());
-  for (const Reading& reading : readings) points.push_back({reading.time, reading.value});
-  return {aggregate::run_of(points), readings.back().plant_ms};
-}
-
 }  // namespace
 
 Bytes encode_chunk(std::span<const Reading> readings) {
@@ -92,13 +83,17 @@ Bytes encode_chunk(std::span<const Reading> readings) {
   return bytes;
 }
 
-Result<std::vector<Reading>> decode_chunk(ByteView bytes) {
-  if (bytes.size() <= kChecksumBytes) return make_error(Errc::kCorrupt, kDamaged);
+bool is_intact(ByteView bytes) {
+  if (bytes.size() <= kChecksumBytes) return false;
   const ByteView body = bytes.first(bytes.size() - kChecksumBytes);
   std::uint32_t told = 0;
   for (std::size_t i = kChecksumBytes; i > 0; --i) told = told << 8 | bytes[body.size() + i - 1];
-  if (told != checksum(body)) return make_error(Errc::kCorrupt, kDamaged);
-  BitReader in(body);
+  return told == checksum(body);
+}
+
+Result<std::vector<Reading>> decode_chunk(ByteView bytes) {
+  if (!is_intact(bytes)) return make_error(Errc::kCorrupt, kDamaged);
+  BitReader in(bytes.first(bytes.size() - kChecksumBytes));
   const std::uint64_t version = in.get(kVersionBits);
   const std::size_t count = in.get(kCountBits);
   if (version != kVersion || count == 0 || count > kReadingsPerChunk) {
@@ -114,32 +109,6 @@ Result<std::vector<Reading>> decode_chunk(ByteView bytes) {
         (*columns.value_errors)[i],    static_cast<Quality>((*columns.qualities)[i])};
   }
   return readings;
-}
-
-Summary summary_of(std::span<const Reading> readings) {
-  COHORT_ASSERT(!readings.empty(), "a summary requires at least one reading");
-  Summary summary;
-  summary.first = readings.front().time;
-  summary.last = readings.back().time;
-  summary.earliest_ns = readings.front().earliest_ns();
-  summary.latest_ns = readings.front().latest_ns();
-  summary.count = static_cast<std::uint32_t>(readings.size());
-  bool is_first = true;
-  for (const Reading& reading : readings) {
-    summary.earliest_ns = std::min(summary.earliest_ns, reading.earliest_ns());
-    summary.latest_ns = std::max(summary.latest_ns, reading.latest_ns());
-    if (!reading.usable()) continue;
-    ++(reading.quality == Quality::kGood ? summary.good : summary.uncertain);
-    if (std::exchange(is_first, false)) {
-      summary.first_value = summary.least = summary.most = reading.value;
-    }
-    summary.last_value = reading.value;
-    summary.least = std::min(summary.least, reading.value);
-    summary.most = std::max(summary.most, reading.value);
-    summary.sum += reading.value;
-  }
-  if (summary.good == summary.count) summary.run = run_of(readings);
-  return summary;
 }
 
 }  // namespace cohort::codec

@@ -1,8 +1,9 @@
-#include "sensors/codec/columns.h"
+#include "sensors/store/columns.h"
 
 #include <algorithm>
 #include <bit>
 #include <cmath>
+#include <cstring>
 #include <limits>
 #include <numeric>
 #include <utility>
@@ -11,23 +12,28 @@
 
 namespace cohort::codec {
 
+namespace {
+
+/// Number of bits that fit in 64 at any offset within a byte.
+constexpr unsigned kWordBits = 56;
+
+}  // namespace
+
 void BitWriter::put(std::uint64_t value, unsigned width) {
   COHORT_ASSERT(width <= 64, "the width must not exceed 64 bits");
-  while (width > 0) {
-    if (free_ == 0) {
-      bytes_.push_back(0);
-      free_ = 8;
-    }
-    const unsigned taken = std::min(width, free_);
-    const std::uint64_t part = (value >> (width - taken)) & ((std::uint64_t{1} << taken) - 1);
-    bytes_.back() = static_cast<std::uint8_t>(bytes_.back() | part << (free_ - taken));
-    free_ -= taken;
-    width -= taken;
+  if (width > kWordBits) {
+    put(value >> kWordBits, width - kWordBits);
+    width = kWordBits;
+  }
+  pending_ = pending_ << width | (value & ((std::uint64_t{1} << width) - 1));
+  for (pending_bits_ += width; pending_bits_ >= 8;) {
+    pending_bits_ -= 8;
+    bytes_.push_back(static_cast<std::uint8_t>(pending_ >> pending_bits_));
   }
 }
 
 Bytes BitWriter::take() {
-  free_ = 0;
+  if (pending_bits_ > 0) put(0, 8 - pending_bits_);
   return std::exchange(bytes_, {});
 }
 
@@ -39,6 +45,13 @@ std::uint64_t BitReader::get(unsigned width) {
     return 0;
   }
   std::uint64_t value = 0;
+  if (width > 0 && width <= kWordBits && at_ / 8 + sizeof(value) <= bytes_.size()) {
+    std::memcpy(&value, bytes_.data() + at_ / 8, sizeof(value));
+    if constexpr (std::endian::native == std::endian::little) value = std::byteswap(value);
+    value = value << at_ % 8 >> (64 - width);
+    at_ += width;
+    return value;
+  }
   while (width > 0) {
     const unsigned left = 8 - at_ % 8;
     const unsigned taken = std::min(width, left);
@@ -99,6 +112,8 @@ struct Block {
 
 Block block_of(std::span<const std::int64_t> values, std::int64_t before) {
   Block block;
+  block.from_least.reserve(values.size());
+  block.from_last.reserve(values.size());
   block.least = *std::ranges::min_element(values);
   for (const std::int64_t value : values) {
     block.from_least.push_back(bits_of(value) - bits_of(block.least));
@@ -128,6 +143,7 @@ void put_integers(BitWriter& out, std::span<const std::int64_t> values) {
 
 std::optional<std::vector<std::int64_t>> get_integers(BitReader& in, std::size_t count) {
   std::vector<std::int64_t> values;
+  values.reserve(count);
   std::int64_t before = 0;
   while (values.size() < count) {
     const std::size_t size = std::min(kBlock, count - values.size());
@@ -148,7 +164,8 @@ void put_times(BitWriter& out, std::span<const std::int64_t> times) {
   if (times.empty()) return;
   std::uint64_t unit = 0;
   for (std::size_t i = 1; i < times.size(); ++i) {
-    unit = std::gcd(unit, bits_of(difference(times[i], times[0])));
+    const std::uint64_t distance = bits_of(difference(times[i], times[0]));
+    if (unit == 0 || distance % unit != 0) unit = std::gcd(unit, distance);
   }
   unit = std::max<std::uint64_t>(1, unit);
   const auto step = [&](std::size_t i) {
@@ -157,6 +174,7 @@ void put_times(BitWriter& out, std::span<const std::int64_t> times) {
   const auto last = static_cast<std::int64_t>(times.size() - 1);
   const std::int64_t pace = last == 0 ? 0 : step(times.size() - 1) / last;
   std::vector<std::int64_t> off;
+  off.reserve(times.size());
   for (std::size_t i = 1; i < times.size(); ++i) {
     off.push_back(difference(step(i), static_cast<std::int64_t>(i * bits_of(pace))));
   }
@@ -176,6 +194,7 @@ std::optional<std::vector<std::int64_t>> get_times(BitReader& in, std::size_t co
   const auto off = get_integers(in, count - 1);
   if (!off) return std::nullopt;
   std::vector<std::int64_t> times{static_cast<std::int64_t>(head[0])};
+  times.reserve(count);
   for (std::size_t i = 1; i < count; ++i) {
     const std::uint64_t steps = i * head[2] + bits_of((*off)[i - 1]);
     times.push_back(static_cast<std::int64_t>(head[0] + steps * head[1]));
