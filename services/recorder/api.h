@@ -159,6 +159,29 @@ struct FetchQuery {
   }
 };
 
+/// One member's disk usage and retention limits.
+struct RecordUsage {
+  std::int64_t bytes = 0;      ///< Size of the record's files.
+  std::int64_t max_bytes = 0;  ///< Disk budget.
+  std::int64_t min_days = 0;
+  std::int64_t max_days = 0;  ///< Zero for no age limit.
+  std::int64_t entries = 0;
+  WallTime oldest = {};            ///< Time of the oldest entry; zero if there is none.
+  WallTime complete_from = {};     ///< The horizon; zero if nothing has expired.
+  std::int64_t bytes_per_day = 0;  ///< Recent growth; zero if it is not known yet.
+  static void fields(auto& io, auto& x) {
+    io("bytes", x.bytes), io("max_bytes", x.max_bytes), io("min_days", x.min_days);
+    io("max_days", x.max_days), io("entries", x.entries), io("oldest_ns", x.oldest);
+    io("complete_from_ns", x.complete_from), io("bytes_per_day", x.bytes_per_day);
+  }
+};
+/// Query for one member's usage. Members of releases before 0.4 refuse it (kRefused).
+struct UsageQuery {
+  static constexpr std::string_view kQuestion = "usage";
+  using Answer = RecordUsage;
+  static void fields(auto&, auto&) {}
+};
+
 task::Task<Result<client::Message>> ask_untyped(client::Process& process, ProcessId member,
                                                 client::Message question);
 
