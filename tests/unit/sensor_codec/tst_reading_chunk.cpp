@@ -8,6 +8,7 @@
 #include <limits>
 
 #include "platform/base/rng.h"
+#include "sensors/store/chunk.h"
 #include "sensors/store/columns.h"
 
 using namespace cohort;
@@ -130,19 +131,75 @@ class TstReadingChunk : public QObject {
     QVERIFY2(bytes_each(1'000'000) < 2.1, qPrintable(QString::number(bytes_each(1'000'000))));
   }
 
-  void summary_isWhatTheReadingsSay() {
+  void bits_arePackedMostSignificantFirst() {
+    Rng random(4);
+    for (int run = 0; run < 200; ++run) {
+      BitWriter out;
+      std::vector<std::pair<std::uint64_t, unsigned>> fields(random.below(40));
+      Bytes expected;
+      std::size_t bits = 0;
+      for (auto& [value, width] : fields) {
+        value = random.next();
+        width = static_cast<unsigned>(random.below(65));
+        out.put(value, width);
+        if (width < 64) value &= (std::uint64_t{1} << width) - 1;
+        for (unsigned bit = width; bit > 0; --bit, ++bits) {
+          if (bits % 8 == 0) expected.push_back(0);
+          expected.back() |= static_cast<std::uint8_t>((value >> (bit - 1) & 1) << (7 - bits % 8));
+        }
+      }
+      QCOMPARE(out.bits(), bits);
+      QVERIFY(out.take() == expected);
+      BitReader in(expected);
+      for (const auto& [value, width] : fields) QCOMPARE(in.get(width), value);
+      QVERIFY(!in.failed());
+      in.get(8);
+      QVERIFY(in.failed());
+    }
+  }
+
+  void header_describesTheReadings() {
+    const sensors::DigestSeed seed = sensors::digest_seed("Ma.flow");
     auto readings = walk(3, 0);
     readings[0].value = 5;
     readings[1].value = -7;
+    readings[2].value = 1;
+    const aggregate::Run run = sensors::make_chunk(seed, readings).header.run.value().run;
+    QVERIFY(run.values.least.value == -7 && run.values.most.value == 5 && run.values.sum == -1);
+    QVERIFY(run.first.value == 5 && run.last.value == 1);
+
     readings[1].quality = Quality::kUncertain;
     readings[2].quality = Quality::kBad;
     readings[2].time_error_ns = 1'000'000'000;
-    const Summary summary = summary_of(readings);
-    QCOMPARE(summary.count, 3u);
-    QVERIFY(summary.good == 1 && summary.uncertain == 1);
-    QVERIFY(summary.least == -7 && summary.most == 5 && summary.sum == -2);
-    QVERIFY(summary.first_value == 5 && summary.last_value == -7);
-    QCOMPARE(summary.earliest_ns, readings[2].earliest_ns());
+    sensors::Chunk chunk = sensors::make_chunk(seed, readings);
+    QVERIFY(chunk.header.count == 3 && chunk.header.bad == 1 && !chunk.header.run);
+    QVERIFY(chunk.header.first == readings[0].time && chunk.header.last == readings[2].time);
+    QCOMPARE(chunk.header.max_time_error_ns, 1'000'000'000);
+    QVERIFY(sensors::verify_chunk(seed, chunk).value() == readings);
+    QVERIFY(!sensors::verify_chunk(sensors::digest_seed("Mb.flow"), chunk));
+    --chunk.header.last.ns;
+    QVERIFY(!sensors::verify_chunk(seed, chunk));
+  }
+
+  void chunks_endWithTheHour_unlessReadingsAreRare() {
+    const sensors::DigestSeed seed = sensors::digest_seed("Ma.flow");
+    for (const std::int64_t per_hour : {1, 100, 5'000}) {
+      auto readings = walk(10'000, 0);
+      sensors::HourDigests expected;
+      std::int64_t number = 0;
+      for (Reading& reading : readings) {
+        reading.time.ns = kStart + (number++ * sensors::kHourNs / per_hour);
+        expected[sensors::hour_of(reading.time)] += sensors::digest_of(seed, reading);
+      }
+      sensors::HourDigests hours;
+      const std::vector<sensors::Chunk> chunks = sensors::make_chunks(seed, readings);
+      for (const sensors::Chunk& chunk : chunks) {
+        sensors::add_hours(hours, sensors::hours_of(seed, chunk).value());
+        QCOMPARE(chunk.header.is_within_one_hour(), per_hour > 1);
+      }
+      QVERIFY(hours == expected);
+      QVERIFY(chunks.size() <= readings.size() / 40);
+    }
   }
 
   void damagedChunk_isRefused_neverReadBeyondItsEnd() {

@@ -2,7 +2,7 @@ cohort_add_test(tst_sensor_query LABEL unit SOURCES tst_sensor_query.cpp DEPS ba
 cohort_add_test(tst_sensor_protocol LABEL unit SOURCES tst_sensor_protocol.cpp DEPS base wire sensors)
 cohort_add_test(tst_sensor_intake LABEL unit SOURCES tst_sensor_intake.cpp DEPS base sensors sensors_intake)
 cohort_add_test(tst_sensor_store LABEL unit
-  SOURCES tst_sensor_store.cpp
+  SOURCES store_files.h tst_sensor_store.cpp
   DEPS base sensors sensors_sqlite)
 cohort_add_test(tst_taken_log LABEL unit
   SOURCES tst_taken_log.cpp

@@ -71,7 +71,7 @@ class TstRunComparison : public QObject {
   void statistics_matchADirectCalculation() {
     const QTemporaryDir folder;
     const auto store =
-        SqliteStore::open({folder.filePath(QStringLiteral("s.db")).toStdString(), 0, 50}).value();
+        SqliteStore::open({folder.filePath(QStringLiteral("s.db")).toStdString(), {}, 50}).value();
     const SensorId sensor = store->declare({"T.p", "T", "p", "Pa"}).value();
     Rng random(1);
     std::vector<Reading> readings;

@@ -4,7 +4,6 @@
 #include <QTest>
 #include <cmath>
 
-#include "sensors/adapters/database.h"
 #include "sensors/adapters/sqlite_store.h"
 #include "sensors/store/limits.h"
 #include "sensors/store/memory_store.h"
@@ -143,32 +142,23 @@ class TstSensorEvents : public QObject {
     QVERIFY(refused(event_of(1, 2, note, "", (longest + "x").c_str())));
   }
 
-  void gapsBeyondTheLimit_loseTheFirst_andNothingElse() {
-    const std::string path = folder_.filePath("full.db").toStdString();
-    {
-      const auto store = SqliteStore::open({path}).value();
-      store->declare(kFlow).value();
-      store->append_event(event_of(0, 0, EventKind::kAnnotation, "", "kept")).value();
+  void eventsBeyondTheLimit_expireOldestFirst_andExpiredGapsStayIncomplete() {
+    SqliteOptions options{folder_.filePath("full.db").toStdString()};
+    options.limits.results.max_items = 100;
+    const auto store = SqliteStore::open(options).value();
+    const SensorId flow = store->declare(kFlow).value();
+    for (std::int64_t hour = 300; hour > 0; --hour) {
+      const Result<void> added =
+          store->append_gap(flow, {{hour * kHourNs}, {hour * kHourNs}, "down"});
+      QVERIFY(!is_broken(added));
     }
-    const std::string rows =
-        "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < " +
-        std::to_string(sensors::limits::kGapsKept) +
-        ") INSERT INTO event(from_ns, to_ns, kind, sensor, station, who, text) "
-        "SELECT i, i, 2, 1, 'Ma', '', 'down' FROM n";
-    open_database(path, cohort::sqlite::Access::kCreate).value().run(rows).value();
-    const auto store = SqliteStore::open({path}).value();
-    const SensorId flow = store->sensors().at(kFlow.name);
-    const auto gaps = [&] {
-      store->flush().value();
-      return store->gaps(flow, {0}, {sensors::limits::kTimeNs}, 2 * sensors::limits::kGapsKept)
-          .value();
-    };
-    QCOMPARE(std::ssize(gaps()), sensors::limits::kGapsKept);
-    QCOMPARE(gaps().front().from.ns, 1);
-    store->append_gap(flow, {{500'000}, {500'000}, "down"}).value();
-    QCOMPARE(std::ssize(gaps()), sensors::limits::kGapsKept);
-    QCOMPARE(gaps().front().from.ns, 2);
-    QVERIFY((texts(*store, 0, 0) == Texts{"kept"}));
+    store->flush().value();
+    const auto gaps = store->gaps(flow, {0}, {sensors::limits::kTimeNs}, 1'000).value();
+    const std::int64_t kept = std::ssize(gaps) - 1;
+    QVERIFY(kept >= 80 && kept <= 100);
+    QCOMPARE(gaps.at(1).from.ns, (301 - kept) * kHourNs);
+    QCOMPARE(gaps.front().reason, std::string(kExpiredReason));
+    QVERIFY(gaps.front().to.ns > (300 - kept) * kHourNs);
   }
 
   void kinds_haveNamesOfTheirOwn() {

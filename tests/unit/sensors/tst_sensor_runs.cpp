@@ -76,7 +76,8 @@ class Counting final : public Store {
   Result<void> append_progress(const std::map<SensorId, Progress>& /*all*/) override { return {}; }
   Result<void> withdraw(const Withdrawal& /*withdrawal*/) override { return {}; }
   std::int64_t withdrawn() const override { return 0; }
-  std::future<Result<StoreDigest>> digest() override { return {}; }
+  std::future<Result<StoreDigest>> digest(HourPage /*page*/) override { return {}; }
+  void adopt_horizon(DataClass /*which*/, WallTime /*horizon*/, std::uint64_t /*sum*/) override {}
   Result<void> flush() override { return {}; }
   std::map<std::string, SensorId> sensors() const override { return store_.sensors(); }
   SensorState state(SensorId id) const override { return store_.state(id); }
@@ -107,7 +108,7 @@ class TstSensorRuns : public QObject {
   QTemporaryDir folder_;
   std::unique_ptr<SqliteStore> filled(const char* name, std::uint64_t seed, bool is_clean) {
     auto store =
-        SqliteStore::open({folder_.filePath(name).toStdString(), 0, kReadingsPerChunk}).value();
+        SqliteStore::open({folder_.filePath(name).toStdString(), {}, kReadingsPerChunk}).value();
     fill(*store, seed, is_clean);
     return store;
   }

@@ -5,7 +5,6 @@
 
 #include <sys/resource.h>
 
-#include <QDir>
 #include <QFile>
 #include <QTemporaryDir>
 #include <QTest>
@@ -14,15 +13,16 @@
 #include <csignal>
 
 #include "platform/base/rng.h"
-#include "sensors/adapters/database.h"
 #include "sensors/store/limits.h"
 #include "sensors/store/memory_store.h"
+#include "unit/sensors/store_files.h"
 
 using namespace cohort;
 using namespace cohort::sensors;
 
 namespace {
 
+constexpr std::int64_t kMinuteNs = kHourNs / 60;
 const SensorInfo kFlow{"Ma.flow", "Ma", "flow", "l/min"};
 const SensorInfo kPressure{"Ma.pressure", "Ma", "pressure", "Pa"};
 
@@ -33,18 +33,6 @@ Reading reading(std::int64_t time, double value = 1) {
   return made;
 }
 
-std::vector<Reading> all_readings(const Store& store, SensorId id) {
-  std::vector<Reading> found;
-  store
-      .visit(id, WallTime{0}, WallTime{sensors::limits::kTimeNs},
-             [&](const Reading& each) {
-               found.push_back(each);
-               return true;
-             })
-      .value();
-  return found;
-}
-
 }  // namespace
 
 class TstSensorStore : public QObject {
@@ -52,34 +40,31 @@ class TstSensorStore : public QObject {
  private:
   QTemporaryDir folder_;
   SqliteOptions options(const char* name, std::int64_t kept = 0, std::size_t sealed_at = 0) const {
-    return {folder_.filePath(name).toStdString(), kept, sealed_at};
+    return {folder_.filePath(name).toStdString(), max_readings(kept), sealed_at};
   }
 
  private slots:
-  /// A disk that is short of room asks again and again; what goes is a gap, what is new stays.
-  void oldestReadings_areGivenUpForRoom_andLeaveAGap() {
+  void lowDiskSpace_expiresTheOldestReadings() {
     std::atomic<RoomDemand> demand = RoomDemand::kNothing;
-    SqliteOptions small = options("short.db", 1'000, 50);
+    SqliteOptions small = options("short.db", 0, 50);
     small.demand = [&demand] { return demand.exchange(RoomDemand::kNothing); };
     auto store = SqliteStore::open(small).value();
     const SensorId id = store->declare(kFlow).value();
-    std::int64_t time = 0;
+    std::int64_t minutes = 0;
     const auto write = [&](int count) {
-      for (int i = 0; i < count; ++i) store->append(id, reading(++time)).value();
+      for (int i = 0; i < count; ++i) store->append(id, reading(minutes++ * kMinuteNs)).value();
       store->flush().value();
     };
-    write(60);  // less than one file
-    demand = RoomDemand::kGiveUpOldest;
-    write(10);
-    QCOMPARE(all_readings(*store, id).size(), std::size_t{70});
+    write(3'000);
+    QCOMPARE(all_readings(*store, id).size(), std::size_t{3'000});
     demand = RoomDemand::kGiveUpOldest;
     write(1);
+    write(1);
     const std::vector<Reading> left = all_readings(*store, id);
-    QCOMPARE(left.size(), std::size_t{1});
-    const auto gaps = store->gaps(id, WallTime{0}, WallTime{200}, 5).value();
-    QCOMPARE(gaps.size(), std::size_t{1});
-    QVERIFY(gaps[0].from == WallTime{1} && gaps[0].to == WallTime{70});
-    QCOMPARE(gaps[0].reason, std::string("readings deleted to free disk space"));
+    QVERIFY(left.size() < 3'000 && left.size() >= 1'500);
+    QCOMPARE(left.front().time.ns, (minutes - std::ssize(left)) * kMinuteNs);
+    const auto gaps = store->gaps(id, WallTime{0}, left.back().time, 5).value();
+    QVERIFY((gaps == std::vector<Gap>{{{0}, left.front().time, kExpiredReason}}));
   }
 
   void reading_writtenAndReopened_isTheSame() {
@@ -191,56 +176,69 @@ class TstSensorStore : public QObject {
     QVERIFY(store->digest().get()->hours == model.digest().get()->hours);
   }
 
-  void readings_beyondTheLimit_loseTheOldestFile() {
+  void readings_beyondTheLimit_expireOldestFirst_data() {
+    QTest::addColumn<std::int64_t>("interval_ns");
+    QTest::newRow("within one hour") << kMinuteNs / 60;
+    QTest::newRow("minutes") << kMinuteNs;
+    QTest::newRow("days") << kDayNs;
+  }
+  void readings_beyondTheLimit_expireOldestFirst() {
+    QFETCH(std::int64_t, interval_ns);
     constexpr std::int64_t kKept = 1'000;
-    auto store = SqliteStore::open(options("kept.db", kKept)).value();
+    const std::string name = "kept" + std::to_string(interval_ns) + ".db";
+    auto store = SqliteStore::open(options(name.c_str(), kKept)).value();
     const SensorId id = store->declare(kFlow).value();
     for (int i = 0; i < 3 * kKept; ++i) {
-      store->append(id, reading(i)).value();
+      store->append(id, reading(i * interval_ns)).value();
       if (i % 50 == 0) store->flush().value();
     }
     store->flush().value();
     const std::vector<Reading> left = all_readings(*store, id);
-    QVERIFY(left.size() >= kKept * 8 / 10 && left.size() <= kKept * 12 / 10);
-    QCOMPARE(left.back().time.ns, 3 * kKept - 1);
-    QCOMPARE(left.front().time.ns, 3 * kKept - static_cast<std::int64_t>(left.size()));
+    QVERIFY2(left.size() >= kKept * 8 / 10 && left.size() <= kKept * 12 / 10,
+             qPrintable(QString::number(left.size())));
+    QCOMPARE(left.back().time.ns, (3 * kKept - 1) * interval_ns);
+    QCOMPARE(left.front().time.ns, (3 * kKept - std::ssize(left)) * interval_ns);
     QCOMPARE(store->state(id).readings, std::uint64_t{left.size()});
-    QVERIFY(QDir(folder_.path()).entryList({"kept-*.db"}).size() <= 12);
+    const WallTime horizon = store->complete_from(DataClass::kReadings);
+    QVERIFY(horizon.ns > left.front().time.ns - interval_ns && horizon <= left.front().time);
+    QCOMPARE(store->append(id, reading(1)).error().code, Errc::kRefused);
   }
 
-  void fullVolume_keepsNoRoomForItsJournal() {
-    constexpr int kReadings = 20'000;
+  void volumes_takeFewBytesPerReading() {
+    constexpr int kReadings = 60'000;
+    const SqliteOptions compact = options("compact.db", 0, kReadings / 3);
     {
-      auto store = SqliteStore::open(options("shrunk.db", 10 * kReadings)).value();
+      auto store = SqliteStore::open(compact).value();
       const SensorId id = store->declare(kFlow).value();
-      for (int i = 0; i < 3 * kReadings; ++i) store->append(id, reading(i * 100, i % 50)).value();
+      for (int i = 0; i < kReadings; ++i) store->append(id, reading(i * 100, i % 50)).value();
     }
-    QVERIFY(QFile(folder_.filePath("shrunk-000001.db")).size() < 4 * kReadings);
+    std::uintmax_t bytes = 0;
+    for (const auto& file : store_files(compact.path, "readings-")) bytes += file_size(file);
+    QVERIFY(bytes > 0 && bytes < std::uintmax_t{4} * kReadings);
   }
 
   void damagedChunk_isAGap_andTheRestIsThere() {
+    const SqliteOptions damaged = options("damaged.db", 0, 100);
     {
-      auto store = SqliteStore::open(options("damaged.db", 0, 10)).value();
+      auto store = SqliteStore::open(damaged).value();
       const SensorId id = store->declare(kFlow).value();
-      for (int i = 0; i < 30; ++i) {
+      for (int i = 0; i < 300; ++i) {
         store->append(id, reading(i)).value();
-        if (i % 10 == 9) store->flush().value();
+        if (i % 100 == 99) store->flush().value();
       }
     }
-    const auto file = options("damaged-000001.db").path;
-    open_database(file, cohort::sqlite::Access::kCreate)
-        .value()
-        .run("UPDATE chunk SET bytes = x'0102030405060708' WHERE first_ns = 10")
-        .value();
-    auto store = SqliteStore::open(options("damaged.db")).value();
+    QCOMPARE(corrupt_chunks(store_files(damaged.path, "readings-").at(0), "first_ns = 100"), 1);
+    auto store = SqliteStore::open(damaged).value();
     const SensorId id = store->sensors().at(kFlow.name);
-    QCOMPARE(all_readings(*store, id).size(), std::size_t{20});
-    const auto gaps = store->gaps(id, WallTime{0}, WallTime{30}, 5).value();
+    QCOMPARE(all_readings(*store, id).size(), std::size_t{200});
+    const auto gaps = store->gaps(id, WallTime{0}, WallTime{300}, 5).value();
     QCOMPARE(gaps.size(), std::size_t{1});
-    QVERIFY(gaps[0].from.ns == 10 && gaps[0].to.ns == 19);
-    store->append(id, reading(15, 7)).value();  // it may come again
+    QVERIFY(gaps[0].from.ns == 100 && gaps[0].to.ns == 199);
+    store->append(id, reading(150, 7)).value();  // Another member may supply the reading again.
     store->flush().value();
-    QCOMPARE(all_readings(*store, id).size(), std::size_t{21});
+    QCOMPARE(all_readings(*store, id).size(), std::size_t{201});
+    QCOMPARE(total(store->digest().get()->hours).readings, std::uint64_t{201});
+    QVERIFY(store->needs().repair);
   }
 
   void diskThatIsFull_losesNothing_onceThereIsRoom() {
@@ -295,24 +293,18 @@ class TstSensorStore : public QObject {
   }
 
   void file_ofAnotherProgram_isRefusedAndNotTouched() {
-    {
-      const auto database =
-          open_database(options("other.db").path, cohort::sqlite::Access::kCreate).value();
-      database.run("CREATE TABLE customers(name TEXT)").value();
-    }
+    open_sqlite(options("other.db").path).run("CREATE TABLE customers(name TEXT)").value();
     const auto opened = SqliteStore::open(options("other.db"));
     QVERIFY(!opened);
     QCOMPARE(opened.error().code, Errc::kCorrupt);
   }
 
   void file_ofAnotherVersion_isRefused() {
-    QVERIFY(SqliteStore::open(options("other-version.db")).has_value());
-    for (const char* const version : {"PRAGMA user_version = 2", "PRAGMA user_version = 4"}) {
-      open_database(options("other-version.db").path, cohort::sqlite::Access::kCreate)
-          .value()
-          .run(version)
-          .value();
-      QCOMPARE(SqliteStore::open(options("other-version.db")).error().code, Errc::kVersion);
+    const SqliteOptions other = options("other-version.db");
+    QVERIFY(SqliteStore::open(other).has_value());
+    for (const char* const version : {"PRAGMA user_version = 3", "PRAGMA user_version = 5"}) {
+      open_sqlite(store_files(other.path, "catalogue").at(0)).run(version).value();
+      QCOMPARE(SqliteStore::open(other).error().code, Errc::kVersion);
     }
   }
 

@@ -8,6 +8,7 @@
 #include "platform/base/rng.h"
 #include "sensors/adapters/sqlite_store.h"
 #include "sensors/store/memory_store.h"
+#include "unit/sensors/store_files.h"
 
 using namespace cohort;
 using namespace cohort::sensors;
@@ -53,7 +54,8 @@ class TstStoreDigest : public QObject {
   QTemporaryDir folder_;
   std::unique_ptr<SqliteStore> open(const char* name, std::size_t sealed_at,
                                     std::int64_t kept = 0) const {
-    return SqliteStore::open({folder_.filePath(name).toStdString(), kept, sealed_at}).value();
+    return SqliteStore::open({folder_.filePath(name).toStdString(), max_readings(kept), sealed_at})
+        .value();
   }
 
  private slots:
@@ -112,8 +114,10 @@ class TstStoreDigest : public QObject {
     fill(model, readings);
     for (int life = 0; life < 2; ++life) {
       const StoreDigest digest = digest_of(*small);
-      QVERIFY(digest.kept_from.ns > 5 * kHourNs && digest.kept_from.ns < 7 * kHourNs);
-      const std::int64_t from = hour_of(digest.kept_from) + 1;
+      const ClassUsage& usage = digest.usage.readings;
+      QVERIFY(usage.complete_from.ns > 5 * kHourNs && usage.complete_from.ns <= 7 * kHourNs);
+      QCOMPARE(usage.lifetime_sum, digest_of(model).usage.readings.lifetime_sum);
+      const std::int64_t from = hour_of({usage.complete_from.ns - 1}) + 1;
       QVERIFY(total(digest.hours, from) == total(digest_of(model).hours, from));
       QVERIFY(total(digest.hours).readings < 1'300);
       small.reset();

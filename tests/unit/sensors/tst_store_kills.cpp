@@ -1,5 +1,5 @@
 // Goal: a reading that the store has reported as written is there, once, whenever it was killed.
-// Method: a process of its own writes, seals and drops files all the time; it is killed within each
+// Method: a process of its own writes, seals and expires all the time; it is killed within each
 //   of these in turn, and what it had been told is counted outside of it.
 //   COHORT_STORE_KILLS: how often.
 #include <sys/mman.h>
@@ -16,6 +16,7 @@
 
 #include "platform/base/rng.h"
 #include "sensors/adapters/sqlite_store.h"
+#include "unit/sensors/store_files.h"
 
 using namespace cohort;
 using namespace cohort::sensors;
@@ -24,6 +25,8 @@ namespace {
 
 constexpr std::int64_t kKept = 20'000;
 constexpr std::uint32_t kSensors = 3;
+/// Interval between readings, chosen so that the limit spans two volumes or three.
+constexpr std::int64_t kIntervalNs = 10'000'000'000;
 
 constexpr std::size_t kWorks = 5;  ///< with "nothing"
 
@@ -36,7 +39,7 @@ struct Ledger {
 
 Reading reading_of(std::int64_t number) {
   Reading reading;
-  reading.time.ns = number + 1;
+  reading.time.ns = (number + 1) * kIntervalNs;
   reading.plant_ms = 2 * number;
   reading.value = static_cast<double>(number) / 8;
   return reading;
@@ -97,7 +100,8 @@ class TstStoreKills : public QObject {
   void writtenReading_isThereOnce_afterEveryKill() {
     const int kills = std::max(20, qEnvironmentVariableIntValue("COHORT_STORE_KILLS"));
     QTemporaryDir folder;
-    const SqliteOptions options{folder.filePath("sensors.db").toStdString(), kKept, 150};
+    const SqliteOptions options{folder.filePath("sensors.db").toStdString(), max_readings(kKept),
+                                150};
     void* const shared =
         ::mmap(nullptr, sizeof(Ledger), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
     QVERIFY(shared != MAP_FAILED);
@@ -106,7 +110,7 @@ class TstStoreKills : public QObject {
     std::array<int, kWorks> killed_at{};
     for (int life = 0; life < kills; ++life) {
       Death death{static_cast<StoreWork>(1 + life % 4)};
-      const bool is_frequent = death.work < StoreWork::kBeginningFile;
+      const bool is_frequent = death.work < StoreWork::kExpiring;
       death.nth = static_cast<std::int64_t>(1 + random.below(is_frequent ? 20 : 2));
       if (life / 4 % 2 == 1) death.later = random.below(is_frequent ? 30'000 : 1'000'000);
       const pid_t child = ::fork();
@@ -120,7 +124,7 @@ class TstStoreKills : public QObject {
       check(options, ledger);
       if (QTest::currentTestFailed()) return;
     }
-    qInfo("killed while it appended %d times, sealed %d, began a file %d, checkpointed %d, else %d",
+    qInfo("killed while it appended %d times, sealed %d, committed %d, expired %d, else %d",
           killed_at[1], killed_at[2], killed_at[3], killed_at[4], killed_at[0]);
     for (std::size_t i = 1; i < kWorks; ++i) QVERIFY(killed_at.at(i) > 0);
     ::munmap(shared, sizeof(Ledger));
@@ -134,20 +138,25 @@ class TstStoreKills : public QObject {
     QVERIFY2(store.has_value(), store ? "" : store.error().text.c_str());
     std::vector<int> found(static_cast<std::size_t>(ledger.sent.load()));
     std::int64_t oldest = ledger.sent;
+    HourDigests expected;
     for (const auto& [name, id] : (*store)->sensors()) {
-      const auto visited = (*store)->visit(id, {0}, {1'000'000'000}, [&](const Reading& reading) {
-        const std::int64_t number = reading.time.ns - 1;
+      for (const Reading& reading : all_readings(**store, id)) {
+        const std::int64_t number = (reading.time.ns / kIntervalNs) - 1;
         ++found.at(static_cast<std::size_t>(number));
         oldest = std::min(oldest, number);
-        return reading == reading_of(number);
-      });
-      QVERIFY(visited.has_value());
+        QVERIFY(reading == reading_of(number));
+        expected[hour_of(reading.time)] += digest_of(name, reading);
+      }
     }
-    // The oldest files go as a whole: what is behind the oldest reading that is left is all there.
-    const std::int64_t whole_from = std::min(oldest + kSensors, ledger.written.load());
-    for (std::int64_t number = whole_from; number < ledger.written; ++number) {
-      const int times = found[static_cast<std::size_t>(number)];
-      QVERIFY(times == 1 || unreported_.contains(number));
+    const StoreDigest digest = (*store)->digest().get().value();
+    QVERIFY(!digest.damaged_from);
+    // The store may have expired more since it was read.
+    const WallTime horizon = digest.usage.readings.complete_from;
+    const std::int64_t first_hour = hour_of({horizon.ns + kHourNs - 1});
+    QVERIFY(total(digest.hours, first_hour) == total(expected, first_hour));
+    for (std::int64_t number = 0; number < ledger.written; ++number) {
+      if (reading_of(number).time < horizon) continue;
+      QVERIFY(found[static_cast<std::size_t>(number)] == 1 || unreported_.contains(number));
     }
     QVERIFY(std::ranges::all_of(found, [](int times) { return times <= 1; }));
     const auto lost = static_cast<std::int64_t>(unreported_.size());  // at most

@@ -11,6 +11,7 @@
 #include "platform/base/rng.h"
 #include "sensors/adapters/sqlite_store.h"
 #include "sensors/store/limits.h"
+#include "unit/sensors/store_files.h"
 
 using namespace cohort;
 using namespace cohort::sensors;
@@ -27,7 +28,7 @@ std::string name_of(std::uint32_t sensor) {
 class TestStore {
  public:
   explicit TestStore(std::filesystem::path path, std::size_t sealed_at = 50, std::int64_t kept = 0)
-      : options_{std::move(path), kept, sealed_at} {
+      : options_{std::move(path), max_readings(kept), sealed_at} {
     open();
   }
   void open() {
