@@ -110,6 +110,8 @@ def notes_for_0_4(plant: Plant, profiles: Profiles) -> Iterator[str]:
         if name in used and not reports_values(profile):
             yield (f"{name} describes no measurements, so a third-party tool's lots are held after each recipe that has 'measures'. "
                    "Add 'value' to an event, or remove 'measures'.")
+    if "retention" in plant.table:
+        yield "Remove the [retention] tables until every host is upgraded, because the old release rejects them."
     yield "Once the last host runs the new release, the plant cannot return to the old one. Take a backup first."
 
 

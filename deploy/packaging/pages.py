@@ -41,6 +41,7 @@ PAGES = {
     "docs/guide/forwarding.md": "forwarding.md",
     "docs/guide/gateways.md": "gateways.md",
     "docs/guide/history.md": "history.md",
+    "docs/guide/retention.md": "retention.md",
     "docs/guide/one-machine.md": "one-machine.md",
     "docs/guide/operators.md": "operators.md",
     "docs/reference/openapi.json": "openapi.json",

@@ -9,6 +9,7 @@
 #include "platform/config/files.h"
 #include "platform/config/plant_checks.h"
 #include "platform/config/reader.h"
+#include "platform/config/retention_table.h"
 #include "platform/config/workstations.h"
 
 namespace cohort::config {
@@ -75,6 +76,7 @@ class PlantReader {
     read_programs();
     read_stations();
     read_people();
+    file_.retention = parse_retention(root_, file_.plant);
     parse_workstations(root_, file_, ports_);
     for (const char* const table : kOtherTables) {
       static_cast<void>(root_.has(table));  // allowed here, read by other layers

@@ -1,10 +1,10 @@
 /// cohort-sensors: the member of the group "sensors" at one site.
 #include <CLI/CLI.hpp>
-#include <algorithm>
 #include <filesystem>
-#include <iterator>
 #include <memory>
+#include <mutex>
 #include <system_error>
+#include <utility>
 
 #include "platform/client/adapters/service_main.h"
 #include "platform/net/file_limit.h"
@@ -15,6 +15,7 @@
 #include "sensors/app/sensor_service.h"
 #include "sensors/config/modbus_file.h"
 #include "sensors/config/store_file.h"
+#include "sensors/config/store_limits.h"
 #include "services/app/member_options.h"
 #include "stations/config/fab_file.h"
 #include "stations/config/profile_file.h"
@@ -26,10 +27,45 @@ using sensors::Collector;
 using sensors::SensorService;
 using sensors::SqliteStore;
 
+/// Passes the store's messages from any thread to the host's log, which is not thread-safe.
+class StoreLog {
+ public:
+  void write(std::string_view text) {
+    const std::scoped_lock lock(mutex_);
+    if (blocked_host_ != nullptr) return blocked_host_->log(client::LogLevel::kInfo, text);
+    if (pending_.size() == kMaxPending) pending_.back() = "some store messages were dropped";
+    if (pending_.size() < kMaxPending) pending_.emplace_back(text);
+  }
+  /// Logs directly while the host's thread waits for the store, as during a conversion.
+  void set_blocked_host(client::Host* host) {
+    const std::scoped_lock lock(mutex_);
+    blocked_host_ = host;
+  }
+  task::Task<void> forward(client::Host* host) {
+    while (!host->stopping()) {
+      for (const std::string& text : take()) host->log(client::LogLevel::kInfo, text);
+      co_await host->scheduler().sleep_for(seconds(1));
+    }
+  }
+
+ private:
+  static constexpr std::size_t kMaxPending = 1'000;
+
+  std::vector<std::string> take() {
+    const std::scoped_lock lock(mutex_);
+    return std::exchange(pending_, {});
+  }
+
+  std::mutex mutex_;
+  client::Host* blocked_host_ = nullptr;
+  std::vector<std::string> pending_;
+};
+
 /// What the service works with; outlives it.
 struct Program {
-  std::int64_t readings_kept = 0;  ///< 0: as many as the disk has room for
+  std::int64_t max_readings = 0;  ///< Zero if only the plant file limits the store.
   bool drills = false;
+  StoreLog log;
   std::unique_ptr<SqliteStore> store;
   std::unique_ptr<Collector> collector;
 };
@@ -43,19 +79,7 @@ sensors::RoomDemand demand_of(store::SpaceReader& space) {
   return waits ? sensors::RoomDemand::kWait : sensors::RoomDemand::kNothing;
 }
 
-/// A store that may have a quarter of a small disk; else as many readings as is usual.
-std::int64_t readings_for(const client::Host& host, const std::filesystem::path& folder) {
-  constexpr std::uintmax_t kReadingBytes = 10;  // with the journal; most take half of it
-  const auto most = static_cast<std::int64_t>(
-      config::limit_of_files(host.plant(), std::size_t{sensors::limits::kReadingsKept}));
-  std::error_code error;
-  const std::filesystem::space_info disk = std::filesystem::space(folder, error);
-  if (error) return most;
-  return std::min(most, static_cast<std::int64_t>(disk.capacity / 4 / kReadingBytes));
-}
-
-Result<std::unique_ptr<SqliteStore>> open_store(const client::Host& host,
-                                                std::int64_t& readings_kept) {
+Result<std::unique_ptr<SqliteStore>> open_store(client::Host& host, Program& program) {
   const auto file = sensors::store_file(host.plant(), host.site().number);
   const auto folder = file.parent_path();
   std::error_code error;
@@ -63,30 +87,27 @@ Result<std::unique_ptr<SqliteStore>> open_store(const client::Host& host,
   if (error) {
     return make_error(Errc::kIo, folder.string() + " cannot be created: " + error.message());
   }
+  const std::filesystem::space_info disk = std::filesystem::space(folder, error);
+  const std::int64_t disk_bytes = error ? 0 : static_cast<std::int64_t>(disk.capacity);
   sensors::SqliteOptions options;
   options.path = file;
-  if (readings_kept == 0) readings_kept = readings_for(host, folder);
-  options.readings_kept = readings_kept;
+  options.limits = sensors::store_limits(host.plant().retention, program.max_readings, disk_bytes);
+  options.log = [&program](std::string_view text) { program.log.write(text); };
   const auto space =
       std::make_shared<store::SpaceReader>(config::space_path(host.plant(), host.site().number));
   options.demand = [space] { return demand_of(*space); };
-  return SqliteStore::open(options);
+  program.log.set_blocked_host(&host);
+  auto store = SqliteStore::open(options);
+  program.log.set_blocked_host(nullptr);
+  host.scheduler().spawn(program.log.forward(&host));
+  return store;
 }
 
-/// What the store's files take on their disk; `catalogue` is one of them. Blocks: for a look at the
-/// folder.
-sensors::StoreUsage room_of(const std::filesystem::path& catalogue, std::int64_t readings_kept) {
-  sensors::StoreUsage room;
-  room.readings_kept = readings_kept;
+/// Returns the free space on the store's disk. The service fills in the other fields.
+sensors::StoreUsage free_space_of(const std::filesystem::path& file) {
   std::error_code error;
-  for (const auto& entry : std::filesystem::directory_iterator(catalogue.parent_path(), error)) {
-    if (!entry.path().filename().string().starts_with(catalogue.stem().string())) continue;
-    const std::uintmax_t bytes = entry.file_size(error);  // a file that has just gone takes no room
-    if (!error) room.bytes += static_cast<std::int64_t>(bytes);
-  }
-  const std::filesystem::space_info disk = std::filesystem::space(catalogue.parent_path(), error);
-  if (!error) room.free_bytes = static_cast<std::int64_t>(disk.available);
-  return room;
+  const std::filesystem::space_info disk = std::filesystem::space(file.parent_path(), error);
+  return {.free_bytes = error ? 0 : static_cast<std::int64_t>(disk.available)};
 }
 
 Result<Collector::Sources> sources_of(const client::Host& host) {
@@ -112,7 +133,7 @@ Result<Collector::Sources> sources_of(const client::Host& host) {
 }
 
 client::Made<SensorService> make(client::Host& host, Program& program) {
-  auto store = open_store(host, program.readings_kept);
+  auto store = open_store(host, program);
   if (!store) return std::unexpected(store.error());
   program.store = std::move(*store);
   auto sources = sources_of(host);
@@ -129,8 +150,9 @@ client::Made<SensorService> make(client::Host& host, Program& program) {
     const auto trouble = program.store->trouble();
     return trouble ? trouble->text : std::string();
   };
-  options.room = [file = sensors::store_file(host.plant(), host.site().number),
-                  kept = program.readings_kept] { return room_of(file, kept); };
+  options.room = [file = sensors::store_file(host.plant(), host.site().number)] {
+    return free_space_of(file);
+  };
   options.on_stations = [&program](const std::set<std::string>& names) {
     program.collector->collect(names);
   };
@@ -155,9 +177,11 @@ int main(int argc, char** argv) {
       "the readings of all stations and answers queries.";
   application.add_options = [&program](CLI::App& options) {
     services::app::accept_drills(options, program.drills);
-    options.add_option("--keep", program.readings_kept, "maximum number of readings to keep")
+    options
+        .add_option("--keep", program.max_readings,
+                    "maximum number of readings to keep, in addition to the plant file's limits")
         ->type_name("N")
-        ->check(CLI::Range(std::int64_t{1'000}, std::int64_t{1'000'000'000}));
+        ->check(CLI::Range(std::int64_t{1'000}, sensors::kMaxKeptReadings));
   };
   return client::run_service<SensorService>(
       argc, argv, application, [&program](client::Host& host) { return make(host, program); });

@@ -138,4 +138,13 @@ std::string format_days(double days) {
   return days * 24 >= 2 ? counted(days * 24, "hour") : counted(days * 24 * 60, "minute");
 }
 
+std::string format_bytes(std::int64_t bytes) {
+  if (bytes < 999'500) return std::to_string((bytes + 500) / 1'000) + " kB";
+  std::int64_t tenth = 100'000;
+  const char* unit = "MGT";
+  for (; bytes >= 10'000 * tenth - tenth / 2 && *unit != 'T'; ++unit) tenth *= 1'000;
+  const std::int64_t tenths = (bytes + tenth / 2) / tenth;
+  return std::to_string(tenths / 10) + "." + std::to_string(tenths % 10) + " " + *unit + "B";
+}
+
 }  // namespace cohort::sensors

@@ -61,5 +61,11 @@ RetentionState retention_state(DataClass which, const ClassUsage& usage, const H
 
 /// Formats a period as "40 minutes", "28 hours", "90 days" or "10.0 years".
 std::string format_days(double days);
+/// Formats a size as "850 kB", "12.4 MB", "3.1 GB" or "1.2 TB".
+std::string format_bytes(std::int64_t bytes);
+/// Returns the class's name in the plant file and in alarms.
+inline const char* class_name(DataClass which) {
+  return which == DataClass::kReadings ? "readings" : "results";
+}
 
 }  // namespace cohort::sensors

@@ -104,6 +104,12 @@ Cause full_disk(const wire::Message& body) {
           fmt::format("cannot store readings: {}", body.text("reason")), 1, body.flag("set")};
 }
 
+Cause short_retention(const wire::Message& body) {
+  const std::int64_t site = body.integer("site");
+  return {fmt::format("site.{}.retention-{}", site, body.text("class")),
+          fmt::format("site {}", site), body.text("text"), 3, body.flag("set")};
+}
+
 /// One that fills can be dealt with in time; one that is short costs the site what it has stored.
 std::vector<Cause> site_disk(const wire::Message& body) {
   const std::string site = fmt::format("site {}", body.integer("site"));
@@ -212,6 +218,7 @@ std::vector<Cause> whole_causes_of(std::string_view subject, const wire::Message
   if (subject == news::kStationObstacle) return {hindered_station(body)};
   if (subject == sensors::protocol::kSensorLimit) return {sensor_limit(body)};
   if (subject == sensors::protocol::kStoreDisk) return {full_disk(body)};
+  if (subject == sensors::protocol::kRetentionShort) return {short_retention(body)};
   if (subject == news::kLotQueueTime) return {queue_time(body)};
   if (subject == news::kPlantCrowded) return {crowded_plant(body)};
   if (subject == news::kPlantFileRefused) return {refused_file(body)};

@@ -17,6 +17,7 @@
 #include "services/gate/local_reads.h"
 #include "services/gateways/api.h"
 #include "services/gateways/forwarding/api.h"
+#include "services/recorder/api.h"
 #include "services/remote_execution/api.h"
 #include "services/scheduling/api.h"
 
@@ -35,6 +36,13 @@ std::set<std::string> all_watchers() {
           gateways::kForwardingGroup, gateways::kNotificationGroup,
           remote_execution::kGroup,   clock::kGroup,
           operators::kGroup};
+}
+
+/// Returns true for an alarm that must not be raised yet, because a member of release 0.3 could
+/// become the oldest and would never clear it.
+bool awaits_upgrade(std::string_view alarm, const FeatureSet& features) {
+  return !features.has(feature::kLongHistory) && alarm.starts_with("site.") &&
+         alarm.contains(".retention-");
 }
 
 }  // namespace
@@ -118,6 +126,7 @@ task::Task<void> StateWatch::Impl::poll(std::shared_ptr<Impl> impl) {
   if (impl->now() >= impl->all_due) {
     impl->due = all_watchers();
     if (impl->options.minimums.contains(charts::kGroup)) impl->due.insert(charts::kGroup);
+    if (impl->options.minimums.contains(recorder::kGroup)) impl->due.insert(recorder::kGroup);
     impl->all_due = impl->now() + kPeriod;
   }
   if (impl->due.empty()) co_return;
@@ -207,6 +216,8 @@ task::Task<void> StateWatch::Impl::poll_stations(std::shared_ptr<Impl> impl) {
 }
 
 task::Task<void> StateWatch::Impl::ask(std::shared_ptr<Impl> impl, std::string service) {
+  // Recorders of release 0.3 do not answer this query.
+  if (service == recorder::kGroup && !impl->features.has(feature::kPackedRecord)) co_return;
   auto reports =
       co_await news::ask_standing(impl->member.process(), service, impl->reports[service]);
   if (impl->is_stopped) co_return;
@@ -223,7 +234,10 @@ task::Task<void> StateWatch::Impl::compare(std::shared_ptr<Impl> impl) {
     const bool taken = co_await impl->options.hand_in(std::move(none));
     if (impl->is_stopped || !taken) co_return;
   }
-  const std::vector<Cause> all = impl->tracker.differences(table, impl->rules());
+  std::vector<Cause> all = impl->tracker.differences(table, impl->rules());
+  const FeatureSet features = impl->features;
+  std::erase_if(all,
+                [&features](const Cause& cause) { return awaits_upgrade(cause.alarm, features); });
   for (std::size_t from = 0; from < all.size(); from += kMaxCausesPerUpdate) {
     const auto first = all.begin() + static_cast<std::ptrdiff_t>(from);
     const auto last =
@@ -257,6 +271,7 @@ bool StateWatch::decides(const std::string& alarm) const {
   // The remote execution service cannot report that it is hung, so its child processes post this
   // alarm.
   if (alarm.ends_with(std::string(".hung-") + remote_execution::kGroup)) return false;
+  if (awaits_upgrade(alarm, impl_->features)) return true;
   const auto watcher = watcher_of(alarm);
   return impl_->tracker.covers(alarm) && !(watcher && watcher->service == kServices);
 }

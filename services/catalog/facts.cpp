@@ -19,6 +19,8 @@ constexpr auto kKinds = std::to_array<AlarmKindInfo>({
     {kHostDisk, "disk-filling", "site.{#site}.disk", kSupervisor},
     {kHostDiskLow, "disk-low", "site.{#site}.disk-short", kSupervisor},
     {kHostReadings, "sensor-store", "site.{#site}.sensors", "sensors"},
+    {kHostRecordRetention, "record-retention", "site.{#site}.retention-record", "recorder"},
+    {kHostRetention, "history-retention", "site.{#site}.retention-{class}", "sensors"},
     {kHostAudit, "audit-trail", "site.{#site}.audit", "operators"},
     {kHostArchive, "lot-archive", "site.{#site}.archive", kScheduling},
     {kHostClock, "no-time-source", "site.{#site}.clock", "clock"},

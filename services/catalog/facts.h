@@ -50,6 +50,8 @@ enum class AlarmKind : std::uint8_t {
   kHostDisk,
   kHostDiskLow,
   kHostReadings,
+  kHostRecordRetention,
+  kHostRetention,
   kHostAudit,
   kHostArchive,
   kHostClock,

@@ -35,7 +35,7 @@ cohort_add_library(cli LAYER services_cli COLD UNIT_SIZE 20
     history/history_queries.cpp history/history_readings.cpp history/history_sensors.cpp history/history_withdraw.cpp
     history/import_files.cpp history/import_files.h history/import_runs.cpp history/import_runs.h history/named_archive.cpp
     history/named_archive.h history/run_selection.cpp history/run_selection.h history/runs_command.cpp history/stay_commands.cpp
-    history/store_forecast.cpp history/store_forecast.h
+    history/store_comparison.cpp history/store_comparison.h plant_file/retention_estimate.cpp plant_file/retention_estimate.h
     lots/lot_compare_command.cpp lots/lot_comparison.cpp lots/lot_comparison.h
     lots/eta_command.cpp lots/lot_commands.cpp lots/material_commands.cpp lots/scheduling_calls.cpp
     lots/scheduling_calls.h lots/lot_history.cpp lots/lot_history.h lots/lot_lookup.cpp lots/lot_lookup.h lots/trace_command.cpp lots/transport_commands.cpp
@@ -55,7 +55,7 @@ cohort_add_library(cli LAYER services_cli COLD UNIT_SIZE 20
     sites/service_commands.cpp sites/site_commands.cpp sites/tool_commands.cpp sites/transaction_commands.cpp
     users/audit_commands.cpp users/audit_rows.cpp users/audit_rows.h users/approve_command.cpp users/approve_command.h users/people_commands.cpp
   DEPS base config wire task client client_adapters tools aggregate table_files readings_import run_review sensors sensors_client cli_words
-       services_protocols operators_service gate dispatch secs stations stations_config integration integration_adapters sensors_config gateways_config postgres_archive record playback shift
+       services_protocols operators_service gate dispatch secs stations stations_config integration integration_adapters sensors_config gateways_config postgres_archive record retention_client playback shift
        simulation simulation_report simulation_study fab_tables plant_fab planning simulation_config fab_sheets plant_sheets charts_client commands wip_sheet traveler
   EXTERNAL fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json)
 

@@ -40,6 +40,7 @@ HostTable hostsWith(const HostAbsence& absence) {
   gamma.clock = QStringLiteral("synchronised");
   gamma.clockErrorNs = 800'000;
   gamma.absence = absence;
+  gamma.retention = {{QStringLiteral("readings"), 350'000'000, 2'000'000'000, 90, 61.5, 0}};
   return {2, 2, {gamma}};
 }
 
@@ -111,6 +112,13 @@ class TstConsoleHosts : public QObject {
   Q_OBJECT
 
  private slots:
+  void hostFacts_showTheDaysThatFit() {
+    const auto facts = hostFacts(*plantWith({}), 3, Zone(), kStartMs);
+    QVERIFY(facts.contains(
+        std::pair(QStringLiteral("Readings"),
+                  QStringLiteral("350 MB of 2.0 GB, 61 days fit, minimum 90 days"))));
+  }
+
   void initTestCase() { applyTheme(*qApp, false); }
 
   void hostInMaintenance_showsUserReasonAndEnd() {

@@ -111,6 +111,8 @@ constexpr BannerRow kBannerRows[] = {
     {"disk-filling", "site.1.disk"},
     {"disk-low", "site.1.disk-short"},
     {"sensor-store", "site.1.sensors"},
+    {"record-retention", "site.1.retention-record"},
+    {"history-retention", "site.1.retention-readings"},
     {"audit-trail", "site.1.audit"},
     {"lot-archive", "site.1.archive"},
     {"no-time-source", "site.1.clock"},

@@ -9,12 +9,15 @@
 #include "services/news/api.h"
 #include "services/recorder/api.h"
 #include "services/remote_execution/api.h"
+#include "services/retention/api.h"
 
 namespace cohort::console {
 
 namespace {
 
 constexpr Duration kHostPeriod = seconds(5);
+/// The query makes every sensor store write to its disk, so it is rare.
+constexpr Duration kRetentionPeriod = seconds(120);
 constexpr std::int64_t kEntriesRead = 300;
 
 HostReport& reportOf(HostTable& table, int site) {
@@ -91,7 +94,10 @@ task::Task<HostTable> HostReader::read() {
   if (clocks) {
     for (const auto& one : *clocks) addClock(one, table);
   }
-  for (HostReport& host : table.hosts) host.absence = absences_.of(host.site);
+  for (HostReport& host : table.hosts) {
+    host.absence = absences_.of(host.site);
+    host.retention = retention_.value(host.site);
+  }
   std::ranges::sort(table.hosts, {}, &HostReport::site);
   co_return table;
 }
@@ -115,7 +121,23 @@ task::Task<bool> HostReader::readRecord() {
   co_return true;
 }
 
+/// Runs separately from run(), so that a store with a full disk cannot delay the hosts' status.
+task::Task<void> HostReader::pollRetention() {
+  while (!host_.stopping()) {
+    const auto reports =
+        co_await services::retention::report_all(host_.process(), client::Loop::wall_now());
+    retention_.clear();
+    for (const services::retention::ClassReport& report : reports) {
+      retention_[report.site.value].append(
+          {textFrom(report.name), report.bytes, report.state.budget_bytes, report.state.min_days,
+           report.forecast.days_that_fit.value_or(0), report.state.complete_from.ns / 1'000'000});
+    }
+    co_await sleepUntilNextPoll(host_.scheduler(), kRetentionPeriod);
+  }
+}
+
 task::Task<void> HostReader::run() {
+  host_.scheduler().spawn(pollRetention());
   bool isRecordRead = false;
   while (!host_.stopping()) {
     if (!isRecordRead) isRecordRead = co_await readRecord();

@@ -1,6 +1,7 @@
 /// Polls the status of all hosts. Runs only on the client's event loop.
 #pragma once
 
+#include <QHash>
 #include <functional>
 
 #include "console/bridge/live/host_absences.h"
@@ -26,10 +27,12 @@ class HostReader {
  private:
   task::Task<bool> readRecord();
   task::Task<HostTable> read();
+  task::Task<void> pollRetention();
 
   client::Host& host_;
   Callback callback_;
   HostAbsences absences_;
+  QHash<int, QList<HostRetention>> retention_;  ///< Keyed by site.
 };
 
 }  // namespace cohort::console

@@ -205,6 +205,12 @@ void visit(A& a, HostAbsence& v) {
   a("since_ms", v.sinceMs), a("until_ms", v.untilMs), a("who", v.who), a("reason", v.reason);
 }
 template <typename A>
+void visit(A& a, HostRetention& v) {
+  a("class", v.name), a("bytes", v.bytes), a("budget_bytes", v.budgetBytes);
+  a("min_days", v.minDays), a("days_that_fit", v.daysThatFit);
+  a("expired_before_ms", v.expiredBeforeMs);
+}
+template <typename A>
 void visit(A& a, HostReport& v) {
   a("site", v.site), a("name", v.name), a("heard", v.hasReplied), a("version", v.version);
   a("load", v.load), a("memory_free", v.memoryFree), a("memory_total", v.memoryTotal);
@@ -212,6 +218,7 @@ void visit(A& a, HostReport& v) {
   a("running", v.running), a("ended", v.ended), a("level", v.level), a("witness", v.witness);
   a("clock", v.clock), a("clock_error_ns", v.clockErrorNs), a("suspects", v.clockSuspects);
   a("left_view", v.leftView), a("left_reason", v.leftReason), a("absence", v.absence);
+  a("retention", v.retention);
 }
 template <typename A>
 void visit(A& a, HostTable& v) {

@@ -135,6 +135,14 @@ Advice hostAdvice(const PlantState& state, const Incident& incident) {
       advice.sentences = {tr("Repair the disk on %1 or free up space.").arg(host),
                           tr("The other hosts continue to store all readings.")};
       break;
+    case AlarmKind::kHostRecordRetention:
+    case AlarmKind::kHostRetention:
+      advice.sentences = {tr("Raise the budget named in the alarm in the plant file, and restart "
+                             "the service on %1.")
+                              .arg(host),
+                          tr("Export or back up any old data that you need, because expired data "
+                             "is gone for good.")};
+      break;
     case AlarmKind::kHostAudit:
       advice.sentences = {tr("Repair the disk on %1 or free up space.").arg(host),
                           tr("Commands still work, and the other hosts keep all records.")};
@@ -330,6 +338,8 @@ Advice adviceForKind(const PlantState& state, const Incident& incident) {
     case AlarmKind::kHostDisk:
     case AlarmKind::kHostDiskLow:
     case AlarmKind::kHostReadings:
+    case AlarmKind::kHostRecordRetention:
+    case AlarmKind::kHostRetention:
     case AlarmKind::kHostAudit:
     case AlarmKind::kHostClock:
       return hostAdvice(state, incident);

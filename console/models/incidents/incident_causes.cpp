@@ -127,6 +127,8 @@ qsizetype Causes::of(const Incident& incident) const {
     case AlarmKind::kHostDisk:
     case AlarmKind::kHostDiskLow:
     case AlarmKind::kHostReadings:
+    case AlarmKind::kHostRecordRetention:
+    case AlarmKind::kHostRetention:
     case AlarmKind::kHostAudit:
     case AlarmKind::kHostClock:
     case AlarmKind::kHostNews:

@@ -72,6 +72,10 @@ QString storeDisk(const NewsFields& n) {
   if (!n.is("set")) return tr("%1 is storing readings again").arg(n.host("site"));
   return tr("%1 cannot store readings%2").arg(n.host("site"), n.because());
 }
+QString retentionShort(const NewsFields& n) {
+  if (n.is("set")) return tr("%1 %2").arg(n.host("site"), n.text("text"));
+  return tr("%1 has enough space for its %2 again").arg(n.host("site"), n.name("class"));
+}
 QString trailNotKept(const NewsFields& n) {
   return tr("%1 cannot write the audit trail%2").arg(n.host("site"), n.because());
 }
@@ -153,6 +157,7 @@ NewsFormatters serviceFormatters() {
           {"site.path-down", pathDown},
           {"site.path-up", pathUp},
           {"sensors.disk", storeDisk},
+          {"history.retention", retentionShort},
           {"audit.not-kept", trailNotKept},
           {"audit.kept", trailKept},
           {"clock.state", clockState},

@@ -88,6 +88,31 @@ Cell diskCell(const HostReport* host) {
   return cell;
 }
 
+QString retentionLabel(const QString& name) {
+  if (name == QLatin1String("readings")) return tr("Readings");
+  return name == QLatin1String("results") ? tr("Results") : tr("Event record");
+}
+
+QString retentionPeriodText(double days) {
+  if (days >= 36'500) return tr("over 100 years");
+  if (days >= 1'000) return tr("%1 years").arg(days / 365, 0, 'f', 1);
+  return days >= 2 ? tr("%1 days").arg(qint64(days)) : tr("%1 h").arg(days * 24, 0, 'f', 1);
+}
+
+QString retentionText(const HostRetention& kept, Zone zone) {
+  const auto size = [](qint64 bytes) {
+    return bytes < kGigabyteBytes ? tr("%1 MB").arg(double(bytes) / 1e6, 0, 'f', 0)
+                                  : bytesText(bytes);
+  };
+  QStringList parts{tr("%1 of %2").arg(size(kept.bytes), size(kept.budgetBytes))};
+  if (kept.daysThatFit > 0) parts += tr("%1 fit").arg(retentionPeriodText(kept.daysThatFit));
+  if (kept.minDays > 0) parts += tr("minimum %1").arg(retentionPeriodText(double(kept.minDays)));
+  if (kept.expiredBeforeMs != 0) {
+    parts += tr("expired before %1").arg(dateTimeText(kept.expiredBeforeMs, zone));
+  }
+  return parts.join(QStringLiteral(", "));
+}
+
 QString clockText(const HostReport& host) {
   if (host.clock.isEmpty()) return nothing();
   if (host.clockErrorNs < 0) return host.clock;
@@ -303,6 +328,9 @@ QList<std::pair<QString, QString>> hostFacts(const PlantState& state, int site, 
     }
     if (host->diskTotal != 0) {
       add(tr("Disk"), diskText(*host, shareText(host->diskFree, host->diskTotal)));
+    }
+    for (const HostRetention& kept : host->retention) {
+      add(retentionLabel(kept.name), retentionText(kept, zone));
     }
     const Cell clock = clockCell(host);
     add(tr("Clock"), clock.tip.isEmpty() ? clock.text : clock.tip);

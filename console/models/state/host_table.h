@@ -16,6 +16,17 @@ struct HostAbsence {
   bool operator==(const HostAbsence&) const = default;
 };
 
+/// The disk usage of one class of history on a host.
+struct HostRetention {
+  QString name;  ///< "readings", "results" or "record".
+  qint64 bytes = 0;
+  qint64 budgetBytes = 0;
+  qint64 minDays = 0;          ///< Zero if there is no minimum.
+  double daysThatFit = 0;      ///< Zero if the growth is unknown.
+  qint64 expiredBeforeMs = 0;  ///< Zero if nothing has expired.
+  bool operator==(const HostRetention&) const = default;
+};
+
 struct HostReport {
   int site = 0;
   QString name;
@@ -41,6 +52,7 @@ struct HostReport {
   quint64 leftView = 0;
   QString leftReason;  ///< Reason the host left, as reported by the daemon.
   HostAbsence absence;
+  QList<HostRetention> retention;
   bool operator==(const HostReport&) const = default;
 };
 

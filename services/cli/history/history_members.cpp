@@ -1,92 +1,188 @@
-/// history members: whether all members of the sensor store hold the same.
+/// history members: compares the members of the sensor store, and shows each site's retention.
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
-#include <set>
 
 #include "services/cli/arguments.h"
 #include "services/cli/commands.h"
 #include "services/cli/history/history_client.h"
-#include "services/cli/history/store_forecast.h"
+#include "services/cli/history/store_comparison.h"
 #include "services/cli/words.h"
+#include "services/retention/api.h"
 
 namespace cohort::cli {
 
 namespace {
 
 using sensors::MemberDigest;
+using services::retention::ClassReport;
 using wire::Message;
 
-/// Hours since 1970 that all keep whole, and that are not the same everywhere.
-std::vector<std::int64_t> differing(const std::vector<MemberDigest>& all, std::int64_t from) {
-  std::set<std::int64_t> hours;
-  for (const MemberDigest& each : all) {
-    for (const auto& [hour, digest] : each.hours) {
-      const auto first = all.front().hours.find(hour);
-      const bool is_same = first != all.front().hours.end() && first->second == digest;
-      if (hour >= from && !is_same) hours.insert(hour);
-    }
+struct MembersReport {
+  std::vector<MemberDigest> members;
+  StoreComparison comparison;
+  std::vector<ClassReport> classes;  ///< Sorted by site; a site's readings come first.
+};
+
+struct StoreGrowth {
+  double bytes_per_day = 0;
+  std::string outlook = std::string(kNothing);  ///< When the budget or the disk will be full.
+};
+
+StoreGrowth estimate_store_growth(const MembersReport& report, const MemberDigest& member) {
+  StoreGrowth growth;
+  std::optional<double> days_until_full;
+  for (const ClassReport& each : report.classes) {
+    if (each.site != member.member.site() || each.name == "record") continue;
+    growth.bytes_per_day += each.state.bytes_per_day;
+    if (each.name == "readings") days_until_full = each.forecast.days_until_full;
   }
-  for (const auto& [hour, digest] : all.front().hours) {
-    for (const MemberDigest& each : all) {
-      if (hour >= from && !each.hours.contains(hour)) hours.insert(hour);
-    }
-  }
-  return {hours.begin(), hours.end()};
+  if (!days_until_full) return growth;
+  const double disk_days = static_cast<double>(member.room.free_bytes) / growth.bytes_per_day;
+  const double days = std::min(disk_days, *days_until_full);
+  growth.outlook = (disk_days < *days_until_full ? "disk full " : "budget full ") +
+                   (days < 1 ? "now, or within a day" : "in " + sensors::format_days(days));
+  return growth;
 }
 
-void print(const Context& context, const std::vector<MemberDigest>& all, std::int64_t from) {
-  Table table({{"SITE"},
-               {"STORE"},
-               {"READINGS", Align::kRight},
-               {"EVENTS", Align::kRight},
-               {"SIZE", Align::kRight},
-               {"PER DAY", Align::kRight},
-               {"CAPACITY"},
-               {"DIGEST"},
-               {"STATIONS"}});
-  for (const MemberDigest& each : all) {
-    const sensors::HourDigest held = sensors::total(each.hours);
-    const std::string sum = fmt::format("{:016x}", sensors::total(each.hours, from).sum);
-    const StoreForecast ahead = forecast(each, client::Loop::wall_now());
-    if (context.json) {
-      Message row;
-      row.set("site", int{each.member.site().value}).set("whole", each.is_whole);
-      row.set("readings", held.readings).set("events", held.events).set("digest", sum);
-      row.set("stations", fmt::format("{}", fmt::join(each.stations, " ")));
-      row.set("bytes", each.room.bytes).set("free_bytes", each.room.free_bytes);
-      row.set("bytes_a_day", ahead.bytes_a_day).set("readings_kept", each.room.readings_kept);
-      row.set("room", forecast_text(ahead));
-      context.line(row.to_json());
+const char* retention_risk_name(sensors::RetentionRisk risk) {
+  if (risk == sensors::RetentionRisk::kNone) return "ok";
+  return risk == sensors::RetentionRisk::kSoon ? "at-risk" : "cut-short";
+}
+
+Message class_report_json(const ClassReport& report) {
+  const sensors::RetentionState& state = report.state;
+  Message row;
+  row.set("site", int{report.site.value}).set("class", report.name).set("bytes", report.bytes);
+  row.set("budget_bytes", state.budget_bytes);
+  row.set("bytes_per_day", static_cast<std::int64_t>(state.bytes_per_day));
+  row.set("min_days", state.min_days).set("max_days", state.max_days);
+  row.set("oldest_ns", report.oldest.ns).set("complete_from_ns", state.complete_from.ns);
+  if (report.forecast.days_that_fit) row.set("days_that_fit", *report.forecast.days_that_fit);
+  return row.set("status", retention_risk_name(report.forecast.risk));
+}
+
+bool is_being_repaired(const MemberDigest& member) {
+  return member.classes && member.classes->damaged_from;
+}
+
+void print_members_json(const Context& context, const MembersReport& report) {
+  for (std::size_t index = 0; index < report.members.size(); ++index) {
+    const MemberDigest& member = report.members[index];
+    const sensors::HourDigest held = sensors::total(member.hours);
+    const StoreGrowth growth = estimate_store_growth(report, member);
+    Message row;
+    row.set("site", int{member.member.site().value}).set("whole", member.is_whole);
+    row.set("readings", held.readings).set("events", held.events);
+    row.set("digest", fmt::format("{:016x}", report.comparison.checksums[index]));
+    row.set("stations", fmt::format("{}", fmt::join(member.stations, " ")));
+    row.set("bytes", member.room.bytes).set("free_bytes", member.room.free_bytes);
+    row.set("bytes_a_day", static_cast<std::int64_t>(growth.bytes_per_day));
+    row.set("readings_kept", member.room.readings_kept).set("room", growth.outlook);
+    row.set("damaged", is_being_repaired(member));
+    row.set("readings_compared_from_ns", report.comparison.compared_from.readings.ns);
+    row.set("results_compared_from_ns", report.comparison.compared_from.results.ns);
+    // Scripts expect one line per store, so the first line also covers the sites without a store.
+    Message::List classes;
+    for (const ClassReport& each : report.classes) {
+      const bool has_store = std::ranges::any_of(report.members, [&each](const MemberDigest& any) {
+        return any.member.site() == each.site;
+      });
+      if (has_store ? each.site == member.member.site() : index == 0) {
+        classes.push_back(class_report_json(each));
+      }
     }
-    table.row({site_text(each.member.site(), context.plant()),
-               each.is_whole ? "complete" : "catching up", std::to_string(held.readings),
-               std::to_string(held.events), size_text(each.room.bytes),
-               ahead.bytes_a_day > 0 ? size_text(ahead.bytes_a_day) : std::string(kNothing),
-               forecast_text(ahead), sum,
-               each.stations.empty() ? std::string(kNothing)
-                                     : fmt::format("{}", fmt::join(each.stations, " "))});
+    context.line(row.set("classes", std::move(classes)).to_json());
   }
-  if (!context.json) context.printer->table(table);
+}
+
+Table make_stores_table(const Context& context, const MembersReport& report) {
+  Table table("SITE|STORE|>READINGS|>EVENTS|>SIZE|CAPACITY|DIGEST|STATIONS");
+  for (std::size_t index = 0; index < report.members.size(); ++index) {
+    const MemberDigest& member = report.members[index];
+    const sensors::HourDigest held = sensors::total(member.hours);
+    const char* const state = member.is_whole ? "in sync" : "catching up";
+    table.row({site_text(member.member.site(), context.plant()),
+               is_being_repaired(member) ? "repairing" : state, std::to_string(held.readings),
+               std::to_string(held.events), sensors::format_bytes(member.room.bytes),
+               estimate_store_growth(report, member).outlook,
+               fmt::format("{:016x}", report.comparison.checksums[index]),
+               member.stations.empty() ? std::string(kNothing)
+                                       : fmt::format("{}", fmt::join(member.stations, " "))});
+  }
+  return table;
+}
+
+Table make_retention_table(const Context& context, const MembersReport& report) {
+  const auto size = [](std::int64_t bytes) {
+    return bytes > 0 ? sensors::format_bytes(bytes) : std::string(kNothing);
+  };
+  const auto period = [](double days) {
+    return days > 0 ? sensors::format_days(days) : std::string(kNothing);
+  };
+  Table table("SITE|CLASS|>SIZE|>BUDGET|>PER DAY|>FITS|MINIMUM|OLDEST|EXPIRED BEFORE");
+  for (const ClassReport& each : report.classes) {
+    const sensors::RetentionState& state = each.state;
+    std::string minimum = period(static_cast<double>(state.min_days));
+    if (each.forecast.risk == sensors::RetentionRisk::kSoon) minimum += " (at risk)";
+    if (each.forecast.risk == sensors::RetentionRisk::kCutShort) minimum += " (cut short)";
+    table.row({site_text(each.site, context.plant()), each.name, size(each.bytes),
+               size(state.budget_bytes), size(static_cast<std::int64_t>(state.bytes_per_day)),
+               period(each.forecast.days_that_fit.value_or(0)), minimum, text_of(each.oldest),
+               text_of(state.complete_from)});
+  }
+  return table;
+}
+
+std::string format_agreement(const StoreComparison& comparison) {
+  const auto since = [](WallTime from) {
+    return from.ns == 0 ? std::string() : " from " + moment_text(from);
+  };
+  const auto& from = comparison.compared_from;
+  if (from.readings == from.results) {
+    return "all members have the same readings and results" + since(from.readings);
+  }
+  return fmt::format("all members have the same readings{}, and the same results{}",
+                     since(from.readings), since(from.results));
 }
 
 task::Task<Exit> show_members(Context context) {
-  const auto all = co_await store_of(context).members();
-  if (!all) co_return failed(context, all.error(), false);
-  WallTime kept_from;
-  for (const MemberDigest& each : *all) kept_from = std::max(kept_from, each.kept_from);
-  const std::int64_t from = kept_from.ns == 0 ? 0 : sensors::hour_of(kept_from) + 1;
-  print(context, *all, from);
-  const std::vector<std::int64_t> hours = differing(*all, from);
+  auto members = co_await store_of(context).members();
+  if (!members) co_return failed(context, members.error(), false);
+  const WallTime now = client::Loop::wall_now();
+  const auto records = co_await services::retention::report_records(context.process(), now);
+  MembersReport report;
+  report.members = std::move(*members);
+  report.comparison = compare_stores(report.members);
+  for (const MemberDigest& member : report.members) {
+    std::ranges::move(services::retention::report_store(member, now),
+                      std::back_inserter(report.classes));
+  }
+  report.classes.insert(report.classes.end(), records.reports.begin(), records.reports.end());
+  std::ranges::sort(report.classes, {}, [](const ClassReport& each) {
+    return std::tuple(each.site, each.name == "record", std::string_view(each.name));
+  });
+  if (context.json) {
+    print_members_json(context, report);
+  } else {
+    context.printer->table(make_stores_table(context, report));
+    context.line("");
+    context.printer->table(make_retention_table(context, report));
+    for (const SiteId site : records.unavailable) {
+      context.line(fmt::format("the recorder at {} did not report its size",
+                               site_text(site, context.plant())));
+    }
+  }
+  const std::set<std::int64_t>& hours = report.comparison.differing_hours;
   if (hours.empty()) {
-    if (!context.json) context.line("all members have the same readings");
+    if (!context.json) context.line(format_agreement(report.comparison));
     co_return Exit::kOk;
   }
   context.printer->problem(
       fmt::format("the stores differ in {} one-hour blocks, starting at {}; the members are "
                   "catching up, so try again later",
-                  hours.size(), moment_text({hours.front() * sensors::kHourNs})));
+                  hours.size(), moment_text({*hours.begin() * sensors::kHourNs})));
   co_return Exit::kRefused;
 }
 
@@ -95,8 +191,8 @@ task::Task<Exit> show_members(Context context) {
 void add_history_members(CLI::App& history, Invocation& invocation) {
   history
       .add_subcommand("members",
-                      "List the members of the sensor store, compare their contents and estimate "
-                      "when their disks will be full")
+                      "Compare the members of the sensor store, and show how many days of history "
+                      "fit at each site")
       ->callback([&invocation] { invocation.run = show_members; });
 }
 

@@ -11,6 +11,7 @@
 #include "platform/config/output_file.h"
 #include "sensors/export/table_writer.h"
 #include "services/cli/option_rules.h"
+#include "services/cli/plant_file/retention_estimate.h"
 #include "services/cli/plant_file/sheet_conversion.h"
 #include "services/cli/simulate/simulated_fab.h"
 #include "services/dispatch/types/words.h"
@@ -82,12 +83,15 @@ Result<Conversion> convert_model(const ConvertOptions& options, Printer& printer
   if (!live) return std::unexpected(live.error());
   Conversion result{std::move(*live), {}, {}, simulation::only_simulated(source->fab)};
   const std::string_view policy = choose_policy(*source, result.live);
-  result.plant_text = write_live_plant(result.live, simulation::to_live_name(source->name), policy);
+  auto text = with_retention_tables(
+      write_live_plant(result.live, simulation::to_live_name(source->name), policy),
+      options.output);
   // The plant file has a few limits that the model does not have.
-  if (const auto read = stations::parse_fab_file(result.plant_text, options.output); !read) {
+  if (!text) {
     return make_error(Errc::kInvalidArgument,
-                      "the converted plant would be invalid:\n" + read.error().text);
+                      "the converted plant would be invalid:\n" + text.error().text);
   }
+  result.plant_text = std::move(*text);
   if (options.lots.empty()) {
     result.left_out.emplace_back("initial WIP, lot sizes and priorities (write them with --lots)");
   } else {

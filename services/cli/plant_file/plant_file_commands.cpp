@@ -16,6 +16,7 @@
 #include "services/cli/plant_file/plant_new_command.h"
 #include "services/cli/plant_file/plant_run_command.h"
 #include "services/cli/plant_file/plant_warnings.h"
+#include "services/cli/plant_file/retention_estimate.h"
 #include "services/cli/plant_file/sensor_checks.h"
 #include "services/cli/show.h"
 #include "services/cli/simulate/simulated_fab.h"
@@ -73,13 +74,13 @@ void check_time_zone(config::TableReader& root, const config::PlantFile& plant) 
 Exit check(const std::filesystem::path& path, bool json, bool strict, Printer& printer) {
   std::string faults;
   services::gateways::Gateways gateways;
-  const auto fab = stations::read_fab_file(
-      path, [&faults, &gateways](config::TableReader& root, const config::PlantFile& plant) {
+  std::vector<sensors::modbus::Device> devices;
+  const auto fab =
+      stations::read_fab_file(path, [&](config::TableReader& root, const config::PlantFile& plant) {
         gateways = services::gateways::read_gateways(root, plant);
         std::size_t modbus_sensors = 0;
-        for (const auto& device : sensors::modbus::read_devices(root, plant)) {
-          modbus_sensors += device.registers.size();
-        }
+        devices = sensors::modbus::read_devices(root, plant);
+        for (const auto& device : devices) modbus_sensors += device.registers.size();
         // For their faults.
         static_cast<void>(sensors::read_time_servers(root));
         check_time_zone(root, plant);
@@ -94,7 +95,9 @@ Exit check(const std::filesystem::path& path, bool json, bool strict, Printer& p
     printer.problem(faults);
     return Exit::kUsage;
   }
-  const Message::List warnings = find_plant_warnings(*fab, gateways);
+  const RetentionEstimate retention = estimate_retention(*fab, devices);
+  Message::List warnings = find_plant_warnings(*fab, gateways);
+  add_retention_warnings(retention, warnings);
   if (!json || strict) {
     for (const Message& warning : warnings) {
       printer.problem(fmt::format("{}: warning: {}", path.string(), warning.text("message")));
@@ -105,8 +108,13 @@ Exit check(const std::filesystem::path& path, bool json, bool strict, Printer& p
     return Exit::kUsage;
   }
   Message contents = contents_of(*fab);
-  printer.line(json ? contents.set("warnings", warnings).to_json()
-                    : fmt::format("{}: no errors; {}", path.string(), text_of(contents)));
+  if (json) {
+    contents.set("warnings", warnings).set("retention", retention_json(retention));
+    printer.line(contents.to_json());
+  } else {
+    printer.line(fmt::format("{}: no errors; {}", path.string(), text_of(contents)));
+    print_retention(retention, printer);
+  }
   return Exit::kOk;
 }
 

@@ -7,6 +7,7 @@
 
 #include "platform/config/files.h"
 #include "services/cli/plant_file/plant_new_command.h"
+#include "services/cli/plant_file/retention_estimate.h"
 #include "services/plant_sheets/converter.h"
 #include "services/simulation/tables/folder.h"
 
@@ -136,11 +137,16 @@ Exit run_sheet_conversion(const SheetConversion& conversion, const std::filesyst
     options.decimal_mark = *mark;
   }
   ConversionLog log;
-  const std::optional<ConvertedPlant> plant = convert_sheets(*files, options, *target, log);
+  std::optional<ConvertedPlant> plant = convert_sheets(*files, options, *target, log);
   print_conversion_log(log, printer);
   if (!plant) return Exit::kUsage;
   if (const auto accepted = printer.check_strict(); !accepted) {
     return fail(accepted.error(), Exit::kUsage);
+  }
+  if (target->old_text.empty()) {
+    auto text = with_retention_tables(plant->text, output);
+    if (!text) return fail(text.error(), Exit::kUsage);
+    plant->text = std::move(*text);
   }
   if (plant->text != target->old_text && !conversion.is_dry_run) {
     const auto written = config::write_file(output, plant->text);

@@ -8,7 +8,7 @@ cohort_add_test(tst_cli_command_line LABEL unit ALONE
   SOURCES tst_cli_command_line.cpp
   DEPS base config cli)
 target_compile_definitions(tst_cli_command_line PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-cohort_add_test(tst_store_forecast LABEL unit SOURCES tst_store_forecast.cpp DEPS base sensors cli)
+cohort_add_test(tst_retention_reports LABEL unit SOURCES tst_retention_reports.cpp DEPS base config sensors sensors_config stations stations_config retention_client cli)
 cohort_add_test(tst_named_archive LABEL unit SOURCES tst_named_archive.cpp DEPS base sensors cli)
 cohort_add_test(tst_due_dates LABEL unit SOURCES tst_due_dates.cpp DEPS base mini_fab planning dispatch stations cli)
 cohort_add_test(tst_start_list LABEL unit SOURCES tst_start_list.cpp DEPS base mini_fab planning dispatch stations cli)

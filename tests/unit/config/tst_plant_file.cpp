@@ -68,6 +68,7 @@ class TstPlantFile : public QObject {
   void good_file_is_read_whole();
   void own_programs_are_read();
   void standard_and_released_keys_are_equivalent();
+  void retention_has_defaults_and_keys();
   void shipped_file_is_good();
   void fault_names_line_key_and_remedy_data();
   void fault_names_line_key_and_remedy();
@@ -123,6 +124,23 @@ void TstPlantFile::standard_and_released_keys_are_equivalent() {
   }
 }
 
+void TstPlantFile::retention_has_defaults_and_keys() {
+  const auto rules = [](const std::string& text) {
+    const Retention all = parse_plant_file(text, "/p/plant.toml").value().retention;
+    QStringList parts;
+    for (const RetentionRule& rule : {all.readings, all.record, all.results}) {
+      parts += QString("%1-%2 d, %3 MB").arg(rule.min_days).arg(rule.max_days).arg(rule.max_mb);
+    }
+    return parts.join("; ");
+  };
+  QCOMPARE(rules(kGood), "0-0 d, 2000 MB; 0-0 d, 400 MB; 3650-0 d, 1000 MB");
+  QCOMPARE(rules(with("clock_factor", "max_disk_mb = 40\nclock_factor")),
+           "0-0 d, 20 MB; 0-0 d, 4 MB; 3650-0 d, 100 MB");
+  QCOMPARE(rules(kGood + "[retention]\nreadings = { min_days = 90, max_mb = 50000000 }\n"
+                         "record.max_mb = 1\nresults.max_days = 365\n"),
+           "90-0 d, 50000000 MB; 0-0 d, 1 MB; 365-365 d, 1000 MB");
+}
+
 void TstPlantFile::shipped_file_is_good() {
   const auto file = read_plant_file(COHORT_SOURCE_DIR "/deploy/config/minifab.toml");
   QVERIFY2(file.has_value(), file ? "" : file.error().text.c_str());
@@ -142,7 +160,16 @@ void TstPlantFile::fault_names_line_key_and_remedy_data() {
       "tls_directory");
   row("unknown table", kGood + "[extra]\n",
       "/p/plant.toml:27: key 'extra': is unknown; allowed: fab, gateways, modbus, people, plant, "
-      "programs, services, sites, stations");
+      "programs, retention, services, sites, stations");
+  row("minimum above maximum", kGood + "[retention.record]\nmin_days = 9\nmax_days = 8\n",
+      "/p/plant.toml:28: key 'retention.record.min_days': is 9, which exceeds max_days");
+  row("results expire first", kGood + "[retention]\nreadings.min_days = 90\nresults.max_days = 8\n",
+      "/p/plant.toml:29: key 'retention.results.max_days': is 8, so results would be kept for less "
+      "time than readings; allowed: at least 90");
+  row("no budget", kGood + "[retention.readings]\nmax_mb = 0\n",
+      "/p/plant.toml:28: key 'retention.readings.max_mb': is 0; allowed: an integer from 1 to");
+  row("unknown class", kGood + "[retention.traces]\n",
+      "/p/plant.toml:27: key 'retention.traces': is unknown; allowed: readings, record, results");
   row("service at a witness",
       with("port = 7401\n\n[[services]]", "port = 7401\nwitness = true\n\n[[services]]"),
       "/p/plant.toml:21: key 'services[1].sites': site 2 is a witness");

@@ -54,3 +54,4 @@ cohort_add_test(tst_sensor_capacity LABEL unit
   SOURCES stored_plant.h tst_sensor_capacity.cpp
   DEPS sensors_service sensors service_member station_service mini_fab core client tools wire task base TIMEOUT 120)
 cohort_add_test(tst_run_comparison LABEL unit SOURCES tst_run_comparison.cpp DEPS base sensors sensors_sqlite run_comparison)
+cohort_add_test(tst_retention_forecast LABEL unit SOURCES tst_retention_forecast.cpp DEPS base wire sensors sensors_sqlite sensors_service service_member)

@@ -320,6 +320,28 @@ class TstAlarmStates : public QObject {
     QCOMPARE(active(follower.table).size(), std::size_t{10});
   }
 
+  void retentionAlarms_followTheReportsOfTheirOwnService() {
+    const auto report = [](const char* name) {
+      client::Message body;
+      body.set("site", 1).set("class", name).set("text", "is deleting").set("set", true);
+      return std::map<ProcessId, news::Statement>{
+          {kMember, {1, true, {{"history.retention", body}}}}};
+    };
+    AlarmTable table;
+    alarms::ConditionTracker tracker;
+    tracker.set_reports("sensors", report("results"));
+    tracker.set_reports("recorder", report("record"));
+    for (const Cause& cause : tracker.differences(table)) {
+      QCOMPARE(cause.facts.origin, cause.alarm.ends_with("record") ? "recorder" : "sensors");
+      QVERIFY(table.apply(cause, {}).has_value());
+    }
+    QCOMPARE(active(table).size(), std::size_t{2});
+    tracker.set_reports("sensors", {{kMember, {1, true, {}}}});
+    const auto cleared = tracker.differences(table);
+    QCOMPARE(cleared.size(), std::size_t{1});
+    QVERIFY(cleared[0].alarm == "site.1.retention-results" && !cleared[0].raises);
+  }
+
   void alarmsOfASilentSite_remainUntilItIsRemoved() {
     client::Message body;
     body.set("site", 3).set("reason", "no room");
