@@ -78,6 +78,8 @@ struct ClientOptions {
   /// Archive or recording to query instead of the plant's store.
   std::shared_ptr<const StoreView> store = nullptr;
   SendChange send_change = nullptr;
+  /// Number of readings that a member decodes for one page of a plot or of aggregates.
+  std::int64_t page_readings = 500'000;
 };
 
 /// Client of the plant's sensor store. It is copyable, and its tasks may outlive it.
@@ -91,12 +93,14 @@ class Client {
 
   template <typename Question>
   task::Task<Result<typename Question::Answer>> ask(Question question) const {
-    using Answer = typename Question::Answer;
-    if constexpr (requires(const StoreView& store) { sensors::ask(store, question); }) {
-      if (options_.store) return known<Answer>(sensors::ask(*options_.store, std::move(question)));
-    }
-    return read<Answer>(send(Question::kEntry, wire::to_message(question)));
+    return ask_once(std::move(question));
   }
+  /// Executes a query in as many pages as necessary, so that no request blocks a member for long.
+  task::Task<Result<WindowAnswer>> ask(WindowQuery query) const;
+  /// Does the same for aggregates, of any number of sensors.
+  task::Task<Result<AggregateAnswer>> ask(AggregateQuery query) const;
+  /// Returns the time before which the sensor's readings have expired, or zero if none have.
+  task::Task<Result<WallTime>> horizon(std::string sensor) const;
   /// Lists all sensors.
   task::Task<Result<std::vector<ListedSensor>>> sensors() const;
   /// Returns a digest of every member's store, taken at the same point in the batch order.
@@ -113,6 +117,16 @@ class Client {
   task::Task<Result<void>> until_stored() const;
 
  private:
+  template <typename Question>
+  task::Task<Result<typename Question::Answer>> ask_once(Question question) const {
+    using Answer = typename Question::Answer;
+    if constexpr (requires(const StoreView& store) { sensors::ask(store, question); }) {
+      if (options_.store) return known<Answer>(sensors::ask(*options_.store, std::move(question)));
+    }
+    return read<Answer>(send(Question::kEntry, wire::to_message(question)));
+  }
+  static task::Task<Result<WindowAnswer>> ask_in_pages(Client client, WindowQuery query);
+  static task::Task<Result<AggregateAnswer>> ask_in_pages(Client client, AggregateQuery query);
   template <typename Answer>
   static task::Task<Result<Answer>> known(Result<Answer> answer) {
     co_return answer;

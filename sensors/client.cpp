@@ -1,5 +1,7 @@
 #include <algorithm>
 #include <limits>
+#include <span>
+#include <utility>
 
 #include "platform/base/feature_table.h"
 #include "platform/tools/group_rpc.h"
@@ -75,6 +77,12 @@ task::Task<Result<std::vector<MemberDigest>>> all_hours(client::Process& process
     all = std::move(next);
   }
   co_return all;
+}
+
+task::Task<Result<WallTime>> horizon_of(task::Task<Result<ReadingsAnswer>> reply) {
+  const Result<ReadingsAnswer> answer = co_await reply;
+  if (!answer) co_return std::unexpected(answer.error());
+  co_return answer->expired_before;
 }
 
 task::Task<Result<void>> accepted(task::Task<Result<wire::Message>> reply) {
@@ -190,6 +198,68 @@ task::Task<Result<wire::Message>> Client::send(std::uint8_t entry, wire::Message
   tools::CallOptions options;
   options.timeout = options_.patience;
   return first_of(call(*process_, entry, std::move(question), options));
+}
+
+task::Task<Result<WindowAnswer>> Client::ask(WindowQuery query) const {
+  query.page_readings = options_.page_readings;
+  return ask_in_pages(*this, std::move(query));
+}
+
+task::Task<Result<AggregateAnswer>> Client::ask(AggregateQuery query) const {
+  query.page_readings = options_.page_readings;
+  return ask_in_pages(*this, std::move(query));
+}
+
+task::Task<Result<WindowAnswer>> Client::ask_in_pages(Client client, WindowQuery query) {
+  Result<WindowAnswer> all = co_await client.ask_once(query);
+  while (all && all->resume_from > query.resume_from) {
+    query.to = all->to;
+    query.resume_from = all->resume_from;
+    Result<WindowAnswer> page = co_await client.ask_once(query);
+    if (!page) co_return page;
+    // A member of release 0.3 that takes over sends the whole window.
+    std::erase_if(page->points, [&query](const WindowPoint& point) {
+      return point.first_time < query.resume_from;
+    });
+    page->points.insert(page->points.begin(), all->points.begin(), all->points.end());
+    page->expired_before = std::max(page->expired_before, all->expired_before);
+    all = std::move(page);
+  }
+  co_return all;
+}
+
+task::Task<Result<AggregateAnswer>> Client::ask_in_pages(Client client, AggregateQuery query) {
+  const std::vector<std::string> names = std::exchange(query.sensors, {});
+  AggregateAnswer all;
+  std::size_t sensor = 0;  // The next page starts with this bucket of this sensor.
+  std::size_t bucket = 0;
+  do {
+    AggregateQuery part = query;
+    const std::size_t count =
+        bucket > 0 ? 1 : std::min(names.size() - sensor, limits::kSensorsPerInterval);
+    const auto selected = std::span(names).subspan(sensor, count);
+    part.sensors.assign(selected.begin(), selected.end());
+    part.from.ns += static_cast<std::int64_t>(bucket) * query.step_ns;
+    const Result<AggregateAnswer> page = co_await client.ask_once(std::move(part));
+    if (!page) co_return page;
+    if (page->sensors.empty() || page->values.size() < query.functions.size()) {
+      co_return make_error(Errc::kMalformed, "the sensor store sent an empty page of aggregates");
+    }
+    if (bucket == 0)
+      all.sensors.insert(all.sensors.end(), page->sensors.begin(), page->sensors.end());
+    all.values.insert(all.values.end(), page->values.begin(), page->values.end());
+    for (const DataClass which : kDataClasses) {
+      all.expired_before[which] = std::max(all.expired_before[which], page->expired_before[which]);
+    }
+    const std::size_t rows = all.values.size() / query.functions.size();
+    sensor = rows / query.stretches();
+    bucket = rows % query.stretches();
+  } while (sensor < names.size());
+  co_return all;
+}
+
+task::Task<Result<WallTime>> Client::horizon(std::string sensor) const {
+  return horizon_of(ask_once(ReadingsQuery{std::move(sensor), {}, {}, 1}));
 }
 
 task::Task<Result<std::vector<ListedSensor>>> Client::sensors() const {

@@ -62,11 +62,12 @@ void Aggregator::count(const Sample& sample) {
 }
 
 void Aggregator::add(const Sample& sample) {
+  if (is_within(sample.time)) count(sample);
+  if (sample.time < question_.complete_from) return;
   if (!first_) first_ = sample.time;
   last_ = sample;
   if (simple_) simple_->add(sample);
   if (interpolated_) interpolated_->add(sample);
-  if (is_within(sample.time)) count(sample);
   const bool is_usable = quality_of(sample, question_.options) != Quality::kBad;
   if (sample.time >= question_.to && is_usable) is_done_ = true;
   if (is_usable) end_with({sample.time, sample.value});
@@ -85,9 +86,18 @@ bool Aggregator::add(const Run& run) {
   const WallTime last = run.last.time;
   if (!is_within(first) || !is_within(last) || index_of(first) != index_of(last)) return false;
   if (wants_states_ && !has_one_state(run)) return false;
+  if (first < question_.complete_from && last >= question_.complete_from) return false;
   Stretch& stretch = stretches_[index_of(first)];
   const Sample begin{first, run.first.value, Quality::kGood};
   const Sample end{last, run.last.value, Quality::kGood};
+  Samples& samples = stretch.samples;
+  samples.counts[0] += run.values.count;
+  samples.good.add(run.values);
+  if (!samples.first) samples.first = begin;
+  if (!samples.first_good) samples.first_good = run.first;
+  samples.last = end;
+  samples.last_good = run.last;
+  if (last < question_.complete_from) return true;
   const bool stepped = question_.options.stepped;
   if (simple_) {
     simple_->add(begin);
@@ -100,19 +110,13 @@ bool Aggregator::add(const Run& run) {
     interpolated_->go_on_from(end);
   }
   end_with(run.first);
-  Samples& samples = stretch.samples;
-  samples.counts[0] += run.values.count;
-  samples.good.add(run.values);
-  if (!samples.first) samples.first = begin;
-  if (!samples.first_good) samples.first_good = run.first;
-  samples.last = end;
-  samples.last_good = run.last;
   if (!first_) first_ = first;
   last_ = end;
   return true;
 }
 
 void Aggregator::interrupt(WallTime time) {
+  if (!first_ && question_.complete_from.ns > 0) return;  // No line leads here.
   const Sample nothing{time, 0, Quality::kBad};
   if (simple_) simple_->add(nothing);
   if (interpolated_) interpolated_->add(nothing);
@@ -125,11 +129,19 @@ std::vector<std::vector<Value>> Aggregator::finish() {
   rows.reserve(stretches_.size());
   for (Stretch& stretch : stretches_) {
     const WallTime first = std::min(first_.value_or(stretch.to), stretch.to);
-    stretch.missing_ns = std::max<std::int64_t>(0, first.ns - stretch.from.ns);
+    // Expired time is unknown rather than bad.
+    const WallTime known_from = std::max(stretch.from, question_.complete_from);
+    stretch.missing_ns = std::max<std::int64_t>(0, first.ns - known_from.ns);
     stretch.is_ended = !last_ || last_->time.ns + kInstantNs < stretch.to.ns;
     std::vector<Value>& row = rows.emplace_back();
     for (const Function function : question_.functions) {
-      row.push_back(evaluate(function, stretch, question_.options));
+      Value& value = row.emplace_back(evaluate(function, stretch, question_.options));
+      if (stretch.from >= question_.complete_from || !value.value) continue;
+      value.is_partial = true;
+      value.quality = std::max(value.quality, Quality::kUncertain);
+      if (function == Function::kCount && !stretch.samples.first) {
+        value = {.time = stretch.from, .value = {}};
+      }
     }
   }
   return rows;

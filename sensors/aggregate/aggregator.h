@@ -14,6 +14,9 @@ struct Question {
   WallTime to;               ///< > from
   std::int64_t step_ns = 0;  ///< > 0; the last stretch may be shorter
   Options options;
+  /// Time before which samples may have been deleted. Earlier samples are counted, but the signal
+  /// between them is unknown, and their buckets are partial and at best uncertain.
+  WallTime complete_from = {};
 };
 
 /// How many stretches an answer has.

@@ -54,6 +54,8 @@ struct RunSample {
   bool has_gap = false;
   bool is_pending = false;  ///< True if more readings may still arrive.
   bool is_imported = false;
+  /// True if the readings have expired without complete statistics. Not replicated.
+  bool is_expired = false;
 
   static void fields(auto& io, auto& x) {
     io("run", x.run), io("end_ns", x.end), io.each("lots", "name", x.lots), io("count", x.count);
@@ -65,7 +67,7 @@ struct RunSample {
 /// The runs from which to compute the limits.
 struct BaselineChoice {
   std::string first_run = {};  ///< Empty to start with the chart's first run.
-  std::size_t run_count = kDefaultBaselineRuns;
+  std::size_t run_count = kDefaultBaselineRuns;  ///< Expired runs do not count.
   std::vector<std::string> excluded_runs = {};
 };
 
@@ -109,6 +111,7 @@ struct RunSeries {
   std::vector<std::string> recipes = {};  ///< Recent recipes of the station, if they were read.
   std::vector<std::string> steps = {};    ///< Recipe steps that occur in `runs`.
   std::vector<std::string> notes = {};    ///< Explanations for missing runs or values.
+  WallTime expired_before = {};  ///< The horizon, if runs or values are missing because of it.
 };
 
 struct Chart {
@@ -118,6 +121,7 @@ struct Chart {
   std::vector<ChartPoint> points = {};
   std::vector<std::string> notes = {};
   std::vector<std::string> warnings = {};  ///< Reasons to distrust the limits.
+  WallTime expired_before = {};            ///< See RunSeries::expired_before.
 };
 
 /// Builds a chart with limits from its own runs.

@@ -6,7 +6,7 @@
 
 #include "sensors/aggregate/aggregator.h"
 #include "sensors/query/questions.h"
-#include "sensors/store/store.h"
+#include "sensors/query/search.h"
 
 namespace cohort::sensors {
 
@@ -28,16 +28,42 @@ Sample sample_of(const Reading& reading) {
   return {reading.time, reading.value, reading.quality};
 }
 
+/// Bisects [from, to] for the sensor's last reading. Returns a time from which at most an hour of
+/// readings follows, or `from` if the range has none.
+Result<WallTime> find_last_hour(const StoreView& store, SensorId sensor, WallTime from,
+                                WallTime to) {
+  for (WallTime probe = from; to.ns - from.ns > kHourNs;
+       probe.ns = from.ns + (to.ns - from.ns) / 2) {
+    const auto first = find_first_reading(store, sensor, probe, to);
+    if (!first) return std::unexpected(first.error());
+    from = first->value_or(from);
+    if (!first->has_value()) to.ns = probe.ns - 1;
+  }
+  return from;
+}
+
 /// Hands a sensor's readings, and what else is known of its time, to an aggregator.
 class Feed {
  public:
-  Feed(const StoreView& store, SensorId sensor, bool any_quality, Aggregator& aggregator)
-      : store_(store), sensor_(sensor), any_quality_(any_quality), aggregator_(aggregator) {}
+  /// `page_cost` counts the work for the whole page, in decoded readings.
+  Feed(const StoreView& store, SensorId sensor, const AggregateQuery& query, Aggregator& aggregator,
+       std::int64_t& page_cost)
+      : store_(store),
+        sensor_(sensor),
+        query_(query),
+        aggregator_(aggregator),
+        page_cost_(page_cost),
+        end_(query.to) {}
 
-  Result<void> run(WallTime from, WallTime to) {
-    if (auto ok = find_before(from); !ok) return ok;
-    const WallTime begin = before_.empty() ? from : before_.front().time;
-    auto gaps = store_.gaps(sensor_, begin, to, limits::kGapsPerAggregate + 1);
+  /// Returns the number of leading buckets that are finished: all, unless the page is full.
+  Result<std::size_t> run(WallTime horizon) {
+    if (auto ok = find_before(query_.from, horizon); !ok) return std::unexpected(ok.error());
+    // Nothing is interpolated before the horizon, so earlier gaps do not matter.
+    const WallTime begin = std::max(horizon, before_.empty() ? query_.from : before_.front().time);
+    Result<std::vector<Gap>> gaps;
+    if (begin <= query_.to) {
+      gaps = store_.gaps(sensor_, begin, query_.to, limits::kGapsPerAggregate + 1);
+    }
     if (!gaps) return std::unexpected(gaps.error());
     if (gaps->size() > limits::kGapsPerAggregate) {
       return make_error(Errc::kLimit, "the query covers more than " +
@@ -46,16 +72,26 @@ class Feed {
     }
     gaps_ = std::move(*gaps);
     for (const Sample& sample : before_) take(sample);
-    if (auto ok = visit(from, {to.ns - 1}); !ok) return ok;
-    return go_on(to);
+    if (auto ok = visit(query_.from, {query_.to.ns - 1}); !ok) return std::unexpected(ok.error());
+    if (is_page_done_) return static_cast<std::size_t>((end_.ns - query_.from.ns) / query_.step_ns);
+    if (query_.to > horizon) {
+      if (auto ok = go_on(query_.to); !ok) return std::unexpected(ok.error());
+    }
+    return query_.stretches();
   }
 
  private:
-  /// The last usable reading before the time, and what bad ones came since.
-  Result<void> find_before(WallTime time) {
+  /// Finds the last usable reading between the horizon and `time`, and the bad ones after it.
+  Result<void> find_before(WallTime time, WallTime horizon) {
     std::int64_t width_ns = kNearNs;
-    while (time.ns > 0 && (before_.empty() || before_.front().quality == Quality::kBad)) {
-      const WallTime from{std::max<std::int64_t>(0, time.ns - width_ns)};
+    while (time > horizon && (before_.empty() || before_.front().quality == Quality::kBad)) {
+      WallTime from{std::max(horizon.ns, time.ns - width_ns)};
+      if (before_.empty()) {
+        const auto start = find_last_hour(store_, sensor_, from, {time.ns - 1});
+        if (!start) return std::unexpected(start.error());
+        if (*start != from) width_ns = kNearNs;
+        from = *start;
+      }
       std::vector<Sample> found;
       auto visited = store_.visit_runs(
           sensor_, from, {time.ns - 1},
@@ -96,10 +132,21 @@ class Feed {
         sensor_, from, to, [this](const ReadingRun& readings) { return take(readings.run); },
         [this](const Reading& reading) {
           take(sample_of(reading));
-          return ++visited_ <= limits::kReadingsVisited && !aggregator_.is_done();
+          // As at the end of the query, the next usable reading finishes the last bucket.
+          is_page_done_ = end_ < query_.to && reading.time >= end_ && reading.usable();
+          add_cost(1, reading.time);
+          return ++visited_ <= limits::kReadingsVisited && !aggregator_.is_done() && !is_page_done_;
         });
     if (visited && visited_ > limits::kReadingsVisited) return std::unexpected(too_many_readings());
     return visited;
+  }
+
+  /// Once the page is full, moves its end to the end of the bucket that contains `time`.
+  void add_cost(std::int64_t cost, WallTime time) {
+    page_cost_ += cost;
+    if (query_.page_readings <= 0 || page_cost_ < query_.page_readings || end_ < query_.to) return;
+    const std::int64_t left_ns = query_.step_ns - (time.ns - query_.from.ns) % query_.step_ns;
+    if (left_ns < query_.to.ns - time.ns) end_.ns = time.ns + left_ns;
   }
 
   /// Gaps that begin before the time come first.
@@ -111,8 +158,8 @@ class Feed {
   }
 
   void take(Sample sample) {
-    if (any_quality_ && sample.quality == Quality::kBad) return;
-    if (any_quality_) sample.quality = Quality::kGood;
+    if (query_.any_quality && sample.quality == Quality::kBad) return;
+    if (query_.any_quality) sample.quality = Quality::kGood;
     interrupt(sample.time);
     aggregator_.add(sample);
     last_ = sample.time;
@@ -121,15 +168,19 @@ class Feed {
   bool take(const aggregate::Run& run) {
     interrupt(run.first.time);
     const bool has_gap = next_gap_ < gaps_.size() && gaps_[next_gap_].from < run.last.time;
-    if (has_gap || !aggregator_.add(run)) return false;
+    if (has_gap || run.first.time >= end_ || !aggregator_.add(run)) return false;
     last_ = run.last.time;
+    add_cost(kChunkHeaderCost, last_);
     return true;
   }
 
   const StoreView& store_;
   SensorId sensor_;
-  bool any_quality_;
+  const AggregateQuery& query_;
   Aggregator& aggregator_;
+  std::int64_t& page_cost_;
+  WallTime end_;  ///< End of the page's last bucket.
+  bool is_page_done_ = false;
   std::vector<Sample> before_;
   std::vector<Gap> gaps_;
   std::size_t next_gap_ = 0;
@@ -168,23 +219,25 @@ Result<void> check(const AggregateQuery& question) {
 Result<AggregateAnswer> ask(const StoreView& store, AggregateQuery question) {
   if (auto ok = check(question); !ok) return std::unexpected(ok.error());
   AggregateAnswer answer;
+  std::int64_t page_cost = 0;
   for (const std::string& name : question.sensors) {
     const auto sensor = store.find(store.name_at(name, question.to));
     if (!sensor) return std::unexpected(sensor.error());
-    answer.sensors.push_back(store.state(*sensor).info);
+    const DataClass which = class_of(answer.sensors.emplace_back(store.state(*sensor).info));
+    const WallTime horizon = store.complete_from(which);
+    if (question.from < horizon) answer.expired_before[which] = horizon;
     Aggregator aggregator({question.functions,
                            question.from,
                            question.to,
                            question.step_ns,
-                           {.stepped = question.stepped}});
-    if (auto ok =
-            Feed(store, *sensor, question.any_quality, aggregator).run(question.from, question.to);
-        !ok) {
-      return std::unexpected(ok.error());
-    }
-    for (const auto& row : aggregator.finish()) {
-      answer.values.insert(answer.values.end(), row.begin(), row.end());
-    }
+                           {.stepped = question.stepped},
+                           horizon});
+    const auto buckets = Feed(store, *sensor, question, aggregator, page_cost).run(horizon);
+    if (!buckets) return std::unexpected(buckets.error());
+    auto rows = aggregator.finish();
+    rows.resize(*buckets);
+    for (const auto& row : rows) answer.values.insert(answer.values.end(), row.begin(), row.end());
+    if (question.page_readings > 0 && page_cost >= question.page_readings) break;
   }
   return answer;
 }

@@ -1,10 +1,12 @@
 /// Lists of sensors, single readings and events, out of any store.
 #include <algorithm>
+#include <array>
+#include <ctime>
 #include <tuple>
 
 #include "platform/base/assert.h"
 #include "sensors/query/questions.h"
-#include "sensors/store/store.h"
+#include "sensors/query/search.h"
 
 namespace cohort::sensors {
 
@@ -36,7 +38,8 @@ Result<void> check(const IntervalQuery& question) {
 
 /// Why readings of the sensor may be missing in the interval; empty: none can be.
 Result<std::string> incompleteness(const StoreView& store, SensorId sensor,
-                                   const IntervalQuery& question) {
+                                   const IntervalQuery& question, WallTime horizon) {
+  if (horizon.ns > 0) return expiry_text("readings", horizon);
   const SensorState state = store.state(sensor);
   if (!state.newest) return std::string("no readings received yet");
   // All before the low-water mark have come; without a mark, readings of a sensor come in order of
@@ -103,6 +106,15 @@ class IntervalCollector {
 
 }  // namespace
 
+std::string expiry_text(std::string_view what, WallTime horizon) {
+  const std::time_t whole_seconds = horizon.ns / 1'000'000'000;
+  std::tm parts{};
+  gmtime_r(&whole_seconds, &parts);
+  std::array<char, 32> date{};
+  const std::size_t size = std::strftime(date.data(), date.size(), "%F %T UTC", &parts);
+  return std::string(what) + " before " + std::string(date.data(), size) + " have expired";
+}
+
 Membership membership(const Reading& reading, WallTime from, WallTime to) {
   COHORT_ASSERT(from <= to, "the interval must not end before it starts");
   if (reading.latest_ns() < from.ns || reading.earliest_ns() > to.ns) return Membership::kExcluded;
@@ -137,9 +149,13 @@ Result<IntervalAnswer> ask(const StoreView& store, IntervalQuery question) {
     if (auto ok = collector.collect(store, index, *sensor); !ok) {
       return std::unexpected(ok.error());
     }
-    const auto why = incompleteness(store, *sensor, question);
+    const SensorState state = store.state(*sensor);
+    const WallTime horizon =
+        horizon_after(store, class_of(state.info), {question.from.ns - state.time_error_max_ns});
+    const auto why = incompleteness(store, *sensor, question, horizon);
     if (!why) return std::unexpected(why.error());
-    answer.sensors.push_back(store.state(*sensor).info);
+    answer.sensors.push_back(state.info);
+    answer.expired_before = std::max(answer.expired_before, horizon);
     if (!why->empty()) answer.incomplete.push_back(name + ": " + *why);
   }
   collector.cut();
@@ -164,6 +180,7 @@ Result<ReadingsAnswer> ask(const StoreView& store, ReadingsQuery question) {
         return !answer.more;
       });
   if (!visited) return std::unexpected(visited.error());
+  answer.expired_before = horizon_after(store, class_of(answer.sensor), question.from);
   return answer;
 }
 
@@ -175,7 +192,7 @@ Result<EventsAnswer> ask(const StoreView& store, EventsQuery question) {
   if (!sensor.empty()) sensor = store.name_at(sensor, question.to);
   auto events = store.events(question.from, question.to, question.filter, question.limit);
   if (!events) return std::unexpected(events.error());
-  return EventsAnswer{std::move(*events)};
+  return EventsAnswer{std::move(*events), horizon_after(store, DataClass::kResults, question.from)};
 }
 
 }  // namespace cohort::sensors

@@ -1,10 +1,14 @@
 /// Queries to the sensor store and their replies. The client is in sensors/api.h.
 /// To add a query, define its two structs here, implement ask() in answers.cpp and list it in
 /// Questions.
+///
+/// A reply's `expired_before` is the store's horizon if the queried range starts before it, and
+/// otherwise zero. Earlier data may still be returned, but is never complete.
 #pragma once
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <tuple>
 #include <vector>
 
@@ -14,6 +18,9 @@
 namespace cohort::sensors {
 
 class StoreView;
+
+/// Returns a text such as "readings before 2026-11-23 10:00:00 UTC have expired".
+std::string expiry_text(std::string_view what, WallTime horizon);
 
 /// Serializer for list elements of an enum type whose largest value is kLast.
 template <auto kLast>
@@ -100,9 +107,13 @@ struct WindowAnswer {
   WallTime to;
   std::vector<WindowPoint> points;  ///< non-empty buckets, sorted by time
   std::vector<Gap> gaps;            ///< gaps in the window, oldest first; may be truncated
+  WallTime expired_before = {};
+  WallTime resume_from = {};  ///< Start of the next page, or zero if there is none.
 
   static void fields(auto& io, auto& x) {
     io("from", x.from), io("to", x.to);
+    io.unless_default("expired_before", x.expired_before);
+    io.unless_default("resume_from", x.resume_from);
     io.packed("rows", [&x](auto& row) {
       row(x.sensor), row.list(limits::kWindowPoints, x.points, PackPoints{x.from});
       row.list(limits::kGapsPerWindow, x.gaps);
@@ -118,9 +129,15 @@ struct WindowQuery {
   /// Length of the window [to - span, to]. Must be positive.
   std::int64_t span_ns = 3'600'000'000'000;
   std::size_t points = 500;  ///< Number of points, from 1 to limits::kWindowPoints.
+  /// Number of readings to decode before the reply ends with the current point. Zero disables
+  /// paging. Client sets this field and the next.
+  std::int64_t page_readings = 0;
+  WallTime resume_from = {};
 
   static void fields(auto& io, auto& x) {
     io("sensor", x.sensor), io("to", x.to), io("span", x.span_ns), io("points", x.points);
+    io.unless_default("page_readings", x.page_readings);
+    io.unless_default("resume_from", x.resume_from);
   }
 };
 
@@ -162,9 +179,11 @@ struct IntervalAnswer {
   std::vector<std::string> incomplete;
   /// Sensors in query order, with the names and units that they had at the queried time.
   std::vector<SensorInfo> sensors;
+  WallTime expired_before = {};  ///< The latest among the sensors.
 
   static void fields(auto& io, auto& x) {
     io("certain", x.certain), io("possible", x.possible);
+    io.unless_default("expired_before", x.expired_before);
     io.packed("rows", [&x](auto& row) {
       row.list(limits::kIntervalSamples, x.samples, PackSamples{});
       row.list(limits::kSensorsPerInterval, x.incomplete, [](auto& line, auto& why) {
@@ -199,9 +218,10 @@ struct ReadingsAnswer {
   SensorInfo sensor;
   std::vector<Reading> readings;  ///< sorted by time
   bool more = false;
+  WallTime expired_before = {};
 
   static void fields(auto& io, auto& x) {
-    io("more", x.more);
+    io("more", x.more), io.unless_default("expired_before", x.expired_before);
     io.packed("rows", [&x](auto& row) {
       row(x.sensor), row.list(limits::kReadingsPerPage, x.readings, PackReadings{});
     });
@@ -245,12 +265,19 @@ struct PackValues {
   }
 };
 
-/// Aggregate values, ordered by sensor, then by time bucket, then by function.
+/// Aggregate values, ordered by sensor, then by time bucket, then by function. A page has the first
+/// values of that list and their sensors, and ends with a whole bucket.
 struct AggregateAnswer {
   std::vector<SensorInfo> sensors;
   std::vector<aggregate::Value> values;
+  PerClass<WallTime> expired_before = {};
 
+  /// Returns true if the sensor's bucket that starts at `from` has wholly or partly expired.
+  bool is_expired(const SensorInfo& sensor, WallTime from) const {
+    return from < expired_before[class_of(sensor)];
+  }
   static void fields(auto& io, auto& x) {
+    io.unless_default("expired_before", x.expired_before);
     io.packed("rows", [&x](auto& row) {
       row.list(limits::kSensorsPerInterval, x.sensors);
       row.list(limits::kAggregates, x.values, PackValues{});
@@ -272,6 +299,9 @@ struct AggregateQuery {
   /// If true, treats uncertain readings as good and ignores bad ones, like a database without
   /// quality flags.
   bool any_quality = false;
+  /// Number of readings to decode before the reply ends with the current bucket. Zero disables
+  /// paging. Client sets this field.
+  std::int64_t page_readings = 0;
 
   /// Returns the number of time buckets. Requires: a valid range and step.
   std::size_t stretches() const {
@@ -280,6 +310,7 @@ struct AggregateQuery {
   static void fields(auto& io, auto& x) {
     io("from", x.from), io("to", x.to), io("step", x.step_ns), io("stepped", x.stepped);
     io.unless_default("any_quality", x.any_quality);
+    io.unless_default("page_readings", x.page_readings);
     io.packed("rows", [&x](auto& row) {
       constexpr aggregate::Function kLast{aggregate::kFunctions - 1};
       row.list(limits::kSensorsPerInterval, x.sensors, PackName{});
@@ -293,8 +324,10 @@ struct AggregateQuery {
 struct EventsAnswer {
   /// Events sorted by start time. The list may be incomplete if `limit` was reached.
   std::vector<Event> events;
+  WallTime expired_before = {};
 
   static void fields(auto& io, auto& x) {
+    io.unless_default("expired_before", x.expired_before);
     io.packed("rows", [&x](auto& row) { row.list(limits::kEventsPerPage, x.events); });
   }
 };

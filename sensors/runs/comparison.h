@@ -25,6 +25,7 @@ enum class Verdict : std::uint8_t {
   kTooFewRuns,
   kMissingReadings,
   kTooFewReadings,
+  kExpired,  ///< The readings have expired without complete statistics.
   kNoReadings,
 };
 std::string_view to_string(Verdict verdict);
@@ -60,7 +61,11 @@ struct SensorComparison {
   std::size_t unscored_steps = 0;  ///< Number of other recipe steps that could not be scored.
   std::vector<TracePoint> trace;   ///< Empty for wafer values.
   std::vector<RunStatistics> statistics;  ///< One entry for each of Comparison::runs.
+  bool is_trace_expired = false;          ///< True if some or all of this run's trace has expired.
+  std::size_t expired_baseline_traces = 0;
 
+  /// Builds `trace`. Requires: one summary for each of Comparison::runs.
+  void set_trace(std::span<const RunSummary> summaries);
   /// Returns a text such as "normal (1 step not scored)".
   std::string result_text() const;
 };
@@ -69,6 +74,7 @@ struct Comparison {
   std::vector<Run> runs;  ///< The compared run, followed by the baseline.
   std::int64_t bucket_ns = 0;
   std::vector<SensorComparison> sensors;  ///< Sorted by rank.
+  WallTime expired_before = {};           ///< The horizon, if any of the traces has expired.
 
   /// Scores a sensor and inserts it by rank. `sensor_count` is the total number to be added.
   /// Requires: `answer` has one summary for each of `runs`.

@@ -46,7 +46,14 @@ struct StatisticsRow {
   std::size_t sensor = 0;  ///< Index into the list of sensors.
   std::string step;        ///< Recipe step; empty for the whole run.
   sensors::RunStatistics statistics;
-  bool is_complete = true;  ///< False if the run has a gap, bad readings or pending readings.
+  /// False if the step has a gap, or if the run has bad or pending readings.
+  bool is_complete = true;
+  bool is_trace_expired = false;
+
+  /// Returns true if the readings have expired without complete statistics.
+  bool is_expired() const { return is_trace_expired && statistics.has_gap; }
+  /// Returns the time from the first reading to the last, if it is known.
+  std::optional<double> duration_seconds() const;
 };
 /// Returns a row for each run, sensor of its station, and recipe step, sorted in that order.
 /// Errors: kLimit above kMaxStatisticsRows.
@@ -61,6 +68,8 @@ struct CompareOptions {
   std::size_t baseline_runs = sensors::kDefaultBaselineRuns;
   std::vector<std::string> sensor_names = {};  ///< As for find_sensors().
   std::size_t trace_points = 0;
+  /// Number of sensors, by rank, whose traces are read. Scores need only the stored statistics.
+  std::size_t max_traces = sensors::limits::kSensors;
 };
 task::Task<Result<sensors::Comparison>> compare(sensors::Client store, sensors::Run run,
                                                 CompareOptions options);
@@ -81,6 +90,8 @@ struct ExportOptions {
   table::CsvOptions csv;
   /// Optional callback that receives the number of runs written. An error ends the export.
   std::function<Result<void>(std::size_t)> on_progress;
+  /// Optional output, set to the horizon if the file lacks data because it has expired.
+  WallTime* expired_before = nullptr;
 };
 /// Writes the runs to `out` and returns the number of rows.
 /// Errors: kLimit if a run has too many readings for the wide layout.

@@ -58,6 +58,7 @@ struct Trend {
   TimeSpan span;             ///< as it was asked for
   QList<TrendPoint> points;  ///< in order of time
   QList<SensorGap> gaps;
+  qint64 expiredBeforeNs = 0;  ///< Zero unless the span starts before the store's horizon.
 };
 
 /// A sensor at a moment and over the time from it to another. Both may be the same.
@@ -76,6 +77,7 @@ struct Statistics {
   double last = 0;
   std::optional<double> mean;       ///< over the time that has values, along straight lines
   std::optional<double> goodShare;  ///< of the time, 0..1
+  qint64 expiredBeforeNs = 0;  ///< As in Trend.
 };
 
 /// Every reading that was taken, or may have been, within a stretch of time.
@@ -106,6 +108,7 @@ struct PageQuestion {
 struct ReadingsPage {
   QList<Sample> samples;  ///< in order of time
   bool more = false;      ///< go on behind the last one
+  qint64 expiredBeforeNs = 0;  ///< As in Trend.
 };
 
 /// What the store has noted beside readings, gaps left out.

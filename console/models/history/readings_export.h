@@ -21,6 +21,8 @@ class ReadingsExport : public QObject {
   /// Call once, when asked() is connected.
   void start() { askOn(); }
   void take(const HistoryAnswer& answer);
+  /// Returns the store's horizon if the file lacks expired readings, and otherwise zero.
+  qint64 expiredBeforeNs() const { return expiredBeforeNs_; }
 
  signals:
   void asked(const HistoryQuestion& question);
@@ -40,6 +42,7 @@ class ReadingsExport : public QObject {
   int sensor_ = 0;     ///< that is written now
   qint64 fromNs_ = 0;  ///< its readings before are written
   qint64 written_ = 0;
+  qint64 expiredBeforeNs_ = 0;
 };
 
 }  // namespace cohort::console

@@ -53,6 +53,8 @@ struct ComparedSensor {
   double limit = 0;
   QList<Point> trace;       ///< One point per time bucket; empty for wafer values.
   QList<RunValues> values;  ///< One entry for each of RunComparison::runs.
+  bool isTraceExpired = false;
+  int expiredBaselineTraces = 0;
 };
 
 struct RunComparison {
@@ -62,6 +64,7 @@ struct RunComparison {
   double bucketSeconds = 0;
   QList<std::pair<double, QString>> steps;  ///< Start in seconds and name of each recipe step.
   QList<ComparedSensor> sensors;            ///< Sorted by rank.
+  qint64 expiredBeforeNs = 0;  ///< The store's horizon, if any of the traces has expired.
 };
 
 struct RunExportQuery {
@@ -76,6 +79,7 @@ struct RunExportQuery {
 struct RunExport {
   QByteArray contents;
   qint64 guardedCells = 0;  ///< Number of cells guarded against evaluation as formulas.
+  qint64 expiredBeforeNs = 0;  ///< The store's horizon, if the file lacks expired data.
 };
 
 struct LotRunsQuery {
@@ -88,6 +92,7 @@ struct LotRuns {
     QString unit;
     RunValues values;
     bool isComplete = true;
+    bool isExpired = false;  ///< True if the readings have expired without complete statistics.
   };
   QList<std::pair<RunInfo, QList<Row>>> runs;  ///< Oldest first.
 };

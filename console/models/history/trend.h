@@ -2,6 +2,7 @@
 /// they have, what was read at a moment.
 #pragma once
 
+#include "console/models/common/time_text.h"
 #include "console/models/history/history_question.h"
 
 namespace cohort::console {
@@ -15,6 +16,9 @@ struct Silence {
   QString reason;
   bool operator==(const Silence&) const = default;
 };
+
+/// Returns a text such as "Readings before 2026-11-23 10:00:00 UTC have expired".
+QString expiryText(qint64 horizonNs, Zone zone);
 
 /// Single readings as points; a point after a gap says so.
 QList<TrendPoint> pointsOf(const QList<Sample>& samples, const QList<SensorGap>& gaps);
