@@ -104,7 +104,8 @@ class Client {
   /// Lists all sensors.
   task::Task<Result<std::vector<ListedSensor>>> sensors() const;
   /// Returns a digest of every member's store, taken at the same point in the batch order.
-  task::Task<Result<std::vector<MemberDigest>>> members() const;
+  /// The digests list only the hours later than `after_hour`.
+  task::Task<Result<std::vector<MemberDigest>>> members(std::int64_t after_hour = -1) const;
 
   /// Applies a change and returns {ok, limits_over}.
   /// Requires: ClientOptions::send_change is set.

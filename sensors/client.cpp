@@ -52,10 +52,10 @@ task::Task<Result<std::vector<ListedSensor>>> all_pages(Client client) {
   co_return all;
 }
 
-task::Task<Result<std::vector<MemberDigest>>> all_hours(client::Process& process) {
+task::Task<Result<std::vector<MemberDigest>>> all_hours(client::Process& process, std::int64_t after_hour) {
   const Result<GroupId> group = co_await group_of(process);
   if (!group) co_return std::unexpected(group.error());
-  auto all = co_await ask_digests(process, *group, -1);
+  auto all = co_await ask_digests(process, *group, after_hour);
   while (all && std::ranges::any_of(*all, &MemberDigest::more)) {
     std::int64_t after = std::numeric_limits<std::int64_t>::max();
     for (const MemberDigest& each : *all) {
@@ -266,8 +266,8 @@ task::Task<Result<std::vector<ListedSensor>>> Client::sensors() const {
   return all_pages(*this);
 }
 
-task::Task<Result<std::vector<MemberDigest>>> Client::members() const {
-  return all_hours(*process_);
+task::Task<Result<std::vector<MemberDigest>>> Client::members(std::int64_t after_hour) const {
+  return all_hours(*process_, after_hour);
 }
 
 task::Task<Result<void>> Client::import(const Batch& batch) const {

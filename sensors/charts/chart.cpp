@@ -19,12 +19,13 @@ bool is_in_range(double value) {
 Chart make_chart(const ChartSpec& spec, RunSeries series) {
   Chart chart{.spec = spec, .unit = std::move(series.unit), .notes = std::move(series.notes)};
   chart.spec.source = std::move(series.source);
+  chart.expired_before = series.expired_before;
   chart.points.reserve(series.runs.size());
   for (RunSample& run : series.runs) chart.points.push_back({std::move(run)});
   return chart;
 }
 
-/// Returns the chosen runs without the excluded ones.
+/// Returns the chosen runs without the excluded and the expired ones.
 Result<std::vector<ChartPoint*>> select_baseline(Chart& chart, const BaselineChoice& choice) {
   std::set<std::string> unknown(choice.excluded_runs.begin(), choice.excluded_runs.end());
   std::vector<ChartPoint*> chosen;
@@ -33,8 +34,10 @@ Result<std::vector<ChartPoint*>> select_baseline(Chart& chart, const BaselineCho
   for (ChartPoint& point : chart.points) {
     has_started = has_started || point.sample.run == choice.first_run;
     if (!has_started || remaining == 0) continue;
+    const bool is_excluded = unknown.erase(point.sample.run) > 0;
+    if (point.sample.is_expired) continue;
     --remaining;
-    if (unknown.erase(point.sample.run) == 0) chosen.push_back(&point);
+    if (!is_excluded) chosen.push_back(&point);
   }
   if (!has_started) {
     return make_error(Errc::kInvalidArgument,
@@ -143,6 +146,7 @@ Result<Subgroup> to_subgroup(const ChartSpec& spec, const RunSample& run,
     return make_error(Errc::kRefused, std::move(reason));
   };
   if (run.is_pending) return skip("readings not yet complete");
+  if (run.is_expired) return skip("readings expired");
   if (run.count == 0) return skip("no readings");
   if (run.has_gap) return skip("gap in the readings");
   // Rounding errors must not make a constant run appear to vary.

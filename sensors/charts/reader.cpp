@@ -10,14 +10,15 @@ namespace cohort::sensors::spc {
 namespace {
 
 RunSample to_sample(const Run& run, const RunSummary& summary, const std::string& step) {
-  const auto [count, mean, min, max, deviation] = summary.find(run, step);
-  RunSample sample{run.name, run.to, {}, count, mean, min, max, deviation};
+  const RunStatistics values = summary.find(run, step);
+  RunSample sample{run.name, run.to, {}, values.count, values.mean, values.min, values.max, values.deviation};
   for (const RunLot& lot : run.lots) {
     if (!lot.name.empty()) sample.lots.push_back(lot.name);
   }
   sample.has_gap = summary.has_gap;
   sample.is_pending = summary.is_pending;
   sample.is_imported = run.route_step == 0;
+  sample.is_expired = summary.is_expired && summary.has_gap;
   return sample;
 }
 
@@ -33,11 +34,19 @@ std::vector<std::string> step_names(const std::vector<Run>& runs) {
 }
 
 /// Explains why runs or values are missing from the chart.
-void add_notes(RunSeries& series, std::uint64_t total, bool is_default_recipe) {
+void add_notes(RunSeries& series, const RunsAnswer& listed, bool is_default_recipe) {
   const ChartSource& source = series.source;
-  if (total > series.runs.size()) {
-    series.notes.push_back(
-        fmt::format("showing the newest {} of {} runs", series.runs.size(), total));
+  const std::uint64_t total = listed.total;
+  if (const auto expired = std::ranges::count_if(series.runs, &RunSample::is_expired); expired > 0) {
+    series.notes.push_back(fmt::format("{}; runs without complete statistics: {}",
+                                       expiry_text("readings", series.expired_before), expired));
+  }
+  if (total > series.runs.size() || listed.is_total_partial) {
+    series.notes.push_back(fmt::format("showing the newest {} of {}{} runs", series.runs.size(),
+                                       listed.is_total_partial ? "at least " : "", total));
+  } else if (listed.expired_before.ns > 0) {
+    series.notes.push_back(expiry_text("runs", listed.expired_before));
+    series.expired_before = std::max(series.expired_before, listed.expired_before);
   }
   if (total == 0) series.notes.push_back(source.station + " has no matching runs");
   if ((total == 0 && !series.recipes.empty()) || (is_default_recipe && series.recipes.size() > 1)) {
@@ -91,7 +100,12 @@ task::Task<Result<RunSeries>> read_series(Client history, ChartSource source, Ru
   Result<RunSeries> series = co_await read_samples(history, source, std::move(listed->runs));
   if (!series) co_return series;
   series->recipes.assign(recipes.begin(), recipes.end());
-  add_notes(*series, listed->total, is_default_recipe);
+  if (std::ranges::any_of(series->runs, &RunSample::is_expired)) {
+    const Result<WallTime> horizon = co_await history.horizon(source.sensor);
+    if (!horizon) co_return std::unexpected(horizon.error());
+    series->expired_before = *horizon;
+  }
+  add_notes(*series, *listed, is_default_recipe);
   co_return series;
 }
 

@@ -32,6 +32,7 @@ struct Observation {
   RunStatistics statistics;
   double duration_ns = 1;
   bool has_gap = false;
+  bool is_expired = false;  ///< True if the readings have expired without complete statistics.
 };
 
 Observation observe(const Run& run, const RunSummary& summary, const std::string& step) {
@@ -42,7 +43,7 @@ Observation observe(const Run& run, const RunSummary& summary, const std::string
     duration_ns = (next == run.recipe_steps.end() ? run.to : next->from).ns - found->from.ns;
   }
   return {summary.find(run, step), std::max(1.0, static_cast<double>(duration_ns)),
-          summary.has_gap || summary.is_pending};
+          summary.has_gap || summary.is_pending, summary.is_expired && summary.has_gap};
 }
 
 /// Decides which observations are complete enough to be compared.
@@ -53,7 +54,7 @@ class CompletenessCheck {
     min_readings_ = kMinScoredReadings;
     std::vector<double> rates;
     for (const Observation& each : observations) {
-      if (each.statistics.count < min_readings_) continue;
+      if (each.statistics.count < min_readings_ || each.is_expired) continue;
       rates.push_back(static_cast<double>(each.statistics.count) / each.duration_ns);
     }
     if (!rates.empty()) usual_rate_ = quantile(rates, 0.5);
@@ -61,6 +62,7 @@ class CompletenessCheck {
 
   std::optional<Verdict> find_problem(const Observation& observation) const {
     const std::uint64_t count = observation.statistics.count;
+    if (observation.is_expired) return Verdict::kExpired;
     if (count == 0) return Verdict::kNoReadings;
     if (count < min_readings_) return Verdict::kTooFewReadings;
     // One reading more or less depends only on where the sampling grid falls.
@@ -100,7 +102,7 @@ Score score_step(const SensorInfo& sensor, std::span<const Observation> observat
     ranges.push_back(each.statistics.max - each.statistics.min);
   }
   const RunStatistics& own = observations.front().statistics;
-  if (own.count > 0) score.mean = own.mean;
+  if (own.count > 0 && !observations.front().is_expired) score.mean = own.mean;
   if (score.baseline_runs > 0) score.baseline_mean = mean;
   const std::optional<Verdict> problem = check.find_problem(observations.front());
   if (problem || score.baseline_runs < kMinBaselineRuns) {
@@ -182,8 +184,16 @@ std::vector<TracePoint> build_trace(std::span<const RunSummary> summaries) {
 std::string_view to_string(Verdict verdict) {
   constexpr std::array kNames{"deviating",        "changed",      "normal",
                               "constant",         "too few runs", "missing readings",
-                              "too few readings", "no readings"};
+                              "too few readings", "expired", "no readings"};
   return kNames.at(static_cast<std::size_t>(verdict));
+}
+
+void SensorComparison::set_trace(std::span<const RunSummary> summaries) {
+  trace = build_trace(summaries);
+}
+
+bool SensorComparison::has_trace() const {
+  return std::ranges::any_of(trace, [](const TracePoint& each) { return each.value || each.band; });
 }
 
 std::string SensorComparison::result_text() const {
@@ -206,6 +216,9 @@ void Comparison::add(const RunSummaryAnswer& answer, std::size_t sensor_count) {
   }
   SensorComparison result{
       answer.sensor, std::ranges::min(scores, {}, rank), 0, build_trace(answer.summaries), {}};
+  result.is_trace_expired = answer.summaries.front().is_expired;
+  result.expired_baseline_traces = static_cast<std::size_t>(
+      std::ranges::count_if(std::span(answer.summaries).subspan(1), &RunSummary::is_expired));
   if (!is_unscored(result.score)) {
     result.unscored_steps = static_cast<std::size_t>(std::ranges::count_if(scores, is_unscored));
   }

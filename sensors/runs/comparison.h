@@ -66,6 +66,8 @@ struct SensorComparison {
 
   /// Builds `trace`. Requires: one summary for each of Comparison::runs.
   void set_trace(std::span<const RunSummary> summaries);
+  /// Returns true if `trace` has a value of this run or of the baseline.
+  bool has_trace() const;
   /// Returns a text such as "normal (1 step not scored)".
   std::string result_text() const;
 };

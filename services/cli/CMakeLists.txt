@@ -33,6 +33,7 @@ cohort_add_library(cli LAYER services_cli COLD UNIT_SIZE 20
     history/history_chart.h history/history_client.cpp history/history_client.h history/history_commands.cpp
     history/history_course.cpp history/history_export.cpp history/history_import.cpp history/history_members.cpp
     history/history_queries.cpp history/history_readings.cpp history/history_sensors.cpp history/history_withdraw.cpp
+    history/import_retention.cpp history/import_retention.h
     history/import_files.cpp history/import_files.h history/import_runs.cpp history/import_runs.h history/named_archive.cpp
     history/named_archive.h history/run_selection.cpp history/run_selection.h history/runs_command.cpp history/stay_commands.cpp
     history/store_comparison.cpp history/store_comparison.h plant_file/retention_estimate.cpp plant_file/retention_estimate.h

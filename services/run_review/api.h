@@ -52,13 +52,16 @@ struct StatisticsRow {
 
   /// Returns true if the readings have expired without complete statistics.
   bool is_expired() const { return is_trace_expired && statistics.has_gap; }
-  /// Returns the time from the first reading to the last, if it is known.
-  std::optional<double> duration_seconds() const;
 };
 /// Returns a row for each run, sensor of its station, and recipe step, sorted in that order.
 /// Errors: kLimit above kMaxStatisticsRows.
 task::Task<Result<std::vector<StatisticsRow>>> read_statistics(
     sensors::Client store, std::vector<sensors::Run> runs, std::vector<sensors::SensorInfo> infos);
+
+/// Returns the horizon if a row is_expired(), and otherwise zero.
+task::Task<Result<WallTime>> find_horizon(sensors::Client store,
+                                          const std::vector<StatisticsRow>* rows,
+                                          std::vector<sensors::SensorInfo> infos);
 
 // ---- comparison
 

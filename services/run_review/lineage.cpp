@@ -69,6 +69,7 @@ task::Task<Result<sensors::RunsAnswer>> find_runs(sensors::Client store, sensors
     query.lot = lot;
     Result<sensors::RunsAnswer> inherited = co_await store.ask(query);
     if (!inherited) co_return inherited;
+    all->is_total_partial = all->is_total_partial || inherited->is_total_partial;
     for (const sensors::Run& run : inherited->runs) {
       if (!lineage.orders.contains(order_number(run))) continue;
       if (std::ranges::find(all->runs, run) != all->runs.end()) continue;

@@ -74,6 +74,9 @@ class RunWriter {
     const auto rows = co_await read_statistics(store_, options_.runs, infos_);
     if (!rows) co_return std::unexpected(rows.error());
     for (const StatisticsRow& row : *rows) write_statistics_row(row);
+    const auto horizon = co_await find_horizon(store_, &*rows, infos_);
+    if (!horizon) co_return std::unexpected(horizon.error());
+    note_expiry(*horizon);
     writer_->finish();
     co_return rows_;
   }
@@ -109,6 +112,8 @@ class RunWriter {
       if (!page) co_return std::unexpected(page.error());
       // Readings from before a unit change are exported under their own sensor name.
       if (page->sensor.name != query.sensor) break;
+      // A run without wafer values has the range zero.
+      if (range.second.ns > 0) note_expiry(page->expired_before);
       for (const sensors::Reading& reading : page->readings) add(*run, sensor, reading);
       if (std::ssize(wide_values_) > sensors::limits::kReadingsVisited) {
         co_return make_error(Errc::kLimit,
@@ -118,6 +123,11 @@ class RunWriter {
       more = query.go_on(*page);
     }
     co_return Result<void>{};
+  }
+
+  void note_expiry(WallTime horizon) const {
+    if (options_.expired_before == nullptr) return;
+    *options_.expired_before = std::max(*options_.expired_before, horizon);
   }
 
   void add(const sensors::Run& run, std::size_t sensor, const sensors::Reading& reading) {
@@ -150,7 +160,7 @@ class RunWriter {
 
   void write_statistics_row(const StatisticsRow& row) {
     const sensors::Run& run = options_.runs[row.run];
-    const auto& [count, mean, min, max, deviation] = row.statistics;
+    const auto& [count, mean, min, max, deviation, duration_ns, has_gap] = row.statistics;
     std::vector<Cell> cells = run_cells(run, row.step);
     cells.insert(cells.end(), {run.from.ns, infos_[row.sensor].name, infos_[row.sensor].unit,
                                static_cast<std::int64_t>(count), value_if(count > 0, mean),

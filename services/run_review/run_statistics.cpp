@@ -9,6 +9,29 @@
 
 namespace cohort::services::run_review {
 
+namespace {
+
+/// Appends copies of `row` for the whole run and for each recipe step.
+void add_rows(StatisticsRow row, const sensors::Run& run, const sensors::RunSummary& summary,
+              std::vector<StatisticsRow>& rows) {
+  const bool is_usable = !summary.is_pending && summary.bad == 0 && summary.overall.count > 0;
+  row.is_trace_expired = summary.is_expired;
+  const auto add = [&](const std::string& step, bool has_gap) {
+    row.step = step;
+    row.statistics = summary.find(run, step);
+    row.statistics.has_gap = row.statistics.has_gap || has_gap;
+    row.is_complete = is_usable && !row.statistics.has_gap;
+    rows.push_back(row);
+  };
+  add("", summary.has_gap);
+  // Members of release 0.3 do not say which steps a gap affects.
+  const bool affects_all_steps =
+      summary.has_gap && std::ranges::none_of(summary.steps, &sensors::RunStatistics::has_gap);
+  for (const sensors::RecipeStep& step : run.recipe_steps) add(step.name, affects_all_steps);
+}
+
+}  // namespace
+
 task::Task<Result<std::vector<sensors::SensorInfo>>> find_sensors(sensors::Client store,
                                                                   std::vector<sensors::Run> runs,
                                                                   std::vector<std::string> names) {
@@ -63,20 +86,21 @@ task::Task<Result<std::vector<StatisticsRow>>> read_statistics(
     const auto answer = co_await sensors::summarize_runs(store, std::move(query));
     if (!answer) co_return std::unexpected(answer.error());
     for (std::size_t i = 0; i < indices.size(); ++i) {
-      const sensors::RunSummary& summary = answer->summaries[i];
-      const sensors::Run& run = runs[indices[i]];
-      const bool is_complete =
-          !summary.has_gap && !summary.is_pending && summary.bad == 0 && summary.overall.count > 0;
-      std::vector<StatisticsRow>& rows = rows_by_run[indices[i]];
-      rows.push_back({indices[i], sensor, "", summary.overall, is_complete});
-      for (const sensors::RecipeStep& step : run.recipe_steps) {
-        rows.push_back({indices[i], sensor, step.name, summary.find(run, step.name), is_complete});
-      }
+      const StatisticsRow row{indices[i], sensor, "", {}};
+      add_rows(row, runs[indices[i]], answer->summaries[i], rows_by_run[indices[i]]);
     }
   }
   std::vector<StatisticsRow> all;
   for (auto& rows : rows_by_run) std::ranges::move(rows, std::back_inserter(all));
   co_return all;
+}
+
+task::Task<Result<WallTime>> find_horizon(sensors::Client store,
+                                          const std::vector<StatisticsRow>* rows,
+                                          std::vector<sensors::SensorInfo> infos) {
+  const auto expired = std::ranges::find_if(*rows, &StatisticsRow::is_expired);
+  if (expired == rows->end()) co_return WallTime{};
+  co_return co_await store.horizon(infos[expired->sensor].name);
 }
 
 }  // namespace cohort::services::run_review

@@ -329,6 +329,7 @@ sensors::Reading readingFrom(const Sample& sample) {
 Trend trendFrom(const sensors::WindowAnswer& answer) {
   Trend trend;
   trend.span = {answer.from.ns, answer.to.ns};
+  trend.expiredBeforeNs = answer.expired_before.ns;
   for (const sensors::WindowPoint& one : answer.points) {
     TrendPoint point;
     point.span = {one.first_time.ns, one.last_time.ns};
@@ -363,6 +364,7 @@ Readings readingsFrom(const sensors::IntervalAnswer& answer) {
 Statistics statisticsFrom(const sensors::WindowAnswer& window,
                           const sensors::AggregateAnswer& aggregates) {
   Statistics statistics;
+  statistics.expiredBeforeNs = window.expired_before.ns;
   if (!window.points.empty()) {
     const sensors::WindowPoint& all = window.points.front();
     statistics.count = qint64(all.count);

@@ -52,6 +52,7 @@ task::Task<Result<ReadingsPage>> about(Past past, PageQuestion question) {
   if (!answer) co_return std::unexpected(answer.error());
   ReadingsPage page;
   page.more = answer->more;
+  page.expiredBeforeNs = answer->expired_before.ns;
   for (const sensors::Reading& one : answer->readings) page.samples.append(sampleFrom(one));
   co_return page;
 }
@@ -69,7 +70,7 @@ task::Task<Result<Trend>> about(Past past, TrendQuestion question) {
   const PageQuestion singly{question.sensor, question.span};
   const Result<ReadingsPage> page = co_await about(past, singly);
   if (!page) co_return std::unexpected(page.error());
-  trend.points = pointsOf(page->samples, trend.gaps);
+  trend.points = pointsOf(page->samples, trend.gaps, trend.expiredBeforeNs);
   co_return trend;
 }
 
@@ -94,8 +95,13 @@ task::Task<Result<Events>> about(Past past, EventsQuestion question) {
   const auto answer = co_await past.store.ask(events);
   if (!answer) co_return std::unexpected(answer.error());
   Events noted;
+  if (answer->expired_before.ns > 0) {
+    Noted& expired = noted.noted.emplace_back();
+    expired.span = {span.fromNs, answer->expired_before.ns};
+    expired.text = textFrom(sensors::expiry_text("Events", answer->expired_before));
+  }
   for (const sensors::Event& one : answer->events) noted.noted.append(notedFrom(one));
-  if (noted.noted.size() == kEventsAnswered) {
+  if (std::ssize(answer->events) == kEventsAnswered) {
     Noted rest;
     rest.span = {noted.noted.last().span.fromNs, span.toNs};
     rest.text = QObject::tr("Only the first %1 events are shown; zoom in to see later ones")
@@ -211,7 +217,13 @@ task::Task<Result<Statistics>> about(Past past, StatisticsQuestion question) {
   const Result<Sample> from = co_await readingAt(past, question.sensor, question.span.fromNs);
   if (!from) co_return std::unexpected(from.error());
   Result<Statistics> statistics = Statistics{};
-  if (question.span.length() > 0) statistics = co_await between(past, question);
+  if (question.span.length() > 0) {
+    statistics = co_await between(past, question);
+  } else {
+    const Result<WallTime> horizon = co_await past.store.horizon(question.sensor.toStdString());
+    if (!horizon) co_return std::unexpected(horizon.error());
+    if (question.span.fromNs < horizon->ns) statistics->expiredBeforeNs = horizon->ns;
+  }
   if (!statistics) co_return statistics;
   const Result<Sample> to = co_await readingAt(past, question.sensor, question.span.toNs);
   if (!to) co_return std::unexpected(to.error());

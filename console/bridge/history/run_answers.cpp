@@ -34,6 +34,7 @@ RunComparison runComparisonFrom(const sensors::Comparison& comparison) {
   RunComparison result;
   result.result = textFrom(comparison.result_text());
   result.baselineDurationNs = comparison.baseline_duration_ns();
+  result.expiredBeforeNs = comparison.expired_before.ns;
   result.bucketSeconds = double(comparison.bucket_ns) / 1e9;
   for (const sensors::Run& run : comparison.runs) result.runs.append(runInfoFrom(run));
   const sensors::Run& run = comparison.runs.front();
@@ -47,6 +48,8 @@ RunComparison runComparisonFrom(const sensors::Comparison& comparison) {
     sensor.result = textFrom(each.result_text());
     sensor.deviates = each.score.verdict == sensors::Verdict::kDeviates;
     sensor.step = textFrom(each.score.step);
+    sensor.isTraceExpired = each.is_trace_expired;
+    sensor.expiredBaselineTraces = int(each.expired_baseline_traces);
     sensor.distance = each.score.distance;
     sensor.limit = each.score.limit.value_or(0);
     for (const auto& [value, band] : each.trace) {
@@ -93,6 +96,10 @@ task::Task<Result<sensors::Run>> findLotRun(Past past, RunComparisonQuery query)
     });
   }
   if (!found->runs.empty()) co_return found->runs.back();
+  if (found->expired_before.ns > 0) {
+    co_return make_error(Errc::kRefused, "no matching run of lot " + search.lot + " was found; " +
+                                             sensors::expiry_text("runs", found->expired_before));
+  }
   co_return make_error(
       Errc::kRefused,
       "no matching run of lot " + search.lot +
@@ -113,6 +120,9 @@ task::Task<Result<sensors::Run>> findStationRun(Past past, RunComparisonQuery qu
   const auto previous = co_await past.store.ask(search);
   if (!previous) co_return std::unexpected(previous.error());
   if (!previous->runs.empty()) co_return previous->runs.front();
+  if (previous->expired_before.ns > 0) {
+    co_return make_error(Errc::kRefused, sensors::expiry_text("runs", previous->expired_before));
+  }
   co_return make_error(Errc::kRefused,
                        search.station + " has no completed run at or before this time");
 }
@@ -152,6 +162,8 @@ task::Task<Result<RunExport>> readRunExport(Past past, RunExportQuery query) {
     options.layout = run_review::ExportLayout::kWide;
   if (query.layout == RunExportQuery::Layout::kStatistics)
     options.layout = run_review::ExportLayout::kStatistics;
+  WallTime horizon;
+  options.expired_before = &horizon;
   std::ostringstream out;
   options.on_progress = [&out](std::size_t) -> Result<void> {
     if (out.tellp() <= kMaxRunExportBytes) return {};
@@ -159,7 +171,7 @@ task::Task<Result<RunExport>> readRunExport(Past past, RunExportQuery query) {
   };
   const auto rows = co_await run_review::export_runs(past.store, options, &out);
   if (!rows) co_return std::unexpected(rows.error());
-  co_return RunExport{QByteArray::fromStdString(std::move(out).str()), guardedCells};
+  co_return RunExport{QByteArray::fromStdString(std::move(out).str()), guardedCells, horizon.ns};
 }
 
 task::Task<Result<LotRuns>> readLotRuns(Past past, LotRunsQuery query) {
@@ -178,7 +190,7 @@ task::Task<Result<LotRuns>> readLotRuns(Past past, LotRunsQuery query) {
     const sensors::SensorInfo& sensor = (*infos)[row.sensor];
     result.runs[qsizetype(row.run)].second.append(
         LotRuns::Row{textFrom(sensor.name), textFrom(sensor.unit), runValuesFrom(row.statistics),
-                     row.is_complete});
+                     row.is_complete, row.is_expired()});
   }
   co_return result;
 }

@@ -43,6 +43,7 @@ void ReadingsExport::take(const HistoryAnswer& answer) {
     return;
   }
   const auto& page = std::get<ReadingsPage>(answer.body);
+  expiredBeforeNs_ = std::max(expiredBeforeNs_, page.expiredBeforeNs);
   to_.add(sensors_.at(sensor_), page.samples);
   if (!to_.flush()) {
     emit finished(tr("the disk is full or not writable"), written_);

@@ -2,6 +2,7 @@
 
 #include "console/models/common/translate.h"
 #include "console/models/common/value_text.h"
+#include "console/models/history/trend.h"
 
 namespace cohort::console {
 
@@ -38,6 +39,11 @@ Cell atCursor(const Sample& sample, Zone zone) {
 
 QList<Cell> cellsOf(const Statistics& one, bool between, Zone zone) {
   QList<Cell> cells{atCursor(one.atFrom, zone)};
+  const bool isExpired = one.expiredBeforeNs != 0;
+  if (isExpired && one.atFrom.atNs == 0) {
+    cells.first() = textCell(tr("expired"));
+    cells.first().tip = expiryText(one.expiredBeforeNs, zone);
+  }
   if (!between) return cells;
   cells.append(atCursor(one.atTo, zone));
   const bool any = one.count > one.bad;
@@ -49,6 +55,10 @@ QList<Cell> cellsOf(const Statistics& one, bool between, Zone zone) {
   count.sort = one.count;
   cells.append(count);
   cells.append(one.goodShare ? textCell(percentText(*one.goodShare)) : none());
+  if (isExpired) {
+    cells.last() = textCell(one.count > 0 ? tr("partly expired") : tr("expired"));
+    cells.last().tip = expiryText(one.expiredBeforeNs, zone);
+  }
   return cells;
 }
 

@@ -13,6 +13,7 @@ constexpr qint64 kMissedBeforeSilence = 5;
 
 QString reasonOf(const Trend& trend, const TimeSpan& span) {
   for (const SensorGap& gap : trend.gaps) {
+    if (trend.expiredBeforeNs != 0 && gap.span.toNs <= trend.expiredBeforeNs) continue;
     if (gap.span.fromNs < span.toNs && gap.span.toNs > span.fromNs) return gap.reason;
   }
   return tr("no readings");
@@ -24,7 +25,11 @@ bool isSeen(const TrendPoint& point, const TimeSpan& span) {
 
 }  // namespace
 
-QList<TrendPoint> pointsOf(const QList<Sample>& samples, const QList<SensorGap>& gaps) {
+QString expiryText(qint64 horizonNs, Zone zone) {
+  return tr("Readings before %1 have expired").arg(dateTimeText(horizonNs / kNsPerMs, zone));
+}
+
+QList<TrendPoint> pointsOf(const QList<Sample>& samples, const QList<SensorGap>& gaps, qint64 expiredBeforeNs) {
   QList<TrendPoint> points;
   points.reserve(samples.size());
   auto gap = gaps.cbegin();
@@ -40,6 +45,7 @@ QList<TrendPoint> pointsOf(const QList<Sample>& samples, const QList<SensorGap>&
     for (; gap != gaps.cend() && gap->span.toNs <= sample.atNs; ++gap) {
       point.gapBefore = !points.isEmpty();
     }
+    if (sample.atNs < expiredBeforeNs) point.gapBefore = !points.isEmpty();
     points.append(point);
   }
   return points;
@@ -48,6 +54,7 @@ QList<TrendPoint> pointsOf(const QList<Sample>& samples, const QList<SensorGap>&
 Trend shifted(Trend trend, qint64 byNs) {
   if (byNs == 0) return trend;
   trend.span = trend.span.shifted(byNs);
+  if (trend.expiredBeforeNs != 0) trend.expiredBeforeNs += byNs;
   for (TrendPoint& point : trend.points) point.span = point.span.shifted(byNs);
   for (SensorGap& gap : trend.gaps) gap.span = gap.span.shifted(byNs);
   return trend;

@@ -13,7 +13,7 @@ inline constexpr qint64 kLateNs = 3 * kNsPerSecond;
 /// A stretch with no readings, across which no line may be drawn.
 struct Silence {
   TimeSpan span;
-  QString reason;
+  QString reason;  ///< Describes the part after the trend's horizon.
   bool operator==(const Silence&) const = default;
 };
 
@@ -21,7 +21,7 @@ struct Silence {
 QString expiryText(qint64 horizonNs, Zone zone);
 
 /// Single readings as points; a point after a gap says so.
-QList<TrendPoint> pointsOf(const QList<Sample>& samples, const QList<SensorGap>& gaps);
+QList<TrendPoint> pointsOf(const QList<Sample>& samples, const QList<SensorGap>& gaps, qint64 expiredBeforeNs = 0);
 
 /// The usual distance of two readings; 0 where too few are known to say.
 qint64 cadenceOf(const Trend& trend);

@@ -43,6 +43,7 @@ struct EvidencePlot {
   SensorInfo sensor;
   QList<Sample> samples;
   QString fault;  ///< Error message if the samples could not be read.
+  qint64 expiredBeforeNs = 0;  ///< The store's horizon, if the period starts before it.
 };
 
 /// The data collected for a report.

@@ -8,6 +8,7 @@
 #include "console/models/common/translate.h"
 #include "console/models/groups/group_rows.h"
 #include "console/models/history/run_tables.h"
+#include "console/models/history/trend.h"
 #include "console/models/incidents/evidence_plot.h"
 #include "console/models/lots/lot_tables.h"
 #include "console/models/lots/route_progress.h"
@@ -198,6 +199,10 @@ QString readingsOf(const Evidence& evidence, std::int64_t* guardedCells) {
     text += QStringLiteral("<h3>%1</h3>").arg(title.toHtmlEscaped());
     const bool any = std::any_of(plot.samples.cbegin(), plot.samples.cend(),
                                  [](const Sample& one) { return one.usable(); });
+    if (plot.expiredBeforeNs != 0) {
+      text += line(expiryText(plot.expiredBeforeNs, evidence.zone) + u'.', true);
+      if (!any) continue;
+    }
     if (!any) {
       text += line(plot.fault.isEmpty() ? tr("No readings in this period.") : plot.fault, true);
       continue;

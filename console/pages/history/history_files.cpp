@@ -1,6 +1,8 @@
 /// File exports of the History screen.
 #include <QFileDialog>
+#include <algorithm>
 
+#include "console/models/history/trend.h"
 #include "console/pages/history/history_exporting.h"
 #include "console/pages/history/run_window.h"
 #include "console/pages/history/trend_view.h"
@@ -27,6 +29,19 @@ void addPlottedData(const Review& review, HistoryFile& file) {
   }
   for (const Review::Panel& panel : review.panels())
     file.add(panel.sensor, panel.run.trend, review.interval());
+}
+
+/// Returns the store's horizon if the plotted interval starts before it, and otherwise zero.
+qint64 plottedHorizonNs(const Review& review) {
+  qint64 horizonNs = 0;
+  const qint64 fromNs = review.interval().fromNs;
+  for (const Review::Panel& panel : review.panels()) {
+    const qint64 ownNs = panel.run.trend.expiredBeforeNs;
+    const qint64 otherNs = review.shiftNs() != 0 ? panel.other.trend.expiredBeforeNs : 0;
+    if (ownNs > fromNs) horizonNs = std::max(horizonNs, ownNs);
+    if (otherNs > fromNs) horizonNs = std::max(horizonNs, otherNs - review.shiftNs());
+  }
+  return horizonNs;
 }
 
 }  // namespace
@@ -109,12 +124,15 @@ void HistoryPage::endExport(const QString& fault, qint64 readings) {
   const QString path = file.fileName();
   const QString why = fault.isEmpty() ? file.errorString() : fault;
   const qint64 guardedCells = exporting_->table.guardedCells();
+  const qint64 horizonNs = exporting_->readings != nullptr ? exporting_->readings->expiredBeforeNs()
+                                                           : plottedHorizonNs(review_);
   exporting_.reset();
   // The status line is too short for the note.
   if (saved && guardedCells > 0) showWritten(this, tr("Export"), path, {}, guardedCells);
-  say(!saved         ? tr("Could not write %1: %2").arg(path, why)
-      : readings > 0 ? tr("Wrote %1 readings to %2").arg(readings).arg(path)
-                     : tr("Wrote %1").arg(path));
+  if (!saved) return say(tr("Could not write %1: %2").arg(path, why));
+  const QString written = readings > 0 ? tr("Wrote %1 readings to %2").arg(readings).arg(path)
+                                       : tr("Wrote %1").arg(path);
+  say(horizonNs == 0 ? written : tr("%1. %2").arg(expiryText(horizonNs, zone()), written));
 }
 
 }  // namespace cohort::console

@@ -51,7 +51,10 @@ class RunPlotPainter {
     painter_.drawRect(area_);
     painter_.setPen(theme().muted);
     painter_.setFont(textFont());
-    if (range_.empty) return painter_.drawText(area_, Qt::AlignCenter, tr("No readings"));
+    if (range_.empty) {
+      return painter_.drawText(area_, Qt::AlignCenter,
+                               sensor_.isTraceExpired ? tr("Trace expired") : tr("No readings"));
+    }
     paintValueTicks();
     if (sensor_.trace.isEmpty()) return paintWaferValues();
     paintTimeTicks();
@@ -79,6 +82,9 @@ class RunPlotPainter {
       if (!sensor_.step.isEmpty()) text += tr(" in recipe step %1").arg(sensor_.step);
       text += tr(", limit %1 σ").arg(sensor_.limit, 0, 'f', 1);
     }
+    if (sensor_.isTraceExpired) text += tr(" · trace expired");
+    if (sensor_.expiredBaselineTraces > 0)
+      text += tr(" · expired baseline traces: %1").arg(sensor_.expiredBaselineTraces);
     painter_.setFont(isSelected ? strongFont() : textFont());
     painter_.setPen(theme().text);
     painter_.drawText(QRectF(area_.left(), area_.top() - kRowHeight, area_.width(), kRowHeight),

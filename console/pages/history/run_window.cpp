@@ -9,6 +9,7 @@
 #include <algorithm>
 
 #include "console/models/history/run_tables.h"
+#include "console/models/history/trend.h"
 #include "console/pages/common/data_table.h"
 #include "console/pages/common/label.h"
 #include "console/pages/common/page.h"
@@ -129,6 +130,8 @@ void RunWindow::present(const RunComparison& comparison) {
     QString baseline = tr("Baseline runs: %1").arg(comparison.runs.size() - 1);
     if (comparison.runs.size() > 1)
       baseline += tr(", median duration %1").arg(ageText(comparison.baselineDurationNs / kNsPerMs));
+    if (comparison.expiredBeforeNs != 0)
+      baseline += QStringLiteral(" · ") + expiryText(comparison.expiredBeforeNs, zone_);
     details_->setText(
         tr("Run %1 · %2 · %3").arg(run.description, runTimesText(run, zone_), baseline));
   }
@@ -188,6 +191,12 @@ void RunWindow::saveExport(const QString& path, const HistoryAnswer& answer) {
         file.open(QIODevice::WriteOnly) && file.write(exported->contents) >= 0 && file.commit();
     if (!saved) error = file.errorString();
     guardedCells = exported->guardedCells;
+    if (saved && exported->expiredBeforeNs != 0) {
+      const QString note = guardedCells > 0 ? guardedCellsText(guardedCells) : QString();
+      const QString text = tr("Saved to %1. %2, so the file is incomplete.")
+                               .arg(path, expiryText(exported->expiredBeforeNs, zone_));
+      return showMessage(this, tr("Export"), text, note, false);
+    }
   }
   showWritten(this, tr("Export"), path, error, guardedCells);
 }

@@ -73,10 +73,31 @@ void paintFrame(QPainter& painter, const TrendPicture& picture, const Scale& sca
   }
 }
 
+/// Shades the expired period. Unlike a gap, it is not hatched and ends at a solid line.
+void paintExpiredPeriod(QPainter& painter, const TrendPicture& picture) {
+  const qint64 horizonNs = picture.panel.run.trend.expiredBeforeNs;
+  if (horizonNs == 0) return;
+  QRectF period = picture.area;
+  period.setRight(std::min(picture.axis.x(horizonNs), period.right()));
+  if (period.width() <= 0) return;
+  QColor fill = theme().muted;
+  fill.setAlpha(48);
+  painter.fillRect(period, fill);
+  painter.setPen(QPen(theme().muted, 1.5));
+  painter.drawLine(period.topRight(), period.bottomRight());
+  painter.setFont(textFont());
+  painter.setPen(theme().text);
+  for (const QString& text : {expiryText(horizonNs, picture.zone), tr("Expired")}) {
+    if (painter.fontMetrics().horizontalAdvance(text) + kGap > period.width()) continue;
+    return painter.drawText(period, Qt::AlignCenter, text);
+  }
+}
+
 void paintSilences(QPainter& painter, const TrendPicture& picture) {
   const QRectF& area = picture.area;
   for (const Silence& silence : picture.panel.run.silences) {
-    const double from = std::max(picture.axis.x(silence.span.fromNs), area.left());
+    const qint64 fromNs = std::max(silence.span.fromNs, picture.panel.run.trend.expiredBeforeNs);
+    const double from = std::max(picture.axis.x(fromNs), area.left());
     const double to = std::min(picture.axis.x(silence.span.toNs), area.right());
     if (to - from < 1) continue;
     const QRectF gap(from, area.top(), to - from, area.height());
@@ -217,7 +238,9 @@ class RunPainter {
 QString pointedText(const TrendPicture& picture) {
   const Review::Run& run = picture.panel.run;
   const TrendPoint* point = pointAt(run.trend, run.silences, *picture.pointedNs);
-  if (point == nullptr) return tr("no reading");
+  if (point == nullptr) {
+    return *picture.pointedNs < run.trend.expiredBeforeNs ? tr("expired") : tr("no reading");
+  }
   if (!point->usable()) return tr("bad reading");
   if (point->count == 1) {
     const QString text = point->error > 0
@@ -241,6 +264,8 @@ void paintTitle(QPainter& painter, const TrendPicture& picture) {
   const QString quality = qualityText(panel.run.trend, picture.axis.span);
   if (!quality.isEmpty()) text += QStringLiteral("   ") + quality;
   if (picture.shiftNs != 0) text += tr("   dashed: %1").arg(shiftText(picture.shiftNs));
+  if (picture.shiftNs != 0 && panel.other.trend.expiredBeforeNs > picture.axis.span.fromNs)
+    text += tr(" (trace expired)");
   if (panel.run.answered && !panel.run.fault.isEmpty())
     text += tr("   stale: %1").arg(panel.run.fault);
   painter.setFont(textFont());
@@ -262,6 +287,7 @@ void paintTrend(QPainter& painter, const TrendPicture& picture) {
   painter.save();
   painter.setClipRect(picture.area);
   painter.setRenderHint(QPainter::Antialiasing);
+  paintExpiredPeriod(painter, picture);
   paintSilences(painter, picture);
   if (picture.shiftNs != 0) {
     RunPainter(painter, picture, scale, QPen(theme().muted, 1.5, Qt::DashLine)).paint(panel.other);

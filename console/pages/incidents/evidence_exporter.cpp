@@ -78,7 +78,10 @@ void EvidenceExporter::put(const QString& key, const HistoryAnswer& answer) {
   } else {
     EvidencePlot& plot = evidence_.plots[key.toInt()];
     plot.fault = answer.fault;
-    if (const auto* page = std::get_if<ReadingsPage>(&answer.body)) plot.samples = page->samples;
+    if (const auto* page = std::get_if<ReadingsPage>(&answer.body)) {
+      plot.samples = page->samples;
+      plot.expiredBeforeNs = page->expiredBeforeNs;
+    }
   }
 }
 

@@ -42,6 +42,7 @@ wire::Message chart_message(const spc::Chart& chart) {
   wire::Message message = wire::to_message(chart.spec);
   wire::FieldWriter io(message);
   io("unit", chart.unit), io.each("notes", "text", chart.notes);
+  io.unless_default("expired_before_ns", chart.expired_before);
   if (chart.baseline) {
     const auto [cp, cpk] = spc::compute_capability(chart.baseline->process, chart.spec.spec_limits);
     io("baseline", *chart.baseline), io("cp", cp), io("cpk", cpk);

@@ -65,7 +65,8 @@ bool plot_trace(const Context& context, const SensorComparison& sensor, std::int
   const std::string unit = sensor.sensor.unit.empty() ? "" : " (" + sensor.sensor.unit + ")";
   context.line("");
   context.line(harmless(sensor.sensor.name + unit) +
-               "   ● this run   ░ baseline, 5th to 95th percentile");
+               (sensor.is_trace_expired ? "   ● this run (trace expired)" : "   ● this run") +
+               "   ░ baseline, 5th to 95th percentile");
   for (long row = top; row >= 0; --row) {
     std::string line = fmt::format("{:>{}} │",
                                    row == top ? number_text(max)
@@ -83,6 +84,21 @@ bool plot_trace(const Context& context, const SensorComparison& sensor, std::int
   return true;
 }
 
+std::string expired_traces_text(const Comparison& comparison) {
+  const bool is_own_expired =
+      std::ranges::any_of(comparison.sensors, &SensorComparison::is_trace_expired);
+  std::size_t baseline = 0;
+  for (const SensorComparison& each : comparison.sensors) {
+    baseline = std::max(baseline, each.expired_baseline_traces);
+  }
+  std::string runs = is_own_expired ? "this run" : "";
+  if (is_own_expired && baseline > 0) runs += " and ";
+  if (baseline > 0) {
+    runs += count_text(static_cast<std::int64_t>(baseline), "baseline run", "baseline runs");
+  }
+  return fmt::format("expired for {} (before {})", runs, moment_text(comparison.expired_before));
+}
+
 void print_comparison(const Context& context, const Comparison& comparison, std::size_t plots) {
   const sensors::Run& run = comparison.runs.front();
   context.line(harmless("Run       " + run.describe()));
@@ -95,6 +111,7 @@ void print_comparison(const Context& context, const Comparison& comparison, std:
                                  format_duration(comparison.baseline_duration_ns())));
   context.line("Result    " + comparison.result_text());
   if (comparison.sensors.empty()) return;
+  if (comparison.expired_before.ns > 0) context.line("Traces    " + expired_traces_text(comparison));
   Table table("SENSOR|RESULT|>DISTANCE|>LIMIT|RECIPE STEP|>MEAN|>BASELINE|UNIT|>RUNS");
   for (const SensorComparison& each : comparison.sensors) {
     const sensors::Score& score = each.score;
@@ -121,6 +138,9 @@ wire::Message sensor_json(const SensorComparison& sensor, std::int64_t bucket_ns
   if (score.mean) json.set("mean", *score.mean);
   if (score.baseline_mean) json.set("baseline_mean", *score.baseline_mean);
   if (score.distance) json.set("distance", *score.distance).set("limit", *score.limit);
+  if (sensor.is_trace_expired) json.set("trace_expired", true);
+  if (sensor.expired_baseline_traces > 0)
+    json.set("expired_baseline_traces", sensor.expired_baseline_traces);
   wire::Message::List trace;
   for (const auto& [value, band] : sensor.trace) {
     const double seconds =
@@ -141,6 +161,7 @@ std::string comparison_json(const Comparison& comparison) {
   wire::Message json = run_json(comparison.runs.front());
   json.set("flagged", comparison.is_flagged()).set("result", comparison.result_text());
   json.set("baseline_runs", comparison.runs.size() - 1).set("sensors", std::move(sensors));
+  set_horizon(json, comparison.expired_before);
   return json.to_json();
 }
 
@@ -165,6 +186,7 @@ task::Task<Exit> compare_runs(Context context, CompareCommandOptions options) {
   report_omitted_runs(context, *found);
   const bool is_single = found->runs.size() == 1;
   if (is_single) options.compare.trace_points = kPlotWidth;
+  if (!context.json) options.compare.max_traces = options.plots;
   Table overview("RUN|LOTS|STEP|RECIPE|LABEL|TOP SENSOR|>DISTANCE|RESULT");
   RunProgress progress(context, found->runs.size());
   std::size_t done = 0;

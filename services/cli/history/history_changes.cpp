@@ -28,6 +28,11 @@ task::Task<Exit> correct(Context context, ChangeRequest change, std::int64_t uni
   const sensors::ReadingsQuery question{change.sensor, change.time, last};
   const auto found = co_await store_of(context).ask(question);
   if (!found) co_return failed(context, found.error(), false);
+  if (found->readings.empty() && found->expired_before.ns > 0) {
+    context.printer->problem("cannot correct this reading: " +
+                             expiry_notice("readings", found->expired_before));
+    co_return Exit::kRefused;
+  }
   if (found->readings.size() != 1) {
     context.printer->problem(change.sensor + " has " +
                              (found->readings.empty() ? "no reading" : "several readings") +

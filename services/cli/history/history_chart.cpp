@@ -15,6 +15,7 @@ struct ChartColumn {
   std::optional<double> least;
   std::optional<double> most;
   bool has_bad = false;
+  bool is_expired = false;
 };
 
 /// Two levels a line: a character can fill its upper or its lower half.
@@ -30,6 +31,10 @@ std::size_t column_of(const sensors::WindowAnswer& answer, WallTime time, std::s
 
 std::vector<ChartColumn> columns_of(const sensors::WindowAnswer& answer, std::size_t width) {
   std::vector<ChartColumn> columns(width);
+  if (answer.expired_before > answer.from) {
+    const WallTime last{std::min(answer.expired_before.ns - 1, answer.to.ns)};
+    for (std::size_t i = 0; i <= column_of(answer, last, width); ++i) columns[i].is_expired = true;
+  }
   for (const sensors::WindowPoint& point : answer.points) {
     ChartColumn& column = columns[column_of(answer, point.first_time, width)];
     if (point.count == point.bad) {
@@ -42,10 +47,11 @@ std::vector<ChartColumn> columns_of(const sensors::WindowAnswer& answer, std::si
   return columns;
 }
 
-std::string_view half_blocks(bool upper, bool lower) {
+std::string_view half_blocks(bool upper, bool lower, bool is_expired) {
   if (upper && lower) return "█";
   if (upper) return "▀";
-  return lower ? "▄" : " ";
+  if (lower) return "▄";
+  return is_expired ? "░" : " ";
 }
 
 std::string padded(const std::string& text, std::size_t to) {
@@ -98,7 +104,7 @@ std::vector<std::string> chart(const sensors::WindowAnswer& answer,
         return column.least && at >= level(*column.least) && at <= level(*column.most);
       };
       const bool is_bad = is_last && !column.least && column.has_bad;
-      line += is_bad ? "x" : half_blocks(fills(lower + 1), fills(lower));
+      line += is_bad ? "x" : half_blocks(fills(lower + 1), fills(lower), column.is_expired);
     }
     lines.push_back(std::move(line));
   }

@@ -34,6 +34,23 @@ namespace {
 constexpr const char* kUsualSpan = "1h";
 }  // namespace
 
+std::string expiry_notice(std::string_view what, WallTime horizon) {
+  return std::string(what) + " before " + moment_text(horizon) + " have expired";
+}
+
+void report_expiry(const Context& context, std::string_view what, WallTime horizon) {
+  if (horizon.ns == 0) return;
+  const std::string text = expiry_notice(what, horizon);
+  if (!context.json) return context.printer->problem(text);
+  Message notice;
+  set_horizon(notice, horizon);
+  context.printer->problem_json(notice.set("notice", text).to_json());
+}
+
+void set_horizon(Message& row, WallTime horizon) {
+  if (horizon.ns > 0) row.set("expired_before_ns", horizon.ns);
+}
+
 std::string_view quality_text(Quality quality) {
   switch (quality) {
     case Quality::kGood:
@@ -56,7 +73,8 @@ std::string error_text(const Reading& reading) {
   return "± " + number_text(static_cast<double>(reading.time_error_ns) / 1e6) + " ms";
 }
 
-std::string status_text(const aggregate::Value& value) {
+std::string status_text(const aggregate::Value& value, bool is_expired) {
+  if (is_expired) return value.value ? "partly expired" : "expired";
   if (!value.value) return "no data";
   return std::string(quality_text(value.quality)) + (value.is_partial ? ", partial" : "");
 }

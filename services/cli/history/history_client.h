@@ -20,25 +20,30 @@ namespace cohort::cli {
 /// The plant's store; for questions about the past, the archive that the person named.
 sensors::Client store_of(const Context& context);
 
-/// Runs a query. The overloads split queries that have too many sensors, or report on standard
-/// error that a result was truncated.
+/// Runs a query. The overloads report on standard error that a result was truncated.
 template <typename Query>
 task::Task<Result<typename Query::Answer>> query_store(Context context, Query query) {
   return store_of(context).ask(std::move(query));
 }
-task::Task<Result<sensors::AggregateAnswer>> query_store(Context context,
-                                                         sensors::AggregateQuery query);
 task::Task<Result<sensors::IntervalAnswer>> query_store(Context context,
                                                         sensors::IntervalQuery query);
 task::Task<Result<sensors::EventsAnswer>> query_store(Context context, sensors::EventsQuery query);
+
+/// Returns a text such as "readings before 2026-11-23 10:00:00.000 UTC have expired".
+std::string expiry_notice(std::string_view what, WallTime horizon);
+/// Prints expiry_notice() on standard error, as an object with --json. Does nothing if `horizon` is
+/// zero.
+void report_expiry(const Context& context, std::string_view what, WallTime horizon);
+/// Adds the field `expired_before_ns`, unless `horizon` is zero.
+void set_horizon(wire::Message& row, WallTime horizon);
 
 std::string_view quality_text(sensors::Quality quality);
 /// "21.5 ± 0.1 °C".
 std::string value_text(const sensors::Reading& reading, const std::string& unit);
 /// "± 0.5 ms", of its time.
 std::string error_text(const sensors::Reading& reading);
-/// "good", "uncertain, partial", "no data".
-std::string status_text(const aggregate::Value& value);
+/// Returns "good", "uncertain, partial", "no data", "expired" or "partly expired".
+std::string status_text(const aggregate::Value& value, bool is_expired);
 wire::Message reading_row(const sensors::Reading& reading);
 wire::Message event_row(const sensors::Event& event);
 void print_events(const Context& context, const std::vector<sensors::Event>& events);

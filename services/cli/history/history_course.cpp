@@ -34,6 +34,7 @@ Message row_of(const sensors::WindowAnswer& answer) {
   message.set("sensor", answer.sensor.name).set("unit", answer.sensor.unit);
   message.set("from_ns", answer.from.ns).set("to_ns", answer.to.ns);
   message.set("points", std::move(points)).set("gaps", std::move(gaps));
+  set_horizon(message, answer.expired_before);
   return message;
 }
 
@@ -83,8 +84,14 @@ task::Task<Exit> show_plot(Context context, HistoryOptionsPointer options) {
                         moment_text(answer->to)));
   const auto lines = chart(*answer, events->events, options->chart);
   for (const std::string& line : lines) context.line(line);
-  if (lines.empty()) context.line("no usable readings in this interval");
+  const WallTime horizon = answer->expired_before;
+  if (lines.empty() && horizon < answer->to) {
+    context.line(horizon.ns > 0 ? "no usable readings in the retained part of this interval"
+                                : "no usable readings in this interval");
+  }
   print_events(context, events->events);
+  if (horizon.ns > 0) context.line((lines.empty() ? "" : "░ ") + expiry_notice("readings", horizon));
+  report_expiry(context, "events", events->expired_before);
   co_return Exit::kOk;
 }
 
@@ -131,11 +138,15 @@ task::Task<Exit> list_events(Context context, HistoryOptionsPointer options) {
   auto answer = co_await ask_events(context, options, *question);
   if (!answer) co_return failed(context, answer.error(), false);
   auto& events = answer->events;
-  if (options->last > 0 && events.size() > options->last) {
+  // The horizon does not matter if the requested number of events follows it.
+  WallTime horizon = answer->expired_before;
+  if (options->last > 0 && events.size() >= options->last) {
     events.erase(events.begin(), events.end() - static_cast<std::ptrdiff_t>(options->last));
+    if (events.front().from >= horizon) horizon = {};
   }
   print_events(context, events);
-  if (events.empty() && !context.json) context.line("no events");
+  if (events.empty() && !context.json && horizon < question->to) context.line("no events");
+  report_expiry(context, "events", horizon);
   co_return Exit::kOk;
 }
 

@@ -1,5 +1,6 @@
 /// history export: readings, or aggregates of them, as a file for other programs.
 #include <CLI/CLI.hpp>
+#include <algorithm>
 
 #include "sensors/export/table_writer.h"
 #include "services/cli/arguments.h"
@@ -38,7 +39,7 @@ std::vector<Cell> row_of(const sensors::SensorInfo& sensor, const Reading& readi
 }
 
 task::Task<Result<std::int64_t>> write_readings(Context context, std::string sensor,
-                                                TimeRange range, table::Writer* writer) {
+                                                TimeRange range, table::Writer* writer, WallTime* horizon) {
   std::int64_t rows = 0;
   sensors::ReadingsQuery question{std::move(sensor), range.from, range.to};
   for (bool more = true; more;) {
@@ -46,6 +47,7 @@ task::Task<Result<std::int64_t>> write_readings(Context context, std::string sen
     if (!answer) co_return std::unexpected(answer.error());
     for (const Reading& reading : answer->readings) writer->row(row_of(answer->sensor, reading));
     rows += std::ssize(answer->readings);
+    *horizon = std::max(*horizon, answer->expired_before);
     more = question.go_on(*answer);
   }
   co_return rows;
@@ -74,17 +76,19 @@ std::vector<Column> columns_of(const AggregateQuery& question) {
 }
 
 task::Task<Result<std::int64_t>> write_aggregates(Context context, AggregateQuery question,
-                                                  table::Writer* writer) {
+                                                  table::Writer* writer, WallTime* horizon) {
   const auto answer = co_await store_of(context).ask(question);
   if (!answer) co_return std::unexpected(answer.error());
+  *horizon = std::max({*horizon, answer->expired_before.readings, answer->expired_before.results});
   const std::size_t width = question.functions.size();
   std::int64_t rows = 0;
   for (std::size_t at = 0; at + width <= answer->values.size(); at += width, ++rows) {
     const sensors::SensorInfo& sensor = answer->sensors.front();
-    std::vector<Cell> row{sensor.name, sensor.unit, question.from.ns + rows * question.step_ns};
+    const WallTime from{question.from.ns + rows * question.step_ns};
+    std::vector<Cell> row{sensor.name, sensor.unit, from.ns};
     for (const aggregate::Value& value : std::span(answer->values).subspan(at, width)) {
       row.emplace_back(value.value ? Cell(*value.value) : Cell());
-      row.emplace_back(status_text(value));
+      row.emplace_back(status_text(value, answer->is_expired(sensor, from)));
     }
     writer->row(row);
   }
@@ -125,7 +129,7 @@ Result<void> check_export_options(const ExportCommandOptions& options) {
 
 task::Task<Result<std::int64_t>> write_time_range(Context context, ExportOptionsPointer options,
                                                   table::Format format, table::CsvOptions csv,
-                                                  std::ostream* out) {
+                                                  std::ostream* out, WallTime* horizon) {
   const auto question = question_of(*options);
   if (!question) co_return std::unexpected(question.error());
   const auto sensors = co_await sensors_of(context, options);
@@ -139,14 +143,14 @@ task::Task<Result<std::int64_t>> write_time_range(Context context, ExportOptions
     AggregateQuery one = *question;
     one.sensors = {sensor};
     Result<std::int64_t> written = 0;
-    if (exports_readings) written = co_await write_readings(context, sensor, range, writer.get());
-    if (!exports_readings) written = co_await write_aggregates(context, one, writer.get());
+    if (exports_readings) written = co_await write_readings(context, sensor, range, writer.get(), horizon);
+    if (!exports_readings) written = co_await write_aggregates(context, one, writer.get(), horizon);
     if (!written) co_return written;
     rows += *written;
     if (!context.json) context.line(harmless(sensor) + ": " + count_text(*written, "row", "rows"));
   }
   writer->finish();
-  if (rows == 0) {
+  if (rows == 0 && horizon->ns == 0) {
     context.printer->problem("there are no readings from " + moment_text(range.from) + " to " +
                              moment_text(range.to) +
                              "; run cohort history to list the sensors and their latest values");
@@ -157,7 +161,7 @@ task::Task<Result<std::int64_t>> write_time_range(Context context, ExportOptions
 
 task::Task<Result<std::int64_t>> write_runs(Context context, ExportOptionsPointer options,
                                             table::Format format, table::CsvOptions csv,
-                                            std::ostream* out) {
+                                            std::ostream* out, WallTime* horizon) {
   using enum services::run_review::ExportLayout;
   if (context.archive != nullptr && options->statistics) {
     co_return make_error(Errc::kInvalidArgument, "--statistics does not support --archive");
@@ -165,10 +169,10 @@ task::Task<Result<std::int64_t>> write_runs(Context context, ExportOptionsPointe
   const auto found =
       co_await select_runs(context, options->selection, options->times, sensors::kMaxRunsPerQuery);
   if (!found) co_return std::unexpected(found.error());
-  if (found->total > found->runs.size()) {
-    co_return make_error(Errc::kLimit, text_of(found->total) + " runs match, but the maximum is " +
-                                           text_of(found->runs.size()) + "; use --from and --to");
+  if (found->total > found->runs.size() || found->is_total_partial) {
+    co_return make_error(Errc::kLimit, total_text(*found) + " runs match, but the maximum is " + text_of(found->runs.size()) + "; use --from and --to");
   }
+  *horizon = found->expired_before;
   RunProgress progress(context, found->runs.size());
   const auto on_progress = [&progress](std::size_t done) {
     progress.update(done);
@@ -176,9 +180,9 @@ task::Task<Result<std::int64_t>> write_runs(Context context, ExportOptionsPointe
   };
   const auto layout = options->statistics ? kStatistics : options->wide ? kWide : kLong;
   const services::run_review::ExportOptions request{found->runs, options->sensors, layout, format,
-                                                    csv,         on_progress};
+                                                    csv, on_progress, horizon};
   const auto rows = co_await services::run_review::export_runs(store_of(context), request, out);
-  if (rows && *rows == 0) context.printer->problem("the selected runs have no readings");
+  if (rows && *rows == 0 && horizon->ns == 0) context.printer->problem("the selected runs have no readings");
   co_return rows;
 }
 
@@ -199,7 +203,8 @@ task::Task<Exit> export_history(Context context, ExportOptionsPointer options) {
                               .byte_order_mark = options->is_for_excel,
                               .guarded_cells = &guarded_cells};
   const auto write = options->selection.is_empty() ? write_time_range : write_runs;
-  const Result<std::int64_t> rows = co_await write(context, options, *format, csv, &file->stream());
+  WallTime horizon;
+  const Result<std::int64_t> rows = co_await write(context, options, *format, csv, &file->stream(), &horizon);
   if (!rows) co_return failed(context, rows.error(), false);
   if (const Result<void> closed = file->commit(); !closed) {
     context.printer->problem(closed.error().text);
@@ -208,6 +213,10 @@ task::Task<Exit> export_history(Context context, ExportOptionsPointer options) {
   report_guarded_cells(*context.printer, guarded_cells);
   wire::Message done;
   done.set("file", options->file).set("rows", *rows).set("guarded_cells", guarded_cells);
+  set_horizon(done, horizon);
+  if (horizon.ns > 0 && !context.json) {
+    context.printer->problem("the file is incomplete: " + expiry_notice("readings", horizon));
+  }
   context.line(context.json ? done.to_json()
                             : count_text(*rows, "row", "rows") + " written to " + options->file);
   co_return Exit::kOk;

@@ -13,6 +13,7 @@
 #include "services/cli/commands.h"
 #include "services/cli/history/history_client.h"
 #include "services/cli/history/import_files.h"
+#include "services/cli/history/import_retention.h"
 #include "services/cli/history/import_runs.h"
 #include "services/cli/option_rules.h"
 #include "services/cli/words.h"
@@ -215,13 +216,14 @@ void remark_on_future(const SensorImport& sensor, sensors::Remarks& remarks) {
   remarks.warn(text);
 }
 
-/// Determines which of the files' runs and readings are new.
+/// Determines which of the files' runs and readings are new, and checks that they would be kept.
 task::Task<Result<Outcome>> reconcile_import(Context context, ImportedFiles* files,
                                              bool is_relative) {
   auto runs = co_await find_new_runs(context, files->runs, is_relative);
   if (!runs) co_return std::unexpected(runs.error());
   Outcome outcome;
   outcome.runs = std::move(*runs);
+  ImportSizes sizes;
   for (SensorImport& sensor : files->plan.sensors()) {
     const auto stored = co_await stored_readings(context, &sensor);
     if (!stored) co_return std::unexpected(stored.error());
@@ -237,7 +239,13 @@ task::Task<Result<Outcome>> reconcile_import(Context context, ImportedFiles* fil
     remark_on_future(sensor, files->remarks);
     outcome.added += sensor.readings().size();
     outcome.known += sensor.known();
+    sizes[sensors::class_of(sensor.info())].add(sensor.readings());
   }
+  for (const sensors::Run& run : outcome.runs) sizes.results.add(run);
+  const auto warnings = co_await check_retention(store_of(context), sizes, client::Loop::wall_now());
+  if (!warnings) co_return std::unexpected(warnings.error());
+  files->remarks.set_file({});
+  for (const std::string& warning : *warnings) files->remarks.warn(warning);
   co_return outcome;
 }
 

@@ -1,30 +1,11 @@
 // Queries that need special handling at the sensor store's limits.
 #include <fmt/format.h>
 
-#include <algorithm>
-#include <span>
 #include <utility>
 
 #include "services/cli/history/history_client.h"
 
 namespace cohort::cli {
-
-task::Task<Result<sensors::AggregateAnswer>> query_store(Context context,
-                                                         sensors::AggregateQuery query) {
-  const std::vector<std::string> names = std::exchange(query.sensors, {});
-  sensors::AggregateAnswer all;
-  for (std::span<const std::string> remaining = names; !remaining.empty();) {
-    const auto part =
-        remaining.first(std::min(remaining.size(), sensors::limits::kSensorsPerInterval));
-    remaining = remaining.subspan(part.size());
-    query.sensors.assign(part.begin(), part.end());
-    const auto answer = co_await store_of(context).ask(query);
-    if (!answer) co_return answer;
-    all.sensors.insert(all.sensors.end(), answer->sensors.begin(), answer->sensors.end());
-    all.values.insert(all.values.end(), answer->values.begin(), answer->values.end());
-  }
-  co_return all;
-}
 
 task::Task<Result<sensors::IntervalAnswer>> query_store(Context context,
                                                         sensors::IntervalQuery query) {

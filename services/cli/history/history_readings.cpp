@@ -62,6 +62,7 @@ Message row_of(const IntervalAnswer& answer) {
   Message message;
   message.set("certain", answer.certain).set("possible", answer.possible);
   message.set("samples", std::move(samples)).set("incomplete", std::move(incomplete));
+  set_horizon(message, answer.expired_before);
   return message;
 }
 
@@ -152,6 +153,13 @@ std::string number_of(const Value& value) {
   return value.value ? number_text(*value.value) : std::string(kNothing);
 }
 
+/// Prints a line for each class of data that has expired in the queried range.
+void print_horizons(const Context& context, const AggregateAnswer& answer) {
+  const auto& [readings, results] = answer.expired_before;
+  if (readings.ns > 0) context.line(expiry_notice("readings", readings));
+  if (results.ns > 0) context.line(expiry_notice("measurements", results));
+}
+
 Result<AggregateQuery> question_at(const HistoryOptions& options) {
   const auto at = parse_past(options.moment, client::Loop::wall_now());
   if (!at) return std::unexpected(at.error());
@@ -160,7 +168,7 @@ Result<AggregateQuery> question_at(const HistoryOptions& options) {
                         options.stepped};
 }
 
-void show_at(const Context& context, const AggregateQuery& /*question*/,
+void show_at(const Context& context, const AggregateQuery& question,
              const AggregateAnswer& answer) {
   Table table({{"SENSOR"}, {"VALUE", Align::kRight}, {"UNIT"}, {"QUALITY"}, {"SOURCE"}});
   for (std::size_t i = 0; i < answer.values.size(); ++i) {
@@ -169,27 +177,31 @@ void show_at(const Context& context, const AggregateQuery& /*question*/,
     if (context.json) {
       Message row = row_of(value);
       row.set("sensor", sensor.name).set("unit", sensor.unit);
+      set_horizon(row, answer.expired_before[sensors::class_of(sensor)]);
       context.line(row.to_json());
     }
     const bool is_raw = value.value && value.origin == aggregate::Origin::kRaw;
-    table.row({sensor.name, number_of(value), sensor.unit, status_text(value),
+    table.row({sensor.name, number_of(value), sensor.unit, status_text(value, answer.is_expired(sensor, question.from)),
                !value.value ? std::string(kNothing)
                : is_raw     ? "measured"
                             : "interpolated"});
   }
-  if (!context.json) context.printer->table(table);
+  if (context.json) return;
+  context.printer->table(table);
+  print_horizons(context, answer);
 }
 
 /// The worst of a row's values. Some functions bridge a time without good readings, others have no
 /// value there.
-std::string status_of(std::span<const Value> row) {
+std::string status_of(std::span<const Value> row, bool is_expired) {
   const auto has_value = [](const Value& value) { return value.value.has_value(); };
+  if (is_expired) return status_text(*std::ranges::max_element(row, {}, has_value), true);
   const bool is_bridged =
       !std::ranges::all_of(row, has_value) && std::ranges::any_of(row, has_value);
   if (is_bridged) return "uncertain, no good readings";
   Value value = *std::ranges::max_element(row, {}, &Value::quality);
   value.is_partial = std::ranges::any_of(row, &Value::is_partial);
-  return status_text(value);
+  return status_text(value, false);
 }
 
 /// Rows of one sensor without readings that say the same become one, with their number.
@@ -236,9 +248,11 @@ void show_aggregates(const Context& context, const AggregateQuery& question,
     const WallTime from{question.from.ns +
                         static_cast<std::int64_t>(at / width % steps) * question.step_ns};
     const sensors::SensorInfo& sensor = answer.sensors.at(at / width / steps);
+    const bool is_expired = answer.is_expired(sensor, from);
     if (context.json) {
       Message line;
       line.set("sensor", sensor.name).set("unit", sensor.unit).set("from_ns", from.ns);
+      if (is_expired) set_horizon(line, answer.expired_before[sensors::class_of(sensor)]);
       for (std::size_t i = 0; i < width; ++i) {
         line.set(aggregate::name_of(question.functions[i]), row_of(row[i]));
       }
@@ -246,12 +260,14 @@ void show_aggregates(const Context& context, const AggregateQuery& question,
     }
     std::vector<std::string> cells{moment_text(from), sensor.name};
     for (const Value& value : row) cells.push_back(number_of(value));
-    cells.push_back(status_of(row));
+    cells.push_back(status_of(row, is_expired));
     const bool has_readings =
         std::ranges::all_of(row, [](const Value& value) { return value.value.has_value(); });
     table.row(std::move(cells), has_readings);
   }
-  if (!context.json) context.printer->table(table.end());
+  if (context.json) return;
+  context.printer->table(table.end());
+  print_horizons(context, answer);
 }
 
 Result<AggregateQuery> aggregate_question(const HistoryOptions& options) {

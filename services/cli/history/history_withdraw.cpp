@@ -55,6 +55,7 @@ task::Task<Result<std::uint64_t>> count_readings(Context context, ChangeRequest 
   if (!found) co_return std::unexpected(found.error());
   std::uint64_t count = 0;
   for (const sensors::WindowPoint& point : found->points) count += point.count;
+  report_expiry(context, "readings", found->expired_before);
   co_return count;
 }
 
@@ -108,6 +109,11 @@ void show_imports(const Context& context, const sensors::ImportsQuery& /*questio
                each.withdrawn ? "withdrawn" : "in use"});
   }
   context.printer->table(table);
+  if (answer.imports.front().number == 1) return;
+  context.line(
+      fmt::format("imports before {} can no longer be undone; use cohort history withdraw SENSOR "
+                  "--from TIME --to TIME",
+                  answer.imports.front().number));
 }
 
 void add_withdraw(CLI::App& history, Invocation& invocation) {

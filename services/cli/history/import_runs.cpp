@@ -41,7 +41,7 @@ task::Task<Result<std::vector<sensors::Run>>> find_new_runs(Context context,
     const auto page = co_await store_of(context).ask(query);
     if (!page) co_return std::unexpected(page.error());
     stored.insert(stored.end(), page->runs.begin(), page->runs.end());
-    if (page->total == page->runs.size()) break;
+    if (page->runs.empty() || (page->total == page->runs.size() && !page->is_total_partial)) break;
     // The pages overlap, because several runs may end at the same time.
     query.after.ns = std::max(query.after.ns + 1, stored.back().to.ns - 1);
   }

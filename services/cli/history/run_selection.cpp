@@ -88,18 +88,34 @@ task::Task<Result<sensors::RunsAnswer>> select_runs(Context context, RunSelectio
   if (auto ok = apply_times(times, query); !ok) co_return std::unexpected(ok.error());
   const auto lineage = co_await read_lineage(context, selection.lot);
   auto answer = co_await services::run_review::find_runs(store_of(context), query, lineage);
-  if (!answer || !answer->runs.empty() || selection.is_empty()) co_return answer;
+  if (!answer) co_return answer;
+  if (!answer->runs.empty()) {
+    const sensors::Run& oldest = answer->runs.front();
+    const bool wants_no_older = answer->runs.size() == limit ||
+                                (!selection.lot.empty() && oldest.route_step == 1) ||
+                                oldest.name == selection.run;
+    if (wants_no_older && oldest.to >= answer->expired_before) answer->expired_before = {};
+  }
+  if (!answer->runs.empty() || selection.is_empty()) co_return answer;
+  const std::string hint =
+      answer->is_total_partial ? "the search stopped early, so narrow it with --from and --to"
+      : answer->expired_before.ns > 0 ? expiry_notice("runs", answer->expired_before)
+                                      : "'cohort history runs' lists the runs";
   co_return make_error(
       Errc::kRefused,
-      fmt::format("no completed run matches {}; 'cohort history runs' lists the runs",
-                  describe_selection(selection, times)));
+      fmt::format("no completed run matches {}; {}", describe_selection(selection, times), hint));
+}
+
+std::string total_text(const sensors::RunsAnswer& answer) {
+  return (answer.is_total_partial ? "at least " : "") + text_of(answer.total);
 }
 
 void report_omitted_runs(const Context& context, const sensors::RunsAnswer& answer) {
-  if (answer.total == answer.runs.size()) return;
+  report_expiry(context, "runs", answer.expired_before);
+  if (answer.total == answer.runs.size() && !answer.is_total_partial) return;
   context.printer->problem(
       fmt::format("showing the last {} of {} runs; use --last or --to to see more",
-                  answer.runs.size(), answer.total));
+                  answer.runs.size(), total_text(answer)));
 }
 
 RunProgress::RunProgress(Context context, std::size_t total)

@@ -33,11 +33,14 @@ Result<void> apply_times(const TimeOptions& times, sensors::RunsQuery& query);
 /// Finds a lot's lineage, and prints a warning if it may be incomplete.
 task::Task<services::run_review::Lineage> read_lineage(Context context, std::string lot);
 
-/// Returns the newest `limit` matching runs. Errors: kRefused if a selection matches no run.
+/// Returns the newest `limit` matching runs. `expired_before` is set only if the list may lack
+/// expired runs. Errors: kRefused if a selection matches no run.
 task::Task<Result<sensors::RunsAnswer>> select_runs(Context context, RunSelection selection,
                                                     TimeOptions times, std::size_t limit,
                                                     bool includes_void = false);
-/// Prints a warning if --last has excluded some runs.
+/// Returns the number of matching runs: "12" or "at least 12".
+std::string total_text(const sensors::RunsAnswer& answer);
+/// Prints a warning if --last has excluded some runs, or if older runs have expired.
 void report_omitted_runs(const Context& context, const sensors::RunsAnswer& answer);
 
 /// Reports the progress of a long command on standard error.

@@ -38,7 +38,8 @@ task::Task<Exit> print_run_statistics(Context context, std::vector<sensors::Run>
   const auto rows = co_await services::run_review::read_statistics(store_of(context), runs, *infos);
   if (!rows) co_return failed(context, rows.error(), false);
   Table table(
-      "RUN|LOTS|SENSOR|RECIPE STEP|>MEAN|>MINIMUM|>MAXIMUM|>DEVIATION|UNIT|>READINGS|COMPLETE");
+      "RUN|LOTS|SENSOR|RECIPE STEP|>MEAN|>MINIMUM|>MAXIMUM|>DEVIATION|UNIT|>READINGS|>DURATION|"
+      "COMPLETE");
   for (const auto& row : *rows) {
     const sensors::Run& run = runs[row.run];
     const sensors::SensorInfo& sensor = (*infos)[row.sensor];
@@ -50,6 +51,9 @@ task::Task<Exit> print_run_statistics(Context context, std::vector<sensors::Run>
     if (values.count > 0)
       json.set("mean", values.mean).set("minimum", values.min).set("maximum", values.max);
     if (values.count > 1) json.set("deviation", values.deviation);
+    // Members of release 0.3 report no durations.
+    if (values.duration_ns > 0) json.set("duration_ms", values.duration_ns / 1'000'000);
+    if (row.is_trace_expired) json.set("trace_expired", true);
     if (context.json) {
       context.line(json.to_json());
       continue;
@@ -58,9 +62,13 @@ task::Task<Exit> print_run_statistics(Context context, std::vector<sensors::Run>
                row.step.empty() ? "(all)" : row.step, field_text(json, "mean"),
                field_text(json, "minimum"), field_text(json, "maximum"),
                field_text(json, "deviation"), text_of(sensor.unit), text_of(values.count),
-               text_of(row.is_complete)});
+               length_field(json, "duration_ms"),
+               row.is_expired() ? "no (expired)" : text_of(row.is_complete)});
   }
   if (!context.json) context.printer->table(table);
+  const auto horizon = co_await services::run_review::find_horizon(store_of(context), &*rows, *infos);
+  if (!horizon) co_return failed(context, horizon.error(), false);
+  report_expiry(context, "readings", *horizon);
   co_return Exit::kOk;
 }
 
@@ -73,7 +81,7 @@ task::Task<Exit> list_runs(Context context, RunsOptions options) {
   if (!found->runs.empty() && shows_statistics) {
     co_return co_await print_run_statistics(context, found->runs, options.sensors);
   }
-  print_runs(context, found->runs);
+  if (!found->runs.empty() || found->expired_before.ns == 0) print_runs(context, found->runs);
   co_return Exit::kOk;
 }
 

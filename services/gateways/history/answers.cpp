@@ -90,13 +90,13 @@ task::Task<Result<HistoryAnswers::Sensors>> HistoryAnswers::matching(Statement s
   co_return std::move(*sensors);
 }
 
-task::Task<Result<json>> HistoryAnswers::answer(Statement statement, std::string epoch) const {
+task::Task<Result<json>> HistoryAnswers::answer(Statement statement, std::string epoch, WallTime* expired_before) const {
   const json nothing = json::array();
   const bool is_ours =
       statement.measurement.empty() || statement.measurement == influxql::kMeasurement;
   if (!is_ours) co_return nothing;
   if (statement.kind == Statement::Kind::kSelect) {
-    co_return co_await select(std::move(statement), std::move(epoch));
+    co_return co_await select(std::move(statement), std::move(epoch), expired_before);
   }
   std::vector<sensors::SensorInfo> known;
   const bool is_conditional = !statement.where.parts.empty();
@@ -109,7 +109,7 @@ task::Task<Result<json>> HistoryAnswers::answer(Statement statement, std::string
   co_return names_json(statement, known);
 }
 
-task::Task<Result<json>> HistoryAnswers::select(Statement statement, std::string epoch) const {
+task::Task<Result<json>> HistoryAnswers::select(Statement statement, std::string epoch, WallTime* expired_before) const {
   auto sensors = co_await matching(statement);
   if (!sensors) co_return std::unexpected(sensors.error());
   if (sensors->size() > kSeries) {
@@ -130,6 +130,7 @@ task::Task<Result<json>> HistoryAnswers::select(Statement statement, std::string
   if (selection.sensors.empty() || selection.to < selection.from) co_return nothing;
   auto edges = co_await this->edges(selection);
   if (!edges) co_return std::unexpected(edges.error());
+  if (expired_before != nullptr) *expired_before = selection.expired_before;
   if (edges->empty()) co_return nothing;
   selection.edges = std::move(*edges);
   if (selection.edges.size() * selection.sensors.size() > kRows + kSeries) {
@@ -141,7 +142,8 @@ task::Task<Result<json>> HistoryAnswers::select(Statement statement, std::string
   json answered = json::array();
   std::size_t passed = 0;
   for (Series& each : *all) {
-    const std::vector<SeriesRow> rows = shaped(std::move(each.rows), asked);
+    if (expired_before != nullptr) *expired_before = std::max(*expired_before, each.expired_before);
+    const std::vector<SeriesRow> rows = shaped(std::move(each.rows), asked, each.expired_before);
     if (rows.empty() || passed++ < asked.series.offset) continue;
     if (asked.series.limit && answered.size() == *asked.series.limit) break;
     answered.push_back(series_json(tags_of(each.sensor), asked, rows, epoch));
@@ -150,7 +152,7 @@ task::Task<Result<json>> HistoryAnswers::select(Statement statement, std::string
 }
 
 /// If the query has no lower time bound, the buckets start at the first reading.
-task::Task<Result<std::vector<WallTime>>> HistoryAnswers::edges(const Selection& selection) const {
+task::Task<Result<std::vector<WallTime>>> HistoryAnswers::edges(Selection& selection) const {
   const Statement& statement = selection.statement;
   const WallTime end{selection.to.ns + 1};
   if (!statement.stretches) co_return std::vector<WallTime>{selection.from, end};
@@ -166,6 +168,7 @@ task::Task<Result<std::vector<WallTime>>> HistoryAnswers::edges(const Selection&
     }
     const auto answer = co_await store_.ask(question);
     if (!answer) co_return std::unexpected(answer.error());
+    selection.expired_before = std::max(answer->expired_before.readings, answer->expired_before.results);
     from = end;
     for (const aggregate::Value& value : answer->values) {
       if (value.value) from = std::min(from, value.time);
@@ -220,6 +223,7 @@ void HistoryAnswers::take(const sensors::AggregateQuery& question,
   for (std::size_t i = 0; i < answer.sensors.size() && rest.size() >= steps * width; ++i) {
     // Readings in a different unit belong to a separate series.
     const bool is_same = answer.sensors[i] == series[i].sensor;
+    series[i].expired_before = std::max(series[i].expired_before, answer.expired_before[sensors::class_of(answer.sensors[i])]);
     for (std::size_t step = 0; step < steps; ++step, rest = rest.subspan(width)) {
       if (!is_same) continue;
       SeriesRow& row = series[i].rows[first + step];
@@ -278,9 +282,13 @@ task::Task<Result<HistoryAnswers::Series>> HistoryAnswers::latest_rows(Selection
     // Earlier readings in a different unit belong to a separate series.
     if (series->sensor != all.sensor) break;
     all.rows.insert(all.rows.begin(), series->rows.begin(), series->rows.end());
+    all.expired_before = series->expired_before;
     to.ns = from.ns - 1;
-    width_ns *= kGrowthFactor;
+    width_ns = std::min(width_ns, kLastTime.ns / kGrowthFactor) * kGrowthFactor;
   }
+  const bool are_all_retained = all.rows.size() >= wanted && !all.rows.empty() &&
+                                all.rows.front().time >= all.expired_before;
+  if (are_all_retained) all.expired_before = {};
   co_return all;
 }
 
@@ -297,6 +305,7 @@ task::Task<Result<HistoryAnswers::Series>> HistoryAnswers::read(Selection& selec
       series.sensor = page->sensor;
       reader.emplace(statement, described(page->sensor), selection.edges);
     }
+    series.expired_before = std::max(series.expired_before, page->expired_before);
     selection.read += page->readings.size();
     if (selection.read > kMaxScannedReadings)
       co_return too_many(kMaxScannedReadings, "readings to scan");

@@ -27,8 +27,10 @@ class HistoryAnswers {
       : store_(std::move(store)), now_(std::move(now)) {}
 
   /// Executes a statement and returns its list of series. `epoch` is the timestamp unit.
+  /// If the range starts before the store's horizon, sets `expired_before` unless it is null.
   /// Errors: kLimit, any error of the store.
-  task::Task<Result<nlohmann::json>> answer(influxql::Statement statement, std::string epoch) const;
+  task::Task<Result<nlohmann::json>> answer(influxql::Statement statement, std::string epoch,
+                                            WallTime* expired_before = nullptr) const;
 
  private:
   using Sensors = std::vector<sensors::ListedSensor>;
@@ -40,11 +42,13 @@ class HistoryAnswers {
     std::vector<WallTime> edges = {};  ///< Bucket boundaries, including the end of the last bucket.
     Sensors sensors;
     std::size_t read = 0;  ///< Raw readings scanned so far.
+    WallTime expired_before = {};  ///< The latest horizon that affects the result.
   };
   /// One sensor's result rows, with a value per term.
   struct Series {
     sensors::SensorInfo sensor;
     std::vector<SeriesRow> rows;
+    WallTime expired_before = {};
   };
   using AllSeries = std::vector<Series>;
   /// Number of rows to return from the start or the end of the range.
@@ -54,9 +58,9 @@ class HistoryAnswers {
   };
 
   task::Task<Result<Sensors>> matching(influxql::Statement statement) const;
-  task::Task<Result<nlohmann::json>> select(influxql::Statement statement, std::string epoch) const;
+  task::Task<Result<nlohmann::json>> select(influxql::Statement statement, std::string epoch, WallTime* expired_before) const;
   /// Computes the bucket boundaries. Returns an empty list if there are no readings.
-  task::Task<Result<std::vector<WallTime>>> edges(const Selection& selection) const;
+  task::Task<Result<std::vector<WallTime>>> edges(Selection& selection) const;
 
   /// Computes the series from the store's aggregates.
   task::Task<Result<AllSeries>> aggregated(const Selection& selection) const;

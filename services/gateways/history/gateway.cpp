@@ -50,10 +50,15 @@ task::Task<HttpResponse> HistoryGateway::answer(HttpRequest request) {
   if (!statements) co_return refused(400, "error parsing query: " + statements.error().text);
   json results = json::array();
   for (influxql::Statement& statement : *statements) {
-    const auto series = co_await answers_.answer(std::move(statement), request.query["epoch"]);
+    WallTime horizon;
+    const auto series = co_await answers_.answer(std::move(statement), request.query["epoch"], &horizon);
     json result{{"statement_id", results.size()}};
     if (!series) result["error"] = series.error().text;
     if (series && !series->empty()) result["series"] = *series;
+    if (horizon.ns > 0) {
+      const json warning{{"level", "warning"}, {"text", sensors::expiry_text("readings", horizon)}};
+      result["messages"] = json::array({warning});
+    }
     results.push_back(std::move(result));
   }
   const json answered{{"results", results}};

@@ -32,6 +32,10 @@ bool has_no_value(const SeriesRow& row) {
   return std::ranges::none_of(row.values, [](const auto& value) { return value.has_value(); });
 }
 
+bool is_expired(const SeriesRow& row, WallTime horizon) {
+  return horizon.ns > 0 && row.time < horizon;
+}
+
 /// InfluxDB has such values as integers, and fills with integers too.
 bool is_whole(const influxql::Term& term) {
   const bool is_mean =
@@ -41,13 +45,14 @@ bool is_whole(const influxql::Term& term) {
 }
 
 /// The values of one term, in the order of the answer.
-void fill_term(std::vector<SeriesRow>& rows, std::size_t term, const influxql::Statement& made) {
+void fill_term(std::vector<SeriesRow>& rows, std::size_t term, const influxql::Statement& made, WallTime horizon) {
   const bool is_count = made.terms[term].function == "count";
   const auto written = [whole = is_whole(made.terms[term])](double value) {
     return whole ? std::trunc(value) : value;
   };
   std::size_t known = rows.size();  // the last row with a value
   for (std::size_t i = 0; i < rows.size(); ++i) {
+    if (is_expired(rows[i], horizon)) continue;
     std::optional<double>& value = rows[i].values[term];
     if (value && made.fill == Fill::kLinear && known < i) {
       const double first = *rows[known].values[term];
@@ -67,7 +72,7 @@ void fill_term(std::vector<SeriesRow>& rows, std::size_t term, const influxql::S
 /// Replaces one term's values with their transform. Like InfluxDB, skips missing values and works
 /// in the order of the answer, so ORDER BY time DESC reverses the sign of a difference.
 void transform_term(std::vector<SeriesRow>& rows, std::size_t term,
-                    const influxql::Statement& statement) {
+                    const influxql::Statement& statement, WallTime horizon) {
   using Kind = influxql::Transform::Kind;
   const influxql::Transform& transform = statement.transform;
   const std::int64_t default_unit_ns =
@@ -78,6 +83,7 @@ void transform_term(std::vector<SeriesRow>& rows, std::size_t term,
   double sum = 0;
   for (SeriesRow& row : rows) {
     std::optional<double>& result = row.values[term];
+    if (is_expired(row, horizon)) result.reset();
     if (!result) continue;
     const double value = *std::exchange(result, std::nullopt);
     window.emplace_back(row.time, value);
@@ -130,7 +136,7 @@ std::optional<double> column_of(const influxql::Column& column, const SeriesRow&
 
 }  // namespace
 
-std::vector<SeriesRow> shaped(std::vector<SeriesRow> rows, const influxql::Statement& statement) {
+std::vector<SeriesRow> shaped(std::vector<SeriesRow> rows, const influxql::Statement& statement, WallTime expired_before) {
   if (!statement.stretches || statement.fill == Fill::kNone) std::erase_if(rows, has_no_value);
   const auto first = std::ranges::find_if_not(rows, has_no_value);
   if (first == rows.end()) return {};
@@ -138,10 +144,10 @@ std::vector<SeriesRow> shaped(std::vector<SeriesRow> rows, const influxql::State
   if (!statement.from) rows.erase(rows.begin(), first);
   if (statement.newest_first) std::ranges::reverse(rows);
   for (std::size_t i = 0; statement.stretches && i < statement.terms.size(); ++i) {
-    if (statement.fill != Fill::kNone) fill_term(rows, i, statement);
+    if (statement.fill != Fill::kNone) fill_term(rows, i, statement, expired_before);
   }
   if (statement.transform.kind != influxql::Transform::Kind::kNone) {
-    for (std::size_t i = 0; i < statement.terms.size(); ++i) transform_term(rows, i, statement);
+    for (std::size_t i = 0; i < statement.terms.size(); ++i) transform_term(rows, i, statement, expired_before);
     std::erase_if(rows, has_no_value);
   }
   const std::size_t begin = std::min(statement.rows.offset, rows.size());

@@ -19,8 +19,10 @@ struct SeriesRow {
 };
 
 /// Rows of the statement's columns, in its order and as many as it allows, out of rows of its terms
-/// in order of time. Empty: the series is no part of the answer.
-std::vector<SeriesRow> shaped(std::vector<SeriesRow> rows, const influxql::Statement& statement);
+/// in order of time. Empty: the series is no part of the answer. Rows before `expired_before` are
+/// neither filled nor used for filling or transforms.
+std::vector<SeriesRow> shaped(std::vector<SeriesRow> rows, const influxql::Statement& statement,
+                              WallTime expired_before = {});
 
 /// `epoch`: the unit of times, "ms"; empty: they are texts.
 nlohmann::json series_json(const std::map<std::string, std::string>& tags,

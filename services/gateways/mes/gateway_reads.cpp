@@ -157,8 +157,11 @@ task::Task<HttpResponse> MesGateway::list_runs(Call call) {
   if (!found) co_return unanswered(found.error(), 422);
   Message::List rows;
   for (const sensors::Run& run : found->runs) rows.push_back(sensors::run_json(run));
-  co_return described(call.operation, 200,
-                      Message().set("total", found->total).set("runs", std::move(rows)));
+  Message reply;
+  reply.set("total", found->total).set("runs", std::move(rows));
+  if (found->is_total_partial) reply.set("partial_total", true);
+  if (found->expired_before.ns > 0) reply.set("expired_before_ns", found->expired_before.ns);
+  co_return described(call.operation, 200, reply);
 }
 
 task::Task<HttpResponse> MesGateway::list_charts(Call call) {
