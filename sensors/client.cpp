@@ -52,7 +52,8 @@ task::Task<Result<std::vector<ListedSensor>>> all_pages(Client client) {
   co_return all;
 }
 
-task::Task<Result<std::vector<MemberDigest>>> all_hours(client::Process& process, std::int64_t after_hour) {
+task::Task<Result<std::vector<MemberDigest>>> all_hours(client::Process& process,
+                                                        std::int64_t after_hour) {
   const Result<GroupId> group = co_await group_of(process);
   if (!group) co_return std::unexpected(group.error());
   auto all = co_await ask_digests(process, *group, after_hour);

@@ -66,7 +66,7 @@ struct RunSample {
 
 /// The runs from which to compute the limits.
 struct BaselineChoice {
-  std::string first_run = {};  ///< Empty to start with the chart's first run.
+  std::string first_run = {};                    ///< Empty to start with the chart's first run.
   std::size_t run_count = kDefaultBaselineRuns;  ///< Expired runs do not count.
   std::vector<std::string> excluded_runs = {};
 };

@@ -11,7 +11,8 @@ namespace {
 
 RunSample to_sample(const Run& run, const RunSummary& summary, const std::string& step) {
   const RunStatistics values = summary.find(run, step);
-  RunSample sample{run.name, run.to, {}, values.count, values.mean, values.min, values.max, values.deviation};
+  RunSample sample{run.name,    run.to,     {},         values.count,
+                   values.mean, values.min, values.max, values.deviation};
   for (const RunLot& lot : run.lots) {
     if (!lot.name.empty()) sample.lots.push_back(lot.name);
   }
@@ -37,7 +38,8 @@ std::vector<std::string> step_names(const std::vector<Run>& runs) {
 void add_notes(RunSeries& series, const RunsAnswer& listed, bool is_default_recipe) {
   const ChartSource& source = series.source;
   const std::uint64_t total = listed.total;
-  if (const auto expired = std::ranges::count_if(series.runs, &RunSample::is_expired); expired > 0) {
+  if (const auto expired = std::ranges::count_if(series.runs, &RunSample::is_expired);
+      expired > 0) {
     series.notes.push_back(fmt::format("{}; runs without complete statistics: {}",
                                        expiry_text("readings", series.expired_before), expired));
   }

@@ -184,7 +184,7 @@ std::vector<TracePoint> build_trace(std::span<const RunSummary> summaries) {
 std::string_view to_string(Verdict verdict) {
   constexpr std::array kNames{"deviating",        "changed",      "normal",
                               "constant",         "too few runs", "missing readings",
-                              "too few readings", "expired", "no readings"};
+                              "too few readings", "expired",      "no readings"};
   return kNames.at(static_cast<std::size_t>(verdict));
 }
 

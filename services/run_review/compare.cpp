@@ -24,8 +24,9 @@ task::Task<Result<std::vector<sensors::Run>>> find_lost_runs(
   co_return runs;
 }
 
-task::Task<Result<std::vector<sensors::Run>>> find_baseline(sensors::Client store, sensors::Run run,
-                                                            CompareOptions options, std::vector<sensors::SensorInfo> infos) {
+task::Task<Result<std::vector<sensors::Run>>> find_baseline(
+    sensors::Client store, sensors::Run run, CompareOptions options,
+    std::vector<sensors::SensorInfo> infos) {
   sensors::RunsQuery earlier = options.baseline;
   earlier.station = run.station;
   earlier.recipe = run.recipe;

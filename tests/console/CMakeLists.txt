@@ -17,7 +17,7 @@ cohort_add_test(tst_console_timeline LABEL console SOURCES tst_console_timeline.
 cohort_add_test(tst_console_bridge LABEL console SOURCES tst_console_bridge.cpp
   DEPS console_bridge)
 cohort_add_test(tst_console_review LABEL console SOURCES tst_console_review.cpp
-  DEPS console_bridge console_models)
+  DEPS console_bridge console_models sensors sensors_client task)
 cohort_add_test(tst_console_pages LABEL console GUI SOURCES tst_console_pages.cpp
   DEPS console_bridge console_pages console_models)
 cohort_add_test(tst_console_acceptance LABEL console GUI SOURCES tst_console_acceptance.cpp

@@ -8,11 +8,14 @@
 #include <QtTest/QTest>
 #include <cmath>
 
+#include "console/bridge/history/history_answers.h"
 #include "console/bridge/recording/recorded_source.h"
 #include "console/models/history/event_lanes.h"
 #include "console/models/history/readings_export.h"
 #include "console/models/history/readings_table.h"
 #include "console/plant_fixture.h"
+#include "platform/task/scheduler.h"
+#include "sensors/store/memory_store.h"
 
 using namespace cohort::console;
 using namespace cohort::console::fixture;
@@ -57,6 +60,26 @@ struct Bench {
   Review review;
   qint64 nowNs = 0;
 };
+
+cohort::task::Task<void> storeAnswer(Past past, HistoryQuestion query, HistoryAnswer* answer) {
+  *answer = co_await answerHistory(std::move(past), std::move(query));
+}
+
+/// Answers a query from a store with the readings 0 to 99 s, of which the first 50 s have expired.
+template <typename Answer, typename Query>
+Answer answerWithHorizon(const Query& query) {
+  namespace sensors = cohort::sensors;
+  const auto store = std::make_shared<sensors::MemoryStore>();
+  const sensors::SensorId sensor = store->declare({"Ma.flow", "Ma", "flow", "l/min"}).value();
+  for (qint64 second = 50; second < 100; ++second)
+    store->append(sensor, {.time = {kStartNs + second * kSecond}}).value();
+  store->adopt_horizon(sensors::DataClass::kReadings, {kStartNs + 50 * kSecond}, 0);
+  HistoryAnswer answer;
+  cohort::task::Scheduler scheduler;
+  scheduler.spawn(storeAnswer({sensors::Client(nullptr, {.store = store})}, {1, query}, &answer));
+  scheduler.run({});
+  return std::get<Answer>(answer.body);
+}
 
 QList<Sample> everySecond(int count) {
   QList<Sample> samples;
@@ -122,6 +145,21 @@ class TstConsoleReview : public QObject {
     QCOMPARE(silences.size(), 1);
     QCOMPARE(silences.first().reason, QStringLiteral("no link to Ma"));
     QCOMPARE(silences.first().span, trend.gaps.first().span);
+  }
+
+  void expiredPeriod_isNamedInTrendsStatisticsAndReadings() {
+    const TimeSpan span{kStartNs, kStartNs + 90 * kSecond};
+    const qint64 horizonNs = kStartNs + 50 * kSecond;
+    const QString name = flow().name;
+    QCOMPARE(answerWithHorizon<Trend>(TrendQuestion{name, span}).expiredBeforeNs, horizonNs);
+    QCOMPARE(answerWithHorizon<ReadingsPage>(PageQuestion{name, span}).expiredBeforeNs, horizonNs);
+    const auto readings = answerWithHorizon<Readings>(ReadingsQuestion{{name}, span});
+    QVERIFY(readingsSummary(readings, span, Zone::kUtc).endsWith(u"have expired."));
+    const auto statistics = answerWithHorizon<Statistics>(StatisticsQuestion{name, span});
+    const QList<Cell> cells =
+        statisticsRows({{name, {}, {}, statistics, {}}}, true, Zone::kUtc).first().cells;
+    QCOMPARE(cells.at(2).text, QStringLiteral("expired"));
+    QCOMPARE(cells.last().text, QStringLiteral("partly expired"));
   }
 
   void zoomBetweenTwoReadings_stillHasTheLine() {

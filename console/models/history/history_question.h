@@ -77,7 +77,7 @@ struct Statistics {
   double last = 0;
   std::optional<double> mean;       ///< over the time that has values, along straight lines
   std::optional<double> goodShare;  ///< of the time, 0..1
-  qint64 expiredBeforeNs = 0;  ///< As in Trend.
+  qint64 expiredBeforeNs = 0;       ///< As in Trend.
 };
 
 /// Every reading that was taken, or may have been, within a stretch of time.
@@ -106,8 +106,8 @@ struct PageQuestion {
   bool operator==(const PageQuestion&) const = default;
 };
 struct ReadingsPage {
-  QList<Sample> samples;  ///< in order of time
-  bool more = false;      ///< go on behind the last one
+  QList<Sample> samples;       ///< in order of time
+  bool more = false;           ///< go on behind the last one
   qint64 expiredBeforeNs = 0;  ///< As in Trend.
 };
 

@@ -78,7 +78,7 @@ struct RunExportQuery {
 };
 struct RunExport {
   QByteArray contents;
-  qint64 guardedCells = 0;  ///< Number of cells guarded against evaluation as formulas.
+  qint64 guardedCells = 0;     ///< Number of cells guarded against evaluation as formulas.
   qint64 expiredBeforeNs = 0;  ///< The store's horizon, if the file lacks expired data.
 };
 

@@ -74,7 +74,10 @@ QList<TableRow> lotRunRows(const QList<LotRuns::Row>& sensors) {
   QList<TableRow> rows;
   for (const LotRuns::Row& row : sensors) {
     QList<Cell> cells{cellOf(row.sensor), cellOf(row.unit)};
-    cells << runValueCells(row.values) << cellOf(row.isComplete ? tr("yes") : row.isExpired ? tr("no (expired)") : tr("no"));
+    cells << runValueCells(row.values)
+          << cellOf(row.isComplete  ? tr("yes")
+                    : row.isExpired ? tr("no (expired)")
+                                    : tr("no"));
     rows.append({row.sensor, cells});
   }
   return rows;

@@ -29,7 +29,8 @@ QString expiryText(qint64 horizonNs, Zone zone) {
   return tr("Readings before %1 have expired").arg(dateTimeText(horizonNs / kNsPerMs, zone));
 }
 
-QList<TrendPoint> pointsOf(const QList<Sample>& samples, const QList<SensorGap>& gaps, qint64 expiredBeforeNs) {
+QList<TrendPoint> pointsOf(const QList<Sample>& samples, const QList<SensorGap>& gaps,
+                           qint64 expiredBeforeNs) {
   QList<TrendPoint> points;
   points.reserve(samples.size());
   auto gap = gaps.cbegin();

@@ -21,7 +21,8 @@ struct Silence {
 QString expiryText(qint64 horizonNs, Zone zone);
 
 /// Single readings as points; a point after a gap says so.
-QList<TrendPoint> pointsOf(const QList<Sample>& samples, const QList<SensorGap>& gaps, qint64 expiredBeforeNs = 0);
+QList<TrendPoint> pointsOf(const QList<Sample>& samples, const QList<SensorGap>& gaps,
+                           qint64 expiredBeforeNs = 0);
 
 /// The usual distance of two readings; 0 where too few are known to say.
 qint64 cadenceOf(const Trend& trend);

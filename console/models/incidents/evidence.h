@@ -42,7 +42,7 @@ QList<SensorInfo> sensorsOf(const PlantState& state, const EvidenceSubject& subj
 struct EvidencePlot {
   SensorInfo sensor;
   QList<Sample> samples;
-  QString fault;  ///< Error message if the samples could not be read.
+  QString fault;               ///< Error message if the samples could not be read.
   qint64 expiredBeforeNs = 0;  ///< The store's horizon, if the period starts before it.
 };
 

@@ -132,7 +132,7 @@ void HistoryPage::endExport(const QString& fault, qint64 readings) {
   if (!saved) return say(tr("Could not write %1: %2").arg(path, why));
   const QString written = readings > 0 ? tr("Wrote %1 readings to %2").arg(readings).arg(path)
                                        : tr("Wrote %1").arg(path);
-  say(horizonNs == 0 ? written : tr("%1. %2").arg(expiryText(horizonNs, zone()), written));
+  say(horizonNs == 0 ? written : tr("%1. %2").arg(expiryText(horizonNs, snapshot().zone), written));
 }
 
 }  // namespace cohort::console

@@ -111,7 +111,8 @@ void print_comparison(const Context& context, const Comparison& comparison, std:
                                  format_duration(comparison.baseline_duration_ns())));
   context.line("Result    " + comparison.result_text());
   if (comparison.sensors.empty()) return;
-  if (comparison.expired_before.ns > 0) context.line("Traces    " + expired_traces_text(comparison));
+  if (comparison.expired_before.ns > 0)
+    context.line("Traces    " + expired_traces_text(comparison));
   Table table("SENSOR|RESULT|>DISTANCE|>LIMIT|RECIPE STEP|>MEAN|>BASELINE|UNIT|>RUNS");
   for (const SensorComparison& each : comparison.sensors) {
     const sensors::Score& score = each.score;

@@ -15,8 +15,8 @@ struct ChartSize {
 };
 
 /// Each column reaches from the least to the greatest reading of its time, so none is lost; without
-/// readings it is empty, and with unusable ones only it shows "x". The expired period is shaded with "░". A line below marks with "!"
-/// where an alarm came, with "·" other events.
+/// readings it is empty, and with unusable ones only it shows "x". The expired period is shaded
+/// with "░". A line below marks with "!" where an alarm came, with "·" other events.
 std::vector<std::string> chart(const sensors::WindowAnswer& answer,
                                const std::vector<sensors::Event>& events, const ChartSize& size);
 

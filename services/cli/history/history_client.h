@@ -43,7 +43,7 @@ std::string value_text(const sensors::Reading& reading, const std::string& unit)
 /// "± 0.5 ms", of its time.
 std::string error_text(const sensors::Reading& reading);
 /// Returns "good", "uncertain, partial", "no data", "expired" or "partly expired".
-std::string status_text(const aggregate::Value& value, bool is_expired);
+std::string status_text(const aggregate::Value& value, bool is_expired = false);
 wire::Message reading_row(const sensors::Reading& reading);
 wire::Message event_row(const sensors::Event& event);
 void print_events(const Context& context, const std::vector<sensors::Event>& events);

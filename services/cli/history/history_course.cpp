@@ -90,7 +90,8 @@ task::Task<Exit> show_plot(Context context, HistoryOptionsPointer options) {
                                 : "no usable readings in this interval");
   }
   print_events(context, events->events);
-  if (horizon.ns > 0) context.line((lines.empty() ? "" : "░ ") + expiry_notice("readings", horizon));
+  if (horizon.ns > 0)
+    context.line((lines.empty() ? "" : "░ ") + expiry_notice("readings", horizon));
   report_expiry(context, "events", events->expired_before);
   co_return Exit::kOk;
 }

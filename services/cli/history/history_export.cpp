@@ -39,7 +39,8 @@ std::vector<Cell> row_of(const sensors::SensorInfo& sensor, const Reading& readi
 }
 
 task::Task<Result<std::int64_t>> write_readings(Context context, std::string sensor,
-                                                TimeRange range, table::Writer* writer, WallTime* horizon) {
+                                                TimeRange range, table::Writer* writer,
+                                                WallTime* horizon) {
   std::int64_t rows = 0;
   sensors::ReadingsQuery question{std::move(sensor), range.from, range.to};
   for (bool more = true; more;) {
@@ -143,7 +144,8 @@ task::Task<Result<std::int64_t>> write_time_range(Context context, ExportOptions
     AggregateQuery one = *question;
     one.sensors = {sensor};
     Result<std::int64_t> written = 0;
-    if (exports_readings) written = co_await write_readings(context, sensor, range, writer.get(), horizon);
+    if (exports_readings)
+      written = co_await write_readings(context, sensor, range, writer.get(), horizon);
     if (!exports_readings) written = co_await write_aggregates(context, one, writer.get(), horizon);
     if (!written) co_return written;
     rows += *written;
@@ -170,7 +172,8 @@ task::Task<Result<std::int64_t>> write_runs(Context context, ExportOptionsPointe
       co_await select_runs(context, options->selection, options->times, sensors::kMaxRunsPerQuery);
   if (!found) co_return std::unexpected(found.error());
   if (found->total > found->runs.size() || found->is_total_partial) {
-    co_return make_error(Errc::kLimit, total_text(*found) + " runs match, but the maximum is " + text_of(found->runs.size()) + "; use --from and --to");
+    co_return make_error(Errc::kLimit, total_text(*found) + " runs match, but the maximum is " +
+                                           text_of(found->runs.size()) + "; use --from and --to");
   }
   *horizon = found->expired_before;
   RunProgress progress(context, found->runs.size());
@@ -180,9 +183,10 @@ task::Task<Result<std::int64_t>> write_runs(Context context, ExportOptionsPointe
   };
   const auto layout = options->statistics ? kStatistics : options->wide ? kWide : kLong;
   const services::run_review::ExportOptions request{found->runs, options->sensors, layout, format,
-                                                    csv, on_progress, horizon};
+                                                    csv,         on_progress,      horizon};
   const auto rows = co_await services::run_review::export_runs(store_of(context), request, out);
-  if (rows && *rows == 0 && horizon->ns == 0) context.printer->problem("the selected runs have no readings");
+  if (rows && *rows == 0 && horizon->ns == 0)
+    context.printer->problem("the selected runs have no readings");
   co_return rows;
 }
 
@@ -204,7 +208,8 @@ task::Task<Exit> export_history(Context context, ExportOptionsPointer options) {
                               .guarded_cells = &guarded_cells};
   const auto write = options->selection.is_empty() ? write_time_range : write_runs;
   WallTime horizon;
-  const Result<std::int64_t> rows = co_await write(context, options, *format, csv, &file->stream(), &horizon);
+  const Result<std::int64_t> rows =
+      co_await write(context, options, *format, csv, &file->stream(), &horizon);
   if (!rows) co_return failed(context, rows.error(), false);
   if (const Result<void> closed = file->commit(); !closed) {
     context.printer->problem(closed.error().text);

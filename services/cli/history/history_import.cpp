@@ -242,7 +242,8 @@ task::Task<Result<Outcome>> reconcile_import(Context context, ImportedFiles* fil
     sizes[sensors::class_of(sensor.info())].add(sensor.readings());
   }
   for (const sensors::Run& run : outcome.runs) sizes.results.add(run);
-  const auto warnings = co_await check_retention(store_of(context), sizes, client::Loop::wall_now());
+  const auto warnings =
+      co_await check_retention(store_of(context), sizes, client::Loop::wall_now());
   if (!warnings) co_return std::unexpected(warnings.error());
   files->remarks.set_file({});
   for (const std::string& warning : *warnings) files->remarks.warn(warning);

@@ -181,7 +181,8 @@ void show_at(const Context& context, const AggregateQuery& question,
       context.line(row.to_json());
     }
     const bool is_raw = value.value && value.origin == aggregate::Origin::kRaw;
-    table.row({sensor.name, number_of(value), sensor.unit, status_text(value, answer.is_expired(sensor, question.from)),
+    table.row({sensor.name, number_of(value), sensor.unit,
+               status_text(value, answer.is_expired(sensor, question.from)),
                !value.value ? std::string(kNothing)
                : is_raw     ? "measured"
                             : "interpolated"});
@@ -201,7 +202,7 @@ std::string status_of(std::span<const Value> row, bool is_expired) {
   if (is_bridged) return "uncertain, no good readings";
   Value value = *std::ranges::max_element(row, {}, &Value::quality);
   value.is_partial = std::ranges::any_of(row, &Value::is_partial);
-  return status_text(value, false);
+  return status_text(value);
 }
 
 /// Rows of one sensor without readings that say the same become one, with their number.

@@ -6,7 +6,6 @@
 #include <iterator>
 
 #include "sensors/store/chunk.h"
-#include "services/cli/history/store_forecast.h"
 #include "services/cli/words.h"
 
 namespace cohort::cli {
@@ -18,6 +17,10 @@ using sensors::DataClass;
 
 /// Size of a chunk's or run's header and index entries.
 constexpr std::int64_t kRowOverheadBytes = 160;
+
+std::string megabytes_text(std::int64_t bytes) {
+  return fmt::format("{:.1f} MB", static_cast<double>(bytes) / 1e6);
+}
 
 /// Returns the usage of a class. A member of release 0.3 has a single limit, in readings.
 ClassUsage class_usage(const sensors::MemberDigest& member, DataClass which) {
@@ -64,9 +67,9 @@ class RetentionCheck {
                     fmt::format("retention.{}.max_days", name_));
     }
     if (size_.first >= usage_.accepts_from) return {};
-    return refuse(fmt::format("is full and accepts no {} before {}", name_,
-                              moment_text(usage_.accepts_from)),
-                  budget_key(usage_.limits.max_items > 0));
+    return refuse(
+        fmt::format("is full and accepts no {} before {}", name_, moment_text(usage_.accepts_from)),
+        budget_key(usage_.limits.max_items > 0));
   }
 
   /// Returns the time before which stored data would expire, or zero if none would.
@@ -86,10 +89,11 @@ class RetentionCheck {
                                 usage_.limits.max_items, name_, size_.items, kept),
                     member_.classes ? "--keep of the sensor service" : "plant.max_disk_mb");
     }
-    return refuse(fmt::format("has {} for {}: the import needs about {}, and newer data uses {}",
-                              size_text(usage_.limits.max_bytes), name_, size_text(size_.bytes),
-                              size_text(stored_bytes(usage_, kept))),
-                  budget_key(false));
+    return refuse(
+        fmt::format("has {} for {}: the import needs about {}, and newer data uses {}",
+                    megabytes_text(usage_.limits.max_bytes), name_, megabytes_text(size_.bytes),
+                    megabytes_text(stored_bytes(usage_, kept))),
+        budget_key(false));
   }
 
   void add_warnings(WallTime horizon, std::vector<std::string>& warnings) const {
@@ -116,9 +120,10 @@ class RetentionCheck {
   std::unexpected<Error> refuse(const std::string& cause, const std::string& key) const {
     return make_error(
         Errc::kRefused,
-        fmt::format("nothing was imported, because data from {} would expire at once: site {} {}; "
-                    "raise {} in the plant file and restart the sensor service, or import newer data",
-                    moment_text(size_.first), member_.member.site().value, cause, key));
+        fmt::format(
+            "nothing was imported, because data from {} would expire at once: site {} {}; "
+            "raise {} in the plant file and restart the sensor service, or import newer data",
+            moment_text(size_.first), member_.member.site().value, cause, key));
   }
 
   const sensors::MemberDigest& member_;

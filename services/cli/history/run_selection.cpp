@@ -101,9 +101,8 @@ task::Task<Result<sensors::RunsAnswer>> select_runs(Context context, RunSelectio
       answer->is_total_partial ? "the search stopped early, so narrow it with --from and --to"
       : answer->expired_before.ns > 0 ? expiry_notice("runs", answer->expired_before)
                                       : "'cohort history runs' lists the runs";
-  co_return make_error(
-      Errc::kRefused,
-      fmt::format("no completed run matches {}; {}", describe_selection(selection, times), hint));
+  co_return make_error(Errc::kRefused, fmt::format("no completed run matches {}; {}",
+                                                   describe_selection(selection, times), hint));
 }
 
 std::string total_text(const sensors::RunsAnswer& answer) {

@@ -66,7 +66,8 @@ task::Task<Exit> print_run_statistics(Context context, std::vector<sensors::Run>
                row.is_expired() ? "no (expired)" : text_of(row.is_complete)});
   }
   if (!context.json) context.printer->table(table);
-  const auto horizon = co_await services::run_review::find_horizon(store_of(context), &*rows, *infos);
+  const auto horizon =
+      co_await services::run_review::find_horizon(store_of(context), &*rows, *infos);
   if (!horizon) co_return failed(context, horizon.error(), false);
   report_expiry(context, "readings", *horizon);
   co_return Exit::kOk;

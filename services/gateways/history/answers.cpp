@@ -90,7 +90,8 @@ task::Task<Result<HistoryAnswers::Sensors>> HistoryAnswers::matching(Statement s
   co_return std::move(*sensors);
 }
 
-task::Task<Result<json>> HistoryAnswers::answer(Statement statement, std::string epoch, WallTime* expired_before) const {
+task::Task<Result<json>> HistoryAnswers::answer(Statement statement, std::string epoch,
+                                                WallTime* expired_before) const {
   const json nothing = json::array();
   const bool is_ours =
       statement.measurement.empty() || statement.measurement == influxql::kMeasurement;
@@ -109,7 +110,8 @@ task::Task<Result<json>> HistoryAnswers::answer(Statement statement, std::string
   co_return names_json(statement, known);
 }
 
-task::Task<Result<json>> HistoryAnswers::select(Statement statement, std::string epoch, WallTime* expired_before) const {
+task::Task<Result<json>> HistoryAnswers::select(Statement statement, std::string epoch,
+                                                WallTime* expired_before) const {
   auto sensors = co_await matching(statement);
   if (!sensors) co_return std::unexpected(sensors.error());
   if (sensors->size() > kSeries) {
@@ -168,7 +170,8 @@ task::Task<Result<std::vector<WallTime>>> HistoryAnswers::edges(Selection& selec
     }
     const auto answer = co_await store_.ask(question);
     if (!answer) co_return std::unexpected(answer.error());
-    selection.expired_before = std::max(answer->expired_before.readings, answer->expired_before.results);
+    selection.expired_before =
+        std::max(answer->expired_before.readings, answer->expired_before.results);
     from = end;
     for (const aggregate::Value& value : answer->values) {
       if (value.value) from = std::min(from, value.time);
@@ -223,7 +226,8 @@ void HistoryAnswers::take(const sensors::AggregateQuery& question,
   for (std::size_t i = 0; i < answer.sensors.size() && rest.size() >= steps * width; ++i) {
     // Readings in a different unit belong to a separate series.
     const bool is_same = answer.sensors[i] == series[i].sensor;
-    series[i].expired_before = std::max(series[i].expired_before, answer.expired_before[sensors::class_of(answer.sensors[i])]);
+    series[i].expired_before = std::max(
+        series[i].expired_before, answer.expired_before[sensors::class_of(answer.sensors[i])]);
     for (std::size_t step = 0; step < steps; ++step, rest = rest.subspan(width)) {
       if (!is_same) continue;
       SeriesRow& row = series[i].rows[first + step];
@@ -286,8 +290,8 @@ task::Task<Result<HistoryAnswers::Series>> HistoryAnswers::latest_rows(Selection
     to.ns = from.ns - 1;
     width_ns = std::min(width_ns, kLastTime.ns / kGrowthFactor) * kGrowthFactor;
   }
-  const bool are_all_retained = all.rows.size() >= wanted && !all.rows.empty() &&
-                                all.rows.front().time >= all.expired_before;
+  const bool are_all_retained =
+      all.rows.size() >= wanted && !all.rows.empty() && all.rows.front().time >= all.expired_before;
   if (are_all_retained) all.expired_before = {};
   co_return all;
 }

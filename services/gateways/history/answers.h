@@ -41,7 +41,7 @@ class HistoryAnswers {
     WallTime to;                       ///< End of the time range; both ends are inclusive.
     std::vector<WallTime> edges = {};  ///< Bucket boundaries, including the end of the last bucket.
     Sensors sensors;
-    std::size_t read = 0;  ///< Raw readings scanned so far.
+    std::size_t read = 0;          ///< Raw readings scanned so far.
     WallTime expired_before = {};  ///< The latest horizon that affects the result.
   };
   /// One sensor's result rows, with a value per term.
@@ -58,7 +58,8 @@ class HistoryAnswers {
   };
 
   task::Task<Result<Sensors>> matching(influxql::Statement statement) const;
-  task::Task<Result<nlohmann::json>> select(influxql::Statement statement, std::string epoch, WallTime* expired_before) const;
+  task::Task<Result<nlohmann::json>> select(influxql::Statement statement, std::string epoch,
+                                            WallTime* expired_before) const;
   /// Computes the bucket boundaries. Returns an empty list if there are no readings.
   task::Task<Result<std::vector<WallTime>>> edges(Selection& selection) const;
 

@@ -51,7 +51,8 @@ task::Task<HttpResponse> HistoryGateway::answer(HttpRequest request) {
   json results = json::array();
   for (influxql::Statement& statement : *statements) {
     WallTime horizon;
-    const auto series = co_await answers_.answer(std::move(statement), request.query["epoch"], &horizon);
+    const auto series =
+        co_await answers_.answer(std::move(statement), request.query["epoch"], &horizon);
     json result{{"statement_id", results.size()}};
     if (!series) result["error"] = series.error().text;
     if (series && !series->empty()) result["series"] = *series;

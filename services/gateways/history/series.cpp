@@ -45,7 +45,8 @@ bool is_whole(const influxql::Term& term) {
 }
 
 /// The values of one term, in the order of the answer.
-void fill_term(std::vector<SeriesRow>& rows, std::size_t term, const influxql::Statement& made, WallTime horizon) {
+void fill_term(std::vector<SeriesRow>& rows, std::size_t term, const influxql::Statement& made,
+               WallTime horizon) {
   const bool is_count = made.terms[term].function == "count";
   const auto written = [whole = is_whole(made.terms[term])](double value) {
     return whole ? std::trunc(value) : value;
@@ -136,7 +137,8 @@ std::optional<double> column_of(const influxql::Column& column, const SeriesRow&
 
 }  // namespace
 
-std::vector<SeriesRow> shaped(std::vector<SeriesRow> rows, const influxql::Statement& statement, WallTime expired_before) {
+std::vector<SeriesRow> shaped(std::vector<SeriesRow> rows, const influxql::Statement& statement,
+                              WallTime expired_before) {
   if (!statement.stretches || statement.fill == Fill::kNone) std::erase_if(rows, has_no_value);
   const auto first = std::ranges::find_if_not(rows, has_no_value);
   if (first == rows.end()) return {};
@@ -147,7 +149,8 @@ std::vector<SeriesRow> shaped(std::vector<SeriesRow> rows, const influxql::State
     if (statement.fill != Fill::kNone) fill_term(rows, i, statement, expired_before);
   }
   if (statement.transform.kind != influxql::Transform::Kind::kNone) {
-    for (std::size_t i = 0; i < statement.terms.size(); ++i) transform_term(rows, i, statement, expired_before);
+    for (std::size_t i = 0; i < statement.terms.size(); ++i)
+      transform_term(rows, i, statement, expired_before);
     std::erase_if(rows, has_no_value);
   }
   const std::size_t begin = std::min(statement.rows.offset, rows.size());

@@ -19,3 +19,4 @@ target_compile_definitions(tst_catalog PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOUR
 cohort_add_test(tst_wip_sheet LABEL unit SOURCES tst_wip_sheet.cpp DEPS base dispatch scheduling lot_archive_file wip_sheet)
 cohort_add_test(tst_traveler LABEL unit SOURCES tst_traveler.cpp DEPS base dispatch traveler)
 cohort_add_test(tst_lot_comparison LABEL unit SOURCES tst_lot_comparison.cpp DEPS base cli)
+cohort_add_test(tst_import_retention LABEL unit SOURCES tst_import_retention.cpp DEPS base sensors cli)

@@ -62,6 +62,16 @@ class TstHistoryChart : public QObject {
                                                           "events │ ! ·\n"));
   }
 
+  void expiredPeriod_isShaded() {
+    WindowAnswer answer;
+    answer.to = WallTime{40};
+    answer.expired_before = WallTime{20};
+    add(answer, 0, 0, 0);
+    add(answer, 30, 3, 3);
+    QCOMPARE(picture(answer, {}, {4, 2}), std::string("3 │░░ ▀\n"
+                                                      "0 │▄░\n"));
+  }
+
   void courseWithoutAValue_hasNoPicture() {
     WindowAnswer answer;
     answer.to = WallTime{40};

@@ -32,6 +32,12 @@ class Gateway {
     store_->append(id, reading).value();
   }
 
+  void expire(std::int64_t seconds) {
+    store_->adopt_horizon(sensors::DataClass::kReadings, {seconds * kSecond}, 0);
+  }
+  /// Returns the horizon that the last query reported, in seconds.
+  std::int64_t horizon() const { return horizon_.ns / kSecond; }
+
   /// Returns the series, with times in seconds, or the error text.
   json ask(const std::string& text) {
     auto parsed =
@@ -54,12 +60,14 @@ class Gateway {
 
  private:
   task::Task<void> take(const HistoryAnswers& answers, influxql::Statement statement) {
-    const auto series = co_await answers.answer(std::move(statement), "s");
+    horizon_ = {};
+    const auto series = co_await answers.answer(std::move(statement), "s", &horizon_);
     answered_ = series ? *series : json(series.error().text);
   }
 
   std::shared_ptr<sensors::MemoryStore> store_ = std::make_shared<sensors::MemoryStore>();
   json answered_;
+  WallTime horizon_;
 };
 
 std::string at(std::int64_t seconds, const char* values) {
@@ -166,6 +174,30 @@ class TstHistoryAnswers : public QObject {
     QCOMPARE(names(" WHERE unit = 'C'"), std::string("ac"));
     QCOMPARE(names(" WHERE value >= 2 OR sensor = 'a'"), std::string("abc"));
     QCOMPARE(names(" WHERE time > 2000000000s"), std::string());
+  }
+
+  void expiredBuckets_areNeitherFilledNorCounted() {
+    Gateway gateway;
+    gateway.add("s", kTen, 1);
+    gateway.add("s", kTen + 120, 5);
+    gateway.expire(kTen + 120);
+    const auto range = [](std::int64_t from) {
+      return " FROM readings WHERE time >= " + std::to_string(kTen + from) + "s AND time < " +
+             std::to_string(kTen + 180) + "s GROUP BY time(1m)";
+    };
+    for (const std::string fill : {"", " fill(0)", " fill(previous)", " fill(linear)"}) {
+      for (const std::string function : {"mean", "median"}) {
+        QCOMPARE(
+            gateway.rows("SELECT count(value), " + function + "(value)" + range(0) + fill),
+            "[" + at(0, "1.0,1.0") + "," + at(60, "null,null") + "," + at(120, "1.0,5.0") + "]");
+        QCOMPARE(gateway.horizon(), kTen + 120);
+      }
+    }
+    QCOMPARE(gateway.rows("SELECT difference(value) FROM readings"), std::string("no series"));
+    gateway.ask("SELECT mean(value)" + range(120));
+    QCOMPARE(gateway.horizon(), 0);
+    gateway.ask("SELECT value FROM readings ORDER BY time DESC LIMIT 1");
+    QCOMPARE(gateway.horizon(), 0);
   }
 
   void showStatements_listExistingNames() {

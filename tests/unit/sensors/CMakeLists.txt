@@ -55,3 +55,6 @@ cohort_add_test(tst_sensor_capacity LABEL unit
   DEPS sensors_service sensors service_member station_service mini_fab core client tools wire task base TIMEOUT 120)
 cohort_add_test(tst_run_comparison LABEL unit SOURCES tst_run_comparison.cpp DEPS base sensors sensors_sqlite run_comparison)
 cohort_add_test(tst_retention_forecast LABEL unit SOURCES tst_retention_forecast.cpp DEPS base wire sensors sensors_sqlite sensors_service service_member)
+cohort_add_test(tst_expired_answers LABEL unit
+  SOURCES tst_expired_answers.cpp
+  DEPS base wire task aggregate sensors sensors_client sensors_sqlite control_charts run_comparison run_review)
