@@ -74,6 +74,7 @@ find_library(COHORT_ZINT zint REQUIRED)  # Debian 12 has no usable file for CMak
 find_package(absl REQUIRED)
 find_package(CURL REQUIRED)
 find_package(Protobuf REQUIRED)
+find_package(ZLIB REQUIRED)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(systemd REQUIRED IMPORTED_TARGET libsystemd)
 pkg_check_modules(mosquitto REQUIRED IMPORTED_TARGET libmosquitto)

@@ -52,9 +52,14 @@ cohort_add_executable(cohort-alarm-notification LAYER services_app COLD
 cohort_add_executable(cohort-history-forwarding LAYER services_app COLD
   SOURCES history_forwarding_main.cpp
   DEPS services_app history_forwarding sensors_config forwarder sinks gateways_config)
+
+cohort_add_library(record_shelf LAYER services_app
+  SOURCES record_shelf.cpp record_shelf.h
+  DEPS base store store_sqlite record
+  EXTERNAL Threads::Threads fmt::fmt)
 cohort_add_executable(cohort-recorder LAYER services_app
-  SOURCES record_shelf.cpp record_shelf.h recorder_main.cpp
-  DEPS services_app recorder_service store_sqlite)
+  SOURCES recorder_main.cpp
+  DEPS services_app recorder_service record_shelf)
 
 cohort_add_executable(cohort-remote-execution LAYER services_app COLD
   SOURCES posix_runner.cpp posix_runner.h remote_execution_main.cpp

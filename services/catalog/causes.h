@@ -60,6 +60,7 @@ inline constexpr std::string_view kReasonInvalid = "reason-invalid";
 inline constexpr std::string_view kRecipeNotApproved = "recipe-not-approved";
 inline constexpr std::string_view kRecipeStateInvalid = "recipe-state-invalid";
 inline constexpr std::string_view kRecipeUnknown = "recipe-unknown";
+inline constexpr std::string_view kRecordExpired = "record-expired";
 inline constexpr std::string_view kRecoveryPending = "recovery-pending";
 inline constexpr std::string_view kResistUnknown = "resist-unknown";
 inline constexpr std::string_view kResolveRequired = "resolve-required";

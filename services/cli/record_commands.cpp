@@ -41,18 +41,22 @@ struct RecordOptions {
   }
 };
 
-void report_entry_limit(const Context& context, const std::vector<Entry>& entries) {
-  if (std::ssize(entries) < recorder::kMaxEntries) return;
+/// Reports why a listing may lack older entries.
+void report_missing_entries(const Context& context, const RecordOptions& options,
+                            const recorder::Entries& listing) {
+  const bool lists_notes = options.question.subject == recorder::kShiftNote;
+  report_expiry(context, lists_notes ? "handover notes" : "events", listing.expired_before);
+  if (std::ssize(listing.entries) < recorder::kMaxEntries) return;
   context.printer->problem("only the last " + text_of(recorder::kMaxEntries) +
                            " events were read; use a shorter time range");
 }
 
 task::Task<Exit> list_entries(Context context, RecordOptions options) {
   const std::int64_t most = options.from.empty() ? options.last : recorder::kMaxEntries;
-  const auto entries = co_await recorder::read_entries(context.process(), options.question, most);
-  if (!entries) co_return failed(context, entries.error(), false);
-  report_entry_limit(context, *entries);
-  for (const Entry& entry : *entries) {
+  const auto listing = co_await recorder::read_listing(context.process(), options.question, most);
+  if (!listing) co_return failed(context, listing.error(), false);
+  report_missing_entries(context, options, *listing);
+  for (const Entry& entry : listing->entries) {
     if (context.json) {
       context.line(json_of(entry));
     } else {
@@ -154,15 +158,15 @@ task::Task<Exit> show_moment(Context context, RecordOptions options) {
 using Files = std::map<std::uint64_t, FileCheck>;
 
 task::Task<Result<Files>> read_files(Context context, ProcessId member) {
-  const recorder::ChaptersQuery question;
-  const auto chapters = co_await recorder::ask(context.process(), question, member);
+  const auto chapters = co_await recorder::read_chapters(context.process(), member);
   if (!chapters) co_return std::unexpected(chapters.error());
   Files files;
-  for (const recorder::ChapterName& chapter : chapters->chapters) {
+  for (const recorder::ChapterName& chapter : *chapters) {
     const recorder::FileCheckQuery check{chapter.first};
     auto answer = co_await recorder::ask(context.process(), check, member);
     if (!answer) co_return std::unexpected(answer.error());
-    files[chapter.first] = std::move(*answer);
+    if (answer->is_expired) files.clear();
+    if (!answer->is_expired) files[chapter.first] = std::move(*answer);
   }
   co_return files;
 }
@@ -191,7 +195,12 @@ MemberRow row_of(SiteId site, const Files& files, Files& known) {
   MemberRow row{site.value, files.size()};
   if (!files.empty()) row.from = files.begin()->first;
   if (!files.empty()) row.to = files.rbegin()->second.last;
+  const FileCheck* previous = nullptr;
   for (const auto& [first, file] : files) {
+    const bool follows_missing_file =
+        previous != nullptr && previous->damaged.empty() && previous->last + 1 < first;
+    if (follows_missing_file && file.holes == 0) ++row.holes;
+    previous = &file;
     const auto same = known.emplace(first, file).first;
     row.holes += file.holes;
     if (!is_equal(same->second, file)) row.state = "differs from entry " + std::to_string(first);
@@ -231,7 +240,7 @@ task::Task<Result<Moment>> beginning(Context context, RecordOptions options) {
   if (!options.from.empty()) {
     question.at = options.question.from;
   } else {
-    const recorder::ChaptersQuery which;
+    const recorder::ChaptersQuery which{.limit = 1};
     const auto files = co_await recorder::ask(context.process(), which);
     if (!files) co_return std::unexpected(files.error());
     question.number = files->chapters.empty() ? 0 : files->chapters.front().first - 1;
@@ -244,22 +253,22 @@ task::Task<Result<Moment>> beginning(Context context, RecordOptions options) {
 task::Task<Exit> export_record(Context context, RecordOptions options) {
   const Result<Moment> begin = co_await beginning(context, options);
   if (!begin) co_return failed(context, begin.error(), false);
-  const auto entries =
-      co_await recorder::read_entries(context.process(), options.question, recorder::kMaxEntries);
-  if (!entries) co_return failed(context, entries.error(), false);
-  report_entry_limit(context, *entries);
+  const auto listing =
+      co_await recorder::read_listing(context.process(), options.question, recorder::kMaxEntries);
+  if (!listing) co_return failed(context, listing.error(), false);
+  report_missing_entries(context, options, *listing);
+  const std::vector<Entry>& entries = listing->entries;
   auto file = config::OutputFile::create(options.file);
   if (!file) {
     context.printer->problem(file.error().text);
     co_return Exit::kRefused;
   }
-  const std::int64_t span_ns =
-      entries->empty() ? 0 : entries->back().at.ns - entries->front().at.ns;
+  const std::int64_t span_ns = entries.empty() ? 0 : entries.back().at.ns - entries.front().at.ns;
   ConsoleRecording recording(
       context.plant(), [&file](std::string_view line) { file->stream() << line << '\n'; },
       std::max<Duration>(seconds(1), Duration(span_ns / kTablesMost)));
   bool has_begun = false;
-  for (const Entry& entry : *entries) {
+  for (const Entry& entry : entries) {
     if (entry.number <= begin->number()) continue;
     if (!std::exchange(has_begun, true)) recording.begin(*begin, entry.at);
     recording.add(entry);
@@ -271,7 +280,7 @@ task::Task<Exit> export_record(Context context, RecordOptions options) {
     context.printer->problem(closed.error().text);
     co_return Exit::kRefused;
   }
-  context.line(count_text(std::ssize(*entries), "entry", "entries") +
+  context.line(count_text(std::ssize(entries), "entry", "entries") +
                " written; to view them: " + "cohort-console --demo " + options.file);
   co_return Exit::kOk;
 }

@@ -49,4 +49,21 @@ void print_event(const Context& context, WallTime at, std::optional<std::uint64_
                harmless(subject + "  " + fields));
 }
 
+std::string expiry_notice(std::string_view what, WallTime horizon) {
+  return std::string(what) + " before " + moment_text(horizon) + " have expired";
+}
+
+void report_expiry(const Context& context, std::string_view what, WallTime horizon) {
+  if (horizon.ns == 0) return;
+  const std::string text = expiry_notice(what, horizon);
+  if (!context.json) return context.printer->problem(text);
+  wire::Message notice;
+  set_horizon(notice, horizon);
+  context.printer->problem_json(notice.set("notice", text).to_json());
+}
+
+void set_horizon(wire::Message& row, WallTime horizon) {
+  if (horizon.ns > 0) row.set("expired_before_ns", horizon.ns);
+}
+
 }  // namespace cohort::cli

@@ -128,4 +128,12 @@ Exit changed(const Context& context, const Result<Answer>& answer, const std::st
   return Exit::kOk;
 }
 
+/// Returns a text such as "readings before 2026-11-23 10:00:00.000 UTC have expired".
+std::string expiry_notice(std::string_view what, WallTime horizon);
+/// Prints expiry_notice() on standard error, as an object with --json. Does nothing if `horizon` is
+/// zero.
+void report_expiry(const Context& context, std::string_view what, WallTime horizon);
+/// Adds the field `expired_before_ns`, unless `horizon` is zero.
+void set_horizon(wire::Message& row, WallTime horizon);
+
 }  // namespace cohort::cli

@@ -1,10 +1,11 @@
-# What a record is, and what a member keeps and answers of it.
+# The record's entries, snapshots and files, and the queries on them.
 cohort_add_library(record LAYER services
-  SOURCES answers.cpp limits.h moment.cpp moment.h record_files.cpp
-    record_files.h record_state.cpp record_state.h stays.cpp stays.h
-  DEPS base wire task store client tools services_protocols
-  EXTERNAL fmt::fmt)
+  SOURCES answers.cpp chapter.cpp chapter.h limits.h listing.cpp memory_files.h moment.cpp moment.h note_archive.cpp note_archive.h
+    packed_chapter.cpp packed_chapter.h packed_file.cpp packed_file.h record_files.cpp record_files.h
+    record_state.cpp record_state.h shelf.h stays.cpp stays.h
+  DEPS base wire task store client tools catalog services_protocols
+  EXTERNAL fmt::fmt ZLIB::ZLIB)
 cohort_add_library(recorder_service LAYER services INSTRUMENTED
-  SOURCES gatherer.cpp gatherer.h note_intake.cpp note_intake.h service.cpp service.h
-  DEPS base wire task store client tools services_protocols service_member gate record
+  SOURCES gatherer.cpp gatherer.h keeper.cpp keeper.h note_intake.cpp note_intake.h service.cpp service.h upkeep.cpp upkeep.h
+  DEPS base wire task store client tools sensors services_protocols service_member gate record
   EXTERNAL fmt::fmt)

@@ -68,12 +68,17 @@ struct Entries {
   std::vector<Entry> entries = {};  ///< Oldest first.
   std::uint64_t before = 0;         ///< Cursor for the next older page, if `more` is set.
   bool more = false;
+  /// The horizon, if this is the last page and earlier matches may have expired. Otherwise zero.
+  WallTime expired_before = {};
   static void fields(auto& io, auto& x) {
     io("entries", x.entries), io("before", x.before), io("more", x.more);
+    io.unless_default("expired_before_ns", x.expired_before);
   }
 };
-/// Query for entries. Each reply covers one file. If another lot's or station's event also changed
-/// the requested one, the entry is returned as a `lot.changed` with only the requested row.
+/// Query for entries. A reply searches only part of the record, so a page may be empty although
+/// `more` is set. If another lot's or station's event also changed the requested one, the entry is
+/// returned as a `lot.changed` with only the requested row. If the subject is exactly kShiftNote,
+/// the notes of expired chapters are included.
 struct ListingQuery {
   static constexpr std::string_view kQuestion = "list";
   using Answer = Entries;
@@ -92,6 +97,7 @@ struct ListingQuery {
 };
 
 /// Query for the plant's state at a time or after an entry. The reply is a Moment (moment.h).
+/// A point before the horizon is refused with the cause "record-expired".
 struct PointInTimeQuery {
   static constexpr std::string_view kQuestion = "at";
   using Answer = client::Message;
@@ -112,15 +118,23 @@ struct Chapters {
   std::uint64_t last = 0;
   std::uint64_t digest = 0;
   std::vector<ChapterName> chapters = {};
+  bool more = false;  ///< True if the limit excluded later chapters.
   static void fields(auto& io, auto& x) {
     io("last", x.last), io("digest", x.digest), io("chapters", x.chapters);
+    io.unless_default("more", x.more);
   }
 };
+/// Query for a member's chapters. Releases before 0.4 ignore `after` and `limit`.
 struct ChaptersQuery {
   static constexpr std::string_view kQuestion = "chapters";
   using Answer = Chapters;
-  bool current = false;  ///< True to skip members that are still catching up.
-  static void fields(auto& io, auto& x) { io.unless_default("current", x.current); }
+  bool current = false;     ///< True to skip members that are still catching up.
+  std::uint64_t after = 0;  ///< Only chapters that start after this entry are returned.
+  std::size_t limit = 0;    ///< Zero for no limit.
+  static void fields(auto& io, auto& x) {
+    io.unless_default("current", x.current), io.unless_default("after", x.after);
+    io.unless_default("limit", x.limit);
+  }
 };
 
 /// Summary of one file. Two members hold the same entries if both digests match.
@@ -131,9 +145,11 @@ struct FileCheck {
   std::uint64_t begins = 0;
   std::uint64_t ends = 0;
   std::int64_t holes = 0;
+  bool is_expired = false;  ///< True if the file has been deleted; the other fields are then zero.
   static void fields(auto& io, auto& x) {
     io("first", x.first), io.unless_default("damaged", x.damaged), io("last", x.last);
     io("begins", x.begins), io("ends", x.ends), io("holes", x.holes);
+    io.unless_default("expired", x.is_expired);
   }
 };
 struct FileCheckQuery {
@@ -147,16 +163,40 @@ struct FileCheckQuery {
 struct Fetched {
   std::uint64_t last = 0;
   std::vector<Bytes> items = {};
-  static void fields(auto& io, auto& x) { io("last", x.last), io.each("items", "item", x.items); }
+  /// The member's digest after the given entry. Set only for a joining member, and only by a member
+  /// that has this entry and has caught up.
+  std::optional<std::uint64_t> digest = {};
+  static void fields(auto& io, auto& x) {
+    io("last", x.last), io.each("items", "item", x.items), io("digest", x.digest);
+  }
 };
 struct FetchQuery {
   static constexpr std::string_view kQuestion = "fetch";
   using Answer = Fetched;
   std::uint64_t after = 0;
   bool current = false;  ///< True to skip members that are still catching up.
+  /// Set by a joining member: the last entry that it needs. If that member has no entries, the
+  /// reply skips the packed chapters, which it copies later with a PackedFileQuery.
+  std::optional<std::uint64_t> joined_after = {};
   static void fields(auto& io, auto& x) {
     io("after", x.after), io.unless_default("current", x.current);
+    io("joined_after", x.joined_after);
   }
+};
+
+/// Part of a packed chapter's file.
+struct PackedFilePart {
+  std::uint64_t size = 0;  ///< Size of the whole file.
+  Bytes bytes = {};
+  static void fields(auto& io, auto& x) { io("size", x.size), io("bytes", x.bytes); }
+};
+/// Requires feature::kPackedRecord. Refused if the member has no such packed chapter.
+struct PackedFileQuery {
+  static constexpr std::string_view kQuestion = "packed";
+  using Answer = PackedFilePart;
+  std::uint64_t first = 0;
+  std::uint64_t offset = 0;
+  static void fields(auto& io, auto& x) { io("first", x.first), io("offset", x.offset); }
 };
 
 /// One member's disk usage and retention limits.
@@ -186,7 +226,8 @@ task::Task<Result<client::Message>> ask_untyped(client::Process& process, Proces
                                                 client::Message question);
 
 /// Queries one member. By default, tries the local member first and then the others.
-/// Errors: kUnknownGroup (recorder not running), kRefused, any error from call().
+/// Errors: kUnknownGroup (recorder not running), kNotServing (still catching up), kRefused, any
+/// error from call().
 template <typename Question>
 task::Task<Result<typename Question::Answer>> ask(client::Process& process, Question question,
                                                   ProcessId member = {}) {
@@ -198,9 +239,17 @@ task::Task<Result<typename Question::Answer>> ask(client::Process& process, Ques
 
 inline constexpr std::int64_t kMaxEntries = 1'000'000;
 
-/// Reads the latest `max` matching entries across all files, oldest first. Errors: as for ask().
+/// Reads the latest `max` matching entries across all files, and joins the pages into one.
+/// Errors: as for ask().
+task::Task<Result<Entries>> read_listing(client::Process& process, ListingQuery question,
+                                         std::int64_t max, ProcessId member = {});
+/// Returns only the entries of read_listing(), for callers that need just the recent past.
 task::Task<Result<std::vector<Entry>>> read_entries(client::Process& process, ListingQuery question,
                                                     std::int64_t max);
+
+/// Lists all chapters of one member, page by page. Errors: as for ask().
+task::Task<Result<std::vector<ChapterName>>> read_chapters(client::Process& process,
+                                                           ProcessId member);
 
 inline constexpr std::size_t kMaxNoteCharacters = 2'000;
 

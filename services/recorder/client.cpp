@@ -5,9 +5,11 @@
 #include "platform/base/feature_table.h"
 #include "platform/tools/group_rpc.h"
 #include "platform/tools/plant_level.h"
+#include "services/catalog/causes.h"
 #include "services/gate/limits.h"
 #include "services/gate/service_call.h"
 #include "services/recorder/api.h"
+#include "services/recorder/limits.h"
 
 namespace cohort::services::recorder {
 
@@ -21,8 +23,15 @@ task::Task<Result<client::Message>> ask_one(client::Process& process, ProcessId 
       co_await tools::call(process, std::move(to), kReadEntry, std::move(question));
   if (!replies) co_return std::unexpected(replies.error());
   const client::Message& answer = replies->front().message;
-  if (answer.has("error")) co_return make_error(Errc::kRefused, answer.text("error"));
-  co_return answer;
+  if (answer.flag("behind")) {
+    co_return make_error(Errc::kNotServing,
+                         "the recorder is starting: it is still fetching entries that it missed; "
+                         "try again in a moment");
+  }
+  if (!answer.has("error")) co_return answer;
+  const std::string_view expired = catalog::cause::kRecordExpired;
+  co_return make_error(Errc::kRefused, answer.text("error"),
+                       answer.text("cause") == expired ? expired : std::string_view());
 }
 
 }  // namespace
@@ -47,34 +56,48 @@ task::Task<Result<client::Message>> ask_untyped(client::Process& process, Proces
       make_error(Errc::kNoReplyPossible, "no recorder member responded");
   for (const ProcessId one : members) {
     answer = co_await ask_one(process, one, question);
-    const bool is_last_word =
-        answer ? !answer->flag("behind") : answer.error().code == Errc::kRefused;
-    if (is_last_word) co_return answer;
+    if (answer || answer.error().code == Errc::kRefused) break;
   }
-  if (answer)
-    co_return make_error(
-        Errc::kNotServing,
-        "the recorder is starting: all members are still fetching entries that they "
-        "missed; try again in a moment");
   co_return answer;
 }
 
-task::Task<Result<std::vector<Entry>>> read_entries(client::Process& process, ListingQuery question,
-                                                    std::int64_t most) {
-  std::vector<Entry> newest_first;
-  bool more = true;
-  while (more && std::ssize(newest_first) < most) {
-    question.limit = most - std::ssize(newest_first);
-    Result<Entries> page = co_await ask(process, question);
+task::Task<Result<Entries>> read_listing(client::Process& process, ListingQuery question,
+                                         std::int64_t max, ProcessId member) {
+  Entries all;
+  all.more = true;
+  while (all.more && std::ssize(all.entries) < max) {
+    question.limit = max - std::ssize(all.entries);
+    Result<Entries> page = co_await ask(process, question, member);
     if (!page) co_return std::unexpected(page.error());
-    std::ranges::move(page->entries | std::views::reverse, std::back_inserter(newest_first));
-    // A member that does not move on must not make this loop for ever.
-    more =
+    std::ranges::move(page->entries | std::views::reverse, std::back_inserter(all.entries));
+    // A member whose cursor does not advance must not cause an endless loop.
+    all.more =
         page->more && page->before > 0 && (question.before == 0 || page->before < question.before);
-    question.before = page->before;
+    all.before = question.before = page->before;
+    all.expired_before = page->expired_before;
   }
-  std::ranges::reverse(newest_first);
-  co_return newest_first;
+  std::ranges::reverse(all.entries);
+  co_return all;
+}
+
+task::Task<Result<std::vector<Entry>>> read_entries(client::Process& process, ListingQuery question,
+                                                    std::int64_t max) {
+  Result<Entries> all = co_await read_listing(process, std::move(question), max);
+  if (!all) co_return std::unexpected(all.error());
+  co_return std::move(all->entries);
+}
+
+task::Task<Result<std::vector<ChapterName>>> read_chapters(client::Process& process,
+                                                           ProcessId member) {
+  std::vector<ChapterName> names;
+  ChaptersQuery query{.limit = limits::kAnswerChapters};
+  while (true) {
+    const Result<Chapters> page = co_await ask(process, query, member);
+    if (!page) co_return std::unexpected(page.error());
+    names.insert(names.end(), page->chapters.begin(), page->chapters.end());
+    if (!page->more || names.empty() || names.back().first <= query.after) co_return names;
+    query.after = names.back().first;
+  }
 }
 
 Result<void> validate_note(const ShiftNote& note, std::uint32_t level) {

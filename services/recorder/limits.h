@@ -1,4 +1,4 @@
-/// What a record of the plant may grow to. All members cut it at the same places.
+/// Size limits of the record (docs/formats/record.md).
 #pragma once
 
 #include <cstddef>
@@ -8,16 +8,26 @@
 
 namespace cohort::services::recorder::limits {
 
-inline constexpr std::uint64_t kChapterEntries = 5'000;        ///< then a new file begins
-inline constexpr std::size_t kChapterBytes = 4 * 1024 * 1024;  ///< or after so many
-inline constexpr std::size_t kChapters = 100;                  ///< the oldest file goes beyond
-inline constexpr std::size_t kPastLots = 500;                  ///< lots that are over, in a moment
-inline constexpr std::size_t kBatchItems = 500;                ///< handed in at once
+// A chapter ends at either of these limits, so all members end their chapters at the same entries.
+inline constexpr std::uint64_t kChapterEntries = 5'000;
+inline constexpr std::size_t kChapterBytes = 4 * 1024 * 1024;
+/// Number of chapters that release 0.3 kept with the default `max_disk_mb`.
+inline constexpr std::size_t kLegacyChapters = 100;
+/// Number of chapters that no byte budget deletes: the open one, and a complete one.
+inline constexpr std::size_t kMinChapters = 2;
+/// Maximum size of a packed file, and of each of its sections after decompression.
+inline constexpr std::size_t kMaxPackedBytes = 32 * 1024 * 1024;
+/// Maximum total size of the handover notes that outlive their chapters.
+inline constexpr std::size_t kMaxNoteBytes = 16 * 1024 * 1024;
+inline constexpr std::size_t kPastLots = 500;    ///< Maximum number of closed lots in a snapshot.
+inline constexpr std::size_t kBatchItems = 500;  ///< Maximum number of items in one update.
 inline constexpr std::size_t kBatchBytes = 256 * 1024;
-inline constexpr std::size_t kWaitingItems = 20'000;     ///< not handed in yet
-inline constexpr std::size_t kWaitingEntries = 20'000;   ///< while older ones are fetched
-inline constexpr std::size_t kAnswerBytes = 256 * 1024;  ///< of one answer
+inline constexpr std::size_t kWaitingItems = 20'000;    ///< Items that have not been submitted.
+inline constexpr std::size_t kWaitingEntries = 20'000;  ///< Entries buffered during catch-up.
+inline constexpr std::size_t kAnswerBytes = 256 * 1024;
 inline constexpr std::int64_t kAnswerEntries = 500;
-inline constexpr Duration kFetchPatience = seconds(20);  ///< until a hole is a hole
+inline constexpr std::size_t kAnswerChapters = 5'000;
+/// Time after which entries that no member has supplied are recorded as a gap.
+inline constexpr Duration kFetchPatience = seconds(20);
 
 }  // namespace cohort::services::recorder::limits

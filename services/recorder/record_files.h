@@ -1,108 +1,130 @@
-/// One member's copy of the record: chapters of consecutive entries, a file each, the oldest of
-/// which go (docs/formats/record.md). Single-threaded.
+/// One member's copy of the record: chapters of consecutive entries, each in its own file
+/// (docs/formats/record.md). Single-threaded. Reads block on disk I/O, except for the open chapter.
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <functional>
+#include <map>
 #include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "platform/base/bytes.h"
-#include "platform/base/result.h"
-#include "platform/base/time.h"
-#include "platform/store/store.h"
-#include "platform/wire/message.h"
-#include "services/recorder/limits.h"
-#include "services/recorder/record_state.h"
+#include "services/recorder/chapter.h"
+#include "services/recorder/note_archive.h"
+#include "services/recorder/packed_chapter.h"
+#include "services/recorder/shelf.h"
 
 namespace cohort::services::recorder {
 
-/// The folder of the files.
-class Shelf {
- public:
-  virtual ~Shelf() = default;
-  virtual std::vector<ChapterName> chapters() const = 0;  ///< ascending
-  /// Opens or creates. Errors: kIo, kCorrupt. Blocks: for the disk.
-  virtual Result<std::unique_ptr<store::Store>> open(const ChapterName& chapter) = 0;
-  virtual void remove(const ChapterName& chapter) = 0;
-  /// It is kept for people, and is no chapter any more.
-  virtual void set_aside(const ChapterName& chapter) = 0;
-  virtual std::string path_of(const ChapterName& chapter) const = 0;
-  /// Whether the disk needs more room than there is.
-  virtual bool is_short_of_room() const { return false; }
-  /// Beyond them the oldest one goes.
-  virtual std::size_t chapters_most() const { return limits::kChapters; }
-};
-
-/// A chapter that was read: the state before it, then its entries.
-struct Chapter {
-  RecordState begins;
-  std::vector<Bytes> entries;
+struct StoredChapter {
+  ChapterName name;
+  std::int64_t bytes = 0;  ///< File size; zero for the open chapter.
+  bool is_packed = false;
 };
 
 class RecordFiles {
  public:
   using Log = std::function<void(std::string_view)>;
-  /// `on_failure`: the disk refuses a write; later entries are not kept. Requires: the shelf
-  /// outlives the object.
+  /// `on_failure` is called if a write fails; later entries are not stored.
+  /// Requires: the shelf outlives this object.
   RecordFiles(Shelf& shelf, Log log, std::function<void(const Error&)> on_failure);
 
-  /// Goes on with the newest chapter that can be read; one that cannot is named and set aside.
-  /// Blocks: for the disk.
+  /// Lists the chapters and opens the newest readable one. Sets unreadable ones aside.
   void load();
 
-  std::uint64_t last() const { return last_; }  ///< of the last entry; 0: there is none
-  std::uint64_t digest() const { return digest_; }
+  // ---- writing
 
-  /// A new chapter; entries between the last one and it are a hole, which becomes an entry.
-  /// Requires: the item is a state's (RecordState::to_item), and lies not before last().
+  /// Returns the number of the last entry, or zero if there is none.
+  std::uint64_t last() const { return last_; }
+  std::uint64_t digest() const { return digest_; }
+  /// Starts a chapter. If entries are missing before it, adds a kHole entry for them.
+  /// Requires: `state` comes from RecordState::to_item(), and does not precede last().
   void begin(const Item& state);
-  /// Requires: a chapter has begun, and the entry's number is last() + 1.
+  /// Requires: a chapter is open, and the entry's number is last() + 1.
   void add(const Item& entry);
   /// Runs `calls`, and commits the entries that they add together.
   void commit_together(const std::function<void()>& calls);
-  /// Forgets entries that the other members never had. Ensures: last() <= number.
+  /// Discards entries that the other members never had. Ensures: last() <= number.
   void cut_after(std::uint64_t number);
+  /// Sets the open chapter aside and reopens the previous one. Requires: a chapter is open.
+  void discard_newest(std::string_view reason);
 
-  std::vector<ChapterName> chapters() const { return shelf_.chapters(); }
-  /// Errors: kCorrupt, kIo; the text names the file, which is set aside if it is damaged. The
-  /// pointer is good until the next call. Blocks: for the disk, unless it is the newest.
-  Result<const Chapter*> read(const ChapterName& name);
+  // ---- reading. Errors: kCorrupt, which sets the chapter aside, and kIo. Both name the file.
+
+  /// Returns the chapters in ascending order. The last one is open.
+  const std::deque<StoredChapter>& chapters() const { return chapters_; }
+  /// Counts the chapters whose first entry precedes `number`.
+  std::size_t count_before(std::uint64_t number) const;
+  /// Returns the chapter that starts at this entry, or null.
+  const StoredChapter* find(std::uint64_t first) const;
+  /// Returns the time up to which entries have expired, or zero if none have.
+  WallTime horizon() const;
+  /// Returns the same for handover notes.
+  WallTime note_horizon() const;
+  std::int64_t bytes() const;
+  /// Counts the chapters that were found corrupt since load().
+  std::size_t damage_count() const { return damage_count_; }
+  /// Counts how often a stored chapter has been opened for writing.
+  std::size_t reopen_count() const { return reopen_count_; }
+
+  /// Reads a whole chapter. A closed chapter never changes, so any thread may use it.
+  Result<std::shared_ptr<const Chapter>> read(StoredChapter chapter);
+  /// Visits the blocks of a chapter that may contain matching entries, newest first. An unpacked
+  /// chapter is a single block. Returns the number of the chapter's last entry.
+  Result<std::uint64_t> scan(StoredChapter chapter, const ListingQuery& query,
+                             const BlockVisitor& visit);
+  Result<ChapterExtent> extent(StoredChapter chapter);
+  /// Like extent(), but also verifies the file's checksums.
+  Result<ChapterExtent> verify(StoredChapter chapter);
+  Result<Bytes> read_packed_bytes(const ChapterName& name, std::uint64_t offset) const;
+
+  // ---- maintenance
+
+  /// Registers a closed chapter's packed file, and deletes its store if it has one.
+  void add_packed(const ChapterName& name, std::int64_t bytes);
+  /// Deletes the closed chapters that start before the entry.
+  void remove_before(std::uint64_t number);
+  NoteArchive& notes() { return notes_; }
 
  private:
-  Result<Chapter> read_file(const ChapterName& name);
-  Result<void> open(const ChapterName& name);
+  void open_newest();
+  Result<void> unpack(StoredChapter& stored, const Chapter& chapter);
+  Result<Chapter> read_store(const ChapterName& name);
+  Result<PackedChapter> open_packed(const ChapterName& name) const;
+  std::string path_of(const StoredChapter& chapter) const;
+  std::unexpected<Error> fail_read(const StoredChapter& chapter, Error error);
+  void forget(ChapterName name);
+  bool is_open(const ChapterName& name) const { return store_ && name == chapters_.back().name; }
   void replace();
   void commit();
   store::Store::Done done() const;
-  void drop_oldest();
   void measure();
 
   Shelf& shelf_;
   Log log_;
   std::shared_ptr<std::function<void(const Error&)>> on_failure_;
-  ChapterName name_;  ///< of the newest
-  std::unique_ptr<store::Store> store_;
-  Chapter newest_;
+  std::deque<StoredChapter> chapters_;
+  std::unique_ptr<store::Store> store_;  ///< Store of the open chapter.
+  std::shared_ptr<Chapter> newest_;
   std::vector<Bytes> uncommitted_;
   bool defers_commit_ = false;
   std::uint64_t last_ = 0;
   std::uint64_t digest_ = 0;
-  ChapterName read_name_;  ///< of the last older one that was read
-  Chapter read_;
+  ChapterName cached_name_;
+  std::shared_ptr<const Chapter> cached_;  ///< The closed chapter that was read last.
+  /// Cached extents of closed, unpacked chapters, which are expensive to read.
+  std::map<ChapterName, ChapterExtent> extents_;
+  std::size_t damage_count_ = 0;
+  std::size_t reopen_count_ = 0;
+  NoteArchive notes_;
 };
 
-/// The number of an encoded entry; 0: it is none.
-std::uint64_t number_of(ByteView entry);
+/// Executes a ListingQuery.
+Entries list_entries(RecordFiles& files, const ListingQuery& query);
 
-/// {error} for a question that there is not, or a moment that is not there. Blocks: for the disk,
-/// to read one file.
+/// Executes any query except a UsageQuery. Returns {error} if it fails.
 wire::Message answer_from(RecordFiles& files, const wire::Message& question);
-
-/// Whether the entry is about the lot, or the station.
-bool is_about_lot(const Entry& entry, const std::string& lot);
-bool is_about_station(const Entry& entry, const std::string& station);
 
 }  // namespace cohort::services::recorder

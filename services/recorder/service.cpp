@@ -32,13 +32,16 @@ RecorderService::RecorderService(client::Process& process, Options options, Shel
             member_.log("cannot write the record to disk: " + error.text);
             if (options_.on_failure) options_.on_failure(error);
           }),
+      keeper_(shelf, files_, options_.retention,
+              [this](std::string_view text) { member_.log(text); }),
       changes_(process,
                {.update_entry = kUpdateEntry,
                 .mode = tools::UpdateMode::kDurable,
                 .apply = [this](const client::Delivery& change) { return apply(change); }}),
       logged_(process, logged()),
       member_(process, options_.member, logged_),
-      gatherer_(member_, state_, changes_, {options_.clock_factor, options_.services}) {
+      gatherer_(member_, state_, changes_, {options_.clock_factor, options_.services}),
+      upkeep_(member_, state_, files_, keeper_) {
   process.bind_task(kReadEntry, {},
                     [this](client::Delivery request) { return answer(std::move(request)); });
   process.bind_task(kNoteEntry, {}, [this](client::Delivery request) {
@@ -68,6 +71,7 @@ tools::LoggedGroup::Options RecorderService::logged() {
 
 task::Task<Result<void>> RecorderService::start() {
   files_.load();
+  keeper_.load();
   const Result<GroupId> joined = co_await member_.join();
   if (!joined) co_return std::unexpected(joined.error());
   changes_.attach(*joined);
@@ -80,6 +84,7 @@ task::Task<Result<void>> RecorderService::start() {
 
 client::Message RecorderService::apply(const client::Delivery& delivery) {
   files_.commit_together([&] { apply_items(delivery.message); });
+  keeper_.poll();
   return {};
 }
 
@@ -155,10 +160,15 @@ task::Task<void> RecorderService::answer(client::Delivery request) {
   client::Process& process = member_.process();
   const std::string question = request.message.text("question");
   client::Message answer;
-  if (is_behind_ && (question == "list" || question == "at" || request.message.flag("current"))) {
+  if (is_behind() && (question == ListingQuery::kQuestion ||
+                      question == PointInTimeQuery::kQuestion || request.message.flag("current"))) {
     answer.set("behind", true);
+  } else if (question == UsageQuery::kQuestion) {
+    answer = wire::to_message(keeper_.usage());
   } else {
     answer = answer_from(files_, request.message);
+    // This member's entries have not been compared with the group's yet.
+    if (is_behind_ && question == FetchQuery::kQuestion) answer.erase("digest");
   }
   const Result<void> sent = tools::reply(process, request, answer);
   if (!sent) member_.log(fmt::format("reply not sent: {}", sent.error().text));
@@ -170,13 +180,15 @@ task::Task<void> RecorderService::answer(client::Delivery request) {
 task::Task<void> RecorderService::catch_up() {
   client::Process& process = member_.process();
   files_.cut_after(base_.last());
+  const bool is_new = files_.last() == 0;
+  co_await upkeep_.tick();
   const MonotonicTime begin = process.scheduler().now();
-  while (!process.closed() && files_.last() < base_.last()) {
+  while (!process.closed() && (files_.last() < base_.last() || files_.digest() != base_.digest())) {
     const bool is_late = process.scheduler().now() - begin > limits::kFetchPatience;
-    const bool over_a_hole = is_late || files_.last() == 0;
-    const bool got_more = co_await fetch(over_a_hole);
-    if (got_more) continue;
-    if (is_late) break;
+    const bool has_changed = co_await fetch(is_late);
+    keeper_.poll();
+    if (has_changed) continue;
+    if (is_late || files_.last() == base_.last()) break;
     co_await process.scheduler().sleep_for(kFetchPause);
   }
   if (process.closed()) co_return;
@@ -187,33 +199,44 @@ task::Task<void> RecorderService::catch_up() {
   waiting_.clear();
   is_behind_ = false;
   member_.log(fmt::format("caught up to entry {}", files_.last()));
+  keeper_.poll();
+  co_await upkeep_.run(is_new);
 }
 
-task::Task<bool> RecorderService::fetch(bool over_a_hole) {
+task::Task<bool> RecorderService::fetch(bool is_late) {
   client::Process& process = member_.process();
   const std::vector<ProcessId> members = member_.view().members;
   for (const ProcessId member : members) {
     if (member == process.id()) continue;
-    FetchQuery question;
-    question.after = files_.last();
-    const Result<Fetched> answer = co_await ask(process, question, member);
-    if (answer && take_items(answer->items, over_a_hole)) co_return true;
+    // A member that is still catching up may have the same wrong entries.
+    const FetchQuery query{
+        .after = files_.last(), .current = has_diverged_ && !is_late, .joined_after = base_.last()};
+    const Result<Fetched> answer = co_await ask(process, query, member);
+    if (!answer) continue;
+    if (!is_late && files_.last() > 0 && answer->digest && *answer->digest != files_.digest()) {
+      has_diverged_ = true;
+      files_.discard_newest("the other members recorded different entries while this one was away");
+      co_return true;
+    }
+    if (take_items(answer->items, is_late || files_.last() == 0)) co_return true;
   }
   co_return false;
 }
 
 bool RecorderService::take_items(const std::vector<Bytes>& items, bool over_a_hole) {
   const std::uint64_t before = files_.last();
-  for (const Bytes& bytes : items) {
-    const Result<RecordState> state = RecordState::decode(bytes);
-    if (state) {
-      const bool follows = state->last() == files_.last();
-      const bool is_ahead = state->last() > files_.last() && state->last() <= base_.last();
-      if (follows || (is_ahead && over_a_hole)) files_.begin(state->to_item());
-    } else if (number_of(bytes) == files_.last() + 1 && files_.last() < base_.last()) {
-      files_.add({number_of(bytes), {}, bytes});
+  files_.commit_together([&] {
+    for (const Bytes& bytes : items) {
+      const Result<RecordState> state = RecordState::decode(bytes);
+      if (state) {
+        const bool follows = state->last() == files_.last();
+        const bool is_ahead = state->last() > files_.last() && state->last() <= base_.last();
+        if (follows || (is_ahead && over_a_hole)) files_.begin(state->to_item());
+      } else if (number_of(bytes) == files_.last() + 1 && files_.last() < base_.last()) {
+        files_.add({number_of(bytes), {}, bytes});
+      }
     }
-  }
+  });
   return files_.last() > before;
 }
 

@@ -12,8 +12,10 @@
 #include "platform/tools/replicated_data.h"
 #include "services/member/service_member.h"
 #include "services/recorder/gatherer.h"
+#include "services/recorder/keeper.h"
 #include "services/recorder/record_files.h"
 #include "services/recorder/record_state.h"
+#include "services/recorder/upkeep.h"
 
 namespace cohort::services::recorder {
 
@@ -24,6 +26,7 @@ class RecorderService {
     double clock_factor = 1;                       ///< of the plant's clock
     std::vector<std::string> services;             ///< of the plant
     std::function<void(const Error&)> on_failure;  ///< the disk failed: stop the process
+    RecordRetention retention = {};
   };
   /// Requires: before process.connect(); process and shelf outlive the service.
   RecorderService(client::Process& process, Options options, Shelf& shelf);
@@ -34,8 +37,8 @@ class RecorderService {
 
   const RecordState& state() const { return state_; }
   const RecordFiles& files() const { return files_; }
-  /// What it has missed is still being fetched.
-  bool is_behind() const { return is_behind_; }
+  /// Returns true while the member is fetching entries or chapters that it missed.
+  bool is_behind() const { return is_behind_ || upkeep_.is_copying(); }
 
  private:
   tools::LoggedGroup::Options logged();
@@ -51,8 +54,8 @@ class RecorderService {
 
   // ---- after the join: what others have recorded meanwhile
   task::Task<void> catch_up();
-  /// One round through the others. True: another member had more.
-  task::Task<bool> fetch(bool over_a_hole);
+  /// Asks each other member once. Returns true if this member's files changed.
+  task::Task<bool> fetch(bool is_late);
   bool take_items(const std::vector<Bytes>& items, bool over_a_hole);
 
   Options options_;
@@ -60,11 +63,14 @@ class RecorderService {
   RecordState base_;           ///< as it was at the join: files_ has to come up to it
   std::deque<Added> waiting_;  ///< what has come since
   bool is_behind_ = true;
+  bool has_diverged_ = false;  ///< True if catch-up found entries that the group does not have.
   RecordFiles files_;
+  RecordKeeper keeper_;
   tools::ReplicatedData changes_;
   tools::LoggedGroup logged_;
   ServiceMember member_;
   Gatherer gatherer_;
+  RecordUpkeep upkeep_;
 };
 
 }  // namespace cohort::services::recorder

@@ -17,6 +17,7 @@ Stay stay_of(const wire::Message& body) {
   stay.station = body.text("station");
   stay.step = static_cast<int>(body.integer("step"));
   stay.operation = body.text("operation");
+  stay.order = body.integer("started_order", body.integer("order"));
   stay.lots = station_service::lots_of(body);
   for (const wire::Message& row : body.list("changed")) {
     const bool is_here = std::ranges::find(stay.lots, row.text("lot")) != stay.lots.end();

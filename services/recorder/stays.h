@@ -26,6 +26,7 @@ struct Stay {
   std::optional<WallTime> from;       ///< absent: it began before the entries, or a clock was set
   std::optional<WallTime> to;         ///< absent: it goes on, or its end is not in the record
   std::string operation = {};         ///< Label of the step; empty if it had none.
+  std::int64_t order = 0;             ///< Number of the order that started the job.
 };
 
 /// In the order of their first mention in the record. `entries`: in the record's order; those of no

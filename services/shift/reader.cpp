@@ -1,6 +1,7 @@
 #include "services/shift/reader.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include "platform/tools/news.h"
 #include "services/shift/report_builder.h"
@@ -49,9 +50,8 @@ task::Task<Result<std::vector<Entry>>> read_page(client::Process& process, std::
 
 /// Adds the entries in (after, last]. A gap is recorded only when it ends, so this also reads ahead
 /// to the next news item, to find out whether the interval ends within a gap.
-task::Task<Result<void>> add_entries(client::Process& process, std::vector<ChapterName> files,
-                                     std::uint64_t after, std::uint64_t last,
-                                     ReportBuilder& builder) {
+task::Task<Result<void>> add_entries(client::Process& process, std::uint64_t after,
+                                     std::uint64_t last, ReportBuilder& builder) {
   while (true) {
     const auto page = co_await read_page(process, after);
     if (!page) co_return std::unexpected(page.error());
@@ -61,6 +61,10 @@ task::Task<Result<void>> add_entries(client::Process& process, std::vector<Chapt
       if (after > last && is_news(entry)) co_return Result<void>{};
     }
     if (!page->empty()) continue;
+    const recorder::ChaptersQuery query{.current = true, .after = after + 1, .limit = 1};
+    const auto later = co_await recorder::ask(process, query);
+    if (!later) co_return std::unexpected(later.error());
+    const std::vector<ChapterName>& files = later->chapters;
     const auto next = std::ranges::upper_bound(files, after + 1, {}, &ChapterName::first);
     if (next == files.end() || next->first - 1 > last) {
       const auto news = co_await process.look_up(tools::kNewsGroup);
@@ -74,19 +78,10 @@ task::Task<Result<void>> add_entries(client::Process& process, std::vector<Chapt
   }
 }
 
-}  // namespace
-
-task::Task<Result<Report>> read_report(client::Process& process, Request request) {
-  if (request.from >= request.to) {
-    co_return make_error(Errc::kInvalidArgument, "the shift must start before it ends");
-  }
-  const recorder::ChaptersQuery query{.current = true};
-  const auto files = co_await recorder::ask(process, query);
-  if (!files) co_return std::unexpected(files.error());
-  if (files->chapters.empty() || request.to <= files->chapters.front().from) {
-    co_return ReportBuilder(request, Moment()).finish();
-  }
-  const auto first = co_await find_entry(process, std::max(request.from, files->chapters[0].from));
+/// Computes the report from the record, whose oldest chapter starts at `oldest`.
+task::Task<Result<Report>> read_events(client::Process& process, Request request, WallTime oldest) {
+  if (request.to <= oldest) co_return ReportBuilder(request, Moment()).finish();
+  const auto first = co_await find_entry(process, std::max(request.from, oldest));
   if (!first) co_return std::unexpected(first.error());
   const auto last = co_await find_entry(process, request.to);
   if (!last) co_return std::unexpected(last.error());
@@ -94,9 +89,53 @@ task::Task<Result<Report>> read_report(client::Process& process, Request request
   const Result<Moment> start = co_await read_snapshot(process, *first);
   if (!start) co_return std::unexpected(start.error());
   ReportBuilder builder(request, *start);
-  const Result<void> added = co_await add_entries(process, files->chapters, *first, *last, builder);
+  const Result<void> added = co_await add_entries(process, *first, *last, builder);
   if (!added) co_return std::unexpected(added.error());
   co_return builder.finish();
+}
+
+/// Adds the notes of the expired part of the interval, and the last note before the interval.
+task::Task<Result<void>> add_archived_notes(client::Process& process, Request request,
+                                            Report& report) {
+  const recorder::ListingQuery during{.subject = recorder::kShiftNote,
+                                      .from = {request.from.ns + 1},
+                                      .to = std::min(request.to, report.expired_before)};
+  Result<recorder::Entries> notes =
+      co_await recorder::read_listing(process, during, recorder::kMaxEntries);
+  if (!notes) co_return std::unexpected(notes.error());
+  const recorder::ListingQuery earlier{.subject = recorder::kShiftNote, .to = request.from};
+  const auto inherited = co_await recorder::read_entries(process, earlier, 1);
+  if (!inherited) co_return std::unexpected(inherited.error());
+  notes->entries.insert(notes->entries.begin(), inherited->begin(), inherited->end());
+  report.notes_expired_before = notes->expired_before;
+  const std::vector<Note> known = report.notes;  // The first snapshot has the latest of the notes.
+  for (const Entry& entry : notes->entries | std::views::reverse) {
+    const wire::Message& body = entry.body;
+    const Note note{{body.integer("at_ns")}, body.text("who"), body.text("text")};
+    if (entry.subject == recorder::kShiftNote && std::ranges::count(known, note) == 0) {
+      report.notes.push_back(note);
+    }
+  }
+  co_return Result<void>{};
+}
+
+}  // namespace
+
+task::Task<Result<Report>> read_report(client::Process& process, Request request) {
+  if (request.from >= request.to) {
+    co_return make_error(Errc::kInvalidArgument, "the shift must start before it ends");
+  }
+  const recorder::ChaptersQuery query{.current = true, .limit = 1};
+  const auto files = co_await recorder::ask(process, query);
+  if (!files) co_return std::unexpected(files.error());
+  if (files->chapters.empty()) co_return ReportBuilder(request, Moment()).finish();
+  const ChapterName oldest = files->chapters.front();
+  Result<Report> report = co_await read_events(process, request, oldest.from);
+  if (!report || oldest.first == 1 || request.from >= oldest.from) co_return report;
+  report->expired_before = oldest.from;
+  const Result<void> added = co_await add_archived_notes(process, request, *report);
+  if (!added) co_return std::unexpected(added.error());
+  co_return report;
 }
 
 }  // namespace cohort::services::shift

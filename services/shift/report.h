@@ -95,6 +95,7 @@ struct Note {
   WallTime at = {};
   std::string who = {};
   std::string text = {};
+  bool operator==(const Note&) const = default;
   static void fields(auto& io, auto& x) { io("at_ns", x.at), io("who", x.who), io("text", x.text); }
 };
 
@@ -116,6 +117,9 @@ struct Report {
   /// The notes signed during the interval and the last earlier note, newest first.
   std::vector<Note> notes = {};
   bool is_real_time = false;  ///< True if the clock factor is 1. Not part of the JSON report.
+  WallTime expired_before =
+      {};  ///< The record's horizon, if the requested interval starts earlier.
+  WallTime notes_expired_before = {};  ///< The same for handover notes.
   static void fields(auto& io, auto& x) {
     io("plant", x.plant), io("from_ns", x.from), io("to_ns", x.to), io("shortened", x.is_shortened);
     io("from_ms", x.from_ms), io("to_ms", x.to_ms), io("gaps", x.gaps);
@@ -123,6 +127,8 @@ struct Report {
     io(x.gaps.empty() ? "totals" : "min_totals", x.totals);
     io("wip_start", x.wip_start), io("wip_end", x.wip_end), io.each("overdue", "lot", x.overdue);
     io("downtime", x.downtime), io("holds", x.holds), io("hosts", x.hosts), io("notes", x.notes);
+    io.unless_default("expired_before_ns", x.expired_before);
+    io.unless_default("notes_expired_before_ns", x.notes_expired_before);
   }
 };
 

@@ -136,6 +136,14 @@ Sheet make_sheet(const Report& report, const TimeFormatter& format_time) {
     sheet.interval += fmt::format(" (plant time {} to {})", format_plant_time(*report.from_ms),
                                   format_plant_time(*report.to_ms));
   }
+  if (report.expired_before.ns != 0) {
+    sheet.warnings.push_back("Events before " + format_time(report.expired_before) +
+                             " have expired.");
+  }
+  if (report.notes_expired_before.ns != 0) {
+    sheet.warnings.push_back("Handover notes before " + format_time(report.notes_expired_before) +
+                             " have expired.");
+  }
   if (report.is_shortened) {
     sheet.warnings.push_back("Shortened: the record starts at " + format_time(report.from) + ".");
   }
@@ -143,7 +151,8 @@ Sheet make_sheet(const Report& report, const TimeFormatter& format_time) {
   sheet.sections = {note_section(report, format_time), station_section(report),
                     hold_section(report), overdue_section(report),
                     host_section(report, format_time)};
-  if (!report.gaps.empty()) {
+  const bool has_expired = report.to <= report.expired_before;
+  if (!report.gaps.empty() && !has_expired) {
     sheet.warnings.emplace_back("Incomplete: events may be missing. See \"Not recorded\" below.");
     sheet.sections.push_back(gap_section(report, format_time));
   }
@@ -154,7 +163,9 @@ Sheet make_sheet(const Report& report, const TimeFormatter& format_time) {
                       section.rows.size() - kMaxSectionRows);
       section.rows.resize(kMaxSectionRows);
     } else if (section.rows.empty() && section.remark.empty()) {
-      section.remark = report.gaps.empty() ? "None" : "None recorded";
+      const bool lists_notes = &section == &sheet.sections.front();
+      const bool is_lost = lists_notes ? report.notes_expired_before.ns != 0 : has_expired;
+      section.remark = is_lost ? "Expired" : report.gaps.empty() ? "None" : "None recorded";
     }
   }
   return sheet;

@@ -9,6 +9,7 @@
 #include "services/gate/api.h"
 #include "services/gate/gate.h"
 #include "services/operators/state.h"
+#include "services/recorder/packed_chapter.h"
 #include "services/recorder/record_state.h"
 #include "services/scheduling/state/state.h"
 #include "services/station_service/order_table.h"
@@ -234,6 +235,42 @@ Target record_entry() {
           {encode(one)}};
 }
 
+/// A packed chapter. Checksums would stop nearly every mutation, so the input is also used as the
+/// summary and as the index of a file with valid checksums.
+Target record_pack() {
+  namespace recorder = services::recorder;
+  recorder::RecordState state;
+  recorder::Chapter chapter{state, {}};
+  chapter.entries.push_back(
+      state.add("lot.held", wire::Message().set("lot", "A"), {5}, {5}, 1).entry.bytes);
+  const Bytes valid = recorder::pack_chapter(chapter).value();
+  std::uint64_t offset = 0;
+  const Bytes summary = recorder::read_section(recorder::memory_reader(valid), offset)->front();
+  const Bytes index = recorder::read_section(recorder::memory_reader(valid), offset)->front();
+  const Bytes body(valid.begin() + static_cast<std::ptrdiff_t>(offset), valid.end());
+  const auto read = [](ByteView file) {
+    const auto packed = recorder::PackedChapter::open(recorder::memory_reader(file));
+    if (!packed) return;
+    require(!packed->unpack() || packed->verify(), "a readable chapter fails its check");
+    static_cast<void>(packed->scan({.lot = "A"}, [](const auto&) { return true; }));
+  };
+  return {"record_pack",
+          [=](ByteView bytes) {
+            read(bytes);
+            const Bytes input(bytes.begin(), bytes.end());
+            for (const bool is_summary : {true, false}) {
+              Bytes file;
+              if (!recorder::append_section(file, {is_summary ? &input : &summary, 1}) ||
+                  !recorder::append_section(file, {is_summary ? &index : &input, 1})) {
+                return;
+              }
+              file.insert(file.end(), body.begin(), body.end());
+              read(file);
+            }
+          },
+          {valid, summary, index}};
+}
+
 Target clock_packet() {
   namespace clock = services::clock;
   const cohort::clock::Answer answer{7, true, {1, 2}, 3};
@@ -272,6 +309,7 @@ void add_service_targets(std::vector<Target>& all) {
   all.push_back(news_board());
   all.push_back(record_state());
   all.push_back(record_entry());
+  all.push_back(record_pack());
   all.push_back(clock_packet());
   all.push_back(ntp_answer());
 }

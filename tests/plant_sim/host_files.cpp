@@ -7,6 +7,7 @@
 #include <ranges>
 
 #include "platform/store/memory_store.h"
+#include "services/recorder/memory_files.h"
 
 namespace cohort::plant_sim {
 
@@ -42,7 +43,7 @@ struct CachedJournal {
 };
 
 /// The recorder's files, cached and synced like the journal.
-class SimulatedShelf final : public services::recorder::Shelf {
+class SimulatedShelf final : public services::recorder::MemoryFiles {
  public:
   using Name = services::recorder::ChapterName;
   using Cache = store::MemoryStore::Disk;
@@ -69,10 +70,19 @@ class SimulatedShelf final : public services::recorder::Shelf {
     caches_.erase(name);
     files_.record.erase(name);
   }
-  void set_aside(const Name& name) override { remove(name); }
-  std::string path_of(const Name& name) const override { return std::to_string(name.first); }
+  void set_aside(const Name& name) override {
+    remove(name);
+    remove_file(services::recorder::packed_file_name(name));
+  }
+  std::int64_t bytes_of(const Name&) const override { return 0; }  // There is no budget.
+  Contents& contents() const override { return files_.packed_record; }
 
  private:
+  void defer(std::function<void()> function) override {
+    scheduler_.call_at(scheduler_.now() + kRecordSyncTime, std::move(function));
+  }
+  bool is_full() const override { return files_.is_full; }
+
   void schedule_sync() {
     scheduler_.call_at(scheduler_.now() + kRecordSyncTime, [this] {
       if (files_.is_full) return schedule_sync();

@@ -20,6 +20,7 @@ struct HostFiles {
   std::size_t archive_synced = 0;
   /// Synced contents of the recorder's files.
   std::map<services::recorder::ChapterName, std::vector<Bytes>> record;
+  std::map<std::string, Bytes> packed_record;
   bool archive_damaged = false;
   bool is_full = false;
 

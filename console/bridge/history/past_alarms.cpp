@@ -81,13 +81,14 @@ task::Task<Result<PastAlarms>> readPastAlarms(client::Process& process, PastAlar
   changed.to = WallTime{question.toMs * kNsPerMs};
   recorder::ListingQuery commanded = changed;
   commanded.subject = services::news::kCommandDone;
-  const auto changes = co_await recorder::read_entries(process, changed, kChanges);
+  const auto changes = co_await recorder::read_listing(process, changed, kChanges);
   if (!changes) co_return std::unexpected(changes.error());
   const auto commands = co_await recorder::read_entries(process, commanded, kChanges);
   if (!commands) co_return std::unexpected(commands.error());
-  PastAlarms past = pastAlarmsFrom(*changes, *commands);
-  const bool isAll = std::ssize(*changes) < kChanges;
-  past.knownFromMs = isAll ? question.fromMs : changes->front().at.ns / kNsPerMs;
+  PastAlarms past = pastAlarmsFrom(changes->entries, *commands);
+  const bool isAll = std::ssize(changes->entries) < kChanges;
+  const WallTime knownFrom = isAll ? changes->expired_before : changes->entries.front().at;
+  past.knownFromMs = std::max<qint64>(question.fromMs, knownFrom.ns / kNsPerMs);
   co_return past;
 }
 

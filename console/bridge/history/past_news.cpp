@@ -20,7 +20,9 @@ task::Task<Result<void>> readSubject(client::Process& process, ListingQuery ques
   for (int page = 0; page < kPagesOfSubject; ++page) {
     const auto answer = co_await services::recorder::ask(process, question);
     if (!answer) co_return std::unexpected(answer.error());
-    const auto& [entries, before, more] = *answer;
+    const auto& [entries, before, more, expiredBefore] = *answer;
+    into.expiredBeforeNs = std::max<qint64>(into.expiredBeforeNs, expiredBefore.ns);
+    into.knownFromNs = std::max(into.knownFromNs, into.expiredBeforeNs);
     for (const services::recorder::Entry& entry : entries) into.rows.append(newsRowFrom(entry));
     const bool goes_on = question.before == 0 || before < question.before;
     if (!more || before == 0 || !goes_on) co_return Result<void>{};

@@ -201,6 +201,9 @@ QList<EventLane> eventLanes(const PlantState& state, const QStringList& stations
   const EventLane notes = notesLane(stations, kept.noted);
   if (!notes.marks.isEmpty()) lanes.append(notes);
   lanes.append(plantLane(state.plant, news, kept.noted, known));
+  for (EventLane& lane : lanes) {
+    lane.isExpired = lane.knownFromNs != 0 && lane.knownFromNs == kept.news.expiredBeforeNs;
+  }
   return lanes;
 }
 

@@ -23,6 +23,7 @@ struct EventLane {
   QString title;
   QList<LaneMark> marks;   ///< in order of their beginning
   qint64 knownFromNs = 0;  ///< the lane is unknown before
+  bool isExpired = false;  ///< True if it is unknown because the events have expired.
   bool operator==(const EventLane&) const = default;
 };
 

@@ -142,8 +142,9 @@ struct PastNewsQuestion {
   bool operator==(const PastNewsQuestion&) const = default;
 };
 struct PastNews {
-  qint64 knownFromNs = 0;  ///< the time before is unknown
-  QList<NewsRow> rows;     ///< oldest first
+  qint64 knownFromNs = 0;      ///< the time before is unknown
+  QList<NewsRow> rows;         ///< oldest first
+  qint64 expiredBeforeNs = 0;  ///< Zero unless the span starts before the record's horizon.
 };
 
 struct HistoryQuestion {

@@ -126,7 +126,7 @@ void paintEventLane(QPainter& painter, const EventLane& lane, const QRectF& row,
   if (known > area.left()) {
     const QRectF unknown(area.left(), area.top() + 2, known - area.left(), area.height() - 4);
     paintHatch(painter, unknown);
-    const QString text = tr("no data");
+    const QString text = lane.isExpired ? tr("expired") : tr("no data");
     if (painter.fontMetrics().horizontalAdvance(text) + kGap < unknown.width()) {
       painter.setPen(theme().muted);
       painter.drawText(unknown, Qt::AlignCenter, text);

@@ -34,23 +34,6 @@ namespace {
 constexpr const char* kUsualSpan = "1h";
 }  // namespace
 
-std::string expiry_notice(std::string_view what, WallTime horizon) {
-  return std::string(what) + " before " + moment_text(horizon) + " have expired";
-}
-
-void report_expiry(const Context& context, std::string_view what, WallTime horizon) {
-  if (horizon.ns == 0) return;
-  const std::string text = expiry_notice(what, horizon);
-  if (!context.json) return context.printer->problem(text);
-  Message notice;
-  set_horizon(notice, horizon);
-  context.printer->problem_json(notice.set("notice", text).to_json());
-}
-
-void set_horizon(Message& row, WallTime horizon) {
-  if (horizon.ns > 0) row.set("expired_before_ns", horizon.ns);
-}
-
 std::string_view quality_text(Quality quality) {
   switch (quality) {
     case Quality::kGood:

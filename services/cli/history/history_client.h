@@ -10,6 +10,7 @@
 #include "sensors/api.h"
 #include "services/cli/history/history_chart.h"
 #include "services/cli/invocation.h"
+#include "services/cli/show.h"
 
 namespace CLI {
 class App;
@@ -28,14 +29,6 @@ task::Task<Result<typename Query::Answer>> query_store(Context context, Query qu
 task::Task<Result<sensors::IntervalAnswer>> query_store(Context context,
                                                         sensors::IntervalQuery query);
 task::Task<Result<sensors::EventsAnswer>> query_store(Context context, sensors::EventsQuery query);
-
-/// Returns a text such as "readings before 2026-11-23 10:00:00.000 UTC have expired".
-std::string expiry_notice(std::string_view what, WallTime horizon);
-/// Prints expiry_notice() on standard error, as an object with --json. Does nothing if `horizon` is
-/// zero.
-void report_expiry(const Context& context, std::string_view what, WallTime horizon);
-/// Adds the field `expired_before_ns`, unless `horizon` is zero.
-void set_horizon(wire::Message& row, WallTime horizon);
 
 std::string_view quality_text(sensors::Quality quality);
 /// "21.5 ± 0.1 °C".

@@ -1,51 +1,26 @@
 /// history lot, carrier, step: what the stations' sensors read while something was on them.
 #include <algorithm>
-#include <map>
-#include <set>
+#include <optional>
 #include <span>
 #include <utility>
 
+#include "sensors/run_client.h"
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
 #include "services/cli/history/history_client.h"
-#include "services/cli/history/run_selection.h"
+#include "services/cli/history/stay_search.h"
 #include "services/cli/option_rules.h"
 #include "services/cli/show.h"
-#include "services/news/api.h"
 #include "services/recorder/api.h"
 
 namespace cohort::cli {
 
 namespace {
 
-namespace news = services::news;
-namespace recorder = services::recorder;
 using aggregate::Function;
-using recorder::Stay;
 using sensors::ListedSensor;
+using services::recorder::Stay;
 using wire::Message;
-
-/// Allowance for the difference between a job's times and those of its news postings.
-constexpr std::int64_t kMaxPostingDelayNs = 60'000'000'000;
-
-struct StayOptions {
-  Result<void> complete(Invocation&, const config::PlantFile&) const {
-    if (needs_step && step == 0 && operation.empty()) {
-      return make_error(Errc::kInvalidArgument, "STEP or --op is required");
-    }
-    return check_times(times);
-  }
-
-  std::string lot;
-  std::string carrier;
-  int step = 0;
-  std::string operation;
-  bool needs_step = false;  ///< True if `step` or `operation` must be set.
-  std::string station;
-  std::string quantity;
-  TimeOptions times;
-  std::size_t last = 20;
-};
 
 const std::vector<Function> kFunctions{Function::kMinimum2, Function::kTimeAverage2,
                                        Function::kMaximum2, Function::kCount};
@@ -55,107 +30,14 @@ struct Review {
   Stay stay;
   std::optional<sensors::Run> run;
   sensors::AggregateAnswer readings;
+  /// The run's statistics for each sensor whose readings have expired, by position in `readings`.
+  std::vector<std::optional<sensors::RunSummary>> summaries;
   std::vector<sensors::Event> events;
+
+  bool is_expired(std::size_t sensor) const {
+    return readings.is_expired(readings.sensors[sensor], stay.from.value_or(WallTime()));
+  }
 };
-
-bool is_asked_for(const Stay& stay, const StayOptions& options) {
-  const auto has = [](const std::vector<std::string>& all, const std::string& one) {
-    return one.empty() || std::ranges::find(all, one) != all.end();
-  };
-  return has(stay.lots, options.lot) && has(stay.carriers, options.carrier) &&
-         (options.step == 0 || options.step == stay.step) &&
-         (options.operation.empty() || options.operation == stay.operation) &&
-         (options.station.empty() || options.station == stay.station);
-}
-
-/// A lot's whole way, or what matches in the asked time.
-Result<recorder::ListingQuery> question_of(const StayOptions& options) {
-  recorder::ListingQuery question;
-  question.subject = recorder::kStaySubjects;
-  question.lot = options.lot;
-  const bool is_whole_way =
-      !options.lot.empty() && options.times.from.empty() && options.times.to.empty();
-  if (is_whole_way) return question;
-  const auto range = range_of(options.times);
-  if (!range) return std::unexpected(range.error());
-  question.from = range->from;
-  question.to = range->to;
-  return question;
-}
-
-/// Where no recorder runs: what the news service still has, which does not reach far back.
-task::Task<Result<std::vector<recorder::Entry>>> recent_entries(Context context,
-                                                                recorder::ListingQuery question) {
-  const auto items = co_await news::read(context.process(), question.subject, news::kMaxItems);
-  if (!items) co_return std::unexpected(items.error());
-  context.printer->problem("the recorder is not running: only the latest " +
-                           std::to_string(news::kMaxItems) + " news items are searched");
-  std::vector<recorder::Entry> entries;
-  for (const auto& [number, subject, posted, poster, body] : *items) {
-    if (posted < question.from || posted > question.to) continue;
-    entries.push_back({number, posted, 0, subject, body});
-  }
-  co_return entries;
-}
-
-/// Reads the stays recorded under one name; with `orders`, only the stays of those orders.
-task::Task<Result<std::vector<Stay>>> read_stays(Context context, StayOptions options,
-                                                 const std::set<std::int64_t>* orders) {
-  const auto question = question_of(options);
-  if (!question) co_return std::unexpected(question.error());
-  auto entries =
-      co_await recorder::read_entries(context.process(), *question, recorder::kMaxEntries);
-  if (!entries && entries.error().code == Errc::kUnknownGroup) {
-    entries = co_await recent_entries(context, *question);
-  }
-  if (!entries) co_return std::unexpected(entries.error());
-  if (std::ssize(*entries) == recorder::kMaxEntries) {
-    context.printer->problem("only the last " + text_of(recorder::kMaxEntries) +
-                             " recorded events were searched; use a shorter time range");
-  }
-  std::erase_if(*entries, [orders](const recorder::Entry& entry) {
-    return orders != nullptr && !orders->contains(entry.body.integer("order"));
-  });
-  std::vector<Stay> stays = recorder::stays_of(*entries);
-  std::erase_if(stays, [&options](const Stay& stay) { return !is_asked_for(stay, options); });
-  co_return stays;
-}
-
-/// Inserts the stay in time order, unless it is a batch already found under another lot's name.
-void insert_stay(std::vector<Stay>& stays, const Stay& stay) {
-  const auto key = [](const Stay& each) {
-    return std::pair(each.from.value_or(each.to.value_or(WallTime())).ns, each.station);
-  };
-  if (std::ranges::find(stays, key(stay), key) != stays.end()) return;
-  const auto is_later = [&](const Stay& each) { return key(each) > key(stay); };
-  stays.insert(std::ranges::find_if(stays, is_later), stay);
-}
-
-task::Task<Result<std::vector<Stay>>> find_stays(Context context, StayOptions options) {
-  auto own = co_await read_stays(context, options, nullptr);
-  if (!own) co_return own;
-  std::vector<Stay> stays = std::move(*own);
-  const auto lineage = co_await read_lineage(context, options.lot);
-  // The record may know lots that scheduling has forgotten.
-  if (lineage.is_unknown && stays.empty()) {
-    co_return make_error(Errc::kRefused,
-                         "there is no lot '" + options.lot +
-                             "'; see 'cohort lots', or 'cohort history runs' for imported lots");
-  }
-  for (const std::string& lot : lineage.lots) {
-    options.lot = lot;
-    auto inherited = co_await read_stays(context, options, &lineage.orders);
-    if (!inherited) co_return inherited;
-    for (const Stay& stay : *inherited) insert_stay(stays, stay);
-  }
-  const std::size_t many = stays.size() - std::min(stays.size(), options.last);
-  if (many > 0) {
-    context.printer->problem("showing the last " + text_of(options.last) + " of " +
-                             text_of(stays.size()) + " steps; raise --last to see more");
-  }
-  stays.erase(stays.begin(), stays.begin() + static_cast<std::ptrdiff_t>(many));
-  co_return stays;
-}
 
 /// What another one read while its unit was this one: asked about that time, that one answers.
 bool is_former(const ListedSensor& sensor) {
@@ -173,51 +55,37 @@ std::vector<std::string> sensors_at(const std::vector<ListedSensor>& all, const 
   return names;
 }
 
-/// Returns the recorded runs that the stays may correspond to.
-task::Task<std::vector<sensors::Run>> read_stay_runs(Context context, std::vector<Stay> stays) {
-  std::vector<sensors::Run> runs;
-  context.archive = nullptr;  // An archive has readings, but no runs.
-  const Result<void> supported = co_await sensors::check_runs_supported(context.process());
-  if (!supported) co_return runs;
-  std::map<std::pair<std::string, int>, sensors::RunsQuery> queries;
-  for (const Stay& stay : stays) {
-    if (!stay.to) continue;
-    const sensors::RunsQuery first{.station = stay.station,
-                                   .route_step = static_cast<std::uint32_t>(stay.step),
-                                   .after = {stay.from.value_or(*stay.to).ns - kMaxPostingDelayNs}};
-    queries.try_emplace({stay.station, stay.step}, first).first->second.to.ns =
-        stay.to->ns + kMaxPostingDelayNs;
-  }
-  for (const auto& entry : queries) {
-    const auto answer = co_await store_of(context).ask(entry.second);
-    if (!answer) {
-      context.printer->problem("cannot show the recipes: " + answer.error().text);
-      break;
+/// Replaces the aggregates of expired readings with the run's stored statistics.
+task::Task<Result<void>> use_run_statistics(Context context, Review& review) {
+  review.summaries.resize(review.readings.sensors.size());
+  if (!review.run || context.archive != nullptr) co_return Result<void>{};
+  sensors::RunSummaryQuery query;
+  query.runs.push_back(*review.run);
+  for (std::size_t index = 0; index < review.summaries.size(); ++index) {
+    if (!review.is_expired(index)) continue;
+    query.sensor = review.readings.sensors[index].name;
+    const auto answer = co_await sensors::summarize_runs(store_of(context), query);
+    if (!answer) co_return std::unexpected(answer.error());
+    const sensors::RunStatistics& overall = answer->summaries.front().overall;
+    if (overall.count == 0) continue;
+    review.summaries[index] = answer->summaries.front();
+    std::size_t position = index * kFunctions.size();
+    for (const double value :
+         {overall.min, overall.mean, overall.max, static_cast<double>(overall.count)}) {
+      review.readings.values.at(position++).value = value;
     }
-    runs.insert(runs.end(), answer->runs.begin(), answer->runs.end());
   }
-  co_return runs;
+  co_return Result<void>{};
 }
 
-/// Finds a stay's run. After a rework, several runs have the same lots and step.
-std::optional<sensors::Run> match_run(const std::vector<sensors::Run>& runs, const Stay& stay) {
-  std::optional<sensors::Run> nearest;
-  if (!stay.to || stay.lots.empty()) return nearest;
-  const auto distance = [&stay](const sensors::Run& run) {
-    return std::abs(run.to.ns - stay.to->ns);
-  };
-  for (const sensors::Run& run : runs) {
-    const bool matches = run.station == stay.station && std::cmp_equal(run.route_step, stay.step) &&
-                         run.has_lot(stay.lots.front());
-    if (matches && (!nearest || distance(run) < distance(*nearest))) nearest = run;
-  }
-  return nearest;
-}
-
-task::Task<Result<Review>> review_of(Context context, Stay stay, std::vector<std::string> sensors) {
+task::Task<Result<Review>> review_of(Context context, FoundStay found,
+                                     std::vector<std::string> sensors) {
   Review review;
-  review.stay = std::move(stay);
-  const WallTime to = review.stay.to.value_or(client::Loop::wall_now());
+  review.stay = std::move(found.stay);
+  review.run = std::move(found.run);
+  WallTime to = review.stay.to.value_or(client::Loop::wall_now());
+  // A run includes the readings at its track-out, and its wafer values.
+  if (review.run && !found.is_recorded) to.ns = std::max(to, review.run->measured_to).ns + 1;
   const bool has_time = review.stay.from && *review.stay.from < to;
   if (!has_time) co_return review;
   sensors::EventsQuery about;
@@ -237,7 +105,17 @@ task::Task<Result<Review>> review_of(Context context, Stay stay, std::vector<std
   auto readings = co_await query_store(context, question);
   if (!readings) co_return std::unexpected(readings.error());
   review.readings = std::move(*readings);
+  const Result<void> summarized = co_await use_run_statistics(context, review);
+  if (!summarized) co_return std::unexpected(summarized.error());
   co_return review;
+}
+
+std::string describe_quality(const Review& review, std::size_t sensor) {
+  if (const auto& summary = review.summaries[sensor]) {
+    return summary->has_gap ? "trace expired, incomplete" : "trace expired";
+  }
+  return status_text(review.readings.values[sensor * kFunctions.size() + 1],
+                     review.is_expired(sensor));
 }
 
 void print_review(const Context& context, const Review& review) {
@@ -256,12 +134,14 @@ void print_review(const Context& context, const Review& review) {
     std::string sensor;
     std::string unit;
     std::span<const aggregate::Value> values;  ///< of kFunctions
+    std::string quality;
   };
   std::vector<Row> rows;
   for (const auto& sensor : review.readings.sensors) {
     const std::size_t at = rows.size() * kFunctions.size();
     rows.push_back({sensor.name, sensor.unit,
-                    std::span(review.readings.values).subspan(at, kFunctions.size())});
+                    std::span(review.readings.values).subspan(at, kFunctions.size()),
+                    describe_quality(review, rows.size())});
   }
   const auto value = [](std::size_t which) {
     return [which](const Row& row) { return text_of(row.values[which].value); };
@@ -274,7 +154,7 @@ void print_review(const Context& context, const Review& review) {
                  {"MAXIMUM", value(2), Align::kRight},
                  {"UNIT", &Row::unit},
                  {"READINGS", value(3), Align::kRight},
-                 {"QUALITY", [](const Row& row) { return status_text(row.values[1]); }}});
+                 {"QUALITY", &Row::quality}});
   }
   print_events(context, review.events);
 }
@@ -293,6 +173,10 @@ Message row_of(const Review& review) {
     Message& sensor = sensors.emplace_back();
     sensor.set("sensor", review.readings.sensors[i].name);
     sensor.set("unit", review.readings.sensors[i].unit);
+    if (review.is_expired(i)) sensor.set("expired", true);
+    if (const auto& summary = review.summaries[i]) {
+      sensor.set("from_run", true).set("has_gap", summary->has_gap);
+    }
     for (std::size_t at = 0; at < kFunctions.size(); ++at) {
       const auto& value = review.readings.values.at(i * kFunctions.size() + at).value;
       if (value) sensor.set(aggregate::name_of(kFunctions[at]), *value);
@@ -310,12 +194,13 @@ task::Task<Exit> show_stays(Context context, StayOptions options) {
   if (!stays) co_return failed(context, stays.error(), false);
   const auto sensors = co_await store_of(context).sensors();
   if (!sensors) co_return failed(context, sensors.error(), false);
-  const std::vector<sensors::Run> runs = co_await read_stay_runs(context, *stays);
   bool is_first = true;
-  for (const Stay& stay : *stays) {
-    auto review = co_await review_of(context, stay, sensors_at(*sensors, stay, options.quantity));
+  WallTime expired_before;
+  for (const FoundStay& found : *stays) {
+    const auto review =
+        co_await review_of(context, found, sensors_at(*sensors, found.stay, options.quantity));
     if (!review) co_return failed(context, review.error(), false);
-    review->run = match_run(runs, stay);
+    expired_before = std::max(expired_before, review->readings.expired_before.readings);
     if (context.json) {
       context.line(row_of(*review).to_json());
       continue;
@@ -323,6 +208,7 @@ task::Task<Exit> show_stays(Context context, StayOptions options) {
     if (!std::exchange(is_first, false)) context.line("");
     print_review(context, *review);
   }
+  report_expiry(context, "readings", expired_before);
   if (stays->empty() && !context.json) context.line("no matching steps in this time range");
   co_return Exit::kOk;
 }

@@ -252,32 +252,6 @@ class TstRecord : public QObject {
     }
   }
 
-  void files_atTheLimit_areKept_andTheOldestGoesForOneMore() {
-    Record record;
-    for (std::size_t i = 0; i < recorder::limits::kChapters; ++i) {
-      record.shelf.pretend({i + 1, WallTime{0}});
-    }
-    RecordState state;
-    for (std::size_t i = 0; i < recorder::limits::kChapters; ++i) state.add("a", {}, {}, {}, 1);
-    record.files.begin(state.to_item());
-    const auto left = record.files.chapters();
-    QCOMPARE(left.size(), recorder::limits::kChapters);
-    QCOMPARE(left.front().first, std::uint64_t{2});
-  }
-
-  void shortDisk_getsRoomWithEachNewFile() {
-    Record record;
-    for (std::size_t i = 0; i < 6; ++i) record.shelf.pretend({i + 1, WallTime{0}});
-    RecordState state;
-    for (std::size_t i = 0; i < 6; ++i) state.add("a", {}, {}, {}, 1);
-    record.shelf.is_short = true;
-    record.files.begin(state.to_item());
-    const auto left = record.files.chapters();
-    QCOMPARE(left.size(), std::size_t{5});
-    QCOMPARE(left.front().first, std::uint64_t{3});
-    QCOMPARE(left.back().first, std::uint64_t{7});
-  }
-
   void damagedFile_isNamedAndSetAside_andTheOthersAreRead() {
     Record record;
     const auto entries = static_cast<std::int64_t>(2 * recorder::limits::kChapterEntries + 10);
@@ -285,22 +259,23 @@ class TstRecord : public QObject {
       record.add("a", {}, number);
     }
     const auto names = record.files.chapters();
-    record.shelf.damage(names[1]);
+    record.files.load();  // Drops the cached chapter.
+    record.shelf.damage(names[1].name);
     Message question;
-    question.set("question", "list").set("before", std::int64_t(names[2].first));
+    question.set("question", "list").set("before", std::int64_t(names[2].name.first));
     const Message answer = answer_from(record.files, question);
     QCOMPARE(answer.list("entries").front().text("subject"), std::string(kHole));
-    QVERIFY(answer.list("entries").front().to_json().find("chapter 5001") != std::string::npos);
+    QVERIFY(answer.list("entries").front().to_json().find("000000005001-") != std::string::npos);
     QVERIFY(answer.flag("more"));
     QCOMPARE(ask(record.files, "at", "number", 17).integer("number"), std::int64_t{17});
 
-    record.shelf.damage(names[2]);
+    record.shelf.damage(names[2].name);
     RecordFiles again(
         record.shelf, [&](std::string_view text) { record.said.emplace_back(text); },
         [](const Error&) {});
     again.load();
     QCOMPARE(again.last(), recorder::limits::kChapterEntries);
-    QVERIFY(record.said.back().find("chapter 10001") != std::string::npos);
+    QVERIFY(record.said.back().find("000000010001-") != std::string::npos);
   }
 
   void momentAndState_comeBackFromTheirBytes_andNonsenseIsRefused() {

@@ -30,6 +30,7 @@ struct Recorded {
   std::map<std::uint16_t, std::shared_ptr<RecorderMember>> members;
   std::shared_ptr<NewsMember> news;
   int posted = 0;
+  recorder::RecordRetention retention;  ///< Limits of the members that are opened later.
 
   explicit Recorded(std::uint32_t level = kNewestLevel, bool with_operators = false)
       : plant(3, level), has_operators(with_operators) {
@@ -55,6 +56,7 @@ struct Recorded {
     options.member = test::options_of(member, plant, "recorder", site);
     options.member.closed = has_operators;
     options.services = {"news", "recorder"};
+    options.retention = retention;
     member->service = member->app->keep(std::make_shared<recorder::RecorderService>(
         member->app->process(), std::move(options), shelf));
     member->app->spawn(test::start_member(member));
@@ -92,6 +94,34 @@ struct Recorded {
   shift::Report report(WallTime from, WallTime to) {
     test::App& app = open_client();
     return await(app, shift::read_report(app.process(), {from, to})).value();
+  }
+  recorder::Entries list(recorder::ListingQuery query) {
+    test::App& app = open_client();
+    return await(app, recorder::read_listing(app.process(), std::move(query), 1'000'000)).value();
+  }
+  const std::deque<recorder::StoredChapter>& chapters(std::uint16_t site) const {
+    return members.at(site)->service->files().chapters();
+  }
+  /// Makes a member verify one of its files.
+  recorder::FileCheck check(std::uint16_t site, std::size_t index) {
+    test::App& app = open_client();
+    const recorder::FileCheckQuery query{chapters(site).at(index).name.first};
+    return await(app, recorder::ask(app.process(), query, members.at(site)->app->process().id()))
+        .value();
+  }
+  /// Posts enough to close the open chapter.
+  void fill_chapter() {
+    post(620, 7'000);
+    plant.run(seconds(20));
+  }
+  /// Restarts a member, and waits until it has caught up.
+  void reopen(std::uint16_t site, bool with_new_disk = false) {
+    if (members.contains(site)) kill(site);
+    if (with_new_disk) shelves[site].wipe();
+    open(site);
+    const auto& member = *members.at(site);
+    QVERIFY(
+        plant.run_until([&] { return member.up() && !member.service->is_behind(); }, seconds(15)));
   }
   void post_now(const char* subject, client::Message body) {
     QVERIFY(tools::post_news(news->app->process(), subject, std::move(body), later()));
@@ -138,8 +168,9 @@ struct Recorded {
   client::Message::List entries(std::uint16_t site) const {
     client::Message::List found;
     auto& files = const_cast<recorder::RecordFiles&>(members.at(site)->service->files());
-    for (const auto& name : files.chapters()) {
-      const auto chapter = files.read(name);
+    const auto chapters = files.chapters();
+    for (const auto& stored : chapters) {
+      const auto chapter = files.read(stored);
       if (!chapter) continue;
       for (const Bytes& bytes : (*chapter)->entries)
         found.push_back(client::Message::decode(bytes).value());
@@ -306,18 +337,102 @@ class TstRecorder : public QObject {
     plant.post_empty_plant();
     for (int file = 0; file < 2; ++file) {
       plant.post_move();
-      plant.post(620, 7'000);
-      plant.plant.run(seconds(20));
+      plant.fill_chapter();
     }
     plant.post_move();
     const shift::Report whole = plant.report({}, plant.later());
     QCOMPARE(whole.totals.moves, 3);
     QVERIFY(whole.gaps.empty());
-    plant.shelves[3].damage(plant.shelves[3].chapters().at(1));
+    plant.kill(1);  // Otherwise, the file would be repaired.
+    plant.kill(2);
+    plant.plant.run(seconds(5));
+    plant.shelves[3].damage(plant.chapters(3).at(1).name);
+    QVERIFY(!plant.check(3, 1).damaged.empty());
     const shift::Report damaged = plant.report({}, plant.later());
     QCOMPARE(damaged.totals.moves, 2);
     QCOMPARE(damaged.gaps.size(), std::size_t{1});
     QVERIFY(damaged.wip_end.has_value());
+  }
+
+  void packedChapters_reachANewMember_andReplaceADamagedCopy() {
+    Recorded plant;
+    QVERIFY(plant.comes_whole());
+    plant.fill_chapter();
+    plant.fill_chapter();
+    plant.reopen(3, /*with_new_disk=*/true);
+    QCOMPARE(plant.chapters(3).size(), std::size_t{3});
+    QCOMPARE(plant.postings(3), plant.all_posted());
+    plant.shelves[3].damage(plant.chapters(3).at(1).name);
+    QVERIFY(plant.check(3, 1).damaged.contains("wrong checksum"));
+    plant.plant.run(seconds(15));
+    QCOMPARE(plant.postings(3), plant.all_posted());
+  }
+
+  void chapters_stayUnpacked_belowLevel5() {
+    Recorded plant(4);
+    QVERIFY(plant.comes_whole());
+    plant.fill_chapter();
+    plant.reopen(3, /*with_new_disk=*/true);
+    QCOMPARE(plant.postings(3), plant.all_posted());
+    for (const auto& [site, shelf] : plant.shelves) QCOMPARE(shelf.chapters().size(), 2U);
+  }
+
+  void notes_outliveTheirChapter_andReachANewMember() {
+    Recorded plant;
+    plant.retention = {.max_bytes = 1};
+    QVERIFY(plant.comes_whole());
+    for (std::uint16_t site = 1; site <= 3; ++site) plant.reopen(site);
+    QCOMPARE(plant.sign("before the shift"), std::string());
+    const WallTime start = plant.later();
+    plant.later();
+    QCOMPARE(plant.sign("liner cracked"), std::string());
+    QCOMPARE(plant.sign("all well"), std::string());
+    const WallTime end = plant.later();
+    plant.fill_chapter();
+    plant.fill_chapter();
+    plant.reopen(3, /*with_new_disk=*/true);  // The client asks this member.
+    const recorder::Entries events = plant.list({.from = start, .to = end});
+    QVERIFY(events.entries.empty() && events.expired_before > end);
+    const recorder::Entries notes = plant.list({.subject = recorder::kShiftNote});
+    QCOMPARE(notes.entries.size(), std::size_t{3});
+    QCOMPARE(notes.expired_before.ns, 0);
+    for (const WallTime to : {end, plant.later()}) {
+      const shift::Report report = plant.report(start, to);
+      QCOMPARE(report.expired_before.ns, events.expired_before.ns);
+      std::string texts;
+      for (const shift::Note& note : report.notes) texts += note.text + ";";
+      QCOMPARE(texts, std::string("all well;liner cracked;before the shift;"));
+    }
+  }
+
+  void shortRetention_isPosted() {
+    Recorded plant;
+    plant.retention = {.max_bytes = 1, .min_days = 90};
+    QVERIFY(plant.comes_whole());
+    plant.reopen(2);
+    plant.fill_chapter();
+    plant.fill_chapter();
+    const auto alarms = plant.list({.subject = "history.retention"}).entries;
+    QVERIFY(!alarms.empty());
+    const client::Message& body = alarms.back().body;
+    QVERIFY(body.flag("set") && body.integer("site") == 2 && body.text("class") == "record");
+  }
+
+  /// After a forced view, a returning host has other entries under the group's numbers.
+  void memberWithOtherEntries_takesThoseOfTheGroup() {
+    Recorded other;
+    QVERIFY(other.comes_whole());
+    other.post(60, 10);
+    QVERIFY(other.comes_whole());
+    Recorded plant;
+    QVERIFY(plant.comes_whole());
+    plant.kill(3);
+    QCOMPARE(plant.sign("signed meanwhile"), std::string());
+    plant.post(100);
+    QVERIFY(plant.comes_whole());
+    plant.shelves[3] = other.shelves[3].backup();
+    plant.reopen(3);
+    QVERIFY(plant.entries(3) == plant.entries(1));
   }
 
   void shiftReport_isIncomplete_ifItEndsWhileNewsIsDown() {
