@@ -1,95 +1,153 @@
-/// What the store has: sensors, events, and the files that hold readings. Private to this folder;
-/// used by the writing thread, and read beside it.
+/// The store's main file: sensors, the list of volumes, the journal and the horizons
+/// (docs/formats/sensor-store.md). A volume's changes count only once the catalogue records them.
+/// Private to this folder.
 #pragma once
 
-#include <algorithm>
-#include <array>
 #include <filesystem>
-#include <map>
+#include <functional>
+#include <optional>
 #include <vector>
 
-#include "sensors/adapters/change.h"
-#include "sensors/adapters/database.h"
-#include "sensors/adapters/volume.h"
-#include "sensors/store/retention.h"
+#include "sensors/adapters/volume_list.h"
 
 namespace cohort::sensors {
 
-/// Adds events and keeps account of them; for the writing thread.
-class EventKeeper {
- public:
-  /// Counts what is there.
-  Result<void> load(const Database& database);
-  /// Adds an event unless it is already stored. Above max_records(), deletes the record with the
-  /// earliest start, which is the same record in every store.
-  Result<void> add(const Database& database, const EventChange& change);
+struct Horizon {
+  WallTime complete_from;
+  WallTime accepts_from;
+  std::uint64_t expired_sum = 0;  ///< The expired data's part of ClassUsage::lifetime_sum.
 
-  const HourDigests& hours() const { return hours_; }
-  const SliceRing& slices() const { return slices_; }
-  /// Events that began before may have gone.
-  WallTime kept_from() const { return kept_from_; }
-
- private:
-  Result<void> drop_first(const Database& database, Retention retention);
-  void add_to_digests(const Event& event);
-
-  std::optional<Statement> insert_;  ///< Prepared on first use.
-  HourDigests hours_;
-  SliceRing slices_;
-  std::array<std::int64_t, 3> kept_{};  ///< Record counts, indexed by Retention.
-  WallTime kept_from_;
+  static void pack(auto& io, auto& x) {
+    io(x.complete_from, x.accepts_from), io.fixed(x.expired_sum);
+  }
 };
 
-/// What is dated later is dated wrongly, by this host's clock.
-WallTime latest_plausible();
+/// How far a store of format 3 has been converted.
+struct ConversionState {
+  std::string source;       ///< Fingerprint of the old files; empty if there were none.
+  bool is_first = false;    ///< True until the first conversion has been verified.
+  bool is_complete = true;  ///< True if all of `source` has been copied and verified.
+  std::int64_t volume = 0;  ///< Old volume in which to continue.
+  std::int64_t chunk = 0;   ///< Last chunk of that volume that has been copied.
+  std::int64_t resume = 0;  ///< StoredChunk::resume for the chunks that follow.
 
+  static void pack(auto& io, auto& x) {
+    io.text(200, x.source), io(x.is_first, x.is_complete, x.volume, x.chunk, x.resume);
+  }
+};
+
+struct StoreState {
+  std::int64_t last_chunk = 0;
+  std::int64_t last_expired_chunk = 0;  ///< No chunk with a higher number has expired.
+  std::int64_t withdrawn = 0;           ///< The newest withdrawal that is complete.
+  PerClass<Horizon> horizons;
+  RetentionClock clock;
+  bool is_upgraded = false;  ///< See Store::finish_upgrade().
+  ConversionState conversion;
+  std::int64_t scanned_volume = 0;  ///< Position of the search for corrupt chunks.
+  std::int64_t scanned_chunk = 0;
+
+  static void pack(auto& io, auto& x) {
+    io(x.last_chunk, x.last_expired_chunk, x.withdrawn, x.horizons, x.clock, x.is_upgraded);
+    io(x.conversion, x.scanned_volume, x.scanned_chunk);
+  }
+};
+
+/// A sensor and the totals of its chunks. Readings that are only in the journal are not counted.
+struct SensorRow {
+  SensorInfo info;
+  std::int64_t readings = 0;
+  std::uint64_t bad = 0;
+  std::uint64_t duplicates = 0;
+  std::int64_t max_time_error_ns = 0;
+  std::optional<Reading> newest = {};  ///< The reading with the latest timestamp.
+};
+
+/// A range whose readings were lost to corruption.
+struct Damage {
+  std::int64_t id = 0;
+  SensorRange range;
+};
+
+/// A row of the journal: readings in their order of arrival, or a range of copied chunks.
+struct JournalRow {
+  std::int64_t id = 0;
+  ReadingBatch readings = {};
+  std::int64_t first_chunk = 0;  ///< Zero for a row of readings.
+  std::int64_t last_chunk = 0;
+};
+
+/// Journal rows that went into chunks together.
+struct Sealing {
+  std::int64_t batch = 0;  ///< The last of these rows.
+  std::int64_t after_chunk = 0;
+  std::int64_t last_chunk = 0;
+};
+
+/// Errors of all functions: kIo, kCorrupt.
 class Catalogue {
  public:
-  /// Opens the file; creates it if it is absent. Errors: kCorrupt, kVersion, kIo.
-  static Result<Catalogue> open(const std::filesystem::path& path);
-  static Result<Catalogue> open_to_read(const std::filesystem::path& path);
+  /// Number of journal rows that are kept after they are sealed, for forwarders.
+  static constexpr std::int64_t kBatchesKept = 256;
 
-  /// All sensors with what is known of readings that are gone.
-  Result<SensorStates> sensors() const;
-  /// Numbers of the files, the oldest first.
-  Result<std::vector<std::int64_t>> volumes() const;
-  std::filesystem::path path_of(std::int64_t volume) const;
+  /// Opens the file in `folder`, or creates it. Errors: also kVersion.
+  static Result<Catalogue> open(const std::filesystem::path& folder);
+  static Result<Catalogue> open_to_read(const std::filesystem::path& folder);
 
-  /// In one transaction.
-  Result<void> apply(const std::vector<Change>& changes);
-  Result<std::int64_t> add_volume();
-  /// The file is deleted; its readings count as gone. Requires: it is not the newest.
-  Result<void> drop_volume(std::int64_t volume, const std::map<SensorId, Stored>& stored);
-  /// What began before may have gone. No later than the present: a clock may have been ahead.
-  WallTime kept_from() const {
-    return std::min(std::max(kept_from_, events_.kept_from()), latest_plausible());
+  /// Runs `steps` atomically. Outside a transaction, each change is committed by itself.
+  Result<void> transaction(const std::function<Result<void>()>& steps) const {
+    return in_transaction(database_, steps);
   }
-  /// The newest withdrawal of readings that the files have seen whole.
-  std::int64_t withdrawn() const { return withdrawn_; }
-  Result<void> keep_withdrawn(std::int64_t number);
-  /// Of the events.
-  const HourDigests& event_hours() const { return events_.hours(); }
-  SliceSums event_slices() const { return events_.slices().sums(); }
-  Result<void> keep_duplicates(const SensorStates& states);
+  /// Runs `steps` on a snapshot, whatever is written meanwhile.
+  Result<void> snapshot(const std::function<Result<void>()>& steps) const;
+  /// Makes all committed changes survive a power failure.
+  Result<void> sync() const { return sync_log(database_); }
 
-  /// `sensor`: that the filter names.
-  Result<std::vector<Event>> events(WallTime from, WallTime to, const EventFilter& filter,
-                                    std::optional<SensorId> sensor, std::size_t limit) const;
-  /// A gap of this sensor, with its name and station.
-  Result<Event> gap_of(SensorId sensor, const Gap& gap) const;
+  /// Returns a random positive number that identifies this store.
+  Result<std::int64_t> store_id() const { return database_.integer("SELECT store FROM state"); }
+  Result<StoreState> state() const;
+  Result<void> save(const StoreState& state) const;
+  /// Returns the slices of the sealed readings.
+  Result<SliceSums> slices() const;
+  Result<void> clear_slices() const { return database_.run("DELETE FROM slices"); }
+
+  /// Returns the sensors, sorted by their IDs, which start at 1.
+  Result<std::vector<SensorRow>> sensors() const;
+  Result<void> save(const std::map<SensorId, const SensorRow*>& sensors) const;
+
+  Result<VolumeList> volumes() const;
+  /// Adds an open volume, and returns its ID.
+  Result<std::int64_t> add_volume(const Period& period) const;
+  Result<void> mark_open(const VolumeInfo& volume) const;
+  Result<void> save(const VolumeInfo& volume, const VolumeContents& contents) const;
+  Result<void> remove_volume(std::int64_t id) const;
+  Result<HourDigests> hours_of(std::int64_t volume) const;
+  Result<ReadingCounts> sensors_of(std::int64_t volume) const;
+
+  Result<void> append(const JournalRow& row);
+  /// Visits the rows after `batch` in ascending order, until the visitor returns false.
+  Result<void> visit_journal(std::int64_t batch,
+                             const std::function<bool(const JournalRow&)>& visitor) const;
+  /// Records that all rows up to `batch` are in the chunks up to `last_chunk`, and deletes all but
+  /// the last `kept` rows.
+  Result<void> seal(std::int64_t batch, std::int64_t last_chunk, const SliceSums& slices,
+                    std::int64_t kept) const;
+  Result<std::int64_t> sealed_batch() const;
+  Result<std::optional<Sealing>> sealing_after(std::int64_t batch) const;
+
+  Result<std::vector<std::int64_t>> changed_hours() const;
+  Result<void> set_changed(std::int64_t hour, bool is_changed) const;
+
+  Result<std::vector<Damage>> damage() const;
+  Result<void> add_damage(const SensorRange& range) const;
+  Result<void> remove_damage(std::int64_t last) const;
 
  private:
-  Catalogue(Database database, std::filesystem::path path)
-      : database_(std::move(database)), path_(std::move(path)) {}
-  Result<void> load();
-  Result<void> keep_from(WallTime time);
-  Result<WallTime> last_of(std::int64_t volume, const std::map<SensorId, Stored>& stored) const;
+  explicit Catalogue(Database database) : database_(std::move(database)) {}
+  Result<Bytes> blob(const std::string& sql) const;
 
   Database database_;
-  std::filesystem::path path_;
-  EventKeeper events_;
-  WallTime kept_from_;
-  std::int64_t withdrawn_ = 0;
+  std::optional<Statement> append_;  ///< Prepared on first use.
 };
 
 }  // namespace cohort::sensors

@@ -67,8 +67,9 @@ Reading get_reading(wire::Decoder& in, const Reading& before) {
 
 }  // namespace
 
-Bytes encode_journal(const std::vector<ReadingChange>& batch) {
+Bytes encode_journal(const ReadingBatch& batch) {
   wire::Encoder out;
+  out.expect(8 * batch.size());
   out.varint(kMark);
   out.varint(batch.size());
   Reading before;
@@ -81,11 +82,12 @@ Bytes encode_journal(const std::vector<ReadingChange>& batch) {
   return out.take();
 }
 
-Result<std::vector<ReadingChange>> decode_journal(ByteView bytes) {
+Result<ReadingBatch> decode_journal(ByteView bytes) {
   wire::Decoder in(bytes);
   if (in.varint() != kMark) in.fail("invalid batch marker");
-  std::vector<ReadingChange> batch;
+  ReadingBatch batch;
   const std::size_t count = in.count(limits::kBatchReadings);
+  batch.reserve(count);
   Reading reading;
   std::int64_t sensor = 0;
   for (std::size_t i = 0; i < count && !in.failed(); ++i) {

@@ -1,16 +1,18 @@
-/// The changes of the store, in their order. Private to this folder.
+/// The changes that are queued for the store's writer, in their order. Private to this folder.
 #pragma once
 
-#include <future>
+#include <functional>
 #include <map>
-#include <memory>
 #include <optional>
 #include <variant>
+#include <vector>
 
 #include "platform/base/bytes.h"
 #include "sensors/store/store.h"
 
 namespace cohort::sensors {
+
+class StoreWriter;
 
 struct DeclareChange {
   SensorId sensor;
@@ -20,6 +22,8 @@ struct ReadingChange {
   SensorId sensor;
   Reading reading;
 };
+/// Up to limits::kBatchReadings readings, which become one row of the journal.
+using ReadingBatch = std::vector<ReadingChange>;
 struct EventChange {
   std::optional<SensorId> sensor;  ///< that the event names
   Event event;
@@ -27,24 +31,20 @@ struct EventChange {
 struct ProgressChange {
   std::map<SensorId, Progress> progress;
 };
-struct WithdrawChange {
-  Withdrawal withdrawal;
+/// An operation that runs after all earlier changes are written.
+struct WriterTask {
+  std::function<Result<void>(StoreWriter&)> run;           ///< Repeated after an I/O error.
+  std::function<void(const Error&)> on_failure = nullptr;  ///< Called if writing has ended.
 };
-/// No change; answered once all before it is on disk.
-struct DigestChange {
-  std::shared_ptr<std::promise<Result<StoreDigest>>> answer;
-};
-using Change = std::variant<DeclareChange, ReadingChange, EventChange, ProgressChange,
-                            WithdrawChange, DigestChange>;
+using Change = std::variant<DeclareChange, ReadingBatch, EventChange, ProgressChange, WriterTask>;
 
-using SensorStates = std::map<SensorId, SensorState>;
-/// Readings by sensor, in order of time, one for each moment.
-using Tails = std::map<SensorId, std::vector<Reading>>;
+/// Readings by sensor, sorted by time, with one for each timestamp.
+using SeriesBySensor = std::map<SensorId, std::vector<Reading>>;
 
 /// A batch as the journal has it (docs/formats/sensor-store.md): before there are enough readings
 /// of a sensor for a chunk.
-Bytes encode_journal(const std::vector<ReadingChange>& batch);
+Bytes encode_journal(const ReadingBatch& batch);
 /// Errors: kMalformed.
-Result<std::vector<ReadingChange>> decode_journal(ByteView bytes);
+Result<ReadingBatch> decode_journal(ByteView bytes);
 
 }  // namespace cohort::sensors

@@ -4,12 +4,18 @@
 #include <iterator>
 #include <utility>
 
+#include "sensors/store/chunk_codec.h"
+
 namespace cohort::sensors {
 
 namespace {
 
-/// Two lists in order of time made one; a reading that is in both is there once.
-void merge(std::vector<Reading>& into, std::vector<Reading> more) {
+/// Enough for the days of a lot, or for ten years of results.
+constexpr std::size_t kOpenVolumesPerReader = 128;
+/// Limit of SharedState::suspects. The writer's own scan finds any others.
+constexpr std::size_t kMaxSuspects = 1'024;
+
+void merge_readings(std::vector<Reading>& into, std::vector<Reading> more) {
   if (into.empty()) {
     into = std::move(more);
     return;
@@ -17,98 +23,261 @@ void merge(std::vector<Reading>& into, std::vector<Reading> more) {
   std::vector<Reading> both;
   both.reserve(into.size() + more.size());
   std::ranges::merge(into, more, std::back_inserter(both), {}, &Reading::time, &Reading::time);
-  const auto rest = std::ranges::unique(both, {}, &Reading::time);
-  both.erase(rest.begin(), rest.end());
   into = std::move(both);
 }
 
-/// Hands over and forgets what is before `until`. False: the visitor has enough.
-bool hand_over(std::vector<Reading>& pending, WallTime from, WallTime to, WallTime until,
+/// Visits and removes the readings before `until`. Returns false if the visitor did.
+bool hand_over(std::vector<Reading>& pending, const SensorRange& range, WallTime until,
                const Visitor& visitor) {
   auto at = pending.begin();
-  for (; at != pending.end() && at->time < until && at->time <= to; ++at) {
-    if (at->time >= from && !visitor(*at)) return false;
+  for (; at != pending.end() && at->time < until && at->time <= range.to; ++at) {
+    if (at->time >= range.from && !visitor(*at)) return false;
   }
   pending.erase(pending.begin(), at);
   return true;
 }
 
+void report(SharedState& shared, Suspect suspect) {
+  const std::lock_guard lock(shared.mutex);
+  const bool is_known = std::ranges::any_of(shared.suspects, [&suspect](const Suspect& known) {
+    return known.volume == suspect.volume && known.chunk == suspect.chunk;
+  });
+  if (is_known) return;
+  if (shared.suspects.size() < kMaxSuspects) return shared.suspects.push_back(suspect);
+  // No answer may look complete, so the last entry now covers everything.
+  shared.suspects.back().range = {{}, {}, {limits::kTimeNs}};
+}
+
+/// Handles an error of a volume. Returns success if the query can go on without the volume.
+Result<void> skip_volume(SharedState& shared, const VolumeInfo& info, const Error& error) {
+  {
+    const std::lock_guard lock(shared.mutex);
+    const VolumeList& current = *shared.volumes;
+    if (std::ranges::find(current, info.id, &VolumeInfo::id) == current.end()) return {};
+  }
+  if (error.code != Errc::kCorrupt) return std::unexpected(error);
+  report(shared, {info.id, 0, {{}, info.period.from, info.period.to}});
+  return {};
+}
+
+/// Returns the gaps that stand for corrupt data.
+std::vector<Event> damage_gaps(SharedState& shared, std::optional<SensorId> only,
+                               const std::vector<SensorInfo>& infos) {
+  std::vector<SensorRange> ranges;
+  {
+    const std::lock_guard lock(shared.mutex);
+    for (const Damage& damage : shared.damage) ranges.push_back(damage.range);
+    for (const Suspect& suspect : shared.suspects) ranges.push_back(suspect.range);
+  }
+  std::vector<Event> gaps;
+  for (const SensorRange& range : ranges) {
+    const SensorId sensor = range.sensor.value != 0 ? range.sensor : only.value_or(SensorId());
+    if (sensor.value == 0 || sensor != only.value_or(sensor)) continue;
+    const SensorInfo& info = infos.at(index_of(sensor));
+    gaps.push_back(
+        {range.from, range.to, EventKind::kGap, info.station, info.name, {}, kCorruptReason});
+  }
+  return gaps;
+}
+
 }  // namespace
 
-Result<StoreReader> StoreReader::open(const std::filesystem::path& path) {
-  auto catalogue = Catalogue::open_to_read(path);
-  if (!catalogue) return std::unexpected(catalogue.error());
-  return StoreReader(std::move(*catalogue));
-}
+/// Lists a sensor's chunks and its tail by their start. A volume is opened only when the listing
+/// reaches its period, so that a query that stops early stays cheap.
+class StoreReader::Cursor {
+ public:
+  struct Part {
+    ChunkPlace place;
+    const VolumeInfo* info = nullptr;  ///< Null for the tail.
+    std::shared_ptr<Volume> volume = nullptr;
+  };
 
-const Volume* StoreReader::volume(std::int64_t number) {
-  const auto known = volumes_.find(number);
-  if (known != volumes_.end()) return &known->second;
-  auto opened = Volume::open_to_read(catalogue_.path_of(number));
-  if (!opened) return nullptr;  // the oldest file goes when the store is full
-  return &volumes_.emplace(number, std::move(*opened)).first->second;
-}
-
-std::vector<Reading> StoreReader::read(SensorId sensor, const Part& part) {
-  auto readings = part.volume->read(part.place.id);
-  if (readings) return std::move(*readings);
-  const Gap gap{part.place.first, part.place.last, "part of the sensor store is corrupt"};
-  const auto event = catalogue_.gap_of(sensor, gap);
-  if (event && std::ranges::find(damaged_, *event) == damaged_.end()) damaged_.push_back(*event);
-  return {};
-}
-
-Result<std::vector<StoreReader::Part>> StoreReader::parts(SensorId sensor, WallTime from,
-                                                          WallTime to,
-                                                          const std::vector<std::int64_t>& volumes,
-                                                          Volume::With with) {
-  std::erase_if(volumes_, [&volumes](const auto& each) {
-    return std::ranges::find(volumes, each.first) == volumes.end();
-  });
-  std::vector<Part> parts;
-  for (const std::int64_t number : volumes) {
-    const Volume* const file = volume(number);
-    if (file == nullptr) continue;
-    auto places = file->find(sensor, from, to, with);
-    if (!places) return std::unexpected(places.error());
-    for (ChunkPlace& place : *places) parts.push_back({file, std::move(place)});
+  Cursor(StoreReader& reader, SharedState& shared, const SensorRange& range, Volume::With with)
+      : cache_(reader.cache_), shared_(shared), range_(range), with_(with) {
+    const std::lock_guard lock(shared.mutex);
+    volumes_ = shared.volumes;
+    if (index_of(range.sensor) >= shared.sensors.size()) return;
+    const std::vector<Reading>& tail = shared.sensors[index_of(range.sensor)].tail;
+    const auto first = std::ranges::lower_bound(tail, range.from, {}, &Reading::time);
+    const auto last = std::ranges::upper_bound(tail, range.to, {}, &Reading::time);
+    if (first >= last) return;
+    tail_.assign(first, last);
+    parts_.push_back({{0, tail_.front().time, tail_.back().time}});
   }
-  return parts;
+
+  /// Returns the next part, or nullopt at the end.
+  Result<std::optional<Part>> next() {
+    // This also loads every volume that could overlap the part, for is_overlapped().
+    while (next_volume_ < volumes_->size() &&
+           (parts_.empty() || (*volumes_)[next_volume_].period.from <= parts_.back().place.last)) {
+      if (auto ok = load((*volumes_)[next_volume_++]); !ok) return std::unexpected(ok.error());
+    }
+    if (parts_.empty()) return std::nullopt;
+    Part part = std::move(parts_.back());
+    parts_.pop_back();
+    return part;
+  }
+
+  /// Returns true if a later part starts within the one that next() has just returned.
+  bool is_overlapped(const Part& part) const {
+    return !parts_.empty() && parts_.back().place.first <= part.place.last;
+  }
+
+  /// Returns nullopt if the chunk has been deleted or is corrupt. Requires: it is not the tail.
+  Result<std::optional<Chunk>> read(const Part& part) {
+    auto stored = part.volume->read(part.place.id);
+    if (!stored) {
+      if (auto ok = skip_volume(shared_, *part.info, stored.error()); !ok) {
+        return std::unexpected(ok.error());
+      }
+      return std::nullopt;
+    }
+    if (!*stored) return std::nullopt;
+    return std::move((*stored)->chunk);
+  }
+
+  void report_corrupt(const Part& part) {
+    const ChunkPlace& place = part.place;
+    report(shared_, {part.info->id, place.id, {range_.sensor, place.first, place.last}});
+  }
+
+  /// Returns all of a part's readings, including any outside the range.
+  Result<std::vector<Reading>> decode(const Part& part) {
+    if (part.info == nullptr) return std::move(tail_);
+    const auto chunk = read(part);
+    if (!chunk) return std::unexpected(chunk.error());
+    if (!*chunk) return std::vector<Reading>();
+    auto readings = codec::decode_chunk((*chunk)->bytes);
+    if (readings) return readings;
+    report_corrupt(part);
+    return std::vector<Reading>();
+  }
+
+ private:
+  Result<void> load(const VolumeInfo& info) {
+    if (info.last_chunk == 0 || !info.period.overlaps(range_.from, range_.to)) return {};
+    const auto volume = cache_.open(info);
+    if (!volume) return skip_volume(shared_, info, volume.error());
+    auto places = (*volume)->find(range_, with_);
+    if (!places) return skip_volume(shared_, info, places.error());
+    for (ChunkPlace& place : *places) {
+      if (place.id <= info.last_chunk) parts_.push_back({std::move(place), &info, *volume});
+    }
+    if (places->empty()) return {};
+    std::ranges::sort(parts_, std::greater(), [](const Part& part) { return part.place.first; });
+    return {};
+  }
+
+  VolumeCache& cache_;
+  SharedState& shared_;
+  SensorRange range_;
+  Volume::With with_;
+  std::shared_ptr<const VolumeList> volumes_;
+  std::size_t next_volume_ = 0;
+  std::vector<Reading> tail_;
+  std::vector<Part> parts_;  ///< The next part is at the back.
+};
+
+StoreReader::StoreReader(std::filesystem::path folder)
+    : cache_(std::move(folder), Volume::open_to_read, kOpenVolumesPerReader) {}
+
+std::shared_ptr<const VolumeList> StoreReader::refresh(SharedState& shared) {
+  std::unique_lock lock(shared.mutex);
+  const bool has_changed = std::exchange(volumes_, shared.volumes) != shared.volumes;
+  lock.unlock();
+  if (has_changed) cache_.close_unlisted(*volumes_);
+  return volumes_;
 }
 
-Result<void> StoreReader::visit(SensorId sensor, WallTime from, WallTime to,
-                                const std::vector<std::int64_t>& volumes, std::vector<Reading> tail,
-                                const Offer& offer, const Visitor& visitor) {
-  const auto with = offer ? Volume::With::kRuns : Volume::With::kPlaces;
-  auto found = parts(sensor, from, to, volumes, with);
-  if (!found) return std::unexpected(found.error());
-  if (!tail.empty()) found->push_back({nullptr, {0, tail.front().time, tail.back().time, {}}});
-  std::ranges::sort(*found, {}, [](const Part& part) { return part.place.first; });
+Result<void> StoreReader::visit(SharedState& shared, const SensorRange& range, const Offer& offer,
+                                const Visitor& visitor) {
+  Cursor cursor(*this, shared, range, offer ? Volume::With::kRuns : Volume::With::kPlaces);
   std::vector<Reading> pending;
-  for (auto part = found->begin(); part != found->end(); ++part) {
-    const ChunkPlace& place = part->place;
-    if (!hand_over(pending, from, to, place.first, visitor)) return {};
-    const auto next = std::next(part);
-    const bool is_alone = pending.empty() && place.first >= from && place.last <= to &&
-                          (next == found->end() || next->place.first > place.last);
+  while (true) {
+    const auto next = cursor.next();
+    if (!next) return std::unexpected(next.error());
+    if (!*next) break;
+    const ChunkPlace& place = (*next)->place;
+    if (!hand_over(pending, range, place.first, visitor)) return {};
+    const bool is_alone = pending.empty() && place.first >= range.from && place.last <= range.to &&
+                          !cursor.is_overlapped(**next);
     if (place.run && is_alone && offer(*place.run)) continue;
-    merge(pending, part->volume == nullptr ? std::move(tail) : read(sensor, *part));
+    auto readings = cursor.decode(**next);
+    if (!readings) return std::unexpected(readings.error());
+    merge_readings(pending, std::move(*readings));
   }
-  hand_over(pending, from, to, WallTime{to.ns + 1}, visitor);
+  hand_over(pending, range, WallTime{range.to.ns + 1}, visitor);
   return {};
 }
 
-Result<std::vector<Event>> StoreReader::events(WallTime from, WallTime to,
-                                               const EventFilter& filter,
-                                               std::optional<SensorId> sensor,
-                                               std::size_t limit) const {
-  auto found = catalogue_.events(from, to, filter, sensor, limit);
-  if (!found || damaged_.empty()) return found;
-  for (const Event& gap : damaged_) {
-    if (gap.from > to || gap.to < from || !matches(gap, filter)) continue;
-    found->insert(std::ranges::upper_bound(*found, gap.from, {}, &Event::from), gap);
+Result<std::vector<Chunk>> StoreReader::read_chunks(SharedState& shared, const SensorRange& range,
+                                                    DigestSeed seed) {
+  Cursor cursor(*this, shared, range, Volume::With::kPlaces);
+  std::vector<Chunk> chunks;
+  while (true) {
+    const auto next = cursor.next();
+    if (!next) return std::unexpected(next.error());
+    if (!*next) break;
+    const Cursor::Part& part = **next;
+    if (part.info != nullptr && part.place.first >= range.from && part.place.last <= range.to) {
+      auto chunk = cursor.read(part);
+      if (!chunk) return std::unexpected(chunk.error());
+      if (!*chunk) continue;
+      if ((*chunk)->header.count > 0 && codec::is_intact((*chunk)->bytes)) {
+        chunks.push_back(std::move(**chunk));
+      } else {
+        cursor.report_corrupt(part);
+      }
+      continue;
+    }
+    auto readings = cursor.decode(part);
+    if (!readings) return std::unexpected(readings.error());
+    std::erase_if(*readings, [&range](const Reading& reading) {
+      return reading.time < range.from || reading.time > range.to;
+    });
+    std::ranges::move(make_chunks(seed, *readings), std::back_inserter(chunks));
   }
-  if (found->size() > limit) found->resize(limit);
+  std::ranges::sort(chunks, {}, [](const Chunk& chunk) { return chunk.header.first; });
+  return chunks;
+}
+
+Result<std::vector<Event>> StoreReader::events(SharedState& shared, WallTime from, WallTime to,
+                                               const EventFilter& filter,
+                                               std::optional<SensorId> sensor, std::size_t limit,
+                                               const std::vector<SensorInfo>& infos) {
+  std::vector<Event> found;
+  std::uint32_t to_skip = filter.offset;
+  const auto collect = [&](EventChange stored) {
+    if (to_skip > 0) {
+      --to_skip;
+      return true;
+    }
+    if (stored.sensor && index_of(*stored.sensor) < infos.size()) {
+      stored.event.sensor = infos[index_of(*stored.sensor)].name;
+    }
+    found.push_back(std::move(stored.event));
+    return found.size() < limit;
+  };
+  const auto volumes = refresh(shared);
+  for (std::size_t i = 0; i < volumes->size() && found.size() < limit; ++i) {
+    const VolumeInfo& info = (*volumes)[filter.newest_first ? volumes->size() - 1 - i : i];
+    if (info.period.which != DataClass::kResults) continue;
+    if (!info.period.overlaps(filter.min_start, to)) continue;
+    if (!info.is_open && info.last_event_end < from) continue;
+    const auto volume = cache_.open(info);
+    const Result<bool> visited = volume ? (*volume)->visit_events(from, to, filter, sensor, collect)
+                                        : std::unexpected(volume.error());
+    if (visited) continue;
+    if (auto ok = skip_volume(shared, info, visited.error()); !ok)
+      return std::unexpected(ok.error());
+  }
+  if (filter.stored_only) return found;
+  for (Event& gap : damage_gaps(shared, sensor, infos)) {
+    if (gap.from > to || gap.to < from || !matches(gap, filter)) continue;
+    const auto place = std::ranges::upper_bound(found, gap.from, {}, &Event::from);
+    found.insert(place, std::move(gap));
+  }
+  if (found.size() > limit) found.resize(limit);
   return found;
 }
 

@@ -1,45 +1,40 @@
-/// One sensor's readings out of all files, beside the thread that writes them. Private to this
-/// folder; used by one thread.
+/// Queries across the volumes, beside the thread that writes them. Private to this folder; used by
+/// one thread.
 #pragma once
 
 #include <functional>
-#include <map>
+#include <memory>
 #include <vector>
 
-#include "sensors/adapters/catalogue.h"
+#include "sensors/adapters/shared_state.h"
 
 namespace cohort::sensors {
 
+/// Corrupt data is skipped, reported to the writer, and returned as a gap by events().
+/// Errors: kIo.
 class StoreReader {
  public:
-  static Result<StoreReader> open(const std::filesystem::path& path);
+  explicit StoreReader(std::filesystem::path folder);
 
-  /// `tail`: readings that may be in no chunk yet, in order of time, as they were before the call.
-  /// A damaged chunk is left out and is a gap from then on.
-  /// Chunks that lie alone in [from, to] are offered as runs first; `offer` may be empty.
-  Result<void> visit(SensorId sensor, WallTime from, WallTime to,
-                     const std::vector<std::int64_t>& volumes, std::vector<Reading> tail,
-                     const Offer& offer, const Visitor& visitor);
-
-  /// Also the gaps that damaged chunks left. `sensor`: that the filter names.
-  Result<std::vector<Event>> events(WallTime from, WallTime to, const EventFilter& filter,
-                                    std::optional<SensorId> sensor, std::size_t limit) const;
+  /// Chunks that overlap no other and lie within the range are offered first, if `offer` is set.
+  Result<void> visit(SharedState& shared, const SensorRange& range, const Offer& offer,
+                     const Visitor& visitor);
+  /// See Store::read_chunks().
+  Result<std::vector<Chunk>> read_chunks(SharedState& shared, const SensorRange& range,
+                                         DigestSeed seed);
+  /// See StoreView::events(). `sensor` is the one that the filter names, and `infos` describes all
+  /// sensors.
+  Result<std::vector<Event>> events(SharedState& shared, WallTime from, WallTime to,
+                                    const EventFilter& filter, std::optional<SensorId> sensor,
+                                    std::size_t limit, const std::vector<SensorInfo>& infos);
+  /// Returns the current volumes, and closes the deleted ones.
+  std::shared_ptr<const VolumeList> refresh(SharedState& shared);
 
  private:
-  struct Part {
-    const Volume* volume = nullptr;  ///< null: the tail
-    ChunkPlace place;
-  };
-  explicit StoreReader(Catalogue catalogue) : catalogue_(std::move(catalogue)) {}
-  Result<std::vector<Part>> parts(SensorId sensor, WallTime from, WallTime to,
-                                  const std::vector<std::int64_t>& volumes, Volume::With with);
-  /// Null: the file is gone.
-  const Volume* volume(std::int64_t number);
-  std::vector<Reading> read(SensorId sensor, const Part& part);
+  class Cursor;
 
-  Catalogue catalogue_;
-  std::map<std::int64_t, Volume> volumes_;
-  std::vector<Event> damaged_;  ///< gaps
+  VolumeCache cache_;
+  std::shared_ptr<const VolumeList> volumes_;
 };
 
 }  // namespace cohort::sensors

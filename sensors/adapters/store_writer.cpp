@@ -1,383 +1,499 @@
 #include "sensors/adapters/store_writer.h"
 
 #include <algorithm>
+#include <chrono>
 #include <iterator>
-#include <ranges>
 #include <utility>
-
-#include "platform/base/assert.h"
 
 namespace cohort::sensors {
 
 namespace {
 
-constexpr std::int64_t kVolumes = 10;
-/// A file is closed early if it has at least this part of what it may have.
-constexpr std::int64_t kWorthAFile = 10;
-
-std::int64_t readings_in(const std::map<SensorId, Stored>& stored) {
-  std::int64_t readings = 0;
-  for (const auto& [sensor, held] : stored) readings += static_cast<std::int64_t>(held.readings);
-  return readings;
-}
+/// Number of unsealed journal rows at which a store with few readings seals them anyway.
+constexpr std::int64_t kMaxPendingBatches = 50'000;
 
 bool holds(const std::vector<Reading>& readings, WallTime time) {
   if (readings.empty() || readings.back().time < time) return false;
   return std::ranges::binary_search(readings, time, {}, &Reading::time);
 }
 
-/// By time, unless it is known which one came last. What is dated ahead is not believed.
-bool is_newer(const SensorState& state, const Reading& reading) {
+/// By time, unless it is known which one came last. A reading after `present` is dated wrongly.
+bool is_newer(const SensorState& state, const Reading& reading, WallTime present) {
   if (state.progress && state.progress->newest) return false;
   if (!state.newest) return true;
-  const WallTime present = latest_plausible();
   const bool was_ahead = state.newest->time > present;
   const bool is_ahead = reading.time > present;
   return was_ahead == is_ahead ? state.newest->time < reading.time : was_ahead;
 }
 
+/// Merges sorted readings into a tail in one pass.
+void merge_late(std::vector<Reading>& tail, const std::vector<Reading>& late) {
+  const auto first = std::ranges::lower_bound(tail, late.front().time, {}, &Reading::time);
+  const std::vector<Reading> later(first, tail.end());
+  tail.erase(first, tail.end());
+  std::ranges::merge(later, late, std::back_inserter(tail), {}, &Reading::time, &Reading::time);
+}
+
 }  // namespace
 
-Result<StoreWriter> StoreWriter::open(const std::filesystem::path& path, const StoreSize& size) {
-  auto catalogue = Catalogue::open(path);
-  if (!catalogue) return std::unexpected(catalogue.error());
-  auto volumes = catalogue->volumes();
-  if (!volumes) return std::unexpected(volumes.error());
-  if (volumes->empty()) {
-    const auto first = catalogue->add_volume();
-    if (!first) return std::unexpected(first.error());
-    volumes->push_back(*first);
+StoreWriter::StoreWriter(SqliteOptions options, VolumeSet volumes)
+    : options_(std::move(options)), volumes_(std::move(volumes)) {}
+
+Result<std::unique_ptr<StoreWriter>> StoreWriter::open(const SqliteOptions& options) {
+  while (true) {
+    auto volumes = VolumeSet::open(store_folder(options.path));
+    if (!volumes) return std::unexpected(volumes.error());
+    std::unique_ptr<StoreWriter> writer(new StoreWriter(options, std::move(*volumes)));
+    const Result<void> loaded = writer->load();
+    if (loaded) return writer;
+    // The loop goes on only if a corrupt volume has been set aside.
+    if (auto ok = writer->discard_if_corrupt(loaded); !ok) return std::unexpected(ok.error());
   }
-  auto volume = Volume::open(catalogue->path_of(volumes->back()));
-  if (!volume) return std::unexpected(volume.error());
-  StoreWriter writer(std::move(*catalogue), std::move(*volume), size);
-  if (auto loaded = writer.load(*volumes); !loaded) return std::unexpected(loaded.error());
-  return writer;
 }
 
-Result<void> StoreWriter::load(const std::vector<std::int64_t>& volumes) {
-  auto states = catalogue_.sensors();
-  if (!states) return std::unexpected(states.error());
-  states_ = std::move(*states);
-  number_ = volumes.back();
-  for (const std::int64_t number : volumes) {
-    if (number == number_) break;
-    auto volume = Volume::open(catalogue_.path_of(number));
-    if (!volume) return std::unexpected(volume.error());
-    auto stored = volume->stored();
-    if (!stored) return std::unexpected(stored.error());
-    count(*stored);
-    auto hours = volume->hours(states_, slices_);
-    if (!hours) return std::unexpected(hours.error());
-    if (auto ok = find_places(number, *volume); !ok) return ok;
-    full_.push_back({number, std::move(*volume), std::move(*stored), std::move(*hours)});
+Seeds StoreWriter::seeds() const {
+  return [this](SensorId sensor) {
+    return index_of(sensor) < sensors_.size() ? sensors_[index_of(sensor)].seed : DigestSeed();
+  };
+}
+
+void StoreWriter::begin(StoreWork work) const {
+  if (options_.on_work) options_.on_work(work);
+}
+
+void StoreWriter::log(const std::string& text) const {
+  if (options_.log) options_.log(text);
+}
+
+WallTime StoreWriter::wall_now() const {
+  if (options_.wall_now) return options_.wall_now();
+  const auto now = std::chrono::system_clock::now().time_since_epoch();
+  return {std::chrono::duration_cast<Duration>(now).count()};
+}
+
+std::vector<SensorInfo> StoreWriter::sensors() const {
+  std::vector<SensorInfo> infos;
+  infos.reserve(sensors_.size());
+  for (const Sensor& sensor : sensors_) infos.push_back(sensor.row.info);
+  return infos;
+}
+
+// ---- opening
+
+Result<void> StoreWriter::load() {
+  auto state = catalogue().state();
+  if (!state) return std::unexpected(state.error());
+  state_ = std::move(*state);
+  advance_clock();
+  auto rows = catalogue().sensors();
+  if (!rows) return std::unexpected(rows.error());
+  for (SensorRow& row : *rows) {
+    declare(sensor_with_index(sensors_.size()), row.info);
+    shared_->sensors.back().state.duplicates = row.duplicates;
+    sensors_.back().row = std::move(row);
   }
-  const auto stored = volume_.stored();
-  if (!stored) return std::unexpected(stored.error());
-  count(*stored);
-  in_volume_ = readings_in(*stored);
-  if (auto ok = find_places(number_, volume_); !ok) return ok;
-  auto hours = volume_.hours(states_, slices_);
-  if (!hours) return std::unexpected(hours.error());
-  hours_ = std::move(*hours);
-  if (auto ok = load_newest(); !ok) return ok;
-  auto tails = volume_.replay();
-  if (!tails) return std::unexpected(tails.error());
-  for (auto& [sensor, tail] : *tails) {
-    for (const Reading& reading : tail) {
-      if (const auto taken = take({sensor, reading}); !taken) {
-        return std::unexpected(taken.error());
+  unsaved_sensors_.clear();
+  if (auto ok = recover_volumes(); !ok) return ok;
+  is_recovered_ = true;
+  const auto changed = catalogue().changed_hours();
+  if (!changed) return std::unexpected(changed.error());
+  // The numbers differ from those of an earlier writer, whose marks may still be queued.
+  last_change_ =
+      static_cast<std::uint64_t>(std::chrono::steady_clock::now().time_since_epoch().count());
+  for (const std::int64_t hour : *changed) shared_->changed_hours[hour] = last_change_;
+  for (std::size_t index = 0; index < sensors_.size(); ++index) {
+    if (auto ok = reset_newest(sensor_with_index(index)); !ok) return ok;
+  }
+  if (auto ok = replay_journal(); !ok) return ok;
+  publish();
+  return publish_damage();
+}
+
+Result<void> StoreWriter::recover_volumes() {
+  const SensorId last_sensor{static_cast<std::uint32_t>(sensors_.size())};
+  const WallTime recent{wall_now().ns - static_cast<std::int64_t>(kMaxSlices) * kSliceNs};
+  for (const VolumeInfo& info : VolumeList(volumes_.list())) {
+    const bool has_recent_events =
+        info.period.which == DataClass::kResults && info.period.to > recent;
+    if (!info.is_open && !has_recent_events) continue;
+    const auto recovered = volumes_.with(info, [&](Volume& volume) {
+      const Result<void> ok =
+          info.is_open ? volume.roll_back(state_.last_chunk, last_sensor, seeds()) : Result<void>();
+      return ok && has_recent_events ? volume.add_event_slices(recent, event_slices_) : ok;
+    });
+    if (auto ok = discard_if_corrupt(recovered); !ok) return ok;
+  }
+  return std::ranges::any_of(volumes_.list(), &VolumeInfo::is_open) ? commit() : Result<void>();
+}
+
+Result<void> StoreWriter::replay_journal() {
+  const auto slices = catalogue().slices();
+  if (!slices) return std::unexpected(slices.error());
+  reading_slices_.restore(*slices);
+  const auto sealed = catalogue().sealed_batch();
+  if (!sealed) return std::unexpected(sealed.error());
+  first_batch_ = last_batch_ = sealed_batch_ = *sealed;
+  bool knows_all = true;
+  const auto replayed = catalogue().visit_journal(sealed_batch_, [&](const JournalRow& row) {
+    knows_all = std::ranges::all_of(row.readings, [this](const ReadingChange& each) {
+      return index_of(each.sensor) < sensors_.size();
+    });
+    first_batch_ = last_batch_ = row.id;
+    ReadingBatch batch = row.readings;
+    if (knows_all) add_to_tails(batch);
+    return knows_all;
+  });
+  if (knows_all) return replayed;
+  return make_error(Errc::kCorrupt, "the sensor store's journal refers to an unknown sensor");
+}
+
+// ---- writing
+
+void StoreWriter::declare(SensorId sensor, const SensorInfo& info) {
+  if (index_of(sensor) >= sensors_.size()) {
+    sensors_.resize(sensor.value);
+    const std::lock_guard lock(shared_->mutex);
+    shared_->sensors.resize(sensor.value);
+  }
+  Sensor& entry = at(sensor);
+  if (entry.row.info == info) return;
+  entry.row.info = info;
+  entry.seed = digest_seed(info.name);
+  entry.which = class_of(info);
+  unsaved_sensors_.insert(sensor);
+}
+
+Result<void> StoreWriter::write(std::span<const Change> changes) {
+  std::vector<const EventChange*> events;
+  for (const Change& change : changes) {
+    if (const auto* const declared = std::get_if<DeclareChange>(&change)) {
+      declare(declared->sensor, declared->info);
+    } else if (const auto* const event = std::get_if<EventChange>(&change)) {
+      events.push_back(event);
+    }
+  }
+  begin(StoreWork::kAppending);
+  if (!unsaved_sensors_.empty()) {
+    if (auto ok = catalogue().transaction([this] { return save({}); }); !ok) return ok;
+  }
+  const auto hours = hours_affected_by(changes);
+  if (auto ok = hours ? mark_changed(*hours) : status_of(hours); !ok) return ok;
+  if (auto ok = write_events(events); !ok) return ok;
+  std::vector<JournalRow> rows;
+  for (const Change& change : changes) {
+    const auto* const batch = std::get_if<ReadingBatch>(&change);
+    if (batch == nullptr) continue;
+    auto taken = take(*batch);
+    if (!taken) return std::unexpected(taken.error());
+    if (!taken->empty()) rows.push_back({++last_batch_, std::move(*taken)});
+  }
+  if (!rows.empty() || !is_state_saved_) {
+    const auto written = catalogue().transaction([&]() -> Result<void> {
+      for (const JournalRow& row : rows) {
+        if (auto ok = catalogue().append(row); !ok) return ok;
       }
-    }
-    publish_staged();
-    tail = std::vector<Reading>();
+      return save({});
+    });
+    if (!written) return written;
   }
-  return {};
-}
-
-Result<void> StoreWriter::find_places(std::int64_t number, const Volume& volume) {
-  auto places = volume.places();
-  if (!places) return std::unexpected(places.error());
-  places_[number] = std::move(*places);
-  return {};
-}
-
-void StoreWriter::count(const std::map<SensorId, Stored>& stored) {
-  for (const auto& [sensor, held] : stored) {
-    SensorState& state = states_[sensor];
-    state.readings += held.readings;
-    state.bad += held.bad;
-    state.time_error_max_ns = std::max(state.time_error_max_ns, held.time_error_max_ns);
-    WallTime& last = sealed_to_[sensor];
-    last = std::max(last, held.last);
-  }
-}
-
-/// What is dated ahead is a sensor's newest reading only if it has no other.
-Result<void> StoreWriter::load_newest() {
-  const WallTime present = latest_plausible();
-  for (const auto& [sensor, last] : sealed_to_) {
-    auto newest = newest_until(sensor, present);
-    if (newest && !*newest) newest = newest_until(sensor, last);
-    if (!newest) return std::unexpected(newest.error());
-    if (*newest) states_[sensor].newest = **newest;
-  }
-  return {};
-}
-
-/// Of those in chunks, by time.
-Result<std::optional<Reading>> StoreWriter::newest_until(SensorId sensor, WallTime until) {
-  std::optional<Reading> newest;
-  for (const auto& [volume, places] : places_ | std::views::reverse) {
-    const auto own = places.find(sensor);
-    if (own == places.end()) continue;
-    for (const ChunkPlace& place : own->second | std::views::reverse) {
-      if (place.first > until || (newest && place.last <= newest->time)) continue;
-      if (auto read = read_chunk(volume, place.id); !read) return std::unexpected(read.error());
-      const auto later = std::ranges::upper_bound(read_.readings, until, {}, &Reading::time);
-      if (later == read_.readings.begin()) continue;
-      const Reading& last = *std::prev(later);
-      if (!newest || newest->time < last.time) newest = last;
-    }
-  }
-  return newest;
-}
-
-std::vector<std::int64_t> StoreWriter::volumes() const {
-  std::vector<std::int64_t> volumes;
-  for (const Full& full : full_) volumes.push_back(full.number);
-  volumes.push_back(number_);
-  return volumes;
-}
-
-void StoreWriter::update_states(const Change& change, Written& written) {
-  if (const auto* const declared = std::get_if<DeclareChange>(&change)) {
-    states_[declared->sensor].info = declared->info;
-    written.changed.push_back(declared->sensor);
-  } else if (const auto* const progress = std::get_if<ProgressChange>(&change)) {
+  for (const Change& change : changes) {
+    const auto* const progress = std::get_if<ProgressChange>(&change);
+    if (progress == nullptr) continue;
+    const std::lock_guard lock(shared_->mutex);
     for (const auto& [sensor, each] : progress->progress) {
-      SensorState& state = states_.at(sensor);
+      SensorState& state = shared_->sensors.at(index_of(sensor)).state;
       state.progress = each;
       if (each.newest) state.newest = each.newest;
-      written.changed.push_back(sensor);
     }
+  }
+  settle_changes();
+  Result<void> done;
+  if (pending_readings_ >= max_pending() || last_batch_ - sealed_batch_ >= kMaxPendingBatches) {
+    done = seal();
+    if (done) done = apply_limits();
+  }
+  begin(StoreWork::kNothing);
+  return done;
+}
+
+/// Returns the hours whose run statistics the changes may outdate.
+Result<std::set<std::int64_t>> StoreWriter::hours_affected_by(std::span<const Change> changes) {
+  std::set<std::int64_t> hours;
+  std::int64_t previous = -1;
+  std::set<std::pair<std::int64_t, std::int64_t>> long_gaps;
+  for (const Change& change : changes) {
+    if (const auto* const batch = std::get_if<ReadingBatch>(&change)) {
+      for (const auto& [sensor, reading] : *batch) {
+        const std::int64_t hour = hour_of(reading.time);
+        if (hour == previous || at(sensor).which != DataClass::kReadings) continue;
+        hours.insert(previous = hour);
+      }
+    } else if (const auto* const added = std::get_if<EventChange>(&change)) {
+      const Event& event = added->event;
+      if (event.kind != kRunRecord && event.kind != EventKind::kGap) continue;
+      hours.insert(hour_of(event.from));
+      if (event.kind == EventKind::kGap && hour_of(event.to) > hour_of(event.from)) {
+        long_gaps.emplace(hour_of(event.from), hour_of(event.to));
+      }
+    }
+  }
+  for (const auto& [first, last] : long_gaps) {
+    // A run that starts within the gap is among the results of its hour.
+    const auto within = hours_in({first, static_cast<std::size_t>(last - first)});
+    if (!within) return std::unexpected(within.error());
+    for (const auto& [hour, digest] : within->results) {
+      if (hour > first && hour <= last) hours.insert(hour);
+    }
+  }
+  return hours;
+}
+
+Result<void> StoreWriter::mark_changed(const std::set<std::int64_t>& hours) {
+  ChangedHours& changed = shared_->changed_hours;
+  const auto is_new = [&changed](std::int64_t hour) { return !changed.contains(hour); };
+  if (std::ranges::any_of(hours, is_new)) {
+    const auto marked = catalogue().transaction([&]() -> Result<void> {
+      for (const std::int64_t hour : hours) {
+        if (auto ok = is_new(hour) ? catalogue().set_changed(hour, true) : Result<void>(); !ok)
+          return ok;
+      }
+      return {};
+    });
+    if (!marked) return marked;
+  }
+  ++last_change_;
+  const std::lock_guard lock(shared_->mutex);
+  for (const std::int64_t hour : hours) changed[hour] = last_change_;
+  unsettled_hours_.insert(hours.begin(), hours.end());
+  return {};
+}
+
+void StoreWriter::settle_changes() {
+  if (unsettled_hours_.empty()) return;
+  ++last_change_;
+  const std::lock_guard lock(shared_->mutex);
+  for (const std::int64_t hour : std::exchange(unsettled_hours_, {})) {
+    shared_->changed_hours[hour] = last_change_;
   }
 }
 
-Result<Written> StoreWriter::write(const std::vector<Change>& batch) {
-  std::vector<Change> others;
-  std::vector<ReadingChange> added;
-  Written written;
-  for (const Change& change : batch) {
-    const auto* const reading = std::get_if<ReadingChange>(&change);
-    if (reading == nullptr) {
-      if (!std::holds_alternative<ProgressChange>(change)) others.push_back(change);
-      update_states(change, written);
+Result<void> StoreWriter::mark_summarized(std::int64_t hour, std::uint64_t change) {
+  const auto found = shared_->changed_hours.find(hour);
+  if (found == shared_->changed_hours.end() || found->second != change) return {};
+  if (auto ok = catalogue().set_changed(hour, false); !ok) return ok;
+  const std::lock_guard lock(shared_->mutex);
+  shared_->changed_hours.erase(found);
+  return {};
+}
+
+/// Accounts for data that arrives too late to be kept, as if it had expired.
+void StoreWriter::reject(DataClass which, WallTime time, const HourDigest& digest) {
+  Horizon& horizon = state_.horizons[which];
+  horizon.expired_sum += digest.sum;
+  is_state_saved_ = false;
+  if (time < horizon.complete_from) return;
+  horizon.complete_from = accepts_from(which);
+  publish();
+}
+
+Result<void> StoreWriter::write_events(std::span<const EventChange* const> events) {
+  const WallTime earliest = accepts_from(DataClass::kResults);
+  std::map<Period, std::vector<const EventChange*>> by_period;
+  std::set<Period> periods;
+  for (const EventChange* const change : events) {
+    const Event& event = change->event;
+    if (event.to < earliest) {
+      reject(DataClass::kResults, event.to, digest_of(event));
       continue;
     }
-    const auto taken = take(*reading);
-    if (!taken) return std::unexpected(taken.error());
-    if (*taken) added.push_back(*reading);
-    written.changed.push_back(reading->sensor);
+    by_period[*periods.insert(Period::month_of(event.from)).first].push_back(change);
   }
-  if (auto ok = catalogue_.apply(others); !ok) return std::unexpected(ok.error());
-  begin(StoreWork::kAppending);
-  if (auto ok = volume_.append(added); !ok) return std::unexpected(ok.error());
-  publish_staged();
-  if (is_full()) {
-    begin(StoreWork::kSealing);
-    if (auto ok = seal(); !ok) return std::unexpected(ok.error());
-  }
-  if (const auto* const last =
-          batch.empty() ? nullptr : std::get_if<WithdrawChange>(&batch.back())) {
-    if (auto ok = withdraw(last->withdrawal); !ok) return std::unexpected(ok.error());
-  }
-  if (std::exchange(has_recounted_, false)) {
-    for (const auto& [sensor, state] : states_) written.changed.push_back(sensor);
-  }
-  std::ranges::sort(written.changed);
-  written.changed.erase(std::ranges::unique(written.changed).begin(), written.changed.end());
-  begin(StoreWork::kNothing);
-  return written;
-}
-
-void StoreWriter::publish_staged() {
-  const std::lock_guard lock(tails_->mutex);
-  for (const auto& [sensor, readings] : std::exchange(staged_, {})) {
-    if (readings.empty()) continue;
-    std::vector<Reading>& tail = tails_->readings[sensor];
-    // All tails grow at the same time, so doubling them could waste half of the store's memory.
-    const std::size_t size = tail.size() + readings.size();
-    if (size > tail.capacity()) tail.reserve(size + (size / 4));
-    for (const Reading& reading : readings) {
-      const bool is_last = tail.empty() || tail.back().time < reading.time;
-      tail.insert(
-          is_last ? tail.end() : std::ranges::upper_bound(tail, reading.time, {}, &Reading::time),
-          reading);
-    }
-    max_tail_size_ = std::max(max_tail_size_, size);
-  }
-}
-
-/// Stages a reading and updates its sensor's state. Returns false if its time is already taken.
-Result<bool> StoreWriter::take(const ReadingChange& change) {
-  const Reading& reading = change.reading;
-  const auto found = states_.find(change.sensor);
-  COHORT_ASSERT(found != states_.end(), "the sensor must have been declared");
-  SensorState& state = found->second;
-  std::vector<Reading>& staged = staged_[change.sensor];
-  const auto place = std::ranges::lower_bound(staged, reading.time, {}, &Reading::time);
-  const auto tail = tails_->readings.find(change.sensor);
-  bool is_taken = (place != staged.end() && place->time == reading.time) ||
-                  (tail != tails_->readings.end() && holds(tail->second, reading.time));
-  const auto sealed_to = sealed_to_.find(change.sensor);
-  if (!is_taken && sealed_to != sealed_to_.end() && reading.time <= sealed_to->second) {
-    const auto stored = is_in_chunks(change.sensor, reading.time);
-    if (!stored) return stored;
-    is_taken = *stored;
-  }
-  if (is_taken) {
-    ++state.duplicates;
-    return false;
-  }
-  staged.insert(place, reading);
-  ++in_tails_;
-  const HourDigest digest = digest_of(state.info.name, reading);
-  hours_[hour_of(reading.time)] += digest;
-  slices_.add(reading.time, digest);
-  ++state.readings;
-  if (!reading.usable()) ++state.bad;
-  state.time_error_max_ns = std::max(state.time_error_max_ns, reading.time_error_ns);
-  if (is_newer(state, reading)) state.newest = reading;
-  return true;
-}
-
-Result<bool> StoreWriter::is_in_chunks(SensorId sensor, WallTime time) {
-  for (const auto& [volume, places] : places_) {
-    const auto own = places.find(sensor);
-    if (own == places.end()) continue;
-    for (const ChunkPlace& place : own->second) {
-      if (time < place.first || time > place.last) continue;
-      if (auto read = read_chunk(volume, place.id); !read) return std::unexpected(read.error());
-      if (holds(read_.readings, time)) return true;
-    }
-  }
-  return false;
-}
-
-/// Reads the chunk into read_, which is reused because missing readings come in order of time.
-Result<void> StoreWriter::read_chunk(std::int64_t volume, std::int64_t chunk) {
-  if (read_.volume == volume && read_.chunk == chunk) return {};
-  const auto full = std::ranges::find(full_, volume, &Full::number);
-  auto readings = (full == full_.end() ? volume_ : full->volume).read(chunk);
-  if (!readings && readings.error().code != Errc::kCorrupt) {
-    return std::unexpected(readings.error());
-  }
-  // A damaged one counts as empty.
-  read_ = {volume, chunk, readings ? std::move(*readings) : std::vector<Reading>()};
-  return {};
-}
-
-bool StoreWriter::is_full() const {
-  if (begins_early_ && in_tails_ > 0) return true;
-  return max_tail_size_ >= size_.sealed_at || in_tails_ >= size_.readings_kept / kVolumes;
-}
-
-Result<void> StoreWriter::seal() {
-  if (auto ok = volume_.seal(tails_->readings); !ok) return ok;
-  if (auto ok = find_places(number_, volume_); !ok) return ok;
-  if (auto ok = catalogue_.keep_duplicates(states_); !ok) return ok;
-  for (const auto& [sensor, tail] : tails_->readings) {
-    WallTime& last = sealed_to_[sensor];
-    last = std::max(last, tail.back().time);
-  }
-  {
-    const std::lock_guard lock(tails_->mutex);
-    tails_->readings.clear();
-  }
-  max_tail_size_ = 0;
-  in_volume_ += std::exchange(in_tails_, 0);
-  const bool begins_early = std::exchange(begins_early_, false);
-  if (in_volume_ < size_.readings_kept / kVolumes && !begins_early) return {};
-  if (auto ok = begin_volume(); !ok) return ok;
-  while (kept() > size_.readings_kept && !full_.empty()) {
-    if (auto ok = drop_oldest(); !ok) return ok;
+  const auto has_changed = volumes_.prepare(periods);
+  if (!has_changed) return std::unexpected(has_changed.error());
+  if (*has_changed) publish();
+  for (const auto& entry : by_period) {
+    const auto added = volumes_.with(*volumes_.find(entry.first),
+                                     [&entry](Volume& volume) { return volume.add(entry.second); });
+    if (!added) return std::unexpected(added.error());
+    for (const Event* const event : *added) event_slices_.add(event->from, digest_of(*event));
+    if (auto ok = volumes_.count_events(entry.first, *added); !ok) return ok;
   }
   return {};
 }
 
-Result<void> StoreWriter::begin_volume() {
-  begin(StoreWork::kBeginningFile);
-  auto stored = volume_.stored();
-  if (!stored) return std::unexpected(stored.error());
-  const auto number = catalogue_.add_volume();
-  if (!number) return std::unexpected(number.error());
-  auto next = Volume::open(catalogue_.path_of(*number));
-  if (!next) return std::unexpected(next.error());
-  begin(StoreWork::kCheckpointing);
-  // Forwarders have read past the file before this one, so its order is no longer needed.
-  if (!full_.empty()) {
-    if (auto ok = full_.back().volume.forget_order(); !ok) return ok;
-    full_.back().volume.shrink();
-  }
-  volume_.shrink();
-  full_.push_back({std::exchange(number_, *number), std::exchange(volume_, std::move(*next)),
-                   std::move(*stored), std::exchange(hours_, {})});
-  in_volume_ = 0;
-  return {};
-}
-
-Result<void> StoreWriter::give_up_oldest() {
-  if (full_.empty()) {
-    begins_early_ = in_volume_ + in_tails_ >= size_.readings_kept / kVolumes / kWorthAFile;
-    return {};
-  }
-  if (auto ok = leave_gaps(full_.front().number); !ok) return ok;
-  return drop_oldest();
-}
-
-Result<void> StoreWriter::leave_gaps(std::int64_t volume) {
-  std::vector<Change> gaps;
-  for (const auto& [sensor, places] : places_[volume]) {
-    if (places.empty()) continue;
-    Event gap{places.front().first, places.front().last, EventKind::kGap};
-    for (const ChunkPlace& place : places) {
-      gap.from = std::min(gap.from, place.first);
-      gap.to = std::max(gap.to, place.last);
+/// Makes the batch's new readings visible, and returns them.
+Result<ReadingBatch> StoreWriter::take(const ReadingBatch& batch) {
+  const PerClass<WallTime> earliest{accepts_from(DataClass::kReadings),
+                                    accepts_from(DataClass::kResults)};
+  ReadingBatch fresh;
+  fresh.reserve(batch.size());
+  for (const ReadingChange& change : batch) {
+    const Sensor& sensor = at(change.sensor);
+    const WallTime time = change.reading.time;
+    if (time < earliest[sensor.which]) {
+      reject(sensor.which, time, digest_of(sensor.seed, change.reading));
+      continue;
     }
-    const SensorInfo& info = states_.at(sensor).info;
-    gap.station = info.station;
-    gap.sensor = info.name;
-    gap.text = "readings deleted to free disk space";
-    gaps.emplace_back(EventChange{sensor, std::move(gap)});
+    const bool is_after_chunks = !sensor.row.newest || sensor.row.newest->time < time;
+    const auto is_new = is_after_chunks ? true : is_vacant({change.sensor, time, time});
+    if (!is_new) return std::unexpected(is_new.error());
+    if (*is_new) {
+      fresh.push_back(change);
+    } else {
+      const std::lock_guard lock(shared_->mutex);
+      ++shared_->sensors[index_of(change.sensor)].state.duplicates;
+    }
   }
-  return catalogue_.apply(gaps);
+  add_to_tails(fresh);
+  return fresh;
 }
 
-Result<void> StoreWriter::drop_oldest() {
-  Full oldest = std::move(full_.front());
-  full_.erase(full_.begin());
-  places_.erase(oldest.number);
-  has_recounted_ = true;
-  for (const auto& [sensor, held] : oldest.stored) states_.at(sensor).readings -= held.readings;
-  return catalogue_.drop_volume(oldest.number, oldest.stored);
-}
-
-StoreDigest StoreWriter::digest() const {
-  StoreDigest digest{catalogue_.event_hours(), catalogue_.kept_from()};
-  const auto add = [&digest](const HourDigests& hours) {
-    for (const auto& [hour, each] : hours) digest.hours[hour] += each;
+/// Adds the readings to the tails, and removes those from the batch that the tails already have.
+void StoreWriter::add_to_tails(ReadingBatch& batch) {
+  const WallTime present{wall_now().ns + limits::kAheadNs};
+  SeriesBySensor late;
+  const auto add = [&](SharedSensor& shared, const ReadingChange& change) {
+    const Reading& reading = change.reading;
+    std::vector<Reading>& tail = shared.tail;
+    if (tail.empty() || tail.back().time < reading.time) {
+      if (tail.empty()) ++pending_sensors_;
+      // All tails grow at the same time, so doubling them could waste half of the store's memory.
+      if (tail.size() == tail.capacity()) tail.reserve(16 + tail.size() + (tail.size() / 4));
+      tail.push_back(reading);
+      return true;
+    }
+    if (holds(tail, reading.time)) return false;
+    std::vector<Reading>& others = late[change.sensor];
+    if (holds(others, reading.time)) return false;
+    others.insert(std::ranges::upper_bound(others, reading.time, {}, &Reading::time), reading);
+    return true;
   };
-  for (const Full& full : full_) add(full.hours);
-  add(hours_);
-  digest.recent = {slices_.sums(), catalogue_.event_slices()};
-  return digest;
+  const std::lock_guard lock(shared_->mutex);
+  std::size_t kept = 0;
+  for (const ReadingChange& change : batch) {
+    SharedSensor& shared = shared_->sensors[index_of(change.sensor)];
+    if (!add(shared, change)) {
+      ++shared.state.duplicates;
+      continue;
+    }
+    note_reading(change.sensor, change.reading, present);
+    batch[kept++] = change;
+  }
+  batch.resize(kept);
+  for (const auto& [sensor, readings] : late) {
+    merge_late(shared_->sensors[index_of(sensor)].tail, readings);
+  }
 }
 
-std::int64_t StoreWriter::kept() const {
-  std::int64_t total = 0;
-  for (const auto& [sensor, state] : states_) total += static_cast<std::int64_t>(state.readings);
-  return total;
+/// Counts a new pending reading. Requires: the lock is held.
+void StoreWriter::note_reading(SensorId id, const Reading& reading, WallTime present) {
+  Sensor& sensor = sensors_[index_of(id)];
+  SensorState& state = shared_->sensors[index_of(id)].state;
+  const HourDigest digest = digest_of(sensor.seed, reading);
+  pending_hours_[sensor.which][hour_of(reading.time)] += digest;
+  reading_slices_.add(reading.time, digest);
+  ++pending_readings_;
+  ++state.readings;
+  if (!reading.usable()) {
+    ++state.bad;
+    ++sensor.pending_bad;
+  }
+  state.time_error_max_ns = std::max(state.time_error_max_ns, reading.time_error_ns);
+  if (is_newer(state, reading, present)) state.newest = reading;
+}
+
+// ---- committing
+
+/// Writes the sensors and the state that have changed. Requires: a transaction is open.
+Result<void> StoreWriter::save(const VolumeSet::Delta& delta) {
+  for (const auto& [sensor, readings] : delta.readings) {
+    if (readings == 0 || index_of(sensor) >= sensors_.size()) continue;
+    at(sensor).row.readings += readings;
+    unsaved_sensors_.insert(sensor);
+  }
+  for (const DataClass which : kDataClasses) {
+    // Only a volume from a backup can be ahead of the catalogue.
+    WallTime& horizon = state_.horizons[which].complete_from;
+    if (!is_recovered_ && horizon < delta.expired_before[which]) {
+      horizon = delta.expired_before[which];
+      is_state_saved_ = false;
+    }
+  }
+  std::map<SensorId, const SensorRow*> rows;
+  for (const SensorId sensor : std::exchange(unsaved_sensors_, {})) rows[sensor] = &at(sensor).row;
+  if (auto ok = catalogue().save(rows); !ok) return ok;
+  return std::exchange(is_state_saved_, true) ? Result<void>() : catalogue().save(state_);
+}
+
+Result<void> StoreWriter::commit(const Step& step) {
+  begin(StoreWork::kCommitting);
+  for (Sensor& sensor : sensors_) sensor.known = {};
+  known_times_ = 0;
+  return volumes_.commit([&](const VolumeSet::Delta& delta) {
+    is_state_saved_ = false;
+    const Result<void> done = step ? step() : Result<void>();
+    return done ? save(delta) : done;
+  });
+}
+
+void StoreWriter::publish(Tails tails) {
+  auto volumes = std::make_shared<const VolumeList>(volumes_.list());
+  const WallTime present{wall_now().ns + limits::kAheadNs};
+  const std::lock_guard lock(shared_->mutex);
+  shared_->volumes = std::move(volumes);
+  shared_->withdrawn = state_.withdrawn;
+  for (const DataClass which : kDataClasses) {
+    shared_->complete_from[which] = complete_from(which);
+    shared_->accepts_from[which] = accepts_from(which);
+  }
+  for (std::size_t index = 0; index < sensors_.size(); ++index) {
+    Sensor& sensor = sensors_[index];
+    auto& [state, tail] = shared_->sensors[index];
+    if (tails == Tails::kClear) {
+      tail = std::vector<Reading>();
+      sensor.pending_bad = 0;
+    }
+    const SensorRow& row = sensor.row;
+    state.readings = static_cast<std::uint64_t>(row.readings) + tail.size();
+    state.bad = row.bad + sensor.pending_bad;
+    state.time_error_max_ns = std::max(state.time_error_max_ns, row.max_time_error_ns);
+    if (row.newest && is_newer(state, *row.newest, present)) state.newest = row.newest;
+  }
+}
+
+// ---- digests
+
+/// Returns at least the selected hours, and the next one if there is any.
+Result<PerClass<HourDigests>> StoreWriter::hours_in(HourPage page) {
+  PerClass<HourDigests> hours = pending_hours_;
+  std::set<std::int64_t> first_hours;
+  for (const VolumeInfo& info : volumes_.list()) {
+    if (hour_of(info.period.to) - 1 <= page.after) continue;
+    if (first_hours.size() > page.limit && hour_of(info.period.from) > *first_hours.rbegin()) break;
+    const auto own = volumes_.hours_of(info);
+    if (!own) return std::unexpected(own.error());
+    add_hours(hours[info.period.which], *own);
+    for (auto each = own->upper_bound(page.after); each != own->end(); ++each) {
+      first_hours.insert(each->first);
+      if (first_hours.size() - 1 > page.limit) first_hours.erase(std::prev(first_hours.end()));
+    }
+  }
+  return hours;
+}
+
+Result<StoreDigest> StoreWriter::digest(HourPage page) {
+  if (auto ok = check_suspects(); !ok) return std::unexpected(ok.error());
+  const auto hours = hours_in(page);
+  if (!hours) return std::unexpected(hours.error());
+  StoreDigest digest = page_of(*hours, page);
+  if (!digest.hours.empty()) digest.recent = {reading_slices_.sums(), event_slices_.sums()};
+  for (const DataClass which : kDataClasses) digest.usage[which] = usage(which);
+  for (const Damage& damage : shared_->damage) {
+    digest.damaged_from =
+        std::min(damage.range.from, digest.damaged_from.value_or(damage.range.from));
+    digest.last_damage = damage.id;
+  }
+  return digest;
 }
 
 }  // namespace cohort::sensors

@@ -1,116 +1,188 @@
-/// Applies batches of changes to the files of the sensor store, and keeps them within their size.
-/// Private to this folder; used by the writing thread only.
+/// Applies changes to the files of the sensor store, and keeps them within their limits. Private to
+/// this folder; used by the writing thread only.
 #pragma once
 
 #include <cstdint>
-#include <filesystem>
-#include <functional>
 #include <map>
 #include <memory>
-#include <mutex>
 #include <optional>
-#include <utility>
+#include <set>
+#include <span>
 #include <vector>
 
-#include "sensors/adapters/catalogue.h"
+#include "sensors/adapters/shared_state.h"
 #include "sensors/adapters/sqlite_store.h"
+#include "sensors/adapters/volume_set.h"
 
 namespace cohort::sensors {
 
-struct StoreSize {
-  std::int64_t readings_kept = 0;  ///< the oldest of ten files goes when there are more
-  std::size_t sealed_at = 0;       ///< a sensor's new readings become a chunk
-};
+class Format3Store;
 
-/// The effect of one batch, for threads that read beside it.
-struct Written {
-  std::vector<SensorId> changed;  ///< Sensors whose state has changed.
-};
-
-/// The readings that are on disk but in no chunk yet. Only the writer changes them, so it can read
-/// them without the lock.
-struct SharedTails {
-  std::mutex mutex;
-  Tails readings;
-};
-
+/// Errors of all functions: kIo, kCorrupt. Pass them to explain(), and then open a new writer.
+/// Every operation can be repeated after an error or a crash.
 class StoreWriter {
  public:
-  /// Errors: kCorrupt, kVersion, kIo.
-  static Result<StoreWriter> open(const std::filesystem::path& path, const StoreSize& size);
+  /// Recovers from any crash. Errors: also kVersion.
+  static Result<std::unique_ptr<StoreWriter>> open(const SqliteOptions& options);
 
-  /// Errors: kIo, kCorrupt; then the writer must not be used again.
-  Result<Written> write(const std::vector<Change>& batch);
-  /// For want of room: the oldest file goes. If there is one only, the next write begins another,
-  /// so that it can go the next time. Errors: as write().
+  const std::shared_ptr<SharedState>& shared() const { return shared_; }
+  std::vector<SensorInfo> sensors() const;
+  /// If a corrupt volume caused `error`, sets that volume aside and returns a kIo error.
+  Error explain(Error error);
+
+  /// Writes all changes other than tasks. Events become visible before readings.
+  Result<void> write(std::span<const Change> changes);
+  Result<StoreDigest> digest(HourPage page);
+  Result<void> mark_summarized(std::int64_t hour, std::uint64_t change);
+
+  // ---- store_chunks.cpp
+  Result<void> add_copies(const Store::SensorChunks& chunks);
+  Result<void> withdraw(const Withdrawal& withdrawal);
+
+  // ---- store_expiry.cpp
+  Result<void> apply_limits();
+  /// Expires a tenth of the readings, for a disk that is short of space.
   Result<void> give_up_oldest();
+  /// Accepts old data again in the classes that are well within their limits.
+  Result<void> reopen_past();
+  Result<void> adopt_horizon(DataClass which, WallTime horizon, std::uint64_t correction);
 
-  /// As SqliteOptions says.
-  void watch(std::function<void(StoreWork)> on_work) { on_work_ = std::move(on_work); }
+  // ---- store_repair.cpp
+  /// Does one step of the periodic work.
+  Result<void> maintain();
+  Result<void> resolve_damage(std::int64_t last, bool is_repaired);
 
-  std::int64_t withdrawn() const { return catalogue_.withdrawn(); }
-  const SensorStates& states() const { return states_; }
-  const std::shared_ptr<SharedTails>& tails() const { return tails_; }
-  std::vector<std::int64_t> volumes() const;
-  StoreDigest digest() const;
+  // ---- store_conversion.cpp
+  /// Copies what the store of format 3 has and this one lacks. Returns false if this store is the
+  /// result of an unfinished conversion that must start again. Requires: nothing is queued.
+  Result<bool> convert();
+  Result<void> finish_upgrade();
 
  private:
-  /// A file that is full.
-  struct Full {
-    std::int64_t number = 0;
-    Volume volume;
-    std::map<SensorId, Stored> stored;
-    HourDigests hours;
+  /// The timestamps of a sensor's chunks within [from, to].
+  struct KnownTimes {
+    WallTime from{1};
+    WallTime to;
+    std::vector<WallTime> times = {};
   };
-  StoreWriter(Catalogue catalogue, Volume volume, const StoreSize& size)
-      : catalogue_(std::move(catalogue)), volume_(std::move(volume)), size_(size) {}
+  struct Sensor {
+    SensorRow row;
+    DigestSeed seed = {};
+    DataClass which = DataClass::kReadings;
+    std::uint64_t pending_bad = 0;
+    KnownTimes known = {};
+  };
+  /// Readings to store as chunks. None of them is in a chunk yet.
+  struct NewChunks {
+    std::map<SensorId, std::span<const Reading>> series;
+    std::map<SensorId, std::vector<Chunk>> encoded;  ///< Each within one hour.
+    std::int64_t resume = 0;                         ///< See StoredChunk::resume.
+  };
+  /// An amount of data.
+  struct Load {
+    double bytes = 0;
+    double items = 0;
+  };
+  using Step = std::function<Result<void>()>;
 
-  void begin(StoreWork work) const {
-    if (on_work_) on_work_(work);
-  }
-  Result<void> load(const std::vector<std::int64_t>& volumes);
-  Result<void> load_newest();
-  Result<std::optional<Reading>> newest_until(SensorId sensor, WallTime until);
-  void count(const std::map<SensorId, Stored>& stored);
-  Result<bool> take(const ReadingChange& change);
-  void publish_staged();
-  void update_states(const Change& change, Written& written);
-  Result<bool> is_in_chunks(SensorId sensor, WallTime time);
-  Result<void> read_chunk(std::int64_t volume, std::int64_t chunk);
-  Result<void> find_places(std::int64_t number, const Volume& volume);
-  Result<void> withdraw(const Withdrawal& withdrawal);
-  Result<void> recount();
-  bool is_full() const;
-  Result<void> seal();
-  Result<void> begin_volume();
-  Result<void> drop_oldest();
-  Result<void> leave_gaps(std::int64_t volume);
-  std::int64_t kept() const;
+  StoreWriter(SqliteOptions options, VolumeSet volumes);
+  Catalogue& catalogue() { return volumes_.catalogue(); }
+  Sensor& at(SensorId sensor) { return sensors_.at(index_of(sensor)); }
+  Seeds seeds() const;
+  void begin(StoreWork work) const;
+  void log(const std::string& text) const;
+  WallTime wall_now() const;
 
-  std::function<void(StoreWork)> on_work_;
-  Catalogue catalogue_;
-  Volume volume_;  ///< that is written to
-  StoreSize size_;
-  std::int64_t number_ = 0;
-  std::vector<Full> full_;
-  SensorStates states_;
-  std::shared_ptr<SharedTails> tails_ = std::make_shared<SharedTails>();
-  Tails staged_;  ///< The current batch's readings, which become visible once they are on disk.
-  std::size_t max_tail_size_ = 0;
-  bool has_recounted_ = false;  ///< True if a deletion may have changed the state of any sensor.
-  SliceRing slices_;
-  HourDigests hours_;  ///< of volume_ and the tails
-  std::int64_t in_tails_ = 0;
-  std::int64_t in_volume_ = 0;
-  bool begins_early_ = false;  ///< the next sealing begins a new file
-  /// The chunks that there are, by volume.
-  std::map<std::int64_t, std::map<SensorId, std::vector<ChunkPlace>>> places_;
-  struct {
-    std::int64_t volume = 0;
-    std::int64_t chunk = 0;
-    std::vector<Reading> readings;
-  } read_;                                  ///< the chunk that was looked at last
-  std::map<SensorId, WallTime> sealed_to_;  ///< the newest moment that is in a chunk
+  Result<void> load();
+  Result<void> recover_volumes();
+  Result<void> replay_journal();
+  void declare(SensorId sensor, const SensorInfo& info);
+  Result<void> write_events(std::span<const EventChange* const> events);
+  Result<ReadingBatch> take(const ReadingBatch& batch);
+  void add_to_tails(ReadingBatch& batch);
+  void note_reading(SensorId sensor, const Reading& reading, WallTime present);
+  void reject(DataClass which, WallTime time, const HourDigest& digest);
+  /// Marks hours before their data changes. Call settle_changes() once the change is visible.
+  Result<void> mark_changed(const std::set<std::int64_t>& hours);
+  /// Numbers the marked hours again, so that statistics computed meanwhile do not count.
+  void settle_changes();
+  Result<std::set<std::int64_t>> hours_affected_by(std::span<const Change> changes);
+  Result<PerClass<HourDigests>> hours_in(HourPage page);
+  Result<void> save(const VolumeSet::Delta& delta);
+  /// Commits the open volumes, and `step` with them. The caller must then publish().
+  Result<void> commit(const Step& step = nullptr);
+  enum class Tails : bool { kKeep, kClear };
+  void publish(Tails tails = Tails::kKeep);
+
+  // ---- store_chunks.cpp
+  std::size_t max_pending() const;
+  Result<void> seal(std::int64_t batches_kept = Catalogue::kBatchesKept);
+  Result<void> write_chunks(NewChunks chunks, const Step& step);
+  void count_chunk(const StoredChunk& stored, const std::optional<Reading>& newest);
+  Result<void> write_copies(NewChunks chunks, SeriesBySensor series);
+  Result<bool> is_vacant(const SensorRange& range);
+  Result<void> look_up(SensorId sensor, WallTime time);
+  Result<std::vector<Reading>> read_chunk(const VolumeInfo& info, std::int64_t chunk);
+  Result<std::optional<Reading>> find_newest(SensorId sensor, WallTime until);
+  Result<void> reset_newest(SensorId sensor);
+  Result<void> remove_readings(const std::vector<SensorRange>& ranges);
+  Result<std::int64_t> remove_from(const std::set<Period>& periods,
+                                   const std::function<Result<Removal>(Volume&)>& action);
+
+  // ---- store_expiry.cpp
+  ClassUsage usage(DataClass which) const;
+  Load sealed_load(DataClass which) const;
+  WallTime complete_from(DataClass which) const;
+  WallTime accepts_from(DataClass which) const;
+  WallTime latest_now() const;
+  void advance_clock();
+  Result<void> apply_limits(DataClass which);
+  Result<WallTime> find_cut(DataClass which, Load excess);
+  Result<WallTime> find_cut_within(std::int64_t hour, double share);
+  Result<void> expire(DataClass which, WallTime time);
+
+  // ---- store_repair.cpp
+  Result<void> check_suspects();
+  Result<void> scan();
+  Result<void> discard_if_corrupt(Result<void> outcome);
+  Result<void> discard_volume(std::int64_t id, const Error& why);
+  Result<void> discard_chunk(std::int64_t volume, std::int64_t chunk);
+  Result<void> forget_lost_data();
+  Result<void> publish_damage();
+
+  // ---- store_conversion.cpp
+  Result<void> copy_catalogue(const Format3Store& old, std::map<SensorId, SensorId>& ids);
+  Result<void> copy_volume(const Format3Store& old, std::int64_t number,
+                           const std::map<SensorId, SensorId>& ids);
+  Result<void> verify_conversion(const Format3Store& old);
+  Result<void> complete_conversion(const Format3Store& old,
+                                   const std::map<SensorId, SensorId>& ids);
+
+  const SqliteOptions options_;
+  VolumeSet volumes_;
+  StoreState state_;
+  bool is_state_saved_ = true;
+  bool is_recovered_ = false;
+  std::vector<Sensor> sensors_;  ///< Indexed by index_of().
+  std::set<SensorId> unsaved_sensors_;
+  std::shared_ptr<SharedState> shared_ = std::make_shared<SharedState>();
+
+  std::int64_t last_batch_ = 0;
+  std::int64_t sealed_batch_ = 0;
+  std::int64_t first_batch_ = 0;  ///< The last batch before this process opened the store.
+  PerClass<HourDigests> pending_hours_;
+  std::size_t pending_readings_ = 0;
+  std::size_t pending_sensors_ = 0;
+  std::size_t known_times_ = 0;  ///< Number of timestamps in all KnownTimes.
+  SliceRing reading_slices_;
+  SliceRing event_slices_;
+  std::uint64_t last_change_ = 0;  ///< For ChangedHours.
+  std::set<std::int64_t> unsettled_hours_;
+
+  std::optional<MonotonicTime> clock_time_;  ///< When the retention clock was last advanced.
+  std::int64_t maintenance_steps_ = 0;
+  std::int64_t next_scan_step_ = 0;
+  bool has_whole_scan_ = false;  ///< True if the current scan began in this process.
 };
 
 }  // namespace cohort::sensors

@@ -15,7 +15,8 @@ namespace cohort::sensors {
 /// May be handed from thread to thread, not shared.
 class TakenLog {
  public:
-  /// `path`: of the store's catalogue. Errors: kIo (there is none, yet), kCorrupt, kVersion.
+  /// `path` is SqliteOptions::path. Errors: kIo if there is no store yet or it is being converted;
+  /// kCorrupt.
   static Result<TakenLog> open(const std::filesystem::path& path);
   ~TakenLog();
   TakenLog(TakenLog&&) noexcept;

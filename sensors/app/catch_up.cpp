@@ -4,8 +4,11 @@
 
 #include <algorithm>
 
+#include "platform/base/feature_table.h"
 #include "platform/tools/group_rpc.h"
+#include "platform/tools/plant_level.h"
 #include "sensors/api.h"
+#include "sensors/app/legacy_pages.h"
 #include "sensors/runs/run_pages.h"
 
 namespace cohort::sensors {
@@ -18,7 +21,7 @@ constexpr Duration kStorePause = millis(2);
 constexpr int kRounds = 10;
 
 /// The last hour for which every member has sent its digest.
-std::int64_t horizon(const std::vector<MemberDigest>& all) {
+std::int64_t last_common_hour(const std::vector<MemberDigest>& all) {
   std::int64_t hour = limits::kTimeNs / kHourNs;
   for (const MemberDigest& each : all) {
     if (each.more) hour = std::min(hour, each.hours.rbegin()->first);
@@ -26,81 +29,49 @@ std::int64_t horizon(const std::vector<MemberDigest>& all) {
   return hour;
 }
 
-/// Returns the first request for each hour in which the other store may have data that this one
-/// lacks.
-std::vector<PageQuery> differences(const MemberDigest& own, const MemberDigest& other,
-                                   std::int64_t last) {
-  std::vector<PageQuery> requests;
-  const WallTime from = std::max(own.kept_from, other.kept_from);
-  for (const auto& [hour, digest] : other.hours) {
-    const auto found = own.hours.find(hour);
-    const HourDigest here = found == own.hours.end() ? HourDigest() : found->second;
-    if (hour < 0 || hour > last || here == digest) continue;
-    PageQuery request;
-    request.hour = hour;
-    const bool is_partly_deleted = from.ns > 0 && hour <= hour_of(from);
-    const bool differs_only_in_slices =
-        here.sum - own.recent.sum_of_hour(hour) == digest.sum - other.recent.sum_of_hour(hour);
-    if (is_partly_deleted || differs_only_in_slices) {
-      request.reading_slices =
-          differing_slices(own.recent.readings, other.recent.readings, hour, from);
-      request.event_slices = differing_slices(own.recent.events, other.recent.events, hour, from);
-      if (request.reading_slices.is_empty() && request.event_slices.is_empty()) continue;
-    }
-    requests.push_back(std::move(request));
+/// Returns the other members that have caught up, or all other members if none has.
+std::vector<const MemberDigest*> sources_of(const std::vector<MemberDigest>& all, ProcessId own) {
+  std::vector<const MemberDigest*> sources;
+  for (const MemberDigest& each : all) {
+    if (each.member != own) sources.push_back(&each);
   }
-  return requests;
+  if (std::ranges::any_of(sources, &MemberDigest::is_whole)) {
+    std::erase_if(sources, [](const MemberDigest* each) { return !each->is_whole; });
+  }
+  return sources;
 }
 
-/// Adds the next events that began in the requested slices. Returns true if there are more.
-Result<bool> add_events(const Store& store, const PageQuery& question, Batch& page) {
-  const WallTime from = question.event_slices.from(question.hour);
-  // EventFilter::offset would not count the gaps that the store reports for damaged chunks.
-  const auto found = store.events(from, question.event_slices.to(question.hour),
-                                  {.min_start = from}, question.events + limits::kBatchEvents + 1);
-  if (!found) return std::unexpected(found.error());
-  std::uint64_t number = 0;
-  for (const Event& event : *found) {
-    if (number++ < question.events) continue;
-    if (page.events.size() == limits::kBatchEvents) return true;
-    page.events.push_back(event);
-  }
-  return false;
+/// Returns the source that keeps a class longest. Requires: there is one.
+const MemberDigest& best_source(const std::vector<const MemberDigest*>& sources, DataClass which) {
+  return *std::ranges::min(
+      sources, {}, [which](const MemberDigest* each) { return each->complete_from(which); });
 }
 
-/// Adds the missing readings and events. Errors: kIo, kCorrupt: the store is broken.
-Result<void> add_page(Store& store, const Batch& page) {
-  auto ids = store.sensors();
-  for (const SensorInfo& info : page.sensors) {
-    if (ids.contains(info.name)) continue;
-    const auto id = store.declare(info);
-    if (id) ids.emplace(info.name, *id);
-    const Result<void> declared = id ? Result<void>() : std::unexpected(id.error());
-    if (is_broken(declared)) return declared;
-  }
-  for (const SensorReadings& all : page.readings) {
-    const auto id = ids.find(all.sensor);
-    if (id == ids.end()) continue;  // this store has no room for another sensor
-    for (const Reading& reading : all.readings) {
-      if (auto ok = store.append(id->second, reading); is_broken(ok)) return ok;
-    }
-  }
-  for (const Event& event : page.events) {
-    if (auto ok = store.append_event(event); is_broken(ok)) return ok;
-  }
-  return {};
+/// Returns true if `other` has more of an hour that `own` keeps whole.
+bool has_more(const MemberDigest& other, const MemberDigest& own, std::int64_t last) {
+  return std::ranges::any_of(other.hours, [&](const auto& hour) {
+    if (hour.first > last || hour.first * kHourNs < own.kept_from.ns) return false;
+    const auto found = own.hours.find(hour.first);
+    return found == own.hours.end() || found->second.items() < hour.second.items();
+  });
+}
+
+task::Task<Result<client::Message>> ask_member(client::Process& process, ProcessId member,
+                                               std::uint8_t entry, client::Message request) {
+  client::Destinations to;
+  to.processes.push_back(member);
+  auto replies = co_await tools::call(process, std::move(to), entry, std::move(request));
+  if (!replies) co_return std::unexpected(replies.error());
+  co_return std::move(replies->front().message);
 }
 
 task::Task<Result<void>> fetch_runs(client::Process& process, Store& store, ProcessId member,
                                     std::int64_t hour, SliceRange slices) {
   for (RunPageQuery query{hour, 0, slices};; query.offset += RunPage::kMaxRecords) {
-    client::Destinations to;
-    to.processes.push_back(member);
-    client::Message request = wire::to_message(query);
-    const auto replies =
-        co_await tools::call(process, std::move(to), RunPageQuery::kEntry, std::move(request));
-    if (!replies) co_return std::unexpected(replies.error());
-    const auto page = wire::from_message<RunPage>(replies->front().message);
+    const auto reply =
+        co_await ask_member(process, member, RunPageQuery::kEntry, wire::to_message(query));
+    if (!reply) co_return std::unexpected(reply.error());
+    const auto page = wire::from_message<RunPage>(*reply);
     if (!page) co_return std::unexpected(page.error());
     for (const Event& record : page->records) {
       if (auto stored = store.append_event(record); is_broken(stored)) co_return stored;
@@ -111,46 +82,8 @@ task::Task<Result<void>> fetch_runs(client::Process& process, Store& store, Proc
 
 }  // namespace
 
-Result<PageAnswer> read_page(const Store& store, const PageQuery& question) {
-  PageAnswer answer;
-  PageQuery next = question;
-  const WallTime from = question.reading_slices.from(question.hour);
-  const WallTime to = question.reading_slices.to(question.hour);
-  if (question.sensor.empty()) {
-    const auto more = add_events(store, question, answer.page);
-    if (!more) return std::unexpected(more.error());
-    next.events += answer.page.events.size();
-    if (*more) answer.next = next;
-  }
-  if (question.reading_slices.is_empty()) return answer;
-  const auto sensors = store.sensors();
-  std::size_t left = limits::kBatchReadings;
-  for (auto at = sensors.lower_bound(question.sensor); at != sensors.end() && !answer.next; ++at) {
-    SensorReadings all{at->first, {}};
-    bool more = false;
-    const auto take = [&](const Reading& each) {
-      more = left == 0;
-      if (more) return false;
-      all.readings.push_back(each);
-      --left;
-      return true;
-    };
-    const bool goes_on = at->first == question.sensor;
-    const WallTime begin = goes_on ? WallTime{question.after.ns + 1} : from;
-    if (auto ok = store.visit(at->second, begin, to, take); !ok) return std::unexpected(ok.error());
-    if (!all.readings.empty()) {
-      next.sensor = at->first;
-      next.after = all.readings.back().time;
-      answer.page.sensors.push_back(store.state(at->second).info);
-      answer.page.readings.push_back(std::move(all));
-    }
-    if (more) answer.next = next;
-  }
-  return answer;
-}
-
-task::Task<Result<StoreDigest>> digest_of(client::Process& process, Store& store) {
-  std::future<Result<StoreDigest>> answer = store.digest();
+task::Task<Result<StoreDigest>> digest_of(client::Process& process, Store& store, HourPage page) {
+  std::future<Result<StoreDigest>> answer = store.digest(page);
   while (answer.wait_for(std::chrono::seconds(0)) != std::future_status::ready) {
     co_await process.scheduler().sleep_for(kStorePause);
   }
@@ -168,7 +101,7 @@ void CatchUp::start(GroupId group) {
 task::Task<void> CatchUp::run() {
   MonotonicTime next = process_.scheduler().now();
   while (!process_.closed()) {
-    if (!is_due_ && process_.scheduler().now() < next) {
+    if (!is_due_ && !store_.needs().repair && process_.scheduler().now() < next) {
       co_await process_.scheduler().sleep_for(kLookAgain);
       continue;
     }
@@ -189,80 +122,161 @@ task::Task<void> CatchUp::run() {
 }
 
 task::Task<Result<void>> CatchUp::until_equal() {
-  fetched_.clear();
-  for (int round = 0; round < kRounds; ++round) {
-    const Result<std::uint64_t> got = co_await compare();
-    if (!got) co_return std::unexpected(got.error());
-    if (*got == 0) co_return Result<void>{};
-    handlers_.log(fmt::format("fetched {} readings and events from other members", *got));
+  const Result<StoreDigest> before = co_await digest_of(process_, store_, kNoHours);
+  if (!before) co_return std::unexpected(before.error());
+  Comparison comparison;
+  for (int round = 0; round < kRounds && !comparison.is_converged; ++round) {
+    const Result<void> compared = co_await compare(comparison);
+    if (!compared) co_return compared;
+    if (comparison.received == 0) continue;
+    handlers_.log(
+        fmt::format("fetched {} readings and events from other members", comparison.received));
   }
-  handlers_.log(
-      "this store is still out of sync with the other members; run 'cohort history members' for "
-      "details");
-  co_return Result<void>{};
+  if (!comparison.is_converged) {
+    handlers_.log(
+        "this store is still out of sync with the other members; run 'cohort history members' for "
+        "details");
+  }
+  adopt_horizons(comparison);
+  resolve_damage(*before, comparison);
+  has_caught_up_ = true;
+  // The horizons must be in effect before this member answers queries.
+  const Result<StoreDigest> after = co_await digest_of(process_, store_, kNoHours);
+  co_return after ? Result<void>() : std::unexpected(after.error());
 }
 
-/// Returns how many readings and events were fetched.
-task::Task<Result<std::uint64_t>> CatchUp::compare() {
-  std::uint64_t got = 0;
+task::Task<Result<void>> CatchUp::compare(Comparison& comparison) {
+  comparison.received = 0;
+  comparison.is_converged = true;
   std::int64_t after = -1;
   for (bool more = true; more;) {
-    const auto all = co_await ask_digests(process_, group_, after);
+    auto all = co_await ask_digests(process_, group_, after);
     if (!all) co_return std::unexpected(all.error());
     const auto own = std::ranges::find(*all, process_.id(), &MemberDigest::member);
     if (own == all->end()) co_return make_error(Errc::kNotMember, "this member did not reply");
-    const std::int64_t last = horizon(*all);
-    more = false;
-    for (const MemberDigest& other : *all) {
-      more = more || other.more;
-      if (other.member == own->member) continue;
-      for (const PageQuery& request : differences(*own, other, last)) {
-        if (!fetched_.emplace(request.hour, other.hours.at(request.hour).sum).second) continue;
-        const Result<std::uint64_t> fetched = co_await fetch(other.member, request);
-        if (!fetched) co_return fetched;
-        got += *fetched;
-      }
+    const auto sources = sources_of(*all, own->member);
+    for (const DataClass which : kDataClasses) {
+      if (!sources.empty()) inherited_[which] = best_source(sources, which).complete_from(which);
     }
+    const std::int64_t last = last_common_hour(*all);
+    // A member that is catching up announces when it is done, and is compared then.
+    for (const MemberDigest* const other : sources) {
+      if (has_caught_up_ && !other->is_whole) continue;
+      const Result<void> fetched = co_await fetch_from(*own, *other, last, comparison);
+      if (!fetched) co_return fetched;
+    }
+    more = std::ranges::any_of(*all, &MemberDigest::more);
     after = last;
+    comparison.members = std::move(*all);
   }
-  co_return got;
+  co_return Result<void>{};
+}
+
+task::Task<Result<void>> CatchUp::fetch_from(const MemberDigest& own, const MemberDigest& other,
+                                             std::int64_t last, Comparison& comparison) {
+  const FeatureSet features = co_await tools::plant_features(process_);
+  std::vector<CopyQuery> copies;
+  std::vector<PageQuery> pages;
+  if (features.has(feature::kLongHistory) && other.classes) {
+    copies = plan_copies(own, other, last, comparison.fetched);
+  } else {
+    pages = plan_pages(own, other, last, comparison.fetched);
+  }
+  comparison.has_missed_data = comparison.has_missed_data || has_more(other, own, last);
+  for (std::size_t i = 0; i < copies.size() + pages.size(); ++i) {
+    comparison.is_converged = false;
+    auto fetching = pages.empty() ? fetch(other.member, copies[i]) : fetch(other.member, pages[i]);
+    const Result<std::uint64_t> count = co_await std::move(fetching);
+    if (!count) co_return std::unexpected(count.error());
+    comparison.received += *count;
+  }
+  co_return Result<void>{};
+}
+
+Result<void> CatchUp::check_withdrawn(std::int64_t page_withdrawn) const {
+  if (page_withdrawn >= handlers_.withdrawn()) return {};
+  return make_error(Errc::kRefused, "the page contains readings that have since been withdrawn");
+}
+
+task::Task<Result<std::uint64_t>> CatchUp::fetch(ProcessId from, CopyQuery query) {
+  std::uint64_t received = 0;
+  for (std::optional next = std::move(query); next;) {
+    const auto reply =
+        co_await ask_member(process_, from, CopyQuery::kEntry, wire::to_message(*next));
+    if (!reply) co_return std::unexpected(reply.error());
+    auto page = wire::from_message<CopyPage>(*reply);
+    if (!page) co_return std::unexpected(page.error());
+    // Waiting here lets the disk write one page while the next is on its way.
+    const Result<StoreDigest> written = co_await digest_of(process_, store_, kNoHours);
+    if (!written) co_return std::unexpected(written.error());
+    if (auto ok = check_withdrawn(page->withdrawn); !ok) co_return std::unexpected(ok.error());
+    next = page->next;
+    const Result<std::uint64_t> count = add_copy_page(store_, std::move(*page));
+    if (!count) co_return count;
+    received += *count;
+  }
+  co_return received;
 }
 
 task::Task<Result<std::uint64_t>> CatchUp::fetch(ProcessId from, PageQuery question) {
-  const Result<StoreDigest> before = co_await digest_of(process_, store_);
-  if (!before) co_return std::unexpected(before.error());
-  const std::int64_t hour = question.hour;
-  Result<StoreDigest> now = *before;
-  for (bool more = true; more;) {
-    client::Destinations to;
-    to.processes.push_back(from);
-    client::Message asked = wire::to_message(question);
-    const auto replies =
-        co_await tools::call(process_, std::move(to), protocol::kPage, std::move(asked));
-    if (!replies) co_return std::unexpected(replies.error());
-    const auto answer = wire::from_message<PageAnswer>(replies->front().message);
+  std::uint64_t received = 0;
+  for (std::optional next = question; next;) {
+    const auto reply =
+        co_await ask_member(process_, from, protocol::kPage, wire::to_message(*next));
+    if (!reply) co_return std::unexpected(reply.error());
+    const auto answer = wire::from_message<PageAnswer>(*reply);
     if (!answer) co_return std::unexpected(answer.error());
-    if (answer->withdrawn < handlers_.withdrawn()) {
-      co_return make_error(Errc::kRefused,
-                           "the page contains readings that have since been withdrawn");
-    }
-    if (auto ok = add_page(store_, answer->page); !ok) co_return std::unexpected(ok.error());
-    if (replies->front().message.flag(RunPage::kAvailableFlag)) {
+    if (auto ok = check_withdrawn(answer->withdrawn); !ok) co_return std::unexpected(ok.error());
+    const Result<std::uint64_t> count = add_page(store_, answer->page);
+    if (!count) co_return count;
+    received += *count;
+    if (reply->flag(RunPage::kAvailableFlag)) {
       const Result<void> fetched =
-          co_await fetch_runs(process_, store_, from, hour, question.event_slices);
+          co_await fetch_runs(process_, store_, from, question.hour, question.event_slices);
       if (!fetched) co_return std::unexpected(fetched.error());
     }
     // Waits for the disk, so that the store's queue does not overflow.
-    now = co_await digest_of(process_, store_);
-    if (!now) co_return std::unexpected(now.error());
-    more = answer->next.has_value();
-    question = answer->next.value_or(question);
+    const Result<StoreDigest> written = co_await digest_of(process_, store_, kNoHours);
+    if (!written) co_return std::unexpected(written.error());
+    next = answer->next;
   }
-  const auto count = [hour](const StoreDigest& digest) {
-    const auto found = digest.hours.find(hour);
-    return found == digest.hours.end() ? 0 : found->second.readings + found->second.events;
+  co_return received;
+}
+
+/// A store that has missed data is complete only from its source's horizon, unless it turns out to
+/// have seen everything that the source has.
+void CatchUp::adopt_horizons(const Comparison& comparison) {
+  const MemberDigest& own =
+      *std::ranges::find(comparison.members, process_.id(), &MemberDigest::member);
+  const auto sources = sources_of(comparison.members, own.member);
+  for (const DataClass which : kDataClasses) {
+    const ClassUsage& usage = own.classes.value().usage[which];
+    const MemberDigest* const source = sources.empty() ? nullptr : &best_source(sources, which);
+    const bool is_comparable = source != nullptr && source->classes && comparison.is_converged;
+    const std::uint64_t correction =
+        is_comparable ? source->classes->usage[which].lifetime_sum - usage.lifetime_sum : 0;
+    if (is_comparable && correction == 0) continue;
+    if (source == nullptr && has_caught_up_) continue;
+    const bool was_behind = !has_caught_up_ || comparison.has_missed_data;
+    const WallTime horizon =
+        source == nullptr ? inherited_[which] : std::max(inherited_[which], usage.accepts_from);
+    const bool is_reliable = is_comparable && source->is_whole && !source->classes->damaged_from;
+    if (horizon > usage.complete_from ? was_behind : is_reliable) {
+      store_.adopt_horizon(which, horizon, is_reliable ? correction : 0);
+    }
+  }
+}
+
+void CatchUp::resolve_damage(const StoreDigest& before, const Comparison& comparison) {
+  if (!before.damaged_from) return;
+  const auto has_the_data = [&before](const MemberDigest* source) {
+    return source->is_whole && source->kept_from <= *before.damaged_from &&
+           !(source->classes && source->classes->damaged_from);
   };
-  co_return count(*now) - std::min(count(*before), count(*now));
+  const bool is_repaired =
+      comparison.is_converged &&
+      std::ranges::any_of(sources_of(comparison.members, process_.id()), has_the_data);
+  store_.resolve_damage(before.last_damage, is_repaired);
 }
 
 }  // namespace cohort::sensors

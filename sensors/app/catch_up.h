@@ -3,12 +3,10 @@
 #pragma once
 
 #include <functional>
-#include <set>
-#include <utility>
+#include <vector>
 
 #include "platform/client/process.h"
-#include "sensors/protocol/members.h"
-#include "sensors/store/store.h"
+#include "sensors/app/copy_pages.h"
 
 namespace cohort::sensors {
 
@@ -32,24 +30,39 @@ class CatchUp {
   void look() { is_due_ = true; }
 
  private:
+  /// The state of one comparison, which takes rounds until one of them finds nothing new.
+  struct Comparison {
+    FetchedHours fetched;
+    std::vector<MemberDigest> members;  ///< The latest replies.
+    std::uint64_t received = 0;         ///< Readings and events in the current round.
+    bool is_converged = false;
+    bool has_missed_data = false;  ///< True if another store had more of some hour.
+  };
+
   task::Task<void> run();
   task::Task<Result<void>> until_equal();
-  task::Task<Result<std::uint64_t>> compare();
+  task::Task<Result<void>> compare(Comparison& comparison);
+  task::Task<Result<void>> fetch_from(const MemberDigest& own, const MemberDigest& other,
+                                      std::int64_t last, Comparison& comparison);
+  task::Task<Result<std::uint64_t>> fetch(ProcessId from, CopyQuery query);
   task::Task<Result<std::uint64_t>> fetch(ProcessId from, PageQuery question);
+  Result<void> check_withdrawn(std::int64_t page_withdrawn) const;
+  void adopt_horizons(const Comparison& comparison);
+  void resolve_damage(const StoreDigest& before, const Comparison& comparison);
 
   client::Process& process_;
   Store& store_;
   Handlers handlers_;
   GroupId group_;
   bool is_due_ = true;
-  std::set<std::pair<std::int64_t, std::uint64_t>> fetched_;  ///< hours, and others' sums of them
+  bool has_caught_up_ = false;
+  PerClass<WallTime> inherited_;  ///< The sources' horizons when there last were any.
 };
 
-/// What a store holds of one hour, for a member that lacks it. Requires: an hour of 1970 to 2100.
-/// Errors: those of the store. Blocks: for the store's disk.
-Result<PageAnswer> read_page(const Store& store, const PageQuery& question);
+/// Selects no hours, for a digest that only waits for the disk or reads the usage.
+inline constexpr HourPage kNoHours{limits::kTimeNs};
 
 /// Waits for an answer of the store's own thread.
-task::Task<Result<StoreDigest>> digest_of(client::Process& process, Store& store);
+task::Task<Result<StoreDigest>> digest_of(client::Process& process, Store& store, HourPage page);
 
 }  // namespace cohort::sensors

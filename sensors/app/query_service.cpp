@@ -12,12 +12,29 @@ namespace {
 
 /// Executes a query about runs (execute()) or about readings and events (ask()).
 template <typename Query>
-Result<typename Query::Answer> answer_query(const StoreView& store, const Query& query) {
+Result<typename Query::Answer> execute_once(const StoreView& store, const Query& query) {
   if constexpr (requires { execute(store, query); }) {
     return execute(store, query);
   } else {
     return ask(store, query);
   }
+}
+
+/// Repeats a query if data expires while it runs, because it may have missed that data.
+template <typename Query>
+Result<typename Query::Answer> answer_query(const StoreView& store, const Query& query) {
+  constexpr int kMaxAttempts = 4;
+  const auto horizons = [&store] {
+    return PerClass<WallTime>{store.complete_from(DataClass::kReadings),
+                              store.complete_from(DataClass::kResults)};
+  };
+  for (int attempt = 0; attempt < kMaxAttempts; ++attempt) {
+    const PerClass<WallTime> before = horizons();
+    auto answer = execute_once(store, query);
+    if (horizons() == before) return answer;
+  }
+  return make_error(Errc::kRefused,
+                    "data is expiring faster than the query can read it; try again");
 }
 
 }  // namespace

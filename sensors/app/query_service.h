@@ -22,6 +22,11 @@ class CalledStore final : public StoreView {
   Result<std::vector<Event>> events(WallTime from, WallTime to, const EventFilter& filter,
                                     std::size_t limit) const override;
 
+  WallTime complete_from(DataClass which) const override { return store_.complete_from(which); }
+  ChangedHours changed_hours(std::int64_t first, std::int64_t last) const override {
+    return store_.changed_hours(first, last);
+  }
+
   /// A sensor whose unit has changed has another name for the time before.
   std::string name_at(const std::string& name, WallTime time) const override;
   bool is_over(const std::string& name) const override {

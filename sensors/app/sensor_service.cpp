@@ -8,7 +8,7 @@
 #include "platform/wire/replicated_text.h"
 #include "sensors/api.h"
 #include "sensors/intake/measurement_intake.h"
-#include "sensors/runs/run_pages.h"
+#include "sensors/runs/run_record.h"
 #include "sensors/unit_support.h"
 
 namespace cohort::sensors {
@@ -27,16 +27,6 @@ client::Destinations to_group(GroupId group) {
   return to;
 }
 
-void answer(client::Process& process, const client::Delivery& request,
-            const Result<client::Message>& answered) {
-  // What a reply returns says only whether the asker is still there.
-  if (answered) {
-    static_cast<void>(tools::reply(process, request, *answered));
-  } else {
-    static_cast<void>(tools::abort_reply(process, request, answered.error().text));
-  }
-}
-
 }  // namespace
 
 SensorService::SensorService(client::Process& process, Options options, Store& store)
@@ -50,6 +40,11 @@ SensorService::SensorService(client::Process& process, Options options, Store& s
                  .on_broken = [this](const Error& error) { check(std::unexpected(error)); },
                  .log = [this](std::string_view text) { member_.log(text); },
                  .withdrawn = [this] { return book_.withdrawn(); }}),
+      summarizer_(process, store,
+                  {.is_whole = [this] { return is_whole_; },
+                   .is_oldest = [this] { return member_.oldest(); },
+                   .wall_now = [this] { return options_.member.wall_now(); },
+                   .log = [this](std::string_view text) { member_.log(text); }}),
       seal_(services::operators::Seal::hashed(options_.member.credentials)),
       book_(store, intake_, [this](const Error& error) { check(std::unexpected(error)); }),
       changes_(process, {.update_entry = protocol::kChange,
@@ -78,7 +73,7 @@ SensorService::SensorService(client::Process& process, Options options, Store& s
   outbox_.on_drop = std::bind_front(&SensorService::report_drop, this);
   for (const std::uint8_t entry :
        {protocol::kBatch, protocol::kStations, protocol::kWhole, protocol::kMeasurements,
-        SensorRemoval::kEntry, RunBatch::kEntry}) {
+        SensorRemoval::kEntry, RunBatch::kEntry, StatisticsBatch::kEntry}) {
     process.bind_update(entry, {client::Order::kTotal}, [this](const client::Delivery& delivery) {
       take(delivery);
       return std::optional<client::Message>();
@@ -104,6 +99,8 @@ SensorService::SensorService(client::Process& process, Options options, Store& s
                     [this](client::Delivery request) { return answer_digest(std::move(request)); });
   process.bind_task(protocol::kPage, {},
                     [this](client::Delivery request) { return answer_page(std::move(request)); });
+  process.bind_task(CopyQuery::kEntry, {},
+                    [this](client::Delivery request) { return answer_copy(std::move(request)); });
 }
 
 tools::LoggedGroup::Options SensorService::logged() {
@@ -133,6 +130,7 @@ task::Task<Result<void>> SensorService::start() {
   const Result<void> told = co_await announce_stations();
   if (!told) co_return std::unexpected(told.error());
   process_.scheduler().spawn(send());
+  process_.scheduler().spawn(summarizer_.run(group_));
   catch_up_.start(group_);
   co_return Result<void>{};
 }
@@ -176,6 +174,7 @@ void SensorService::take(const client::Delivery& delivery) {
   }
   if (delivery.entry == SensorRemoval::kEntry) return apply_removal(delivery.message);
   if (delivery.entry == RunBatch::kEntry) return store_runs(delivery.message);
+  if (delivery.entry == StatisticsBatch::kEntry) return check(summarizer_.store(delivery));
   if (delivery.entry == protocol::kMeasurements) {
     ++position_.writes;
     const auto values = wire::from_message<Measurements>(delivery.message).value_or(Measurements());
@@ -195,6 +194,9 @@ void SensorService::take(const client::Delivery& delivery) {
   const std::uint64_t dropped = intake_.counters().dropped;
   check(intake_.take(delivery.sender, *batch));
   if (delivery.sender == process_.id()) report_rejected_sensors(*batch);
+  for (const std::string& station : intake_.take_expired_stations()) {
+    report_drop(station, "they are dated before the period that is retained; check its clock");
+  }
   if (intake_.counters().dropped == dropped || !trouble_.empty()) return;
   const std::string site = std::to_string(process_.id().site().value);
   for (const Watermark& mark : batch->marks) {
@@ -395,55 +397,6 @@ void SensorService::tell_whole() {
   const auto told =
       process_.multicast(client::Order::kTotal, to_group(group_), protocol::kWhole, {});
   if (!told) is_whole_ = false;  // reported again after the next comparison
-}
-
-// ---- questions between members
-
-task::Task<void> SensorService::answer_digest(client::Delivery request) {
-  if (request.call == 0) co_return;
-  const auto asked = wire::from_message<DigestQuery>(request.message);
-  // No suspension point above this line, so the digest reflects the state at this question's place
-  // in the order.
-  MemberDigest digest;
-  digest.member = process_.id();
-  digest.is_whole = is_whole_;
-  digest.stations = {own_.begin(), own_.end()};
-  const SensorRemoval position = position_;
-  const Result<StoreDigest> all = co_await digest_of(process_, store_);
-  if (!all) co_return answer(process_, request, std::unexpected(all.error()));
-  co_await remove_unused_sensors(position);
-  digest.kept_from = all->kept_from;
-  if (options_.room) digest.room = options_.room();
-  for (auto at = all->hours.upper_bound(asked->after); at != all->hours.end(); ++at) {
-    digest.more = digest.hours.size() == limits::kHoursPerAnswer;
-    if (digest.more) break;
-    digest.hours.insert(*at);
-  }
-  if (!digest.hours.empty()) digest.recent = all->recent;
-  answer(process_, request, wire::to_message(digest));
-}
-
-task::Task<void> SensorService::answer_page(client::Delivery request) {
-  if (request.call == 0) co_return;
-  const auto asked = wire::from_message<PageQuery>(request.message);
-  if (!asked || asked->hour < 0 || asked->hour > limits::kTimeNs / kHourNs) {
-    const Error refused{Errc::kInvalidArgument, "the requested hour must be between 1970 and 2100"};
-    co_return answer(process_, request, std::unexpected(refused));
-  }
-  if (store_.is_withdrawing()) {
-    const Error refused{Errc::kRefused, "readings are being withdrawn; try again"};
-    co_return answer(process_, request, std::unexpected(refused));
-  }
-  Result<PageAnswer> page = read_page(store_, *asked);
-  if (!page) co_return answer(process_, request, std::unexpected(page.error()));
-  page->withdrawn = book_.withdrawn();
-  client::Message reply = wire::to_message(*page);
-  if (!page->next) {
-    const auto runs = execute(store_, RunPageQuery{asked->hour, 0, asked->event_slices});
-    if (!runs) co_return answer(process_, request, std::unexpected(runs.error()));
-    if (!runs->records.empty()) reply.set(RunPage::kAvailableFlag, true);
-  }
-  answer(process_, request, reply);
 }
 
 }  // namespace cohort::sensors

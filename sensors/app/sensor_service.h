@@ -15,6 +15,7 @@
 #include "sensors/app/catch_up.h"
 #include "sensors/app/drop_alarms.h"
 #include "sensors/app/query_service.h"
+#include "sensors/app/run_summarizer.h"
 #include "sensors/app/silence_watch.h"
 #include "sensors/intake/catalogue_book.h"
 #include "sensors/intake/outbox.h"
@@ -35,7 +36,7 @@ class SensorService {
     std::function<void(const Error&)> on_failure;  ///< the store is broken: stop the process
     /// Why the store cannot write now; empty: it can. May be empty itself.
     std::function<std::string()> trouble = nullptr;
-    /// What the store's files take. May be empty itself.
+    /// Returns the free space on the store's disk. May be empty itself.
     std::function<StoreUsage()> room = nullptr;
     /// Called whenever it changes: the stations that this member is to collect from now on. Their
     /// readings go to outbox().
@@ -75,14 +76,17 @@ class SensorService {
   task::Task<void> send();
   /// Sends this member's stations to the group, and from level 4 on also the level.
   task::Task<Result<void>> announce_stations();
-  task::Task<void> answer_digest(client::Delivery request);
-  task::Task<void> answer_page(client::Delivery request);
   void tell_whole();
   void look_at_store();
   void look_at_devices();
   /// What this member has posted and still holds.
   std::vector<services::news::Standing> standing() const;
   void add_limits(std::vector<services::news::Standing>& all) const;
+
+  // ---- member_requests.cpp
+  task::Task<void> answer_digest(client::Delivery request);
+  task::Task<void> answer_page(client::Delivery request);
+  task::Task<void> answer_copy(client::Delivery request);
 
   // ---- sensor_capacity.cpp
   void report_drop(const std::string& station, const std::string& cause);
@@ -97,6 +101,7 @@ class SensorService {
   Outbox outbox_;
   QueryService queries_;
   CatchUp catch_up_;
+  RunSummarizer summarizer_;
   services::operators::Seal seal_;
   services::operators::Gate gate_;
   CatalogueBook book_;

@@ -220,21 +220,25 @@ Result<void> Intake::import(const Batch& batch) {
     return make_error(Errc::kInvalidArgument,
                       "'" + name + "' is stored in " + unit + ", not in " + info.unit);
   }
+  Result<void> outcome;
   for (const SensorReadings& all : batch.readings) {
     const auto name = stored_as.find(all.sensor);
     if (name == stored_as.end()) {
       return make_error(Errc::kInvalidArgument,
                         "'" + all.sensor + "' has no sensor description in the batch");
     }
+    const SensorId sensor = ids_.at(name->second);
     for (const Reading& reading : all.readings) {
       const auto good = check_reading(reading);
       if (!good) return std::unexpected(good.error());
-      const auto stored = store_.append(ids_.at(name->second), *good);
+      const auto stored = store_.append(sensor, *good);
       if (!stored && stored.error().code == Errc::kLimit) ++counters_.dropped;
       if (is_broken(stored)) return stored;
+      // The other readings are still stored, because other members may accept all of them.
+      if (!stored && stored.error().code == Errc::kRefused) outcome = stored;
     }
   }
-  return {};
+  return outcome;
 }
 
 void Intake::forget(const Withdrawal& withdrawal) {
@@ -288,6 +292,8 @@ Result<void> Intake::store_reading(Stream& stream, SensorId sensor, const Readin
   }
   auto stored = store_.append(sensor, reading);
   if (!stored && stored.error().code == Errc::kLimit) ++counters_.dropped;
+  if (!stored && stored.error().code == Errc::kRefused)
+    expired_stations_.insert(stream.info.station);
   if (is_broken(stored) || is_late) return stored;
   const auto crossing = limits_.look(stream.info.name, reading);
   const Result<void> told = crossing ? tell(*crossing, reading.time) : Result<void>();

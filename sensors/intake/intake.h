@@ -8,6 +8,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "sensors/catalogue/limit_watch.h"
@@ -71,7 +72,7 @@ class Intake {
                        const std::string& reason);
   /// Stores readings under the names that people use. They are in the stored units, so neither
   /// scales nor limits nor gaps apply. Errors: kInvalidArgument: a sensor has another unit; the
-  /// readings before it are stored.
+  /// readings before it are stored. kRefused: some readings were too old for this member's store.
   Result<void> import(const Batch& batch);
   /// Readings that are taken back are no sensor's newest any more.
   void forget(const Withdrawal& withdrawal);
@@ -98,6 +99,8 @@ class Intake {
     std::uint64_t late = 0;     ///< stored, but had come before
   };
   const Counters& counters() const { return counters_; }
+  /// Returns and forgets the stations whose readings this member's store has rejected as too old.
+  std::set<std::string> take_expired_stations() { return std::exchange(expired_stations_, {}); }
 
   /// The state as bytes and back, for joining members.
   Bytes encode_state() const;
@@ -168,6 +171,7 @@ class Intake {
   /// Readings that were not yet used for a derived one: by derived sensor, then by part.
   std::map<std::string, std::map<std::string, Reading>> fresh_;
   Counters counters_;
+  std::set<std::string> expired_stations_;
   bool follows_clocks_ = true;
   std::int64_t level_ = 0;  ///< selects the wording; zero until use_revised_texts()
 

@@ -44,11 +44,12 @@ Result<void> store_measurements(Intake& intake, Store& store, const Measurements
   }
   const Batch batch{
       .sent = measurements.time, .sensors = {info}, .readings = {{info.name, readings}}};
-  if (auto stored = intake.import(batch); !stored) return stored;
+  const Result<void> imported = intake.import(batch);
+  if (!imported && imported.error().code != Errc::kRefused) return imported;
   for (const Event& annotation : annotations) {
     if (auto stored = store.append_event(annotation); !stored) return stored;
   }
-  return {};
+  return imported;
 }
 
 }  // namespace cohort::sensors

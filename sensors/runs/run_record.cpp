@@ -1,7 +1,7 @@
 #include "sensors/runs/run_record.h"
 
 #include <algorithm>
-#include <charconv>
+#include <limits>
 #include <set>
 
 #include "platform/wire/packed_fields.h"
@@ -11,7 +11,8 @@ namespace cohort::sensors {
 
 namespace {
 
-static_assert(kMaxRuns == kMaxRunRecords, "a query must be able to read all stored runs");
+/// Maximum number of void runs and withdrawn imports since the start of a query's period.
+constexpr std::size_t kMaxMarks = 1'000'000;
 
 /// Station of the records that mark withdrawn imports and void runs. check_run() rejects it.
 constexpr const char* kTombstoneStation = "\twithdrawn";
@@ -28,14 +29,16 @@ std::string encode(const Run& run) {
 }
 
 Result<Run> decode(std::string_view text) {
+  const auto value_of = [](char digit) {
+    if (digit >= '0' && digit <= '9') return digit - '0';
+    return digit >= 'a' && digit <= 'f' ? digit - 'a' + 10 : -1;
+  };
   Bytes bytes(text.size() / 2);
   for (std::size_t i = 0; i < bytes.size(); ++i) {
-    const char* const digits = text.data() + 2 * i;
-    unsigned value = 0;
-    if (std::from_chars(digits, digits + 2, value, 16).ptr != digits + 2) {
-      return make_error(Errc::kMalformed, "invalid hexadecimal digit");
-    }
-    bytes[i] = static_cast<Bytes::value_type>(value);
+    const int high = value_of(text[2 * i]);
+    const int low = value_of(text[2 * i + 1]);
+    if (high < 0 || low < 0) return make_error(Errc::kMalformed, "invalid hexadecimal digit");
+    bytes[i] = static_cast<Bytes::value_type>(16 * high + low);
   }
   return wire::unpack<Run>(bytes);
 }
@@ -73,30 +76,57 @@ Result<void> void_run(Store& store, const VoidRun& mark) {
                              .text = mark.station});
 }
 
-Result<std::vector<Run>> read_runs(const StoreView& store, WallTime from, WallTime to,
-                                   const std::string& station) {
-  const auto tombstones =
-      store.events(from, {limits::kTimeNs}, {{kRunRecord}, kTombstoneStation}, kMaxRuns);
-  if (!tombstones) return std::unexpected(tombstones.error());
+std::vector<std::string> lots_of(const Event& record) {
+  std::vector<std::string> names;
+  if (record.station == kTombstoneStation) return names;
+  Run run = decode(record.text).value_or(Run());
+  names.reserve(run.lots.size());
+  for (RunLot& lot : run.lots) names.push_back(std::move(lot.name));
+  return names;
+}
+
+Result<void> visit_stored_runs(const StoreView& store, WallTime from, WallTime to,
+                               EventFilter filter, const std::function<bool(Run&)>& visitor) {
   // A mark is either the station and name of a void run, or no station and the time of an import.
   std::set<std::pair<std::string, std::string>> marks;
-  for (const Event& tombstone : *tombstones) marks.emplace(tombstone.text, tombstone.who);
-  const auto records = store.events(from, to, {{kRunRecord}, station}, kMaxRuns);
-  if (!records) return std::unexpected(records.error());
-  std::vector<Run> runs;
-  std::set<std::pair<std::string_view, std::string_view>> seen;
-  for (const Event& record : *records) {
-    if (record.station == kTombstoneStation) continue;
+  const auto marked = store.visit_events(from, {limits::kTimeNs}, {{kRunRecord}, kTombstoneStation},
+                                         [&marks](Event& mark) {
+                                           marks.emplace(std::move(mark.text), std::move(mark.who));
+                                           return marks.size() <= kMaxMarks;
+                                         });
+  if (!marked) return marked;
+  if (marks.size() > kMaxMarks) {
+    return make_error(Errc::kLimit, "the period has too many void runs; select a later start");
+  }
+  filter.kinds = {kRunRecord};
+  Result<void> decoded;
+  const auto visited = store.visit_events(from, to, filter, [&](const Event& record) {
+    if (record.station == kTombstoneStation) return true;
     Result<Run> run = decode(record.text);
     if (!run) {
-      return make_error(Errc::kCorrupt,
-                        "the record of run '" + record.who + "' is corrupt: " + run.error().text);
+      decoded = make_error(
+          Errc::kCorrupt, "the record of run '" + record.who + "' is corrupt: " + run.error().text);
+      return false;
     }
-    if (run->imported_at.ns != 0 && marks.contains({"", std::to_string(run->imported_at.ns)}))
-      continue;
-    run->is_void = !marks.empty() && marks.contains({run->station, run->name});
-    if (seen.emplace(record.station, record.who).second) runs.push_back(std::move(*run));
-  }
+    if (marks.empty()) return visitor(*run);
+    if (run->imported_at.ns != 0 && marks.contains({"", std::to_string(run->imported_at.ns)})) {
+      return true;
+    }
+    run->is_void = marks.contains({run->station, run->name});
+    return visitor(*run);
+  });
+  return visited ? decoded : visited;
+}
+
+Result<std::vector<Run>> read_runs(const StoreView& store, WallTime from, WallTime to,
+                                   const std::string& station) {
+  std::vector<Run> runs;
+  std::set<std::pair<std::string, std::string>> seen;
+  const auto visited = visit_stored_runs(store, from, to, {.station = station}, [&](Run& run) {
+    if (seen.emplace(run.station, run.name).second) runs.push_back(std::move(run));
+    return true;
+  });
+  if (!visited) return std::unexpected(visited.error());
   return runs;
 }
 
@@ -104,10 +134,10 @@ Result<RunPage> execute(const StoreView& store, const RunPageQuery& query) {
   if (query.hour < 0 || query.hour > limits::kTimeNs / kHourNs) {
     return make_error(Errc::kInvalidArgument, "the requested hour must be between 1970 and 2100");
   }
-  const EventFilter filter{
-      .kinds = {kRunRecord},
-      .min_start = query.slices.from(query.hour),
-      .offset = static_cast<std::uint32_t>(std::min<std::uint64_t>(query.offset, kMaxRuns))};
+  const EventFilter filter{.kinds = {kRunRecord},
+                           .min_start = query.slices.from(query.hour),
+                           .offset = static_cast<std::uint32_t>(std::min<std::uint64_t>(
+                               query.offset, std::numeric_limits<std::uint32_t>::max()))};
   auto records =
       store.events(filter.min_start, query.slices.to(query.hour), filter, RunPage::kMaxRecords);
   if (!records) return std::unexpected(records.error());

@@ -2,10 +2,10 @@
 /// persisted, included in digests and compared between members just as events are.
 #pragma once
 
+#include <functional>
 #include <vector>
 
 #include "sensors/runs/run.h"
-#include "sensors/store/retention.h"
 #include "sensors/store/store.h"
 
 namespace cohort::sensors {
@@ -16,6 +16,14 @@ Result<void> append_run(Store& store, const Run& run);
 Result<void> withdraw_runs(Store& store, WallTime imported_at, WallTime last);
 /// Marks a run as void, even if it has not been stored yet. Errors: as for append_run().
 Result<void> void_run(Store& store, const VoidRun& mark);
+/// Returns the names of the lots in a run record, or none if it is a mark or is corrupt.
+std::vector<std::string> lots_of(const Event& record);
+
+/// Visits the runs that overlap [from, to] in the order of their track-in, until the visitor
+/// returns false. Of `filter`, only `station`, `lot` and `newest_first` are used. A run that was
+/// reported twice may be visited twice. Errors: kCorrupt, kLimit, and any error of the store.
+Result<void> visit_stored_runs(const StoreView& store, WallTime from, WallTime to,
+                               EventFilter filter, const std::function<bool(Run&)>& visitor);
 /// Returns the runs that overlap [from, to], sorted by track-in. An empty `station` selects all
 /// stations. A run that was reported twice is returned once.
 Result<std::vector<Run>> read_runs(const StoreView& store, WallTime from, WallTime to,

@@ -1,6 +1,7 @@
 /// Execution of RunsQuery.
 #include <algorithm>
 #include <tuple>
+#include <unordered_map>
 
 #include "platform/wire/packed_fields.h"
 #include "sensors/runs/queries.h"
@@ -33,6 +34,65 @@ bool is_selected(const Run& run, const RunsQuery& query) {
          (query.route_step == 0 || run.route_step == query.route_step);
 }
 
+/// Collects the matching runs from the end of the period that the limit keeps.
+class RunSearch {
+ public:
+  explicit RunSearch(const RunsQuery& query) : query_(query) {}
+
+  /// Returns true if all stored runs of the period were examined.
+  Result<bool> search(const StoreView& store) {
+    const EventFilter filter{
+        .station = query_.station, .newest_first = query_.newest, .lot = query_.lot};
+    std::optional<WallTime> stopped_at;
+    Result<void> done = visit_stored_runs(store, query_.after, query_.to, filter, [&](Run& run) {
+      if (++examined_ > kMaxRunsExamined || has_enough(run.from)) {
+        stopped_at = run.from;
+        return false;
+      }
+      return add(run);
+    });
+    if (done && examined_ > kMaxRunsExamined) {
+      return make_error(Errc::kLimit, "the search covers more than " +
+                                          std::to_string(kMaxRunsExamined) +
+                                          " runs; select a station, a lot or a shorter period");
+    }
+    // Runs are stored by track-in, so one that started earlier may still have ended later.
+    if (done && stopped_at && query_.newest) {
+      done = visit_stored_runs(store, *stopped_at, *stopped_at, filter,
+                               [this](Run& run) { return add(run); });
+    }
+    if (!done) return std::unexpected(done.error());
+    return !stopped_at;
+  }
+
+  std::vector<Run> take() { return std::move(runs_); }
+
+ private:
+  bool add(Run& run) {
+    if (!is_selected(run, query_)) return true;
+    const auto [known, is_new] = places_.try_emplace(run.station + '\t' + run.name, runs_.size());
+    if (is_new) {
+      if (runs_.size() < query_.limit) latest_end_ = std::max(latest_end_, run.to);
+      runs_.push_back(std::move(run));
+    } else if (query_.newest) {
+      runs_[known->second] = std::move(run);  // Of two reports, the first one counts.
+    }
+    return true;
+  }
+
+  /// Returns true if the search can stop before a run that starts at `next`.
+  bool has_enough(WallTime next) const {
+    return examined_ > kMaxRunsCounted && runs_.size() >= query_.limit &&
+           (query_.newest || latest_end_ < next);
+  }
+
+  const RunsQuery& query_;
+  std::vector<Run> runs_;
+  std::unordered_map<std::string, std::size_t> places_;
+  std::size_t examined_ = 0;
+  WallTime latest_end_;  ///< Latest track-out of the first runs, up to the limit.
+};
+
 }  // namespace
 
 Result<RunsAnswer> execute(const StoreView& store, const RunsQuery& query) {
@@ -41,23 +101,27 @@ Result<RunsAnswer> execute(const StoreView& store, const RunsQuery& query) {
                                                   "; allowed: 1 to " +
                                                   std::to_string(kMaxRunsPerQuery));
   }
-  auto runs = read_runs(store, query.after, query.to, query.station);
-  if (!runs) return std::unexpected(runs.error());
-  std::erase_if(*runs, [&query](const Run& run) { return !is_selected(run, query); });
-  std::ranges::sort(*runs, {},
+  RunSearch search(query);
+  const auto is_exhaustive = search.search(store);
+  if (!is_exhaustive) return std::unexpected(is_exhaustive.error());
+  std::vector<Run> runs = search.take();
+  std::ranges::sort(runs, {},
                     [](const Run& run) { return std::tie(run.to, run.station, run.name); });
   RunsAnswer answer;
-  answer.total = runs->size();
-  const std::size_t count = std::min(query.limit, runs->size());
-  const std::size_t first = query.newest ? runs->size() - count : 0;
+  answer.total = runs.size();
+  answer.is_total_partial = !*is_exhaustive;
+  const WallTime horizon = store.complete_from(DataClass::kResults);
+  if (query.after < horizon) answer.expired_before = horizon;
+  const std::size_t count = std::min(query.limit, runs.size());
+  const std::size_t first = query.newest ? runs.size() - count : 0;
   std::size_t bytes = 0;
   for (std::size_t i = first; i < first + count; ++i) {
-    bytes += wire::pack((*runs)[i]).size();
+    bytes += wire::pack(runs[i]).size();
     if (bytes > cohort::limits::kPayloadBytes / 2) {
       return make_error(Errc::kLimit, "only " + std::to_string(answer.runs.size()) +
                                           " of these runs fit in one reply; select fewer runs");
     }
-    answer.runs.push_back(std::move((*runs)[i]));
+    answer.runs.push_back(std::move(runs[i]));
   }
   return answer;
 }

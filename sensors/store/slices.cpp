@@ -1,7 +1,5 @@
 #include "sensors/store/slices.h"
 
-#include <algorithm>
-
 namespace cohort::sensors {
 
 void SliceRing::add(WallTime time, const HourDigest& digest) {
@@ -32,13 +30,11 @@ std::uint64_t RecentSlices::sum_of_hour(std::int64_t hour) const {
   return sum;
 }
 
-SliceRange differing_slices(const SliceSums& own, const SliceSums& other, std::int64_t hour,
-                            WallTime kept_from) {
+SliceRange differing_slices(const SliceSums& own, const SliceSums& other, std::int64_t hour) {
   const std::int64_t first = hour * kSlicesPerHour;
-  const std::int64_t first_kept = kept_from.ns > 0 ? (kept_from.ns / kSliceNs) + 1 : 0;
   SliceRange range{0, 0};
-  for (auto at = other.lower_bound(std::max(first, first_kept));
-       at != other.end() && at->first < first + kSlicesPerHour; ++at) {
+  for (auto at = other.lower_bound(first); at != other.end() && at->first < first + kSlicesPerHour;
+       ++at) {
     const auto found = own.find(at->first);
     if (found != own.end() && found->second == at->second) continue;
     if (range.is_empty()) range.begin = static_cast<std::uint16_t>(at->first - first);

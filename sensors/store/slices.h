@@ -67,8 +67,7 @@ struct SliceRange {
 };
 
 /// Returns the smallest range of the hour that covers every slice in which `other` has data and
-/// differs from `own`. Ignores slices up to the one that contains `kept_from`, unless that is zero.
-SliceRange differing_slices(const SliceSums& own, const SliceSums& other, std::int64_t hour,
-                            WallTime kept_from);
+/// differs from `own`.
+SliceRange differing_slices(const SliceSums& own, const SliceSums& other, std::int64_t hour);
 
 }  // namespace cohort::sensors

@@ -98,8 +98,8 @@ class TstStoreDigest : public QObject {
     QCOMPARE(after.at(5).events, std::uint64_t{1});
     const RecentSlices recent = digest_of(*store).recent;
     QCOMPARE(recent.sum_of_hour(7), after.at(7).sum);
-    QVERIFY(differing_slices({}, recent.events, 5, {}) == (SliceRange{0, 1}));
-    QVERIFY(differing_slices({}, recent.events, 5, {5 * kHourNs + 2}).is_empty());
+    QVERIFY(differing_slices({}, recent.events, 5) == (SliceRange{0, 1}));
+    QVERIFY(differing_slices(recent.events, recent.events, 5).is_empty());
   }
 
   void readingsThatWentForWantOfRoom_areNoLongerCompared() {
