@@ -60,7 +60,8 @@ SensorService::SensorService(client::Process& process, Options options, Store& s
                          .read = [this](const client::Message& q) { return book_.read(q); }}),
       logged_(process, logged()),
       member_(process, options_.member, logged_),
-      silence_(options_.devices) {
+      silence_(options_.devices),
+      retention_(store, options_.member.site) {
   member_.stand_by([this] { return standing(); });
   logged_.on_step = [this](const tools::RestartStep& step) {
     using Kind = tools::RestartStep::Kind;
@@ -249,6 +250,7 @@ Result<void> SensorService::decode_catalogue(ByteView bytes) {
 
 std::optional<client::Message> SensorService::import(const client::Delivery& delivery) {
   ++position_.writes;
+  retention_.notify_import();
   client::Message answer;
   const Result<Batch> batch = wire::unpack<Batch>(delivery.message.bytes("batch"));
   Result<void> taken =
@@ -316,7 +318,7 @@ void SensorService::add_limits(std::vector<services::news::Standing>& all) const
 }
 
 std::vector<services::news::Standing> SensorService::standing() const {
-  std::vector<services::news::Standing> all;
+  std::vector<services::news::Standing> all = retention_.standing();
   if (!trouble_.empty()) {
     all.push_back({protocol::kStoreDisk, describe_trouble(process_.id(), trouble_)});
   }
@@ -349,6 +351,9 @@ task::Task<void> SensorService::send() {
     }
     look_at_store();
     look_at_devices();
+    for (auto& alarm : retention_.update(process_.scheduler().now(), options_.member.wall_now())) {
+      member_.post(protocol::kRetentionShort, std::move(alarm));
+    }
     for (client::Message& alarm : drop_alarms_.take_cleared(process_.scheduler().now())) {
       member_.post(protocol::kStationAlarm, std::move(alarm));
     }

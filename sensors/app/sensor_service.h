@@ -15,6 +15,7 @@
 #include "sensors/app/catch_up.h"
 #include "sensors/app/drop_alarms.h"
 #include "sensors/app/query_service.h"
+#include "sensors/app/retention_watch.h"
 #include "sensors/app/run_summarizer.h"
 #include "sensors/app/silence_watch.h"
 #include "sensors/intake/catalogue_book.h"
@@ -112,6 +113,7 @@ class SensorService {
   GroupId group_;
   std::set<std::string> own_;
   SilenceWatch silence_;
+  RetentionWatch retention_;
   DropAlarms drop_alarms_;
   SensorRemoval position_;  ///< The current view and write count; identical on all members.
   FeatureSet features_;     ///< The plant's features when the current batch was started.
