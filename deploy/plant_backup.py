@@ -1,49 +1,32 @@
 """Creates, verifies and restores backups of a plant. Used by deploy/hosts.
 
-A backup is a folder with an archive for each site, the configuration, and a manifest. The manifest holds the plant's
-name, the sites' addresses and the archives' checksums. Backups from releases 0.1 and 0.2 have no manifest."""
-import gzip
-import hashlib
+A backup is a folder with each site's archive and history files (site_archive.py), the configuration, and a manifest. The
+manifest holds the plant's name, the sites' addresses and the archives' checksums. Backups from releases 0.1 and 0.2 have
+no manifest."""
 import json
 import os
-import tarfile
+import shlex
+import shutil
 import tempfile
 import time
-import zlib
-from pathlib import Path, PurePosixPath
+from pathlib import Path
 
 from plant_files import Plant, UsageError, parse_toml
-from remote_host import DATA, PLANT, DeployError, Host, Table, for_each, report, report_error, require_all
+from remote_host import PLANT, DeployError, Host, LocalHost, Table, for_each, report, report_error, require_all
+from site_archive import SiteBackup, archive_name, history_folders, history_stream, read_earlier_files, verify_site, write_archive
+from site_copy import SiteCopy
 
 MANIFEST = "backup.json"
 
-#: The group logs are copied before the site's own storage, so that no log refers to a view that the site does not know.
-#: The lot archive comes last, because it must hold every lot that has left scheduling's checkpoint.
-SAVE = """cd {data}/site-{number}
-[ -f cohortd.db ] || {{ echo "the site has no data" >&2; exit 1; }}
-to=$(mktemp -d -p {data})
-trap 'rm -rf "$to"' EXIT
-find . -type f ! -path './log/*' ! -path './history/*' ! -name '*-wal' ! -name '*-shm' ! -name '*.lock' ! -name clock \
-  ! -name space ! -name reserve ! -name cohortd.db ! -name lots.db >"$to/.files"
-echo ./cohortd.db >>"$to/.files"
-if [ -f lots.db ]; then echo ./lots.db >>"$to/.files"; fi
-while read -r file; do
-  mkdir -p "$to/site-{number}/$(dirname "$file")"
-  case $file in
-    *.db) sqlite3 -cmd '.timeout 10000' "$file" ".backup '$to/site-{number}/$file'" ;;
-    *) cp -p "$file" "$to/site-{number}/$file" ;;
-  esac
-done <"$to/.files"
-tar -C "$to" -cz site-{number}"""
-
-#: Only an unpacked archive is ever stored in restore-N, so that folder is safe to delete.
-UNPACK = """cd {data}
+#: Only an unpacked backup is ever stored in restore-N, so that folder is safe to delete. Prints the disk's free and total bytes.
+PREPARE = """cd {data}
 rm -rf restore-{number}
 mkdir -m 0700 restore-{number}
 mkdir -m 0750 restore-{number}/site-{number}
-{extract}
-chown -R cohort:cohort restore-{number}/site-{number}
-sync -f restore-{number}"""
+df -B1 --output=avail,size . | tail -n 1"""
+
+EXTRACT = """umask 027
+tar -C {data}/restore-{number} -xp {options}"""
 
 #: Prints the new location of the previous data, if there was any.
 REPLACE = """cd {data}
@@ -52,54 +35,68 @@ if [ -e site-{number} ]; then
   count=1
   while [ -e $kept ]; do count=$((count + 1)); kept=site-{number}.before.$count; done
   mv -T site-{number} $kept
-  echo {data}/$kept
+  echo {data}/"$kept"
 fi
 mv -T restore-{number}/site-{number} site-{number}
 rmdir restore-{number}"""
 
 
-def archive_name(host: Host) -> str:
-    return f"site-{host.number}.tar.gz"
+def script_for(host: Host, template: str, **values: str) -> str:
+    return template.format(data=shlex.quote(host.data), number=host.number, **values)
 
 
 def addresses_of(plant: Table) -> Table:
     return {str(site["number"]): [site.get(key) for key in ("address", "port", "second_address", "second_port")] for site in plant["sites"]}
 
 
-def verify_archive(path: Path, host: Host) -> str:
-    """Returns the archive's SHA-256. Raises DeployError unless it is intact and holds exactly this site's folder."""
-    root = f"site-{host.number}"
+def sync(path: Path) -> None:
+    descriptor = os.open(path, os.O_RDONLY)
     try:
-        with gzip.open(path) as stream, tarfile.TarFile(fileobj=stream) as archive:
-            members = list(archive)
-            while stream.read(1 << 20):  # The gzip checksum follows the end of the tar data.
-                pass
-    except (OSError, EOFError, tarfile.TarError, zlib.error) as error:
-        raise DeployError(f"{path} is damaged or unreadable: {error}" if path.exists() else f"{path} is missing") from error
-    for member in members:
-        parts = PurePosixPath(member.name).parts
-        if parts[:1] != (root,) or ".." in parts or not (member.isfile() or member.isdir()):
-            raise DeployError(f"{path} is not a backup of site {host.number}: it contains {member.name!r}")
-    if not any(PurePosixPath(member.name).parts == (root, "cohortd.db") and member.size for member in members):
-        raise DeployError(f"{path} is incomplete: it has no cohortd.db")
-    with path.open("rb") as file:
-        return hashlib.file_digest(file, "sha256").hexdigest()
+        os.fsync(descriptor)
+    finally:
+        os.close(descriptor)
 
 
 def publish(staging: Path, folder: Path) -> None:
-    """Moves all files into `folder` once they are on disk."""
-    files = [path for path in staging.rglob("*") if path.is_file()]
-    for path in files:
-        with path.open("rb") as file:
-            os.fsync(file.fileno())
-    for path in files:
+    """Moves the backup into `folder` once it is on disk, and then deletes the history files of the backup that it replaces."""
+    for path in staging.rglob("*"):
+        sync(path)
+    replaced = history_folders(folder)
+    for path in history_folders(staging):
+        path.rename(folder / path.name)
+    sync(folder)
+    for path in [path for path in staging.rglob("*") if path.is_file()]:
         target = folder / path.relative_to(staging)
         target.parent.mkdir(parents=True, exist_ok=True)
         path.replace(target)
+    sync(folder)
+    # The archive of a site that has left the plant stays, and needs its files.
+    for path in replaced:
+        if any(other not in replaced for other in folder.glob(f"{path.stem}.history-*")):
+            shutil.rmtree(path)
 
 
-def create_backup(plant: Plant, folder: Path) -> None:
+def save_site(host: Host, staging: Path, previous: Path) -> str:
+    """Writes a site's archive and history files into `staging`. Returns the archive's checksum."""
+    folder = Path(tempfile.mkdtemp(prefix=f"site-{host.number}.history-", dir=staging))
+    copy = SiteCopy(host, folder, read_earlier_files(previous, host))
+    try:
+        saved = copy.run()
+        size = sum((folder / name).stat().st_size for name in saved.files)
+        checksum = write_archive(staging / archive_name(host), host, saved)
+    except DeployError:
+        shutil.rmtree(folder)
+        raise
+    report(f"{host.name}: {archive_name(host)} and {folder.name}, {size / 1e6:.1f} MB; copied {copy.received_bytes / 1e6:.1f} MB from the host")
+    return checksum
+
+
+def create_backup(plant: Plant, folder: Path, previous: Path | None) -> None:
     """Backs up every reachable host, then raises DeployError if any host was missed."""
+    if previous and not any(previous.glob("site-*.tar.gz")):
+        raise UsageError(f"--previous: there is no backup in {previous}")
+    if any(isinstance(host, LocalHost) and folder.resolve().is_relative_to(Path(host.data).resolve()) for host in plant.hosts):
+        raise UsageError(f"{folder} is inside the plant's data folder; choose a folder on another disk")
     os.umask(0o077)
     folder.mkdir(parents=True, exist_ok=True)
     configuration = {file.name: file.content for file in plant.named_files() if file.content is not None}
@@ -108,15 +105,7 @@ def create_backup(plant: Plant, folder: Path) -> None:
         staging = Path(temporary)
 
         def download(host: Host) -> None:
-            path = staging / archive_name(host)
-            try:
-                with path.open("wb") as file:
-                    host.stream("back up the site", SAVE.format(data=DATA, number=host.number), None, file)
-                checksums[path.name] = verify_archive(path, host)
-            except DeployError:
-                path.unlink()
-                raise
-            report(f"{host.name}: {path.name}, {path.stat().st_size / 1e6:.1f} MB")
+            checksums[archive_name(host)] = save_site(host, staging, previous or folder)
 
         saved = for_each(plant.hosts, download)
         if not saved:
@@ -149,8 +138,8 @@ def read_manifest(plant: Plant, folder: Path) -> tuple[str, Table, Table | None]
         raise DeployError(f"{path} is damaged; move it elsewhere to restore without it") from error
 
 
-def verify_backup(plant: Plant, folder: Path, hosts: list[Host]) -> bool:
-    """Verifies the archives of these hosts. Returns whether the plant's addresses may have changed since the backup."""
+def verify_backup(plant: Plant, folder: Path, hosts: list[Host]) -> tuple[dict[int, SiteBackup], bool]:
+    """Verifies the backups of these hosts. Returns them by site, and whether the plant's addresses may have changed since."""
     if not folder.is_dir():
         raise DeployError(f"cannot read the backup: {folder} is not a folder")
     name, addresses, checksums = read_manifest(plant, folder)
@@ -158,39 +147,75 @@ def verify_backup(plant: Plant, folder: Path, hosts: list[Host]) -> bool:
         raise DeployError(f"{folder} is a backup of the plant {name}, but {plant.path} describes {plant.name}")
     if omitted := sorted(addresses.keys() - addresses_of(plant.table).keys()):
         report_error(f"warning: sites in the backup but not in {plant.path} are not restored: {', '.join(omitted)}")
+    backups = {}
 
     def verify(host: Host) -> None:
         path = folder / archive_name(host)
-        checksum = verify_archive(path, host)
-        if checksums is not None and checksum != checksums.get(path.name):
+        backups[host.number] = verify_site(path, host)
+        if checksums is not None and backups[host.number].sha256 != checksums.get(path.name):
             raise DeployError(f"{path} belongs to a different backup: its checksum does not match {MANIFEST}")
         report(f"{path}: verified")
 
     if for_each(hosts, verify) != hosts:
         raise DeployError("no host was changed. Use another backup, or add --empty-site N to let site N copy its data from the others")
-    return any(addresses.get(site) != address for site, address in addresses_of(plant.table).items())
+    return backups, any(addresses.get(site) != address for site, address in addresses_of(plant.table).items())
 
 
-def unpack_on_all_hosts(plant: Plant, folder: Path, empty_sites: list[int]) -> None:
-    """Unpacks each archive next to the site's data. If that fails on any host, frees the space on all of them."""
-    def unpack(host: Host) -> None:
-        if host.number in empty_sites:
-            host.run("create an empty site folder", UNPACK.format(data=DATA, number=host.number, extract=""))
-            return
-        with (folder / archive_name(host)).open("rb") as archive:
-            host.run("unpack the archive", UNPACK.format(data=DATA, number=host.number, extract=f"tar -C restore-{host.number} -xz"), archive)
+def unpack(host: Host, backup: SiteBackup | None) -> None:
+    """Unpacks a backup next to the site's data, or creates an empty folder there."""
+    if isinstance(host, LocalHost):
+        Path(host.data).mkdir(parents=True, exist_ok=True)
+    free, total = map(int, host.run("prepare the restore", script_for(host, PREPARE)).split())
+    if backup:
+        # With less than this reserve, the restored site would delete history (docs/operations.md#disk-space).
+        needed = backup.size + min(total // 10, 1 << 30)
+        if free < needed:
+            raise DeployError(f"{host.name}: the restore needs {needed / 1e6:.0f} MB in {host.data}, but {free / 1e6:.0f} MB are free; "
+                              f"move site-{host.number}.before* or site-{host.number} to another disk")
+        with backup.archive.open("rb") as archive:
+            host.run("unpack the archive", script_for(host, EXTRACT, options=f"-z --exclude=site-{host.number}.history.json"), archive)
+        if backup.history.files:
+            with history_stream(backup.history, host) as stream:
+                host.run("unpack the history files", script_for(host, EXTRACT, options=""), stream)
+    owner = "chown -R cohort:cohort"
+    if isinstance(host, LocalHost):
+        owner = '[ "$(id -u)" != 0 ] || chown -R --reference=.'
+    host.run("finish unpacking", script_for(host, "cd {data}\n{owner} restore-{number}/site-{number}\nsync -f restore-{number}", owner=owner))
+    if backup:
         report(f"{host.name}: unpacked")
 
-    if for_each(plant.hosts, unpack) != plant.hosts:
-        for_each(plant.hosts, lambda host: host.run("remove the unpacked archive", f"rm -rf {DATA}/restore-{host.number}"))
+
+def unpack_on_all_hosts(plant: Plant, backups: dict[int, SiteBackup]) -> None:
+    """If unpacking fails on any host, frees the space on all of them."""
+    if for_each(plant.hosts, lambda host: unpack(host, backups.get(host.number))) != plant.hosts:
+        for_each(plant.hosts, lambda host: host.run("remove the unpacked archive", script_for(host, "rm -rf {data}/restore-{number}")))
         raise DeployError("no site's data was replaced; fix the problem and run the command again")
+
+
+def replace_data(host: Host, outcome: str) -> None:
+    kept = host.run("replace the site's data", script_for(host, REPLACE))
+    report(f"{host.name}: {outcome}" + (f"; previous data moved to {kept}" if kept else ""))
+
+
+def restore_on_this_machine(plant: Plant, backups: dict[int, SiteBackup], has_moved: bool) -> None:
+    host = plant.hosts[0]
+    if host.is_running():
+        raise DeployError(f"the plant {plant.name} is still running; stop it first")
+    unpack_on_all_hosts(plant, backups)
+    replace_data(host, "restored")
+    if has_moved:
+        report("the site's address may have changed since the backup; as the plant's user, first run: "
+               f"cohortd --config {shlex.quote(str(plant.path))} --site {host.number} --adopt-addresses")
 
 
 def restore_backup(plant: Plant, folder: Path, empty_sites: list[int]) -> None:
     """Replaces the data of all sites and leaves them stopped. Keeps their previous data."""
     if not set(empty_sites) < {host.number for host in plant.hosts}:
         raise UsageError(f"--empty-site must name sites in {plant.path}, and leave at least one to restore")
-    has_moved = verify_backup(plant, folder, [host for host in plant.hosts if host.number not in empty_sites])
+    backups, has_moved = verify_backup(plant, folder, [host for host in plant.hosts if host.number not in empty_sites])
+    if isinstance(plant.hosts[0], LocalHost):
+        restore_on_this_machine(plant, backups, has_moved)
+        return
     if has_moved:
         plant.require_deployable()
 
@@ -206,13 +231,12 @@ def restore_backup(plant: Plant, folder: Path, empty_sites: list[int]) -> None:
     def replace(host: Host) -> None:
         # A daemon that keeps failing is not "active", but systemd would start it again at any moment.
         host.run("stop the site", f"systemctl stop {host.services} {host.daemon}")
-        kept = host.run("replace the site's data", REPLACE.format(data=DATA, number=host.number))
-        report(f"{host.name}: {'emptied' if host.number in empty_sites else 'restored'}" + (f"; previous data moved to {kept}" if kept else ""))
+        replace_data(host, "emptied" if host.number in empty_sites else "restored")
         if has_moved:
             plant.configure(host)
             report(host.run("change the addresses", f"runuser -u cohort -- cohortd --config {PLANT} --site {host.number} --adopt-addresses"))
 
     # An unreachable host may still be running, or may return later with newer data.
     require_all(plant.hosts, for_each(plant.hosts, require_ready), "no host was changed, because a restore needs all hosts; not ready")
-    unpack_on_all_hosts(plant, folder, empty_sites)
+    unpack_on_all_hosts(plant, backups)
     require_all(plant.hosts, for_each(plant.hosts, replace), "repeat the restore before starting any site; not restored")

@@ -10,7 +10,7 @@ import tomllib
 from collections.abc import Iterator
 from pathlib import Path
 
-from remote_host import CONFIG, DATA, PLANT, DeployError, Host, Table, report_error
+from remote_host import CONFIG, DATA, PLANT, DeployError, Host, LocalHost, Table, report_error
 
 #: The service that reads each [gateways.*] table.
 GATEWAY_SERVICES = {"mes": "mes-gateway", "history": "history-gateway", "mqtt": "mqtt-gateway",
@@ -92,6 +92,14 @@ class Plant:
         self.text = path.read_bytes()
         self.name: str = self.table["plant"]["name"]
         self.hosts = [Host(site, ssh, user) for site in self.table["sites"]]
+
+    def use_this_machine(self) -> None:
+        """Works on the plant's data folder on this machine, instead of connecting to a host."""
+        if len(self.hosts) != 1:
+            raise UsageError(f"--local is for a plant with one site, but {self.path} has {len(self.hosts)}")
+        if not isinstance(data := self.table["plant"].get("data_directory"), str):
+            raise UsageError(f"{self.path}: plant.data_directory is missing or has the wrong type")
+        self.hosts = [LocalHost(self.hosts[0].site, [], "", os.path.abspath(self.path.parent / data))]
 
     def stations_at(self, address: str) -> list[str]:
         """Returns the names of the stations at an address. An entry with a count describes several."""

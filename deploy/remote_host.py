@@ -11,7 +11,7 @@ import tempfile
 import time
 import tomllib
 from collections.abc import Callable
-from typing import IO, Any
+from typing import IO, Any, Protocol
 
 CONFIG = "/etc/cohort"
 PLANT = f"{CONFIG}/plant.toml"
@@ -33,7 +33,13 @@ class CommandFailed(DeployError):
     """A command that ran on its host and returned a non-zero status."""
 
 
-def copy_between_markers(source: IO[bytes], marker: bytes, target: IO[bytes]) -> bool:
+class Sink(Protocol):
+    """Receives a command's output line by line."""
+
+    def write(self, line: bytes, /) -> object: ...
+
+
+def copy_between_markers(source: IO[bytes], marker: bytes, target: Sink) -> bool:
     """Copies the bytes between two occurrences of `marker`, which ends with a newline. Returns whether both were found."""
     count = 0
     for line in source:
@@ -49,6 +55,8 @@ class Host:
     site: Table
     ssh: list[str]
     user: str
+    #: The plant's data folder on the host.
+    data: str = DATA
 
     @property
     def number(self) -> int:
@@ -66,15 +74,18 @@ class Host:
     def services(self) -> str:
         return f"cohort-remote-execution@{self.number}.service"
 
-    def stream(self, action: str, script: str, source: IO[bytes] | None, target: IO[bytes]) -> None:
+    def shell_command(self, script: str) -> list[str]:
+        sudo = [] if self.user == "root" else ["sudo", "-n"]
+        return [*self.ssh, *SSH_OPTIONS, f"{self.user}@{self.site['address']}", *sudo, "sh", "-c", shlex.quote(script)]
+
+    def stream(self, action: str, script: str, source: IO[bytes] | None, target: Sink) -> None:
         """Runs a shell script as root. `action` completes "cannot ..." in the error message.
 
         Raises CommandFailed if the script fails, and DeployError if the connection does."""
         # Login shells may print text before and after the command.
         marker = secrets.token_hex(16)
         framed = f"echo {marker}; echo {marker} >&2; (set -e\n{script}\n); status=$?; echo {marker}; exit $status"
-        sudo = [] if self.user == "root" else ["sudo", "-n"]
-        command = [*self.ssh, *SSH_OPTIONS, f"{self.user}@{self.site['address']}", *sudo, "sh", "-c", shlex.quote(framed)]
+        command = self.shell_command(framed)
         with tempfile.TemporaryFile() as errors:
             with subprocess.Popen(command, stdin=source or subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=errors) as process:
                 assert process.stdout
@@ -162,6 +173,17 @@ mv -T "$file.new" "$file" """, source)
                 log = self.try_run(f"journalctl -q -n 10 -o cat -u {self.daemon} -u {self.services}") or ""
                 raise DeployError("\n    ".join([f"{self.name}: timed out after {START_TIMEOUT_S} s: {problem}", *log.splitlines()]))
             time.sleep(0.5)
+
+
+class LocalHost(Host):
+    """The site of a one-machine plant, which `cohort plant run` starts. Scripts run as the current user."""
+
+    def shell_command(self, script: str) -> list[str]:
+        return ["sh", "-c", script]
+
+    def is_running(self) -> bool:
+        lock = shlex.quote(f"{self.data}/site-{self.number}/cohortd.lock")
+        return self.try_run(f"[ ! -e {lock} ] || flock -n {lock} true") is None
 
 
 def for_each(hosts: list[Host], action: Callable[[Host], object]) -> list[Host]:

@@ -103,6 +103,20 @@ def reports_values(profile: Table) -> bool:
     return "results" in profile.get("steps", {}) or any("value" in event or "values" in event for event in profile.get("events", []))
 
 
+def history_notes_for_0_4(plant: Plant) -> Iterator[str]:
+    sites: list[int] = next((service["sites"] for service in plant.table.get("services", []) if service["name"] == "sensors"), [])
+    if sites:
+        yield ("Each host converts its sensor store before its sensor service starts. This takes a few seconds for the default 10 million "
+               "readings, and needs free space for a second copy of site-N/sensors until the last host is upgraded.")
+        if "max_mb" not in plant.table.get("retention", {}).get("readings", {}):
+            yield ("Readings may now fill half of plant.max_disk_mb (2,000 MB by default, instead of about 100 MB), and results a quarter. "
+                   "Check the hosts' free space.")
+    if len(sites) == 1:
+        yield "The sensor service has only one member. If its host is rolled back, the readings since its upgrade are missing until the next upgrade."
+    if "retention" in plant.table:
+        yield "Release 0.3 rejects the [retention] tables, so a host cannot be rolled back with this plant file. Add them after the last host is upgraded."
+
+
 def notes_for_0_4(plant: Plant, profiles: Profiles) -> Iterator[str]:
     measuring = {recipe.get("family") for recipe in plant.table.get("fab", {}).get("recipes", []) if "measures" in recipe}
     used = {station.get("profile") for station in plant.table.get("stations", []) if station.get("family") in measuring}
@@ -112,6 +126,7 @@ def notes_for_0_4(plant: Plant, profiles: Profiles) -> Iterator[str]:
                    "Add 'value' to an event, or remove 'measures'.")
     if "retention" in plant.table:
         yield "Remove the [retention] tables until every host is upgraded, because the old release rejects them."
+    yield from history_notes_for_0_4(plant)
     yield "Once the last host runs the new release, the plant cannot return to the old one. Take a backup first."
 
 

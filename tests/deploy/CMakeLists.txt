@@ -5,5 +5,6 @@ if(NOT COHORT_SANITIZE AND NOT COHORT_COVERAGE)
   set_tests_properties(plant_hosts PROPERTIES LABELS "hosts;extended" TIMEOUT 1200 RUN_SERIAL ON SKIP_RETURN_CODE 77)
   # The failure paths of deploy/hosts, without containers.
   add_test(NAME host_commands COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/host_commands ${PROJECT_BINARY_DIR}/bin)
-  set_tests_properties(host_commands PROPERTIES LABELS hosts TIMEOUT 300)
+  add_test(NAME live_backups COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/live_backups ${PROJECT_BINARY_DIR}/bin)
+  set_tests_properties(host_commands live_backups PROPERTIES LABELS hosts TIMEOUT 300)
 endif()
