@@ -23,7 +23,7 @@ cohort_add_executable(cohort-trace-bench LAYER bench COLD SOURCES trace_bench.cp
 # tests/bench/history runs it.
 cohort_add_executable(cohort-history-bench LAYER bench SOURCES history_bench.cpp
   DEPS base aggregate sensors sensors_sqlite
-  EXTERNAL fmt::fmt CLI11::CLI11 SQLite::SQLite3)
+  EXTERNAL fmt::fmt CLI11::CLI11)
 
 # tests/bench/simulation runs it.
 cohort_add_executable(cohort-dispatch-bench LAYER bench SOURCES dispatch_bench.cpp

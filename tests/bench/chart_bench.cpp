@@ -1,4 +1,4 @@
-/// Measures the CPU time to read 10,000 runs from the sensor store and build their control chart.
+/// Measures the CPU time to read 10,000 runs with stored statistics and to build their control chart.
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
@@ -10,6 +10,7 @@
 #include "sensors/adapters/sqlite_store.h"
 #include "sensors/charts/reader.h"
 #include "sensors/runs/run_record.h"
+#include "sensors/runs/stored_statistics.h"
 
 namespace {
 
@@ -22,6 +23,8 @@ constexpr const char* kSensor = "Etch1.pressure";
 void fill_store(Store& store, int readings_per_run) {
   const SensorId sensor = store.declare({kSensor, "Etch1", "pressure", "mTorr"}).value();
   Rng rng(1);
+  std::vector<Run> runs;
+  runs.reserve(kRuns);
   WallTime now{1'700'000'000'000'000'000};
   for (std::size_t number = 0; number < kRuns; ++number) {
     const WallTime from{now.ns + 1};
@@ -29,10 +32,22 @@ void fill_store(Store& store, int readings_per_run) {
       now.ns += 1'000'000'000;
       store.append(sensor, {.time = now, .value = 12 + rng.unit()}).value();
     }
-    append_run(store, {std::to_string(number), "Etch1", "poly", from, now, {{"A-001", "1-25"}}, 1})
-        .value();
+    runs.push_back({std::to_string(number), "Etch1", "poly", from, now, {{"A-001", "1-25"}}, 1});
+    append_run(store, runs.back()).value();
     if (number % 25 == 24) store.flush().value();
   }
+  store.append_progress({{sensor, Progress{{now.ns + kHourNs}, {}}}}).value();
+  store.flush().value();
+  const StatisticsUpdate update =
+      update_statistics(store, sensor, runs, PendingRuns::kSkip).value();
+  COHORT_ASSERT(update.records.size() == kRuns, "every run must have stored statistics");
+  for (const Event& record : update.records) store.append_event(record).value();
+  store.flush().value();
+  // As in a plant, the service has finished summarizing.
+  for (const auto& [hour, change] : store.changed_hours(0, hour_of(now))) {
+    store.mark_summarized(hour, change);
+  }
+  store.flush().value();
 }
 
 task::Task<void> measure(Client history) {

@@ -1,17 +1,21 @@
-/// Measures the sensor store beside the usual layout, a row for each reading in SQLite, in one run.
+/// Generates the sensor data of tests/bench/history, as a store or as CSV files, and prints the
+/// digests of a store.
+#include <fmt/chrono.h>
 #include <fmt/format.h>
-#include <sqlite3.h>
 
 #include <CLI/CLI.hpp>
-#include <chrono>
+#include <algorithm>
 #include <cmath>
-#include <ctime>
+#include <cstdlib>
 #include <filesystem>
-#include <functional>
+#include <fstream>
+#include <iterator>
+#include <numbers>
+#include <string>
+#include <vector>
 
 #include "platform/base/rng.h"
 #include "sensors/adapters/sqlite_store.h"
-#include "sensors/api.h"
 #include "sensors/store/limits.h"
 
 namespace {
@@ -19,220 +23,214 @@ namespace {
 using namespace cohort;
 using namespace cohort::sensors;
 
-constexpr std::int64_t kBegin = 1'700'000'000'000'000'000;
-constexpr std::int64_t kPeriodNs = 100'000'000;
+constexpr std::size_t kSensorsPerTool = 50;
+/// Number of rows after which the values repeat. It exceeds the length of any compressed block.
+constexpr std::size_t kPeriodRows = 18'000;
+constexpr std::size_t kReadingsPerFile = 180'000;
 
 struct Settings {
-  std::filesystem::path folder;
-  std::int64_t sensors = 1'000;
-  std::int64_t samples = 5'000'000;
-  std::int64_t rows = 500'000;
-  std::int64_t long_samples = 10'000'000;
+  std::filesystem::path path;
+  std::size_t sensors = 300;
+  std::size_t rows = 3'600;
+  std::int64_t begin_s = 1'700'000'000;
+  std::int64_t interval_s = 1;
+  bool is_csv = false;
+  bool is_killed = false;
+  bool prints_digests = false;
+  bool verifies = false;
 };
 
-/// Of this process, all its threads.
-double cpu_s() {
-  return static_cast<double>(std::clock()) / CLOCKS_PER_SEC;
-}
-
-/// A walk in steps of 0.01, an ADC of 16 bits, a state, and full noise, ten times a second, off the
-/// beat by some microseconds.
+/// An equal mix of random walks, 12-bit ADC values, discrete states and noise, with four decimals.
+/// A reading depends only on its sensor and its row, so a smaller data set is part of a larger one.
 class Signals {
  public:
-  explicit Signals(std::int64_t sensors) : walks_(static_cast<std::size_t>(sensors)) {}
+  explicit Signals(const Settings& settings)
+      : settings_(settings), values_(kPeriodRows * kSensorsPerTool) {
+    Rng rng(1);
+    for (std::size_t column = 0; column < kSensorsPerTool; ++column) {
+      double level = 500;
+      for (std::size_t row = 0; row < kPeriodRows; ++row) {
+        level = next_level(rng, column, level);
+        values_[row * kSensorsPerTool + column] = std::round(level * 1e4) / 1e4;
+      }
+    }
+  }
 
-  Reading next(std::int64_t sensor, std::int64_t round) {
-    Reading reading;
-    reading.time.ns =
-        kBegin + round * kPeriodNs + static_cast<std::int64_t>(rng_.below(50)) * 1'000;
-    reading.time_error_ns = 1'000'000;
-    reading.plant_ms = round * 100;
-    reading.value_error = 0.05;
-    std::int64_t& walk = walks_[static_cast<std::size_t>(sensor)];
-    walk += static_cast<std::int64_t>(rng_.below(21)) - 10;
-    const double values[] = {static_cast<double>(2'000 + walk) / 100,
-                             static_cast<double>(rng_.below(1U << 12)) * 0.0005,
-                             static_cast<double>(round / 600 % 3), rng_.unit()};
-    reading.value = values[sensor % 4];
-    return reading;
+  /// Returns the time of a row, which has up to 3 ms of jitter.
+  WallTime time(std::size_t row) const {
+    const std::int64_t second =
+        settings_.begin_s + static_cast<std::int64_t>(row) * settings_.interval_s;
+    const auto jitter_ms = static_cast<std::int64_t>(Rng(row).below(4));
+    return {second * 1'000'000'000 + jitter_ms * 1'000'000};
+  }
+
+  double value(std::size_t sensor, std::size_t row) const {
+    const std::size_t shifted = (row + 277 * (sensor / kSensorsPerTool)) % kPeriodRows;
+    return values_[shifted * kSensorsPerTool + sensor % kSensorsPerTool];
   }
 
  private:
-  Rng rng_{7};
-  std::vector<std::int64_t> walks_;
-};
-
-std::uintmax_t bytes_in(const std::filesystem::path& folder, std::string_view begin) {
-  std::uintmax_t bytes = 0;
-  for (const auto& entry : std::filesystem::directory_iterator(folder)) {
-    if (entry.path().filename().string().starts_with(begin)) bytes += entry.file_size();
+  static double next_level(Rng& rng, std::size_t column, double level) {
+    switch (column % 4) {
+      case 0:
+        return level + (static_cast<double>(rng.below(3)) - 1) * 0.01;
+      case 1:
+        return static_cast<double>(2'040 + rng.below(17)) * 0.025;
+      case 2:
+        return rng.unit() < 0.005 ? static_cast<double>(rng.below(6)) : level;
+      default: {
+        const double radius = std::sqrt(-2 * std::log(1 - rng.unit()));
+        return 100 + radius * std::cos(2 * std::numbers::pi * rng.unit());
+      }
+    }
   }
-  return bytes;
-}
 
-struct Ingest {
-  double cpu_us = 0;  ///< a sample
-  double bytes = 0;   ///< a sample
+  Settings settings_;
+  std::vector<double> values_;
 };
 
-std::unique_ptr<SqliteStore> open(const Settings& settings, const char* name, std::int64_t kept) {
-  SqliteOptions options;
-  options.path = settings.folder / name;
-  options.readings_kept = kept;
-  return SqliteStore::open(options).value();
-}
-
-Ingest store_samples(const Settings& settings) {
-  auto store = open(settings, "chunks.db", sensors::limits::kReadingsKept);
+/// Adds the rows [first_row, end_row). Returns the open store.
+std::unique_ptr<SqliteStore> append_rows(const Settings& settings, const Signals& signals,
+                                         const SqliteOptions& options, std::size_t first_row,
+                                         std::size_t end_row) {
+  auto store = SqliteStore::open(options).value();
   std::vector<SensorId> ids;
-  for (std::int64_t i = 0; i < settings.sensors; ++i) {
-    ids.push_back(store->declare({fmt::format("s{}", i), "Ma", "x", "u"}).value());
+  ids.reserve(settings.sensors);
+  for (std::size_t sensor = 0; sensor < settings.sensors; ++sensor) {
+    const std::string tool = fmt::format("Tool{}", sensor / kSensorsPerTool);
+    const std::string quantity = fmt::format("s{}", sensor % kSensorsPerTool);
+    ids.push_back(
+        store->declare({fmt::format("{}.{}", tool, quantity), tool, quantity, "V"}).value());
   }
-  Signals signals(settings.sensors);
-  std::vector<Reading> batch(sensors::limits::kQueuedReadings / 2);
-  double cpu = 0;
-  for (std::int64_t at = 0; at < settings.samples;) {
-    const std::int64_t first = at;
-    for (Reading& reading : batch) {
-      reading = signals.next(at % settings.sensors, at / settings.sensors);
-      ++at;
+  const std::size_t rows_per_flush = sensors::limits::kQueuedReadings / 2 / settings.sensors;
+  for (std::size_t row = first_row; row < end_row; ++row) {
+    const WallTime time = signals.time(row);
+    for (std::size_t sensor = 0; sensor < settings.sensors; ++sensor) {
+      store->append(ids[sensor], {.time = time, .value = signals.value(sensor, row)}).value();
     }
-    const double begin = cpu_s();
-    for (std::size_t i = 0; i < batch.size(); ++i) {
-      const auto sensor = (first + static_cast<std::int64_t>(i)) % settings.sensors;
-      store->append(ids[static_cast<std::size_t>(sensor)], batch[i]).value();
-    }
-    store->flush().value();
-    cpu += cpu_s() - begin;
-  }
-  const auto count = static_cast<double>(settings.samples);
-  store.reset();
-  return {cpu / count * 1e6, static_cast<double>(bytes_in(settings.folder, "chunks")) / count};
-}
-
-void run(sqlite3* database, const char* sql) {
-  if (sqlite3_exec(database, sql, nullptr, nullptr, nullptr) != SQLITE_OK) {
-    throw std::runtime_error(sqlite3_errmsg(database));
-  }
-}
-
-Ingest store_rows(const Settings& settings) {
-  sqlite3* database = nullptr;
-  sqlite3_open((settings.folder / "rows.db").c_str(), &database);
-  run(database,
-      "PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; "
-      "CREATE TABLE reading(sensor INTEGER, time_ns INTEGER, time_error_ns INTEGER, "
-      "plant_ms INTEGER, value REAL, value_error REAL, quality INTEGER, "
-      "PRIMARY KEY(sensor, time_ns)) WITHOUT ROWID");
-  sqlite3_stmt* insert = nullptr;
-  sqlite3_prepare_v2(database, "INSERT INTO reading VALUES(?, ?, ?, ?, ?, ?, ?)", -1, &insert,
-                     nullptr);
-  Signals signals(settings.sensors);
-  double cpu = 0;
-  for (std::int64_t at = 0; at < settings.rows;) {
-    std::vector<std::pair<std::int64_t, Reading>> batch;
-    for (std::size_t i = 0; i < sensors::limits::kBatchReadings; ++i, ++at) {
-      batch.emplace_back(at % settings.sensors,
-                         signals.next(at % settings.sensors, at / settings.sensors));
-    }
-    const double begin = cpu_s();
-    run(database, "BEGIN");
-    for (const auto& [sensor, reading] : batch) {
-      sqlite3_bind_int64(insert, 1, sensor);
-      sqlite3_bind_int64(insert, 2, reading.time.ns);
-      sqlite3_bind_int64(insert, 3, reading.time_error_ns);
-      sqlite3_bind_int64(insert, 4, reading.plant_ms);
-      sqlite3_bind_double(insert, 5, reading.value);
-      sqlite3_bind_double(insert, 6, reading.value_error);
-      sqlite3_bind_int(insert, 7, static_cast<int>(reading.quality));
-      sqlite3_step(insert);
-      sqlite3_reset(insert);
-    }
-    run(database, "COMMIT");
-    cpu += cpu_s() - begin;
-  }
-  sqlite3_finalize(insert);
-  sqlite3_close(database);
-  const auto count = static_cast<double>(settings.rows);
-  return {cpu / count * 1e6, static_cast<double>(bytes_in(settings.folder, "rows")) / count};
-}
-
-/// CPU milliseconds of the best of some.
-double best_ms(const std::function<void()>& work) {
-  double best = HUGE_VAL;
-  for (int i = 0; i < 5; ++i) {
-    const double begin = cpu_s();
-    work();
-    best = std::min(best, (cpu_s() - begin) * 1e3);
-  }
-  return best;
-}
-
-struct Questions {
-  double hour_ms = 0;
-  double plot_ms = 0;
-  double average_ms = 0;
-};
-
-Questions ask(const Settings& settings) {
-  auto store = open(settings, "long.db", 10 * settings.long_samples);
-  const SensorId id = store->declare({"walk", "Ma", "x", "u"}).value();
-  Signals signals(4);
-  for (std::int64_t i = 0; i < settings.long_samples; ++i) {
-    store->append(id, signals.next(0, i)).value();
-    if (i % 50'000 == 0) store->flush().value();
+    if ((row + 1) % rows_per_flush == 0) store->flush().value();
   }
   store->flush().value();
-  const WallTime end{kBegin + settings.long_samples * kPeriodNs};
-  Questions answer;
-  answer.hour_ms = best_ms([&] {
-    std::int64_t count = 0;
-    const WallTime from{kBegin + settings.long_samples / 2 * kPeriodNs};
-    const WallTime to{from.ns + 36'000 * kPeriodNs - 1};
-    store->visit(id, from, to, [&count](const Reading&) { return ++count > 0; }).value();
-    if (count < 35'999 || count > 36'001) throw std::runtime_error("an hour has 36,000 readings");
-  });
-  answer.plot_ms = best_ms([&] {
-    const WindowQuery question{"walk", end, end.ns - kBegin, 1'000};
-    if (ask(*store, question).value().points.size() < 999) {
-      throw std::runtime_error("the plot lacks columns");
-    }
-  });
-  answer.average_ms = best_ms([&] {
-    const AggregateQuery question{
-        {"walk"}, {aggregate::Function::kTimeAverage}, {kBegin}, end, end.ns - kBegin};
-    ask(*store, question).value();
-  });
-  return answer;
+  return store;
 }
 
-void print(const Settings& settings) {
-  const Ingest rows = store_rows(settings);
-  const Ingest chunks = store_samples(settings);
-  const Questions asked = ask(settings);
-  fmt::print("| {} sensors, batches of 1,000 | the store | a row each | bar |\n|---|---|---|---|\n",
-             settings.sensors);
-  fmt::print(
-      "| CPU a reading taken in | {:.2f} us | {:.2f} us: {:.1f} times as much | 2 us; 5 times |\n",
-      chunks.cpu_us, rows.cpu_us, rows.cpu_us / chunks.cpu_us);
-  fmt::print("| bytes a reading on disk | {:.1f} | {:.1f}: {:.1f} times as many | 5.0; 7 times |\n",
-             chunks.bytes, rows.bytes, rows.bytes / chunks.bytes);
-  fmt::print("| one hour of one sensor, 36,000 readings | {:.2f} ms | | 5 ms |\n", asked.hour_ms);
-  fmt::print("| plot of {} readings in 1,000 columns, exact | {:.1f} ms | | 150 ms |\n",
-             settings.long_samples, asked.plot_ms);
-  fmt::print("| time average of them | {:.1f} ms | | |\n", asked.average_ms);
+void write_sealed(const Settings& settings, const Signals& signals) {
+  append_rows(settings, signals, {.path = settings.path}, 0, settings.rows - 1);
+  // Closing a store does not seal its journal, so the last row does that.
+  append_rows(settings, signals, {.path = settings.path, .sealed_at = 1}, settings.rows - 1,
+              settings.rows);
+}
+
+[[noreturn]] void write_journal(const Settings& settings, const Signals& signals) {
+  SqliteOptions options{.path = settings.path};
+  options.on_work = [](StoreWork work) {
+    if (work != StoreWork::kSealing) return;
+    fmt::print(stderr, "the readings do not fit into the store's journal; use fewer rows\n");
+    std::_Exit(1);
+  };
+  const auto store = append_rows(settings, signals, options, 0, settings.rows);
+  std::_Exit(0);
+}
+
+/// Formats the rows [first_row, end_row) of the tool whose sensors start at `first_sensor`.
+std::string format_table(const Settings& settings, const Signals& signals, std::size_t first_sensor,
+                         std::size_t first_row, std::size_t end_row) {
+  const std::size_t width = std::min(kSensorsPerTool, settings.sensors - first_sensor);
+  std::string text = "time";
+  const auto out = std::back_inserter(text);
+  for (std::size_t column = 0; column < width; ++column) fmt::format_to(out, ",s{} [V]", column);
+  for (std::size_t row = first_row; row < end_row; ++row) {
+    const std::int64_t ms = signals.time(row).ns / 1'000'000;
+    fmt::format_to(out, "\n{:%FT%T}.{:03}Z", fmt::gmtime(std::time_t{ms / 1'000}), ms % 1'000);
+    for (std::size_t column = 0; column < width; ++column) {
+      fmt::format_to(out, ",{}", signals.value(first_sensor + column, row));
+    }
+  }
+  return text + '\n';
+}
+
+/// Writes the files NUMBER-TOOL.csv, whose names sort by time.
+void write_tables(const Settings& settings, const Signals& signals) {
+  const std::size_t rows_per_file = kReadingsPerFile / std::min(kSensorsPerTool, settings.sensors);
+  for (std::size_t row = 0; row < settings.rows; row += rows_per_file) {
+    const std::size_t end_row = std::min(row + rows_per_file, settings.rows);
+    for (std::size_t sensor = 0; sensor < settings.sensors; sensor += kSensorsPerTool) {
+      std::ofstream file;
+      file.exceptions(std::ios::failbit | std::ios::badbit);
+      file.open(settings.path / fmt::format("{:010}-Tool{}.csv", row, sensor / kSensorsPerTool));
+      file << format_table(settings, signals, sensor, row, end_row);
+      file.close();
+    }
+  }
+}
+
+/// Decodes every reading. Returns whether the readings add up to the stored digests.
+bool matches_readings(const Store& store, const StoreDigest& digest) {
+  HourDigests hours;
+  for (const auto& [name, sensor] : store.sensors()) {
+    const DigestSeed seed = digest_seed(name);
+    const auto add = [&](const Reading& reading) {
+      hours.try_emplace(hours.end(), hour_of(reading.time))->second += digest_of(seed, reading);
+      return true;
+    };
+    store.visit(sensor, {}, {sensors::limits::kTimeNs}, add).value();
+  }
+  const auto add_event = [&hours](Event& event) {
+    hours[hour_of(event.from)] += digest_of(event);
+    return true;
+  };
+  store.visit_events({}, {sensors::limits::kTimeNs}, {}, add_event).value();
+  return hours == digest.hours;
+}
+
+/// Prints the readings' horizon and each hour's digest as JSON. Returns the exit status.
+int print_digests(const Settings& settings) {
+  SqliteOptions options;
+  options.path = settings.path;
+  const auto store = SqliteStore::open(options).value();
+  const StoreDigest digest = store->digest().get().value();
+  fmt::print(R"({{"horizon_ns": {}, "hours": {{)", digest.usage.readings.complete_from.ns);
+  const char* separator = "";
+  for (const auto& [hour, each] : digest.hours) {
+    fmt::print(R"({}"{}": [{}, {}, {}])", separator, hour, each.readings, each.events, each.sum);
+    separator = ", ";
+  }
+  fmt::print("}}}}\n");
+  if (digest.damaged_from || (settings.verifies && !matches_readings(*store, digest))) {
+    fmt::print(stderr, "{}: the stored data does not match its digests\n", settings.path.string());
+    return 1;
+  }
+  return 0;
 }
 
 }  // namespace
 
 int main(int argc, char** argv) {
   Settings settings;
-  CLI::App app("Measures the sensor store beside a row for each reading in SQLite: CPU time");
-  app.add_option("FOLDER", settings.folder, "an empty one, for about a gigabyte")->required();
-  app.add_option("--samples", settings.samples, "for the store (default 5000000)");
-  app.add_option("--rows", settings.rows, "for the other layout (default 500000)");
-  app.add_option("--long", settings.long_samples, "of one sensor (default 10000000)");
+  CLI::App app("Generates the sensor data of tests/bench/history");
+  app.add_option("PATH", settings.path, "the store to add to, such as site-1/sensors/sensors.db")
+      ->required();
+  app.add_option("--sensors", settings.sensors, "number of sensors (default 300)")
+      ->check(CLI::Range(1, 10'000));
+  app.add_option("--rows", settings.rows, "readings per sensor (default 3600)")
+      ->check(CLI::PositiveNumber);
+  app.add_option("--begin", settings.begin_s, "time of the first row, in seconds since 1970");
+  app.add_option("--interval", settings.interval_s, "seconds between rows (default 1)")
+      ->check(CLI::PositiveNumber);
+  app.add_flag("--kill", settings.is_killed, "leave the rows in the journal, as a killed member does");
+  app.add_flag("--csv", settings.is_csv, "write CSV files into the folder PATH instead");
+  app.add_flag("--digests", settings.prints_digests, "print the store's hourly digests instead");
+  app.add_flag("--verify", settings.verifies, "check the digests against the decoded readings")
+      ->needs("--digests");
   CLI11_PARSE(app, argc, argv);
-  print(settings);
+  if (settings.prints_digests) return print_digests(settings);
+  const Signals signals(settings);
+  if (settings.is_csv) {
+    write_tables(settings, signals);
+  } else if (settings.is_killed) {
+    write_journal(settings, signals);
+  } else {
+    write_sealed(settings, signals);
+  }
   return 0;
 }
