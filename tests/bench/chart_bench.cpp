@@ -1,4 +1,5 @@
-/// Measures the CPU time to read 10,000 runs with stored statistics and to build their control chart.
+/// Measures the CPU time to read 10,000 runs with stored statistics and to build their control
+/// chart.
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>

@@ -217,7 +217,8 @@ int main(int argc, char** argv) {
   app.add_option("--begin", settings.begin_s, "time of the first row, in seconds since 1970");
   app.add_option("--interval", settings.interval_s, "seconds between rows (default 1)")
       ->check(CLI::PositiveNumber);
-  app.add_flag("--kill", settings.is_killed, "leave the rows in the journal, as a killed member does");
+  app.add_flag("--kill", settings.is_killed,
+               "leave the rows in the journal, as a killed member does");
   app.add_flag("--csv", settings.is_csv, "write CSV files into the folder PATH instead");
   app.add_flag("--digests", settings.prints_digests, "print the store's hourly digests instead");
   app.add_flag("--verify", settings.verifies, "check the digests against the decoded readings")
