@@ -24,8 +24,8 @@ struct WarningThresholds {
   double needed_share;  ///< Share of the budget that the minimum must need by then.
   double full_share;    ///< Share of the budget from which a store counts as full.
 };
-constexpr WarningThresholds kThresholdsToRaise{kRetentionWarningDays, 1.0, 0.9};
-constexpr WarningThresholds kThresholdsToKeep{kRetentionWarningDays + 7, 0.95, 0.8};
+constexpr WarningThresholds kThresholdsToRaise{kRetentionWarningDays, 1.0, 0.8};
+constexpr WarningThresholds kThresholdsToKeep{kRetentionWarningDays + 7, 0.95, 0.75};
 
 /// Returns the size that the data younger than the minimum will have in `days_ahead` days.
 double bytes_for_minimum(const RetentionState& state, WallTime now, std::int64_t days_ahead) {
