@@ -122,16 +122,9 @@ void RecordShelf::remove(const ChapterName& chapter) {
 }
 
 void RecordShelf::set_aside(const ChapterName& chapter) {
-  std::error_code ignored;
-  for (const std::string& path :
-       {store_path(chapter), path_of(recorder::packed_file_name(chapter))}) {
-    fs::rename(path, path + std::string(kDamaged), ignored);
-  }
+  set_file_aside(recorder::file_stem(chapter).append(recorder::kStoreExtension));
+  set_file_aside(recorder::packed_file_name(chapter));
   remove(chapter);
-  std::vector<std::string> damaged = list_folder();
-  std::erase_if(damaged, [](const std::string& file) { return !file.ends_with(kDamaged); });
-  std::ranges::sort(damaged);  // The names start with the number of the first entry.
-  for (std::size_t i = 0; i + kMaxDamagedFiles < damaged.size(); ++i) remove_file(damaged[i]);
 }
 
 // ---- plain files
@@ -179,6 +172,16 @@ void RecordShelf::write_file(const std::string& file, std::function<Result<Bytes
 void RecordShelf::remove_file(const std::string& file) {
   std::error_code ignored;  // The next start finds the file again.
   fs::remove(folder_ / file, ignored);
+}
+
+void RecordShelf::set_file_aside(const std::string& file) {
+  std::error_code missing;
+  fs::rename(folder_ / file, folder_ / (file + std::string(kDamaged)), missing);
+  if (missing) return;
+  std::vector<std::string> damaged = list_folder();
+  std::erase_if(damaged, [](const std::string& name) { return !name.ends_with(kDamaged); });
+  std::ranges::sort(damaged);  // Chapters sort by their first entry, and before the notes.
+  for (std::size_t i = 0; i + kMaxDamagedFiles < damaged.size(); ++i) remove_file(damaged[i]);
 }
 
 bool RecordShelf::is_short_of_room() const {

@@ -35,6 +35,7 @@ class RecordShelf final : public recorder::Shelf {
   void write_file(const std::string& file, std::function<Result<Bytes>()> produce,
                   std::function<void(Result<std::int64_t>)> done) override;
   void remove_file(const std::string& file) override;
+  void set_file_aside(const std::string& file) override;
 
   std::string path_of(const std::string& file) const override { return folder_ / file; }
   bool is_short_of_room() const override;

@@ -36,6 +36,7 @@ class MemoryFiles : public Shelf {
     });
   }
   void remove_file(const std::string& file) override { contents().erase(file); }
+  void set_file_aside(const std::string& file) override { remove_file(file); }
 
   virtual Contents& contents() const = 0;
 

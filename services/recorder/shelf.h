@@ -44,6 +44,8 @@ class Shelf {
   virtual void write_file(const std::string& file, std::function<Result<Bytes>()> produce,
                           std::function<void(Result<std::int64_t>)> done) = 0;
   virtual void remove_file(const std::string& file) = 0;
+  /// Renames a file, if it exists, so that it is kept for inspection but no longer used.
+  virtual void set_file_aside(const std::string& file) = 0;
 
   /// Returns a file's path for messages.
   virtual std::string path_of(const std::string& file) const { return file; }
