@@ -15,6 +15,7 @@
 #include "services/dispatch/rules/obstacles.h"
 #include "services/dispatch/rules/permits.h"
 #include "services/dispatch/rules/recovery.h"
+#include "services/dispatch/rules/track_in_checks.h"
 #include "services/scheduling/driver/requests.h"
 
 namespace cohort::services::scheduling {
@@ -79,17 +80,44 @@ std::optional<news::PlantAlarm> alarm_for_track_out(const dispatch::Book& book,
   return alarm;
 }
 
+news::PlantAlarm unread_records_alarm(const std::string& tool,
+                                      const std::vector<std::string>& lots) {
+  return advised_alarm("plant.unverified." + tool, tool,
+                       "lots are blocked after a restart: cannot read the job records of " + tool,
+                       set_down_advice(tool), lots);
+}
+
+/// Builds the alarm for lots that cannot be tracked in until the tool's job records are read. Such
+/// lots have no job that could be reported as stalled.
+std::optional<news::PlantAlarm> alarm_for_track_ins(const dispatch::Book& book,
+                                                    const dispatch::BookStation& tool) {
+  const auto recovery = book.recovery.tools.find(tool.name);
+  if (recovery == book.recovery.tools.end() ||
+      recovery->second.check != dispatch::ToolCheck::kPending) {
+    return std::nullopt;
+  }
+  const auto takes_track_ins = [&book](std::size_t index) {
+    return needs_track_in(book, book.stations[index]);
+  };
+  if (std::ranges::none_of(book.stations.of_family(tool.family), takes_track_ins)) {
+    return std::nullopt;
+  }
+  std::vector<std::string> lots;
+  for (const std::string& id : book.recovery.unverified) {
+    const dispatch::Lot* const lot = book.lot(id);
+    if (lot == nullptr || lot->state != dispatch::LotState::kWaiting || book.is_done(*lot)) continue;
+    if (book.recipe_of(*lot).family == tool.family) lots.push_back(id);
+  }
+  if (lots.empty()) return std::nullopt;
+  return unread_records_alarm(tool.name, lots);
+}
+
 std::optional<news::PlantAlarm> alarm_for_order(const dispatch::Book& book,
                                                 const dispatch::BookStation& station) {
   const dispatch::Order& order = book.orders.at(station.order);
   if (order.track_in.awaits_track_out) return alarm_for_track_out(book, order);
   const std::string tool = order.started ? "" : dispatch::find_awaited_tool(book, order, false);
-  if (!tool.empty()) {
-    const std::string cause =
-        "lots are blocked after a restart: cannot read the job records of " + tool;
-    return advised_alarm("plant.unverified." + tool, tool, cause, set_down_advice(tool),
-                         order.lots);
-  }
+  if (!tool.empty()) return unread_records_alarm(tool, order.lots);
   if (COHORT_MUTANT("stalled_order_without_alarm")) return std::nullopt;
   std::string cause = "the job is overdue";
   Advice advice = set_down_advice(station.name);
@@ -160,10 +188,11 @@ std::vector<news::PlantAlarm> OrderAlarms::update(
   };
   for (const std::size_t index : select_stations(book)) {
     const dispatch::BookStation& station = book.stations[index];
-    if (station.order == 0) continue;
-    const auto alarm = alarm_for_order(book, station);
-    if (alarm) stalled_stations_.insert(station.name);
-    add(alarm, station.order);
+    const auto for_lots = alarm_for_track_ins(book, station);
+    const auto for_job = station.order == 0 ? std::nullopt : alarm_for_order(book, station);
+    if (for_lots || for_job) stalled_stations_.insert(station.name);
+    add(for_lots, 0);
+    add(for_job, station.order);
   }
   for (const auto& [name, fault] : stocker_faults) {
     const std::string cause = fmt::format("cannot update the inventory of {}: {}", name, fault);

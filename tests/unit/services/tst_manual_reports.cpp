@@ -252,6 +252,23 @@ class TstManualReports : public QObject {
     QVERIFY(
         line.preview(UndoTrackOut{"A", 2, "x"}).starts_with("the record of op 20 will be void"));
   }
+
+  void unreadJobRecords_raiseAnAlarmForTheLotsThatCannotBeTrackedIn() {
+    stations::PlantModel model = manual_line::manual_model();
+    model.stations[1].is_manual = false;
+    ReportedLine line(model);
+    line.start("B", 2);
+    line.apply(BeginRecovery{2});
+    QVERIFY(line.alarms().empty());
+    line.start("A", 1);
+    line.apply(BeginRecovery{3});
+    QCOMPARE(line.track_in("A", "WET-1", "10"), "recovery-pending");
+    QCOMPARE(line.alarms().size(), 1U);
+    QCOMPARE(line.alarms().at(0).alarm, "plant.unverified.WET-2");
+    QCOMPARE(line.alarms().at(0).facts.lots, std::vector<std::string>{"A"});
+    line.apply(ReconcileTool{"WET-2", true});
+    QVERIFY(line.alarms().empty());
+  }
 };
 
 QTEST_GUILESS_MAIN(TstManualReports)
