@@ -138,6 +138,7 @@ void Judge::observe_change() {
   wafers_.observe_holds(book);
   reroutes_.observe(book);
   orders_.observe(book);
+  tools_.observe_orders(book);
 }
 
 void Judge::check(bool is_calm) {

@@ -38,6 +38,16 @@ void ToolJudge::exempt(const char* reason, const std::string& tool) {
 void ToolJudge::on_data_loss() {
   for (const auto& [tool, log] : logs_) exempt("data was lost", tool);
   logs_.clear();
+  urgent_orders_.clear();
+}
+
+void ToolJudge::observe_orders(const dispatch::Book& book) {
+  for (const auto& [id, order] : book.orders) {
+    if (order.kind != dispatch::OrderKind::kStep || order.started) continue;
+    for (const std::string& lot : order.lots) {
+      if (may_force_setup(book, book.active.at(lot), order.created_ms)) urgent_orders_.insert(id);
+    }
+  }
 }
 
 /// A tool wears regardless of what its PM plans are called, and a new period counts from the last
@@ -203,9 +213,11 @@ void ToolJudge::check_setup(ToolLog& log, const PhysicalJob& job, const dispatch
   const std::string& setup = log.model.recipe(job.job.recipe)->setup;
   if (!setup.empty() && !log.setup.empty() && setup != log.setup) {
     const dispatch::Order& order = book.orders.at(job.order);
-    const bool is_forced = std::ranges::any_of(order.lots, [&](const std::string& lot) {
+    const auto may_force = [&](const std::string& lot) {
       return may_force_setup(book, book.active.at(lot), order.created_ms);
-    });
+    };
+    const bool is_forced =
+        urgent_orders_.contains(order.id) || std::ranges::any_of(order.lots, may_force);
     if (log.lots_to_run > 0 && !is_forced && !order.track_in.is_tracked_in) {
       context_.fail("setup", "{} changes from {} to {}, {} lots before the end of its minimum run",
                     job.job.station, log.setup, setup, log.lots_to_run);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -24,6 +25,9 @@ class ToolJudge {
   void on_confirmation(std::uint64_t id, const dispatch::Book& book);
   /// Records model edits, and jobs whose outcome the plant does not know.
   void observe(const dispatch::Book& book);
+  /// Records the orders that may interrupt a minimum run. A command can end the reason before the
+  /// job starts.
+  void observe_orders(const dispatch::Book& book);
   void on_data_loss();
 
  private:
@@ -57,6 +61,7 @@ class ToolJudge {
   Context& context_;
   stations::PlantModel model_;
   std::map<std::string, ToolLog> logs_;
+  std::set<std::uint64_t> urgent_orders_;  ///< Orders that may interrupt a minimum run.
   /// Qualifications that were not refused, keyed by command ID.
   std::map<std::uint64_t, dispatch::QualifyTool> qualifications_;
   /// Sign-offs that may still take effect, keyed by command ID.

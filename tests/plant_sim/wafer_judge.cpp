@@ -495,7 +495,20 @@ void WaferJudge::observe(const dispatch::Book& book) {
       observe_route(each, route, book);
     }
   }
-  if (observed_model_ != book.model) observed_model_ = book.model;
+  if (observed_model_ == book.model) return;
+  observed_model_ = book.model;
+  for (const stations::Product& product : book.model.products)
+    product_routes_.emplace(product.name, book.model.route_of(product));
+}
+
+void WaferJudge::assume_route(TrackedWafer& each, const std::string& product) {
+  for (const auto& [name, route] : product_routes_) {
+    if (name != product) continue;
+    each.route = route;
+    each.position.routes = {route};
+    const std::vector<RoutePath> paths = each.position.next_steps().paths;
+    if (std::ranges::count(paths, step_out(route), &RoutePath::step) > 0) return;
+  }
 }
 
 void WaferJudge::observe_resist_limit(const dispatch::Book& book, const dispatch::Lot& lot) {
@@ -627,6 +640,7 @@ void WaferJudge::check_histories(const std::vector<LotDetail>& lots) {
       TrackedWafer& each = wafer(name);
       check_steps(each, lot, step_count, is_shipped);
       if (!is_shipped || !each.is_followed) return;
+      if (each.position.routes.empty()) assume_route(each, lot.product);
       go_to(each, step_out(each.route), "the exit in lot " + lot.lot);
       process_.check_shipment(each, observed_model_);
     };

@@ -71,6 +71,9 @@ class WaferJudge {
   TrackedWafer& wafer(const std::string& name);
   void stop_following(TrackedWafer& each, const char* reason);
   void observe_route(TrackedWafer& each, const stations::Route& route, const dispatch::Book& book);
+  /// Finds the route of a wafer that shipped before it was ever seen. Without vehicles, a lot
+  /// finishes at once if sampling skips all its steps.
+  void assume_route(TrackedWafer& each, const std::string& product);
   void renumber_steps(TrackedWafer& each, const stations::Route& route,
                       const stations::PlantModel& model);
   void observe_resist_limit(const dispatch::Book& book, const dispatch::Lot& lot);
@@ -100,7 +103,8 @@ class WaferJudge {
   std::map<std::string, TrackedWafer> wafers_;
   std::map<std::string, std::string> ports_;  ///< Current load port of each lot that is on a port.
   stations::PlantModel observed_model_;
-  std::map<std::string, stations::Route> observed_routes_;  ///< Keyed by lot.
+  std::map<std::string, stations::Route> observed_routes_;      ///< Keyed by lot.
+  std::multimap<std::string, stations::Route> product_routes_;  ///< All versions, by product.
   /// Requested start steps, keyed by command ID.
   std::multimap<std::uint64_t, LotStep> start_steps_;
   std::deque<PhysicalJob> imported_runs_;  ///< Steps that ran before their lots were imported.

@@ -105,7 +105,8 @@ std::optional<news::PlantAlarm> alarm_for_track_ins(const dispatch::Book& book,
   std::vector<std::string> lots;
   for (const std::string& id : book.recovery.unverified) {
     const dispatch::Lot* const lot = book.lot(id);
-    if (lot == nullptr || lot->state != dispatch::LotState::kWaiting || book.is_done(*lot)) continue;
+    if (lot == nullptr || lot->state != dispatch::LotState::kWaiting || book.is_done(*lot))
+      continue;
     if (book.recipe_of(*lot).family == tool.family) lots.push_back(id);
   }
   if (lots.empty()) return std::nullopt;
