@@ -6,6 +6,7 @@
 
 #include "services/plant_sheets/flow_reader.h"
 #include "services/plant_sheets/plant_tables.h"
+#include "services/plant_sheets/plant_template.h"
 #include "stations/config/fab_file.h"
 #include "stations/model/model_differences.h"
 
@@ -21,35 +22,7 @@ constexpr std::string_view kNewPlant =
 # the keys that the sheets do not set, such as a tool's address. All keys: docs/formats/config.md.
 {1}none
 
-# The services, and the sites that run them. Keep this list above the first [table].
-services = [
-  # Lot tracking.
-  {{ name = "scheduling", sites = [1] }},
-  # Control of connected tools: emulsion runs tracks and scanners, processing runs the other tools.
-  {{ name = "emulsion", sites = [1] }}, {{ name = "processing", sites = [1] }},
-  # Events, alarms, measured values, control charts and the timeline that the console shows.
-  {{ name = "news", sites = [1] }}, {{ name = "alarms", sites = [1] }},
-  {{ name = "sensors", sites = [1] }}, {{ name = "charts", sites = [1] }},
-  {{ name = "recorder", sites = [1] }},
-  # Users and the audit trail; clock synchronization.
-  {{ name = "operators", sites = [1] }}, {{ name = "clock", sites = [1] }},
-  # Starts the other services.
-  {{ name = "remote-execution", sites = [1] }},
-]
-
-[plant]
-name = "{0}"
-clock_factor = 1
-# time_zone = "Europe/Berlin"  # for displaying and entering dates; the default is UTC
-data_directory = "{0}-data"  # relative to this file
-
-# One site per host. A plant needs three sites to survive the loss of a host.
-[[sites]]
-number = 1
-name = "alpha"
-address = "127.0.0.1"
-port = 7401
-
+{0}
 [fab]
 transport = "manual"
 review_quality_holds = true  # releasing a quality hold needs an engineer and a reason
@@ -92,8 +65,11 @@ std::optional<ConvertedPlant> convert_sheets(const SheetFiles& files, const Shee
   const std::optional<stations::PlantModel> before = read_old_model(target, log);
   if (!before) return std::nullopt;
   const bool is_new = target.old_text.empty();
-  std::string start =
-      is_new ? fmt::format(kNewPlant, target.plant_name, kOptionsComment) : target.old_text;
+  std::string start = target.old_text;
+  if (is_new) {
+    start =
+        fmt::format(kNewPlant, format_plant_settings(target.plant_name, false), kOptionsComment);
+  }
   record_options(target, start, log);
   std::optional<Flow> flow = read_flow(files, options, log);
   if (!flow) return std::nullopt;

@@ -8,6 +8,7 @@
 #include <memory>
 
 #include "platform/config/files.h"
+#include "services/plant_sheets/plant_template.h"
 
 namespace cohort::cli {
 
@@ -17,41 +18,13 @@ constexpr std::string_view kDefaultPlantName = "my-plant";
 /// The plant name is part of the daemon's socket path, which the kernel limits to 107 bytes.
 constexpr std::size_t kMaxDerivedNameLength = 24;
 
-// Template for a new plant file. Sites and stations are not written as inline tables, because
+// Template for a new plant file. Stations are not written as inline tables, because
 // cohort-demo rewrites their `port` lines when a port is in use.
 constexpr std::string_view kStarterPlant =
     R"(# A starter plant: three simulated tools, one vehicle and one product, on this host.
 # After editing, run `cohort plant check` on this file. All keys: docs/formats/config.md.
 
-# The services, and the sites that run them. Keep this list above the first [table].
-services = [
-  # Lot dispatching; vehicles.
-  { name = "scheduling", sites = [1] }, { name = "transport", sites = [1] },
-  # Tool control: emulsion runs tracks and scanners, processing runs the other tools.
-  { name = "emulsion", sites = [1] }, { name = "processing", sites = [1] },
-  # Events, alarms, sensor readings, control charts and the timeline that the console shows.
-  { name = "news", sites = [1] }, { name = "alarms", sites = [1] },
-  { name = "sensors", sites = [1] }, { name = "charts", sites = [1] },
-  { name = "recorder", sites = [1] },
-  # Users and the audit trail; clock synchronization.
-  { name = "operators", sites = [1] }, { name = "clock", sites = [1] },
-  # Starts the other services.
-  { name = "remote-execution", sites = [1] },
-]
-
-[plant]
-name = "@NAME@"
-clock_factor = 3600  # one plant hour per second; use 1 with real tools
-# time_zone = "Europe/Berlin"  # for displaying and entering dates; the default is UTC
-data_directory = "@NAME@-data"  # relative to this file
-
-# One site per host. A plant needs three sites to survive the loss of a host.
-[[sites]]
-number = 1
-name = "alpha"
-address = "127.0.0.1"
-port = 7401
-
+@SETTINGS@
 # One station per tool or vehicle. To add one, copy a block and change the name and port.
 [[stations]]
 name = "Track1"
@@ -115,7 +88,8 @@ std::string replace_all(std::string text, std::string_view from, std::string_vie
 
 Exit write_starter_plant(const std::filesystem::path& path, bool json, Printer& printer) {
   const std::string name = derive_plant_name(path);
-  const std::string text = replace_all(std::string(kStarterPlant), "@NAME@", name);
+  const std::string text = replace_all(std::string(kStarterPlant), "@SETTINGS@",
+                                       services::sheets::format_plant_settings(name, true));
   if (const auto written = config::write_file(path, text, std::ios::noreplace); !written) {
     printer.problem(written.error().text);
     return Exit::kRefused;
