@@ -142,6 +142,7 @@ void ChartJudge::disturb(ExpectedHold& expected, const dispatch::ReleaseHold& re
 }
 
 std::string ChartJudge::unsettled() const {
+  if (waits_.awaits_notes()) return "the notes of a lot never reach the archive";
   std::uint64_t lots = 0;
   std::uint64_t seen = 0;
   std::uint64_t released = 0;

@@ -102,6 +102,7 @@ void ChartWaitJudge::waive_a_check() {
 
 void ChartWaitJudge::poll() {
   if (saved_at_.empty()) return;
+  std::erase_if(suspicions_, [this](const Suspicion& each) { return check_suspicion(each); });
   for (const PhysicalJob& job : floor_.jobs()) {
     if (job.is_move() || job.state != stations::JobState::kCompleted || job.awaits_entry) continue;
     if (completed_jobs_.insert(&job).second) on_completed(job);
@@ -111,7 +112,7 @@ void ChartWaitJudge::poll() {
     if (job.is_move() || job.order == 0) continue;
     for (const Carrier& carrier : job.carriers) {
       for (const std::string& wafer : carrier.wafers) {
-        check_wafer(wafer, job.sent_at, "starts job " + job.job.key);
+        check_wafer(wafer, cluster_.book().lot(carrier.lot), job.sent_at, "starts job " + job.job.key);
       }
     }
   }
@@ -125,7 +126,7 @@ void ChartWaitJudge::observe(const dispatch::Book& book) {
       continue;
     observe_lot(book, lot);
     for (const std::string& wafer : wafer_names(book, lot)) {
-      check_wafer(wafer, context_.now(), "ships in lot " + name);
+      check_wafer(wafer, &lot, context_.now(), "ships in lot " + name);
     }
   }
 }
@@ -160,7 +161,23 @@ void ChartWaitJudge::observe_lot(const dispatch::Book& book, const dispatch::Lot
   });
 }
 
-void ChartWaitJudge::check_wafer(const std::string& wafer, Duration at, const std::string& action) {
+bool ChartWaitJudge::check_suspicion(const Suspicion& suspicion) {
+  if (suspicion.job->sent_at < context_.data_lost_at) {
+    context_.exempt("chart-wait", "the run preceded a data loss", suspicion.lot.id);
+    return true;
+  }
+  std::vector<dispatch::LotNote> notes = cluster_.archived_notes(suspicion.lot);
+  if (notes.size() < suspicion.lot.earlier.notes) return false;
+  notes.resize(suspicion.lot.earlier.notes);
+  const auto waives = [&](const dispatch::LotNote& note) {
+    return note.kind == dispatch::NoteKind::kWaiver && is_waiver_for(note, *suspicion.job);
+  };
+  if (std::ranges::none_of(notes, waives)) context_.fail("chart-wait", "{}", suspicion.violation);
+  return true;
+}
+
+void ChartWaitJudge::check_wafer(const std::string& wafer, const dispatch::Lot* lot, Duration at,
+                                 const std::string& action) {
   const auto owed = owed_.find(wafer);
   if (owed == owed_.end()) return;
   std::erase_if(owed->second, [&](const Run& run) {
@@ -170,9 +187,14 @@ void ChartWaitJudge::check_wafer(const std::string& wafer, Duration at, const st
       context_.exempt("chart-wait", "the run preceded a data loss", wafer);
       return true;
     }
-    context_.fail("chart-wait", "wafer {} {}, but its run {} {} and there is no waiver", wafer,
-                  action, run.job->job.key,
-                  run.fate == Fate::kViolation ? "violates the chart" : "is not checked");
+    std::string violation = fmt::format(
+        "wafer {} {}, but its run {} {} and there is no waiver", wafer, action, run.job->job.key,
+        run.fate == Fate::kViolation ? "violates the chart" : "is not checked");
+    if (lot != nullptr && archived_note_counts_[lot->serial] < lot->earlier.notes) {
+      suspicions_.push_back({run.job, *lot, std::move(violation)});
+    } else {
+      context_.fail("chart-wait", "{}", violation);
+    }
     return true;
   });
 }

@@ -23,6 +23,8 @@ class ChartWaitJudge {
   void poll();
   /// Looks for waivers and finished lots. Call it whenever the book has changed.
   void observe(const dispatch::Book& book);
+  /// Returns true if a verdict still waits for notes to reach the archive.
+  bool awaits_notes() const { return !suspicions_.empty(); }
 
  private:
   enum class Fate : std::uint8_t { kGood, kViolation, kNoReadings, kLost };
@@ -32,12 +34,23 @@ class ChartWaitJudge {
     Duration stored_at{0};  ///< Time at which the run reaches the sensor history.
   };
 
+  /// A wafer that went on while some of its lot's notes were on their way to the archive.
+  struct Suspicion {
+    const PhysicalJob* job = nullptr;
+    dispatch::Lot lot;  ///< The lot at that time.
+    std::string violation;
+  };
+
   void save_chart(const std::string& station, const std::string& recipe);
   void on_completed(const PhysicalJob& job);
   void store_run(const Run& run);
   void observe_lot(const dispatch::Book& book, const dispatch::Lot& lot);
   /// Fails unless all of the wafer's runs had passed by `at`, or are waived.
-  void check_wafer(const std::string& wafer, Duration at, const std::string& action);
+  void check_wafer(const std::string& wafer, const dispatch::Lot* lot, Duration at,
+                   const std::string& action);
+  /// Fails unless the notes that were in transit contain the waiver. Returns false if they are not
+  /// in the archive yet.
+  bool check_suspicion(const Suspicion& suspicion);
   void waive_a_check();
 
   Context& context_;
@@ -54,6 +67,7 @@ class ChartWaitJudge {
   std::set<std::tuple<std::uint64_t, PlantTime, std::string>> seen_waivers_;
   std::map<std::uint64_t, std::size_t> archived_note_counts_;  ///< Keyed by lot serial.
   std::set<std::uint64_t> finished_lots_;
+  std::vector<Suspicion> suspicions_;
 };
 
 }  // namespace cohort::plant_sim

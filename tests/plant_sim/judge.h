@@ -79,7 +79,7 @@ class Judge {
   OrderJudge orders_{context_};
   ApprovalJudge approvals_{context_};
   AuthorizationJudge authorizations_{context_};
-  RerouteJudge reroutes_{context_, wafers_};
+  RerouteJudge reroutes_{context_, cluster_, wafers_};
   std::map<std::uint64_t, GeneratedCommand> pending_;  ///< Unanswered commands, by ID.
   struct Excuse {
     Duration until{0};

@@ -43,23 +43,26 @@ void RerouteJudge::observe(const dispatch::Book& book) {
   std::erase_if(watches_, [&](const auto& entry) { return !book.active.contains(entry.first); });
   for (auto& [name, watch] : watches_) {
     const dispatch::Lot& lot = book.active.at(name);
-    if (lot.rerouted.size() > watch.before.reroutes) check_change(watch, book, lot);
+    if (lot.rerouted.size() > watch.before.reroutes) record_change(watch, book, lot);
     if (watch.route != book.route_of(lot)) watch.route = book.route_of(lot);
     watch.before = snapshot_of(lot);
     if (!watch.before.is_unresolved) watch.unresolved.clear();
   }
+  std::erase_if(changes_, [&](const Change& change) { return check_change(change, book.model); });
 }
 
-std::vector<Waiver> RerouteJudge::read_waivers(const Watch& watch, const dispatch::Lot& lot) {
+std::vector<Waiver> RerouteJudge::read_waivers(const Change& change,
+                                               std::span<const dispatch::LotNote> notes) {
+  const Watch& watch = change.watch;
   std::vector<Waiver> waivers;
   const auto add = [&](WaiverKind kind, std::uint16_t step, std::uint16_t from_step) {
-    waivers.push_back({.kind = kind, .at = context_.now(), .step = step, .from_step = from_step});
+    waivers.push_back({.kind = kind, .at = change.at, .step = step, .from_step = from_step});
   };
-  for (std::size_t i = watch.before.notes - lot.earlier.notes; i < lot.notes.size(); ++i) {
-    const std::string& text = lot.notes[i].text;
-    if (lot.notes[i].kind != dispatch::NoteKind::kWaiver || !text.ends_with(" is lifted")) continue;
+  for (const dispatch::LotNote& note : notes) {
+    const std::string& text = note.text;
+    if (note.kind != dispatch::NoteKind::kWaiver || !text.ends_with(" is lifted")) continue;
     if (watch.lifting.empty())
-      context_.fail("confirmed", "lot {} lacks --lift-restrictions, but {}", lot.id, text);
+      context_.fail("confirmed", "lot {} lacks --lift-restrictions, but {}", change.lot.id, text);
     if (text.starts_with("the rework route") || text.starts_with("the repetition"))
       add(WaiverKind::kBypass, 0, 0);
     for (const stations::QueueLimit& limit : watch.route.queue_limits) {
@@ -75,23 +78,39 @@ std::vector<Waiver> RerouteJudge::read_waivers(const Watch& watch, const dispatc
   return waivers;
 }
 
-void RerouteJudge::check_change(const Watch& watch, const dispatch::Book& book,
-                                const dispatch::Lot& lot) {
-  context_.count("route changes checked");
+void RerouteJudge::record_change(const Watch& watch, const dispatch::Book& book,
+                                 const dispatch::Lot& lot) {
   if (watch.before.is_unresolved)
     return context_.fail("confirmed", "lot {} changes its route before it is resolved", lot.id);
-  if (lot.earlier.notes > watch.before.notes)
-    return context_.exempt("rework", "the notes of a route change were archived at once", lot.id);
-  const std::vector<Waiver> waivers = read_waivers(watch, lot);
-  for (const Waiver& waiver : waivers) wafers_.waive(book, lot, watch.route, waiver);
   const bool leaves_rework = watch.before.is_idle &&
                              watch.route.rework_origin(watch.before.step) != 0 &&
                              book.route_of(lot).rework_origin(lot.step) == 0;
-  if (!leaves_rework) return;
-  if (std::ranges::count(waivers, WaiverKind::kBypass, &Waiver::kind) > 0)
-    return context_.count("waived rework");
-  context_.fail("rework", "lot {} leaves its rework route at step {} without a recorded waiver",
-                lot.id, watch.before.step);
+  changes_.push_back({watch, lot, wafer_names(book, lot), leaves_rework, context_.now()});
+}
+
+bool RerouteJudge::check_change(const Change& change, const stations::PlantModel& model) {
+  const dispatch::Lot& lot = change.lot;
+  const Snapshot& before = change.watch.before;
+  std::vector<dispatch::LotNote> notes;
+  if (lot.earlier.notes > before.notes) {
+    notes = cluster_.archived_notes(lot);
+    if (notes.size() < lot.earlier.notes) return false;
+  }
+  notes.resize(lot.earlier.notes);
+  notes.insert(notes.end(), lot.notes.begin(), lot.notes.end());
+  context_.count("route changes checked");
+  const std::vector<Waiver> waivers =
+      read_waivers(change, std::span(notes).subspan(std::min(before.notes, notes.size())));
+  for (const Waiver& waiver : waivers)
+    wafers_.waive(change.wafers, model, change.watch.route, waiver);
+  if (!change.leaves_rework) return true;
+  if (std::ranges::count(waivers, WaiverKind::kBypass, &Waiver::kind) > 0) {
+    context_.count("waived rework");
+  } else {
+    context_.fail("rework", "lot {} leaves its rework route at step {} without a recorded waiver",
+                  lot.id, before.step);
+  }
+  return true;
 }
 
 }  // namespace cohort::plant_sim

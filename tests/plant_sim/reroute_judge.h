@@ -8,18 +8,23 @@
 #include <string>
 #include <vector>
 
+#include "tests/plant_sim/cluster.h"
 #include "tests/plant_sim/wafer_judge.h"
 
 namespace cohort::plant_sim {
 
 class RerouteJudge {
  public:
-  RerouteJudge(Context& context, WaferJudge& wafers) : context_(context), wafers_(wafers) {}
+  RerouteJudge(Context& context, const Cluster& cluster, WaferJudge& wafers)
+      : context_(context), cluster_(cluster), wafers_(wafers) {}
 
   /// Records a command before it is sent.
   void on_command(std::uint64_t id, const dispatch::Command& command, const dispatch::Book& book);
   void on_refusal(std::uint64_t id, const Error& error);
-  void on_data_loss() { watches_.clear(); }
+  void on_data_loss() {
+    watches_.clear();
+    changes_.clear();
+  }
   /// Looks for route changes that have taken effect. Call it after every change of the book.
   void observe(const dispatch::Book& book);
 
@@ -40,14 +45,27 @@ class RerouteJudge {
     std::set<std::uint64_t> unresolved;  ///< IDs of those that have only seen the lot unresolved.
   };
 
+  /// A route change whose notes are not checked yet. They may be on their way to the archive.
+  struct Change {
+    Watch watch;
+    dispatch::Lot lot;  ///< The lot just after the change.
+    std::vector<std::string> wafers;
+    bool leaves_rework = false;
+    Duration at{0};
+  };
+
   static Snapshot snapshot_of(const dispatch::Lot& lot);
   /// Returns the waivers that the lot's new notes name, with the step numbers of the old route.
-  std::vector<Waiver> read_waivers(const Watch& watch, const dispatch::Lot& lot);
-  void check_change(const Watch& watch, const dispatch::Book& book, const dispatch::Lot& lot);
+  std::vector<Waiver> read_waivers(const Change& change, std::span<const dispatch::LotNote> notes);
+  void record_change(const Watch& watch, const dispatch::Book& book, const dispatch::Lot& lot);
+  /// Returns false if the notes of the change cannot be read yet.
+  bool check_change(const Change& change, const stations::PlantModel& model);
 
   Context& context_;
+  const Cluster& cluster_;
   WaferJudge& wafers_;
   std::map<std::string, Watch> watches_;  ///< Keyed by lot.
+  std::vector<Change> changes_;
 };
 
 }  // namespace cohort::plant_sim

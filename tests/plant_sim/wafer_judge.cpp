@@ -415,11 +415,11 @@ void WaferJudge::on_command(std::uint64_t id, const dispatch::Command& command,
   }
 }
 
-void WaferJudge::waive(const dispatch::Book& book, const dispatch::Lot& lot,
+void WaferJudge::waive(const std::vector<std::string>& names, const stations::PlantModel& model,
                        const stations::Route& route, const Waiver& waiver) {
-  for (const std::string& name : wafer_names(book, lot)) {
+  for (const std::string& name : names) {
     TrackedWafer& each = wafer(name);
-    renumber(each.waivers.emplace_back(waiver), same_operations(book.model, route, each.route));
+    renumber(each.waivers.emplace_back(waiver), same_operations(model, route, each.route));
   }
 }
 

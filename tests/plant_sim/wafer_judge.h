@@ -23,9 +23,9 @@ class WaferJudge {
   void on_end(const PhysicalJob& job);
   /// Records a command before it is sent.
   void on_command(std::uint64_t id, const dispatch::Command& command, const dispatch::Book& book);
-  /// Gives the lot's wafers a waiver whose step numbers refer to `route`.
-  void waive(const dispatch::Book& book, const dispatch::Lot& lot, const stations::Route& route,
-             const Waiver& waiver);
+  /// Gives the wafers a waiver whose step numbers refer to `route`.
+  void waive(const std::vector<std::string>& names, const stations::PlantModel& model,
+             const stations::Route& route, const Waiver& waiver);
   void on_refusal(std::uint64_t id);
   void on_reply(std::uint64_t id) { releases_.erase(id); }
   void on_confirmation(std::uint64_t id);
