@@ -112,7 +112,8 @@ void ChartWaitJudge::poll() {
     if (job.is_move() || job.order == 0) continue;
     for (const Carrier& carrier : job.carriers) {
       for (const std::string& wafer : carrier.wafers) {
-        check_wafer(wafer, cluster_.book().lot(carrier.lot), job.sent_at, "starts job " + job.job.key);
+        check_wafer(wafer, cluster_.book().lot(carrier.lot), job.sent_at,
+                    "starts job " + job.job.key);
       }
     }
   }

@@ -258,7 +258,7 @@ void ToolOperators::track_out(Box& box, const Lot& lot, PhysicalJob* job) {
   }
   const OnAnswer on_answer = [=, this, position = position_of(lot)](const auto& answer) {
     if (!answer) return;
-    if (job != nullptr) note_record(*job);
+    if (job != nullptr) note_record(*job, command.at_ms.has_value());
     old_screens_.emplace_back(command, position);
   };
   send({command}, on_answer, end_ms);
@@ -266,7 +266,7 @@ void ToolOperators::track_out(Box& box, const Lot& lot, PhysicalJob* job) {
 }
 
 /// Links a job to the record of its confirmed track-out.
-void ToolOperators::note_record(PhysicalJob& job) {
+void ToolOperators::note_record(PhysicalJob& job, bool has_end_time) {
   if (!job.is_manual) {
     job.awaits_entry = false;
     context_.count("values typed at connected tools");
@@ -292,7 +292,7 @@ void ToolOperators::note_record(PhysicalJob& job) {
   job.awaits_entry = false;
   // Queue times run from the track-out, which a failover can delay after the operator has sent it.
   const Duration delay = true_duration(end_ms - plant_time(job.ended_at));
-  if (delay < kClockTolerance / 2) return;
+  if (has_end_time || delay < kClockTolerance / 2) return;
   context_.exempt("queue-time", "a fault delayed a prompt track-out", job.job.key);
   job.ended_at += delay;
 }

@@ -99,7 +99,7 @@ class ToolOperators {
   void send_track_in(const dispatch::TrackIn& command, const Lots& lots);
   dispatch::TrackOut make_track_out(const Lot& lot, const PhysicalJob* job);
   void track_out(Box& box, const Lot& lot, PhysicalJob* job);
-  void note_record(PhysicalJob& job);
+  void note_record(PhysicalJob& job, bool has_end_time);
   void abort(const Lot& lot, bool is_not_started);
   void log_dead_tools();
   void send(GeneratedCommand generated, OnAnswer on_answer = nullptr,
