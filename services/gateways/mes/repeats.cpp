@@ -55,9 +55,9 @@ struct IsSoAlready {
            lot.product == release.product && is_as_hot && has_ids_of(release);
   }
   bool operator()(const dispatch::HoldLot& hold) const {
+    // A future hold that is in effect is not an immediate hold, because a rework suspends it.
     return !lot.finished_ms && std::ranges::any_of(lot.holds, [&](const auto& known) {
-      return known.reason == hold.reason &&
-             (hold.at_step == 0 ? known.step <= lot.step : known.step == hold.at_step);
+      return known.reason == hold.reason && known.step == hold.at_step;
     });
   }
   bool operator()(const dispatch::ReleaseHold& release) const {

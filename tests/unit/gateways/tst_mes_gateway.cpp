@@ -405,6 +405,7 @@ class TstMesGateway : public QObject {
     post(0, "a", {}, {{"product", "A"}, {"lot", "L"}, {"wafers", 4}}, 201);
     post(0, "b", {"L", "hold"}, {{"reason", "wait"}, {"step", 2}}, 200);
     QVERIFY(plant_->run_until([&book] { return book.lot("L")->step == 2; }, seconds(60)));
+    change("L", "hold", {{"reason", "wait"}}, 409);  // Not a repeat of the future hold.
     post(0, "c", {"L", "split"}, {{"wafers", 2}, {"child", "M"}, {"reason", "x"}}, 200);
     post(0, "d", {"M", "scrap"}, {{"wafers", 1}, {"reason", "x"}}, 200);
 
