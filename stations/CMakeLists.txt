@@ -4,7 +4,7 @@ add_subdirectory(gem)
 cohort_add_library(stations LAYER stations
   SOURCES simulated/bake_plate.cpp simulated/bake_plate.h bake_trace.cpp bake_trace.h model/check.cpp model/check.h model/check_manual_line.cpp model/check_materials.cpp model/check_process_rules.cpp model/rule_limits.h model/fault_text.h model/materials.h model/equipment_kind.cpp model/equipment_kind.h model/plant_model.cpp model/plant_model.h
           model/recipe_text.cpp model/recipe_text.h model/lot_draws.h model/process_rules.h model/step_matching.cpp model/step_matching.h
-          model/model_settings.cpp model/model_settings.h model/model_differences.cpp model/model_differences.h model/moved_rules.cpp model/moved_rules.h
+          model/model_settings.cpp model/model_settings.h model/model_differences.cpp model/model_differences.h model/moved_rules.cpp model/moved_rules.h model/similar_names.h
           model/station_model.cpp model/station_model.h model/passage.cpp model/passage.h model/way.cpp model/way.h model/breakdown_calendar.h
           equipment.cpp equipment.h model/equipment_tables.cpp model/equipment_tables.h simulated/job_json.cpp simulated/job_json.h job_plan.cpp job_plan.h simulated/json_fields.cpp simulated/json_fields.h model/limits.h CUT simulated/job_controller.cpp simulated/job_controller.h simulated/machine.cpp simulated/machine.h simulated/machine_commands.cpp
           job_results.h simulated/measurement_model.cpp simulated/measurement_model.h

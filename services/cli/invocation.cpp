@@ -8,6 +8,7 @@
 
 #include "platform/config/program_flags.h"
 #include "services/cli/commands.h"
+#include "services/cli/local_plant.h"
 #include "services/cli/shared_option_rules.h"
 
 namespace cohort::cli {
@@ -43,7 +44,8 @@ std::unique_ptr<CLI::App> make_app(Invocation& invocation) {
   app->footer(kFooter);
   app->require_subcommand(1);
   config::add_program_flags(*app, "cohort");
-  app->add_option("--config", invocation.config, "the plant file")
+  app->add_option("--config", invocation.config,
+                  "the plant file (default: the one-machine plant in this folder)")
       ->envname("COHORT_CONFIG")
       ->type_name("FILE");
   app->add_option("--site", invocation.site,
@@ -202,8 +204,9 @@ std::variant<Invocation, Answered> parse_command_line(std::vector<std::string> a
                     std::string(error.what()) + "; see: " + path_of(chosen(*app)) + " --help\n"};
   }
   if (invocation.config.empty() && !invocation.offline) {
-    return Answered{Exit::kUsage,
-                    "no plant file specified; use --config FILE or set COHORT_CONFIG\n"};
+    auto local = find_local_plant(".");
+    if (!local) return Answered{Exit::kUsage, local.error().text + "\n"};
+    invocation.config = std::move(*local);
   }
   if (invocation.dry_run && !invocation.foresees) {
     return Answered{Exit::kUsage, "this command does not support --dry-run\n"};

@@ -13,6 +13,8 @@
 #include "platform/config/workstations.h"
 #include "platform/task/timeout.h"
 #include "services/cli/arguments.h"
+#include "services/cli/local_plant.h"
+#include "services/cli/plant_file/plant_new_command.h"
 #include "services/cli/words.h"
 #include "services/commands/plant_origin.h"
 #include "services/gate/session_file.h"
@@ -137,6 +139,16 @@ Exit try_sites(const Invocation& invocation, Printer& printer, const config::Pla
     const Outcome outcome = try_site(invocation, printer, plant, site);
     if (outcome.connected) return outcome.exit;
     tried += "\n  " + site_text(site, plant) + ": " + outcome.why_not;
+  }
+  if (is_one_machine_plant(plant) && invocation.socket.empty() &&
+      !config::is_workstation_bundle(plant)) {
+    const std::string command =
+        "cohort plant run " + shell_quote(harmless(invocation.config.string()));
+    std::error_code error;
+    const bool has_socket =
+        std::filesystem::exists(config::socket_path(plant, sites.front()), error);
+    if (!has_socket && !error) tried.clear();
+    tried += "\n  if the plant is stopped, start it with: " + command;
   }
   printer.problem("cannot reach any site of plant " + plant.plant.name + ":" + tried);
   return Exit::kUnreachable;

@@ -7,6 +7,8 @@
 #include <set>
 
 #include "sensors/table/column.h"
+#include "services/plant_sheets/column_inference.h"
+#include "services/plant_sheets/spec_text.h"
 
 namespace cohort::services::sheets {
 namespace {
@@ -79,7 +81,7 @@ Schema make_route_schema() {
       {kMaxWaitBefore,
        "maxwaitbefore queuetimebefore qtimebefore maxwait maxwaittime maxqueuetime queuetimelimit "
        "qtimelimit maxqtime qtime queuetime maxdelay"},
-      {kParameter, "parameter measurement measure characteristic check inspection"}};
+      {kParameter, "measurement measure characteristic parameter check inspection"}};
   add_limit_columns(schema);
   schema.push_back({kTime,
                     "processtime time duration runtime steptime proctime esttime estimatedtime "
@@ -179,13 +181,68 @@ std::vector<std::size_t> find_candidates(const std::vector<HeadingKeys>& keys,
   return found;
 }
 
-/// Chooses the labels. "Operation" holds titles if another candidate has numbers.
-std::size_t choose_op_column(const std::vector<std::size_t>& candidates, const table::Row& below) {
-  for (const std::size_t index : candidates) {
-    const std::string_view text = below.text(index);
-    if (!text.contains(' ') && std::ranges::any_of(text, table::is_digit)) return index;
+/// Drops the candidates whose cells contradict their heading. For example, "Step" may hold titles,
+/// and "Check" may hold ticks or limits.
+void drop_misfits(std::vector<std::size_t>& candidates, Column column, SheetKind kind,
+                  std::span<const table::Row> rows) {
+  if (column == Column::kOp) {
+    std::vector<std::size_t> labels = candidates;
+    std::erase_if(labels,
+                  [rows](std::size_t i) { return !has_content(rows, i, Content::kLabels); });
+    // Single words such as "CLEAN" can be labels too, but titles cannot.
+    const auto has_titles = [rows](std::size_t i) {
+      return std::ranges::any_of(rows,
+                                 [i](const table::Row& row) { return row.text(i).contains(' '); });
+    };
+    if (kind == SheetKind::kRoutes) std::erase_if(candidates, has_titles);
+    if (!labels.empty()) candidates = std::move(labels);
+  } else if (column == Column::kParameter) {
+    std::erase_if(candidates,
+                  [rows](std::size_t i) { return !has_content(rows, i, Content::kNames); });
   }
-  return candidates.front();
+}
+
+/// Corrects the choices that only the whole set of columns shows to be wrong.
+void review_limit_columns(const table::Row& header, std::span<const table::Row> rows,
+                          const std::set<std::size_t>& mapped, ColumnChoice& choice) {
+  using enum Column;
+  ColumnMap& found = choice.columns;
+  const auto is_open = [&](Column column) {
+    return found.contains(column) && !mapped.contains(found.at(column).front());
+  };
+  const auto states_limits = [&](Column column) {
+    const std::size_t index = found.at(column).front();
+    return has_content(rows, index, Content::kLimits) &&
+           std::ranges::any_of(
+               rows, [index](const table::Row& row) { return looks_like_limits(row.text(index)); });
+  };
+  const auto move = [&](Column from, Column to) {
+    const std::size_t index = found.at(from).front();
+    found.erase(from);
+    found[to].push_back(index);
+    choice.inferred.insert(index);
+  };
+  const auto has_limits = [&found] {
+    return found.contains(kSpec) || found.contains(kLsl) || found.contains(kUsl) ||
+           found.contains(kTolerance);
+  };
+  // Without an upper limit or a parameter, "Min" means minutes.
+  if (is_open(kLsl) && compact(header.text(found.at(kLsl).front())) == "min" &&
+      !found.contains(kUsl) && !found.contains(kParameter) && !found.contains(kTime)) {
+    move(kLsl, kTime);
+  }
+  if (is_open(kParameter) && !has_limits() && !found.contains(kTarget) &&
+      states_limits(kParameter)) {
+    move(kParameter, kSpec);
+  }
+  // A target with nothing to measure is a process setting.
+  if (is_open(kTarget) && !has_limits() && !found.contains(kParameter)) {
+    move(kTarget, states_limits(kTarget) ? kSpec : kInstructions);
+  }
+  if (has_limits() || found.contains(kParameter) || found.contains(kTarget)) return;
+  for (const Column column : {kUnit, kWafers, kSites}) {
+    if (is_open(column)) found.erase(column);
+  }
 }
 
 std::optional<SheetKind> parse_kind(std::string_view text) {
@@ -291,7 +348,8 @@ Settings::Settings(const SheetOptions& options, ConversionLog& log)
       units(parse_column_settings(options.units, "--unit", "routes.Time=min", log)),
       defaults(parse_column_settings(options.defaults, "--default", "routes.Route=CMOS", log)),
       fill_down(parse_column_settings(options.fill_down, "--fill-down", "routes.Tool", log)),
-      decimal_mark(options.decimal_mark) {
+      decimal_mark(options.decimal_mark),
+      previous_route(options.previous_route) {
   for (const std::string& text : options.sheets) {
     const std::size_t equals = text.find('=');
     const auto kind = parse_kind(text.substr(0, equals));
@@ -327,9 +385,10 @@ bool names_heading(const Setting& setting, std::string_view heading) {
   return wanted == compact(heading) || wanted == compact(table::split_heading(heading).name);
 }
 
-ColumnMap match_columns(const table::Row& header, const table::Row& below, SheetKind kind,
-                        const Settings& settings) {
-  ColumnMap found;
+ColumnChoice match_columns(const table::Row& header, std::span<const table::Row> rows,
+                           SheetKind kind, const Settings& settings) {
+  ColumnChoice choice;
+  ColumnMap& found = choice.columns;
   std::set<std::size_t> taken;
   for (const Setting& setting : settings.columns) {
     const bool takes_several = setting.column == Column::kInstructions ||
@@ -342,25 +401,27 @@ ColumnMap match_columns(const table::Row& header, const table::Row& below, Sheet
       if (setting.column != Column::kSequence) taken.insert(i);  // Labels can give the order too.
     }
   }
+  const std::set<std::size_t> mapped = taken;
   std::vector<HeadingKeys> keys;
   keys.reserve(header.cells.size());
   for (const table::InputCell& cell : header.cells) keys.push_back(keys_of(cell.text));
   for (const KnownColumn& known : schema_of(kind)) {
     // Further columns of instructions add to the usual one.
     if (found.contains(known.column) && known.column != Column::kInstructions) continue;
-    // On a route without measurements, "Min" means minutes.
-    const bool measures = kind != SheetKind::kRoutes || found.contains(Column::kParameter) ||
-                          find_setting(settings.defaults, kind, Column::kParameter) != nullptr;
-    if (is_limit(known.column) && !measures) continue;
-    const std::vector<std::size_t> candidates = find_candidates(keys, known, taken);
+    std::vector<std::size_t> candidates = find_candidates(keys, known, taken);
+    drop_misfits(candidates, known.column, kind, rows);
     if (candidates.empty()) continue;
-    const std::size_t index =
-        known.column == Column::kOp ? choose_op_column(candidates, below) : candidates.front();
     std::vector<std::size_t>& indexes = found[known.column];
-    indexes.insert(indexes.begin(), index);
-    taken.insert(index);
+    indexes.insert(indexes.begin(), candidates.front());
+    taken.insert(candidates.front());
   }
-  return found;
+  infer_columns(header, rows, kind, std::move(taken), choice);
+  const bool has_default_name =
+      find_setting(settings.defaults, kind, Column::kParameter) != nullptr;
+  if (kind == SheetKind::kRoutes && !has_default_name) {
+    review_limit_columns(header, rows, mapped, choice);
+  }
+  return choice;
 }
 
 std::vector<Column> missing_columns(const ColumnMap& found, SheetKind kind,

@@ -5,6 +5,8 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -85,6 +87,7 @@ struct Settings {
   std::vector<Setting> defaults;
   std::vector<Setting> fill_down;
   std::optional<table::DecimalMark> decimal_mark;
+  std::string previous_route = {};  ///< As in SheetOptions.
 };
 
 /// Returns the last setting for a column, or null if there is none.
@@ -95,10 +98,17 @@ bool names_heading(const Setting& setting, std::string_view heading);
 /// Column indexes by meaning. Only instructions, materials and unused columns can have several.
 using ColumnMap = std::map<Column, std::vector<std::size_t>>;
 
-/// Assigns the headings to columns, first by --column and then by their common names. `below` is
-/// the next row, which decides whether "Step" and "Operation" hold labels or titles.
-ColumnMap match_columns(const table::Row& header, const table::Row& below, SheetKind kind,
-                        const Settings& settings);
+struct ColumnChoice {
+  ColumnMap columns;
+  /// The columns that were chosen by single words of their headings, or by their cells.
+  std::set<std::size_t> inferred = {};
+  std::int64_t subheading_line = 0;  ///< Line of a second row of headings, or zero.
+};
+
+/// Assigns the headings to columns: by --column, then by their common names, then by inference.
+/// `rows` is a sample of the data. It is empty while the header is being searched for.
+ColumnChoice match_columns(const table::Row& header, std::span<const table::Row> rows,
+                           SheetKind kind, const Settings& settings);
 /// Returns the required columns that have neither a heading nor a --default.
 std::vector<Column> missing_columns(const ColumnMap& found, SheetKind kind,
                                     const Settings& settings);

@@ -31,6 +31,10 @@ void ConversionLog::error(std::string text) {
   add_limited(errors_, std::move(text), kMaxErrors);
 }
 
+void ConversionLog::infer(std::string text) {
+  add_limited(inferences_, std::move(text), kMaxMessages);
+}
+
 void ConversionLog::note_row(std::string_view sheet, std::int64_t row, std::string_view text) {
   add_row(sheet, row, text, false);
 }

@@ -19,6 +19,8 @@ class ConversionLog {
   /// Records input that was ignored or may have been misread.
   void warn(std::string text);
   void error(std::string text);
+  /// Records the meaning of a column whose heading is not one of the usual ones.
+  void infer(std::string text);
 
   /// Records a message that can apply to many rows. flush_rows() reports it once, with the rows.
   void note_row(std::string_view sheet, std::int64_t row, std::string_view text);
@@ -28,6 +30,7 @@ class ConversionLog {
   const std::vector<std::string>& notes() const { return notes_; }
   const std::vector<std::string>& warnings() const { return warnings_; }
   const std::vector<std::string>& errors() const { return errors_; }
+  const std::vector<std::string>& inferences() const { return inferences_; }
   bool has_errors() const { return !errors_.empty(); }
 
  private:
@@ -42,6 +45,7 @@ class ConversionLog {
   std::vector<std::string> notes_;
   std::vector<std::string> warnings_;
   std::vector<std::string> errors_;
+  std::vector<std::string> inferences_;
   std::vector<RowMessage> row_messages_;
 };
 

@@ -7,6 +7,7 @@
 #include "services/plant_sheets/flow_reader.h"
 #include "services/plant_sheets/plant_tables.h"
 #include "services/plant_sheets/plant_template.h"
+#include "services/plant_sheets/stored_options.h"
 #include "stations/config/fab_file.h"
 #include "stations/model/model_differences.h"
 
@@ -28,41 +29,48 @@ transport = "manual"
 review_quality_holds = true  # releasing a quality hold needs an engineer and a reason
 )";
 
-std::optional<stations::PlantModel> read_old_model(const ConversionTarget& target,
-                                                   ConversionLog& log) {
-  if (target.old_text.empty()) return stations::PlantModel();
+std::optional<stations::FabFile> read_old_file(const ConversionTarget& target, ConversionLog& log) {
+  if (target.old_text.empty()) return stations::FabFile();
   if (!target.old_text.contains(kSheetMark)) {
     log.error(target.path.string() +
               ": the file already exists and was not written from sheets; choose another --output");
     return std::nullopt;
   }
   auto file = stations::parse_fab_file(target.old_text, target.path);
-  if (file && !file->model.stations.empty()) return std::move(file->model);
+  if (file && !file->model.stations.empty()) return std::move(*file);
   log.error(fmt::format("cannot update {} until its errors are fixed:\n{}", target.path.string(),
                         file ? "it has no stations" : file.error().text));
   return std::nullopt;
 }
 
-/// Forgetting an option could drop a column, so a change of options is reported.
-void record_options(const ConversionTarget& target, std::string& text, ConversionLog& log) {
+/// Adds the options that `text` records to the given ones, and records the result in their place.
+SheetOptions update_options(const SheetOptions& given, bool forgets, std::string& text,
+                            ConversionLog& log) {
   const std::size_t comment = text.find(kOptionsComment);
-  if (comment == std::string::npos) return;
+  if (comment == std::string::npos) return given;
   const std::size_t start = comment + kOptionsComment.size();
   const std::size_t size = std::min(text.find_first_of("\r\n", start), text.size()) - start;
-  const std::string before = text.substr(start, size);
-  std::string now = target.options_text.empty() ? "none" : target.options_text;
-  std::ranges::replace_if(now, [](unsigned char letter) { return letter < ' '; }, ' ');
-  if (before != "none" && !now.contains(before)) {
-    log.warn("the last conversion had other options: " + before);
+  const SheetOptions reused = find_reusable_options(forgets ? "" : text.substr(start, size), given);
+  if (const std::string list = format_options(reused); list != "none") {
+    log.note(
+        fmt::format("options from the last conversion: {}; drop them with --forget-options", list));
   }
-  text.replace(start, size, now);
+  SheetOptions options = join_options(reused, given);
+  text.replace(start, size, format_options(options));
+  return options;
+}
+
+/// Returns true if the plant has one site, and no data here.
+bool has_never_run(const stations::FabFile& file, const ConversionTarget& target) {
+  return file.plant.sites.size() == 1 && target.is_missing &&
+         target.is_missing(file.plant.plant.data_directory);
 }
 
 }  // namespace
 
 std::optional<ConvertedPlant> convert_sheets(const SheetFiles& files, const SheetOptions& options,
                                              const ConversionTarget& target, ConversionLog& log) {
-  const std::optional<stations::PlantModel> before = read_old_model(target, log);
+  const std::optional<stations::FabFile> before = read_old_file(target, log);
   if (!before) return std::nullopt;
   const bool is_new = target.old_text.empty();
   std::string start = target.old_text;
@@ -70,11 +78,15 @@ std::optional<ConvertedPlant> convert_sheets(const SheetFiles& files, const Shee
     start =
         fmt::format(kNewPlant, format_plant_settings(target.plant_name, false), kOptionsComment);
   }
-  record_options(target, start, log);
-  std::optional<Flow> flow = read_flow(files, options, log);
+  SheetOptions all_options = update_options(options, target.forgets_options, start, log);
+  const std::vector<std::string> routes = PlantText(start).marked_names("fab.routes");
+  if (routes.size() == 1) all_options.previous_route = routes.front();
+  std::optional<Flow> flow = read_flow(files, all_options, log);
   if (!flow) return std::nullopt;
+  // Without lots, nothing needs what an earlier attempt has left in the file.
+  const bool is_unused = is_new || has_never_run(*before, target);
   PlantText document(start);
-  write_flow(std::move(*flow), *before, target.prunes, document, log);
+  write_flow(std::move(*flow), before->model, target.prunes || is_unused, document, log);
   if (log.has_errors()) return std::nullopt;
   std::string text = document.text();
   auto file = stations::parse_fab_file(text, target.path);
@@ -83,7 +95,8 @@ std::optional<ConvertedPlant> convert_sheets(const SheetFiles& files, const Shee
     return std::nullopt;
   }
   ConvertedPlant result{std::move(text), std::move(file->model)};
-  if (!is_new) result.changes = stations::describe_differences(*before, result.model);
+  if (!is_new) result.changes = stations::describe_differences(before->model, result.model);
+  result.is_unused = is_unused;
   return result;
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -15,17 +16,19 @@ namespace cohort::services::sheets {
 
 struct ConversionTarget {
   std::filesystem::path path;
-  std::string plant_name;     ///< Used only for a new file.
-  std::string old_text = {};  ///< The file's present content; empty for a new file.
-  /// The options that say how to read the sheets, as typed. The file records them in a comment.
-  std::string options_text = {};
-  bool prunes = false;  ///< True to remove what is no longer in the sheets.
+  std::string plant_name;        ///< Used only for a new file.
+  std::string old_text = {};     ///< The file's present content; empty for a new file.
+  bool prunes = false;           ///< True to remove what is no longer in the sheets.
+  bool forgets_options = false;  ///< True to ignore the options that the file has recorded.
+  /// Returns true if a folder does not exist. A plant without a data folder is always pruned.
+  std::function<bool(const std::filesystem::path&)> is_missing = {};
 };
 
 struct ConvertedPlant {
   std::string text;
   stations::PlantModel model;
   std::vector<std::string> changes = {};  ///< Differences from the old file; none for a new one.
+  bool is_unused = false;                 ///< True if the plant has never been started.
 };
 
 /// Returns a valid plant file, or nullopt if it has logged an error.

@@ -19,7 +19,7 @@ class FlowSheet {
 
   /// Reads all rows, and logs how each column is used. `title` is the name of the worksheet, or of
   /// the file without its extension. Requires: `settings` and `log` outlive the sheet.
-  FlowSheet(table::Table input, ColumnMap columns, SheetKind kind, std::string title,
+  FlowSheet(table::Table input, const ColumnChoice& choice, SheetKind kind, std::string title,
             const Settings& settings, ConversionLog& log);
 
   SheetKind kind() const { return kind_; }
@@ -27,6 +27,7 @@ class FlowSheet {
   const std::string& title() const { return title_; }
   const std::vector<table::Row>& rows() const { return rows_; }
   const table::Row& header() const { return table_.layout().header; }
+  const Settings& settings() const { return *settings_; }
   ConversionLog& log() const { return *log_; }
 
   /// Returns true if the column has a heading or a --default.
@@ -52,7 +53,8 @@ class FlowSheet {
   std::optional<table::Quantity> parse_part(const table::Row& row, Column column,
                                             std::string_view part) const;
   std::optional<int> count(const table::Row& row, Column column, int min, int max) const;
-  /// Parses a duration of up to a week.
+  /// Parses a duration of up to a week. An unclear process time is only a warning, because it does
+  /// not affect what may be processed.
   std::optional<double> minutes(const table::Row& row, Column column) const;
 
   /// Returns "routes.csv:5:C", or "routes.csv:5" if the sheet has no such column.
@@ -62,10 +64,11 @@ class FlowSheet {
   void error(const table::Row& row, Column column, std::string_view text) const;
 
  private:
-  void read_rows();
-  void report_columns() const;
+  void read_rows(std::int64_t subheading_line);
+  void report_columns(const ColumnChoice& choice) const;
+  std::string suggest_column(std::size_t index) const;
   std::string time_unit(Column column) const;
-  std::optional<double> parse_clock_time(const table::Row& row, Column column) const;
+  Result<double> parse_minutes(const table::Row& row, Column column) const;
 
   table::Table table_;
   ColumnMap columns_;
@@ -76,6 +79,8 @@ class FlowSheet {
   std::vector<table::Row> rows_;
 };
 
+/// Unlike table::is_missing_value(), accepts words such as "open" that can be names.
+bool is_blank_cell(std::string_view text);
 bool is_ditto_mark(std::string_view text);
 
 /// Replaces the line breaks of a wrapped cell with spaces.

@@ -7,6 +7,7 @@
 #include <cmath>
 
 #include "services/plant_sheets/names.h"
+#include "services/plant_sheets/spec_text.h"
 #include "stations/model/check.h"
 #include "stations/model/limits.h"
 
@@ -16,40 +17,11 @@ namespace {
 using stations::Measurement;
 using stations::PlannedMeasurement;
 
-bool is_verdict(std::string_view text) {
-  return table::is_one_of(
-      compact(text), {"passfail", "pf", "oknok", "okng", "gonogo", "yesno", "yn", "pass", "ok"});
-}
-
 /// Makes the spellings of a unit such as "um" comparable.
 std::string unit_key(std::string_view unit) {
   std::string key(unit);
   if (key.starts_with("\u00b5") || key.starts_with("\u03bc")) key.replace(0, 2, "u");
   return key;
-}
-
-/// Returns the position and length of the first of `marks` in `text`, or a length of zero.
-std::pair<std::size_t, std::size_t> find_mark(std::string_view text,
-                                              std::initializer_list<std::string_view> marks) {
-  for (const std::string_view mark : marks) {
-    const std::size_t at = text.find(mark);
-    if (at != std::string_view::npos) return {at, mark.size()};
-  }
-  return {0, 0};
-}
-
-std::pair<std::size_t, std::size_t> find_tolerance_mark(std::string_view text) {
-  return find_mark(text, {"\u00b1", "+/-", "+-"});
-}
-
-/// Finds the middle of "90 to 110" or "90-110", but not the minus in "-5", "1e-3" or "cm-2".
-std::pair<std::size_t, std::size_t> find_range_mark(std::string_view text) {
-  const auto mark = find_mark(text, {"...", "..", "\u2026", " to ", "\u2013", "~", " - "});
-  if (mark.first > 0) return mark;
-  for (std::size_t at = 1; at < text.size(); ++at) {
-    if (text[at] == '-' && table::is_digit(text[at - 1])) return {at, 1};
-  }
-  return {0, 0};
 }
 
 /// Collects the limits and the unit from the cells of one row.
@@ -58,10 +30,14 @@ class LimitReader {
   LimitReader(const FlowSheet& sheet, const table::Row& row, PlannedMeasurement& planned)
       : sheet_(sheet), row_(row), planned_(planned) {}
 
-  void read() {
-    for (const Column column : {Column::kSpec, Column::kTarget}) {
-      if (!sheet_.text(row_, column).empty()) read_spec(column);
+  /// `limits` is the part of the cell in `column` that belongs to this measurement.
+  void read(Column column, std::string_view limits) {
+    if (column != Column::kTarget) {
+      for (const SpecPart& part : split_spec(sheet_.text(row_, Column::kTarget))) {
+        read_spec(Column::kTarget, part.limits.empty() ? part.name : part.limits);
+      }
     }
+    if (!limits.empty()) read_spec(column, limits);
     set_limit(planned_.quantity.low, value(Column::kLsl), Column::kLsl);
     set_limit(planned_.quantity.high, value(Column::kUsl), Column::kUsl);
     const std::string_view tolerance = sheet_.text(row_, Column::kTolerance);
@@ -134,24 +110,21 @@ class LimitReader {
     set_limit(planned_.quantity.high, target + width, column);
   }
 
-  void read_spec(Column column) {
-    const std::string_view text = sheet_.text(row_, column);
-    const auto below = find_mark(text, {"<=", "\u2264", "<", "max."});
-    const auto above = find_mark(text, {">=", "\u2265", ">", "min."});
+  void read_spec(Column column, std::string_view text) {
     if (const auto [at, size] = find_tolerance_mark(text); size > 0) {
-      planned_.target = value(column, text.substr(0, at));
-      if (!planned_.target) return;
+      if (at > 0) planned_.target = value(column, text.substr(0, at));
+      if (at > 0 && !planned_.target) return;
       apply_tolerance(sheet_.parse_part(row_, column, text.substr(at + size)), column);
-    } else if (below.second > 0 && below.first == 0) {
-      set_limit(planned_.quantity.high, value(column, text.substr(below.second)), column);
-    } else if (above.second > 0 && above.first == 0) {
-      set_limit(planned_.quantity.low, value(column, text.substr(above.second)), column);
+    } else if (text.starts_with('<')) {
+      set_limit(planned_.quantity.high, value(column, text.substr(1)), column);
+    } else if (text.starts_with('>')) {
+      set_limit(planned_.quantity.low, value(column, text.substr(1)), column);
     } else if (const auto range = find_range_mark(text); range.second > 0) {
       set_limit(planned_.quantity.low, value(column, text.substr(0, range.first)), column);
       set_limit(planned_.quantity.high, value(column, text.substr(range.first + range.second)),
                 column);
     } else {
-      planned_.target = value(column);
+      planned_.target = text == sheet_.text(row_, column) ? value(column) : value(column, text);
     }
   }
 
@@ -175,12 +148,11 @@ class LimitReader {
   PlannedMeasurement& planned_;
 };
 
-bool has_numeric_limits(const FlowSheet& sheet, const table::Row& row) {
-  using enum Column;
-  return std::ranges::any_of(
-      std::array{kLsl, kTarget, kUsl, kTolerance, kSpec}, [&](Column column) {
-        return !sheet.cell(row, column).empty() && !is_verdict(sheet.cell(row, column));
-      });
+bool has_limit_cell(const FlowSheet& sheet, const table::Row& row,
+                    std::initializer_list<Column> columns) {
+  return std::ranges::any_of(columns, [&](Column column) {
+    return !sheet.cell(row, column).empty() && !is_verdict(sheet.cell(row, column));
+  });
 }
 
 /// Replaces the characters that separate the parts of NAME@SLOT=VALUE,VALUE.
@@ -199,23 +171,104 @@ std::string read_parameter_name(const FlowSheet& sheet, const table::Row& row,
   return name;
 }
 
-void read_sample(const FlowSheet& sheet, const table::Row& row, PlannedMeasurement& planned) {
-  const std::string_view wafers = sheet.text(row, Column::kWafers);
-  if (table::is_one_of(compact(wafers), {"all", "each", "every", "allwafers"}) ||
-      wafers == "100%") {
-    planned.wafers = PlannedMeasurement::kAllWafers;
-  } else {
-    planned.wafers = static_cast<std::uint8_t>(
-        sheet.count(row, Column::kWafers, 1, stations::limits::kMaxSampledWafers).value_or(1));
-  }
-  planned.sites = static_cast<std::uint16_t>(
-      sheet.count(row, Column::kSites, 1, stations::limits::kMaxTypedSites).value_or(1));
+/// Finds the count in a sampling plan such as "2 wafers x 5 sites", in either of the two columns.
+std::optional<int> find_sample_count(const FlowSheet& sheet, const table::Row& row,
+                                     std::initializer_list<std::string_view> nouns, int max) {
   for (const Column column : {Column::kWafers, Column::kSites}) {
-    if (!sheet.text(row, column).empty()) continue;
+    const std::vector<std::string> words = words_of(sheet.text(row, column));
+    for (std::size_t i = 0; i + 1 < words.size(); ++i) {
+      if (!table::is_one_of(words[i + 1], nouns)) continue;
+      const auto number = table::parse_integer(words[i], table::DecimalMark::kPoint);
+      if (number && number->value >= 1 && number->value <= max) {
+        return static_cast<int>(number->value);
+      }
+    }
+  }
+  return std::nullopt;
+}
+
+void read_sample(const FlowSheet& sheet, const table::Row& row, PlannedMeasurement& planned) {
+  namespace limits = stations::limits;
+  auto wafers =
+      find_sample_count(sheet, row, {"wafer", "wafers", "wfr", "wfrs"}, limits::kMaxSampledWafers);
+  auto sites = find_sample_count(sheet, row, {"site", "sites", "point", "points", "pt", "pts"},
+                                 limits::kMaxTypedSites);
+  const bool is_in_words = wafers || sites;
+  const auto is_count = [&](Column column) {
+    return !is_in_words || std::ranges::all_of(sheet.text(row, column), table::is_digit);
+  };
+  const std::vector<std::string> words = words_of(sheet.text(row, Column::kWafers));
+  if (!wafers && !words.empty() &&
+      (table::is_one_of(words.front(), {"all", "each", "every"}) ||
+       sheet.text(row, Column::kWafers) == "100%")) {
+    wafers = PlannedMeasurement::kAllWafers;
+  }
+  if (!wafers && is_count(Column::kWafers)) {
+    wafers = sheet.count(row, Column::kWafers, 1, limits::kMaxSampledWafers);
+  }
+  if (!sites && is_count(Column::kSites)) {
+    sites = sheet.count(row, Column::kSites, 1, limits::kMaxTypedSites);
+  }
+  planned.wafers = static_cast<std::uint8_t>(wafers.value_or(1));
+  planned.sites = static_cast<std::uint16_t>(sites.value_or(1));
+  for (const Column column : {Column::kWafers, Column::kSites}) {
+    if (column == Column::kWafers ? wafers.has_value() : sites.has_value()) continue;
     sheet.log().note_row(sheet.name(), row.line,
                          fmt::format("{} is 1 by default; change it with --default {}=N",
                                      name_of(column), sheet.option_name(column)));
   }
+}
+
+/// Adds one measurement. `part` comes from the cell in `column`, and is empty if there is none.
+void add_quantity(const FlowSheet& sheet, const table::Row& row, std::string_view name,
+                  Column column, const SpecPart& part, FlowStep& step) {
+  using enum Column;
+  PlannedMeasurement planned;
+  Measurement& quantity = planned.quantity;
+  quantity.unit = sheet.text(row, kUnit);
+  // Beside a unit of its own, "Thickness (center)" has a qualifier in its brackets.
+  table::Heading heading = table::split_heading(name);
+  const bool has_own_unit = !part.limits.empty() && !table::is_digit(part.limits.back()) &&
+                            !part.limits.ends_with('%') && !part.limits.contains(heading.unit);
+  if (quantity.unit.empty() ? has_own_unit : quantity.unit != heading.unit) {
+    heading = {std::string(name), {}};
+  }
+  if (quantity.unit.empty()) quantity.unit = heading.unit;
+  quantity.name = read_parameter_name(sheet, row, heading.name);
+  const bool has_limits = !part.limits.empty() ||
+                          has_limit_cell(sheet, row, {kLsl, kUsl, kTolerance}) ||
+                          (column != kTarget && has_limit_cell(sheet, row, {kTarget}));
+  const bool is_visual = !part.name.empty() || compact(name).contains("visual");
+  if (is_verdict(quantity.unit) || is_verdict(sheet.cell(row, kSpec)) ||
+      is_verdict(sheet.cell(row, kTarget)) || (is_visual && !has_limits)) {
+    quantity = {quantity.name, std::string(stations::kPassFailUnit), stations::kPass,
+                stations::kPass};
+    if (has_limits) sheet.error(row, kUnit, "a pass/fail check cannot have numeric limits");
+    sheet.log().note_row(sheet.name(), row.line, "the result is pass or fail");
+  } else {
+    quantity.low = -Measurement::kNoLimit;
+    quantity.high = Measurement::kNoLimit;
+    LimitReader(sheet, row, planned).read(column, part.limits);
+  }
+  read_sample(sheet, row, planned);
+  step.spec.measures.push_back(std::move(planned));
+  if (!check_step_spec(sheet, row, step.spec)) step.spec.measures.pop_back();
+}
+
+/// Names a measurement that the Parameter column does not name.
+std::string derive_parameter_name(const FlowSheet& sheet, const table::Row& row,
+                                  const SpecPart& part, const FlowStep& step) {
+  const auto fits = [&step](const std::string& name) {
+    return !name.empty() && name.size() <= stations::limits::kNameBytes && !is_verdict(name) &&
+           std::ranges::none_of(step.spec.measures, [&name](const PlannedMeasurement& other) {
+             return other.quantity.name == name;
+           });
+  };
+  if (fits(part.name)) return part.name;
+  sheet.log().note_row(sheet.name(), row.line,
+                       "the measurement has no name, so it gets its step's title or a number");
+  const std::string title = single_line(sheet.cell(row, Column::kTitle));
+  return fits(title) ? title : fmt::format("Result {}", step.spec.measures.size() + 1);
 }
 
 std::vector<std::string> route_names(const std::vector<FlowRoute>& routes) {
@@ -256,39 +309,42 @@ void add_to_routes(const FlowSheet& sheet, const table::Row& row, std::string_vi
 
 }  // namespace
 
+bool has_measurement(const FlowSheet& sheet, const table::Row& row) {
+  using enum Column;
+  return std::ranges::any_of(std::array{kParameter, kLsl, kTarget, kUsl, kTolerance, kSpec},
+                             [&](Column column) { return !sheet.cell(row, column).empty(); });
+}
+
 void add_measurement(const FlowSheet& sheet, const table::Row& row, FlowStep& step) {
-  const bool has_limits = has_numeric_limits(sheet, row);
-  const std::string_view text =
-      has_limits ? sheet.text(row, Column::kParameter) : sheet.cell(row, Column::kParameter);
-  if (text.empty()) {
-    if (!has_limits && sheet.kind() == SheetKind::kRoutes) return;
-    return sheet.error(
-        row, Column::kParameter,
-        fmt::format("the measurement has no name; enter one, or add --default {}=NAME",
-                    sheet.option_name(Column::kParameter)));
+  if (!has_measurement(sheet, row)) {
+    if (sheet.kind() == SheetKind::kRoutes) return;
+    return sheet.error(row, Column::kParameter, "the measurement has no name; enter one");
   }
-  PlannedMeasurement planned;
-  Measurement& quantity = planned.quantity;
-  quantity.unit = sheet.text(row, Column::kUnit);
-  // Beside a unit of its own, "Thickness (center)" has a qualifier in its brackets.
-  table::Heading heading = table::split_heading(text);
-  if (!quantity.unit.empty() && quantity.unit != heading.unit) heading = {std::string(text), {}};
-  if (quantity.unit.empty()) quantity.unit = heading.unit;
-  quantity.name = read_parameter_name(sheet, row, heading.name);
-  if (is_verdict(quantity.unit) || is_verdict(sheet.cell(row, Column::kSpec)) ||
-      is_verdict(sheet.cell(row, Column::kTarget))) {
-    quantity = {quantity.name, std::string(stations::kPassFailUnit), stations::kPass,
-                stations::kPass};
-    if (has_limits) sheet.error(row, Column::kUnit, "a pass/fail check cannot have numeric limits");
-  } else {
-    quantity.low = -Measurement::kNoLimit;
-    quantity.high = Measurement::kNoLimit;
-    LimitReader(sheet, row, planned).read();
+  const Column column = sheet.text(row, Column::kSpec).empty() ? Column::kTarget : Column::kSpec;
+  const std::string_view cell = sheet.text(row, column);
+  std::vector<SpecPart> parts = split_spec(cell);
+  // The operator needs whatever the cell says besides names and limits.
+  if (std::ranges::any_of(parts, [](const SpecPart& part) {
+        return part.has_remark || (part.limits.empty() && !is_verdict(part.name));
+      })) {
+    std::string& instructions = step.spec.instructions;
+    instructions += fmt::format("{}Spec: {}", instructions.empty() ? "" : "\n", single_line(cell));
   }
-  read_sample(sheet, row, planned);
-  step.spec.measures.push_back(std::move(planned));
-  if (check_step_spec(sheet, row, step.spec)) return;
-  step.spec.measures.pop_back();
+  if (parts.empty()) parts.emplace_back();
+  const std::string_view parameter = sheet.text(row, Column::kParameter);
+  std::vector<std::string> names = split_cell(parameter, {";", "\n", ",", " / ", " and ", " & "});
+  if (parts.size() == 1 && !parameter.empty()) names = {std::string(parameter)};
+  if (parts.size() > 1) {
+    sheet.log().note_row(sheet.name(), row.line, "the cell of limits gives several measurements");
+  }
+  const bool is_named = names.size() == parts.size();
+  for (std::size_t i = 0; i < parts.size(); ++i) {
+    const bool takes_parameter = i == 0 && !parameter.empty() && parts[i].name.empty();
+    std::string name(parameter);
+    if (is_named) name = names[i];
+    if (!is_named && !takes_parameter) name = derive_parameter_name(sheet, row, parts[i], step);
+    add_quantity(sheet, row, name, column, parts[i], step);
+  }
 }
 
 bool check_step_spec(const FlowSheet& sheet, const table::Row& row,
@@ -311,8 +367,8 @@ void read_measurement_sheet(const FlowSheet& sheet, std::vector<FlowRoute>& rout
   std::string op;
   table::Row above;
   for (table::Row row : sheet.rows()) {
-    if (row.filled_cells() == 1 && sheet.cell(row, Column::kParameter).empty() &&
-        sheet.cell(row, Column::kRoute).empty() && !has_numeric_limits(sheet, row)) {
+    if (row.filled_cells() == 1 && sheet.cell(row, Column::kRoute).empty() &&
+        !has_measurement(sheet, row)) {
       sheet.log().warn_row(sheet.name(), row.line, "not used, because there is no measurement");
       continue;
     }

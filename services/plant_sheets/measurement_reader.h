@@ -6,7 +6,10 @@
 
 namespace cohort::services::sheets {
 
-/// Adds the row's measurement, if it has one, to the step. The row can be on a route sheet or on a
+/// Returns true if the row names a parameter or has limits.
+bool has_measurement(const FlowSheet& sheet, const table::Row& row);
+
+/// Adds the row's measurements, if it has any, to the step. The row can be on a route sheet or on a
 /// measurement sheet.
 void add_measurement(const FlowSheet& sheet, const table::Row& row, FlowStep& step);
 

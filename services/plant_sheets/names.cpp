@@ -58,6 +58,21 @@ std::string to_valid_name(std::string_view text, NameStyle style) {
   return name;
 }
 
+std::string spelling_key(std::string_view text) {
+  const std::string name = table::lowercase(to_valid_name(text, NameStyle::kTool));
+  std::string key;
+  for (std::size_t i = 0; i < name.size(); ++i) {
+    const bool separates_digits = !key.empty() && table::is_digit(key.back()) &&
+                                  i + 1 < name.size() && table::is_digit(name[i + 1]);
+    if (name[i] != '-' && name[i] != '_') {
+      key += name[i];
+    } else if (separates_digits) {
+      key += '-';
+    }
+  }
+  return key;
+}
+
 std::string NameTable::add(std::string_view text, const std::string& location, ConversionLog& log) {
   std::string name = to_valid_name(text, style_);
   const auto [entry, is_new] = texts_.try_emplace(name, text);
@@ -68,6 +83,10 @@ std::string NameTable::add(std::string_view text, const std::string& location, C
     log.error(fmt::format("{}: the {} names '{}' and '{}' would both become {}; change one of them",
                           location, what_, table::excerpt(entry->second), table::excerpt(text),
                           name));
+  } else if (name != text && std::ranges::equal(text, name, [](char from, char to) {
+               return from == to || from == ' ';
+             })) {
+    log.note(fmt::format("spaces in {} names become hyphens", what_));
   } else if (is_new && name != text) {
     log.note(fmt::format("{}: {} '{}' is not a valid name, and becomes {}", location, what_,
                          table::excerpt(text), name));

@@ -1,4 +1,4 @@
-/// Turns the names in a sheet into names that a plant file accepts. Private to this library.
+/// Turns the names in a sheet into names that a plant file accepts.
 #pragma once
 
 #include <cstdint>
@@ -17,6 +17,10 @@ enum class NameStyle : std::uint8_t {
 
 /// Returns `text` if it is valid, or else the closest valid name, which may be empty.
 std::string to_valid_name(std::string_view text, NameStyle style);
+
+/// Returns a form in which the spellings of one name are equal, such as "Wet Bench #1", "wetbench1"
+/// and "Wet-Bench-1".
+std::string spelling_key(std::string_view text);
 
 /// The names of one kind. Logs each rename once, and an error if two texts would get the same name.
 class NameTable {

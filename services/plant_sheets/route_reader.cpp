@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "services/plant_sheets/column_inference.h"
 #include "services/plant_sheets/measurement_reader.h"
 #include "stations/model/limits.h"
 
@@ -18,6 +19,10 @@ std::optional<double> label_number(std::string_view label) {
   return number && number->unit.empty() ? std::optional(number->value) : std::nullopt;
 }
 
+bool is_label_like(std::string_view text) {
+  return !text.contains(' ') && std::ranges::any_of(text, table::is_digit);
+}
+
 /// The names that all route sheets share.
 struct RouteNames {
   NameTable routes{"route", NameStyle::kLabel};
@@ -29,13 +34,24 @@ struct RouteNames {
 class RouteReader {
  public:
   RouteReader(const FlowSheet& sheet, ToolList& tools, RouteNames& names,
-              std::vector<FlowRoute>& routes)
-      : sheet_(sheet), log_(sheet.log()), tools_(tools), names_(names), routes_(routes) {}
+              std::vector<FlowRoute>& routes, std::string previous_name)
+      : sheet_(sheet),
+        log_(sheet.log()),
+        tools_(tools),
+        names_(names),
+        routes_(routes),
+        previous_name_(std::move(previous_name)) {}
 
   void read() {
     warn_about_wait_heading();
-    for (table::Row row : sheet_.rows()) {
-      if (read_title(row)) continue;
+    survey_rows();
+    for (std::size_t i = 0; i < sheet_.rows().size(); ++i) {
+      table::Row row = sheet_.rows()[i];
+      if (is_footer(row)) {
+        log_.note_row(sheet_.name(), row.line, "not used (below the last operation)");
+        continue;
+      }
+      if (read_title(row) || read_numbered_title(i)) continue;
       if (!select_route(row)) return;
       if (continues_step(row)) {
         log_.note_row(sheet_.name(), row.line, "the row continues the operation above");
@@ -72,6 +88,69 @@ class RouteReader {
     }
   }
 
+  bool is_signature(const table::Row& row) const {
+    const auto first = std::ranges::find_if(
+        row.cells, [](const table::InputCell& cell) { return !cell.text.empty(); });
+    if (first == row.cells.end() || label_number(sheet_.cell(row, Column::kOp))) return false;
+    const std::vector<std::string> words = words_of(first->text);
+    return !words.empty() &&
+           table::is_one_of(words.front(), {"approved", "prepared", "reviewed", "signed",
+                                            "signature", "author", "date", "total"});
+  }
+
+  /// Finds the last operation, and how many have no tool.
+  void survey_rows() {
+    std::size_t with_tool = 0;
+    std::size_t without_tool = 0;
+    for (const table::Row& row : sheet_.rows()) {
+      const bool is_numbered = is_label_like(sheet_.cell(row, Column::kOp));
+      if (is_signature(row)) continue;
+      if (sheet_.cell(row, Column::kTool).empty() && !is_numbered) continue;
+      last_step_line_ = row.line;
+      ++(has_empty_tool_cell(row) ? without_tool : with_tool);
+    }
+    may_have_merged_tools_ = 3 * without_tool > with_tool;
+  }
+
+  bool has_empty_tool_cell(const table::Row& row) const {
+    return std::ranges::all_of(sheet_.indexes(Column::kTool),
+                               [&row](std::size_t index) { return row.text(index).empty(); });
+  }
+
+  /// Returns true for signatures and notes that follow the route.
+  bool is_footer(const table::Row& row) const {
+    if (last_step_line_ == 0 || row.line <= last_step_line_) return false;
+    if (is_signature(row)) return true;
+    const std::string_view first = row.text(0);
+    const bool repeats_step = !first.empty() && first == step_row_.text(0);
+    return !first.empty() && !repeats_step && !has_measurement(sheet_, row) &&
+           sheet_.cell(row, Column::kMaterial).empty();
+  }
+
+  /// Handles a row such as "2, Lithography" above the operations 2.1, 2.2 and so on.
+  bool read_numbered_title(std::size_t index) {
+    const table::Row& row = sheet_.rows()[index];
+    std::string label(sheet_.cell(row, Column::kOp));
+    if (label.ends_with(".0")) label.resize(label.size() - 2);
+    const std::string_view title = sheet_.cell(row, Column::kTitle);
+    if (row.filled_cells() != 2 || label.empty() || title.empty() ||
+        index + 1 == sheet_.rows().size() ||
+        !sheet_.cell(sheet_.rows()[index + 1], Column::kOp).starts_with(label + ".")) {
+      return false;
+    }
+    start_module(row, title);
+    return true;
+  }
+
+  void start_module(const table::Row& row, std::string_view title) {
+    if (!sheet_.has(Column::kModule) && title.size() <= limits::kNameBytes) {
+      next_module_ = single_line(title);
+      log_.note_row(sheet_.name(), row.line, "read as the title of a module");
+    } else {
+      log_.warn_row(sheet_.name(), row.line, "not used, because the row has only a title");
+    }
+  }
+
   /// Handles a row that only names a route or module, or has totals. Returns false for other rows.
   bool read_title(const table::Row& row) {
     const auto is_filled = [](const table::InputCell& cell) { return !cell.text.empty(); };
@@ -88,12 +167,9 @@ class RouteReader {
       route_text_ = text;
     } else if (text == sheet_.cell(row, Column::kModule)) {
       next_module_ = single_line(text);
-    } else if (text == sheet_.cell(row, Column::kOp) && !label_number(text)) {
-      const bool is_module = !sheet_.has(Column::kModule) && text.size() <= limits::kNameBytes;
-      if (is_module) next_module_ = single_line(text);
-      log_.warn_row(sheet_.name(), row.line,
-                    is_module ? "read as the title of a module, not as an operation"
-                              : "not used, because the row has only a title");
+    } else if ((text == sheet_.cell(row, Column::kOp) && !label_number(text)) ||
+               text == sheet_.cell(row, Column::kTitle)) {
+      start_module(row, text);
     } else {
       return false;
     }
@@ -101,6 +177,7 @@ class RouteReader {
   }
 
   std::string default_route_name() const {
+    if (!previous_name_.empty()) return previous_name_;
     const bool is_generic =
         table::is_one_of(compact(sheet_.title()), {"route", "routes", "sheet1"});
     const std::string name = to_valid_name(sheet_.title(), NameStyle::kLabel);
@@ -192,13 +269,20 @@ class RouteReader {
   void add_step(const table::Row& row) {
     FlowRoute& route = routes_[route_];
     FlowStep step{.location = sheet_.location(row, Column::kRecipe), .op = read_label(row, route)};
-    if (sheet_.text(row, Column::kTool).empty()) {
+    if (!sheet_.text(row, Column::kTool).empty()) {
+      step.tools = tools_.resolve(sheet_, row);
+    } else if (!has_empty_tool_cell(row) || !may_have_merged_tools_) {
+      step.tools = tools_.placeholder();
+      log_.warn_row(
+          sheet_.name(), row.line,
+          fmt::format("no tool, so the operation is tracked at the station {}; for merged "
+                      "cells, add --fill-down routes.Tool",
+                      *step.tools.begin()));
+    } else {
       sheet_.error(
           row, Column::kTool,
           "the operation has no tool; enter one, or add --fill-down routes.Tool for merged "
           "cells or --default routes.Tool=NAME");
-    } else {
-      step.tools = tools_.resolve(sheet_, row);
     }
     if (const std::string_view recipe = sheet_.text(row, Column::kRecipe); !recipe.empty()) {
       step.recipe = names_.recipes.add(recipe, step.location, log_);
@@ -220,6 +304,11 @@ class RouteReader {
     step.spec.mask = single_line(sheet_.text(row, Column::kMask));
     read_module(row, step);
     step.spec.instructions = sheet_.text(row, Column::kTitle);
+    // A recipe cell such as "1000 C, 45 min, dry O2" says more than its name can keep.
+    if (const std::string_view recipe = sheet_.text(row, Column::kRecipe); recipe.contains(", ")) {
+      step.spec.instructions +=
+          fmt::format("{}{}", step.spec.instructions.empty() ? "" : "\n", recipe);
+    }
     add_details(row, step);
     route.steps.push_back(std::move(step));
   }
@@ -246,15 +335,12 @@ class RouteReader {
   }
 
   void add_instructions(const table::Row& row, std::string& instructions) {
-    const std::vector<std::size_t> indexes = sheet_.indexes(Column::kInstructions);
-    for (const std::size_t index : indexes) {
+    for (const std::size_t index : sheet_.indexes(Column::kInstructions)) {
       std::string text(sheet_.cell_at(row, index));
       if (text.empty()) continue;
       // A cell such as "950" means nothing without its heading.
-      const bool is_number = table::classify_number(text).shape != table::NumberShape::kNotANumber;
-      if (sheet_.is_mapped(Column::kInstructions, index) && (is_number || indexes.size() > 1)) {
-        text.insert(0, std::string(sheet_.header().text(index)) + ": ");
-      }
+      const std::string heading = single_line(sheet_.header().text(index));
+      if (!is_prose_heading(heading)) text.insert(0, heading + ": ");
       if (instructions == text || instructions.ends_with("\n" + text)) continue;
       instructions += (instructions.empty() ? "" : "\n") + text;
     }
@@ -266,6 +352,9 @@ class RouteReader {
   ToolList& tools_;
   RouteNames& names_;
   std::vector<FlowRoute>& routes_;
+  std::string previous_name_;  ///< The route's name in the last conversion; may be empty.
+  std::int64_t last_step_line_ = 0;
+  bool may_have_merged_tools_ = false;
   std::size_t route_ = kNoRoute;  ///< Index of the current route.
   std::string route_text_;
   std::string module_;
@@ -365,7 +454,10 @@ std::vector<FlowRoute> read_routes(const std::vector<FlowSheet>& sheets, ToolLis
   for (const FlowSheet& sheet : sheets) {
     if (sheet.kind() != SheetKind::kRoutes) continue;
     const std::size_t first = routes.size();
-    RouteReader(sheet, tools, names, routes).read();
+    // Saving the only route sheet under another name must not create a second product.
+    const bool is_alone = std::ranges::count(sheets, SheetKind::kRoutes, &FlowSheet::kind) == 1;
+    RouteReader(sheet, tools, names, routes, is_alone ? sheet.settings().previous_route : "")
+        .read();
     if (!sheet.has(Column::kOp)) {
       sheet.log().warn(sheet.name() +
                        ": there are no operation labels, so commands need --step; if a column has "

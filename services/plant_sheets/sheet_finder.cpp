@@ -5,10 +5,13 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "services/plant_sheets/names.h"
+
 namespace cohort::services::sheets {
 namespace {
 
 constexpr std::size_t kMaxSheets = 200;
+constexpr std::size_t kMaxSampleRows = 1'000;
 
 /// A text file, or one worksheet of a workbook.
 struct SheetSource {
@@ -23,8 +26,10 @@ struct SheetSource {
 
 struct OpenedSheet {
   table::Table input;
-  ColumnMap columns;
+  ColumnChoice choice;
   SheetKind kind = SheetKind::kRoutes;
+  std::vector<table::Row> sample = {};  ///< The first rows with more than one cell.
+  std::string title = {};
 };
 
 /// Returns the last --sheet option that gives one of these names, or null.
@@ -84,9 +89,10 @@ std::optional<SheetKind> kind_from_title(std::string_view title) {
     };
     if (std::ranges::any_of(words, is_known)) kinds.push_back(kind);
   };
-  suggest(SheetKind::kRoutes, {"route", "routes", "flow", "flows", "traveler", "runsheet"});
-  suggest(SheetKind::kTools, {"tools", "equipment", "machines"});
-  suggest(SheetKind::kMeasurements, {"measurements", "specs", "limits"});
+  suggest(SheetKind::kRoutes,
+          {"route", "routes", "flow", "flows", "traveler", "traveller", "runsheet"});
+  suggest(SheetKind::kTools, {"tool", "tools", "toolset", "equipment", "machines"});
+  suggest(SheetKind::kMeasurements, {"measurements", "specs", "limits", "spc", "metrology"});
   suggest(SheetKind::kWip, {"wip"});
   return kinds.size() == 1 ? std::optional(kinds.front()) : std::nullopt;
 }
@@ -102,13 +108,40 @@ bool is_row_of_units(const table::Row& row) {
   return std::ranges::any_of(row.cells, is_unit) && std::ranges::all_of(row.cells, fits);
 }
 
+/// Returns true for a second row of headings, such as "Min" and "Max" below a merged "Spec".
+bool is_row_of_subheadings(const table::Row& row) {
+  const auto is_limit_word = [](const table::InputCell& cell) {
+    const std::vector<std::string> words = words_of(cell.text);
+    return !words.empty() && words.size() <= 2 &&
+           table::is_one_of(words.front(), {"min", "max", "lsl", "usl", "lower", "upper", "low",
+                                            "high", "target", "nominal", "nom"});
+  };
+  return std::ranges::count_if(row.cells, is_limit_word) >= 2 &&
+         std::ranges::none_of(row.cells, [](const table::InputCell& cell) {
+           return std::ranges::any_of(cell.text, table::is_digit);
+         });
+}
+
+table::Row merge_headings(table::Row header, const table::Row& below) {
+  if (!is_row_of_subheadings(below)) return header;
+  header.cells.resize(std::max(header.cells.size(), below.cells.size()));
+  for (std::size_t i = 0; i < below.cells.size(); ++i) {
+    if (!below.text(i).empty()) header.cells[i] = below.cells[i];
+  }
+  return header;
+}
+
 /// Opens a source whose header has at least `min_columns` known headings.
 Result<OpenedSheet> open_as(const SheetSource& source, SheetKind kind, std::size_t min_columns,
                             bool needs_required, const Settings& settings) {
   const auto is_header = [&](const table::Row& row, const table::Row& below) {
-    const ColumnMap columns = match_columns(row, below, kind, settings);
-    return columns.size() >= min_columns &&
-           (!needs_required || missing_columns(columns, kind, settings).empty());
+    const ColumnChoice choice = match_columns(merge_headings(row, below), {}, kind, settings);
+    // Single words of a data row can look like headings, but its numbers cannot.
+    const bool has_number = std::ranges::any_of(row.cells, [](const table::InputCell& cell) {
+      return !cell.text.empty() && std::ranges::all_of(cell.text, table::is_digit);
+    });
+    return choice.columns.size() >= min_columns + (has_number ? choice.inferred.size() : 0) &&
+           (!needs_required || missing_columns(choice.columns, kind, settings).empty());
   };
   auto input = table::Table::open(source.file, {.sheet = source.worksheet,
                                                 .decimal_mark = settings.decimal_mark,
@@ -116,12 +149,24 @@ Result<OpenedSheet> open_as(const SheetSource& source, SheetKind kind, std::size
                                                 .is_unit_row = is_row_of_units});
   if (!input) return std::unexpected(input.error());
   // Section titles have a single cell, and say nothing about the columns.
-  table::Row first;
-  while (input->next(first).value_or(false) && first.filled_cells() < 2) {
+  std::vector<table::Row> sample;
+  for (table::Row row; sample.size() < kMaxSampleRows && input->next(row).value_or(false);) {
+    if (row.filled_cells() > 1) sample.push_back(row);
   }
   input->rewind();
-  ColumnMap columns = match_columns(input->layout().header, first, kind, settings);
-  return OpenedSheet{std::move(*input), std::move(columns), kind};
+  table::Row header = input->layout().header;
+  std::int64_t subheading_line = 0;
+  if (!sample.empty() && is_row_of_subheadings(sample.front())) {
+    header = merge_headings(std::move(header), sample.front());
+    subheading_line = sample.front().line;
+    sample.erase(sample.begin());
+  }
+  ColumnChoice choice = match_columns(header, sample, kind, settings);
+  choice.subheading_line = subheading_line;
+  if (needs_required && !missing_columns(choice.columns, kind, settings).empty()) {
+    return make_error(Errc::kRefused, "the cells do not fit the headings");
+  }
+  return OpenedSheet{std::move(*input), std::move(choice), kind, std::move(sample), source.title};
 }
 
 void explain_missing_header(const SheetSource& source, SheetKind kind, const Settings& settings,
@@ -130,10 +175,10 @@ void explain_missing_header(const SheetSource& source, SheetKind kind, const Set
   ColumnMap columns;
   if (auto partial = open_as(source, kind, 2, false, settings)) {
     input.emplace(std::move(partial->input));
-    columns = std::move(partial->columns);
+    columns = std::move(partial->choice.columns);
   } else if (auto plain = table::Table::open(source.file, {.sheet = source.worksheet})) {
     input.emplace(std::move(*plain));
-    columns = match_columns(input->layout().header, {}, kind, settings);
+    columns = match_columns(input->layout().header, {}, kind, settings).columns;
   } else {
     return log.error(fmt::format("{}; to skip this sheet, add --sheet 'unused={}'",
                                  plain.error().text, source.title));
@@ -142,7 +187,13 @@ void explain_missing_header(const SheetSource& source, SheetKind kind, const Set
   for (const table::InputCell& cell : input->layout().header.cells) {
     if (!cell.text.empty()) headings.push_back("'" + table::excerpt(cell.text) + "'");
   }
-  for (const Column column : missing_columns(columns, kind, settings)) {
+  const std::vector<Column> missing = missing_columns(columns, kind, settings);
+  if (missing.empty()) {
+    log.error(
+        fmt::format("{}: the cells do not fit the headings {}; name the columns with --column",
+                    input->name(), format_some(headings, 30)));
+  }
+  for (const Column column : missing) {
     log.error(fmt::format(
         "{0}:{1}: no heading is recognized as {2}; name it with --column '{3}.{2}=HEADING', or "
         "skip the sheet with --sheet 'unused={4}'. The headings are {5}",
@@ -153,8 +204,8 @@ void explain_missing_header(const SheetSource& source, SheetKind kind, const Set
 
 std::optional<OpenedSheet> open_known(const SheetSource& source, SheetKind kind,
                                       const Settings& settings, ConversionLog& log) {
-  // A title row can contain one known word, so prefer a row with two.
-  for (const std::size_t min_columns : {std::size_t{2}, std::size_t{1}}) {
+  // A title row can contain known words too, so prefer a row with many.
+  for (std::size_t min_columns = 4; min_columns > 0; --min_columns) {
     auto opened = open_as(source, kind, min_columns, true, settings);
     if (opened) return std::move(*opened);
     if (opened.error().code == Errc::kRefused) continue;
@@ -170,8 +221,14 @@ std::optional<OpenedSheet> open_by_headings(const SheetSource& source, const Set
   using enum SheetKind;
   std::optional<OpenedSheet> best;
   for (const SheetKind kind : {kWip, kMeasurements, kTools, kRoutes, kProducts}) {
-    auto opened = open_as(source, kind, 2, true, settings);
-    if (!opened || (best && best->columns.size() >= opened->columns.size())) continue;
+    auto opened = open_as(source, kind, 4, true, settings);
+    if (!opened) opened = open_as(source, kind, 2, true, settings);
+    if (!opened || (best && best->choice.columns.size() >= opened->choice.columns.size())) continue;
+    // A list of masks or chemicals can name tools too, but has no operations.
+    if (kind == kRoutes && !opened->choice.columns.contains(Column::kOp) &&
+        !opened->choice.inferred.empty()) {
+      continue;
+    }
     best.emplace(std::move(*opened));
   }
   return best;
@@ -205,6 +262,37 @@ std::optional<OpenedSheet> open_source(const SheetSource& source, bool is_only_s
     return opened ? std::move(opened) : open_known(source, *kind, settings, log);
   }
   return std::nullopt;
+}
+
+/// Takes the tools' names from the column that the routes use, if the sheet has both IDs and names.
+void choose_tool_names(OpenedSheet& tools, const std::vector<OpenedSheet>& sheets) {
+  std::set<std::string> used;
+  for (const OpenedSheet& sheet : sheets) {
+    const auto column = sheet.choice.columns.find(Column::kTool);
+    if (sheet.kind != SheetKind::kRoutes || column == sheet.choice.columns.end()) continue;
+    for (const table::Row& row : sheet.sample)
+      used.insert(spelling_key(row.text(column->second.front())));
+  }
+  used.erase("");
+  const auto count_used = [&](std::size_t index) {
+    return std::ranges::count_if(tools.sample, [&](const table::Row& row) {
+      return used.contains(spelling_key(row.text(index)));
+    });
+  };
+  ColumnMap& columns = tools.choice.columns;
+  for (const auto& [column, indexes] : columns) {
+    const bool can_be_named = column == Column::kTool || column == Column::kGroup;
+    if (can_be_named && count_used(indexes.front()) > 0) return;
+  }
+  for (std::size_t i = 0; i < tools.input.columns().size(); ++i) {
+    if (2 * count_used(i) <= std::ssize(used)) continue;
+    std::set<std::string_view> names;
+    for (const table::Row& row : tools.sample) names.insert(row.text(i));
+    std::erase_if(columns, [i](const auto& entry) { return entry.second.front() == i; });
+    columns[names.size() == tools.sample.size() ? Column::kTool : Column::kGroup] = {i};
+    tools.choice.inferred.insert(i);
+    return;
+  }
 }
 
 void check_sheet_settings(const SheetFiles& files, const std::vector<SheetSource>& sources,
@@ -263,11 +351,20 @@ std::vector<FlowSheet> find_flow_sheets(const SheetFiles& files, const Settings&
   check_sheet_settings(files, sources, settings, log);
   std::vector<FlowSheet> found;
   if (log.has_errors()) return found;
+  std::vector<OpenedSheet> sheets;
   for (const SheetSource& source : sources) {
     auto opened = open_source(source, sources.size() == 1, settings, log);
-    if (!opened) continue;
-    found.emplace_back(std::move(opened->input), std::move(opened->columns), opened->kind,
-                       source.title, settings, log);
+    if (opened) sheets.push_back(std::move(*opened));
+  }
+  const bool are_tools_mapped =
+      find_setting(settings.columns, SheetKind::kTools, Column::kTool) != nullptr;
+  for (OpenedSheet& sheet : sheets) {
+    if (sheet.kind == SheetKind::kTools && !are_tools_mapped) choose_tool_names(sheet, sheets);
+  }
+  found.reserve(sheets.size());
+  for (OpenedSheet& sheet : sheets) {
+    found.emplace_back(std::move(sheet.input), sheet.choice, sheet.kind, sheet.title, settings,
+                       log);
   }
   if (log.has_errors()) return found;
   if (std::ranges::find(found, SheetKind::kRoutes, &FlowSheet::kind) == found.end()) {

@@ -21,6 +21,8 @@ struct SheetOptions {
   std::vector<std::string> defaults = {};   ///< --default KIND.COLUMN=VALUE
   std::vector<std::string> fill_down = {};  ///< --fill-down KIND.COLUMN
   std::optional<table::DecimalMark> decimal_mark = {};
+  /// Set by the converter: the name that a route without a Route column had in the last conversion.
+  std::string previous_route = {};
 };
 
 }  // namespace cohort::services::sheets

@@ -4,15 +4,12 @@
 
 #include "stations/model/check.h"
 #include "stations/model/limits.h"
+#include "stations/model/similar_names.h"
 
 namespace cohort::services::sheets {
 namespace {
 
 constexpr int kMaxEqualTools = 100;
-
-std::string tool_key(std::string_view text) {
-  return table::lowercase(to_valid_name(text, NameStyle::kTool));
-}
 
 }  // namespace
 
@@ -75,19 +72,30 @@ void ToolList::read_row(const FlowSheet& sheet, const table::Row& row) {
     if (quantity > 1) tool.name = fmt::format("{}-{}", name, number);
     members.insert(tool.name);
     tools_.push_back(tool);
-    if (!by_tool_.try_emplace(tool_key(tool.name), ToolSet{tool.name}).second) {
+    listed_.push_back(tool);
+    if (!by_tool_.try_emplace(spelling_key(tool.name), ToolSet{tool.name}).second) {
       sheet.error(row, Column::kTool, fmt::format("tool {} is listed twice", tool.name));
     }
   }
-  if (quantity > 1) by_group_[tool_key(name)].insert(members.begin(), members.end());
-  by_group_[tool_key(tool.group)].insert(members.begin(), members.end());
+  if (quantity > 1) by_group_[spelling_key(name)].insert(members.begin(), members.end());
+  by_group_[spelling_key(tool.group)].insert(members.begin(), members.end());
 }
 
 const ToolSet* ToolList::find(std::string_view text) const {
-  const std::string key = tool_key(text);
+  const std::string key = spelling_key(text);
   if (const auto tool = by_tool_.find(key); tool != by_tool_.end()) return &tool->second;
   const auto group = by_group_.find(key);
   return group == by_group_.end() ? nullptr : &group->second;
+}
+
+ToolSet ToolList::add(const std::string& name) {
+  tools_.push_back({name, name});
+  return by_tool_[spelling_key(name)] = {name};
+}
+
+ToolSet ToolList::placeholder() {
+  const ToolSet* const known = find("Manual");
+  return known != nullptr ? *known : add("Manual");
 }
 
 ToolSet ToolList::resolve(const FlowSheet& sheet, const table::Row& row) {
@@ -106,17 +114,22 @@ ToolSet ToolList::resolve(const FlowSheet& sheet, const table::Row& row) {
       sheet.log().note_row(
           sheet.name(), row.line,
           fmt::format("'{}' is read as {}", table::excerpt(part), *known->begin()));
-    } else if (sheet_title_.empty() && tools_.size() < stations::limits::kStations) {
-      const std::string name = names_.add(part, location, sheet.log());
-      tools_.push_back({name, name});
-      by_tool_[tool_key(name)] = {name};
-      tools.insert(name);
-    } else {
+    } else if (tools_.size() >= stations::limits::kStations) {
+      sheet.error(row, Column::kTool,
+                  fmt::format("a plant has at most {} tools", stations::limits::kStations));
+    } else if (const std::string similar =
+                   stations::find_similar_name(listed_, to_valid_name(part, NameStyle::kTool));
+               !similar.empty()) {
       sheet.error(
           row, Column::kTool,
-          fmt::format("tool '{}' is not in the tool sheet; add it there, or name the column "
-                      "that has it with --column tools.Tool=HEADING or tools.Group=HEADING",
-                      table::excerpt(part)));
+          fmt::format("tool '{}' is not in the tool sheet; correct it if you mean {}, or add "
+                      "it there",
+                      table::excerpt(part), similar));
+    } else {
+      tools.merge(add(names_.add(part, location, sheet.log())));
+      if (sheet_title_.empty()) continue;
+      sheet.log().warn(fmt::format("{}: tool '{}' is not in the tool sheet, so it is added",
+                                   location, table::excerpt(part)));
     }
   }
   if (parts.empty()) sheet.error(row, Column::kTool, "the cell has no tool name");

@@ -9,6 +9,7 @@
 #include "services/cli/commands.h"
 #include "services/cli/option_rules.h"
 #include "services/cli/show.h"
+#include "services/plant_sheets/names.h"
 
 namespace cohort::cli {
 namespace {
@@ -51,10 +52,36 @@ struct ControlChartOptions {
 };
 using ChartCommand = Command<ControlChartOptions>;
 
+/// Returns the sensor of a measurement that is named without its tool, or else `name` itself.
+Result<std::string> find_measured_sensor(const std::vector<sensors::ListedSensor>& all,
+                                         const std::string& name) {
+  using services::sheets::spelling_key;
+  std::vector<std::string> matches;
+  for (const sensors::ListedSensor& sensor : all) {
+    if (sensor.info.name == name) return name;
+    const std::string prefix = sensor.info.station + ".measured_";
+    if (sensor.info.name.starts_with(prefix) &&
+        spelling_key(sensor.info.name.substr(prefix.size())) == spelling_key(name)) {
+      matches.push_back(sensor.info.name);
+    }
+  }
+  if (matches.size() <= 1) return matches.empty() ? name : matches.front();
+  return make_error(Errc::kInvalidArgument,
+                    "several sensors measure '" + name +
+                        "'; name one of them: " + services::sheets::format_some(matches));
+}
+
 task::Task<Result<spc::Chart>> compute_chart(Context context, ControlChartOptions options) {
   const Result<void> supported = co_await sensors::check_runs_supported(context.process());
   if (!supported) co_return std::unexpected(supported.error());
   const sensors::Client history(&context.process());
+  if (std::string& name = options.spec.source.sensor; !name.contains('.')) {
+    const auto all = co_await history.sensors();
+    if (!all) co_return std::unexpected(all.error());
+    const auto sensor = find_measured_sensor(*all, name);
+    if (!sensor) co_return std::unexpected(sensor.error());
+    name = *sensor;
+  }
   auto series = co_await spc::read_series(history, options.spec.source, options.range);
   if (!series) co_return std::unexpected(series.error());
   Result<spc::Chart> chart = spc::build_chart(options.spec, std::move(*series), options.baseline);
@@ -156,7 +183,7 @@ void add_definition_options(const ChartCommand& command) {
   };
   command
       ->add_option("SENSOR", spec.source.sensor,
-                   "sensor name; STATION.measured_NAME for wafer values")
+                   "sensor name; for wafer values, NAME or STATION.measured_NAME")
       ->required();
   add("--recipe", spec.source.recipe, "NAME", "recipe (default: that of the station's newest run)");
   add("--recipe-step", spec.source.step, "NAME", "recipe step (default: the whole run)");

@@ -8,6 +8,7 @@
 #include "services/catalog/causes.h"
 #include "services/cli/arguments.h"
 #include "services/cli/commands.h"
+#include "services/cli/lots/spellings.h"
 #include "services/cli/simulate/due_dates.h"
 #include "services/cli/words.h"
 #include "services/commands/book_command.h"
@@ -157,6 +158,16 @@ Result<void> check_dates(const catalog::Command& command, const Arguments& argum
   return {};
 }
 
+task::Task<Exit> run_derived_command(Context context, const catalog::Command* command,
+                                     Arguments arguments) {
+  const std::vector<std::string> hints = co_await resolve_names(context, command, &arguments);
+  const Refinement* const refinement = find_refinement(command->name);
+  auto running = refinement != nullptr && refinement->run != nullptr
+                     ? refinement->run(context, command, std::move(arguments))
+                     : run_command(context, command, std::move(arguments));
+  co_return with_hints(context, co_await running, hints);
+}
+
 void add_derived_command(CLI::App& app, Invocation& invocation, const catalog::Command& command) {
   const std::size_t space = command.name.find(' ');
   CLI::App* const subcommand = app.get_subcommand(std::string(command.name.substr(0, space)))
@@ -176,10 +187,8 @@ void add_derived_command(CLI::App& app, Invocation& invocation, const catalog::C
     invocation.prepare = [&command, arguments](Invocation&, const config::PlantFile&) {
       return check_dates(command, *arguments);
     };
-    invocation.run = [&command, arguments, refinement](Context context) {
-      const bool is_refined = refinement != nullptr && refinement->run != nullptr;
-      return is_refined ? refinement->run(std::move(context), &command, *arguments)
-                        : run_command(std::move(context), &command, *arguments);
+    invocation.run = [&command, arguments](Context context) {
+      return run_derived_command(std::move(context), &command, *arguments);
     };
   });
 }
@@ -241,20 +250,24 @@ task::Task<std::variant<Exit, client::Message>> send_command(Context context,
   co_return Exit::kOk;
 }
 
+void print_confirmation(const Context& context, const client::Message& reply, std::string done) {
+  if (reply.has("lots")) done += " " + field_text(reply, "lots");
+  if (reply.has("notice")) done = "accepted, but " + calendar().with_dates(reply.text("notice"));
+  context.line(harmless(done));
+  for (const client::Message& order : reply.list("may_start")) {
+    context.line(harmless(
+        fmt::format("warning: job {} ({}) was already sent to {} and may still start",
+                    field_text(order, "order"), field_text(order, "lots"), order.text("station"))));
+  }
+}
+
 task::Task<Exit> run_command(Context context, const catalog::Command* command, Arguments arguments,
                              std::string done) {
   if (done.empty()) done = catalog::fill_in(command->done, arguments);
   const auto outcome = co_await send_command(context, command, std::move(arguments));
   const auto* const reply = std::get_if<client::Message>(&outcome);
   if (reply == nullptr) co_return std::get<Exit>(outcome);
-  if (reply->has("lots")) done += " " + field_text(*reply, "lots");
-  if (reply->has("notice")) done = "accepted, but " + calendar().with_dates(reply->text("notice"));
-  context.line(harmless(done));
-  for (const client::Message& order : reply->list("may_start")) {
-    context.line(harmless(
-        fmt::format("warning: job {} ({}) was already sent to {} and may still start",
-                    field_text(order, "order"), field_text(order, "lots"), order.text("station"))));
-  }
+  print_confirmation(context, *reply, std::move(done));
   co_return Exit::kOk;
 }
 

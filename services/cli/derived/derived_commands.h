@@ -28,6 +28,9 @@ const Refinement* find_refinement(std::string_view command);
 task::Task<std::variant<Exit, client::Message>> send_command(
     Context context, const services::catalog::Command* command, Arguments arguments);
 
+/// Prints `done`, with the lots, notice and warnings that the reply adds.
+void print_confirmation(const Context& context, const client::Message& reply, std::string done);
+
 /// Sends a command and prints the outcome, or with --dry-run, prints a preview. On success, prints
 /// `done`, or if that is empty, the confirmation from the catalog.
 task::Task<Exit> run_command(Context context, const services::catalog::Command* command,

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "services/cli/derived/derived_commands.h"
+#include "services/cli/derived/side_query.h"
 #include "services/cli/derived/tracking.h"
 #include "services/cli/lots/scheduling_calls.h"
 #include "services/cli/simulate/what_if.h"
@@ -78,6 +79,22 @@ task::Task<Exit> merge_lots(Context context, const catalog::Command* command, Ar
   co_return exit;
 }
 
+/// Sets a station's state, and says whether it applies already.
+task::Task<Exit> set_station_state(Context context, const catalog::Command* command,
+                                   Arguments arguments) {
+  const auto outcome = co_await send_command(context, command, arguments);
+  const auto* const reply = std::get_if<client::Message>(&outcome);
+  if (reply == nullptr) co_return std::get<Exit>(outcome);
+  scheduling::StationDetail::Question question;
+  question.station = catalog::text_of(arguments, "station");
+  const auto station = co_await ask_on_the_side<scheduling::StationDetail>(context, question);
+  const bool is_set = station && station->state == catalog::text_of(arguments, "state");
+  print_confirmation(
+      context, *reply,
+      catalog::fill_in(is_set ? "{station} is now {state}" : command->done, arguments));
+  co_return Exit::kOk;
+}
+
 /// Rejects a command that would change nothing, because a due time of zero means "unchanged".
 void check_expedite(const Arguments& arguments) {
   if (arguments.contains("priority") || arguments.contains("due") ||
@@ -111,7 +128,7 @@ constexpr Refinement kRefinements[] = {
     {.command = "lots undo-track-out", .run = run_step_report},
     {.command = "lots expedite", .check = check_expedite},
     {.command = "lots dispatch-rule", .check = check_dispatch_rule},
-    {.command = "stations set", .check = check_station_state},
+    {.command = "stations set", .check = check_station_state, .run = set_station_state},
 };
 
 }  // namespace

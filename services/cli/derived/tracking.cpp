@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "platform/task/timeout.h"
+#include "services/cli/derived/side_query.h"
 #include "services/cli/lots/next_step.h"
 #include "services/cli/lots/scheduling_calls.h"
 #include "services/scheduling/trace/api.h"
@@ -15,20 +15,6 @@ namespace {
 
 namespace catalog = services::catalog;
 namespace scheduling = services::scheduling;
-
-/// Limits the queries around a command, so that they cannot make its outcome look unknown.
-constexpr Duration kSideQueryTimeout = seconds(2);
-
-template <typename Answer>
-task::Task<std::optional<Answer>> ask_on_the_side(Context context,
-                                                  typename Answer::Question question) {
-  auto query = task::within(context.host->scheduler(),
-                            scheduling::ask<Answer>(context.process(), std::move(question)),
-                            kSideQueryTimeout);
-  auto answer = co_await query;
-  if (!answer || !*answer) co_return std::nullopt;
-  co_return std::move(**answer);
-}
 
 /// Replaces box IDs with the names of their lots, and returns all lots of the command. Any other
 /// name stays as it is, for the service to accept or refuse.

@@ -1,6 +1,7 @@
 #include "services/cli/equipment/station_lists.h"
 
 #include "services/cli/lots/scheduling_calls.h"
+#include "services/cli/lots/spellings.h"
 
 namespace cohort::cli {
 
@@ -87,7 +88,12 @@ void print_station_detail(const Context& context, const StationDetail& station) 
 }
 
 task::Task<Exit> show_station_detail(Context context, StationDetail::Question question) {
-  return show<StationDetail>(std::move(context), std::move(question), print_station_detail);
+  const ResolvedName tool =
+      co_await resolve_name(context, services::catalog::Target::kStation, question.station);
+  question.station = tool.name;
+  const Exit exit =
+      co_await show<StationDetail>(context, std::move(question), print_station_detail);
+  co_return with_hints(context, exit, tool.hints);
 }
 
 }  // namespace

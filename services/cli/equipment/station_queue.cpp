@@ -5,6 +5,7 @@
 #include "services/catalog/causes.h"
 #include "services/cli/command.h"
 #include "services/cli/lots/scheduling_calls.h"
+#include "services/cli/lots/spellings.h"
 #include "services/scheduling/operate/api.h"
 
 namespace cohort::cli {
@@ -55,8 +56,14 @@ void print_station_queue(const Context& context, const scheduling::StationQueue&
 }
 
 task::Task<Exit> show_station_queue(Context context, scheduling::OperateView::Question question) {
+  const ResolvedName tool =
+      co_await resolve_name(context, services::catalog::Target::kStation, question.station);
+  question.station = tool.name;
   const auto view = co_await scheduling::ask<scheduling::OperateView>(context.process(), question);
-  if (!view) co_return failed_at(context, scheduling::kGroup, view.error(), false);
+  if (!view) {
+    co_return with_hints(context, failed_at(context, scheduling::kGroup, view.error(), false),
+                         tool.hints);
+  }
   const scheduling::StationQueue station = view->station.value_or(scheduling::StationQueue());
   if (context.json) {
     context.line(wire::to_message(station).set("plant_time_ms", view->plant_time_ms).to_json());

@@ -3,12 +3,14 @@
 
 #include <fstream>
 #include <iostream>
+#include <map>
 #include <memory>
 
 #include "platform/config/files.h"
 #include "services/cli/arguments.h"
 #include "services/cli/commands.h"
 #include "services/cli/lots/scheduling_calls.h"
+#include "services/cli/lots/spellings.h"
 #include "services/cli/wip/wip_sheet.h"
 
 namespace cohort::cli {
@@ -65,6 +67,16 @@ Result<void> read_wip_file(WipImport& wip, Invocation& invocation) {
 task::Task<Result<std::vector<std::string>>> preview_wip(Context context,
                                                          std::shared_ptr<WipImport> wip) {
   wip->command.origin_utc_ms = calendar().to_utc(0).value_or(WallTime()).ns / 1'000'000;
+  std::map<std::string, std::string> products;
+  for (services::dispatch::ImportedLot& row : wip->command.rows) {
+    if (!products.contains(row.product)) {
+      const ResolvedName product =
+          co_await resolve_name(context, services::catalog::Target::kProduct, row.product);
+      products[row.product] = product.name;
+    }
+    row.product = products.at(row.product);
+    row.operation = respell_label(row.operation);
+  }
   scheduling::Foresight::Question question;
   question.change = scheduling::message_of(wip->command);
   const auto answer =

@@ -2,13 +2,14 @@
 
 #include <fmt/format.h>
 
+#include "services/cli/wip/wip_sheet.h"
 #include "services/scheduling/trace/api.h"
 
 namespace cohort::cli {
 
 task::Task<Result<std::string>> look_up_lot(Context context, std::string name, Error unknown_lot) {
   using services::scheduling::LotLocation;
-  const LotLocation::Question question{name};
+  const LotLocation::Question question{hyphenate_id(name)};
   const auto found = co_await services::scheduling::ask<LotLocation>(context.process(), question);
   if (!found) {
     const bool is_too_old = found.error().cause == services::catalog::cause::kUpgradeRequired;

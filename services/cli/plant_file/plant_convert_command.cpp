@@ -207,6 +207,9 @@ void add_sheet_options(CLI::App& command, SheetConversion& sheets, Invocation& i
   command.add_flag(
       "--prune", sheets.prunes,
       "remove the tools, recipes, routes and products that are no longer in the sheets");
+  command.add_flag("--forget-options", sheets.forgets_options,
+                   "do not reuse the options of the last conversion to this file");
+  rules.needs("--forget-options", "--sheets");
   rules.needs("--decimal", "--sheets").needs("--prune", "--sheets");
   rules.ignored_with("--lots", "--sheets");
 }

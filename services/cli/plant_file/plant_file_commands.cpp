@@ -21,6 +21,7 @@
 #include "services/cli/simulate/simulated_fab.h"
 #include "services/commands/model_preview.h"
 #include "services/dispatch_rules/loads.h"
+#include "services/gate/limits.h"
 #include "services/gate/service_call.h"
 #include "services/gateways/config/gateway_file.h"
 #include "services/scheduling/api.h"
@@ -175,6 +176,17 @@ task::Task<Result<PlantChange>> preview_change(Context context, bool lifts_restr
   PlantChange change;
   change.command =
       scheduling::message_of(services::dispatch::ChangeModel{*model, lifts_restrictions});
+  const std::size_t bytes = change.command.encode().size();
+  if (bytes > services::operators::limits::kBodyBytes &&
+      context.plant().service(services::operators::kGroup) != nullptr) {
+    co_return make_error(
+        Errc::kLimit,
+        fmt::format(
+            "cannot apply the plant file: its model has {} bytes, but a running plant "
+            "accepts at most {}; shorten the steps' instructions, or restart the plant with "
+            "this file",
+            bytes, services::operators::limits::kBodyBytes));
+  }
   scheduling::Foresight::Question question;
   question.change = change.command;
   const auto foresight =
@@ -201,7 +213,18 @@ task::Task<Result<PlantChange>> preview_change(Context context, bool lifts_restr
 std::string format_change(const PlantChange& change,
                           std::string text = "Differences from the running plant") {
   text += change.differences.empty() ? ": none" : ":";
-  for (const std::string& line : change.differences) text += "\n  " + harmless(line);
+  constexpr std::size_t kMaxLineBytes = 200;
+  for (std::string_view line : change.differences) {
+    text += "\n  ";
+    // A new route lists all settings of all its steps.
+    while (line.size() > kMaxLineBytes) {
+      const std::size_t end = line.rfind(' ', kMaxLineBytes);
+      if (end == std::string_view::npos) break;
+      text += harmless(line.substr(0, end)) + "\n    ";
+      line.remove_prefix(end + 1);
+    }
+    text += harmless(line);
+  }
   return change.refusal ? text : text + "\nEffect on lots: " + harmless(change.consequence);
 }
 
@@ -313,9 +336,10 @@ void add_plant_file_commands(CLI::App& app, Invocation& invocation) {
   command->callback([&invocation, lifts] {
     invocation.changes = invocation.foresees = true;
     invocation.consequence =
-        "Lots in WIP keep their current routes; new lots use the routes in the file. Recipe "
-        "changes apply from the next job (see --dry-run for details). Running stations and the "
-        "sensors service read the file when they restart.";
+        "If a route's steps change, lots in WIP keep their version. If only its instructions, "
+        "materials or limits change, they apply to those lots at once. Recipe changes apply from "
+        "the next job (see --dry-run for details). Running stations and the sensors service read "
+        "the file when they restart.";
     const auto confirmed = std::make_shared<ConfirmedDifferences::element_type>();
     invocation.preview = [confirmed, lifts](Context context) {
       return show_before_confirmation(std::move(context), *lifts, confirmed);

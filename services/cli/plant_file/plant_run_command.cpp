@@ -10,10 +10,12 @@
 #include <vector>
 
 #include "services/cli/invocation.h"
+#include "services/cli/plant_file/first_commands.h"
 #include "services/cli/plant_file/plant_new_command.h"
 #include "services/cli/plant_file/site_supervisor.h"
 #include "services/remote_execution/api.h"
 #include "services/scheduling/api.h"
+#include "stations/config/fab_file.h"
 
 namespace cohort::cli {
 
@@ -102,7 +104,7 @@ bool is_in_search_path(const std::filesystem::path& folder) {
 }
 
 void announce_ready(const config::PlantFile& plant, const std::filesystem::path& programs,
-                    bool json, Printer& printer) {
+                    bool is_new, bool json, Printer& printer) {
   const std::string data = plant.plant.data_directory.string();
   if (json) {
     wire::Message ready;
@@ -111,14 +113,19 @@ void announce_ready(const config::PlantFile& plant, const std::filesystem::path&
   }
   printer.line(fmt::format("Plant {} is ready. Its data is in {}. Stop it with Ctrl-C.",
                            plant.plant.name, harmless(data)));
-  printer.line("To use it, run in another terminal:");
+  printer.line(fmt::format("To use it, run in another terminal in {}:",
+                           harmless(plant.path.parent_path().string())));
   if (!is_in_search_path(programs)) {
     printer.line(fmt::format("  export PATH={}:$PATH", shell_quote(harmless(programs.string()))));
   }
-  printer.line("  export COHORT_CONFIG=" + shell_quote(harmless(plant.path.string())));
-  printer.line("  cohort lots start PRODUCT  # start a lot");
-  printer.line("  cohort lots                # list the lots");
-  printer.line("  cohort-console             # open the console");
+  const auto model = stations::read_plant_model(plant.path);
+  std::vector<std::string> commands;
+  if (is_new && model) commands = list_first_commands(*model);
+  if (commands.empty()) commands = {"cohort lots start PRODUCT", "cohort lots"};
+  for (const std::string& command : commands) printer.line("  " + command);
+  const std::string file = shell_quote(harmless(plant.path.string()));
+  printer.line("To open the console: cohort-console --config " + file);
+  printer.line("To work in any other folder: export COHORT_CONFIG=" + file);
 }
 
 }  // namespace
@@ -135,9 +142,10 @@ Exit run_plant_on_this_host(const std::filesystem::path& path, bool json, Printe
   }
   std::error_code ignored;  // Without the folder, starting the daemon fails with a message.
   const auto programs = std::filesystem::read_symlink("/proc/self/exe", ignored).parent_path();
+  const bool is_new = !std::filesystem::exists(plant->plant.data_directory, ignored);
   const SupervisorHandlers handlers{
       .wait_until_ready = [&] { return probe_readiness(*plant, printer); },
-      .on_ready = [&] { announce_ready(*plant, programs, json, printer); },
+      .on_ready = [&] { announce_ready(*plant, programs, is_new, json, printer); },
       .on_notice = [&](const std::string& text) { printer.problem(text); }};
   if (const Result<void> stopped = supervise_site(*plant, programs, handlers); !stopped) {
     printer.problem(stopped.error().text);

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "platform/config/files.h"
+#include "services/cli/plant_file/first_commands.h"
 #include "services/cli/plant_file/plant_new_command.h"
 #include "services/plant_sheets/converter.h"
 #include "services/simulation/tables/folder.h"
@@ -17,28 +18,21 @@ using services::sheets::ConversionLog;
 using services::sheets::ConversionTarget;
 using services::sheets::ConvertedPlant;
 
-std::string format_sheet_options(const SheetConversion& conversion) {
-  std::string text;
-  const auto add = [&text](std::string_view option, const std::vector<std::string>& values) {
-    for (const std::string& value : values) {
-      text += fmt::format("{}{} {}", text.empty() ? "" : " ", option, shell_quote(value));
-    }
-  };
-  add("--sheet", conversion.options.sheets);
-  add("--column", conversion.options.columns);
-  add("--unit", conversion.options.units);
-  add("--default", conversion.options.defaults);
-  add("--fill-down", conversion.options.fill_down);
-  if (!conversion.decimal_mark.empty()) add("--decimal", {conversion.decimal_mark});
-  return text;
+constexpr std::size_t kMaxChangesShown = 30;
+constexpr std::size_t kMaxChangeBytes = 200;
+
+bool is_missing_path(const std::filesystem::path& path) {
+  std::error_code error;
+  return !std::filesystem::exists(path, error) && !error;
 }
 
 Result<ConversionTarget> read_conversion_target(const SheetConversion& conversion,
                                                 const std::filesystem::path& output) {
   ConversionTarget target{.path = output,
                           .plant_name = derive_plant_name(output),
-                          .options_text = format_sheet_options(conversion),
-                          .prunes = conversion.prunes};
+                          .prunes = conversion.prunes,
+                          .forgets_options = conversion.forgets_options,
+                          .is_missing = is_missing_path};
   std::error_code ignored;  // Writing reports a path that cannot be used.
   if (!std::filesystem::is_regular_file(output, ignored)) return target;
   auto text = config::read_text_file(output, {.allow_empty = true});
@@ -58,6 +52,34 @@ void print_conversion_log(const ConversionLog& log, Printer& printer) {
       rest.remove_prefix(std::min(end + 1, rest.size()));
     }
   }
+}
+
+void print_model_changes(const std::vector<std::string>& changes, Printer& printer) {
+  printer.line("Changes:");
+  bool is_shortened = changes.size() > kMaxChangesShown;
+  for (std::size_t i = 0; i < std::min(changes.size(), kMaxChangesShown); ++i) {
+    std::string change = changes[i];
+    if (change.size() > kMaxChangeBytes) {
+      change = change.substr(0, change.rfind(' ', kMaxChangeBytes)) + " ...";
+      is_shortened = true;
+    }
+    printer.line("  " + harmless(change));
+  }
+  if (is_shortened) {
+    printer.line(fmt::format("  (shortened; changes in total: {})", changes.size()));
+  }
+}
+
+void print_first_steps(const std::string& file, const stations::PlantModel& model,
+                       const std::filesystem::path& path, Printer& printer) {
+  printer.line("Next, start the plant:");
+  printer.line("  cohort plant run " + file);
+  const std::vector<std::string> commands = list_first_commands(model);
+  if (commands.empty()) return;
+  const std::string folder = shell_quote(harmless(path.parent_path().string()));
+  printer.line(fmt::format("Then record the first step, in another terminal in {}:",
+                           folder.empty() ? "this folder" : folder));
+  for (const std::string& command : commands) printer.line("  " + command);
 }
 
 void print_converted_plant(const ConversionTarget& target, const ConvertedPlant& plant,
@@ -93,19 +115,24 @@ void print_converted_plant(const ConversionTarget& target, const ConvertedPlant&
                   "queue-time limits {}",
                   is_dry_run ? "Would write" : verb, file, model.stations.size(),
                   model.recipes.size(), model.routes.size(), steps, measurements, queue_limits));
-  if (is_new) {
+  if (!is_new) print_model_changes(plant.changes, printer);
+  if (plant.is_unused) {
     std::vector<std::string> products;
     products.reserve(model.products.size());
     for (const stations::Product& product : model.products) products.push_back(product.name);
     printer.line("Products: " + services::sheets::format_some(products));
-    if (!is_dry_run) printer.line("Next, start the plant: cohort plant run " + file);
-    return;
   }
-  printer.line("Changes:");
-  for (const std::string& change : plant.changes) printer.line("  " + harmless(change));
+  if (!log.inferences().empty()) {
+    printer.line("Check these inferred columns, and correct them with --column: " +
+                 harmless(services::sheets::format_some(log.inferences(), 20)));
+  }
+  if (!log.warnings().empty()) {
+    printer.line(fmt::format("Warnings: {} (see above)", log.warnings().size()));
+  }
   if (is_dry_run) return;
-  printer.line(
-      fmt::format("Next, apply them to the running plant: cohort --config {} plant apply", file));
+  if (plant.is_unused) return print_first_steps(file, model, target.path, printer);
+  printer.line(fmt::format(
+      "Next, apply the changes to the running plant: cohort --config {} plant apply", file));
 }
 
 }  // namespace

@@ -14,6 +14,7 @@ struct SheetConversion {
   services::sheets::SheetOptions options;
   std::string decimal_mark;  ///< "point", "comma", or empty to detect it.
   bool prunes = false;
+  bool forgets_options = false;
   bool is_dry_run = false;
 };
 

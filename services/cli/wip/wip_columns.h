@@ -30,6 +30,7 @@ enum class WipField : std::uint8_t {
   kZoneDate,
   kHold,
   kHoldReason,
+  kStatus,
   kPriority,
   kDueDate,
   kComment,

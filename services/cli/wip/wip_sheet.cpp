@@ -75,21 +75,38 @@ bool is_blank_cell(std::string_view text) {
                           {"", "-", "--", "\u2013", "\u2014", "n/a", "none"});
 }
 
+/// Returns true if a text says that a lot must not be processed.
+bool mentions_hold(std::string_view text) {
+  const std::string words = " " + normalize_words(text) + " ";
+  const auto has_any = [&words](std::initializer_list<std::string_view> phrases) {
+    return std::ranges::any_of(phrases,
+                               [&words](std::string_view each) { return words.contains(each); });
+  };
+  return has_any(
+             {" hold ", " held ", " onhold ", " blocked ", " quarantine", " do not process "}) &&
+         !has_any({" no hold ", " not on hold ", " off hold ", " hold released "});
+}
+
 /// Converts the rows of one table, and collects the errors in their cells.
 class WipRowReader {
  public:
   WipRowReader(const table::Table& table, WipColumns columns, const WipSheetOptions& options,
-               table::ReadReport& report)
-      : table_(table), columns_(std::move(columns)), options_(options), report_(report) {}
+               std::vector<std::size_t> unused, table::ReadReport& report)
+      : table_(table),
+        columns_(std::move(columns)),
+        options_(options),
+        unused_(std::move(unused)),
+        report_(report) {}
 
   ImportedLot read(const table::Row& row) {
     row_ = &row;
-    ImportedLot lot{required(WipField::kLot, "the lot name"), text(WipField::kProduct)};
+    required(WipField::kLot, "the lot name");
+    ImportedLot lot{id(WipField::kLot), text(WipField::kProduct)};
     if (lot.product.empty()) lot.product = options_.product;
     if (lot.product.empty()) fail(WipField::kProduct, "the product is missing; see --product");
     read_step(lot);
     read_wafers(lot);
-    lot.box = text(WipField::kBox);
+    lot.box = id(WipField::kBox);
     lot.idle_ms = age_ms(WipField::kIdleTime);
     lot.last_step_utc_ms = utc_ms(WipField::kLastOpDate, BareDate::kStartOfDay);
     lot.in_zone_ms = age_ms(WipField::kZoneTime);
@@ -99,6 +116,8 @@ class WipRowReader {
     if (lot.last_step_utc_ms != 0) lot.idle_ms = 0;
     if (lot.zone_start_utc_ms != 0) lot.in_zone_ms = 0;
     lot.hold = hold_reason();
+    apply_status(lot);
+    if (lot.hold.empty()) check_unused_cells();
     lot.priority = priority();
     lot.comment = text(WipField::kComment);
     return lot;
@@ -143,6 +162,18 @@ class WipRowReader {
   std::string required(WipField field, std::string_view what) {
     if (text(field).empty()) fail(field, fmt::format("{} is missing", what));
     return text(field);
+  }
+
+  std::string id(WipField field) {
+    std::string name = hyphenate_id(text(field));
+    if (table::lowercase(name).find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-_./") !=
+        std::string::npos) {
+      reject(field, "is not a valid ID; use letters, digits, '-', '_', '.' or '/'");
+    } else if (name != text(field)) {
+      report_.lines.push_back(
+          fmt::format("  {}: '{}' becomes {}", location(field), table::excerpt(text(field)), name));
+    }
+    return name;
   }
 
   /// Returns a whole number from 1 to `max`, or zero if the cell is blank or invalid.
@@ -260,6 +291,45 @@ class WipRowReader {
     return hold.empty() || reason.empty() ? hold + reason : hold + ": " + reason;
   }
 
+  /// Holds the lot unless its status is known to mean that it is waiting for its next step.
+  void apply_status(ImportedLot& lot) {
+    const std::string status = text(WipField::kStatus);
+    const std::string comment = text(WipField::kComment);
+    const std::string words = normalize_words(status);
+    if (table::is_one_of(words, {"done", "complete", "completed", "finished", "shipped", "closed",
+                                 "scrap", "scrapped", "cancelled", "canceled"})) {
+      return reject(WipField::kStatus, "means that the lot is not in WIP; remove the row");
+    }
+    if (!lot.hold.empty()) return;
+    const bool is_waiting =
+        table::is_one_of(words, {"", "waiting", "wait", "queued", "queue", "in queue", "ready",
+                                 "active", "ok", "wip", "released", "open", "idle", "normal",
+                                 "available", "no hold", "not on hold"});
+    if (is_waiting && !mentions_hold(comment)) return;
+    lot.hold = is_waiting ? comment : status + (comment.empty() ? "" : ": " + comment);
+    if (mentions_hold(status)) return;
+    const WipField field = is_waiting ? WipField::kComment : WipField::kStatus;
+    report_.warnings.push_back(
+        fmt::format("{}: '{}' may mean that the lot must not run, so it is imported on hold",
+                    location(field), table::excerpt(text(field))));
+  }
+
+  /// Refuses a row whose hold would be lost with an unused column.
+  void check_unused_cells() {
+    for (const std::size_t index : unused_) {
+      const table::InputColumn& column = table_.columns()[index];
+      const std::string_view cell = row_->text(index);
+      const bool is_set = !is_blank_cell(cell) && !column.is_numeric() &&
+                          !table::is_one_of(table::lowercase(cell), {"no", "n", "false"});
+      if (!mentions_hold(cell) && !(is_set && mentions_hold(column.heading))) continue;
+      add_error(fmt::format(
+          "{0}: '{1}' looks like a hold, but the column is not used; add --column 'status={2}', "
+          "'hold={2}' or 'ignore={2}'",
+          table_.location(row_->line, index), table::excerpt(cell),
+          table::excerpt(column.heading)));
+    }
+  }
+
   services::dispatch::Priority priority() {
     using services::dispatch::Priority;
     const std::string word = normalize_words(text(WipField::kPriority));
@@ -274,6 +344,7 @@ class WipRowReader {
   const table::Table& table_;
   const WipColumns columns_;
   const WipSheetOptions& options_;
+  const std::vector<std::size_t> unused_;  ///< Columns that are neither used nor dismissed.
   table::ReadReport& report_;
   const table::Row* row_ = nullptr;
   std::vector<std::string> errors_;
@@ -294,6 +365,17 @@ Result<table::Table> open_wip_table(const table::TableFile& file, table::TableOp
                                 file.name()));
 }
 
+std::vector<std::size_t> list_unused_columns(const table::Table& table, const WipColumns& columns,
+                                             const WipMapping& mapping) {
+  std::vector<std::size_t> unused;
+  for (std::size_t i = 0; i < table.columns().size(); ++i) {
+    const bool is_used = std::ranges::count(columns, i, &WipColumns::value_type::second) > 0;
+    if (!is_used && !mapping.contains(normalize_words(table.columns()[i].heading)))
+      unused.push_back(i);
+  }
+  return unused;
+}
+
 /// Warns about what the reader assumes because of the set of columns.
 void warn_about_wip_columns(const table::Table& table, const WipColumns& columns,
                             table::ReadReport& report) {
@@ -311,6 +393,18 @@ void warn_about_wip_columns(const table::Table& table, const WipColumns& columns
 }
 
 }  // namespace
+
+std::string hyphenate_id(std::string_view text) {
+  std::string id;
+  bool has_gap = false;
+  for (const char letter : text) {
+    const bool is_gap = letter == ' ' || (has_gap && (letter == '#' || letter == '-'));
+    if (!is_gap && has_gap && !id.empty()) id += '-';
+    if (!is_gap) id += letter;
+    has_gap = is_gap;
+  }
+  return id.empty() ? std::string(text) : id;
+}
 
 Result<std::vector<ImportedLot>> read_wip_sheet(const table::TableFile& file,
                                                 const WipSheetOptions& options,
@@ -331,7 +425,8 @@ Result<std::vector<ImportedLot>> read_wip_sheet(const table::TableFile& file,
                       fmt::format("{} has {} rows, but one import takes at most {}; split the file",
                                   sheet->name(), count, ImportLots::kMaxLots));
   }
-  WipRowReader reader(*sheet, *columns, options, report);
+  WipRowReader reader(*sheet, *columns, options, list_unused_columns(*sheet, *columns, *mapping),
+                      report);
   std::vector<ImportedLot> lots;
   table::Row row;
   for (auto read = sheet->next(row); read.value_or(true); read = sheet->next(row)) {

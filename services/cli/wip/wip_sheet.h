@@ -19,6 +19,9 @@ struct WipSheetOptions {
   services::catalog::Calendar calendar = {};  ///< Supplies the time zone of dates.
 };
 
+/// Replaces the spaces in a lot name or box ID, which cannot have any: "Box #3" becomes "Box-3".
+std::string hyphenate_id(std::string_view text);
+
 /// Lists the fields that WipSheetOptions::columns accepts, separated by commas.
 std::string wip_field_names();
 

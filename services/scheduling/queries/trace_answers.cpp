@@ -15,6 +15,7 @@
 #include "services/dispatch/rules/wafers.h"
 #include "services/scheduling/queries/job_matcher.h"
 #include "services/scheduling/storage/wafer_history.h"
+#include "stations/model/similar_names.h"
 
 namespace cohort::services::scheduling {
 namespace {
@@ -312,32 +313,9 @@ class PageTracer {
   std::map<std::uint64_t, bool> sources_;  ///< Results of source_may_match().
 };
 
-/// Returns the number of characters that must be inserted, deleted or replaced, ignoring case.
-std::size_t edit_distance(std::string_view from, std::string_view to) {
-  const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c; };
-  std::vector<std::size_t> row(to.size() + 1);
-  std::iota(row.begin(), row.end(), std::size_t{0});
-  for (const char letter : from) {
-    std::size_t diagonal = row[0]++;
-    for (std::size_t at = 1; at < row.size(); ++at) {
-      const std::size_t replaced = diagonal + (lower(letter) == lower(to[at - 1]) ? 0U : 1U);
-      diagonal = std::exchange(row[at], std::min({replaced, row[at] + 1, row[at - 1] + 1}));
-    }
-  }
-  return row.back();
-}
-
 /// Returns a text such as " (did you mean ETC1?)", or an empty string if no name is similar.
 std::string suggest_name(const auto& objects, const std::string& typed) {
-  constexpr std::size_t kMaxDistance = 2;
-  std::size_t best_distance = std::min(kMaxDistance, typed.size() / 2) + 1;
-  std::string best;
-  for (const auto& object : objects) {
-    const std::size_t distance = edit_distance(typed, object.name);
-    if (distance >= best_distance) continue;
-    best_distance = distance;
-    best = object.name;
-  }
+  const std::string best = stations::find_similar_name(objects, typed);
   return best.empty() ? best : fmt::format(" (did you mean {}?)", best);
 }
 
