@@ -120,6 +120,28 @@ void add_versions(const Book& before, const Book& after, std::set<std::string>& 
   }
 }
 
+/// Lists the lots that keep their steps, but get new instructions, materials or limits for them.
+void add_changed_specs(const Book& before, const Book& after, std::set<std::string>& told,
+                       std::vector<std::string>& lines) {
+  std::vector<std::string> lots;
+  for (const auto& [name, lot] : after.active) {
+    const auto was = before.active.find(name);
+    if (was == before.active.end() || lot.route != 0 || was->second.route != 0) continue;
+    const stations::Route& old_route = before.route_of(was->second);
+    const stations::Route& route = after.route_of(lot);
+    for (std::uint16_t step = lot.step; step < stations::step_out(route); ++step) {
+      if (route.spec_at(step) == old_route.spec_at(step)) continue;
+      lots.push_back(name);
+      if (lot.order == was->second.order && fate(after, was->second, lot).empty())
+        told.insert(name);
+      break;
+    }
+  }
+  if (lots.empty()) return;
+  lines.push_back(fmt::format("the changed instructions, materials and limits apply at once to {}",
+                              lots_text(lots)));
+}
+
 void add_lots(const Book& before, const Book& after, const std::set<std::string>& told,
               std::vector<std::string>& lines) {
   std::vector<std::string> taken;
@@ -274,7 +296,10 @@ Result<std::string> consequence_of(const PlantBook& book, const Command& command
                     describe_awaited_check(before.book(), *before.book().lot(waive->lot))));
   }
   add_tracking(before.book(), after.book(), command, told, lines);
-  if (to != nullptr) add_versions(before.book(), after.book(), told, lines);
+  if (to != nullptr) {
+    add_versions(before.book(), after.book(), told, lines);
+    add_changed_specs(before.book(), after.book(), told, lines);
+  }
   if (!applied.notice.empty()) lines.push_back(applied.notice);
   if (applied.planned > 0) lines.push_back(fmt::format("planned starts: {}", applied.planned));
   if (!applied.released.empty()) {

@@ -152,7 +152,10 @@ Result<MaterialBatches> parse_materials(const Book& book, const Batch& lots,
         has_name || needed.size() != 1 ? item.substr(0, equals) : *needed.begin();
     if (!needed.contains(name)) {
       return invalid(
-          cause::kMaterialInvalid, "'{}' is not a material of this step, which {}", shortened(name),
+          cause::kMaterialInvalid,
+          "'{}' is not a material of this step, which {}; to record it, add it to the step's "
+          "materials (the sheet's Material column) and run: cohort plant apply",
+          shortened(name),
           needed.empty() ? "uses none" : fmt::format("uses {}", fmt::join(needed, " and ")));
     }
     const std::string id = has_name ? item.substr(equals + 1) : item;

@@ -145,7 +145,7 @@ Result<void> check_track_out(const Book& book, const OpenStep& open, const Track
 }
 
 /// Ends the hold of a lot whose unresolved step is being tracked out.
-void resolve_by_track_out(Change& change, Lot& lot, const TrackOut& track_out, PlantTime end_ms) {
+void resolve_by_track_out(Change& change, Lot& lot, const TrackOut& track_out) {
   Book& book = change.book;
   const OpenQuestion question = lot.question;
   close_question(book, lot);
@@ -154,10 +154,6 @@ void resolve_by_track_out(Change& change, Lot& lot, const TrackOut& track_out, P
                         step_name(book.route_of(lot), lot.step)),
             track_out.reason, question.hold, question.station});
   lot.state = LotState::kProcessing;
-  if (track_out.at_ms) return;
-  change.applied.notice =
-      fmt::format("the step is recorded as ending at {}, since no --at was given",
-                  format_plant_time(end_ms, true));
 }
 
 /// Adds the step to the lot's history and advances the lot. Fills in the rest of `point`.
@@ -217,6 +213,7 @@ void release_void_holds(const Book& book, Lot& lot, const UndoPoint& point,
                          hold.cause && hold.cause->kind == HoldKind::kOutOfSpec;
     if (is_void) {
       add_note(book, lot, NoteKind::kRelease, {hold.reason, reason, hold.number});
+      if (!lot.notes.empty()) lot.notes.back().details.operation = point.job.operation;
       continue;
     }
     if (hold.at_step <= lot.step) hold.at_step = 0;  // A hold that is in effect stays in effect.
@@ -295,12 +292,17 @@ Result<void> carry_out(Change& change, const TrackOut& given) {
   // If nobody has recorded the end of an unresolved job, queue times assume the earliest one.
   const PlantTime default_end_ms = lot.order == 0 ? step.started_ms : book.now_ms;
   const PlantTime end_ms = track_out.at_ms.value_or(step.ended_ms.value_or(default_end_ms));
+  if (lot.order == 0 && !track_out.at_ms && !step.ended_ms) {
+    change.applied.notice =
+        fmt::format("the step is recorded as ending at {}, since no --at was given",
+                    format_plant_time(end_ms, true));
+  }
   step.ended_ms = end_ms;
   results->is_truncated = step.tool_results.is_truncated;
   results->entries.insert(results->entries.begin(), step.tool_results.entries.begin(),
                           step.tool_results.entries.end());
   Order* const order = lot.order == 0 ? nullptr : &book.orders.at(lot.order);
-  if (order == nullptr) resolve_by_track_out(change, lot, track_out, end_ms);
+  if (order == nullptr) resolve_by_track_out(change, lot, track_out);
   if (track_out.at_ms) {
     add_note(book, lot, NoteKind::kCorrection,
              {fmt::format("late entry: {} was tracked out at {}",
