@@ -121,6 +121,25 @@ class TstWipSheet : public QObject {
     QCOMPARE(read_wip_cell("Hours on hold", "12").lots.at(0).hold, "");
   }
 
+  void aHoldInAnyColumn_isNeverLost() {
+    QCOMPARE(read_wip_cell("Status", "Waiting").lots.at(0).hold, "");
+    QCOMPARE(read_wip_cell("Status;Remarks", "On hold;scratch").lots.at(0).hold,
+             "On hold: scratch");
+    QCOMPARE(read_wip_cell("Lot state", "Running").lots.at(0).hold, "Running");
+    QCOMPARE(read_wip_cell("Notes", "HOLD for SEM").lots.at(0).hold, "HOLD for SEM");
+    QCOMPARE(read_wip_cell("Notes", "hold released").lots.at(0).hold, "");
+    QVERIFY(read_wip_cell("Status", "Scrapped").error.contains("remove the row"));
+    QVERIFY(read_wip_cell("Flag", "QA hold").error.contains("wip.csv:2:D"));
+    QVERIFY(read_wip_cell("Eng. hold", "yes").error.contains("wip.csv:2:D"));
+    QCOMPARE(read_wip_cell("Flag", "QA hold", {.columns = {"ignore=Flag"}, .product = "P"}).error,
+             "");
+  }
+
+  void ids_areHyphenated_orRefusedWithTheirCell() {
+    QCOMPARE(read_wip_cell("Box", "Box #3").lots.at(0).box, "Box-3");
+    QVERIFY(read_wip_cell("Box", "3?").error.contains("wip.csv:2:D"));
+  }
+
   void unknownHeadings_areReported_andCanBeMapped() {
     const std::string text = "Los;Schritt;Anzahl;Sperre\nA;3;2;Kratzer\n";
     QVERIFY(read_wip_text(text).error.contains("--column"));

@@ -24,6 +24,7 @@ struct SheetOutcome {
   QString notes;
   QString warnings;
   QString errors;
+  QString inferences;
 
   const stations::Route& route() const { return model.routes.at(0); }
   const stations::Recipe& recipe(std::uint16_t step) const {
@@ -48,6 +49,7 @@ SheetOutcome convert_files(const SheetFiles& files, const SheetOptions& options 
   outcome.notes = join_messages(log.notes());
   outcome.warnings = join_messages(log.warnings());
   outcome.errors = join_messages(log.errors());
+  outcome.inferences = join_messages(log.inferences());
   if (!plant) return outcome;
   outcome.is_ok = true;
   outcome.text = plant->text;
@@ -180,8 +182,7 @@ class PlantSheetsTest : public QObject {
                                      "routes.Instructions=Temperatur", "routes.Sequence=Nr",
                                      "routes.max-wait-before=Liegezeit"}};
     const QString errors = convert_files(files, options).errors;
-    VERIFY_MENTIONS(errors,
-                    "Ablauf.csv:1:C: Time has no known unit of time; add --unit routes.Time");
+    VERIFY_MENTIONS(errors, "Ablauf.csv:2:E: MaxWaitBefore has no known unit of time; add --unit");
     VERIFY_MENTIONS(errors, "Ablauf.csv:3:B: the operation has no tool");
     options.units = {"routes.Time=h", "routes.MaxWaitBefore=h"};
     options.fill_down = {"routes.Tool"};
@@ -251,13 +252,17 @@ class PlantSheetsTest : public QObject {
     QTest::newRow("shifted") << "Op,Tool,Details\n1,A,wash, dry\n"
                              << "routes.csv:2:D: the row has more";
     QTest::newRow("same name") << "Op,Tool,Recipe\n1,A,a b\n2,A,a/b\n" << "both become a-b";
-    QTest::newRow("clock") << "Op,Tool,Time\n1,A,1:30\n" << "routes.csv:2:C: '1:30' is not a clear";
+    QTest::newRow("clock") << "Op,Tool,Max wait\n1,A,\n2,A,1:30\n"
+                           << "routes.csv:3:C: '1:30' is not a clear";
     QTest::newRow("limits") << "Op,Tool,Parameter,Min,Max\n1,A,x,5,4\n"
                             << "routes.csv:2:D: the lower";
     QTest::newRow("units") << "Op,Tool,Parameter,Min,Max\n1,A,x,5 nm,6 um\n" << "'nm' and 'um'";
-    QTest::newRow("range") << "Op,Tool,Parameter,Spec\n1,A,x,90nm-110nm\n"
-                           << "routes.csv:2:D: cannot";
-    QTest::newRow("no name") << "Op,Tool,Parameter,Max\n1,A,,4\n" << "--default routes.Parameter";
+    QTest::newRow("two limits") << "Op,Tool,Parameter,Spec\n1,A,x,100 (90-110)\n"
+                                << "routes.csv:2:D: ";
+    QTest::newRow("unused limits") << "Op,Tool,Check,Spec,Kunde\n1,A,x,1-3,2 +/- 1\n"
+                                   << "--column 'routes.Spec=Kunde'";
+    QTest::newRow("unused numbers") << "Op,Tool,Check,UG,OG\n1,A,x,1,3\n"
+                                    << "--column 'routes.LSL=UG'";
     QTest::newRow("material") << "Op,Tool,Material\n1,A,a=b\n" << "routes.csv:2:C: materials";
     QTest::newRow("zero wait") << "Op,Tool,Max wait (h)\n1,A,\n2,A,0\n"
                                << "routes.csv:3:C: a queue";
@@ -356,11 +361,117 @@ class PlantSheetsTest : public QObject {
     VERIFY_MENTIONS(convert_files(files, {}, text + "oops").errors, "until its errors are fixed");
   }
 
-  void update_warns_about_forgotten_options() {
-    const SheetFiles files{{"routes.csv", "Op,Tool,Recipe,Time (min)\n1,A,WET,5\n"}};
-    std::string text = convert_files(files).text;
-    replace_first(text, "conversion: none", "conversion: --fill-down routes.Mask");
-    VERIFY_MENTIONS(convert_files(files, {}, text).warnings, "--fill-down routes.Mask");
+  void update_reuses_the_last_options() {
+    const SheetFiles files{{"routes.csv", "Op,Anlage,Rezept,Jo's Text\n1,A,WET,x\n"}};
+    const SheetOutcome first = convert_files(
+        files, {.columns = {"routes.Tool=Anlage", "routes.Mask=Rezept", "routes.Title=Jo's Text"}});
+    QCOMPARE(convert_files(files, {}, first.text).text, first.text);
+    const SheetOutcome line =
+        convert_files(files, {.columns = {"routes.Recipe=Rezept"}}, first.text);
+    VERIFY_CONVERTED(line);
+    QCOMPARE(line.recipe(1).name, "WET");
+    QCOMPARE(line.spec(1).mask, "");
+    QCOMPARE(line.spec(1).instructions, "x");
+    services::sheets::ConversionLog log;
+    QVERIFY(!convert_sheets(files, {},
+                            {.path = "/line.toml",
+                             .plant_name = "line",
+                             .old_text = line.text,
+                             .forgets_options = true},
+                            log));
+  }
+
+  void update_keeps_the_route_name_of_a_renamed_sheet() {
+    const std::string rows = "Op,Tool\n1,A\n";
+    const std::string first = convert_files({{"rev A.csv", rows}}).text;
+    QCOMPARE(convert_files({{"rev B.csv", rows}}, {}, first).text, first);
+  }
+
+  void infers_compound_headings_and_skips_the_footer() {
+    const SheetOutcome line = convert_files(
+        {{"flow.csv",
+          "Product:,PS-200,Tool set:,Bay 2\n"
+          "Step #,Process Step,Primary tool,Recipe / Program,Est. time [h],Check,Target / "
+          "Spec,Temp (C),Comments\n"
+          "Module 1,,,,,,,,\n"
+          "10,Oxidize,Furnace 2,WET 1000,3,,,1000,Flats up\n"
+          "20,Measure,F50,SiO2,0.5,Oxide,500 ± 25 nm,,5 days\n"
+          "Approved:,J. Ortiz,Date: 12 March,,,,,,\nUncontrolled when printed,,,,,,,,\n"}});
+    VERIFY_CONVERTED(line);
+    QCOMPARE(line.warnings, QString());
+    QCOMPARE(line.route().steps.size(), 2U);
+    QCOMPARE(line.recipe(1).name, "WET-1000");
+    QCOMPARE(line.recipe(1).process_ms, 3 * 3'600'000);
+    QCOMPARE(line.spec(1).instructions, "Oxidize\nFlats up\nTemp (C): 1000");
+    QCOMPARE(line.spec(2).instructions, "Measure\n5 days");
+    QVERIFY(line.spec(2).measures.at(0).quantity ==
+            (stations::Measurement{"Oxide", "nm", 475, 525}));
+    VERIFY_MENTIONS(line.inferences, "'Target / Spec' as Spec");
+    VERIFY_MENTIONS(line.notes, "rows 6, 7: not used (below the last operation)");
+  }
+
+  void infers_columns_from_their_cells() {
+    const SheetOutcome line =
+        convert_files({{"flow.csv",
+                        "Lfd,Was,Tool,Dauer,Wert,Soll\n"
+                        "1,Clean,WB,1 h 30 min,,\n2,Oxidize,TUBE,2 h,Tox,90-110 nm\n"}});
+    VERIFY_CONVERTED(line);
+    QCOMPARE(line.route().operations, (Texts{"1", "2"}));
+    QCOMPARE(line.spec(1).instructions, "Clean");
+    QCOMPARE(line.recipe(1).process_ms, 90 * 60'000);
+    QVERIFY(line.spec(2).measures.at(0).quantity == (stations::Measurement{"Tox", "nm", 90, 110}));
+  }
+
+  void reads_limits_in_words_data() {
+    QTest::addColumn<QString>("cell");
+    QTest::addColumn<QString>("measurements");
+    const auto add = [](const char* cell, const char* measurements) {
+      QTest::newRow(cell) << cell << measurements;
+    };
+    add("90nm-110nm", "Etch 90 110 nm;");
+    add("Tox = 25 ± 2 nm; n 1.4 to 1.5", "Tox 23 27 nm;n 1.4 1.5 ;");
+    add("Rs 45-55, TTV < 3 um", "Rs 45 55 ;TTV -inf 3 um;");
+    add("0.5 um max", "Etch -inf 0.5 um;");
+    add("Yield at least 80 %", "Yield 80 inf %;");
+    add("≤ 20 adders @ 0.2 um", "Etch -inf 20 adders;");
+    add("Leakage < 1e-9 A", "Leakage -inf 1e-09 A;");
+    add("-0.8 to -0.6 V", "Etch -0.8 -0.6 V;");
+    add("No defects > 5 um", "No defects > 5 um 1 1 pass/fail;");
+  }
+  void reads_limits_in_words() {
+    QFETCH(QString, cell);
+    const SheetOutcome line =
+        convert_files({{"flow.csv", "Op,Title,Tool,Acceptance criteria\n1,Etch,A,\"" +
+                                        cell.toStdString() + "\"\n"}});
+    VERIFY_CONVERTED(line);
+    QString found;
+    for (const stations::PlannedMeasurement& planned : line.spec(1).measures) {
+      const stations::Measurement& each = planned.quantity;
+      found += QString("%1 %2 %3 %4;")
+                   .arg(each.name.c_str(), each.low_limit() ? QString::number(each.low) : "-inf",
+                        each.high_limit() ? QString::number(each.high) : "inf", each.unit.c_str());
+    }
+    QTEST(found, "measurements");
+  }
+
+  void reads_two_header_rows_and_an_untidy_route() {
+    const SheetOutcome line = convert_files(
+        {{"Equipment.csv", "Tool ID,Tool name\nF-01,Oxide furnace\nM-01,Ellipsometer\n"},
+         {"flow.csv",
+          "No.,Step,Equipment,Time,Measurement,Spec,,Sampling\n,,,,,Min,Max,\n"
+          "1,Front end,,,,,,\n1.1,Pick wafers,-,5,,,,\n1.2,Grow oxide,Oxide furnace,overnight,,,,\n"
+          "1.3,Measure it,Ellipsometer,10,Tox,9,11,2 wafers x 5 pts\n1.4,Implant,Vendor,,,,,\n"}});
+    VERIFY_CONVERTED(line);
+    QCOMPARE(line.route().operations, (Texts{"1.1", "1.2", "1.3", "1.4"}));
+    QCOMPARE(line.spec(1).module, "Front end");
+    QCOMPARE(line.model.stations.size(), 4U);
+    QVERIFY(line.model.station("Oxide-furnace") != nullptr &&
+            line.model.station("Manual") != nullptr);
+    QVERIFY(line.spec(3).measures.at(0) ==
+            (stations::PlannedMeasurement{{"Tox", "", 9, 11}, std::nullopt, 2, 5}));
+    for (const char* text : {"Minutes are assumed", "'overnight'", "'Vendor'", "row 4: no tool"}) {
+      VERIFY_MENTIONS(line.warnings, text);
+    }
   }
 };
 
