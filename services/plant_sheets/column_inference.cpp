@@ -24,7 +24,7 @@ using WordRules = std::vector<WordRule>;
 constexpr std::size_t kMaxHeadingWords = 7;
 constexpr std::string_view kProseWords =
     "instruction instructions comment comments note notes remark remarks detail details procedure "
-    "description conditions settings parameters workinstructions";
+    "description conditions settings parameters workinstructions how";
 constexpr std::string_view kSettingWords =
     "temp temperature pressure gas gases power dose energy speed rpm chemistry chemicals bath "
     "ambient setpoint value thickness target safety";

@@ -7,6 +7,7 @@
 #include <memory>
 
 #include "platform/config/files.h"
+#include "services/catalog/causes.h"
 #include "services/cli/arguments.h"
 #include "services/cli/commands.h"
 #include "services/cli/lots/scheduling_calls.h"
