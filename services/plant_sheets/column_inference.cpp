@@ -72,6 +72,7 @@ WordRules make_route_rules() {
                   {kTime, "time duration minutes hours hrs ct tat runtime", kAny,
                    "wait waiting queue q delay limit max start end out date stamp hold actual"},
                   {kTool, kToolWords, kAny, kNotTools},
+                  {kTime, "long", kAny, {}, "how"},
                   {kRecipe, "recipe program programme ppid", kAny,
                    "parameters details conditions settings notes"},
                   kOpRule};

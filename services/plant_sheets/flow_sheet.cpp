@@ -170,7 +170,7 @@ void FlowSheet::report_columns(const ColumnChoice& choice) const {
         const bool is_inferred = choice.inferred.contains(index);
         usage.use(index, fmt::format("{}{}", name_of(column), is_inferred ? " (inferred)" : ""),
                   is_duration(column) ? time_unit(column) : "");
-        if (!is_inferred) continue;
+        if (!is_inferred || table_.columns()[index].is_empty()) continue;
         log_->infer(
             fmt::format("'{}' as {}", table::excerpt(header().text(index)), name_of(column)));
       }
@@ -193,6 +193,12 @@ bool FlowSheet::is_mapped(Column column, std::size_t index) const {
   return std::ranges::any_of(settings_->columns, [&](const Setting& setting) {
     return setting.kind == kind_ && setting.column == column &&
            names_heading(setting, header().text(index));
+  });
+}
+
+bool FlowSheet::is_used(std::size_t index) const {
+  return std::ranges::any_of(columns_, [index](const auto& entry) {
+    return entry.first != Column::kUnused && std::ranges::count(entry.second, index) > 0;
   });
 }
 

@@ -34,6 +34,8 @@ class FlowSheet {
   bool has(Column column) const;
   /// Returns true if a --column option gives this meaning to the column at `index`.
   bool is_mapped(Column column, std::size_t index) const;
+  /// Returns true if the column at `index` has a meaning other than Unused.
+  bool is_used(std::size_t index) const;
   /// Returns the indexes of the columns with this meaning.
   std::vector<std::size_t> indexes(Column column) const;
   /// Returns the unit in the column's heading or unit row, or an empty string.

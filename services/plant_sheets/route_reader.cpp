@@ -45,9 +45,11 @@ class RouteReader {
   void read() {
     warn_about_wait_heading();
     survey_rows();
+    bool is_in_footer = false;
     for (std::size_t i = 0; i < sheet_.rows().size(); ++i) {
       table::Row row = sheet_.rows()[i];
-      if (is_footer(row)) {
+      is_in_footer = is_footer(row) || (is_in_footer && !has_measurement(sheet_, row));
+      if (is_in_footer) {
         log_.note_row(sheet_.name(), row.line, "not used (below the last operation)");
         continue;
       }
@@ -91,11 +93,13 @@ class RouteReader {
   bool is_signature(const table::Row& row) const {
     const auto first = std::ranges::find_if(
         row.cells, [](const table::InputCell& cell) { return !cell.text.empty(); });
-    if (first == row.cells.end() || label_number(sheet_.cell(row, Column::kOp))) return false;
+    if (first == row.cells.end() || is_label_like(sheet_.cell(row, Column::kOp))) return false;
     const std::vector<std::string> words = words_of(first->text);
-    return !words.empty() &&
-           table::is_one_of(words.front(), {"approved", "prepared", "reviewed", "signed",
-                                            "signature", "author", "date", "total"});
+    if (words.empty() || (words.size() > 1 && words[1] != "by" && !first->text.contains(':'))) {
+      return false;
+    }
+    return table::is_one_of(words.front(), {"approved", "prepared", "reviewed", "checked", "signed",
+                                            "signature", "author", "date", "note", "notes"});
   }
 
   /// Finds the last operation, and how many have no tool.
@@ -168,7 +172,8 @@ class RouteReader {
     } else if (text == sheet_.cell(row, Column::kModule)) {
       next_module_ = single_line(text);
     } else if ((text == sheet_.cell(row, Column::kOp) && !label_number(text)) ||
-               text == sheet_.cell(row, Column::kTitle)) {
+               text == sheet_.cell(row, Column::kTitle) ||
+               !sheet_.is_used(static_cast<std::size_t>(first - row.cells.begin()))) {
       start_module(row, text);
     } else {
       return false;
@@ -243,8 +248,15 @@ class RouteReader {
   std::string read_label(const table::Row& row, const FlowRoute& route) {
     const std::string_view text = sheet_.cell(row, Column::kOp);
     if (text.empty()) {
-      if (sheet_.has(Column::kOp)) sheet_.error(row, Column::kOp, "the operation has no label");
-      return {};
+      if (!sheet_.has(Column::kOp)) return {};
+      if (route.steps.empty() || last_label_.empty()) {
+        sheet_.error(row, Column::kOp, "the operation has no label");
+        return {};
+      }
+      std::string label = fmt::format("{}-{}", last_label_, ++steps_with_label_);
+      log_.warn(fmt::format("{}: the operation has no label, so it becomes {}",
+                            sheet_.location(row, Column::kOp), label));
+      return label;
     }
     std::string label = names_.ops.add(text, sheet_.location(row, Column::kOp), log_);
     if (std::ranges::find(route.steps, label, &FlowStep::op) != route.steps.end()) {
@@ -253,6 +265,8 @@ class RouteReader {
                                "name another column with --column routes.Op=HEADING",
                                route.name, label));
     }
+    last_label_ = label;
+    steps_with_label_ = 1;
     return label;
   }
 
@@ -353,6 +367,8 @@ class RouteReader {
   RouteNames& names_;
   std::vector<FlowRoute>& routes_;
   std::string previous_name_;  ///< The route's name in the last conversion; may be empty.
+  std::string last_label_;     ///< The most recent label that the sheet gives.
+  int steps_with_label_ = 0;
   std::int64_t last_step_line_ = 0;
   bool may_have_merged_tools_ = false;
   std::size_t route_ = kNoRoute;  ///< Index of the current route.

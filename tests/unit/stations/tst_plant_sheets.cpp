@@ -246,8 +246,8 @@ class PlantSheetsTest : public QObject {
     QTest::addColumn<QString>("routes");
     QTest::addColumn<QString>("error");
     QTest::newRow("label twice") << "Op,Tool\n1,A\n1,A\n" << "routes.csv:3:A: route main already";
-    QTest::newRow("no label") << "Op,Tool\n1,A\n,B\n"
-                              << "routes.csv:3:A: the operation has no label";
+    QTest::newRow("no label") << "Op,Tool\n,A\n2,B\n"
+                              << "routes.csv:2:A: the operation has no label";
     QTest::newRow("formula") << "Op,Tool\n1,#REF!\n" << "routes.csv:2:B: the spreadsheet's formula";
     QTest::newRow("shifted") << "Op,Tool,Details\n1,A,wash, dry\n"
                              << "routes.csv:2:D: the row has more";
@@ -408,6 +408,17 @@ class PlantSheetsTest : public QObject {
             (stations::Measurement{"Oxide", "nm", 475, 525}));
     VERIFY_MENTIONS(line.inferences, "'Target / Spec' as Spec");
     VERIFY_MENTIONS(line.notes, "rows 6, 7: not used (below the last operation)");
+  }
+
+  void labels_the_steps_below_a_merged_label() {
+    const SheetOutcome line = convert_files(
+        {{"flow.csv",
+          "Op,Area,Tool\n,LITHO,\n10,a,Coater\n,a,Aligner\n20,b,RIE\nNotes:,1. PPE,\n,2. Log,\n"}});
+    VERIFY_CONVERTED(line);
+    QCOMPARE(line.route().operations, (Texts{"10", "10-2", "20"}));
+    QCOMPARE(line.spec(3).module, "LITHO");
+    VERIFY_MENTIONS(line.warnings, "flow.csv:4:A: the operation has no label, so it becomes 10-2");
+    VERIFY_MENTIONS(line.notes, "rows 6, 7: not used");
   }
 
   void infers_columns_from_their_cells() {
