@@ -135,6 +135,7 @@ bool fits_cell(std::string_view text, Content content) {
   if (content == Content::kRisingNumbers) return is_number && syntax.unit.empty();
   if (content == Content::kDurations) return is_number && minutes_per_unit(syntax.unit);
   if (content == Content::kLimits) return looks_like_limits(text);
+  if (content == Content::kTitles && looks_like_limits(text)) return false;
   if (content == Content::kLabels) {
     return words_of(text).size() <= 3 && std::ranges::count(text, ' ') <= 1 &&
            std::ranges::any_of(text, table::is_digit);

@@ -216,6 +216,15 @@ std::optional<OpenedSheet> open_known(const SheetSource& source, SheetKind kind,
   return std::nullopt;
 }
 
+/// Returns true for a control plan, which names tools too, but has a measurement in every row.
+bool is_control_plan(const OpenedSheet& sheet) {
+  const ColumnMap& columns = sheet.choice.columns;
+  if (!columns.contains(Column::kParameter) || columns.contains(Column::kTime)) return false;
+  return std::ranges::none_of(sheet.sample, [&columns](const table::Row& row) {
+    return is_blank_cell(row.text(columns.at(Column::kParameter).front()));
+  });
+}
+
 /// Chooses the kind that recognizes the most headings.
 std::optional<OpenedSheet> open_by_headings(const SheetSource& source, const Settings& settings) {
   using enum SheetKind;
@@ -224,6 +233,8 @@ std::optional<OpenedSheet> open_by_headings(const SheetSource& source, const Set
     auto opened = open_as(source, kind, 4, true, settings);
     if (!opened) opened = open_as(source, kind, 2, true, settings);
     if (!opened || (best && best->choice.columns.size() >= opened->choice.columns.size())) continue;
+    if (kind == kRoutes && best && best->kind == kMeasurements && is_control_plan(*opened))
+      continue;
     // A list of masks or chemicals can name tools too, but has no operations.
     if (kind == kRoutes && !opened->choice.columns.contains(Column::kOp) &&
         !opened->choice.inferred.empty()) {

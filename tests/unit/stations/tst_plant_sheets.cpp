@@ -259,9 +259,9 @@ class PlantSheetsTest : public QObject {
     QTest::newRow("units") << "Op,Tool,Parameter,Min,Max\n1,A,x,5 nm,6 um\n" << "'nm' and 'um'";
     QTest::newRow("two limits") << "Op,Tool,Parameter,Spec\n1,A,x,100 (90-110)\n"
                                 << "routes.csv:2:D: ";
-    QTest::newRow("unused limits") << "Op,Tool,Check,Spec,Kunde\n1,A,x,1-3,2 +/- 1\n"
+    QTest::newRow("unused limits") << "Op,Tool,Check,Spec,Kunde\n1,A,cd,1-3,2 +/- 1\n"
                                    << "--column 'routes.Spec=Kunde'";
-    QTest::newRow("unused numbers") << "Op,Tool,Check,UG,OG\n1,A,x,1,3\n"
+    QTest::newRow("unused numbers") << "Op,Tool,Check,UG,OG\n1,A,cd,1,3\n"
                                     << "--column 'routes.LSL=UG'";
     QTest::newRow("material") << "Op,Tool,Material\n1,A,a=b\n" << "routes.csv:2:C: materials";
     QTest::newRow("zero wait") << "Op,Tool,Max wait (h)\n1,A,\n2,A,0\n"
@@ -419,6 +419,16 @@ class PlantSheetsTest : public QObject {
     QCOMPARE(line.spec(3).module, "LITHO");
     VERIFY_MENTIONS(line.warnings, "flow.csv:4:A: the operation has no label, so it becomes 10-2");
     VERIFY_MENTIONS(line.notes, "rows 6, 7: not used");
+  }
+
+  void tells_a_control_plan_and_a_mask_list_from_a_route() {
+    const SheetOutcome line =
+        convert_files({{"a.csv", "Step,Tool,Minutes\n10,SEM,5\n"},
+                       {"b.csv", "Step,Tool,Characteristic,Min,Max\n10,SEM,cd,1,2\n"},
+                       {"c.csv", "Mask,Layer name,Exposure tool\nM1,Mesa,MA6\n"}});
+    VERIFY_CONVERTED(line);
+    QCOMPARE(line.model.routes.size(), 1U);
+    QCOMPARE(line.spec(1).measures.size(), 1U);
   }
 
   void infers_columns_from_their_cells() {
