@@ -2,6 +2,7 @@
 
 #include "platform/base/feature_table.h"
 #include "services/catalog/causes.h"
+#include "tests/plant_sim/litho_flow.h"
 #include "tests/plant_sim/promises.h"
 
 namespace cohort::plant_sim {
@@ -63,8 +64,7 @@ std::vector<Waiver> RerouteJudge::read_waivers(const Change& change,
     if (note.kind != dispatch::NoteKind::kWaiver || !text.ends_with(" is lifted")) continue;
     if (watch.lifting.empty())
       context_.fail("confirmed", "lot {} lacks --lift-restrictions, but {}", change.lot.id, text);
-    if (text.starts_with("the rework route") || text.starts_with("the repetition"))
-      add(WaiverKind::kBypass, 0, 0);
+    if (text.starts_with("the rework route")) add(WaiverKind::kBypass, 0, 0);
     for (const stations::QueueLimit& limit : watch.route.queue_limits) {
       if (text.starts_with(fmt::format("the queue-time limit from step {} to step {} ",
                                        limit.from_step, limit.to_step)))
@@ -73,6 +73,11 @@ std::vector<Waiver> RerouteJudge::read_waivers(const Change& change,
     for (std::uint16_t step = 1; step < step_out(watch.route); ++step) {
       if (text.starts_with(fmt::format("the dedication of step {} ", step)))
         add(WaiverKind::kLiftedDedication, step, 0);
+      if (!text.starts_with(fmt::format("the repetition of step {} ", step))) continue;
+      add(WaiverKind::kBypass, 0, 0);
+      const stations::PlantModel& model = cluster_.book().model;
+      if (has_litho_flows(model))
+        waivers.back().process = process_of(model.recipe_at(watch.route, step).name);
     }
   }
   return waivers;
