@@ -271,6 +271,10 @@ std::string why(const PlantBook& plant, const Lot& lot) {
     case LotState::kHeld:
       words = fmt::format("has been on hold since {}: {}{}", format_book_time(book, lot.since_ms),
                           hold_text(lot), queue_time_text(book, lot));
+      if (book.manual.open_steps.contains(lot.id)) {
+        words += fmt::format("; if the step was not done, run: cohort lots resolve {} --not-done",
+                             lot.id);
+      }
       break;
     case LotState::kFinished:
       words = fmt::format("finished at {}", format_book_time(book, lot.finished_ms));

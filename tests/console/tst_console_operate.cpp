@@ -3,7 +3,10 @@
 // tst_console_operator runs the usual tasks against real services.
 #include <QtTest>
 
+#include "console/models/lots/lot_status.h"
 #include "console/models/lots/route_progress.h"
+#include "console/models/news/news_text.h"
+#include "console/models/operate/operate_text.h"
 #include "console/models/operate/value_sheet.h"
 #include "console/operator_hands.h"
 #include "console/pages/common/click_guard.h"
@@ -23,7 +26,8 @@ PlannedValue thickness(int wafers, int sites) {
   return {u("t"), u("nm"), false, std::nullopt, 11.0, std::nullopt, wafers, sites};
 }
 
-/// A terminal at which the tool T and the lot L have been scanned.
+/// A terminal at which the tool T and the lot L have been scanned. The plant knows the tools T...,
+/// the lots L... and 265101, the masks M..., and the batch R-1 of resist.
 struct Terminal : Bench {
   Terminal() {
     data.station.name = u("T");
@@ -42,8 +46,11 @@ struct Terminal : Bench {
     while (!source.questions.isEmpty()) {
       const HistoryQuestion question = source.questions.takeFirst();
       if (const auto* const scan = std::get_if<ScanQuery>(&question.body)) {
-        const ScanResult result{scan->text == u"T" ? scan->text : QString(),
-                                scan->text.startsWith(u'L') ? scan->text : QString()};
+        ScanResult result;
+        if (scan->text.startsWith(u'T')) result.station = scan->text;
+        if (scan->text.startsWith(u'L') || scan->text == u"265101") result.lot = scan->text;
+        result.isMask = scan->text.startsWith(u'M');
+        if (scan->text == u"R-1") result.materials = {u("resist")};
         emit source.answered({question.number, {}, result});
       } else if (const auto* const query = std::get_if<OperateQuery>(&question.body)) {
         data.lots.clear();
@@ -51,6 +58,30 @@ struct Terminal : Bench {
         emit source.answered({question.number, {}, data});
       }
     }
+  }
+  void enter(const char* text) {
+    hands.enter(text);
+    answerAll();
+  }
+  /// Types a text without Enter, and then pauses.
+  void typeAndPause(const QString& text) {
+    for (const QChar letter : text) {
+      QKeyEvent key(QEvent::KeyPress, Qt::Key_unknown, {}, QString(letter));
+      key.setTimestamp(1'000'000'000);
+      QCoreApplication::sendEvent(window.focusWidget(), &key);
+    }
+  }
+  /// Makes the plant run in real time, since two hours ago.
+  void startClock() {
+    Figures figures;
+    figures.plantMs = 120 * kMinuteMs;
+    figures.originMs = now - figures.plantMs;
+    window.apply({{now, figures}});
+  }
+  std::string sent(const char* argument) const {
+    if (source.submitted.isEmpty()) return "no command";
+    const catalog::Arguments& arguments = source.submitted.last().arguments;
+    return arguments.contains(argument) ? arguments.at(argument) : "";
   }
   void pass(qint64 ms) {
     now += ms;
@@ -104,7 +135,7 @@ class TstConsoleOperate : public QObject {
     sheet.setText({u("t"), 1, 1}, u("99"));
     sheet.toggleWafer(u("t"), 6);
     sheet.setText({u("t"), 6, 1}, u("11"));
-    QCOMPARE(sheet.missing(), u("Enter t for slot 6, site 2."));
+    QCOMPARE(sheet.missing(), u("Tap the cell of t for slot 6, site 2, and type its value."));
     QCOMPARE(sheet.countViolations(), 0);
     sheet.setText({u("t"), 6, 2}, u("11,01"));
     QCOMPARE(sheet.missing(), QString());
@@ -119,7 +150,7 @@ class TstConsoleOperate : public QObject {
     QCOMPARE(sheet.items(), QStringList{u("t@1=1")});
     sheet.setText({u("t"), 1, 5}, u("5"));
     QCOMPARE(sheet.siteCount(thickness(1, 0), 1), 10);
-    QCOMPARE(sheet.missing(), u("Enter t for slot 1, site 2."));
+    QVERIFY(sheet.missing().contains(u"t for slot 1, site 2"));
   }
 
   void scannerKeys_neverSendACommand() {
@@ -241,6 +272,247 @@ class TstConsoleOperate : public QObject {
     QCOMPARE(terminal.source.submitted.size(), 1);
     QVERIFY(terminal.source.submitted.first().arguments.at("ports") == "2");
     QVERIFY(terminal.source.submitted.first().arguments.contains("traveler_checked"));
+  }
+
+  void prompt_namesTheCellThatHasTheCursor() {
+    Terminal terminal;
+    const OperatorHands& hands = terminal.hands;
+    terminal.lot.values = {thickness(2, 1)};
+    terminal.lot.waferSlots = {{1, {}}, {2, {}}, {4, {}}};
+    terminal.putInProcess();
+    hands.tap("t on slot 1");
+    hands.tap("t on slot 4");
+    QCOMPARE(hands.focusName(), u("t, slot 1, site 1"));
+    QVERIFY(hands.says("slot 1"));
+    hands.tap<QLineEdit>("t, slot 4, site 1");
+    QVERIFY(hands.says("slot 4"));
+    terminal.enter("10");
+    QCOMPARE(hands.focusName(), u("t, slot 1, site 1"));
+    QVERIFY(hands.says("slot 1"));
+    terminal.enter("9");
+    hands.tap("Track out");
+    QCOMPARE(terminal.sent("values"), "t@1=9\nt@4=10");
+  }
+
+  void wrongMask_blocksUntilTheRightOneIsScanned_orItIsCleared() {
+    Terminal terminal;
+    const OperatorHands& hands = terminal.hands;
+    terminal.lot.mask = u("M-1");
+    terminal.pass(1'000);
+    QVERIFY(hands.says("Scan mask M-1"));
+    for (const char* text : {"M-1", "M-2", "L", "T"}) terminal.enter(text);
+    QVERIFY(hands.says("Wrong mask: M-2") && !hands.canTap("Track in"));
+    hands.tap("Clear mask");
+    QVERIFY(hands.canTap("Track in"));
+    terminal.enter("unlisted");
+    QVERIFY(!hands.canTap("Track in"));
+    terminal.enter("M-1");
+    hands.tap("Track in");
+    QCOMPARE(terminal.sent("mask"), "M-1");
+  }
+
+  void batchField_refusesOtherIds_andTakesARescan() {
+    Terminal terminal;
+    const OperatorHands& hands = terminal.hands;
+    const char* const field = "Batch of developer";
+    terminal.lot.materials = {u("developer")};
+    terminal.lot.lastBatches = {{u("developer"), u("D-1")}};
+    terminal.pass(1'000);
+    for (const char* text : {"M-1", "R-1"}) terminal.enter(text);
+    QVERIFY(hands.says("R-1 is a batch of resist") && !hands.canTap("Track in"));
+    terminal.enter("D-9");
+    QVERIFY(hands.says("New batch of developer"));
+    terminal.enter("D-1");
+    QVERIFY(hands.says("D-1 replaces D-9") && !hands.says("New batch"));
+    for (const char* text : {"L2", "T2", "M-1"}) {
+      hands.tap<QLineEdit>(field);
+      terminal.enter(text);
+      QVERIFY(hands.says("not entered"));
+      QCOMPARE(hands.textOf(field), u("D-1"));
+    }
+    hands.tap<QLineEdit>(field);
+    terminal.typeAndPause(u("R-1"));
+    QVERIFY(!hands.canTap("Track in"));
+    terminal.enter("");
+    QVERIFY(hands.says("only if the container"));
+    hands.tap("Track in");
+    QCOMPARE(terminal.sent("materials"), "developer=R-1");
+  }
+
+  void forgottenTrackOut_isPointedOut_andEnteredLate() {
+    Terminal terminal;
+    const OperatorHands& hands = terminal.hands;
+    terminal.startClock();
+    terminal.lot.startedMs = 90 * kMinuteMs;
+    terminal.putInProcess();
+    for (const char* text : {"T2", "L"}) terminal.enter(text);
+    QVERIFY(hands.says("L has not been tracked out of T."));
+    hands.tap("1 h ago");
+    QVERIFY(hands.says("between the track-in") && !hands.canTap("Track out"));
+    hands.tap<QLineEdit>("End time");
+    terminal.enter("15");
+    QVERIFY(hands.says("as 14:30") && !hands.canTap("Track out"));
+    hands.tap("15 min ago");
+    hands.tap("Track out");
+    const QDateTime end = QDateTime::fromMSecsSinceEpoch(terminal.now - 15 * kMinuteMs, Qt::UTC);
+    QCOMPARE(terminal.sent("at"), end.toString(Qt::ISODate).toStdString());
+  }
+
+  void undoneStep_keepsItsValues_andCanBeMarkedNotDone() {
+    Terminal terminal;
+    const OperatorHands& hands = terminal.hands;
+    terminal.startClock();
+    OperateLot& lot = terminal.lot;
+    lot.values = {thickness(1, 2)};
+    lot.waferSlots = {{1, {}}, {4, {}}};
+    lot.voidValues = {{u("t"), 4, 1, 10.1}, {u("t"), 4, 2, 101}};
+    lot.canTrackIn = false;
+    lot.canTrackOut = lot.isUnresolved = true;
+    lot.endedMs = kMinuteMs;
+    terminal.pass(1'000);
+    hands.tap<QLineEdit>("t, slot 4, site 2");
+    terminal.enter("10,2");
+    hands.tap("Track out");
+    QCOMPARE(terminal.sent("values"), "t@4=10.1,10.2");
+    QCOMPARE(terminal.sent("at"), "");
+    terminal.reply(CommandPhase::kRejected);
+    for (const char* button : {"Not done…", "Wrong lot", "Return to queue"}) hands.tap(button);
+    QCOMPARE(terminal.source.submitted.last().action, CommandAction::kResolveLot);
+    QCOMPARE(terminal.sent("not_done"), "true");
+  }
+
+  void abortedStep_needsAnEndTime() {
+    Terminal terminal;
+    terminal.startClock();
+    terminal.lot.canTrackIn = false;
+    terminal.lot.canTrackOut = terminal.lot.isUnresolved = true;
+    terminal.pass(1'000);
+    QVERIFY(!terminal.hands.canTap("Track out"));
+    terminal.hands.tap("Now");
+    terminal.hands.tap("Track out");
+    QVERIFY(terminal.sent("at").ends_with('Z'));
+  }
+
+  void barcodeInACellOrTheComment_isNeverSaved() {
+    Terminal terminal;
+    const OperatorHands& hands = terminal.hands;
+    const char* const cell = "t, slot 4, site 1";
+    terminal.lot.values = {thickness(1, 1)};
+    terminal.putInProcess();
+    hands.tap<QLineEdit>(cell);
+    terminal.enter("B-77");
+    QVERIFY(hands.says("\"B-77\" is not a number"));
+    terminal.enter("9");
+    QCOMPARE(hands.textOf(cell), u("9"));
+    for (const char* text : {"M-1", "265101"}) {
+      hands.tap<QLineEdit>(cell);
+      terminal.enter(text);
+      QVERIFY(hands.says("not entered as a value"));
+      terminal.enter("L");
+      QCOMPARE(hands.textOf(cell), u("9"));
+    }
+    hands.tap<QLineEdit>("Comment");
+    terminal.typeAndPause(u("hazy"));
+    terminal.enter("L2");
+    QCOMPARE(hands.textOf(cell), QString());  // L2 is selected.
+    terminal.enter("L");
+    QCOMPARE(hands.textOf("Comment"), u("hazy"));
+  }
+
+  void restOfABatch_isOfferedAfterATrackOut() {
+    Terminal terminal;
+    terminal.lot.otherJobLots = {u("L2")};
+    terminal.putInProcess();
+    terminal.hands.tap("Track out");
+    terminal.reply(CommandPhase::kReported);
+    QVERIFY(terminal.hands.says("Still in the tool: L2"));
+    terminal.hands.tap("Select L2");
+    terminal.answerAll();
+    terminal.hands.tap("Track out");
+    QCOMPARE(terminal.source.submitted.last().target, u("L2"));
+  }
+
+  void connectedTool_startsAndEndsItsJobItself() {
+    Terminal terminal;
+    terminal.data.station.isManual = false;
+    terminal.pass(1'000);
+    terminal.hands.tap("Track in");
+    terminal.lot.canTrackIn = false;
+    terminal.lot.job = JobEntry{u("L"), u("T"), terminal.lot.position, {}};
+    terminal.reply(CommandPhase::kReported);
+    QVERIFY(terminal.hands.says("T will start recipe OX by itself"));
+    for (int second = 0; second < 12; ++second) terminal.pass(1'000);
+    terminal.enter("L");
+    QVERIFY(terminal.hands.says("reports the end") && !terminal.hands.canTap("Track out"));
+  }
+
+  void heldLot_showsItsHold_evenAtTheWrongTool() {
+    Terminal terminal;
+    terminal.lot.canTrackIn = false;
+    terminal.lot.refusal = u("op 30 runs on T2");
+    terminal.lot.hold = u("scratch");
+    terminal.pass(1'000);
+    QVERIFY(terminal.hands.says("on hold: scratch"));
+    terminal.data.station.queue = {terminal.lot};
+    const OperateRow row = queueRows(PlantState(), terminal.data.station, Zone::kUtc).first();
+    QCOMPARE(row.status + row.note, u("ON HOLDscratch"));
+  }
+
+  void verdicts_areInSlotOrder_andApart() {
+    Terminal terminal;
+    terminal.lot.values = {thickness(2, 1)};
+    terminal.lot.values.first().isPassFail = true;
+    terminal.lot.waferSlots = {{1, {}}, {2, {}}};
+    terminal.putInProcess();
+    OperatorHands::settle();
+    const QRect pass = terminal.hands.find("t, slot 1, site 1: Pass")->geometry();
+    QVERIFY(terminal.hands.find("t, slot 1, site 1: Fail")->x() - pass.right() >= 12);
+    QCOMPARE(terminal.hands.find("t, slot 2, site 1: Pass")->y(), pass.y());
+  }
+
+  void news_namesTheOperation_andEachEventOnce() {
+    NewsRow row;
+    row.subject = u("lot.step-started");
+    row.fields = {{u("station"), u("T")}, {u("lots"), u("L")}, {u("operation"), u("70")}};
+    QCOMPARE(newsSentence({}, row), u("T: track-in of L at op 70"));
+    row.subject = u("command.done");
+    row.fields = {{u("command"), u("track-in")}};
+    QVERIFY(!isTrackingCommand(row));
+    row.fields.append({u("ok"), u("true")});
+    QVERIFY(isTrackingCommand(row));
+  }
+
+  void route_showsAPassOnlyForARepeatedStep() {
+    Lot lot;
+    lot.name = u("L");
+    LotDetails details;
+    details.lot = lot.name;
+    for (const int step : {1, 1, 2, 2}) {
+      LotStepDone& done = details.done.emplace_back();
+      done.step = step;
+      done.pass = 1;
+      done.station = u("T");
+    }
+    details.done.first().isVoid = true;
+    QStringList remarks;
+    for (const StepProgress& step : routeProgress(PlantState(), lot, details))
+      remarks += step.remark;
+    QCOMPARE(remarks.mid(0, 4).join(u'|'), u("void|||pass 2"));
+  }
+
+  void carriedLot_isShownInTheAreaOfItsNextStep() {
+    PlantState state;
+    RouteStep step;
+    step.area = u("Metrology");
+    state.plant.fab.routes = {{u("r"), {step}}};
+    state.plant.fab.products = {{u("P"), u("r")}};
+    state.plant.fab.hasManualTransport = true;
+    Lot lot;
+    lot.product = u("P");
+    lot.step = 1;
+    lot.area = u("In");
+    lot.stage = LotStage::kWaiting;
+    QCOMPARE(LotStatusFormatter(state, Zone::kUtc).textOf(lot), u("Metrology, queued"));
   }
 
   void route_showsOneSidedLimits_verdicts_andVoidRecords() {

@@ -24,6 +24,8 @@ QueueEntry queueEntryFrom(const scheduling::QueuedLot& row) {
   entry.position = stepPositionFrom(row);
   entry.waitMs = row.wait_ms;
   entry.queueTimeLeftMs = row.queue_time_left_ms;
+  entry.hold = textFrom(row.hold);
+  entry.isUnresolved = row.is_unresolved;
   entry.canTrackIn = row.can_track_in;
   entry.refusal = textFrom(row.refusal);
   entry.isToolBusy = row.cause == services::catalog::cause::kStationBusy;
@@ -55,7 +57,6 @@ OperateLot operateLotFrom(const scheduling::LotStep& row) {
   OperateLot lot;
   static_cast<QueueEntry&>(lot) = queueEntryFrom(row);
   lot.status = textFrom(row.status);
-  lot.hold = textFrom(row.hold);
   lot.box = textFrom(row.box);
   for (const auto& wafer : row.wafer_slots) {
     lot.waferSlots.append({int(wafer.slot), textFrom(wafer.id)});
@@ -77,6 +78,15 @@ OperateLot operateLotFrom(const scheduling::LotStep& row) {
   lot.canAbort = row.can_abort;
   lot.undoable.step = int(row.undoable_step);
   lot.undoable.operation = textFrom(row.undoable_operation);
+  for (const auto& batch : row.last_batches) {
+    lot.lastBatches.insert(textFrom(batch.material), textFrom(batch.id));
+  }
+  for (const std::string& name : row.other_job_lots) lot.otherJobLots += textFrom(name);
+  lot.startedMs = row.started_ms;
+  lot.endedMs = row.ended_ms;
+  for (const auto& value : row.void_values) {
+    lot.voidValues.append({textFrom(value.name), int(value.slot), int(value.site), value.value});
+  }
   return lot;
 }
 
@@ -99,7 +109,10 @@ task::Task<Result<ScanResult>> readScanResult(client::Process& process, ScanQuer
   const scheduling::ScanMatch::Question question{query.text.toStdString()};
   const auto match = co_await scheduling::ask<scheduling::ScanMatch>(process, question);
   if (!match) co_return std::unexpected(match.error());
-  co_return ScanResult{textFrom(match->station), textFrom(match->lot), match->is_scrapped_wafer};
+  ScanResult result{textFrom(match->station), textFrom(match->lot), match->is_scrapped_wafer,
+                    match->is_mask};
+  for (const std::string& name : match->materials) result.materials += textFrom(name);
+  co_return result;
 }
 
 }  // namespace cohort::console

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <QList>
+#include <QMap>
 #include <QStringList>
 #include <optional>
 
@@ -13,11 +14,13 @@ struct ScanQuery {
   bool operator==(const ScanQuery&) const = default;
 };
 
-/// The object that a scanned text names. Both names are empty if there is none.
+/// The object that a scanned text names. All fields are unset if the text is unknown.
 struct ScanResult {
   QString station;
   QString lot;
   bool isScrappedWafer = false;
+  bool isMask = false;
+  QStringList materials = {};  ///< The materials for which the text has been used as a batch ID.
 };
 
 struct OperateQuery {
@@ -43,6 +46,8 @@ struct QueueEntry {
   StepPosition position;
   qint64 waitMs = 0;
   std::optional<qint64> queueTimeLeftMs;  ///< Negative if the limit has been exceeded.
+  QString hold;                           ///< Reasons of the holds that have begun.
+  bool isUnresolved = false;  ///< True if the lot is held until its last job is resolved.
   bool canTrackIn = false;
   QString refusal;          ///< Reason why the lot cannot be tracked in at the selected station.
   bool isToolBusy = false;  ///< True if the station's current job is that reason.
@@ -87,9 +92,16 @@ struct PlannedValue {
 /// Wafer IDs with their slots, sorted by slot.
 using WaferSlots = QList<std::pair<int, QString>>;
 
+/// A value of a track-out that was undone.
+struct VoidValue {
+  QString quantity;
+  int slot = 0;
+  int site = 1;
+  double value = 0;
+};
+
 struct OperateLot : QueueEntry {
   QString status;
-  QString hold;  ///< Reasons of the holds that have begun.
   QString box;
   WaferSlots waferSlots;
   QString module;
@@ -103,6 +115,11 @@ struct OperateLot : QueueEntry {
   bool canTrackOut = false;
   bool canAbort = false;
   StepPosition undoable;  ///< The step whose track-out can be undone; its number is zero if none.
+  QMap<QString, QString> lastBatches;  ///< The batch IDs that were used last, keyed by material.
+  QStringList otherJobLots;            ///< The other lots that are still in `job`.
+  qint64 startedMs = 0;                ///< Start of the step that awaits its track-out.
+  std::optional<qint64> endedMs;       ///< End of that step, if it has been recorded.
+  QList<VoidValue> voidValues;
 };
 
 struct OperateData {

@@ -39,6 +39,13 @@ QString unavailableStationsText(const QStringList& down, const QStringList& unus
   return parts.join(QStringLiteral(", "));
 }
 
+/// Returns the area of an idle lot. Nobody records where people carry a lot, so it counts as being
+/// in the area of its next step, as on the Overview.
+QString idleLotArea(const FabInfo& fab, const Lot& lot) {
+  const RouteStep* const step = fab.hasManualTransport ? stepOf(fab, lot, lot.step) : nullptr;
+  return step == nullptr ? lot.area : step->area;
+}
+
 bool isQueued(const Lot& lot, qint64 nowMs) {
   if (lot.waitUntilMs > nowMs) return false;
   return lot.word == QStringLiteral("waiting") ||
@@ -127,18 +134,17 @@ LotStatusFormatter::LotStatusFormatter(const PlantState& state, Zone zone)
 }
 
 QString LotStatusFormatter::waitingText(const Lot& lot) const {
+  const QString area = idleLotArea(state_.plant.fab, lot);
   if (lot.waitUntilMs > plantNowMs(state_)) {
-    return tr("%1, timed wait until %2")
-        .arg(lot.area, planTimeText(state_, lot.waitUntilMs, zone_));
+    return tr("%1, timed wait until %2").arg(area, planTimeText(state_, lot.waitUntilMs, zone_));
   }
   const RouteStep* const step = stepOf(state_.plant.fab, lot, lot.step);
-  if (step == nullptr) return tr("%1, queued").arg(lot.area);
+  if (step == nullptr) return tr("%1, queued").arg(area);
   const auto family = families_.constFind(step->family);
-  if (family == families_.cend()) return tr("%1, queued").arg(lot.area);
+  if (family == families_.cend()) return tr("%1, queued").arg(area);
   const QString unavailableNote = unavailableStationsText(family->down, family->unused);
-  if (family->availableStations.isEmpty())
-    return tr("%1, queued: %2").arg(lot.area, unavailableNote);
-  QString text = tr("%1, queued for %2").arg(lot.area, anyOf(family->availableStations));
+  if (family->availableStations.isEmpty()) return tr("%1, queued: %2").arg(area, unavailableNote);
+  QString text = tr("%1, queued for %2").arg(area, anyOf(family->availableStations));
   if (!unavailableNote.isEmpty()) text += tr(" (%1)").arg(unavailableNote);
   const QList<qint64>& since = family->waitingSince;
   const auto longer = std::lower_bound(since.cbegin(), since.cend(), lot.sinceMs) - since.cbegin();
@@ -167,8 +173,9 @@ QString LotStatusFormatter::movingText(const Lot& lot) const {
 }
 
 QString LotStatusFormatter::textOf(const Lot& lot) const {
+  const QString area = idleLotArea(state_.plant.fab, lot);
   if (lot.outcomeUnknown) {
-    return tr("%1, on hold: outcome unknown (%2)").arg(lot.area, lot.holdReason);
+    return tr("%1, on hold: outcome unknown (%2)").arg(area, lot.holdReason);
   }
   switch (lot.stage) {
     case LotStage::kWaiting:
@@ -179,8 +186,8 @@ QString LotStatusFormatter::textOf(const Lot& lot) const {
     case LotStage::kProcessing:
       return workingText(lot);
     case LotStage::kHeld:
-      if (lot.holdReason.isEmpty()) return tr("%1, on hold").arg(lot.area);
-      return tr("%1, on hold: %2").arg(lot.area, lot.holdReason);
+      if (lot.holdReason.isEmpty()) return tr("%1, on hold").arg(area);
+      return tr("%1, on hold: %2").arg(area, lot.holdReason);
     case LotStage::kFinished:
       return tr("completed");
     case LotStage::kCancelled:

@@ -95,6 +95,8 @@ QString doneTitle(const LotStepDone& done, const RouteStep* planned) {
 
 void addDone(const PlantState& state, const Lot& lot, const QList<LotStepDone>& done,
              QList<StepProgress>& course) {
+  // A lot's pass stays raised after a rework or undo, so it does not say which steps were repeated.
+  QMap<std::pair<int, QString>, int> runs;
   for (const LotStepDone& one : done) {
     const RouteStep* const planned = stepOf(state.plant.fab, lot, one.step);
     QStringList remarks;
@@ -109,7 +111,8 @@ void addDone(const PlantState& state, const Lot& lot, const QList<LotStepDone>& 
     }
     if (!one.user.isEmpty()) remarks += tr("by %1").arg(one.user);
     if (one.shortBatch) remarks += tr("partial batch");
-    if (one.pass > 0) remarks += tr("pass %1").arg(one.pass + 1);
+    const int run = isSkipped || one.isVoid ? 0 : ++runs[{one.step, one.recipe}];
+    if (run > 1) remarks += tr("pass %1").arg(run);
     course.append({isSkipped || one.isVoid ? StepKind::kSkipped : StepKind::kDone, one.step,
                    doneTitle(one, planned), one.station, one.beginMs, one.endMs,
                    lot.dueMs != 0 && one.endMs > lot.dueMs, remarks.join(QStringLiteral(", "))});

@@ -116,6 +116,13 @@ bool isDisplayable(const NewsRow& row) {
   return !row.subject.endsWith(QStringLiteral(".all"));
 }
 
+bool isTrackingCommand(const NewsRow& row) {
+  if (row.subject != u"command.done" || fieldOf(row, "ok") != u"true") return false;
+  const QString command = fieldOf(row, "command");
+  return command == u"track-in" || command == u"track-out" || command == u"abort" ||
+         command == u"undo-track-out";
+}
+
 QList<NewsRow> displayableNews(const QList<NewsRow>& news) {
   QList<NewsRow> rows;
   rows.reserve(news.size());

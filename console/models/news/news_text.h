@@ -11,6 +11,8 @@ QString newsSentence(const PlantInfo& plant, const NewsRow& row);
 
 /// Returns false if newsSentence() would be empty. Fast enough for thousands of rows.
 bool isDisplayable(const NewsRow& row);
+/// Returns true for a successful tracking command, whose effect has a posting of its own.
+bool isTrackingCommand(const NewsRow& row);
 /// Returns the displayable postings and the gap markers.
 QList<NewsRow> displayableNews(const QList<NewsRow>& news);
 

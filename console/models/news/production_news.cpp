@@ -8,22 +8,25 @@ namespace cohort::console {
 
 namespace {
 
+QString newsStepLabel(const NewsFields& n) {
+  return n.has("operation") ? tr("op %1").arg(n.name("operation")) : tr("S%1").arg(n.name("step"));
+}
 QString released(const NewsFields& n) {
   return tr("%1 started (product %2)").arg(n.name("lot"), n.name("product"));
 }
 QString stepStarted(const NewsFields& n) {
-  return tr("%1: track-in of %3 at S%2").arg(n.name("station"), n.name("step"), n.name("lots"));
+  return tr("%1: track-in of %3 at %2").arg(n.name("station"), newsStepLabel(n), n.name("lots"));
 }
 QString stepFinished(const NewsFields& n) {
-  return tr("%1: track-out of %3 at S%2").arg(n.name("station"), n.name("step"), n.name("lots"));
+  return tr("%1: track-out of %3 at %2").arg(n.name("station"), newsStepLabel(n), n.name("lots"));
 }
 QString stepAborted(const NewsFields& n) {
-  return tr("%1: S%2 of %3 aborted%4")
-      .arg(n.name("station"), n.name("step"), n.name("lots"), n.because());
+  return tr("%1: %2 of %3 aborted%4")
+      .arg(n.name("station"), newsStepLabel(n), n.name("lots"), n.because());
 }
 QString stepVoided(const NewsFields& n) {
-  return tr("%1: track-out of %3 at S%2 undone%4")
-      .arg(n.name("station"), n.name("step"), n.name("lots"), n.because());
+  return tr("%1: track-out of %3 at %2 undone%4")
+      .arg(n.name("station"), newsStepLabel(n), n.name("lots"), n.because());
 }
 QString moveFinished(const NewsFields& n) {
   return tr("%1 transferred %2 from %3 to %4")

@@ -6,6 +6,7 @@
 #include "console/models/common/translate.h"
 #include "console/models/operate/operate_session.h"
 #include "console/models/operate/operate_text.h"
+#include "console/models/operations/approval_text.h"
 #include "console/models/operations/command_text.h"
 #include "console/models/state/plan_time.h"
 
@@ -30,10 +31,17 @@ QString asSentence(const QString& text) {
   return text.left(1).toUpper() + text.mid(1) + (text.endsWith(u'.') ? QString() : tr("."));
 }
 
+/// Says how to continue with a lot that is held after an undo or abort.
+QString unresolvedAdvice(const OperateLot& lot) {
+  return lot.endedMs
+             ? tr("Correct the entries and tap Track out, or tap Not done if the step never ran.")
+             : tr("Tap Track out only if the step was completed, or Not done to run it again.");
+}
+
 }  // namespace
 
 bool OperateSession::canSend(CommandAction action) const {
-  const bool isSettled = isDataCurrent_ && !pending_ && !isScanRequested_ && scans_.isEmpty();
+  const bool isSettled = isDataCurrent_ && !pending_ && scans_.isEmpty();
   if (!isSettled || isOutdated() || !commandRefused(*state_, shell_, action).isEmpty())
     return false;
   if (action == CommandAction::kTrackIn) {
@@ -44,14 +52,32 @@ bool OperateSession::canSend(CommandAction action) const {
   if (lot == nullptr) return false;
   if (action == CommandAction::kAbortStep) return lot->canAbort;
   if (action == CommandAction::kUndoTrackOut) return lot->undoable.step != 0;
-  return lot->canTrackOut && trackOuts_.last().second.values.missing().isEmpty();
+  if (action == CommandAction::kResolveLot) return lot->canTrackOut && lot->isUnresolved;
+  return lot->canTrackOut && trackOuts_.last().second.values.missing().isEmpty() &&
+         stepEnd(*lot).problem.isEmpty();
+}
+
+bool OperateSession::canChooseEnd() const {
+  return hasDates(*state_);
+}
+
+QString OperateSession::formatTime(qint64 plantMs) const {
+  return planTimeText(*state_, plantMs, zone_);
+}
+
+/// Requires: the lot is the only selected one, and can be tracked out.
+StepEnd OperateSession::stepEnd(const OperateLot& lot) const {
+  return trackOuts_.last().second.end(*state_, lot, nowMs_, zone_);
 }
 
 void OperateSession::trackIn() {
   if (!canSend(CommandAction::kTrackIn)) return;
   const OperateStation& tool = data_.station;
-  const QString text = tool.isManual ? tr("Start processing %1 on %2, recipe %3.")
-                                     : tr("Tracked in %1. %2 will start recipe %3 by itself.");
+  QString text = tool.isManual ? tr("Start processing %1 on %2, recipe %3.")
+                               : tr("Tracked in %1. %2 will start recipe %3 by itself.");
+  if (tool.isManual && !data_.lots.constFirst().values.isEmpty()) {
+    text += tr(" The track-out needs measurements.");
+  }
   send(trackIn_.draft(tool, data_.lots), {},
        text.arg(lotNames_.join(QStringLiteral(", ")), tool.name,
                 data_.lots.constFirst().position.recipe));
@@ -60,7 +86,11 @@ void OperateSession::trackIn() {
 void OperateSession::trackOut() {
   if (!canSend(CommandAction::kTrackOut)) return;
   const auto& [lot, entries] = trackOuts_.constLast();
-  send(entries.draft(lot), {}, tr("Tracked out %1 from %2.").arg(lot, stepName(entries.position)));
+  const StepEnd end = stepEnd(data_.lots.constFirst());
+  const QString text = tr("Tracked out %1 from %2").arg(lot, stepName(entries.position));
+  if (!end.utcMs) return send(entries.draft(lot, end), {}, tr("%1.").arg(text));
+  send(entries.draft(lot, end), tr("End time entered on the Operate screen"),
+       tr("%1, as of %2.").arg(text, formatTime(plantAtUtc(*state_, *end.utcMs))));
 }
 
 void OperateSession::abort(bool isNotStarted, const QString& reason) {
@@ -77,10 +107,18 @@ void OperateSession::undo(const QString& reason) {
        tr("Undid the track-out of %1 from %2.").arg(lot.name, stepName(lot.undoable)));
 }
 
+void OperateSession::resolveNotDone(const QString& reason) {
+  if (!canSend(CommandAction::kResolveLot) || reason.isEmpty()) return;
+  const OperateLot& lot = data_.lots.constFirst();
+  send(draftOf(CommandAction::kResolveLot, lot.name, {{"not_done", std::string(catalog::kTrue)}}),
+       reason, tr("Recorded %1 of %2 as not done.").arg(stepName(lot.position), lot.name));
+}
+
 void OperateSession::send(CommandDraft draft, const QString& reason, const QString& confirmation) {
   draft.requestId =
       QRandomGenerator::system()->bounded(qint64{1}, std::numeric_limits<qint64>::max());
   pending_ = PendingCommand{draft, reason, confirmation, nowMs_, state_->linkChangedMs};
+  pending_->otherJobLots = data_.lots.constFirst().otherJobLots;
   dismissMessage();
   submit_(draft, reason);
 }
@@ -114,6 +152,11 @@ void OperateSession::followCommand() {
 void OperateSession::finishCommand(const CommandRecord& record) {
   if (!pending_) return;
   const PendingCommand command = *std::exchange(pending_, std::nullopt);
+  if (record.needsApproval) {
+    setMessage(Tone::kWarning,
+               tr("%1: %2").arg(commandTitle(*state_, record), approvalAdvice(*state_, record)));
+    return requestData();
+  }
   if (record.phase == CommandPhase::kRejected) {
     const QString text = command.previousAttemptMs
                              ? tr("The repeated command was refused. %1 Check below whether the "
@@ -130,6 +173,7 @@ void OperateSession::finishCommand(const CommandRecord& record) {
   trackIn_ = {};
   // The lots of a batch are tracked out one by one.
   lotNames_ = {command.draft.target};
+  remainingBatchLots_ = command.otherJobLots;
   data_.lots = data_.lots.mid(0, 1);
   for (auto& [lot, entries] : trackOuts_) {
     if (lot == command.draft.target) entries.position = {};  // Discards them at the next reply.
@@ -183,19 +227,15 @@ OperateMessage OperateSession::confirmation() const {
   if (lot == nullptr || !isDataCurrent_ || confirmedAction_ == CommandAction::kTrackIn) {
     return message_;
   }
-  if (lot->canTrackOut) {
-    return {Tone::kWarning,
-            joinSentences(message_.text,
-                          tr("The lot is on hold until it is tracked out or resolved."))};
+  QString next = tr("Next: %1 on %2.").arg(stepName(lot->position), allowedToolsText(*lot));
+  if (lot->position.recipe.isEmpty()) next = asSentence(lot->status);
+  if (!lot->hold.isEmpty()) next = tr("On hold: %1.").arg(lot->hold);
+  if (lot->canTrackOut) next = unresolvedAdvice(*lot);
+  if (!remainingBatchLots_.isEmpty()) {
+    next += tr(" Still in the tool: %1.").arg(remainingBatchLots_.join(QStringLiteral(", ")));
   }
-  if (!lot->hold.isEmpty()) {
-    return {Tone::kWarning, joinSentences(message_.text, tr("On hold: %1.").arg(lot->hold))};
-  }
-  const QString next =
-      lot->position.recipe.isEmpty()
-          ? asSentence(lot->status)
-          : tr("Next: %1 on %2.").arg(stepName(lot->position), allowedToolsText(*lot));
-  return {message_.tone, joinSentences(message_.text, next)};
+  const bool needsAttention = !lot->hold.isEmpty() || !remainingBatchLots_.isEmpty();
+  return {needsAttention ? Tone::kWarning : message_.tone, joinSentences(message_.text, next)};
 }
 
 OperateMessage OperateSession::guidance() const {
@@ -209,11 +249,20 @@ OperateMessage OperateSession::guidance() const {
   }
   const OperateLot* const lot = singleLot();
   if (lot != nullptr && lot->canTrackOut) return trackOutGuidance(*lot);
-  if (lot != nullptr && !isReadyForTrackIn()) return {Tone::kPrompt, asSentence(lot->status)};
+  if (lot != nullptr && !isReadyForTrackIn()) {
+    return {Tone::kPrompt, lot->job
+                               ? tr("%1 has a job at %2, which reports the end of the job itself.")
+                                     .arg(lot->name, lot->job->station)
+                               : asSentence(lotStatusText(*lot))};
+  }
   return trackInGuidance();
 }
 
 OperateMessage OperateSession::trackInGuidance() const {
+  for (const OperateLot& lot : data_.lots) {
+    if (lot.hold.isEmpty()) continue;
+    return {Tone::kError, tr("Cannot track in: %1. Ask an engineer.").arg(lotStatusText(lot))};
+  }
   if (stationName_.isEmpty()) {
     return {Tone::kPrompt, tr("Scan the tool: %1.").arg(allowedToolsText(data_.lots.first()))};
   }
@@ -227,11 +276,20 @@ OperateMessage OperateSession::trackInGuidance() const {
   }
   const QString refusal = commandRefused(*state_, shell_, CommandAction::kTrackIn);
   if (!refusal.isEmpty()) return {Tone::kWarning, asSentence(refusal)};
+  const OperateLot& first = data_.lots.first();
   QString next = trackIn_.missing(data_.station, data_.lots);
+  if (trackIn_.hasWrongMask(first)) return {Tone::kError, next};
+  if (const QStringList changed = trackIn_.materialsWithNewBatch(data_.lots); !changed.isEmpty()) {
+    warnings = joinSentences(warnings,
+                             tr("New batch of %1: check the ID.").arg(changed.join(tr(" and "))));
+  }
   if (next.isEmpty()) {
-    next = data_.lots.size() < data_.lots.first().maxBatchLots
+    next = data_.lots.size() < first.maxBatchLots
                ? tr("Tap Track in, or scan another lot for the batch.")
                : tr("Tap Track in.");
+    if (trackIn_.mask != first.mask) {
+      next = tr("Scan mask %1 to check it, then tap Track in.").arg(first.mask);
+    }
   }
   return {warnings.isEmpty() ? Tone::kPrompt : Tone::kWarning, joinSentences(warnings, next)};
 }
@@ -240,16 +298,34 @@ OperateMessage OperateSession::trackOutGuidance(const OperateLot& lot) const {
   const QString refusal = commandRefused(*state_, shell_, CommandAction::kTrackOut);
   if (!refusal.isEmpty()) return {Tone::kWarning, asSentence(refusal)};
   const ValueSheet& values = trackOuts_.last().second.values;
-  QString next = values.missing();
-  if (next.isEmpty()) {
-    next = lot.job ? tr("Tap Track out when the step is complete.")
-                   : tr("The lot is on hold. Tap Track out only if the step was completed.");
+  const StepEnd end = stepEnd(lot);
+  const bool isForgotten = lot.job && !stationName_.isEmpty() && lot.job->station != stationName_;
+  QString warnings;
+  if (isForgotten) {
+    warnings = tr("%1 has not been tracked out of %2.").arg(lot.name, lot.job->station);
   }
-  const int violations = values.countViolations();
-  if (violations == 0) return {Tone::kPrompt, next};
-  const QString count = violations == 1 ? tr("1 value is") : tr("%1 values are").arg(violations);
-  return {Tone::kWarning,
-          joinSentences(tr("%1 out of spec, so the lot will be held.").arg(count), next)};
+  if (const int violations = values.countViolations(); violations > 0) {
+    const QString count = violations == 1 ? tr("1 value is") : tr("%1 values are").arg(violations);
+    warnings = joinSentences(warnings, tr("%1 out of spec, so the lot will be held.").arg(count));
+  }
+  QString next = tr("Tap Track out when the step is complete.");
+  if (isForgotten) {
+    next = canChooseEnd() ? tr("If the step is done, tap when it ended, then Track out.")
+                          : tr("If the step is done, tap Track out.");
+  }
+  if (lot.isUnresolved) next = unresolvedAdvice(lot);
+  if (end.utcMs) {
+    next = tr("Tap Track out to record the end at %1.")
+               .arg(formatTime(plantAtUtc(*state_, *end.utcMs)));
+  }
+  QString missing = values.missing(cursor_);
+  if (missing.isEmpty()) missing = end.problem;
+  if (!missing.isEmpty()) {
+    next = lot.isUnresolved && !cursor_ && !lot.endedMs
+               ? joinSentences(unresolvedAdvice(lot), missing)
+               : missing;
+  }
+  return {warnings.isEmpty() ? Tone::kPrompt : Tone::kWarning, joinSentences(warnings, next)};
 }
 
 }  // namespace cohort::console

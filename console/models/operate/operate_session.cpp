@@ -22,16 +22,11 @@ constexpr qint64 kSelectionTimeoutMs = 5 * kMinuteMs;
 /// Time within which a second scan of the selected lot leaves the message in place.
 constexpr qint64 kDoubleScanMs = 10'000;
 constexpr qint64 kConfirmationMs = kMinuteMs;
-constexpr qsizetype kMaxQueuedScans = 32;
 /// Number of lots whose typed values are kept until their track-out.
 constexpr int kMaxOpenSheets = 200;
 
 QString dataKey() {
   return QStringLiteral("data");
-}
-
-QString scanKey() {
-  return QStringLiteral("scan");
 }
 
 /// Explains why a lot cannot join a batch, or returns an empty string if it can.
@@ -80,7 +75,7 @@ bool OperateSession::take(const HistoryAnswer& answer) {
   const auto* const data = std::get_if<OperateData>(&answer.body);
   if (const auto* const scanned = std::get_if<ScanQuery>(&query)) {
     isScanRequested_ = false;
-    if (result != nullptr) takeScan(scanned->text, *result);
+    if (result != nullptr && !scans_.isEmpty()) takeScan(scans_.takeFirst(), *result);
     if (result == nullptr) {
       scans_.clear();
       setMessage(Tone::kError,
@@ -99,53 +94,6 @@ bool OperateSession::beginSelection() {
   if (!pending_ || pending_->isOutcomeUnknown) return true;
   setMessage(Tone::kPrompt, tr("Scan again after the reply."));
   return false;
-}
-
-void OperateSession::scan(const QString& text) {
-  const QString id = text.trimmed();
-  if (id.isEmpty() || shell_ == ShellState::kPast || state_->recorded || !beginSelection()) return;
-  if (scans_.size() == kMaxQueuedScans) {
-    return setMessage(Tone::kError, tr("Too many scans are waiting; \"%1\" was ignored.").arg(id));
-  }
-  scans_.append(id);
-  processNextScan();
-}
-
-/// Each scan is interpreted with the data of the selection that the previous one has made.
-void OperateSession::processNextScan() {
-  if (scans_.isEmpty() || isScanRequested_ || (!isDataCurrent_ && fault_.isEmpty())) return;
-  isScanRequested_ = true;
-  requests_.forget(scanKey());
-  requests_.want(scanKey(), ScanQuery{scans_.takeFirst()});
-}
-
-void OperateSession::takeScan(const QString& text, const ScanResult& result) {
-  if (!result.station.isEmpty()) return selectStation(result.station);
-  if (result.lot.isEmpty()) return takeMaterialScan(text);
-  if (!result.isScrappedWafer) return selectLot(result.lot);
-  setMessage(Tone::kError, tr("Wafer %1 was scrapped from lot %2.").arg(text, result.lot));
-}
-
-void OperateSession::takeMaterialScan(const QString& text) {
-  const QString unknown = tr("\"%1\" is not a known tool, lot, box or wafer").arg(text);
-  if (!isReadyForTrackIn()) return setMessage(Tone::kError, tr("%1.").arg(unknown));
-  const QString mask = data_.lots.first().mask;
-  if (text == mask) {
-    trackIn_.mask = mask;
-    return setMessage(Tone::kPrompt, tr("Mask %1 is correct.").arg(mask));
-  }
-  const QStringList materials = materialsOf(data_.lots);
-  for (const QString& material : materials) {
-    QString& batch = trackIn_.batches[material];
-    const bool isFree = batch.trimmed().isEmpty() && trackIn_.batches.key(text).isEmpty();
-    if (batch != text && !isFree) continue;
-    batch = text;
-    return setMessage(Tone::kPrompt, tr("Batch of %1: %2.").arg(material, text));
-  }
-  QString error = mask.isEmpty() ? tr("%1.").arg(unknown)
-                                 : tr("%1, and it is not this step's mask, %2.").arg(unknown, mask);
-  if (!materials.isEmpty()) error += tr(" To change a batch, clear its field first.");
-  setMessage(Tone::kError, error);
 }
 
 bool OperateSession::isSelectionUsed() const {
@@ -179,6 +127,7 @@ void OperateSession::selectLot(const QString& name) {
   pending_.reset();
   dismissMessage();
   newLot_ = name;
+  remainingBatchLots_.clear();
   requestData();
 }
 
@@ -197,6 +146,7 @@ void OperateSession::clearLots() {
   pending_.reset();
   lotNames_.clear();
   newLot_.clear();
+  remainingBatchLots_.clear();
   data_.lots.clear();
   trackIn_ = {};
   dismissMessage();
@@ -241,7 +191,7 @@ void OperateSession::noteExternalChanges(const QList<OperateLot>& lots) {
     ++externalChanges_;
     trackIn_ = {};
     hasSentCommand_ = true;
-    setMessage(Tone::kWarning, tr("Status changed: %1.").arg(lot.status));
+    setMessage(Tone::kWarning, tr("Status changed: %1.").arg(lotStatusText(lot)));
   }
 }
 
@@ -251,10 +201,11 @@ void OperateSession::updateTrackOutEntries() {
   TrackOutEntries entries;
   const auto isThisLot = [lot](const auto& each) { return each.first == lot->name; };
   const auto known = std::find_if(trackOuts_.cbegin(), trackOuts_.cend(), isThisLot);
-  if (known != trackOuts_.cend() && known->second.position == lot->position)
-    entries = known->second;
+  const bool isKnown = known != trackOuts_.cend() && known->second.position == lot->position;
+  if (isKnown) entries = known->second;
   entries.position = lot->position;
   entries.values.setPlan(lot->values, lot->waferSlots);
+  if (!isKnown) entries.values.restore(lot->voidValues);
   trackOuts_.removeIf(isThisLot);
   trackOuts_.append({lot->name, entries});
   keepLast(trackOuts_, kMaxOpenSheets);

@@ -22,6 +22,18 @@ struct OperateMessage {
   bool operator==(const OperateMessage&) const = default;
 };
 
+/// A text that was scanned or typed, and ended with Enter.
+struct ScanInput {
+  enum class Field { kScan, kBatch, kValue, kComment };
+  QString text;
+  Field field = Field::kScan;
+  QString material = {};  ///< Set for kBatch.
+  // The remaining fields serve to take a barcode out of a value cell or the comment again.
+  ValueCell cell = {};
+  QString textBefore = {};
+  QString textAfter = {};
+};
+
 class OperateSession {
  public:
   using Submit = std::function<void(const CommandDraft& draft, const QString& reason)>;
@@ -40,6 +52,8 @@ class OperateSession {
   /// Deselects the lot if it is part of a batch; otherwise works like scanning it.
   void tapLot(const QString& name);
   void clearLots();
+  /// Returns the lots that were still in the tool when the selected lot left their batch.
+  const QStringList& remainingBatchLots() const { return remainingBatchLots_; }
 
   const QString& stationName() const { return stationName_; }
   /// Returns the selected tool. Its name is empty until its data has arrived.
@@ -58,6 +72,20 @@ class OperateSession {
   /// Returns the entries for a track-out of the selected lot, or null if none is possible.
   TrackOutEntries* trackOutEntries();
   void dismissMessage();
+  /// Checks the text in a batch field, and accepts it unless it is another kind of ID.
+  void enterBatch(const QString& material);
+  /// Checks a value after Enter, and clears the cell if it is not a number. `keys` are the last
+  /// keys that arrived without a pause. If they are a known ID, they count as a scan, and the cell
+  /// gets `textBefore` back.
+  void enterValue(const ValueCell& cell, const QString& keys, const QString& textBefore);
+  /// Checks the comment for a barcode in the same way.
+  void enterComment(const QString& keys, const QString& textBefore);
+  /// Sets the value cell that has the cursor, so that the message names the same cell.
+  void setCursor(const std::optional<ValueCell>& cell) { cursor_ = cell; }
+  /// Returns true if a track-out can state when its step ended.
+  bool canChooseEnd() const;
+  /// Formats a plant time for the screen.
+  QString formatTime(qint64 plantMs) const;
 
   // ---- commands
   /// Returns true if the command applies to the selection, and has all of its entries.
@@ -66,6 +94,8 @@ class OperateSession {
   void trackOut();
   void abort(bool isNotStarted, const QString& reason);
   void undo(const QString& reason);
+  /// Returns a lot to its queue after an undo or abort, because the step never ran.
+  void resolveNotDone(const QString& reason);
   /// Returns true if the last command has had no reply, so that its outcome is unknown.
   bool isOutcomeUnknown() const { return pending_ && pending_->isOutcomeUnknown; }
   bool canSendAgain() const { return isOutcomeUnknown() && shell_ == ShellState::kLive; }
@@ -82,15 +112,13 @@ class OperateSession {
     /// CommandRecord::changedMs of the previous attempt, if the command has been repeated.
     std::optional<qint64> previousAttemptMs = std::nullopt;
     bool isOutcomeUnknown = false;
+    QStringList otherJobLots = {};  ///< The rest of the lot's batch when the command was sent.
   };
 
   // Defined in operate_session.cpp:
   bool beginSelection();
   void selectLot(const QString& name);
   void requestData();
-  void processNextScan();
-  void takeScan(const QString& text, const ScanResult& result);
-  void takeMaterialScan(const QString& text);
   void takeData(OperateData data);
   void placeNewLot(QList<OperateLot>& lots);
   void noteExternalChanges(const QList<OperateLot>& lots);
@@ -99,6 +127,17 @@ class OperateSession {
   bool isReadyForTrackIn() const;
   const OperateLot* singleLot() const;
   void setMessage(OperateMessage::Tone tone, const QString& text);
+
+  // Defined in operate_scans.cpp:
+  void queueScan(const ScanInput& input);
+  void processNextScan();
+  void takeScan(const ScanInput& input, const ScanResult& result);
+  void takeMisplacedScan(const ScanInput& input, const ScanResult& result);
+  void takeSelectionScan(const QString& text, const ScanResult& result);
+  void takeSupplyScan(const QString& text, const ScanResult& result);
+  void takeMaskScan(const QString& text);
+  void takeBatchField(const ScanInput& input, const ScanResult& result);
+  void setBatch(const QString& material, const QString& batch);
 
   // Defined in operate_commands.cpp:
   void send(CommandDraft draft, const QString& reason, const QString& confirmation);
@@ -109,6 +148,7 @@ class OperateSession {
   OperateMessage trackInGuidance() const;
   OperateMessage trackOutGuidance(const OperateLot& lot) const;
   OperateMessage confirmation() const;
+  StepEnd stepEnd(const OperateLot& lot) const;
 
   QuestionDesk requests_;
   Submit submit_;
@@ -123,8 +163,10 @@ class OperateSession {
   QString newLot_;
   qint64 selectedMs_ = 0;
   bool hasSentCommand_ = false;  ///< True if a command for the selected lots has succeeded.
-  QStringList scans_;            ///< Scans that have not been processed yet, oldest first.
-  bool isScanRequested_ = false;
+  QStringList remainingBatchLots_;
+  QList<ScanInput> scans_;        ///< Scans that have not been processed yet, oldest first.
+  bool isScanRequested_ = false;  ///< True while the first of `scans_` is being looked up.
+  std::optional<ValueCell> cursor_;
 
   OperateData data_;
   bool isDataCurrent_ = true;  ///< False from a change of selection or a command to the next reply.

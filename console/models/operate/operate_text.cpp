@@ -1,6 +1,7 @@
 #include "console/models/operate/operate_text.h"
 
 #include <QHash>
+#include <QRegularExpression>
 #include <algorithm>
 
 #include "console/models/common/translate.h"
@@ -61,6 +62,17 @@ QString allowedToolsText(const OperateLot& lot) {
   return tr("%1 or %2").arg(tools.join(QStringLiteral(", ")), last);
 }
 
+QString lotStatusText(const OperateLot& lot) {
+  if (lot.hold.isEmpty() || lot.job) return lot.status;
+  return tr("lot %1 is on hold: %2").arg(lot.name, lot.hold);
+}
+
+QString withUnbrokenNames(QString text) {
+  static const QRegularExpression kInnerDash(QStringLiteral("(?<=\\S)([-–])(?=\\S)"));
+  constexpr QChar kWordJoiner(0x2060);
+  return text.replace(kInnerDash, QStringLiteral("\\1") + kWordJoiner);
+}
+
 QString lotsTitle(const QList<OperateLot>& lots) {
   if (lots.isEmpty()) return {};
   const StepPosition& position = lots.first().position;
@@ -72,7 +84,7 @@ QString lotsTitle(const QList<OperateLot>& lots) {
 }
 
 QString lotFactsText(const PlantState& state, const OperateLot& lot, Zone zone) {
-  if (lot.position.recipe.isEmpty()) return withPlanTimes(state, lot.status, zone);
+  if (lot.position.recipe.isEmpty()) return withPlanTimes(state, lotStatusText(lot), zone);
   QStringList facts{
       lot.job ? tr("In process on %1 %2").arg(lot.job->station, jobStartText(state, *lot.job, zone))
               : tr("Tool: %1").arg(allowedToolsText(lot))};
@@ -83,7 +95,7 @@ QString lotFactsText(const PlantState& state, const OperateLot& lot, Zone zone) 
   if (lot.priority != u"normal") facts += tr("Priority: %1").arg(lot.priority);
   if (lot.queueTimeLeftMs) facts += queueTimeText(*lot.queueTimeLeftMs);
   for (QString& fact : facts) fact.replace(u' ', QChar::Nbsp);  // Lines break only between facts.
-  QString text = facts.join(QStringLiteral("  ·  "));
+  QString text = withUnbrokenNames(facts.join(QStringLiteral("  ·  ")));
   if (lot.hold.isEmpty()) return text;
   const QString hold = withPlanTimes(state, lot.hold, zone);
   return text + u'\n' + (lot.job ? tr("Hold after this step: %1") : tr("On hold: %1")).arg(hold);
@@ -123,11 +135,13 @@ QList<OperateRow> queueRows(const PlantState& state, const OperateStation& stati
     OperateRow row{.name = lot.name,
                    .status = tr("waiting %1").arg(shortDurationText(lot.waitMs)),
                    .detail = positionText(lot.position)};
+    const bool isHeld = !lot.hold.isEmpty();
+    if (isHeld) row.status = tr("ON HOLD");
     const bool isHot = lot.priority != u"normal";
     if (isHot) row.status = tr("%1, %2").arg(lot.priority.toUpper(), row.status);
     if (lot.queueTimeLeftMs) row.note = queueTimeText(*lot.queueTimeLeftMs);
-    row.isBlocked = station.needsTrackIn && !lot.canTrackIn && !lot.isToolBusy;
-    if (row.isBlocked) row.note = withPlanTimes(state, lot.refusal, zone);
+    row.isBlocked = isHeld || (station.needsTrackIn && !lot.canTrackIn && !lot.isToolBusy);
+    if (row.isBlocked) row.note = withPlanTimes(state, isHeld ? lot.hold : lot.refusal, zone);
     row.isUrgent = !row.isBlocked && (isHot || lot.queueTimeLeftMs);
     rows.append(row);
   }

@@ -14,6 +14,10 @@ QString stepName(const StepPosition& position);
 QString positionText(const StepPosition& position);
 /// Lists the tools that may run the lot's step, such as "WET-1 or WET-2".
 QString allowedToolsText(const OperateLot& lot);
+/// Describes the lot's situation, without advice for the command line.
+QString lotStatusText(const OperateLot& lot);
+/// Prevents line breaks within names and ranges, such as "WET-OX-500" and "1–4".
+QString withUnbrokenNames(QString text);
 /// Names the selected lots and their step, such as "2649-01 · op 1090, GATE-OX".
 QString lotsTitle(const QList<OperateLot>& lots);
 /// Describes the lot's product, box and slots, and where it is being processed or must go.

@@ -1,6 +1,13 @@
 #include "console/models/operate/step_entries.h"
 
+#include <algorithm>
+
+#include "console/models/common/moment_input.h"
+#include "console/models/common/sample.h"
 #include "console/models/common/translate.h"
+#include "console/models/operate/operate_text.h"
+#include "console/models/state/plan_time.h"
+#include "services/catalog/calendar.h"
 
 namespace cohort::console {
 
@@ -26,12 +33,32 @@ QStringList materialsOf(const QList<OperateLot>& lots) {
   return materials;
 }
 
+QString lastBatchOf(const QList<OperateLot>& lots, const QString& material) {
+  for (const OperateLot& lot : lots) {
+    if (lot.lastBatches.contains(material)) return lot.lastBatches.value(material);
+  }
+  return {};
+}
+
+QStringList TrackInEntries::materialsWithNewBatch(const QList<OperateLot>& lots) const {
+  QStringList materials = materialsOf(lots);
+  materials.removeIf([&](const QString& material) {
+    return !batches.contains(material) || batches.value(material) == lastBatchOf(lots, material);
+  });
+  return materials;
+}
+
 QString TrackInEntries::missing(const OperateStation& station,
                                 const QList<OperateLot>& lots) const {
+  if (const OperateLot& lot = lots.first(); hasWrongMask(lot)) {
+    return tr("Wrong mask: %1. Track-in is blocked. Scan %2, the mask for %3, or tap Clear.")
+        .arg(mask, lot.mask, stepName(lot.position));
+  }
   for (const QString& material : materialsOf(lots)) {
-    if (batches.value(material).trimmed().isEmpty()) {
-      return tr("Scan the batch of %1.").arg(material);
+    if (typedBatches.contains(material)) {
+      return tr("Finish the batch of %1 with Enter.").arg(material);
     }
+    if (!batches.contains(material)) return tr("Scan the batch of %1.").arg(material);
   }
   for (const OperateLot& lot : lots) {
     if (station.loadPorts > 0 && !ports.contains(lot.name)) {
@@ -62,7 +89,7 @@ CommandDraft TrackInEntries::draft(const OperateStation& station,
   }
   QStringList materials;
   for (const QString& material : materialsOf(lots)) {
-    materials += material + u'=' + batches.value(material).trimmed();
+    materials += material + u'=' + batches.value(material);
   }
   setListArgument(command, "more_lots", names.mid(1));
   setListArgument(command, "steps", steps);
@@ -73,11 +100,41 @@ CommandDraft TrackInEntries::draft(const OperateStation& station,
   return command;
 }
 
-CommandDraft TrackOutEntries::draft(const QString& lot) const {
+StepEnd TrackOutEntries::end(const PlantState& state, const OperateLot& lot, qint64 nowMs,
+                             Zone zone) const {
+  if (!hasDates(state)) return {};
+  const QString typed = typedTime.trimmed();
+  if (typed.isEmpty() && !minutesAgo) {
+    // After an abort, the plant does not know when the step ended.
+    return {.problem = lot.job || lot.endedMs ? QString() : tr("Tap when the step ended.")};
+  }
+  if (minutesAgo == 0 && lot.job && !lot.endedMs) return {};
+  qint64 endMs = nowMs - minutesAgo.value_or(0) * kMinuteMs;
+  if (!typed.isEmpty()) {
+    const std::optional<qint64> ns = momentFrom(typed, nowMs * kNsPerMs, zone);
+    if (!ns || !typed.contains(u':')) {
+      return {.problem = tr("Type the end time as 14:30, or as 2027-01-15 14:30.")};
+    }
+    endMs = *ns / kNsPerMs;
+  }
+  const qint64 startMs = utcOfPlant(state, lot.startedMs);
+  if (endMs > nowMs || endMs + kMinuteMs <= startMs) {
+    return {.problem = tr("The end time must be between the track-in, at %1, and now.")
+                           .arg(planTimeText(state, lot.startedMs, zone))};
+  }
+  // A time without seconds may fall just before the track-in, and the plant rounds to seconds.
+  constexpr qint64 kRoundingMarginMs = 2'000;
+  return {.utcMs = std::max(endMs, startMs + kRoundingMarginMs)};
+}
+
+CommandDraft TrackOutEntries::draft(const QString& lot, const StepEnd& stepEnd) const {
   CommandDraft command = draftAtPosition(CommandAction::kTrackOut, lot, position);
   setListArgument(command, "values", values.items());
   const QString text = comment.trimmed();
   if (!text.isEmpty()) command.arguments["comment"] = text.toStdString();
+  if (stepEnd.utcMs) {
+    command.arguments["at"] = catalog::format_utc(WallTime{*stepEnd.utcMs * kNsPerMs});
+  }
   return command;
 }
 

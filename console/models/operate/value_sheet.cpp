@@ -114,26 +114,58 @@ int ValueSheet::countViolations() const {
   return count;
 }
 
-QString ValueSheet::missing() const {
+void ValueSheet::restore(const QList<VoidValue>& values) {
+  constexpr int kDigits = 15;
+  for (const VoidValue& value : values) {
+    const auto planned =
+        std::ranges::find(std::as_const(plan_), value.quantity, &PlannedValue::name);
+    if (planned == plan_.cend()) continue;  // A connected tool reported this quantity.
+    const ValueCell cell{value.quantity, value.slot, value.site};
+    if (!chosenSlots_.value(cell.quantity).contains(cell.slot))
+      toggleWafer(cell.quantity, cell.slot);
+    if (planned->isPassFail) {
+      setVerdict(cell, value.value != 0);
+    } else {
+      setText(cell, QString::number(value.value, 'g', kDigits));
+    }
+  }
+}
+
+QList<ValueCell> ValueSheet::incompleteCells() const {
+  QList<ValueCell> cells;
   for (const PlannedValue& planned : plan_) {
-    const WaferSlots wafers = measuredWafers(planned);
-    if (wafers.size() < planned.wafers) {
-      return planned.wafers == 1
-                 ? tr("Tap the slot of the wafer on which you measured %1.").arg(planned.name)
+    for (const auto& wafer : measuredWafers(planned)) cells += requiredCells(planned, wafer.first);
+  }
+  cells.removeIf([this](const ValueCell& cell) { return status(cell) > ValueStatus::kInvalid; });
+  return cells;
+}
+
+QString ValueSheet::placeText(const ValueCell& cell) const {
+  const auto planned = std::ranges::find(plan_, cell.quantity, &PlannedValue::name);
+  const QString place = tr("%1 for slot %2").arg(cell.quantity, QString::number(cell.slot));
+  const bool hasSites = planned != plan_.cend() && siteCount(*planned, cell.slot) > 1;
+  return hasSites ? place + tr(", site %1").arg(cell.site) : place;
+}
+
+QString ValueSheet::missing(const std::optional<ValueCell>& cursor) const {
+  const QList<ValueCell> cells = incompleteCells();
+  if (cursor && !cells.isEmpty()) return tr("Type %1, then press Enter.").arg(placeText(*cursor));
+  for (const PlannedValue& planned : plan_) {
+    const qsizetype chosen = measuredWafers(planned).size();
+    if (chosen < planned.wafers) {
+      return planned.wafers - chosen == 1
+                 ? (chosen == 0 ? tr("Tap the slot of the wafer on which you measured %1.")
+                                : tr("Tap one more slot on which you measured %1."))
+                       .arg(planned.name)
                  : tr("Tap the slots of the %1 wafers on which you measured %2.")
                        .arg(QString::number(planned.wafers), planned.name);
     }
-    for (const auto& wafer : wafers) {
-      for (const ValueCell& cell : requiredCells(planned, wafer.first)) {
-        const ValueStatus found = status(cell);
-        if (found > ValueStatus::kInvalid) continue;
-        QString place = tr("%1 for slot %2").arg(planned.name, QString::number(cell.slot));
-        if (siteCount(planned, cell.slot) > 1) place += tr(", site %1").arg(cell.site);
-        return found == ValueStatus::kEmpty
-                   ? tr("Enter %1.").arg(place)
-                   : tr("Correct %1: \"%2\" is not a number.").arg(place, text(cell));
-      }
-    }
+    if (cells.isEmpty() || cells.first().quantity != planned.name) continue;
+    const ValueCell& cell = cells.first();
+    if (planned.isPassFail) return tr("Tap Pass or Fail: %1.").arg(placeText(cell));
+    return status(cell) == ValueStatus::kEmpty
+               ? tr("Tap the cell of %1, and type its value.").arg(placeText(cell))
+               : tr("Correct %1: \"%2\" is not a number.").arg(placeText(cell), text(cell));
   }
   return {};
 }

@@ -49,17 +49,24 @@ class ValueSheet {
   /// Sets the verdicts that are still empty to "pass".
   void passRemaining(const QString& quantity);
 
+  /// Enters the values of a track-out that was undone, and chooses their wafers.
+  void restore(const QList<VoidValue>& values);
+
   ValueStatus status(const ValueCell& cell) const;
   /// Returns the number of values that are outside their limits or have failed.
   int countViolations() const;
+  /// Returns the required cells that are empty or invalid, in the order of the screen.
+  QList<ValueCell> incompleteCells() const;
   /// Says what the operator must enter or correct next. Returns an empty string if nothing remains.
-  QString missing() const;
+  /// If the cursor is in a cell, the text names that cell, because typed values go there.
+  QString missing(const std::optional<ValueCell>& cursor = std::nullopt) const;
   /// Returns the items of the track-out's `values`. Requires: missing() is empty.
   QStringList items() const;
 
  private:
   /// Returns the cells of a wafer that must have a value.
   QList<ValueCell> requiredCells(const PlannedValue& planned, int slot) const;
+  QString placeText(const ValueCell& cell) const;
   int lastFilledSite(const QString& quantity, int slot) const;
 
   QList<PlannedValue> plan_;

@@ -7,6 +7,7 @@
 #include "console/models/feed/state_builder.h"
 #include "console/models/operations/approval_text.h"
 #include "console/models/shell/missed_text.h"
+#include "console/models/state/plan_time.h"
 #include "console/pages/common/click_guard.h"
 #include "console/pages/common/elided_label.h"
 #include "console/pages/common/label.h"
@@ -86,7 +87,9 @@ void CommandStrip::present(const Snapshot& snapshot) {
                .arg(timeText(command.sentMs, snapshot.zone), commandTitle(*snapshot.state, command),
                     needsApproval ? approvalAdvice(*snapshot.state, command)
                                   : commandPhaseWord(command, snapshot.nowMs));
-    if (!needsApproval && !command.answer.isEmpty()) text += tr(" (%1)").arg(command.answer);
+    if (!needsApproval && !command.answer.isEmpty()) {
+      text += tr(" (%1)").arg(withPlanTimes(*snapshot.state, command.answer, snapshot.zone));
+    }
   }
   const qint64 commandedMs = commands.isEmpty() ? 0 : commands.last().sentMs;
   const bool saysMissed = !waits && snapshot.state->missed.toMs > commandedMs;

@@ -135,6 +135,7 @@ QWidget* OperatePage::makePanels() {
     session_.dismissMessage();
     redraw();
   });
+  connect(form_, &StepForm::sessionChanged, this, &OperatePage::redraw);
   connect(form_, &StepForm::focusReleased, this, &OperatePage::focusMain);
   connect(reasonPanel_, &ReasonPanel::focusReleased, this, &OperatePage::focusMain);
   connect(reasonPanel_, &ReasonPanel::finished, this, backToLot);
@@ -153,13 +154,15 @@ QLayout* OperatePage::makeActionRow() {
   };
   clear_ = makeActionButton(tr("Deselect"), false, [this] { session_.clearLots(); });
   abort_ = makeActionButton(tr("Abort…"), false, askForReason(CommandAction::kAbortStep));
+  notDone_ = makeActionButton(tr("Not done…"), false, askForReason(CommandAction::kResolveLot));
+  notDone_->hide();
   undo_ = makeActionButton(tr("Undo…"), false, askForReason(CommandAction::kUndoTrackOut));
   // These are separate buttons, so that a double tap cannot track a lot in and straight out again.
   trackIn_ = makeActionButton(tr("Track in"), true, [this] { session_.trackIn(); });
   trackOut_ = makeActionButton(tr("Track out"), true, [this] { session_.trackOut(); });
   auto* const row = new QHBoxLayout;
   row->setSpacing(kGap);
-  for (TouchButton* const button : {clear_, abort_, undo_}) row->addWidget(button, 2);
+  for (TouchButton* const button : {clear_, abort_, notDone_, undo_}) row->addWidget(button, 2);
   for (TouchButton* const button : {trackIn_, trackOut_}) row->addWidget(button, 3);
   return row;
 }
@@ -177,6 +180,7 @@ void OperatePage::keepFocus(QWidget* focused) {
     if (field != nullptr && panels_->isAncestorOf(field)) {
       panels_->ensureWidgetVisible(field, 0, kTouchHeight);
     }
+    if (isVisible()) redraw();  // The message names the cell that has the cursor.
   });
 }
 
@@ -213,6 +217,7 @@ QList<Binding> OperatePage::keys() {
   };
   return {key("F2", tr("Abort the step"), abort_),
           key("F3", tr("Undo the last track-out"), undo_),
+          key("F4", tr("Mark an undone or aborted step as not done"), notDone_),
           key("F5", tr("Send a command again that had no reply"), sendAgain_),
           key("F7", tr("Track in"), trackIn_),
           key("F8", tr("Track out"), trackOut_),
@@ -241,6 +246,8 @@ void OperatePage::redraw() {
     focusMain();
     showPanel(lotPanel_);
   }
+  showLot();
+  session_.setCursor(form_->focusedCell());
   OperateMessage shown = session_.message();
   if (currentPanel_ != lotPanel_ && shown.tone != OperateMessage::Tone::kError) {
     shown = {OperateMessage::Tone::kPrompt, currentPanel_ == userPanel_
@@ -252,7 +259,6 @@ void OperatePage::redraw() {
   user_->setText(name.isEmpty() ? tr("Log in") : tr("User\n%1").arg(buttonText(name.left(12))));
   user_->setEnabled(!state().recorded && !snapshot().past);
   showList();
-  showLot();
   showActions();
 }
 
@@ -318,10 +324,14 @@ void OperatePage::showActions() {
   const bool willHold = entries != nullptr && entries->values.countViolations() > 0;
   trackIn_->setText(lots > 1 ? tr("Track in %1 lots").arg(lots) : tr("Track in"));
   trackOut_->setText(willHold ? tr("Track out and hold") : tr("Track out"));
+  const bool isUnresolved = entries != nullptr && session_.lots().first().isUnresolved;
+  abort_->setVisible(!isUnresolved);
+  notDone_->setVisible(isUnresolved);
   const bool showsLot = currentPanel_ == lotPanel_;
   clear_->setEnabled(showsLot && lots > 0);
   const QList<std::pair<TouchButton*, CommandAction>> commands = {
       {abort_, CommandAction::kAbortStep},
+      {notDone_, CommandAction::kResolveLot},
       {undo_, CommandAction::kUndoTrackOut},
       {trackIn_, CommandAction::kTrackIn},
       {trackOut_, CommandAction::kTrackOut}};

@@ -81,6 +81,7 @@ class OperatePage : public Page {
 
   TouchButton* clear_ = nullptr;
   TouchButton* abort_ = nullptr;
+  TouchButton* notDone_ = nullptr;  ///< Replaces `abort_` after an undo or abort.
   TouchButton* undo_ = nullptr;
   TouchButton* trackIn_ = nullptr;
   TouchButton* trackOut_ = nullptr;

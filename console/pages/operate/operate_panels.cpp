@@ -66,28 +66,42 @@ void ReasonPanel::begin(CommandAction action) {
   action_ = action;
   lot_ = lot.name;
   position_ = lot.position;
-  heading_->setText(
-      isAbort ? tr("Abort %1 of %2").arg(stepName(lot.position), lot.name)
-              : tr("Undo the track-out of %1 from %2").arg(lot.name, stepName(lot.undoable)));
-  effect_->setText(isAbort ? tr("Not started: the wafers are untouched, and the lot returns to the "
-                                "queue.\nAbort and hold: the lot waits for an engineer's decision.")
-                           : toQString(commandOf(action).effect));
-  const QStringList reasons =
-      isAbort ? QStringList{tr("Wrong lot"), tr("Wrong tool"), tr("Tool fault")}
-              : QStringList{tr("Wrong lot"), tr("Wrong value"), tr("Tracked out too early")};
+  QStringList reasons;
+  if (isAbort) {
+    heading_->setText(tr("Abort %1 of %2").arg(stepName(lot.position), lot.name));
+    effect_->setText(
+        tr("Not started: the wafers are untouched, and the lot returns to the "
+           "queue.\nAbort and hold: the lot waits for an engineer's decision."));
+    confirm_->setText(tr("Abort and hold"));
+    reasons = {tr("Wrong lot"), tr("Wrong tool"), tr("Tool fault")};
+  } else if (action == CommandAction::kUndoTrackOut) {
+    heading_->setText(tr("Undo the track-out of %1 from %2").arg(lot.name, stepName(lot.undoable)));
+    effect_->setText(
+        tr("The step's record is marked as void. The lot is held until you track it "
+           "out again, or mark the step as not done."));
+    confirm_->setText(tr("Undo track-out"));
+    reasons = {tr("Wrong lot"), tr("Wrong value"), tr("Tracked out too early")};
+  } else {
+    heading_->setText(tr("Mark %1 of %2 as not done").arg(stepName(lot.position), lot.name));
+    effect_->setText(
+        tr("The lot returns to the queue, and the whole step runs again. Check the "
+           "wafers first. If they may be partly processed, ask an engineer."));
+    confirm_->setText(tr("Return to queue"));
+    reasons = {tr("Wrong lot"), tr("Wafers are unprocessed"), tr("Engineer's decision")};
+  }
   for (int index = 0; index < kReasonSuggestions; ++index) {
     suggestions_.at(index)->setText(reasons.at(index));
   }
   notStarted_->setVisible(isAbort);
-  confirm_->setText(isAbort ? tr("Abort and hold") : tr("Undo track-out"));
   reason_->clear();
   reason_->setFocus();
 }
 
 bool ReasonPanel::present() {
   const QList<OperateLot>& lots = session_->lots();
-  const bool isSame =
-      lots.size() == 1 && lots.first().name == lot_ && lots.first().position == position_;
+  const bool isSame = lots.size() == 1 && lots.first().name == lot_ &&
+                      lots.first().position == position_ &&
+                      (action_ != CommandAction::kResolveLot || lots.first().isUnresolved);
   const bool isReady = isSame && session_->canSend(action_) && !reason_->text().trimmed().isEmpty();
   notStarted_->setEnabled(isReady);
   confirm_->setEnabled(isReady);
@@ -98,8 +112,10 @@ void ReasonPanel::confirm(bool isNotStarted) {
   const QString reason = reason_->text().trimmed();
   if (action_ == CommandAction::kAbortStep) {
     session_->abort(isNotStarted, reason);
-  } else {
+  } else if (action_ == CommandAction::kUndoTrackOut) {
     session_->undo(reason);
+  } else {
+    session_->resolveNotDone(reason);
   }
   emit finished();
 }

@@ -1,4 +1,4 @@
-/// The panels that take the place of the lot: the reason for an abort or undo, and the change of
+/// The panels that take the place of the lot: the reason for a correction, and the change of
 /// user. Unlike in a dialog, Enter never confirms a lot command here.
 #pragma once
 
@@ -19,7 +19,8 @@ class ReasonPanel : public QWidget {
   /// Requires: the session outlives the panel.
   ReasonPanel(OperateSession* session, QWidget* parent);
 
-  /// Prepares the panel for kAbortStep or kUndoTrackOut. Requires: the session can send it.
+  /// Prepares the panel for kAbortStep, kUndoTrackOut or kResolveLot (not done).
+  /// Requires: the session can send that command.
   void begin(CommandAction action);
   /// Updates the buttons. Returns false if the selection or the lot has changed since begin().
   bool present();

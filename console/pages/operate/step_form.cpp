@@ -51,12 +51,14 @@ QStringList StepForm::structure() const {
     parts << lot.name << positionText(lot.position) << lot.mask << lot.materials
           << QString::number(int(lot.needsTravelerCheck));
   }
+  parts << session_->remainingBatchLots();
   if (session_->trackInEntries() != nullptr)
     parts << QString::number(session_->station().loadPorts);
   const TrackOutEntries* const entries = session_->trackOutEntries();
   if (entries == nullptr) return parts;
   const ValueSheet& sheet = entries->values;
-  parts << QStringLiteral("track-out");
+  parts << QStringLiteral("track-out") << QString::number(int(session_->canChooseEnd()))
+        << QString::number(session_->lots().first().endedMs.value_or(0));
   for (const auto& wafer : sheet.wafers()) parts << wafer.second;
   for (const PlannedValue& planned : sheet.plan()) {
     parts << plannedValueText(planned) << QString::number(planned.wafers);
@@ -70,19 +72,28 @@ QStringList StepForm::structure() const {
 
 void StepForm::present() {
   if (const QStringList needed = structure(); needed != structure_) {
+    const bool isSameLot = needed.value(0) == structure_.value(0);
     structure_ = needed;
-    rebuild();
+    rebuild(isSameLot);
   }
   for (const auto& updateWidget : std::as_const(updaters_)) updateWidget();
 }
 
-void StepForm::rebuild() {
+std::optional<ValueCell> StepForm::focusedCell() const {
+  const qsizetype index = valueEdits_.indexOf(window()->focusWidget());
+  return index < 0 ? std::nullopt : std::optional(valueCells_.at(index));
+}
+
+void StepForm::rebuild(bool isSameLot) {
+  const std::optional<ValueCell> cursor = focusedCell();
   QWidget* const old = std::exchange(fields_, new QWidget(this));
   updaters_.clear();
+  valueCells_.clear();
   valueEdits_.clear();
   box_ = new QVBoxLayout(fields_);
   box_->setContentsMargins(0, 0, 0, 0);
-  box_->setSpacing(kGap / 2);
+  box_->setSpacing(kGap);
+  addRemainingLotButtons();
   if (session_->trackInEntries() != nullptr) addTrackInFields();
   if (const TrackOutEntries* const entries = session_->trackOutEntries()) {
     addTrackOutFields(entries->values);
@@ -93,23 +104,21 @@ void StepForm::rebuild() {
   // Keep the focus in a value that is being typed while the grid grows.
   const QWidget* const focused = window()->focusWidget();
   if (focused != nullptr && old->isAncestorOf(focused)) {
-    const auto same = std::ranges::find(std::as_const(valueEdits_), focused->accessibleName(),
-                                        &QWidget::accessibleName);
-    if (same == valueEdits_.cend()) emit focusReleased();
-    if (same != valueEdits_.cend()) (*same)->setFocus();
+    const qsizetype same = cursor && isSameLot ? valueCells_.indexOf(*cursor) : -1;
+    if (same < 0) emit focusReleased();
+    if (same >= 0) valueEdits_.at(same)->setFocus();
   }
   old->hide();
   old->deleteLater();  // One of its widgets may be handling an event.
 }
 
 void StepForm::addHeading(const QString& text) {
-  box_->addSpacing(kGap / 2);
   box_->addWidget(makeTouchLabel(touchFont(18, true), fields_, text));
 }
 
 QGridLayout* StepForm::addGrid(int columns) {
   auto* const grid = new QGridLayout;
-  grid->setSpacing(kGap / 2);
+  grid->setSpacing(kTouchGap);
   for (int column = 0; column < columns; ++column) grid->setColumnStretch(column, 1);
   box_->addLayout(grid);
   return grid;
@@ -146,15 +155,46 @@ TouchEdit* StepForm::makeField(const QString& name, std::function<QString()> rea
   return field;
 }
 
+void StepForm::addRemainingLotButtons() {
+  const QStringList lots = session_->remainingBatchLots();
+  if (lots.isEmpty()) return;
+  constexpr int kLotsPerLine = 3;
+  addHeading(tr("Still in the tool"));
+  QGridLayout* const grid = addGrid(kLotsPerLine);
+  int position = 0;
+  for (const QString& lot : lots) {
+    auto* const button =
+        new TouchButton(tr("Select %1").arg(buttonText(lot)), fields_, TouchButton::Kind::kPrimary);
+    connect(button, &QPushButton::clicked, this, [this, lot] {
+      session_->tapLot(lot);
+      emit focusReleased();
+      emit sessionChanged();
+    });
+    grid->addWidget(button, position / kLotsPerLine, position % kLotsPerLine);
+    ++position;
+  }
+}
+
+void StepForm::addMaskRow(const QString& mask) {
+  Label* const label = makeTouchLabel(touchFont(20, true), fields_);
+  TouchButton* const clear = makeChoice(
+      tr("Clear"), tr("Clear mask"), false, [] { return false; },
+      [this] { trackIn().mask.clear(); });
+  QGridLayout* const grid = addGrid(kValueColumns);
+  grid->addWidget(label, 0, 0, 1, kValueColumns - 1);
+  grid->addWidget(clear, 0, kValueColumns - 1);
+  updaters_.append([this, label, clear, mask] {
+    const QString scanned = trackIn().mask;
+    clear->setEnabled(!scanned.isEmpty());
+    label->setText(scanned.isEmpty() ? tr("Mask: %1 (not scanned)").arg(mask)
+                   : scanned == mask ? tr("Mask: %1 ✓").arg(mask)
+                                     : tr("Mask: %1   ✗ scanned %2").arg(mask, scanned));
+  });
+}
+
 void StepForm::addTrackInFields() {
   const QList<OperateLot>& lots = session_->lots();
-  if (const QString mask = lots.first().mask; !mask.isEmpty()) {
-    Label* const label = makeTouchLabel(touchFont(20, true), fields_);
-    box_->addWidget(label);
-    updaters_.append([this, label, mask] {
-      label->setText((trackIn().mask.isEmpty() ? tr("Mask: %1") : tr("Mask: %1 ✓")).arg(mask));
-    });
-  }
+  if (!lots.first().mask.isEmpty()) addMaskRow(lots.first().mask);
   QGridLayout* const grid = addGrid(kValueColumns);
   for (const QString& material : materialsOf(lots)) addMaterialField(material, grid);
   for (const OperateLot& lot : lots) {
@@ -166,17 +206,34 @@ void StepForm::addTrackInFields() {
 void StepForm::addMaterialField(const QString& material, QGridLayout* grid) {
   const QString name = tr("Batch of %1").arg(material);
   TouchEdit* const field = makeField(
-      name, [this, material] { return trackIn().batches.value(material); },
-      [this, material](const QString& text) { trackIn().batches[material] = text; });
+      name,
+      [this, material] {
+        return trackIn().typedBatches.value(material, trackIn().batches.value(material));
+      },
+      [this, material](const QString& text) { trackIn().typedBatches[material] = text; });
   field->setPlaceholderText(tr("Scan the container"));
-  connect(field, &QLineEdit::returnPressed, this, &StepForm::focusReleased);
+  field->selectOnTap();
+  connect(field, &QLineEdit::returnPressed, this, [this, material] {
+    session_->enterBatch(material);
+    emit focusReleased();
+    emit sessionChanged();
+  });
+  Label* const label = makeTouchLabel(touchFont(18), fields_);
+  updaters_.append([this, label, name, material] {
+    const QString last = lastBatchOf(session_->lots(), material);
+    label->setText(name + u'\n' + tr("Last used: %1").arg(last.isEmpty() ? tr("none") : last));
+  });
+  const auto clear = [this, material] {
+    trackIn().batches.remove(material);
+    trackIn().typedBatches.remove(material);
+  };
   const int row = grid->count() / 3;
-  grid->addWidget(makeTouchLabel(touchFont(18, true), fields_, name), row, 0, 1, 2);
+  grid->addWidget(label, row, 0, 1, 2);
   grid->addWidget(field, row, 2, 1, 3);
-  grid->addWidget(makeChoice(
-                      tr("Clear"), tr("Clear %1").arg(material), false, [] { return false; },
-                      [this, material] { trackIn().batches.remove(material); }),
-                  row, kValueColumns - 1);
+  grid->addWidget(
+      makeChoice(
+          tr("Clear"), tr("Clear %1").arg(material), false, [] { return false; }, clear),
+      row, kValueColumns - 1);
 }
 
 void StepForm::addPortButtons(const QString& lot) {
@@ -217,19 +274,59 @@ void StepForm::addTrackOutFields(const ValueSheet& sheet) {
       addNumberCells(sheet, planned);
     }
   }
+  if (session_->canChooseEnd()) addEndTimeRow(session_->lots().first());
   TouchEdit* const comment = makeField(
       tr("Comment"), [this] { return trackOut().comment; },
       [this](const QString& text) { trackOut().comment = text; });
   comment->setPlaceholderText(tr("Comment (optional)"));
-  connect(comment, &QLineEdit::returnPressed, this, &StepForm::focusReleased);
-  box_->addSpacing(kGap / 2);
+  connect(comment, &QLineEdit::returnPressed, this, [this, comment] {
+    session_->enterComment(comment->burst(), comment->textBeforeBurst());
+    emit focusReleased();
+    emit sessionChanged();
+  });
   box_->addWidget(comment);
+}
+
+void StepForm::addEndTimeRow(const OperateLot& lot) {
+  QList<std::pair<QString, std::optional<int>>> choices = {
+      {tr("Now"), 0}, {tr("15 min ago"), 15}, {tr("1 h ago"), 60}};
+  if (lot.endedMs) {
+    choices.prepend({tr("As recorded\n%1").arg(session_->formatTime(*lot.endedMs)), std::nullopt});
+  }
+  const bool isRunning = lot.job && !lot.endedMs;
+  QGridLayout* const grid = addGrid(kValueColumns);
+  grid->addWidget(makeTouchLabel(touchFont(18, true), fields_, tr("Step ended")), 0, 0);
+  int column = 1;
+  for (const auto& choice : std::as_const(choices)) {
+    const std::optional<int> minutes = choice.second;
+    const auto isChosen = [this, minutes, isRunning] {
+      const TrackOutEntries& entries = trackOut();
+      const bool isDefault = isRunning && minutes == 0 && !entries.minutesAgo;
+      return entries.typedTime.isEmpty() && (isDefault || entries.minutesAgo == minutes);
+    };
+    const auto choose = [this, minutes] {
+      trackOut().minutesAgo = minutes;
+      trackOut().typedTime.clear();
+    };
+    grid->addWidget(
+        makeChoice(choice.first, choice.first.section(u'\n', 0, 0), false, isChosen, choose), 0,
+        column++);
+  }
+  TouchEdit* const time = makeField(
+      tr("End time"), [this] { return trackOut().typedTime; },
+      [this](const QString& text) {
+        trackOut().typedTime = text;
+        trackOut().minutesAgo.reset();
+      });
+  time->setPlaceholderText(tr("at hh:mm"));
+  time->selectOnTap();
+  connect(time, &QLineEdit::returnPressed, this, &StepForm::focusReleased);
+  grid->addWidget(time, 0, column, 1, kValueColumns - column);
 }
 
 void StepForm::addSlotButtons(const ValueSheet& sheet, const PlannedValue& planned) {
   QGridLayout* const grid = addGrid(kChoicesPerLine);
-  const QString hint =
-      planned.wafers == 1 ? tr("Slot measured") : tr("%1 slots measured").arg(planned.wafers);
+  const QString hint = tr("Measured slots\n(choose %1)").arg(planned.wafers);
   grid->addWidget(makeTouchLabel(touchFont(16), fields_, hint), 0, 0, 1, 2);
   int position = 2;
   for (const auto& wafer : sheet.wafers()) {
@@ -242,11 +339,8 @@ void StepForm::addSlotButtons(const ValueSheet& sheet, const PlannedValue& plann
         },
         [this, first] { trackOut().values.toggleWafer(first.quantity, first.slot); });
     // This runs after the form has been rebuilt with the wafer's cells.
-    connect(button, &QPushButton::clicked, this, [this, first] {
-      for (TouchEdit* const edit : std::as_const(valueEdits_)) {
-        if (edit->accessibleName() == cellName(first)) edit->setFocus(Qt::TabFocusReason);
-      }
-    });
+    connect(button, &QPushButton::clicked, this,
+            [this, first] { focusIncompleteCell(first.quantity); });
     grid->addWidget(button, position / kChoicesPerLine, position % kChoicesPerLine);
     ++position;
   }
@@ -267,7 +361,10 @@ void StepForm::addNumberCells(const ValueSheet& sheet, const PlannedValue& plann
       edit->setInputMethodHints(Qt::ImhFormattedNumbersOnly);
       edit->setPlaceholderText(sites > 1 ? tr("site %1").arg(site) : planned.unit);
       updaters_.append([this, edit, cell] { edit->setStatus(trackOut().values.status(cell)); });
-      connect(edit, &QLineEdit::returnPressed, this, [this, edit] { focusNextValue(edit); });
+      connect(edit, &QLineEdit::returnPressed, this,
+              [this, cell, edit] { enterValue(cell, *edit); });
+      edit->selectOnTap();
+      valueCells_.append(cell);
       valueEdits_.append(edit);
       const int column = (site - 1) % ValueSheet::kSitesPerLine;
       if (column == 0) ++row;
@@ -276,14 +373,22 @@ void StepForm::addNumberCells(const ValueSheet& sheet, const PlannedValue& plann
   }
 }
 
-void StepForm::focusNextValue(const TouchEdit* after) {
-  if (after->status() == ValueStatus::kInvalid) return;
-  const qsizetype next = valueEdits_.indexOf(after) + 1;
-  if (next > 0 && next < valueEdits_.size()) {
-    valueEdits_.at(next)->setFocus(Qt::TabFocusReason);
-  } else {
-    emit focusReleased();
+void StepForm::enterValue(const ValueCell& cell, const TouchEdit& edit) {
+  const bool isInvalid = edit.status() == ValueStatus::kInvalid;
+  session_->enterValue(cell, edit.burst(), edit.textBeforeBurst());
+  const qsizetype next = valueCells_.indexOf(cell) + 1;
+  if (!isInvalid && next < valueEdits_.size()) valueEdits_.at(next)->setFocus(Qt::TabFocusReason);
+  if (!isInvalid && next == valueEdits_.size()) focusIncompleteCell({});
+  emit sessionChanged();
+}
+
+void StepForm::focusIncompleteCell(const QString& quantity) {
+  for (const ValueCell& cell : trackOut().values.incompleteCells()) {
+    const qsizetype index = valueCells_.indexOf(cell);
+    if (index < 0 || (!quantity.isEmpty() && cell.quantity != quantity)) continue;
+    return valueEdits_.at(index)->setFocus(Qt::TabFocusReason);
   }
+  emit focusReleased();
 }
 
 void StepForm::addVerdictButtons(const ValueSheet& sheet, const PlannedValue& planned) {
@@ -297,7 +402,7 @@ void StepForm::addVerdictButtons(const ValueSheet& sheet, const PlannedValue& pl
         tr("Pass all that are not marked"), tr("%1: pass all").arg(quantity), false,
         [] { return false; }, [this, quantity] { trackOut().values.passRemaining(quantity); });
     grid->addWidget(all, 0, 0, 1, kColumnsPerVerdict);
-    position = kColumnsPerVerdict;
+    position = kValueColumns;
   }
   for (const auto& wafer : wafers) {
     const int sites = sheet.siteCount(planned, wafer.first);

@@ -23,21 +23,28 @@ class StepForm : public QWidget {
 
   /// Shows the session's entries. Widgets are replaced only if other fields are needed.
   void present();
+  /// Returns the value cell that has the cursor, if any.
+  std::optional<ValueCell> focusedCell() const;
 
  signals:
   void edited();
+  /// Emitted after the form has called the session, which may have set a message.
+  void sessionChanged();
   /// Emitted when the scan field should have the focus again.
   void focusReleased();
 
  private:
   /// Returns a value that changes whenever other fields are needed.
   QStringList structure() const;
-  void rebuild();
+  void rebuild(bool isSameLot);
+  void addRemainingLotButtons();
+  void addMaskRow(const QString& mask);
   void addTrackInFields();
   void addMaterialField(const QString& material, QGridLayout* grid);
   void addPortButtons(const QString& lot);
   void addTravelerButton(const OperateLot& lot);
   void addTrackOutFields(const ValueSheet& sheet);
+  void addEndTimeRow(const OperateLot& lot);
   void addSlotButtons(const ValueSheet& sheet, const PlannedValue& planned);
   void addNumberCells(const ValueSheet& sheet, const PlannedValue& planned);
   void addVerdictButtons(const ValueSheet& sheet, const PlannedValue& planned);
@@ -50,7 +57,10 @@ class StepForm : public QWidget {
   /// Creates a text field that shows and edits the entries.
   TouchEdit* makeField(const QString& name, std::function<QString()> read,
                        std::function<void(const QString&)> write);
-  void focusNextValue(const TouchEdit* after);
+  void enterValue(const ValueCell& cell, const TouchEdit& edit);
+  /// Moves the cursor to the first incomplete cell, of `quantity` unless that is empty. If there is
+  /// none, releases the focus.
+  void focusIncompleteCell(const QString& quantity);
   /// These functions return a dummy if the session has no such entries any more.
   TrackInEntries& trackIn();
   TrackOutEntries& trackOut();
@@ -60,7 +70,8 @@ class StepForm : public QWidget {
   QWidget* fields_ = nullptr;
   QVBoxLayout* box_ = nullptr;
   QList<std::function<void()>> updaters_;  ///< Each copies an entry to its widget.
-  QList<TouchEdit*> valueEdits_;
+  QList<ValueCell> valueCells_;
+  QList<TouchEdit*> valueEdits_;  ///< One for each of `valueCells_`.
   TrackInEntries noTrackIn_;
   TrackOutEntries noTrackOut_;
 };

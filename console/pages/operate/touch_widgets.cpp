@@ -1,5 +1,6 @@
 #include "console/pages/operate/touch_widgets.h"
 
+#include <QKeyEvent>
 #include <QPainter>
 #include <QScrollArea>
 #include <QScrollBar>
@@ -16,6 +17,8 @@ namespace {
 constexpr int kTouchScrollBarWidth = 32;
 constexpr int kMaxTouchInputLength = 200;
 constexpr int kMinFittedPixels = 12;
+/// Longer than a scanner takes for a key, and shorter than a person takes to pick up the scanner.
+constexpr quint64 kBurstPauseMs = 500;
 
 class TouchScrollBar : public QScrollBar {
  public:
@@ -129,7 +132,7 @@ void RowButton::paintEvent(QPaintEvent*) {
   if (isStale_) fill = t.staleFill;
   QPainter painter(this);
   drawTouchPanel(painter, rect(), fill, isChecked() ? t.focus : t.border, isChecked() ? 3 : 1);
-  const QColor ink = row_.isBlocked || isStale_ ? t.muted : t.text;
+  const QColor ink = isStale_ ? t.muted : t.text;
   const auto draw = [&](const QRect& line, const QString& text, const QFont& font) {
     painter.setFont(font);
     painter.drawText(line, Qt::AlignVCenter,
@@ -160,6 +163,29 @@ TouchEdit::TouchEdit(const QString& accessibleName, QWidget* parent) : QLineEdit
 
 void TouchEdit::setStatus(ValueStatus status) {
   if (std::exchange(status_, status) != status) update();
+}
+
+void TouchEdit::keyPressEvent(QKeyEvent* event) {
+  const QString key = event->text();
+  const bool isPrintable = !key.isEmpty() && key.at(0).isPrint();
+  if (isPrintable) {
+    if (event->timestamp() - std::exchange(lastKeyMs_, event->timestamp()) > kBurstPauseMs)
+      burst_.clear();
+    if (burst_.isEmpty()) textBeforeBurst_ = text();
+    if (burst_.size() < kMaxTouchInputLength) burst_ += key;
+  }
+  QLineEdit::keyPressEvent(event);
+  if (!isPrintable && !key.isEmpty()) burst_.clear();  // Enter or Backspace, but not Shift.
+}
+
+void TouchEdit::focusInEvent(QFocusEvent* event) {
+  burst_.clear();
+  QLineEdit::focusInEvent(event);
+}
+
+void TouchEdit::mouseReleaseEvent(QMouseEvent* event) {
+  QLineEdit::mouseReleaseEvent(event);
+  if (selectsOnTap_) selectAll();
 }
 
 void TouchEdit::paintEvent(QPaintEvent* event) {
@@ -204,7 +230,7 @@ void MessageBanner::paintEvent(QPaintEvent*) {
   drawTouchPanel(painter, rect(), colours.fill, colours.border);
   painter.setPen(colours.ink);
   drawFittedText(painter, rect().adjusted(12, 4, -12, -4), Qt::AlignVCenter,
-                 touchFont(22, message_.tone != Tone::kPrompt), message_.text);
+                 touchFont(22, message_.tone != Tone::kPrompt), withUnbrokenNames(message_.text));
 }
 
 }  // namespace cohort::console

@@ -16,6 +16,8 @@ class Label;
 
 inline constexpr int kTouchHeight = 52;
 inline constexpr int kTouchRowHeight = 68;
+/// Minimum distance between two buttons in a grid.
+inline constexpr int kTouchGap = 12;
 
 QFont touchFont(int pixels, bool isBold = false);
 /// Creates a label that wraps its text and never widens its parent.
@@ -63,12 +65,24 @@ class TouchEdit : public QLineEdit {
   /// Marks a value that is outside its limits or is not a number.
   void setStatus(ValueStatus status);
   ValueStatus status() const { return status_; }
+  /// Makes a tap select the whole text, so that the next keys replace it.
+  void selectOnTap() { selectsOnTap_ = true; }
+  /// Returns the last keys that arrived without a pause, as those of a scanner do.
+  const QString& burst() const { return burst_; }
+  const QString& textBeforeBurst() const { return textBeforeBurst_; }
 
  protected:
+  void keyPressEvent(QKeyEvent* event) override;
+  void focusInEvent(QFocusEvent* event) override;
+  void mouseReleaseEvent(QMouseEvent* event) override;
   void paintEvent(QPaintEvent* event) override;
 
  private:
   ValueStatus status_ = ValueStatus::kEmpty;
+  bool selectsOnTap_ = false;
+  QString burst_;
+  QString textBeforeBurst_;
+  quint64 lastKeyMs_ = 0;
 };
 
 /// Shows a message at a fixed height, so that no button moves when the message changes.

@@ -1,6 +1,7 @@
 #include "console/pages/shell/layout_saver.h"
 
 #include <QEvent>
+#include <QScreen>
 #include <QSplitter>
 #include <algorithm>
 
@@ -81,6 +82,8 @@ void LayoutSaver::restore() {
   if (!place.isEmpty() && window_->restoreGeometry(place)) {
     window_->show();
   } else {
+    // Without a window manager, as on a kiosk, nothing acts on the request to maximize.
+    window_->setGeometry(window_->screen()->availableGeometry());
     window_->showMaximized();
   }
 }

@@ -44,7 +44,8 @@ QString calmText(const Snapshot& snapshot) {
   if (isStale(snapshot.shell)) return tr("Unknown: the data is stale.");
   if (!areAlarmsKnown(*snapshot.state)) return tr("Alarm status is unknown.");
   const int count = countUnacknowledged(snapshot.incidents);
-  return count > 0 ? tr("0 active, %1 unacknowledged").arg(count) : tr("Nothing needs attention.");
+  return count > 0 ? tr("0 active, %1 unacknowledged (see Incidents)").arg(count)
+                   : tr("Nothing needs attention.");
 }
 
 bool appliesTo(CommandAction action, const StationState& station) {
@@ -311,7 +312,7 @@ void OverviewPage::showNews() {
   const QList<NewsRow> latest = displayableNews(state().news.mid(first));
   QList<TableRow> rows;
   for (auto row = latest.crbegin(); row != latest.crend(); ++row) {
-    if (row->gapTo != 0) continue;
+    if (row->gapTo != 0 || isTrackingCommand(*row)) continue;
     Cell time = momentCell(timeText(row->atMs, snapshot().zone), row->atMs);
     time.tip = dateTimeText(row->atMs, snapshot().zone);
     rows.append({QString::number(row->number), {time, cellOf(newsSentence(state().plant, *row))}});

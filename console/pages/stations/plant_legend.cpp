@@ -20,7 +20,7 @@ void PlantLegend::setLotsPerBrick(int lots) {
 }
 
 QSize PlantLegend::sizeHint() const {
-  return QSize(560, kRowHeight);
+  return QSize(720, kRowHeight);
 }
 
 void PlantLegend::paintEvent(QPaintEvent*) {
@@ -59,6 +59,7 @@ void PlantLegend::paintEvent(QPaintEvent*) {
   painter.drawRect(QRect(x, 9, 15, 4));
   x += 21;
   word(tr("on hold"));
+  word(tr("→ next lot, est. start"));
 }
 
 }  // namespace cohort::console

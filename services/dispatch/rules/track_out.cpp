@@ -224,9 +224,9 @@ void release_void_holds(const Book& book, Lot& lot, const UndoPoint& point,
 std::string describe_undone_step(const Book& book, const Lot& lot, const std::string& station) {
   const stations::Route& route = book.route_of(lot);
   std::string text = fmt::format(
-      "the track-out of {} at {} was undone; track out again if the step was done, or run: cohort "
-      "lots resolve {} --not-done",
-      step_name(route, lot.step), station, lot.id);
+      "the track-out of {} at {} was undone; track out again if the step was done, or resolve it "
+      "as not done",
+      step_name(route, lot.step), station);
   for (const QueueTimer& timer : lot.timers) {
     if (timer.to_step != lot.step) continue;
     text += fmt::format("; if it was not done, the queue-time limit from {} ends at {}",
@@ -364,10 +364,10 @@ Result<void> carry_out(Change& change, const AbortStep& abort) {
     tool.pm.wafers -= std::min<std::int64_t>(tool.pm.wafers, std::ssize(lot.wafers));
     requeue_lot(change, lot, job);
   } else {
-    hold_for_resolve(change, lot, job,
-                     fmt::format("{} was aborted at {}: {}; check the wafers, then run: cohort "
-                                 "lots resolve {}",
-                                 step, job.station, abort.reason, lot.id));
+    hold_for_resolve(
+        change, lot, job,
+        fmt::format("{} was aborted at {}: {}; check the wafers, then track out or resolve the lot",
+                    step, job.station, abort.reason));
   }
   if (leave_batch(change, order, lot)) return {};
   if (is_untouched && !job.track_in.has_used_supplies) return_supplies(book, job.supplies);

@@ -19,12 +19,15 @@ struct QueuedLot {
   std::string priority;
   std::int64_t wafers = 0;
   std::int64_t step = 0;
-  std::int64_t pass = 0;     ///< The value that a command's `pass` must have.
-  std::string operation;     ///< Empty if the step has no label.
-  std::string recipe;        ///< Empty if the lot has no step left.
-  std::int64_t wait_ms = 0;  ///< Time since the lot entered its current state.
+  std::int64_t pass = 0;  ///< The value that a command's `pass` must have.
+  std::string operation;  ///< Empty if the step has no label.
+  std::string recipe;     ///< Empty if the lot has no step left.
+  /// Time since a waiting lot's last track-out; for other lots, the time in their current state.
+  std::int64_t wait_ms = 0;
   /// Time until the earliest queue-time limit ends; negative if it has been exceeded.
   std::optional<std::int64_t> queue_time_left_ms;
+  std::string hold;            ///< Reasons of the holds that have begun; empty if there are none.
+  bool is_unresolved = false;  ///< True if the lot is held until its last job is resolved.
 
   // The remaining fields refer to the station of the query, and are unset if it names none.
   bool can_track_in = false;
@@ -38,6 +41,7 @@ struct QueuedLot {
     io("step", x.step), io("pass", x.pass), io.unless_default("operation", x.operation);
     io("recipe", x.recipe), io("wait_ms", x.wait_ms);
     io("queue_time_left_ms", x.queue_time_left_ms), io("can_track_in", x.can_track_in);
+    io.unless_default("hold", x.hold), io.unless_default("unresolved", x.is_unresolved);
     io.unless_default("refusal", x.refusal), io.unless_default("cause", x.cause);
     io.unless_default("warning", x.warning);
     io.unless_default("needs_traveler_check", x.needs_traveler_check);
@@ -93,9 +97,22 @@ struct LotStep : QueuedLot {
     std::string id;
     static void fields(auto& io, auto& x) { io("slot", x.slot), io("wafer", x.id); }
   };
+  struct Batch {
+    std::string material;
+    std::string id;
+    static void fields(auto& io, auto& x) { io("material", x.material), io("batch", x.id); }
+  };
+  struct Value {
+    std::string name;
+    std::int64_t slot = 0;
+    std::int64_t site = 0;  ///< Starts at 1.
+    double value = 0;
+    static void fields(auto& io, auto& x) {
+      io("name", x.name), io("slot", x.slot), io("site", x.site), io("value", x.value);
+    }
+  };
 
   std::string status;  ///< The lot's situation, as `cohort lots why` describes it.
-  std::string hold;    ///< Reasons of the holds that have begun; empty if there are none.
   std::string box;
   std::vector<Wafer> wafer_slots;
   NextStepRow next_step;  ///< Empty if the lot has no step left.
@@ -104,14 +121,23 @@ struct LotStep : QueuedLot {
   bool can_abort = false;
   std::int64_t undoable_step = 0;  ///< The step whose track-out can be undone; zero if none.
   std::string undoable_operation;
+  /// The batch that any lot in the book used last, for each of the step's materials that has one.
+  std::vector<Batch> last_batches;
+  std::vector<std::string> other_job_lots;  ///< The other lots that are still in `job`.
+  std::int64_t started_ms = 0;              ///< Start of the step that awaits its track-out.
+  /// End of that step, if a tool has reported it or its track-out was undone.
+  std::optional<std::int64_t> ended_ms;
+  std::vector<Value> void_values;  ///< The values of the track-out that was undone.
 
   static void fields(auto& io, auto& x) {
     QueuedLot::fields(io, x);
-    io("status", x.status), io.unless_default("hold", x.hold), io("box", x.box);
+    io("status", x.status), io("box", x.box);
     io("wafer_slots", x.wafer_slots), io("next_step", x.next_step);
     io("max_batch_lots", x.max_batch_lots), io("job", x.job), io("can_abort", x.can_abort);
     io.unless_default("undoable_step", x.undoable_step);
     io.unless_default("undoable_operation", x.undoable_operation);
+    io("last_batches", x.last_batches), io.each("other_job_lots", "name", x.other_job_lots);
+    io("started_ms", x.started_ms), io("ended_ms", x.ended_ms), io("void_values", x.void_values);
   }
 };
 
@@ -134,21 +160,25 @@ struct OperateView {
   }
 };
 
-/// The object that a scanned text names: a station, lot, box or wafer, tried in that order.
+/// The object that a scanned text names: a station, lot, box or wafer, tried in that order, or else
+/// a mask or a material batch.
 struct ScanMatch {
   static constexpr const char* kQuestion = kScanQuery;
   struct Question {
     std::string text;
     static void fields(auto& io, auto& x) { io("text", x.text); }
   };
-  // At most one of these is set; neither if the text names nothing.
+  // At most one of these is set; neither if the text names no station or lot.
   std::string station;
   std::string lot;
   bool is_scrapped_wafer = false;  ///< True if the text names a wafer that was scrapped from `lot`.
+  bool is_mask = false;
+  std::vector<std::string> materials;  ///< The materials for which the book has this batch ID.
 
   static void fields(auto& io, auto& x) {
     io.unless_default("station", x.station), io.unless_default("lot", x.lot);
-    io.unless_default("scrapped", x.is_scrapped_wafer);
+    io.unless_default("scrapped", x.is_scrapped_wafer), io.unless_default("mask", x.is_mask);
+    io.each("materials", "name", x.materials);
   }
 };
 

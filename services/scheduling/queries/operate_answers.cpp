@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
+#include <ranges>
 #include <set>
 #include <utility>
 #include <vector>
@@ -26,6 +28,82 @@ using dispatch::Lot;
 
 bool has_step_left(const Book& book, const Lot& lot) {
   return !dispatch::is_over(lot.state) && !book.is_done(lot);
+}
+
+/// Returns the record that an undo has voided, or null unless the lot is still held by that undo.
+const dispatch::StepRecord* find_undone_record(const Book& book, const Lot& lot) {
+  const auto open = book.manual.open_steps.find(lot.id);
+  if (lot.order != 0 || open == book.manual.open_steps.end()) return nullptr;
+  for (const dispatch::StepRecord& record : lot.history | std::views::reverse) {
+    if (record.step != lot.step) continue;
+    return open->second.ended_ms == record.completed_ms ? &record : nullptr;
+  }
+  return nullptr;
+}
+
+/// Works like hold_text(), but omits the command-line advice for an unresolved job.
+std::string operator_hold_text(const Book& book, const Lot& lot) {
+  if (lot.question.order == 0) return dispatch::hold_text(lot);
+  std::string text = find_undone_record(book, lot) != nullptr
+                         ? "the track-out was undone"
+                         : "the last job was aborted or interrupted";
+  for (const dispatch::Hold& hold : lot.holds) {
+    if (hold.number != lot.question.hold && hold.at_step <= lot.step) text += "; " + hold.reason;
+  }
+  return text;
+}
+
+/// Returns the start of the lot's wait. After an import or a late entry, it precedes `since_ms`.
+dispatch::PlantTime wait_start_ms(const Book& book, const Lot& lot) {
+  const bool is_queued = book.model.has_manual_transport &&
+                         lot.state == dispatch::LotState::kWaiting && !lot.groups.empty();
+  return is_queued ? lot.groups.front().past.idle_since_ms : lot.since_ms;
+}
+
+/// Calls `visit(material, started_ms)` for each material batch in the book. Archives are not read.
+void for_each_material_batch(const Book& book, const auto& visit) {
+  const auto visit_step = [&visit](const dispatch::StepDetails& step, dispatch::PlantTime at_ms) {
+    for (const dispatch::Material& material : step.materials) {
+      if (material.kind == dispatch::MaterialKind::kBatch) visit(material, at_ms);
+    }
+  };
+  for (const dispatch::LotTable* const table : {&book.past, &book.active}) {
+    for (const auto& [id, lot] : *table) {
+      for (const dispatch::StepRecord& record : lot.history) {
+        visit_step(record.details, record.started_ms);
+      }
+      const auto open = book.manual.open_steps.find(id);
+      if (open != book.manual.open_steps.end()) visit_step(lot.job, open->second.started_ms);
+    }
+  }
+}
+
+std::vector<LotStep::Batch> find_last_batches(const Book& book,
+                                              const std::vector<std::string>& materials) {
+  if (materials.empty()) return {};
+  std::map<std::string, std::pair<dispatch::PlantTime, const dispatch::Material*>> latest;
+  for_each_material_batch(book, [&](const dispatch::Material& batch, dispatch::PlantTime at_ms) {
+    if (std::ranges::find(materials, batch.substance) == materials.end()) return;
+    auto& use = latest[batch.substance];
+    if (use.second == nullptr || at_ms >= use.first) use = {at_ms, &batch};
+  });
+  std::vector<LotStep::Batch> batches;
+  batches.reserve(latest.size());
+  for (const auto& [material, use] : latest) batches.push_back({material, use.second->name});
+  return batches;
+}
+
+bool is_known_mask(const Book& book, const std::string& name) {
+  const auto uses_mask = [&name](const stations::Route& route) {
+    return std::ranges::any_of(route.step_specs,
+                               [&name](const auto& step) { return step.second.mask == name; });
+  };
+  return !name.empty() &&
+         (std::ranges::count(book.reticles, name, &dispatch::BookReticle::name) > 0 ||
+          std::ranges::any_of(book.model.routes, uses_mask) ||
+          std::ranges::any_of(book.earlier_routes, [&uses_mask](const auto& earlier) {
+            return uses_mask(earlier.second.route);
+          }));
 }
 
 void add_track_in_verdict(const dispatch::PlantBook& plant, const BookStation& tool, const Lot& lot,
@@ -58,7 +136,10 @@ QueuedLot describe_queued_lot(const dispatch::PlantBook& plant, const BookStatio
   row.wafers = std::ssize(lot.wafers);
   row.step = lot.step;
   row.pass = lot.pass;
-  row.wait_ms = std::max<std::int64_t>(0, now_ms - lot.since_ms);
+  row.wait_ms = std::max<std::int64_t>(0, now_ms - wait_start_ms(book, lot));
+  if (dispatch::is_over(lot.state)) return row;
+  row.hold = operator_hold_text(book, lot);
+  row.is_unresolved = lot.question.order != 0;
   if (!has_step_left(book, lot)) return row;
   row.operation = book.route_of(lot).operation_at(lot.step);
   row.recipe = book.recorded_recipe(lot);
@@ -139,15 +220,37 @@ StationQueue describe_station_queue(const dispatch::PlantBook& plant, const Book
   return answer;
 }
 
+/// Adds the times and the void values of a step that awaits its track-out.
+void add_open_step(const Book& book, const Lot& lot, LotStep& answer) {
+  const auto open = book.manual.open_steps.find(lot.id);
+  if (open == book.manual.open_steps.end()) return;
+  answer.started_ms = open->second.started_ms;
+  answer.ended_ms = open->second.ended_ms;
+  const dispatch::StepRecord* const record = find_undone_record(book, lot);
+  if (record == nullptr) return;
+  for (const dispatch::QuantityValues& quantity : record->quantities) {
+    for (const dispatch::WaferValues& wafer : quantity.wafers) {
+      for (const dispatch::SiteValue& site : wafer.sites) {
+        answer.void_values.push_back(
+            {quantity.name, wafer.wafer.slot, std::max<std::int64_t>(site.site, 1), site.value});
+      }
+    }
+  }
+}
+
 /// Adds what the lot's next step asks for. Requires: has_step_left().
 void add_step_requirements(const Book& book, const Lot& lot, LotStep& answer) {
   answer.next_step = describe_next_step(book, lot).value_or(NextStepRow());
   answer.max_batch_lots =
       static_cast<std::int64_t>(dispatch::max_batch_size(book, book.recipe_of(lot)));
+  if (lot.order == 0) answer.last_batches = find_last_batches(book, answer.next_step.materials);
+  add_open_step(book, lot, answer);
   const auto found = book.orders.find(lot.order);
   if (found == book.orders.end() || found->second.kind != dispatch::OrderKind::kStep) return;
   const dispatch::Order& order = found->second;
   answer.job = describe_running_lot(book, order, lot);
+  answer.other_job_lots = order.lots;
+  std::erase(answer.other_job_lots, lot.id);
   answer.can_abort = order.track_in.awaits_track_out ||
                      (order.track_in.is_tracked_in && !dispatch::may_have_begun(order));
 }
@@ -165,7 +268,6 @@ LotStep describe_lot_step(const dispatch::PlantBook& plant, const BookStation* t
   static_cast<QueuedLot&>(answer) = describe_queued_lot(plant, tool, *lot, now_ms);
   answer.status = dispatch::why(plant, *lot);
   if (dispatch::is_over(lot->state)) return answer;
-  answer.hold = dispatch::hold_text(*lot);
   answer.box = dispatch::carrier_name(*lot);
   for (const dispatch::Wafer& wafer : lot->wafers) {
     answer.wafer_slots.push_back({wafer.slot, dispatch::wafer_name(book, *lot, wafer)});
@@ -223,9 +325,17 @@ Result<ScanMatch> match_scan(const Book& book, const LotArchive* archive, const 
   if (location) {
     match.lot = location->lot;
     match.is_scrapped_wafer = location->scrapped;
-  } else if (location.error().cause != catalog::cause::kLotUnknown) {
+    return match;
+  }
+  if (location.error().cause != catalog::cause::kLotUnknown) {
     return std::unexpected(location.error());
   }
+  match.is_mask = is_known_mask(book, text);
+  std::set<std::string> materials;
+  for_each_material_batch(book, [&](const dispatch::Material& batch, dispatch::PlantTime) {
+    if (batch.name == text) materials.insert(batch.substance);
+  });
+  match.materials.assign(materials.begin(), materials.end());
   return match;
 }
 

@@ -158,8 +158,9 @@ class TstConsoleOperator : public QObject {
     confirm("Track in 2 lots");
     AWAIT_MESSAGE("Start processing 2650-01, 2651-01");
     confirm("Track out");
-    AWAIT_MESSAGE("Tracked out 2650-01");
-    hands().tap("2651-01");
+    AWAIT_MESSAGE("Still in the tool: 2651-01");
+    picture("rest");
+    hands().tap("Select 2651-01");
     confirm("Abort…");
     hands().enter("2651-01");  // A scan lands in the reason field, and confirms nothing.
     hands().press(Qt::Key_Return);
@@ -190,8 +191,10 @@ class TstConsoleOperator : public QObject {
     confirm("Undo track-out");
     QVERIFY(until([this] { return hands().find("thickness on slot 2") != nullptr; }));
     picture("undone");
-    hands().tap("thickness on slot 2");
-    for (const char* value : {"99,5", "101.2", "108", "100,4", "98,9"}) hands().enter(value);
+    QCOMPARE(hands().textOf("thickness, slot 2, site 2"), QStringLiteral("101.2"));
+    hands().tap<QLineEdit>("thickness, slot 2, site 3");
+    hands().enter("108");
+    hands().press(Qt::Key_Escape);
     confirm("Track out");
     AWAIT_MESSAGE("Next: op 30");
     QVERIFY(run("--json lots show 2649-01").contains("99.5"));
@@ -201,7 +204,8 @@ class TstConsoleOperator : public QObject {
     for (const char* text : {"2649-01", "ALIGNER-1", "B-1207", "B-1207"}) hands().enter(text);
     AWAIT_MESSAGE("Scan the batch of FHD-5");
     for (const char* text : {"D-88", "gate"}) hands().enter(text);
-    AWAIT_MESSAGE("not this step's mask, contact");
+    AWAIT_MESSAGE("Wrong mask: gate");
+    picture("mask");
     hands().enter("contact");
     AWAIT_MESSAGE("Mask contact is correct");
     picture("materials");
@@ -218,6 +222,26 @@ class TstConsoleOperator : public QObject {
     AWAIT_MESSAGE("On hold");
     const QByteArray history = run("lots show 2649-01");
     QVERIFY2(history.contains("B-1207") && history.contains("D-88"), history.constData());
+  }
+
+  void forgottenTrackOut_isEnteredLate_andAnUndoneStepReturnsToTheQueue() {
+    run("lots track-in 2652-01 --station WET-3 --op 10");
+    for (const char* text : {"FURNACE-3", "2652-01"}) hands().enter(text);
+    AWAIT_MESSAGE("2652-01 has not been tracked out of WET-3");
+    picture("forgotten");
+    const bool isUtc = terminal_->window.snapshot().zone == Zone::kUtc;
+    const QDateTime now = isUtc ? QDateTime::currentDateTimeUtc() : QDateTime::currentDateTime();
+    QVERIFY(until([&] { return terminal_->window.snapshot().nowMs > now.toMSecsSinceEpoch(); }));
+    hands().tap<QLineEdit>("End time");
+    hands().enter(now.toString(QStringLiteral("HH:mm")).toStdString());
+    confirm("Track out");
+    AWAIT_MESSAGE("Tracked out 2652-01 from op 10, as of");
+    for (const char* button : {"Undo…", "Wrong lot", "Undo track-out", "Not done…", "Wrong lot"}) {
+      confirm(button);
+    }
+    picture("not-done");
+    confirm("Return to queue");
+    AWAIT_MESSAGE("as not done. Next: op 10");
   }
 
   void repeatedRequest_succeedsWithoutEffect() {

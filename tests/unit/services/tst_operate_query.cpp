@@ -96,6 +96,48 @@ class TstOperateQuery : public QObject {
     QVERIFY(!describe_operation(line.plant, {{}, "", std::vector<std::string>(26, "A")}, 0));
   }
 
+  void undoneStep_showsItsValues_andNoCommand() {
+    ManualLine line;
+    line.start("A", 2);
+    QCOMPARE(line.track_in("A", "OVEN", "20"), "ok");
+    line.advance_to(kMinute);
+    QCOMPARE(line.track_out("A", 2, "thickness@3=9.5,10"), "ok");
+    QCOMPARE(line.apply(UndoTrackOut{.lot = "A", .step = 2, .reason = "typo"}), "ok");
+    const LotStep lot = view_of(line, "", {"A"}).lots.at(0);
+    QCOMPARE(lot.hold, "the track-out was undone");
+    QVERIFY(lot.is_unresolved && lot.ended_ms == kMinute);
+    QCOMPARE(lot.void_values.size(), 2U);
+    QVERIFY(lot.void_values[1].slot == 3 && lot.void_values[1].site == 2);
+    QCOMPARE(lot.void_values[1].value, 10.0);
+  }
+
+  void batchesAndMasks_areRecognized() {
+    ManualLine line;
+    for (const char* name : {"B", "A", "C"}) line.start(name, 4);
+    for (const std::string name : {"B", "A"}) {
+      line.advance_to(line.now + kMinute);
+      QCOMPARE(line.apply(TrackIn{.lot = name,
+                                  .station = "LITHO",
+                                  .operations = "40",
+                                  .materials = "resist=R-" + name}),
+               "ok");
+      QCOMPARE(line.track_out(name.c_str(), 4), "ok");
+    }
+    QCOMPARE(view_of(line, "", {"C"}).lots.at(0).last_batches.at(0).id, "R-A");
+    QCOMPARE(match_scan(line.book(), nullptr, "R-B").value().materials.at(0), "resist");
+    QVERIFY(match_scan(line.book(), nullptr, "gate").value().is_mask);
+    QVERIFY(!match_scan(line.book(), nullptr, "R-B").value().is_mask);
+  }
+
+  void lateTrackOut_startsTheWait() {
+    ManualLine line;
+    line.start("A");
+    QCOMPARE(line.track_in("A", "WET-1", "10"), "ok");
+    line.advance_to(30 * kMinute);
+    QCOMPARE(line.apply(TrackOut{.lot = "A", .step = 1, .at_ms = kMinute, .reason = "late"}), "ok");
+    QCOMPARE(queue_of(line, "OVEN").queue.at(0).wait_ms, 29 * kMinute);
+  }
+
   void scan_findsStationsBeforeLots_andWafers() {
     ManualLine line;
     line.start("OVEN");
