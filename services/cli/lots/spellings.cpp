@@ -72,6 +72,8 @@ task::Task<ResolvedName> resolve_name(Context context, services::catalog::Target
   // If the query fails, the command itself reports why.
   const auto plant = co_await services::scheduling::ask_model(context.process());
   if (plant) resolved = match_spelling(list_known_names(plant->model, target), typed);
+  // The refusal of a product lists the products itself.
+  if (target == services::catalog::Target::kProduct) resolved.hints.clear();
   if (resolved.name != typed && !context.json) {
     context.printer->problem(harmless(fmt::format("'{}' is read as {}", typed, resolved.name)));
   }
