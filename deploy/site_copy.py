@@ -175,6 +175,8 @@ class SiteCopy:
             after = list_group()
             changed = {name for name in before.keys() | listed.keys() | after.keys()
                        if not identity(before, name) == identity(listed, name) == identity(after, name)}
+            # SEND skips a plain file only if it does not exist, so it has been created again since.
+            changed |= {name for name in missed if not name.endswith(".db")}
             if unreadable := sorted(missed - changed):
                 raise DeployError(f"{self.host.name}: cannot back up the site: cannot read {', '.join(unreadable)}")
             if not changed and all(after[name] == listed[name] for name in reused):
