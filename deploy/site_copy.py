@@ -27,7 +27,7 @@ SETTLING_TIME_S = 2
 #: Prints the time, and then each file's inode, size, modification time, mode and name.
 LIST = r"""[ -f cohortd.db ] || { echo "the site has no data" >&2; exit 1; }
 date +%s.%N
-find . -ignore_readdir_race \( -path ./log -o -path ./history \) -prune -o -type f ! -name '*-shm' ! -name '*.lock' \
+find . -ignore_readdir_race \( -path ./log -o -path ./history \) -prune -o -type f ! -name '*-shm' ! -name '*.lock' ! -name partial.tmp \
   ! -name clock ! -name space ! -name reserve -printf '%i %s %T@ %m %P\0'"""
 
 #: Sends a database while sqlite3 holds a read transaction on it. During that transaction, every page that a checkpoint
