@@ -53,9 +53,10 @@ void RecordKeeper::load() {
       file ? read_notes_file(*file, files_.notes()) : std::unexpected(file.error());
   if (!header) {
     log_(
-        fmt::format("cannot read the archived handover notes in {}: {}; fetching them from "
-                    "another member if available",
+        fmt::format("cannot read the handover notes in {}: {}; moving the file aside and fetching "
+                    "the notes from another member if available",
                     shelf_.path_of(kNotesFile), header.error().text));
+    shelf_.set_file_aside(kNotesFile);
     return;
   }
   files_.notes().set_coverage(header->coverage);

@@ -142,7 +142,11 @@ void IncidentsPage::refreshList() {
     drawn_ = incidents;
     isChanged_ = false;
   }
-  list_->setEmptyText(noRowsText(scope(), areAlarmsKnown(state())));
+  const bool hasExpired =
+      scope() == IncidentScope::kEarlier && record_.knownFromMs > snapshot().nowMs - kRecordMs;
+  list_->setEmptyText(hasExpired ? tr("No incidents closed since %1. Earlier events have expired.")
+                                       .arg(dateTimeText(record_.knownFromMs, snapshot().zone))
+                                 : noRowsText(scope(), areAlarmsKnown(state())));
   if (hasChosen_ || table_.rowCount() == 0) return;
   hasChosen_ = true;
   list_->selectId(table_.idAt(0));
