@@ -7,11 +7,14 @@ import shlex
 import subprocess
 import sys
 import tempfile
+import tomllib
 import unittest
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "lab"))
 from process_plant import enter_own_network  # noqa: E402
+
+SHEETS = shlex.quote(str(Path(__file__).resolve().parents[2] / "deploy/config/diode-line"))
 
 
 class StarterPlantTest(unittest.TestCase):
@@ -32,9 +35,28 @@ class StarterPlantTest(unittest.TestCase):
 
     def test_file_is_short_and_has_no_warnings(self):
         lines = [line for line in self.file.read_text().splitlines() if line and not line.lstrip().startswith("#")]
-        self.assertLessEqual(len(lines), 55)
+        self.assertLessEqual(len(lines), 63)
         self.assertEqual(self.run_command("cohort plant check my-plant.toml").stderr, "")
         self.assertEqual(self.missing_services(), [])
+
+    def test_new_files_ask_for_90_days_of_readings_that_fit(self) -> None:
+        self.run_command("cohort simulate my-plant.toml --write-plant model.toml")
+        self.run_command("cohort plant convert model.toml --output live.toml")
+        self.run_command(f"cohort plant convert --sheets {SHEETS} --output line.toml")
+        for name in ("my-plant.toml", "live.toml", "line.toml"):
+            readings = json.loads(self.run_command(f"cohort --json plant check --strict {name}").stdout)["retention"][0]
+            self.assertEqual(readings["min_days"], 90)
+        self.file.write_text(self.file.read_text().replace("min_days = 90", "min_days = 900"))
+        result = self.run_command("cohort plant check my-plant.toml")
+        self.assertIn("retention.readings.min_days is 900, but", result.stderr)
+        self.assertRegex(result.stdout, r"readings +[\d.]+ GB +[\d.]+ MB +\d+ days +900 days")
+
+    def test_converting_sheets_again_keeps_the_retention(self) -> None:
+        convert, line = f"cohort plant convert --sheets {SHEETS} --output line.toml", self.folder / "line.toml"
+        self.run_command(convert)
+        line.write_text(line.read_text().replace("min_days = 90", "min_days = 30"))
+        self.run_command(convert)
+        self.assertEqual(tomllib.loads(line.read_text())["retention"]["readings"]["min_days"], 30)
 
     def test_lots_finish_in_a_running_plant(self):
         result = self.run_command("cohort-demo --plant my-plant.toml --directory run --lots 3 --no-console --no-tour --json")

@@ -8,6 +8,7 @@
 #include <memory>
 
 #include "platform/config/files.h"
+#include "services/cli/plant_file/retention_estimate.h"
 #include "services/plant_sheets/plant_template.h"
 
 namespace cohort::cli {
@@ -88,9 +89,13 @@ std::string replace_all(std::string text, std::string_view from, std::string_vie
 
 Exit write_starter_plant(const std::filesystem::path& path, bool json, Printer& printer) {
   const std::string name = derive_plant_name(path);
-  const std::string text = replace_all(std::string(kStarterPlant), "@SETTINGS@",
-                                       services::sheets::format_plant_settings(name, true));
-  if (const auto written = config::write_file(path, text, std::ios::noreplace); !written) {
+  const std::string settings = services::sheets::format_plant_settings(name, true);
+  // The real folder could be too deep for the data; `plant check` reports that.
+  const auto text = with_retention_tables(
+      replace_all(std::string(kStarterPlant), "@SETTINGS@", settings), "/plant.toml");
+  const Result<void> written =
+      text ? config::write_file(path, *text, std::ios::noreplace) : std::unexpected(text.error());
+  if (!written) {
     printer.problem(written.error().text);
     return Exit::kRefused;
   }
