@@ -35,8 +35,6 @@ struct Context {
   /// Time from which an upgraded plant is known to follow the rules of the new level.
   Duration upgraded_at = Duration::min();
   Duration data_lost_at = Duration::min();  ///< Time of the last restore or forced view.
-  Duration rejoined_at =
-      Duration::min();  ///< Time at which the hosts returned after a forced view.
   std::set<std::pair<std::string, std::string>> exemptions = {};
 
   Duration now() { return world.queue().now(); }

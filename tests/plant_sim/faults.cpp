@@ -323,8 +323,6 @@ bool Faults::force_view(Random& random) {
       for (const auto& [site, unused] : context_.world.sites()) {
         if (site != survivor) later(seconds(8), [this, site] { cluster_.power_on(site); });
       }
-      when([this] { return cluster_.is_complete(); },
-           [this] { context_.rejoined_at = context_.now(); });
       end_data_fault();
     });
   });

@@ -60,7 +60,7 @@ void RecordJudge::compare_notes(const std::vector<recorder::Entry>& entries) {
   }
   for (const auto& [text, is_confirmed] : is_confirmed_) {
     if (!is_confirmed || recorded.contains(text)) continue;
-    if (sent_at_.at(text) > lost_until()) context_.fail("notes", "{:.10} is lost", text);
+    if (sent_at_.at(text) > context_.data_lost_at) context_.fail("notes", "{:.10} is lost", text);
     context_.exempt("notes", "the note preceded the end of a data loss", text);
   }
 }
@@ -69,16 +69,16 @@ void RecordJudge::collect_events(const std::vector<recorder::Entry>& entries) {
   const auto time_of = [this](const recorder::Entry& entry) {
     return context_.now() - Duration(context_.wall_now().ns - entry.at.ns);
   };
-  incomplete_until_ = lost_until();
+  incomplete_until_ = context_.data_lost_at;
   std::int64_t last_id = 0;
   for (const recorder::Entry& entry : entries) {
     const bool is_gap = entry.subject == recorder::kHole;
     if (is_gap) incomplete_until_ = std::max(incomplete_until_, time_of(entry));
     // Event IDs can start again after a gap or a data loss.
-    if (is_gap || time_of(entry) <= lost_until()) last_id = 0;
+    if (is_gap || time_of(entry) <= context_.data_lost_at) last_id = 0;
     const std::int64_t id = entry.body.integer(services::news::kEventIdField);
     if (id == 0) continue;
-    if (time_of(entry) <= lost_until()) {
+    if (time_of(entry) <= context_.data_lost_at) {
       context_.exempt("events", "the event preceded the end of a data loss",
                       std::to_string(entry.number));
     } else if (std::exchange(last_id, id) >= id) {

@@ -22,9 +22,6 @@ class RecordJudge {
   void check_runs(const std::vector<scheduling::LotDetail>& lots);
 
  private:
-  /// Returns the end of the period that a data loss may have removed from the record. A host that a
-  /// forced view excluded keeps its own entries in place of those that were made while it was away.
-  Duration lost_until() const { return std::max(context_.data_lost_at, context_.rejoined_at); }
   void sign_note();
   void compare_notes(const std::vector<services::recorder::Entry>& entries);
   /// Checks that a job from a lot's history has a track-out event and a run.
