@@ -17,6 +17,10 @@ using sensors::DataClass;
 
 /// Size of a chunk's or run's header and index entries.
 constexpr std::int64_t kRowOverheadBytes = 160;
+/// Allowance for partly filled database pages.
+constexpr std::int64_t kSlackPercent = 10;
+/// Share of its limits to which a store shrinks once it has exceeded them.
+constexpr std::int64_t kPercentAfterExpiry = 98;
 
 std::string megabytes_text(std::int64_t bytes) {
   return fmt::format("{:.1f} MB", static_cast<double>(bytes) / 1e6);
@@ -77,14 +81,17 @@ class RetentionCheck {
     std::int64_t kept = usage_.items;
     WallTime horizon;
     if (fits_beside(usage_, size_, kept)) return horizon;
+    ClassUsage shrunk = usage_;
+    shrunk.limits.max_bytes -= shrunk.limits.max_bytes / 100 * (100 - kPercentAfterExpiry);
+    shrunk.limits.max_items -= shrunk.limits.max_items / 100 * (100 - kPercentAfterExpiry);
     const sensors::HourDigests hours = member_.classes ? member_.hours_of(which_) : member_.hours;
     for (const auto& [hour, digest] : hours) {
       if (hour >= sensors::hour_of(size_.first)) break;
       kept = std::max<std::int64_t>(0, kept - static_cast<std::int64_t>(digest.items()));
       horizon.ns = (hour + 1) * sensors::kHourNs;
-      if (fits_beside(usage_, size_, kept)) return horizon;
+      if (fits_beside(shrunk, size_, kept)) return horizon;
     }
-    if (exceeds_items(usage_, size_, kept)) {
+    if (exceeds_items(shrunk, size_, kept)) {
       return refuse(fmt::format("keeps {} {}: the import has {}, and {} are newer",
                                 usage_.limits.max_items, name_, size_.items, kept),
                     member_.classes ? "--keep of the sensor service" : "plant.max_disk_mb");
@@ -140,7 +147,7 @@ void ImportSize::add(std::span<const sensors::Reading> readings) {
   items += std::ssize(readings);
   first = std::min(first, readings.front().time);
   for (const sensors::Chunk& chunk : sensors::make_chunks({}, readings)) {
-    bytes += std::ssize(chunk.bytes) + kRowOverheadBytes;
+    bytes += (std::ssize(chunk.bytes) + kRowOverheadBytes) * (100 + kSlackPercent) / 100;
   }
 }
 
@@ -156,6 +163,9 @@ Result<std::vector<std::string>> check_retention(const sensors::MemberDigest& me
   for (const DataClass which : sensors::kDataClasses) {
     if (sizes[which].items == 0) continue;
     const RetentionCheck check(member, which, sizes[which]);
+    // Readings expire with the results of their time, so the limits of results apply to them too.
+    const RetentionCheck results(member, DataClass::kResults, sizes[which]);
+    if (auto ok = results.check_start(now); !ok) return std::unexpected(ok.error());
     if (auto ok = check.check_start(now); !ok) return std::unexpected(ok.error());
     const Result<WallTime> horizon = check.predict_horizon();
     if (!horizon) return std::unexpected(horizon.error());

@@ -56,9 +56,9 @@ class TstImportRetention : public QObject {
 
   void budget_expiresOnlyOlderData() {
     const RetainingMember member;
-    QVERIFY(member.check(3, 5).starts_with(
-        "to make room for this import, readings before about 2024-10-04 03:00"));
-    QVERIFY(is_refused_with(member.check(2, 5), "retention.readings.max_mb"));
+    QVERIFY(member.check(4, 5).starts_with(
+        "to make room for this import, readings before about 2024-10-04 04:00"));
+    QVERIFY(is_refused_with(member.check(3, 5), "retention.readings.max_mb"));
     QVERIFY(is_refused_with(member.check(20, 13), "retention.readings.max_mb"));
   }
 
@@ -72,6 +72,8 @@ class TstImportRetention : public QObject {
     member.usage().accepts_from = stored_hour(0);
     QVERIFY(is_refused_with(member.check(-1, 1), "accepts no readings before 2024-10-04"));
     QCOMPARE(member.check(0, 1), std::string());
+    member.digest.classes.value().usage.results.accepts_from = stored_hour(1);
+    QVERIFY(is_refused_with(member.check(0, 1), "retention.results.max_mb"));
   }
 
   void limitInReadings_appliesToBothReleases() {
