@@ -22,7 +22,7 @@ foreach(folder base config wire core task store net client client_adapters tools
 endforeach()
 set(COHORT_PLATFORM_TESTS OFF)
 foreach(folder secs hsms gem deploy dispatch simulation services gateways stations reconcile aggregate table_files clock
-        sensor_codec sensors charts cli)
+        sensor_codec sensors history charts cli)
   add_subdirectory(unit/${folder})
 endforeach()
 foreach(folder soak console sim plant_sim scenarios tidy lab drills deploy fuzz bench peers package release guides setup lint report usability)

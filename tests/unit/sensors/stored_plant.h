@@ -2,6 +2,7 @@
 /// in 20 ms; the stores outlive the processes.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -22,22 +23,29 @@ using SensorMember = test::Member<SensorService>;
 inline const std::vector<std::string> kStations{"Ma", "Mb", "Mc", "Md"};
 
 struct StoredPlant {
-  test::Plant plant{std::uint16_t{3}};
+  explicit StoredPlant(std::uint32_t level = kNewestLevel) : plant(3, level) {}
+
+  test::Plant plant;
   std::map<std::uint16_t, MemoryStore> stores;
   std::map<std::uint16_t, std::shared_ptr<SensorMember>> members;
   std::map<std::string, std::uint16_t> collectors;  ///< whose process has the station's one link
   bool reads = true;
   double value = 1;  ///< that all sensors read
+  std::vector<std::string> failures;  ///< Errors that would have stopped a member.
 
-  void open(std::uint16_t site) {
+  void open(std::uint16_t site) { open(site, stores[site], nullptr); }
+  /// Starts a member on the given store. `wall_now` replaces the host's clock, and may be empty.
+  void open(std::uint16_t site, Store& store, std::function<WallTime()> wall_now) {
     const auto member = std::make_shared<SensorMember>();
     member->app = &plant.open(site, "sensors");
     SensorService::Options options;
     options.member = test::options_of(member, plant, "sensors", site);
+    if (wall_now) options.member.wall_now = std::move(wall_now);
+    options.on_failure = [this](const Error& error) { failures.push_back(error.text); };
     options.stations = kStations;
     options.on_stations = [this, site](const std::set<std::string>& own) { share(site, own); };
     member->service = member->app->keep(
-        std::make_shared<SensorService>(member->app->process(), std::move(options), stores[site]));
+        std::make_shared<SensorService>(member->app->process(), std::move(options), store));
     members[site] = member;
     member->app->spawn(test::start_member(member));
   }

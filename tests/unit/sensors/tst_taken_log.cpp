@@ -171,7 +171,7 @@ class TstTakenLog : public QObject {
     const TakenPlace place = log.read({}, 1).value().next;
     for (std::int64_t number = 1; number < 2'000; ++number) {
       store.append(drawn(number));
-      if (number % 20 == 0) store.flush();
+      if (number % 4 == 0) store.flush();  // More batches than the journal keeps.
     }
     store.flush();
     const auto page = log.read(place, 1).value();

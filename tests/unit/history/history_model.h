@@ -1,0 +1,66 @@
+/// Everything that a plant's sensor history has been given, in plain maps, and the checks that
+/// compare a member's answers with it. Nothing expires in the model.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "sensors/runs/queries.h"
+#include "unit/history/history_plant.h"
+
+namespace cohort::sensors {
+
+/// Number of times that each situation occurred, which shows that the checks are not vacuous.
+using Coverage = std::map<std::string, int>;
+
+struct HistoryModel {
+  std::map<std::string, std::map<WallTime, Reading>> readings;  ///< By sensor name.
+  std::map<std::string, Run> runs;                              ///< By run name.
+  std::map<std::string, WallTime> annotations;                  ///< Start times by text.
+  /// Runs whose statistics all members have shown as complete, and whose readings have not changed
+  /// since. Their statistics must stay complete.
+  std::set<std::string> summarized_runs;
+  /// Runs with changes that their stored statistics may not include yet. If such a run starts
+  /// before the horizon, it can no longer be summarized again, and keeps its earlier statistics.
+  std::set<std::string> changed_runs;
+
+  std::vector<Reading> between(const std::string& sensor, WallTime from, WallTime to) const;
+  /// Adds a reading, unless the sensor has one at that time.
+  void add(const std::string& sensor, const Reading& reading);
+  /// `horizon` is the earliest one among the members.
+  void withdraw(const ReadingRange& range, WallTime horizon);
+
+ private:
+  void invalidate_runs(const ReadingRange& range, WallTime changed_from);
+};
+
+/// Each check returns a description of the first violation, or an empty text.
+class HistoryChecker {
+ public:
+  HistoryChecker(HistoryPlant& plant, HistoryModel& model, Coverage& coverage)
+      : plant_(plant), model_(model), coverage_(coverage) {}
+
+  /// Checks that every stored reading is in the model, and that every missing one is in a gap. No
+  /// reading at all may be missing from `required_from` on.
+  std::string check_readings(std::uint16_t site, PerClass<WallTime> required_from);
+  /// Checks the reply to an interval query (SH3).
+  std::string check_interval(std::uint16_t site, const ReadingRange& range);
+  /// Checks that runs and annotations are complete after the horizon, and that none is invented.
+  std::string check_results(std::uint16_t site);
+  /// Checks every run summary that claims to be complete, and adds those runs to `complete`.
+  std::string check_statistics(std::uint16_t site, std::multiset<std::string>& complete);
+
+ private:
+  std::string check_summary(const Run& run, const RunSummary& summary) const;
+
+  HistoryPlant& plant_;
+  HistoryModel& model_;
+  Coverage& coverage_;
+};
+
+/// Formats a time as hours since kHistoryStart.
+std::string format_hours(WallTime time);
+
+}  // namespace cohort::sensors
