@@ -16,9 +16,12 @@ struct Horizon {
   WallTime complete_from;
   WallTime accepts_from;
   std::uint64_t expired_sum = 0;  ///< The expired data's part of ClassUsage::lifetime_sum.
+  bool is_expiring = false;       ///< True until the data before `accepts_from` has been deleted.
+  std::uint64_t sum_before_expiry = 0;  ///< ClassUsage::lifetime_sum when that deletion began.
 
   static void pack(auto& io, auto& x) {
-    io(x.complete_from, x.accepts_from), io.fixed(x.expired_sum);
+    io(x.complete_from, x.accepts_from, x.is_expiring);
+    io.fixed(x.expired_sum), io.fixed(x.sum_before_expiry);
   }
 };
 

@@ -255,14 +255,24 @@ Result<void> StoreWriter::expire(DataClass which, WallTime time) {
     if (auto ok = seal(); !ok) return ok;
   }
   // The horizon moves first, so that no crash and no query can see a hole after it.
-  const ClassUsage before = usage(which);
   Horizon& horizon = state_.horizons[which];
+  horizon.is_expiring = true;
+  horizon.sum_before_expiry = usage(which).lifetime_sum;
   horizon.complete_from = std::max(horizon.complete_from, time);
   horizon.accepts_from = time;
   if (auto ok = catalogue().save(state_); !ok) return ok;
   if (auto ok = catalogue().sync(); !ok) return ok;
   publish();
+  return finish_expiry(which);
+}
+
+/// Deletes the data before the last cut. After a crash, this must precede the next cut, which would
+/// otherwise free the same excess a second time.
+Result<void> StoreWriter::finish_expiry(DataClass which) {
   begin(StoreWork::kExpiring);
+  Horizon& horizon = state_.horizons[which];
+  const WallTime time = horizon.accepts_from;
+  const ClassUsage before = usage(which);
   std::set<Period> partial;
   for (const VolumeInfo& info : VolumeList(volumes_.list())) {
     if (info.period.which != which || start_of_hour(info.first_hour) >= time) continue;
@@ -280,7 +290,8 @@ Result<void> StoreWriter::expire(DataClass which, WallTime time) {
   if (!last_chunk) return std::unexpected(last_chunk.error());
   state_.last_expired_chunk = std::max(state_.last_expired_chunk, *last_chunk);
   const ClassUsage after = usage(which);
-  horizon.expired_sum += before.lifetime_sum - after.lifetime_sum;
+  horizon.expired_sum += horizon.sum_before_expiry - after.lifetime_sum;
+  horizon.is_expiring = false;
   log(fmt::format("{} {} before {:%Y-%m-%d %H:%M:%S} UTC have expired", before.items - after.items,
                   which == DataClass::kReadings ? "readings" : "results",
                   fmt::gmtime(time.ns / 1'000'000'000)));

@@ -159,8 +159,12 @@ Result<void> StoreWriter::discard_chunk(std::int64_t volume, std::int64_t chunk)
   if (auto ok = status_of(volumes_.prepare({info.period})); !ok) return ok;
   if (auto ok = catalogue().sync(); !ok) return ok;
   const auto remove = [&](Volume& file) { return file.remove_corrupt(chunk, seeds()); };
+  const DataClass which = info.period.which;
+  const std::uint64_t sum = usage(which).lifetime_sum;
   if (auto ok = volumes_.with(info, remove); !ok) return ok;
   if (auto ok = commit(); !ok) return ok;
+  // An expiry that finds the chunk must not count it as expired.
+  state_.horizons[which].sum_before_expiry -= sum - usage(which).lifetime_sum;
   begin(StoreWork::kNothing);
   return forget_lost_data();
 }

@@ -105,6 +105,10 @@ Result<void> StoreWriter::load() {
     if (auto ok = reset_newest(sensor_with_index(index)); !ok) return ok;
   }
   if (auto ok = replay_journal(); !ok) return ok;
+  for (const DataClass which : kDataClasses) {
+    if (!state_.horizons[which].is_expiring) continue;
+    if (auto ok = finish_expiry(which); !ok) return ok;
+  }
   publish();
   return publish_damage();
 }

@@ -140,6 +140,7 @@ class StoreWriter {
   Result<WallTime> find_cut(DataClass which, Load excess);
   Result<WallTime> find_cut_within(std::int64_t hour, double share);
   Result<void> expire(DataClass which, WallTime time);
+  Result<void> finish_expiry(DataClass which);
 
   // ---- store_repair.cpp
   Result<void> check_suspects();
