@@ -84,11 +84,16 @@ WallTime StoreWriter::accepts_from(DataClass which) const {
   WallTime earliest;
   if (state_.conversion.is_first) return earliest;  // Its verification needs everything.
   for (const DataClass each : {which, DataClass::kResults}) {
-    const WallTime by_age =
-        start_of_hour(hour_of(state_.clock.cutoff(options_.limits[each].max_days)));
-    earliest = std::max({earliest, by_age, state_.horizons[each].accepts_from});
+    earliest = std::max({earliest, age_cutoff(each), state_.horizons[each].accepts_from});
   }
   return earliest;
+}
+
+/// Returns the start of the first hour that is not too old, by whichever clock is behind.
+WallTime StoreWriter::age_cutoff(DataClass which) const {
+  const WallTime cutoff = state_.clock.cutoff(options_.limits[which].max_days);
+  const std::int64_t lead_ns = std::max<std::int64_t>(0, state_.clock.now().ns - wall_now().ns);
+  return start_of_hour(hour_of({std::max<std::int64_t>(0, cutoff.ns - lead_ns)}));
 }
 
 /// Returns the present by whichever clock is ahead.
@@ -100,14 +105,16 @@ void StoreWriter::advance_clock() {
   const MonotonicTime now =
       options_.monotonic_now ? options_.monotonic_now()
                              : MonotonicTime(std::chrono::steady_clock::now().time_since_epoch());
-  state_.clock.advance(wall_now(), now - clock_time_.value_or(now));
+  const WallTime wall = wall_now();
+  state_.clock.advance(wall, now - clock_time_.value_or(now));
   clock_time_ = now;
   // A horizon from a time when the clock was ahead would reject all new data.
   const WallTime present = latest_now();
   for (const DataClass which : kDataClasses) {
     Horizon& horizon = state_.horizons[which];
     if (std::max(horizon.complete_from, horizon.accepts_from).ns <= present.ns + kHourNs) continue;
-    horizon.complete_from = present;
+    // While the clocks disagree, both may be behind, and the horizon may be right.
+    if (state_.clock.now() == wall) horizon.complete_from = present;
     horizon.accepts_from = std::min(horizon.accepts_from, WallTime{present.ns - kHourNs});
     is_state_saved_ = false;
   }
@@ -131,7 +138,7 @@ Result<void> StoreWriter::apply_limits(DataClass which) {
   const RetentionLimits& limits = options_.limits[which];
   while (true) {
     const Load load = sealed_load(which);
-    WallTime cut = start_of_hour(hour_of(state_.clock.cutoff(limits.max_days)));
+    WallTime cut = age_cutoff(which);
     if (exceeds(load.bytes, load.items, limits, 1)) {
       const auto found =
           find_cut(which, {excess_over(load.bytes, limits.max_bytes, 1 - kHeadroom),

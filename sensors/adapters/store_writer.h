@@ -134,6 +134,7 @@ class StoreWriter {
   Load sealed_load(DataClass which) const;
   WallTime complete_from(DataClass which) const;
   WallTime accepts_from(DataClass which) const;
+  WallTime age_cutoff(DataClass which) const;
   WallTime latest_now() const;
   void advance_clock();
   Result<void> apply_limits(DataClass which);
