@@ -66,9 +66,8 @@ Result<bool> StoreWriter::convert() {
       if (each.state.newest) newest = std::max(newest, each.state.newest->time);
     }
     for (const DataClass which : kDataClasses) {
-      WallTime& horizon = state_.horizons[which].complete_from;
-      if (old.kept_from() > newest)
-        horizon = std::max(horizon, std::min(old.kept_from(), wall_now()));
+      if (old.kept_from() <= newest) break;
+      state_.horizons[which].move_past_unknown_data(std::min(old.kept_from(), wall_now()));
     }
     if (auto ok = catalogue().save(state_); !ok) return std::unexpected(ok.error());
   }

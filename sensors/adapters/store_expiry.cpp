@@ -320,6 +320,7 @@ Result<void> StoreWriter::reopen_past() {
 Result<void> StoreWriter::adopt_horizon(DataClass which, WallTime horizon,
                                         std::uint64_t correction) {
   Horizon& own = state_.horizons[which];
+  if (correction == 0) own.move_past_unknown_data(horizon);
   own.complete_from = std::max(horizon, own.accepts_from);
   own.expired_sum += correction;
   publish();

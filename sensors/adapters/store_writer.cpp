@@ -417,9 +417,9 @@ Result<void> StoreWriter::save(const VolumeSet::Delta& delta) {
   }
   for (const DataClass which : kDataClasses) {
     // Only a volume from a backup can be ahead of the catalogue.
-    WallTime& horizon = state_.horizons[which].complete_from;
-    if (!is_recovered_ && horizon < delta.expired_before[which]) {
-      horizon = delta.expired_before[which];
+    Horizon& horizon = state_.horizons[which];
+    if (!is_recovered_ && horizon.complete_from < delta.expired_before[which]) {
+      horizon.move_past_unknown_data(delta.expired_before[which]);
       is_state_saved_ = false;
     }
   }
