@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <set>
 #include <utility>
 
 #include "sensors/store/chunk_codec.h"
@@ -56,19 +57,20 @@ Result<void> skip_volume(SharedState& shared, const VolumeInfo& info, const Erro
     if (std::ranges::find(current, info.id, &VolumeInfo::id) == current.end()) return {};
   }
   if (error.code != Errc::kCorrupt) return std::unexpected(error);
-  report(shared, {info.id, 0, {{}, info.period.from, info.period.to}});
+  report(shared, {info.id, 0, {{}, info.period.from, std::max(info.period.to, info.last_event_end)}});
   return {};
 }
 
+/// Adds the ranges of corrupt data that `ranges` lacks.
+void add_damaged_ranges(SharedState& shared, std::set<SensorRange>& ranges) {
+  const std::lock_guard lock(shared.mutex);
+  for (const Damage& damage : shared.damage) ranges.insert(damage.range);
+  for (const Suspect& suspect : shared.suspects) ranges.insert(suspect.range);
+}
+
 /// Returns the gaps that stand for corrupt data.
-std::vector<Event> damage_gaps(SharedState& shared, std::optional<SensorId> only,
+std::vector<Event> damage_gaps(const std::set<SensorRange>& ranges, std::optional<SensorId> only,
                                const std::vector<SensorInfo>& infos) {
-  std::vector<SensorRange> ranges;
-  {
-    const std::lock_guard lock(shared.mutex);
-    for (const Damage& damage : shared.damage) ranges.push_back(damage.range);
-    for (const Suspect& suspect : shared.suspects) ranges.push_back(suspect.range);
-  }
   std::vector<Event> gaps;
   for (const SensorRange& range : ranges) {
     const SensorId sensor = range.sensor.value != 0 ? range.sensor : only.value_or(SensorId());
@@ -258,6 +260,9 @@ Result<std::vector<Event>> StoreReader::events(SharedState& shared, WallTime fro
     found.push_back(std::move(stored.event));
     return found.size() < limit;
   };
+  // The writer may replace damage with a stored gap after its volume has been read here.
+  std::set<SensorRange> damaged;
+  if (!filter.stored_only) add_damaged_ranges(shared, damaged);
   const auto volumes = refresh(shared);
   for (std::size_t i = 0; i < volumes->size() && found.size() < limit; ++i) {
     const VolumeInfo& info = (*volumes)[filter.newest_first ? volumes->size() - 1 - i : i];
@@ -272,7 +277,8 @@ Result<std::vector<Event>> StoreReader::events(SharedState& shared, WallTime fro
       return std::unexpected(ok.error());
   }
   if (filter.stored_only) return found;
-  for (Event& gap : damage_gaps(shared, sensor, infos)) {
+  add_damaged_ranges(shared, damaged);
+  for (Event& gap : damage_gaps(damaged, sensor, infos)) {
     if (gap.from > to || gap.to < from || !matches(gap, filter)) continue;
     const auto place = std::ranges::upper_bound(found, gap.from, {}, &Event::from);
     found.insert(place, std::move(gap));

@@ -2,6 +2,7 @@
 /// (docs/formats/sensor-store.md). Private to this folder.
 #pragma once
 
+#include <compare>
 #include <cstdint>
 #include <filesystem>
 #include <functional>
@@ -53,6 +54,7 @@ struct SensorRange {
   SensorId sensor;
   WallTime from;
   WallTime to;
+  auto operator<=>(const SensorRange&) const = default;
 };
 
 /// The effect of deleting readings.
