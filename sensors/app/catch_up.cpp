@@ -56,6 +56,29 @@ bool has_more(const MemberDigest& other, const MemberDigest& own, std::int64_t l
   });
 }
 
+bool is_damaged(const MemberDigest& member) {
+  return member.classes && member.classes->damaged_from;
+}
+
+/// Allows another request for each hour of which `other` still has more. The earlier request may
+/// have gone to a member whose files turned out to be corrupt.
+void forget_incomplete_hours(const MemberDigest& own, const MemberDigest& other,
+                             FetchedHours& fetched) {
+  if (fetched.empty()) return;
+  const auto forget = [&](DataClass which, const HourDigests& here, const HourDigests& there) {
+    const WallTime from = own.classes.value().usage[which].accepts_from;
+    for (const auto& [hour, digest] : there) {
+      const auto found = here.find(hour);
+      const HourDigest held = found == here.end() ? HourDigest() : found->second;
+      if (hour * kHourNs < from.ns || held.items() >= digest.items()) continue;
+      fetched.erase({which, hour, held.sum - digest.sum});
+    }
+  };
+  forget(DataClass::kReadings, own.hours, other.hours);  // As plan_pages() records them.
+  if (!other.classes) return;
+  for (const DataClass which : kDataClasses) forget(which, own.hours_of(which), other.hours_of(which));
+}
+
 task::Task<Result<client::Message>> ask_member(client::Process& process, ProcessId member,
                                                std::uint8_t entry, client::Message request) {
   client::Destinations to;
@@ -137,8 +160,14 @@ task::Task<Result<void>> CatchUp::until_equal() {
         "this store is still out of sync with the other members; run 'cohort history members' for "
         "details");
   }
-  adopt_horizons(comparison);
-  resolve_damage(*before, comparison);
+  const auto is_repairing = [this](const MemberDigest& member) {
+    return member.member != process_.id() && member.is_whole && is_damaged(member);
+  };
+  if (!has_caught_up_ && std::ranges::any_of(comparison.members, is_repairing)) {
+    // That member's lost data is in no digest until it has been fetched or marked as a gap.
+    co_return make_error(Errc::kRefused, "another member is repairing its store");
+  }
+  resolve_damage(*before, comparison, adopt_horizons(comparison));
   has_caught_up_ = true;
   // The horizons must be in effect before this member answers queries.
   const Result<StoreDigest> after = co_await digest_of(process_, store_, kNoHours);
@@ -157,6 +186,9 @@ task::Task<Result<void>> CatchUp::compare(Comparison& comparison) {
     const auto sources = sources_of(*all, own->member);
     for (const DataClass which : kDataClasses) {
       if (!sources.empty()) inherited_[which] = best_source(sources, which).complete_from(which);
+    }
+    for (const MemberDigest* const other : sources) {
+      forget_incomplete_hours(*own, *other, comparison.fetched);
     }
     const std::int64_t last = last_common_hour(*all);
     // A member that is catching up announces when it is done, and is compared then.
@@ -245,12 +277,14 @@ task::Task<Result<std::uint64_t>> CatchUp::fetch(ProcessId from, PageQuery quest
 
 /// A store that has missed data is complete only from its source's horizon, unless it turns out to
 /// have seen everything that the source has.
-void CatchUp::adopt_horizons(const Comparison& comparison) {
+PerClass<WallTime> CatchUp::adopt_horizons(const Comparison& comparison) {
   const MemberDigest& own =
       *std::ranges::find(comparison.members, process_.id(), &MemberDigest::member);
   const auto sources = sources_of(comparison.members, own.member);
+  PerClass<WallTime> horizons;
   for (const DataClass which : kDataClasses) {
     const ClassUsage& usage = own.classes.value().usage[which];
+    horizons[which] = usage.complete_from;
     const MemberDigest* const source = sources.empty() ? nullptr : &best_source(sources, which);
     const bool is_comparable = source != nullptr && source->classes && comparison.is_converged;
     const std::uint64_t correction =
@@ -260,23 +294,33 @@ void CatchUp::adopt_horizons(const Comparison& comparison) {
     const bool was_behind = !has_caught_up_ || comparison.has_missed_data;
     const WallTime horizon =
         source == nullptr ? inherited_[which] : std::max(inherited_[which], usage.accepts_from);
-    const bool is_reliable = is_comparable && source->is_whole && !source->classes->damaged_from;
+    const bool is_reliable = is_comparable && source->is_whole && !is_damaged(*source);
     if (horizon > usage.complete_from ? was_behind : is_reliable) {
       store_.adopt_horizon(which, horizon, is_reliable ? correction : 0);
+      horizons[which] = horizon;
     }
   }
+  return horizons;
 }
 
-void CatchUp::resolve_damage(const StoreDigest& before, const Comparison& comparison) {
+void CatchUp::resolve_damage(const StoreDigest& before, const Comparison& comparison,
+                             const PerClass<WallTime>& horizons) {
   if (!before.damaged_from) return;
-  const auto has_the_data = [&before](const MemberDigest* source) {
-    return source->is_whole && source->kept_from <= *before.damaged_from &&
-           !(source->classes && source->classes->damaged_from);
+  const MemberDigest& own =
+      *std::ranges::find(comparison.members, process_.id(), &MemberDigest::member);
+  const auto sources = sources_of(comparison.members, own.member);
+  // The damage may be in either class, but equal checksums show that a class has lost nothing.
+  const auto is_restored = [&](DataClass which) {
+    return std::ranges::any_of(sources, [&](const MemberDigest* source) {
+      if (!source->is_whole || is_damaged(*source)) return false;
+      return source->complete_from(which) <= std::max(*before.damaged_from, horizons[which]) ||
+             (source->classes && source->classes->usage[which].lifetime_sum ==
+                                     own.classes.value().usage[which].lifetime_sum);
+    });
   };
-  const bool is_repaired =
-      comparison.is_converged &&
-      std::ranges::any_of(sources_of(comparison.members, process_.id()), has_the_data);
+  const bool is_repaired = comparison.is_converged && std::ranges::all_of(kDataClasses, is_restored);
   store_.resolve_damage(before.last_damage, is_repaired);
+  if (!is_repaired && has_caught_up_) handlers_.on_gaps_stored();
 }
 
 }  // namespace cohort::sensors

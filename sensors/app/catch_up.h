@@ -17,6 +17,7 @@ class CatchUp {
     std::function<void(const Error&)> on_broken;  ///< the store cannot be written
     std::function<void(std::string_view)> log;    ///< one line for people
     std::function<std::int64_t()> withdrawn;      ///< the last withdrawal that this member knows
+    std::function<void()> on_gaps_stored;  ///< The other members must fetch new gaps from this one.
   };
   /// How often stores are compared without a known difference.
   static constexpr Duration kPeriod = std::chrono::minutes(10);
@@ -47,8 +48,10 @@ class CatchUp {
   task::Task<Result<std::uint64_t>> fetch(ProcessId from, CopyQuery query);
   task::Task<Result<std::uint64_t>> fetch(ProcessId from, PageQuery question);
   Result<void> check_withdrawn(std::int64_t page_withdrawn) const;
-  void adopt_horizons(const Comparison& comparison);
-  void resolve_damage(const StoreDigest& before, const Comparison& comparison);
+  /// Returns the horizons that are in effect afterwards.
+  PerClass<WallTime> adopt_horizons(const Comparison& comparison);
+  void resolve_damage(const StoreDigest& before, const Comparison& comparison,
+                      const PerClass<WallTime>& horizons);
 
   client::Process& process_;
   Store& store_;

@@ -39,7 +39,8 @@ SensorService::SensorService(client::Process& process, Options options, Store& s
                 {.on_whole = [this] { tell_whole(); },
                  .on_broken = [this](const Error& error) { check(std::unexpected(error)); },
                  .log = [this](std::string_view text) { member_.log(text); },
-                 .withdrawn = [this] { return book_.withdrawn(); }}),
+                 .withdrawn = [this] { return book_.withdrawn(); },
+ .on_gaps_stored = [this] { static_cast<void>(announce_whole()); }}),
       summarizer_(process, store,
                   {.is_whole = [this] { return is_whole_; },
                    .is_oldest = [this] { return member_.oldest(); },
@@ -399,9 +400,11 @@ void SensorService::look_at_devices() {
 void SensorService::tell_whole() {
   if (std::exchange(is_whole_, true)) return;
   member_.log("this store is in sync with the other members");
-  const auto told =
-      process_.multicast(client::Order::kTotal, to_group(group_), protocol::kWhole, {});
-  if (!told) is_whole_ = false;  // reported again after the next comparison
+  if (!announce_whole()) is_whole_ = false;  // reported again after the next comparison
+}
+
+bool SensorService::announce_whole() {
+  return process_.multicast(client::Order::kTotal, to_group(group_), protocol::kWhole, {}).has_value();
 }
 
 }  // namespace cohort::sensors

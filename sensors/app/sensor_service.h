@@ -78,6 +78,8 @@ class SensorService {
   /// Sends this member's stations to the group, and from level 4 on also the level.
   task::Task<Result<void>> announce_stations();
   void tell_whole();
+  /// Makes the other members compare their stores with this one. Returns false if sending failed.
+  bool announce_whole();
   void look_at_store();
   void look_at_devices();
   /// What this member has posted and still holds.
