@@ -1,6 +1,7 @@
 #include "sensors/app/run_summarizer.h"
 
 #include <algorithm>
+#include <iterator>
 #include <limits>
 #include <utility>
 
@@ -28,6 +29,7 @@ task::Task<void> RunSummarizer::run(GroupId group) {
   store_.finish_upgrade();
   while (!process_.closed()) {
     co_await process_.scheduler().sleep_for(kSummaryPollInterval);
+    co_await send_invalidated();
     if (!handlers_.is_whole() || store_.needs().repair) continue;
     const std::vector<std::int64_t> due = find_due_hours();
     if (due.empty()) continue;
@@ -108,6 +110,34 @@ task::Task<Result<void>> RunSummarizer::summarize(std::int64_t hour,
   if (has_sent || !batch.records.empty()) co_return co_await send(std::move(batch));
   if (change != 0) store_.mark_summarized(hour, change);
   co_return Result<void>{};
+}
+
+void RunSummarizer::invalidate(const Withdrawal& withdrawal) {
+  for (const ReadingRange& range : withdrawal.stretches) {
+    auto records = invalidate_statistics(store_, range);
+    if (records) {
+      std::ranges::move(*records, std::back_inserter(invalidated_));
+    } else {
+      handlers_.log("cannot mark the run statistics of " + range.sensor +
+                    " as incomplete after a withdrawal: " + records.error().text);
+    }
+  }
+}
+
+task::Task<void> RunSummarizer::send_invalidated() {
+  while (!invalidated_.empty()) {
+    StatisticsBatch batch;
+    std::size_t bytes = 0;
+    for (const Event& record : invalidated_) {
+      if (batch.records.size() == StatisticsBatch::kMaxRecords || bytes >= kMaxStatisticsBatchBytes) break;
+      bytes += record.text.size();
+      batch.records.push_back(record);
+    }
+    const std::ptrdiff_t count = std::ssize(batch.records);
+    const Result<void> sent = co_await send(std::move(batch));
+    if (!sent) co_return;  // The next poll tries again.
+    invalidated_.erase(invalidated_.begin(), invalidated_.begin() + count);
+  }
 }
 
 task::Task<Result<void>> RunSummarizer::send(StatisticsBatch batch) {

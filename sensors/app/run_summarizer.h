@@ -38,6 +38,8 @@ class RunSummarizer {
   task::Task<void> run(GroupId group);
   /// Stores a delivered StatisticsBatch. Errors: kIo, kCorrupt: the store is broken.
   Result<void> store(const client::Delivery& delivery);
+  /// Marks the statistics of expired runs as incomplete if they include withdrawn readings.
+  void invalidate(const Withdrawal& withdrawal);
 
  private:
   struct Hour {
@@ -50,6 +52,7 @@ class RunSummarizer {
 
   std::vector<std::int64_t> find_due_hours();
   task::Task<Result<void>> summarize(std::int64_t hour, const SensorsByStation& sensors);
+  task::Task<void> send_invalidated();
   task::Task<Result<void>> send(StatisticsBatch batch);
   task::Task<void> pause_after(std::uint64_t readings);
 
@@ -58,6 +61,7 @@ class RunSummarizer {
   Handlers handlers_;
   GroupId group_;
   std::map<std::int64_t, Hour> hours_;
+  std::vector<Event> invalidated_;  ///< Records from invalidate() that have not been sent.
   std::uint64_t work_ = 0;  ///< Readings summarized since the last pause.
 };
 

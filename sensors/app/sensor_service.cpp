@@ -56,7 +56,7 @@ SensorService::SensorService(client::Process& process, Options options, Store& s
                                ++position_.writes;
                                return gate_.pass(
                                    delivery.message,
-                                   [this](const client::Message& c) { return book_.change(c); });
+                                   [this](const client::Message& c) { return change(c); });
                              },
                          .read = [this](const client::Message& q) { return book_.read(q); }}),
       logged_(process, logged()),
@@ -232,6 +232,13 @@ void SensorService::look_at_shares() {
 }
 
 // ---- what people change
+
+client::Message SensorService::change(const client::Message& request) {
+  const std::int64_t withdrawn = store_.withdrawn();
+  client::Message answer = book_.change(request);
+  if (store_.withdrawn() != withdrawn) summarizer_.invalidate(book_.last_withdrawal());
+  return answer;
+}
 
 Bytes SensorService::encode_catalogue() const {
   wire::Encoder out;

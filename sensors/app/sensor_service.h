@@ -62,6 +62,7 @@ class SensorService {
   static constexpr Duration kGather = millis(50);
 
   tools::LoggedGroup::Options logged();
+  client::Message change(const client::Message& request);
   Bytes encode_catalogue() const;
   Result<void> decode_catalogue(ByteView bytes);
   std::optional<client::Message> import(const client::Delivery& delivery);

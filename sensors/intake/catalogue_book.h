@@ -35,6 +35,8 @@ class CatalogueBook {
 
   /// The number of the last withdrawal of readings.
   std::int64_t withdrawn() const { return withdrawals_.newest(); }
+  /// Requires: withdrawn() is not zero.
+  const Withdrawal& last_withdrawal() const { return withdrawals_.made().back(); }
   /// Returns true once an import has been withdrawn with feature::kSensorRemoval. Until then,
   /// unused sensors are kept, so that an upgrade alone does not change the sensor list.
   bool removes_unused_sensors() const { return removes_unused_sensors_; }

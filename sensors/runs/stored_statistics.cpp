@@ -1,6 +1,7 @@
 #include "sensors/runs/stored_statistics.h"
 
 #include <algorithm>
+#include <map>
 #include <numeric>
 #include <tuple>
 #include <utility>
@@ -124,6 +125,40 @@ Result<StatisticsUpdate> update_statistics(const StoreView& store, SensorId sens
     }
   }
   return update;
+}
+
+Result<std::vector<Event>> invalidate_statistics(const StoreView& store, const ReadingRange& withdrawn) {
+  const WallTime horizon = store.complete_from(DataClass::kReadings);
+  std::vector<Event> records;
+  if (horizon.ns == 0) return records;
+  std::map<std::tuple<WallTime, WallTime, std::string, std::string>, StoredStatistics> latest;
+  const auto collect = [&](const Event& record) {
+    if (record.from >= horizon) return false;
+    if (auto statistics = decode_statistics(record)) {
+      StoredStatistics& best = latest[{record.from, record.to, record.station, record.who}];
+      if (rank_of(best) < rank_of(*statistics)) best = std::move(*statistics);
+    }
+    return true;
+  };
+  const EventFilter filter{.kinds = {kRunStatistics}, .sensor = withdrawn.sensor};
+  const auto visited = store.visit_events(withdrawn.from, withdrawn.to, filter, collect);
+  if (!visited) return std::unexpected(visited.error());
+  for (auto& [key, statistics] : latest) {
+    const auto& [from, to, station, name] = key;
+    RunSummary& summary = statistics.summary;
+    if (summary.overall.count == 0) continue;
+    if (withdrawn.holds(from) && withdrawn.holds(to)) {
+      summary.overall = {};
+      summary.bad = 0;
+      std::ranges::fill(summary.steps, RunStatistics());
+    }
+    summary.has_gap = summary.overall.has_gap = true;
+    for (RunStatistics& step : summary.steps) step.has_gap = true;
+    ++statistics.version;
+    const Run run{.name = name, .station = station, .from = from, .to = to};
+    records.push_back(statistics_record(run, withdrawn.sensor, statistics));
+  }
+  return records;
 }
 
 }  // namespace cohort::sensors
