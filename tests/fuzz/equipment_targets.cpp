@@ -3,8 +3,10 @@
 #include "sensors/api.h"
 #include "sensors/intake/catalogue_book.h"
 #include "sensors/intake/intake.h"
+#include "sensors/protocol/copies.h"
 #include "sensors/runs/queries.h"
 #include "sensors/runs/run_pages.h"
+#include "sensors/runs/stored_statistics.h"
 #include "sensors/store/memory_store.h"
 #include "stations/model/recipe_text.h"
 #include "stations/simulated/machine.h"
@@ -122,6 +124,37 @@ Target sensor_protocol() {
       RunSummaryAnswer{{}, {RunSummary()}}, RunPage{{sensors::Event()}});
 }
 
+/// What members send each other from level 5. Copied chunks also go into a store.
+Target sensor_copies() {
+  using namespace sensors;
+  const SensorInfo flow{"Ma.flow", "Ma", "flow", "l/min"};
+  const std::vector<Reading> readings{{.time = {5}, .value = 1.5}, {.time = {kHourNs}, .value = 2}};
+  const Event record = statistics_record({"run", "Ma"}, flow.name, {1, {}});
+  const CopyPage page{{{flow, make_chunks(digest_seed(flow.name), readings)}}, {record}, CopyQuery{}};
+  MemberDigest digest;
+  digest.classes = ClassDigests{{}, {{1, {2, 3, 4}}}, WallTime{5}};
+  return {"sensor_copies",
+          [](ByteView bytes) {
+            const auto message = wire::Message::decode(bytes);
+            if (!message) return;
+            same_again<CopyQuery>(*message);
+            same_again<CopyPage>(*message);
+            same_again<StatisticsBatch>(*message);
+            same_again<MemberDigest>(*message);
+            MemoryStore store;
+            const CopyPage copied = wire::from_message<CopyPage>(*message).value_or(CopyPage());
+            for (const auto& [info, chunks] : copied.sensors) {
+              for (const Chunk& chunk : chunks) {
+                static_cast<void>(verify_chunk(digest_seed(info.name), chunk));
+              }
+              const auto sensor = store.declare(info);
+              if (sensor) static_cast<void>(store.append_chunks({{*sensor, chunks}}));
+            }
+          },
+          {wire::to_message(CopyQuery{}).encode(), wire::to_message(page).encode(),
+           wire::to_message(StatisticsBatch{{record}}).encode(), wire::to_message(digest).encode()}};
+}
+
 Target sensor_batch() {
   return {"sensor_batch",
           [](ByteView bytes) {
@@ -200,6 +233,7 @@ void add_equipment_targets(std::vector<Target>& all) {
   all.push_back(station_memory());
   all.push_back(recipe_text());
   all.push_back(sensor_protocol());
+  all.push_back(sensor_copies());
   all.push_back(sensor_batch());
   all.push_back(sensor_intake());
   all.push_back(sensor_catalogue());

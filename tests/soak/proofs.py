@@ -20,6 +20,8 @@ AS_ROOT = [] if os.geteuid() == 0 else ["sudo", "-n"]
 RELEASES = ("0.1", "0.2", "0.3")
 #: The plant simulator's lower seeds are for tests and debugging, or lack some features.
 FIRST_PLANT_SEED = 5_300_001
+#: The lower seeds of the history model run with the unit tests.
+FIRST_HISTORY_SEED = 6
 
 BUILD = ("CMakeLists.txt", "CMakePresets.json", "cmake", ":!*.md")
 PLATFORM = (*BUILD, "platform", ":!platform/examples")
@@ -136,6 +138,15 @@ def plant_seeds(options: argparse.Namespace, preset: str, count: int, totals: co
     return Step(figures, failures, math.ceil(time.monotonic() - began), first + count)
 
 
+def history_seeds(progress: Result) -> Step:
+    first = max(progress.next_seed, FIRST_HISTORY_SEED)
+    seeds = f"{first}..{first + 49}"
+    began = time.monotonic()
+    text, failures = run("env", f"COHORT_HISTORY_SEEDS={seeds}", "QTEST_FUNCTION_TIMEOUT=3600000", program("tst_history_model"))
+    failed = [f"seed {seed}" for seed in "".join(re.findall(r"failed seeds:([ \d]+)", text)).split()]
+    return Step(f"seeds {seeds}", failed or failures, math.ceil(time.monotonic() - began), first + 50)
+
+
 def run_tests(*words: str) -> Step:
     return run_script(r"\d+ tests failed out of \d+", *words)
 
@@ -236,6 +247,7 @@ def all_proofs(options: argparse.Namespace) -> list[Proof]:
         Proof("fuzz", (*SERVICES, "tests/fuzz", ":!services/cli"), bind(fuzz, options), options.seconds, "seconds per target"),
         Proof("plant", PLANT_SIM, bind(plant_seeds, options, "release", 500, collections.Counter()), seconds, "seconds"),
         Proof("plant_asan", PLANT_SIM, bind(plant_seeds, options, "asan", 30, collections.Counter()), seconds, "seconds"),
+        Proof("history", (*PLATFORM, "sensors", "tests/unit/history"), history_seeds, seconds, "seconds"),
         Proof("seeds", SIMULATED, bind(protocol_seeds, options, "release", 500), options.count, "seeds", options.profile),
         Proof("asan", SIMULATED, bind(protocol_seeds, options, "asan", 100), seconds, "seconds", options.profile),
         Proof("explore", SIMULATED, bind(explore, options), len(SCOPES), "scopes"),

@@ -220,6 +220,7 @@ class Scenario {
     if (!reply.flag("ok")) return expect(0, "a withdrawal was refused: " + reply.text("error"));
     model_.withdraw(range, horizon);
     has_withdrawn_ = true;
+    plant_.run(millis(600));  // Members poll for the statistics that they must invalidate.
   }
 
   static std::string describe(const ReadingRange& range) {
