@@ -19,8 +19,8 @@ struct Horizon {
   bool is_expiring = false;       ///< True until the data before `accepts_from` has been deleted.
   std::uint64_t sum_before_expiry = 0;  ///< ClassUsage::lifetime_sum when that deletion began.
 
-  /// Advances the horizon past data whose checksum is unknown. The checksum changes all the same, so
-  /// that a member with the same remaining data cannot conclude that it has missed nothing.
+  /// Advances the horizon past data whose checksum is unknown. The checksum changes all the same,
+  /// so that a member with the same remaining data cannot conclude that it has missed nothing.
   void move_past_unknown_data(WallTime time) {
     if (time <= complete_from) return;
     complete_from = time;

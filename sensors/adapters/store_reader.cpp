@@ -57,7 +57,8 @@ Result<void> skip_volume(SharedState& shared, const VolumeInfo& info, const Erro
     if (std::ranges::find(current, info.id, &VolumeInfo::id) == current.end()) return {};
   }
   if (error.code != Errc::kCorrupt) return std::unexpected(error);
-  report(shared, {info.id, 0, {{}, info.period.from, std::max(info.period.to, info.last_event_end)}});
+  report(shared,
+         {info.id, 0, {{}, info.period.from, std::max(info.period.to, info.last_event_end)}});
   return {};
 }
 

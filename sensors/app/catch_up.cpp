@@ -76,7 +76,8 @@ void forget_incomplete_hours(const MemberDigest& own, const MemberDigest& other,
   };
   forget(DataClass::kReadings, own.hours, other.hours);  // As plan_pages() records them.
   if (!other.classes) return;
-  for (const DataClass which : kDataClasses) forget(which, own.hours_of(which), other.hours_of(which));
+  for (const DataClass which : kDataClasses)
+    forget(which, own.hours_of(which), other.hours_of(which));
 }
 
 task::Task<Result<client::Message>> ask_member(client::Process& process, ProcessId member,
@@ -318,7 +319,8 @@ void CatchUp::resolve_damage(const StoreDigest& before, const Comparison& compar
                                      own.classes.value().usage[which].lifetime_sum);
     });
   };
-  const bool is_repaired = comparison.is_converged && std::ranges::all_of(kDataClasses, is_restored);
+  const bool is_repaired =
+      comparison.is_converged && std::ranges::all_of(kDataClasses, is_restored);
   store_.resolve_damage(before.last_damage, is_repaired);
   if (!is_repaired && has_caught_up_) handlers_.on_gaps_stored();
 }

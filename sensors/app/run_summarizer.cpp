@@ -129,7 +129,8 @@ task::Task<void> RunSummarizer::send_invalidated() {
     StatisticsBatch batch;
     std::size_t bytes = 0;
     for (const Event& record : invalidated_) {
-      if (batch.records.size() == StatisticsBatch::kMaxRecords || bytes >= kMaxStatisticsBatchBytes) break;
+      if (batch.records.size() == StatisticsBatch::kMaxRecords || bytes >= kMaxStatisticsBatchBytes)
+        break;
       bytes += record.text.size();
       batch.records.push_back(record);
     }

@@ -62,7 +62,7 @@ class RunSummarizer {
   GroupId group_;
   std::map<std::int64_t, Hour> hours_;
   std::vector<Event> invalidated_;  ///< Records from invalidate() that have not been sent.
-  std::uint64_t work_ = 0;  ///< Readings summarized since the last pause.
+  std::uint64_t work_ = 0;          ///< Readings summarized since the last pause.
 };
 
 }  // namespace cohort::sensors

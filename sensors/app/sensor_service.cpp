@@ -40,7 +40,7 @@ SensorService::SensorService(client::Process& process, Options options, Store& s
                  .on_broken = [this](const Error& error) { check(std::unexpected(error)); },
                  .log = [this](std::string_view text) { member_.log(text); },
                  .withdrawn = [this] { return book_.withdrawn(); },
- .on_gaps_stored = [this] { static_cast<void>(announce_whole()); }}),
+                 .on_gaps_stored = [this] { static_cast<void>(announce_whole()); }}),
       summarizer_(process, store,
                   {.is_whole = [this] { return is_whole_; },
                    .is_oldest = [this] { return member_.oldest(); },
@@ -411,7 +411,8 @@ void SensorService::tell_whole() {
 }
 
 bool SensorService::announce_whole() {
-  return process_.multicast(client::Order::kTotal, to_group(group_), protocol::kWhole, {}).has_value();
+  return process_.multicast(client::Order::kTotal, to_group(group_), protocol::kWhole, {})
+      .has_value();
 }
 
 }  // namespace cohort::sensors

@@ -127,7 +127,8 @@ Result<StatisticsUpdate> update_statistics(const StoreView& store, SensorId sens
   return update;
 }
 
-Result<std::vector<Event>> invalidate_statistics(const StoreView& store, const ReadingRange& withdrawn) {
+Result<std::vector<Event>> invalidate_statistics(const StoreView& store,
+                                                 const ReadingRange& withdrawn) {
   const WallTime horizon = store.complete_from(DataClass::kReadings);
   std::vector<Event> records;
   if (horizon.ns == 0) return records;

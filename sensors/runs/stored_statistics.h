@@ -42,9 +42,10 @@ enum class PendingRuns : bool { kSkip, kMarkIncomplete };
 Result<StatisticsUpdate> update_statistics(const StoreView& store, SensorId sensor,
                                            std::span<const Run> runs, PendingRuns pending);
 
-/// Returns incomplete versions of the statistics that include withdrawn readings and can no longer be
-/// computed, because their runs start before the horizon. Errors: those of the store.
-Result<std::vector<Event>> invalidate_statistics(const StoreView& store, const ReadingRange& withdrawn);
+/// Returns incomplete versions of the statistics that include withdrawn readings and can no longer
+/// be computed, because their runs start before the horizon. Errors: those of the store.
+Result<std::vector<Event>> invalidate_statistics(const StoreView& store,
+                                                 const ReadingRange& withdrawn);
 
 /// An ABCAST with records to store. Requires feature::kLongHistory.
 struct StatisticsBatch {

@@ -130,29 +130,31 @@ Target sensor_copies() {
   const SensorInfo flow{"Ma.flow", "Ma", "flow", "l/min"};
   const std::vector<Reading> readings{{.time = {5}, .value = 1.5}, {.time = {kHourNs}, .value = 2}};
   const Event record = statistics_record({"run", "Ma"}, flow.name, {1, {}});
-  const CopyPage page{{{flow, make_chunks(digest_seed(flow.name), readings)}}, {record}, CopyQuery{}};
+  const CopyPage page{
+      {{flow, make_chunks(digest_seed(flow.name), readings)}}, {record}, CopyQuery{}};
   MemberDigest digest;
   digest.classes = ClassDigests{{}, {{1, {2, 3, 4}}}, WallTime{5}};
-  return {"sensor_copies",
-          [](ByteView bytes) {
-            const auto message = wire::Message::decode(bytes);
-            if (!message) return;
-            same_again<CopyQuery>(*message);
-            same_again<CopyPage>(*message);
-            same_again<StatisticsBatch>(*message);
-            same_again<MemberDigest>(*message);
-            MemoryStore store;
-            const CopyPage copied = wire::from_message<CopyPage>(*message).value_or(CopyPage());
-            for (const auto& [info, chunks] : copied.sensors) {
-              for (const Chunk& chunk : chunks) {
-                static_cast<void>(verify_chunk(digest_seed(info.name), chunk));
-              }
-              const auto sensor = store.declare(info);
-              if (sensor) static_cast<void>(store.append_chunks({{*sensor, chunks}}));
-            }
-          },
-          {wire::to_message(CopyQuery{}).encode(), wire::to_message(page).encode(),
-           wire::to_message(StatisticsBatch{{record}}).encode(), wire::to_message(digest).encode()}};
+  return {
+      "sensor_copies",
+      [](ByteView bytes) {
+        const auto message = wire::Message::decode(bytes);
+        if (!message) return;
+        same_again<CopyQuery>(*message);
+        same_again<CopyPage>(*message);
+        same_again<StatisticsBatch>(*message);
+        same_again<MemberDigest>(*message);
+        MemoryStore store;
+        const CopyPage copied = wire::from_message<CopyPage>(*message).value_or(CopyPage());
+        for (const auto& [info, chunks] : copied.sensors) {
+          for (const Chunk& chunk : chunks) {
+            static_cast<void>(verify_chunk(digest_seed(info.name), chunk));
+          }
+          const auto sensor = store.declare(info);
+          if (sensor) static_cast<void>(store.append_chunks({{*sensor, chunks}}));
+        }
+      },
+      {wire::to_message(CopyQuery{}).encode(), wire::to_message(page).encode(),
+       wire::to_message(StatisticsBatch{{record}}).encode(), wire::to_message(digest).encode()}};
 }
 
 Target sensor_batch() {

@@ -95,7 +95,8 @@ std::string HistoryChecker::check_readings(std::uint16_t site, PerClass<WallTime
         return gap.from <= missing && missing <= gap.to;
       };
       // No answer about the future is complete, so it needs no gaps.
-      if (time >= required_from[which] || (time <= plant_.now() && std::ranges::none_of(gaps, covers))) {
+      if (time >= required_from[which] ||
+          (time <= plant_.now() && std::ranges::none_of(gaps, covers))) {
         return fmt::format("{} lacks the reading at {}; horizon: {}", sensor, format_hours(time),
                            format_hours(store.complete_from(which)));
       }
@@ -111,8 +112,8 @@ std::string HistoryChecker::check_interval(std::uint16_t site, const ReadingRang
   const auto answer = plant_.ask(
       site, IntervalQuery{{range.sensor}, range.from, range.to, limits::kIntervalSamples});
   if (!answer) return "an interval query failed: " + answer.error().text;
-  const std::string subject =
-      fmt::format("{} from {} to {}", range.sensor, format_hours(range.from), format_hours(range.to));
+  const std::string subject = fmt::format("{} from {} to {}", range.sensor,
+                                          format_hours(range.from), format_hours(range.to));
   const std::vector<Reading> expected = model_.between(range.sensor, range.from, range.to);
   for (const IntervalSample& sample : answer->samples) {
     const auto found = std::ranges::lower_bound(expected, sample.reading.time, {}, &Reading::time);
@@ -134,14 +135,16 @@ std::string HistoryChecker::check_results(std::uint16_t site) {
   std::set<std::string> names;
   for (const Run& run : answer->runs) {
     const auto expected = model_.runs.find(run.name);
-    if (expected == model_.runs.end() || expected->second != run || !names.insert(run.name).second) {
+    if (expected == model_.runs.end() || expected->second != run ||
+        !names.insert(run.name).second) {
       return run.name + " is wrong or repeated";
     }
   }
   for (const auto& [name, run] : model_.runs) {
     if (names.contains(name)) continue;
     const auto narrow = plant_.ask(site, RunsQuery{.lot = run.lots.at(0).name, .after = run.from});
-    if (!narrow || run.from >= narrow->expired_before) return name + " is missing without a warning";
+    if (!narrow || run.from >= narrow->expired_before)
+      return name + " is missing without a warning";
     ++coverage_["expired runs"];
   }
   const EventFilter filter{.kinds = {EventKind::kAnnotation}};
@@ -193,7 +196,8 @@ std::string HistoryChecker::check_statistics(std::uint16_t site,
       }
       if (summary.has_gap) continue;
       complete.insert(query.runs[index].name);
-      ++coverage_[summary.is_expired ? "complete statistics of expired runs" : "complete statistics"];
+      ++coverage_[summary.is_expired ? "complete statistics of expired runs"
+                                     : "complete statistics"];
     }
   }
   return {};

@@ -276,7 +276,9 @@ bool HistoryPlant::import(const SensorInfo& sensor, const std::vector<Reading>& 
 
 void HistoryPlant::multicast(std::uint8_t entry, client::Message message) {
   client::Destinations to = to_group();
-  client_->process().multicast(client::Order::kTotal, std::move(to), entry, std::move(message)).value();
+  client_->process()
+      .multicast(client::Order::kTotal, std::move(to), entry, std::move(message))
+      .value();
   run(millis(20));
 }
 

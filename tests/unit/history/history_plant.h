@@ -1,5 +1,5 @@
-/// Three real members of the group "sensors" on SQLite stores, in a plant that runs in virtual time.
-/// The hosts' wall clocks are separate from that time, so that a test can skip hours at once.
+/// Three real members of the group "sensors" on SQLite stores, in a plant that runs in virtual
+/// time. The hosts' wall clocks are separate from that time, so that a test can skip hours at once.
 #pragma once
 
 #include <QTemporaryDir>

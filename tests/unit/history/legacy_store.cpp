@@ -130,16 +130,13 @@ StoreContents read_legacy_contents(const std::filesystem::path& path) {
   for (auto rows = catalogue.prepare("SELECT id FROM volume"); rows.step();) {
     read_legacy_volume(legacy_volume_path(path, rows.integer(0)), names, contents);
   }
-  auto rows =
-      catalogue.prepare("SELECT from_ns, to_ns, kind, station, sensor, who, text, value FROM event");
+  auto rows = catalogue.prepare(
+      "SELECT from_ns, to_ns, kind, station, sensor, who, text, value FROM event");
   while (rows.step()) {
-    Event event{{rows.integer(0)},
-                {rows.integer(1)},
-                static_cast<EventKind>(rows.integer(2)),
-                rows.text(3),
-                names.at(rows.integer(4)),
-                rows.text(5),
-                rows.text(6)};
+    Event event{
+        {rows.integer(0)}, {rows.integer(1)},         static_cast<EventKind>(rows.integer(2)),
+        rows.text(3),      names.at(rows.integer(4)), rows.text(5),
+        rows.text(6)};
     if (!rows.is_null(7)) event.value = rows.real(7);
     contents.events[hour_of(event.from)] += digest_of(event);
   }
@@ -201,7 +198,9 @@ void LegacyWriter::seal() {
     insert.bind(std::ssize(readings)).bind(std::ranges::count_if(readings, &Reading::usable));
     insert.bind(ByteView(codec::encode_chunk(readings))).run().value();
   }
-  volume.run(fmt::format("INSERT INTO sealing SELECT {}, max(id) FROM chunk; DELETE FROM journal", batch_))
+  volume
+      .run(fmt::format("INSERT INTO sealing SELECT {}, max(id) FROM chunk; DELETE FROM journal",
+                       batch_))
       .value();
 }
 

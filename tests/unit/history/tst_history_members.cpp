@@ -55,7 +55,8 @@ std::int64_t complete_count(HistoryPlant& plant, std::uint16_t site, std::int64_
 }
 
 sensors::Run add_run(HistoryPlant& plant, std::int64_t hour) {
-  sensors::Run run{"run-" + std::to_string(hour), "Lab", "etch", at_hour(hour), {at_hour(hour + 1).ns - 1}};
+  sensors::Run run{
+      "run-" + std::to_string(hour), "Lab", "etch", at_hour(hour), {at_hour(hour + 1).ns - 1}};
   plant.multicast(RunBatch::kEntry, wire::to_message(RunBatch{{run}}));
   return run;
 }
@@ -92,7 +93,9 @@ class TstHistoryMembers : public QObject {
     QCOMPARE(complete_count(plant, 3, 30), 60);
   }
 
-  void memberThatMissedExpiredReadings_isIncomplete_andOneThatMissedNoneIsNot_data() { add_levels(); }
+  void memberThatMissedExpiredReadings_isIncomplete_andOneThatMissedNoneIsNot_data() {
+    add_levels();
+  }
   void memberThatMissedExpiredReadings_isIncomplete_andOneThatMissedNoneIsNot() {
     QFETCH(std::uint32_t, level);
     HistoryPlant plant(level);
@@ -114,7 +117,8 @@ class TstHistoryMembers : public QObject {
     HistoryPlant plant(kLevelOfRelease03);
     plant.skip(kDayNs);
     LegacyWriter writer(plant.options(1).path);
-    for (const std::int64_t hour : {6, 8, 10}) writer.append({{kFlow.name, {.time = at_hour(hour)}}});
+    for (const std::int64_t hour : {6, 8, 10})
+      writer.append({{kFlow.name, {.time = at_hour(hour)}}});
     writer.set_kept_from(at_hour(5));
     start(plant, {1});
     QCOMPARE(plant.synchronize(), kInSync);
@@ -168,7 +172,8 @@ class TstHistoryMembers : public QObject {
     QVERIFY(!has_sound_source || complete_count(plant, 3, 4) == 60);
     QCOMPARE(plant.synchronize(), kInSync);
     const Store& store = plant.store(3);
-    const auto gaps = store.gaps(store.sensors().at(kFlow.name), at_hour(4), at_hour(5), 10).value();
+    const auto gaps =
+        store.gaps(store.sensors().at(kFlow.name), at_hour(4), at_hour(5), 10).value();
     QCOMPARE(gaps.empty(), has_sound_source);
   }
 

@@ -1,5 +1,6 @@
 // Goal: members that have caught up hold the same history (SH1), an answer that claims to be
-//   complete is complete (SH3), run statistics outlive their readings, and only a limit deletes data.
+//   complete is complete (SH3), run statistics outlive their readings, and only a limit deletes
+//   data.
 // Method: seeded scenarios on three real members with SQLite stores, compared with plain maps.
 //   COHORT_HISTORY_SEEDS=FIRST..LAST selects other seeds.
 #include <fmt/format.h>
@@ -47,10 +48,12 @@ class Scenario {
     for (const std::uint16_t site : kSites) {
       if (!has_equal_limits) limits = draw_limits();
       plant_.options(site).limits = limits;
-      plant_.options(site).sealed_at = static_cast<std::size_t>(is_large_ ? kDenseDay : between(100, 1'500));
+      plant_.options(site).sealed_at =
+          static_cast<std::size_t>(is_large_ ? kDenseDay : between(100, 1'500));
       note(fmt::format("site {} keeps {} readings, {} bytes, {} days; {} results, {} days", site,
                        limits.readings.max_items, limits.readings.max_bytes,
-                       limits.readings.max_days, limits.results.max_items, limits.results.max_days));
+                       limits.readings.max_days, limits.results.max_items,
+                       limits.results.max_days));
       plant_.start(site);
     }
     expect(0, plant_.synchronize());
@@ -65,7 +68,8 @@ class Scenario {
 
  private:
   std::int64_t between(std::int64_t min, std::int64_t max) {
-    return min + static_cast<std::int64_t>(random_.below(static_cast<std::uint64_t>(max - min + 1)));
+    return min +
+           static_cast<std::int64_t>(random_.below(static_cast<std::uint64_t>(max - min + 1)));
   }
   template <typename List>
   const auto& pick(const List& list) {
@@ -80,7 +84,8 @@ class Scenario {
     PerClass<RetentionLimits> limits;
     const std::int64_t scale = is_large_ ? 7 : 1;
     if (random_.chance(0.5)) limits.readings.max_items = scale * between(4'000, 8'000);
-    if (random_.chance(0.3)) limits.readings.max_bytes = between(120'000, 200'000) + (scale * 10'000);
+    if (random_.chance(0.3))
+      limits.readings.max_bytes = between(120'000, 200'000) + (scale * 10'000);
     if (random_.chance(0.3)) limits.readings.max_days = between(2, 4);
     if (random_.chance(0.15)) limits.results.max_items = between(300, 600);
     if (random_.chance(0.15)) limits.results.max_days = between(4, 6);
@@ -139,14 +144,15 @@ class Scenario {
   void add_run(WallTime from) {
     const std::string number = std::to_string(model_.runs.size());
     const WallTime to{std::min(from.ns + between(kMinuteNs, 2 * kHourNs), plant_.now().ns)};
-    const sensors::Run run{.name = "run-" + number,
-                           .station = random_.chance(0.7) ? "Ma" : "Mb",
-                           .recipe = "etch",
-                           .from = from,
-                           .to = to,
-                           .lots = {{"lot-" + number}},
-                           .route_step = 1,
-                           .recipe_steps = {{"ramp", from}, {"main", {between(from.ns + 1, to.ns)}}}};
+    const sensors::Run run{
+        .name = "run-" + number,
+        .station = random_.chance(0.7) ? "Ma" : "Mb",
+        .recipe = "etch",
+        .from = from,
+        .to = to,
+        .lots = {{"lot-" + number}},
+        .route_step = 1,
+        .recipe_steps = {{"ramp", from}, {"main", {between(from.ns + 1, to.ns)}}}};
     note(fmt::format("{} at {} from {} to {}", run.name, run.station, format_hours(from),
                      format_hours(to)));
     plant_.multicast(RunBatch::kEntry, wire::to_message(RunBatch{{run}}));
@@ -327,7 +333,8 @@ class Scenario {
 
   void set_clock_wrong(std::uint16_t site) {
     const std::int64_t error_ns = (random_.chance(0.7) ? 1 : -1) * between(2, 20) * kYearNs;
-    count(error_ns > 0 ? "host clocks ahead" : "host clocks behind", fmt::format("at site {}", site));
+    count(error_ns > 0 ? "host clocks ahead" : "host clocks behind",
+          fmt::format("at site {}", site));
     plant_.set_clock_error(site, error_ns);
     if (random_.chance(0.5)) {
       stop(site);
@@ -344,7 +351,8 @@ class Scenario {
     const WallTime horizon = plant_.store(site).complete_from(DataClass::kReadings);
     for (int query = 0; query < 4; ++query) {
       const bool is_at_horizon = query == 0 && horizon.ns > kDayNs;
-      const WallTime from = is_at_horizon ? WallTime{horizon.ns - between(-kHourNs, kHourNs)} : draw_past();
+      const WallTime from =
+          is_at_horizon ? WallTime{horizon.ns - between(-kHourNs, kHourNs)} : draw_past();
       const WallTime to{from.ns + between(0, 2 * kHourNs)};
       expect(site, checker_.check_interval(site, {pick(model_.readings).first, from, to}));
     }
@@ -377,8 +385,8 @@ class Scenario {
       }
       note(fmt::format("site {}: horizons {} and {}; {} readings in {} bytes", site,
                        format_hours(digest.usage.readings.complete_from),
-                       format_hours(digest.usage.results.complete_from), digest.usage.readings.items,
-                       digest.usage.readings.bytes));
+                       format_hours(digest.usage.results.complete_from),
+                       digest.usage.readings.items, digest.usage.readings.bytes));
     }
     std::multiset<std::string> complete;
     for (const std::uint16_t site : kSites) {
@@ -417,14 +425,15 @@ class Scenario {
     if (usage.complete_from > plant_.now()) expect(site, "the horizon is in the future");
     const WallTime before = std::exchange(accepted_from_[site][which], usage.accepts_from);
     if (usage.accepts_from <= before) return;
-    if (limits.max_days > 0 && usage.accepts_from.ns <= plant_.now().ns - (limits.max_days * kDayNs)) {
+    if (limits.max_days > 0 &&
+        usage.accepts_from.ns <= plant_.now().ns - (limits.max_days * kDayNs)) {
       ++coverage_["expiries by age"];
     } else if (exceeds(usage.items, limits.max_items, 0.5)) {
       ++coverage_["expiries by count"];
     } else if (exceeds(usage.bytes, limits.max_bytes, 0.3)) {
       ++coverage_["expiries by bytes"];
-    } else if (!has_withdrawn_ && (which == DataClass::kResults ||
-                                   usage.accepts_from > all.results.accepts_from)) {
+    } else if (!has_withdrawn_ &&
+               (which == DataClass::kResults || usage.accepts_from > all.results.accepts_from)) {
       expect(site, "data expired for no reason, up to " + format_hours(usage.accepts_from));
     }
   }
@@ -436,8 +445,8 @@ class Scenario {
   HistoryChecker checker_;
   std::map<std::int64_t, ReadingRange> imports_;  ///< Imports that can be withdrawn, by number.
   std::map<std::uint16_t, PerClass<WallTime>> accepted_from_;  ///< By site, after the last round.
-  bool is_large_ = false;  ///< True if some imports are large enough for volumes of days.
-  bool has_withdrawn_ = false;                                 ///< True if this round has freed space.
+  bool is_large_ = false;       ///< True if some imports are large enough for volumes of days.
+  bool has_withdrawn_ = false;  ///< True if this round has freed space.
   std::string violation_;
   std::string trace_;
 };
@@ -462,7 +471,8 @@ class TstHistoryModel : public QObject {
       failed += fmt::format(" {}", seed);
     }
     for (const auto& [situation, times] : coverage) qInfo("%6d %s", times, situation.c_str());
-    QVERIFY2(failed.empty(), ("run a single seed to see its steps; failed seeds:" + failed).c_str());
+    QVERIFY2(failed.empty(),
+             ("run a single seed to see its steps; failed seeds:" + failed).c_str());
     if (last - first < 4) return;
     for (const char* situation :
          {"complete answers with readings", "incomplete answers that lack readings",

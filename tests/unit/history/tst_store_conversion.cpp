@@ -142,7 +142,9 @@ class TstStoreConversion : public QObject {
     open();
     SqliteOptions options{path_};
     std::atomic<bool> has_converted = false;
-    options.on_work = [&](StoreWork work) { has_converted = has_converted || work == StoreWork::kConverting; };
+    options.on_work = [&](StoreWork work) {
+      has_converted = has_converted || work == StoreWork::kConverting;
+    };
     const auto store = SqliteStore::open(options).value();
     QVERIFY(holds(*store, expected) && !has_converted);
     QCOMPARE(store->withdrawn(), 7);
@@ -195,7 +197,8 @@ class TstStoreConversion : public QObject {
       if (failures == 0) setrlimit(RLIMIT_FSIZE, &full);
       const Result<void> opened = SqliteStore::open(options).transform([](auto&&) {});
       setrlimit(RLIMIT_FSIZE, &normal);
-      QVERIFY2(opened || opened.error().code == Errc::kIo, opened ? "" : opened.error().text.c_str());
+      QVERIFY2(opened || opened.error().code == Errc::kIo,
+               opened ? "" : opened.error().text.c_str());
       QVERIFY2(holds(*open(), expected), qPrintable(QString::number(failures)));
       if (opened) break;
     }
@@ -248,9 +251,11 @@ class TstStoreConversion : public QObject {
     writer.append({{"Md.flow", {.time = {kStartNs + 4}}}});  // Has the number of Mc.flow.
     writer.add_volume();
     append_batch(writer, kBatches + 1);
-    writer.add_event({{kStartNs + 5}, {kStartNs + 5}, EventKind::kAnnotation, "Md", "Md.flow", "", "x"});
+    writer.add_event(
+        {{kStartNs + 5}, {kStartNs + 5}, EventKind::kAnnotation, "Md", "Md.flow", "", "x"});
     StoreContents expected = read_legacy_contents(path_);
-    for (const char* sensor : {"Ma.flow", "Mc.flow"}) expected.readings[sensor][only_new.time] = only_new;
+    for (const char* sensor : {"Ma.flow", "Mc.flow"})
+      expected.readings[sensor][only_new.time] = only_new;
     for (int start = 0; start < 2; ++start) QVERIFY(holds(*open(), expected));
   }
 

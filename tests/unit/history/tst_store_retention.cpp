@@ -30,7 +30,8 @@ std::vector<Reading> readings_of_day(WallTime start, std::int64_t count) {
   std::vector<Reading> readings(static_cast<std::size_t>(count));
   std::int64_t index = 0;
   for (Reading& reading : readings) {
-    reading = {.time = {start.ns + (index * (kDayNs / count))}, .value = static_cast<double>(index % 97)};
+    reading = {.time = {start.ns + (index * (kDayNs / count))},
+               .value = static_cast<double>(index % 97)};
     ++index;
   }
   return readings;
@@ -91,7 +92,8 @@ class TstStoreRetention : public QObject {
     QFETCH(int, days_until_adopted);
     RetentionClock clock;
     clock.advance({kNowNs}, {});
-    QVERIFY(clock.cutoff(3) == days_ago(3) && clock.cutoff(0).ns == 0 && clock.cutoff(1'000'000).ns == 0);
+    QVERIFY(clock.cutoff(3) == days_ago(3) && clock.cutoff(0).ns == 0 &&
+            clock.cutoff(1'000'000).ns == 0);
     for (int day = 0; day < 100; ++day) {
       const std::int64_t true_ns = kNowNs + (day * kDayNs);
       clock.advance({true_ns + jump_ns}, Duration(day == 0 ? 0 : kDayNs));
@@ -182,7 +184,8 @@ class TstStoreRetention : public QObject {
   void tenYearsOfDailyValues_takeOneFilePerYear() {
     options_.sealed_at = 1'000;
     open();
-    for (std::int64_t age = 3'650; age >= 1; --age) store_->append(kFirst, {.time = days_ago(age)}).value();
+    for (std::int64_t age = 3'650; age >= 1; --age)
+      store_->append(kFirst, {.time = days_ago(age)}).value();
     QCOMPARE(usage().items, 3'650);
     QVERIFY(store_files(options_.path, "readings-").size() <= 11);
   }
@@ -213,7 +216,8 @@ class TstStoreRetention : public QObject {
     std::set<WallTime> forwarded{days_ago(0)};
     const auto forward = [&] {
       bool has_loss = false;
-      for (auto page = log.read(place, 500).value(); page.next != place; page = log.read(place, 500).value()) {
+      for (auto page = log.read(place, 500).value(); page.next != place;
+           page = log.read(place, 500).value()) {
         for (const TakenReading& taken : page.readings) forwarded.insert(taken.reading.time);
         has_loss = has_loss || page.is_after_a_loss;
         place = page.next;
@@ -225,7 +229,8 @@ class TstStoreRetention : public QObject {
     QCOMPARE(forwarded.size(), std::size_t{2'401});
     for (const std::int64_t age : {5, 7, 6, 4}) copy_day(age, 2'400);
     QVERIFY(forward());
-    for (const Reading& reading : all_readings(*store_, kFirst)) QVERIFY(forwarded.contains(reading.time));
+    for (const Reading& reading : all_readings(*store_, kFirst))
+      QVERIFY(forwarded.contains(reading.time));
   }
 };
 

@@ -30,7 +30,7 @@ struct StoredPlant {
   std::map<std::uint16_t, std::shared_ptr<SensorMember>> members;
   std::map<std::string, std::uint16_t> collectors;  ///< whose process has the station's one link
   bool reads = true;
-  double value = 1;  ///< that all sensors read
+  double value = 1;                   ///< that all sensors read
   std::vector<std::string> failures;  ///< Errors that would have stopped a member.
 
   void open(std::uint16_t site) { open(site, stores[site], nullptr); }
