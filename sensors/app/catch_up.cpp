@@ -170,6 +170,7 @@ task::Task<Result<void>> CatchUp::until_equal() {
   }
   resolve_damage(*before, comparison, adopt_horizons(comparison));
   has_caught_up_ = true;
+  has_missed_data_ = false;
   // The horizons must be in effect before this member answers queries.
   const Result<StoreDigest> after = co_await digest_of(process_, store_, kNoHours);
   co_return after ? Result<void>() : std::unexpected(after.error());
@@ -215,7 +216,7 @@ task::Task<Result<void>> CatchUp::fetch_from(const MemberDigest& own, const Memb
   } else {
     pages = plan_pages(own, other, last, comparison.fetched);
   }
-  comparison.has_missed_data = comparison.has_missed_data || has_more(other, own, last);
+  has_missed_data_ = has_missed_data_ || has_more(other, own, last);
   for (std::size_t i = 0; i < copies.size() + pages.size(); ++i) {
     comparison.is_converged = false;
     auto fetching = pages.empty() ? fetch(other.member, copies[i]) : fetch(other.member, pages[i]);
@@ -291,11 +292,12 @@ PerClass<WallTime> CatchUp::adopt_horizons(const Comparison& comparison) {
     const std::uint64_t correction =
         is_comparable ? source->classes->usage[which].lifetime_sum - usage.lifetime_sum : 0;
     if (is_comparable && correction == 0) continue;
-    if (source == nullptr && has_caught_up_) continue;
-    const bool was_behind = !has_caught_up_ || comparison.has_missed_data;
+    const bool was_behind = !has_caught_up_ || has_missed_data_;
     const WallTime horizon =
         source == nullptr ? inherited_[which] : std::max(inherited_[which], usage.accepts_from);
-    const bool is_reliable = is_comparable && source->is_whole && !is_damaged(*source);
+    // A member that restarted the group on an empty disk has no horizon, and no history either.
+    const bool is_reliable = is_comparable && source->is_whole && !is_damaged(*source) &&
+                             source->classes->usage[which].items >= usage.items;
     if (horizon > usage.complete_from ? was_behind : is_reliable) {
       store_.adopt_horizon(which, horizon, is_reliable ? correction : 0);
       horizons[which] = horizon;

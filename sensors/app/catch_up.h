@@ -37,7 +37,6 @@ class CatchUp {
     std::vector<MemberDigest> members;  ///< The latest replies.
     std::uint64_t received = 0;         ///< Readings and events in the current round.
     bool is_converged = false;
-    bool has_missed_data = false;  ///< True if another store had more of some hour.
   };
 
   task::Task<void> run();
@@ -59,6 +58,8 @@ class CatchUp {
   GroupId group_;
   bool is_due_ = true;
   bool has_caught_up_ = false;
+  /// True if another store has had more of some hour since the last finished comparison.
+  bool has_missed_data_ = false;
   PerClass<WallTime> inherited_;  ///< The sources' horizons when there last were any.
 };
 
