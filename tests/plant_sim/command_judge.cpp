@@ -78,6 +78,8 @@ std::uint64_t CommandJudge::on_command(const GeneratedCommand& generated,
   const dispatch::Command& command = generated.command;
   // A user means the hold that the preview showed, even if its number now belongs to another.
   end_holds(command, generated.previewed ? *generated.previewed : book);
+  if (const auto* merge = std::get_if<dispatch::MergeLot>(&command))
+    note_merged_holds(*merge, book);
   Pending pending{command, book, affected_subjects(command, book), true, generated.previewed};
   for (const std::string& subject : pending.subjects) {
     if (uncertain_until_[subject] > context_.now()) pending.is_certain = false;
@@ -91,9 +93,18 @@ std::uint64_t CommandJudge::on_command(const GeneratedCommand& generated,
 
 bool CommandJudge::matches(const Hold& hold, const dispatch::Lot& lot,
                            const dispatch::Hold& shown) {
-  // A future hold that is in effect becomes an immediate hold when a loop sends the lot back.
-  const bool may_be_converted = shown.at_step == 0 && (lot.pass > 0 || lot.step > hold.at_step);
+  // A future hold that is in effect becomes immediate when a loop or an undo sends the lot back.
+  const bool may_be_converted =
+      shown.at_step == 0 && (hold.may_be_immediate || lot.pass > 0 || lot.step > hold.at_step);
   return shown.reason.contains(hold.reason) && (shown.at_step == hold.at_step || may_be_converted);
+}
+
+void CommandJudge::note_merged_holds(const dispatch::MergeLot& merge, const dispatch::Book& book) {
+  const dispatch::Lot* const lot = book.lot(merge.lot);
+  if (lot == nullptr || lot->pass == 0) return;
+  for (const std::string& wafer : wafer_names(book, *lot)) {
+    for (Hold& hold : holds_) hold.may_be_immediate |= hold.wafers.contains(wafer);
+  }
 }
 
 void CommandJudge::end_holds(const dispatch::Command& command, const dispatch::Book& book) {

@@ -59,11 +59,13 @@ class CommandJudge {
     std::string reason;
     std::uint16_t at_step = 0;
     std::set<std::string> wafers;
+    bool may_be_immediate = false;  ///< True if a merge may have hidden its lot's later pass.
   };
 
   bool is_pending(const std::string& subject) const;
   static bool matches(const Hold& hold, const dispatch::Lot& lot, const dispatch::Hold& shown);
   void end_holds(const dispatch::Command& command, const dispatch::Book& book);
+  void note_merged_holds(const dispatch::MergeLot& merge, const dispatch::Book& book);
   void confirm(const Pending& pending, const wire::Message& answer);
   void check_expectation(const Pending& pending);
   void check_refusal(const Pending& pending, const Error& error);
