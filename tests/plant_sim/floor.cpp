@@ -73,6 +73,8 @@ void Floor::install(const stations::PlantModel& model) {
     tool.has_dialect = processes && context_.scenario.has("dialects");
     tool.is_third_party |= tool.has_dialect;
     tool.model = std::move(next);
+    if (std::exchange(tool.is_manual, station.is_manual) != station.is_manual && !is_new)
+      tool.switched_at.push_back(context_.now());
     tool.was_manual |= station.is_manual;
     tool.may_lack_records |= station.is_manual;
     tool.may_lack_records |= is_new && earlier_models_.size() > 1;

@@ -84,8 +84,10 @@ struct Tool {
   bool is_reinstalled = false;
   /// True if the tool has ever been offline, reconfigured or without its job records.
   bool may_lack_records = false;
-  std::vector<Duration> erased_at;      ///< Times at which the tool lost its job records.
-  bool was_manual = false;              ///< True if the tool is manual, or ever was.
+  std::vector<Duration> erased_at;  ///< Times at which the tool lost its job records.
+  bool was_manual = false;          ///< True if the tool is manual, or ever was.
+  bool is_manual = false;
+  std::vector<Duration> switched_at;    ///< Times at which the tool was connected or disconnected.
   bool has_run_other_material = false;  ///< True after the fault `operator-run`.
   bool is_reachable = true;
   bool is_failed = false;
