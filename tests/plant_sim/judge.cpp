@@ -75,7 +75,7 @@ void Judge::on_answer(std::uint64_t id, const Result<wire::Message>& answer) {
       wafers_.on_import(*wip, cluster_.book());
   }
   if (!command.empty()) authorizations_.on_answer(id, command.mapped(), answer, cluster_.book());
-  if (answer) wafers_.on_reply(id);
+  wafers_.on_answer(id, answer.has_value());
   histories_.on_answer(id, answer.has_value());
   if (!answer && is_refusal(answer.error())) {
     wafers_.on_refusal(id);

@@ -14,6 +14,9 @@ namespace {
 
 /// Period during which an unanswered release may still take effect.
 constexpr Duration kMaxReleaseDelay = seconds(60);
+/// Time of a waiver whose command is in flight, and may thus take effect after a job that starts
+/// now.
+constexpr Duration kUnanswered = Duration::max();
 
 std::optional<WaiverKind> waiver_for(const dispatch::Hold& hold) {
   using enum dispatch::HoldKind;
@@ -311,14 +314,14 @@ void WaferJudge::record_lot_command(std::uint64_t id, const dispatch::Command& c
       const stations::Route& route = book.route_of(before);
       if (skip->step == 0 || skip->step >= step_out(route)) continue;
       each.position.requests[id] = {{lot, before.pass, skip->step}, true};
-      each.waivers.push_back({id, WaiverKind::kSkip, now, skip->step,
+      each.waivers.push_back({id, WaiverKind::kSkip, kUnanswered, skip->step,
                               process_of(book.model.recipe_at(route, skip->step).name)});
     } else if (const auto* rework = std::get_if<dispatch::ReworkLot>(&command)) {
       each.position.requests[id] = {{.step = rework->to_step}};
       each.has_extra_reworks = true;
       if (!rework->bypasses_rework_route) continue;
-      each.waivers.push_back(
-          {id, WaiverKind::kBypass, now, 0, omitted_process(book, before, rework->to_step)});
+      each.waivers.push_back({id, WaiverKind::kBypass, kUnanswered, 0,
+                              omitted_process(book, before, rework->to_step)});
     } else if (const auto* reroute = std::get_if<dispatch::ChangeRoute>(&command)) {
       if (reroute->next_step == 0) continue;
       each.position.requests[id] = {{.step = reroute->next_step}};
@@ -420,6 +423,15 @@ void WaferJudge::waive(const std::vector<std::string>& names, const stations::Pl
   for (const std::string& name : names) {
     TrackedWafer& each = wafer(name);
     renumber(each.waivers.emplace_back(waiver), same_operations(model, route, each.route));
+  }
+}
+
+void WaferJudge::on_answer(std::uint64_t id, bool is_confirmed) {
+  if (is_confirmed) releases_.erase(id);
+  for (auto& [name, each] : wafers_) {
+    for (Waiver& waiver : each.waivers) {
+      if (waiver.command == id && waiver.at == kUnanswered) waiver.at = context_.now();
+    }
   }
 }
 

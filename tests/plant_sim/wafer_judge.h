@@ -27,7 +27,8 @@ class WaferJudge {
   void waive(const std::vector<std::string>& names, const stations::PlantModel& model,
              const stations::Route& route, const Waiver& waiver);
   void on_refusal(std::uint64_t id);
-  void on_reply(std::uint64_t id) { releases_.erase(id); }
+  /// Records any outcome of a command, including a timeout.
+  void on_answer(std::uint64_t id, bool is_confirmed);
   void on_confirmation(std::uint64_t id);
   /// Records the steps that a confirmed import names, so that their queue-time limits are checked.
   void on_import(const dispatch::ImportLots& command, const dispatch::Book& book);
