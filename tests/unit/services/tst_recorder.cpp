@@ -388,6 +388,7 @@ class TstRecorder : public QObject {
     QCOMPARE(plant.sign("liner cracked"), std::string());
     QCOMPARE(plant.sign("all well"), std::string());
     const WallTime end = plant.later();
+    plant.post_move();  // The filler has no time of its own.
     plant.fill_chapter();
     plant.fill_chapter();
     plant.reopen(3, /*with_new_disk=*/true);  // The client asks this member.
