@@ -51,7 +51,7 @@ struct PathSearch {
     if (position.samples_by_pass) draws.insert(draws_at(at).is_sampled(rate_ppm));
     if (position.samples_by_origin) {
       draws.insert(draws_at({position.origin, 0, at.step}).is_sampled(rate_ppm));
-      if (position.may_owe_results || position.steps_run.contains(at.step)) draws.insert(true);
+      if (position.may_owe_results || position.repeated_steps.contains(at.step)) draws.insert(true);
     }
     if (draws.contains(true)) stop_at(at.step, path);
     if (draws.contains(false)) skip(route, at, path);

@@ -52,8 +52,8 @@ struct RoutePosition {
   bool samples_by_pass = false;  ///< True if the lot's present name and pass may determine it.
   /// True if the wafer may run a step for which it was not drawn, because its lot owes a result.
   bool may_owe_results = false;
-  /// The steps that the wafer has run. It owes them after a rework, even if it was not drawn.
-  std::set<std::uint16_t> steps_run;
+  /// The steps that the wafer owes after a rework, even if it was not drawn.
+  std::set<std::uint16_t> repeated_steps;
 
   NextSteps next_steps() const;
 };

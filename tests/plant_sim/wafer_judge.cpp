@@ -40,6 +40,18 @@ Process omitted_process(const dispatch::Book& book, const dispatch::Lot& lot,
   return process_of(book.model.recipe_at(route, target).name);
 }
 
+/// Returns the steps that the wafer has run, and the measurements that it has passed.
+std::set<std::uint16_t> repeated_steps(const TrackedWafer& each,
+                                       const stations::PlantModel& model) {
+  std::set<std::uint16_t> steps;
+  for (const auto& entry : each.runs) steps.insert(entry.first);
+  const int end = steps.empty() ? 0 : std::min(*steps.rbegin(), step_out(each.route));
+  for (std::uint16_t step = 1; step < end; ++step) {
+    if (stations::is_measuring_step(model, each.route, step)) steps.insert(step);
+  }
+  return steps;
+}
+
 void renumber(Waiver& waiver, const std::map<std::uint16_t, std::uint16_t>& matches) {
   for (std::uint16_t* const step : {&waiver.step, &waiver.from_step})
     *step = matches.contains(*step) ? matches.at(*step) : 0;
@@ -107,8 +119,7 @@ std::vector<RoutePath> WaferJudge::go_to(TrackedWafer& each, std::uint16_t step,
   position.samples_by_pass = !position.samples_by_origin || spans_upgrade;
   position.may_owe_results =
       each.has_route_changed || each.has_extra_reworks || each.first_step > 1 || spans_upgrade;
-  position.steps_run.clear();
-  for (const auto& entry : each.runs) position.steps_run.insert(entry.first);
+  position.repeated_steps = repeated_steps(each, observed_model_);
   NextSteps next = position.next_steps();
   std::set<std::uint16_t> valid;
   for (const RoutePath& path : next.paths) valid.insert(path.step);
