@@ -8,6 +8,7 @@
 #include <functional>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "platform/sim/world.h"
 #include "services/dispatch/book/book.h"
@@ -35,6 +36,7 @@ struct Context {
   /// Time from which an upgraded plant is known to follow the rules of the new level.
   Duration upgraded_at = Duration::min();
   Duration data_lost_at = Duration::min();  ///< Time of the last restore or forced view.
+  std::vector<Duration> data_losses = {};   ///< All values that `data_lost_at` has had.
   std::set<std::pair<std::string, std::string>> exemptions = {};
 
   Duration now() { return world.queue().now(); }

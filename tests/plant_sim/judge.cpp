@@ -88,7 +88,7 @@ void Judge::on_answer(std::uint64_t id, const Result<wire::Message>& answer) {
 }
 
 void Judge::on_data_loss(Duration since) {
-  context_.data_lost_at = context_.now();
+  context_.data_lost_at = context_.data_losses.emplace_back(context_.now());
   lost_jobs_.clear();
   expected_alarms_.clear();
   shelved_.clear();

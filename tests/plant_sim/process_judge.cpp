@@ -109,8 +109,8 @@ void ProcessJudge::check_record(const TrackedWafer& wafer, std::size_t n,
   if (job.sent_at <= context_.upgraded_at)
     return context_.exempt("result", "the step ran before the upgrade", wafer.name);
   // A data loss can remove the result of a step that the wafer has left long ago.
-  if (job.sent_at < context_.data_lost_at &&
-      wafer.has_waiver(WaiverKind::kMissingResult, context_.data_lost_at))
+  const auto loss = std::ranges::upper_bound(context_.data_losses, job.sent_at);
+  if (loss != context_.data_losses.end() && wafer.has_waiver(WaiverKind::kMissingResult, *loss))
     return context_.count("waived result");
   context_.fail("result", "wafer {} has no result for step {}, and went on without a waiver",
                 wafer.name, record.step);
