@@ -240,7 +240,7 @@ class TstExpiredAnswers : public QObject {
 
   void longRange_isAnsweredInShortRequests() {
     constexpr std::int64_t kHours = 1'500;
-    static_assert(kHours * 3'600 > limits::kReadingsVisited);
+    static_assert(kHours * 3'600 > sensors::limits::kReadingsVisited);
     const auto store = std::make_shared<GeneratedHistory>(kHours * 3'600);
     const Client client = client_of(store);
     const WallTime end = at_second(kHours * 3'600);
