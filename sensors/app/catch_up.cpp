@@ -60,6 +60,13 @@ bool is_damaged(const MemberDigest& member) {
   return member.classes && member.classes->damaged_from;
 }
 
+/// Returns false if `source` may have restarted the group on an empty disk. Such a member has no
+/// horizon, even once it has copied all that `own` still holds.
+bool covers_history(const ClassUsage& source, const ClassUsage& own) {
+  return source.items >= own.items && (source.complete_from.ns > 0 || own.complete_from.ns == 0 ||
+                                       hour_of(source.oldest) < hour_of(own.complete_from));
+}
+
 /// Allows another request for each hour of which `other` still has more. The earlier request may
 /// have gone to a member whose files turned out to be corrupt.
 void forget_incomplete_hours(const MemberDigest& own, const MemberDigest& other,
@@ -295,9 +302,8 @@ PerClass<WallTime> CatchUp::adopt_horizons(const Comparison& comparison) {
     const bool was_behind = !has_caught_up_ || has_missed_data_;
     const WallTime horizon =
         source == nullptr ? inherited_[which] : std::max(inherited_[which], usage.accepts_from);
-    // A member that restarted the group on an empty disk has no horizon, and no history either.
     const bool is_reliable = is_comparable && source->is_whole && !is_damaged(*source) &&
-                             source->classes->usage[which].items >= usage.items;
+                             covers_history(source->classes->usage[which], usage);
     if (horizon > usage.complete_from ? was_behind : is_reliable) {
       store_.adopt_horizon(which, horizon, is_reliable ? correction : 0);
       horizons[which] = horizon;

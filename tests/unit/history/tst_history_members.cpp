@@ -113,6 +113,36 @@ class TstHistoryMembers : public QObject {
     }
   }
 
+  void groupRestartedOnAnEmptyDisk_keepsTheHorizon_data() {
+    QTest::addColumn<std::int64_t>("kept");
+    QTest::addColumn<int>("delay_ms");
+    for (const int delay_ms : {0, 50, 200}) {
+      QTest::addRow("same limit, %d ms", delay_ms) << std::int64_t{1'200} << delay_ms;
+      QTest::addRow("limit lifted, %d ms", delay_ms) << std::int64_t{0} << delay_ms;
+    }
+  }
+  void groupRestartedOnAnEmptyDisk_keepsTheHorizon() {
+    QFETCH(std::int64_t, kept);
+    QFETCH(int, delay_ms);
+    HistoryPlant plant;
+    start(plant, {1, 2, 3}, 1'200);
+    QCOMPARE(plant.synchronize(), kInSync);
+    import_hours(plant, 0, 30);
+    QCOMPARE(plant.synchronize(), kInSync);
+    for (const std::uint16_t site : kSites) stop(plant, site);
+    plant.replace_disk(3);
+    start(plant, {3});
+    QCOMPARE(plant.synchronize(), kInSync);
+    start(plant, {1}, kept);
+    plant.run(millis(delay_ms));
+    start(plant, {2}, kept);
+    QCOMPARE(plant.synchronize(), kInSync);
+    for (const std::uint16_t site : kSites) {
+      QCOMPARE(complete_count(plant, site, 1), -1);
+      QCOMPARE(complete_count(plant, site, 25), 60);
+    }
+  }
+
   void oldFiles_stayUntilLevel5_andANewDiskInheritsTheirHorizon() {
     HistoryPlant plant(kLevelOfRelease03);
     plant.skip(kDayNs);

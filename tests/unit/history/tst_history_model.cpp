@@ -316,7 +316,17 @@ class Scenario {
     for (const std::uint16_t site : kSites) plant_.stop(site);
     plant_.run(millis(300));
     plant_.skip(between(1, 200) * kMinuteNs);
-    for (const std::uint16_t site : kSites) plant_.start(site);
+    if (random_.chance(0.4)) {
+      const std::uint16_t founder = pick(kSites);
+      count("restarts on an empty disk", fmt::format("at site {}", founder));
+      plant_.replace_disk(founder);
+      plant_.start(founder);
+      expect(0, plant_.synchronize());
+    }
+    for (const std::uint16_t site : kSites) {
+      if (!plant_.is_running(site)) plant_.start(site);
+      plant_.run(millis(between(0, 300)));
+    }
     expect(0, plant_.synchronize());
   }
 
