@@ -133,7 +133,7 @@ Result<T> HistoryPlant::finish(task::Task<Result<T>> task) {
   const auto result = std::make_shared<std::optional<Result<T>>>();
   client_->spawn(store_result(std::move(task), result));
   daemons().run_until([&result] { return result->has_value(); });
-  return result->value_or(make_error(Errc::kTimeout, "the client received no reply"));
+  return result->value_or(make_error(Errc::kTimedOut, "the client received no reply"));
 }
 
 // ---- hosts

@@ -83,10 +83,9 @@ class HistoryPlant {
   /// Sends a query to one member.
   template <typename Query>
   Result<typename Query::Answer> ask(std::uint16_t site, const Query& query) {
-    return call(site, Query::kEntry, wire::to_message(query))
-        .and_then([](const client::Message& reply) {
-          return wire::from_message<typename Query::Answer>(reply);
-        });
+    const Result<client::Message> reply = call(site, Query::kEntry, wire::to_message(query));
+    if (!reply) return std::unexpected(reply.error());
+    return wire::from_message<typename Query::Answer>(*reply);
   }
 
  private:

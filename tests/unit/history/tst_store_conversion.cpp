@@ -195,7 +195,8 @@ class TstStoreConversion : public QObject {
         if (work != StoreWork::kNothing && --works_left == 0) setrlimit(RLIMIT_FSIZE, &full);
       };
       if (failures == 0) setrlimit(RLIMIT_FSIZE, &full);
-      const Result<void> opened = SqliteStore::open(options).transform([](auto&&) {});
+      auto opened = SqliteStore::open(options);
+      if (opened) opened->reset();
       setrlimit(RLIMIT_FSIZE, &normal);
       QVERIFY2(opened || opened.error().code == Errc::kIo,
                opened ? "" : opened.error().text.c_str());

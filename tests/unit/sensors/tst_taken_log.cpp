@@ -40,7 +40,8 @@ class TestStore {
   }
   void close() { store_.reset(); }
   void append(const TakenReading& reading) {
-    store_->append(ids_[reading.sensor.value], reading.reading).value();
+    const Result<void> stored = store_->append(ids_[reading.sensor.value], reading.reading);
+    QVERIFY(stored || stored.error().code == Errc::kRefused);  // A late one may be too old.
   }
   void withdraw(std::int64_t number, std::int64_t from, std::int64_t to) {
     Withdrawal taken{number, {}};
