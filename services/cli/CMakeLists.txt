@@ -40,7 +40,7 @@ cohort_add_library(cli LAYER services_cli COLD UNIT_SIZE 20
     lots/lot_compare_command.cpp lots/lot_comparison.cpp lots/lot_comparison.h
     lots/eta_command.cpp lots/lot_commands.cpp lots/material_commands.cpp lots/scheduling_calls.cpp
     lots/scheduling_calls.h lots/lot_history.cpp lots/lot_history.h lots/lot_lookup.cpp lots/lot_lookup.h lots/trace_command.cpp lots/transport_commands.cpp
-    derived/side_query.h local_plant.cpp local_plant.h lots/spellings.cpp lots/spellings.h plant_file/first_commands.cpp plant_file/first_commands.h
+    derived/side_query.h local_plant.cpp local_plant.h shell_quote.h lots/spellings.cpp lots/spellings.h plant_file/first_commands.cpp plant_file/first_commands.h
     lots/import_command.cpp lots/traveler_commands.cpp
     plant_file/plant_convert_command.cpp plant_file/plant_convert_command.h plant_file/plant_file_commands.cpp
     plant_file/plant_new_command.cpp plant_file/plant_new_command.h plant_file/plant_warnings.cpp plant_file/plant_warnings.h

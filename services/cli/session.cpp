@@ -14,7 +14,7 @@
 #include "platform/task/timeout.h"
 #include "services/cli/arguments.h"
 #include "services/cli/local_plant.h"
-#include "services/cli/plant_file/plant_new_command.h"
+#include "services/cli/shell_quote.h"
 #include "services/cli/words.h"
 #include "services/commands/plant_origin.h"
 #include "services/gate/session_file.h"

@@ -296,10 +296,8 @@ Result<std::string> consequence_of(const PlantBook& book, const Command& command
                     describe_awaited_check(before.book(), *before.book().lot(waive->lot))));
   }
   add_tracking(before.book(), after.book(), command, told, lines);
-  if (to != nullptr) {
-    add_versions(before.book(), after.book(), told, lines);
-    add_changed_specs(before.book(), after.book(), told, lines);
-  }
+  if (to != nullptr) add_versions(before.book(), after.book(), told, lines);
+  if (to != nullptr) add_changed_specs(before.book(), after.book(), told, lines);
   if (!applied.notice.empty()) lines.push_back(applied.notice);
   if (applied.planned > 0) lines.push_back(fmt::format("planned starts: {}", applied.planned));
   if (!applied.released.empty()) {

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "services/cli/plant_file/plant_new_command.h"
 #include "services/cli/printer.h"
+#include "services/cli/shell_quote.h"
 #include "services/cli/words.h"
 
 namespace cohort::cli {

@@ -9,6 +9,7 @@
 
 #include "platform/config/files.h"
 #include "services/cli/plant_file/retention_estimate.h"
+#include "services/cli/shell_quote.h"
 #include "services/plant_sheets/plant_template.h"
 
 namespace cohort::cli {
@@ -120,12 +121,6 @@ std::string derive_plant_name(const std::filesystem::path& path) {
                         std::isalpha(static_cast<unsigned char>(stem.front())) != 0 &&
                         std::ranges::all_of(stem, is_plant_name_character);
   return is_valid ? stem : std::string(kDefaultPlantName);
-}
-
-std::string shell_quote(const std::string& path) {
-  const bool is_safe = std::ranges::all_of(
-      path, [](unsigned char c) { return is_plant_name_character(c) || c == '.' || c == '/'; });
-  return is_safe ? path : "'" + replace_all(path, "'", "'\\''") + "'";
 }
 
 void add_plant_new_command(CLI::App& plant, Invocation& invocation) {

@@ -16,9 +16,6 @@ namespace cohort::cli {
 /// share data.
 std::string derive_plant_name(const std::filesystem::path& path);
 
-/// Quotes a path for a suggested command line, if the shell would otherwise misread it.
-std::string shell_quote(const std::string& path);
-
 /// Adds the subcommand `new` to the command `plant`.
 void add_plant_new_command(CLI::App& plant, Invocation& invocation);
 

@@ -11,8 +11,8 @@
 
 #include "services/cli/invocation.h"
 #include "services/cli/plant_file/first_commands.h"
-#include "services/cli/plant_file/plant_new_command.h"
 #include "services/cli/plant_file/site_supervisor.h"
+#include "services/cli/shell_quote.h"
 #include "services/remote_execution/api.h"
 #include "services/scheduling/api.h"
 #include "stations/config/fab_file.h"

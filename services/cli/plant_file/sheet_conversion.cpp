@@ -9,6 +9,7 @@
 #include "services/cli/plant_file/first_commands.h"
 #include "services/cli/plant_file/plant_new_command.h"
 #include "services/cli/plant_file/retention_estimate.h"
+#include "services/cli/shell_quote.h"
 #include "services/plant_sheets/converter.h"
 #include "services/simulation/tables/folder.h"
 
