@@ -33,7 +33,7 @@ class Reducer {
 
   /// Returns false if the page is full, without adding the reading.
   bool add(const Reading& reading) {
-    if (!advance(reading.time)) return false;
+    if (reading.time >= point_end_ && !advance(reading.time)) return false;
     put(points_.back(), reading);
     ++cost_;
     return true;
@@ -71,6 +71,8 @@ class Reducer {
     point.first_time = time;
     point.gap_before = has_previous_ && (gap || time < horizon_);
     has_previous_ = true;
+    point_end_.ns = column == last_column_ ? INT64_MAX : from_ + (column + 1) * width_;
+    if (next_gap_ < gaps_.size()) point_end_ = std::min(point_end_, gaps_[next_gap_].to);
     return true;
   }
 
@@ -126,6 +128,7 @@ class Reducer {
   bool has_previous_ = false;  ///< True after the first point of the first page.
   std::size_t next_gap_ = 0;
   std::int64_t column_ = 0;
+  WallTime point_end_{INT64_MIN};  ///< Earlier readings belong to the last point.
   std::vector<WindowPoint> points_;
 };
 

@@ -1,6 +1,7 @@
 #include "sensors/store/columns.h"
 
 #include <algorithm>
+#include <array>
 #include <bit>
 #include <cmath>
 #include <cstring>
@@ -16,6 +17,14 @@ namespace {
 
 /// Number of bits that fit in 64 at any offset within a byte.
 constexpr unsigned kWordBits = 56;
+
+/// Requires: 1 <= width <= kWordBits, and eight bytes can be read from the one with bit `at`.
+std::uint64_t bits_at(const std::uint8_t* bytes, std::size_t at, unsigned width) {
+  std::uint64_t word = 0;
+  std::memcpy(&word, bytes + at / 8, sizeof(word));
+  if constexpr (std::endian::native == std::endian::little) word = std::byteswap(word);
+  return word << at % 8 >> (64 - width);
+}
 
 }  // namespace
 
@@ -45,13 +54,6 @@ std::uint64_t BitReader::get(unsigned width) {
     return 0;
   }
   std::uint64_t value = 0;
-  if (width > 0 && width <= kWordBits && at_ / 8 + sizeof(value) <= bytes_.size()) {
-    std::memcpy(&value, bytes_.data() + at_ / 8, sizeof(value));
-    if constexpr (std::endian::native == std::endian::little) value = std::byteswap(value);
-    value = value << at_ % 8 >> (64 - width);
-    at_ += width;
-    return value;
-  }
   while (width > 0) {
     const unsigned left = 8 - at_ % 8;
     const unsigned taken = std::min(width, left);
@@ -62,6 +64,20 @@ std::uint64_t BitReader::get(unsigned width) {
     width -= taken;
   }
   return value;
+}
+
+void BitReader::get(unsigned width, std::span<std::uint64_t> values) {
+  if (width == 0) return static_cast<void>(std::ranges::fill(values, 0));
+  std::size_t next = 0;
+  if (width <= kWordBits) {
+    const std::uint8_t* const bytes = bytes_.data();
+    const std::size_t end = bytes_.size() < 8 ? 0 : (bytes_.size() - 7) * 8;
+    std::size_t at = at_;
+    for (; next < values.size() && at < end; at += width)
+      values[next++] = bits_at(bytes, at, width);
+    at_ = at;
+  }
+  for (; next < values.size(); ++next) values[next] = get(width);
 }
 
 unsigned width_of(std::uint64_t value) {
@@ -95,13 +111,16 @@ void put_packed(BitWriter& out, std::span<const std::uint64_t> values) {
   for (const std::uint64_t value : values) out.put(value, width);
 }
 
-std::optional<std::vector<std::uint64_t>> get_packed(BitReader& in, std::size_t count) {
+/// Returns false if the input is damaged.
+bool get_packed(BitReader& in, std::span<std::uint64_t> values) {
   const auto width = static_cast<unsigned>(in.get(kWidthBits));
-  if (width > 64) return std::nullopt;
-  std::vector<std::uint64_t> values(count);
-  for (std::uint64_t& value : values) value = in.get(width);
-  if (in.failed()) return std::nullopt;
-  return values;
+  if (width > 64) return false;
+  in.get(width, values);
+  return !in.failed();
+}
+
+bool get_packed(BitReader& in, std::uint64_t& value) {
+  return get_packed(in, {&value, 1});
 }
 
 struct Block {
@@ -142,19 +161,19 @@ void put_integers(BitWriter& out, std::span<const std::int64_t> values) {
 }
 
 std::optional<std::vector<std::int64_t>> get_integers(BitReader& in, std::size_t count) {
-  std::vector<std::int64_t> values;
-  values.reserve(count);
+  std::vector<std::int64_t> values(count);
+  std::array<std::uint64_t, kBlock> packed{};
   std::int64_t before = 0;
-  while (values.size() < count) {
-    const std::size_t size = std::min(kBlock, count - values.size());
+  for (std::size_t at = 0; at < count; at += kBlock) {
+    const auto block = std::span(packed).first(std::min(kBlock, count - at));
     const bool by_least = in.get(1) == 1;
-    const auto least = by_least ? get_packed(in, 1) : std::vector<std::uint64_t>{0};
-    const auto packed = least ? get_packed(in, size) : std::nullopt;
-    if (!packed) return std::nullopt;
-    const std::int64_t base = sum(before, unfolded(least->front()));
-    for (const std::uint64_t part : *packed) {
+    std::uint64_t least = 0;
+    if ((by_least && !get_packed(in, least)) || !get_packed(in, block)) return std::nullopt;
+    const std::int64_t base = sum(before, unfolded(least));
+    std::int64_t* next = values.data() + at;
+    for (const std::uint64_t part : block) {
       before = by_least ? sum(base, static_cast<std::int64_t>(part)) : sum(before, unfolded(part));
-      values.push_back(before);
+      *next++ = before;
     }
   }
   return values;
@@ -185,19 +204,16 @@ void put_times(BitWriter& out, std::span<const std::int64_t> times) {
 
 std::optional<std::vector<std::int64_t>> get_times(BitReader& in, std::size_t count) {
   if (count == 0) return std::vector<std::int64_t>{};
-  std::vector<std::uint64_t> head;
-  for (int i = 0; i < 3; ++i) {
-    const auto each = get_packed(in, 1);
-    if (!each) return std::nullopt;
-    head.push_back(each->front());
+  std::array<std::uint64_t, 3> head{};
+  for (std::uint64_t& each : head) {
+    if (!get_packed(in, each)) return std::nullopt;
   }
   const auto off = get_integers(in, count - 1);
   if (!off) return std::nullopt;
-  std::vector<std::int64_t> times{static_cast<std::int64_t>(head[0])};
-  times.reserve(count);
+  std::vector<std::int64_t> times(count, static_cast<std::int64_t>(head[0]));
   for (std::size_t i = 1; i < count; ++i) {
     const std::uint64_t steps = i * head[2] + bits_of((*off)[i - 1]);
-    times.push_back(static_cast<std::int64_t>(head[0] + steps * head[1]));
+    times[i] = static_cast<std::int64_t>(head[0] + steps * head[1]);
   }
   return times;
 }
@@ -377,12 +393,11 @@ void put_runs(BitWriter& out, std::span<const std::uint64_t> values) {
 std::optional<std::vector<std::uint64_t>> get_runs(BitReader& in, std::size_t count) {
   std::vector<std::uint64_t> values;
   while (values.size() < count) {
-    const auto value = get_packed(in, 1);
-    const auto length = value ? get_packed(in, 1) : std::nullopt;
-    if (!length || length->front() == 0 || length->front() > count - values.size()) {
-      return std::nullopt;
-    }
-    values.insert(values.end(), length->front(), value->front());
+    std::uint64_t value = 0;
+    std::uint64_t length = 0;
+    if (!get_packed(in, value) || !get_packed(in, length)) return std::nullopt;
+    if (length == 0 || length > count - values.size()) return std::nullopt;
+    values.insert(values.end(), length, value);
   }
   return values;
 }

@@ -31,6 +31,8 @@ class BitReader {
   explicit BitReader(ByteView bytes) : bytes_(bytes) {}
   /// Requires: width <= 64.
   std::uint64_t get(unsigned width);
+  /// Fills `values` as by repeated calls of get(), but faster.
+  void get(unsigned width, std::span<std::uint64_t> values);
   bool failed() const { return failed_; }
 
  private:
