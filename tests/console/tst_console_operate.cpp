@@ -451,6 +451,7 @@ class TstConsoleOperate : public QObject {
     terminal.lot.canTrackIn = false;
     terminal.lot.refusal = u("op 30 runs on T2");
     terminal.lot.hold = u("scratch");
+    terminal.lot.priority = u("normal");
     terminal.pass(1'000);
     QVERIFY(terminal.hands.says("on hold: scratch"));
     terminal.data.station.queue = {terminal.lot};

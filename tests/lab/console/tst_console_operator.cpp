@@ -224,18 +224,13 @@ class TstConsoleOperator : public QObject {
     QVERIFY2(history.contains("B-1207") && history.contains("D-88"), history.constData());
   }
 
-  void forgottenTrackOut_isEnteredLate_andAnUndoneStepReturnsToTheQueue() {
+  void forgottenTrackOut_isPointedOut_andAnUndoneStepReturnsToTheQueue() {
     run("lots track-in 2652-01 --station WET-3 --op 10");
     for (const char* text : {"FURNACE-3", "2652-01"}) hands().enter(text);
     AWAIT_MESSAGE("2652-01 has not been tracked out of WET-3");
     picture("forgotten");
-    const bool isUtc = terminal_->window.snapshot().zone == Zone::kUtc;
-    const QDateTime now = isUtc ? QDateTime::currentDateTimeUtc() : QDateTime::currentDateTime();
-    QVERIFY(until([&] { return terminal_->window.snapshot().nowMs > now.toMSecsSinceEpoch(); }));
-    hands().tap<QLineEdit>("End time");
-    hands().enter(now.toString(QStringLiteral("HH:mm")).toStdString());
     confirm("Track out");
-    AWAIT_MESSAGE("Tracked out 2652-01 from op 10, as of");
+    AWAIT_MESSAGE("Tracked out 2652-01 from op 10");
     for (const char* button : {"Undo…", "Wrong lot", "Undo track-out", "Not done…", "Wrong lot"}) {
       confirm(button);
     }
