@@ -136,6 +136,15 @@ Result<void> StoreWriter::apply_limits() {
 
 Result<void> StoreWriter::apply_limits(DataClass which) {
   const RetentionLimits& limits = options_.limits[which];
+  // Pending readings must not keep a store above its budget, or a member that copies them as chunks
+  // would have to expire data that this store still shows.
+  if (const Load sealed = sealed_load(which); which == DataClass::kReadings && sealed.items > 0) {
+    const auto pending = static_cast<double>(total(pending_hours_[which]).readings);
+    const double expected_bytes = sealed.bytes * (1 + pending / sealed.items);
+    if (!exceeds(sealed.bytes, 0, limits, 1) && exceeds(expected_bytes, 0, limits, 1)) {
+      if (auto ok = seal(); !ok) return ok;
+    }
+  }
   while (true) {
     const Load load = sealed_load(which);
     WallTime cut = age_cutoff(which);
