@@ -90,6 +90,7 @@ void Judge::on_answer(std::uint64_t id, const Result<wire::Message>& answer) {
 void Judge::on_data_loss(Duration since) {
   context_.data_lost_at = context_.data_losses.emplace_back(context_.now());
   lost_jobs_.clear();
+  question_restarts_.clear();
   expected_alarms_.clear();
   shelved_.clear();
   commands_.on_data_loss();
@@ -135,6 +136,11 @@ void Judge::observe_change() {
   }
   if (std::exchange(life_, book.recovery.life) != book.recovery.life)
     restarted_at_ = context_.now();
+  for (const auto& [name, tool] : book.recovery.tools) {
+    if (tool.check != dispatch::ToolCheck::kRecordsMissing) continue;
+    floor_.install(book.model);
+    if (!floor_.tool(name).is_reachable) unread_tools_.insert(name);
+  }
   wafers_.observe_holds(book);
   reroutes_.observe(book);
   orders_.observe(book);
@@ -212,10 +218,18 @@ void Judge::check_questions(const dispatch::Book& book) {
       continue;
     }
     const auto details = book.recovery.questions.find(id);
-    if (details != book.recovery.questions.end() && details->second.is_from_recovery &&
-        had_no_records(floor_, station, restarted_at_)) {
-      exempt("the tool has lost its job records since its last job");
-      continue;
+    if (details != book.recovery.questions.end() && details->second.is_from_recovery) {
+      // The question can outlast the next restart.
+      const Duration restarted_at =
+          question_restarts_.try_emplace(lot.question.order, restarted_at_).first->second;
+      if (had_no_records(floor_, station, restarted_at)) {
+        exempt("the tool has lost its job records since its last job");
+        continue;
+      }
+      if (unread_tools_.contains(station)) {
+        exempt("the tool was unreachable after a restart");
+        continue;
+      }
     }
     const std::string reasons = hold_text(lot);
     const auto is_lost_and_queued = [&](const PhysicalJob& job) {

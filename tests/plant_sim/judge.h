@@ -81,6 +81,9 @@ class Judge {
   AuthorizationJudge authorizations_{context_};
   RerouteJudge reroutes_{context_, cluster_, wafers_};
   std::map<std::uint64_t, GeneratedCommand> pending_;  ///< Unanswered commands, by ID.
+  std::set<std::string> unread_tools_;  ///< Unreachable tools whose records the plant gave up on.
+  /// Time of the restart that led to each question, by the question's order.
+  std::map<std::uint64_t, Duration> question_restarts_;
   struct Excuse {
     Duration until{0};
     std::uint64_t last_order = 0;  ///< The newest order that was created before `until`.
