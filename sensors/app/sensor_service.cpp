@@ -73,6 +73,10 @@ SensorService::SensorService(client::Process& process, Options options, Store& s
     if (member_.oldest()) post(crossing);
   };
   outbox_.on_drop = std::bind_front(&SensorService::report_drop, this);
+  bind_entries(process);
+}
+
+void SensorService::bind_entries(client::Process& process) {
   for (const std::uint8_t entry :
        {protocol::kBatch, protocol::kStations, protocol::kWhole, protocol::kMeasurements,
         SensorRemoval::kEntry, RunBatch::kEntry, StatisticsBatch::kEntry}) {

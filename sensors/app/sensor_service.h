@@ -61,6 +61,7 @@ class SensorService {
   /// The time for which one batch gathers readings, unless there are limits::kBatchReadings before.
   static constexpr Duration kGather = millis(50);
 
+  void bind_entries(client::Process& process);
   tools::LoggedGroup::Options logged();
   client::Message change(const client::Message& request);
   Bytes encode_catalogue() const;

@@ -14,7 +14,6 @@
 #include "services/gate/api.h"
 #include "services/gateways/api.h"
 #include "services/gateways/forwarding/api.h"
-#include "services/recorder/api.h"
 #include "services/remote_execution/api.h"
 #include "services/scheduling/api.h"
 
@@ -45,7 +44,7 @@ std::optional<Watcher> watcher_at(std::uint16_t site, std::string_view what) {
   if (what.starts_with("clock")) return Watcher{clock::kGroup, site};
   if (what == "archive") return Watcher{scheduling::kGroup, site};
   if (what == "audit") return Watcher{operators::kGroup, site};
-  if (what == "retention-record") return Watcher{recorder::kGroup, site};
+  if (what == "retention-record") return Watcher{kRecorderGroup, site};
   if (what == "sensors" || what.starts_with("retention-")) {
     return Watcher{sensors::protocol::kGroup, site};
   }

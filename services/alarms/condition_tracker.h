@@ -15,6 +15,9 @@
 
 namespace cohort::services::alarms {
 
+/// The recorder's group. Its header cannot be included here, because the recorder follows alarms.
+inline constexpr const char* kRecorderGroup = "recorder";
+
 /// Names of the two checks that the alarm service runs itself.
 inline constexpr std::string_view kSites = "sites";  ///< Checks that every site is in the view.
 /// Checks that every service has enough members.

@@ -17,7 +17,6 @@
 #include "services/gate/local_reads.h"
 #include "services/gateways/api.h"
 #include "services/gateways/forwarding/api.h"
-#include "services/recorder/api.h"
 #include "services/remote_execution/api.h"
 #include "services/scheduling/api.h"
 
@@ -126,7 +125,7 @@ task::Task<void> StateWatch::Impl::poll(std::shared_ptr<Impl> impl) {
   if (impl->now() >= impl->all_due) {
     impl->due = all_watchers();
     if (impl->options.minimums.contains(charts::kGroup)) impl->due.insert(charts::kGroup);
-    if (impl->options.minimums.contains(recorder::kGroup)) impl->due.insert(recorder::kGroup);
+    if (impl->options.minimums.contains(kRecorderGroup)) impl->due.insert(kRecorderGroup);
     impl->all_due = impl->now() + kPeriod;
   }
   if (impl->due.empty()) co_return;
@@ -217,7 +216,7 @@ task::Task<void> StateWatch::Impl::poll_stations(std::shared_ptr<Impl> impl) {
 
 task::Task<void> StateWatch::Impl::ask(std::shared_ptr<Impl> impl, std::string service) {
   // Recorders of release 0.3 do not answer this query.
-  if (service == recorder::kGroup && !impl->features.has(feature::kPackedRecord)) co_return;
+  if (service == kRecorderGroup && !impl->features.has(feature::kPackedRecord)) co_return;
   auto reports =
       co_await news::ask_standing(impl->member.process(), service, impl->reports[service]);
   if (impl->is_stopped) co_return;

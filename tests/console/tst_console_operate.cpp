@@ -414,7 +414,7 @@ class TstConsoleOperate : public QObject {
     hands.tap<QLineEdit>("Comment");
     terminal.typeAndPause(u("hazy"));
     terminal.enter("L2");
-    QCOMPARE(hands.textOf(cell), QString());  // L2 is selected.
+    QCOMPARE(hands.textOf(cell), QString());  // The second lot is selected.
     terminal.enter("L");
     QCOMPARE(hands.textOf("Comment"), u("hazy"));
   }

@@ -59,6 +59,18 @@ QString fault_of(const std::string& text) {
   return file ? QString("no fault") : QString::fromStdString(file.error().text);
 }
 
+void add_retention_faults() {
+  row("minimum above maximum", kGood + "[retention.record]\nmin_days = 9\nmax_days = 8\n",
+      "/p/plant.toml:28: key 'retention.record.min_days': is 9, which exceeds max_days");
+  row("results expire first", kGood + "[retention]\nreadings.min_days = 90\nresults.max_days = 8\n",
+      "/p/plant.toml:29: key 'retention.results.max_days': is 8, so results would be kept for less "
+      "time than readings; allowed: at least 90");
+  row("no budget", kGood + "[retention.readings]\nmax_mb = 0\n",
+      "/p/plant.toml:28: key 'retention.readings.max_mb': is 0; allowed: an integer from 1 to");
+  row("unknown class", kGood + "[retention.traces]\n",
+      "/p/plant.toml:27: key 'retention.traces': is unknown; allowed: readings, record, results");
+}
+
 }  // namespace
 
 class TstPlantFile : public QObject {
@@ -161,15 +173,7 @@ void TstPlantFile::fault_names_line_key_and_remedy_data() {
   row("unknown table", kGood + "[extra]\n",
       "/p/plant.toml:27: key 'extra': is unknown; allowed: fab, gateways, modbus, people, plant, "
       "programs, retention, services, sites, stations");
-  row("minimum above maximum", kGood + "[retention.record]\nmin_days = 9\nmax_days = 8\n",
-      "/p/plant.toml:28: key 'retention.record.min_days': is 9, which exceeds max_days");
-  row("results expire first", kGood + "[retention]\nreadings.min_days = 90\nresults.max_days = 8\n",
-      "/p/plant.toml:29: key 'retention.results.max_days': is 8, so results would be kept for less "
-      "time than readings; allowed: at least 90");
-  row("no budget", kGood + "[retention.readings]\nmax_mb = 0\n",
-      "/p/plant.toml:28: key 'retention.readings.max_mb': is 0; allowed: an integer from 1 to");
-  row("unknown class", kGood + "[retention.traces]\n",
-      "/p/plant.toml:27: key 'retention.traces': is unknown; allowed: readings, record, results");
+  add_retention_faults();
   row("service at a witness",
       with("port = 7401\n\n[[services]]", "port = 7401\nwitness = true\n\n[[services]]"),
       "/p/plant.toml:21: key 'services[1].sites': site 2 is a witness");

@@ -45,7 +45,7 @@ class HistoryChecker {
   /// Checks that every stored reading is in the model, and that every missing one is in a gap. No
   /// reading at all may be missing from `required_from` on.
   std::string check_readings(std::uint16_t site, PerClass<WallTime> required_from);
-  /// Checks the reply to an interval query (SH3).
+  /// Checks the reply to an interval query (guarantee SH3).
   std::string check_interval(std::uint16_t site, const ReadingRange& range);
   /// Checks that runs and annotations are complete after the horizon, and that none is invented.
   std::string check_results(std::uint16_t site);

@@ -1,6 +1,6 @@
-// Goal: members that have caught up hold the same history (SH1), an answer that claims to be
-//   complete is complete (SH3), run statistics outlive their readings, and only a limit deletes
-//   data.
+// Goal: members that have caught up hold the same history (guarantee SH1), an answer that claims
+//   to be complete is complete (guarantee SH3), run statistics outlive their readings, and only a
+//   limit deletes data.
 // Method: seeded scenarios on three real members with SQLite stores, compared with plain maps.
 //   COHORT_HISTORY_SEEDS=FIRST..LAST selects other seeds.
 #include <fmt/format.h>

@@ -1,9 +1,9 @@
 // Goal: packing changes no answer, the limits delete only the oldest chapters, notes outlive them,
 // and every answer knows the horizon. Method: the real files and keeper, in memory and on disk.
+#include <QMutex>
+#include <QWaitCondition>
 #include <QtTest>
-#include <condition_variable>
 #include <filesystem>
-#include <mutex>
 
 #include "memory_shelf.h"
 #include "platform/base/rng.h"
@@ -77,15 +77,15 @@ class ShelfLoop {
  public:
   store::SqliteStore::Post post() {
     return [this](std::function<void()> function) {
-      const std::scoped_lock lock(mutex_);
+      const QMutexLocker lock(&mutex_);
       queue_.push_back(std::move(function));
-      posted_.notify_one();
+      posted_.wakeOne();
     };
   }
   void settle(const RecordKeeper& keeper) {
     while (keeper.is_busy()) {
-      std::unique_lock lock(mutex_);
-      posted_.wait(lock, [this] { return !queue_.empty(); });
+      QMutexLocker lock(&mutex_);
+      while (queue_.empty()) posted_.wait(&mutex_);
       const auto ready = std::exchange(queue_, {});
       lock.unlock();
       for (const auto& function : ready) function();
@@ -93,8 +93,8 @@ class ShelfLoop {
   }
 
  private:
-  std::mutex mutex_;
-  std::condition_variable posted_;
+  QMutex mutex_;
+  QWaitCondition posted_;
   std::vector<std::function<void()>> queue_;
 };
 
