@@ -24,6 +24,17 @@ std::string unit_key(std::string_view unit) {
   return key;
 }
 
+/// Returns the measurement's unit if a tolerance's unit, such as "% nm", means a share of the
+/// target. The result is empty if the tolerance names no unit.
+std::optional<std::string_view> unit_after_percent(std::string_view unit) {
+  if (!unit.starts_with('%')) return std::nullopt;
+  const std::string_view rest = table::trimmed(unit.substr(1));
+  const std::string word = compact(rest);
+  if (table::is_one_of(word, {"rh", "wt", "ww", "vol", "vv", "at", "mol", "abs"}))
+    return std::nullopt;
+  return word.starts_with("of") || word == "rel" ? std::string_view() : rest;
+}
+
 /// Collects the limits and the unit from the cells of one row.
 class LimitReader {
  public:
@@ -101,8 +112,17 @@ class LimitReader {
     }
     const double target = *planned_.target;
     double width = std::abs(tolerance->value);
-    if (unit_of(*tolerance, column) == "%" && planned_.quantity.unit != "%") {
+    const std::string unit = unit_of(*tolerance, column);
+    const auto named_unit = unit_after_percent(unit);
+    if (named_unit && planned_.quantity.unit != unit) {
       width *= std::abs(target) / 100;
+      if (!named_unit->empty()) {
+        table::Quantity in_unit = *tolerance;
+        in_unit.unit = *named_unit;
+        take_unit(in_unit, column);
+      }
+      sheet_.log().note_row(sheet_.name(), row_.line,
+                            "the tolerance is a percentage of the target");
     } else {
       take_unit(tolerance, column);
     }
@@ -114,7 +134,16 @@ class LimitReader {
     if (const auto [at, size] = find_tolerance_mark(text); size > 0) {
       if (at > 0) planned_.target = value(column, text.substr(0, at));
       if (at > 0 && !planned_.target) return;
-      apply_tolerance(sheet_.parse_part(row_, column, text.substr(at + size)), column);
+      const auto tolerance = sheet_.parse_part(row_, column, text.substr(at + size));
+      if (tolerance && !planned_.target && !sheet_.has(Column::kTarget)) {
+        // An overlay or a uniformity is specified in this way.
+        take_unit(tolerance, column);
+        planned_.target = 0;
+        sheet_.log().warn_row(sheet_.name(), row_.line,
+                              "the tolerance has no target, so the limits are centred on zero; "
+                              "otherwise write the target before it");
+      }
+      apply_tolerance(tolerance, column);
     } else if (text.starts_with('<')) {
       set_limit(planned_.quantity.high, value(column, text.substr(1)), column);
     } else if (text.starts_with('>')) {

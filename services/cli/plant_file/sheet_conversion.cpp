@@ -21,7 +21,7 @@ using services::sheets::ConversionTarget;
 using services::sheets::ConvertedPlant;
 
 constexpr std::size_t kMaxChangesShown = 30;
-constexpr std::size_t kMaxChangeBytes = 200;
+constexpr std::size_t kMaxChangeBytes = 400;
 
 bool is_missing_path(const std::filesystem::path& path) {
   std::error_code error;

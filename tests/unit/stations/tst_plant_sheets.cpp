@@ -452,6 +452,12 @@ class PlantSheetsTest : public QObject {
     add("90nm-110nm", "Etch 90 110 nm;");
     add("Tox = 25 ± 2 nm; n 1.4 to 1.5", "Tox 23 27 nm;n 1.4 1.5 ;");
     add("Rs 45-55, TTV < 3 um", "Rs 45 55 ;TTV -inf 3 um;");
+    add("2 ± 5% um", "Etch 1.9 2.1 um;");
+    add("8e15 ± 10% cm-3", "Etch 7.2e+15 8.8e+15 cm-3;");
+    add("500 nm ± 10 % of target", "Etch 450 550 nm;");
+    add("45 ± 5 %RH", "Etch 40 50 %RH;");
+    add("Overlay ±0.25 um", "Overlay -0.25 0.25 um;");
+    add("Uniformity ±3%", "Uniformity -3 3 %;");
     add("0.5 um max", "Etch -inf 0.5 um;");
     add("Yield at least 80 %", "Yield 80 inf %;");
     add("≤ 20 adders @ 0.2 um", "Etch -inf 20 adders;");
