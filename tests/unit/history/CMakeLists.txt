@@ -1,5 +1,5 @@
 cohort_add_test(tst_history_model LABEL unit
-  SOURCES history_model.cpp history_model.h history_plant.cpp history_plant.h tst_history_model.cpp
+  SOURCES history_model.cpp history_model.h history_plant.cpp history_plant.h scratch_folder.h tst_history_model.cpp
   DEPS sensors_service sensors_sqlite sensors service_member station_service mini_fab core client tools wire task sqlite base
   TIMEOUT 300)
 cohort_add_test(tst_history_members LABEL unit SOURCES tst_history_members.cpp DEPS sensors_service sensors_sqlite sensors base)

@@ -74,12 +74,18 @@ void HistoryModel::invalidate_runs(const ReadingRange& range, WallTime changed_f
   }
 }
 
+bool HistoryChecker::may_be_unknown(std::uint16_t site, const std::string& sensor) {
+  const WallTime horizon = plant_.store(site).complete_from(DataClass::kReadings);
+  const auto& all = model_.readings.at(sensor);
+  return all.empty() || all.rbegin()->first < horizon;
+}
+
 std::string HistoryChecker::check_readings(std::uint16_t site, PerClass<WallTime> required_from) {
   const Store& store = plant_.store(site);
   const auto ids = store.sensors();
   for (const auto& [sensor, expected] : model_.readings) {
     const auto id = ids.find(sensor);
-    if (id == ids.end() && expected.empty()) continue;
+    if (id == ids.end() && may_be_unknown(site, sensor)) continue;
     if (id == ids.end()) return sensor + " is unknown";
     const std::vector<Reading> stored = all_readings(store, id->second);
     const std::vector<Gap> gaps = store.gaps(id->second, {0}, kEndOfTime, 100'000).value();
@@ -111,6 +117,7 @@ std::string HistoryChecker::check_readings(std::uint16_t site, PerClass<WallTime
 std::string HistoryChecker::check_interval(std::uint16_t site, const ReadingRange& range) {
   const auto answer = plant_.ask(
       site, IntervalQuery{{range.sensor}, range.from, range.to, limits::kIntervalSamples});
+  if (!answer && may_be_unknown(site, range.sensor)) return {};
   if (!answer) return "an interval query failed: " + answer.error().text;
   const std::string subject = fmt::format("{} from {} to {}", range.sensor,
                                           format_hours(range.from), format_hours(range.to));

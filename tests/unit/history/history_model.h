@@ -53,6 +53,9 @@ class HistoryChecker {
   std::string check_statistics(std::uint16_t site, std::multiset<std::string>& complete);
 
  private:
+  /// Returns true if all of the sensor's readings are withdrawn or expired, so that it may be
+  /// removed.
+  bool may_be_unknown(std::uint16_t site, const std::string& sensor);
   std::string check_summary(const Run& run, const RunSummary& summary) const;
 
   HistoryPlant& plant_;

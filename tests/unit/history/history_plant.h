@@ -2,7 +2,6 @@
 /// time. The hosts' wall clocks are separate from that time, so that a test can skip hours at once.
 #pragma once
 
-#include <QTemporaryDir>
 #include <array>
 #include <atomic>
 #include <memory>
@@ -12,6 +11,7 @@
 
 #include "sensors/adapters/sqlite_store.h"
 #include "sensors/runs/run.h"
+#include "unit/history/scratch_folder.h"
 #include "unit/sensors/stored_plant.h"
 
 namespace cohort::sensors {
@@ -106,7 +106,7 @@ class HistoryPlant {
   Result<T> finish(task::Task<Result<T>> task);
   client::Destinations to_group();
 
-  QTemporaryDir folder_;
+  ScratchFolder folder_;
   std::atomic<std::int64_t> now_ns_ = kHistoryStart.ns;
   std::array<Host, kSites.size()> hosts_;
   StoredPlant group_;  ///< Declared after the stores, which must outlive the members.

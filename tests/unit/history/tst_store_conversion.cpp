@@ -5,7 +5,6 @@
 
 #include <QFile>
 #include <QProcess>
-#include <QTemporaryDir>
 #include <QTest>
 #include <array>
 #include <atomic>
@@ -14,6 +13,7 @@
 
 #include "sensors/adapters/taken_log.h"
 #include "unit/history/legacy_store.h"
+#include "unit/history/scratch_folder.h"
 #include "unit/sensors/store_files.h"
 
 using namespace cohort;
@@ -94,7 +94,7 @@ std::set<int> forwarded_after(const fs::path& path, const NamedReading& mark) {
 class TstStoreConversion : public QObject {
   Q_OBJECT
  private:
-  std::optional<QTemporaryDir> folder_;
+  std::optional<ScratchFolder> folder_;
   fs::path root_;
   fs::path path_;
 
