@@ -119,7 +119,7 @@ HistoryPlant::HistoryPlant(std::uint32_t level) : group_(level) {
     own.options.monotonic_now = [this] { return MonotonicTime(Duration(now_ns_)); };
     own.options.maintenance_interval = seconds(3'600);  // Real time must not matter.
     own.options.on_work = [&own](StoreWork work) {
-      if (work != StoreWork::kNothing && --own.works_to_snapshot == 0) take_snapshot(own.options);
+      if (work == own.snapshot_work && --own.works_to_snapshot == 0) take_snapshot(own.options);
     };
     own.options.log = [&own](std::string_view text) {
       const std::scoped_lock lock(own.log_mutex);
@@ -147,7 +147,7 @@ void HistoryPlant::start(std::uint16_t site) {
   group_.open(site, *own.synchronous_store, own.options.wall_now);
 }
 
-void HistoryPlant::stop(std::uint16_t site) {
+bool HistoryPlant::stop(std::uint16_t site) {
   Host& own = host(site);
   for (const std::string& line : group_.members.at(site)->said) own.options.log(line);
   own.options.log("-- stopped");
@@ -155,9 +155,10 @@ void HistoryPlant::stop(std::uint16_t site) {
   own.synchronous_store.reset();
   own.store.reset();
   own.works_to_snapshot = 0;
-  if (!fs::exists(snapshot_folder(own.options))) return;
+  if (!fs::exists(snapshot_folder(own.options))) return false;
   fs::remove_all(store_folder(own.options.path));
   fs::rename(snapshot_folder(own.options), store_folder(own.options.path));
+  return true;
 }
 
 void HistoryPlant::replace_disk(std::uint16_t site) {

@@ -37,11 +37,14 @@ class HistoryPlant {
   /// Returns the options for the site's next start.
   SqliteOptions& options(std::uint16_t site) { return host(site).options; }
   void start(std::uint16_t site);
-  /// Stops the member. If a snapshot has been taken, the store's files revert to it.
-  void stop(std::uint16_t site);
-  /// Makes the writer copy the store's files as it begins its n-th work from now. They are what a
-  /// kill at that moment would leave.
-  void schedule_snapshot(std::uint16_t site, int works) { host(site).works_to_snapshot = works; }
+  /// Stops the member. If a snapshot has been taken, reverts the store to it and returns true.
+  bool stop(std::uint16_t site);
+  /// Makes the writer copy the store's files as it begins that work for the n-th time from now.
+  /// They are what a kill at that moment would leave.
+  void schedule_snapshot(std::uint16_t site, StoreWork work, int nth) {
+    host(site).snapshot_work = work;
+    host(site).works_to_snapshot = nth;
+  }
   /// Deletes the store. Requires: the member is stopped.
   void replace_disk(std::uint16_t site);
   bool is_running(std::uint16_t site) const { return group_.members.contains(site); }
@@ -92,6 +95,7 @@ class HistoryPlant {
   struct Host {
     SqliteOptions options;
     std::atomic<std::int64_t> clock_error_ns = 0;
+    std::atomic<StoreWork> snapshot_work = StoreWork::kNothing;
     std::atomic<int> works_to_snapshot = 0;
     std::mutex log_mutex;
     std::string log;

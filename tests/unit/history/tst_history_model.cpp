@@ -271,15 +271,20 @@ class Scenario {
   }
 
   void stop(std::uint16_t site) {
-    plant_.stop(site);
+    if (plant_.stop(site)) count("kills");
     plant_.run(millis(300));  // The others take over its stations.
   }
 
   void take_down(std::uint16_t site) {
     const std::string where = fmt::format("at site {}", site);
-    if (random_.chance(0.6)) {
-      count("kills", where);
-      plant_.schedule_snapshot(site, static_cast<int>(between(1, 12)));
+    if (random_.chance(0.7)) {
+      const StoreWork work =
+          pick(std::array{StoreWork::kAppending, StoreWork::kSealing, StoreWork::kCommitting,
+                          StoreWork::kCommitting, StoreWork::kExpiring, StoreWork::kWithdrawing});
+      note(fmt::format("snapshot of work {} {}", static_cast<int>(work), where));
+      plant_.schedule_snapshot(
+          site, work, work == StoreWork::kAppending ? static_cast<int>(between(1, 12)) : 1);
+      if (work == StoreWork::kWithdrawing) withdraw();
       change_history();
     }
     note("stopped " + where);
