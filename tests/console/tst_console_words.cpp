@@ -163,6 +163,8 @@ QList<Posting> hostSamples() {
           {"site.path-up", path, "Network path 2 from alpha to gamma is restored"},
           {"sensors.disk", of(3).set("set", true).set("reason", "it is full"),
            "gamma cannot store readings: it is full"},
+          {"history.retention", of(3).set("class", "record").set("set", false),
+           "gamma has enough space for its record again"},
           {"audit.not-kept", of(3).set("reason", "it is full"),
            "gamma cannot write the audit trail: it is full"},
           {"audit.kept", of(3), "gamma is writing the audit trail again"},
