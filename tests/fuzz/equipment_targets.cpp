@@ -128,8 +128,9 @@ Target sensor_protocol() {
 Target sensor_copies() {
   using namespace sensors;
   const SensorInfo flow{"Ma.flow", "Ma", "flow", "l/min"};
-  const std::vector<Reading> readings{{.time = {5}, .value = 1.5}, {.time = {kHourNs}, .value = 2}};
-  const Event record = statistics_record({"run", "Ma"}, flow.name, {1, {}});
+  const std::vector<sensors::Reading> readings{{.time = {5}, .value = 1.5},
+                                               {.time = {kHourNs}, .value = 2}};
+  const sensors::Event record = statistics_record({"run", "Ma"}, flow.name, {1, {}});
   const CopyPage page{
       {{flow, make_chunks(digest_seed(flow.name), readings)}}, {record}, CopyQuery{}};
   MemberDigest digest;
