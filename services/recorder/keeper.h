@@ -25,7 +25,7 @@ struct RecordRetention {
 };
 
 /// Name of the file with the archived notes and the retention clock.
-inline constexpr const char* kNotesFile = "notes.pack";
+inline constexpr char kNotesFile[] = "notes.pack";
 
 class RecordKeeper {
  public:
