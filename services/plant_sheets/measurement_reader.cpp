@@ -130,6 +130,20 @@ class LimitReader {
     set_limit(planned_.quantity.high, target + width, column);
   }
 
+  void read_uneven(Column column, const UnevenTolerance& parts) {
+    planned_.target = value(column, parts.target);
+    if (parts.above.contains('%') || parts.below.contains('%')) {
+      return sheet_.error(row_, column,
+                          "an uneven tolerance cannot be a percentage; write the limits, such as "
+                          "'95 to 110'");
+    }
+    const auto above = value(column, parts.above);
+    const auto below = value(column, parts.below);
+    if (!planned_.target || !above || !below) return;
+    set_limit(planned_.quantity.low, *planned_.target - *below, column);
+    set_limit(planned_.quantity.high, *planned_.target + *above, column);
+  }
+
   void read_spec(Column column, std::string_view text) {
     if (const auto [at, size] = find_tolerance_mark(text); size > 0) {
       if (at > 0) planned_.target = value(column, text.substr(0, at));
@@ -144,6 +158,8 @@ class LimitReader {
                               "otherwise write the target before it");
       }
       apply_tolerance(tolerance, column);
+    } else if (const auto uneven = split_uneven_tolerance(text)) {
+      read_uneven(column, *uneven);
     } else if (text.starts_with('<')) {
       set_limit(planned_.quantity.high, value(column, text.substr(1)), column);
     } else if (text.starts_with('>')) {
@@ -200,23 +216,28 @@ std::string read_parameter_name(const FlowSheet& sheet, const table::Row& row,
   return name;
 }
 
-/// Finds the count in a sampling plan such as "2 wafers x 5 sites", in either of the two columns.
-std::optional<int> find_sample_count(const FlowSheet& sheet, const table::Row& row,
-                                     std::initializer_list<std::string_view> nouns, int max) {
-  for (const Column column : {Column::kWafers, Column::kSites}) {
-    const std::vector<std::string> words = words_of(sheet.text(row, column));
-    for (std::size_t i = 0; i + 1 < words.size(); ++i) {
-      if (!table::is_one_of(words[i + 1], nouns)) continue;
-      const auto number = table::parse_integer(words[i], table::DecimalMark::kPoint);
-      if (number && number->value >= 1 && number->value <= max) {
-        return static_cast<int>(number->value);
-      }
-    }
+/// Finds the number before one of `nouns`.
+std::optional<int> find_count(std::string_view text, std::initializer_list<std::string_view> nouns,
+                              int max) {
+  const std::vector<std::string> words = words_of(text);
+  for (std::size_t i = 0; i + 1 < words.size(); ++i) {
+    if (!table::is_one_of(words[i + 1], nouns)) continue;
+    const auto number = table::parse_integer(words[i], table::DecimalMark::kPoint);
+    if (number && number->value >= 1 && number->value <= max)
+      return static_cast<int>(number->value);
   }
   return std::nullopt;
 }
 
-void read_sample(const FlowSheet& sheet, const table::Row& row, PlannedMeasurement& planned) {
+/// Finds the count in a sampling plan such as "2 wafers x 5 sites", in either of the two columns.
+std::optional<int> find_sample_count(const FlowSheet& sheet, const table::Row& row,
+                                     std::initializer_list<std::string_view> nouns, int max) {
+  const auto count = find_count(sheet.text(row, Column::kWafers), nouns, max);
+  return count ? count : find_count(sheet.text(row, Column::kSites), nouns, max);
+}
+
+void read_sample(const FlowSheet& sheet, const table::Row& row, std::string_view instructions,
+                 PlannedMeasurement& planned) {
   namespace limits = stations::limits;
   auto wafers =
       find_sample_count(sheet, row, {"wafer", "wafers", "wfr", "wfrs"}, limits::kMaxSampledWafers);
@@ -237,6 +258,10 @@ void read_sample(const FlowSheet& sheet, const table::Row& row, PlannedMeasureme
   }
   if (!sites && is_count(Column::kSites)) {
     sites = sheet.count(row, Column::kSites, 1, limits::kMaxTypedSites);
+  }
+  if (!sites && planned.quantity.unit != stations::kPassFailUnit) {
+    sites = find_count(instructions, {"sites"}, limits::kMaxTypedSites);
+    if (sites) sheet.log().note_row(sheet.name(), row.line, "Sites is taken from the instructions");
   }
   planned.wafers = static_cast<std::uint8_t>(wafers.value_or(1));
   planned.sites = static_cast<std::uint16_t>(sites.value_or(1));
@@ -267,7 +292,8 @@ void add_quantity(const FlowSheet& sheet, const table::Row& row, std::string_vie
   const bool has_limits = !part.limits.empty() ||
                           has_limit_cell(sheet, row, {kLsl, kUsl, kTolerance}) ||
                           (column != kTarget && has_limit_cell(sheet, row, {kTarget}));
-  const bool is_visual = !part.name.empty() || compact(name).contains("visual");
+  const bool is_visual =
+      !asks_only_for_value(part.name) && (!part.name.empty() || compact(name).contains("visual"));
   if (is_verdict(quantity.unit) || is_verdict(sheet.cell(row, kSpec)) ||
       is_verdict(sheet.cell(row, kTarget)) || (is_visual && !has_limits)) {
     quantity = {quantity.name, std::string(stations::kPassFailUnit), stations::kPass,
@@ -279,7 +305,7 @@ void add_quantity(const FlowSheet& sheet, const table::Row& row, std::string_vie
     quantity.high = Measurement::kNoLimit;
     LimitReader(sheet, row, planned).read(column, part.limits);
   }
-  read_sample(sheet, row, planned);
+  read_sample(sheet, row, step.spec.instructions, planned);
   step.spec.measures.push_back(std::move(planned));
   if (!check_step_spec(sheet, row, step.spec)) step.spec.measures.pop_back();
 }
@@ -293,7 +319,7 @@ std::string derive_parameter_name(const FlowSheet& sheet, const table::Row& row,
              return other.quantity.name == name;
            });
   };
-  if (fits(part.name)) return part.name;
+  if (fits(part.name) && !asks_only_for_value(part.name)) return part.name;
   sheet.log().note_row(sheet.name(), row.line,
                        "the measurement has no name, so it gets its step's title or a number");
   const std::string title = single_line(sheet.cell(row, Column::kTitle));

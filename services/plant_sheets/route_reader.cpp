@@ -359,6 +359,17 @@ class RouteReader {
       instructions += (instructions.empty() ? "" : "\n") + text;
     }
     std::erase(instructions, '\r');
+    const std::vector<std::string> words = words_of(instructions);
+    const auto is_time_limit = [](const std::string& word, const std::string& next) {
+      return word == "within" && table::is_digit(next.front());
+    };
+    if (std::ranges::adjacent_find(words, is_time_limit) != words.end() &&
+        sheet_.text(row, Column::kMaxWaitBefore).empty() &&
+        sheet_.text(row, Column::kMaxWaitAfter).empty()) {
+      log_.warn_row(sheet_.name(), row.line,
+                    "a limit in the instructions ('within ...') is shown but not enforced; for a "
+                    "queue time, add a column MaxWaitBefore or MaxWaitAfter");
+    }
   }
 
   const FlowSheet& sheet_;

@@ -98,7 +98,8 @@ bool states_limits(const SpecPart& part) {
   const bool is_date = std::ranges::count(limits, '-') > 1 && starts_with_number(limits) &&
                        limits.find_first_not_of("0123456789-T: ") == std::string::npos;
   return !is_date && (limits.starts_with('<') || limits.starts_with('>') ||
-                      find_tolerance_mark(limits).second > 0 || find_range_mark(limits).second > 0);
+                      find_tolerance_mark(limits).second > 0 ||
+                      find_range_mark(limits).second > 0 || split_uneven_tolerance(limits));
 }
 
 }  // namespace
@@ -106,6 +107,35 @@ bool states_limits(const SpecPart& part) {
 bool is_verdict(std::string_view text) {
   return table::is_one_of(
       compact(text), {"passfail", "pf", "oknok", "okng", "gonogo", "yesno", "yn", "pass", "ok"});
+}
+
+bool asks_only_for_value(std::string_view text) {
+  return table::is_one_of(compact(text), {"record", "recordonly", "recordvalue", "report", "log",
+                                          "monitor", "monitoronly", "info", "infoonly", "fyi",
+                                          "forinfo", "forinformation", "measure", "tbd"});
+}
+
+std::optional<UnevenTolerance> split_uneven_tolerance(std::string_view text) {
+  // A sign counts if it starts a number and is neither an exponent's nor a unit's, as in "cm-2".
+  const auto find_sign = [text](char sign) {
+    for (std::size_t at = 1; at + 1 < text.size(); ++at) {
+      const char before = text[at - 1];
+      const bool is_separate = before == ' ' || before == '/' || table::is_digit(before);
+      if (text[at] == sign && is_separate && starts_with_number(text.substr(at))) return at;
+    }
+    return std::string_view::npos;
+  };
+  const std::size_t plus = find_sign('+');
+  const std::size_t minus = find_sign('-');
+  if (plus == std::string_view::npos || minus == std::string_view::npos) return std::nullopt;
+  const auto [first, second] = std::minmax(plus, minus);
+  const std::string_view target = table::trimmed(text.substr(0, first));
+  std::string_view left = text.substr(first + 1, second - first - 1);
+  left = left.substr(0, left.find_last_not_of(" /") + 1);
+  const std::string_view right = text.substr(second + 1);
+  if (!starts_with_number(target)) return std::nullopt;
+  return first == plus ? UnevenTolerance{target, left, right}
+                       : UnevenTolerance{target, right, left};
 }
 
 Mark find_tolerance_mark(std::string_view text) {

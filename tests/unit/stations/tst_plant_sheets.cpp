@@ -458,6 +458,10 @@ class PlantSheetsTest : public QObject {
     add("45 ± 5 %RH", "Etch 40 50 %RH;");
     add("Overlay ±0.25 um", "Overlay -0.25 0.25 um;");
     add("Uniformity ±3%", "Uniformity -3 3 %;");
+    add("120 +10/-5 um", "Etch 115 130 um;");
+    add("Depth 2 um -0.1 +0.3", "Depth 1.9 2.3 um;");
+    add("-0.5 to +0.5 V", "Etch -0.5 0.5 V;");
+    add("record", "Etch -inf inf ;");
     add("0.5 um max", "Etch -inf 0.5 um;");
     add("Yield at least 80 %", "Yield 80 inf %;");
     add("≤ 20 adders @ 0.2 um", "Etch -inf 20 adders;");
@@ -479,6 +483,15 @@ class PlantSheetsTest : public QObject {
                         each.high_limit() ? QString::number(each.high) : "inf", each.unit.c_str());
     }
     QTEST(found, "measurements");
+  }
+
+  void finds_rules_in_the_instructions() {
+    const SheetOutcome line = convert_files(
+        {{"flow.csv",
+          "Op,Tool,Instructions,Spec\n1,A,Map 5 sites,Tox < 9\n2,B,Coat within 2 h,\n"}});
+    VERIFY_CONVERTED(line);
+    QCOMPARE(int{line.spec(1).measures.at(0).sites}, 5);
+    VERIFY_MENTIONS(line.warnings, "not enforced");
   }
 
   void reads_two_header_rows_and_an_untidy_route() {
