@@ -69,6 +69,12 @@ ClassUsage StoreWriter::usage(DataClass which) const {
     if (info.total.items() > 0)
       first_hour = std::min(info.first_hour, first_hour.value_or(info.first_hour));
   }
+  // Pending readings count with the size that they will probably have as chunks.
+  const std::uint64_t sealed = all.items() - total(pending).items();
+  if (which == DataClass::kReadings && sealed > 0) {
+    usage.bytes = static_cast<std::int64_t>(static_cast<double>(usage.bytes) *
+                                            static_cast<double>(all.items()) / static_cast<double>(sealed));
+  }
   usage.items = static_cast<std::int64_t>(all.items());
   usage.oldest = start_of_hour(first_hour.value_or(0));
   usage.lifetime_sum = all.sum + state_.horizons[which].expired_sum;
