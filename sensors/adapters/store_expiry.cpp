@@ -72,8 +72,9 @@ ClassUsage StoreWriter::usage(DataClass which) const {
   // Pending readings count with the size that they will probably have as chunks.
   const std::uint64_t sealed = all.items() - total(pending).items();
   if (which == DataClass::kReadings && sealed > 0) {
-    usage.bytes = static_cast<std::int64_t>(static_cast<double>(usage.bytes) *
-                                            static_cast<double>(all.items()) / static_cast<double>(sealed));
+    usage.bytes =
+        static_cast<std::int64_t>(static_cast<double>(usage.bytes) *
+                                  static_cast<double>(all.items()) / static_cast<double>(sealed));
   }
   usage.items = static_cast<std::int64_t>(all.items());
   usage.oldest = start_of_hour(first_hour.value_or(0));

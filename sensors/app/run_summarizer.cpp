@@ -87,7 +87,7 @@ task::Task<Result<void>> RunSummarizer::summarize(std::int64_t hour,
     const auto own_sensors = sensors.find(station);
     if (own_sensors == sensors.end()) continue;
     for (const SensorId sensor : own_sensors->second) {
-      auto update = update_statistics(store_, sensor, own_runs, pending);
+      auto update = update_statistics(store_, sensor, own_runs, pending, handlers_.last_import());
       if (!update) co_return std::unexpected(update.error());
       if (update->has_pending_runs) change = 0;
       for (Event& record : update->records) {
@@ -112,9 +112,9 @@ task::Task<Result<void>> RunSummarizer::summarize(std::int64_t hour,
   co_return Result<void>{};
 }
 
-void RunSummarizer::invalidate(const Withdrawal& withdrawal) {
+void RunSummarizer::invalidate(const Withdrawal& withdrawal, std::int64_t import) {
   for (const ReadingRange& range : withdrawal.stretches) {
-    auto records = invalidate_statistics(store_, range);
+    auto records = invalidate_statistics(store_, range, import);
     if (records) {
       std::ranges::move(*records, std::back_inserter(invalidated_));
     } else {

@@ -19,6 +19,7 @@ class RunSummarizer {
     std::function<bool()> is_whole;
     std::function<bool()> is_oldest;
     std::function<WallTime()> wall_now;
+    std::function<std::int64_t()> last_import;
     std::function<void(std::string_view)> log;
   };
   /// Time for which an hour must be unchanged. Members other than the oldest wait longer, so that
@@ -39,7 +40,7 @@ class RunSummarizer {
   /// Stores a delivered StatisticsBatch. Errors: kIo, kCorrupt: the store is broken.
   Result<void> store(const client::Delivery& delivery);
   /// Marks the statistics of expired runs as incomplete if they include withdrawn readings.
-  void invalidate(const Withdrawal& withdrawal);
+  void invalidate(const Withdrawal& withdrawal, std::int64_t import);
 
  private:
   struct Hour {

@@ -45,6 +45,7 @@ SensorService::SensorService(client::Process& process, Options options, Store& s
                   {.is_whole = [this] { return is_whole_; },
                    .is_oldest = [this] { return member_.oldest(); },
                    .wall_now = [this] { return options_.member.wall_now(); },
+                   .last_import = [this] { return book_.last_import(); },
                    .log = [this](std::string_view text) { member_.log(text); }}),
       seal_(services::operators::Seal::hashed(options_.member.credentials)),
       book_(store, intake_, [this](const Error& error) { check(std::unexpected(error)); }),
@@ -240,7 +241,9 @@ void SensorService::look_at_shares() {
 client::Message SensorService::change(const client::Message& request) {
   const std::int64_t withdrawn = store_.withdrawn();
   client::Message answer = book_.change(request);
-  if (store_.withdrawn() != withdrawn) summarizer_.invalidate(book_.last_withdrawal());
+  if (store_.withdrawn() != withdrawn) {
+    summarizer_.invalidate(book_.last_withdrawal(), request.integer("import"));
+  }
   return answer;
 }
 

@@ -35,6 +35,10 @@ class CatalogueBook {
 
   /// The number of the last withdrawal of readings.
   std::int64_t withdrawn() const { return withdrawals_.newest(); }
+  /// Returns the number of the latest import that has one, or zero.
+  std::int64_t last_import() const {
+    return withdrawals_.imports().empty() ? 0 : withdrawals_.imports().back().number;
+  }
   /// Requires: withdrawn() is not zero.
   const Withdrawal& last_withdrawal() const { return withdrawals_.made().back(); }
   /// Returns true once an import has been withdrawn with feature::kSensorRemoval. Until then,

@@ -17,7 +17,10 @@ constexpr int kMaxSkippedRecords = 200;
 
 struct PackedSummary {
   RunSummary summary;
-  static void pack(auto& io, auto& x) { io(x.summary), RunSummary::pack_details(io, x.summary); }
+  std::int64_t last_import = 0;
+  static void pack(auto& io, auto& x) {
+    io(x.last_import, x.summary), RunSummary::pack_details(io, x.summary);
+  }
 };
 
 std::optional<StoredStatistics> decode_statistics(const Event& record) {
@@ -25,7 +28,8 @@ std::optional<StoredStatistics> decode_statistics(const Event& record) {
   auto packed = wire::unpack<PackedSummary>(bytes);
   const double version = record.value.value_or(0);
   if (!packed || !(version >= 1 && version < 1e15)) return std::nullopt;
-  return StoredStatistics{static_cast<std::int64_t>(version), std::move(packed->summary)};
+  return StoredStatistics{static_cast<std::int64_t>(version), std::move(packed->summary),
+                          packed->last_import};
 }
 
 /// Orders the versions of a run. Members that publish the same version at once can differ.
@@ -47,7 +51,7 @@ bool replaces(const RunSummary& computed, const std::optional<StoredStatistics>&
 
 Event statistics_record(const Run& run, const std::string& sensor,
                         const StoredStatistics& statistics) {
-  const Bytes bytes = wire::pack(PackedSummary{statistics.summary});
+  const Bytes bytes = wire::pack(PackedSummary{statistics.summary, statistics.last_import});
   return {.from = run.from,
           .to = run.to,
           .kind = kRunStatistics,
@@ -93,7 +97,8 @@ Result<std::vector<std::optional<StoredStatistics>>> read_statistics(const Store
 }
 
 Result<StatisticsUpdate> update_statistics(const StoreView& store, SensorId sensor,
-                                           std::span<const Run> runs, PendingRuns pending) {
+                                           std::span<const Run> runs, PendingRuns pending,
+                                           std::int64_t last_import) {
   const std::string name = store.state(sensor).info.name;
   const auto stored = read_statistics(store, name, runs);
   if (!stored) return std::unexpected(stored.error());
@@ -120,15 +125,16 @@ Result<StatisticsUpdate> update_statistics(const StoreView& store, SensorId sens
       const std::optional<StoredStatistics>& old = (*stored)[index];
       if (!replaces(summary, old)) continue;
       summary.is_expired = false;
-      update.records.push_back(
-          statistics_record(runs[index], name, {old ? old->version + 1 : 1, std::move(summary)}));
+      update.records.push_back(statistics_record(
+          runs[index], name, {old ? old->version + 1 : 1, std::move(summary), last_import}));
     }
   }
   return update;
 }
 
 Result<std::vector<Event>> invalidate_statistics(const StoreView& store,
-                                                 const ReadingRange& withdrawn) {
+                                                 const ReadingRange& withdrawn,
+                                                 std::int64_t import) {
   const WallTime horizon = store.complete_from(DataClass::kReadings);
   std::vector<Event> records;
   if (horizon.ns == 0) return records;
@@ -147,7 +153,7 @@ Result<std::vector<Event>> invalidate_statistics(const StoreView& store,
   for (auto& [key, statistics] : latest) {
     const auto& [from, to, station, name] = key;
     RunSummary& summary = statistics.summary;
-    if (summary.overall.count == 0) continue;
+    if (summary.overall.count == 0 || statistics.last_import < import) continue;
     if (withdrawn.holds(from) && withdrawn.holds(to)) {
       summary.overall = {};
       summary.bad = 0;

@@ -16,6 +16,8 @@ namespace cohort::sensors {
 struct StoredStatistics {
   std::int64_t version = 0;  ///< Starts at 1, and grows after late or withdrawn readings.
   RunSummary summary;        ///< Without a trace.
+  /// Number of the latest import when they were computed. They include nothing from later ones.
+  std::int64_t last_import = 0;
 };
 
 /// Returns the record for Store::append_event(). `sensor` is a storage name.
@@ -40,12 +42,15 @@ enum class PendingRuns : bool { kSkip, kMarkIncomplete };
 /// Statistics are never replaced from readings that have partly expired or are corrupt. A run with
 /// more than limits::kReadingsVisited readings gets none. Errors: those of the store.
 Result<StatisticsUpdate> update_statistics(const StoreView& store, SensorId sensor,
-                                           std::span<const Run> runs, PendingRuns pending);
+                                           std::span<const Run> runs, PendingRuns pending,
+                                           std::int64_t last_import = 0);
 
 /// Returns incomplete versions of the statistics that include withdrawn readings and can no longer
-/// be computed, because their runs start before the horizon. Errors: those of the store.
+/// be computed, because their runs start before the horizon. `import` is the withdrawn import, or
+/// zero for a withdrawal by time. Errors: those of the store.
 Result<std::vector<Event>> invalidate_statistics(const StoreView& store,
-                                                 const ReadingRange& withdrawn);
+                                                 const ReadingRange& withdrawn,
+                                                 std::int64_t import);
 
 /// An ABCAST with records to store. Requires feature::kLongHistory.
 struct StatisticsBatch {

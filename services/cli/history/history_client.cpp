@@ -202,9 +202,9 @@ task::Task<void> note_corrections(Context context, std::vector<std::string> sens
         return std::ranges::find(sensors, event.sensor) != sensors.end();
       });
   if (corrected == 0) co_return;
-  context.printer->problem(count_text(corrected, "reading has a correction but is",
-                                      "readings have corrections but are") +
-                           " shown uncorrected; see cohort history events --kind correction");
+  context.printer->problem(count_text(corrected, "correction applies", "corrections apply") +
+                           " to this period, but readings are shown uncorrected; see cohort "
+                           "history events --kind correction");
 }
 
 CLI::App* add_history_command(CLI::App& history, Invocation& invocation, const std::string& name,

@@ -9,6 +9,7 @@
 #include "sensors/adapters/sqlite_store.h"
 #include "sensors/runs/comparison.h"
 #include "sensors/runs/run_record.h"
+#include "sensors/runs/stored_statistics.h"
 #include "sensors/store/memory_store.h"
 
 namespace cohort::sensors {
@@ -183,6 +184,21 @@ class TstRunComparison : public QObject {
     fixture.add(12);
     QCOMPARE(fixture.score().verdict, Verdict::kNormal);
     QCOMPARE(*fixture.score().distance, 2.0);
+  }
+
+  void withdrawnImport_invalidatesOnlyStatisticsThatMayIncludeIt() {
+    RunFixture fixture;
+    fixture.add(10);
+    const auto update =
+        update_statistics(fixture.store, fixture.sensor, fixture.runs, PendingRuns::kSkip, 3)
+            .value();
+    fixture.store.append_event(update.records.at(0)).value();
+    const Run& run = fixture.runs.front();
+    fixture.store.adopt_horizon(DataClass::kReadings, run.to, 0);
+    const ReadingRange range{update.records.at(0).sensor, run.from, run.to};
+    QCOMPARE(invalidate_statistics(fixture.store, range, 0).value().size(), 1U);
+    QCOMPARE(invalidate_statistics(fixture.store, range, 3).value().size(), 1U);
+    QVERIFY(invalidate_statistics(fixture.store, range, 4).value().empty());
   }
 
   void constantSensor_neverFlagsARun() {
