@@ -113,7 +113,7 @@ class TstConsoleHosts : public QObject {
 
  private slots:
   void hostFacts_showTheDaysThatFit() {
-    const auto facts = hostFacts(*plantWith({}), 3, Zone(), kStartMs);
+    const auto facts = hostFacts(*plantWith(HostAbsence()), 3, Zone::kUtc, kStartMs);
     QVERIFY(facts.contains(
         std::pair(QStringLiteral("Readings"),
                   QStringLiteral("350 MB of 2.0 GB, 61 days fit, minimum 90 days"))));
