@@ -1,6 +1,7 @@
 /// What the store's writer publishes for queries. Private to this folder.
 #pragma once
 
+#include <algorithm>
 #include <memory>
 #include <mutex>
 #include <vector>
@@ -9,7 +10,16 @@
 
 namespace cohort::sensors {
 
-inline constexpr const char* kCorruptReason = "part of the sensor store is corrupt";
+/// Returns the gap that stands for corrupt readings. Like any gap, it starts before the first
+/// missing reading and ends after the last.
+inline Event damage_gap(const SensorRange& lost, const SensorInfo& sensor) {
+  return {.from = {std::max<std::int64_t>(lost.from.ns - 1, 0)},
+          .to = {std::min(lost.to.ns + 1, limits::kTimeNs)},
+          .kind = EventKind::kGap,
+          .station = sensor.station,
+          .sensor = sensor.name,
+          .text = "part of the sensor store is corrupt"};
+}
 
 struct SharedSensor {
   SensorState state;          ///< Without SensorState::info.

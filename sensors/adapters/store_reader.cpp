@@ -76,9 +76,7 @@ std::vector<Event> damage_gaps(const std::set<SensorRange>& ranges, std::optiona
   for (const SensorRange& range : ranges) {
     const SensorId sensor = range.sensor.value != 0 ? range.sensor : only.value_or(SensorId());
     if (sensor.value == 0 || sensor != only.value_or(sensor)) continue;
-    const SensorInfo& info = infos.at(index_of(sensor));
-    gaps.push_back(
-        {range.from, range.to, EventKind::kGap, info.station, info.name, {}, kCorruptReason});
+    gaps.push_back(damage_gap(range, infos.at(index_of(sensor))));
   }
   return gaps;
 }

@@ -191,9 +191,7 @@ Result<void> StoreWriter::resolve_damage(std::int64_t last, bool is_repaired) {
   std::vector<Change> gaps;
   for (const auto& [id, range] : shared_->damage) {
     if (id > last || is_repaired) continue;
-    const SensorInfo& info = at(range.sensor).row.info;
-    Event gap{range.from, range.to, EventKind::kGap, info.station, info.name, {}, kCorruptReason};
-    gaps.emplace_back(EventChange{range.sensor, std::move(gap)});
+    gaps.emplace_back(EventChange{range.sensor, damage_gap(range, at(range.sensor).row.info)});
   }
   log(is_repaired ? "the corrupt data has been fetched from another member"
                   : "no other member has the corrupt data; it is marked as a gap");

@@ -233,7 +233,7 @@ class TstSensorStore : public QObject {
     QCOMPARE(all_readings(*store, id).size(), std::size_t{200});
     const auto gaps = store->gaps(id, WallTime{0}, WallTime{300}, 5).value();
     QCOMPARE(gaps.size(), std::size_t{1});
-    QVERIFY(gaps[0].from.ns == 100 && gaps[0].to.ns == 199);
+    QVERIFY(gaps[0].from.ns == 99 && gaps[0].to.ns == 200);
     store->append(id, reading(150, 7)).value();  // Another member may supply the reading again.
     store->flush().value();
     QCOMPARE(all_readings(*store, id).size(), std::size_t{201});
