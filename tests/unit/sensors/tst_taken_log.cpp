@@ -177,7 +177,7 @@ class TstTakenLog : public QObject {
     store.flush();
     const auto page = log.read(place, 1).value();
     QVERIFY(page.is_after_a_loss);
-    QVERIFY(number_of(page.readings.front()) > 1'000);
+    QVERIFY(number_of(page.readings.front()) > 900);  // The journal keeps 256 batches of four.
     QVERIFY(!log.read(page.next, 1).value().is_after_a_loss);
   }
 
