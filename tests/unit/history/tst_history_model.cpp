@@ -434,7 +434,8 @@ class Scenario {
     };
     // Readings count towards the limit once they are sealed.
     const auto sealed = usage.items - static_cast<std::int64_t>(plant_.options(site).sealed_at);
-    if (exceeds(sealed, limits.max_items, 1) || exceeds(usage.bytes, limits.max_bytes, 1)) {
+    const std::int64_t sealed_bytes = sealed > 0 ? usage.bytes * sealed / usage.items : 0;
+    if (exceeds(sealed, limits.max_items, 1) || exceeds(sealed_bytes, limits.max_bytes, 1)) {
       expect(site, fmt::format("{} items in {} bytes exceed a limit", usage.items, usage.bytes));
     }
     if (usage.complete_from > plant_.now()) expect(site, "the horizon is in the future");
