@@ -9,6 +9,7 @@ namespace cohort::console {
 
 PlantLegend::PlantLegend(QWidget* parent) : QWidget(parent) {
   setAccessibleName(tr("Plant map legend"));
+  setToolTip(tr("An arrow on a tile points to the next lot and its estimated start."));
   setFixedHeight(kRowHeight);
   setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
 }
@@ -20,7 +21,7 @@ void PlantLegend::setLotsPerBrick(int lots) {
 }
 
 QSize PlantLegend::sizeHint() const {
-  return QSize(720, kRowHeight);
+  return QSize(560, kRowHeight);
 }
 
 void PlantLegend::paintEvent(QPaintEvent*) {
@@ -59,7 +60,6 @@ void PlantLegend::paintEvent(QPaintEvent*) {
   painter.drawRect(QRect(x, 9, 15, 4));
   x += 21;
   word(tr("on hold"));
-  word(tr("→ next lot, est. start"));
 }
 
 }  // namespace cohort::console
