@@ -31,7 +31,7 @@ StoreUsage legacy_usage(StoreUsage room, const PerClass<ClassUsage>& usage) {
       readings.items >= kMinReadingsForAverage && readings.bytes >= readings.items / 10
           ? static_cast<double>(readings.bytes) / static_cast<double>(readings.items)
           : kTypicalReadingBytes;
-  room.bytes = readings.bytes + usage.results.bytes;
+  room.bytes += readings.bytes + usage.results.bytes;
   room.readings_kept =
       static_cast<std::int64_t>(static_cast<double>(readings.limits.max_bytes) / reading_bytes);
   const std::int64_t max_items = readings.limits.max_items;

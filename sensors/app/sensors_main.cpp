@@ -104,10 +104,16 @@ Result<std::unique_ptr<SqliteStore>> open_store(client::Host& host, Program& pro
 }
 
 /// Returns the free space on the store's disk. The service fills in the other fields.
-sensors::StoreUsage free_space_of(const std::filesystem::path& file) {
+sensors::StoreUsage disk_usage_of(const std::filesystem::path& file) {
   std::error_code error;
   const std::filesystem::space_info disk = std::filesystem::space(file.parent_path(), error);
-  return {.free_bytes = error ? 0 : static_cast<std::int64_t>(disk.available)};
+  sensors::StoreUsage room{.free_bytes = error ? 0 : static_cast<std::int64_t>(disk.available)};
+  // The service adds the size of the volumes, which the store knows without listing them.
+  for (const char* const name : {"catalogue.db", "catalogue.db-wal"}) {
+    const auto bytes = std::filesystem::file_size(sensors::store_folder(file) / name, error);
+    if (!error) room.bytes += static_cast<std::int64_t>(bytes);
+  }
+  return room;
 }
 
 Result<Collector::Sources> sources_of(const client::Host& host) {
@@ -151,7 +157,7 @@ client::Made<SensorService> make(client::Host& host, Program& program) {
     return trouble ? trouble->text : std::string();
   };
   options.room = [file = sensors::store_file(host.plant(), host.site().number)] {
-    return free_space_of(file);
+    return disk_usage_of(file);
   };
   options.on_stations = [&program](const std::set<std::string>& names) {
     program.collector->collect(names);

@@ -2,10 +2,10 @@
 import fnmatch
 import tomllib
 
-from compare import ANY
+from compare import ANY, shape
 
 COMMON_KEYS = {"release", "question", "field", "kind", "reason"}
-KEYS_BY_KIND = {"text": COMMON_KEYS, "corrected": COMMON_KEYS | {"was", "now"}}
+KEYS_BY_KIND = {"text": COMMON_KEYS, "storage": COMMON_KEYS, "corrected": COMMON_KEYS | {"was", "now"}}
 
 
 def parse_exceptions(text, releases):
@@ -31,6 +31,8 @@ def amend(value, path, exception):
         return {**value, path[0]: amend(value[path[0]], path[1:], exception)} if has_field else value
     if exception["kind"] == "text":
         return {ANY: "str"} if isinstance(value, str) else value
+    if exception["kind"] == "storage":
+        return shape(value)
     return exception["now"] if value == exception["was"] else value
 
 
