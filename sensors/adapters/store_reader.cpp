@@ -159,10 +159,10 @@ class StoreReader::Cursor {
     if (info.last_chunk == 0 || !info.period.overlaps(range_.from, range_.to)) return {};
     const auto volume = cache_.open(info);
     if (!volume) return skip_volume(shared_, info, volume.error());
-    auto places = (*volume)->find(range_, with_);
+    const auto places = (*volume)->find(range_, with_);
     if (!places) return skip_volume(shared_, info, places.error());
-    for (ChunkPlace& place : *places) {
-      if (place.id <= info.last_chunk) parts_.push_back({std::move(place), &info, *volume});
+    for (const ChunkPlace& place : *places) {
+      if (place.id <= info.last_chunk) parts_.push_back({place, &info, *volume});
     }
     if (places->empty()) return {};
     std::ranges::sort(parts_, std::greater(), [](const Part& part) { return part.place.first; });

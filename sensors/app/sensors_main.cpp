@@ -103,7 +103,7 @@ Result<std::unique_ptr<SqliteStore>> open_store(client::Host& host, Program& pro
   return store;
 }
 
-/// Returns the free space on the store's disk. The service fills in the other fields.
+/// Returns the free space and the catalogue's size. The service fills in the rest.
 sensors::StoreUsage disk_usage_of(const std::filesystem::path& file) {
   std::error_code error;
   const std::filesystem::space_info disk = std::filesystem::space(file.parent_path(), error);

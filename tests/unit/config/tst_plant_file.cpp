@@ -60,6 +60,9 @@ QString fault_of(const std::string& text) {
 }
 
 void add_retention_faults() {
+  row("unknown table", kGood + "[extra]\n",
+      "/p/plant.toml:27: key 'extra': is unknown; allowed: fab, gateways, modbus, people, plant, "
+      "programs, retention, services, sites, stations");
   row("minimum above maximum", kGood + "[retention.record]\nmin_days = 9\nmax_days = 8\n",
       "/p/plant.toml:28: key 'retention.record.min_days': is 9, which exceeds max_days");
   row("results expire first", kGood + "[retention]\nreadings.min_days = 90\nresults.max_days = 8\n",
@@ -170,9 +173,6 @@ void TstPlantFile::fault_names_line_key_and_remedy_data() {
       "histories, id, lot_retention_years, max_disk_mb, name, operators, sample_interval_ms, "
       "time_zone, tls, "
       "tls_directory");
-  row("unknown table", kGood + "[extra]\n",
-      "/p/plant.toml:27: key 'extra': is unknown; allowed: fab, gateways, modbus, people, plant, "
-      "programs, retention, services, sites, stations");
   add_retention_faults();
   row("service at a witness",
       with("port = 7401\n\n[[services]]", "port = 7401\nwitness = true\n\n[[services]]"),
