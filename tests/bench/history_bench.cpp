@@ -102,7 +102,8 @@ std::unique_ptr<SqliteStore> append_rows(const Settings& settings, const Signals
     ids.push_back(
         store->declare({fmt::format("{}.{}", tool, quantity), tool, quantity, "V"}).value());
   }
-  const std::size_t rows_per_flush = sensors::limits::kQueuedReadings / 2 / settings.sensors;
+  const std::size_t rows_per_flush =
+      sensors::limits::kQueuedReadings / 2 / std::max<std::size_t>(1, settings.sensors);
   for (std::size_t row = first_row; row < end_row; ++row) {
     const WallTime time = signals.time(row);
     for (std::size_t sensor = 0; sensor < settings.sensors; ++sensor) {
@@ -128,7 +129,7 @@ void write_sealed(const Settings& settings, const Signals& signals) {
     fmt::print(stderr, "the readings do not fit into the store's journal; use fewer rows\n");
     std::_Exit(1);
   };
-  const auto store = append_rows(settings, signals, options, 0, settings.rows);
+  [[maybe_unused]] const auto store = append_rows(settings, signals, options, 0, settings.rows);
   std::_Exit(0);
 }
 
