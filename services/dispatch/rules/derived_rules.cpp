@@ -134,6 +134,11 @@ void update_rules(const Book& book, Lot& lot) {
   lot.flow.reworks = std::move(rules.reworks);
 }
 
+std::uint16_t first_remaining_step(const Route& route, const Lot& lot) {
+  const std::uint16_t inspection = route.rework_origin(lot.step);
+  return inspection == 0 ? lot.step : route.rule_at(inspection).rework.to_step;
+}
+
 std::string format_restrictions(const Book& book, const Lot& lot) {
   std::vector<std::string> parts;
   parts.reserve(lot.timers.size());
@@ -174,10 +179,12 @@ std::vector<std::string> lifted_restrictions(const Book& book, const Lot& lot, c
   if (loses_wait(book, lot, route, moved, matches)) {
     lifted.push_back(fmt::format("the timed wait before step {}", lot.step));
   }
+  const std::uint16_t first = first_remaining_step(book.route_of(lot), lot);
+  const std::uint16_t moved_first = first_remaining_step(route, moved);
   for (const auto& [step, tool] : lot.flow.dedications) {
-    if (step < lot.step || matches[step] < moved.step) continue;
+    if (step < first || matches[step] < moved_first) continue;
     const auto kept = after.dedications.find(matches[step]);
-    const bool repeats_source = route.rule_at(matches[step]).same_tool_as >= moved.step;
+    const bool repeats_source = route.rule_at(matches[step]).same_tool_as >= moved_first;
     if (kept == after.dedications.end() ? !repeats_source : kept->second != tool) {
       lifted.push_back(format_dedication(step, tool));
     }

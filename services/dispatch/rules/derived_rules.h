@@ -29,6 +29,9 @@ DerivedRules derive_rules(const stations::Route& route, const Lot& lot, PlantTim
 /// groups or route. Does nothing without feature::kDerivedRules.
 void update_rules(const Book& book, Lot& lot);
 
+/// Returns the first step that the lot will run, or repeat after the rework route that it is on.
+std::uint16_t first_remaining_step(const stations::Route& route, const Lot& lot);
+
 /// Lists the lot's running timers, wait and required tools for people, or returns "none".
 std::string format_restrictions(const Book& book, const Lot& lot);
 

@@ -111,12 +111,6 @@ Result<void> change_route(const Book& book, Lot& lot, const ChangeRoute& to) {
   return {};
 }
 
-/// Returns the first step that the lot will run, or repeat after the rework route that it is on.
-std::uint16_t first_remaining_step(const Route& route, const Lot& lot) {
-  const std::uint16_t inspection = route.rework_origin(lot.step);
-  return inspection == 0 ? lot.step : route.rule_at(inspection).rework.to_step;
-}
-
 /// Returns true if a lot can run one step in place of the other. The plant file may have changed
 /// the instructions and limits of its own steps.
 bool is_same_work(const Route& left, std::uint16_t left_step, const Route& right,

@@ -376,6 +376,20 @@ class TstDerivedRules : public QObject {
     }
   }
 
+  void routeChange_onAReworkRoute_dropsNoDedicationInSilence() {
+    auto model = litho_model();
+    RuleLine line(model);
+    park(line, 2);
+    QVERIFY(line.apply(DedicateLot{"L", 2, "B", "tool matching"}));
+    QVERIFY(line.apply(ReworkLot{"L", 4, "bad coat"}));
+    model.routes[0].steps.push_back(5);
+    model.stations[1].family = 2;
+    QVERIFY(line.apply(ChangeModel{model}));
+    QVERIFY(!line.apply(ChangeRoute{"L", 4, "x"}));
+    QVERIFY(line.apply(ChangeRoute{"L", 4, "x", true}));
+    QVERIFY(line.lot("L").notes.back().text.starts_with("the dedication of step 2 to B"));
+  }
+
   void rework_leavesAReworkRouteOnlyWithAWaiver() {
     RuleLine line(litho_model());
     park(line, 2);
