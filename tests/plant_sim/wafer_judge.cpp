@@ -45,7 +45,8 @@ std::set<std::uint16_t> repeated_steps(const TrackedWafer& each,
                                        const stations::PlantModel& model) {
   std::set<std::uint16_t> steps;
   for (const auto& entry : each.runs) steps.insert(entry.first);
-  const int end = steps.empty() ? 0 : std::min(*steps.rbegin(), step_out(each.route));
+  if (steps.empty()) return steps;
+  const std::uint16_t end = std::min(*steps.rbegin(), step_out(each.route));
   for (std::uint16_t step = 1; step < end; ++step) {
     if (stations::is_measuring_step(model, each.route, step)) steps.insert(step);
   }
