@@ -275,11 +275,9 @@ bool HistoryPlant::import(const SensorInfo& sensor, const std::vector<Reading>& 
   return replies && replies->front().message.flag("ok");
 }
 
-void HistoryPlant::multicast(std::uint8_t entry, client::Message message) {
+void HistoryPlant::multicast(std::uint8_t entry, const client::Message& message) {
   client::Destinations to = to_group();
-  client_->process()
-      .multicast(client::Order::kTotal, std::move(to), entry, std::move(message))
-      .value();
+  client_->process().multicast(client::Order::kTotal, std::move(to), entry, message).value();
   run(millis(20));
 }
 

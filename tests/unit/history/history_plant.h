@@ -82,7 +82,7 @@ class HistoryPlant {
   /// Returns false if the readings were refused. Requires: at most limits::kBatchReadings.
   bool import(const SensorInfo& sensor, const std::vector<Reading>& readings);
   /// Sends an ABCAST to the group, and waits until it has been delivered.
-  void multicast(std::uint8_t entry, client::Message message);
+  void multicast(std::uint8_t entry, const client::Message& message);
   /// Sends a query to one member.
   template <typename Query>
   Result<typename Query::Answer> ask(std::uint16_t site, const Query& query) {
