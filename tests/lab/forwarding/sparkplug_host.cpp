@@ -130,14 +130,20 @@ void SparkplugHost::take(const std::string& topic, const std::string& bytes) {
   if (topic.find("/DDATA/") == std::string::npos) return;
   for (const auto& metric : payload.metrics()) {
     if (!born_.contains(device + "/" + metric.name())) qFatal("data come before their birth");
-    const sensors::Reading reading = reading_of(metric);
-    const auto known = stored_.emplace(std::pair(metric.name(), reading.time.ns), reading).first;
-    if (known->second != reading) qFatal("a reading is told twice, and differently");
+    arrived_.emplace_back(metric.name(), reading_of(metric));
   }
 }
 
+/// Tests poll this. Copying under the lock would starve the client's thread, which would then miss
+/// its keep-alive and lose the messages that it had not read.
 Stored SparkplugHost::stored() {
-  const std::scoped_lock lock(mutex_);
+  std::unique_lock lock(mutex_);
+  const auto arrived = std::exchange(arrived_, {});
+  lock.unlock();
+  for (const auto& [sensor, reading] : arrived) {
+    const auto known = stored_.emplace(std::pair(sensor, reading.time.ns), reading).first;
+    if (known->second != reading) qFatal("a reading is told twice, and differently");
+  }
   return stored_;
 }
 

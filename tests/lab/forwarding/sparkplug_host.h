@@ -7,6 +7,8 @@
 #include <map>
 #include <mutex>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "lab/forwarding/servers.h"
 
@@ -29,8 +31,9 @@ class SparkplugHost final : public Server {
   void take(const std::string& topic, const std::string& payload);
 
   mosquitto* client_;  ///< with a thread of its own
+  Stored stored_;      ///< Used by the test's thread only.
   std::mutex mutex_;
-  Stored stored_;
+  std::vector<std::pair<std::string, sensors::Reading>> arrived_;
   std::map<std::string, int> counts_;  ///< Number of messages, by topic.
   std::string state_;                  ///< Last STATE message received.
   std::map<std::string, bool> born_;   ///< devices of the present life
