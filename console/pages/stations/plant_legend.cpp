@@ -2,6 +2,7 @@
 
 #include <QPainter>
 
+#include "console/pages/common/label.h"
 #include "console/pages/stations/plant_painter.h"
 #include "console/pages/style/theme.h"
 
@@ -9,7 +10,7 @@ namespace cohort::console {
 
 PlantLegend::PlantLegend(QWidget* parent) : QWidget(parent) {
   setAccessibleName(tr("Plant map legend"));
-  setToolTip(tr("An arrow on a tile points to the next lot and its estimated start."));
+  setTip(this, tr("An arrow on a tile points to the next lot and its estimated start."));
   setFixedHeight(kRowHeight);
   setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
 }
