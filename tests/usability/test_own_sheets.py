@@ -15,9 +15,9 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "lab"))
 from process_plant import TIMEOUT_S, enter_own_network, until  # noqa: E402
 
 FLOW = """Step #|Process step|Equipment|Recipe / Program|Time (min)|Check|Target / Spec|Chemical
-10|Clean|Wet Bench 1|RCA std|45|||SC 1
+10|Clean the wafers in both baths, rinse them until the water is clear, and spin them dry|Wet Bench 1|RCA std|45|||SC 1
 20|Measure|Filmetrics F50|SiO2|10|Oxide thickness|500 +/- 25 nm|
-30|Dice|Saw|2x2|10|||"""
+30|Dice along the streets, starting at the flat|Saw|2x2|10|||"""
 WIP = """Lot #|Device|Current step|Box|Qty|Status
 W1|ps 200|20|Box 3|6|Waiting
 W2|ps 200|20|Box 4|6|On hold"""
@@ -63,7 +63,8 @@ class OwnSheetsTest(unittest.TestCase):
         self.do(CONVERT)
         report = self.do(f"{CONVERT} --default routes.Route=PS-200")
         self.assertIn("Products: PS-200\n", report)
-        self.assertLess(max(map(len, report.splitlines())), 250)
+        self.assertIn("(shortened;", report)
+        self.assertLess(max(map(len, report.splitlines())), 410)
         self.do("lots", 2)
         run = self.start()
         start, track_in, track_out = re.findall(r"^  cohort (lots .*)", report, re.MULTILINE)
