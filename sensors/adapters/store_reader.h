@@ -1,5 +1,4 @@
-/// Queries across the volumes, beside the thread that writes them. Private to this folder; used by
-/// one thread.
+/// Queries the volumes while another thread writes them. Private to this folder. Not thread-safe.
 #pragma once
 
 #include <functional>

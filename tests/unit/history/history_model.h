@@ -36,7 +36,7 @@ struct HistoryModel {
   void invalidate_runs(const ReadingRange& range, WallTime changed_from);
 };
 
-/// Each check returns a description of the first violation, or an empty text.
+/// Each check returns a description of the first violation, or an empty string.
 class HistoryChecker {
  public:
   HistoryChecker(HistoryPlant& plant, HistoryModel& model, Coverage& coverage)
