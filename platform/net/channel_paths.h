@@ -42,6 +42,8 @@ class ChannelPaths {
   ChannelPaths(Runtime& runtime, std::vector<ChannelLink::Settings> paths, Handlers handlers);
 
   bool connects() const { return paths_.front().link->connects(); }
+  /// Returns true if a path carries the channel.
+  bool up() const { return active_ != kNone; }
   void connect_now();
   /// The link of a path, for an accepted connection; null if there is no such path.
   ChannelLink* link(std::size_t path);

@@ -37,6 +37,10 @@ inline constexpr Duration kHandshakeTimeout = seconds(2);
 inline constexpr Duration kBackOffFirst = millis(1);
 inline constexpr Duration kBackOffLeast = millis(50);
 inline constexpr Duration kBackOffMost = seconds(1);
+/// Delay between a link coming up and the retry of all links that are still down. Attempts in
+/// progress can finish meanwhile, and links that come up together cause only one retry.
+inline constexpr Duration kRetryAllDelay = millis(50);
+static_assert(2 * kRetryAllDelay < limits::kSuspicionFloor);
 /// A connection that ended sooner does not count as a success (reconnect_backoff.h).
 inline constexpr Duration kLastingConnection = seconds(1);
 /// The minimum time between two connections of one channel.

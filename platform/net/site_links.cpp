@@ -58,6 +58,7 @@ void SiteLinks::Parts::add_channel(const wire::Host& peer, Channel which, const 
   ChannelPaths::Handlers made;
   made.on_up = [this, site, which] {
     reported.clear();  // the problem has been solved; if it occurs again, it is reported again
+    schedule_retry_all();
     handlers.on_up(site, which);
   };
   made.on_down = [this, site, which](bool process_gone, const std::string& reason) {
@@ -100,6 +101,24 @@ void SiteLinks::Parts::connect_peer(const wire::Host& peer) {
   if (peer.site > settings.self) knock(peer);
 }
 
+void SiteLinks::Parts::connect_missing_peers() {
+  retry_all_pending = false;
+  for (const wire::Host& host : settings.hosts) {
+    const bool has_channel_down = std::ranges::any_of(kChannels, [&](Channel which) {
+      const ChannelPaths* paths = channel(host.site, which);
+      return paths != nullptr && !paths->up();
+    });
+    if (has_channel_down) connect_peer(host);
+  }
+}
+
+// A link that comes up may mean that a partition has healed. One link to the coordinator is enough
+// to join the view, so the other links cannot wait for their own retries: the members at their far
+// ends would suspect this site first, and remove it again.
+void SiteLinks::Parts::schedule_retry_all() {
+  if (!std::exchange(retry_all_pending, true)) retry_all.set_in(kRetryAllDelay);
+}
+
 void SiteLinks::Parts::set_own_host(const wire::Host& own) {
   std::vector<std::unique_ptr<Listener>> before = std::exchange(listeners, {});
   for (const wire::Endpoint& endpoint : own.endpoints) {
@@ -116,15 +135,20 @@ void SiteLinks::Parts::set_own_host(const wire::Host& own) {
 
 void SiteLinks::Parts::knock(const wire::Host& peer) {
   const wire::Host* own = self();
-  if (own == nullptr || own->endpoints.empty() || peer.endpoints.empty()) return;
-  const auto from = to_tcp(own->endpoints.front());
-  const auto to = to_tcp(peer.endpoints.front());
-  if (!from || !to) return;
-  knocks[peer.site] =
-      std::make_unique<Dial>(runtime, from->address(), *to, kConnectTimeout,
-                             [this](DialOutcome outcome, tcp::socket socket, const std::string&) {
-                               if (outcome == DialOutcome::kConnected) say_knock(std::move(socket));
-                             });
+  if (own == nullptr) return;
+  const auto on_dialled = [this](DialOutcome outcome, tcp::socket socket, const std::string&) {
+    if (outcome == DialOutcome::kConnected) say_knock(std::move(socket));
+  };
+  std::vector<std::unique_ptr<Dial>>& dials = knocks[peer.site];
+  dials.clear();
+  const std::size_t paths = std::min(own->endpoints.size(), peer.endpoints.size());
+  for (std::size_t path = 0; path < paths; ++path) {
+    const auto from = to_tcp(own->endpoints[path]);
+    const auto to = to_tcp(peer.endpoints[path]);
+    if (!from || !to) continue;
+    dials.push_back(
+        std::make_unique<Dial>(runtime, from->address(), *to, kConnectTimeout, on_dialled));
+  }
 }
 
 void SiteLinks::Parts::say_knock(tcp::socket socket) {
@@ -152,6 +176,7 @@ SiteLinks::SiteLinks(Runtime& runtime, SiteLinksSettings settings, Handlers hand
 
 SiteLinks::~SiteLinks() {
   parts_->listeners.clear();
+  parts_->retry_all.cancel();
   parts_->certificate_check.cancel();
   for (const auto& [key, stranger] : parts_->strangers) stranger.connection->close();
   parts_->strangers.clear();
@@ -175,9 +200,7 @@ Result<void> SiteLinks::listen() {
 }
 
 void SiteLinks::connect() {
-  for (const wire::Host& host : parts_->settings.hosts) {
-    if (host.site != parts_->settings.self) parts_->connect_peer(host);
-  }
+  parts_->connect_missing_peers();
   if (parts_->settings.tls) parts_->certificate_check.set_in(kCertificateCheck);
 }
 

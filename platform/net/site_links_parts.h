@@ -40,6 +40,7 @@ struct SiteLinks::Parts : std::enable_shared_from_this<SiteLinks::Parts> {
       : runtime(loop),
         settings(std::move(given)),
         handlers(std::move(to_call)),
+        retry_all(loop, [this] { connect_missing_peers(); }),
         certificate_check(loop, [this] {
           certificate_check.set_in(kCertificateCheck);
           renew_certificates();
@@ -69,7 +70,12 @@ struct SiteLinks::Parts : std::enable_shared_from_this<SiteLinks::Parts> {
   void add_channel(const wire::Host& peer, Channel which, const wire::Host& own);
   void remove_peer(SiteId site, const std::string& reason);
   void connect_peer(const wire::Host& peer);
+  /// Connects to, or knocks at, every site that has a channel down, regardless of any backoff.
+  void connect_missing_peers();
+  /// Schedules connect_missing_peers(), unless it is scheduled already.
+  void schedule_retry_all();
   void set_own_host(const wire::Host& own);
+  /// Asks `peer`, over every network path, to connect to this site now.
   void knock(const wire::Host& peer);
   void say_knock(boost::asio::ip::tcp::socket socket);
 
@@ -98,8 +104,10 @@ struct SiteLinks::Parts : std::enable_shared_from_this<SiteLinks::Parts> {
   std::vector<std::unique_ptr<Listener>> listeners;
   std::map<std::pair<SiteId, Channel>, std::unique_ptr<ChannelPaths>> channels;
   std::map<const FrameConnection*, Stranger> strangers;
-  std::map<SiteId, std::unique_ptr<Dial>> knocks;
+  std::map<SiteId, std::vector<std::unique_ptr<Dial>>> knocks;
   std::set<std::string> reported;  ///< problems already reported
+  bool retry_all_pending = false;
+  Alarm retry_all;
   Alarm certificate_check;
 };
 

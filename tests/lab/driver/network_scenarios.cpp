@@ -90,6 +90,23 @@ void isolate_oldest(Plant& plant) {
   halves(plant, {1});
 }
 
+/// Restarts a site while it is isolated, and requires that it rejoins in one view change.
+void restart_isolated(Plant& plant) {
+  separate(plant, {2}, {1, 3});
+  plant.until_view({1, 3}, 2);
+  const std::uint64_t view = plant.status(1).view;
+  plant.kill_site(2);
+  plant.start_daemon(2);
+  // Site 3 opens the connections to site 2, but still has those to the old incarnation. After this
+  // pause, its next TCP retransmission comes seconds later than site 2's next attempt at site 1.
+  plant.pause(seconds(4));
+  heal(plant);
+  plant.until_view(plant.all(), 3);
+  plant.until_progress(plant.all());
+  const std::uint64_t changes = plant.status(1).view - view;
+  plant.require(changes == 1, fmt::format("site 2 needed {} view changes to rejoin", changes));
+}
+
 /// Site 1 is heard by nobody, and hears everybody (scenario F07).
 void one_way_out(Plant& plant) {
   cut(plant, {{1, 2}, {1, 3}});
@@ -199,6 +216,7 @@ void add_network_scenarios(std::vector<Scenario>& all) {
       partition_with_oldest);
   add("even-split", "two and two: the half with the oldest goes on", false, four, even_split);
   add("isolate-oldest", "the oldest of three is cut off", false, {}, isolate_oldest);
+  add("restart-isolated", "a site restarts while it is cut off", false, {}, restart_isolated);
   add("one-way-out", "nobody hears the oldest, which hears all", true, {}, one_way_out);
   add("one-way-in", "the youngest hears nobody and is heard by all", false, {}, one_way_in);
   add("single-link", "one link of four sites is broken, both ways", false, four, single_link);

@@ -34,6 +34,7 @@ class TstPaths : public QObject {
   void processGone_isToldOnce_withBothPaths();
   void processGone_isTold_whileOnePathIsSilent();
   void secondPathAlone_isEnough();
+  void firstPathDown_theKnockTakesTheSecond();
 
  private:
   /// Waits until everything that is sent now arrives.
@@ -202,6 +203,20 @@ void TstPaths::secondPathAlone_isEnough() {
   high_->links->close(high_->other(), "a test");
   QVERIFY(drive(*runtime_, [&] { return settledOn(1); }));
   framesPass();
+}
+
+void TstPaths::firstPathDown_theKnockTakesTheSecond() {
+  const wire::Endpoint down{kAddresses[0], test::free_port()};
+  const std::vector<wire::Endpoint> of_low{{kAddresses[0], 0}, {kAddresses[1], test::free_port()}};
+  const std::vector<wire::Endpoint> of_high{{kAddresses[0], 0}, {kAddresses[1], test::free_port()}};
+  LinksEnd low(*runtime_, 1, of_low, {down, of_high[1]});
+  LinksEnd high(*runtime_, 2, of_high, {down, of_low[1]});
+  QVERIFY(low.links->listen());
+  QVERIFY(high.links->listen());
+  // The connecting end has not started, so only a knock can make it connect.
+  low.links->connect();
+  QVERIFY(drive(*runtime_, [&] { return low.whole() && high.whole(); }));
+  QVERIFY(low.carries(1));
 }
 
 QTEST_GUILESS_MAIN(TstPaths)

@@ -91,6 +91,8 @@ class TstSiteLinks : public QObject {
   void linkThatIsClosedAgainAndAgain_isMadeMoreSlowlyEachTime_data();
   void linkThatIsClosedAgainAndAgain_isMadeMoreSlowlyEachTime();
   void laterStart_isKnockedAwake();
+  void oneLinkUp_theSitesOtherLinksFollow_data();
+  void oneLinkUp_theSitesOtherLinksFollow();
   void laterLife_endsConnectionsToTheEarlierOne();
   void otherPlant_isRefusedWithAReason();
   void olderRelease_thatThePlantHasLeftBehind_isRefusedAtBothEnds();
@@ -214,6 +216,52 @@ void TstSiteLinks::laterStart_isKnockedAwake() {
   // The connecting end has not begun by itself: only the knock makes it connect.
   low_->links->connect();
   QVERIFY(drive(*runtime_, [this] { return low_->whole() && high_->whole(); }));
+}
+
+void TstSiteLinks::oneLinkUp_theSitesOtherLinksFollow_data() {
+  QTest::addColumn<int>("returning");
+  QTest::addColumn<int>("first_peer");
+  QTest::newRow("site 1 reaches site 2, and knocks at site 3") << 1 << 2;
+  QTest::newRow("site 1 reaches site 3, and knocks at site 2") << 1 << 3;
+  QTest::newRow("site 2 reaches site 1, and knocks at site 3") << 2 << 1;
+  QTest::newRow("site 2 reaches site 3, and connects to site 1") << 2 << 3;
+  QTest::newRow("site 3 reaches site 1, and connects to site 2") << 3 << 1;
+  QTest::newRow("site 3 reaches site 2, and connects to site 1") << 3 << 2;
+}
+
+/// After a partition, a site must not wait for the retry timer of each link: it joins the view over
+/// its first link, and the other members remove it if theirs come later. Only `first_peer` starts
+/// connecting here, and it knows only the returning site, so no timer can open the other link.
+void TstSiteLinks::oneLinkUp_theSitesOtherLinksFollow() {
+  QFETCH(int, returning);
+  QFETCH(int, first_peer);
+  const int last_peer = 6 - returning - first_peer;
+  const auto id = [](int number) { return SiteId{static_cast<std::uint16_t>(number)}; };
+  std::set<std::pair<SiteId, Channel>> up;
+  std::map<int, std::unique_ptr<SiteLinks>> sites;
+  for (const int number : {1, 2, 3}) {
+    SiteLinksSettings settings;
+    settings.self = id(number);
+    settings.life = Incarnation{1};
+    for (const int host : {1, 2, 3}) {
+      if (number != returning && host != number && host != returning) continue;
+      settings.hosts.push_back({id(host), "host", {{"127.0.0.1", 0}}, false});
+    }
+    SiteLinks::Handlers handlers;
+    handlers.on_up = [&, number](SiteId peer, Channel channel) {
+      if (number == returning) up.emplace(peer, channel);
+    };
+    handlers.on_down = [](SiteId, Channel, bool, const std::string&) {};
+    handlers.on_trouble = [](const std::string& text) { QFAIL(text.c_str()); };
+    sites[number] = std::make_unique<SiteLinks>(*runtime_, settings, handlers);
+    QVERIFY(sites[number]->listen());
+  }
+  for (const int peer : {first_peer, last_peer}) {
+    sites[returning]->set_peer_port(id(peer), sites[peer]->port());
+    sites[peer]->set_peer_port(id(returning), sites[returning]->port());
+  }
+  sites[first_peer]->connect();
+  QVERIFY(drive(*runtime_, [&] { return up.size() == 6; }));
 }
 
 /// The host was cut off when its process died: the connections to it have not ended, and the kernel
