@@ -468,8 +468,8 @@ StoreNeeds SqliteStore::needs() const {
   return {.repair = !shared->damage.empty(), .statistics = shared->waits_for_statistics};
 }
 
-std::map<std::string, SensorId> SqliteStore::sensors() const {
-  return parts_->names;
+SensorIds SqliteStore::sensors_from(const std::string& first, std::size_t limit) const {
+  return copy_range(parts_->names, first, limit);
 }
 
 SensorState SqliteStore::state(SensorId sensor) const {

@@ -82,7 +82,7 @@ class SqliteStore final : public Store {
   /// Why the store cannot be written now; empty: it can.
   std::optional<Error> trouble() const;
 
-  std::map<std::string, SensorId> sensors() const override;
+  SensorIds sensors_from(const std::string& first, std::size_t limit) const override;
   SensorState state(SensorId sensor) const override;
   WallTime complete_from(DataClass which) const override;
   ChangedHours changed_hours(std::int64_t first, std::int64_t last) const override;

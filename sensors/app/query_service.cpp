@@ -1,6 +1,8 @@
 #include "sensors/app/query_service.h"
 
+#include <iterator>
 #include <type_traits>
+#include <utility>
 
 #include "platform/tools/group_rpc.h"
 #include "sensors/runs/queries.h"
@@ -39,12 +41,31 @@ Result<typename Query::Answer> answer_query(const StoreView& store, const Query&
 
 }  // namespace
 
-std::map<std::string, SensorId> CalledStore::sensors() const {
-  std::map<std::string, SensorId> called;
-  for (const auto& [stored_as, id] : store_.sensors()) {
-    if (!intake_.is_removed(stored_as)) called[names().name_of(stored_as)] = id;
+SensorIds CalledStore::sensors_from(const std::string& first, std::size_t limit) const {
+  SensorIds candidates = unrenamed_sensors_from(first, limit);
+  // A renamed sensor can be anywhere in the store's order, but the register holds few of them.
+  for (const std::string& stored_as : names().renamed()) {
+    if (names().name_of(stored_as) < first || intake_.is_removed(stored_as)) continue;
+    if (const auto id = store_.find(stored_as)) candidates.emplace(stored_as, *id);
   }
+  SensorIds called;
+  for (const auto& [stored_as, id] : candidates) called[names().name_of(stored_as)] = id;
+  while (called.size() > limit) called.erase(std::prev(called.end()));
   return called;
+}
+
+SensorIds CalledStore::unrenamed_sensors_from(std::string first, std::size_t limit) const {
+  SensorIds found;
+  while (found.size() < limit) {
+    SensorIds page = store_.sensors_from(first, limit - found.size());
+    if (page.empty()) break;
+    first = page.rbegin()->first + '\0';  // The smallest name that follows.
+    std::erase_if(page, [this](const auto& sensor) {
+      return names().renamed().contains(sensor.first) || intake_.is_removed(sensor.first);
+    });
+    found.merge(page);
+  }
+  return found;
 }
 
 SensorState CalledStore::state(SensorId sensor) const {

@@ -13,7 +13,7 @@ class CalledStore final : public StoreView {
   /// Requires: both outlive it.
   CalledStore(const StoreView& store, const Intake& intake) : store_(store), intake_(intake) {}
 
-  std::map<std::string, SensorId> sensors() const override;
+  SensorIds sensors_from(const std::string& first, std::size_t limit) const override;
   SensorState state(SensorId sensor) const override;
   Result<void> visit_runs(SensorId sensor, WallTime from, WallTime to, const Offer& offer,
                           const Visitor& visitor) const override {
@@ -41,6 +41,8 @@ class CalledStore final : public StoreView {
 
  private:
   const SensorRegister& names() const { return intake_.sensor_register(); }
+  /// Like sensors_from(), but only for the sensors that have the store's own name.
+  SensorIds unrenamed_sensors_from(std::string first, std::size_t limit) const;
 
   const StoreView& store_;
   const Intake& intake_;

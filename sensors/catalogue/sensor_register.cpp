@@ -189,6 +189,7 @@ Result<void> SensorRegister::put(const std::string& source, RegisteredSensor sen
 void SensorRegister::index() {
   names_.clear();
   sources_.clear();
+  renamed_.clear();
   over_.clear();
   derived_.clear();
   for (const auto& [source, sensor] : sensors_) {
@@ -202,6 +203,11 @@ void SensorRegister::index() {
       const bool is_now = scale.stored_as == sensor.scales.back().stored_as;
       if (sensor.is_retired || !is_now) over_.insert(scale.stored_as);
       names_[scale.stored_as] = is_now ? sensor.name : marked(sensor.name, scale.unit);
+    }
+  }
+  for (const auto* names : {&names_, &sources_}) {
+    for (const auto& entry : *names) {
+      if (name_of(entry.first) != entry.first) renamed_.insert(entry.first);
     }
   }
 }

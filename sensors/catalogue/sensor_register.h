@@ -75,6 +75,8 @@ class SensorRegister {
 
   /// The plant's name of a sensor, by the store's name.
   std::string name_of(const std::string& stored_as) const;
+  /// Returns the store's names for which name_of() gives a different name.
+  const std::set<std::string>& renamed() const { return renamed_; }
   /// The store's name at that time, by the plant's name: with another unit it was another one. The
   /// equipment's name works too, unless another sensor has it.
   std::string stored_as(const std::string& name, WallTime at = kNow) const;
@@ -111,6 +113,7 @@ class SensorRegister {
   std::map<std::string, RegisteredSensor> sensors_;
   std::map<std::string, std::string> names_;    ///< by the store's name
   std::map<std::string, std::string> sources_;  ///< by the plant's name
+  std::set<std::string> renamed_;
   std::set<std::string> over_;
   std::multimap<std::string, std::string> derived_;  ///< by the store's name of a part
 };

@@ -126,7 +126,8 @@ Membership membership(const Reading& reading, WallTime from, WallTime to) {
 
 Result<ListAnswer> ask(const StoreView& store, const ListingQuery& question) {
   ListAnswer answer;
-  const auto sensors = store.sensors();
+  // Two extra entries: `after` itself, and one that shows whether another page follows.
+  const SensorIds sensors = store.sensors_from(question.after, limits::kSensorsPerPage + 2);
   for (auto at = sensors.upper_bound(question.after); at != sensors.end(); ++at) {
     answer.more = answer.sensors.size() == limits::kSensorsPerPage;
     if (answer.more) break;

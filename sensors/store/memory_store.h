@@ -20,7 +20,9 @@ class MemoryStore final : public Store {
   std::future<Result<StoreDigest>> digest(HourPage page = {}) override;
   void adopt_horizon(DataClass which, WallTime horizon, std::uint64_t correction) override;
   WallTime complete_from(DataClass which) const override { return complete_from_[which]; }
-  std::map<std::string, SensorId> sensors() const override { return names_; }
+  SensorIds sensors_from(const std::string& first, std::size_t limit) const override {
+    return copy_range(names_, first, limit);
+  }
   SensorState state(SensorId sensor) const override;
   Result<void> visit_runs(SensorId sensor, WallTime from, WallTime to, const Offer& offer,
                           const Visitor& visitor) const override;

@@ -96,8 +96,16 @@ Result<std::vector<Chunk>> Store::read_chunks(SensorId sensor, WallTime from, Wa
   return make_chunks(digest_seed(state(sensor).info.name), readings);
 }
 
+SensorIds copy_range(const SensorIds& sensors, const std::string& first, std::size_t limit) {
+  SensorIds range;
+  for (auto at = sensors.lower_bound(first); at != sensors.end() && range.size() < limit; ++at) {
+    range.insert(range.end(), *at);
+  }
+  return range;
+}
+
 Result<SensorId> StoreView::find(const std::string& name) const {
-  const auto known = sensors();
+  const SensorIds known = sensors_from(name, 1);
   const auto found = known.find(name);
   if (found != known.end()) return found->second;
   return make_error(Errc::kInvalidArgument,

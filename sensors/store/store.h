@@ -91,13 +91,22 @@ using Offer = std::function<bool(const ReadingRun&)>;
 /// Reason of the gap that stands for everything before a horizon.
 inline constexpr const char* kExpiredReason = "expired: older data is no longer retained";
 
+/// Sensor IDs, keyed by name.
+using SensorIds = std::map<std::string, SensorId>;
+
+/// Copies at most `limit` entries, starting at the first name that is not less than `first`.
+SensorIds copy_range(const SensorIds& sensors, const std::string& first, std::size_t limit);
+
 /// The content of a store, for questions.
 class StoreView {
  public:
   virtual ~StoreView() = default;
 
-  /// Every sensor by its name.
-  virtual std::map<std::string, SensorId> sensors() const = 0;
+  /// Returns the first `limit` sensors whose names are not less than `first`, without copying the
+  /// others.
+  virtual SensorIds sensors_from(const std::string& first, std::size_t limit) const = 0;
+  /// Returns a copy of all sensors' names. Use find() or sensors_from() if only some are needed.
+  SensorIds sensors() const { return sensors_from({}, std::numeric_limits<std::size_t>::max()); }
   /// The name, at that time, of the sensor that has this name now.
   virtual std::string name_at(const std::string& name, WallTime /*time*/) const { return name; }
   /// It gets no more readings: it was retired, or has another unit and name now.

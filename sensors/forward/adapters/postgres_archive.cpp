@@ -55,7 +55,9 @@ class PostgresArchive final : public StoreView {
     }
   }
 
-  std::map<std::string, SensorId> sensors() const override { return names_; }
+  SensorIds sensors_from(const std::string& first, std::size_t limit) const override {
+    return copy_range(names_, first, limit);
+  }
 
   SensorState state(SensorId sensor) const override {
     const auto found = states_.find(sensor);

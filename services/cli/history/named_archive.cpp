@@ -8,6 +8,7 @@ NamedArchive::NamedArchive(std::shared_ptr<const sensors::StoreView> archive,
                            const std::vector<sensors::StoredName>& names)
     : archive_(std::move(archive)) {
   for (const auto& [stored_as, sensor] : names) names_[stored_as] = sensor;
+  for (const auto& [stored_as, id] : archive_->sensors()) ids_.emplace(name_of(stored_as), id);
 }
 
 std::string NamedArchive::name_of(const std::string& stored_as) const {
@@ -15,14 +16,8 @@ std::string NamedArchive::name_of(const std::string& stored_as) const {
   return known == names_.end() ? stored_as : known->second;
 }
 
-std::map<std::string, sensors::SensorId> NamedArchive::sensors() const {
-  std::map<std::string, sensors::SensorId> named;
-  for (const auto& [stored_as, id] : archive_->sensors()) named.emplace(name_of(stored_as), id);
-  return named;
-}
-
 std::string NamedArchive::name_at(const std::string& name, WallTime /*time*/) const {
-  return sensors().contains(name) ? name : name_of(name);
+  return ids_.contains(name) ? name : name_of(name);
 }
 
 sensors::SensorState NamedArchive::state(sensors::SensorId sensor) const {

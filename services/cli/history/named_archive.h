@@ -16,7 +16,9 @@ class NamedArchive final : public sensors::StoreView {
   NamedArchive(std::shared_ptr<const sensors::StoreView> archive,
                const std::vector<sensors::StoredName>& names);
 
-  std::map<std::string, sensors::SensorId> sensors() const override;
+  sensors::SensorIds sensors_from(const std::string& first, std::size_t limit) const override {
+    return sensors::copy_range(ids_, first, limit);
+  }
   /// Resolves a sensor name. Accepts the original name too, unless another sensor now uses it.
   std::string name_at(const std::string& name, WallTime time) const override;
   sensors::SensorState state(sensors::SensorId sensor) const override;
@@ -36,6 +38,7 @@ class NamedArchive final : public sensors::StoreView {
 
   std::shared_ptr<const sensors::StoreView> archive_;
   std::map<std::string, std::string> names_;  ///< Current names, keyed by archived name.
+  sensors::SensorIds ids_;                    ///< Keyed by current name.
 };
 
 }  // namespace cohort::cli

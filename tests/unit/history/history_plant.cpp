@@ -52,7 +52,9 @@ class SynchronousStore final : public Store {
     store_.mark_summarized(hour, change);
   }
   void finish_upgrade() override { store_.finish_upgrade(); }
-  std::map<std::string, SensorId> sensors() const override { return store_.sensors(); }
+  SensorIds sensors_from(const std::string& first, std::size_t limit) const override {
+    return store_.sensors_from(first, limit);
+  }
   SensorState state(SensorId sensor) const override { return store_.state(sensor); }
   WallTime complete_from(DataClass which) const override { return store_.complete_from(which); }
   ChangedHours changed_hours(std::int64_t first, std::int64_t last) const override {

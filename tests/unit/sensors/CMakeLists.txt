@@ -13,6 +13,9 @@ cohort_add_test(tst_station_feed LABEL unit
 cohort_add_test(tst_query_service LABEL unit
   SOURCES tst_query_service.cpp
   DEPS sensors_service sensors core client tools wire task base)
+cohort_add_test(tst_sensor_listing LABEL unit
+  SOURCES tst_sensor_listing.cpp
+  DEPS sensors_service sensors client wire task base)
 cohort_add_test(tst_store_kills LABEL unit
   SOURCES tst_store_kills.cpp
   DEPS base sensors sensors_sqlite)

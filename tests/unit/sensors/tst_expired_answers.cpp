@@ -78,7 +78,9 @@ class GeneratedHistory final : public StoreView {
  public:
   explicit GeneratedHistory(std::int64_t seconds) : last_(at_second(seconds - 1)) {}
 
-  std::map<std::string, SensorId> sensors() const override { return {{kName, {1}}}; }
+  SensorIds sensors_from(const std::string& first, std::size_t limit) const override {
+    return copy_range({{kName, {1}}}, first, limit);
+  }
   SensorState state(SensorId /*sensor*/) const override {
     SensorState state;
     state.info = {kName, "T", "p", "Pa"};

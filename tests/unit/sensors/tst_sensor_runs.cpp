@@ -79,7 +79,9 @@ class Counting final : public Store {
   std::future<Result<StoreDigest>> digest(HourPage /*page*/) override { return {}; }
   void adopt_horizon(DataClass /*which*/, WallTime /*horizon*/, std::uint64_t /*sum*/) override {}
   Result<void> flush() override { return {}; }
-  std::map<std::string, SensorId> sensors() const override { return store_.sensors(); }
+  SensorIds sensors_from(const std::string& first, std::size_t limit) const override {
+    return store_.sensors_from(first, limit);
+  }
   SensorState state(SensorId id) const override { return store_.state(id); }
   Result<void> visit_runs(SensorId id, WallTime from, WallTime to, const Offer& offer,
                           const Visitor& visitor) const override {
