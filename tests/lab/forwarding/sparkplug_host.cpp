@@ -10,6 +10,9 @@ namespace cohort::lab {
 namespace {
 
 constexpr const char* kState = "spBv1.0/STATE/test";
+/// Longer than any test. If the keep-alive expired on a busy machine, this host would lose messages
+/// without the forwarder's knowledge, because it has no will. A killed broker closes its sockets.
+constexpr int kKeepAlive_s = 3'600;
 
 void publish_state(mosquitto* client, const std::string& state) {
   mosquitto_publish(client, nullptr, kState, static_cast<int>(state.size()), state.data(), 1, true);
@@ -55,7 +58,7 @@ SparkplugHost::SparkplugHost() {
         static_cast<SparkplugHost*>(self)->take(message->topic, {data, data + message->payloadlen});
       });
   mosquitto_reconnect_delay_set(client_, 1, 1, false);
-  mosquitto_connect_async(client_, "127.0.0.1", port(), 5);
+  mosquitto_connect_async(client_, "127.0.0.1", port(), kKeepAlive_s);
   mosquitto_loop_start(client_);
   const bool is_online = until([this] {
     const std::scoped_lock lock(mutex_);
@@ -134,8 +137,7 @@ void SparkplugHost::take(const std::string& topic, const std::string& bytes) {
   }
 }
 
-/// Tests poll this. Copying under the lock would starve the client's thread, which would then miss
-/// its keep-alive and lose the messages that it had not read.
+/// Tests poll this. Copying under the lock would starve the client's thread.
 Stored SparkplugHost::stored() {
   std::unique_lock lock(mutex_);
   const auto arrived = std::exchange(arrived_, {});
