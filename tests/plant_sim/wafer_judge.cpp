@@ -555,8 +555,6 @@ void WaferJudge::on_data_loss(Duration since) {
     context_.exempt("queue-time", "a counted violation preceded a data loss", job + lot);
   for (auto& [name, each] : wafers_) {
     if (each.changed_at >= since) stop_following(each, "a command for it may have been lost");
-    // The edit that set the limit may be lost. The recovered book shows the limit that applies.
-    if (each.route_edited_at >= since) each.resist_limit_ms.reset();
     each.is_recovering = true;
     // The plant does not read the vehicles' job histories, so operators return carriers to their
     // recorded locations.
