@@ -137,7 +137,7 @@ void SparkplugHost::take(const std::string& topic, const std::string& bytes) {
   }
 }
 
-/// Tests poll this. Copying under the lock would starve the client's thread.
+/// Copies outside the lock, so that a polling test cannot starve the MQTT client's thread.
 Stored SparkplugHost::stored() {
   std::unique_lock lock(mutex_);
   const auto arrived = std::exchange(arrived_, {});

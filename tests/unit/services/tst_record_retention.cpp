@@ -78,7 +78,7 @@ class ShelfLoop {
   store::SqliteStore::Post post() {
     return [this](std::function<void()> function) {
       const QMutexLocker lock(&mutex_);
-      // NOLINTNEXTLINE(clang-analyzer-core.CallAndMessage): QMutexLocker's null check misleads it
+      // NOLINTNEXTLINE(clang-analyzer-core.CallAndMessage): false positive in QMutexLocker
       queue_.push_back(std::move(function));
       posted_.wakeOne();
     };
