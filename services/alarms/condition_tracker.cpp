@@ -38,7 +38,8 @@ std::optional<std::pair<std::uint16_t, std::string_view>> site_of(std::string_vi
 
 std::optional<Watcher> watcher_at(std::uint16_t site, std::string_view what) {
   if (what == "lost") return Watcher{std::string(kSites)};
-  if (what.starts_with("disk") || what.starts_with("path-") || what.starts_with("hung-")) {
+  if (what.starts_with("disk") || what.starts_with("path-") || what.starts_with("hung-") ||
+      what.starts_with("certificate-")) {
     return Watcher{remote_execution::kGroup, site};
   }
   if (what.starts_with("clock")) return Watcher{clock::kGroup, site};

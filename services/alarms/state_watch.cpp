@@ -41,7 +41,7 @@ std::set<std::string> all_watchers() {
 /// become the oldest and would never clear it.
 bool awaits_upgrade(std::string_view alarm, const FeatureSet& features) {
   return !features.has(feature::kLongHistory) && alarm.starts_with("site.") &&
-         alarm.contains(".retention-");
+         (alarm.contains(".retention-") || alarm.contains(".certificate-"));
 }
 
 }  // namespace

@@ -23,6 +23,7 @@ constexpr auto kKinds = std::to_array<AlarmKindInfo>({
     {kHostRetention, "history-retention", "site.{#site}.retention-{class}", "sensors"},
     {kHostAudit, "audit-trail", "site.{#site}.audit", "operators"},
     {kHostArchive, "lot-archive", "site.{#site}.archive", kScheduling},
+    {kHostCertificate, "certificate", "site.{#site}.certificate-{use}", kSupervisor},
     {kHostClock, "no-time-source", "site.{#site}.clock", "clock"},
     {kHostNews, "news-dropped", "site.{#site}.news", "news"},
     {kClockSuspected, "clock-suspect", "site.{#site}.clock-suspects {name}", "clock"},

@@ -54,6 +54,7 @@ enum class AlarmKind : std::uint8_t {
   kHostRetention,
   kHostAudit,
   kHostArchive,
+  kHostCertificate,
   kHostClock,
   kHostNews,
   kClockSuspected,

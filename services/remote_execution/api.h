@@ -89,6 +89,20 @@ struct ProgramRow {
   }
 };
 
+/// The state of the certificate files that a site uses for one purpose.
+struct CertificateRow {
+  /// "site", "mes", "history", "mqtt", "forwarding-SINK" or "notification-RULE"
+  std::string use = {};
+  std::string file = {};                 ///< The file that expires first.
+  std::optional<WallTime> expires = {};  ///< Unset if the files could not be loaded.
+  std::string problem = {};              ///< Why the files are unusable; empty if they are valid.
+  static void fields(auto& io, auto& x) {
+    io("use", x.use), io("file", x.file), io("expires_ns", x.expires);
+    io.unless_default("problem", x.problem);
+  }
+  bool operator==(const CertificateRow&) const = default;
+};
+
 struct Programs {
   std::uint16_t site = 0;
   double load = 0;  ///< Host load; 1 means that all processors are busy.
@@ -101,13 +115,15 @@ struct Programs {
   std::optional<std::uint64_t> disk_total_bytes = {};
   /// Time until the disk is full; unset if more than a day.
   std::optional<std::int64_t> disk_left_s = {};
-  std::uint32_t processors = 0;  ///< Number of processors; zero if unknown.
+  std::uint32_t processors = 0;                   ///< Number of processors; zero if unknown.
+  std::vector<CertificateRow> certificates = {};  ///< Not sent by release 0.3 and earlier.
   static void fields(auto& io, auto& x) {
     io("site", x.site), io("load", x.load), io("programs", x.programs);
     io.unless_default("version", x.version);
     io("memory_free_bytes", x.memory_free_bytes), io("memory_total_bytes", x.memory_total_bytes);
     io("disk_free_bytes", x.disk_free_bytes), io("disk_total_bytes", x.disk_total_bytes);
     io("disk_left_s", x.disk_left_s), io.unless_default("processors", x.processors);
+    io.unless_default("certificates", x.certificates);
   }
 };
 

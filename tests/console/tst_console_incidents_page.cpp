@@ -115,6 +115,7 @@ constexpr BannerRow kBannerRows[] = {
     {"history-retention", "site.1.retention-readings"},
     {"audit-trail", "site.1.audit"},
     {"lot-archive", "site.1.archive"},
+    {"certificate", "site.1.certificate-site"},
     {"no-time-source", "site.1.clock"},
     {"news-dropped", "site.1.news"},
     {"clock-suspect", "site.1.clock-suspects ETC1"},

@@ -147,6 +147,12 @@ Advice hostAdvice(const PlantState& state, const Incident& incident) {
       advice.sentences = {tr("Repair the disk on %1 or free up space.").arg(host),
                           tr("Commands still work, and the other hosts keep all records.")};
       break;
+    case AlarmKind::kHostCertificate:
+      advice.sentences = {
+          tr("Ask the plant's administrator to renew the certificate on %1.").arg(host),
+          tr("Without a valid certificate, existing connections cannot be restored after an "
+             "interruption.")};
+      break;
     case AlarmKind::kHostClock:
       advice.sentences = {tr("Check that %1 can reach its time server.").arg(host),
                           tr("Until then, the host's timestamps will gradually lose accuracy.")};
@@ -341,6 +347,7 @@ Advice adviceForKind(const PlantState& state, const Incident& incident) {
     case AlarmKind::kHostRecordRetention:
     case AlarmKind::kHostRetention:
     case AlarmKind::kHostAudit:
+    case AlarmKind::kHostCertificate:
     case AlarmKind::kHostClock:
       return hostAdvice(state, incident);
     case AlarmKind::kNetworkPath:
