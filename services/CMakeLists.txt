@@ -16,7 +16,7 @@ cohort_add_library(services_protocols LAYER services
     remote_execution/api.h remote_execution/client.cpp remote_execution/drain.cpp remote_execution/placement.cpp remote_execution/placement.h station_service/protocol.h
     station_service/client.cpp scheduling/api.h scheduling/rows.h scheduling/history_rows.h scheduling/lists.h scheduling/row_follower.cpp scheduling/row_follower.h scheduling/client.cpp recipes/api.h recipes/client.cpp alarms/api.h alarms/client.cpp alarms/legacy_sight.h clock/api.h clock/client.cpp
     gate/api.h CUT gate/client.cpp gate/question.h gate/local_reads.h gate/service_call.cpp gate/service_call.h gate/roles.cpp gate/roles.h gate/trail_reading.cpp gate/trail_reading.h recorder/api.h recorder/client.cpp sites/api.h sites/client.cpp
-    scheduling/model_client.cpp scheduling/model_reply.h scheduling/trace/api.h scheduling/trace_client.cpp scheduling/charts/api.h scheduling/operate/api.h scheduling/query_names.h
+    scheduling/model_client.cpp scheduling/model_reply.h scheduling/trace/api.h scheduling/trace_client.cpp scheduling/charts/api.h scheduling/operate/api.h scheduling/families/api.h scheduling/query_names.h
     gateways/forwarding/api.h gateways/api.h
   DEPS base wire task client tools stations catalog gate dispatch
   EXTERNAL fmt::fmt)

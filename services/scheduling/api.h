@@ -79,6 +79,19 @@ struct NoParameters {
   static void fields(auto&, auto&) {}
 };
 
+/// The place of a lot that is queued for a tool.
+struct QueueStatus {
+  /// The lot's best place, from 1, in the dispatch lists of `tools`. Tools that are out of service
+  /// count only if all are. Zero if no tool may run the lot.
+  std::int64_t position = 0;
+  std::vector<std::string> tools;  ///< The tools that may run the lot, whatever their state.
+  std::string status;              ///< One line, such as "8 qualified tools, all busy".
+
+  static void fields(auto& io, auto& x) {
+    io("position", x.position), io.each("tools", "name", x.tools), io("status", x.status);
+  }
+};
+
 struct Why {
   static constexpr const char* kQuestion = "why";
   struct Question {
@@ -92,11 +105,12 @@ struct Why {
   std::vector<std::string> user_texts = {};
   /// The connected station whose job has caused a hold, and whose messages may explain it.
   std::string messages_station = {};
+  std::optional<QueueStatus> queue = {};  ///< Unset unless the lot is queued for a tool.
 
   template <typename Self>
   static void fields(auto& io, Self& x) {
     io("lot", x.lot), io("why", x.why), io("plant_time_ms", x.plant_time_ms);
-    io.unless_default("messages_station", x.messages_station);
+    io.unless_default("messages_station", x.messages_station), io("queue", x.queue);
     if (!std::is_const_v<Self> || !x.user_texts.empty())
       io.each("user_texts", "text", x.user_texts);
   }
@@ -211,14 +225,15 @@ struct LotDetail : LotRow {
   std::optional<NextStepRow> next_step = {};
   std::vector<std::string> user_texts = {};  ///< As in Why.
   std::int64_t port = 0;  ///< The load port confirmed at track-in; zero if there is none.
-  std::string messages_station = {};  ///< As in Why.
+  std::string messages_station = {};      ///< As in Why.
+  std::optional<QueueStatus> queue = {};  ///< As in Why.
 
   template <typename Self>
   static void fields(auto& io, Self& x) {
     io("lot", x.lot), io("why", x.why), LotRow::fields(io, x), io.unless_default("holds", x.holds);
     io.unless_default("messages_station", x.messages_station);
     io("slots", x.wafer_slots), io("history", x.history), io.unless_default("undone", x.undone);
-    io.unless_default("port", x.port);
+    io.unless_default("port", x.port), io("queue", x.queue);
     io.unless_default("wafer_groups", x.wafer_groups), io.unless_default("scraps", x.scraps);
     io.unless_default("dedications", x.dedications), io.unless_default("reworks", x.reworks);
     io.unless_default("notes", x.notes), io.unless_default("omitted_notes", x.omitted_notes);

@@ -96,8 +96,37 @@ struct NextJob {
   }
 };
 
+/// A recipe for which a user has disqualified a tool.
+struct Disqualification {
+  std::string recipe;
+  std::int64_t since_ms = 0;
+  std::string reason;
+  bool operator==(const Disqualification&) const = default;
+
+  static void fields(auto& io, auto& x) {
+    io("recipe", x.recipe), io("since_ms", x.since_ms), io("reason", x.reason);
+  }
+};
+
+/// A tool's first upcoming PM by time, and its first by wafer count. The PM that is due or in
+/// progress is not included. A plan's name is empty if there is no such PM.
+struct NextPm {
+  std::string timed_plan = {};
+  std::optional<std::int64_t> due_ms = {};
+  std::string wafer_plan = {};
+  std::optional<std::int64_t> wafers_left = {};
+  bool operator==(const NextPm&) const = default;
+
+  static void fields(auto& io, auto& x) {
+    io.unless_default("next_pm", x.timed_plan), io("next_pm_ms", x.due_ms);
+    io.unless_default("next_wafer_pm", x.wafer_plan), io("next_pm_wafers", x.wafers_left);
+  }
+};
+
 /// A station in a list or a news item. The fields from `order` to `out` describe the current job.
 struct StationRow {
+  static constexpr std::size_t kMaxDisqualifications = 8;
+
   std::string station;
   std::string family;
   std::string kind;
@@ -112,11 +141,18 @@ struct StationRow {
   std::string product;
   std::optional<std::int64_t> since_ms;
   bool out = false;
-  std::optional<std::int64_t> waiting;  ///< Queue length. Omitted from news items.
+  /// Number of queued lots that the station may run. Omitted from news items.
+  std::optional<std::int64_t> waiting;
   std::optional<NextJob> next_job = {};
   std::string setup = {};   ///< Current named setup.
   std::string pm_due = {};  ///< The PM plan that is due or in progress.
   bool is_manual = false;
+  bool awaits_sign_off = false;  ///< True if `pm_due` has started, and ends only by a sign-off.
+  NextPm next_pm = {};
+  std::vector<Disqualification> disqualified = {};  ///< The most recent ones, newest first.
+  std::int64_t disqualified_omitted = 0;
+  std::string next_state = {};  ///< The state that a user has set for the end of the current job.
+  std::string next_state_reason = {};
   bool operator==(const StationRow&) const = default;
 
   static void fields(auto& io, auto& x) {
@@ -128,6 +164,11 @@ struct StationRow {
     io.unless_default("out", x.out), io("waiting", x.waiting), io("next_job", x.next_job);
     io.unless_default("setup", x.setup), io.unless_default("pm_due", x.pm_due);
     io.unless_default("manual", x.is_manual);
+    io.unless_default("awaits_sign_off", x.awaits_sign_off), NextPm::fields(io, x.next_pm);
+    io.unless_default("disqualified", x.disqualified);
+    io.unless_default("disqualified_omitted", x.disqualified_omitted);
+    io.unless_default("next_state", x.next_state);
+    io.unless_default("next_state_reason", x.next_state_reason);
   }
 };
 

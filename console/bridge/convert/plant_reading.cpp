@@ -43,6 +43,25 @@ QString valueText(const wire::Message::Value& value) {
   return std::visit(Words{}, value);
 }
 
+/// Returns the most important restriction that the station's state and reason do not show.
+QString stationRemark(const services::scheduling::StationRow& row) {
+  if (!row.remark.empty()) return textFrom(row.remark);
+  if (!row.next_state.empty()) {
+    return tr("%1 after this job: %2")
+        .arg(textFrom(row.next_state), textFrom(row.next_state_reason));
+  }
+  if (!row.pm_due.empty() && row.state == "productive") {
+    return tr("PM due: %1").arg(textFrom(row.pm_due));
+  }
+  if (row.disqualified.empty() || !row.state_reason.empty()) return {};
+  const auto& latest = row.disqualified.front();
+  const qint64 others = std::ssize(row.disqualified) - 1 + row.disqualified_omitted;
+  const QString recipes = others == 0
+                              ? textFrom(latest.recipe)
+                              : tr("%1 and %2 more").arg(textFrom(latest.recipe)).arg(others);
+  return tr("disqualified for %1: %2").arg(recipes, textFrom(latest.reason));
+}
+
 StationState stationFrom(const services::scheduling::StationRow& row) {
   StationState station;
   station.name = textFrom(row.station);
@@ -56,11 +75,16 @@ StationState stationFrom(const services::scheduling::StationRow& row) {
   station.waiting = int(row.waiting.value_or(0));
   station.stateSinceMs = row.state_since_ms;
   station.reason = textFrom(row.state_reason);
-  station.remark = textFrom(row.remark);
-  if (row.remark.empty() && !row.pm_due.empty() && row.state == "productive") {
-    station.remark = tr("PM due: %1").arg(textFrom(row.pm_due));
-  }
+  station.remark = stationRemark(row);
   if (row.next_job) station.secondLots = namesFrom(row.next_job->lots);
+  station.family = textFrom(row.family);
+  station.pmDue = textFrom(row.pm_due);
+  station.awaitsSignOff = row.awaits_sign_off;
+  station.nextPm = textFrom(row.next_pm.timed_plan);
+  station.nextPmMs = row.next_pm.due_ms.value_or(0);
+  station.nextWaferPm = textFrom(row.next_pm.wafer_plan);
+  station.nextPmWafers = int(row.next_pm.wafers_left.value_or(0));
+  for (const auto& each : row.disqualified) station.disqualified += textFrom(each.recipe);
   return station;
 }
 

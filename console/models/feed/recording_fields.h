@@ -124,7 +124,22 @@ void visit(A& a, StationState& v) {
   a("places", v.places), a("coming", v.coming), a("from", v.from), a("to", v.to);
   a("late", v.late), a("stranded", v.stranded), a("state_since_ms", v.stateSinceMs);
   a("reason", v.reason), a("remark", v.remark), a("level", v.level), a("failures", v.failures);
-  a("down_share", v.downShare), a("second_lots", v.secondLots);
+  a("down_share", v.downShare), a("second_lots", v.secondLots), a("family", v.family);
+  a("pm_due", v.pmDue), a("awaits_sign_off", v.awaitsSignOff), a("next_pm", v.nextPm);
+  a("next_pm_ms", v.nextPmMs), a("next_wafer_pm", v.nextWaferPm);
+  a("next_pm_wafers", v.nextPmWafers), a("disqualified", v.disqualified);
+}
+template <typename A>
+void visit(A& a, FamilyFigures& v) {
+  a("family", v.name), a("kind", v.kind), a("area", v.area), a("tools", v.tools);
+  a("tools_up", v.toolsUp), a("wip", v.wip), a("queued", v.queued), a("in_process", v.inProcess);
+  a("held", v.held), a("has_moves", v.hasMoves), a("moves", v.moves);
+  a("utilization", v.utilization), a("longest_wait_ms", v.longestWaitMs);
+  a("longest_wait_lot", v.longestWaitLot);
+}
+template <typename A>
+void visit(A& a, QueuePlace& v) {
+  a("lot", v.lot), a("step", v.step), a("position", v.position), a("status", v.status);
 }
 template <typename A>
 void visit(A& a, Figures& v) {
@@ -133,6 +148,7 @@ void visit(A& a, Figures& v) {
   a("mean_cycle_ms", v.meanCycleMs), a("short_batches", v.shortBatches);
   a("refused", v.refused), a("takeovers", v.takeovers), a("stations", v.stations);
   a("totals_unknown", v.totalsUnknown), a("origin_ms", v.originMs);
+  a("families", v.families), a("queue_places", v.queuePlaces);
 }
 template <typename A>
 void visit(A& a, Request& v) {

@@ -143,6 +143,14 @@ struct StationState {
   int failures = 0;
   double downShare = 0;    ///< share of the scheduled time in which it could not work
   QStringList secondLots;  ///< Lots of the second job in a cascading tool.
+  QString family = {};
+  QString pmDue = {};          ///< The PM plan that is due or in progress.
+  bool awaitsSignOff = false;  ///< True if `pmDue` has started, and ends only by a sign-off.
+  QString nextPm = {};         ///< The first upcoming PM plan by time; empty if there is none.
+  qint64 nextPmMs = 0;
+  QString nextWaferPm = {};  ///< The first upcoming PM plan by wafer count; empty if there is none.
+  int nextPmWafers = 0;
+  QStringList disqualified = {};  ///< The latest recipes for which users disqualified the tool.
   bool operator==(const StationState&) const = default;
 };
 
@@ -157,6 +165,34 @@ struct Request {
   QString coordinator;  ///< process
   int takeovers = 0;
   bool operator==(const Request&) const = default;
+};
+
+/// The figures of a tool family. See scheduling::FamilyRow for their definitions.
+struct FamilyFigures {
+  QString name;
+  QString kind;
+  QString area;
+  int tools = 0;
+  int toolsUp = 0;
+  int wip = 0;
+  int queued = 0;
+  int inProcess = 0;
+  int held = 0;
+  bool hasMoves = false;
+  qint64 moves = 0;
+  double utilization = 0;
+  qint64 longestWaitMs = 0;
+  QString longestWaitLot;  ///< Empty if no lot is queued.
+  bool operator==(const FamilyFigures&) const = default;
+};
+
+/// The place of a lot that is queued for a tool. See scheduling::QueueStatus.
+struct QueuePlace {
+  QString lot;
+  int step = 0;
+  int position = 0;
+  QString status;
+  bool operator==(const QueuePlace&) const = default;
 };
 
 /// The plant's key figures, from the scheduling service's report.
@@ -177,6 +213,9 @@ struct Figures {
   bool totalsUnknown = false;
   /// UTC time of plant time zero, as reported by a plant that runs in real time; otherwise zero.
   qint64 originMs = 0;
+  /// These two lists are empty for the plant's record, older recordings and releases 0.1 to 0.3.
+  QList<FamilyFigures> families = {};
+  QList<QueuePlace> queuePlaces = {};  ///< Sorted by lot name.
   bool operator==(const Figures&) const = default;
 };
 

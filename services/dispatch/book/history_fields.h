@@ -82,6 +82,11 @@ void history_fields(auto& io, Of<Book> auto& book) {
       io(lot.earlier.notes, lot.earlier.last_started_ms, lot.earlier.last_completed_ms);
     }
   }
+  if constexpr (std::is_const_v<std::remove_reference_t<decltype(book)>>) {
+    for (const BookStation& station : book.stations) io(station.moves);
+  } else {
+    for (BookStation& station : book.stations.edit_all()) io(station.moves);
+  }
 }
 
 }  // namespace cohort::services::dispatch

@@ -78,6 +78,7 @@ struct BookStation {
   std::string name;
   stations::Tooling tooling;  ///< Setup left by the last order.
   std::uint64_t jobs = 0;
+  std::uint64_t moves = 0;  ///< Completed steps, in lots. Zero without feature::kCompleteHistory.
   PlantTime busy_ms = 0;
   std::string bottle;         ///< Last resist bottle used.
   PlantTime reported_ms = 0;  ///< Time of the last condition report.

@@ -13,8 +13,9 @@ struct StationReport {
   std::string station;
   std::string family;
   std::uint64_t jobs = 0;
-  PlantTime busy_ms = 0;
-  double utilisation = 0;  ///< Fraction of the report period spent busy, from 0 to 1.
+  PlantTime busy_ms = 0;     ///< Time spent on completed jobs.
+  PlantTime running_ms = 0;  ///< Time spent so far on the job that is running.
+  double utilisation = 0;    ///< Fraction of the report period spent on both, from 0 to 1.
   struct StateTime {
     std::string state;  ///< name of an EquipmentState
     PlantTime spent_ms = 0;
@@ -27,7 +28,7 @@ struct StationReport {
   static void fields(auto& io, auto& x) {
     io("station", x.station), io("family", x.family), io("jobs", x.jobs), io("busy_ms", x.busy_ms);
     io("utilisation", x.utilisation), io("times", x.times), io("failures", x.failures);
-    io("availability", x.reliability.availability);
+    io.unless_default("running_ms", x.running_ms), io("availability", x.reliability.availability);
     if (x.failures == 0) return;
     io("between_failures_ms", x.reliability.between_failures_ms);
     io("repair_ms", x.reliability.repair_ms);

@@ -77,16 +77,18 @@ struct StationQueue {
   bool needs_track_in = false;  ///< False if the station gets its jobs from automatic dispatch.
   std::int64_t load_ports = 0;  ///< Number of ports from which a track-in must choose.
   std::vector<RunningLot> running;
-  /// One page of the list: the waiting lots in dispatch order, then the other lots whose next step
-  /// is at the station's family, such as held ones, in start order.
+  /// One page of the list: the queued lots that the station may run, in dispatch order, then the
+  /// other lots whose next step is at the station's family, such as held ones, in start order.
   std::vector<QueuedLot> queue;
-  std::int64_t total = 0;  ///< Length of the whole list.
+  std::int64_t total = 0;    ///< Length of the whole list.
+  std::int64_t waiting = 0;  ///< Length of its first part. Equals StationRow::waiting for a tool.
 
   static void fields(auto& io, auto& x) {
     io("station", x.station), io("state", x.state);
     io.unless_default("state_reason", x.state_reason), io("manual", x.is_manual);
     io("needs_track_in", x.needs_track_in), io.unless_default("load_ports", x.load_ports);
     io("running", x.running), io("queue", x.queue), io("total", x.total);
+    io("waiting", x.waiting);
   }
 };
 
