@@ -1,7 +1,6 @@
 #include "console/pages/commands/field_editor.h"
 
 #include <QCheckBox>
-#include <QComboBox>
 #include <QCompleter>
 #include <QGridLayout>
 #include <QLineEdit>
@@ -14,6 +13,7 @@
 
 #include "console/models/common/translate.h"
 #include "console/pages/common/label.h"
+#include "console/pages/common/picker.h"
 
 namespace cohort::console {
 
@@ -167,9 +167,7 @@ class ChoiceEditor : public FieldEditor {
  public:
   ChoiceEditor(const catalog::Field& field, bool isEditable, QWidget* parent,
                const Changed& changed)
-      : box_(new QComboBox(parent)) {
-    box_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    box_->setMinimumContentsLength(kPickerCharacters);
+      : box_(new Picker(kPickerCharacters, parent)) {
     box_->setEditable(isEditable);
     if (isEditable) {
       box_->setInsertPolicy(QComboBox::NoInsert);

@@ -10,6 +10,7 @@
 #include "console/models/common/time_text.h"
 #include "console/models/incidents/incident.h"
 #include "console/models/operations/command_text.h"
+#include "console/models/shell/area_filter.h"
 #include "console/models/state/shell_state.h"
 #include "console/pages/common/bindings.h"
 
@@ -35,6 +36,8 @@ struct Snapshot {
   qint64 nowMs = 0;  ///< the present of the state: ages count up to it
   Zone zone = Zone::kUtc;
   std::optional<PastMoment> past;  ///< set while a past moment is shown
+  AreaFilter area = {};            ///< Already applied to `incidents` on screens that use it.
+  int incidentsElsewhere = 0;      ///< Number of open root causes that `area` hides.
 };
 
 /// An item of a screen's "More" menu.
@@ -64,6 +67,8 @@ class Page : public QWidget {
   virtual QString selectedId() const;
   /// True if the selected row is what open() selects for that id, which may be a name.
   virtual bool shows(const QString& id) const { return selectedId() == id; }
+  /// Returns true if the screen limits its lists to Snapshot::area.
+  virtual bool usesAreaFilter() const { return false; }
   virtual void focusMain() = 0;
   /// After an act or a dialog: the focus goes to the table that had it last, never to a button.
   void returnFocus();

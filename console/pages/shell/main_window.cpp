@@ -24,6 +24,7 @@
 #include "console/pages/news/news_page.h"
 #include "console/pages/operate/operate_page.h"
 #include "console/pages/shell/about_page.h"
+#include "console/pages/shell/area_picker.h"
 #include "console/pages/shell/nav_rail.h"
 #include "console/pages/shell/navigator.h"
 #include "console/pages/shell/preferences.h"
@@ -85,7 +86,7 @@ MainWindow::MainWindow(std::shared_ptr<PlantFeed> feed, PlantSource* source,
       time_(new TimelineController(source, this)),
       pastFrame_(new PastFrame(stack_)),
       strips_{new AlarmStrip(this), new StateBanner(this), new CommandStrip(this),
-              new StatusStrip(this)},
+              new StatusStrip(this), new AreaPicker(this)},
       jumps_(new Navigator(this, source)) {
   setMinimumSize(kLeastSize);
   makeFrame();
@@ -99,6 +100,10 @@ MainWindow::MainWindow(std::shared_ptr<PlantFeed> feed, PlantSource* source,
   connect(time_, &TimelineController::moved, this, &MainWindow::refresh);
   connect(time_, &TimelineController::compareRequested, this, &MainWindow::compare);
   connect(preferences_, &Preferences::changed, this, &MainWindow::applyPreferences);
+  connect(preferences_, &Preferences::areaChanged, this, [this] {
+    isAreaLifted_ = false;
+    refresh();
+  });
   snapshot_.zone = preferences_->zone();
   touchedMs_ = clock_();
   qApp->installEventFilter(this);
@@ -114,6 +119,10 @@ void MainWindow::makeFrame() {
   auto* line = new QHBoxLayout;  // of a fixed height: what it says never moves a screen
   line->setSpacing(0);
   strips_.state->setFixedHeight(strips_.command->maximumHeight());
+  auto* area = new QHBoxLayout;
+  area->setContentsMargins(kGap / 2, 0, kGap / 2, 0);
+  area->addWidget(strips_.area);
+  line->addLayout(area);
   line->addWidget(strips_.state);  // without fixed shares, so that each gets what its text needs
   line->addWidget(strips_.command);
   box->addLayout(line);
@@ -137,6 +146,10 @@ void MainWindow::makeFrame() {
           [this] { goTo(QStringLiteral("incidents")); });
   connect(strips_.command, &CommandStrip::repeatWanted, this, &MainWindow::confirm);
   connect(strips_.status, &StatusStrip::personClicked, this, &MainWindow::showPerson);
+  connect(strips_.area, &QComboBox::activated, this, [this] {
+    preferences_->setArea(strips_.area->value());
+    page(currentScreen())->returnFocus();
+  });
 }
 
 void MainWindow::makePages(Preferences* preferences) {
@@ -220,12 +233,14 @@ void MainWindow::goTo(const QString& screen, const QString& id) {
   if (next == nullptr) return;
   stack_->setCurrentWidget(next);
   rail_->setCurrent(presentName(screen));
+  isAreaLifted_ = false;
   refresh();
-  if (id.isEmpty()) {
-    next->focusMain();
-  } else {
-    next->open(id);
-  }
+  if (id.isEmpty()) return next->focusMain();
+  next->open(id);
+  if (!snapshot_.area.isActive() || !next->usesAreaFilter() || next->shows(id)) return;
+  isAreaLifted_ = true;
+  refresh();
+  next->open(id);
 }
 
 void MainWindow::refreshByPlant() {
@@ -279,14 +294,29 @@ void MainWindow::refresh() {
   // The banner of a past state needs the whole line, and shares it only with a command result.
   strips_.command->setVisible(!snapshot_.past || strips_.command->showsCommand());
   strips_.status->present(snapshot_, source_->lagMs());
-  for (const Screen& screen : std::as_const(screens_)) screen.page->follow(snapshot_);
   rail_->present(snapshot_);
+  applyAreaFilter();
+  for (const Screen& screen : std::as_const(screens_)) screen.page->follow(snapshot_);
   page(currentScreen())->present(snapshot_);
   if (dialog_ != nullptr) {
     const CommandAction action = dialog_->draft().action;
     dialog_->setState(snapshot_.state, commandRefused(state, snapshot_.shell, action));
   }
   if (logIn_ != nullptr) logIn_->setState(snapshot_.state);
+}
+
+/// Limits the snapshot to the chosen area. The banners and the rail always cover the whole plant.
+void MainWindow::applyAreaFilter() {
+  const PlantState& state = *snapshot_.state;
+  const bool applies = page(currentScreen())->usesAreaFilter();
+  snapshot_.area = AreaFilter(state.plant.fab, isAreaLifted_ ? QString() : preferences_->area());
+  snapshot_.incidentsElsewhere = 0;
+  strips_.area->present(snapshot_, applies);
+  if (!applies || !snapshot_.area.isActive()) return;
+  const QList<Incident> selected = snapshot_.area.select(state, snapshot_.incidents);
+  if (selected != areaIncidents_) areaIncidents_ = selected;
+  snapshot_.incidentsElsewhere = countOpen(snapshot_.incidents) - countOpen(selected);
+  snapshot_.incidents = areaIncidents_;
 }
 
 void MainWindow::applyPreferences() {

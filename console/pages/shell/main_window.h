@@ -13,6 +13,7 @@ class QStackedWidget;
 namespace cohort::console {
 
 class AlarmStrip;
+class AreaPicker;
 class ClickGuard;
 class CommandDialog;
 class CommandStrip;
@@ -78,6 +79,7 @@ class MainWindow : public QMainWindow {
   void bindActs();
   void addPage(const QString& id, Page* page, const QString& key, bool low);
   void refresh();
+  void applyAreaFilter();
   void showThen();
   void compare(const PastMoment& moment, const PlantStatePtr& then, const PlantStatePtr& now);
   /// Refreshes because of the plant or of time, not because of a person's act.
@@ -99,6 +101,7 @@ class MainWindow : public QMainWindow {
     StateBanner* state;
     CommandStrip* command;
     StatusStrip* status;
+    AreaPicker* area;
   };
 
   std::shared_ptr<PlantFeed> feed_;  ///< shared by all windows
@@ -111,6 +114,9 @@ class MainWindow : public QMainWindow {
   qint64 touchedMs_ = 0;  ///< the last key or click
   Snapshot snapshot_;
   IncidentList incidents_;
+  QList<Incident> areaIncidents_;  ///< Kept so that screens can detect changes by sharing.
+  /// True while the area filter is lifted to show an object in another area.
+  bool isAreaLifted_ = false;
   Bindings bindings_;
   QList<Screen> screens_;
   QStackedWidget* stack_;

@@ -1,6 +1,7 @@
 /// The MainWindow methods that register keyboard shortcuts.
 #include "console/pages/history/history_page.h"
 #include "console/pages/lots/lots_page.h"
+#include "console/pages/shell/area_picker.h"
 #include "console/pages/shell/key_sheet.h"
 #include "console/pages/shell/main_window.h"
 #include "console/pages/shell/navigator.h"
@@ -49,6 +50,9 @@ void MainWindow::bindActs() {
                   {tr("Global"), QKeySequence(QString::fromLatin1(keys)), what, std::move(act)});
   };
   bind("/", tr("Filter"), [this] { page(currentScreen())->focusFilter(); });
+  bind("G, A", tr("Choose the area that all screens show"), [this] {
+    if (strips_.area->isVisible() && strips_.area->isEnabled()) strips_.area->showPopup();
+  });
   bind("Esc", tr("Close a dialog, clear a filter or selection, or return to live data"),
        [this] { escape(); });
   bind(":", tr("Go to a time (on History, scrolls the chart)"), [this] {

@@ -2,6 +2,7 @@
 
 #include <QFile>
 #include <QSettings>
+#include <algorithm>
 #include <ctime>
 
 namespace cohort::console {
@@ -37,6 +38,8 @@ void Preferences::read() {
     dark_ = file.value(QStringLiteral("theme")).toString() == QStringLiteral("dark");
     const QString zone = file.value(QStringLiteral("zone")).toString();
     if (!zone.isEmpty()) zone_ = zone == QStringLiteral("local") ? Zone::kLocal : Zone::kUtc;
+    area_ = file.value(QStringLiteral("area")).toString();
+    soundPriority_ = std::clamp(file.value(QStringLiteral("sound_priority")).toInt(), 0, 2);
     if (file.status() == QSettings::AccessError) {
       fault_ = tr("Cannot read or write the settings file %1.").arg(path);
       return;
@@ -68,6 +71,17 @@ void Preferences::setZone(Zone zone) {
   zone_ = zone;
   save();
   emit changed();
+}
+
+void Preferences::setArea(const QString& area) {
+  area_ = area;
+  if (stored_) settings().setValue(QStringLiteral("area"), area);
+  emit areaChanged();
+}
+
+void Preferences::setSoundPriority(int priority) {
+  soundPriority_ = priority;
+  if (stored_) settings().setValue(QStringLiteral("sound_priority"), priority);
 }
 
 void Preferences::usePlantZone(const QString& name) {

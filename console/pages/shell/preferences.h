@@ -20,6 +20,12 @@ class Preferences : public QObject {
   Zone zone() const { return zone_.value_or(plantZone_.isEmpty() ? Zone::kUtc : Zone::kLocal); }
   void setDark(bool dark);
   void setZone(Zone zone);
+  /// Returns the area that the screens are limited to; empty for all areas.
+  const QString& area() const { return area_; }
+  void setArea(const QString& area);
+  /// Returns the lowest alarm priority (1 or 2) that makes a sound, or zero if sound is off.
+  int soundPriority() const { return soundPriority_; }
+  void setSoundPriority(int priority);
 
   /// Makes `name` the process's local time zone, and selects it unless the user has chosen UTC.
   /// Requires: the zone exists, and no time has been displayed yet.
@@ -36,7 +42,9 @@ class Preferences : public QObject {
   const QString& fault() const { return fault_; }
 
  signals:
+  /// Emitted when the theme or the time zone changes.
   void changed();
+  void areaChanged();
 
  private:
   void read();
@@ -46,6 +54,8 @@ class Preferences : public QObject {
   bool dark_ = false;
   std::optional<Zone> zone_;  ///< Unset until the user chooses a zone.
   QString plantZone_;
+  QString area_;
+  int soundPriority_ = 0;
   QMap<QString, QString> layout_;
   QString fault_;
 };
