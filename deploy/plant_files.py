@@ -71,15 +71,18 @@ def validate(path: Path, table: Table) -> list[str]:
     return []
 
 
-def gateway_file_names(table: Table) -> Iterator[str]:
+def gateway_file_names(table: Table, only: tuple[str, ...] = ()) -> Iterator[str]:
+    """Yields the files that a gateway's table names. `only` restricts the result to these keys."""
     for key, value in table.items():
-        if key in FILE_KEYS or key.endswith("_file"):
+        if key in ("rules", "sinks"):
+            for entry in value:
+                yield from gateway_file_names(entry, only)
+        elif only and key not in only:
+            continue
+        elif key in FILE_KEYS or key.endswith("_file"):
             yield value
         elif key == "command":
             yield from value[:1]
-        elif key in ("rules", "sinks"):
-            for entry in value:
-                yield from gateway_file_names(entry)
 
 
 class Plant:

@@ -64,6 +64,7 @@ def main() -> None:
             raise ValueError("workstations are not enabled; add the [workstations] table and the service workstation-gateway")
         copy_profiles(plant, path.parent, bundle)
         (bundle / "plant.toml").write_text(format_client_file(plant), encoding="utf-8")
+        (bundle / "workstation-bundle").write_text("This file tells Cohort to connect through the workstation gateways.\n")
         print(plant["plant"]["name"])
     except OSError as error:
         sys.exit(f"certificates: {error.filename}: {error.strerror}")

@@ -72,6 +72,9 @@ Result<GatewayEndpoint> read_gateway_endpoint(const PlantFile& plant, SiteId sit
 bool is_workstation_bundle(const PlantFile& plant) {
   const std::filesystem::path& folder = plant.plant.tls_directory;
   std::error_code ignored;
+  if (std::filesystem::exists(plant.path.parent_path() / "workstation-bundle", ignored))
+    return true;
+  // Bundles of release 0.3 have no marker.
   return !folder.empty() && (std::filesystem::exists(folder / "workstation.pem", ignored) ||
                              std::filesystem::exists(folder / "workstation.key", ignored));
 }

@@ -27,8 +27,8 @@ std::map<SiteId, GatewayEndpoint> parse_workstations(TableReader& root, const Pl
 /// Errors: kInvalidArgument if the site has no gateway; those of read_plant_file().
 Result<GatewayEndpoint> read_gateway_endpoint(const PlantFile& plant, SiteId site);
 
-/// Returns true if the plant file is part of a workstation bundle: its TLS folder contains a
-/// workstation's certificate or key.
+/// Returns true if the plant file is part of a workstation bundle: its folder contains the file
+/// "workstation-bundle", or its TLS folder contains a workstation's certificate or key.
 bool is_workstation_bundle(const PlantFile& plant);
 
 }  // namespace cohort::config

@@ -22,7 +22,7 @@ cohort_add_library(net LAYER net
     secure_layer.h
     short_turns.cpp short_turns.h
     site_links.cpp site_links.h site_links_parts.h CUT site_links_strangers.cpp
-    tls.cpp tls.h
+    tls.cpp tls.h certificate_loader.cpp certificate_loader.h credentials.cpp credentials.h
     unix_client_link.cpp unix_client_link.h
     workstation_link.cpp workstation_link.h
   DEPS base wire

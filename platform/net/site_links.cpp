@@ -162,9 +162,11 @@ void SiteLinks::Parts::say_knock(tcp::socket socket) {
 
 void SiteLinks::Parts::renew_certificates() {
   if (!settings.tls) return;
-  const auto changed = settings.tls->reload_if_changed();
-  if (!changed) return trouble("cannot reload certificates: " + changed.error().text);
-  if (!*changed) return;
+  const CertificateLoader::Update update = settings.tls->loader().update();
+  if (!update.rejection.empty()) {
+    handlers.on_trouble("keeping the previous certificates: " + update.rejection);
+  }
+  if (!update.has_changed) return;
   handlers.on_trouble("certificates have changed; reconnecting to all sites");
   for (const auto& [key, paths] : channels) paths->close("certificates have changed");
 }

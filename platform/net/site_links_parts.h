@@ -85,6 +85,8 @@ struct SiteLinks::Parts : std::enable_shared_from_this<SiteLinks::Parts> {
 
   // accepted connections (site_links_strangers.cpp)
   void on_accepted(boost::asio::ip::tcp::socket socket);
+  /// Records a failed TLS handshake as the reason why the paths to that address are down.
+  void show_refusal(const std::string& address, const std::string& reason);
   void on_hello(const FrameConnection* connection, const Bytes& frame);
   Result<std::uint32_t> check_hello(const FrameConnection& connection, const Handshake& theirs);
   void welcome(const Stranger& stranger, const Handshake& theirs, std::uint32_t version);

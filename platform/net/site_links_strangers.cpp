@@ -43,10 +43,27 @@ void SiteLinks::Parts::on_accepted(tcp::socket socket) {
                        if (!self) return;
                        if (self->strangers.erase(key) > 0 && key->has_layer_error()) {
                          self->trouble("refused a connection from " + from + ": " + reason);
+                         self->show_refusal(from, reason);
                        }
                        if (*owner) (*owner)->on_closed_of(key, reason);
                      },
                      {}});
+}
+
+void SiteLinks::Parts::show_refusal(const std::string& address, const std::string& reason) {
+  for (const wire::Host& host : settings.hosts) {
+    for (std::size_t path = 0; path < host.endpoints.size(); ++path) {
+      const auto endpoint = to_tcp(host.endpoints[path]);
+      if (!endpoint || endpoint->address().to_string() != address) continue;
+      for (Channel which : kChannels) {
+        ChannelPaths* paths = channel(host.site, which);
+        const ChannelLink* link = paths == nullptr ? nullptr : paths->link(path);
+        // A link that connects reports its own failures.
+        if (link == nullptr || link->connects() || link->up()) continue;
+        show(host.site, which, path, {false, false, reason});
+      }
+    }
+  }
 }
 
 void SiteLinks::Parts::on_hello(const FrameConnection* key, const Bytes& frame) {

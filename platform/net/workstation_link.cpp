@@ -16,6 +16,7 @@ namespace {
 
 constexpr Duration kGatewayConnectTimeout = seconds(2);
 constexpr int kMaxMissedHeartbeats = 5;
+constexpr std::string_view kCertificateRejected = "this workstation's certificate was rejected";
 
 class WorkstationLink final : public wire::ClientLink {
  public:
@@ -73,7 +74,7 @@ class WorkstationLink final : public wire::ClientLink {
 
   void on_disconnected(const std::string& reason) {
     if (state_ == State::kOpen || !reason.contains(" alert ")) return close(reason);
-    close("this workstation's certificate was rejected (" + reason + "); request a new bundle");
+    close(fmt::format("{} ({}); request a new bundle", kCertificateRejected, reason));
   }
 
   /// Counts intervals instead of measuring time, so that a pause of this process does not count
@@ -111,6 +112,10 @@ Result<std::unique_ptr<wire::ClientLink>> connect_workstation(Runtime& runtime,
   const auto gateway = to_tcp(settings.gateway);
   if (!gateway) return std::unexpected(gateway.error());
   return std::make_unique<WorkstationLink>(runtime, std::move(settings), std::move(*tls), *gateway);
+}
+
+bool is_certificate_rejection(std::string_view reason) {
+  return reason.contains(kCertificateRejected);
 }
 
 }  // namespace cohort::net

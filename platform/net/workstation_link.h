@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <memory>
 #include <string>
+#include <string_view>
 
 #include "platform/base/result.h"
 #include "platform/net/runtime.h"
@@ -25,5 +26,9 @@ struct WorkstationLinkSettings {
 /// Errors: those of Tls::open_workstation(); kInvalidArgument for an invalid address.
 Result<std::unique_ptr<wire::ClientLink>> connect_workstation(Runtime& runtime,
                                                               WorkstationLinkSettings settings);
+
+/// Returns true if a link's close reason says that the gateway rejected this workstation's
+/// certificate.
+bool is_certificate_rejection(std::string_view reason);
 
 }  // namespace cohort::net

@@ -63,7 +63,7 @@ cohort_add_executable(cohort-recorder LAYER services_app
 
 cohort_add_executable(cohort-remote-execution LAYER services_app COLD
   SOURCES posix_runner.cpp posix_runner.h remote_execution_main.cpp
-  DEPS services_app remote_execution)
+  DEPS services_app remote_execution net gateways_config)
 
 cohort_add_executable(cohort-scheduling LAYER services_app
   SOURCES scheduling_main.cpp

@@ -156,6 +156,22 @@ Result<std::uint64_t> PosixRunner::spawn(const remote_execution::Registered& pro
   return static_cast<std::uint64_t>(child);
 }
 
+void PosixRunner::watch_certificate(std::string use, net::CertificateFiles files) {
+  certificates_.emplace_back(std::move(use), net::CertificateLoader(std::move(files)));
+}
+
+std::vector<remote_execution::CertificateRow> PosixRunner::certificates() {
+  std::vector<remote_execution::CertificateRow> rows;
+  rows.reserve(certificates_.size());
+  for (auto& [use, loader] : certificates_) {
+    loader.update();
+    const net::CertificateStatus status = loader.status();
+    rows.push_back(
+        {use, status.file.string(), status.expires, status.problem, status.expires_soon});
+  }
+  return rows;
+}
+
 std::uint32_t PosixRunner::processors() {
   return std::max(1U, std::thread::hardware_concurrency());
 }

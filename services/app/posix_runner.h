@@ -8,8 +8,10 @@
 #include <map>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
+#include "platform/net/certificate_loader.h"
 #include "platform/store/space_page.h"
 #include "services/app/process_activity.h"
 #include "services/remote_execution/service.h"
@@ -21,6 +23,9 @@ class PosixRunner : public remote_execution::ProgramRunner {
   /// What SERVICE prints goes to `output_directory`/SERVICE.out. `space`: config::space_path.
   PosixRunner(std::filesystem::path output_directory, std::filesystem::path space);
 
+  /// Adds files to those that certificates() reports.
+  void watch_certificate(std::string use, net::CertificateFiles files);
+
   Result<std::uint64_t> start(const remote_execution::Registered& program) override;
   Result<void> signal(std::uint64_t unix_pid, const std::string& name) override;
   std::vector<remote_execution::Ended> collect_ended() override;
@@ -31,6 +36,7 @@ class PosixRunner : public remote_execution::ProgramRunner {
   std::optional<store::Outlook> outlook() override { return space_.read(); }
   std::optional<store::Room> memory() override;
   std::string version() override;
+  std::vector<remote_execution::CertificateRow> certificates() override;
   std::uint32_t processors() override;
   Result<std::uint64_t> compute(const remote_execution::Registered& program,
                                 ByteView question) override;
@@ -47,6 +53,7 @@ class PosixRunner : public remote_execution::ProgramRunner {
 
   std::filesystem::path output_directory_;
   store::SpaceReader space_;
+  std::vector<std::pair<std::string, net::CertificateLoader>> certificates_;
   std::set<std::uint64_t> running_;
   std::map<std::uint64_t, int> answers_;  ///< files, by the Unix pid
 };

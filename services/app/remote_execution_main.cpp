@@ -4,6 +4,7 @@
 
 #include "services/app/member_main.h"
 #include "services/app/posix_runner.h"
+#include "services/gateways/config/certificate_uses.h"
 #include "services/remote_execution/api.h"
 #include "services/remote_execution/service.h"
 
@@ -73,6 +74,19 @@ std::vector<Registered> programs_of(const Host& host, bool drills) {
   return programs;
 }
 
+void watch_certificates(Host& host, PosixRunner& runner) {
+  namespace gateways = cohort::services::gateways;
+  const auto settings = gateways::read_gateway_file(host.plant().path);
+  if (!settings) {
+    host.log(cohort::client::LogLevel::kWarning,
+             "cannot monitor the gateways' certificates: " + settings.error().text);
+  }
+  for (gateways::CertificateUse& use : gateways::list_certificate_uses(
+           host.plant(), settings.value_or(gateways::Gateways{}), host.site().number)) {
+    runner.watch_certificate(std::move(use.name), std::move(use.files));
+  }
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -90,6 +104,7 @@ int main(int argc, char** argv) {
         const auto runner = std::make_shared<PosixRunner>(
             cohort::config::log_directory(host.plant(), host.site().number),
             cohort::config::space_path(host.plant(), host.site().number));
+        watch_certificates(host, *runner);
         member.sites.clear();  // remote execution cannot be started by remote execution
         return Member(std::make_unique<RemoteExecution>(host.process(), std::move(member),
                                                         programs_of(host, drills), *runner),

@@ -54,7 +54,7 @@ class WebDoor {
   static constexpr Duration kPortRetryInterval = millis(500);
 
   Result<void> listen(const Answer& answer, std::string_view path) {
-    // OpenSSL does not report why it cannot read a file.
+    // Reports empty and binary files in the same words as for other input files.
     for (const std::filesystem::path& file : {settings_.certificate, settings_.key}) {
       if (file.empty()) continue;
       if (const auto text = config::read_text_file(file); !text)
@@ -66,6 +66,7 @@ class WebDoor {
     options.port = settings_.port;
     options.certificate = settings_.certificate;
     options.key = settings_.key;
+    options.log = [this](const std::string& text) { host_.log(client::LogLevel::kInfo, text); };
     auto server = gateways::HttpServer::open(
         host_.loop().runtime(), options,
         [this, answer](gateways::HttpRequest request, gateways::HttpServer::Respond respond) {

@@ -15,6 +15,7 @@
 #include "services/cli/arguments.h"
 #include "services/cli/local_plant.h"
 #include "services/cli/shell_quote.h"
+#include "services/cli/sites/certificate_report.h"
 #include "services/cli/words.h"
 #include "services/commands/plant_origin.h"
 #include "services/gate/session_file.h"
@@ -259,6 +260,7 @@ Exit run(Invocation invocation, Printer& printer) {
     printer.problem(sites.error().text);
     return Exit::kUsage;
   }
+  warn_about_workstation_certificate(*plant, printer);
   if (const auto refused = confirm(invocation, printer, *plant, *sites)) return *refused;
   return try_sites(invocation, printer, *plant, *sites);
 }

@@ -96,9 +96,10 @@ struct CertificateRow {
   std::string file = {};                 ///< The file that expires first.
   std::optional<WallTime> expires = {};  ///< Unset if the files could not be loaded.
   std::string problem = {};              ///< Why the files are unusable; empty if they are valid.
+  bool expires_soon = false;             ///< True from 30 days before `expires`.
   static void fields(auto& io, auto& x) {
     io("use", x.use), io("file", x.file), io("expires_ns", x.expires);
-    io.unless_default("problem", x.problem);
+    io.unless_default("problem", x.problem), io.unless_default("expires_soon", x.expires_soon);
   }
   bool operator==(const CertificateRow&) const = default;
 };

@@ -9,6 +9,7 @@
 #include "platform/base/bytes.h"
 #include "platform/base/result.h"
 #include "platform/store/space_watch.h"
+#include "services/remote_execution/api.h"
 #include "services/restart/hang_detector.h"
 
 namespace cohort::services::remote_execution {
@@ -53,6 +54,8 @@ class ProgramRunner {
   virtual std::optional<store::Room> memory() { return std::nullopt; }
   /// Returns the version and build of the installed programs; empty if unknown.
   virtual std::string version() { return {}; }
+  /// Returns the current state of the certificate files that the site uses.
+  virtual std::vector<CertificateRow> certificates() { return {}; }
 
   /// Returns the number of processors. Zero means unknown and disables computations.
   virtual std::uint32_t processors() { return 0; }

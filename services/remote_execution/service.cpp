@@ -62,7 +62,7 @@ task::Task<Result<void>> RemoteExecution::start() {
   }
   member_.process().scheduler().spawn(watch());
   member_.process().scheduler().spawn(watch_paths());
-  member_.process().scheduler().spawn(watch_disk());
+  member_.process().scheduler().spawn(watch_host());
   member_.process().scheduler().spawn(watch_orphans());
   member_.process().scheduler().spawn(watchdog_.run());
   co_return Result<void>{};
@@ -83,7 +83,7 @@ task::Task<void> RemoteExecution::watch_paths() {
   }
 }
 
-task::Task<void> RemoteExecution::watch_disk() {
+task::Task<void> RemoteExecution::watch_host() {
   client::Process& process = member_.process();
   while (!process.closed()) {
     co_await process.scheduler().sleep_for(kDiskPeriod);
@@ -93,6 +93,8 @@ task::Task<void> RemoteExecution::watch_disk() {
       if (features.has(feature::kPolledAlarms)) disk_.assume_healthy();
     }
     const std::optional<store::Outlook> outlook = runner_.outlook();
+    certificates_.update(member_.options().site, runner_.certificates(),
+                         member_.options().wall_now());
     has_seen_disk_ = true;
     if (!outlook) continue;
     auto body = disk_.update(*outlook, member_.options().wall_now(), process.scheduler().now());
@@ -109,6 +111,7 @@ std::optional<std::vector<news::Standing>> RemoteExecution::standing() const {
     disk->set("site", int{member_.options().site.value});
     all.push_back({news::kDisk, std::move(*disk)});
   }
+  all.insert(all.end(), certificates_.standing().begin(), certificates_.standing().end());
   for (Posting& lost : paths_.standing()) all.push_back({lost.first, std::move(lost.second)});
   return all;
 }
@@ -303,6 +306,7 @@ Result<client::Message> RemoteExecution::signal_for(const client::Message& reque
 Result<client::Message> RemoteExecution::list(const client::Message&) {
   Programs all{member_.options().site.value, runner_.load()};
   all.version = runner_.version();
+  all.certificates = runner_.certificates();
   all.processors = runner_.processors();
   if (const auto memory = runner_.memory()) {
     all.memory_free_bytes = memory->free;

@@ -15,6 +15,7 @@
 #include "services/gate/gate.h"
 #include "services/member/service_member.h"
 #include "services/remote_execution/api.h"
+#include "services/remote_execution/certificate_watch.h"
 #include "services/remote_execution/computing.h"
 #include "services/remote_execution/disk_watch.h"
 #include "services/remote_execution/path_watch.h"
@@ -63,7 +64,8 @@ class RemoteExecution {
 
   task::Task<void> watch();
   task::Task<void> watch_paths();
-  task::Task<void> watch_disk();
+  /// Polls the disk space and the certificates.
+  task::Task<void> watch_host();
   std::optional<std::vector<news::Standing>> standing() const;
   /// A service's oldest member has the others restarted (services/restart). If all are gone, only
   /// remote execution is left: each site starts its own again.
@@ -86,6 +88,7 @@ class RemoteExecution {
   Computing computing_;
   Watchdog watchdog_{member_, runner_};
   PathWatch paths_;
+  CertificateWatch certificates_;
   DiskWatch disk_;
   bool has_seen_disk_ = false;
 };

@@ -139,5 +139,5 @@ def plant_file_cases():
     yield Case(gateway, INPUT, 1, "certificate", add_table(history + 'certificate = "{path}"\nkey = "{plant}"'))
     yield Case(gateway, INPUT | {"empty": "0 accounts", "binary": r":1: \w"}, None, "accounts", add_table(history + 'accounts = "{path}"'))
     yield Case(gateway, only(INPUT, "folder", "unreadable"), None, "members.secret", ("[plant]", history + '[plant]\ntls_directory = "{path.parent}"'))
-    yield Case("cohortd" + member, INPUT | dict.fromkeys(("folder", "empty", "binary"), "no certificate"), 3, "authority.pem",
+    yield Case("cohortd" + member, INPUT | dict.fromkeys(("empty", "binary"), "no certificate"), 3, "authority.pem",
                ('data_directory = "../data"', 'data_directory = "data"\ntls = "on"\ntls_directory = "{path.parent}"'))

@@ -4,6 +4,8 @@
 #include <algorithm>
 
 #include "console/models/common/translate.h"
+#include "platform/config/workstations.h"
+#include "platform/net/certificate_loader.h"
 #include "services/news/api.h"
 #include "services/station_service/api.h"
 
@@ -125,6 +127,11 @@ QString textFrom(const std::string& text) {
 
 PlantInfo plantInfoFrom(const config::PlantFile& file, int periodMs) {
   PlantInfo info;
+  if (config::is_workstation_bundle(file)) {
+    const net::CertificateLoader certificate(
+        net::plant_certificate_files(file.plant.tls_directory, file.plant.name, std::nullopt));
+    info.certificateExpiresMs = certificate.status().expires.value_or(WallTime{}).ns / 1'000'000;
+  }
   info.name = textFrom(file.plant.name);
   info.clockFactor = file.plant.clock_factor;
   info.periodMs = periodMs;

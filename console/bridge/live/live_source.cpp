@@ -8,6 +8,7 @@
 #include "console/bridge/convert/fab_conversion.h"
 #include "console/bridge/convert/plant_reading.h"
 #include "platform/config/workstations.h"
+#include "platform/net/workstation_link.h"
 #include "stations/config/fab_file.h"
 
 namespace cohort::console {
@@ -97,7 +98,8 @@ bool LiveSource::trySites(const std::stop_token& stop) {
     if (stop.stop_requested()) return false;
     const std::string whyNot = oneSession(stop, site);
     if (whyNot.empty()) return true;
-    if (first.empty()) first = whyNot;
+    // A rejected certificate explains more than another host being unreachable.
+    if (first.empty() || net::is_certificate_rejection(whyNot)) first = whyNot;
   }
   tellLink(false, first);
   return false;

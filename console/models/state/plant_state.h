@@ -45,6 +45,8 @@ struct PlantInfo {
   QList<SiteInfo> sites;
   QList<ServiceInfo> services;
   FabInfo fab;  ///< empty: not known, as in older recordings
+  /// Expiry of this workstation's certificate; zero on a host. Not recorded.
+  qint64 certificateExpiresMs = 0;
   bool operator==(const PlantInfo&) const = default;
 };
 

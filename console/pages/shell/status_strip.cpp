@@ -5,6 +5,7 @@
 #include <QPushButton>
 #include <algorithm>
 
+#include "console/models/common/time_text.h"
 #include "console/models/shell/clock_text.h"
 #include "console/models/shell/person_text.h"
 #include "console/pages/common/elided_label.h"
@@ -20,6 +21,7 @@ constexpr int kStatusHeight = 24;
 constexpr int kStatusEdge = 12;
 constexpr int kPersonWidth = 170;
 constexpr int kThroughShown = 64;  ///< letters
+constexpr qint64 kCertificateWarningMs = qint64{30} * 24 * 3600 * 1000;
 
 }  // namespace
 
@@ -74,8 +76,19 @@ void StatusStrip::present(const Snapshot& snapshot, qint64 lagMs) {
                       .arg(throughText(state).left(kThroughShown));
   if (isStale(shell_)) hosts = tr("last known: %1").arg(hosts);
   if (state.eventsLost > 0) hosts = tr("%1 events lost · %2").arg(state.eventsLost).arg(hosts);
+  QString tip = tr("Display latency: %1 ms").arg(lagMs);
+  if (const qint64 expiresMs = state.plant.certificateExpiresMs; expiresMs != 0) {
+    const QString date = dateTimeText(expiresMs, snapshot.zone).section(QLatin1Char(' '), 0, 0);
+    const QString notice = expiresMs <= snapshot.nowMs
+                               ? tr("Workstation certificate expired %1").arg(date)
+                               : tr("Workstation certificate expires %1").arg(date);
+    if (expiresMs - snapshot.nowMs <= kCertificateWarningMs) {
+      hosts = tr("%1 · %2").arg(notice, hosts);
+    }
+    tip += QLatin1Char('\n') + notice;
+  }
   hosts_->setText(hosts);
-  setTip(hosts_, tr("Display latency: %1 ms").arg(lagMs));
+  setTip(hosts_, tip);
   person_->setText(person_->fontMetrics().elidedText(personLabel(state), Qt::ElideRight,
                                                      kPersonWidth - 2 * kGap));
   person_->setEnabled(!state.recorded);

@@ -20,6 +20,7 @@
 #include "services/cli/plant_file/sensor_checks.h"
 #include "services/cli/show.h"
 #include "services/cli/simulate/simulated_fab.h"
+#include "services/cli/sites/certificate_report.h"
 #include "services/commands/model_preview.h"
 #include "services/dispatch_rules/loads.h"
 #include "services/gate/limits.h"
@@ -99,6 +100,7 @@ Exit check(const std::filesystem::path& path, bool json, bool strict, Printer& p
   const RetentionEstimate retention = estimate_retention(*fab, devices);
   Message::List warnings = find_plant_warnings(*fab, gateways);
   add_retention_warnings(retention, warnings);
+  const Message::List certificates = check_certificates(fab->plant, gateways, warnings);
   if (!json || strict) {
     for (const Message& warning : warnings) {
       printer.problem(fmt::format("{}: warning: {}", path.string(), warning.text("message")));
@@ -111,10 +113,12 @@ Exit check(const std::filesystem::path& path, bool json, bool strict, Printer& p
   Message contents = contents_of(*fab);
   if (json) {
     contents.set("warnings", warnings).set("retention", retention_json(retention));
+    if (!certificates.empty()) contents.set("certificates", certificates);
     printer.line(contents.to_json());
   } else {
     printer.line(fmt::format("{}: no errors; {}", path.string(), text_of(contents)));
     print_retention(retention, printer);
+    print_certificates(certificates, printer);
   }
   return Exit::kOk;
 }

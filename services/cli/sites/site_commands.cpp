@@ -7,6 +7,7 @@
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
 #include "services/cli/show.h"
+#include "services/cli/sites/certificate_report.h"
 #include "services/sites/api.h"
 
 namespace cohort::cli {
@@ -92,6 +93,10 @@ task::Task<Exit> show_sites(Context context) {
   auto answer = co_await context.process().inspect("sites");
   const auto history = co_await context.process().inspect("why-left");
   if (answer && history) answer->set("departures", history->list("departures"));
+  if (answer) {
+    const Message::List certificates = co_await query_certificates(context);
+    if (!certificates.empty()) answer->set("certificates", certificates);
+  }
   co_return show(context, answer, [&](const Message& plant) {
     context.line("site view " + field_text(plant, "view") + ", epoch " +
                  field_text(plant, "epoch") + ", seen from " + context.host->site().name + ": " +
@@ -111,6 +116,7 @@ task::Task<Exit> show_sites(Context context) {
                    " was formed by an operator: " + field_text(forced, "text"));
     }
     print_awaited(context, plant);
+    print_certificates(plant.list("certificates"), *context.printer);
   });
 }
 

@@ -3,30 +3,14 @@
 #include <fmt/format.h>
 
 #include <boost/asio/ip/tcp.hpp>
-#include <boost/asio/ssl/context.hpp>
+#include <optional>
 
+#include "platform/net/certificate_loader.h"
 #include "services/gateways/adapters/http_session.h"
 
 namespace cohort::services::gateways {
-namespace {
 
 using boost::asio::ip::tcp;
-namespace ssl = boost::asio::ssl;
-
-Result<std::unique_ptr<ssl::context>> read_certificate(const HttpServerOptions& options) {
-  auto context = std::make_unique<ssl::context>(ssl::context::tls_server);
-  boost::system::error_code error;
-  context->set_options(ssl::context::default_workarounds | ssl::context::no_tlsv1 |
-                       ssl::context::no_tlsv1_1);
-  context->use_certificate_chain_file(options.certificate.string(), error);
-  if (!error) context->use_private_key_file(options.key.string(), ssl::context::pem, error);
-  if (!error) return context;
-  return make_error(
-      Errc::kIo, fmt::format("cannot load certificate {} with key {}: {}",
-                             options.certificate.string(), options.key.string(), error.message()));
-}
-
-}  // namespace
 
 struct HttpServer::State : std::enable_shared_from_this<HttpServer::State> {
   State(net::Runtime& the_runtime, Handler the_handler)
@@ -70,13 +54,21 @@ struct HttpServer::State : std::enable_shared_from_this<HttpServer::State> {
     if (places.use_count() > static_cast<long>(kConnections)) return;
     net::close_on_exec(socket.native_handle());
     auto stream = plain_stream(std::move(socket));
-    if (secure) stream = secure_stream(std::move(stream), *secure);
+    if (certificate) {
+      const net::CertificateLoader::Update update = certificate->update();
+      if (log && update.has_changed) log("loaded the renewed certificate");
+      if (log && !update.rejection.empty()) {
+        log("keeping the previous certificate: " + update.rejection);
+      }
+      stream = secure_stream(std::move(stream), certificate->context());
+    }
     start_http_session(std::move(stream), handler, places);
   }
 
   net::Runtime& runtime;
   Handler handler;
-  std::unique_ptr<ssl::context> secure;
+  std::optional<net::CertificateLoader> certificate;
+  std::function<void(const std::string&)> log;
   tcp::acceptor acceptor;
   net::Alarm accept_again;
   std::shared_ptr<void> places = std::make_shared<int>();  ///< one more holder for each connection
@@ -93,9 +85,12 @@ Result<std::unique_ptr<HttpServer>> HttpServer::open(net::Runtime& runtime,
                                                      HttpServerOptions options, Handler handler) {
   auto state = std::make_shared<State>(runtime, std::move(handler));
   if (!options.certificate.empty()) {
-    auto secure = read_certificate(options);
-    if (!secure) return std::unexpected(secure.error());
-    state->secure = std::move(*secure);
+    const net::CertificateLoader& loader = state->certificate.emplace(
+        net::CertificateFiles{.certificate = options.certificate, .key = options.key});
+    if (const auto loaded = loader.check_loaded(); !loaded) {
+      return make_error(Errc::kIo, "cannot load the certificate: " + loaded.error().text);
+    }
+    state->log = options.log;
   }
   if (auto listening = state->listen(options); !listening) {
     return std::unexpected(listening.error());

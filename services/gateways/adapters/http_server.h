@@ -18,6 +18,8 @@ struct HttpServerOptions {
   std::uint16_t port = 0;                  ///< 0: a free one
   std::filesystem::path certificate = {};  ///< PEM, with its chain; empty: no TLS
   std::filesystem::path key = {};
+  /// Receives reports about replaced certificate files, which are checked at each new connection.
+  std::function<void(const std::string&)> log = {};
 };
 
 class HttpServer {

@@ -218,9 +218,11 @@ void Server::Parts::tick() {
 }
 
 void Server::Parts::check_certificates() {
-  const Result<bool> reloaded = tls->reload_if_changed();
-  if (!reloaded) settings.log("keeping the previous certificates: " + reloaded.error().text);
-  if (++ticks % kExpiryCheckTicks != 0 && !reloaded.value_or(false)) return;
+  const net::CertificateLoader::Update update = tls->loader().update();
+  if (!update.rejection.empty()) {
+    settings.log("keeping the previous certificates: " + update.rejection);
+  }
+  if (++ticks % kExpiryCheckTicks != 0 && !update.has_changed) return;
   for (const Connection& connection : connections) {
     if (!connection.relay) continue;
     if (const auto valid = tls->verify_peer(*connection.client); !valid) {
