@@ -106,6 +106,7 @@ std::optional<Watcher> watcher_of(std::string_view alarm) {
   if (alarm.starts_with("chart.")) return Watcher{charts::kGroup};
   if (alarm.starts_with("forwarding.")) return Watcher{gateways::kForwardingGroup};
   if (alarm.starts_with("notification.")) return Watcher{gateways::kNotificationGroup};
+  if (alarm.starts_with("mqtt.")) return Watcher{gateways::kMqttGroup};
   const bool is_service =
       alarm.starts_with("service.") &&
       (alarm.ends_with(".members") || alarm.find(".restart-") != std::string_view::npos);

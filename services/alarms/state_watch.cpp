@@ -34,7 +34,7 @@ std::set<std::string> all_watchers() {
           scheduling::kGroup,         sensors::protocol::kGroup,
           gateways::kForwardingGroup, gateways::kNotificationGroup,
           remote_execution::kGroup,   clock::kGroup,
-          operators::kGroup};
+          operators::kGroup,          gateways::kMqttGroup};
 }
 
 /// Returns true for an alarm that must not be raised yet, because a member of release 0.3 could
@@ -215,7 +215,8 @@ task::Task<void> StateWatch::Impl::poll_stations(std::shared_ptr<Impl> impl) {
 }
 
 task::Task<void> StateWatch::Impl::ask(std::shared_ptr<Impl> impl, std::string service) {
-  // Recorders of release 0.3 do not answer this query.
+  // Recorders and MQTT gateways of release 0.3 do not answer this query.
+  if (service == gateways::kMqttGroup && !impl->features.has(feature::kLongHistory)) co_return;
   if (service == kRecorderGroup && !impl->features.has(feature::kPackedRecord)) co_return;
   auto reports =
       co_await news::ask_standing(impl->member.process(), service, impl->reports[service]);

@@ -2,6 +2,7 @@
 // publishes.
 #include "services/app/member_main.h"
 #include "services/gateways/adapters/mosquitto_broker.h"
+#include "services/gateways/api.h"
 #include "services/gateways/config/gateway_file.h"
 #include "services/gateways/mqtt/gateway.h"
 #include "services/gateways/mqtt/protocol.h"

@@ -69,8 +69,12 @@ constexpr auto kKinds = std::to_array<AlarmKindInfo>({
     {kLongWait, "long-wait", "plant.long-wait.{name}", kScheduling},
     {kForwardingRejected, "forwarding-rejected", "forwarding.{name}.rejected",
      "history-forwarding"},
+    {kForwardingDegraded, "forwarding-degraded", "forwarding.{name}.degraded",
+     "history-forwarding"},
     {kForwarding, "forwarding-failed", "forwarding.{name}", "history-forwarding"},
     {kNotification, "notification-failed", "notification.{name}", "alarm-notification"},
+    {kMqttBroker, "mqtt-failed", "mqtt.broker", "mqtt-gateway"},
+    {kMqttRejected, "mqtt-rejected", "mqtt.rejected", "mqtt-gateway"},
     {kAlarmsFull, "alarms-full", "alarms.full", "alarms"},
     {kAlarmsNews, "news-skipped", "alarms.news", "alarms"},
 });

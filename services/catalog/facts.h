@@ -98,8 +98,11 @@ enum class AlarmKind : std::uint8_t {
   kLongWait,
   kBlockedByChart,
   kForwardingRejected,
+  kForwardingDegraded,
   kForwarding,
   kNotification,
+  kMqttBroker,
+  kMqttRejected,
   kAlarmsFull,
   kAlarmsNews,
   // The alarm service cannot report the last two, so the console detects them.

@@ -1,9 +1,10 @@
-/// Group name of the service that sends alarm notifications (docs/guide/gateways.md).
+/// Group names of the gateways that report alarms (docs/guide/gateways.md).
 #pragma once
 
 namespace cohort::services::gateways {
 
 inline constexpr const char* kNotificationGroup = "alarm-notification";
+inline constexpr const char* kMqttGroup = "mqtt-gateway";
 
 /// News subjects for notification delivery. The first, {rule, reason}, is posted when delivery for
 /// a rule fails repeatedly. The second, {rule}, is posted when delivery recovers.

@@ -161,6 +161,9 @@ constexpr BannerRow kBannerRows[] = {
     {"forwarding-rejected", "forwarding.ETC1.rejected"},
     {"forwarding-failed", "forwarding.ETC1"},
     {"notification-failed", "notification.ETC1"},
+    {"forwarding-degraded", "forwarding.ETC1.degraded"},
+    {"mqtt-failed", "mqtt.broker"},
+    {"mqtt-rejected", "mqtt.rejected"},
     {"alarms-full", "alarms.full"},
     {"news-skipped", "alarms.news"},
 };

@@ -295,7 +295,11 @@ Advice otherAdvice(const AlarmSubject& subject) {
                tr("Have a process engineer review the lots before you release their holds.")},
               {show("charts", tr("chart %1").arg(subject.name), subject.name)}};
     case AlarmKind::kForwardingRejected:
+    case AlarmKind::kMqttRejected:
       return {true, {tr("Check the receiving system's log for the reason.")}, {}};
+    case AlarmKind::kForwardingDegraded:
+    case AlarmKind::kMqttBroker:
+      return {true, {tr("Have an administrator check the receiving system.")}, {}};
     case AlarmKind::kForwarding:
       return {true,
               {tr("Check the receiving system and the network connection to it."),

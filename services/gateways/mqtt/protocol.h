@@ -4,9 +4,6 @@
 
 namespace cohort::services::gateways {
 
-/// The group of those members that can; the oldest does.
-inline constexpr const char* kMqttGroup = "mqtt-gateway";
-
 namespace topics {
 
 /// Retained: {state: "online", site}, or the last will: {state: "offline"}.
