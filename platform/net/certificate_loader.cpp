@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <openssl/ssl.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -216,6 +217,12 @@ CertificateFiles verified_copies(const CertificateFiles& files) {
   if (!files.authority.empty()) result.authority = copy.authority.path();
   if (!files.certificate.empty()) result.certificate = result.key = copy.identity.path();
   return result;
+}
+
+std::string explain_rejected_certificate(const void* ssl) {
+  if (ssl == nullptr) return {};
+  const long verdict = SSL_get_verify_result(static_cast<const SSL*>(ssl));
+  return verdict == X509_V_OK ? "" : X509_verify_cert_error_string(verdict);
 }
 
 }  // namespace cohort::net

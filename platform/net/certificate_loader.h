@@ -105,4 +105,8 @@ class CertificateLoader {
 /// never been usable, returns `files`, so that the library reports the error. Thread-safe.
 CertificateFiles verified_copies(const CertificateFiles& files);
 
+/// Returns why a connection rejected its peer's certificate, such as "certificate has expired", or
+/// an empty string. `ssl` is OpenSSL's SSL object, as other libraries expose it; it may be null.
+std::string explain_rejected_certificate(const void* ssl);
+
 }  // namespace cohort::net

@@ -58,11 +58,9 @@ class TlsLayer : public SecureLayer {
     return text;
   }
   std::string explain(const error_code& error) const override {
-    const long verdict = SSL_get_verify_result(native());
-    const std::string reason = verdict == X509_V_OK
-                                   ? error.message()
-                                   : std::string("the peer's certificate was rejected: ") +
-                                         X509_verify_cert_error_string(verdict);
+    const std::string verdict = explain_rejected_certificate(native());
+    const std::string reason =
+        verdict.empty() ? error.message() : "the peer's certificate was rejected: " + verdict;
     const std::string own = credentials_->find_problem(CertificateLoader::current_time());
     return own.empty() ? "TLS: " + reason : fmt::format("TLS: {}; {}", own, reason);
   }

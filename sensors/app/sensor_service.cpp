@@ -342,6 +342,14 @@ std::vector<services::news::Standing> SensorService::standing() const {
   }
   if (!member_.oldest()) return all;
   add_limits(all);
+  if (10 * intake_.sensor_count() >= 9 * limits::kSensors) {
+    const services::news::PlantAlarm alarm{
+        "sensors.capacity", "sensors",
+        "is near its limit of " + std::to_string(limits::kSensors) +
+            " sensors, beyond which new sensors are refused; withdraw unneeded imports",
+        3};
+    all.push_back({services::news::PlantAlarm::kSubject, wire::to_message(alarm)});
+  }
   for (const auto& [name, device] : silence_.devices()) {
     if (device.state == SilenceWatch::State::kAnswers) continue;
     const bool is_open = device.state == SilenceWatch::State::kUndecided;

@@ -49,6 +49,7 @@ class Intake {
   void use_revised_texts();
   /// Returns the maximum number of sensors at the current level.
   std::size_t max_sensors() const;
+  std::size_t sensor_count() const { return streams_.size(); }
   /// The member has reported that its store lacks no reading.
   void set_whole(ProcessId member);
 

@@ -100,7 +100,8 @@ std::optional<Watcher> watcher_of(std::string_view alarm) {
   const bool is_lot_alarm = alarm.starts_with("lot.") || alarm.starts_with("plant.");
   if (is_lot_alarm || is_of_plant) return Watcher{scheduling::kGroup};
   const bool is_drop_alarm = alarm.starts_with("station.") && alarm.ends_with(".readings");
-  if (is_drop_alarm || alarm.starts_with("sensor.") || alarm.starts_with("device.")) {
+  if (is_drop_alarm || alarm.starts_with("sensor.") || alarm.starts_with("device.") ||
+      alarm == "sensors.capacity") {
     return Watcher{sensors::protocol::kGroup};
   }
   if (alarm.starts_with("chart.")) return Watcher{charts::kGroup};

@@ -40,6 +40,7 @@ std::set<std::string> all_watchers() {
 /// Returns true for an alarm that must not be raised yet, because a member of release 0.3 could
 /// become the oldest and would never clear it.
 bool awaits_upgrade(std::string_view alarm, const FeatureSet& features) {
+  if (alarm == "sensors.capacity") return !features.has(feature::kLongHistory);
   return !features.has(feature::kLongHistory) && alarm.starts_with("site.") &&
          (alarm.contains(".retention-") || alarm.contains(".certificate-"));
 }

@@ -38,6 +38,7 @@ constexpr auto kKinds = std::to_array<AlarmKindInfo>({
     {kStationReadings, "station-readings", "station.{station}.readings", "sensors"},
     {kStationAlarm, "station-alarm", "station.{+station}.{id}", "station"},
     {kSensorLimit, "sensor-limit", "sensor.{+name}.{side}", "sensors"},
+    {kSensorCapacity, "sensor-capacity", "sensors.capacity", "sensors"},
     {kDeviceSilent, "device-silent", "device.{name}.silent", "sensors"},
     {kLotHeld, "lot-held", "lot.{lot}.held", kScheduling},
     {kLotQueueTime, "queue-time", "lot.{lot}.queue-{#from}-{#to}", kScheduling},

@@ -69,6 +69,7 @@ enum class AlarmKind : std::uint8_t {
   kStationReadings,
   kStationAlarm,
   kSensorLimit,
+  kSensorCapacity,
   kDeviceSilent,
   kLotHeld,
   kLotQueueTime,

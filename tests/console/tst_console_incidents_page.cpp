@@ -130,6 +130,7 @@ constexpr BannerRow kBannerRows[] = {
     {"station-readings", "station.ETC1.readings", false},
     {"station-alarm", "station.ETC1.4", false},
     {"sensor-limit", "sensor.ETC1.flow.high", false},
+    {"sensor-capacity", "sensors.capacity"},
     {"device-silent", "device.ETC1.silent"},
     {"lot-held", "lot.L1.held"},
     {"queue-time", "lot.L1.queue-1-2"},

@@ -184,6 +184,20 @@ class TstConsolePages : public QObject {
     QVERIFY(banner->text().contains(QStringLiteral("UTC")));
   }
 
+  void workstationCertificate_isShownFrom30DaysBeforeItExpires() {
+    Bench bench;
+    const auto labels = bench.window.findChild<StatusStrip*>()->findChildren<QLabel*>();
+    for (const int days : {31, 29}) {
+      PlantInfo info = plant();
+      info.certificateExpiresMs = kStartMs + qint64{days} * 86'400'000;
+      bench.window.apply({heardAt(days, info)});
+      const bool isShown = std::ranges::any_of(labels, [](const QLabel* label) {
+        return label->text().startsWith(u"Workstation certificate expires 20");
+      });
+      QCOMPARE(isShown, days == 29);
+    }
+  }
+
   void offlineConsole_callsNothingWell() {
     Bench bench;
     bench.window.apply({heardAt(20, LinkChange{false, 1, QStringLiteral("gone")})});

@@ -226,7 +226,16 @@ class TstWorkstations : public QObject {
                              "old/tls/workstation.pem"}) {
       QCOMPARE(plant_.execute("openssl", line).exit_code, 0);
     }
-    expect("old", "sites", 3, "certificate expired");
+    expect("old", "sites", 3, "certificate expired on 2020-02-01");
+  }
+
+  void bundle_reportsItsCertificate() {
+    plant_.certificates("workstation tls plant.toml soon 29");
+    expect("soon", "sites", 0, "request a new bundle");
+    expect("desk", "--json sites", 0, R"("use":"workstation")");
+    QCOMPARE(plant_.run_at("desk", "sites").errors, "");
+    fs::remove_all(plant_.path("soon/tls"));
+    expect("soon", "sites", 3, "this workstation's certificate");
   }
 
   void revokedCertificate_endsOnlyItsOwnSessions() {
@@ -240,6 +249,7 @@ class TstWorkstations : public QObject {
     QVERIFY(net::drive(runtime_, [&] { return lost.end.contains("certificate revoked"); }));
     expect("lost", "--site 1 sites", 3, "certificate revoked");
     expect("lost-earlier", "--site 1 sites", 3, "certificate revoked");
+    QVERIFY(net::is_certificate_rejection(RawSession(runtime_, plant_.path("lost"), gateway_).end));
     runtime_.context().poll();
     QCOMPARE(other.end, "");
     plant_.certificates("revoke tls lost");  // Repeating a revocation is not an error.

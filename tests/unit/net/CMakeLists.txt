@@ -6,3 +6,5 @@ cohort_add_test(tst_tls LABEL unit ALONE SOURCES tst_tls.cpp certificates.h DEPS
                 EXTERNAL OpenSSL::SSL)
 target_compile_definitions(tst_tls PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 cohort_add_test(tst_session_resume LABEL unit SOURCES tst_session_resume.cpp DEPS base wire core net)
+cohort_add_test(tst_certificate_loader LABEL unit ALONE SOURCES tst_certificate_loader.cpp DEPS base net)
+target_compile_definitions(tst_certificate_loader PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
