@@ -24,7 +24,7 @@ target_link_libraries(sparkplug_payload PUBLIC protobuf::libprotobuf-lite)
 
 cohort_add_library(postgres_archive LAYER forward_adapters
   SOURCES postgres_archive.cpp postgres_archive.h
-  DEPS base sensors forward
+  DEPS base net sensors forward
   EXTERNAL fmt::fmt PkgConfig::pqxx)
 
 cohort_add_library(sinks LAYER forward_adapters

@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
+#include "platform/net/certificate_loader.h"
 #include "sensors/forward/adapters/sinks.h"
 #include "sensors/forward/sink.h"
 
@@ -63,7 +64,8 @@ bool is_batch_error(long status, const std::string& message) {
 
 class InfluxSink final : public Sink {
  public:
-  InfluxSink(const SinkSettings& settings, const std::string& password) {
+  InfluxSink(const SinkSettings& settings, const std::string& password)
+      : certificates_{settings.authority, settings.certificate, settings.key} {
     const bool is_secure = !settings.authority.empty();
     const bool is_ipv6 = settings.host.find(':') != std::string::npos;
     const std::unique_ptr<char, Cleanup> database(
@@ -84,11 +86,7 @@ class InfluxSink final : public Sink {
       curl_easy_setopt(curl, CURLOPT_USERNAME, settings.user.c_str());
       curl_easy_setopt(curl, CURLOPT_PASSWORD, password.c_str());
     }
-    if (is_secure) curl_easy_setopt(curl, CURLOPT_CAINFO, settings.authority.c_str());
-    if (!settings.certificate.empty()) {
-      curl_easy_setopt(curl, CURLOPT_SSLCERT, settings.certificate.c_str());
-      curl_easy_setopt(curl, CURLOPT_SSLKEY, settings.key.c_str());
-    }
+    curl_easy_setopt(curl, CURLOPT_CA_CACHE_TIMEOUT, 0L);  // The CA file may be replaced.
   }
 
   Result<Rejections> deliver(std::span<const ForwardedReading> readings) override {
@@ -102,6 +100,12 @@ class InfluxSink final : public Sink {
     }
     std::string answer;
     CURL* const curl = handle_.get();
+    const net::CertificateFiles tls = net::verified_copies(certificates_);
+    if (!tls.authority.empty()) curl_easy_setopt(curl, CURLOPT_CAINFO, tls.authority.c_str());
+    if (!tls.certificate.empty()) {
+      curl_easy_setopt(curl, CURLOPT_SSLCERT, tls.certificate.c_str());
+      curl_easy_setopt(curl, CURLOPT_SSLKEY, tls.key.c_str());
+    }
     curl_easy_setopt(curl, CURLOPT_POSTFIELDSIZE_LARGE, static_cast<curl_off_t>(lines.size()));
     curl_easy_setopt(curl, CURLOPT_POSTFIELDS, lines.data());
     curl_easy_setopt(curl, CURLOPT_WRITEDATA, &answer);
@@ -127,6 +131,7 @@ class InfluxSink final : public Sink {
   }
 
   std::atomic<bool> interrupted_ = false;
+  const net::CertificateFiles certificates_;
   std::string where_;
   std::string url_;
   // Without these curl says that it sends a form, and waits for a "100 Continue".

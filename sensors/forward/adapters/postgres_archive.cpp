@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "platform/base/assert.h"
+#include "platform/net/certificate_loader.h"
 
 namespace cohort::sensors {
 
@@ -133,12 +134,14 @@ std::string postgres_connection(const SinkSettings& settings, const std::string&
   text += setting("host", settings.host) + setting("port", std::to_string(settings.port));
   text += setting("dbname", settings.database) + setting("user", settings.user);
   if (!password.empty()) text += setting("password", password);
-  text += settings.authority.empty()
+  const net::CertificateFiles tls =
+      net::verified_copies({settings.authority, settings.certificate, settings.key});
+  text += tls.authority.empty()
               ? " sslmode=prefer"
-              : " sslmode=verify-full" + setting("sslrootcert", settings.authority.string());
-  if (!settings.certificate.empty()) {
-    text += setting("sslcert", settings.certificate.string());
-    text += setting("sslkey", settings.key.string());
+              : " sslmode=verify-full" + setting("sslrootcert", tls.authority.string());
+  if (!tls.certificate.empty()) {
+    text += setting("sslcert", tls.certificate.string());
+    text += setting("sslkey", tls.key.string());
   }
   return text;
 }
