@@ -6,6 +6,7 @@
 #include <array>
 #include <utility>
 
+#include "stations/message_log.h"
 #include "stations/secs/sml.h"
 
 namespace cohort::stations {
@@ -24,6 +25,12 @@ constexpr auto kHostSetupRequests = std::to_array<std::string_view>(
     {"S1F13", "S1F15", "S2F33", "S2F35", "S2F37", "S2F43", "S5F3", "S6F23"});
 
 }  // namespace
+
+std::string sml_of(const LogEntry& entry) {
+  secs::Message message{entry.stream, entry.function, entry.wants_reply};
+  if (Result<secs::Item> item = secs::decode(entry.body)) message.item = std::move(*item);
+  return secs::to_sml(message);
+}
 
 std::string sml_on_one_line(std::string_view sml) {
   std::string line;

@@ -25,6 +25,10 @@ Result<ManualRequest> parse_manual_request(std::string_view sml, bool may_modify
 /// Returns the S10F3 that shows a text on the tool's main terminal. Errors: kInvalidArgument.
 Result<ManualRequest> terminal_request(std::string_view text);
 
+struct LogEntry;
+/// Returns a logged message as SML, without its body if that was not stored.
+std::string sml_of(const LogEntry& entry);
+
 /// Puts the output of secs::to_sml() on one line.
 std::string sml_on_one_line(std::string_view sml);
 

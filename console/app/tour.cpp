@@ -7,11 +7,13 @@
 #include <QPainter>
 #include <QPixmap>
 #include <QSaveFile>
+#include <QTabBar>
 #include <algorithm>
 
 #include "console/bridge/recording/recorded_source.h"
 #include "console/models/common/translate.h"
 #include "console/pages/commands/command_dialog.h"
+#include "console/pages/equipment/tool_tabs.h"
 #include "console/pages/history/history_page.h"
 #include "console/pages/incidents/incidents_page.h"
 #include "console/pages/lots/lots_page.h"
@@ -20,7 +22,6 @@
 #include "console/pages/shell/palette_dialog.h"
 #include "console/pages/shell/preferences.h"
 #include "console/pages/shift/shift_page.h"
-#include "console/pages/stations/overview_page.h"
 #include "console/pages/style/theme.h"
 #include "console/pages/timeline/timeline_controller.h"
 
@@ -118,17 +119,23 @@ class Tour {
   }
 
  private:
-  /// A station's faceplate, and the picture's twin.
+  /// A station's faceplate, and its tabs on the Equipment screen.
   void plant() {
     const QList<StationState>& stations = window_.snapshot().state->figures.stations;
     window_.goTo(QStringLiteral("overview"), stations.value(0).name);
     settle();
     take(QStringLiteral("overview-station"));
-    auto* page = qobject_cast<OverviewPage*>(window_.page(QStringLiteral("overview")));
-    page->toggleTwin();
-    take(QStringLiteral("overview-table"));
-    page->toggleTwin();
-    page->escape();
+    window_.page(QStringLiteral("overview"))->escape();
+    window_.goTo(QStringLiteral("equipment"), stations.value(0).name);
+    take(QStringLiteral("equipment-family"));
+    if (window_.snapshot().state->recorded) return;  // The other tabs need a live plant.
+    auto* const tabs = window_.page(QStringLiteral("equipment"))->findChild<QTabBar*>();
+    for (int tab = 1; tab < tabs->count(); ++tab) {
+      tabs->setCurrentIndex(tab);
+      awaitAnswers();
+      take(QStringLiteral("equipment-%1").arg(tabs->tabText(tab).toLower()));
+    }
+    tabs->setCurrentIndex(0);
   }
 
   HistoryPage& historyPage() {
@@ -139,7 +146,8 @@ class Tour {
   void awaitAnswers() {
     const QDeadlineTimer deadline(kAnswerMs);
     const auto* shift = window_.findChild<ShiftPage*>();
-    while ((historyPage().review().waiting() || shift->isLoading()) && !deadline.hasExpired()) {
+    const auto* tool = window_.findChild<ToolTabs*>();
+    while ((historyPage().review().waiting() || shift->isLoading() || tool->isLoading()) && !deadline.hasExpired()) {
       QApplication::processEvents(QEventLoop::WaitForMoreEvents, kAnswerMs);
     }
     settle();

@@ -81,7 +81,7 @@ cohort_add_library(console_pages
     history/trend_view.cpp
     stations/what_if_view.cpp
     common/wrap_layout.cpp
-    CUT common/picker.cpp shell/area_picker.cpp
+    CUT common/picker.cpp shell/area_picker.cpp shell/alarm_sound.cpp stations/station_page.cpp equipment/equipment_page.cpp equipment/tool_tabs.cpp
     CUT shift/shift_page.cpp
     CUT charts/charts_page.cpp charts/control_chart_view.cpp
     CUT operate/operate_page.cpp operate/operate_panels.cpp operate/step_form.cpp operate/touch_widgets.cpp

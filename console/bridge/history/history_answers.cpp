@@ -14,6 +14,7 @@
 #include "console/bridge/history/run_answers.h"
 #include "console/bridge/history/shift_report.h"
 #include "console/bridge/history/station_states.h"
+#include "console/bridge/history/tool_answers.h"
 #include "console/bridge/history/what_if_runs.h"
 #include "console/models/history/trend.h"
 
@@ -157,6 +158,16 @@ task::Task<Result<LotRuns>> about(Past past, LotRunsQuery query) {
 task::Task<Result<StationStates>> about(Past past, StationStatesQuery question) {
   if (past.plant == nullptr) co_return StationStates{};
   co_return co_await readStationStates(*past.plant, std::move(question));
+}
+
+task::Task<Result<ToolDetails>> about(Past past, ToolDetailsQuery query) {
+  if (past.plant != nullptr) co_return co_await readToolDetails(*past.plant, std::move(query));
+  co_return make_error(Errc::kRefused, "this is a recording; connect to a running plant");
+}
+
+task::Task<Result<ToolMessages>> about(Past past, ToolMessagesQuery query) {
+  if (past.file != nullptr) co_return co_await readToolMessages(*past.plant, *past.file, query);
+  co_return make_error(Errc::kRefused, "this is a recording; connect to a running plant");
 }
 
 task::Task<Result<WhatIf>> about(Past past, WhatIfQuery question) {

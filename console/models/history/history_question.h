@@ -8,6 +8,7 @@
 #include <variant>
 
 #include "console/models/charts/control_chart.h"
+#include "console/models/equipment/tool_queries.h"
 #include "console/models/history/operate_queries.h"
 #include "console/models/history/past_alarms.h"
 #include "console/models/history/past_plant.h"
@@ -151,7 +152,7 @@ struct HistoryQuestion {
   quint64 number = 0;  ///< comes back with the answer
   std::variant<TrendQuestion, StatisticsQuestion, ReadingsQuestion, PageQuestion, EventsQuestion,
                PastNewsQuestion, PastAlarmsQuery, LotDetailsQuery, WhatIfQuery, StationStatesQuery,
-               PastPlantQuery, AuditQuery, ShiftQuery, RunComparisonQuery, RunExportQuery,
+               PastPlantQuery, ToolDetailsQuery, ToolMessagesQuery, AuditQuery, ShiftQuery, RunComparisonQuery, RunExportQuery,
                LotRunsQuery, ControlChartQuery, ObjectListQuery, OperateQuery, ScanQuery>
       body;
 };
@@ -160,7 +161,7 @@ struct HistoryAnswer {
   quint64 number = 0;
   QString fault;  ///< why there is no answer, in words; empty: there is one
   std::variant<Trend, Statistics, Readings, ReadingsPage, Events, PastNews, PastAlarms, LotDetails,
-               WhatIf, StationStates, PastPlant, AuditPart, ShiftReport, RunComparison, RunExport,
+               WhatIf, StationStates, PastPlant, ToolDetails, ToolMessages, AuditPart, ShiftReport, RunComparison, RunExport,
                LotRuns, ControlChart, ObjectList, OperateData, ScanResult>
       body;
 };

@@ -238,7 +238,7 @@ Advice stationAdvice(const PlantState& state, const AlarmSubject& subject) {
   if (now == QStringLiteral("standby") || now == QStringLiteral("productive")) {
     back.refused = tr("The station is not down.");
   }
-  advice.acts = {down, back, show("overview", station, station)};
+  advice.acts = {down, back, show("equipment", station, station)};
   return advice;
 }
 
@@ -286,7 +286,7 @@ Advice otherAdvice(const AlarmSubject& subject) {
       return {true,
               {tr("%1 cannot run lots until its PM is signed off.").arg(subject.name),
                tr("Sign off the PM when the work is complete.")},
-              {show("overview", subject.name, subject.name)}};
+              {show("equipment", subject.name, subject.name)}};
     case AlarmKind::kChartViolation:
     case AlarmKind::kChartHoldFailed:
     case AlarmKind::kChartStalled:

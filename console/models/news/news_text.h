@@ -13,6 +13,8 @@ QString newsSentence(const PlantInfo& plant, const NewsRow& row);
 bool isDisplayable(const NewsRow& row);
 /// Returns true for a successful tracking command, whose effect has a posting of its own.
 bool isTrackingCommand(const NewsRow& row);
+/// Returns the stations that a `lot.changed` posting reports as neither productive nor in standby.
+QStringList stoppedStationsOf(const NewsRow& row);
 /// Returns the displayable postings and the gap markers.
 QList<NewsRow> displayableNews(const QList<NewsRow>& news);
 

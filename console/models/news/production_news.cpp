@@ -3,6 +3,7 @@
 #include "console/models/common/time_text.h"
 #include "console/models/common/translate.h"
 #include "console/models/news/news_fields.h"
+#include "console/models/news/news_text.h"
 
 namespace cohort::console {
 
@@ -64,14 +65,18 @@ QString stationStateLabel(const QString& state) {
   return tr("is down");
 }
 
-/// Rewords a list such as "MET1 unscheduled-down: stage stuck, TRK1 standby" for display.
-QString stationsNow(const QString& list) {
+/// Finds each station and its state in a list such as "MET1 unscheduled-down: stuck, TRK1 standby".
+QRegularExpressionMatchIterator matchStationStates(const QString& list) {
   static const QRegularExpression kStation(QStringLiteral(
       "(?:^|, )(\\S+) "
       "(standby|productive|non-scheduled|engineering|scheduled-down|unscheduled-down)"
       "(?=:|,|$)"));
+  return kStation.globalMatch(list);
+}
+
+QString stationsNow(const QString& list) {
   QStringList parts;
-  auto matches = kStation.globalMatch(list);
+  auto matches = matchStationStates(list);
   qsizetype end = 0;
   while (matches.hasNext()) {
     const QRegularExpressionMatch match = matches.next();
@@ -140,6 +145,17 @@ QString fileRefused(const NewsFields& n) {
 }
 
 }  // namespace
+
+QStringList stoppedStationsOf(const NewsRow& row) {
+  QStringList stations;
+  const QString list = fieldOf(row, "stations");
+  for (auto matches = matchStationStates(list); matches.hasNext();) {
+    const QRegularExpressionMatch match = matches.next();
+    const QString state = match.captured(2);
+    if (state != u"standby" && state != u"productive") stations += match.captured(1);
+  }
+  return stations;
+}
 
 NewsFormatters productionFormatters() {
   return {{"lot.released", released},

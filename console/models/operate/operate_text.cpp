@@ -148,14 +148,14 @@ QList<OperateRow> queueRows(const PlantState& state, const OperateStation& stati
   return rows;
 }
 
-QList<OperateRow> toolRows(const PlantState& state, const QStringList& only) {
+QList<OperateRow> toolRows(const PlantState& state, const QStringList& only, const AreaFilter& area) {
   QHash<QString, const StationState*> states;
   for (const StationState& station : state.figures.stations) states.insert(station.name, &station);
   QList<OperateRow> withLots;
   QList<OperateRow> empty;
   for (const FabStation& tool : state.plant.fab.stations) {
     if (!needsTrackIn(state.plant.fab, tool)) continue;
-    if (!only.isEmpty() && !only.contains(tool.name)) continue;
+    if (only.isEmpty() ? !area.hasStation(tool.name) : !only.contains(tool.name)) continue;
     OperateRow row{.name = tool.name, .isStation = true, .status = {}, .detail = {}};
     QStringList lots;
     if (const StationState* const station = states.value(tool.name)) {
@@ -173,7 +173,10 @@ QString listNote(const PlantState& state, const QString& stationName, const Oper
                  qsizetype rows) {
   if (stationName.isEmpty()) {
     if (rows == kMaxToolRows) return tr("To select another tool, scan or type its name.");
-    if (rows > 0 || state.plant.fab.stations.isEmpty()) return {};
+    const FabInfo& fab = state.plant.fab;
+    if (rows > 0 || fab.stations.isEmpty()) return {};
+    const auto isOperated = [&fab](const FabStation& tool) { return needsTrackIn(fab, tool); };
+    if (std::ranges::any_of(fab.stations, isOperated)) return tr("No matching tool needs a track-in.");
     return tr("No tool needs a track-in: jobs are dispatched automatically.");
   }
   if (station.name.isEmpty()) return {};

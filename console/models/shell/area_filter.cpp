@@ -1,5 +1,7 @@
 #include "console/models/shell/area_filter.h"
 
+#include <algorithm>
+
 #include "console/models/news/news_text.h"
 #include "console/models/state/plant_plan.h"
 
@@ -33,6 +35,11 @@ bool AreaFilter::hasLotNamed(const PlantState& state, const QString& name) const
 
 bool AreaFilter::hasPosting(const PlantState& state, const NewsRow& row) const {
   if (!isActive()) return true;
+  if (row.subject == u"lot.changed") {
+    const QStringList stations = stoppedStationsOf(row);
+    const auto isHere = [this](const QString& name) { return hasStation(name); };
+    return stations.isEmpty() || std::ranges::any_of(stations, isHere);
+  }
   const QString station = fieldOf(row, "station");
   if (!station.isEmpty()) return hasStation(station);
   return hasSensorNamed(state, fieldOf(row, "sensor")) && hasLotNamed(state, fieldOf(row, "lot"));

@@ -25,7 +25,8 @@ constexpr qsizetype kMinCommandLetters = 3;
 /// Returns additional search keywords for a screen.
 QString screenKeywords(const QString& screen) {
   static const QHash<QString, const char*> kWords = {
-      {QStringLiteral("overview"), "plant picture machines tools equipment stations home"},
+      {QStringLiteral("overview"), "plant picture map home"},
+      {QStringLiteral("equipment"), "machines tools stations families pm qualifications secs"},
       {QStringLiteral("operate"), "scan barcode operator terminal dispatch queue"},
       {QStringLiteral("incidents"), "alarms failures problems errors faults"},
       {QStringLiteral("lots"), "batches wafers orders wip work late overdue risk due"},
@@ -36,7 +37,7 @@ QString screenKeywords(const QString& screen) {
       {QStringLiteral("shift"), "handover passdown report note summary"},
       {QStringLiteral("news"), "messages events log postings"},
       {QStringLiteral("history"), "trends sensors readings curves plots charts"},
-      {QStringLiteral("settings"), "theme dark light time zone preferences options"},
+      {QStringLiteral("settings"), "theme dark light time zone sound preferences options"},
       {QStringLiteral("about"), "version help information"}};
   return QString::fromLatin1(kWords.value(screen, ""));
 }
@@ -202,7 +203,7 @@ class Finder {
     for (const auto& [rank, station] : best(state_.figures.stations, words, name)) {
       PaletteEntry entry{tr("station"), station->name, tr("open"), station->state};
       entry.rank = rank;
-      entry.screen = QStringLiteral("overview");
+      entry.screen = QStringLiteral("equipment");
       entry.target = station->name;
       add(words, entry);
       const bool down = station->state.contains(QLatin1String("down"));

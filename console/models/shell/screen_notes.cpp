@@ -28,6 +28,12 @@ QString stationsNote(const PlantState& state) {
   return stations == 0 ? QString() : tr("%1/%2 running").arg(working).arg(stations);
 }
 
+QString equipmentNote(const PlantState& state) {
+  if (state.figures.stations.isEmpty()) return {};
+  const auto isDown = [](const StationState& one) { return workOf(one) == StationWork::kDown; };
+  return tr("%1 down").arg(std::ranges::count_if(state.figures.stations, isDown));
+}
+
 QString incidentsNote(const QList<Incident>& incidents) {
   const int unacknowledged = countUnacknowledged(incidents);
   if (unacknowledged > 0) return tr("%1 unacked").arg(unacknowledged);
@@ -87,6 +93,7 @@ QString auditNote(const PlantState& state, Zone zone) {
 QHash<QString, QString> screenNotes(const PlantState& state, const QList<Incident>& incidents,
                                     Zone zone) {
   return {{QStringLiteral("overview"), stationsNote(state)},
+          {QStringLiteral("equipment"), equipmentNote(state)},
           {QStringLiteral("incidents"),
            areAlarmsKnown(state) ? incidentsNote(incidents) : tr("unknown")},
           {QStringLiteral("groups"), groupsNote(state)},

@@ -270,6 +270,14 @@ enum class CommandAction : int {
   kMoveService = 22,
   kSpreadService = 23,
   kSignShiftNote = 24,  ///< The command's target is the text of the note.
+  kQualify = 27,
+  kSignOffPm = 28,
+  kDisqualify = 33,
+  kPassReticle = 37,
+  kQuarantineReticle = 38,
+  kAddBottle = 39,
+  kPlaceBottle = 40,
+  kDiscardBottle = 41,
   kSaveChart = 43,
   kAnnotate = 47,
   kApprove = 48,
@@ -277,6 +285,7 @@ enum class CommandAction : int {
   kTrackOut = 54,
   kAbortStep = 55,
   kUndoTrackOut = 56,
+  kDisplayText = 59,
 };
 enum class CommandPhase { kSent, kAccepted, kReported, kRejected, kOutcomeUnknown };
 

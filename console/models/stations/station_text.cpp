@@ -15,11 +15,6 @@ QString orDash(const QString& text) {
   return text.isEmpty() ? QStringLiteral("–") : text;
 }
 
-/// Returns the minutes until `plantMs`, rounded up.
-int minutesUntil(const PlantState& state, qint64 plantMs) {
-  return int(std::max<qint64>(plantMs - plantNowMs(state) + kMinuteMs - 1, 0) / kMinuteMs);
-}
-
 qint64 jobEndMs(const PlantState& state, const StationState& station) {
   return jobEndMs(state, station, PlannedJobIndex(state.outlook));
 }
@@ -94,6 +89,34 @@ QString recordText(const StationState& station) {
   return station.failures == 0 ? text : tr("%1, failures %2").arg(text).arg(station.failures);
 }
 
+/// Describes the PM that is due, or else the next ones by time and by wafers. Sorts by urgency.
+Cell nextPmCell(const PlantState& state, const StationState& station) {
+  constexpr qint64 kAfterTimedPms = qint64{1} << 50;
+  if (!station.pmDue.isEmpty()) {
+    const QString status = station.awaitsSignOff                ? tr("%1: sign off")
+                           : station.state == u"scheduled-down" ? tr("%1 in progress")
+                                                                : tr("%1 due");
+    Cell cell = cellOf(status.arg(station.pmDue), qint64{station.awaitsSignOff ? -2 : -1});
+    cell.mark = CellMark::kLate;
+    return cell;
+  }
+  QStringList parts;
+  qint64 order = 2 * kAfterTimedPms;
+  if (!station.nextWaferPm.isEmpty()) {
+    parts += station.nextPmWafers > 0
+                 ? tr("%1 in %2").arg(station.nextWaferPm, waferCountText(station.nextPmWafers))
+                 : tr("%1 due").arg(station.nextWaferPm);
+    order = kAfterTimedPms + station.nextPmWafers;
+  }
+  if (!station.nextPm.isEmpty()) {
+    const int minutes = minutesUntil(state, station.nextPmMs);
+    parts.prepend(minutes > 0 ? tr("%1 in %2").arg(station.nextPm, minutesText(minutes))
+                              : tr("%1 due").arg(station.nextPm));
+    order = station.nextPmMs;
+  }
+  return cellOf(orDash(parts.join(QStringLiteral(", "))), order);
+}
+
 }  // namespace
 
 const StationState* findStation(const PlantState& state, const QString& name) {
@@ -114,6 +137,19 @@ QHash<QString, const PlantAlarm*> stationAlarms(const PlantState& state) {
     if (worst == nullptr || rank(alarm) < rank(*worst)) worst = &alarm;
   }
   return alarms;
+}
+
+QHash<QString, QString> stationFamilies(const PlantState& state) {
+  QHash<QString, QString> families;
+  for (const FabStation& station : state.plant.fab.stations) {
+    families.insert(station.name, station.family);
+  }
+  for (const StationState& station : state.figures.stations) {
+    QString& family = families[station.name];
+    if (!station.family.isEmpty()) family = station.family;
+    if (family.isEmpty()) family = station.kind;
+  }
+  return families;
 }
 
 const RouteStep* jobStep(const PlantState& state, const StationState& station) {
@@ -153,6 +189,14 @@ QString minutesText(int minutes) {
   return tr("%1 d").arg(minutes / (24 * 60));
 }
 
+int minutesUntil(const PlantState& state, qint64 plantMs) {
+  return int(std::max<qint64>(plantMs - plantNowMs(state) + kMinuteMs - 1, 0) / kMinuteMs);
+}
+
+QString waferCountText(qint64 count) {
+  return count == 1 ? tr("1 wafer") : tr("%1 wafers").arg(count);
+}
+
 QString stationSentence(const PlantState& state, const StationState& station) {
   QStringList parts = {
       tr("%1, %2 in %3: %4")
@@ -185,13 +229,14 @@ QList<StationFact> stationFacts(const PlantState& state, const StationState& sta
           {tr("Queue"), station.places > 0 || state.figures.totalsUnknown
                             ? QStringLiteral("–")
                             : QString::number(station.waiting)},
-          {tr("Totals"), state.figures.totalsUnknown ? tr("not recorded") : recordText(station)}};
+          {tr("Totals"), state.figures.totalsUnknown ? tr("not recorded") : recordText(station)},
+          {tr("Next PM"), nextPmCell(state, station).text}};
 }
 
 QList<Column> stationColumns() {
   return {{tr("Station"), QStringLiteral("station"), false, 12},
           {tr("Area"), QStringLiteral("area"), false, 10},
-          {tr("Type"), QStringLiteral("kind"), false, 12},
+          {tr("Family"), QStringLiteral("family"), false, 12},
           {tr("State"), QStringLiteral("state"), false, 14},
           {tr("Lots"), QStringLiteral("lots"), false, 26},
           {tr("Step"), QStringLiteral("step"), true, 5},
@@ -200,10 +245,12 @@ QList<Column> stationColumns() {
           {tr("Jobs"), QStringLiteral("jobs"), true, 6},
           {tr("Utilization"), QStringLiteral("used"), true, 7},
           {tr("Availability"), QStringLiteral("available"), true, 9},
+          {tr("Next PM"), QStringLiteral("pm"), false, 20},
           {tr("Reason"), QStringLiteral("why"), false, 24}};
 }
 
-QList<TableRow> stationRows(const PlantState& state) {
+QList<TableRow> stationRows(const PlantState& state, const StationFilter& filter) {
+  const QHash<QString, QString> families = stationFamilies(state);
   const QHash<QString, const PlantAlarm*> alarms = stationAlarms(state);
   const PlannedJobIndex jobs(state.outlook);
   const QString none = QStringLiteral("–");
@@ -213,6 +260,8 @@ QList<TableRow> stationRows(const PlantState& state) {
   const auto shareCell = [&](double share) { return total(cellOf(percentText(share), share)); };
   QList<TableRow> rows;
   for (const StationState& station : state.figures.stations) {
+    const QString family = families.value(station.name);
+    if (filter && !filter(station.name, family)) continue;
     Cell word = cellOf(stationStateName(station));
     if (const PlantAlarm* const alarm = alarms.value(station.name)) {
       word.mark = priorityMark(alarm->priority);
@@ -223,11 +272,11 @@ QList<TableRow> stationRows(const PlantState& state) {
     const int left = minutesUntil(state, end);
     rows.append(
         {station.name,
-         {cellOf(station.name), cellOf(station.area), cellOf(station.kind), word, loadCell(station),
+         {cellOf(station.name), cellOf(station.area), cellOf(family), word, loadCell(station),
           cellOf(station.step > 0 ? tr("S%1").arg(station.step) : none, station.step),
           cellOf(left == 0 ? none : minutesText(left), left), total(numberCell(station.waiting)),
           total(numberCell(station.jobs)), shareCell(station.utilisation),
-          shareCell(1 - station.downShare),
+          shareCell(1 - station.downShare), nextPmCell(state, station),
           cellOf(station.remark.isEmpty() ? station.reason : station.remark)}});
   }
   return rows;

@@ -1,7 +1,8 @@
-/// Display texts for stations: tooltips, faceplate fields and the table view of the plant map.
+/// Display texts for stations: tooltips, faceplate fields and the table of tools.
 #pragma once
 
 #include <QHash>
+#include <functional>
 
 #include "console/models/common/row_table.h"
 #include "console/models/common/time_text.h"
@@ -13,6 +14,8 @@ namespace cohort::console {
 const StationState* findStation(const PlantState& state, const QString& name);
 /// Returns each station's most urgent unshelved alarm. The pointers point into `state`.
 QHash<QString, const PlantAlarm*> stationAlarms(const PlantState& state);
+/// Returns each station's family. In older recordings, a station's kind stands for its family.
+QHash<QString, QString> stationFamilies(const PlantState& state);
 /// Returns the route step of the station's job, or null if it is unknown.
 const RouteStep* jobStep(const PlantState& state, const StationState& station);
 /// Returns the expected end of the station's oldest job in plant time, or zero if there is no job
@@ -23,6 +26,10 @@ qint64 jobEndMs(const PlantState& state, const StationState& station, const Plan
 QString stationStateName(const StationState& station);
 /// Formats a duration for a tile: "45 min", "3.2 h" or "4 d".
 QString minutesText(int minutes);
+/// Returns the minutes until `plantMs`, rounded up.
+int minutesUntil(const PlantState& state, qint64 plantMs);
+/// Returns "1 wafer" or "25 wafers".
+QString waferCountText(qint64 count);
 /// Returns a summary such as "TRK1, track in Coat: productive, B-036, 12 min left, 45 queued".
 QString stationSentence(const PlantState& state, const StationState& station);
 
@@ -36,6 +43,8 @@ struct StationFact {
 QList<StationFact> stationFacts(const PlantState& state, const StationState& station, Zone zone);
 
 QList<Column> stationColumns();
-QList<TableRow> stationRows(const PlantState& state);
+using StationFilter = std::function<bool(const QString& station, const QString& family)>;
+/// Returns the rows of the stations that pass `filter`, or of all stations if it is empty.
+QList<TableRow> stationRows(const PlantState& state, const StationFilter& filter = {});
 
 }  // namespace cohort::console

@@ -45,6 +45,11 @@ void DetailPane::setTitle(const QString& title) {
   title_->setText(title);
 }
 
+void DetailPane::addHeader(QWidget* widget) {
+  auto* const box = static_cast<QVBoxLayout*>(layout());
+  box->insertWidget(box->indexOf(empty_), widget);
+}
+
 void DetailPane::setEmptyText(const QString& text) {
   empty_->setText(text);
 }

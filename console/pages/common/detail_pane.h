@@ -23,6 +23,8 @@ class DetailPane : public QWidget {
   void showEmpty(bool empty);
   /// Returns the row of buttons below the title. It remains visible when nothing is selected.
   QLayout* acts() const { return acts_; }
+  /// Adds a widget between the buttons and the scrolling content.
+  void addHeader(QWidget* widget);
   /// Returns the layout of the scrolling content.
   QVBoxLayout* content() const { return content_; }
 

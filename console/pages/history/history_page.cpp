@@ -35,9 +35,10 @@ constexpr qint64 kRestPart = 60;
 /// What came so shortly before their end may not have been in the store yet.
 constexpr qint64 kQuietMs = 5'000;
 
-QList<TableRow> sensorRows(const PlantState& state, const QStringList& kept) {
+QList<TableRow> sensorRows(const PlantState& state, const AreaFilter& area, const QStringList& kept) {
   QList<TableRow> rows;
   for (const SensorInfo& sensor : state.sensors) {
+    if (!area.hasStation(sensor.station) && !kept.contains(sensor.name)) continue;
     Cell name;
     name.text = sensor.name;
     Cell now;
@@ -271,7 +272,7 @@ void HistoryPage::toggleKept(const QString& sensor) {
     }
     kept_.append(sensor);
   }
-  sensors_.assign(sensorRows(state(), kept_));
+  sensors_.assign(sensorRows(state(), snapshot().area, kept_));
   showSensors();
 }
 
@@ -290,7 +291,7 @@ void HistoryPage::goToTyped() {
 }
 
 void HistoryPage::refresh() {
-  sensors_.assign(sensorRows(state(), kept_));
+  sensors_.assign(sensorRows(state(), snapshot().area, kept_));
   setCount(sensors_.rowCount(), sensors_.totalCount());
   if (sensorTable_->currentId().isEmpty() && sensors_.rowCount() > 0) {
     sensorTable_->selectId(sensors_.idAt(0));

@@ -26,6 +26,7 @@ class HistoryPage : public Page {
   ~HistoryPage() override;
   /// The id is a sensor's name.
   void open(const QString& id) override;
+  bool usesAreaFilter() const override { return true; }
   void focusMain() override;
   bool escape() override;
   QList<Binding> keys() override;

@@ -31,6 +31,7 @@ class IncidentsPage : public Page {
   /// Selects an incident by its id, alarm name or failure id.
   void open(const QString& id) override;
   bool shows(const QString& id) const override;
+  bool usesAreaFilter() const override { return true; }
   void focusMain() override;
   bool escape() override;
   QList<Binding> keys() override;
@@ -98,6 +99,7 @@ class IncidentsPage : public Page {
   bool isChanged_ = true;  ///< True if the rows must be rebuilt.
   QList<Incident> earlier_;
   PlantStatePtr earlierSourceState_;
+  AreaFilter earlierArea_;
   QList<CommandDraft> pressed_;  ///< Acknowledgements captured when the button was pressed.
   Advice advice_;                ///< Advice for the selected incident.
   AdvisedAction pressedAction_;  ///< Action captured when the button was pressed.

@@ -70,11 +70,12 @@ QString noRowsText(IncidentScope scope, bool isAlarmServiceKnown) {
 const QList<Incident>& IncidentsPage::listed() {
   if (scope() != IncidentScope::kEarlier) return snapshot().incidents;
   const PlantStatePtr& now = snapshot().state;
-  const bool isSame = earlierSourceState_ != nullptr &&
+  const bool isSame = earlierSourceState_ != nullptr && snapshot().area == earlierArea_ &&
                       now->alarmHistory.over.isSharedWith(earlierSourceState_->alarmHistory.over) &&
                       now->alarms.alarms.isSharedWith(earlierSourceState_->alarms.alarms) &&
                       now->failures.isSharedWith(earlierSourceState_->failures);
-  if (!isSame) earlier_ = closedIncidents(*now, record_.over);
+  earlierArea_ = snapshot().area;
+  if (!isSame) earlier_ = earlierArea_.select(*now, closedIncidents(*now, record_.over));
   earlierSourceState_ = now;
   return earlier_;
 }
@@ -107,9 +108,11 @@ void IncidentsPage::refreshPageHeader() {
     tabs_->setCount(tab, countIn(incidents, IncidentScope(tab)));
   }
   const AlarmFlood& flood = state().alarmFlood;
-  rate_->setText(snapshot().past ? tr("Alarm rate: not recorded")
-                                 : alarmRateText(flood, incidents, snapshot().zone));
-  rate_->setFont(flood.sinceMs == 0 ? textFont() : strongFont());
+  const int elsewhere = snapshot().incidentsElsewhere;
+  const QString rate = snapshot().past ? tr("Alarm rate: not recorded")
+                                       : alarmRateText(flood, incidents, snapshot().zone);
+  rate_->setText(elsewhere == 0 ? rate : tr("Open in other areas: %1 · %2").arg(elsewhere).arg(rate));
+  rate_->setFont(flood.sinceMs == 0 && elsewhere == 0 ? textFont() : strongFont());
 }
 
 void IncidentsPage::refresh() {
@@ -144,9 +147,11 @@ void IncidentsPage::refreshList() {
   }
   const bool hasExpired =
       scope() == IncidentScope::kEarlier && record_.knownFromMs > snapshot().nowMs - kRecordMs;
-  list_->setEmptyText(hasExpired ? tr("No incidents closed since %1. Earlier events have expired.")
+  const QString text = hasExpired ? tr("No incidents closed since %1. Earlier events have expired.")
                                        .arg(dateTimeText(record_.knownFromMs, snapshot().zone))
-                                 : noRowsText(scope(), areAlarmsKnown(state())));
+                                 : noRowsText(scope(), areAlarmsKnown(state()));
+  const AreaFilter& area = snapshot().area;
+  list_->setEmptyText(area.isActive() ? tr("%1 only: %2").arg(area.name(), text) : text);
   if (hasChosen_ || table_.rowCount() == 0) return;
   hasChosen_ = true;
   list_->selectId(table_.idAt(0));

@@ -34,12 +34,12 @@ Cell words(const QString& text) {
   return cell;
 }
 
-QList<TableRow> subjectRows(const PlantState& state, const QHash<QString, int>& unread,
+QList<TableRow> subjectRows(const QList<NewsRow>& postings, const QHash<QString, int>& unread,
                             const QString& all) {
   QMap<QString, int> counts;
   int sum = 0;
-  for (const NewsRow& row : state.news) {
-    if (row.gapTo != 0 || !isDisplayable(row)) continue;
+  for (const NewsRow& row : postings) {
+    if (row.gapTo != 0) continue;
     ++counts[row.subject];
     ++sum;
   }
@@ -169,7 +169,7 @@ void NewsPage::countUnread() {
   const bool isAnew = newest < counted_ || counted_ == 0;  // another moment, or the first look
   for (auto row = news.crbegin(); !isAnew && row != news.crend() && row->number > counted_; ++row) {
     const bool isShown = following_ && (subject_.isEmpty() || subject_ == row->subject);
-    const bool isListed = row->gapTo == 0 && isDisplayable(*row);
+    const bool isListed = row->gapTo == 0 && isDisplayable(*row) && area_.hasPosting(state(), *row);
     if (isListed && (wasAway_ || !isShown)) ++unread_[row->subject];
   }
   counted_ = newest;
@@ -217,11 +217,16 @@ void NewsPage::filterChanged(const QString& text) {
 void NewsPage::refresh() {
   news_.setZone(snapshot().zone);
   news_.setPlant(state().plant);
-  if (!heard_.isSharedWith(state().news)) news_.assign(displayableNews(state().news));
+  if (!heard_.isSharedWith(state().news) || !(area_ == snapshot().area)) {
+    area_ = snapshot().area;
+    QList<NewsRow> postings = displayableNews(state().news);
+    postings.removeIf([this](const NewsRow& row) { return !area_.hasPosting(state(), row); });
+    news_.assign(postings);
+  }
   heard_ = state().news;
   if (news_.orderIsHeld()) news_.resort();
   countUnread();
-  subjects_.assign(subjectRows(state(), unread_, tr("all subjects")));
+  subjects_.assign(subjectRows(news_.items(), unread_, tr("all subjects")));
   subjects_.resort();
   setCount(news_.rowCount(), news_.totalCount());
   if (following_) {

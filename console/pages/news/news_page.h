@@ -16,6 +16,7 @@ class NewsPage : public Page {
   explicit NewsPage(QWidget* parent = nullptr);
   /// The id is a posting's number.
   void open(const QString& id) override;
+  bool usesAreaFilter() const override { return true; }
   void focusMain() override;
   bool escape() override;
   void followLatest() override;
@@ -39,6 +40,7 @@ class NewsPage : public Page {
 
   NewsTable news_;
   QList<NewsRow> heard_;  ///< of which the table shows what is for people
+  AreaFilter area_;
   RowTable subjects_;
   RowTable fields_;
   QString subject_;  ///< shown alone; empty: all

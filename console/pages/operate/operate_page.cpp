@@ -273,7 +273,7 @@ void OperatePage::showList() {
   tool_->setText(toolText);
   tool_->setEnabled(hasTool);
   const QList<OperateRow> rows = hasTool ? queueRows(state(), station, snapshot().zone)
-                                         : toolRows(state(), lots.value(0).allowedTools);
+                                         : toolRows(state(), lots.value(0).allowedTools, snapshot().area);
   while (rows_.size() < rows.size()) {
     auto* const button = new RowButton(list_->widget());
     connect(button, &QPushButton::clicked, this, [this, button] {

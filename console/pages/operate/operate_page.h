@@ -23,6 +23,7 @@ class OperatePage : public Page {
   /// `account` is the user name to record in a plant without users, until someone enters another.
   OperatePage(const QString& account, QWidget* parent);
 
+  bool usesAreaFilter() const override { return true; }
   void focusMain() override;
   /// Works like a scan of `id`.
   void open(const QString& id) override;

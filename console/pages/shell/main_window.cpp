@@ -15,6 +15,7 @@
 #include "console/pages/commands/log_in_dialog.h"
 #include "console/pages/common/click_guard.h"
 #include "console/pages/common/data_table.h"
+#include "console/pages/equipment/equipment_page.h"
 #include "console/pages/history/history_page.h"
 #include "console/pages/hosts/groups_page.h"
 #include "console/pages/hosts/hosts_page.h"
@@ -24,6 +25,7 @@
 #include "console/pages/news/news_page.h"
 #include "console/pages/operate/operate_page.h"
 #include "console/pages/shell/about_page.h"
+#include "console/pages/shell/alarm_sound.h"
 #include "console/pages/shell/area_picker.h"
 #include "console/pages/shell/nav_rail.h"
 #include "console/pages/shell/navigator.h"
@@ -87,7 +89,8 @@ MainWindow::MainWindow(std::shared_ptr<PlantFeed> feed, PlantSource* source,
       pastFrame_(new PastFrame(stack_)),
       strips_{new AlarmStrip(this), new StateBanner(this), new CommandStrip(this),
               new StatusStrip(this), new AreaPicker(this)},
-      jumps_(new Navigator(this, source)) {
+      jumps_(new Navigator(this, source)),
+      sound_(new AlarmSound(this)) {
   setMinimumSize(kLeastSize);
   makeFrame();
   makePages(preferences);
@@ -157,6 +160,10 @@ void MainWindow::makePages(Preferences* preferences) {
   connect(overview, &OverviewPage::asked, source_, &PlantSource::ask);
   connect(source_, &PlantSource::answered, overview, &OverviewPage::take);
   addPage(QStringLiteral("overview"), overview, QStringLiteral("O"), false);
+  auto* equipment = new EquipmentPage(stack_);
+  connect(equipment, &EquipmentPage::asked, source_, &PlantSource::ask);
+  connect(source_, &PlantSource::answered, equipment, &EquipmentPage::take);
+  addPage(QStringLiteral("equipment"), equipment, QStringLiteral("E"), false);
   auto* operate = new OperatePage(userName(PlantState()), stack_);
   connect(operate, &OperatePage::asked, source_, &PlantSource::ask);
   connect(operate, &OperatePage::submitted, source_, &PlantSource::submit);
@@ -195,7 +202,7 @@ void MainWindow::makePages(Preferences* preferences) {
   connect(shift, &ShiftPage::asked, source_, &PlantSource::ask);
   connect(source_, &PlantSource::answered, shift, &ShiftPage::take);
   addPage(QStringLiteral("shift"), shift, QStringLiteral("F"), false);
-  addPage(QStringLiteral("settings"), new SettingsPage(preferences, stack_), QStringLiteral("S"),
+  addPage(QStringLiteral("settings"), new SettingsPage(preferences, sound_, stack_), QStringLiteral("S"),
           true);
   addPage(QStringLiteral("about"), new AboutPage(stack_), QStringLiteral("V"), true);
 }
@@ -277,6 +284,7 @@ void MainWindow::refresh() {
   snapshot_.past.reset();
   snapshot_.shell = shellStateOf(*snapshot_.state, snapshot_.nowMs);
   snapshot_.incidents = incidents_.of(snapshot_.state);
+  soundAlarms();
   const Snapshot live = snapshot_;
   time_->present(snapshot_);
   pastFrame_->setVisible(snapshot_.past.has_value());
@@ -303,6 +311,15 @@ void MainWindow::refresh() {
     dialog_->setState(snapshot_.state, commandRefused(state, snapshot_.shell, action));
   }
   if (logIn_ != nullptr) logIn_->setState(snapshot_.state);
+}
+
+/// Requires: the snapshot shows the present and all areas.
+void MainWindow::soundAlarms() {
+  if (first_ != this || !isVisible() || snapshot_.state->recorded) return;
+  const int priority = preferences_->soundPriority();
+  if (annunciator_.update(snapshot_.incidents, snapshot_.shell, priority, snapshot_.nowMs)) {
+    sound_->play();
+  }
 }
 
 /// Limits the snapshot to the chosen area. The banners and the rail always cover the whole plant.

@@ -5,6 +5,7 @@
 #include <functional>
 
 #include "console/models/feed/plant_feed.h"
+#include "console/models/incidents/annunciator.h"
 #include "console/pages/common/bindings.h"
 #include "console/pages/common/page.h"
 
@@ -12,6 +13,7 @@ class QStackedWidget;
 
 namespace cohort::console {
 
+class AlarmSound;
 class AlarmStrip;
 class AreaPicker;
 class ClickGuard;
@@ -80,6 +82,7 @@ class MainWindow : public QMainWindow {
   void addPage(const QString& id, Page* page, const QString& key, bool low);
   void refresh();
   void applyAreaFilter();
+  void soundAlarms();
   void showThen();
   void compare(const PastMoment& moment, const PlantStatePtr& then, const PlantStatePtr& now);
   /// Refreshes because of the plant or of time, not because of a person's act.
@@ -125,6 +128,8 @@ class MainWindow : public QMainWindow {
   PastFrame* pastFrame_;
   Strips strips_;
   Navigator* jumps_;
+  Annunciator annunciator_;
+  AlarmSound* sound_;
   CommandDialog* dialog_ = nullptr;
   LogInDialog* logIn_ = nullptr;
 };

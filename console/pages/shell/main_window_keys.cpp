@@ -5,7 +5,6 @@
 #include "console/pages/shell/key_sheet.h"
 #include "console/pages/shell/main_window.h"
 #include "console/pages/shell/navigator.h"
-#include "console/pages/stations/overview_page.h"
 #include "console/pages/timeline/time_bar.h"
 #include "console/pages/timeline/timeline_controller.h"
 
@@ -69,7 +68,9 @@ void MainWindow::bindActs() {
   bind("T", tr("Show a plot or board as a table"), [this] {
     if (auto* history = qobject_cast<HistoryPage*>(page(currentScreen()))) history->toggleTwin();
     if (auto* lots = qobject_cast<LotsPage*>(page(currentScreen()))) lots->toggleTwin();
-    if (auto* plant = qobject_cast<OverviewPage*>(page(currentScreen()))) plant->toggleTwin();
+    if (currentScreen() == u"overview") {
+      goTo(QStringLiteral("equipment"), page(currentScreen())->selectedId());
+    }
   });
   bind("End", tr("Follow the latest data (News and History)"),
        [this] { page(currentScreen())->followLatest(); });

@@ -1,58 +1,76 @@
 #include "console/pages/shell/settings_page.h"
 
 #include <QButtonGroup>
+#include <QPushButton>
 #include <QRadioButton>
 #include <QVBoxLayout>
 
 #include "console/pages/common/label.h"
+#include "console/pages/shell/alarm_sound.h"
 #include "console/pages/shell/preferences.h"
 #include "console/pages/style/theme.h"
 
 namespace cohort::console {
 
-SettingsPage::SettingsPage(Preferences* preferences, QWidget* parent)
+SettingsPage::SettingsPage(Preferences* preferences, AlarmSound* sound, QWidget* parent)
     : Page(tr("Settings"), false, parent), preferences_(preferences) {
-  const auto addChoice = [this](const QString& name, const QString& first, const QString& second) {
-    content()->addWidget(makeHeading(name));
-    auto* group = new QButtonGroup(this);
-    QList<QRadioButton*> buttons;
-    for (const QString& text : {first, second}) {
-      auto* button = new QRadioButton(text, this);
-      button->setFixedHeight(kButtonHeight);
-      group->addButton(button);
-      content()->addWidget(button);
-      buttons.append(button);
-    }
-    content()->addSpacing(kGap);
-    return buttons;
-  };
-  const QList<QRadioButton*> themes = addChoice(tr("Theme"), tr("Light"), tr("Dark"));
-  light_ = themes.at(0);
-  dark_ = themes.at(1);
+  auto* const row = new QHBoxLayout;
+  row->setSpacing(6 * kGap);
+  content()->addLayout(row);
+  themes_ = addChoice(row, tr("Theme"), {tr("Light"), tr("Dark")});
   const QString& plantZone = preferences_->plantZone();
-  const QList<QRadioButton*> zones =
-      addChoice(tr("Time zone"), tr("UTC (the same at all sites)"),
-                plantZone.isEmpty() ? tr("Local time") : tr("Plant time zone (%1)").arg(plantZone));
-  utc_ = zones.at(0);
-  local_ = zones.at(1);
+  zones_ = addChoice(
+      row, tr("Time zone"),
+      {tr("UTC (the same at all sites)"),
+       plantZone.isEmpty() ? tr("Local time") : tr("Plant time zone (%1)").arg(plantZone)});
+  sounds_ = addChoice(row, tr("Alarm sound"),
+                      {tr("Off"), tr("Priority 1"), tr("Priorities 1 and 2")});
+  auto* const test = new QPushButton(tr("Test sound"), this);
+  test->setFixedHeight(kButtonHeight);
+  test->setAutoDefault(false);
+  row->itemAt(row->count() - 1)->layout()->addWidget(test);
+  row->addStretch(1);
   example_ = new Label(this);
   content()->addWidget(example_);
-  auto* fault = new Label(preferences_->fault(), this);
-  fault->setWordWrap(true);
-  content()->addWidget(fault);
+  auto* const soundProblem = new Label(this);
+  for (Label* const problem : {soundProblem, new Label(preferences_->fault(), this)}) {
+    problem->setWordWrap(true);
+    content()->addWidget(problem);
+  }
   content()->addStretch(1);
-  connect(dark_, &QRadioButton::toggled, preferences_, &Preferences::setDark);
-  connect(local_, &QRadioButton::toggled, preferences_,
+  connect(test, &QPushButton::clicked, sound, &AlarmSound::play);
+  connect(sound, &AlarmSound::finished, soundProblem, &Label::setText);
+  connect(themes_->button(1), &QAbstractButton::toggled, preferences_, &Preferences::setDark);
+  connect(zones_->button(1), &QAbstractButton::toggled, preferences_,
           [this](bool on) { preferences_->setZone(on ? Zone::kLocal : Zone::kUtc); });
+  connect(sounds_, &QButtonGroup::idClicked, preferences_, &Preferences::setSoundPriority);
+}
+
+QButtonGroup* SettingsPage::addChoice(QHBoxLayout* row, const QString& name,
+                                      const QStringList& texts) {
+  auto* const column = new QVBoxLayout;
+  column->setSpacing(kGap);
+  column->setAlignment(Qt::AlignTop);
+  row->addLayout(column);
+  column->addWidget(makeHeading(name));
+  auto* const group = new QButtonGroup(this);
+  for (const QString& text : texts) {
+    auto* const button = new QRadioButton(text, this);
+    button->setFixedHeight(kButtonHeight);
+    group->addButton(button, int(group->buttons().size()));
+    column->addWidget(button);
+  }
+  return group;
 }
 
 void SettingsPage::focusMain() {
-  (preferences_->dark() ? dark_ : light_)->setFocus();
+  themes_->button(preferences_->dark() ? 1 : 0)->setFocus();
 }
 
 void SettingsPage::refresh() {
-  (preferences_->dark() ? dark_ : light_)->setChecked(true);
-  (preferences_->zone() == Zone::kLocal ? local_ : utc_)->setChecked(true);
+  themes_->button(preferences_->dark() ? 1 : 0)->setChecked(true);
+  zones_->button(preferences_->zone() == Zone::kLocal ? 1 : 0)->setChecked(true);
+  sounds_->button(preferences_->soundPriority())->setChecked(true);
   const qint64 nowMs = snapshot().nowMs;
   example_->setText(
       tr("Current time: %1 %2. Times on the plant clock are labelled \"plant\".")

@@ -1,30 +1,33 @@
-/// What a user may choose: theme and time zone.
+/// What a user may choose: theme, time zone and alarm sound.
 #pragma once
 
 #include "console/pages/common/page.h"
 
-class QRadioButton;
+class QButtonGroup;
 
 namespace cohort::console {
 
+class AlarmSound;
 class Preferences;
 
 class SettingsPage : public Page {
   Q_OBJECT
 
  public:
-  explicit SettingsPage(Preferences* preferences, QWidget* parent = nullptr);
+  SettingsPage(Preferences* preferences, AlarmSound* sound, QWidget* parent = nullptr);
   void focusMain() override;
 
  protected:
   void refresh() override;
 
  private:
+  /// Adds a column of radio buttons, whose IDs are their indices.
+  QButtonGroup* addChoice(QHBoxLayout* row, const QString& name, const QStringList& texts);
+
   Preferences* preferences_;
-  QRadioButton* light_;
-  QRadioButton* dark_;
-  QRadioButton* utc_;
-  QRadioButton* local_;
+  QButtonGroup* themes_;
+  QButtonGroup* zones_;
+  QButtonGroup* sounds_;
   Label* example_;
 };
 

@@ -1,7 +1,6 @@
 #include "console/pages/stations/overview_page.h"
 
 #include <QHBoxLayout>
-#include <QMenu>
 #include <QPushButton>
 #include <QStackedWidget>
 #include <QVBoxLayout>
@@ -13,7 +12,6 @@
 #include "console/models/incidents/attention_rows.h"
 #include "console/models/news/news_text.h"
 #include "console/models/operations/approval_text.h"
-#include "console/models/state/plant_plan.h"
 #include "console/models/stations/station_text.h"
 #include "console/pages/common/data_table.h"
 #include "console/pages/common/elided_label.h"
@@ -30,7 +28,7 @@ namespace cohort::console {
 namespace {
 
 constexpr int kNewsShown = 200;
-constexpr qint64 kWhatIfHourMs = 3'600'000;
+constexpr quint64 kFirstStationQueryId = 3'000'000'000'000ULL;
 /// One of so many rows that find room in the page's height is for what needs attention.
 constexpr int kAttentionPart = 7;
 
@@ -44,22 +42,15 @@ QString calmText(const Snapshot& snapshot) {
   if (isStale(snapshot.shell)) return tr("Unknown: the data is stale.");
   if (!areAlarmsKnown(*snapshot.state)) return tr("Alarm status is unknown.");
   const int count = countUnacknowledged(snapshot.incidents);
-  return count > 0 ? tr("0 active, %1 unacknowledged (see Incidents)").arg(count)
-                   : tr("Nothing needs attention.");
-}
-
-bool appliesTo(CommandAction action, const StationState& station) {
-  const bool isOut = !station.level.isEmpty() && station.level != u"utilized";
-  if (action == CommandAction::kTakeVehicleOut) return isVehicle(station.kind) && !isOut;
-  if (action == CommandAction::kBringVehicleBack) return isVehicle(station.kind) && isOut;
-  // A productive station may have a pending PM, which returning it to production cancels.
-  return action != CommandAction::kSetStationStandby || station.state != u"standby";
+  if (count > 0) return tr("0 active, %1 unacknowledged (see Incidents)").arg(count);
+  if (!snapshot.area.isActive()) return tr("Nothing needs attention.");
+  return tr("Nothing needs attention in %1.").arg(snapshot.area.name());
 }
 
 }  // namespace
 
 OverviewPage::OverviewPage(QWidget* parent)
-    : Page(tr("Overview"), true, parent),
+    : StationPage(tr("Overview"), kFirstStationQueryId, parent),
       stations_(stationColumns()),
       attention_(attentionColumns()),
       news_(latestColumns()) {
@@ -67,29 +58,26 @@ OverviewPage::OverviewPage(QWidget* parent)
   content()->addWidget(figures_);
   auto* columns = new QHBoxLayout;
   columns->setSpacing(kGap);
-  columns->addWidget(makeLeft(), 1);
+  columns->addWidget(makeMap(), 1);
   columns->addWidget(makeRight());
   content()->addLayout(columns, 1);
   content()->addLayout(makeFoot());
-  makeActions();
+  setTip(addScreenButton(tr("Equipment"), QStringLiteral("equipment")),
+         tr("Shows this tool's PMs, recipes, materials and messages."));
+  scope_ = new Label(this);
+  headerSlot()->addWidget(scope_);
   services_ = new ServicesDrawer(this);
   connect(services_, &ServicesDrawer::memberOpened, this,
           [this](const QString& service) { emit goTo(QStringLiteral("groups"), service); });
 }
 
-QWidget* OverviewPage::makeLeft() {
-  twins_ = new QStackedWidget(this);
-  plant_ = new PlantView(&picture_, twins_);
-  twins_->addWidget(plant_);
-  stationTable_ = new DataTable(&stations_, tr("Stations"), twins_);
-  stationTable_->setEmptyText(tr("No stations yet. Waiting for the scheduling service."));
-  twins_->addWidget(stationTable_);
+QWidget* OverviewPage::makeMap() {
+  plant_ = new PlantView(&picture_, this);
   connect(plant_, &PlantView::opened, this, &OverviewPage::openStation);
-  connect(stationTable_, &DataTable::openRequested, this, &OverviewPage::openStation);
   connect(plant_, &PlantView::currentStationChanged, this, [this](const QString& station) {
-    if (!station_->station().isEmpty() && !station.isEmpty()) openStation(station);
+    if (!selectedId().isEmpty() && !station.isEmpty()) openStation(station);
   });
-  return twins_;
+  return plant_;
 }
 
 QWidget* OverviewPage::makeRight() {
@@ -109,15 +97,12 @@ QWidget* OverviewPage::makeRight() {
   newsBox->setSpacing(kGap / 2);
   newsBox->addWidget(makeHeading(tr("Latest news")));
   newsTable_ = new DataTable(&news_, tr("Latest news"), news);
-  newsTable_->setEmptyText(tr("No news since this console started."));
+  newsTable_->setEmptyText(tr("No news. Routine moves are on the News screen."));
   connect(newsTable_, &DataTable::openRequested, this,
           [this](const QString& id) { emit goTo(QStringLiteral("news"), id); });
   newsBox->addWidget(newsTable_, 1);
   lower_->addWidget(news);
-  station_ = new StationPane(lower_);
-  connect(station_, &StationPane::asked, this, &OverviewPage::asked);
-  connect(station_, &StationPane::goTo, this, &Page::goTo);
-  lower_->addWidget(station_);
+  lower_->addWidget(pane());
   box->addWidget(lower_, 1);
   return right;
 }
@@ -141,52 +126,8 @@ QLayout* OverviewPage::makeFoot() {
   return foot;
 }
 
-void OverviewPage::addAct(const QString& text, CommandAction action) {
-  QPushButton* const button = addCommandButton(station_->acts(), text, action);
-  acts_.append({action, button});
-  connect(button, &QPushButton::clicked, this,
-          [this, action] { emit commandWanted(draftOf(action, station_->station())); });
-}
-
-void OverviewPage::makeActions() {
-  operate_ = new QPushButton(tr("Operate"), this);
-  operate_->setFixedHeight(kButtonHeight);
-  operate_->setAutoDefault(false);
-  setTip(operate_, tr("Shows this tool's dispatch list, for track-in and track-out."));
-  connect(operate_, &QPushButton::clicked, this,
-          [this] { emit goTo(QStringLiteral("operate"), station_->station()); });
-  station_->acts()->addWidget(operate_);
-  addAct(tr("Log down…"), CommandAction::kSetStationDown);
-  addAct(tr("Return to production…"), CommandAction::kSetStationStandby);
-  addAct(tr("Take out…"), CommandAction::kTakeVehicleOut);
-  addAct(tr("Return to service…"), CommandAction::kBringVehicleBack);
-  whatIf_ = new QPushButton(tr("Simulate downtime"), this);
-  whatIf_->setFixedHeight(kButtonHeight);
-  whatIf_->setAutoDefault(false);
-  auto* lengths = new QMenu(whatIf_);
-  const QList<std::pair<int, QString>> choices = {
-      {1, tr("1 hour")}, {4, tr("4 hours")}, {8, tr("8 hours (one shift)")}, {24, tr("1 day")}};
-  for (const auto& [hours, text] : choices) {
-    lengths->addAction(text, this,
-                       [this, length = hours * kWhatIfHourMs] { station_->requestWhatIf(length); });
-  }
-  whatIf_->setMenu(lengths);
-  station_->acts()->addWidget(whatIf_);
-  addMoreButton(station_->acts(), [this] {
-    QList<MenuCommand> commands;
-    const StationState* const station = findStation(state(), station_->station());
-    if (station == nullptr) return commands;
-    using catalog::Target;
-    const Target kind = isVehicle(station->kind) ? Target::kVehicle : Target::kStation;
-    for (const catalog::Command* command : commandsFor(kind)) {
-      commands.append({draftOf(actionOf(*command), station->name)});
-    }
-    return commands;
-  });
-}
-
 void OverviewPage::focusMain() {
-  twins_->currentWidget()->setFocus();
+  plant_->setFocus();
 }
 
 void OverviewPage::open(const QString& id) {
@@ -194,16 +135,11 @@ void OverviewPage::open(const QString& id) {
   focusMain();
 }
 
-QString OverviewPage::selectedId() const {
-  return station_->station();
-}
-
 void OverviewPage::openStation(const QString& station) {
-  station_->setStation(station);
+  pane()->setStation(station);
   plant_->setOpen(station);
   lower_->setCurrentIndex(station.isEmpty() ? 0 : 1);
-  station_->present(snapshot());
-  showActs();
+  showStation();
   updateCommandButtons();
 }
 
@@ -219,27 +155,12 @@ bool OverviewPage::escape() {
     servicesButton_->setChecked(false);
     return true;
   }
-  if (!station_->station().isEmpty()) {
+  if (!selectedId().isEmpty()) {
     openStation({});
     focusMain();
     return true;
   }
   return Page::escape();
-}
-
-void OverviewPage::toggleTwin() {
-  twins_->setCurrentIndex(1 - twins_->currentIndex());
-  refresh();
-  if (twins_->currentWidget() == stationTable_) {
-    stationTable_->selectId(plant_->currentStation());
-  } else {
-    plant_->select(stationTable_->currentId());
-  }
-  focusMain();
-}
-
-void OverviewPage::take(const HistoryAnswer& answer) {
-  station_->take(answer);
 }
 
 void OverviewPage::openAttention(const QString& id) {
@@ -265,56 +186,41 @@ void OverviewPage::resizeEvent(QResizeEvent* event) {
   services_->place(servicesButton_->y() - kGap / 2);
 }
 
-/// The table is made only if it is seen, or says what the filter finds.
+/// Dims the stations that do not match the filter, or are in another area.
 void OverviewPage::showStations() {
   picture_.setState(snapshot().state, snapshot().zone);
   plant_->setStale(stale());
   const int all = picture_.rowCount();
-  const bool filtered = !filter_.isEmpty();
-  if (filtered || twins_->currentWidget() == stationTable_) {
-    stations_.assign(stationRows(state()));
-  }
-  // A table that is not seen has no beat, and would keep what the filter finds no more.
-  if (twins_->currentWidget() == plant_ && stations_.orderIsHeld()) stations_.resort();
-  if (!filtered) {
+  if (filter_.isEmpty() && !snapshot().area.isActive()) {
     plant_->setFound({});
     setCount(all, all);
     return;
   }
   QSet<QString> found;
-  for (int row = 0; row < stations_.rowCount(); ++row) found.insert(stations_.idAt(row));
+  if (filter_.isEmpty()) {
+    for (int row = 0; row < all; ++row) found.insert(picture_.nameAt(row));
+  } else {
+    stations_.assign(stationRows(state()));
+    if (stations_.orderIsHeld()) stations_.resort();
+    for (int row = 0; row < stations_.rowCount(); ++row) found.insert(stations_.idAt(row));
+  }
+  found.removeIf([this](const QString& station) { return !snapshot().area.hasStation(station); });
   plant_->setFound(found);
   setCount(int(found.size()), all);
 }
 
-/// Shows the buttons that apply to the open station.
-void OverviewPage::showActs() {
-  const StationState* const station = findStation(state(), station_->station());
-  for (const auto& [action, button] : std::as_const(acts_)) {
-    setApplicable(button, station != nullptr && appliesTo(action, *station));
-  }
-  const FabInfo& fab = state().plant.fab;
-  const auto tool = std::ranges::find(fab.stations, station_->station(), &FabStation::name);
-  setApplicable(operate_, tool != fab.stations.cend() && needsTrackIn(fab, *tool));
-  const bool live = snapshot().shell == ShellState::kLive && !state().recorded;
-  whatIf_->setEnabled(live && station != nullptr);
-  setTip(whatIf_, live ? tr("Compares forecasts with and without an outage of this station.")
-                       : tr("Simulation requires live data."));
-}
-
-/// The newest first, as sentences. Costs no work if there are no new ones.
+/// Lists the notable postings, newest first. Costs little if there are no new ones.
 void OverviewPage::showNews() {
-  const NewsRow newest = state().news.isEmpty() ? NewsRow() : state().news.last();
-  if (newest == newestNews_ && snapshot().zone == newsZone_) return;
-  newestNews_ = newest;
+  const bool hasChanged = latest_.update(state());
+  if (!hasChanged && snapshot().zone == newsZone_ && snapshot().area == newsArea_) return;
   newsZone_ = snapshot().zone;
-  const qsizetype first = std::max<qsizetype>(state().news.size() - kNewsShown, 0);
-  const QList<NewsRow> latest = displayableNews(state().news.mid(first));
+  newsArea_ = snapshot().area;
+  const QList<NewsRow>& latest = latest_.rows();
   QList<TableRow> rows;
-  for (auto row = latest.crbegin(); row != latest.crend(); ++row) {
-    if (row->gapTo != 0 || isTrackingCommand(*row)) continue;
-    Cell time = momentCell(timeText(row->atMs, snapshot().zone), row->atMs);
-    time.tip = dateTimeText(row->atMs, snapshot().zone);
+  for (auto row = latest.crbegin(); row != latest.crend() && rows.size() < kNewsShown; ++row) {
+    if (!newsArea_.hasPosting(state(), *row)) continue;
+    Cell time = momentCell(timeText(row->atMs, newsZone_), row->atMs);
+    time.tip = dateTimeText(row->atMs, newsZone_);
     rows.append({QString::number(row->number), {time, cellOf(newsSentence(state().plant, *row))}});
   }
   news_.assign(rows);
@@ -334,12 +240,10 @@ void OverviewPage::refresh() {
   servicesText_->setText(stale() ? tr("last known: %1").arg(services.text) : services.text);
   servicesText_->setFont(services.isComplete ? textFont() : strongFont());
   services_->present(snapshot().state, stale());
-  showActs();
-  if (station_->station().isEmpty()) {
-    showNews();
-  } else {
-    station_->present(snapshot());
-  }
+  showStation();
+  showNews();
+  const QString scope = tr("Figures: all areas · Incidents elsewhere: %1");
+  scope_->setText(snapshot().area.isActive() ? scope.arg(snapshot().incidentsElsewhere) : QString());
 }
 
 }  // namespace cohort::console

@@ -18,9 +18,7 @@ namespace cohort::console {
 
 namespace {
 
-/// First request number. Each screen uses its own range.
-constexpr quint64 kFirstStationQueryId = 3'000'000'000'000ULL;
-constexpr int kFactsShown = 6;
+constexpr int kFactsShown = 7;
 constexpr int kAlarmsShown = 3;
 constexpr qsizetype kAlarmsListed = 20;
 constexpr qint64 kStepMs = 10'000;
@@ -65,11 +63,13 @@ std::optional<StatePeriod> endedPeriod(const Snapshot& before, const Snapshot& n
 
 }  // namespace
 
-StationPane::StationPane(QWidget* parent)
+StationPane::StationPane(quint64 firstQueryId, QWidget* parent)
     : DetailPane(parent),
       requests_([this](const HistoryQuestion& question) { emit asked(question); },
-                kFirstStationQueryId),
+                firstQueryId),
       alarmRows_(alarmColumns()),
+      status_(new QWidget(this)),
+      statusLayout_(new QVBoxLayout(status_)),
       whatIf_(new WhatIfView(this)),
       day_(new DayLane(this)),
       dayText_(new Label(this)),
@@ -77,19 +77,22 @@ StationPane::StationPane(QWidget* parent)
       sensors_(new SensorTrends(this)) {
   setAccessibleName(tr("Station"));
   content()->addWidget(whatIf_);
+  content()->addWidget(status_, 1);
+  statusLayout_->setContentsMargins(0, 0, 0, 0);
+  statusLayout_->setSpacing(kGap);
   whatIf_->hide();
   makeFacts();
   addHeading(tr("Today"));
-  content()->addWidget(day_);
+  statusLayout_->addWidget(day_);
   dayText_->setWordWrap(true);
-  content()->addWidget(dayText_);
+  statusLayout_->addWidget(dayText_);
   addHeading(tr("Alarms"));
   alarms_->setEmptyText(tr("None."));
   alarms_->setFixedHeight((kAlarmsShown + 1) * kRowHeight + 6);
-  content()->addWidget(alarms_);
+  statusLayout_->addWidget(alarms_);
   addHeading(tr("Sensors"));
-  content()->addWidget(sensors_);
-  content()->addStretch(1);
+  statusLayout_->addWidget(sensors_);
+  statusLayout_->addStretch(1);
   connect(alarms_, &DataTable::openRequested, this, [this](const QString& id) {
     emit goTo(QStringLiteral("incidents"), id.section(QLatin1Char(' '), 0, 0));
   });
@@ -113,13 +116,13 @@ void StationPane::makeFacts() {
     grid->addWidget(text, row, 1);
     facts_ += {what, text};
   }
-  content()->addLayout(grid);
+  statusLayout_->addLayout(grid);
 }
 
 void StationPane::addHeading(const QString& text) {
   auto* heading = new Label(text, this);
   heading->setFont(strongFont());
-  content()->addWidget(heading);
+  statusLayout_->addWidget(heading);
 }
 
 void StationPane::setStation(const QString& station) {
@@ -140,11 +143,16 @@ void StationPane::setStation(const QString& station) {
 void StationPane::present(const Snapshot& snapshot) {
   if (const auto ended = endedPeriod(snapshot_, snapshot, station_)) periods_.append(*ended);
   snapshot_ = snapshot;
-  if (station_.isEmpty()) return;
+  if (station_.isEmpty() || status_->isHidden()) return;
   showFacts();
   showDay();
   showAlarms();
   requestData();
+}
+
+void StationPane::setStatusVisible(bool isVisible) {
+  status_->setVisible(isVisible);
+  present(snapshot_);
 }
 
 void StationPane::showFacts() {

@@ -18,11 +18,14 @@ class StationPane : public DetailPane {
   Q_OBJECT
 
  public:
-  explicit StationPane(QWidget* parent = nullptr);
+  /// `firstQueryId`: see QuestionDesk.
+  StationPane(quint64 firstQueryId, QWidget* parent);
 
   void setStation(const QString& station);
   const QString& station() const { return station_; }
   void present(const Snapshot& snapshot);
+  /// Hides the pane's own content, to make room for widgets that the caller has added.
+  void setStatusVisible(bool isVisible);
   /// Simulates the running plant with and without an outage of this station lasting `downMs`.
   void requestWhatIf(qint64 downMs);
   void take(const HistoryAnswer& answer);
@@ -48,6 +51,8 @@ class StationPane : public DetailPane {
   bool dayIsStale_ = false;
   RowTable alarmRows_;
   QList<Label*> facts_;
+  QWidget* status_;
+  QVBoxLayout* statusLayout_;
   WhatIfView* whatIf_;
   DayLane* day_;
   Label* dayText_;

@@ -20,6 +20,13 @@ void drawOverview(QPainter& p) {
   }
 }
 
+void drawEquipment(QPainter& p) {
+  p.drawRect(QRectF(3, 6.5, 14, 10.5));
+  p.drawEllipse(QPointF(8, 11.75), 2.5, 2.5);
+  p.drawLine(QPointF(14, 2.5), QPointF(14, 6.5));
+  p.drawLine(QPointF(14, 10), QPointF(14, 13.5));
+}
+
 void drawOperate(QPainter& p) {
   for (const double x : {3.0, 6.0, 7.5, 11.0, 14.0, 15.5, 17.0}) {
     p.drawLine(QPointF(x, 4.5), QPointF(x, 15.5));
@@ -112,7 +119,7 @@ QIcon screenIcon(const QString& screen, int size) {
       {QStringLiteral("hosts"), drawHosts},         {QStringLiteral("audit"), drawAudit},
       {QStringLiteral("settings"), drawSettings},   {QStringLiteral("about"), drawAbout},
       {QStringLiteral("shift"), drawShift},         {QStringLiteral("charts"), drawCharts},
-      {QStringLiteral("operate"), drawOperate}};
+      {QStringLiteral("operate"), drawOperate}, {QStringLiteral("equipment"), drawEquipment}};
   constexpr int kScale = 2;  // Crisp if the screen has twice the pixels.
   QPixmap pixmap(size * kScale, size * kScale);
   pixmap.setDevicePixelRatio(kScale);

@@ -16,7 +16,6 @@
 #include "services/cli/show.h"
 #include "services/station_service/api.h"
 #include "stations/manual_request.h"
-#include "stations/secs/sml.h"
 
 namespace cohort::cli {
 namespace {
@@ -44,19 +43,12 @@ struct HostEntry {
   WallTime sort_time;  ///< Never decreases within one log, even if its host's clock was set back.
 };
 
-/// Returns the message as SML, without its body if that was not stored.
-std::string sml_of(const LogEntry& entry) {
-  secs::Message message{entry.stream, entry.function, entry.wants_reply};
-  if (Result<secs::Item> item = secs::decode(entry.body)) message.item = std::move(*item);
-  return secs::to_sml(message);
-}
-
 void print_log_entry(const Context& context, const HostEntry& row, bool one_line) {
   const LogEntry& entry = row.entry;
   const bool is_note = !entry.note.empty();
   const bool lacks_body = entry.size > 0 && entry.body.empty();
   const char* const direction = is_note ? "note" : entry.is_outgoing ? "sent" : "received";
-  std::string text = is_note ? entry.note : sml_of(entry);
+  std::string text = is_note ? entry.note : stations::sml_of(entry);
   if (!is_note && (one_line || context.json)) text = stations::sml_on_one_line(text);
   if (context.json) {
     wire::Message json;

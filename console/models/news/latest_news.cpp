@@ -1,0 +1,39 @@
+#include "console/models/news/latest_news.h"
+
+#include <algorithm>
+
+#include "console/models/common/keep_last.h"
+#include "console/models/news/news_text.h"
+
+namespace cohort::console {
+
+bool isRoutineMove(const NewsRow& row) {
+  if (row.subject == u"lot.changed") return stoppedStationsOf(row).isEmpty();
+  return row.subject == u"lot.step-started" || row.subject == u"lot.step-finished" ||
+         row.subject == u"lot.move-finished" || isTrackingCommand(row);
+}
+
+bool LatestNews::update(const PlantState& state) {
+  const QList<NewsRow>& news = state.news;
+  const quint64 firstNumber = news.isEmpty() ? 0 : news.first().number;
+  auto next = std::find(news.crbegin(), news.crend(), lastRead_).base();
+  // Start again if another time is shown, or postings were loaded from the plant's record.
+  const bool restarts =
+      next == news.cbegin() || firstNumber < firstNumber_ || !(state.missed == missed_);
+  if (restarts) {
+    rows_.clear();
+    next = news.cbegin();
+  }
+  const qsizetype known = rows_.size();
+  for (; next != news.cend(); ++next) {
+    if (next->gapTo == 0 && !isRoutineMove(*next) && isDisplayable(*next)) rows_.append(*next);
+  }
+  const bool hasChanged = restarts || rows_.size() > known;
+  keepLast(rows_, kMaxRows);
+  lastRead_ = news.isEmpty() ? NewsRow() : news.last();
+  firstNumber_ = firstNumber;
+  missed_ = state.missed;
+  return hasChanged;
+}
+
+}  // namespace cohort::console

@@ -1,0 +1,28 @@
+/// The postings for the Overview: everything except routine moves.
+#pragma once
+
+#include "console/models/state/plant_state.h"
+
+namespace cohort::console {
+
+/// Returns true for track-ins, track-outs, transfers and the status changes that follow from them.
+bool isRoutineMove(const NewsRow& row);
+
+/// Keeps the notable postings even after routine ones have pushed them out of PlantState::news.
+class LatestNews {
+ public:
+  static constexpr int kMaxRows = 1'000;
+
+  /// Reads the postings that are new since the last call. Returns true if rows() may have changed.
+  bool update(const PlantState& state);
+  /// Returns the postings, oldest first.
+  const QList<NewsRow>& rows() const { return rows_; }
+
+ private:
+  QList<NewsRow> rows_;
+  NewsRow lastRead_;
+  quint64 firstNumber_ = 0;
+  MissedEvents missed_;
+};
+
+}  // namespace cohort::console
