@@ -147,7 +147,8 @@ class Tour {
     const QDeadlineTimer deadline(kAnswerMs);
     const auto* shift = window_.findChild<ShiftPage*>();
     const auto* tool = window_.findChild<ToolTabs*>();
-    while ((historyPage().review().waiting() || shift->isLoading() || tool->isLoading()) && !deadline.hasExpired()) {
+    while ((historyPage().review().waiting() || shift->isLoading() || tool->isLoading()) &&
+           !deadline.hasExpired()) {
       QApplication::processEvents(QEventLoop::WaitForMoreEvents, kAnswerMs);
     }
     settle();

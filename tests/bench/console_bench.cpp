@@ -119,6 +119,36 @@ void measureOverview() {
   printFigure("1,500 stations, 1,000 changes a second", 100 * usedMs / kDurationMs, "% of a core");
 }
 
+void measureFab() {
+  constexpr int kDurationMs = 10'000;
+  constexpr int kIntervalMs = 100;
+  const MadePlant plant{10, 300, 2, 554};
+  Bench bench;
+  bench.window.apply(madeEvents(plant));
+  bench.window.resize(1920, 1080);
+  Figures figures = madeFigures(madeFab(plant), plant.seed);
+  quint64 moves = 0;
+  for (const char* screen : {"overview", "equipment", "lots"}) {
+    openPage(bench.window, screen);
+    QApplication::processEvents();
+    const double usedMs = cpuTimeMs([&] {
+      for (int batch = 0; batch < kDurationMs / kIntervalMs; ++batch) {
+        bench.now += kIntervalMs;
+        NewsRow move{++moves, 0, bench.now, QStringLiteral("lot.step-started"), {}, {}};
+        bench.window.apply({{bench.now, NewsItem{std::move(move)}}});
+        if (batch % (1'000 / kIntervalMs) == 0) {
+          toggleHundredStations(figures, batch);
+          figures.plantMs += 1'000;
+          bench.window.apply({{bench.now, figures}});
+          bench.window.tick();
+        }
+        QApplication::processEvents();
+      }
+    });
+    printFigure(screen, 100 * usedMs / kDurationMs, "% of a core");
+  }
+}
+
 void measureTrends() {
   RecordedSource source(plantWithReadings(500'000));
   Preferences preferences{false};
@@ -235,11 +265,13 @@ void measureRecording() {
 int main(int argc, char** argv) {
   // Each process runs only one benchmark, so that peak memory usage is measured per benchmark.
   const std::map<std::string_view, void (*)()> benchmarks{
-      {"alarms", measureAlarms},       {"lots", measureLots},     {"overview", measureOverview},
-      {"recording", measureRecording}, {"search", measureSearch}, {"trends", measureTrends}};
+      {"alarms", measureAlarms},       {"fab", measureFab},
+      {"lots", measureLots},           {"overview", measureOverview},
+      {"recording", measureRecording}, {"search", measureSearch},
+      {"trends", measureTrends}};
   const std::string_view name = argc == 2 ? argv[1] : "";
   if (!benchmarks.contains(name)) {
-    std::puts("Usage: cohort-console-bench alarms|lots|overview|recording|search|trends");
+    std::puts("Usage: cohort-console-bench alarms|fab|lots|overview|recording|search|trends");
     return name == "--help" ? 0 : 2;
   }
   qputenv("QT_QPA_PLATFORM", "offscreen");

@@ -73,3 +73,5 @@ cohort_add_test(tst_record_export LABEL console SOURCES tst_record_export.cpp
   DEPS base config wire console_models services_protocols record cli EXTERNAL Qt6::Core)
 cohort_add_test(tst_console_operate LABEL console GUI ALONE SOURCES tst_console_operate.cpp operator_hands.h
   DEPS console_pages console_models)
+cohort_add_test(tst_console_equipment LABEL console GUI ALONE SOURCES tst_console_equipment.cpp
+  DEPS console_pages console_models)

@@ -287,7 +287,7 @@ class TstConsoleConsistency : public QObject {
                        {QStringLiteral("plant_time_ms"), QString::number(98 * kHourMs)}};
     bench.window.apply(plantWith({})
                        << heardAt(60, NewsItem{first}) << heardAt(61, NewsItem{trackOut}));
-    auto* const lane = bench.window.findChild<DayLane*>();
+    auto* const lane = bench.window.page(QStringLiteral("overview"))->findChild<DayLane*>();
     const auto hatchedHours = [&](const char* station) {
       bench.window.goTo(QStringLiteral("overview"), QLatin1String(station));
       const QImage image = lane->grab().toImage();

@@ -193,19 +193,13 @@ class TstConsolePicture : public QObject {
     }
   }
 
-  void table_hasTheSameStations_andTheFilterWorksOnBoth() {
+  void filter_dimsTheOtherStations() {
     PlantBench bench(sizes().at(1));
-    bench.page()->toggleTwin();
-    DataTable* table = nullptr;
-    for (auto* one : bench.page()->findChildren<DataTable*>()) {
-      if (one->accessibleName() == QStringLiteral("Stations")) table = one;
-    }
-    QVERIFY(table != nullptr && table->isVisible());
-    QCOMPARE(table->model()->rowCount(), bench.plant()->model()->rowCount());
-    bench.page()->toggleTwin();
-    bench.page()->focusFilter();
-    QTest::keyClicks(bench.window.focusWidget(), QStringLiteral("area:etch"));
-    QCOMPARE(table->model()->rowCount(), 2);
+    const QImage before = bench.plant()->grab().toImage();
+    bench.page()->setFilterText(QStringLiteral("area:etch"));
+    QVERIFY(bench.plant()->grab().toImage() != before);
+    const QString count = QStringLiteral("2 of %1").arg(bench.plant()->model()->rowCount());
+    QCOMPARE(std::ranges::count(bench.page()->findChildren<QLabel*>(), count, &QLabel::text), 1);
   }
 
   void faceplateButtons_matchTheKindOfStation() {

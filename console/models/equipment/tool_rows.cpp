@@ -48,7 +48,8 @@ QString reticleStatusText(const ToolReticle& reticle) {
 QString bottleStatusText(const PlantState& state, const ToolBottle& bottle, Zone zone) {
   if (bottle.expiresMs && *bottle.expiresMs <= plantNowMs(state)) return tr("expired");
   if (bottle.leftMl <= 0) return tr("empty");
-  if (bottle.readyMs) return tr("warming up until %1").arg(planTimeText(state, *bottle.readyMs, zone));
+  if (bottle.readyMs)
+    return tr("warming up until %1").arg(planTimeText(state, *bottle.readyMs, zone));
   if (!bottle.expiresMs) return tr("ready");
   return tr("ready, expires %1").arg(planTimeText(state, *bottle.expiresMs, zone));
 }
@@ -117,12 +118,14 @@ QList<TableRow> materialRows(const PlantState& state, const QString& station,
   const auto add = [&](const QString& id, const QString& name, const QString& location,
                        const Cell& amount, const QString& status) {
     const std::size_t group = location == station ? 0 : location.isEmpty() ? 1 : 2;
-    rows.groups.at(group).append({id,
-                                  {cellOf(name), cellOf(location.isEmpty() ? tr("storage") : location),
-                                   amount, cellOf(status)}});
+    rows.groups.at(group).append(
+        {id,
+         {cellOf(name), cellOf(location.isEmpty() ? tr("storage") : location), amount,
+          cellOf(status)}});
   };
   for (const ToolReticle& reticle : tool.reticles) {
-    Cell lots = cellOf(reticle.lots == 1 ? tr("1 lot") : tr("%1 lots").arg(reticle.lots), reticle.lots);
+    Cell lots =
+        cellOf(reticle.lots == 1 ? tr("1 lot") : tr("%1 lots").arg(reticle.lots), reticle.lots);
     lots.tip = tr("%1 exposed since the last inspection").arg(lots.text);
     add(reticle.name, reticle.name, reticle.station, lots, reticleStatusText(reticle));
   }
@@ -145,7 +148,8 @@ QList<TableRow> messageRows(const PlantState& state, const ToolMessages& log, Zo
   rows.reserve(log.messages.size());
   for (const ToolMessage& message : log.messages) {
     Cell time = timeCell(message.atMs, zone, true);
-    time.tip = tr("%1, logged on %2").arg(dateTimeText(message.atMs, zone), siteName(state, message.site));
+    time.tip =
+        tr("%1, logged on %2").arg(dateTimeText(message.atMs, zone), siteName(state, message.site));
     rows.append({message.id,
                  {time, cellOf(messageDirectionText(message.direction)), cellOf(message.summary)}});
   }

@@ -152,8 +152,9 @@ struct HistoryQuestion {
   quint64 number = 0;  ///< comes back with the answer
   std::variant<TrendQuestion, StatisticsQuestion, ReadingsQuestion, PageQuestion, EventsQuestion,
                PastNewsQuestion, PastAlarmsQuery, LotDetailsQuery, WhatIfQuery, StationStatesQuery,
-               PastPlantQuery, ToolDetailsQuery, ToolMessagesQuery, AuditQuery, ShiftQuery, RunComparisonQuery, RunExportQuery,
-               LotRunsQuery, ControlChartQuery, ObjectListQuery, OperateQuery, ScanQuery>
+               PastPlantQuery, ToolDetailsQuery, ToolMessagesQuery, AuditQuery, ShiftQuery,
+               RunComparisonQuery, RunExportQuery, LotRunsQuery, ControlChartQuery, ObjectListQuery,
+               OperateQuery, ScanQuery>
       body;
 };
 /// The body answers the question's alternative of the same place.
@@ -161,8 +162,8 @@ struct HistoryAnswer {
   quint64 number = 0;
   QString fault;  ///< why there is no answer, in words; empty: there is one
   std::variant<Trend, Statistics, Readings, ReadingsPage, Events, PastNews, PastAlarms, LotDetails,
-               WhatIf, StationStates, PastPlant, ToolDetails, ToolMessages, AuditPart, ShiftReport, RunComparison, RunExport,
-               LotRuns, ControlChart, ObjectList, OperateData, ScanResult>
+               WhatIf, StationStates, PastPlant, ToolDetails, ToolMessages, AuditPart, ShiftReport,
+               RunComparison, RunExport, LotRuns, ControlChart, ObjectList, OperateData, ScanResult>
       body;
 };
 

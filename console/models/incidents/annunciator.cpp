@@ -25,7 +25,8 @@ bool Annunciator::update(const QList<Incident>& incidents, ShellState shell, int
   }
   isPending_ = maxPriority > 0 && (isPending_ || isNew);
   const qint64 quietMs = soundedMs_ ? std::abs(nowMs - *soundedMs_) : kRepeatMs;
-  const bool isDue = isPending_ ? quietMs >= kMinIntervalMs : isUnacknowledged && quietMs >= kRepeatMs;
+  const bool isDue =
+      isPending_ ? quietMs >= kMinIntervalMs : isUnacknowledged && quietMs >= kRepeatMs;
   if (!isDue) return false;
   isPending_ = false;
   soundedMs_ = nowMs;

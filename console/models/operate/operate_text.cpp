@@ -148,7 +148,8 @@ QList<OperateRow> queueRows(const PlantState& state, const OperateStation& stati
   return rows;
 }
 
-QList<OperateRow> toolRows(const PlantState& state, const QStringList& only, const AreaFilter& area) {
+QList<OperateRow> toolRows(const PlantState& state, const QStringList& only,
+                           const AreaFilter& area) {
   QHash<QString, const StationState*> states;
   for (const StationState& station : state.figures.stations) states.insert(station.name, &station);
   QList<OperateRow> withLots;
@@ -176,7 +177,8 @@ QString listNote(const PlantState& state, const QString& stationName, const Oper
     const FabInfo& fab = state.plant.fab;
     if (rows > 0 || fab.stations.isEmpty()) return {};
     const auto isOperated = [&fab](const FabStation& tool) { return needsTrackIn(fab, tool); };
-    if (std::ranges::any_of(fab.stations, isOperated)) return tr("No matching tool needs a track-in.");
+    if (std::ranges::any_of(fab.stations, isOperated))
+      return tr("No matching tool needs a track-in.");
     return tr("No tool needs a track-in: jobs are dispatched automatically.");
   }
   if (station.name.isEmpty()) return {};

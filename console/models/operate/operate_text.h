@@ -3,8 +3,8 @@
 
 #include "console/models/common/time_text.h"
 #include "console/models/history/operate_queries.h"
-#include "console/models/state/plant_state.h"
 #include "console/models/shell/area_filter.h"
+#include "console/models/state/plant_state.h"
 
 namespace cohort::console {
 
@@ -46,7 +46,8 @@ inline constexpr qsizetype kMaxToolRows = 200;
 QList<OperateRow> queueRows(const PlantState& state, const OperateStation& station, Zone zone);
 /// Lists the tools that need a track-in, starting with those that have lots. If `only` is not
 /// empty, lists only those tools.
-QList<OperateRow> toolRows(const PlantState& state, const QStringList& only, const AreaFilter& area = {});
+QList<OperateRow> toolRows(const PlantState& state, const QStringList& only,
+                           const AreaFilter& area = {});
 /// Returns the text below a list of `rows` rows, which says why it is empty or incomplete.
 /// `stationName` is empty if the list shows tools.
 QString listNote(const PlantState& state, const QString& stationName, const OperateStation& station,

@@ -232,7 +232,9 @@ void ToolTabs::showMessageText() {
 
 MenuCommand ToolTabs::commandFor(CommandAction action) const {
   using enum CommandAction;
-  const auto unless = [](bool holds, const QString& refusal) { return holds ? QString() : refusal; };
+  const auto unless = [](bool holds, const QString& refusal) {
+    return holds ? QString() : refusal;
+  };
   if (action == kDisplayText) {
     return {draftOf(action, tool_), unless(!isManualTool(), tr("A manual tool has no SECS link."))};
   }

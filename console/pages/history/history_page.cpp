@@ -35,7 +35,8 @@ constexpr qint64 kRestPart = 60;
 /// What came so shortly before their end may not have been in the store yet.
 constexpr qint64 kQuietMs = 5'000;
 
-QList<TableRow> sensorRows(const PlantState& state, const AreaFilter& area, const QStringList& kept) {
+QList<TableRow> sensorRows(const PlantState& state, const AreaFilter& area,
+                           const QStringList& kept) {
   QList<TableRow> rows;
   for (const SensorInfo& sensor : state.sensors) {
     if (!area.hasStation(sensor.station) && !kept.contains(sensor.name)) continue;

@@ -111,7 +111,8 @@ void IncidentsPage::refreshPageHeader() {
   const int elsewhere = snapshot().incidentsElsewhere;
   const QString rate = snapshot().past ? tr("Alarm rate: not recorded")
                                        : alarmRateText(flood, incidents, snapshot().zone);
-  rate_->setText(elsewhere == 0 ? rate : tr("Open in other areas: %1 · %2").arg(elsewhere).arg(rate));
+  rate_->setText(elsewhere == 0 ? rate
+                                : tr("Open in other areas: %1 · %2").arg(elsewhere).arg(rate));
   rate_->setFont(flood.sinceMs == 0 && elsewhere == 0 ? textFont() : strongFont());
 }
 
@@ -148,8 +149,8 @@ void IncidentsPage::refreshList() {
   const bool hasExpired =
       scope() == IncidentScope::kEarlier && record_.knownFromMs > snapshot().nowMs - kRecordMs;
   const QString text = hasExpired ? tr("No incidents closed since %1. Earlier events have expired.")
-                                       .arg(dateTimeText(record_.knownFromMs, snapshot().zone))
-                                 : noRowsText(scope(), areAlarmsKnown(state()));
+                                        .arg(dateTimeText(record_.knownFromMs, snapshot().zone))
+                                  : noRowsText(scope(), areAlarmsKnown(state()));
   const AreaFilter& area = snapshot().area;
   list_->setEmptyText(area.isActive() ? tr("%1 only: %2").arg(area.name(), text) : text);
   if (hasChosen_ || table_.rowCount() == 0) return;

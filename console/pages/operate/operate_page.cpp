@@ -272,8 +272,9 @@ void OperatePage::showList() {
   if (!tool_->text().startsWith(toolName)) list_->verticalScrollBar()->setValue(0);
   tool_->setText(toolText);
   tool_->setEnabled(hasTool);
-  const QList<OperateRow> rows = hasTool ? queueRows(state(), station, snapshot().zone)
-                                         : toolRows(state(), lots.value(0).allowedTools, snapshot().area);
+  const QList<OperateRow> rows =
+      hasTool ? queueRows(state(), station, snapshot().zone)
+              : toolRows(state(), lots.value(0).allowedTools, snapshot().area);
   while (rows_.size() < rows.size()) {
     auto* const button = new RowButton(list_->widget());
     connect(button, &QPushButton::clicked, this, [this, button] {

@@ -122,10 +122,7 @@ void MainWindow::makeFrame() {
   auto* line = new QHBoxLayout;  // of a fixed height: what it says never moves a screen
   line->setSpacing(0);
   strips_.state->setFixedHeight(strips_.command->maximumHeight());
-  auto* area = new QHBoxLayout;
-  area->setContentsMargins(kGap / 2, 0, kGap / 2, 0);
-  area->addWidget(strips_.area);
-  line->addLayout(area);
+  line->addWidget(strips_.area);
   line->addWidget(strips_.state);  // without fixed shares, so that each gets what its text needs
   line->addWidget(strips_.command);
   box->addLayout(line);
@@ -149,8 +146,8 @@ void MainWindow::makeFrame() {
           [this] { goTo(QStringLiteral("incidents")); });
   connect(strips_.command, &CommandStrip::repeatWanted, this, &MainWindow::confirm);
   connect(strips_.status, &StatusStrip::personClicked, this, &MainWindow::showPerson);
-  connect(strips_.area, &QComboBox::activated, this, [this] {
-    preferences_->setArea(strips_.area->value());
+  connect(strips_.area, &AreaPicker::chosen, this, [this](const QString& area) {
+    preferences_->setArea(area);
     page(currentScreen())->returnFocus();
   });
 }
@@ -202,8 +199,8 @@ void MainWindow::makePages(Preferences* preferences) {
   connect(shift, &ShiftPage::asked, source_, &PlantSource::ask);
   connect(source_, &PlantSource::answered, shift, &ShiftPage::take);
   addPage(QStringLiteral("shift"), shift, QStringLiteral("F"), false);
-  addPage(QStringLiteral("settings"), new SettingsPage(preferences, sound_, stack_), QStringLiteral("S"),
-          true);
+  addPage(QStringLiteral("settings"), new SettingsPage(preferences, sound_, stack_),
+          QStringLiteral("S"), true);
   addPage(QStringLiteral("about"), new AboutPage(stack_), QStringLiteral("V"), true);
 }
 

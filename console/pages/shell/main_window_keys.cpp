@@ -49,9 +49,7 @@ void MainWindow::bindActs() {
                   {tr("Global"), QKeySequence(QString::fromLatin1(keys)), what, std::move(act)});
   };
   bind("/", tr("Filter"), [this] { page(currentScreen())->focusFilter(); });
-  bind("G, A", tr("Choose the area that all screens show"), [this] {
-    if (strips_.area->isVisible() && strips_.area->isEnabled()) strips_.area->showPopup();
-  });
+  bind("G, A", tr("Choose the area that all screens show"), [this] { strips_.area->openList(); });
   bind("Esc", tr("Close a dialog, clear a filter or selection, or return to live data"),
        [this] { escape(); });
   bind(":", tr("Go to a time (on History, scrolls the chart)"), [this] {

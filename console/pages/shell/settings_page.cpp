@@ -23,8 +23,8 @@ SettingsPage::SettingsPage(Preferences* preferences, AlarmSound* sound, QWidget*
       row, tr("Time zone"),
       {tr("UTC (the same at all sites)"),
        plantZone.isEmpty() ? tr("Local time") : tr("Plant time zone (%1)").arg(plantZone)});
-  sounds_ = addChoice(row, tr("Alarm sound"),
-                      {tr("Off"), tr("Priority 1"), tr("Priorities 1 and 2")});
+  sounds_ =
+      addChoice(row, tr("Alarm sound"), {tr("Off"), tr("Priority 1"), tr("Priorities 1 and 2")});
   auto* const test = new QPushButton(tr("Test sound"), this);
   test->setFixedHeight(kButtonHeight);
   test->setAutoDefault(false);

@@ -243,7 +243,8 @@ void OverviewPage::refresh() {
   showStation();
   showNews();
   const QString scope = tr("Figures: all areas · Incidents elsewhere: %1");
-  scope_->setText(snapshot().area.isActive() ? scope.arg(snapshot().incidentsElsewhere) : QString());
+  scope_->setText(snapshot().area.isActive() ? scope.arg(snapshot().incidentsElsewhere)
+                                             : QString());
 }
 
 }  // namespace cohort::console

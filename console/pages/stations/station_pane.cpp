@@ -65,8 +65,7 @@ std::optional<StatePeriod> endedPeriod(const Snapshot& before, const Snapshot& n
 
 StationPane::StationPane(quint64 firstQueryId, QWidget* parent)
     : DetailPane(parent),
-      requests_([this](const HistoryQuestion& question) { emit asked(question); },
-                firstQueryId),
+      requests_([this](const HistoryQuestion& question) { emit asked(question); }, firstQueryId),
       alarmRows_(alarmColumns()),
       status_(new QWidget(this)),
       statusLayout_(new QVBoxLayout(status_)),

@@ -119,7 +119,7 @@ QIcon screenIcon(const QString& screen, int size) {
       {QStringLiteral("hosts"), drawHosts},         {QStringLiteral("audit"), drawAudit},
       {QStringLiteral("settings"), drawSettings},   {QStringLiteral("about"), drawAbout},
       {QStringLiteral("shift"), drawShift},         {QStringLiteral("charts"), drawCharts},
-      {QStringLiteral("operate"), drawOperate}, {QStringLiteral("equipment"), drawEquipment}};
+      {QStringLiteral("operate"), drawOperate},     {QStringLiteral("equipment"), drawEquipment}};
   constexpr int kScale = 2;  // Crisp if the screen has twice the pixels.
   QPixmap pixmap(size * kScale, size * kScale);
   pixmap.setDevicePixelRatio(kScale);

@@ -5,6 +5,7 @@
 #include <QComboBox>
 #include <QJsonArray>
 #include <QLabel>
+#include <QTabBar>
 #include <QTest>
 
 #include "console/models/common/sorted_index_model.h"
@@ -195,11 +196,37 @@ class TstConsoleActs : public QObject {
     agree();
   }
 
+  void tool_isDisqualifiedAndQualified_andShowsItsMessages() {
+    console_->window.goTo(text("equipment"), text("MET1"));
+    auto* const tabs = driver().page()->findChild<QTabBar*>();
+    driver().click(tabs, tabs->tabRect(2).center());
+    const auto isQualified = [this](const char* answer) {
+      return until([&] {
+        return driver().rows("Qualifications").value(0).value(text("qualified")) == text(answer);
+      });
+    };
+    QVERIFY(isQualified("yes"));
+    driver().click("Disqualify…");
+    driver().submitByKeyboard(text("drift"));
+    QVERIFY(isQualified("no"));
+    QCOMPARE(driver().rows("Qualifications").first().value(text("reason")), text("drift"));
+    driver().click("Qualify…");
+    driver().submitByKeyboard(text("calibrated"));
+    QVERIFY(isQualified("yes"));
+    driver().click(tabs, tabs->tabRect(4).center());
+    QVERIFY(until([this] {
+      return std::ranges::any_of(driver().rows("SECS messages"), [](const ConsoleDriver::Row& row) {
+        return row.value(text("direction")) == u"sent" &&
+               row.value(text("message")).startsWith(u'S');
+      });
+    }));
+  }
+
   /// Runs last, because it may leave a lot with an unresolved job.
   void station_isLoggedDown_withForecast() {
     const QString name = console_->state().figures.stations.first().name;
     console_->window.goTo(text("overview"), name);
-    console_->window.findChild<StationPane*>()->requestWhatIf(4 * kHourMs);
+    driver().page()->findChild<StationPane*>()->requestWhatIf(4 * kHourMs);
     driver().click("Log down…");
     auto* const dialog = console_->window.findChildren<CommandDialog*>().last();
     QVERIFY(until([this] {
@@ -209,7 +236,7 @@ class TstConsoleActs : public QObject {
     }));
     dialog->findChild<QComboBox*>()->setCurrentText(text("Unscheduled"));
     savePictures(*dialog, "log-down");
-    savePictures(*console_->window.findChild<StationPane*>(), "what-if");
+    savePictures(*driver().page()->findChild<StationPane*>(), "what-if");
     driver().submitByKeyboard(text("pump failed"));
     const auto isDown = [&] {
       return findStation(console_->state(), name)->state == u"unscheduled-down";
