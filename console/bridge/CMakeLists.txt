@@ -2,7 +2,7 @@ cohort_add_library(console_bridge
   LAYER console_bridge COLD UNIT_SIZE 20
   SOURCES
     commands/host_command.cpp commands/person_desk.cpp commands/service_command.cpp
-    convert/fab_conversion.cpp convert/lot_conversion.cpp convert/plant_reading.cpp
+    convert/fab_conversion.cpp convert/family_conversion.cpp convert/family_conversion.h convert/lot_conversion.cpp convert/plant_reading.cpp
     history/audit_query.cpp history/chart_query.cpp history/history_answers.cpp history/lot_query.cpp history/past_alarms.cpp
     history/object_lists.cpp history/past_news.cpp history/plant_record.cpp history/record_conversion.cpp history/run_answers.cpp history/shift_report.cpp
     history/station_states.cpp history/tool_answers.cpp history/what_if_runs.cpp

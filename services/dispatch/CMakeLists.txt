@@ -5,7 +5,7 @@ cohort_add_library(dispatch LAYER services INSTRUMENTED
     rules/change_control.cpp rules/change_control.h book/operation_fields.h
     rules/moves.cpp rules/moves.h rules/obstacles.cpp rules/obstacles.h rules/orders.cpp rules/orders.h queues/index_set.h CUT queues/planned_clock.cpp queues/planned_clock.h plant_book.cpp plant_book.h
     rules/queue_time.cpp rules/queue_time.h queues/queues.cpp queues/queues.h rules/recipe_states.cpp rules/recipe_states.h rules/release_plan.cpp rules/release_plan.h CUT report.cpp report.h
-    rules/routes.cpp rules/routes.h rules/rules.cpp rules/rules.h queues/dispatch_candidates.cpp queues/dispatch_candidates.h rules/station_states.cpp rules/station_states.h book/stockers.cpp book/stockers.h queues/admission_gate.cpp queues/admission_gate.h rules/wafers.cpp rules/wafers.h why.cpp types/words.h
+    rules/routes.cpp rules/routes.h rules/rules.cpp rules/rules.h queues/dispatch_candidates.cpp queues/dispatch_candidates.h rules/station_states.cpp rules/station_states.h book/stockers.cpp book/stockers.h queues/admission_gate.cpp queues/admission_gate.h rules/wafers.cpp rules/wafers.h why.cpp dispatch_list.cpp dispatch_list.h types/words.h
     types/body_facts.h types/enums.h types/plant_report.h types/replicated_texts.h rules/stalls.cpp rules/stalls.h
     CUT rules/permits.cpp rules/permits.h rules/recovery.cpp rules/recovery.h types/start_state.h
     rules/attachments.cpp types/attachments.h rules/measurements.cpp rules/measurements.h types/lot_values.h rules/level4_wafer_means.cpp rules/level4_wafer_means.h

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "services/dispatch/book/stockers.h"
+#include "services/dispatch/dispatch_list.h"
 #include "services/dispatch/rules/rules.h"
 
 namespace cohort::services::dispatch {
@@ -55,17 +56,21 @@ void set_window(const Book& book, const Queues& queues, PlantReport& report) {
   report.to_ms = empty ? last : book.now_ms;
 }
 
-/// Counts the waiting lots of each tool. A test wafer lot counts only where it has not run yet.
-void count_tool_queues(const Book& book, const Queues::Lots& lots,
-                       std::span<const std::size_t> tools, std::vector<std::size_t>& lengths) {
-  for (const std::size_t index : tools) lengths[index] = lots.size();
-  if (std::ranges::none_of(book.model.products, &stations::Product::is_test_wafers)) return;
-  for (const WaitingLot& each : lots) {
-    if (!each.stream->product->is_test_wafers) continue;
-    for (const std::size_t index : tools) {
-      if (!may_visit(book, book.stations[index], *each.lot)) --lengths[index];
-    }
+/// Returns the time that the station has spent on its current job. BookStation::busy_ms gains this
+/// time when the job completes.
+PlantTime running_time(const Book& book, const BookStation& station) {
+  const auto found = book.orders.find(station.order);
+  if (found == book.orders.end() || !found->second.started) return 0;
+  const Order& order = found->second;
+  PlantTime from_ms = std::max(order.created_ms, order.start.earliest_ms);
+  PlantTime to_ms = book.now_ms;
+  if (order.kind == OrderKind::kStep && !order.lots.empty()) {
+    const auto open = book.manual.open_steps.find(order.lots.front());
+    const bool is_open = open != book.manual.open_steps.end();
+    from_ms = is_open ? open->second.started_ms : book.active.at(order.lots.front()).since_ms;
+    if (is_open) to_ms = open->second.ended_ms.value_or(to_ms);
   }
+  return std::max<PlantTime>(0, to_ms - from_ms);
 }
 
 }  // namespace
@@ -88,17 +93,23 @@ PlantReport totals_of(const PlantBook& plant) {
   return report;
 }
 
+double utilization_of(const Book& book, const BookStation& station, const PlantReport& totals) {
+  const PlantTime period_ms = std::max<PlantTime>(1, totals.to_ms - totals.from_ms);
+  const PlantTime busy_ms = station.busy_ms + running_time(book, station);
+  return std::min(1.0, static_cast<double>(busy_ms) / static_cast<double>(period_ms));
+}
+
 PlantReport report_of(const PlantBook& plant) {
   const Book& book = plant.book();
   PlantReport report = totals_of(plant);
-  const double window = static_cast<double>(std::max<PlantTime>(1, report.to_ms - report.from_ms));
   for (const BookStation& station : book.stations) {
     StationReport& row = report.stations.emplace_back();
     row.station = station.name;
     row.family = book.family_of(station).name;
     row.jobs = station.jobs;
     row.busy_ms = station.busy_ms;
-    row.utilisation = static_cast<double>(station.busy_ms) / window;
+    row.running_ms = running_time(book, station);
+    row.utilisation = utilization_of(book, station, report);
     const auto times = station.log.times(book.now_ms);
     for (std::size_t state = 0; state < times.size(); ++state) {
       row.times.push_back({std::string(words(EquipmentState{})[state]), times[state]});
@@ -125,6 +136,20 @@ PlantTime busy_between(const Book& book, std::string_view station, PlantTime fro
   return busy;
 }
 
+const std::string& reported_area(const Book& book, const Lot& lot) {
+  const bool is_carried = book.model.has_manual_transport && !is_over(lot.state);
+  return is_carried && !book.is_done(lot) ? book.next_area(lot) : lot.area;
+}
+
+std::optional<PlantTime> open_deadline(const Lot& lot) {
+  std::optional<PlantTime> first;
+  for (const QueueTimer& timer : lot.timers) {
+    if (timer.to_step == lot.step && lot.state == LotState::kProcessing) continue;
+    first = std::min(timer.until_ms, first.value_or(timer.until_ms));
+  }
+  return first;
+}
+
 std::uint8_t confirmed_port(const Book& book, const Lot& lot) {
   const auto found = book.orders.find(lot.order);
   if (found == book.orders.end()) return 0;
@@ -149,7 +174,7 @@ std::vector<std::size_t> queue_lengths(const PlantBook& plant) {
       const std::string& area = book.model.layout.areas[family.area];
       for (const std::size_t index : entries) lengths[index] = queues.places().stocker(area)->taken;
     } else {
-      count_tool_queues(book, queues.waiting(number), entries, lengths);
+      count_tool_queues(book, queues, number, lengths);
     }
   }
   return lengths;

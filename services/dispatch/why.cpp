@@ -6,12 +6,14 @@
 
 #include "services/dispatch/book/book_time.h"
 #include "services/dispatch/book/stockers.h"
+#include "services/dispatch/dispatch_list.h"
 #include "services/dispatch/report.h"
 #include "services/dispatch/rules/admission.h"
 #include "services/dispatch/rules/chart_checks.h"
 #include "services/dispatch/rules/engineering.h"
 #include "services/dispatch/rules/load_ports.h"
 #include "services/dispatch/rules/materials.h"
+#include "services/dispatch/rules/moves.h"
 #include "services/dispatch/rules/obstacles.h"
 #include "services/dispatch/rules/queue_time.h"
 #include "services/dispatch/rules/recipe_states.h"
@@ -26,7 +28,7 @@ namespace cohort::services::dispatch {
 namespace {
 
 std::string queue_time_text(const Book& book, const Lot& lot) {
-  const auto deadline = deadline_of(lot);
+  const auto deadline = open_deadline(lot);
   if (!deadline) return {};
   std::string text =
       fmt::format("; queue-time limit expires at {}", format_book_time(book, *deadline));
@@ -157,6 +159,31 @@ std::string step_obstacle(const Book& book, const Queues& queues, const Lot& lot
                      zone->reason);
 }
 
+std::string position_text(std::size_t position) {
+  return position == 0 ? "" : fmt::format("; queue position {}", position);
+}
+
+/// Explains the wait in a family that is too large to describe every tool.
+std::string why_in_large_family(const Book& book, const Queues& queues, const WaitingLot& lot) {
+  const std::vector<const BookStation*> tools = eligible_tools(book, lot);
+  const stations::Recipe& recipe = book.model.recipes[lot.recipe];
+  if (tools.empty()) return "no tool is qualified for " + recipe.name;
+  if (tools.size() <= kMaxDescribedTools) {
+    std::string text = fmt::format("{} of {} tools can run {}", tools.size(),
+                                   book.stations_of(recipe.family), recipe.name);
+    for (const BookStation* const tool : tools) {
+      text += "; " + why_one_station(book, queues, *tool, *lot.lot);
+    }
+    return text;
+  }
+  // Busy and stopped tools need no explanation, but an idle one does.
+  const auto idle = std::ranges::find_if(
+      tools, [](const BookStation* tool) { return tool->order == 0 && tool->is_in_service(); });
+  const std::string status = queue_status(book, queues, lot);
+  return idle == tools.end() ? status
+                             : status + "; " + why_one_station(book, queues, **idle, *lot.lot);
+}
+
 /// Names the tools at which the lot can be tracked in now, or else the obstacle at each tool.
 std::string why_awaiting_track_in(const Book& book, const Queues& queues, const Lot& lot) {
   std::vector<std::string> ready;
@@ -176,6 +203,10 @@ std::string why_awaiting_track_in(const Book& book, const Queues& queues, const 
   const std::string since = format_book_time(book, lot.since_ms);
   if (ready.empty()) {
     if (obstacles.empty()) obstacles.emplace_back("no tool can run this step");
+    const WaitingLot* const queued = find_queued(book, queues, lot);
+    if (queued != nullptr && obstacles.size() > kMaxDescribedTools) {
+      obstacles = {why_in_large_family(book, queues, *queued)};
+    }
     return fmt::format("has been waiting for {} since {}: {}{}", step, since,
                        fmt::join(obstacles, "; "), queue_time_text(book, lot));
   }
@@ -203,14 +234,20 @@ std::string why_waiting(const Book& book, const Queues& queues, const Lot& lot) 
   const std::string* const dedicated = dedicated_tool(lot, lot.step);
   if (dedicated != nullptr) reasons.push_back("dedicated to " + *dedicated);
   const std::string& only_tool = dedicated != nullptr ? *dedicated : lot.ports.at;
-  for (const std::size_t index : book.stations.of_family(family)) {
-    const BookStation& station = book.stations[index];
-    if (!only_tool.empty() && only_tool != station.name) continue;
-    reasons.push_back(why_one_station(book, queues, station, lot));
+  const WaitingLot* const queued = find_queued(book, queues, lot);
+  if (queued != nullptr && only_tool.empty() && book.stations_of(family) > kMaxDescribedTools) {
+    reasons.push_back(why_in_large_family(book, queues, *queued));
+  } else {
+    for (const std::size_t index : book.stations.of_family(family)) {
+      const BookStation& station = book.stations[index];
+      if (!only_tool.empty() && only_tool != station.name) continue;
+      reasons.push_back(why_one_station(book, queues, station, lot));
+    }
   }
   if (reasons.empty()) reasons.push_back("no tool can run this step");
-  return fmt::format("has been waiting at {} for step S{} since {}: {}{}", lot.area, lot.step,
+  return fmt::format("has been waiting at {} for step S{} since {}: {}{}{}", lot.area, lot.step,
                      format_book_time(book, lot.since_ms), fmt::join(reasons, "; "),
+                     position_text(queued == nullptr ? 0 : queue_position(book, queues, *queued)),
                      queue_time_text(book, lot));
 }
 
@@ -239,17 +276,12 @@ std::string why_awaiting_move(const Book& book, const Queues& queues, const Lot&
     return fmt::format("has been waiting at {} for a load port since {}: {}{}", lot.area,
                        format_book_time(book, lot.since_ms), ports, queue_time_text(book, lot));
   }
-  std::ptrdiff_t ahead = 0;
-  for (const auto& [family, lots] : queues.awaiting_move()) {
-    ahead += std::ranges::count_if(*lots, [&lot](const WaitingLot& other) {
-      return std::pair(other.since_ms, other.serial) < std::pair(lot.since_ms, lot.serial);
-    });
-  }
+  const std::size_t position = transfer_position(book, queues, lot);
   const std::string port = port_text(book, lot);
-  return fmt::format(
-      "has been waiting at {} for a transfer to {} since {}: queue position {}{}{}{}", lot.area,
-      book.next_area(lot), format_book_time(book, lot.since_ms), ahead + 1,
-      port.empty() ? "" : "; ", port, queue_time_text(book, lot));
+  return fmt::format("has been waiting at {} for a transfer to {} since {}{}{}{}{}", lot.area,
+                     book.next_area(lot), format_book_time(book, lot.since_ms),
+                     position == 0 ? "" : fmt::format(": queue position {}", position),
+                     port.empty() ? "" : "; ", port, queue_time_text(book, lot));
 }
 
 std::string why_held(const Book& book, const Lot& lot) {

@@ -10,6 +10,7 @@ namespace cohort::services::shift {
 LotTracker::LotTracker(const recorder::Moment& start) {
   if (start.unknown().lots) return;
   for (const auto& [name, row] : start.lots()) apply_row(row);
+  for (const auto& [name, row] : start.stations()) station_areas_[name] = row.text("area");
   // A snapshot can span several entries, and lists all lots before the first station.
   is_in_snapshot_ = start.stations().empty();
   is_known_ = !is_in_snapshot_;
@@ -22,8 +23,14 @@ bool LotTracker::apply(const recorder::Entry& entry) {
     is_in_snapshot_ = true;
     for (auto& [name, lot] : lots_) lot.is_confirmed = false;
   }
+  for (const wire::Message& row : body.list_ref("changed_stations")) {
+    station_areas_[row.text("station")] = row.text("area");
+  }
   if (entry.subject == news::kLotStepFinished) count_track_out(body);
-  if (entry.subject == news::kLotStepVoided) ++totals_.undone;
+  if (entry.subject == news::kLotStepVoided) {
+    ++totals_.undone;
+    --area_moves_[station_areas_[body.text("station")]];
+  }
   bool is_complete = true;
   for (const wire::Message& row : body.list("changed")) is_complete &= apply_row(row);
   if (entry.subject == news::kLotFinished) close(body.text("lot"), "finished", entry.plant_ms);
@@ -34,13 +41,18 @@ bool LotTracker::apply(const recorder::Entry& entry) {
 
 void LotTracker::count_track_out(const wire::Message& body) {
   for (const wire::Message& name : body.list("lots")) {
-    ++totals_.moves;
+    count_move(station_areas_[body.text("station")]);
     // Advance the step now, so that the lot's next row is not counted as another move.
     const auto lot = lots_.find(name.text("name"));
     if (lot == lots_.end()) continue;
     lot->second.step = body.integer("step") + 1;
     lot->second.outcome_unknown = false;
   }
+}
+
+void LotTracker::count_move(const std::string& area) {
+  ++totals_.moves;
+  ++area_moves_[area];
 }
 
 bool LotTracker::apply_row(const wire::Message& row) {
@@ -61,6 +73,11 @@ bool LotTracker::apply_row(const wire::Message& row) {
   lot.due_ms = row.integer("due_ms");
   lot.outcome_unknown = row.flag("outcome_unknown");
   lot.is_confirmed = true;
+  lot.area = row.text("area");
+  lot.state = state;
+  lot.priority = row.text("priority");
+  lot.deadline_ms =
+      row.has("deadline_ms") ? std::optional(row.integer("deadline_ms")) : std::nullopt;
   if (recorder::is_past(state)) {
     close(name, state, row.integer("finished_ms"));
   } else {
@@ -73,12 +90,12 @@ bool LotTracker::recover_move(const Lot& lot, const wire::Message& row) {
   if (row.integer("pass") != lot.pass) {
     if (!lot.is_confirmed) return false;  // A rework may or may not have followed a move.
     // A step that is resolved as not done starts a new pass at the same step.
-    if (row.integer("step") != lot.step) ++totals_.moves;
+    if (row.integer("step") != lot.step) count_move(lot.area);
     return true;
   }
   const std::int64_t skipped = row.integer("steps_skipped") - lot.skipped_steps;
   const std::int64_t moves = row.integer("step") - lot.step - skipped;
-  if (moves > 0) ++totals_.moves;
+  if (moves > 0) count_move(lot.area);
   return moves <= 1;
 }
 
@@ -138,6 +155,42 @@ void LotTracker::finish(std::int64_t end_ms, Report& report) const {
   if (!is_known_) return;
   report.overdue.emplace();
   for (const auto& [due_ms, name] : overdue) report.overdue->push_back(name);
+  add_urgent_lots(end_ms, report);
+  report.areas = area_figures();
+}
+
+void LotTracker::add_urgent_lots(std::int64_t end_ms, Report& report) const {
+  std::vector<QueueTime>& queue_times = report.queue_times.emplace();
+  std::vector<std::string>& hot_lots = report.hot_lots.emplace();
+  for (const auto& [name, lot] : lots_) {
+    if (lot.priority == "super-hot") hot_lots.push_back(name);
+    if (!lot.deadline_ms || *lot.deadline_ms - end_ms > kOutlookMs) continue;
+    queue_times.push_back({name, lot.area, lot.step, lot.state, *lot.deadline_ms - end_ms});
+  }
+  for (const auto& [name, lot] : lots_) {
+    if (lot.priority == "hot") hot_lots.push_back(name);
+  }
+  std::ranges::sort(queue_times, {},
+                    [](const QueueTime& each) { return std::tie(each.left_ms, each.lot); });
+}
+
+std::vector<AreaFigures> LotTracker::area_figures() const {
+  std::map<std::string, AreaFigures> by_name;
+  for (const auto& [area, moves] : area_moves_) {
+    if (moves > 0) by_name[area].moves = moves;
+  }
+  for (const auto& [name, lot] : lots_) {
+    AreaFigures& figures = by_name[lot.area];
+    ++figures.wip;
+    if (lot.state == "held") ++figures.held;
+  }
+  std::vector<AreaFigures> areas;
+  areas.reserve(by_name.size());
+  for (auto& [area, figures] : by_name) {
+    figures.area = area;
+    areas.push_back(std::move(figures));
+  }
+  return areas;
 }
 
 }  // namespace cohort::services::shift

@@ -17,11 +17,14 @@ class LotTracker {
   bool apply(const recorder::Entry& entry);
   /// Marks the WIP as unknown until the next complete snapshot.
   void invalidate() { is_known_ = false; }
-  void reset_totals() { totals_ = {}; }
+  void reset_totals() {
+    totals_ = {};
+    area_moves_.clear();
+  }
 
   /// Returns the number of lots in the plant, if it is known.
   std::optional<std::int64_t> wip() const;
-  /// Fills in the totals, final WIP, overdue lots and holds.
+  /// Fills in the totals, the lists of lots, and the lots' figures per area.
   void finish(std::int64_t end_ms, Report& report) const;
 
  private:
@@ -33,9 +36,14 @@ class LotTracker {
     bool outcome_unknown = false;
     bool is_confirmed = true;  ///< False from the start of a snapshot until the lot's next row.
     std::optional<std::size_t> hold = {};  ///< Index into holds_.
+    std::string area = {};
+    std::string state = {};
+    std::string priority = {};
+    std::optional<std::int64_t> deadline_ms = {};
   };
 
   void count_track_out(const wire::Message& body);
+  void count_move(const std::string& area);
   bool apply_row(const wire::Message& row);
   /// Counts a move that has no track-out: the news was lost, or a user resolved the step as done.
   /// Returns false if the row does not show how many moves there were.
@@ -43,10 +51,14 @@ class LotTracker {
   void update_hold(Lot& lot, const wire::Message& row);
   void close(const std::string& name, const std::string& state, std::int64_t at_ms);
   bool end_snapshot();
+  void add_urgent_lots(std::int64_t end_ms, Report& report) const;
+  std::vector<AreaFigures> area_figures() const;
 
   std::map<std::string, Lot> lots_;
   std::vector<Hold> holds_;
   Totals totals_;
+  std::map<std::string, std::string> station_areas_;
+  std::map<std::string, std::int64_t> area_moves_;  ///< Moves minus undone track-outs.
   bool is_known_ = false;
   bool is_in_snapshot_ = false;
 };

@@ -14,6 +14,10 @@
 namespace cohort::services::shift {
 
 inline constexpr Duration kDefaultLength = std::chrono::hours(8);
+/// The report lists the PMs and queue-time limits that are due within this time after its end.
+inline constexpr std::int64_t kOutlookMs = std::int64_t{12} * 3'600'000;
+/// The same for PMs by wafer count.
+inline constexpr std::int64_t kOutlookWafers = 500;
 
 /// The interval to report on, and the plant settings that the record does not contain.
 struct Request {
@@ -72,6 +76,63 @@ struct Hold {
   }
 };
 
+/// `moves` and `down_ms` cover the interval. The other fields describe its end.
+struct AreaFigures {
+  std::string area = {};
+  std::int64_t moves = 0;
+  std::int64_t wip = 0;
+  std::int64_t held = 0;
+  std::int64_t tools = 0;     ///< Stations other than vehicles and stockers.
+  std::int64_t tools_up = 0;  ///< Tools that are productive or on standby.
+  std::int64_t down_ms = 0;   ///< Sum of the tools' Downtime::down_ms.
+  static void fields(auto& io, auto& x) {
+    io("area", x.area), io("moves", x.moves), io("wip", x.wip), io("held", x.held);
+    io("tools", x.tools), io("tools_up", x.tools_up), io("down_ms", x.down_ms);
+  }
+};
+
+/// A PM that is open or upcoming at the end of the interval.
+struct Pm {
+  static constexpr const char* kUpcoming = "upcoming";
+  std::string station = {};
+  std::string plan = {};
+  std::string status = {};  ///< "awaiting sign-off", "in progress", "due" or kUpcoming.
+  std::optional<std::int64_t> due_in_ms = {};  ///< An upcoming PM has this field or the next one.
+  std::optional<std::int64_t> due_in_wafers = {};
+  static void fields(auto& io, auto& x) {
+    io("station", x.station), io("plan", x.plan), io("status", x.status);
+    io("due_in_ms", x.due_in_ms), io("due_in_wafers", x.due_in_wafers);
+  }
+};
+
+/// A limit on the use of a station that its state does not show.
+struct Restriction {
+  static constexpr const char* kRequalified = "requalified";
+  std::string station = {};
+  /// "disqualified", kRequalified, "remark", or a state followed by "after this job".
+  std::string status = {};
+  std::string recipe = {};
+  std::string reason = {};
+  bool is_active() const { return status != kRequalified; }
+  static void fields(auto& io, auto& x) {
+    io("station", x.station), io("status", x.status), io.unless_default("recipe", x.recipe);
+    io("reason", x.reason);
+  }
+};
+
+/// A lot that has a queue-time limit to meet at the end of the interval.
+struct QueueTime {
+  std::string lot = {};
+  std::string area = {};
+  std::int64_t step = 0;
+  std::string state = {};    ///< Name of a dispatch::LotState.
+  std::int64_t left_ms = 0;  ///< Negative if the limit has been exceeded.
+  static void fields(auto& io, auto& x) {
+    io("lot", x.lot), io("area", x.area), io("step", x.step), io("state", x.state);
+    io("left_ms", x.left_ms);
+  }
+};
+
 struct HostOutage {
   std::string host = {};
   std::string kind = {};  ///< "failure", "shutdown", "maintenance" or "offline" (cause unknown).
@@ -120,6 +181,12 @@ struct Report {
   WallTime expired_before =
       {};  ///< The record's horizon, if the requested interval starts earlier.
   WallTime notes_expired_before = {};  ///< The same for handover notes.
+  // The remaining lists are unset if the state at the end of the interval is unknown.
+  std::optional<std::vector<AreaFigures>> areas = {};  ///< Sorted by name.
+  std::optional<std::vector<Pm>> pms = {};             ///< Open PMs first, then the earliest.
+  std::optional<std::vector<Restriction>> restrictions = {};  ///< Current restrictions first.
+  std::optional<std::vector<QueueTime>> queue_times = {};     ///< Least time left first.
+  std::optional<std::vector<std::string>> hot_lots = {};      ///< Super-hot lots first.
   static void fields(auto& io, auto& x) {
     io("plant", x.plant), io("from_ns", x.from), io("to_ns", x.to), io("shortened", x.is_shortened);
     io("from_ms", x.from_ms), io("to_ms", x.to_ms), io("gaps", x.gaps);
@@ -127,6 +194,8 @@ struct Report {
     io(x.gaps.empty() ? "totals" : "min_totals", x.totals);
     io("wip_start", x.wip_start), io("wip_end", x.wip_end), io.each("overdue", "lot", x.overdue);
     io("downtime", x.downtime), io("holds", x.holds), io("hosts", x.hosts), io("notes", x.notes);
+    io("areas", x.areas), io("pms", x.pms), io("restrictions", x.restrictions);
+    io("queue_times", x.queue_times), io.each("hot_lots", "lot", x.hot_lots);
     io.unless_default("expired_before_ns", x.expired_before);
     io.unless_default("notes_expired_before_ns", x.notes_expired_before);
   }

@@ -20,6 +20,7 @@ ReportBuilder::ReportBuilder(Request request, const recorder::Moment& start)
       report_{request_.plant, request_.from, request_.to},
       lots_(start),
       stations_(start),
+      tools_(start),
       hosts_(start, request_.hosts),
       awaits_record_start_(start.number() == 0),
       last_news_(start.at()),
@@ -43,6 +44,7 @@ void ReportBuilder::add(const recorder::Entry& entry) {
   if (entry.subject == tools::kNewsLost) stations_.note_loss(plant_ms_at(last_lot_news_));
   hosts_.apply(entry);
   stations_.apply(entry);
+  tools_.apply(entry);
   const bool is_complete = lots_.apply(entry);
   if (!gap_from_ && (!is_complete || entry.subject == tools::kNewsLost)) {
     add_gap(last_lot_news_, entry.at, report_);
@@ -102,6 +104,7 @@ Report ReportBuilder::finish() const {
   lots_.finish(end_ms, report);
   const std::int64_t start_ms = report.from_ms.value_or(first_known_ms_.value_or(end_ms));
   report.downtime = stations_.downtime(start_ms, end_ms);
+  tools_.finish(end_ms, report);
   report.hosts = hosts_.outages(report.from);
   std::ranges::reverse(report.notes);
   return report;

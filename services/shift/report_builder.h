@@ -5,6 +5,7 @@
 #include "services/shift/host_tracker.h"
 #include "services/shift/lot_tracker.h"
 #include "services/shift/station_tracker.h"
+#include "services/shift/tool_tracker.h"
 
 namespace cohort::services::shift {
 
@@ -36,6 +37,7 @@ class ReportBuilder {
   Report report_;
   LotTracker lots_;
   StationTracker stations_;
+  ToolTracker tools_;
   HostTracker hosts_;
   bool awaits_record_start_;
   bool has_news_ = false;  ///< True once a news item has been added.

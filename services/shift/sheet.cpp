@@ -14,7 +14,10 @@ namespace cohort::services::shift {
 namespace {
 
 constexpr const char* kUnknown = "unknown";
-constexpr std::size_t kMaxOverdueNames = 30;
+constexpr std::size_t kMaxLotNames = 30;
+/// Maximum number of rows about the future in a section. A large fab has hundreds.
+constexpr std::size_t kMaxOutlookRows = 20;
+constexpr std::int64_t kUrgentQueueTimeMs = 3'600'000;
 
 std::string format_duration(std::int64_t ms) {
   const std::int64_t minutes = ms / 60'000;
@@ -94,14 +97,74 @@ Sheet::Section hold_section(const Report& report) {
   return section;
 }
 
-Sheet::Section overdue_section(const Report& report) {
-  Sheet::Section section{.title = "Overdue lots", .remark = report.overdue ? "None" : "Unknown"};
-  if (!report.overdue || report.overdue->empty()) return section;
-  const std::span lots(*report.overdue);
-  const std::size_t shown = std::min(lots.size(), kMaxOverdueNames);
+Sheet::Section lot_name_section(const std::string& title,
+                                const std::optional<std::vector<std::string>>& names) {
+  Sheet::Section section{.title = title, .remark = names ? "None" : "Unknown"};
+  if (!names || names->empty()) return section;
+  const std::span lots(*names);
+  const std::size_t shown = std::min(lots.size(), kMaxLotNames);
   section.title += fmt::format(" ({})", lots.size());
   section.remark = fmt::format("{}", fmt::join(lots.first(shown), ", "));
   if (shown < lots.size()) section.remark += fmt::format(" and {} more", lots.size() - shown);
+  return section;
+}
+
+/// Keeps the open rows, which come first, and at most kMaxOutlookRows others.
+void shorten_outlook(Sheet::Section& section) {
+  const auto open =
+      static_cast<std::size_t>(std::ranges::count_if(section.rows, &Sheet::Row::is_open));
+  const std::size_t kept = std::min(open + kMaxOutlookRows, kMaxSectionRows);
+  if (section.rows.size() <= kept) return;
+  section.remark =
+      fmt::format("{} more not shown; use cohort shift --json", section.rows.size() - kept);
+  section.rows.resize(kept);
+}
+
+Sheet::Section pm_section(const std::vector<Pm>& pms) {
+  Sheet::Section section{"Preventive maintenance", {"Station", "Plan", "Status"}};
+  for (const Pm& pm : pms) {
+    std::string status = pm.status;
+    if (pm.due_in_ms) status = "due in " + format_duration(*pm.due_in_ms);
+    if (pm.due_in_wafers) {
+      status =
+          fmt::format("due in {} wafer{}", *pm.due_in_wafers, *pm.due_in_wafers == 1 ? "" : "s");
+    }
+    section.rows.push_back({{pm.station, pm.plan, status}, pm.status != Pm::kUpcoming});
+  }
+  shorten_outlook(section);
+  return section;
+}
+
+Sheet::Section restriction_section(const std::vector<Restriction>& restrictions) {
+  Sheet::Section section{"Tool restrictions", {"Station", "Status", "Recipe", "Reason"}};
+  for (const Restriction& row : restrictions) {
+    section.rows.push_back({{row.station, row.status, row.recipe, row.reason}, row.is_active()});
+  }
+  return section;
+}
+
+Sheet::Section queue_time_section(const std::vector<QueueTime>& lots) {
+  Sheet::Section section{"Queue-time limits", {"Lot", "Area", "Step", "State", "Time left"}};
+  for (const QueueTime& row : lots) {
+    const std::string left = row.left_ms < 0 ? "exceeded by " + format_duration(-row.left_ms)
+                                             : format_duration(row.left_ms);
+    section.rows.push_back({{row.lot, row.area, fmt::format("S{}", row.step), row.state, left},
+                            row.left_ms <= kUrgentQueueTimeMs});
+  }
+  shorten_outlook(section);
+  return section;
+}
+
+Sheet::Section area_section(const Report& report, const std::vector<AreaFigures>& areas) {
+  Sheet::Section section{"Areas", {"Area", "Moves", "WIP", "On hold", "Tools up", "Downtime"}};
+  for (const AreaFigures& row : areas) {
+    const bool has_tools = row.tools > 0 || row.down_ms > 0;
+    section.rows.push_back(
+        {{row.area, format_sum(report, row.moves, std::to_string(row.moves)),
+          std::to_string(row.wip), std::to_string(row.held),
+          has_tools ? fmt::format("{} of {}", row.tools_up, row.tools) : "",
+          has_tools ? format_sum(report, row.down_ms, format_duration(row.down_ms)) : ""}});
+  }
   return section;
 }
 
@@ -126,6 +189,25 @@ Sheet::Section gap_section(const Report& report, const TimeFormatter& format_tim
   return section;
 }
 
+/// Omits the empty sections that many plants never need.
+std::vector<Sheet::Section> make_sections(const Report& report, const TimeFormatter& format_time) {
+  std::vector<Sheet::Section> sections{note_section(report, format_time), station_section(report)};
+  const auto add_unless_empty = [&sections](const auto& rows, const auto& make) {
+    if (rows && !rows->empty()) sections.push_back(make(*rows));
+  };
+  add_unless_empty(report.pms, pm_section);
+  add_unless_empty(report.restrictions, restriction_section);
+  sections.push_back(hold_section(report));
+  add_unless_empty(report.queue_times, queue_time_section);
+  add_unless_empty(report.hot_lots,
+                   [](const auto& names) { return lot_name_section("Hot lots", names); });
+  sections.push_back(lot_name_section("Overdue lots", report.overdue));
+  add_unless_empty(report.areas,
+                   [&report](const auto& areas) { return area_section(report, areas); });
+  sections.push_back(host_section(report, format_time));
+  return sections;
+}
+
 }  // namespace
 
 Sheet make_sheet(const Report& report, const TimeFormatter& format_time) {
@@ -148,9 +230,7 @@ Sheet make_sheet(const Report& report, const TimeFormatter& format_time) {
     sheet.warnings.push_back("Shortened: the record starts at " + format_time(report.from) + ".");
   }
   sheet.figures = make_figures(report);
-  sheet.sections = {note_section(report, format_time), station_section(report),
-                    hold_section(report), overdue_section(report),
-                    host_section(report, format_time)};
+  sheet.sections = make_sections(report, format_time);
   const bool has_expired = report.to <= report.expired_before;
   if (!report.gaps.empty() && !has_expired) {
     sheet.warnings.emplace_back("Incomplete: events may be missing. See \"Not recorded\" below.");

@@ -75,3 +75,5 @@ cohort_add_test(tst_console_operate LABEL console GUI ALONE SOURCES tst_console_
   DEPS console_pages console_models)
 cohort_add_test(tst_console_equipment LABEL console GUI ALONE SOURCES tst_console_equipment.cpp
   DEPS console_pages console_models)
+cohort_add_test(tst_same_figures LABEL console ALONE SOURCES tst_same_figures.cpp
+  DEPS console_bridge console_models mini_fab shift record scheduling dispatch stations wire base EXTERNAL fmt::fmt)

@@ -119,7 +119,7 @@ class TstConsoleJobsAndRules : public QObject {
     const PlantStatePtr state = fold(plantWith({cooling, lot("A-2", 9)}));
     const LotStatusFormatter status(*state, Zone::kUtc);
     QCOMPARE(status.textOf(cooling), u"Etch, timed wait until 15:00");
-    QCOMPARE(status.textOf(state->lots.last()), u"Etch, queued for ETC1 or ETC2");
+    QCOMPARE(status.textOf(state->lots.last()), u"Etch, queued");
   }
 
   void route_showsSkippedStepsAndRules() {

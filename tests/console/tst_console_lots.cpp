@@ -99,17 +99,15 @@ class TstConsoleLots : public QObject {
     QCOMPARE(longer.first().name, QStringLiteral("A-1"));
   }
 
-  void queuedLot_showsStationsAndPosition() {
+  void queuedLot_showsThePlaceThatSchedulingReports() {
     QList<PlantEvent> events = plantWith({lot("A-1", 9, 3), lot("A-2", 9, 1)});
-    QCOMPARE(placeOf(fold(events), 0), QStringLiteral("Etch, queued for ETC1 or ETC2"));
-    QCOMPARE(placeOf(fold(events), 1), QStringLiteral("Etch, queued for ETC1 or ETC2, position 2"));
-    std::get<Figures>(events[1].body).stations[1].state = QStringLiteral("unscheduled-down");
-    QCOMPARE(placeOf(fold(events), 0), QStringLiteral("Etch, queued for ETC2 (ETC1 is down)"));
-    std::get<Figures>(events[1].body).stations[2].state = QStringLiteral("scheduled-down");
-    QCOMPARE(placeOf(fold(events), 0), QStringLiteral("Etch, queued: ETC1, ETC2 are down"));
-    std::get<Figures>(events[1].body).stations[2].state = QStringLiteral("non-scheduled");
-    QCOMPARE(placeOf(fold(events), 0),
-             QStringLiteral("Etch, queued: ETC1 is down, ETC2 is not scheduled"));
+    QList<QueuePlace>& places = std::get<Figures>(events[1].body).queuePlaces;
+    places = {{QStringLiteral("A-1"), 2, 2, QStringLiteral("ETC1 is busy")},
+              {QStringLiteral("A-2"), 2, 0, QStringLiteral("no qualified tool")}};
+    QCOMPARE(placeOf(fold(events), 0), QStringLiteral("Etch, position 2: ETC1 is busy"));
+    QCOMPARE(placeOf(fold(events), 1), QStringLiteral("Etch, queued: no qualified tool"));
+    places[0].step = 1;  // The lot has moved on since the places were fetched.
+    QCOMPARE(placeOf(fold(events), 0), QStringLiteral("Etch, queued"));
   }
 
   void route_isNotElided_inWidePane() {

@@ -1,6 +1,8 @@
 // The LiveSession methods that query the scheduling service.
+#include <algorithm>
 #include <chrono>
 
+#include "console/bridge/convert/family_conversion.h"
 #include "console/bridge/convert/plant_reading.h"
 #include "console/bridge/live/live_session.h"
 #include "console/bridge/live/model_follower.h"
@@ -30,6 +32,21 @@ task::Task<Result<Answer>> withTimeout(task::Scheduler& scheduler,
   co_return make_error(Errc::kTimedOut, "the scheduling service did not respond");
 }
 
+/// The latest figures of the tool families. A large plant is asked for them less often.
+struct FamilyCache {
+  QList<FamilyFigures> families;
+  QList<QueuePlace> places;
+
+  bool isDue(std::int64_t poll, std::int64_t stations) const {
+    return poll % periodFactor(std::max<std::int64_t>(stations, places.size() / 2)) == 0;
+  }
+  /// Drops the figures after an error, because their age is not shown.
+  void take(const Result<scheduling::Families>& answer) {
+    families = answer ? familiesFrom(*answer) : QList<FamilyFigures>();
+    places = answer ? queuePlacesFrom(*answer) : QList<QueuePlace>();
+  }
+};
+
 }  // namespace
 
 task::Task<void> LiveSession::pollScheduling() {
@@ -41,18 +58,24 @@ task::Task<void> LiveSession::pollScheduling() {
   scheduling::RowFollower rows;
   ModelFollower model;
   scheduling::Report report;
+  FamilyCache families;
   services::catalog::Calendar calendar;
   for (std::int64_t poll = 0; !host_.stopping(); ++poll) {
     scheduling::Report::Question question;
     question.totals_only = poll % periodFactor(std::ssize(report.stations)) != 0;
     const auto reportQuery = start(scheduling::ask<scheduling::Report>(process, question));
     const auto transportQuery = start(scheduling::ask<scheduling::Transport>(process));
+    std::optional<task::OneShot<Result<scheduling::Families>>> familyQuery;
+    if (families.isDue(poll, std::ssize(report.stations))) {
+      familyQuery = start(scheduling::ask<scheduling::Families>(process, {.with_queues = true}));
+    }
     std::optional<task::OneShot<Result<scheduling::ModelVersions>>> modelQuery;
     const MonotonicTime now = scheduler.now();
     if (model.isDue(now)) modelQuery = start(scheduling::ask_model(process, model.digest()));
     const auto changes = co_await rows.update(process);
     auto totals = co_await reportQuery.wait();
     const auto transport = co_await transportQuery.wait();
+    if (familyQuery) families.take(co_await familyQuery->wait());
     if (modelQuery) {  // The model goes first, so that no lot is shown with the file's route.
       const auto versions = co_await modelQuery->wait();
       if (std::optional<FabInfo> fab = model.update(versions, changes.has_value(), now)) {
@@ -66,6 +89,8 @@ task::Task<void> LiveSession::pollScheduling() {
       report = std::move(*totals);
       Figures figures = figuresFrom(report, rows.stations());
       addTransport(*transport, figures);
+      figures.families = families.families;
+      figures.queuePlaces = families.places;
       figures.takeovers = takeovers_;
       if (host_.plant().plant.clock_factor == 1 &&
           (!calendar.has_origin() || poll % kPollsPerOriginQuery == 0)) {

@@ -7,53 +7,6 @@
 
 namespace cohort::console {
 
-namespace {
-
-/// Maximum number of stations listed by name. Longer lists are shown as a count.
-constexpr int kMaxNamedStations = 3;
-
-/// Returns "ETC1", "ETC1 or ETC2" or "one of 12 stations".
-QString anyOf(const QStringList& stations) {
-  if (stations.size() > kMaxNamedStations) {
-    return tr("one of %1 stations").arg(stations.size());
-  }
-  if (stations.size() < 2) return stations.value(0);
-  return tr("%1 or %2")
-      .arg(stations.mid(0, stations.size() - 1).join(QStringLiteral(", ")), stations.last());
-}
-
-/// Returns a text such as "ETC1 is down" or "4 stations are down".
-QString describeStations(const QStringList& stations, const QString& how) {
-  if (stations.size() == 1) return tr("%1 is %2").arg(stations.first(), how);
-  if (stations.size() > kMaxNamedStations) {
-    return tr("%1 stations are %2").arg(stations.size()).arg(how);
-  }
-  return tr("%1 are %2").arg(stations.join(QStringLiteral(", ")), how);
-}
-
-/// Describes the unavailable stations, if any.
-QString unavailableStationsText(const QStringList& down, const QStringList& unused) {
-  QStringList parts;
-  if (!down.isEmpty()) parts += describeStations(down, tr("down"));
-  if (!unused.isEmpty()) parts += describeStations(unused, tr("not scheduled"));
-  return parts.join(QStringLiteral(", "));
-}
-
-/// Returns the area of an idle lot. Nobody records where people carry a lot, so it counts as being
-/// in the area of its next step, as on the Overview.
-QString idleLotArea(const FabInfo& fab, const Lot& lot) {
-  const RouteStep* const step = fab.hasManualTransport ? stepOf(fab, lot, lot.step) : nullptr;
-  return step == nullptr ? lot.area : step->area;
-}
-
-bool isQueued(const Lot& lot, qint64 nowMs) {
-  if (lot.waitUntilMs > nowMs) return false;
-  return lot.word == QStringLiteral("waiting") ||
-         (lot.word.isEmpty() && lot.stage == LotStage::kWaiting);
-}
-
-}  // namespace
-
 QString stepText(const PlantState& state, const Lot& lot) {
   if (lot.isLeaving) return tr("exit");
   const QString number =
@@ -107,49 +60,27 @@ QString nextArea(const FabInfo& fab, const Lot& lot) {
   return step->area;
 }
 
-LotStatusFormatter::LotStatusFormatter(const PlantState& state, Zone zone)
-    : state_(state), zone_(zone), jobs_(state.outlook) {
-  QHash<QString, QString> states;
-  for (const StationState& station : state.figures.stations) {
-    states.insert(station.name, station.state);
-  }
-  for (const FabStation& station : state.plant.fab.stations) {
-    Family& family = families_[station.family];
-    const QString now = states.value(station.name);
-    if (now == QStringLiteral("non-scheduled")) {
-      family.unused.append(station.name);
-    } else {
-      (now.contains(QStringLiteral("down")) ? family.down : family.availableStations)
-          .append(station.name);
-    }
-  }
-  for (const Lot& lot : state.lots) {
-    if (!isQueued(lot, plantNowMs(state))) continue;
-    const RouteStep* const step = stepOf(state.plant.fab, lot, lot.step);
-    if (step != nullptr) families_[step->family].waitingSince.append(lot.sinceMs);
-  }
-  for (Family& family : families_) {
-    std::sort(family.waitingSince.begin(), family.waitingSince.end());
-  }
+const QueuePlace* findQueuePlace(const PlantState& state, const Lot& lot) {
+  const QList<QueuePlace>& places = state.figures.queuePlaces;
+  const auto found = std::ranges::lower_bound(places, lot.name, {}, &QueuePlace::lot);
+  // The places can be a few seconds older than the lots.
+  const bool isCurrent = found != places.end() && found->lot == lot.name &&
+                         found->step == lot.step && lot.stage == LotStage::kWaiting;
+  return isCurrent ? &*found : nullptr;
 }
 
+LotStatusFormatter::LotStatusFormatter(const PlantState& state, Zone zone)
+    : state_(state), zone_(zone), jobs_(state.outlook) {}
+
 QString LotStatusFormatter::waitingText(const Lot& lot) const {
-  const QString area = idleLotArea(state_.plant.fab, lot);
   if (lot.waitUntilMs > plantNowMs(state_)) {
-    return tr("%1, timed wait until %2").arg(area, planTimeText(state_, lot.waitUntilMs, zone_));
+    return tr("%1, timed wait until %2")
+        .arg(lot.area, planTimeText(state_, lot.waitUntilMs, zone_));
   }
-  const RouteStep* const step = stepOf(state_.plant.fab, lot, lot.step);
-  if (step == nullptr) return tr("%1, queued").arg(area);
-  const auto family = families_.constFind(step->family);
-  if (family == families_.cend()) return tr("%1, queued").arg(area);
-  const QString unavailableNote = unavailableStationsText(family->down, family->unused);
-  if (family->availableStations.isEmpty()) return tr("%1, queued: %2").arg(area, unavailableNote);
-  QString text = tr("%1, queued for %2").arg(area, anyOf(family->availableStations));
-  if (!unavailableNote.isEmpty()) text += tr(" (%1)").arg(unavailableNote);
-  const QList<qint64>& since = family->waitingSince;
-  const auto longer = std::lower_bound(since.cbegin(), since.cend(), lot.sinceMs) - since.cbegin();
-  if (longer == 0) return text;
-  return text + tr(", position %1").arg(longer + 1);
+  const QueuePlace* const place = findQueuePlace(state_, lot);
+  if (place == nullptr) return tr("%1, queued").arg(lot.area);
+  if (place->position == 0) return tr("%1, queued: %2").arg(lot.area, place->status);
+  return tr("%1, position %2: %3").arg(lot.area, QString::number(place->position), place->status);
 }
 
 QString LotStatusFormatter::workingText(const Lot& lot) const {
@@ -173,7 +104,7 @@ QString LotStatusFormatter::movingText(const Lot& lot) const {
 }
 
 QString LotStatusFormatter::textOf(const Lot& lot) const {
-  const QString area = idleLotArea(state_.plant.fab, lot);
+  const QString area = lot.area;
   if (lot.outcomeUnknown) {
     return tr("%1, on hold until resolved (%2)").arg(area, lot.holdReason);
   }

@@ -1,8 +1,6 @@
 /// Short descriptions of a lot's location and status.
 #pragma once
 
-#include <QHash>
-
 #include "console/models/common/time_text.h"
 #include "console/models/state/plant_state.h"
 
@@ -20,24 +18,18 @@ qint64 jobEndMs(const PlantState& state, const Lot& lot, const PlannedJobIndex& 
 /// Returns the area of the lot's next step, or the exit area.
 QString nextArea(const FabInfo& fab, const Lot& lot);
 
-/// Formats lot statuses for one plant state, computing the queues only once. The state must outlive
-/// the formatter.
+/// Returns the lot's place as reported by the scheduling service, or null if there is none.
+const QueuePlace* findQueuePlace(const PlantState& state, const Lot& lot);
+
+/// Formats lot statuses for one plant state. The state must outlive the formatter.
 class LotStatusFormatter {
  public:
   LotStatusFormatter(const PlantState& state, Zone zone);
 
-  /// Returns a text such as "FUR1 until 11:50" or "Etch, queued for ETC1 or ETC2, position 5".
+  /// Returns a text such as "FUR1 until 11:50" or "Etch, position 5: ETC1 and ETC2 are busy".
   QString textOf(const Lot& lot) const;
 
  private:
-  struct Family {
-    QStringList
-        availableStations;  ///< Stations that can accept lots now or after their current job.
-    QStringList down;
-    QStringList unused;          ///< Stations in the non-scheduled state.
-    QList<qint64> waitingSince;  ///< Arrival times of the queued lots, oldest first.
-  };
-
   QString waitingText(const Lot& lot) const;
   QString workingText(const Lot& lot) const;
   QString movingText(const Lot& lot) const;
@@ -45,7 +37,6 @@ class LotStatusFormatter {
   const PlantState& state_;
   Zone zone_;
   PlannedJobIndex jobs_;
-  QHash<QString, Family> families_;
 };
 
 }  // namespace cohort::console

@@ -230,10 +230,7 @@ void PlantMapModel::countLots(QList<AreaData>& areas) const {
   for (const Lot& lot : state_->lots) {
     if (lot.stage == LotStage::kFinished && lot.finishedMs / kDayMs == today) left.append(&lot);
     if (isOver(lot) || lot.stage == LotStage::kProcessing || carried.contains(lot.name)) continue;
-    // A lot that is carried by hand has no known place, so it counts where it is needed next.
-    const bool isCarried = state_->plant.fab.hasManualTransport && !lot.isLeaving;
-    const QString next = isCarried ? nextArea(state_->plant.fab, lot) : QString();
-    const int area = places.value(next.isEmpty() ? QString(lot.area) : next, -1);
+    const int area = places.value(lot.area.text(), -1);
     if (area < 0) continue;
     ++areas[area].waiting;
     const bool held = lot.stage == LotStage::kHeld;

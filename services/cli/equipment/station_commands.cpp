@@ -96,8 +96,8 @@ void print_figures(const Context& context, const scheduling::Report& report) {
 void print_use(const Context& context, const scheduling::Report& report) {
   Table table("STATION|FAMILY|>JOBS|>BUSY|>UTILIZATION");
   for (const dispatch::StationReport& station : report.stations) {
-    table.row({station.station, station.family, cell(station.jobs), length_text(station.busy_ms),
-               share_text(station.utilisation)});
+    table.row({station.station, station.family, cell(station.jobs),
+               length_text(station.busy_ms + station.running_ms), share_text(station.utilisation)});
   }
   context.printer->table(table);
 }

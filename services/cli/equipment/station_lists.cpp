@@ -2,6 +2,7 @@
 
 #include "services/cli/lots/scheduling_calls.h"
 #include "services/cli/lots/spellings.h"
+#include "services/scheduling/families/api.h"
 
 namespace cohort::cli {
 
@@ -13,7 +14,16 @@ using scheduling::StationDetail;
 std::string station_note(const scheduling::StationRow& station) {
   std::vector<std::string> notes;
   if (!station.remark.empty()) notes.push_back(station.remark);
-  if (!station.pm_due.empty()) notes.push_back("PM " + station.pm_due + " due");
+  if (!station.next_state.empty()) notes.push_back(station.next_state + " after this job");
+  if (!station.pm_due.empty()) {
+    notes.push_back("PM " + station.pm_due +
+                    (station.awaits_sign_off ? " awaits sign-off" : " due"));
+  }
+  if (!station.disqualified.empty()) {
+    const std::int64_t others = std::ssize(station.disqualified) - 1 + station.disqualified_omitted;
+    notes.push_back("disqualified for " + station.disqualified.front().recipe +
+                    (others == 0 ? "" : " and " + cell(others) + " more"));
+  }
   if (!station.setup.empty()) notes.push_back("setup " + station.setup);
   return cell(notes);
 }
@@ -51,6 +61,26 @@ void print_job_page(const Context& context, const scheduling::Orders& answer, st
   const std::int64_t total = answer.total.value_or(0);
   context.line(count_text(total, "job", "jobs") + ", " + as_of_text(answer.plant_time_ms));
   print_page_note(context, offset, std::ssize(answer.orders), total);
+}
+
+void print_families(const Context& context, const scheduling::Families& answer) {
+  Table table(
+      "FAMILY|AREA|>TOOLS UP|>WIP|>QUEUE|>IN PROCESS|>ON HOLD|>MOVES|>UTILIZATION|>LONGEST "
+      "WAIT|LOT");
+  for (const scheduling::FamilyRow& row : answer.families) {
+    table.row({row.family, row.area, cell(row.tools_up) + " of " + cell(row.tools), cell(row.wip),
+               cell(row.queued), cell(row.in_process), cell(row.held), cell(row.moves),
+               share_text(row.utilization),
+               row.longest_wait_ms ? length_text(*row.longest_wait_ms) : std::string(kNothing),
+               cell(row.longest_wait_lot)});
+  }
+  if (table.empty()) return context.line("no families");
+  context.printer->table(table);
+  context.line(as_of_text(answer.plant_time_ms));
+}
+
+task::Task<Exit> show_families(Context context, scheduling::Families::Question question) {
+  return show<scheduling::Families>(context, std::move(question), print_families);
 }
 
 std::string pm_due_cell(const StationDetail::Pm& pm) {
@@ -106,6 +136,12 @@ void add_station_lists(CLI::App& stations, Invocation& invocation) {
   add_filter_option(*list.app, "--state", list.options.state,
                     "only stations in this state, for example unscheduled-down");
   add_page_options(*list.app, list.options, "all");
+
+  const auto families =
+      add_command(stations, invocation, "families",
+                  "Show each family's tools up, WIP, moves, utilization and longest wait",
+                  show_families);
+  add_filter_option(*families.app, "--area", families.options.area, "only families in this area");
 
   const auto detail =
       add_command(stations, invocation, "show",

@@ -1,4 +1,4 @@
-/// The commands `cohort stations list`, `show` and `jobs`.
+/// The commands `cohort stations list`, `families`, `show` and `jobs`.
 #pragma once
 
 #include "services/cli/command.h"

@@ -44,7 +44,8 @@ void print_station_queue(const Context& context, const scheduling::StationQueue&
   Table queue(">#|LOT|OP|STEP|>PASS|RECIPE|PRIORITY|>WAIT|>QUEUE TIME LEFT|TRACK-IN");
   std::int64_t position = offset;
   for (const scheduling::QueuedLot& lot : station.queue) {
-    queue.row({cell(++position), lot.lot, cell(lot.operation), step_cell(lot.step), cell(lot.pass),
+    ++position;
+    queue.row({position <= station.waiting ? cell(position) : std::string(kNothing), lot.lot, cell(lot.operation), step_cell(lot.step), cell(lot.pass),
                lot.recipe, lot.priority, length_text(lot.wait_ms),
                queue_time_left_cell(lot.queue_time_left_ms), track_in_cell(station, lot)});
   }
@@ -70,8 +71,9 @@ task::Task<Exit> show_station_queue(Context context, scheduling::OperateView::Qu
     co_return Exit::kOk;
   }
   print_station_queue(context, station, question.offset);
-  context.line(count_text(station.total, "lot", "lots") + " queued, " +
-               as_of_text(view->plant_time_ms));
+  const std::int64_t others = station.total - station.waiting;
+  context.line(count_text(station.waiting, "lot", "lots") + " queued, " +
+               (others == 0 ? "" : cell(others) + " more at this family, ") + as_of_text(view->plant_time_ms));
   print_page_note(context, question.offset, std::ssize(station.queue), station.total);
   co_return Exit::kOk;
 }

@@ -124,6 +124,30 @@ std::optional<Order> choose_move(const Book& book, const Queues& queues,
   return move;
 }
 
+std::size_t transfer_position(const Book& book, const Queues& queues, const Lot& lot) {
+  // All vehicles rank the lots alike.
+  const auto vehicle = std::ranges::find_if(book.stations, [&book](const BookStation& station) {
+    return stations::moves_carriers(book.family_of(station).kind);
+  });
+  if (vehicle == book.stations.end()) return 0;
+  std::vector<Rank> ranks;
+  std::optional<Rank> own;
+  for (const auto& [family, lots] : queues.awaiting_move()) {
+    for (const WaitingLot& each : *lots) {
+      const Rank rank = rank_for_move(book, *vehicle, each);
+      if (each.serial == lot.serial) {
+        own = rank;
+      } else if (queues.places().may_have_room(family)) {
+        ranks.push_back(rank);
+      }
+    }
+  }
+  if (!own) return 0;
+  const Rank limit = *own;
+  return 1 + static_cast<std::size_t>(
+                 std::ranges::count_if(ranks, [&limit](const Rank& rank) { return rank < limit; }));
+}
+
 std::optional<PlantTime> arrival_deadline(const Book& book, const Lot& lot) {
   std::optional<PlantTime> first;
   for (const QueueTimer& timer : lot.timers) {

@@ -15,6 +15,10 @@ namespace cohort::services::dispatch {
 std::optional<Order> choose_move(const Book& book, const Queues& queues,
                                  const BookStation& vehicle);
 
+/// Returns the lot's place, from 1, in the order in which vehicles take the waiting lots. Returns
+/// zero if the lot is not in that queue, or if the plant has no vehicle.
+std::size_t transfer_position(const Book& book, const Queues& queues, const Lot& lot);
+
 /// By when the lot has to be where its next step is done, so that every queue time that runs can
 /// still be kept; none: none runs.
 std::optional<PlantTime> arrival_deadline(const Book& book, const Lot& lot);

@@ -56,7 +56,7 @@ void begin_job_record(const Book& book, Queues& queues, Lot& lot, const Order& o
     lot.job.materials.push_back({MaterialKind::kBottle, supplies.bottle});
 }
 
-void complete_job_record(const Book& book, Lot& lot) {
+void complete_job_record(Book& book, Lot& lot) {
   if (!keeps_records(book)) return;
   StepRecord& record = lot.history.back();
   // A job from before an upgrade, or one that a restore has lost, was not recorded.
@@ -64,6 +64,16 @@ void complete_job_record(const Book& book, Lot& lot) {
   if (!book.origin.user.empty()) record.details.user = book.origin.user;
   record.details.started_utc_ms = utc_ms(book, record.started_ms);
   record.details.completed_utc_ms = utc_ms(book, record.completed_ms);
+  for (const std::size_t index : book.stations.named(record.station)) {
+    ++book.stations.edit(index).moves;
+  }
+}
+
+void uncount_move(Book& book, const std::string& station) {
+  for (const std::size_t index : book.stations.named(station)) {
+    // The station may have been removed and added again since the move.
+    if (book.stations[index].moves > 0) --book.stations.edit(index).moves;
+  }
 }
 
 void record_unfinished_job(const Book& book, Lot& lot, const std::string& station,

@@ -465,6 +465,7 @@ Result<void> carry_out(Change& change, const UndoTrackOut& undo) {
            {fmt::format("the track-out of {} is void", step_name(route, lot.step)), undo.reason, 0,
             station});
   lot.notes.back().void_records = history_size(lot) - point.record;
+  uncount_move(book, station);
   ManualRun run = run_of(lot, point);
   run.is_void = true;
   queue_run(change, lot, std::move(run));

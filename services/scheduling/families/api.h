@@ -1,5 +1,5 @@
 /// The scheduling service's figures per tool family, and the place of each queued lot
-/// (docs/guide/figures.md). Releases 0.1 to 0.3 do not answer this query.
+/// (docs/guide/figures.md). Members of releases 0.1 to 0.3 refuse this query.
 #pragma once
 
 #include <cstdint>
@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "services/scheduling/api.h"
-#include "services/scheduling/query_names.h"
 
 namespace cohort::services::scheduling {
 
@@ -55,7 +54,7 @@ struct QueueGroup {
 };
 
 struct Families {
-  static constexpr const char* kQuestion = kFamiliesQuery;
+  static constexpr const char* kQuestion = "families";
   struct Question {
     std::string area = {};  ///< Area filter. Empty matches all areas.
     bool with_queues = false;

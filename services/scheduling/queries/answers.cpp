@@ -3,9 +3,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <tuple>
 
+#include "platform/base/text.h"
 #include "services/catalog/causes.h"
 #include "services/dispatch/book/book_codec.h"
+#include "services/dispatch/book/pm_schedule.h"
 #include "services/dispatch/book/stockers.h"
 #include "services/dispatch/consequence.h"
 #include "services/dispatch/report.h"
@@ -17,6 +20,7 @@
 #include "services/dispatch/types/limits.h"
 #include "services/dispatch/types/replicated_texts.h"
 #include "services/scheduling/driver/requests.h"
+#include "services/scheduling/queries/family_answers.h"
 #include "services/scheduling/queries/list_answers.h"
 #include "services/scheduling/queries/lot_answers.h"
 #include "services/scheduling/queries/lot_lookup.h"
@@ -157,6 +161,43 @@ Transport transport(const dispatch::PlantBook& plant) {
   return answer;
 }
 
+Result<Families> list_families(const dispatch::PlantBook& plant,
+                               const Families::Question& question) {
+  WipFilter filter;
+  filter.area = question.area;
+  if (auto valid = check_filter(plant.book(), filter); !valid)
+    return std::unexpected(valid.error());
+  return describe_families(plant, question);
+}
+
+NextPm find_next_pm(const dispatch::PmState& pm) {
+  NextPm next;
+  for (const dispatch::PmCounter& counter : pm.counters) {
+    if (counter.plan == pm.due_plan) continue;
+    const std::int64_t value = counter.by_wafers ? counter.due - pm.wafers : counter.due;
+    std::optional<std::int64_t>& first = counter.by_wafers ? next.wafers_left : next.due_ms;
+    if (first && *first <= value) continue;
+    first = value;
+    (counter.by_wafers ? next.wafer_plan : next.timed_plan) = counter.plan;
+  }
+  return next;
+}
+
+void add_disqualifications(const dispatch::BookStation& station, StationRow& row) {
+  constexpr std::size_t kMaxReasonBytes = 256;  // The row must fit in one news item.
+  std::vector<Disqualification>& list = row.disqualified;
+  for (const auto& [recipe, decision] : station.qualifications) {
+    if (decision.is_qualified) continue;
+    list.push_back({recipe, decision.since_ms, cut_text(decision.reason, kMaxReasonBytes)});
+  }
+  std::ranges::sort(list, [](const Disqualification& left, const Disqualification& right) {
+    return std::tie(right.since_ms, left.recipe) < std::tie(left.since_ms, right.recipe);
+  });
+  const std::size_t listed = std::min(list.size(), StationRow::kMaxDisqualifications);
+  row.disqualified_omitted = static_cast<std::int64_t>(list.size() - listed);
+  list.resize(listed);
+}
+
 /// A question that asks for less than it could leaves the rest out.
 template <typename Answer>
 typename Answer::Question question_of(const Message& message) {
@@ -219,6 +260,8 @@ Message answer_from(const SchedulingState& state, const Message& question,
     return said(list_stations(state.book(), question_of<Stations>(question)));
   if (what == StationDetail::kQuestion)
     return said(show_station(state.book(), question.text("station")));
+  if (what == Families::kQuestion)
+    return said(list_families(state.book(), question_of<Families>(question)));
   if (what == WaitingLots::kQuestion)
     return said(list_waiting(state.book(), question_of<WaitingLots>(question)));
   if (what == Orders::kQuestion) return said(list_orders(state, question_of<Orders>(question)));
@@ -228,8 +271,9 @@ Message answer_from(const SchedulingState& state, const Message& question,
   if (what == Cut::kQuestion) return wire::to_message(cut_of(book));
   return Message().set("error",
                        fmt::format("unknown query '{}'; allowed: lots, lot, why, report, stations, "
-                                   "station, orders, waiting, rows, materials, recipes, transport, "
-                                   "consequence, cut, model, state, trace, locate, operate, scan",
+                                   "station, families, orders, waiting, rows, materials, recipes, "
+                                   "transport, consequence, cut, model, state, trace, locate, "
+                                   "operate, scan",
                                    what));
 }
 
@@ -284,7 +328,7 @@ LotRow row_of(const Book& book, const Lot& lot) {
   row.box = lot.ids.box;
   row.parent = lot.parent;
   row.into = lot.into;
-  row.area = lot.area;
+  row.area = dispatch::reported_area(book, lot);
   row.released_ms = lot.released_ms;
   row.since_ms = lot.since_ms;
   if (lot.state == dispatch::LotState::kFinished) {  // whatever the route is now
@@ -297,7 +341,7 @@ LotRow row_of(const Book& book, const Lot& lot) {
   if (lot.route != 0) row.route = dispatch::route_text(book, lot);
   row.route_version = lot.route;
   if (!is_over) row.operation = book.route_of(lot).operation_at(lot.step);
-  row.deadline_ms = dispatch::deadline_of(lot);
+  row.deadline_ms = dispatch::open_deadline(lot);
   const auto order = book.orders.find(lot.order);
   if (order != book.orders.end()) row.station = order->second.station;
   if (is_over) row.finished_ms = lot.finished_ms;
@@ -326,6 +370,14 @@ StationRow row_of(const Book& book, const dispatch::BookStation& station) {
   row.setup = station.tooling.setup;
   row.pm_due = station.pm.due_plan;
   row.is_manual = station.is_manual;
+  const stations::PmPlan* const pm = dispatch::running_pm(book, station);
+  row.awaits_sign_off = pm != nullptr && pm->needs_sign_off;
+  row.next_pm = find_next_pm(station.pm);
+  add_disqualifications(station, row);
+  if (station.order != 0 && station.decided && *station.decided != station.log.state) {
+    row.next_state = text_of(*station.decided);
+    row.next_state_reason = station.decided_reason;
+  }
   if (const auto next = book.orders.find(station.next_order); next != book.orders.end()) {
     const dispatch::Order& job = next->second;
     row.next_job = {static_cast<std::int64_t>(job.id), job.step, job.lots, job.product,

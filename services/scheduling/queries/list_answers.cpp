@@ -202,8 +202,8 @@ Result<void> check_filter(const Book& book, const WipFilter& filter) {
 }
 
 bool passes_filter(const Book& book, const dispatch::Lot& lot, const WipFilter& filter) {
-  if (!passes(filter.product, lot.product) || !passes(filter.area, lot.area) ||
-      !passes(filter.priority, to_string(lot.priority))) {
+  if (!passes(filter.product, lot.product) || !passes(filter.priority, to_string(lot.priority)) ||
+      (!filter.area.empty() && filter.area != dispatch::reported_area(book, lot))) {
     return false;
   }
   return filter.family.empty() ||

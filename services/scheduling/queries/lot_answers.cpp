@@ -17,6 +17,7 @@
 #include "services/dispatch/rules/typed_values.h"
 #include "services/dispatch/types/hold_facts.h"
 #include "services/scheduling/queries/answers.h"
+#include "services/scheduling/queries/family_answers.h"
 #include "services/scheduling/queries/history_reply.h"
 #include "services/scheduling/queries/list_answers.h"
 #include "services/scheduling/storage/wafer_history.h"
@@ -257,6 +258,7 @@ Result<Why> why_lot(const LotSources& sources, const std::string& name) {
   Why answer{lot->id, dispatch::why(sources.state.book(), *lot)};
   answer.user_texts = find_user_texts(sources.state.book().book(), *lot, answer.why);
   answer.messages_station = find_messages_station(sources.state.book().book(), *lot);
+  answer.queue = describe_queue_status(sources.state.book(), *lot);
   return answer;
 }
 
@@ -272,6 +274,7 @@ Result<LotDetail> show_lot(const LotSources& sources, const std::string& name,
   answer.user_texts = find_user_texts(state.book().book(), lot, answer.why);
   answer.next_step = describe_next_step(state.book().book(), lot);
   answer.messages_station = find_messages_station(state.book().book(), lot);
+  answer.queue = describe_queue_status(state.book(), lot);
   answer.port = dispatch::confirmed_port(state.book().book(), lot);
   for (const dispatch::Hold& hold : lot.holds) {
     const auto [kind, station] = dispatch::hold_cause(hold);

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "services/catalog/causes.h"
+#include "services/dispatch/dispatch_list.h"
 #include "services/dispatch/report.h"
 #include "services/dispatch/rules/permits.h"
 #include "services/dispatch/rules/rules.h"
@@ -51,13 +52,6 @@ std::string operator_hold_text(const Book& book, const Lot& lot) {
     if (hold.number != lot.question.hold && hold.at_step <= lot.step) text += "; " + hold.reason;
   }
   return text;
-}
-
-/// Returns the start of the lot's wait. After an import or a late entry, it precedes `since_ms`.
-dispatch::PlantTime wait_start_ms(const Book& book, const Lot& lot) {
-  const bool is_queued = book.model.has_manual_transport &&
-                         lot.state == dispatch::LotState::kWaiting && !lot.groups.empty();
-  return is_queued ? lot.groups.front().past.idle_since_ms : lot.since_ms;
 }
 
 /// Calls `visit(material, started_ms)` for each material batch in the book. Archives are not read.
@@ -136,17 +130,15 @@ QueuedLot describe_queued_lot(const dispatch::PlantBook& plant, const BookStatio
   row.wafers = std::ssize(lot.wafers);
   row.step = lot.step;
   row.pass = lot.pass;
-  row.wait_ms = std::max<std::int64_t>(0, now_ms - wait_start_ms(book, lot));
+  row.wait_ms = std::max<std::int64_t>(0, now_ms - dispatch::wait_start_ms(book, lot));
   if (dispatch::is_over(lot.state)) return row;
   row.hold = operator_hold_text(book, lot);
   row.is_unresolved = lot.question.order != 0;
   if (!has_step_left(book, lot)) return row;
   row.operation = book.route_of(lot).operation_at(lot.step);
   row.recipe = book.recorded_recipe(lot);
-  for (const dispatch::QueueTimer& timer : lot.timers) {
-    if (timer.to_step == lot.step && lot.state == dispatch::LotState::kProcessing) continue;
-    const std::int64_t left_ms = timer.until_ms - now_ms;
-    row.queue_time_left_ms = std::min(left_ms, row.queue_time_left_ms.value_or(left_ms));
+  if (const auto deadline_ms = dispatch::open_deadline(lot)) {
+    row.queue_time_left_ms = *deadline_ms - now_ms;
   }
   if (tool != nullptr) add_track_in_verdict(plant, *tool, lot, row);
   return row;
@@ -166,28 +158,21 @@ RunningLot describe_running_lot(const Book& book, const dispatch::Order& order, 
       .awaits_track_out = order.track_in.awaits_track_out};
 }
 
-/// Returns the lots of StationQueue::queue.
-std::vector<const Lot*> dispatch_list(const dispatch::PlantBook& plant, const BookStation& tool) {
-  const Book& book = plant.book();
-  const dispatch::Queues::Lots& waiting = plant.queues().waiting(tool.family);
-  std::vector<std::pair<dispatch::Rank, const Lot*>> ranked;
-  ranked.reserve(waiting.size());
-  for (const dispatch::WaitingLot& lot : waiting) {
-    ranked.emplace_back(dispatch::rank_of(book, tool, lot), lot.lot);
-  }
-  std::ranges::sort(ranked, {}, &std::pair<dispatch::Rank, const Lot*>::first);
+/// Returns the lots of StationQueue::queue, which starts with `queued`.
+std::vector<const Lot*> list_station_lots(const Book& book, const BookStation& tool,
+                                          const std::vector<const dispatch::WaitingLot*>& queued) {
   std::vector<const Lot*> lots;
-  lots.reserve(ranked.size());
+  lots.reserve(queued.size());
   std::set<std::uint64_t> listed;
-  for (const auto& [rank, lot] : ranked) {
-    lots.push_back(lot);
-    listed.insert(lot->serial);
+  for (const dispatch::WaitingLot* const each : queued) {
+    lots.push_back(each->lot);
+    listed.insert(each->serial);
   }
   for (const auto& [id, lot] : book.active) {
     if (lot.order != 0 || listed.contains(lot.serial) || book.is_done(lot)) continue;
     if (book.recipe_of(lot).family == tool.family) lots.push_back(&lot);
   }
-  std::ranges::sort(lots.begin() + std::ssize(ranked), lots.end(), {}, &Lot::serial);
+  std::ranges::sort(lots.begin() + std::ssize(queued), lots.end(), {}, &Lot::serial);
   return lots;
 }
 
@@ -208,7 +193,9 @@ StationQueue describe_station_queue(const dispatch::PlantBook& plant, const Book
       answer.running.push_back(describe_running_lot(book, order->second, book.active.at(lot)));
     }
   }
-  const std::vector<const Lot*> lots = dispatch_list(plant, tool);
+  const auto queued = dispatch::dispatch_list(book, plant.queues(), tool);
+  const std::vector<const Lot*> lots = list_station_lots(book, tool, queued);
+  answer.waiting = std::ssize(queued);
   answer.total = std::ssize(lots);
   const std::int64_t first = std::clamp<std::int64_t>(page.offset, 0, answer.total);
   const std::int64_t limit =

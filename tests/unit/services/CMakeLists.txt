@@ -136,3 +136,4 @@ set_property(TEST tst_alarms APPEND PROPERTY ENVIRONMENT TZ=JST-9)
 cohort_add_test(tst_operate_query LABEL unit SOURCES tst_operate_query.cpp DEPS scheduling dispatch stations wire base)
 cohort_add_test(tst_record_retention LABEL unit SOURCES tst_record_retention.cpp memory_shelf.h
   DEPS recorder_service record record_shelf sensors store wire base EXTERNAL fmt::fmt)
+cohort_add_test(tst_figures LABEL unit SOURCES tst_figures.cpp DEPS scheduling dispatch stations wire base EXTERNAL fmt::fmt)

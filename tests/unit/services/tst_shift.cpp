@@ -9,6 +9,7 @@
 #include "services/scheduling/news/news.h"
 #include "services/shift/report_builder.h"
 #include "services/shift/sheet.h"
+#include "unit/dispatch/manual_line.h"
 #include "unit/stations/mini_fab.h"
 
 using namespace cohort;
@@ -33,6 +34,10 @@ struct ShiftPlant {
   bool loses_news = false;
 
   ShiftPlant() { post_snapshot(); }
+  explicit ShiftPlant(const stations::PlantModel& model) : plant(model, dispatch::Policy::kFifo) {
+    plant.apply(dispatch::UseLevel{kNewestLevel}, 0);
+    post_snapshot();
+  }
 
   void add(std::string subject, Message body = {}) {
     entries.push_back({entries.size() + 1, wall_time(minute), minute * kMinuteMs,
@@ -220,6 +225,50 @@ class TstShift : public QObject {
              "A-009|on hold|scratch\nA-008|released|particles\n");
     QCOMPARE(section_of(plant.report(10, 20), "Overdue"), "A-009");
     QCOMPARE(section_of(plant.report(10, 13), "Overdue"), "None");
+  }
+
+  void pms_areListedWhenOpenOrNear() {
+    stations::PlantModel model = dispatch::manual_line::manual_model();
+    model.families[1].pm_plans = {{"tube", false, 6000 * kMinuteMs, 900 * kMinuteMs, kMinuteMs}};
+    model.families[2].pm_plans = {{"lens", true, 1000, 300, kMinuteMs}};
+    ShiftPlant plant(model);
+    plant.apply(1, dispatch::Tick{});
+    QCOMPARE(section_of(plant.report(0, 60), "Preventive"), "LITHO|lens|due in 300 wafers\n");
+    QCOMPARE(section_of(plant.report(0, 600), "Preventive"),
+             "OVEN|tube|due in 5 h 00 min\nLITHO|lens|due in 300 wafers\n");
+    plant.apply(900, dispatch::Tick{});
+    QVERIFY(section_of(plant.report(901, 960), "Preventive")
+                .startsWith("OVEN|tube|awaiting sign-off\n"));
+  }
+
+  void restrictions_includeEarlierAndLiftedOnes() {
+    ShiftPlant plant(dispatch::manual_line::manual_model());
+    plant.apply(1, dispatch::QualifyTool{"WET-2", "clean", false, "particles"});
+    plant.apply(2, dispatch::QualifyTool{"LITHO", "coat", false, "drift"});
+    plant.apply(11, dispatch::QualifyTool{"LITHO", "coat", true, "fixed"});
+    plant.apply(12, dispatch::ReleaseLots{"P", 1, "A"});
+    plant.apply(13, dispatch::TrackIn{.lot = "A", .station = "WET-1", .operations = "10"});
+    plant.apply(14, dispatch::SetStation{"WET-1", EquipmentState::kScheduledDown, "new bath"});
+    QCOMPARE(section_of(plant.report(10, 20), "Tool restrictions"),
+             "WET-1|scheduled-down after this job||new bath\n"
+             "WET-2|disqualified|clean|particles\n"
+             "LITHO|requalified|coat|drift\n");
+    QVERIFY(!section_of(plant.report(12, 20), "Tool restrictions").contains("LITHO"));
+  }
+
+  void queueTimesHotLotsAndAreas_areListed() {
+    ShiftPlant plant(dispatch::manual_line::manual_model());
+    plant.apply(1, dispatch::ReleaseLots{"P", 1, "A", dispatch::Priority::kHot});
+    plant.apply(1, dispatch::ReleaseLots{"P", 1, "B", dispatch::Priority::kSuperHot});
+    plant.apply(2, dispatch::TrackIn{.lot = "A", .station = "WET-1", .operations = "10"});
+    plant.apply(10, dispatch::TrackOut{.lot = "A", .step = 1});
+    plant.apply(20, dispatch::SetStation{"OVEN", EquipmentState::kUnscheduledDown, "heater"});
+    QCOMPARE(section_of(plant.report(0, 100), "Queue-time"), "A|Fab|S2|waiting|30 min\n");
+    QCOMPARE(section_of(plant.report(0, 100), "Hot lots"), "B, A");
+    plant.apply(131, dispatch::Tick{});
+    QCOMPARE(section_of(plant.report(0, 140), "Areas"), "Fab|1|2|1|3 of 4|2 h 00 min\n");
+    plant.add(recorder::kHole);
+    QVERIFY(!wire::to_message(plant.report(0, 140)).has("areas"));
   }
 
   void gap_makesFiguresUnknown() {
