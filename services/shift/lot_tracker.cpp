@@ -113,6 +113,7 @@ void LotTracker::update_hold(Lot& lot, const wire::Message& row) {
     holds_.push_back({row.text("lot"), reason});
   }
   holds_[*lot.hold].status = is_stopped ? "on hold" : "pending";
+  holds_[*lot.hold].area = lot.area;
 }
 
 void LotTracker::close(const std::string& name, const std::string& state, std::int64_t at_ms) {
@@ -146,9 +147,10 @@ void LotTracker::finish(std::int64_t end_ms, Report& report) const {
   report.holds = holds_;
   std::multimap<std::int64_t, std::string> overdue;
   for (const auto& [name, lot] : lots_) {
-    if (lot.due_ms < end_ms) overdue.emplace(lot.due_ms, name);
+    if (lot.due_ms < end_ms && report.covers(lot.area)) overdue.emplace(lot.due_ms, name);
     if (lot.hold && !is_known_) report.holds[*lot.hold].status = "unknown";
   }
+  std::erase_if(report.holds, [&report](const Hold& hold) { return !report.covers(hold.area); });
   std::ranges::sort(report.holds, {}, [](const Hold& hold) {
     return std::tuple(!hold.is_active(), hold.lot, hold.reason, hold.status);
   });
@@ -163,12 +165,13 @@ void LotTracker::add_urgent_lots(std::int64_t end_ms, Report& report) const {
   std::vector<QueueTime>& queue_times = report.queue_times.emplace();
   std::vector<std::string>& hot_lots = report.hot_lots.emplace();
   for (const auto& [name, lot] : lots_) {
+    if (!report.covers(lot.area)) continue;
     if (lot.priority == "super-hot") hot_lots.push_back(name);
     if (!lot.deadline_ms || *lot.deadline_ms - end_ms > kOutlookMs) continue;
     queue_times.push_back({name, lot.area, lot.step, lot.state, *lot.deadline_ms - end_ms});
   }
   for (const auto& [name, lot] : lots_) {
-    if (lot.priority == "hot") hot_lots.push_back(name);
+    if (lot.priority == "hot" && report.covers(lot.area)) hot_lots.push_back(name);
   }
   std::ranges::sort(queue_times, {},
                     [](const QueueTime& each) { return std::tie(each.left_ms, each.lot); });

@@ -26,6 +26,7 @@ struct Request {
   std::string plant = {};
   double clock_factor = 1;
   std::map<std::int64_t, std::string> hosts = {};  ///< Host names by site number.
+  std::string area = {};  ///< Limits the lists of stations and lots to one area, unless empty.
 
   /// Copies the settings from a config::PlantFile, which this layer cannot include.
   void set_plant(const auto& file) {
@@ -70,9 +71,10 @@ struct Hold {
   std::string reason = {};
   /// "on hold", "pending", "released", "changed", "unknown", or the lot's final state.
   std::string status = {};
+  std::string area = {};  ///< The lot's last area while it had the hold.
   bool is_active() const { return status == "on hold" || status == "pending"; }
   static void fields(auto& io, auto& x) {
-    io("lot", x.lot), io("reason", x.reason), io("status", x.status);
+    io("lot", x.lot), io("reason", x.reason), io("status", x.status), io("area", x.area);
   }
 };
 
@@ -181,12 +183,17 @@ struct Report {
   WallTime expired_before =
       {};  ///< The record's horizon, if the requested interval starts earlier.
   WallTime notes_expired_before = {};  ///< The same for handover notes.
+  std::string area = {};               ///< Copy of Request::area.
   // The remaining lists are unset if the state at the end of the interval is unknown.
   std::optional<std::vector<AreaFigures>> areas = {};  ///< Sorted by name.
   std::optional<std::vector<Pm>> pms = {};             ///< Open PMs first, then the earliest.
   std::optional<std::vector<Restriction>> restrictions = {};  ///< Current restrictions first.
   std::optional<std::vector<QueueTime>> queue_times = {};     ///< Least time left first.
   std::optional<std::vector<std::string>> hot_lots = {};      ///< Super-hot lots first.
+
+  /// Returns true if the lists include the stations and lots of this area.
+  bool covers(const std::string& name) const { return area.empty() || area == name; }
+
   static void fields(auto& io, auto& x) {
     io("plant", x.plant), io("from_ns", x.from), io("to_ns", x.to), io("shortened", x.is_shortened);
     io("from_ms", x.from_ms), io("to_ms", x.to_ms), io("gaps", x.gaps);
@@ -194,7 +201,7 @@ struct Report {
     io(x.gaps.empty() ? "totals" : "min_totals", x.totals);
     io("wip_start", x.wip_start), io("wip_end", x.wip_end), io.each("overdue", "lot", x.overdue);
     io("downtime", x.downtime), io("holds", x.holds), io("hosts", x.hosts), io("notes", x.notes);
-    io("areas", x.areas), io("pms", x.pms), io("restrictions", x.restrictions);
+    io.unless_default("area", x.area), io("areas", x.areas), io("pms", x.pms), io("restrictions", x.restrictions);
     io("queue_times", x.queue_times), io.each("hot_lots", "lot", x.hot_lots);
     io.unless_default("expired_before_ns", x.expired_before);
     io.unless_default("notes_expired_before_ns", x.notes_expired_before);

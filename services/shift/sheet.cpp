@@ -229,6 +229,15 @@ Sheet make_sheet(const Report& report, const TimeFormatter& format_time) {
   if (report.is_shortened) {
     sheet.warnings.push_back("Shortened: the record starts at " + format_time(report.from) + ".");
   }
+  if (!report.area.empty()) {
+    const bool is_unused =
+        report.areas && std::ranges::count(*report.areas, report.area, &AreaFigures::area) == 0;
+    sheet.warnings.push_back(
+        is_unused ? fmt::format("Area {} has no tools or lots; see \"Areas\" below.", report.area)
+                  : fmt::format("Stations and lots are listed for {} only. Totals, notes and hosts "
+                                "cover the whole plant.",
+                                report.area));
+  }
   sheet.figures = make_figures(report);
   sheet.sections = make_sections(report, format_time);
   const bool has_expired = report.to <= report.expired_before;

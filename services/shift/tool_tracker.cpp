@@ -14,8 +14,14 @@ namespace {
 
 using scheduling::StationRow;
 
-bool is_process_tool(const StationRow& row) {
-  return row.kind != "transporter" && row.kind != "transfer-controller" && row.kind != "stocker";
+bool is_vehicle_row(const wire::Message& row) {
+  const std::string kind = row.text("kind");
+  return kind == "transporter" || kind == "transfer-controller";
+}
+
+/// Vehicles serve every area.
+bool covers_station(const Report& report, const wire::Message& row) {
+  return report.covers(row.text("area")) || is_vehicle_row(row);
 }
 
 void add_pms(const StationRow& row, std::int64_t end_ms, std::vector<Pm>& pms) {
@@ -86,20 +92,24 @@ void ToolTracker::apply_row(const wire::Message& row) {
 }
 
 void ToolTracker::finish(std::int64_t end_ms, Report& report) const {
-  if (!report.areas) return;
-  std::vector<AreaFigures>& areas = *report.areas;
   std::map<std::string, std::int64_t> down_ms;
   for (const Downtime& row : report.downtime) down_ms[row.station] += row.down_ms;
+  std::erase_if(report.downtime, [&](const Downtime& row) {
+    const auto tool = tools_.find(row.station);
+    return tool != tools_.end() && !covers_station(report, tool->second.row);
+  });
+  if (!report.areas) return;
+  std::vector<AreaFigures>& areas = *report.areas;
   std::vector<Pm>& pms = report.pms.emplace();
   std::vector<Restriction>& restrictions = report.restrictions.emplace();
   for (const auto& [name, tool] : tools_) {
     const Result<StationRow> row = wire::from_message<StationRow>(tool.row);
     if (!row) continue;
-    if (tool.is_present) {
+    if (tool.is_present && covers_station(report, tool.row)) {
       add_pms(*row, end_ms, pms);
       add_restrictions(*row, tool.disqualified, restrictions);
     }
-    if (!is_process_tool(*row)) continue;
+    if (is_vehicle_row(tool.row) || row->kind == "stocker") continue;
     auto area = std::ranges::find(areas, row->area, &AreaFigures::area);
     if (area == areas.end()) area = areas.insert(area, AreaFigures{row->area});
     area->down_ms += down_ms[name];

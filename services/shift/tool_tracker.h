@@ -13,8 +13,9 @@ class ToolTracker {
 
   void apply(const recorder::Entry& entry);
 
-  /// Fills in the PMs and restrictions, and adds the tools' figures to the areas. Does nothing if
-  /// the areas are unknown. Requires: `report.downtime` is complete.
+  /// Removes the downtime of the areas that the report does not cover. If `report.areas` is set,
+  /// also adds the tools' figures to it, and fills in the PMs and restrictions.
+  /// Requires: `report.downtime` is complete.
   void finish(std::int64_t end_ms, Report& report) const;
 
  private:

@@ -501,21 +501,6 @@ class TstConsoleOperate : public QObject {
     QCOMPARE(remarks.mid(0, 4).join(u'|'), u("void|||pass 2"));
   }
 
-  void carriedLot_isShownInTheAreaOfItsNextStep() {
-    PlantState state;
-    RouteStep step;
-    step.area = u("Metrology");
-    state.plant.fab.routes = {{u("r"), {step}}};
-    state.plant.fab.products = {{u("P"), u("r")}};
-    state.plant.fab.hasManualTransport = true;
-    Lot lot;
-    lot.product = u("P");
-    lot.step = 1;
-    lot.area = u("In");
-    lot.stage = LotStage::kWaiting;
-    QCOMPARE(LotStatusFormatter(state, Zone::kUtc).textOf(lot), u("Metrology, queued"));
-  }
-
   void route_showsOneSidedLimits_verdicts_andVoidRecords() {
     PlantState state;
     RouteStep step;

@@ -13,6 +13,7 @@ task::Task<Result<ShiftReport>> readShiftReport(client::Process& process,
   shift::Request request;
   request.from = WallTime{query.fromMs * kNsPerMs};
   request.to = query.toMs == 0 ? client::Loop::wall_now() : WallTime{query.toMs * kNsPerMs};
+  request.area = query.area.toStdString();
   request.set_plant(plant);
   const Result<shift::Report> report = co_await shift::read_report(process, request);
   if (!report) co_return std::unexpected(report.error());

@@ -11,6 +11,7 @@ struct ShiftQuery {
   qint64 fromMs = 0;
   qint64 toMs = 0;  ///< Zero for the present.
   Zone zone = Zone::kUtc;
+  QString area = {};  ///< Empty for all areas.
   bool operator==(const ShiftQuery&) const = default;
 };
 

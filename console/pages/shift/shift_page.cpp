@@ -138,6 +138,7 @@ void ShiftPage::refresh() {
   updateSignButton();
   selection_.replayMs = snapshot().past ? snapshot().past->atMs : 0;
   selection_.zone = snapshot().zone;
+  selection_.area = snapshot().area.name();
   to_->setPlaceholderText(snapshot().past ? timeText(selection_.replayMs, selection_.zone)
                                           : tr("now"));
   if (selection_ != requested_) showMessage(tr("Loading…"));
@@ -172,7 +173,7 @@ void ShiftPage::requestReport() {
   }
   requests_.forget(title());
   requests_.want(title(),
-                 ShiftQuery{fromMs, toMs < nowMs ? toMs : selection_.replayMs, selection_.zone});
+                 ShiftQuery{fromMs, toMs < nowMs ? toMs : selection_.replayMs, selection_.zone, selection_.area});
 }
 
 void ShiftPage::take(const HistoryAnswer& answer) {

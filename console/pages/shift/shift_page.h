@@ -16,6 +16,7 @@ class ShiftPage : public Page {
   explicit ShiftPage(QWidget* parent = nullptr);
   void focusMain() override;
   bool escape() override;
+  bool usesAreaFilter() const override { return true; }
   QList<Binding> keys() override;
   void take(const HistoryAnswer& answer);
   bool isLoading() const { return requests_.waiting(); }
@@ -37,6 +38,7 @@ class ShiftPage : public Page {
     QString to;
     qint64 replayMs = 0;  ///< Zero while live data is shown.
     Zone zone = Zone::kUtc;
+    QString area;
     bool operator==(const Selection&) const = default;
   };
 

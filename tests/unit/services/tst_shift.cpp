@@ -70,12 +70,12 @@ struct ShiftPlant {
     add(recorder::kSiteView, body);
   }
 
-  shift::Report report(std::int64_t from, std::int64_t to) const {
+  shift::Report report(std::int64_t from, std::int64_t to, const char* area = "") const {
     recorder::Moment start;
     auto entry = entries.begin();
     for (; entry != entries.end() && entry->at <= wall_time(from); ++entry) start.apply(*entry);
     shift::ReportBuilder builder(
-        {wall_time(from), wall_time(to), "bay", 60, {{1, "alpha"}, {2, "beta"}}}, start);
+        {wall_time(from), wall_time(to), "bay", 60, {{1, "alpha"}, {2, "beta"}}, area}, start);
     for (; entry != entries.end() && entry->at <= wall_time(to); ++entry) builder.add(*entry);
     return builder.finish();
   }
@@ -269,6 +269,27 @@ class TstShift : public QObject {
     QCOMPARE(section_of(plant.report(0, 140), "Areas"), "Fab|1|2|1|3 of 4|2 h 00 min\n");
     plant.add(recorder::kHole);
     QVERIFY(!wire::to_message(plant.report(0, 140)).has("areas"));
+  }
+
+  void areaFilter_limitsTheLists_butNotTheTotals() {
+    stations::PlantModel model = dispatch::manual_line::manual_model();
+    model.layout.areas = {"In", "Fab", "Photo", "Out"};
+    model.families[2].area = 2;
+    ShiftPlant plant(model);
+    plant.apply(1, dispatch::ReleaseLots{"P", 1, "A"});
+    plant.apply(1, dispatch::ReleaseLots{"P", 1, "B", dispatch::Priority::kNormal, {.step = 4}});
+    for (const char* lot : {"A", "B"}) plant.apply(2, dispatch::HoldLot{lot, "scratch"});
+    for (const char* tool : {"OVEN", "LITHO"}) {
+      plant.apply(3, dispatch::SetStation{tool, EquipmentState::kScheduledDown, "clean"});
+    }
+    plant.apply(4, dispatch::QualifyTool{"WET-2", "clean", false, "particles"});
+    const shift::Report photo = plant.report(0, 10, "Photo");
+    QCOMPARE(section_of(photo, "Holds"), "B|on hold|scratch\n");
+    QCOMPARE(section_of(photo, "Stations"), "LITHO|down for 7 min|PM|1|7 min|clean\n");
+    QCOMPARE(section_of(photo, "Tool restrictions"), "");
+    QCOMPARE(section_of(photo, "Areas"), "Fab|0|1|1|2 of 3|7 min\nPhoto|0|1|1|0 of 1|7 min\n");
+    QCOMPARE(figures_of(photo), figures_of(plant.report(0, 10)));
+    QVERIFY(sheet_of(plant.report(0, 10, "Foto")).warnings.at(0).starts_with("Area Foto has no"));
   }
 
   void gap_makesFiguresUnknown() {
