@@ -243,7 +243,7 @@ std::string utc_field_name(std::string_view field) {
   constexpr std::string_view kPointsInTime[] = {
       "at",   "completed",  "deadline",   "due",   "expires", "finished",
       "from", "plant_time", "released",   "since", "started", "state_since",
-      "to",   "until",      "wait_until", "warm", "next_pm"};
+      "to",   "until",      "wait_until", "warm",  "next_pm"};
   if (!field.ends_with("_ms")) return {};
   field.remove_suffix(3);
   return std::ranges::count(kPointsInTime, field) > 0 ? fmt::format("{}_utc", field) : "";

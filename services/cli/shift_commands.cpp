@@ -132,7 +132,8 @@ void add_shift_commands(CLI::App& app, Invocation& invocation) {
       ->add_option("--to", options->to,
                    "end time, in the same format; a date includes that day (default: now)")
       ->type_name("TIME");
-  parent->add_option("--area", options->request.area, "list only the stations and lots of this area")
+  parent
+      ->add_option("--area", options->request.area, "list only the stations and lots of this area")
       ->type_name("NAME");
   parent->add_option("--html", options->html, "save the report as a printable page")
       ->type_name("FILE");
@@ -155,7 +156,11 @@ void add_shift_commands(CLI::App& app, Invocation& invocation) {
   sign->add_option("--by", sign.options.who,
                    "name to record if you are not logged in (default: the current OS user)")
       ->type_name("NAME");
-  OptionRules(*sign.app, invocation).ignored("--from").ignored("--to").ignored("--area").ignored("--html");
+  OptionRules(*sign.app, invocation)
+      .ignored("--from")
+      .ignored("--to")
+      .ignored("--area")
+      .ignored("--html");
 }
 
 }  // namespace cohort::cli

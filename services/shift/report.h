@@ -201,7 +201,8 @@ struct Report {
     io(x.gaps.empty() ? "totals" : "min_totals", x.totals);
     io("wip_start", x.wip_start), io("wip_end", x.wip_end), io.each("overdue", "lot", x.overdue);
     io("downtime", x.downtime), io("holds", x.holds), io("hosts", x.hosts), io("notes", x.notes);
-    io.unless_default("area", x.area), io("areas", x.areas), io("pms", x.pms), io("restrictions", x.restrictions);
+    io.unless_default("area", x.area), io("areas", x.areas), io("pms", x.pms),
+        io("restrictions", x.restrictions);
     io("queue_times", x.queue_times), io.each("hot_lots", "lot", x.hot_lots);
     io.unless_default("expired_before_ns", x.expired_before);
     io.unless_default("notes_expired_before_ns", x.notes_expired_before);

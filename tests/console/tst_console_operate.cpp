@@ -3,7 +3,6 @@
 // tst_console_operator runs the usual tasks against real services.
 #include <QtTest>
 
-#include "console/models/lots/lot_status.h"
 #include "console/models/lots/route_progress.h"
 #include "console/models/news/news_text.h"
 #include "console/models/operate/operate_text.h"

@@ -172,8 +172,8 @@ void ShiftPage::requestReport() {
                  dateTimeText(std::min(toMs, nowMs), selection_.zone)));
   }
   requests_.forget(title());
-  requests_.want(title(),
-                 ShiftQuery{fromMs, toMs < nowMs ? toMs : selection_.replayMs, selection_.zone, selection_.area});
+  requests_.want(title(), ShiftQuery{fromMs, toMs < nowMs ? toMs : selection_.replayMs,
+                                     selection_.zone, selection_.area});
 }
 
 void ShiftPage::take(const HistoryAnswer& answer) {

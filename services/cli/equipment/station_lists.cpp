@@ -137,10 +137,9 @@ void add_station_lists(CLI::App& stations, Invocation& invocation) {
                     "only stations in this state, for example unscheduled-down");
   add_page_options(*list.app, list.options, "all");
 
-  const auto families =
-      add_command(stations, invocation, "families",
-                  "Show each family's tools up, WIP, moves, utilization and longest wait",
-                  show_families);
+  const auto families = add_command(
+      stations, invocation, "families",
+      "Show each family's tools up, WIP, moves, utilization and longest wait", show_families);
   add_filter_option(*families.app, "--area", families.options.area, "only families in this area");
 
   const auto detail =

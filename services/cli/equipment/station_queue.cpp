@@ -45,9 +45,10 @@ void print_station_queue(const Context& context, const scheduling::StationQueue&
   std::int64_t position = offset;
   for (const scheduling::QueuedLot& lot : station.queue) {
     ++position;
-    queue.row({position <= station.waiting ? cell(position) : std::string(kNothing), lot.lot, cell(lot.operation), step_cell(lot.step), cell(lot.pass),
-               lot.recipe, lot.priority, length_text(lot.wait_ms),
-               queue_time_left_cell(lot.queue_time_left_ms), track_in_cell(station, lot)});
+    queue.row({position <= station.waiting ? cell(position) : std::string(kNothing), lot.lot,
+               cell(lot.operation), step_cell(lot.step), cell(lot.pass), lot.recipe, lot.priority,
+               length_text(lot.wait_ms), queue_time_left_cell(lot.queue_time_left_ms),
+               track_in_cell(station, lot)});
   }
   for (const Table* const table : {&running, &queue}) {
     if (table->empty()) continue;
@@ -73,7 +74,8 @@ task::Task<Exit> show_station_queue(Context context, scheduling::OperateView::Qu
   print_station_queue(context, station, question.offset);
   const std::int64_t others = station.total - station.waiting;
   context.line(count_text(station.waiting, "lot", "lots") + " queued, " +
-               (others == 0 ? "" : cell(others) + " more at this family, ") + as_of_text(view->plant_time_ms));
+               (others == 0 ? "" : cell(others) + " more at this family, ") +
+               as_of_text(view->plant_time_ms));
   print_page_note(context, question.offset, std::ssize(station.queue), station.total);
   co_return Exit::kOk;
 }

@@ -89,12 +89,13 @@ class TstFigures : public QObject {
     QVERIFY(line.apply(ReleaseLots{"P", 8, ""}));
     line.start("L");
     QCOMPARE(queue_text(line, "L"), "1: 8 qualified tools, all busy");
-    QVERIFY(
-        why(line.plant, line.lot("L")).ends_with(": 8 qualified tools, all busy; queue position 1"));
+    QVERIFY(why(line.plant, line.lot("L"))
+                .ends_with(": 8 qualified tools, all busy; queue position 1"));
     line.apply(StationCondition{"T1", Condition::kFailed, 0});
     line.apply(QualifyTool{"T8", "r1", false, "drift"});
     QCOMPARE(queue_text(line, "L"), "1: 7 qualified tools, 6 busy, 1 down");
-    for (const char* tool : {"T4", "T5", "T6", "T7"}) line.apply(QualifyTool{tool, "r1", false, "x"});
+    for (const char* tool : {"T4", "T5", "T6", "T7"})
+      line.apply(QualifyTool{tool, "r1", false, "x"});
     QCOMPARE(queue_text(line, "L"), "1: T1 is down, T2 and T3 are busy");
     QVERIFY(why(line.plant, line.lot("L")).contains(": 3 of 8 tools can run r1; T1 is"));
     QVERIFY(queue_lengths(line.plant) == (std::vector<std::size_t>{0, 1, 1, 1, 0, 0, 0, 0, 0}));
