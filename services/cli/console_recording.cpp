@@ -86,6 +86,7 @@ json station_row(const Message& station) {
            {"area", station.text("area")},       {"state", station.text("state")},
            {"step", station.integer("step")},    {"product", station.text("product")}};
   row["since_ms"] = station.integer(station.has("since_ms") ? "since_ms" : "state_since_ms");
+  if (station.has("family")) row["family"] = station.text("family");
   row["lots"] = json::array();
   for (const Message& lot : station.list("lots")) row["lots"].push_back(lot.text("name"));
   const Message second_job = station.message("next_job");

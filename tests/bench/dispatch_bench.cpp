@@ -12,7 +12,9 @@
 #include <vector>
 
 #include "platform/base/rng.h"
+#include "services/dispatch/dispatch_list.h"
 #include "services/dispatch/plant_book.h"
+#include "services/dispatch/report.h"
 #include "services/dispatch/rules/model_change.h"
 #include "services/dispatch/types/limits.h"
 
@@ -155,6 +157,7 @@ class Plant {
     return times;
   }
 
+  const PlantBook& plant() const { return book_; }
   std::size_t book_bytes() const { return book_.encode().size(); }
 
  private:
@@ -180,6 +183,34 @@ class Plant {
   Origin origin_{{}, stations::PlantClock(WallTime{1'800'000'000'000'000'000}, 0, 1)};
   std::priority_queue<Running, std::vector<Running>, std::greater<>> running_;
 };
+
+/// Returns the shortest of several runs, in microseconds.
+double time_query(const std::function<void()>& query) {
+  std::chrono::duration<double, std::micro> best = std::chrono::hours(1);
+  for (int run = 0; run < 10; ++run) {
+    const auto begin = std::chrono::steady_clock::now();
+    query();
+    best = std::min<decltype(best)>(best, std::chrono::steady_clock::now() - begin);
+  }
+  return best.count();
+}
+
+/// Times the figures that a station list and a console ask for.
+void print_query_times(const PlantBook& plant) {
+  const Book& book = plant.book();
+  const Queues& queues = plant.queues();
+  std::size_t queued = 0;
+  const double lengths = time_query([&plant] { queue_lengths(plant); });
+  const double places = time_query([&] {
+    queued = 0;
+    for (std::size_t family = 0; family < kFamilies; ++family) {
+      queued += queue_positions(book, queues, family).size();
+      for (const WaitingLot& lot : queues.waiting(family)) queue_status(book, queues, lot);
+    }
+  });
+  fmt::print("queue lengths: {:.0f} us; positions and statuses of {} queued lots: {:.0f} us\n",
+             lengths, queued, places);
+}
 
 }  // namespace
 
@@ -223,6 +254,7 @@ int main(int argc, char** argv) {
   } else {
     fmt::print("{} decisions by {}: median {:.1f} us, 99 % within {:.1f} us; book: {} bytes\n",
                times.size(), policy, median, slow, plant.book_bytes());
+    print_query_times(plant.plant());
   }
   return 0;
 }
