@@ -200,20 +200,6 @@ class TstConsoleLots : public QObject {
     QCOMPARE(noteText(waiver), u"Hold 3 waived: 50 %1; reason: gauge drift");
   }
 
-  void wafers_areListedBySlot() {
-    LotDetails way;
-    for (int slot = 1; slot <= 12; ++slot) {
-      way.wafers.append({slot, QStringLiteral("A-1.%1").arg(slot, 2, 10, QLatin1Char('0'))});
-    }
-    way.wafers.append({20, QStringLiteral("A-0.03")});
-    Lot one = lot("A-1", 1);
-    one.wafers = 13;
-    one.carrier = QStringLiteral("C12");
-    QVERIFY(wafersText(Lot(), {}).isEmpty());  // Older recordings have no wafer count.
-    QCOMPARE(wafersText(one, way),
-             QStringLiteral("13 wafers in carrier C12: slots 1 to 12, slot 20 A-0.03"));
-  }
-
   void queueTimes_thatEndWithinAnHour_areListed() {
     Lot soon = lot("A-1", 9);
     soon.deadlineMs = kPlantNowMs + kHourMs / 2;

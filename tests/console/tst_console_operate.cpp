@@ -497,7 +497,7 @@ class TstConsoleOperate : public QObject {
     QStringList remarks;
     for (const StepProgress& step : routeProgress(PlantState(), lot, details))
       remarks += step.remark;
-    QCOMPARE(remarks.mid(0, 4).join(u'|'), u("void|||pass 2"));
+    QCOMPARE(remarks.mid(0, 4).join(u'|'), u("void|||repeated in pass 1"));
   }
 
   void route_showsOneSidedLimits_verdicts_andVoidRecords() {

@@ -68,6 +68,9 @@ services::catalog::Arguments saveArguments(const spc::Chart& chart,
 void addChart(const spc::Chart& chart, ControlChart& view) {
   const bool isXbar = chart.spec.type == spc::ChartType::kXbarS;
   const QString unit = chart.unit.empty() ? QString() : textFrom(" (" + chart.unit + ")");
+  view.sensor = textFrom(chart.spec.source.sensor);
+  view.station = textFrom(chart.spec.source.station);
+  view.recipe = textFrom(chart.spec.source.recipe);
   view.title = textFrom(spc::describe(chart.spec));
   view.locationLabel = (isXbar ? QObject::tr("X-bar") : QObject::tr("Individuals")) + unit;
   view.spreadLabel =
@@ -84,7 +87,9 @@ void addChart(const spc::Chart& chart, ControlChart& view) {
          point.value ? textFrom(spc::format_value(*point.value, sigma)) : QString(),
          textFrom(spc::describe(point)), point.is_baseline,
          toMark(point.value, point.limits, point.violations & spc::kAllRules),
-         toMark(point.spread, point.spread_limits, point.violations & spc::kHighDeviation)});
+         toMark(point.spread, point.spread_limits, point.violations & spc::kHighDeviation),
+         point.sample.end.ns,
+         point.sample.is_imported ? QStringList() : toStringList(point.sample.lots)});
   }
 }
 
@@ -96,6 +101,34 @@ void addSavedChart(const charts::ChartStatus& status, spc::RunSeries series, Con
                                              .arg(status.failed_holds)
                                        : QObject::tr("Action: alarm"));
   if (!status.problem.empty()) view.notes.append(textFrom(status.problem));
+  view.name = textFrom(saved.name);
+  for (const charts::Excursion& each : status.excursions) {
+    view.excursions.append({textFrom(each.run), textFrom(each.last_good_run),
+                            toStringList(each.lots), each.is_complete});
+  }
+}
+
+/// Attaches each of the sensor's annotations to the runs that end within its time range.
+task::Task<void> addAnnotations(sensors::Client history, ControlChart* view) {
+  if (view->runs.isEmpty()) co_return;
+  sensors::EventsQuery query{{view->runs.first().endNs}, {view->runs.last().endNs}};
+  query.filter.kinds = {sensors::EventKind::kAnnotation};
+  query.filter.sensor = view->sensor.toStdString();
+  const auto answer = co_await history.ask(query);
+  if (!answer) {
+    view->notes.append(
+        QObject::tr("cannot read the annotations: %1").arg(textFrom(answer.error().text)));
+    co_return;
+  }
+  if (answer->events.size() == query.limit) {
+    view->notes.append(QObject::tr("only the first %1 annotations are shown").arg(query.limit));
+  }
+  for (const sensors::Event& event : answer->events) {
+    const QString note =
+        textFrom(event.who.empty() ? event.text : event.text + " (" + event.who + ")");
+    auto run = std::ranges::lower_bound(view->runs, event.from.ns, {}, &ChartRun::endNs);
+    for (; run != view->runs.end() && run->endNs <= event.to.ns; ++run) run->notes.append(note);
+  }
 }
 
 void addNewChart(const ControlChartQuery& query, spc::RunSeries series, ControlChart& view) {
@@ -142,10 +175,14 @@ task::Task<ControlChart> readControlChart(sensors::Client history, client::Proce
   if (!series) {
     view.notes.append(textFrom(series.error().text));
   } else if (chosen) {
+    // The list of charts omits their excursions.
+    const auto detailed = co_await charts::find(*plant, chosen->chart.name);
+    if (detailed) chosen->excursions = detailed->excursions;
     addSavedChart(*chosen, std::move(*series), view);
   } else {
     addNewChart(query, std::move(*series), view);
   }
+  co_await addAnnotations(history, &view);
   if (!plant && view.runs.isEmpty()) view.notes.append(QObject::tr("recordings contain no runs"));
   co_return view;
 }

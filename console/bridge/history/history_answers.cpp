@@ -5,6 +5,7 @@
 
 #include "console/bridge/convert/plant_reading.h"
 #include "console/bridge/history/audit_query.h"
+#include "console/bridge/history/batch_answers.h"
 #include "console/bridge/history/chart_query.h"
 #include "console/bridge/history/lot_query.h"
 #include "console/bridge/history/object_lists.h"
@@ -126,6 +127,21 @@ task::Task<Result<ControlChart>> about(Past past, ControlChartQuery query) {
 task::Task<Result<LotDetails>> about(Past past, LotDetailsQuery question) {
   if (past.plant != nullptr) co_return co_await readLotDetails(*past.plant, std::move(question));
   co_return LotDetails{};
+}
+
+task::Task<Result<LotSet>> about(Past past, LotSetQuery query) {
+  if (past.plant != nullptr) co_return co_await readLotSet(*past.plant, std::move(query));
+  co_return LotSet{};
+}
+
+task::Task<Result<Previews>> about(Past past, PreviewQuery query) {
+  if (past.plant != nullptr) co_return co_await readPreviews(*past.plant, std::move(query));
+  co_return make_error(Errc::kRefused, "this is a recording; connect to a running plant");
+}
+
+task::Task<Result<RecallResult>> about(Past past, RecallQuery query) {
+  if (past.plant != nullptr) co_return co_await runRecall(*past.plant, query, past.person);
+  co_return make_error(Errc::kRefused, "this is a recording; connect to a running plant");
 }
 
 task::Task<Result<ObjectList>> about(Past past, ObjectListQuery query) {

@@ -5,6 +5,7 @@
 #include "console/models/history/history_question.h"
 #include "platform/config/plant_file.h"
 #include "sensors/api.h"
+#include "services/gate/api.h"
 
 namespace cohort::console {
 
@@ -16,6 +17,7 @@ struct Past {
   client::Process* plant = nullptr;
   PlantRecord* record = nullptr;            ///< Cache of the plant's record; null during playback.
   const config::PlantFile* file = nullptr;  ///< Null during playback.
+  services::operators::Person person = {};  ///< The user; set only for a recall.
 };
 
 /// Handles a history request. If the request fails, the reply contains the error message.

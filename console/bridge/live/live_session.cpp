@@ -227,7 +227,8 @@ void LiveSession::ask(const HistoryQuestion& question, std::function<void(Histor
 
 task::Task<void> LiveSession::answer(HistoryQuestion question,
                                      std::function<void(HistoryAnswer)> then) {
-  const Past past{store_, &host_.process(), &record_, &host_.plant()};
+  Past past{store_, &host_.process(), &record_, &host_.plant()};
+  if (std::holds_alternative<RecallQuery>(question.body)) past.person = people_.person();
   then(co_await answerHistory(past, std::move(question)));
 }
 

@@ -46,6 +46,11 @@ struct ChartRun {
   bool isBaseline = false;
   ChartMark location;
   ChartMark spread;
+  qint64 endNs = 0;
+  QStringList plantLots = {};  ///< Empty for an imported run, whose lots may not be this plant's.
+  QStringList notes = {};      ///< Annotations at the end of the run, such as dispositions.
+
+  bool isViolation() const { return location.isViolation || spread.isViolation; }
 };
 
 struct ControlChart {
@@ -53,7 +58,19 @@ struct ControlChart {
     QString name;
     QString state;
   };
+  /// The lots that passed the step between a good run and a violation, measured or not.
+  struct Excursion {
+    QString run;  ///< The latest violating run.
+    QString lastGoodRun;
+    QStringList lots;
+    bool isComplete = false;
+  };
   QList<Saved> saved;
+  QString name;  ///< Empty unless the chart is saved.
+  QString sensor;
+  QString station;
+  QString recipe;
+  QList<Excursion> excursions;
   QString title;
   QString locationLabel;
   QString spreadLabel;

@@ -14,6 +14,7 @@
 #include "console/models/history/past_plant.h"
 #include "console/models/history/run_queries.h"
 #include "console/models/operations/audit_trail.h"
+#include "console/models/operations/batch_queries.h"
 #include "console/models/operations/object_list.h"
 #include "console/models/shift/shift_query.h"
 #include "console/models/state/lot_details.h"
@@ -154,7 +155,7 @@ struct HistoryQuestion {
                PastNewsQuestion, PastAlarmsQuery, LotDetailsQuery, WhatIfQuery, StationStatesQuery,
                PastPlantQuery, ToolDetailsQuery, ToolMessagesQuery, AuditQuery, ShiftQuery,
                RunComparisonQuery, RunExportQuery, LotRunsQuery, ControlChartQuery, ObjectListQuery,
-               OperateQuery, ScanQuery>
+               OperateQuery, ScanQuery, PreviewQuery, LotSetQuery, RecallQuery>
       body;
 };
 /// The body answers the question's alternative of the same place.
@@ -163,7 +164,8 @@ struct HistoryAnswer {
   QString fault;  ///< why there is no answer, in words; empty: there is one
   std::variant<Trend, Statistics, Readings, ReadingsPage, Events, PastNews, PastAlarms, LotDetails,
                WhatIf, StationStates, PastPlant, ToolDetails, ToolMessages, AuditPart, ShiftReport,
-               RunComparison, RunExport, LotRuns, ControlChart, ObjectList, OperateData, ScanResult>
+               RunComparison, RunExport, LotRuns, ControlChart, ObjectList, OperateData, ScanResult,
+               Previews, LotSet, RecallResult>
       body;
 };
 

@@ -74,7 +74,18 @@ Cell slackCell(const PlantState& state, const Lot& lot) {
   return cell;
 }
 
-enum class WipColumn { kLot, kCarrier, kPriority, kStep, kPlace, kReady, kDue, kSlack };
+/// Builds the cell with the time left until the lot's queue-time limit.
+Cell queueTimeCell(const PlantState& state, const Lot& lot, Zone zone) {
+  if (lot.deadlineMs == 0) return cellOf(noValueText(), std::numeric_limits<qint64>::max());
+  const qint64 leftMs = lot.deadlineMs - plantNowMs(state);
+  Cell cell = cellOf(leftMs < 0 ? tr("%1 over").arg(delayText(-leftMs)) : delayText(leftMs),
+                     lot.deadlineMs);
+  cell.tip = tr("Queue-time limit: %1").arg(fullPlanTimeText(state, lot.deadlineMs, zone));
+  if (leftMs <= kQueueTimeSoonMs) cell.mark = CellMark::kLate;
+  return cell;
+}
+
+enum class WipColumn { kLot, kCarrier, kPriority, kStep, kPlace, kQueueTime, kReady, kDue, kSlack };
 
 Cell wipCell(const PlantState& state, const LotStatusFormatter& places, const Lot& lot, int column,
              Zone zone) {
@@ -89,6 +100,8 @@ Cell wipCell(const PlantState& state, const LotStatusFormatter& places, const Lo
       return cellOf(stepText(state, lot), lot.step);
     case WipColumn::kPlace:
       return cellOf(places.textOf(lot));
+    case WipColumn::kQueueTime:
+      return queueTimeCell(state, lot, zone);
     case WipColumn::kReady:
       return etaCell(state, lot, zone);
     case WipColumn::kDue:
@@ -162,6 +175,7 @@ QList<Column> lotColumns() {
           {tr("Priority"), QStringLiteral("priority"), false, 9},
           {tr("Step"), QStringLiteral("step"), false, 22},
           {tr("Location and status"), QStringLiteral("where"), false, 50},
+          {tr("Q-time left"), QStringLiteral("qtime"), true, 10},
           {tr("ETA"), QStringLiteral("ready"), true, 12},
           {tr("Due"), QStringLiteral("due"), true, 12},
           {tr("Slack"), QStringLiteral("slack"), true, 16}};
@@ -206,8 +220,11 @@ void LotTableModel::refreshCurrentLots(const PlantStatePtr& state, Zone zone) {
   stateChanged();
 }
 
-void WipTable::setState(const PlantStatePtr& state, Zone zone) {
-  show(state, zone, wipBySlack(*state), false);
+void WipTable::setState(const PlantStatePtr& state, Zone zone,
+                        const std::function<bool(const Lot&)>& includes) {
+  QList<const Lot*> lots = wipBySlack(*state);
+  if (includes) lots.removeIf([&includes](const Lot* lot) { return !includes(*lot); });
+  show(state, zone, lots, false);
 }
 
 Cell WipTable::cellOf(const Lot& lot, int column) const {

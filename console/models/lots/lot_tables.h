@@ -58,7 +58,9 @@ class LotTableModel : public SortedIndexModel {
 class WipTable : public LotTableModel {
  public:
   WipTable() : LotTableModel(lotColumns()) {}
-  void setState(const PlantStatePtr& state, Zone zone);
+  /// Lists only the lots that `includes` accepts, if it is set.
+  void setState(const PlantStatePtr& state, Zone zone,
+                const std::function<bool(const Lot&)>& includes = {});
 
  private:
   Cell cellOf(const Lot& lot, int column) const override;

@@ -112,7 +112,7 @@ void addDone(const PlantState& state, const Lot& lot, const QList<LotStepDone>& 
     if (!one.user.isEmpty()) remarks += tr("by %1").arg(one.user);
     if (one.shortBatch) remarks += tr("partial batch");
     const int run = isSkipped || one.isVoid ? 0 : ++runs[{one.step, one.recipe}];
-    if (run > 1) remarks += tr("pass %1").arg(run);
+    if (run > 1) remarks += one.pass > 0 ? tr("repeated in pass %1").arg(one.pass) : tr("repeated");
     course.append({isSkipped || one.isVoid ? StepKind::kSkipped : StepKind::kDone, one.step,
                    doneTitle(one, planned), one.station, one.beginMs, one.endMs,
                    lot.dueMs != 0 && one.endMs > lot.dueMs, remarks.join(QStringLiteral(", "))});
@@ -206,46 +206,10 @@ QString stepTimesText(const PlantState& state, const StepProgress& step, Zone zo
   return tr("%1 to %2").arg((begun ? QString() : about) + from, about + to);
 }
 
-namespace {
-
-/// Splits a wafer name: "A-061.03" yields "A-061" and 3.
-std::pair<QString, int> waferName(const QString& name) {
-  const qsizetype dot = name.lastIndexOf(QLatin1Char('.'));
-  return {name.left(dot), name.mid(dot + 1).toInt()};
-}
-
-}  // namespace
-
-QString wafersText(const Lot& lot, const LotDetails& details) {
+QString wafersText(const Lot& lot) {
   if (lot.wafers == 0) return {};
-  QString text = tr("%1 wafers").arg(lot.wafers);
-  if (!lot.carrier.isEmpty()) text = tr("%1 in carrier %2").arg(text, lot.carrier);
-  QStringList runs;
-  for (qsizetype first = 0; first < details.wafers.size();) {
-    const auto [origin, number] = waferName(details.wafers.at(first).second);
-    const int slot = details.wafers.at(first).first;
-    qsizetype last = first;
-    while (last + 1 < details.wafers.size()) {
-      const auto [next, count] = waferName(details.wafers.at(last + 1).second);
-      const int off = int(last + 1 - first);
-      if (next != origin || count != number + off ||
-          details.wafers.at(last + 1).first != slot + off) {
-        break;
-      }
-      ++last;
-    }
-    const int length = int(last - first);
-    const QString place =
-        length == 0 ? tr("slot %1").arg(slot) : tr("slots %1 to %2").arg(slot).arg(slot + length);
-    const bool own = origin == lot.name && number == slot;
-    runs += own ? place
-            : length == 0
-                ? tr("%1 %2").arg(place, details.wafers.at(first).second)
-                : tr("%1 %2 to %3")
-                      .arg(place, details.wafers.at(first).second, details.wafers.at(last).second);
-    first = last + 1;
-  }
-  return runs.isEmpty() ? text : tr("%1: %2").arg(text, runs.join(QStringLiteral(", ")));
+  const QString text = lot.wafers == 1 ? tr("1 wafer") : tr("%1 wafers").arg(lot.wafers);
+  return lot.carrier.isEmpty() ? text : tr("%1 in carrier %2").arg(text, lot.carrier);
 }
 
 QString noteText(const LotNote& note) {
@@ -261,9 +225,6 @@ QString noteText(const LotNote& note) {
   if (note.kind == u"scrap") title = tr("Scrap");
   if (note.kind == u"unfinished-job") title = tr("Unfinished job");
   if (note.kind == u"void") title = tr("Undo");
-  if (note.kind == u"split") title = tr("Split");
-  if (note.kind == u"merge") title = tr("Merge");
-  if (note.kind == u"scrap") title = tr("Scrap");
   if (!note.mergedFrom.isEmpty()) title = tr("%1 (wafers from %2)").arg(title, note.mergedFrom);
   const QString text = tr("%1: %2").arg(title, note.text);
   if (note.reason.isEmpty() || note.reason == note.text) return text;

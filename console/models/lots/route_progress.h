@@ -30,10 +30,9 @@ QString stepTitle(const StepProgress& step);
 /// Formats the step's times, such as "08:10 to 08:31". Estimates are prefixed with "~".
 QString stepTimesText(const PlantState& state, const StepProgress& step, Zone zone);
 
-/// Describes the wafers, such as "25 wafers in carrier FOUP-12: slots 1 to 25". Wafers that came
-/// from other lots are listed by name. Returns an empty string if the wafer count is unknown, as in
-/// older recordings.
-QString wafersText(const Lot& lot, const LotDetails& details);
+/// Describes the wafers, such as "25 wafers in carrier FOUP-12". Returns an empty string if the
+/// wafer count is unknown, as in older recordings.
+QString wafersText(const Lot& lot);
 /// Describes a note, such as "Hold 2 released: recipe check; reason: recipe is correct".
 QString noteText(const LotNote& note);
 /// Returns one line per hold, such as "Future hold at S5: recipe check".

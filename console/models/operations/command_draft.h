@@ -24,6 +24,8 @@ struct CommandDraft {
   /// Minutes (kTakeHostOut), the other host (kMoveService), or members wanted (kSpreadService).
   int count = 1;
   quint64 viewSeen = 0;  ///< The group's view as the user saw it.
+
+  bool operator==(const CommandDraft&) const = default;
 };
 
 /// Returns a draft of `command`. The argument that names the target becomes CommandDraft::target.

@@ -170,6 +170,7 @@ QList<Choice> valuesFor(const catalog::Command& form, const catalog::Field& fiel
 QString omissionText(const PlantState& state, const CommandDraft& draft) {
   if (draft.action == CommandAction::kExpediteLot) return tr("unchanged");
   if (draft.action == CommandAction::kResumeLot) return tr("the lot's only hold");
+  if (draft.action == CommandAction::kEditRoute) return tr("no hold");
   if (draft.action != CommandAction::kHoldLot) return tr("default");
   const Lot* const lot = findLot(state, draft.target);
   return lot != nullptr && lot->stage == LotStage::kProcessing ? tr("after current job")

@@ -11,14 +11,27 @@ namespace cohort::console {
 
 struct LotDetailsQuery {
   QString lot;
+  qint64 job = 0;  ///< If set, the history has only this job's record, with all its values.
   bool operator==(const LotDetailsQuery&) const = default;
 };
 
 struct LotHold {
   int number = 0;
   QString reason;
-  int step = 0;  ///< Step of a future hold; zero if the hold is active.
+  int step = 0;       ///< Step of a future hold; zero if the hold is active.
+  QString kind = {};  ///< One of catalog::kHoldKindNames; empty if a released version replies.
+  QString station = {};
   bool operator==(const LotHold&) const = default;
+};
+
+/// One measured value, or the outcome of a job for one wafer.
+struct WaferValue {
+  QString wafer;  ///< Empty if the wafer was not identified.
+  int slot = 0;   ///< Slot at the time; zero if unknown.
+  int site = 0;   ///< Zero if the value is not for one site.
+  double value = 0;
+  QString verdict = {};  ///< If set, this text stands for the value.
+  bool operator==(const WaferValue&) const = default;
 };
 
 /// A summary of one measured quantity, with the limits that applied to it.
@@ -30,6 +43,7 @@ struct MeasuredQuantity {
   std::optional<double> high;
   int count = 0;
   int outOfLimits = 0;
+  QList<WaferValue> values = {};
   bool operator==(const MeasuredQuantity&) const = default;
 };
 
@@ -44,6 +58,7 @@ struct LotNote {
   QString text;
   QString reason;
   QString mergedFrom = {};  ///< Former lots, if the note concerns only wafers that were merged in.
+  qsizetype stepsBefore = 0;  ///< Number of step records before the note.
   bool operator==(const LotNote&) const = default;
 };
 
@@ -64,7 +79,31 @@ struct LotStepDone {
   QList<MeasuredQuantity> quantities = {};
   QString startedBy = {};  ///< The user who tracked the lot in, if any.
   bool isVoid = false;     ///< True if the track-out was undone.
+  qint64 job = 0;          ///< Zero if the step was skipped.
+  qint64 beginUtcMs = 0;   ///< Zero if unknown, like `endUtcMs`.
+  qint64 endUtcMs = 0;
+  QList<WaferValue> waferMeans = {};  ///< Set only in records that have no quantities.
+  QList<WaferValue> abnormalOutcomes = {};
+  bool isAbridged = false;  ///< True if values were omitted; see LotDetailsQuery::job.
   bool operator==(const LotStepDone&) const = default;
+};
+
+/// Wafers that came into the lot through the same merges, with their history in all their lots.
+struct MergedWafers {
+  QStringList wafers;
+  QStringList lots;  ///< Former lots, oldest first.
+  QList<LotStepDone> done = {};
+  QList<LotNote> notes = {};
+  int omittedNotes = 0;
+  bool isIncomplete = false;  ///< True if the earliest steps are no longer available.
+  bool operator==(const MergedWafers&) const = default;
+};
+
+struct ScrappedWafer {
+  QString wafer;
+  int slot = 0;
+  QString reason;
+  bool operator==(const ScrappedWafer&) const = default;
 };
 
 struct LotDetails {
@@ -78,6 +117,10 @@ struct LotDetails {
   QList<LotNote> notes = {};            ///< Notes of merged wafers, then the lot's own.
   int omittedNotes = 0;                 ///< Number of older notes.
   QStringList userTexts = {};           ///< Users' texts in `why` that may look like plant time.
+  QList<MergedWafers> groups = {};
+  QList<ScrappedWafer> scraps = {};
+  bool isIncomplete = false;  ///< As in MergedWafers.
+  QString seen = {};          ///< The lot's state and step, for CommandDraft::seen.
   bool operator==(const LotDetails&) const = default;
 };
 

@@ -281,10 +281,12 @@ enum class CommandAction : int {
   kSaveChart = 43,
   kAnnotate = 47,
   kApprove = 48,
+  kCommentLot = 49,
   kTrackIn = 53,
   kTrackOut = 54,
   kAbortStep = 55,
   kUndoTrackOut = 56,
+  kEditRoute = 58,
   kDisplayText = 59,
 };
 enum class CommandPhase { kSent, kAccepted, kReported, kRejected, kOutcomeUnknown };

@@ -8,9 +8,12 @@
 
 #include "console/models/common/time_cell.h"
 #include "console/pages/charts/control_chart_view.h"
+#include "console/pages/charts/run_pane.h"
 #include "console/pages/common/data_table.h"
 #include "console/pages/common/label.h"
+#include "console/pages/common/picker.h"
 #include "console/pages/common/wrap_layout.h"
+#include "console/pages/history/run_window.h"
 #include "console/pages/style/theme.h"
 
 namespace cohort::console {
@@ -18,26 +21,18 @@ namespace {
 
 constexpr quint64 kFirstChartQueryId = 14'000'000'000;
 constexpr qint64 kChartRefreshMs = 5'000;
+constexpr int kRunPaneWidth = 450;
 constexpr QLatin1String kChartKey("chart");
 
-QComboBox* makeChoiceBox(int characters) {
-  auto* box = new QComboBox;
-  box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-  box->setMinimumContentsLength(characters);
-  return box;
-}
-
 /// Offers the empty value, labelled `none`, and then `values`. Leaves an open list unchanged.
-void setChoices(QComboBox* box, const QString& none, QStringList values, const QString& current) {
-  if (box->view()->isVisible()) return;
+void setChoices(Picker* box, const QString& none, QStringList values, const QString& current) {
+  if (box->isOpen()) return;
   values.prepend(QString());
   if (!values.contains(current)) values.append(current);
-  if (box->property("values").toStringList() != values) {
-    box->setProperty("values", values);
-    box->clear();
-    for (const QString& value : std::as_const(values))
-      box->addItem(value.isEmpty() ? none : value, value);
-  }
+  QList<Choice> choices;
+  for (const QString& value : std::as_const(values))
+    choices += Choice{value, value.isEmpty() ? none : value};
+  box->setChoices(choices);
   box->setCurrentIndex(int(values.indexOf(current)));
 }
 
@@ -49,7 +44,8 @@ QList<TableRow> chartRows(const QList<ChartRun>& runs, Zone zone) {
     rows.append({run.name,
                  {numberCell(number), cellOf(run.name),
                   momentCell(dateTimeText(run.endMs, zone), run.endMs), cellOf(run.lots),
-                  cellOf(run.valueText, run.location.value.value_or(0)), cellOf(run.result)}});
+                  cellOf(run.valueText, run.location.value.value_or(0)), cellOf(run.result),
+                  cellOf(run.notes.join(QStringLiteral("; ")))}});
   }
   return rows;
 }
@@ -65,35 +61,47 @@ ChartsPage::ChartsPage(QWidget* parent)
              {tr("Track-out"), QStringLiteral("time"), false, 20},
              {tr("Lots"), QStringLiteral("lots"), false, 14},
              {tr("Value"), QStringLiteral("value"), true, 10},
-             {tr("Result"), QStringLiteral("result"), false, 30}}) {
+             {tr("Result"), QStringLiteral("result"), false, 24},
+             {tr("Decisions and comments"), QStringLiteral("notes"), false, 30}}) {
   makeHeader();
+  makeReview();
+  auto* const columns = new QHBoxLayout;
+  auto* const left = new QVBoxLayout;
+  columns->addLayout(left, 7);
+  columns->addWidget(pane_, 3);
+  pane_->setMinimumWidth(kRunPaneWidth);
+  pane_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+  content()->addLayout(columns, 1);
   fields_ = new QWidget(this);
   fields_->setLayout(new WrapLayout);
-  content()->addWidget(fields_);
+  left->addWidget(fields_);
   makeDataFields();
   makeLimitFields();
   for (Label** label : {&summary_, &notes_}) {
     *label = new Label(this);
     (*label)->setWordWrap(true);
-    content()->addWidget(*label);
+    left->addWidget(*label);
   }
   notes_->setFont(strongFont());
   view_ = new ControlChartView(this);
-  content()->addWidget(view_, 5);
+  left->addWidget(view_, 5);
   table_ = new DataTable(&rows_, tr("Charted runs"), this);
-  table_->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
-  content()->addWidget(table_, 2);
+  table_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+  left->addWidget(table_, 2);
   connect(view_, &ControlChartView::runClicked, table_, &DataTable::selectId);
   connect(table_, &DataTable::currentIdChanged, view_, &ControlChartView::setSelectedRun);
+  connect(table_, &DataTable::currentIdChanged, this, &ChartsPage::selectRun);
+  connect(table_, &DataTable::openRequested, this, &ChartsPage::showTraces);
   showChart();
 }
 
 void ChartsPage::makeHeader() {
-  saved_ = makeChoiceBox(28);
+  saved_ = new Picker(28);
   saved_->setAccessibleName(tr("Chart"));
   headerSlot()->addWidget(saved_);
   connect(saved_, &QComboBox::activated, this, [this] {
     query_.savedChart = saved_->currentData().toString();
+    selectsViolation_ = true;
     queryChanged();
   });
   auto* length = new QComboBox(this);
@@ -135,7 +143,7 @@ void ChartsPage::makeDataFields() {
   // `dependents` are the choices that may not exist for the new value.
   const auto add = [this](const QString& label, int characters, QString* value,
                           const QList<QString*>& dependents) {
-    QComboBox* box = makeChoiceBox(characters);
+    auto* box = new Picker(characters);
     addField(label, box);
     connect(box, &QComboBox::activated, this, [=, this] {
       *value = box->currentData().toString();
@@ -185,7 +193,9 @@ void ChartsPage::makeLimitFields() {
 void ChartsPage::open(const QString& id) {
   if (!id.isEmpty()) {
     query_.savedChart = id;
+    selectsViolation_ = true;
     queryChanged();
+    requests_.renew(kChartKey);
   }
   focusMain();
 }
@@ -202,22 +212,42 @@ void ChartsPage::queryChanged() {
 
 void ChartsPage::refresh() {
   query_.untilMs = snapshot().past ? snapshot().past->atMs : 0;
+  refreshReview();
   if (!state().linked) return;
   requests_.want(kChartKey, query_);
-  if (std::abs(snapshot().nowMs - askedMs_) < kChartRefreshMs) return;
+  // A confirmed command may have annotated a run.
+  const QList<CommandRecord>& commands = state().commands;
+  const bool isAnnotated = !commands.isEmpty() &&
+                           commands.last().action == CommandAction::kAnnotate &&
+                           commands.last().changedMs > askedMs_;
+  if (std::abs(snapshot().nowMs - askedMs_) < kChartRefreshMs && !isAnnotated) return;
   askedMs_ = snapshot().nowMs;
   requests_.renew(kChartKey);
 }
 
 void ChartsPage::take(const HistoryAnswer& answer) {
-  if (requests_.take(answer).first != kChartKey) return;
+  if (runWindow_ != nullptr) runWindow_->take(answer);
+  const auto [key, query] = requests_.take(answer);
+  if (const auto* const lots = std::get_if<LotSetQuery>(&query))
+    return takeReviewLots(*lots, answer);
+  if (key != kChartKey) return;
   const auto* chart = std::get_if<ControlChart>(&answer.body);
   chart_ = chart != nullptr ? *chart : ControlChart();
   if (!answer.fault.isEmpty()) chart_.notes.append(answer.fault);
   showChart();
+  if (!chart_.runs.isEmpty() && chart_.name == query_.savedChart &&
+      std::exchange(selectsViolation_, false)) {
+    selectLatestViolation();
+  }
   if (hasChosen_ || chart_.saved.isEmpty()) return;
   query_.savedChart = chart_.saved.first().name;
   queryChanged();
+}
+
+void ChartsPage::selectLatestViolation() {
+  const auto latest = std::find_if(chart_.runs.crbegin(), chart_.runs.crend(),
+                                   [](const ChartRun& run) { return run.isViolation(); });
+  if (latest != chart_.runs.crend()) table_->selectId(latest->name);
 }
 
 void ChartsPage::updateChoices() {
@@ -232,7 +262,10 @@ void ChartsPage::updateChoices() {
   }
   fields_->setVisible(query_.savedChart.isEmpty());
   if (fields_->isHidden()) return;
-  setChoices(sensor_, tr("Choose a sensor"), names(state().sensors), query_.sensor);
+  QList<SensorInfo> sensors = state().sensors;
+  sensors.removeIf(
+      [this](const SensorInfo& sensor) { return !snapshot().area.hasStation(sensor.station); });
+  setChoices(sensor_, tr("Choose a sensor"), names(sensors), query_.sensor);
   setChoices(recipe_, tr("Most recent"), chart_.recipes, query_.recipe);
   setChoices(step_, tr("Whole run"), chart_.steps, query_.step);
   setChoices(baselineStart_, tr("First run"), names(chart_.runs), query_.baselineStart);
@@ -254,6 +287,9 @@ void ChartsPage::showChart() {
   view_->setChart(chart_);
   view_->setVisible(!chart_.runs.isEmpty());
   rows_.assign(chartRows(chart_.runs, snapshot().zone));
+  rows_.resort();
+  pane_->setVisible(!chart_.runs.isEmpty());
+  selectRun();
   const bool hasSubject = !query_.savedChart.isEmpty() || !query_.sensor.isEmpty();
   table_->setEmptyText(hasSubject ? tr("No runs to show.")
                                   : tr("Choose a sensor to chart its runs."));

@@ -1,15 +1,18 @@
-/// The Charts screen: a saved control chart, or a new one for any sensor.
+/// The Charts screen: a saved control chart, or a new one for any sensor, with the selected
+/// run's lots and their disposition beside it.
 #pragma once
 
 #include "console/models/common/row_table.h"
+#include "console/models/disposition/disposition.h"
 #include "console/models/history/question_desk.h"
 #include "console/pages/common/page.h"
-
-class QComboBox;
 
 namespace cohort::console {
 
 class ControlChartView;
+class Picker;
+class RunPane;
+class RunWindow;
 
 class ChartsPage : public Page {
   Q_OBJECT
@@ -20,6 +23,7 @@ class ChartsPage : public Page {
   void open(const QString& id) override;
   QString selectedId() const override { return query_.savedChart; }
   void focusMain() override;
+  bool usesAreaFilter() const override { return true; }
   void take(const HistoryAnswer& answer);
 
  signals:
@@ -37,6 +41,16 @@ class ChartsPage : public Page {
   void queryChanged();
   void updateChoices();
   void showChart();
+  void selectLatestViolation();
+
+  // These functions are defined in charts_page_review.cpp.
+  void makeReview();
+  void selectRun();
+  void refreshReview();
+  void requestReviewLots(const RunReview& review);
+  void takeReviewLots(const LotSetQuery& query, const HistoryAnswer& answer);
+  void updateReviewButtons();
+  void showTraces();
 
   QuestionDesk requests_;
   ControlChartQuery query_;
@@ -45,17 +59,33 @@ class ChartsPage : public Page {
   qint64 askedMs_ = 0;
   RowTable rows_;
   QWidget* fields_ = nullptr;
-  QComboBox* saved_ = nullptr;
-  QComboBox* sensor_ = nullptr;
-  QComboBox* recipe_ = nullptr;
-  QComboBox* step_ = nullptr;
-  QComboBox* baselineStart_ = nullptr;
+  Picker* saved_ = nullptr;
+  Picker* sensor_ = nullptr;
+  Picker* recipe_ = nullptr;
+  Picker* step_ = nullptr;
+  Picker* baselineStart_ = nullptr;
   QPushButton* save_ = nullptr;
   QPushButton* more_ = nullptr;
   Label* summary_ = nullptr;
   Label* notes_ = nullptr;
   ControlChartView* view_ = nullptr;
   DataTable* table_ = nullptr;
+
+  bool selectsViolation_ = true;  ///< True until the chosen chart's first reply has arrived.
+  std::optional<RunReview> review_;
+  LotSetQuery reviewQuery_;
+  LotSet reviewLots_;
+  QString reviewError_;
+  QList<Lot> requestedLots_;  ///< The state of the review's lots when they were last requested.
+  qint64 lotsAskedMs_ = 0;
+  bool isReadingLots_ = false;
+  bool hasReviewLots_ = false;  ///< True if `reviewLots_` is a reply to `reviewQuery_`.
+  RunPane* pane_ = nullptr;
+  QPushButton* traces_ = nullptr;
+  QPushButton* comment_ = nullptr;
+  QList<QPushButton*> lotButtons_;
+  QList<QPushButton*> toolButtons_;
+  RunWindow* runWindow_ = nullptr;  ///< Created on first use.
 };
 
 }  // namespace cohort::console

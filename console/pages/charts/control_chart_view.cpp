@@ -115,6 +115,7 @@ class ChartPanel {
     painter_.setRenderHint(QPainter::Antialiasing);
     painter_.setBrush(theme().trend[0]);
     QList<QPointF> violations;
+    QList<QPointF> annotated;
     std::optional<QPointF> previous;
     for (qsizetype i = 0; i < runs_.size(); ++i) {
       if (runs_[i].name == selected) {
@@ -134,6 +135,7 @@ class ChartPanel {
       if (previous) painter_.drawLine(*previous, point);
       if (pitch() >= 4 || !previous) painter_.drawEllipse(point, 2, 2);
       if (mark.isViolation) violations.append(point);
+      if (mark_ == &ChartRun::location && !runs_[i].notes.isEmpty()) annotated.append(point);
       previous = point;
     }
     painter_.setPen(theme().medium.border);
@@ -141,6 +143,9 @@ class ChartPanel {
     const QPolygonF diamond({{0, -6}, {6, 0}, {0, 6}, {-6, 0}});
     for (const QPointF& point : std::as_const(violations))
       painter_.drawPolygon(diamond.translated(point));
+    painter_.setPen(QPen(theme().text, 1.5));
+    painter_.setBrush(Qt::NoBrush);
+    for (const QPointF& point : std::as_const(annotated)) painter_.drawEllipse(point, 9, 9);
     painter_.restore();
   }
 
@@ -183,8 +188,8 @@ void ControlChartView::paintEvent(QPaintEvent*) {
   upper.setHeight(std::floor(upper.height() * 0.6));
   lower.setTop(upper.bottom() + kRowHeight + 2);
   const bool hasBaseline = std::ranges::any_of(chart_.runs, &ChartRun::isBaseline);
-  const QString legend =
-      (hasBaseline ? tr("Shaded: baseline    ") : QString()) + tr("◆ violation    × skipped");
+  const QString legend = (hasBaseline ? tr("Shaded: baseline    ") : QString()) +
+                         tr("◆ violation    ○ note    × skipped");
   const int legendWidth = fontMetrics().horizontalAdvance(legend);
   painter.setPen(theme().muted);
   painter.drawText(upper.topRight() - QPointF(legendWidth, 6), legend);

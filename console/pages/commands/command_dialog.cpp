@@ -32,6 +32,9 @@ QString shortened(const QString& text, int most) {
 /// other fields, which have their usual values. Tab leads to them.
 bool beginsWithReason(const CommandDraft& draft) {
   using enum CommandAction;
+  if (draft.arguments.contains("slots") &&
+      (draft.action == kScrapWafers || draft.action == kSplitLot))
+    return true;
   return !draft.target.isEmpty() && (draft.action == kShelveAlarm || draft.action == kTakeHostOut ||
                                      draft.action == kHoldLot || draft.action == kSetStationDown);
 }

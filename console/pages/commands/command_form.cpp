@@ -20,13 +20,17 @@ quint64 nextDialogQueryRange() {
   return first += 1'000'000;
 }
 
-CommandForm::CommandForm(PlantStatePtr state, Zone zone, CommandDraft* draft, QFormLayout* layout,
-                         QWidget* parent)
+CommandForm::CommandForm(const PlantStatePtr& state, Zone zone, CommandDraft* draft,
+                         QFormLayout* layout, QWidget* parent)
+    : CommandForm(state, zone, formOf(*state, draft->action), draft, layout, parent) {}
+
+CommandForm::CommandForm(PlantStatePtr state, Zone zone, catalog::Command form, CommandDraft* draft,
+                         QFormLayout* layout, QWidget* parent)
     : QObject(parent),
       state_(std::move(state)),
       zone_(zone),
       draft_(draft),
-      form_(formOf(*state_, draft->action)) {
+      form_(std::move(form)) {
   const QScopedValueRollback updating(isUpdating_, true);
   const bool hasTarget = !draft->target.isEmpty();
   addInitialValues(*state_, *draft);

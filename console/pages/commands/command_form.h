@@ -18,8 +18,11 @@ class CommandForm : public QObject {
  public:
   /// Adds a row to `layout` for each field except the reason and a target that `draft` names. User
   /// input is written to `draft`, which must outlive the form.
-  CommandForm(PlantStatePtr state, Zone zone, CommandDraft* draft, QFormLayout* layout,
+  CommandForm(const PlantStatePtr& state, Zone zone, CommandDraft* draft, QFormLayout* layout,
               QWidget* parent);
+  /// Uses the fields of `form` instead of those of the draft's command.
+  CommandForm(PlantStatePtr state, Zone zone, catalog::Command form, CommandDraft* draft,
+              QFormLayout* layout, QWidget* parent);
 
   /// Requests the choices that the state does not contain. Requires: `source` outlives the form.
   void startQueries(PlantSource* source);

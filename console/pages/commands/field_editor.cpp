@@ -2,18 +2,19 @@
 
 #include <QCheckBox>
 #include <QCompleter>
-#include <QGridLayout>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QRadioButton>
 #include <QSpinBox>
-#include <QToolButton>
+#include <QVBoxLayout>
 #include <algorithm>
 #include <limits>
 
 #include "console/models/common/translate.h"
+#include "console/models/operations/lot_batches.h"
 #include "console/pages/common/label.h"
 #include "console/pages/common/picker.h"
+#include "console/pages/common/slot_map.h"
 
 namespace cohort::console {
 
@@ -23,7 +24,7 @@ using Changed = std::function<void()>;
 
 constexpr int kMaxInputLength = 200;
 constexpr int kPickerCharacters = 24;
-constexpr int kSlotColumns = 13;
+constexpr int kMinSlotMapWidth = 460;
 constexpr int kListLines = 2;
 
 class TextEditor : public FieldEditor {
@@ -62,58 +63,40 @@ class ListEditor : public FieldEditor {
   QPlainTextEdit* edit_;
 };
 
-/// A text box for slot numbers, with a button for each slot.
+/// A text box for slot numbers, with a slot map that shows the same slots.
 class SlotEditor : public TextEditor {
  public:
   SlotEditor(const catalog::Field& field, QWidget* parent, const Changed& changed)
-      : TextEditor(field, parent, changed), panel_(new QWidget(parent)) {
-    auto* const grid = new QGridLayout(panel_);
-    grid->setContentsMargins(0, 0, 0, 0);
-    grid->setSpacing(2);
+      : TextEditor(field, parent, changed), panel_(new QWidget(parent)), map_(new SlotMap(panel_)) {
+    auto* const box = new QVBoxLayout(panel_);
+    box->setContentsMargins(0, 0, 0, 0);
     auto* const edit = static_cast<QLineEdit*>(TextEditor::input());
-    grid->addWidget(edit, 0, 0, 1, kSlotColumns);
+    box->addWidget(edit);
+    box->addWidget(map_);
+    map_->setMinimumWidth(kMinSlotMapWidth);
     panel_->setFocusProxy(edit);
-    for (int index = 0; index < field.max; ++index) {
-      auto* const button = new QToolButton(panel_);
-      button->setText(QString::number(index + 1));
-      button->setAccessibleName(tr("Slot %1").arg(index + 1));
-      button->setCheckable(true);
-      button->setFocusPolicy(Qt::NoFocus);
-      button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-      grid->addWidget(button, 1 + index / kSlotColumns, index % kSlotColumns);
-      QObject::connect(button, &QToolButton::clicked, panel_, [this] { copyButtonsToText(); });
-      buttons_.append(button);
-    }
-    QObject::connect(edit, &QLineEdit::textChanged, panel_, [this] { copyTextToButtons(); });
+    QObject::connect(map_, &SlotMap::picked, panel_,
+                     [this] { setText(toQString(slotsArgument(map_->pickedSlots()))); });
+    QObject::connect(edit, &QLineEdit::textChanged, panel_, [this] { copyTextToMap(); });
   }
   QWidget* widget() const override { return panel_; }
 
   void setChoices(const QList<Choice>& choices) override {
-    for (QToolButton* const button : std::as_const(buttons_)) {
-      const auto wafer = std::ranges::find(choices, button->text(), &Choice::value);
-      button->setEnabled(choices.isEmpty() || wafer != choices.end());
-      setTip(button, wafer != choices.end() ? wafer->text : QString());
-    }
+    QList<std::pair<int, QString>> wafers;
+    for (const Choice& choice : choices) wafers.append({choice.value.toInt(), choice.text});
+    map_->setWafers(wafers);
+    copyTextToMap();
   }
 
  private:
-  void copyButtonsToText() {
-    QStringList numbers;
-    for (const QToolButton* const button : std::as_const(buttons_)) {
-      if (button->isChecked()) numbers += button->text();
-    }
-    setText(numbers.join(QLatin1Char(',')));
-  }
-
-  void copyTextToButtons() {
-    const QStringList numbers = text().replace(u' ', u',').split(QLatin1Char(','));
-    for (QToolButton* const button : std::as_const(buttons_)) {
-      button->setChecked(numbers.contains(button->text()));
-    }
+  void copyTextToMap() {
+    QList<int> numbers;
+    for (const QString& word : text().replace(u' ', u',').split(u',')) numbers += word.toInt();
+    map_->setPickedSlots(numbers);
   }
 
   QWidget* panel_;
-  QList<QToolButton*> buttons_;
+  SlotMap* map_;
 };
 
 /// A spin box in which the value below the field's minimum stands for "not given".

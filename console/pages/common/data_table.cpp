@@ -67,6 +67,8 @@ DataTable::DataTable(SortedIndexModel* model, const QString& spoken, QWidget* pa
     if (needed_.isEmpty() && model_->rowCount() > 0) fitColumns();
     announce();
   });
+  connect(selectionModel(), &QItemSelectionModel::selectionChanged, this,
+          &DataTable::selectedIdsChanged, Qt::QueuedConnection);
   connect(this, &QAbstractItemView::activated, this,
           [this](const QModelIndex& index) { emit openRequested(model_->idAt(index.row())); });
 }
@@ -180,6 +182,23 @@ bool DataTable::selectId(const QString& id) {
   setCurrentIndex(model_->index(row, 0));
   selectRow(row);
   return true;
+}
+
+QStringList DataTable::selectedIds() const {
+  QModelIndexList selected = selectionModel()->selectedRows();
+  std::sort(selected.begin(), selected.end());
+  QStringList ids;
+  for (const QModelIndex& index : std::as_const(selected)) ids += model_->idAt(index.row());
+  return ids;
+}
+
+void DataTable::selectIds(const QStringList& ids) {
+  selectionModel()->clear();
+  for (const QString& id : ids) {
+    const QModelIndex index = model_->index(model_->rowOf(id), 0);
+    selectionModel()->select(index, QItemSelectionModel::Select | QItemSelectionModel::Rows);
+    if (index.isValid()) scrollTo(index);
+  }
 }
 
 void DataTable::selectFirstOnce() {

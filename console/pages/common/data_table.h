@@ -36,6 +36,10 @@ class DataTable : public QTableView {
   qint64 currentMoment() const;
   /// Returns false if there is no such row.
   bool selectId(const QString& id);
+  /// Returns the ids of all selected rows, in the displayed order.
+  QStringList selectedIds() const;
+  /// Replaces the selection with those of the rows that exist.
+  void selectIds(const QStringList& ids);
   /// Selects the first row when the first rows come, and never again.
   void selectFirstOnce();
   /// Column layouts as of column_layout.h; empty: no person has chosen one, and it fits itself.
@@ -49,6 +53,8 @@ class DataTable : public QTableView {
  signals:
   /// Empty: the selected row has gone. Never comes in the middle of a change of the model.
   void currentIdChanged(const QString& id);
+  /// Emitted from the event loop, after the selection has changed.
+  void selectedIdsChanged();
   void openRequested(const QString& id);
 
  protected:

@@ -221,7 +221,7 @@ QPushButton* Page::addMoreButton(QLayout* row, std::function<QList<MenuCommand>(
       if (refusal.isEmpty()) refusal = command.refusal;
       const catalog::Command& description = commandOf(draft.action);
       QAction* const item = menu->addAction(tr("%1…").arg(commandLabel(description)), this,
-                                            [this, draft] { emit commandWanted(draft); });
+                                            [this, draft] { requestCommand(draft); });
       item->setEnabled(refusal.isEmpty());
       setTip(item, refusal.isEmpty() ? toQString(description.summary) : refusal);
     }

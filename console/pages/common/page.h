@@ -9,6 +9,7 @@
 
 #include "console/models/common/time_text.h"
 #include "console/models/incidents/incident.h"
+#include "console/models/operations/command_batch.h"
 #include "console/models/operations/command_text.h"
 #include "console/models/shell/area_filter.h"
 #include "console/models/state/shell_state.h"
@@ -86,6 +87,9 @@ class Page : public QWidget {
 
  signals:
   void commandWanted(const CommandDraft& draft);
+  void batchWanted(const CommandBatch& batch);
+  /// Opens the recall dialog. See RecallQuery::filter for the initial values.
+  void recallWanted(const catalog::Arguments& filter);
   /// One that needs no second look.
   void commandGiven(const CommandDraft& draft);
   void goTo(const QString& page, const QString& id);
@@ -94,6 +98,8 @@ class Page : public QWidget {
 
  protected:
   virtual void refresh() = 0;
+  /// Opens the dialog for a command of the "More" menu. The default emits commandWanted().
+  virtual void requestCommand(const CommandDraft& draft) { emit commandWanted(draft); }
   /// The table that the filter works on; its counts are shown in the header.
   void setFilteredTable(DataTable* table);
   virtual void filterChanged(const QString& text);

@@ -1,8 +1,9 @@
 #include "console/pages/lots/lot_pane.h"
 
 #include <QPushButton>
+#include <QSet>
+#include <QTabBar>
 #include <QVBoxLayout>
-#include <algorithm>
 
 #include "console/models/common/time_cell.h"
 #include "console/models/common/translate.h"
@@ -14,21 +15,17 @@
 #include "console/models/state/plan_time.h"
 #include "console/pages/common/data_table.h"
 #include "console/pages/common/label.h"
+#include "console/pages/common/slot_map.h"
 #include "console/pages/lots/route_line.h"
+#include "console/pages/lots/wafer_history_view.h"
 #include "console/pages/style/theme.h"
 
 namespace cohort::console {
 
 namespace {
 
-constexpr int kVisibleNewsRows = 10;
-constexpr int kMaxVisibleNoteRows = 8;
-
-QList<Column> noteColumns() {
-  return {{tr("Time"), QStringLiteral("time"), true, 12},
-          {tr("User"), QStringLiteral("user"), false, 8},
-          {tr("Note"), QStringLiteral("note"), false, 26}};
-}
+constexpr int kVisibleNewsRows = 6;
+constexpr qsizetype kMaxNamedLots = 50;
 
 QList<Column> newsColumns() {
   return {{tr("Time"), QStringLiteral("time"), true, 12},
@@ -75,26 +72,57 @@ LotPane::LotPane(QWidget* parent)
       holds_(addText()),
       times_(addText()),
       wafers_(addText()),
-      route_(new RouteLine(this)),
+      lastNote_(addText()),
+      slotMap_(new SlotMap(this)),
+      views_(new QTabBar(this)),
+      routeView_(new QWidget(this)),
+      route_(new RouteLine(routeView_)),
       allSteps_(new QPushButton(tr("All steps"), this)),
-      notes_(noteColumns()),
-      notesTable_(new DataTable(&notes_, tr("Comments and holds"), this)),
+      history_(new WaferHistoryView(this)),
       news_(newsColumns()),
-      newsTable_(new DataTable(&news_, tr("Lot history"), this)) {
-  setEmptyText(tr("Select a lot to see its route, wafers and history."));
+      newsTable_(new DataTable(&news_, tr("Lot events"), this)) {
   holds_->setFont(strongFont());
+  content()->addWidget(slotMap_);
+  makeViews();
+}
+
+void LotPane::makeViews() {
+  views_->setAccessibleName(tr("Route, history or events"));
+  views_->setExpanding(false);
+  views_->setDrawBase(false);
+  for (const QString& name : {tr("Route"), tr("History"), tr("Events")}) views_->addTab(name);
   allSteps_->setCheckable(true);
   allSteps_->setAutoDefault(false);
   allSteps_->setFixedHeight(kButtonHeight);
-  connect(allSteps_, &QPushButton::toggled, route_, &RouteLine::showAll);
-  acts()->addWidget(allSteps_);
-  content()->addWidget(route_);
-  connect(route_, &RouteLine::stepClicked, this, &LotPane::stepClicked);
-  notesTable_->hide();
-  content()->addWidget(notesTable_);
+  auto* const header = new QHBoxLayout;
+  header->addWidget(views_, 1);
+  header->addWidget(allSteps_);
+  content()->addLayout(header);
+  auto* const routeBox = new QVBoxLayout(routeView_);
+  routeBox->setContentsMargins(0, 0, 0, 0);
+  routeBox->addWidget(route_);
+  routeBox->addStretch(1);
   newsTable_->setEmptyText(tr("No events recorded for this lot."));
   newsTable_->setMinimumHeight(kVisibleNewsRows * kRowHeight);
+  newsTable_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+  content()->addWidget(routeView_, 1);
+  content()->addWidget(history_, 1);
   content()->addWidget(newsTable_, 1);
+  connect(allSteps_, &QPushButton::toggled, route_, &RouteLine::showAll);
+  connect(route_, &RouteLine::stepClicked, this, &LotPane::stepClicked);
+  connect(views_, &QTabBar::currentChanged, this, [this] {
+    showView();
+    emit viewChanged();
+  });
+  showView();
+}
+
+void LotPane::showView() {
+  const int view = views_->currentIndex();
+  routeView_->setVisible(view == kRoute);
+  history_->setVisible(view == kHistory);
+  newsTable_->setVisible(view == kEvents);
+  allSteps_->setVisible(view == kRoute && (allSteps_->isChecked() || route_->isFolded()));
 }
 
 Label* LotPane::addText() {
@@ -108,7 +136,7 @@ Label* LotPane::addText() {
 void LotPane::present(const Snapshot& snapshot, const Lot* lot, const LotDetails& details) {
   showEmpty(lot == nullptr);
   setTitle(lot == nullptr ? QString() : tr("Lot %1").arg(lot->name));
-  if (lot == nullptr) return allSteps_->hide();
+  if (lot == nullptr) return setEmptyText(tr("Select a lot to see its wafers, route and history."));
   const PlantState& state = *snapshot.state;
   const bool known = details.lot == lot->name;
   const LotDetails shown = known ? details : LotDetails{};
@@ -119,34 +147,35 @@ void LotPane::present(const Snapshot& snapshot, const Lot* lot, const LotDetails
   holds_->setVisible(!holds.isEmpty());
   times_->setText(timesText(state, *lot, snapshot.zone));
   setTip(times_, etaTooltip(state, *lot, snapshot.zone));
-  const QString wafers = wafersText(*lot, shown);
+  const QString wafers = wafersText(*lot);
   wafers_->setText(wafers.isEmpty() ? kindText(*lot) : tr("%1. %2").arg(kindText(*lot), wafers));
   route_->setSteps(snapshot.state, routeProgress(state, *lot, shown), snapshot.zone);
   route_->setStale(isStale(snapshot.shell));
-  allSteps_->setVisible(allSteps_->isChecked() || route_->isFolded());
-  showNotes(snapshot, shown);
-  showNews(snapshot, *lot, shown);
+  // An active hold is listed above already.
+  const bool hasNote =
+      !shown.notes.isEmpty() && (shown.notes.last().kind != u"hold" || holds.isEmpty());
+  lastNote_->setText(hasNote ? noteText(shown.notes.last()) : QString());
+  lastNote_->setVisible(hasNote);
+  slotMap_->setWafers(shown.wafers, shown.scraps);
+  // While the details load, the map keeps its place.
+  slotMap_->setVisible(!snapshot.past && !state.recorded);
+  slotMap_->setEnabled(!shown.wafers.isEmpty());
+  showView();
+  if (views_->currentIndex() == kHistory)
+    history_->present(snapshot, *lot, shown, slotMap_->pickedWafers());
+  if (views_->currentIndex() == kEvents) showNews(snapshot, *lot, shown);
 }
 
-void LotPane::showNotes(const Snapshot& snapshot, const LotDetails& details) {
-  const PlantState& state = *snapshot.state;
-  QList<TableRow> rows;
-  for (qsizetype index = details.notes.size(); index-- > 0;) {
-    const LotNote& note = details.notes.at(index);
-    const qint64 utcMs = note.utcMs != 0 ? note.utcMs : utcOfPlant(state, note.atMs);
-    const qint64 plantMs = hasDates(state) ? plantAtUtc(state, utcMs) : note.atMs;
-    Cell time = momentCell(planTimeText(state, plantMs, snapshot.zone), utcMs);
-    time.tip = dateTimeText(utcMs, snapshot.zone);
-    rows.append({QString::number(index), {time, cellOf(note.user), cellOf(noteText(note))}});
-  }
-  if (details.omittedNotes > 0) {
-    const QString hint = tr("Older notes: %1; see cohort lots show").arg(details.omittedNotes);
-    rows.append({QStringLiteral("omitted"), {Cell(), Cell(), cellOf(hint)}});
-  }
-  notes_.assign(rows);
-  notes_.resort();
-  notesTable_->setVisible(!rows.isEmpty());
-  notesTable_->setVisibleRows(std::min(int(rows.size()), kMaxVisibleNoteRows));
+void LotPane::presentSelection(const PlantState& state, const QStringList& lots) {
+  const QSet<QString> names(lots.cbegin(), lots.cend());
+  int wafers = 0;
+  for (const Lot& lot : state.lots) wafers += names.contains(lot.name) ? lot.wafers : 0;
+  QString list = lots.mid(0, kMaxNamedLots).join(QStringLiteral(", "));
+  if (lots.size() > kMaxNamedLots)
+    list = tr("%1 and %2 more").arg(list).arg(lots.size() - kMaxNamedLots);
+  setTitle(tr("%1 lots selected").arg(lots.size()));
+  setEmptyText(tr("Commands apply to all selected lots (%1 wafers):\n%2").arg(wafers).arg(list));
+  showEmpty(true);
 }
 
 /// Shows the lot's history from the plant's record. During playback or when a past state is

@@ -12,14 +12,17 @@
 #include "console/models/common/value_text.h"
 #include "console/models/lots/late_lots.h"
 #include "console/models/lots/lot_actions.h"
+#include "console/models/operations/lot_batches.h"
 #include "console/models/state/host_names.h"
 #include "console/models/state/plan_time.h"
 #include "console/pages/common/data_table.h"
 #include "console/pages/common/label.h"
 #include "console/pages/common/list_with_detail.h"
+#include "console/pages/common/slot_map.h"
 #include "console/pages/common/splitter_moves.h"
 #include "console/pages/history/run_window.h"
 #include "console/pages/lots/lot_pane.h"
+#include "console/pages/lots/wafer_history_view.h"
 #include "console/pages/stations/station_gantt.h"
 #include "console/pages/style/theme.h"
 
@@ -60,11 +63,23 @@ LotsPage::LotsPage(QWidget* parent)
     connect(table, &DataTable::currentIdChanged, this, [this](const QString& lot) {
       // One that goes from a table to the other one stays open.
       if (!lot.isEmpty() || selected() == nullptr) select(lot);
+      if (!lot.isEmpty() && selected() != nullptr) gantt_->scrollToLot(*selected());
     });
   }
+  connect(table_, &DataTable::selectedIdsChanged, this, [this] {
+    // After a Ctrl-click, the current row may be the one that was deselected.
+    const QStringList lots = table_->selectedIds();
+    if (lots.size() == 1 && lots.first() != lot_ && tabs_->currentWidget() == table_)
+      select(lots.first());
+    refreshPane();
+  });
   connect(tabs_, &QTabWidget::currentChanged, this, [this] { refresh(); });
   pane_ = new LotPane(this);
   connect(pane_, &LotPane::stepClicked, this, &LotsPage::compareRun);
+  connect(pane_, &LotPane::viewChanged, this, &LotsPage::refreshPane);
+  connect(pane_->slotMap(), &SlotMap::picked, this, &LotsPage::refreshPane);
+  connect(pane_->history(), &WaferHistoryView::jobWanted, this,
+          [this](qint64 job) { desk_.want(QStringLiteral("job"), LotDetailsQuery{lot_, job}); });
   makeCommands();
   addListWithDetail(left_, pane_);
 }
@@ -105,8 +120,11 @@ void LotsPage::makeSummary() {
   row->setSpacing(kGap);
   summary_ = new Label(this);
   row->addWidget(summary_, 1);
+  QPushButton* recall = addCommandButton(row, tr("Recall…"), CommandAction::kHoldLot);
+  connect(recall, &QPushButton::clicked, this, [this] { emit recallWanted({}); });
   QPushButton* release = addCommandButton(row, tr("Start lots…"), CommandAction::kReleaseLots);
-  connect(release, &QPushButton::clicked, this, [this] { ask(CommandAction::kReleaseLots); });
+  connect(release, &QPushButton::clicked, this,
+          [this] { emit commandWanted(draftOf(CommandAction::kReleaseLots, {})); });
   content()->addLayout(row);
 }
 
@@ -117,11 +135,15 @@ QWidget* LotsPage::makeStations() {
   planTable_->setEmptyText(tr("No past or planned jobs."));
   stations_->addWidget(gantt_);
   stations_->addWidget(planTable_);
-  connect(gantt_, &StationGantt::lotPicked, this, &LotsPage::select);
+  const auto pick = [this](const QString& lot) {
+    table_->clearSelection();
+    select(lot);
+  };
+  connect(gantt_, &StationGantt::lotPicked, this, pick);
   connect(gantt_, &StationGantt::lotPicked, this, &Page::showDetail);
-  connect(planTable_, &DataTable::currentIdChanged, this, [this](const QString& job) {
+  connect(planTable_, &DataTable::currentIdChanged, this, [pick](const QString& job) {
     const QString lot = job.section(QLatin1Char(' '), 2);
-    if (!lot.isEmpty()) select(lot);
+    if (!lot.isEmpty()) pick(lot);
   });
   return stations_;
 }
@@ -139,21 +161,54 @@ void LotsPage::makeCommands() {
       {CommandAction::kResolveLot, tr("Resolve…")}};
   for (const auto& [action, text] : acts) {
     QPushButton* button = addCommandButton(pane_->acts(), text, action);
-    connect(button, &QPushButton::clicked, this, [this, act = action] { ask(act); });
+    connect(button, &QPushButton::clicked, this,
+            [this, act = action] { requestCommand(draftOf(act, lot_)); });
     acts_.append({action, button});
   }
+  // The button needs the permission to edit routes, but "More" must still list that command.
+  experiment_ = new QPushButton(tr("Experiment…"), this);
+  experiment_->setFixedHeight(kButtonHeight);
+  experiment_->setAutoDefault(false);
+  experiment_->setFocusPolicy(Qt::TabFocus);
+  pane_->acts()->addWidget(experiment_);
+  connect(experiment_, &QPushButton::clicked, this, [this] {
+    emit batchWanted(experimentBatch(state(), lot_, pane_->slotMap()->pickedSlots()));
+  });
   more_ = addMoreButton(pane_->acts(), [this] {
+    const QStringList lots = selectedLots();
     QList<MenuCommand> commands;
     for (const catalog::Command* command : commandsFor(catalog::Target::kLot)) {
       const CommandAction action = actionOf(*command);
-      commands.append({draftOf(action, lot_), lotActionRefusal(action, selected(), way_)});
+      commands.append({draftOf(action, lot_), refusalOf(action, lots)});
     }
     return commands;
   });
 }
 
-void LotsPage::ask(CommandAction action) {
-  emit commandWanted(draftOf(action, action == CommandAction::kReleaseLots ? QString() : lot_));
+QStringList LotsPage::selectedLots() const {
+  const QStringList lots = table_->selectedIds();
+  return lots.size() > 1 && tabs_->currentWidget() == table_ ? lots : QStringList();
+}
+
+QString LotsPage::refusalOf(CommandAction action, const QStringList& lots) const {
+  if (lots.isEmpty()) return lotActionRefusal(action, selected(), way_);
+  if (!appliesToSelection(action)) return tr("Select a single lot for this command.");
+  return lots.size() > kMaxBatchLots ? tr("Select at most %1 lots.").arg(kMaxBatchLots) : QString();
+}
+
+void LotsPage::requestCommand(const CommandDraft& draft) {
+  const QStringList lots = selectedLots();
+  if (!lots.isEmpty()) {
+    if (refusalOf(draft.action, lots).isEmpty())
+      emit batchWanted(selectionBatch(snapshot().state, draft.action, lots));
+    return;
+  }
+  CommandDraft single = draft;
+  const QList<int> picked = pane_->slotMap()->pickedSlots();
+  if (!picked.isEmpty() && commandOf(draft.action).field("slots") != nullptr) {
+    single.arguments["slots"] = slotsArgument(picked);
+  }
+  emit commandWanted(single);
 }
 
 QList<Binding> LotsPage::keys() {
@@ -192,6 +247,11 @@ void LotsPage::focusMain() {
 
 QString LotsPage::selectedId() const {
   return selected() == nullptr ? QString() : lot_;
+}
+
+bool LotsPage::shows(const QString& id) const {
+  const Lot* const lot = selected();
+  return selectedId() == id && (lot == nullptr || snapshot().area.hasLot(state().plant.fab, *lot));
 }
 
 void LotsPage::toggleTwin() {
@@ -269,10 +329,12 @@ void LotsPage::refreshTables() {
   const PlantState& now = state();
   const qint64 minute = plantNowMs(now) / kMinuteMs;
   const bool same = now.lots.isSharedWith(drawn_.lots) && now.outlook.plantMs == drawn_.outlookMs &&
-                    minute == drawn_.minute && snapshot().zone == drawn_.zone;
+                    minute == drawn_.minute && snapshot().zone == drawn_.zone &&
+                    snapshot().area.name() == drawn_.area;
   if (same) return;
-  drawn_ = {now.lots, now.outlook.plantMs, minute, snapshot().zone};
-  lots_.setState(snapshot().state, snapshot().zone);
+  drawn_ = {now.lots, now.outlook.plantMs, minute, snapshot().zone, snapshot().area.name()};
+  lots_.setState(snapshot().state, snapshot().zone,
+                 [&](const Lot& lot) { return snapshot().area.hasLot(now.plant.fab, lot); });
   over_.setState(snapshot().state, snapshot().zone);
 }
 
@@ -284,6 +346,10 @@ void LotsPage::refreshPlan() {
 
 /// Of the present the plant is asked again and again; a past moment has its own rows alone.
 void LotsPage::refreshPane() {
+  if (const QStringList lots = selectedLots(); !lots.isEmpty()) {
+    pane_->presentSelection(state(), lots);
+    return refreshCommands(lots);
+  }
   const Lot* const lot = selected();
   const bool live = !snapshot().past && lot != nullptr;
   if (live && snapshot().nowMs - askedMs_ >= kAskEveryMs) {
@@ -292,7 +358,7 @@ void LotsPage::refreshPane() {
     desk_.renew(wayKey());
   }
   pane_->present(snapshot(), lot, live ? way_ : LotDetails{});
-  refreshCommands(lot);
+  refreshCommands({});
 }
 
 void LotsPage::take(const HistoryAnswer& answer) {
@@ -301,20 +367,31 @@ void LotsPage::take(const HistoryAnswer& answer) {
   if (key.isEmpty() || !answer.fault.isEmpty()) return;
   const auto* const asked = std::get_if<LotDetailsQuery>(&question);
   const auto* const way = std::get_if<LotDetails>(&answer.body);
-  if (asked == nullptr || way == nullptr || asked->lot != lot_ || *way == way_) return;
+  if (asked == nullptr || way == nullptr || asked->lot != lot_) return;
+  if (asked->job != 0) return pane_->history()->setJobDetails(*way);
+  if (*way == way_) return;
   way_ = *way;
   refreshPane();
 }
 
-void LotsPage::refreshCommands(const Lot* lot) {
-  const bool isInWip = lot != nullptr && !isOver(*lot);
+void LotsPage::refreshCommands(const QStringList& lots) {
+  const bool isInWip = !lots.isEmpty() || (selected() != nullptr && !isOver(*selected()));
   setApplicable(more_, isInWip);
   for (const Act& act : std::as_const(acts_)) {
-    const QString refusal = lotActionRefusal(act.action, lot, way_);
+    const QString refusal = refusalOf(act.action, lots);
     keepSpaceWhenHidden(act.button, isInWip);
-    setApplicable(act.button, refusal.isEmpty());
+    setApplicable(act.button,
+                  refusal.isEmpty() || (!lots.isEmpty() && appliesToSelection(act.action)));
     act.button->setProperty("refused", refusal);
   }
+  keepSpaceWhenHidden(experiment_, isInWip);
+  setApplicable(experiment_, refusalOf(CommandAction::kSplitLot, lots).isEmpty());
+  QString refusal = commandRefused(state(), snapshot().shell, CommandAction::kEditRoute);
+  if (refusal.isEmpty() && pane_->slotMap()->pickedSlots().isEmpty()) {
+    refusal = tr("Pick the wafers in the slot map first.");
+  }
+  experiment_->setEnabled(refusal.isEmpty());
+  setTip(experiment_, refusal);
   updateCommandButtons();
 }
 

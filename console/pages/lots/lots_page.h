@@ -27,6 +27,8 @@ class LotsPage : public Page {
   void focusMain() override;
   QList<Binding> keys() override;
   QString selectedId() const override;
+  bool shows(const QString& id) const override;
+  bool usesAreaFilter() const override { return true; }
   /// Goes to the stations over time; from there to the same as a table, and back.
   void toggleTwin();
   void take(const HistoryAnswer& answer);
@@ -36,6 +38,8 @@ class LotsPage : public Page {
 
  protected:
   void refresh() override;
+  /// Applies the command to all selected lots, or to the picked wafers of one lot.
+  void requestCommand(const CommandDraft& draft) override;
   void filterChanged(const QString& text) override;
   void resizeEvent(QResizeEvent* event) override;
 
@@ -50,6 +54,7 @@ class LotsPage : public Page {
     qint64 outlookMs = -1;
     qint64 minute = -1;
     Zone zone = Zone::kUtc;
+    QString area = {};
   };
 
   QWidget* makeStations();
@@ -62,13 +67,16 @@ class LotsPage : public Page {
   void select(const QString& lot);
   /// Compares a step of the selected lot. Step 0 selects its latest run.
   void compareRun(int step, qint64 trackInMs);
-  void ask(CommandAction action);
+  /// Returns the lots that are selected in the WIP table, if there are several.
+  QStringList selectedLots() const;
+  /// Returns the reason why the command cannot apply to the selection; empty if it can.
+  QString refusalOf(CommandAction action, const QStringList& lots) const;
   const Lot* selected() const;
   void refreshSummary();
   void refreshTables();
   void refreshPlan();
   void refreshPane();
-  void refreshCommands(const Lot* lot);
+  void refreshCommands(const QStringList& lots);
 
   WipTable lots_;
   CompletedLotTable over_;
@@ -88,6 +96,7 @@ class LotsPage : public Page {
   LotPane* pane_ = nullptr;
   Label* summary_ = nullptr;
   QList<Act> acts_;
+  QPushButton* experiment_ = nullptr;
   QPushButton* more_ = nullptr;
   RunWindow* runWindow_ = nullptr;  ///< Created on first use.
 };

@@ -31,7 +31,7 @@ QString settingsName(const DataTable& table) {
       {"Group activity", "What the group did"},
       {"Incident timeline", "Course of the incident"},
       {"Jobs of all groups", "What the groups compute"},
-      {"Lot history", "News of the lot"},
+      {"Lot events", "News of the lot"},
       {"Posting fields", "Fields of the posting"},
       {"Postings", "Postings in order"},
       {"Readings in the interval", "Readings of the interval"},

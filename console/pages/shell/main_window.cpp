@@ -10,9 +10,11 @@
 #include "console/models/feed/window_source.h"
 #include "console/pages/charts/charts_page.h"
 #include "console/pages/commands/audit_page.h"
+#include "console/pages/commands/batch_dialog.h"
 #include "console/pages/commands/command_dialog.h"
 #include "console/pages/commands/command_strip.h"
 #include "console/pages/commands/log_in_dialog.h"
+#include "console/pages/commands/recall_dialog.h"
 #include "console/pages/common/click_guard.h"
 #include "console/pages/common/data_table.h"
 #include "console/pages/equipment/equipment_page.h"
@@ -210,6 +212,12 @@ void MainWindow::addPage(const QString& id, Page* page, const QString& key, bool
   rail_->addScreen(id, page->title(), QStringLiteral("g %1").arg(key.toLower()), low);
   connect(page, &Page::commandWanted, this, &MainWindow::confirm);
   connect(page, &Page::commandGiven, this, [this](const CommandDraft& draft) { give(draft, {}); });
+  connect(page, &Page::batchWanted, this, [this](const CommandBatch& batch) {
+    openLotList(new BatchDialog(snapshot_, source_, batch, userName(*snapshot_.state), this));
+  });
+  connect(page, &Page::recallWanted, this, [this](const catalog::Arguments& filter) {
+    openLotList(new RecallDialog(snapshot_, source_, filter, userName(*snapshot_.state), this));
+  });
   connect(page, &Page::goTo, this, &MainWindow::goTo);
   connect(page, &Page::evidenceWanted, jumps_, &Navigator::offerEvidence);
 }
@@ -307,6 +315,7 @@ void MainWindow::refresh() {
     const CommandAction action = dialog_->draft().action;
     dialog_->setState(snapshot_.state, commandRefused(state, snapshot_.shell, action));
   }
+  if (lotList_ != nullptr) lotList_->present(snapshot_);
   if (logIn_ != nullptr) logIn_->setState(snapshot_.state);
 }
 
@@ -362,6 +371,16 @@ CommandDialog* MainWindow::confirm(const CommandDraft& draft) {
   dialog_->startQueries(source_, snapshot_);
   dialog_->open();
   return dialog_;
+}
+
+void MainWindow::openLotList(LotListDialog* dialog) {
+  lotList_ = dialog;
+  connect(dialog, &QDialog::finished, this, [this, dialog] {
+    if (lotList_ == dialog) lotList_ = nullptr;
+    dialog->deleteLater();
+    page(currentScreen())->returnFocus();
+  });
+  dialog->open();
 }
 
 void MainWindow::showPerson() {

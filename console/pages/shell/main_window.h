@@ -21,6 +21,7 @@ class CommandDialog;
 class CommandStrip;
 class Navigator;
 class LogInDialog;
+class LotListDialog;
 class NavRail;
 class PastFrame;
 class Preferences;
@@ -89,6 +90,8 @@ class MainWindow : public QMainWindow {
   void refreshByPlant();
   void applyPreferences();
   void give(const CommandDraft& draft, const QString& reason);
+  /// Opens the dialog, keeps it up to date, and deletes it when it is closed.
+  void openLotList(LotListDialog* dialog);
   void escape();
   void lockIfLeft();
 
@@ -131,6 +134,7 @@ class MainWindow : public QMainWindow {
   Annunciator annunciator_;
   AlarmSound* sound_;
   CommandDialog* dialog_ = nullptr;
+  LotListDialog* lotList_ = nullptr;
   LogInDialog* logIn_ = nullptr;
 };
 

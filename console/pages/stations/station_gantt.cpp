@@ -90,7 +90,8 @@ void StationGantt::present(const Snapshot& snapshot) {
   const bool same = std::abs(plantNowMs(now) - plantNowMs(before)) < pixelMs &&
                     now.news.isSharedWith(before.news) && now.lots.isSharedWith(before.lots) &&
                     now.outlook.plantMs == before.outlook.plantMs &&
-                    snapshot.shell == snapshot_.shell && snapshot.zone == snapshot_.zone;
+                    snapshot.shell == snapshot_.shell && snapshot.zone == snapshot_.zone &&
+                    snapshot.area.name() == snapshot_.area.name();
   if (same) return;
   snapshot_ = snapshot;
   rebuild();
@@ -106,6 +107,16 @@ QString StationGantt::setFilter(const QString& text) {
 void StationGantt::setLot(const QString& lot) {
   lot_ = lot;
   viewport()->update();
+}
+
+void StationGantt::scrollToLot(const Lot& lot) {
+  const RouteStep* const step = stepOf(snapshot_.state->plant.fab, lot, lot.step);
+  auto track =
+      std::ranges::find(std::as_const(tracks_), QString(lot.station), &StationTrack::station);
+  if (track == tracks_.cend() && step != nullptr) {
+    track = std::ranges::find(std::as_const(tracks_), step->area, &StationTrack::area);
+  }
+  if (track != tracks_.cend()) verticalScrollBar()->setValue(int(track - tracks_.cbegin()));
 }
 
 void StationGantt::setMoment(qint64 plantMs) {
@@ -125,6 +136,8 @@ void StationGantt::setMarked(const QStringList& stations) {
 
 void StationGantt::rebuild() {
   tracks_ = stationPlan(*snapshot_.state, span());
+  tracks_.removeIf(
+      [this](const StationTrack& track) { return !snapshot_.area.hasStation(track.station); });
   stationCount_ = int(tracks_.size());
   if (!filter_.empty()) {
     tracks_.removeIf([this](const StationTrack& track) {

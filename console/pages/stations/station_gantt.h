@@ -25,6 +25,8 @@ class StationGantt : public QAbstractScrollArea {
   void setLot(const QString& lot);
   /// Scrolls to `plantMs` and marks it with a line. Zero selects the current time.
   void setMoment(qint64 plantMs);
+  /// Scrolls to the lot's station, or else to the area of its step.
+  void scrollToLot(const Lot& lot);
   /// Highlights the stations and scrolls to the first one.
   void setMarked(const QStringList& stations);
   const QList<StationTrack>& tracks() const { return tracks_; }

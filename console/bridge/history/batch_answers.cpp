@@ -1,0 +1,97 @@
+#include "console/bridge/history/batch_answers.h"
+
+#include <QObject>
+#include <map>
+#include <tuple>
+
+#include "console/bridge/commands/service_command.h"
+#include "console/bridge/convert/plant_reading.h"
+#include "console/models/common/sample.h"
+#include "console/models/common/time_text.h"
+#include "services/scheduling/trace/api.h"
+
+namespace cohort::console {
+
+namespace {
+
+namespace scheduling = services::scheduling;
+
+constexpr Duration kRecallRequestTimeout = seconds(30);
+
+scheduling::TraceFilter toTraceFilter(const catalog::Arguments& arguments) {
+  scheduling::TraceFilter filter{catalog::text_of(arguments, "material"),
+                                 catalog::text_of(arguments, "station"),
+                                 catalog::text_of(arguments, "recipe")};
+  if (const auto from = catalog::integer_of(arguments, "from_ns")) filter.from = WallTime{*from};
+  if (const auto to = catalog::integer_of(arguments, "to_ns")) filter.to = WallTime{*to};
+  return filter;
+}
+
+Result<RecallResult> toRecallResult(const scheduling::Recall& recall) {
+  RecallResult result;
+  for (const auto& [kind, text, until] : recall.trace.warnings) {
+    // A misspelled name must not pass for an all-clear.
+    if (kind == scheduling::Trace::kNameUnknown) return make_error(Errc::kRefused, text);
+    result.warnings +=
+        until ? QObject::tr("up to %1: %2")
+                    .arg(dateTimeText(until->ns / kNsPerMs, Zone::kUtc), textFrom(text))
+              : textFrom(text);
+  }
+  // The key's first element sorts WIP first.
+  std::map<std::tuple<bool, std::string, std::string>, RecallResult::Row> rows;
+  for (const scheduling::Trace::Wafer& wafer : recall.trace.wafers) {
+    RecallResult::Row& row =
+        rows[{wafer.status != scheduling::Trace::kWip, wafer.lot, wafer.status}];
+    if (row.wafers++ > 0) continue;
+    row.lot = textFrom(wafer.lot);
+    row.status = textFrom(wafer.status);
+    const scheduling::Trace::Job& job = wafer.first_job;
+    row.firstJob = QObject::tr("S%1 %2 on %3")
+                       .arg(QString::number(job.step), textFrom(job.recipe), textFrom(job.station))
+                       .simplified();
+    row.firstJobMs = job.started.ns / kNsPerMs;
+  }
+  for (const scheduling::Recall::Hold& hold : recall.holds) {
+    if (hold.lot.empty()) {
+      result.warnings += textFrom(hold.detail);
+      continue;
+    }
+    RecallResult::Row& row = rows[{false, hold.lot, std::string(scheduling::Trace::kWip)}];
+    row.lot = textFrom(hold.lot);
+    row.status = toQString(scheduling::Trace::kWip);
+    row.holdResult = textFrom(hold.result);
+    row.holdDetail = textFrom(hold.detail);
+  }
+  for (const auto& [key, row] : rows) result.rows.append(row);
+  return result;
+}
+
+}  // namespace
+
+task::Task<Result<Previews>> readPreviews(client::Process& process, PreviewQuery query) {
+  Previews reply;
+  for (const CommandDraft& draft : std::as_const(query.drafts)) {
+    const Foresight preview = co_await foresee(process, draft);
+    reply.previews.append(preview);
+  }
+  co_return reply;
+}
+
+task::Task<Result<RecallResult>> runRecall(client::Process& process, RecallQuery query,
+                                           services::operators::Person person) {
+  const scheduling::TraceFilter filter = toTraceFilter(query.filter);
+  if (!query.holdsLots) {
+    auto trace = co_await scheduling::trace_all(process, filter, kRecallRequestTimeout);
+    if (!trace) co_return std::unexpected(trace.error());
+    co_return toRecallResult({std::move(*trace), {}});
+  }
+  const std::string reason = query.reason.isEmpty() ? scheduling::default_recall_reason(filter)
+                                                    : query.reason.toStdString();
+  person = person.named(query.user.toStdString());
+  const auto recall =
+      co_await scheduling::hold_traced(process, filter, reason, person, kRecallRequestTimeout);
+  if (!recall) co_return std::unexpected(recall.error());
+  co_return toRecallResult(*recall);
+}
+
+}  // namespace cohort::console
