@@ -41,6 +41,7 @@ PAGES = {
     "docs/guide/equipment.md": "equipment.md",
     "docs/guide/forwarding.md": "forwarding.md",
     "docs/guide/gateways.md": "gateways.md",
+    "docs/guide/monitoring.md": "monitoring.md",
     "docs/guide/history.md": "history.md",
     "docs/guide/retention.md": "retention.md",
     "docs/guide/one-machine.md": "one-machine.md",

@@ -14,7 +14,6 @@
 #include "services/gate/local_reads.h"
 #include "services/gateways/mes/command_routes.h"
 #include "services/gateways/mes/gateway_answers.h"
-#include "services/gateways/mes/metrics.h"
 #include "services/gateways/mes/problem.h"
 #include "services/scheduling/api.h"
 
@@ -218,16 +217,6 @@ task::Task<HttpResponse> MesGateway::get_health(Call call) {
   Message health;
   health.set("serving", true);
   co_return described(call.operation, 200, health);
-}
-
-task::Task<HttpResponse> MesGateway::get_metrics(Call) {
-  const scheduling::Report::Question question;
-  const auto report = co_await ask_scheduling<scheduling::Report>(question);
-  const Message services = co_await service_list();
-  // If scheduling does not answer, its number of members shows that.
-  const std::string text = metrics_text(report ? wire::to_message(*report) : Message(),
-                                        services.list("services"), answered_);
-  co_return HttpResponse{200, "text/plain; version=0.0.4", text};
 }
 
 task::Task<HttpResponse> MesGateway::list_services(Call call) {

@@ -16,6 +16,7 @@
 #include "services/gateways/mes/plant_user.h"
 #include "services/gateways/mes/request_rate.h"
 #include "services/member/service_member.h"
+#include "services/retention/api.h"
 #include "services/scheduling/api.h"
 
 namespace cohort::services::gateways {
@@ -126,6 +127,8 @@ class MesGateway {
   std::map<int, std::uint64_t> answered_;  ///< by status
   catalog::Calendar calendar_;
   MonotonicTime next_calendar_update_ = MonotonicTime::min();
+  std::vector<retention::ClassReport> history_;  ///< Cached figures for /metrics.
+  MonotonicTime next_history_query_ = MonotonicTime::min();
 };
 
 }  // namespace cohort::services::gateways
