@@ -5,6 +5,7 @@
 #include <array>
 #include <memory>
 
+#include "platform/net/certificate_loader.h"
 #include "sensors/forward/adapters/printable.h"
 #include "services/gateways/adapters/world_messenger.h"
 #include "services/gateways/notification/webhook_url.h"
@@ -36,15 +37,42 @@ std::size_t append_response(char* data, std::size_t size, std::size_t count, voi
   return size * count;
 }
 
-/// Returns true for a client error, unless the status concerns authentication, timing or load.
-bool is_rejection(long status) {
-  constexpr std::array<long, 6> kRetryable{401, 407, 408, 409, 425, 429};
-  return status / 100 == 4 && std::ranges::find(kRetryable, status) == kRetryable.end();
+/// Names the receiver and its proxy, without their credentials.
+std::string describe_receiver(const NotificationRule& rule) {
+  const std::string server(webhook_server(rule.webhook));
+  return rule.proxy.empty() ? server
+                            : fmt::format("{} via proxy {}", server, webhook_server(rule.proxy));
+}
+
+/// Returns advice for a status that only a change of the rule can fix, or an empty string.
+const char* advice_for_status(long status) {
+  if (status == 407) return " (check the proxy's login)";
+  if (status == 401 || status == 403) return " (check the webhook's URL and token)";
+  if (status == 415) return " (check the rule's format)";
+  const bool is_wrong_url = status == 404 || status == 405 || status == 410 || status / 100 == 3;
+  return is_wrong_url ? " (check the webhook's URL)" : "";
+}
+
+SendError describe_response(const NotificationRule& rule, CURL* curl, long status,
+                            const std::string& body) {
+  // libcurl converts both forms of the header, seconds and dates.
+  curl_off_t requested_s = 0;
+  curl_easy_getinfo(curl, CURLINFO_RETRY_AFTER, &requested_s);
+  const std::int64_t delay_s =
+      std::clamp<std::int64_t>(requested_s, 0, WorldMessenger::kMaxRetryAfter / seconds(1));
+  const std::string remark =
+      delay_s > 0 ? fmt::format(" (retry after {} s)", delay_s) : advice_for_status(status);
+  const std::string quoted = sensors::printable_line(body);
+  const bool is_bad_message = status == 400 || status == 413 || status == 422;
+  return {Error{is_bad_message ? Errc::kRefused : Errc::kIo,
+                fmt::format("{} returned HTTP status {}{}{}{}", describe_receiver(rule), status,
+                            remark, quoted.empty() ? "" : ": ", quoted)},
+          seconds(delay_s)};
 }
 
 }  // namespace
 
-Result<void> post_webhook(const NotificationRule& rule, const Letter& letter,
+SendResult post_webhook(const NotificationRule& rule, const Letter& letter,
                           const std::atomic<bool>& stopping) {
   const Handle handle(curl_easy_init());
   if (!handle) return make_error(Errc::kIo, "cannot initialize libcurl");
@@ -72,21 +100,25 @@ Result<void> post_webhook(const NotificationRule& rule, const Letter& letter,
   curl_easy_setopt(curl, CURLOPT_XFERINFOFUNCTION, is_over);
   curl_easy_setopt(curl, CURLOPT_XFERINFODATA, &stopping);
   curl_easy_setopt(curl, CURLOPT_SSLVERSION, static_cast<long>(CURL_SSLVERSION_TLSv1_2));
-  if (!rule.authority.empty()) curl_easy_setopt(curl, CURLOPT_CAINFO, rule.authority.c_str());
+  if (!rule.authority.empty()) {
+    const net::CertificateFiles tls = net::verified_copies({rule.authority});
+    curl_easy_setopt(curl, CURLOPT_CAINFO, tls.authority.c_str());
+  }
+  if (!rule.proxy.empty()) {
+    curl_easy_setopt(curl, CURLOPT_PROXY, rule.proxy.c_str());
+    curl_easy_setopt(curl, CURLOPT_NOPROXY, "");  // Overrides no_proxy in the environment.
+  }
   std::array<char, CURL_ERROR_SIZE> details{};
   curl_easy_setopt(curl, CURLOPT_ERRORBUFFER, details.data());
   const CURLcode code = curl_easy_perform(curl);
   if (code != CURLE_OK) {
     const char* const why = details[0] == 0 ? curl_easy_strerror(code) : details.data();
-    return make_error(Errc::kIo, fmt::format("{}: {}", webhook_server(rule.webhook), why));
+    return make_error(Errc::kIo, fmt::format("{}: {}", describe_receiver(rule), why));
   }
   long status = 0;
   curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &status);
   if (status >= 200 && status < 300) return {};
-  response = sensors::printable_line(response);
-  return make_error(is_rejection(status) ? Errc::kRefused : Errc::kIo,
-                    fmt::format("{} returned HTTP status {}{}{}", webhook_server(rule.webhook),
-                                status, response.empty() ? "" : ": ", response));
+  return std::unexpected(describe_response(rule, curl, status, response));
 }
 
 }  // namespace cohort::services::gateways

@@ -19,13 +19,13 @@ WorldMessenger::~WorldMessenger() {
   curl_global_cleanup();
 }
 
-task::Task<Result<void>> WorldMessenger::send(NotificationRule rule, Letter letter) {
-  const task::OneShot<Result<void>> done(scheduler_);
+task::Task<SendResult> WorldMessenger::send(NotificationRule rule, Letter letter) {
+  const task::OneShot<SendResult> done(scheduler_);
   boost::asio::post(threads_, [this, done, rule = std::move(rule), letter = std::move(letter)] {
-    Result<void> sent = rule.command.empty() ? post_webhook(rule, letter, stopping_)
-                                             : run_mail_command(rule, letter, stopping_);
+    SendResult sent = rule.command.empty() ? post_webhook(rule, letter, stopping_)
+                                           : SendResult(run_mail_command(rule, letter, stopping_));
     runtime_.post([done, sent = std::move(sent)]() mutable {
-      task::OneShot<Result<void>>(done).set(std::move(sent));
+      task::OneShot<SendResult>(done).set(std::move(sent));
     });
   });
   co_return co_await done.wait();

@@ -15,6 +15,8 @@ class WorldMessenger : public Messenger {
   static constexpr std::size_t kAtOnce = 4;
   static constexpr Duration kWebhookPatience = seconds(10);
   static constexpr Duration kCommandPatience = seconds(30);
+  /// Longest delay that a Retry-After header can demand, because alarms must not wait for days.
+  static constexpr Duration kMaxRetryAfter = seconds(3'600);
   /// Maximum length of the receiver's response that an error quotes.
   static constexpr std::size_t kMaxResponseBytes = 400;
 
@@ -23,7 +25,7 @@ class WorldMessenger : public Messenger {
   /// What is under way is broken off. Blocks: for a second at most.
   ~WorldMessenger() override;
 
-  task::Task<Result<void>> send(NotificationRule rule, Letter letter) override;
+  task::Task<SendResult> send(NotificationRule rule, Letter letter) override;
 
  private:
   net::Runtime& runtime_;
@@ -36,7 +38,7 @@ class WorldMessenger : public Messenger {
 
 /// Posts the letter's body, with its key as the Idempotency-Key header.
 /// Errors: see Messenger::send(). Blocks: until the response, kWebhookPatience or `stopping`.
-Result<void> post_webhook(const NotificationRule& rule, const Letter& letter,
+SendResult post_webhook(const NotificationRule& rule, const Letter& letter,
                           const std::atomic<bool>& stopping);
 /// Runs the rule's command with the letter's body as input and its key in COHORT_NOTICE.
 /// Errors: see Messenger::send(). Blocks: until the command exits. The command is killed after

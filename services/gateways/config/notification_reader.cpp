@@ -88,6 +88,23 @@ void read_way(TableReader& reader, const config::PlantFile& plant, NotificationR
   }
 }
 
+/// The URL can contain a password, so errors do not quote it.
+std::string read_proxy(TableReader& reader, const NotificationRule& rule) {
+  constexpr const char* kProxy = "http://HOST:PORT, https://HOST:PORT or socks5h://HOST:PORT";
+  if (!reader.has("proxy")) return {};
+  const std::optional<std::string> proxy = reader.text("proxy", kProxy);
+  if (!proxy) return {};
+  const std::string url = to_lower(*proxy);
+  const bool has_scheme =
+      url.starts_with("http://") || url.starts_with("https://") || url.starts_with("socks5h://");
+  if (rule.webhook.empty()) {
+    reader.fault("proxy", "requires 'webhook' to be set", "proxy together with webhook");
+  } else if (!has_scheme || webhook_server(url).empty()) {
+    reader.fault("proxy", "is not a valid proxy URL", kProxy);
+  }
+  return *proxy;
+}
+
 NotificationRule read_rule(TableReader& reader, const config::PlantFile& plant,
                            config::UniqueCheck& names) {
   NotificationRule rule;
@@ -109,6 +126,7 @@ NotificationRule read_rule(TableReader& reader, const config::PlantFile& plant,
     rule.repeat = std::chrono::duration_cast<Duration>(std::chrono::duration<double>(60 * minutes));
   }
   read_way(reader, plant, rule);
+  rule.proxy = read_proxy(reader, rule);
   rule.format = read_format(reader, rule);
   reader.finish();
   return rule;

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "platform/base/result.h"
@@ -26,6 +27,7 @@ struct NotificationRule {
   std::filesystem::path authority = {};   ///< PEM: whom the webhook's certificate is from; empty:
                                           ///< one that this host trusts
   NoticeFormat format = NoticeFormat::kPlain;
+  std::string proxy = {};  ///< URL of the webhook's proxy; empty to use the environment's.
 };
 
 struct Letter {
@@ -33,14 +35,20 @@ struct Letter {
   std::string body;  ///< Request body for a webhook, or standard input for a command.
 };
 
+struct SendError : Error {
+  SendError(Error error, Duration delay = {}) : Error(std::move(error)), retry_after(delay) {}
+  Duration retry_after;  ///< Time for which the receiver has asked not to be contacted.
+};
+using SendResult = std::expected<void, SendError>;
+
 class Messenger {
  public:
   virtual ~Messenger() = default;
   /// Delivers a notification to the rule's webhook or command.
   /// Errors: kRefused if the receiver rejected this notification but may accept others; kIo if the
-  /// receiver is unavailable or the outcome is unknown.
+  /// receiver is unavailable or misconfigured, or the outcome is unknown.
   /// Blocks: never the loop; the task ends within half a minute.
-  virtual task::Task<Result<void>> send(NotificationRule rule, Letter letter) = 0;
+  virtual task::Task<SendResult> send(NotificationRule rule, Letter letter) = 0;
 };
 
 }  // namespace cohort::services::gateways

@@ -124,6 +124,11 @@ task::Task<void> AlarmNotification::follow(std::size_t rule) {
   Duration pause = kFirstPause;
   while (!process.closed()) {
     co_await process.scheduler().sleep_for(pause);
+    // Another rule with the same webhook may extend the delay during the sleep.
+    const MonotonicTime& not_before = not_before_[options_.rules[rule].webhook];
+    while (process.scheduler().now() < not_before) {
+      co_await process.scheduler().sleep_for(not_before - process.scheduler().now());
+    }
     if (!member_.oldest() || !open_) {
       pause = kFirstPause;
       continue;
@@ -139,7 +144,7 @@ bool AlarmNotification::is_needed(const Notice& notice) const {
   });
 }
 
-void AlarmNotification::note(std::size_t rule, const Result<void>& sent) {
+void AlarmNotification::note(std::size_t rule, const SendResult& sent) {
   Failure& failure = failures_[rule];
   if (sent) {
     if (!table_.rejected(options_.rules[rule].name).empty()) return;
@@ -150,7 +155,11 @@ void AlarmNotification::note(std::size_t rule, const Result<void>& sent) {
   const MonotonicTime now = member_.process().scheduler().now();
   failure.since = std::min(failure.since, now);
   failure.reason = sent.error().text;
-  const bool may_be_brief = sent.error().code != Errc::kRefused && now - failure.since < kTolerance;
+  const MonotonicTime retry_at = now + sent.error().retry_after;
+  MonotonicTime& not_before = not_before_[options_.rules[rule].webhook];
+  not_before = std::max(not_before, retry_at);
+  const bool may_be_brief =
+      sent.error().code != Errc::kRefused && retry_at - failure.since < kTolerance;
   if (failure.is_told || may_be_brief) return;
   failure.is_told = true;
   member_.post(kNoticesLost, describe(rule));
@@ -212,7 +221,7 @@ task::Task<bool> AlarmNotification::tell(std::size_t index) {
   const Notice* const pending = table_.pending(rule.name);
   if (pending == nullptr || !member_.oldest() || !open_) co_return true;
   const std::uint64_t number = pending->number;
-  Result<void> sent;
+  SendResult sent;
   if (delivered_[index] != number && is_needed(*pending)) {
     Letter letter{key_of(options_.plant, rule.name, *pending),
                   format_notice(options_.plant, rule, *pending)};

@@ -56,7 +56,7 @@ class AlarmNotification {
   std::vector<NoticedAlarm> next_alarms(std::size_t rule);
   bool is_needed(const Notice& notice) const;
   /// How a rule's last attempt ended: posts when it has failed for a while, and when it works.
-  void note(std::size_t rule, const Result<void>& sent);
+  void note(std::size_t rule, const SendResult& sent);
   client::Message describe(std::size_t rule) const;
   std::vector<news::Standing> standing() const;
 
@@ -70,6 +70,7 @@ class AlarmNotification {
     std::map<std::string, MonotonicTime> retry_at;  ///< Next attempt for each rejected alarm.
   };
   std::vector<Failure> failures_;  ///< of the rules, at this member
+  std::map<std::string, MonotonicTime> not_before_;  ///< End of a requested delay, by webhook.
   NoticeTable table_;
   tools::ReplicatedData changes_;
   tools::LoggedGroup logged_;

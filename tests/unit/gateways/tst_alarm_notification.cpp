@@ -1,10 +1,12 @@
 // Goal: every alarm that matches a rule is told until it is delivered or acknowledged, by notices
 // that any member can send again; what does not go out is an error. Method: the table under told
 // times; the ways out with a real web server and real programs.
+#include <QTcpServer>
 #include <QTcpSocket>
 #include <QTemporaryDir>
 #include <QtTest>
 #include <fstream>
+#include <future>
 #include <iterator>
 
 #include "lab/free_port.h"
@@ -243,13 +245,50 @@ class TstAlarmNotification : public QObject {
     const std::string address = "127.0.0.1:" + std::to_string(server.value()->port());
     NotificationRule by = rule();
     by.webhook = "HTTP://user:secret@" + address + "/secret?key=secret";
-    for (const int each : {400, 413, 401, 429, 500}) {
+    const std::map<int, std::string> advice{{401, " (check the webhook's URL and token)"},
+                                            {404, " (check the webhook's URL)"}};
+    for (const int each : {400, 413, 422, 401, 404, 429, 500}) {
       status = each;
       const Error error = deliver(runtime, by).error();
-      QCOMPARE(error.code, status == 400 || status == 413 ? Errc::kRefused : Errc::kIo);
+      QCOMPARE(error.code, status == 400 || status == 413 || status == 422 ? Errc::kRefused : Errc::kIo);
       QCOMPARE(error.text,
-               address + " returned HTTP status " + std::to_string(status) + ": too long \ufffd");
+               address + " returned HTTP status " + std::to_string(status) +
+ (advice.contains(status) ? advice.at(status) : "") + ": too long \ufffd");
     }
+  }
+
+  void webhook_usesItsProxy_andReportsRetryAfter() {
+    const auto restore = qScopeGuard([old = qgetenv("no_proxy")] { qputenv("no_proxy", old); });
+    qputenv("no_proxy", "*");
+    QTcpServer proxy;
+    QVERIFY(proxy.listen(QHostAddress::LocalHost));
+    const std::string address = "127.0.0.1:" + std::to_string(proxy.serverPort());
+    NotificationRule by = rule();
+    by.webhook = "http://127.0.0.1:" + std::to_string(test::free_port()) + "/hook";
+    by.proxy = "http://user:secret@" + address;
+    QByteArray request;
+    const auto post = [&](const QByteArray& retry_after) {
+      const std::atomic<bool> stopping = false;
+      auto sent = std::async(std::launch::async, [&] { return post_webhook(by, {}, stopping); });
+      QTcpSocket* const socket =
+          proxy.waitForNewConnection(10'000) ? proxy.nextPendingConnection() : nullptr;
+      if (socket != nullptr && socket->waitForReadyRead()) {
+        request = socket->readAll();
+        socket->write("HTTP/1.1 429 Busy\r\nContent-Length: 0\r\nRetry-After: " + retry_after +
+                      "\r\n\r\n");
+        socket->waitForBytesWritten();
+      }
+      return sent.get().error();
+    };
+    const SendError busy = post("30");
+    QVERIFY(request.startsWith(("POST " + by.webhook + " ").c_str()));
+    QVERIFY(request.contains("Proxy-Authorization: Basic " + QByteArray("user:secret").toBase64()));
+    QVERIFY2(busy.text.ends_with("proxy " + address + " returned HTTP status 429 (retry after 30 s)"),
+             busy.text.c_str());
+    QVERIFY(busy.code == Errc::kIo && busy.retry_after == seconds(30));
+    QVERIFY(post("Fri, 01 Jan 2100 00:00:00 GMT").retry_after == WorldMessenger::kMaxRetryAfter);
+    QVERIFY(post("Sat, 01 Jan 2000 00:00:00 GMT").retry_after == seconds(0));
+    QVERIFY(post("soon").retry_after == seconds(0));
   }
 
   void command_runsInAUtf8Locale_andItsErrorIsQuoted() {

@@ -21,16 +21,20 @@ struct Sent : services::gateways::Messenger {
   std::string forbidden = "poison";  ///< Text for which a notification is rejected.
   QByteArray bodies;
   int rejections = 0;
-  task::Task<Result<void>> send(services::gateways::NotificationRule,
-                                services::gateways::Letter letter) override {
-    if (is_refused) co_return make_error(Errc::kIo, "status 503");
+  int attempts = 0;
+  Duration retry_after{0};
+  task::Task<services::gateways::SendResult> send(services::gateways::NotificationRule,
+                                                  services::gateways::Letter letter) override {
+    ++attempts;
+    const services::gateways::SendError unavailable(Error{Errc::kIo, "status 503"}, retry_after);
+    if (is_refused) co_return std::unexpected(unavailable);
     if (letter.body.contains(forbidden) || letter.body.size() > 2'000) {
       ++rejections;
       co_return make_error(Errc::kRefused, "status 400");
     }
     bodies += letter.body.c_str();
     keys.push_back(letter.key);
-    co_return Result<void>{};
+    co_return services::gateways::SendResult();
   }
 };
 
@@ -114,6 +118,18 @@ class TstNotices : public QObject {
     QVERIFY(has_alarm(alarm));
     sent_.is_refused = false;
     QVERIFY(plant_->run_until([&] { return !has_alarm(alarm); }, seconds(400)));
+  }
+
+  void requestedDelay_isRespected_andReported() {
+    sent_.is_refused = true;
+    sent_.retry_after = seconds(120);
+    open_all();
+    QVERIFY(plant_->run_until([&] { return sent_.attempts > 0; }, seconds(10)));
+    sent_.is_refused = false;
+    plant_->run(seconds(119));
+    QCOMPARE(sent_.attempts, 1);
+    QVERIFY(has_alarm("notification.night"));
+    QVERIFY(plant_->run_until([&] { return sent_.bodies.contains("hot"); }, seconds(3)));
   }
 
   void rejectedAlarm_blocksNoOther_andIsRetriedAfterAFailover() {
