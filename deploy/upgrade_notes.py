@@ -131,7 +131,16 @@ def wafer_notes_for_0_4(name: str, profile: Table) -> Iterator[str]:
                "and can repeat a value exactly, set job.clears_results = true after the last host is upgraded.")
 
 
+def forwarding_notes_for_0_4(plant: Plant) -> Iterator[str]:
+    sinks = {sink.get("to") for sink in plant.table.get("gateways", {}).get("forwarding", {}).get("sinks", [])}
+    if "postgresql" in sinks:
+        yield "If a PostgreSQL sink's user may not create tables, create wafer_values and grant the privileges in docs/guide/forwarding.md."
+    if "sparkplug" in sinks:
+        yield "A Sparkplug sink's account must be allowed to publish NDEATH, which now tests its access at each connection."
+
+
 def notes_for_0_4(plant: Plant, profiles: Profiles) -> Iterator[str]:
+    yield from forwarding_notes_for_0_4(plant)
     measuring = {recipe.get("family") for recipe in plant.table.get("fab", {}).get("recipes", []) if "measures" in recipe}
     used = {station.get("profile") for station in plant.table.get("stations", []) if station.get("family") in measuring}
     for name, profile in profiles.items():

@@ -6,6 +6,7 @@
 
 #include "sensors/adapters/shared_state.h"
 #include "sensors/adapters/sqlite_store.h"
+#include "sensors/protocol/measurements.h"
 #include "sensors/store/chunk_codec.h"
 
 namespace cohort::sensors {
@@ -213,6 +214,41 @@ Result<std::optional<TakenPlace>> TakenLog::find(const ReadingKey& key) const {
   if (!searched) return std::unexpected(searched.error());
   if (!batch) return std::nullopt;
   return TakenPlace{parts_->store, *batch, 0};
+}
+
+Result<std::vector<Event>> TakenLog::annotations_at(SensorId sensor, WallTime time) const {
+  EventFilter filter{.kinds = {EventKind::kAnnotation}};
+  filter.min_start.ns =
+      time.ns - (std::int64_t{Measurements::kMaxValues} * Measurements::kValueSpacingNs);
+  std::vector<Event> found;
+  const auto collect = [&found](EventChange stored) {
+    found.push_back(std::move(stored.event));
+    return true;
+  };
+  for (const bool is_retry : {false, true}) {
+    if (is_retry) {
+      // The list of volumes is otherwise refreshed only when chunks are added.
+      parts_->listed_at = -1;
+      if (auto ok = parts_->list_volumes(); !ok) return std::unexpected(ok.error());
+    }
+    for (const VolumeInfo& info : parts_->volumes) {
+      if (info.period.which != DataClass::kResults) continue;
+      if (!info.period.overlaps(filter.min_start, time)) continue;
+      const auto volume = parts_->cache.open(info);
+      const Result<bool> visited =
+          volume ? (*volume)->visit_events(time, time, filter, sensor, collect)
+                 : std::unexpected(volume.error());
+      if (!visited && visited.error().code != Errc::kCorrupt) {
+        return std::unexpected(visited.error());
+      }
+    }
+    if (!found.empty()) break;
+  }
+  return found;
+}
+
+WallTime TakenLog::last_withdrawal() const {
+  return {parts_->state.withdrawn};
 }
 
 Result<SensorInfo> TakenLog::info(SensorId sensor) const {

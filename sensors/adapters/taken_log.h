@@ -35,6 +35,11 @@ class TakenLog {
   /// What a sensor is: known for every reading of a page.
   Result<SensorInfo> info(SensorId sensor) const;
 
+  /// Returns the annotations that cover a measurement. Errors and blocking: as read().
+  Result<std::vector<Event>> annotations_at(SensorId sensor, WallTime time) const;
+  /// Returns the approximate time of the latest withdrawal as of the last read(), or zero.
+  WallTime last_withdrawal() const;
+
  private:
   struct Parts;
   explicit TakenLog(std::unique_ptr<Parts> parts);

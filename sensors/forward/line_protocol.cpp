@@ -27,6 +27,22 @@ void append_tag(std::string_view name, std::string_view value, std::string& to) 
   if (value.back() == '\\') to += '_';
 }
 
+/// The lot is a field, because a tag would add series without limit. The two tags keep a job's
+/// values apart in databases that store only milliseconds.
+void append_wafer_line(const ForwardedReading& forwarded, std::string& lines) {
+  const WaferValue& wafer = *forwarded.wafer;
+  lines += "wafer_values";
+  append_tag("sample", std::to_string(wafer.sample), lines);
+  append_tag("sensor", forwarded.sensor->name, lines);
+  if (wafer.slot != 0) append_tag("slot", std::to_string(wafer.slot), lines);
+  append_tag("station", forwarded.sensor->station, lines);
+  lines += ' ';
+  if (forwarded.reading.usable()) lines += fmt::format("value={},", forwarded.reading.value);
+  lines += "lot=\"";
+  append_escaped(wafer.lot, "\"\\", lines);
+  lines += fmt::format("\",step={}i {}\n", wafer.step, forwarded.reading.time.ns);
+}
+
 }  // namespace
 
 void append_line(const ForwardedReading& forwarded, std::string& lines) {
@@ -43,6 +59,7 @@ void append_line(const ForwardedReading& forwarded, std::string& lines) {
                  static_cast<int>(reading.quality), reading.time_error_ns, reading.plant_ms);
   append_escaped(forwarded.sensor->unit, "\"\\", lines);
   fmt::format_to(std::back_inserter(lines), "\" {}\n", reading.time.ns);
+  if (forwarded.wafer != nullptr) append_wafer_line(forwarded, lines);
 }
 
 }  // namespace cohort::sensors

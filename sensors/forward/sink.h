@@ -30,11 +30,25 @@ struct SinkSettings {
   std::string node = {};
   std::string host_application =
       {};  ///< Sparkplug: data wait until it is online; empty: they do not
+  /// Sparkplug: maximum size of an MQTT packet. Zero if only the broker's own limit applies.
+  std::size_t max_message_bytes = 0;
+  /// Sparkplug: MQTT quality of service. The specification demands 0, but only 1 is acknowledged.
+  int qos = 0;
+};
+
+/// The origin of a measurement.
+struct WaferValue {
+  std::string lot;  ///< Empty if unknown.
+  int step = 0;
+  int slot = 0;    ///< Zero if unknown.
+  int sample = 0;  ///< Position among the job's values for this lot and slot, from 1.
+  bool operator==(const WaferValue&) const = default;
 };
 
 struct ForwardedReading {
   const SensorInfo* sensor = nullptr;
   Reading reading;
+  const WaferValue* wafer = nullptr;  ///< Null unless the reading is a lot's measurement.
 };
 
 /// Readings that a destination has rejected permanently.
@@ -54,6 +68,12 @@ class Sink {
   /// succeed; kIo if the batch should be resent later. In both cases, part of it may be stored.
   /// Blocks: until the destination responds.
   virtual Result<Rejections> deliver(std::span<const ForwardedReading> readings) = 0;
+
+  /// Says why the destination's data is, or may become, different from the plant's, although
+  /// deliveries succeed. Returns an empty string if there is no such reason.
+  virtual std::string warning() const { return {}; }
+  /// Returns true if the last delivery would have dropped a corrected value without noticing.
+  virtual bool ignores_corrections() const { return false; }
 
   /// Sets the stations whose links are up, for protocols that report device status.
   virtual void set_connected_stations(const std::set<std::string>& /*stations*/) {}
@@ -86,11 +106,13 @@ struct SinkReport {
   WallTime newest;              ///< time of the reading that was delivered last
   std::optional<ReadingKey> mark;  ///< see SinkProgress::mark()
   std::string rejection;           ///< Reason for the latest rejection. Not replicated.
+  std::string warning;             ///< Why the destination's data differs. Not replicated.
   bool operator==(const SinkReport&) const = default;
 };
 
 /// Appends the reading in InfluxDB's line protocol, "readings,sensor=..,station=.. value=..
 /// TIME\n". Ensures: a repeated reading of a sensor, its station and a time is one point there.
+/// A lot's measurement gets a second line, "wafer_values,..", with its lot and slot.
 /// Requires: the sensor and station names contain no line feed.
 void append_line(const ForwardedReading& reading, std::string& lines);
 

@@ -5,6 +5,7 @@
 #include "platform/wire/record_stream.h"
 #include "sensors/config/modbus_file.h"
 #include "sensors/config/time_server_file.h"
+#include "sensors/forward/wafer_label.h"
 #include "sensors/zone/time_zone.h"
 #include "services/gateways/adapters/http_target.h"
 #include "services/gateways/config/gateway_file.h"
@@ -159,6 +160,16 @@ Target workstation_session() {
   return {"workstation_session", run, {wire::framed(wire::encode(wire::ClientRequest(command)))}};
 }
 
+Target wafer_label() {
+  const auto run = [](ByteView bytes) {
+    const sensors::Event annotation{
+        .from = {0}, .to = {3'000}, .who = "scheduling", .text = to_text(bytes)};
+    const auto label = sensors::WaferLabel::parse(annotation);
+    if (label) require(label->value_at(annotation.to).sample >= 1, "a value has no sample number");
+  };
+  return {"wafer_label", run, {to_bytes("lot L, step 6, job 12, slots 1 3x2 ?")}};
+}
+
 }  // namespace
 
 void add_gateway_targets(std::vector<Target>& all) {
@@ -169,6 +180,7 @@ void add_gateway_targets(std::vector<Target>& all) {
   all.push_back(gateway_file());
   all.push_back(sink_table());
   all.push_back(influxql());
+  all.push_back(wafer_label());
 }
 
 }  // namespace cohort::fuzz

@@ -140,7 +140,7 @@ cohort_add_test(tst_console_jobs LABEL lab GUI SOURCES console/tst_console_jobs.
 add_dependencies(tst_console_jobs cohort-plant)
 
 # The systems that readings are handed on to.
-cohort_add_test(tst_forwarding LABEL lab SOURCES forwarding/servers.cpp forwarding/servers.h
+cohort_add_test(tst_forwarding LABEL lab SOURCES forwarding/servers.cpp forwarding/servers.h forwarding/old_broker.h
   forwarding/sparkplug_host.cpp forwarding/sparkplug_host.h forwarding/tst_forwarding.cpp
   DEPS base net sensors sensors_sqlite forward forwarder postgres_archive sinks http_server
   EXTERNAL fmt::fmt Boost::headers Qt6::Network nlohmann_json::nlohmann_json TIMEOUT 300)

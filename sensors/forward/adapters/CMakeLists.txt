@@ -4,9 +4,9 @@ cohort_add_library(printable LAYER forward_adapters COLD
   DEPS sensors
   EXTERNAL Boost::headers)
 cohort_add_library(mqtt_connect LAYER forward_adapters COLD
-  SOURCES mqtt_connect.cpp mqtt_connect.h
+  SOURCES mqtt_client.cpp mqtt_client.h mqtt_connect.cpp mqtt_connect.h
   DEPS base net
-  EXTERNAL PkgConfig::mosquitto Threads::Threads)
+  EXTERNAL fmt::fmt PkgConfig::mosquitto Threads::Threads)
 
 cohort_add_library(forwarder LAYER forward_adapters
   SOURCES forwarder.cpp forwarder.h
@@ -28,7 +28,7 @@ cohort_add_library(postgres_archive LAYER forward_adapters
   EXTERNAL fmt::fmt PkgConfig::pqxx)
 
 cohort_add_library(sinks LAYER forward_adapters
-  SOURCES influx_sink.cpp mqtt_link.cpp mqtt_link.h postgres_sink.cpp sinks.h
+  SOURCES influx_sink.cpp mqtt_link.cpp mqtt_link.h postgres_schema.cpp postgres_schema.h postgres_sink.cpp sinks.h
     sparkplug_metrics.cpp sparkplug_metrics.h sparkplug_sink.cpp
   DEPS base net sensors forward mqtt_connect postgres_archive
   EXTERNAL fmt::fmt CURL::libcurl PkgConfig::mosquitto PkgConfig::pqxx nlohmann_json::nlohmann_json

@@ -2,6 +2,7 @@
 
 #include <atomic>
 #include <condition_variable>
+#include <deque>
 #include <map>
 #include <mutex>
 #include <thread>
@@ -12,6 +13,8 @@
 #include "sensors/forward/adapters/printable.h"
 #include "sensors/forward/batch_splitting.h"
 #include "sensors/forward/sink_progress.h"
+#include "sensors/forward/wafer_label.h"
+#include "sensors/store/retention.h"
 
 namespace cohort::sensors {
 
@@ -19,6 +22,10 @@ namespace {
 
 /// How often a store without new readings is looked at.
 constexpr Duration kLook = millis(200);
+/// Time to wait for a measurement's annotation, which the store writes just after the values.
+constexpr Duration kLabelTimeout = seconds(2);
+/// Duration of the warning after a single incident.
+constexpr Duration kIncidentDuration = seconds(60);
 
 }  // namespace
 
@@ -39,6 +46,8 @@ struct Forwarder::State : std::enable_shared_from_this<Forwarder::State> {
   Result<Rejections> deliver(std::span<const ForwardedReading> readings);
   void update_stations();
   Result<std::vector<ForwardedReading>> described(const TakenPage& page);
+  Result<const WaferValue*> find_wafer(const TakenReading& taken, MonotonicTime deadline);
+  void note_incidents(const TakenPage& page);
   void tell(bool at_once);
   void pause(Duration duration);
   bool is_stopping();
@@ -48,7 +57,13 @@ struct Forwarder::State : std::enable_shared_from_this<Forwarder::State> {
   const std::unique_ptr<Sink> sink;
   std::optional<TakenLog> log;
   std::optional<SinkProgress> progress;
-  std::map<SensorId, SensorInfo> infos;  ///< of one page
+  std::map<SensorId, SensorInfo> infos;   ///< of one page
+  std::deque<WaferValue> wafers;          ///< Origins of the page's measurements.
+  std::map<SensorId, WaferLabel> labels;  ///< Each sensor's most recent label in the page.
+  /// Time up to which withdrawals have been considered.
+  WallTime checked_withdrawal = options.from ? options.from->time : net::Runtime::wall_now();
+  std::string incident;
+  MonotonicTime incident_end{};
   SinkReport report;
   SinkReport told;
   MonotonicTime told_at{};
@@ -108,8 +123,28 @@ Result<void> Forwarder::State::open_log() {
   return {};
 }
 
+/// Returns null if the measurement has no label by the deadline, as after an import.
+Result<const WaferValue*> Forwarder::State::find_wafer(const TakenReading& taken,
+                                                       MonotonicTime deadline) {
+  const WallTime time = taken.reading.time;
+  while (!labels[taken.sensor].covers(time)) {
+    const auto annotations = log->annotations_at(taken.sensor, time);
+    if (!annotations) return std::unexpected(annotations.error());
+    for (const Event& annotation : *annotations) {
+      if (auto label = WaferLabel::parse(annotation)) labels[taken.sensor] = std::move(*label);
+    }
+    if (labels[taken.sensor].covers(time)) break;
+    if (net::Runtime::now() >= deadline || is_stopping()) return nullptr;
+    pause(kLook);
+  }
+  return &wafers.emplace_back(labels[taken.sensor].value_at(time));
+}
+
 Result<std::vector<ForwardedReading>> Forwarder::State::described(const TakenPage& page) {
   infos.clear();
+  wafers.clear();
+  labels.clear();
+  const MonotonicTime deadline = net::Runtime::now() + kLabelTimeout;
   std::vector<ForwardedReading> readings;
   readings.reserve(page.readings.size());
   for (const TakenReading& taken : page.readings) {
@@ -119,9 +154,27 @@ Result<std::vector<ForwardedReading>> Forwarder::State::described(const TakenPag
       if (!info) return std::unexpected(info.error());
       known = infos.emplace(taken.sensor, std::move(*info)).first;
     }
-    readings.push_back({&known->second, taken.reading});
+    Result<const WaferValue*> wafer = nullptr;
+    if (is_measurement(known->second)) wafer = find_wafer(taken, deadline);
+    if (!wafer) return std::unexpected(wafer.error());
+    readings.push_back({&known->second, taken.reading, *wafer});
   }
   return readings;
+}
+
+void Forwarder::State::note_incidents(const TakenPage& page) {
+  const bool has_withdrawal = log->last_withdrawal() > checked_withdrawal;
+  if (has_withdrawal) checked_withdrawal = log->last_withdrawal();
+  if (page.is_after_a_loss) {
+    incident = "missed readings that expired before they were sent; keep readings for longer";
+  } else if (has_withdrawal && sink->ignores_corrections()) {
+    incident =
+        "cannot receive corrections of the withdrawn readings; grant SELECT and UPDATE on table "
+        "readings, then rename the sink to resend them";
+  } else {
+    return;
+  }
+  incident_end = net::Runtime::now() + kIncidentDuration;
 }
 
 /// Times each request separately, because splitting a page can take many requests.
@@ -161,6 +214,7 @@ Result<bool> Forwarder::State::forward() {
   report.refused += rejected->count;
   if (rejected->count > 0) report.rejection = printable_line(rejected->reason);
   report.losses += page->is_after_a_loss ? 1 : 0;
+  note_incidents(*page);
   report.newest = readings->back().reading.time;
   report.has_all = readings->size() < kPageReadings;  // the store had no more
   return true;
@@ -179,6 +233,8 @@ void Forwarder::State::run() {
       progress->settle(net::Runtime::now());
       if (progress->mark()) report.mark = progress->mark();
     }
+    report.warning =
+        net::Runtime::now() < incident_end ? incident : printable_line(sink->warning());
     tell(report.state != before);
     if (!moved) {
       log.reset();  // a store that was begun anew has other files

@@ -93,7 +93,8 @@ class InfluxSink final : public Sink {
     interrupted_ = false;
     std::string lines;
     for (const ForwardedReading& reading : readings) {
-      if (reading.sensor->name.contains('\n') || reading.sensor->station.contains('\n')) {
+      if (reading.sensor->name.contains('\n') || reading.sensor->station.contains('\n') ||
+          (reading.wafer != nullptr && reading.wafer->lot.contains('\n'))) {
         return make_error(Errc::kRefused, "InfluxDB does not allow line breaks in names");
       }
       append_line(reading, lines);

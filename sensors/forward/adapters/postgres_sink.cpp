@@ -12,27 +12,13 @@
 
 #include "platform/net/runtime.h"
 #include "sensors/forward/adapters/postgres_archive.h"
+#include "sensors/forward/adapters/postgres_schema.h"
 #include "sensors/forward/adapters/sinks.h"
 
 namespace cohort::sensors {
 
 namespace {
 
-constexpr const char* kCreateSensors = R"(
-  CREATE TABLE IF NOT EXISTS sensors(
-    name text PRIMARY KEY, station text NOT NULL, quantity text NOT NULL, unit text NOT NULL))";
-/// The key uses nanoseconds, because PostgreSQL's microsecond timestamps could merge two readings.
-constexpr const char* kCreateReadings = R"(
-  CREATE TABLE IF NOT EXISTS readings(
-    sensor text NOT NULL,
-    time_ns bigint NOT NULL,
-    time timestamptz GENERATED ALWAYS AS (to_timestamp(time_ns / 1e9)) STORED,
-    time_error_ns bigint NOT NULL,
-    plant_ms bigint NOT NULL,
-    value double precision,
-    value_error double precision,
-    quality smallint NOT NULL,
-    PRIMARY KEY(sensor, time_ns)))";
 constexpr const char* kInsertSensor =
     "INSERT INTO sensors(name, station, quantity, unit) VALUES($1, $2, $3, $4) ON CONFLICT DO "
     "NOTHING";
@@ -43,6 +29,22 @@ constexpr const char* kInsertReadings = R"(
   INSERT INTO readings(sensor, time_ns, time_error_ns, plant_ms, value, value_error, quality)
   SELECT * FROM unnest($1::text[], $2::bigint[], $3::bigint[], $4::bigint[], $5::float8[],
                        $6::float8[], $7::smallint[])
+  ON CONFLICT DO NOTHING)";
+/// The batch as a table, and the condition for a stored row that differs from it.
+constexpr const char* kBatchRows = R"(
+  unnest($1::text[], $2::bigint[], $3::bigint[], $4::bigint[], $5::float8[], $6::float8[],
+         $7::smallint[]) AS batch(sensor, time_ns, time_error_ns, plant_ms, value, value_error, quality)
+  WHERE readings.sensor = batch.sensor AND readings.time_ns = batch.time_ns
+    AND (readings.value, readings.value_error, readings.quality)
+        IS DISTINCT FROM (batch.value, batch.value_error, batch.quality))";
+constexpr const char* kCountChanged = "SELECT count(*), min(batch.sensor) FROM readings,";
+constexpr const char* kUpdateChanged = R"(
+  UPDATE readings SET time_error_ns = batch.time_error_ns, plant_ms = batch.plant_ms,
+    value = batch.value, value_error = batch.value_error, quality = batch.quality FROM)";
+constexpr const char* kInsertWaferValues = R"(
+  INSERT INTO wafer_values(sensor, time_ns, lot, step, slot, sample)
+  SELECT * FROM unnest($1::text[], $2::bigint[], $3::text[], $4::integer[], $5::integer[],
+                       $6::integer[])
   ON CONFLICT DO NOTHING)";
 
 /// Builder for a PostgreSQL array literal.
@@ -83,11 +85,20 @@ bool is_row_error(const pqxx::sql_error& error, bool has_nulls) {
   return state.starts_with(kDataExceptionClass) || state == kForeignKeyViolation;
 }
 
+/// Returns true if the database forbids an update, by a privilege, a trigger, a constraint or its
+/// storage format. Retrying would block all later readings.
+bool is_update_forbidden(const pqxx::sql_error& error) {
+  const std::string error_class = error.sqlstate().substr(0, 2);
+  return error_class == "42" || error_class == "P0" || error_class == "0A" || error_class == "22" ||
+         error_class == "23";
+}
+
 class PostgresSink final : public Sink {
  public:
   PostgresSink(const SinkSettings& settings, const std::string& password)
       : where_(fmt::format("PostgreSQL at {}:{}", settings.host, settings.port)),
-        connection_text_(postgres_connection(settings, password)) {}
+        settings_(settings),
+        password_(password) {}
   ~PostgresSink() override { disconnect(); }
 
   Result<Rejections> deliver(std::span<const ForwardedReading> readings) override {
@@ -99,13 +110,27 @@ class PostgresSink final : public Sink {
       }
       return insert(readings);
     } catch (const std::exception& failure) {
-      const bool is_lost = connection_ && !connection_->is_open();
-      disconnect();
-      // What the library then says is about its own state.
-      const std::string why = is_lost ? "connection lost" : first_line(failure.what());
-      return make_error(Errc::kIo, where_ + ": " + why);
+      return fail(failure);
     }
   }
+
+  /// Checks the tables again while they have a defect, so that the warning ends without readings.
+  Result<void> idle() override {
+    try {
+      if (!warning().empty()) connect();
+      return {};
+    } catch (const std::exception& failure) {
+      return fail(failure);
+    }
+  }
+
+  std::string warning() const override {
+    if (!schema_.defect.empty() || !has_dropped_wafer_values_) return schema_.defect;
+    return "receives measurements without their lot and slot; create table wafer_values and grant "
+           "INSERT on it";
+  }
+
+  bool ignores_corrections() const override { return !schema_.can_read_readings; }
 
   void interrupt() override {
     const std::scoped_lock lock(mutex_);
@@ -119,42 +144,35 @@ class PostgresSink final : public Sink {
     MonotonicTime retry_at = kNever;
   };
   static constexpr Duration kSensorRetryInterval = seconds(60);
+  static constexpr Duration kSchemaCheckInterval = seconds(10);
 
-  pqxx::result execute(const char* statement, const auto&... parameters) {
-    pqxx::nontransaction work(*connection_);
-#if PQXX_VERSION_MAJOR * 100 + PQXX_VERSION_MINOR >= 710
-    return work.exec(statement, pqxx::params{parameters...});
-#else
-    return work.exec_params(statement, parameters...);
-#endif
+  pqxx::result execute(const std::string& statement, const auto&... parameters) {
+    return execute_statement(*connection_, statement, parameters...);
   }
 
+  std::unexpected<Error> fail(const std::exception& failure) {
+    const bool is_lost = connection_ && !connection_->is_open();
+    disconnect();
+    // After a lost connection, the library's message describes only its own state.
+    const std::string why = is_lost ? "connection lost" : first_line(failure.what());
+    return make_error(Errc::kIo, where_ + ": " + why);
+  }
+
+  /// Connects if necessary, and checks the tables when that is due.
   void connect() {
-    if (connection_) return;
-    connection_.emplace(connection_text_);
-    {
-      const std::scoped_lock lock(mutex_);
-      socket_ = connection_->sock();
+    if (!connection_) {
+      connection_.emplace(postgres_connection(settings_, password_));
+      {
+        const std::scoped_lock lock(mutex_);
+        socket_ = connection_->sock();
+      }
+      create_missing_tables(*connection_);
+    } else if (net::Runtime::now() < next_schema_check_) {
+      return;
     }
-    create_if_missing("sensors", kCreateSensors);
-    create_if_missing("readings", kCreateReadings);
-    can_update_sensors_ = execute(
-                              "SELECT has_table_privilege('sensors', 'SELECT') AND "
-                              "has_table_privilege('sensors', 'UPDATE')")[0][0]
-                              .as<bool>();
-  }
-
-  /// Looks the table up first, because IF NOT EXISTS always requires the CREATE privilege.
-  void create_if_missing(const std::string& table, const char* statement) {
-    if (!execute("SELECT to_regclass($1)", table)[0][0].is_null()) return;
-    try {
-      execute(statement);
-    } catch (const pqxx::insufficient_privilege&) {
-      throw std::runtime_error(
-          fmt::format("permission denied to create table {}; make the user the database's owner, "
-                      "or create the tables and grant INSERT",
-                      table));
-    }
+    schema_ = inspect_schema(*connection_);
+    next_schema_check_ = net::Runtime::now() + kSchemaCheckInterval;
+    if (schema_.can_insert_wafer_values) has_dropped_wafer_values_ = false;
   }
 
   void disconnect() {
@@ -182,7 +200,7 @@ class PostgresSink final : public Sink {
     }
     try {
       const auto result = execute(kInsertSensor, info.name, info.station, info.quantity, info.unit);
-      if (result.affected_rows() == 0 && can_update_sensors_) {
+      if (result.affected_rows() == 0 && schema_.can_update_sensors) {
         execute(kUpdateSensor, info.name, info.station, info.quantity, info.unit);
       }
       return {};
@@ -195,7 +213,7 @@ class PostgresSink final : public Sink {
   Result<Rejections> insert(std::span<const ForwardedReading> readings) {
     ArrayLiteral names, times, time_errors, plant_times, values, value_errors, qualities;
     bool has_nulls = false;
-    for (const auto& [sensor, reading] : readings) {
+    for (const auto& [sensor, reading, wafer] : readings) {
       names.add_text(sensor->name);
       times.add_number(reading.time.ns);
       time_errors.add_number(reading.time_error_ns);
@@ -210,21 +228,67 @@ class PostgresSink final : public Sink {
         has_nulls = true;
       }
     }
+    const auto execute_on_batch = [&](const std::string& statement) {
+      return execute(statement, names.text(), times.text(), time_errors.text(), plant_times.text(),
+                     values.text(), value_errors.text(), qualities.text());
+    };
     try {
-      execute(kInsertReadings, names.text(), times.text(), time_errors.text(), plant_times.text(),
-              values.text(), value_errors.text(), qualities.text());
-      return Rejections{};
+      insert_wafer_values(readings);
+      const auto inserted =
+          static_cast<std::size_t>(execute_on_batch(kInsertReadings).affected_rows());
+      if (inserted == readings.size() || !schema_.can_read_readings) return Rejections{};
     } catch (const pqxx::sql_error& error) {
       if (!is_row_error(error, has_nulls)) throw;
       return make_error(Errc::kRefused, first_line(error.what()));
     }
+    return update_changed(execute_on_batch);
+  }
+
+  /// Replaces stored values that the plant has corrected. Counts them first, because most
+  /// conflicts are resent readings, which must not need the UPDATE privilege.
+  static Rejections update_changed(const auto& execute_on_batch) {
+    const pqxx::result changed = execute_on_batch(std::string(kCountChanged) + kBatchRows);
+    const auto count = changed[0][0].as<std::uint64_t>();
+    if (count == 0) return {};
+    try {
+      execute_on_batch(std::string(kUpdateChanged) + kBatchRows);
+      return {};
+    } catch (const pqxx::sql_error& error) {
+      if (!is_update_forbidden(error)) throw;
+      return {count,
+              fmt::format("sensor {}: cannot UPDATE the old value of a corrected reading: {}",
+                          changed[0][1].c_str(), first_line(error.what()))};
+    }
+  }
+
+  void insert_wafer_values(std::span<const ForwardedReading> readings) {
+    ArrayLiteral names, times, lots, steps, wafer_slots, samples;
+    bool has_rows = false;
+    for (const auto& [sensor, reading, wafer] : readings) {
+      if (wafer == nullptr) continue;
+      has_rows = true;
+      names.add_text(sensor->name);
+      times.add_number(reading.time.ns);
+      wafer->lot.empty() ? lots.add_null() : lots.add_text(wafer->lot);
+      steps.add_number(wafer->step);
+      wafer->slot == 0 ? wafer_slots.add_null() : wafer_slots.add_number(wafer->slot);
+      samples.add_number(wafer->sample);
+    }
+    if (!has_rows) return;
+    has_dropped_wafer_values_ = !schema_.can_insert_wafer_values;
+    if (has_dropped_wafer_values_) return;
+    execute(kInsertWaferValues, names.text(), times.text(), lots.text(), steps.text(),
+            wafer_slots.text(), samples.text());
   }
 
   const std::string where_;
-  const std::string connection_text_;
+  const SinkSettings settings_;
+  const std::string password_;
   std::optional<pqxx::connection> connection_;
   std::map<std::string, KnownSensor> sensors_;  ///< Sensors sent on this connection, by name.
-  bool can_update_sensors_ = false;
+  PostgresSchema schema_;
+  MonotonicTime next_schema_check_;
+  bool has_dropped_wafer_values_ = false;
   std::mutex mutex_;
   int socket_ = -1;  ///< under the mutex, for interrupt(); -1: no connection
 };

@@ -77,11 +77,28 @@ void add_birth_metric(sparkplug::Payload& payload, const std::string& name, cons
   add_property(metric, "engUnit", kString).set_string_value(unit);
 }
 
-void add_data_metric(sparkplug::Payload& payload, const std::string& name, const Reading& reading,
-                     WallTime now) {
-  sparkplug::Metric& metric = add_metric(payload, name, kDouble, reading.time);
+std::size_t max_birth_metric_bytes(const SensorInfo& sensor) {
+  // Negative numbers have the longest encoding.
+  const Reading longest{
+      .time = {-1'000'000}, .time_error_ns = -1, .plant_ms = -1, .quality = Quality::kUncertain};
+  sparkplug::Payload payload;
+  add_birth_metric(payload, sensor.name, sensor.unit, longest, {});
+  return payload.ByteSizeLong();
+}
+
+void add_data_metric(sparkplug::Payload& payload, const ForwardedReading& forwarded, WallTime now) {
+  const Reading& reading = forwarded.reading;
+  sparkplug::Metric& metric = add_metric(payload, forwarded.sensor->name, kDouble, reading.time);
   set_reading(metric, reading);
   if (now.ns - reading.time.ns > kHistorical_ns) metric.set_is_historical(true);
+  if (forwarded.wafer == nullptr) return;
+  const WaferValue& wafer = *forwarded.wafer;
+  if (!wafer.lot.empty()) add_property(metric, "lot", kString).set_string_value(wafer.lot);
+  for (const auto& [name, number] :
+       {std::pair("step", wafer.step), {"slot", wafer.slot}, {"sample", wafer.sample}}) {
+    if (number == 0) continue;
+    add_property(metric, name, kInt32).set_int_value(static_cast<std::uint32_t>(number));
+  }
 }
 
 }  // namespace cohort::sensors

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "sensors/forward/adapters/sparkplug_b.pb.h"
-#include "sensors/store/reading.h"
+#include "sensors/forward/sink.h"
 
 namespace cohort::sensors {
 
@@ -21,7 +21,8 @@ void add_rebirth_metric(sparkplug::Payload& payload, WallTime now);
 /// Declares a sensor in a device's birth message. Without a `newest` reading, the value is null.
 void add_birth_metric(sparkplug::Payload& payload, const std::string& name, const std::string& unit,
                       const std::optional<Reading>& newest, WallTime now);
-void add_data_metric(sparkplug::Payload& payload, const std::string& name, const Reading& reading,
-                     WallTime now);
+/// Returns the largest size that the sensor can add to a birth message.
+std::size_t max_birth_metric_bytes(const SensorInfo& sensor);
+void add_data_metric(sparkplug::Payload& payload, const ForwardedReading& forwarded, WallTime now);
 
 }  // namespace cohort::sensors

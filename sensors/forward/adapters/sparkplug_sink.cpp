@@ -1,6 +1,7 @@
 // MQTT Sparkplug B, version 3.0: the plant is an edge node, its stations are devices, their sensors
 // metrics. After every connection births come before data.
 #include <fmt/format.h>
+#include <mosquitto.h>
 
 #include <algorithm>
 #include <atomic>
@@ -19,7 +20,12 @@ namespace cohort::sensors {
 
 namespace {
 
-constexpr int kMetricsPerMessage = 500;
+/// Maximum size of a data message. It is below 64 KiB, because MQTT 3.1.1 announces no limit.
+constexpr std::size_t kMaxDataBytes = 60'000;
+/// Maximum size of a payload's timestamp and sequence number.
+constexpr std::size_t kPayloadHeaderBytes = 16;
+/// Time to wait for the host's STATE message. Some brokers send retained messages after a delay.
+constexpr Duration kHostStateTimeout = seconds(10);
 /// Minimum time between a device's last data and its death. Link states arrive later than readings,
 /// so a station that has just reconnected would otherwise be declared dead again.
 constexpr Duration kDeathDelay = seconds(3);
@@ -55,7 +61,7 @@ class SparkplugSink final : public Sink {
 
   Result<Rejections> deliver(std::span<const ForwardedReading> readings) override {
     interrupted_ = false;
-    for (const auto& [sensor, reading] : readings) {
+    for (const auto& [sensor, reading, wafer] : readings) {
       if (is_valid_text(sensor->name) && is_valid_text(sensor->station) &&
           is_valid_text(sensor->unit)) {
         continue;
@@ -63,10 +69,26 @@ class SparkplugSink final : public Sink {
       return make_error(Errc::kRefused,
                         "the name, station or unit contains control characters or invalid UTF-8");
     }
-    auto delivered = connect();
-    if (delivered) delivered = send(readings);
-    if (delivered) return Rejections{};
-    return std::unexpected(lost(delivered.error()));
+    if (auto ok = connect(); !ok) return std::unexpected(lost(ok.error()));
+    Rejections rejections;
+    std::vector<ForwardedReading> declared;
+    declared.reserve(readings.size());
+    for (const ForwardedReading& each : readings) {
+      if (declare(*each.sensor)) {
+        declared.push_back(each);
+      } else if (++rejections.count == 1) {
+        rejections.reason = fmt::format(
+            "sensor {} does not fit its station's birth message; raise the limit of {} bytes",
+            each.sensor->name, max_packet_bytes());
+      }
+    }
+    Result<void> sent = send(declared);
+    if (sent) return rejections;
+    if (sent.error().code == Errc::kClosed && !link_->client().is_mqtt5()) {
+      sent.error().text +=
+          " (MQTT 3.1.1 gives no reason; check access rules and max_message_bytes)";
+    }
+    return std::unexpected(lost(sent.error()));
   }
 
   void set_connected_stations(const std::set<std::string>& stations) override {
@@ -83,13 +105,12 @@ class SparkplugSink final : public Sink {
     interrupted_ = false;
     auto well = connect();
     if (well) well = publish_device_deaths();
-    if (well) well = link_->turn(50);
+    if (well) well = link_->poll();
     if (well) return {};
     return std::unexpected(lost(well.error()));
   }
 
-  /// The broker sends no acknowledgements, and messages that it had not passed on yet are lost with
-  /// it.
+  /// Messages that the broker has not passed on yet are lost if it fails.
   Duration in_doubt() const override { return seconds(10); }
 
  private:
@@ -97,13 +118,16 @@ class SparkplugSink final : public Sink {
   struct Metric {
     std::string unit;
     std::optional<Reading> newest;
+    std::size_t birth_bytes = 0;
   };
   struct Device {
-    std::map<std::string, Metric> metrics;  ///< Metrics by sensor name.
+    std::map<std::string, Metric> metrics = {};  ///< Metrics by sensor name.
+    std::size_t birth_bytes = 0;                 ///< Sum over all metrics.
+    bool needs_birth = false;                    ///< True if the host does not know all metrics.
     Link link = Link::kNeverSeen;
     bool is_online = false;  ///< True between the device's birth and its death.
-    WallTime newest;         ///< Time of the newest reading.
-    MonotonicTime last_sent;
+    WallTime newest = {};    ///< Time of the newest reading.
+    MonotonicTime last_sent = {};
   };
 
   std::string topic(const char* kind, const std::string& device = "") const {
@@ -113,21 +137,32 @@ class SparkplugSink final : public Sink {
 
   /// The broker does not report a death after a good-bye; if there is no connection, it does.
   void leave() {
-    if (link_ && is_born_) static_cast<void>(link_->publish(death()));
+    if (link_ && is_born_) static_cast<void>(link_->publish(death(life_, 0)));
     link_.reset();
     is_born_ = false;
   }
 
   Error lost(const Error& error) {
     leave();
-    return {error.code,
+    return {Errc::kIo,
             fmt::format("the broker at {}:{}: {}", settings_.host, settings_.port, error.text)};
   }
 
-  MqttMessage death() const {
+  MqttMessage death(std::uint64_t session, int qos) const {
     sparkplug::Payload payload;
-    add_session_metric(payload, life_, now());
-    return {topic("NDEATH"), payload.SerializeAsString()};
+    add_session_metric(payload, session, now());
+    return {topic("NDEATH"), payload.SerializeAsString(), qos};
+  }
+
+  std::size_t max_packet_bytes() const {
+    const std::size_t announced = link_->client().max_packet_bytes();
+    const std::size_t configured = settings_.max_message_bytes;
+    return configured == 0 ? announced : std::min(announced, configured);
+  }
+
+  /// Returns the size of a device's message without its metrics.
+  std::size_t overhead_bytes(const std::string& station) const {
+    return MqttClient::kHeaderBytes + topic("DBIRTH", station).size() + kPayloadHeaderBytes;
   }
 
   Result<void> connect() {
@@ -135,23 +170,41 @@ class SparkplugSink final : public Sink {
     // Another member may have been connected before: begin with a number that it hardly had.
     life_ = life_ == kNoLife ? static_cast<std::uint64_t>(now().ns / 1'000'000'000) % 256
                              : (life_ + 1) % 256;
-    auto opened = MqttLink::open(settings_, password_, death(), interrupted_);
+    auto opened = MqttLink::open(settings_, password_, death(life_, 1), interrupted_);
     if (!opened) return std::unexpected(opened.error());
     link_ = std::move(*opened);
     host_online_since_ms_.reset();
     must_be_born_ = false;
-    if (!settings_.host_application.empty()) {
-      const std::string state_topic = "spBv1.0/STATE/" + settings_.host_application;
-      const Result<bool> granted = link_->subscribe(state_topic);
-      if (!granted) return std::unexpected(granted.error());
-      if (!*granted) {
-        return make_error(Errc::kIo, "subscription to " + state_topic +
-                                         " denied; check the broker's access rules");
-      }
+    for (auto& [station, device] : devices_) {
+      if (overhead_bytes(station) + device.birth_bytes <= max_packet_bytes()) continue;
+      device = Device{.link = device.link};  // The broker's limit has been lowered.
+    }
+    if (auto ok = await_host(); !ok) return ok;
+    if (link_->client().is_mqtt5()) {
+      // A broker drops denied QoS 0 messages silently. NDEATH is the node's only QoS 1 message, so
+      // repeating the previous session's death tests the access rules without affecting any host.
+      if (auto ok = link_->publish(death((life_ + 255) % 256, 1)); !ok) return ok;
     }
     if (auto ok = barrier(); !ok) return ok;
     if (auto ok = listen(); !ok) return ok;
-    return give_birth();
+    if (auto ok = give_birth(); !ok) return ok;
+    return barrier();
+  }
+
+  Result<void> await_host() {
+    if (settings_.host_application.empty()) return {};
+    const std::string state_topic = "spBv1.0/STATE/" + settings_.host_application;
+    const Result<bool> granted = link_->subscribe(state_topic);
+    if (!granted) return std::unexpected(granted.error());
+    if (!*granted) {
+      return make_error(
+          Errc::kIo, "subscription to " + state_topic + " denied; check the broker's access rules");
+    }
+    const MonotonicTime deadline = net::Runtime::now() + kHostStateTimeout;
+    while (!listen() && net::Runtime::now() < deadline) {
+      if (auto ok = link_->poll(); !ok) return ok;
+    }
+    return listen();
   }
 
   /// The broker takes everything in its order: once it has answered this, it has all the rest.
@@ -219,6 +272,7 @@ class SparkplugSink final : public Sink {
       add_birth_metric(payload, name, metric.unit, metric.newest, now());
     }
     device.is_online = true;
+    device.needs_birth = false;
     return publish(topic("DBIRTH", station), payload);
   }
 
@@ -244,44 +298,59 @@ class SparkplugSink final : public Sink {
     payload.set_timestamp(sparkplug_time(now()));
     payload.set_seq(sequence_);
     sequence_ = (sequence_ + 1) % 256;
-    return link_->publish({to, payload.SerializeAsString()});
+    return link_->publish({to, payload.SerializeAsString(), settings_.qos});
   }
 
-  /// Publishes a birth for each of the readings' devices that is offline or whose metrics change.
-  Result<void> publish_device_births(std::span<const ForwardedReading> readings) {
-    std::set<std::string> stations;
-    for (const auto& [sensor, reading] : readings) {
-      Device& device = devices_[sensor->station];
-      const auto [metric, is_new] = device.metrics.try_emplace(sensor->name);
-      if (device.is_online && !is_new && metric->second.unit == sensor->unit) continue;
-      metric->second.unit = sensor->unit;
-      stations.insert(sensor->station);
+  /// Adds the sensor to its device. Returns false if the device's birth message, which cannot be
+  /// split, would become too large.
+  bool declare(const SensorInfo& sensor) {
+    Device& device = devices_[sensor.station];
+    const auto known = device.metrics.find(sensor.name);
+    const bool is_new = known == device.metrics.end();
+    if (!is_new && known->second.unit == sensor.unit) return true;
+    const std::size_t bytes = max_birth_metric_bytes(sensor);
+    const std::size_t total = device.birth_bytes + bytes - (is_new ? 0 : known->second.birth_bytes);
+    if (overhead_bytes(sensor.station) + total > max_packet_bytes()) return false;
+    device.metrics[sensor.name] = {sensor.unit, std::nullopt, bytes};
+    device.birth_bytes = total;
+    device.needs_birth = true;
+    return true;
+  }
+
+  /// Publishes one station's readings, after a birth message if that is necessary.
+  Result<void> publish_data(const std::string& station,
+                            const std::vector<const ForwardedReading*>& readings) {
+    Device& device = devices_[station];
+    if (!device.is_online || device.needs_birth) {
+      if (auto ok = give_birth(station, device); !ok) return ok;
     }
-    for (const std::string& station : stations) {
-      if (auto ok = give_birth(station, devices_[station]); !ok) return ok;
+    device.last_sent = net::Runtime::now();
+    const std::size_t max_bytes = std::min(max_packet_bytes(), kMaxDataBytes);
+    std::size_t bytes = overhead_bytes(station);
+    sparkplug::Payload payload;
+    for (const ForwardedReading* const each : readings) {
+      sparkplug::Payload single;
+      add_data_metric(single, *each, now());
+      const std::size_t metric_bytes = single.ByteSizeLong();
+      if (bytes + metric_bytes > max_bytes && payload.metrics_size() > 0) {
+        if (auto ok = publish(topic("DDATA", station), payload); !ok) return ok;
+        payload.Clear();
+        bytes = overhead_bytes(station);
+      }
+      bytes += metric_bytes;
+      payload.add_metrics()->Swap(single.mutable_metrics(0));
+      device.newest = std::max(device.newest, each->reading.time);
+      auto& newest = device.metrics[each->sensor->name].newest;
+      if (!newest || newest->time < each->reading.time) newest = each->reading;
     }
-    return {};
+    return publish(topic("DDATA", station), payload);
   }
 
   Result<void> send(std::span<const ForwardedReading> readings) {
-    if (auto ok = publish_device_births(readings); !ok) return ok;
-    const MonotonicTime sent = net::Runtime::now();
-    std::map<std::string, sparkplug::Payload> waiting;
-    for (const ForwardedReading& each : readings) {
-      sparkplug::Payload& payload = waiting[each.sensor->station];
-      add_data_metric(payload, each.sensor->name, each.reading, now());
-      Device& device = devices_[each.sensor->station];
-      device.last_sent = sent;
-      device.newest = std::max(device.newest, each.reading.time);
-      auto& newest = device.metrics[each.sensor->name].newest;
-      if (!newest || newest->time < each.reading.time) newest = each.reading;
-      if (payload.metrics_size() < kMetricsPerMessage) continue;
-      if (auto ok = publish(topic("DDATA", each.sensor->station), payload); !ok) return ok;
-      payload.Clear();
-    }
-    for (auto& [station, payload] : waiting) {
-      if (payload.metrics_size() == 0) continue;
-      if (auto ok = publish(topic("DDATA", station), payload); !ok) return ok;
+    std::map<std::string, std::vector<const ForwardedReading*>> by_station;
+    for (const ForwardedReading& each : readings) by_station[each.sensor->station].push_back(&each);
+    for (const auto& [station, own] : by_station) {
+      if (auto ok = publish_data(station, own); !ok) return ok;
     }
     if (auto ok = publish_device_deaths(); !ok) return ok;
     if (auto ok = barrier(); !ok) return ok;

@@ -31,7 +31,6 @@ struct MosquittoOptions {
 class MosquittoBroker : public Broker {
  public:
   static constexpr Duration kRetry = seconds(1);
-  static constexpr int kKeepAlive_s = 10;  ///< a host that died is noticed half as long after it
 
   /// Requires: the runtime outlives the broker.
   MosquittoBroker(net::Runtime& runtime, MosquittoOptions options);

@@ -73,7 +73,7 @@ SendError describe_response(const NotificationRule& rule, CURL* curl, long statu
 }  // namespace
 
 SendResult post_webhook(const NotificationRule& rule, const Letter& letter,
-                          const std::atomic<bool>& stopping) {
+                        const std::atomic<bool>& stopping) {
   const Handle handle(curl_easy_init());
   if (!handle) return make_error(Errc::kIo, "cannot initialize libcurl");
   Headers headers;

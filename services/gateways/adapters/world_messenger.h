@@ -39,7 +39,7 @@ class WorldMessenger : public Messenger {
 /// Posts the letter's body, with its key as the Idempotency-Key header.
 /// Errors: see Messenger::send(). Blocks: until the response, kWebhookPatience or `stopping`.
 SendResult post_webhook(const NotificationRule& rule, const Letter& letter,
-                          const std::atomic<bool>& stopping);
+                        const std::atomic<bool>& stopping);
 /// Runs the rule's command with the letter's body as input and its key in COHORT_NOTICE.
 /// Errors: see Messenger::send(). Blocks: until the command exits. The command is killed after
 /// kCommandPatience or when `stopping` is set.

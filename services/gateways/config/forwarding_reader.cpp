@@ -84,6 +84,11 @@ class SinkReader {
     sink.group = level("group", plant_.plant.name);
     sink.node = level("node", "cohort");
     sink.host_application = level("host_application", "");
+    if (reader_.has("qos")) sink.qos = static_cast<int>(reader_.integer("qos", 0, 1).value_or(0));
+    if (reader_.has("max_message_bytes")) {
+      sink.max_message_bytes = static_cast<std::size_t>(
+          reader_.integer("max_message_bytes", 1'024, 268'435'455).value_or(0));
+    }
   }
 
   std::string level(const char* key, const std::string& otherwise) {

@@ -249,6 +249,12 @@ std::vector<news::Standing> HistoryForwarding::standing() const {
                                  "rejected readings: " + rejection.reason, 3};
     alarms.push_back({news::PlantAlarm::kSubject, wire::to_message(alarm)});
   }
+  for (const auto& [sink, report] : reports_) {
+    if (!forwards_ || report.warning.empty()) continue;
+    const news::PlantAlarm alarm{fmt::format("forwarding.{}.degraded", sink), sink, report.warning,
+                                 3};
+    alarms.push_back({news::PlantAlarm::kSubject, wire::to_message(alarm)});
+  }
   return alarms;
 }
 

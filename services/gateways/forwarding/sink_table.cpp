@@ -58,6 +58,7 @@ SinkRow SinkTable::next(const std::string& sink, SinkReport report, WallTime now
   const SinkRow* const before = row(sink);
   report.fault = cut_text(std::move(report.fault), kWords);
   report.rejection.clear();
+  report.warning.clear();
   SinkRow next{std::move(report), now, before != nullptr && before->is_lost};
   if (before != nullptr && before->report.state == next.report.state) next.since = before->since;
   if (next.report.state == SinkReport::State::kWorking) next.is_lost = false;

@@ -2,8 +2,11 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "platform/base/text.h"
+#include "services/alarms/api.h"
 #include "services/gate/local_reads.h"
 #include "services/gateways/mqtt/protocol.h"
 #include "services/news/api.h"
@@ -17,6 +20,9 @@ constexpr int kStepsPerRefresh = 5;
 constexpr int kStepsPerEcho = 25;
 /// Alarms are read when news reports a change, and at this interval in case news was lost.
 constexpr Duration kAlarmCheckInterval = seconds(10);
+/// Time without any incoming message after which the account is assumed to be write-only.
+constexpr Duration kEchoTimeout = seconds(8);
+constexpr Duration kRepublishInterval = seconds(30);
 
 std::string to_payload(const NewsMark& mark) {
   return fmt::format(R"({{"number":{},"posted_ns":{}}})", mark.number, mark.posted_ns);
@@ -48,7 +54,9 @@ MqttGateway::MqttGateway(client::Process& process, MemberOptions options, std::s
     : member_(process, std::move(options), {}),
       prefix_(std::move(prefix)),
       broker_(broker),
-      state_(process, prefix_) {}
+      state_(process, prefix_) {
+  member_.stand_by([this] { return standing(); });
+}
 
 MqttGateway::~MqttGateway() {
   if (open_) broker_.close();
@@ -86,13 +94,11 @@ task::Task<void> MqttGateway::run() {
       open_ = false;
       up_ = false;
       echo_.clear();
+      health_ = {};
       broker_.close();
       member_.log("another member is taking over publishing");
     }
-    // An overloaded broker may have dropped the echo.
-    if (!up_ && !echo_.empty() && step % kStepsPerEcho == 0) {
-      publish(prefix_ + topics::kEcho, echo_, false);
-    }
+    if (!echo_.empty()) check_link(step % kStepsPerEcho == 0);
     if (up_ && step % kStepsPerRefresh == 0) {
       co_await refresh_rows();
       if (process.scheduler().now() >= alarms_due_) co_await refresh_alarms();
@@ -101,17 +107,56 @@ task::Task<void> MqttGateway::run() {
   }
 }
 
+void MqttGateway::check_link(bool is_echo_due) {
+  if (!unconfirmed_.empty() && now() - awaiting_since_ >= LinkHealth::kTolerance) {
+    health_.note_failure("the broker does not acknowledge messages", awaiting_since_, now());
+  } else if (up_) {
+    health_.note_working(now());
+  }
+  if (up_ && now() >= republish_at_) {
+    republish_at_ = kNever;
+    needs_all_rows_ = true;
+    say_online();
+  } else if (!up_ && silent_since_ != kNever && now() - silent_since_ >= kEchoTimeout) {
+    member_.log(fmt::format(
+        "cannot read {}/#, so topics that an earlier publisher left are not removed", prefix_));
+    begin();
+  } else if (!up_ && is_echo_due && unconfirmed_.empty()) {
+    // The broker may have dropped or rejected the echo.
+    publish(prefix_ + topics::kEcho, echo_, false);
+  }
+}
+
+std::vector<news::Standing> MqttGateway::standing() const {
+  std::vector<news::Standing> all;
+  if (!member_.oldest()) return all;
+  const auto add = [&all](const char* name, const std::string& text, bool is_undecided) {
+    const news::PlantAlarm alarm{name, "mqtt-gateway", cut_text(text, alarms::kMaxTextBytes), 3};
+    all.push_back({news::PlantAlarm::kSubject, wire::to_message(alarm), is_undecided});
+  };
+  const bool is_undecided = health_.is_undecided(now());
+  if (is_undecided || !health_.failure().empty()) {
+    add("mqtt.broker", "cannot publish: " + health_.failure(), is_undecided);
+  }
+  if (const std::string rejection = health_.rejection(now()); !rejection.empty()) {
+    add("mqtt.rejected", rejection, false);
+  }
+  return all;
+}
+
 Broker::Handlers MqttGateway::handlers() {
   return {
       [this] { on_up(); }, [this](const std::string& why) { on_down(why); },
       [this](const std::string& topic, const std::string& payload) { on_message(topic, payload); },
-      [this] { on_confirmed(); }, [this](const std::string& text) { member_.log(text); }};
+      [this](const std::string& rejection) { on_confirmed(rejection); },
+      [this](const std::string& text) { member_.log(text); }};
 }
 
 void MqttGateway::on_up() {
   last_fault_.clear();
   member_.log("connected to the broker");
-  retained_.forget();
+  retained_.invalidate_all();
+  silent_since_ = kNever;
   mark_at_broker_.reset();
   unconfirmed_.clear();
   broker_.subscribe(prefix_ + "/+/+");
@@ -124,9 +169,11 @@ void MqttGateway::on_down(const std::string& why) {
   echo_.clear();
   if (why != last_fault_) member_.log(fmt::format("cannot connect to the broker: {}", why));
   last_fault_ = why;
+  health_.note_failure(why, now(), now());
 }
 
 void MqttGateway::on_message(const std::string& topic, const std::string& payload) {
+  if (silent_since_ != kNever) silent_since_ = now();
   if (topic == prefix_ + topics::kEcho) {
     if (payload == echo_ && !up_) begin();
     if (payload != echo_ && up_) {
@@ -161,11 +208,33 @@ void MqttGateway::say_online() {
           fmt::format(R"({{"state":"online","site":{}}})", member_.options().site.value), true);
 }
 
-void MqttGateway::on_confirmed() {
+void MqttGateway::on_confirmed(const std::string& rejection) {
   if (unconfirmed_.empty()) return;
-  if (unconfirmed_.front()) tail_.confirm(*unconfirmed_.front());
+  const Publication oldest = std::move(unconfirmed_.front());
   unconfirmed_.pop_front();
+  awaiting_since_ = now();
+  if (oldest.mark) tail_.confirm(*oldest.mark);
+  if (rejection.empty()) {
+    silent_since_ = std::min(silent_since_, now());
+  } else {
+    on_rejected(oldest.topic, oldest.is_retained, rejection);
+  }
   if (up_) publish_news();
+}
+
+void MqttGateway::on_rejected(const std::string& topic, bool is_retained,
+                              const std::string& reason) {
+  const std::string text = fmt::format(
+      "the broker rejected {}: {}; check its access rules and size limit", topic, reason);
+  if (!up_ && topic == prefix_ + topics::kEcho) {
+    health_.note_failure(text, now(), now());
+    if (std::exchange(last_fault_, text) != text) member_.log(text);
+    return;
+  }
+  if (health_.note_rejection("is losing messages: " + text, now())) member_.log(text);
+  if (!is_retained) return;
+  retained_.invalidate(topic);
+  republish_at_ = std::min(republish_at_, now() + kRepublishInterval);
 }
 
 void MqttGateway::publish_news() {
@@ -227,11 +296,12 @@ bool MqttGateway::publish(const std::string& topic, const std::string& payload, 
                           std::optional<NewsMark> mark) {
   const Result<void> published = broker_.publish(topic, payload, retain);
   if (published) {
-    unconfirmed_.push_back(mark);
+    if (unconfirmed_.empty()) awaiting_since_ = now();
+    unconfirmed_.push_back({topic, retain, mark});
     return true;
   }
   if (published.error().code == Errc::kClosed) return false;
-  member_.log(fmt::format("cannot publish {}: {}", topic, published.error().text));
+  on_rejected(topic, retain, published.error().text);
   return true;
 }
 

@@ -10,10 +10,12 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "platform/client/process.h"
 #include "platform/tools/news.h"
 #include "services/gateways/mqtt/broker.h"
+#include "services/gateways/mqtt/link_health.h"
 #include "services/gateways/mqtt/news_tail.h"
 #include "services/gateways/mqtt/plant_state.h"
 #include "services/gateways/mqtt/retained.h"
@@ -42,7 +44,12 @@ class MqttGateway {
   void on_up();
   void on_down(const std::string& why);
   void on_message(const std::string& topic, const std::string& payload);
-  void on_confirmed();
+  void on_confirmed(const std::string& rejection);
+  void on_rejected(const std::string& topic, bool is_retained, const std::string& reason);
+  /// Updates the link's health, and retries what the broker has dropped or rejected.
+  void check_link(bool is_echo_due);
+  std::vector<news::Standing> standing() const;
+  MonotonicTime now() const { return member_.process().scheduler().now(); }
   /// The broker has said all that it retains.
   void begin();
 
@@ -70,8 +77,18 @@ class MqttGateway {
   bool needs_all_rows_ = true;  ///< True if the broker may lack an earlier change of the rows.
   MonotonicTime alarms_due_ = {};
   std::optional<NewsMark> mark_at_broker_;
-  std::deque<std::optional<NewsMark>> unconfirmed_;  ///< every publication, in order
-  std::string last_fault_;                           ///< logged once
+  struct Publication {
+    std::string topic;
+    bool is_retained = false;
+    std::optional<NewsMark> mark;
+  };
+  std::deque<Publication> unconfirmed_;  ///< Oldest first.
+  MonotonicTime awaiting_since_;         ///< Start of the wait for the next confirmation.
+  /// Time of the first confirmed echo or of the latest message; kNever before the former.
+  MonotonicTime silent_since_ = kNever;
+  MonotonicTime republish_at_ = kNever;  ///< Next attempt for the rejected retained topics.
+  std::string last_fault_;               ///< logged once
+  LinkHealth health_;
 };
 
 }  // namespace cohort::services::gateways

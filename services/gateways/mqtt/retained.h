@@ -13,8 +13,12 @@ class Retained {
  public:
   using Topics = std::map<std::string, std::string>;  ///< topic -> payload
 
-  /// A new connection: the broker's content is unknown.
-  void forget() { known_.clear(); }
+  /// Marks a topic's content as unknown, so that the next update() publishes or removes it.
+  void invalidate(const std::string& topic) { known_[topic] = "unknown"; }
+  /// Does the same for all topics, for a new connection.
+  void invalidate_all() {
+    for (const auto& [topic, payload] : known_) invalidate(topic);
+  }
   /// The broker has it.
   void found(const std::string& topic, const std::string& payload) { known_[topic] = payload; }
 

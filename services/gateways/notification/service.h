@@ -69,7 +69,7 @@ class AlarmNotification {
     bool is_told = false;
     std::map<std::string, MonotonicTime> retry_at;  ///< Next attempt for each rejected alarm.
   };
-  std::vector<Failure> failures_;  ///< of the rules, at this member
+  std::vector<Failure> failures_;                    ///< of the rules, at this member
   std::map<std::string, MonotonicTime> not_before_;  ///< End of a requested delay, by webhook.
   NoticeTable table_;
   tools::ReplicatedData changes_;

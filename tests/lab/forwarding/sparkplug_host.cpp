@@ -1,5 +1,7 @@
 #include "lab/forwarding/sparkplug_host.h"
 
+#include <fmt/format.h>
+
 #include <QFile>
 #include <QtTest>
 #include <fstream>
@@ -18,11 +20,16 @@ void publish_state(mosquitto* client, const std::string& state) {
   mosquitto_publish(client, nullptr, kState, static_cast<int>(state.size()), state.data(), 1, true);
 }
 
-sensors::Reading reading_of(const sparkplug::Metric& metric) {
+std::map<std::string, sparkplug::PropertyValue> properties_of(const sparkplug::Metric& metric) {
   std::map<std::string, sparkplug::PropertyValue> properties;
   for (int i = 0; i < metric.properties().keys_size(); ++i) {
     properties[metric.properties().keys(i)] = metric.properties().values(i);
   }
+  return properties;
+}
+
+sensors::Reading reading_of(const sparkplug::Metric& metric) {
+  auto properties = properties_of(metric);
   const auto integer = [&](const char* name) {
     return static_cast<std::int64_t>(properties[name].long_value());
   };
@@ -41,9 +48,13 @@ sensors::Reading reading_of(const sparkplug::Metric& metric) {
 
 }  // namespace
 
-SparkplugHost::SparkplugHost() {
+SparkplugHost::SparkplugHost(const std::string& settings, const std::string& node_rules) {
+  const std::string rules = path("acl").toStdString();
+  std::ofstream(rules) << "topic readwrite #\nuser node\n" << node_rules << "\n";
   std::ofstream(path("mosquitto.conf").toStdString())
-      << "listener " << port() << " 127.0.0.1\nallow_anonymous true\n";
+      << "listener " << port() << " 127.0.0.1\nallow_anonymous true\nuser root\nacl_file " << rules
+      << "\n"
+      << settings << "\n";
   start();
   mosquitto_lib_init();
   client_ = mosquitto_new("host", true, this);
@@ -82,6 +93,11 @@ QStringList SparkplugHost::command() {
 int SparkplugHost::count(const std::string& topic) {
   const std::scoped_lock lock(mutex_);
   return counts_["spBv1.0/plant/" + topic];
+}
+
+std::string SparkplugHost::last_wafer() {
+  const std::scoped_lock lock(mutex_);
+  return last_wafer_;
 }
 
 void SparkplugHost::announce(const std::string& state) {
@@ -134,6 +150,11 @@ void SparkplugHost::take(const std::string& topic, const std::string& bytes) {
   for (const auto& metric : payload.metrics()) {
     if (!born_.contains(device + "/" + metric.name())) qFatal("data come before their birth");
     arrived_.emplace_back(metric.name(), reading_of(metric));
+    auto properties = properties_of(metric);
+    if (!properties.contains("lot")) continue;
+    last_wafer_ =
+        fmt::format("{}/{}/{}#{}", properties["lot"].string_value(), properties["step"].int_value(),
+                    properties["slot"].int_value(), properties["sample"].int_value());
   }
 }
 

@@ -16,7 +16,10 @@ namespace cohort::lab {
 
 class SparkplugHost final : public Server {
  public:
-  SparkplugHost();
+  /// `settings` are lines for mosquitto.conf, and `node_rules` the access rules of the user "node".
+  explicit SparkplugHost(const std::string& settings = "", const std::string& node_rules = "");
+  /// Returns the origin of the last measurement, as "LOT/STEP/SLOT#SAMPLE".
+  std::string last_wafer();
   ~SparkplugHost() override;
   Stored stored();
   /// Counts the messages received on a topic below the group, such as "DDEATH/cohort/Ma".
@@ -35,8 +38,9 @@ class SparkplugHost final : public Server {
   std::mutex mutex_;
   std::vector<std::pair<std::string, sensors::Reading>> arrived_;
   std::map<std::string, int> counts_;  ///< Number of messages, by topic.
-  std::string state_;                  ///< Last STATE message received.
-  std::map<std::string, bool> born_;   ///< devices of the present life
+  std::string last_wafer_;
+  std::string state_;                 ///< Last STATE message received.
+  std::map<std::string, bool> born_;  ///< devices of the present life
   bool is_alive_ = false;
   std::uint64_t sequence_ = 0;
 };

@@ -4,8 +4,10 @@
 //   what the store was given, by sensor and time.
 #include <QTemporaryDir>
 #include <QtTest>
+#include <deque>
 #include <future>
 
+#include "lab/forwarding/old_broker.h"
 #include "lab/forwarding/servers.h"
 #include "lab/forwarding/sparkplug_host.h"
 #include "platform/base/rng.h"
@@ -26,6 +28,7 @@ using lab::Stored;
 namespace {
 
 constexpr int kSensors = 20;
+constexpr std::int64_t kMeasured_ns = 1'700'000'000'000'000'000;
 
 /// A store and one forwarder of it.
 class Plant {
@@ -68,6 +71,30 @@ class Plant {
         given_.emplace(std::pair(names_[i], reading.time.ns), reading);
       }
     }
+  }
+
+  /// Stores three measurements, still without their label.
+  void measure() {
+    const SensorId sensor = store_->declare({"Met.measured_film", "Met", "film", "nm"}).value();
+    for (int value = 0; value < 3; ++value) {
+      store_->append(sensor, {.time = {kMeasured_ns + value * 1'000}, .value = 10.0 + value})
+          .value();
+    }
+    store_->flush().value();
+  }
+  void label_measurements() {
+    store_
+        ->append_event({.from = {kMeasured_ns},
+                        .to = {kMeasured_ns + 2'000},
+                        .sensor = "Met.measured_film",
+                        .who = "scheduling",
+                        .text = "lot A \"1\", step 6, job 12, slots 3 7x2"})
+        .value();
+  }
+  void withdraw_one_sensor() {
+    const ReadingRange range{names_[1], {0}, {sensors::limits::kTimeNs}};
+    store_->withdraw({net::Runtime::wall_now().ns, {range}}).value();
+    store_->flush().value();
   }
 
   /// False: half a minute was not enough.
@@ -379,6 +406,128 @@ class TstForwarding : public QObject {
     VERIFY_OUTCOME(send_to(*sink, {sample(kOven, 3)}), "failed: .*not online");
     VERIFY_OUTCOME(send_to(*sink, {sample(kOven, 3)}), "0 rejected");
     QVERIFY(lab::until([&] { return host.count("NBIRTH/cohort") == 2; }));
+  }
+
+  void sparkplug_fallsBackToMqtt311_andWaitsForALateState() {
+    // A 3.1.1 acceptance, "unacceptable protocol version", an MQTT 5 refusal, and no reply.
+    for (const char* reply : {"20020000", "20020001", "2003008000", ""}) {
+      const lab::OldBroker broker(QByteArray::fromHex(reply));
+      const auto sink = make_sink(settings_of(SinkKind::kSparkplug, broker.port()), "");
+      auto sent =
+          std::async(std::launch::async, [&] { return send_to(*sink, {sample(kOven, 1)}); });
+      QVERIFY(lab::until([&] { return sent.wait_for(seconds(0)) == std::future_status::ready; }));
+      VERIFY_OUTCOME(sent.get(), "0 rejected");
+      QVERIFY2(broker.published().contains("DDATA/cohort/Oven"), reply);
+    }
+  }
+
+  void sparkplug_reportsDenials_butAcceptsAWriteOnlyAccount() {
+    lab::SparkplugHost host("message_size_limit 5000",
+                            "topic write spBv1.0/plant/+/cohort\n"
+                            "topic write spBv1.0/plant/+/cohort/Oven");
+    SinkSettings settings = settings_of(SinkKind::kSparkplug, host.port());
+    settings.user = "node";
+    settings.host_application = "";
+    const auto send = [&settings](const std::vector<ForwardedReading>& readings) {
+      return send_to(*make_sink(settings, ""), readings);
+    };
+    VERIFY_OUTCOME(send({sample(kOven, 1)}), "0 rejected");
+    settings.node = "other";
+    VERIFY_OUTCOME(send({sample(kOven, 2)}), "failed: .*NDEATH/other.*Not authorized");
+    settings.node = "cohort";
+    settings.qos = 1;
+    const SensorInfo denied{"a", "Denied", "flow", ""};
+    VERIFY_OUTCOME(send({sample(denied, 3)}), "failed: .*DBIRTH/cohort/Denied.*Not authorized");
+    std::vector<ForwardedReading> many(100);
+    std::ranges::generate(many, [value = 10]() mutable { return sample(kOven, ++value); });
+    VERIFY_OUTCOME(send(many), "failed: .*DDATA/cohort/Oven");
+    settings.max_message_bytes = 5'000;
+    VERIFY_OUTCOME(send(many), "0 rejected");
+    QVERIFY(lab::until([&] { return host.stored().size() == 101; }));
+  }
+
+  void sparkplug_keepsToTheBrokersPacketLimit() {
+    lab::SparkplugHost host("max_packet_size 2000");
+    const auto sink = make_sink(settings_of(SinkKind::kSparkplug, host.port()), "");
+    std::deque<SensorInfo> wide;
+    std::vector<ForwardedReading> readings;
+    readings.reserve(400);
+    for (int value = 0; value < 200; ++value) {
+      wide.push_back({"Wide.s" + std::to_string(value), "Wide", "flow", "l/min"});
+      readings.push_back(sample(wide.back(), value));
+      readings.push_back(sample(kOven, value));
+    }
+    const Rejections rejected = sink->deliver(readings).value();
+    QVERIFY(rejected.count > 180 && rejected.count < 195 && rejected.reason.contains("2000 bytes"));
+    QVERIFY(lab::until([&] { return host.stored().size() == 400 - rejected.count; }));
+  }
+
+  void postgresql_storesOrReportsCorrections_andReportsDefects() {
+    lab::PostgresServer server;
+    SinkSettings settings = settings_of(SinkKind::kPostgresql, server.port());
+    const auto owner = make_sink(settings, "");
+    ForwardedReading corrected = sample(kOven, 1);
+    corrected.reading.value = 1'200;
+    VERIFY_OUTCOME(send_to(*owner, {sample(kOven, 1), sample(kOven, 2)}), "0 rejected");
+    VERIFY_OUTCOME(send_to(*owner, {corrected, sample(kOven, 2), sample(kOven, 3)}), "0 rejected");
+    QCOMPARE(server.sql("SELECT value FROM readings ORDER BY time_ns"), "1200\n2\n3\n");
+    QCOMPARE(owner->warning(), std::string());
+
+    server.sql("CREATE ROLE writer LOGIN; GRANT INSERT ON sensors, readings TO writer");
+    settings.user = "writer";
+    Plant plant;
+    plant.write(1);
+    plant.forward(settings);
+    QVERIFY(plant.until_all_is_there());
+    plant.forward(settings);  // Resends the last readings.
+    plant.write(1);
+    QVERIFY(plant.until([&](const SinkReport&) { return server.stored().size() == 43; }));
+    QVERIFY(plant.report().warning.empty() && plant.report().refused == 0);
+    plant.measure();
+    plant.label_measurements();
+    QVERIFY(
+        plant.until([](const SinkReport& now) { return now.warning.contains("wafer_values"); }));
+    plant.withdraw_one_sensor();
+    plant.write(1);
+    QVERIFY(plant.until([](const SinkReport& now) { return now.warning.contains("corrections"); }));
+
+    server.sql("GRANT SELECT ON readings TO writer");
+    VERIFY_OUTCOME(send_to(*make_sink(settings, ""), {sample(kOven, 1), sample(kOven, 2)}),
+                   "1 rejected: sensor Oven.t: cannot UPDATE.*permission denied");
+    const auto warning_after = [&](const char* statement) {
+      server.sql(statement);
+      const auto sink = make_sink(settings, "");
+      return send_to(*sink, {sample(kOven, 2)}) + QString::fromStdString(sink->warning());
+    };
+    VERIFY_OUTCOME(warning_after("ALTER TABLE readings DROP CONSTRAINT readings_pkey, ADD UNIQUE "
+                                 "(time_ns, time, sensor) INCLUDE (value)"),
+                   "0 rejected: $");
+    VERIFY_OUTCOME(warning_after("ALTER TABLE readings ALTER value TYPE real"), "0 .*type real");
+    VERIFY_OUTCOME(warning_after("ALTER TABLE readings DROP time, ADD id serial UNIQUE; GRANT ALL "
+                                 "ON readings_id_seq TO writer"),
+                   "0 .*readings lacks its key");
+  }
+
+  void measurements_arriveWithLotAndSlot_evenIfTheirLabelIsLate() {
+    const auto forward_to = [](SinkKind kind, const lab::Server& server) {
+      Plant plant;
+      plant.measure();
+      plant.forward(settings_of(kind, server.port()));
+      plant.label_measurements();
+      return plant.until([](const SinkReport& now) { return now.delivered == 3; });
+    };
+    lab::PostgresServer postgres;
+    QVERIFY(forward_to(SinkKind::kPostgresql, postgres));
+    QCOMPARE(postgres.sql("SELECT lot, step, slot, sample, value FROM wafer_values JOIN readings "
+                          "USING (sensor, time_ns) ORDER BY time_ns"),
+             "A \"1\"|6|3|1|10\nA \"1\"|6|7|1|11\nA \"1\"|6|7|2|12\n");
+    lab::InfluxServer influx;
+    QVERIFY(forward_to(SinkKind::kInfluxdb, influx));
+    const QByteArray rows = influx.ask("SELECT lot, step, slot, sample, value FROM wafer_values");
+    QVERIFY2(rows.contains(R"("A \"1\"",6,"7","2",12])"), rows.constData());
+    lab::SparkplugHost host;
+    QVERIFY(forward_to(SinkKind::kSparkplug, host));
+    QVERIFY(lab::until([&] { return host.last_wafer() == "A \"1\"/6/7#2"; }));
   }
 };
 

@@ -250,10 +250,11 @@ class TstAlarmNotification : public QObject {
     for (const int each : {400, 413, 422, 401, 404, 429, 500}) {
       status = each;
       const Error error = deliver(runtime, by).error();
-      QCOMPARE(error.code, status == 400 || status == 413 || status == 422 ? Errc::kRefused : Errc::kIo);
-      QCOMPARE(error.text,
-               address + " returned HTTP status " + std::to_string(status) +
- (advice.contains(status) ? advice.at(status) : "") + ": too long \ufffd");
+      QCOMPARE(error.code,
+               status == 400 || status == 413 || status == 422 ? Errc::kRefused : Errc::kIo);
+      QCOMPARE(error.text, address + " returned HTTP status " + std::to_string(status) +
+                               (advice.contains(status) ? advice.at(status) : "") +
+                               ": too long \ufffd");
     }
   }
 
@@ -283,8 +284,9 @@ class TstAlarmNotification : public QObject {
     const SendError busy = post("30");
     QVERIFY(request.startsWith(("POST " + by.webhook + " ").c_str()));
     QVERIFY(request.contains("Proxy-Authorization: Basic " + QByteArray("user:secret").toBase64()));
-    QVERIFY2(busy.text.ends_with("proxy " + address + " returned HTTP status 429 (retry after 30 s)"),
-             busy.text.c_str());
+    QVERIFY2(
+        busy.text.ends_with("proxy " + address + " returned HTTP status 429 (retry after 30 s)"),
+        busy.text.c_str());
     QVERIFY(busy.code == Errc::kIo && busy.retry_after == seconds(30));
     QVERIFY(post("Fri, 01 Jan 2100 00:00:00 GMT").retry_after == WorldMessenger::kMaxRetryAfter);
     QVERIFY(post("Sat, 01 Jan 2000 00:00:00 GMT").retry_after == seconds(0));

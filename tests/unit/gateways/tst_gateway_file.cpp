@@ -115,6 +115,17 @@ class TstGatewayFile : public QObject {
     QVERIFY(!wrong && wrong.error().text.ends_with("for a command; allowed: plain, email"));
   }
 
+  void proxy_needsAWebhookAndAScheme_andIsNeverQuoted() {
+    const std::string rule =
+        kPlant + "[gateways.mes]\nport = 7480\n[[gateways.notification.rules]]\nname = 'r'\n";
+    const std::string webhook = rule + "webhook = 'https://example.com/'\n";
+    QCOMPARE(read(webhook + "proxy = 'http://p:1'").value().notification->front().proxy,
+             std::string("http://p:1"));
+    const auto bare = read(webhook + "proxy = 'user:secret@p:1'");
+    QVERIFY(!bare && !bare.error().text.contains("secret"));
+    QVERIFY(!read(rule + "command = ['/bin/true']\nproxy = 'http://p:1'"));
+  }
+
   void sinks_haveThePortsAndNamesOfTheirKind() {
     const auto read_all =
         read(kPlant +
@@ -124,9 +135,10 @@ class TstGatewayFile : public QObject {
              "[[gateways.forwarding.sinks]]\nname = \"b\"\nto = \"influxdb\"\nhost = \"h\"\n"
              "database = \"d\"\nport = 1\n"
              "[[gateways.forwarding.sinks]]\nname = \"c\"\nto = \"sparkplug\"\nhost = \"h\"\n"
-             "authority = \"ca.pem\"\n");
+             "authority = \"ca.pem\"\nqos = 1\nmax_message_bytes = 2000\n");
     QVERIFY2(read_all, read_all ? "" : read_all.error().text.c_str());
     const auto& sinks = *read_all->forwarding;
+    QVERIFY(sinks[2].qos == 1 && sinks[2].max_message_bytes == 2000);
     QVERIFY(sinks[0].port == 5432 && sinks[0].password_file == "/p/p");
     QVERIFY(sinks[1].port == 1 && sinks[1].kind == sensors::SinkKind::kInfluxdb);
     QVERIFY(sinks[2].port == 8883 && sinks[2].group == "small" && sinks[2].node == "cohort");

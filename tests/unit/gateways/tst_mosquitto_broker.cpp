@@ -73,7 +73,7 @@ std::string attempt(const MosquittoOptions& options) {
   handlers.on_notice = [&](const std::string& text) { notices += text + "\n"; };
   handlers.on_up = [&] { outcome = "up"; };
   handlers.on_down = [&](const std::string& why) { outcome = why; };
-  handlers.on_confirmed = [] {};
+  handlers.on_confirmed = [](const std::string&) {};
   handlers.on_message = [](const std::string&, const std::string&) {};
   broker.open(handlers);
   const auto ended = [&] {
@@ -180,6 +180,40 @@ class TstMosquittoBroker : public QObject {
     QVERIFY2(refusal.startsWith("Connection Refused") && refusal.contains("ID bad at 127.0.0.1"),
              qPrintable(refusal));
     QVERIFY(connect_as("bad-1", "bad-2").contains("ID bad-1, then bad-2, at 127.0.0.1"));
+  }
+
+  void deniedAndOversizedMessages_areReported() {
+    QTemporaryDir folder;
+    net::Authority("the plant").write(folder.path().toStdString(), 1, "IP:127.0.0.1");
+    std::ofstream(file_in(folder, "acl")) << "topic write allowed\n";
+    const std::string settings = "max_packet_size 2000\nacl_file " + file_in(folder, "acl") + "\n";
+    const TlsMosquitto server(folder, "127.0.0.1", settings.c_str());
+    net::Runtime runtime;
+    MosquittoBroker broker(runtime, {.host = "127.0.0.1",
+                                     .port = server.port(),
+                                     .client_id = "test",
+                                     .authority = file_in(folder, "authority.pem"),
+                                     .certificate = file_in(folder, "site-1.pem"),
+                                     .key = file_in(folder, "site-1.key"),
+                                     .will_topic = "allowed",
+                                     .will = "gone"});
+    QStringList events;
+    const auto record = [&](const std::string& text) { events << QString::fromStdString(text); };
+    const auto publish = [&] {
+      for (const auto& [topic, bytes] :
+           {std::pair("allowed", 1'983U), {"allowed", 1'991U}, {"denied", 1U}}) {
+        const Result<void> sent = broker.publish(topic, std::string(bytes, 'x'), false);
+        if (!sent) record(sent.error().text);
+      }
+    };
+    broker.open({publish, record, [](const auto&, const auto&) {}, record});
+    const auto is_done = [&] {
+      runtime.context().restart();
+      runtime.context().poll();
+      return events.size() >= 3;
+    };
+    QVERIFY(QTest::qWaitFor(is_done, kPatience_ms));
+    QCOMPARE(events.join('|'), "2008 bytes exceed the broker's limit of 2000||Not authorized");
   }
 
   void brokerWithSeveralAddresses_isReachedAtTheLast_andVerifiedByName() {

@@ -8,6 +8,7 @@
 #include "sensors/forward/batch_splitting.h"
 #include "sensors/forward/sink.h"
 #include "sensors/forward/sink_progress.h"
+#include "sensors/forward/wafer_label.h"
 
 using namespace cohort;
 using namespace cohort::sensors;
@@ -111,6 +112,31 @@ class TstForward : public QObject {
     lines.clear();
     append_line({&info, reading}, lines);
     QVERIFY(lines.find("value=") == std::string::npos);
+  }
+
+  void waferLabel_assignsEachValue_andGuessesNoSlot() {
+    const auto describe = [](const std::string& text, const char* who = "scheduling") {
+      const auto label =
+          WaferLabel::parse({.from = {500}, .to = {3'500}, .who = who, .text = text});
+      if (!label) return QString("none");
+      QStringList values;
+      for (std::int64_t time = 500; label->covers({time}); time += 1'000) {
+        const WaferValue value = label->value_at({time});
+        values << QString("%1/%2/%3#%4")
+                      .arg(value.lot.c_str())
+                      .arg(value.step)
+                      .arg(value.slot)
+                      .arg(value.sample);
+      }
+      return values.join(' ');
+    };
+    QCOMPARE(describe("lot L, step 6, job 12, slots 3x2 ? 3"), "L/6/3#1 L/6/3#2 L/6/0#1 L/6/3#3");
+    QCOMPARE(describe("unknown lot, step 1, job 2, slots ?x4"), "/1/0#1 /1/0#2 /1/0#3 /1/0#4");
+    QVERIFY(describe("lot a, step 9, step 6, job 1, slots 5x4").startsWith("a, step 9/6/5#1"));
+    QVERIFY(describe("lot L, step 6, job 12, slots 1 2 3 1…").startsWith("L/6/0#1"));
+    QVERIFY(describe("lot L, step 6, job 12, slots 1 2").startsWith("L/6/0#1"));
+    QCOMPARE(describe("lot L, step 6, job 12, slots 1x4", "a user"), "none");
+    QCOMPARE(describe("probe replaced"), "none");
   }
 };
 

@@ -137,3 +137,6 @@ cohort_add_test(tst_operate_query LABEL unit SOURCES tst_operate_query.cpp DEPS 
 cohort_add_test(tst_record_retention LABEL unit SOURCES tst_record_retention.cpp memory_shelf.h
   DEPS recorder_service record record_shelf sensors store wire base EXTERNAL fmt::fmt)
 cohort_add_test(tst_figures LABEL unit SOURCES tst_figures.cpp DEPS scheduling dispatch stations wire base EXTERNAL fmt::fmt)
+cohort_add_test(tst_mqtt_alarms LABEL unit
+  SOURCES tst_mqtt_alarms.cpp service_plant.h
+  DEPS mini_fab mqtt_gateway alarms_service news_service station_service core client tools stations sensors wire task base)

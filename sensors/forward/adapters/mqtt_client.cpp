@@ -1,0 +1,216 @@
+#include "sensors/forward/adapters/mqtt_client.h"
+
+#include <fmt/format.h>
+#include <mosquitto.h>
+#include <mqtt_protocol.h>
+
+#include <utility>
+
+#include "platform/net/certificate_loader.h"
+#include "platform/net/runtime.h"
+#include "sensors/forward/adapters/mqtt_connect.h"
+
+namespace cohort::sensors {
+namespace {
+
+/// Lowest reason code that reports a failure.
+constexpr int kFirstFailureCode = 0x80;
+constexpr Duration kConnectPollInterval = millis(50);
+
+const char* or_null(const std::string& text) {
+  return text.empty() ? nullptr : text.c_str();
+}
+
+MqttClient& client_of(void* self) {
+  return *static_cast<MqttClient*>(self);
+}
+
+/// Returns true if the client ID may be the cause of an MQTT 3.1.1 refusal. A broker that ties IDs
+/// to accounts reports a wrong ID as a failed login.
+bool may_concern_client_id(int connack) {
+  return connack == CONNACK_REFUSED_IDENTIFIER_REJECTED ||
+         connack == CONNACK_REFUSED_BAD_USERNAME_PASSWORD ||
+         connack == CONNACK_REFUSED_NOT_AUTHORIZED;
+}
+
+Result<int> id_or_error(int code, int id) {
+  if (code == MOSQ_ERR_SUCCESS) return id;
+  const bool is_lost =
+      code == MOSQ_ERR_NO_CONN || code == MOSQ_ERR_CONN_LOST || code == MOSQ_ERR_ERRNO;
+  return make_error(is_lost ? Errc::kClosed : Errc::kInvalidArgument, mosquitto_strerror(code));
+}
+
+}  // namespace
+
+void MqttClient::Destroy::operator()(mosquitto* client) const {
+  mosquitto_destroy(client);
+}
+
+MqttClient::MqttClient(MqttOptions options, Handlers handlers)
+    : options_(std::move(options)), handlers_(std::move(handlers)) {}
+
+Result<void> MqttClient::connect(const std::function<bool()>& is_cancelled) {
+  is_mqtt5_ = true;
+  if (auto opened = open(is_cancelled); !opened) return opened;
+  Result<void> first = await_connack(is_cancelled);
+  if (first || is_cancelled()) return first;
+  const bool has_reason =
+      connack_.value_or(0) >= kFirstFailureCode && connack_ != MQTT_RC_UNSUPPORTED_PROTOCOL_VERSION;
+  const bool is_login_refused = connack_ == MQTT_RC_CLIENTID_NOT_VALID ||
+                                connack_ == MQTT_RC_BAD_USERNAME_OR_PASSWORD ||
+                                connack_ == MQTT_RC_NOT_AUTHORIZED;
+  is_mqtt5_ = false;
+  Result<void> second = open(is_cancelled);
+  if (second) second = await_connack(is_cancelled);
+  if (second) return second;
+  if (may_concern_client_id(connack_.value_or(0))) {
+    return make_error(Errc::kRefused, second.error().text);
+  }
+  if (!has_reason) return second;
+  return make_error(is_login_refused ? Errc::kRefused : Errc::kIo, first.error().text);
+}
+
+Result<void> MqttClient::open(const std::function<bool()>& is_cancelled) {
+  connack_.reset();
+  max_packet_bytes_ = kNoLimit;
+  disconnect_reason_ = 0;
+  tls_error_.clear();
+  client_.reset(mosquitto_new(options_.client_id.c_str(), true, this));
+  if (!client_) return make_error(Errc::kIo, "cannot initialize libmosquitto");
+  set_callbacks();
+  int code = configure();
+  if (code == MOSQ_ERR_SUCCESS) {
+    code =
+        connect_to_broker(client_.get(), options_.host, options_.port, kKeepAlive_s, is_cancelled);
+  }
+  if (code != MOSQ_ERR_SUCCESS) return make_error(Errc::kIo, describe(code));
+  return {};
+}
+
+Result<void> MqttClient::await_connack(const std::function<bool()>& is_cancelled) {
+  const MonotonicTime deadline = net::Runtime::now() + kReplyTimeout;
+  Result<void> polled;
+  while (polled && !connack_) {
+    if (is_cancelled()) return make_error(Errc::kIo, "interrupted");
+    if (net::Runtime::now() > deadline) return make_error(Errc::kIo, "no response to CONNECT");
+    polled = poll(kConnectPollInterval);
+  }
+  if (const int code = connack_.value_or(0); code != 0) {
+    return make_error(
+        Errc::kIo, is_mqtt5_ ? fmt::format("Connection Refused: {}.", mosquitto_reason_string(code))
+                             : mosquitto_connack_string(code));
+  }
+  if (!polled) return make_error(Errc::kIo, polled.error().text);
+  return {};
+}
+
+void MqttClient::set_callbacks() {
+  mosquitto* const client = client_.get();
+  mosquitto_connect_v5_callback_set(
+      client, [](mosquitto*, void* self, int code, int, const mosquitto_property* properties) {
+        std::uint32_t limit = 0;
+        mosquitto_property_read_int32(properties, MQTT_PROP_MAXIMUM_PACKET_SIZE, &limit, false);
+        if (limit > 0) client_of(self).max_packet_bytes_ = limit;
+        client_of(self).connack_ = code;
+      });
+  // The library passes its own error codes too, which are all lower.
+  mosquitto_disconnect_callback_set(client, [](mosquitto*, void* self, int code) {
+    if (code >= kFirstFailureCode) client_of(self).disconnect_reason_ = code;
+  });
+  // Certificate errors appear only in the log, as in "OpenSSL Error[0]: error:0A000086:SSL
+  // routines::certificate verify failed". The last part of the first error is the useful one.
+  mosquitto_log_callback_set(
+      client, [](mosquitto* source, void* self, int level, const char* line) {
+        if (level != MOSQ_LOG_ERR || !client_of(self).tls_error_.empty()) return;
+        const std::string text = line;
+        const std::size_t begin = text.find_first_not_of(' ', text.rfind(':') + 1);
+        const std::string cause = net::explain_rejected_certificate(mosquitto_ssl_get(source));
+        client_of(self).tls_error_ = (begin == std::string::npos ? text : text.substr(begin)) +
+                                     (cause.empty() ? "" : ": " + cause);
+      });
+  mosquitto_publish_v5_callback_set(client, [](mosquitto*, void* self, int id, int code,
+                                               const mosquitto_property*) {
+    const char* const rejection = code >= kFirstFailureCode ? mosquitto_reason_string(code) : "";
+    client_of(self).handlers_.on_published(id, rejection);
+  });
+  mosquitto_subscribe_callback_set(
+      client, [](mosquitto*, void* self, int id, int count, const int* granted) {
+        const auto& handler = client_of(self).handlers_.on_subscribed;
+        if (handler) handler(id, count == 1 && *granted < kFirstFailureCode);
+      });
+  mosquitto_message_callback_set(
+      client, [](mosquitto*, void* self, const mosquitto_message* message) {
+        const char* const data = static_cast<const char*>(message->payload);
+        client_of(self).handlers_.on_message(
+            {message->topic, std::string(data, data + message->payloadlen)});
+      });
+}
+
+int MqttClient::configure() {
+  mosquitto* const client = client_.get();
+  mosquitto_threaded_set(client, options_.is_shared);
+  mosquitto_int_option(client, MOSQ_OPT_PROTOCOL_VERSION,
+                       is_mqtt5_ ? MQTT_PROTOCOL_V5 : MQTT_PROTOCOL_V311);
+  const MqttMessage& will = options_.will;
+  int code = mosquitto_will_set(client, will.topic.c_str(), static_cast<int>(will.payload.size()),
+                                will.payload.data(), will.qos, will.retain);
+  if (code == MOSQ_ERR_SUCCESS && !options_.user.empty()) {
+    code = mosquitto_username_pw_set(client, options_.user.c_str(), or_null(options_.password));
+  }
+  if (code == MOSQ_ERR_SUCCESS && !options_.authority.empty()) {
+    const net::CertificateFiles tls =
+        net::verified_copies({options_.authority, options_.certificate, options_.key});
+    code = mosquitto_tls_set(client, tls.authority.c_str(), nullptr,
+                             or_null(tls.certificate.native()), or_null(tls.key.native()), nullptr);
+  }
+  return code;
+}
+
+std::string MqttClient::describe(int code) const {
+  if (disconnect_reason_ != 0) {
+    return fmt::format("disconnected by the broker: {}",
+                       mosquitto_reason_string(disconnect_reason_));
+  }
+  return tls_error_.empty() ? mosquitto_strerror(code) : "TLS: " + tls_error_;
+}
+
+Result<void> MqttClient::poll(Duration timeout) {
+  const int code = mosquitto_loop(client_.get(), static_cast<int>(timeout / millis(1)), 1);
+  if (code == MOSQ_ERR_SUCCESS && disconnect_reason_ == 0) return {};
+  return make_error(Errc::kClosed, describe(code));
+}
+
+Result<int> MqttClient::publish(const MqttMessage& message) {
+  // The library's own check omits some header bytes, and the broker would close the connection.
+  const std::size_t bytes = kHeaderBytes + message.topic.size() + message.payload.size();
+  if (bytes > max_packet_bytes_) {
+    return make_error(Errc::kLimit, fmt::format("{} bytes exceed the broker's limit of {}", bytes,
+                                                max_packet_bytes_));
+  }
+  int id = 0;
+  const int code = mosquitto_publish(client_.get(), &id, message.topic.c_str(),
+                                     static_cast<int>(message.payload.size()),
+                                     message.payload.data(), message.qos, message.retain);
+  return id_or_error(code, id);
+}
+
+Result<int> MqttClient::subscribe(const std::string& pattern, int qos) {
+  int id = 0;
+  const int code = mosquitto_subscribe(client_.get(), &id, pattern.c_str(), qos);
+  return id_or_error(code, id);
+}
+
+void MqttClient::unsubscribe(const std::string& pattern) {
+  mosquitto_unsubscribe(client_.get(), nullptr, pattern.c_str());
+}
+
+void MqttClient::disconnect() {
+  mosquitto_disconnect(client_.get());
+  // A broker that has stopped reading must not block the caller.
+  const MonotonicTime deadline = net::Runtime::now() + seconds(1);
+  while (mosquitto_want_write(client_.get()) && net::Runtime::now() < deadline) {
+    if (!poll(kConnectPollInterval)) break;
+  }
+}
+
+}  // namespace cohort::sensors

@@ -1,0 +1,163 @@
+// Goal: the MQTT gateway raises an alarm exactly when its messages do not arrive.
+// Method: the gateway, news and alarms in a simulated plant, with a broker whose rules can change.
+#include <QtTest>
+#include <deque>
+
+#include "sensors/api.h"
+#include "service_plant.h"
+#include "services/alarms/service.h"
+#include "services/gateways/mqtt/gateway.h"
+#include "services/news/service/service.h"
+
+using namespace cohort;
+
+namespace {
+
+struct ScriptedBroker : services::gateways::Broker {
+  bool is_reachable = true;
+  bool can_read = true;
+  bool is_silent = false;
+  std::string denied = "none";  ///< Prefix of the topics that are rejected.
+  std::string fatal = "none";   ///< Prefix of the topics that end the connection.
+  std::map<std::string, std::string> received;
+
+  void open(Handlers the_handlers) override { handlers = std::move(the_handlers); }
+  void close() override { handlers.reset(); }
+  Result<void> publish(const std::string& topic, const std::string& payload, bool) override {
+    if (!is_connected) return make_error(Errc::kClosed, "not connected");
+    queue.emplace_back(topic, payload);
+    return {};
+  }
+  void subscribe(const std::string&) override {}
+  void unsubscribe(const std::string&) override {}
+
+  void step() {
+    if (!handlers || is_silent) return;
+    if (!is_reachable) return drop("Connection refused");
+    if (!std::exchange(is_connected, true)) handlers->on_up();
+    for (const auto& [topic, payload] : std::exchange(queue, {})) {
+      if (topic.starts_with(fatal)) return drop("The connection was lost.");
+      const bool is_denied = topic.starts_with(denied);
+      handlers->on_confirmed(is_denied ? "Not authorized" : "");
+      if (is_denied) continue;
+      received[topic] = payload;
+      if (can_read && topic.ends_with("/echo")) handlers->on_message(topic, payload);
+    }
+  }
+  void drop(const std::string& why) {
+    is_connected = false;
+    queue.clear();
+    handlers->on_down(why);
+  }
+
+  std::optional<Handlers> handlers;
+  bool is_connected = false;
+  std::deque<std::pair<std::string, std::string>> queue;
+};
+
+}  // namespace
+
+class TstMqttAlarms : public QObject {
+  Q_OBJECT
+
+  ScriptedBroker broker_;
+  std::unique_ptr<test::Plant> plant_;
+  std::shared_ptr<test::Member<services::alarms::AlarmService>> alarms_;
+
+  template <typename Service>
+  std::shared_ptr<test::Member<Service>> open(const char* name, auto&&... arguments) {
+    const auto member = std::make_shared<test::Member<Service>>();
+    member->app = &plant_->open(1, name);
+    member->service = member->app->keep(std::make_shared<Service>(
+        member->app->process(), test::options_of(member, *plant_, name, 1), arguments...));
+    member->app->spawn(test::start_member(member));
+    if (!plant_->run_until([&] { return member->up(); }, seconds(30))) qFatal("%s is down", name);
+    return member;
+  }
+  void run(int count_s) {
+    for (int step = 0; step < 2 * count_s; ++step) {
+      broker_.step();
+      plant_->run(millis(500));
+    }
+  }
+  /// Returns the text of an active alarm, "cleared" or "never".
+  QString alarm(const std::string& name) const {
+    const auto& all = alarms_->service->table().alarms();
+    if (!all.contains(name)) return "never";
+    return all.at(name).active ? QString::fromStdString(all.at(name).text) : "cleared";
+  }
+  void raise_station_alarm() {
+    client::Message body;
+    body.set("station", "TRK1").set("alarm", 1).set("text", "hot").set("set", true);
+    QVERIFY(tools::post_news(alarms_->app->process(), sensors::protocol::kStationAlarm, body,
+                             WallTime{plant_->now().time_since_epoch().count()}));
+  }
+
+ private slots:
+  void init() {
+    plant_ = std::make_unique<test::Plant>(std::uint16_t{1});
+    broker_ = {};
+    open<services::news::NewsService>("news");
+    alarms_ = open<services::alarms::AlarmService>("alarms", services::alarms::Minimums{});
+    open<services::gateways::MqttGateway>("mqtt-gateway", "p", broker_);
+  }
+
+  void outage_raisesTheAlarm_unlessItIsBrief() {
+    for (const int duration_s : {10, 10, 25}) {
+      run(20);
+      QCOMPARE(alarm("mqtt.broker"), "never");
+      broker_.is_reachable = false;
+      run(duration_s);
+      broker_.is_reachable = true;
+    }
+    QCOMPARE(alarm("mqtt.broker"), "cannot publish: Connection refused");
+    run(20);
+    QCOMPARE(alarm("mqtt.broker"), "cleared");
+  }
+
+  void deniedPrefix_raisesTheAlarm_andLosesNoNews() {
+    broker_.denied = "p/";
+    raise_station_alarm();
+    run(35);
+    QVERIFY(alarm("mqtt.broker").contains("p/gateway/echo: Not authorized"));
+    broker_.denied = "none";
+    run(25);
+    QCOMPARE(alarm("mqtt.broker"), "cleared");
+    QVERIFY(broker_.received.contains("p/news/station/alarm"));
+  }
+
+  void deniedTopic_isReported_andPublishedOnceItIsAllowed() {
+    broker_.denied = "p/alarms/station";
+    raise_station_alarm();
+    run(100);
+    QVERIFY(alarm("mqtt.rejected").contains("p/alarms/station.TRK1.1: Not authorized"));
+    broker_.denied = "none";
+    run(75);
+    QVERIFY(broker_.received.contains("p/alarms/station.TRK1.1"));
+    QCOMPARE(alarm("mqtt.rejected"), "cleared");
+    QCOMPARE(alarm("mqtt.broker"), "never");
+  }
+
+  void writeOnlyAccount_publishesWithoutAnAlarm() {
+    broker_.can_read = false;
+    raise_station_alarm();
+    run(60);
+    QVERIFY(broker_.received.contains("p/alarms/station.TRK1.1"));
+    QCOMPARE(alarm("mqtt.broker") + alarm("mqtt.rejected"), "nevernever");
+  }
+
+  void brokerThatDropsEveryConnection_orStopsAcknowledging_raisesTheAlarm() {
+    broker_.fatal = "p/gateway/status";
+    run(30);
+    QVERIFY(alarm("mqtt.broker").contains("connection was lost"));
+    broker_.fatal = "none";
+    run(20);
+    broker_.is_silent = true;
+    raise_station_alarm();
+    run(30);
+    QVERIFY(alarm("mqtt.broker").contains("does not acknowledge"));
+  }
+};
+
+QTEST_GUILESS_MAIN(TstMqttAlarms)
+#include "tst_mqtt_alarms.moc"
