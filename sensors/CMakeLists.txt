@@ -10,7 +10,7 @@ cohort_add_library(sensors LAYER sensors
           store/memory_store.cpp store/memory_store.h modbus/device.cpp modbus/device.h query/questions.h store/reading.cpp store/reading.h
           store/chunk_codec.cpp store/chunk_codec.h store/columns.cpp store/columns.h store/chunk.cpp store/chunk.h
           store/removal.h store/retention.cpp store/retention.h store/slices.cpp store/slices.h store/store.cpp store/store.h store/taken.h query/window.cpp store/withdrawal.h
-          runs/run_pages.h runs/queries.h runs/run.cpp runs/run.h runs/run_record.cpp runs/run_record.h runs/run_search.cpp runs/run_summary.cpp
+          runs/run_pages.h runs/queries.h runs/reference_set.h runs/run.cpp runs/run.h runs/run_record.cpp runs/run_record.h runs/run_search.cpp runs/run_summary.cpp
           store/retention_forecast.cpp store/retention_forecast.h
           runs/stored_statistics.cpp runs/stored_statistics.h protocol/copies.h
   DEPS base wire task aggregate
@@ -20,14 +20,14 @@ cohort_add_library(sensors_client LAYER sensors
   SOURCES client.cpp run_client.cpp run_client.h unit_support.h
   DEPS base wire task client tools sensors)
 cohort_add_library(run_comparison LAYER sensors
-  SOURCES runs/comparison.cpp runs/comparison.h
+  SOURCES runs/baseline.cpp runs/baseline.h runs/comparison.cpp runs/comparison.h runs/features.cpp runs/features.h
   DEPS base sensors
   EXTERNAL fmt::fmt Boost::headers)
 cohort_add_library(sensors_catalogue LAYER sensors_catalogue
   SOURCES catalogue/change.cpp catalogue/change.h catalogue/derivation.cpp catalogue/derivation.h
           catalogue/limit_watch.cpp catalogue/limit_watch.h catalogue/sensor_register.cpp catalogue/sensor_register.h
           catalogue/replicated_texts.cpp catalogue/replicated_texts.h catalogue/values.cpp catalogue/values.h
-          catalogue/withdrawals.cpp catalogue/withdrawals.h
+          catalogue/reference_table.cpp catalogue/reference_table.h catalogue/withdrawals.cpp catalogue/withdrawals.h
   DEPS base wire reconcile sensors
   EXTERNAL fmt::fmt)
 cohort_add_library(sensors_intake LAYER sensors_intake

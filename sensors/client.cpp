@@ -9,6 +9,7 @@
 #include "platform/wire/replicated_text.h"
 #include "sensors/api.h"
 #include "sensors/runs/queries.h"
+#include "sensors/runs/reference_set.h"
 #include "sensors/unit_support.h"
 
 namespace cohort::sensors {
@@ -193,6 +194,9 @@ task::Task<Result<wire::Message>> Client::send(std::uint8_t entry, wire::Message
       return execute_locally<RunsQuery>(options_.store, std::move(question));
     if (entry == RunSummaryQuery::kEntry) {
       return execute_locally<RunSummaryQuery>(options_.store, std::move(question));
+    }
+    if (question.text("question") == ReferencesQuery{}.question) {
+      return known<wire::Message>(wire::to_message(ReferencesAnswer{}));
     }
     return refused({Errc::kRefused, "this query needs a running plant"});
   }

@@ -106,6 +106,73 @@ void add_baseline_warnings(Chart& chart) {
           : "choose other runs, or exclude those with a known cause"));
 }
 
+/// Adds a run's values that are out of specification, as far as its statistics show them.
+void add_out_of_spec(Capability& capability, const RunSample& run, const SpecLimits& limits) {
+  if (run.max < limits.lower.value_or(-HUGE_VAL) || run.min > limits.upper.value_or(HUGE_VAL)) {
+    capability.out_of_spec += run.count;
+    return;
+  }
+  const std::uint64_t extremes = extremes_out_of_spec(run, limits);
+  capability.out_of_spec += extremes;
+  if (extremes > 0 && run.count > 2) capability.uncounted.push_back(run);
+}
+
+/// Computes the capability of the given runs' individual values. On a chart of another statistic
+/// than the mean, the specification is for that statistic, so each run has a single value.
+std::optional<Capability> compute_capability(ChartSpec spec, const std::vector<ChartPoint*>& points,
+                                             std::uint64_t median_readings) {
+  const SpecLimits limits = spec.spec_limits;
+  if (!limits.lower && !limits.upper) return std::nullopt;
+  const bool uses_readings = spec.statistic == Statistic::kMean;
+  spec.type = uses_readings ? ChartType::kXbarS : ChartType::kIndividuals;
+  Capability capability;
+  std::vector<Subgroup> runs;
+  for (const ChartPoint* const point : points) {
+    const Result<Subgroup> run = to_subgroup(spec, point->sample, median_readings);
+    if (!run) continue;
+    runs.push_back(*run);
+    if (uses_readings) {
+      add_out_of_spec(capability, point->sample, limits);
+    } else if (limits.excludes(run->mean)) {
+      ++capability.out_of_spec;
+    }
+  }
+  if (runs.size() < kMinBaselineRuns) return std::nullopt;
+  capability.run_count = runs.size();
+  const IndividualValues values = capability.values = describe_individuals(runs);
+  capability.within = compute_indices({values.mean, values.within_sigma}, limits);
+  capability.overall = compute_indices({values.mean, values.overall_sigma}, limits);
+  return capability;
+}
+
+std::string format_indices(char letter, const CapabilityIndices& indices) {
+  if (!indices.actual) return fmt::format("no {}pk (no variation)", letter);
+  const std::string actual = fmt::format("{}pk {:.2f}", letter, *indices.actual);
+  if (!indices.potential) return actual;
+  return fmt::format("{}p {:.2f}, {}", letter, *indices.potential, actual);
+}
+
+void add_capability_rows(const Chart& chart,
+                         std::vector<std::pair<std::string, std::string>>& rows) {
+  const SpecLimits& limits = chart.spec.spec_limits;
+  if (!limits.lower && !limits.upper) return;
+  if (!chart.capability) {
+    rows.emplace_back("Capability", fmt::format("needs {} usable runs", kMinBaselineRuns));
+    return;
+  }
+  const Capability& capability = *chart.capability;
+  rows.emplace_back("Capability", fmt::format("{}, {}{}", format_indices('C', capability.within),
+                                              format_indices('P', capability.overall),
+                                              limits.lower && limits.upper ? "" : " (one-sided)"));
+  const double share =
+      static_cast<double>(capability.out_of_spec) / static_cast<double>(capability.values.count);
+  rows.emplace_back("Out of spec", fmt::format("{}{} of {} values ({:.3g} %) in {} {} runs",
+                                               capability.uncounted.empty() ? "" : "at least ",
+                                               capability.out_of_spec, capability.values.count,
+                                               100 * share, capability.run_count,
+                                               capability.is_of_baseline ? "baseline" : "plotted"));
+}
+
 std::string format_limits(const ControlLimits& limits, double sigma) {
   return fmt::format("LCL {}, centre {}, UCL {}", format_value(limits.lower, sigma),
                      format_value(limits.centre, sigma), format_value(limits.upper, sigma));
@@ -162,6 +229,11 @@ Result<Subgroup> to_subgroup(const ChartSpec& spec, const RunSample& run,
   return Subgroup{values[static_cast<std::size_t>(spec.statistic)]};
 }
 
+std::uint64_t extremes_out_of_spec(const RunSample& run, const SpecLimits& limits) {
+  return (limits.excludes(run.min) ? 1U : 0U) +
+         (run.count > 1 && limits.excludes(run.max) ? 1U : 0U);
+}
+
 Result<Chart> build_chart(const ChartSpec& spec, RunSeries series, const BaselineChoice& choice) {
   if (const Result<void> valid = validate(spec); !valid) return std::unexpected(valid.error());
   Chart chart = make_chart(spec, std::move(series));
@@ -186,6 +258,7 @@ Result<Chart> build_chart(const ChartSpec& spec, RunSeries series, const Baselin
   }
   evaluate_points(chart, baseline.median_readings, std::nullopt);
   if (chart.baseline) add_baseline_warnings(chart);
+  chart.capability = compute_capability(spec, *chosen, baseline.median_readings);
   return chart;
 }
 
@@ -205,6 +278,13 @@ Chart build_chart(const ChartSpec& spec, RunSeries series, const Baseline& basel
     chart.baseline = std::unexpected(same.error());
   }
   evaluate_points(chart, baseline.median_readings, saved);
+  // The specification limits are in the baseline's unit too.
+  if (!chart.baseline) return chart;
+  std::vector<ChartPoint*> plotted;
+  plotted.reserve(chart.points.size());
+  for (ChartPoint& point : chart.points) plotted.push_back(&point);
+  chart.capability = compute_capability(spec, plotted, baseline.median_readings);
+  if (chart.capability) chart.capability->is_of_baseline = false;
   return chart;
 }
 
@@ -219,8 +299,11 @@ std::vector<std::pair<std::string, std::string>> summarize(const Chart& chart) {
   const auto violating = std::ranges::count_if(
       chart.points, [](const ChartPoint& point) { return point.violations != 0; });
   if (!chart.baseline) {
-    return {{"Runs", fmt::format("{}, {} skipped", chart.points.size(), skipped)},
-            {"No limits", chart.baseline.error().text}};
+    std::vector<std::pair<std::string, std::string>> rows{
+        {"Runs", fmt::format("{}, {} skipped", chart.points.size(), skipped)},
+        {"No limits", chart.baseline.error().text}};
+    if (chart.capability) add_capability_rows(chart, rows);
+    return rows;
   }
   const Baseline& baseline = *chart.baseline;
   const ProcessEstimate& process = baseline.process;
@@ -240,10 +323,7 @@ std::vector<std::pair<std::string, std::string>> summarize(const Chart& chart) {
     rows.emplace_back(fmt::format("S (n = {})", size),
                       format_limits(process.deviation_limits(size), process.sigma));
   }
-  if (const auto [cp, cpk] = compute_capability(process, chart.spec.spec_limits); cpk) {
-    rows.emplace_back("Capability", cp ? fmt::format("Cp {:.2f}, Cpk {:.2f}", *cp, *cpk)
-                                       : fmt::format("Cpk {:.2f} (one-sided)", *cpk));
-  }
+  add_capability_rows(chart, rows);
   return rows;
 }
 

@@ -56,6 +56,8 @@ struct RunSample {
   bool is_imported = false;
   /// True if the readings have expired without complete statistics. Not replicated.
   bool is_expired = false;
+  /// Closed time range of the readings. Not replicated.
+  std::pair<WallTime, WallTime> reading_range = {};
 
   static void fields(auto& io, auto& x) {
     io("run", x.run), io("end_ns", x.end), io.each("lots", "name", x.lots), io("count", x.count);
@@ -114,6 +116,22 @@ struct RunSeries {
   WallTime expired_before = {};  ///< The horizon, if runs or values are missing because of it.
 };
 
+/// How well the individual values of some runs meet the specification.
+struct Capability {
+  std::size_t run_count = 0;
+  bool is_of_baseline = true;  ///< False if it covers all plotted runs.
+  IndividualValues values = {};
+  CapabilityIndices within = {};   ///< Cp and Cpk.
+  CapabilityIndices overall = {};  ///< Pp and Ppk.
+  /// Number of values out of specification. A lower bound unless `uncounted` is empty.
+  std::uint64_t out_of_spec = 0;
+  /// Runs for which only the readings can give that number; see count_out_of_spec(). Until then,
+  /// `out_of_spec` includes only their extremes.
+  std::vector<RunSample> uncounted = {};
+};
+/// Returns how many of the run's minimum and maximum are out of specification.
+std::uint64_t extremes_out_of_spec(const RunSample& run, const SpecLimits& limits);
+
 struct Chart {
   ChartSpec spec;
   std::string unit = {};
@@ -122,12 +140,15 @@ struct Chart {
   std::vector<std::string> notes = {};
   std::vector<std::string> warnings = {};  ///< Reasons to distrust the limits.
   WallTime expired_before = {};            ///< See RunSeries::expired_before.
+  /// Set if the chart has a specification limit and at least kMinBaselineRuns usable runs.
+  std::optional<Capability> capability = {};
 };
 
 /// Builds a chart with limits from its own runs.
 /// Errors: kInvalidArgument if `spec` is invalid or `choice` names an unknown run.
 Result<Chart> build_chart(const ChartSpec& spec, RunSeries series, const BaselineChoice& choice);
 /// Builds a chart with saved limits. The rules start afresh with the first run after `saved`.
+/// The capability covers all plotted runs, because those of the baseline may be long gone.
 Chart build_chart(const ChartSpec& spec, RunSeries series, const Baseline& baseline,
                   WallTime saved);
 

@@ -4,10 +4,45 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cmath>
 #include <set>
+#include <utility>
 
 namespace cohort::sensors::spc {
 namespace {
+
+/// Returns the closed time range of the readings that RunSummary::find() covers.
+std::pair<WallTime, WallTime> step_range(const Run& run, const SensorInfo& sensor,
+                                         const std::string& step) {
+  auto range = reading_range(run, sensor);
+  const auto found = std::ranges::find(run.recipe_steps, step, &RecipeStep::name);
+  if (found == run.recipe_steps.end()) return range;
+  range.first = std::max(range.first, found->from);
+  if (const auto next = std::next(found); next != run.recipe_steps.end()) {
+    range.second.ns = std::min(range.second.ns, next->from.ns - 1);
+  }
+  return range;
+}
+
+/// Returns nullopt unless the store has exactly the readings that the run's statistics describe.
+task::Task<std::optional<std::uint64_t>> read_out_of_spec(Client history, ChartSpec spec,
+                                                          RunSample run) {
+  ReadingsQuery query{spec.source.sensor, run.reading_range.first, run.reading_range.second};
+  std::uint64_t usable = 0;
+  std::uint64_t outside = 0;
+  for (bool has_more = true; has_more;) {
+    const auto page = co_await history.ask(query);
+    if (!page) co_return std::nullopt;
+    for (const Reading& reading : page->readings) {
+      if (!reading.usable() || std::abs(reading.value) > kMaxMagnitude) continue;
+      ++usable;
+      if (spec.spec_limits.excludes(reading.value)) ++outside;
+    }
+    has_more = query.go_on(*page);
+  }
+  if (usable != run.count) co_return std::nullopt;
+  co_return outside;
+}
 
 RunSample to_sample(const Run& run, const RunSummary& summary, const std::string& step) {
   const RunStatistics values = summary.find(run, step);
@@ -75,6 +110,7 @@ task::Task<Result<RunSeries>> read_samples(Client history, ChartSource source,
   series.runs.reserve(query.runs.size());
   for (std::size_t i = 0; i < query.runs.size(); ++i) {
     series.runs.push_back(to_sample(query.runs[i], reply->summaries[i], source.step));
+    series.runs.back().reading_range = step_range(query.runs[i], reply->sensor, source.step);
   }
   co_return series;
 }
@@ -110,6 +146,28 @@ task::Task<Result<RunSeries>> read_series(Client history, ChartSource source, Ru
   }
   add_notes(*series, *listed, is_default_recipe);
   co_return series;
+}
+
+task::Task<Chart> count_out_of_spec(Client history, Chart chart) {
+  if (!chart.capability) co_return chart;
+  Capability& capability = *chart.capability;
+  const std::vector<RunSample> runs = std::exchange(capability.uncounted, {});
+  std::size_t run_count = 0;
+  std::uint64_t readings = 0;
+  for (const RunSample& run : runs) {
+    readings += run.count;
+    std::optional<std::uint64_t> outside;
+    if (++run_count <= kMaxCountedRuns && readings <= kMaxCountedReadings) {
+      outside = co_await read_out_of_spec(history, chart.spec, run);
+    }
+    if (outside) {
+      capability.out_of_spec -= extremes_out_of_spec(run, chart.spec.spec_limits);
+      capability.out_of_spec += *outside;
+    } else {
+      capability.uncounted.push_back(run);
+    }
+  }
+  co_return chart;
 }
 
 }  // namespace cohort::sensors::spc

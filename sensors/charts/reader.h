@@ -22,4 +22,12 @@ task::Task<Result<RunSeries>> read_samples(Client history, ChartSource source,
 /// Errors: those of Client.
 task::Task<Result<RunSeries>> read_series(Client history, ChartSource source, RunRange range);
 
+/// Maximum numbers of runs and readings that count_out_of_spec() reads for one chart.
+inline constexpr std::size_t kMaxCountedRuns = 200;
+inline constexpr std::uint64_t kMaxCountedReadings = 500'000;
+
+/// Makes the capability's number of values out of specification exact, by reading the runs that
+/// cross a limit. Runs stay uncounted beyond the maximums, or if their readings are not available.
+task::Task<Chart> count_out_of_spec(Client history, Chart chart);
+
 }  // namespace cohort::sensors::spc

@@ -49,6 +49,17 @@ std::vector<double> sigma_estimates(ChartType type, std::span<const Subgroup> ru
   return sigmas;
 }
 
+/// Returns the largest sigma that rounding errors alone can cause.
+double noise_level(double mean) {
+  return std::max(std::abs(mean) * kRoundingError, 2 / kMaxMagnitude);
+}
+
+/// Returns zero if there are no values.
+double average(const std::vector<double>& values) {
+  if (values.empty()) return 0;
+  return std::accumulate(values.begin(), values.end(), 0.0) / static_cast<double>(values.size());
+}
+
 double grand_mean(std::span<const Subgroup> runs) {
   double mean = 0;
   double count = 0;
@@ -90,7 +101,7 @@ Result<ProcessEstimate> estimate_process(ChartType type, std::span<const Subgrou
                                   kMinBaselineRuns, sigmas.size()));
   }
   const double mean = grand_mean(baseline);
-  const double noise = std::max(std::abs(mean) * kRoundingError, 2 / kMaxMagnitude);
+  const double noise = noise_level(mean);
   const auto zeros = std::ranges::count_if(sigmas, [noise](double each) { return each <= noise; });
   if (zeros == std::ssize(sigmas)) {
     return make_error(Errc::kRefused,
@@ -103,8 +114,7 @@ Result<ProcessEstimate> estimate_process(ChartType type, std::span<const Subgrou
                       "most baseline values are identical, so the resolution is too coarse; chart "
                       "another statistic or use cohort history limits");
   }
-  const double sum = std::accumulate(sigmas.begin(), sigmas.end(), 0.0);
-  return ProcessEstimate{mean, sum / static_cast<double>(sigmas.size())};
+  return ProcessEstimate{mean, average(sigmas)};
 }
 
 std::string format_rules(RuleSet rules) {
@@ -148,16 +158,37 @@ RuleSet RuleChecker::add(const ProcessEstimate& process, const Subgroup& run, Ru
   return violations;
 }
 
-Capability compute_capability(const ProcessEstimate& process, const SpecLimits& limits) {
+CapabilityIndices compute_indices(const ProcessEstimate& process, const SpecLimits& limits) {
   const auto& [lower, upper] = limits;
-  Capability result;
-  if (lower && upper) result.cp = (*upper - *lower) / (6 * process.sigma);
+  CapabilityIndices result;
+  if (process.sigma <= noise_level(process.mean)) return result;
+  if (lower && upper) result.potential = (*upper - *lower) / (6 * process.sigma);
   if (lower || upper) {
     const double margin =
         std::min(upper.value_or(HUGE_VAL) - process.mean, process.mean - lower.value_or(-HUGE_VAL));
-    result.cpk = margin / (3 * process.sigma);
+    result.actual = margin / (3 * process.sigma);
   }
   return result;
+}
+
+IndividualValues describe_individuals(std::span<const Subgroup> runs) {
+  IndividualValues values{.mean = grand_mean(runs)};
+  double squares = 0;
+  std::size_t varying_runs = 0;
+  for (const Subgroup& run : runs) {
+    const auto size = static_cast<double>(run.size);
+    const double offset = run.mean - values.mean;
+    values.count += run.size;
+    squares += (size - 1) * run.deviation * run.deviation + size * offset * offset;
+    if (run.size > 1 && run.deviation > 0) ++varying_runs;
+  }
+  values.overall_sigma = std::sqrt(squares / static_cast<double>(values.count - 1));
+  values.within_sigma = average(sigma_estimates(ChartType::kXbarS, runs));
+  if (2 * varying_runs < runs.size()) {
+    values.within_sigma =
+        std::max(values.within_sigma, average(sigma_estimates(ChartType::kIndividuals, runs)));
+  }
+  return values;
 }
 
 }  // namespace cohort::sensors::spc

@@ -86,12 +86,30 @@ class RuleChecker {
 struct SpecLimits {
   std::optional<double> lower = {};
   std::optional<double> upper = {};
+
+  /// Returns true if the value is out of specification. A value on a limit is not.
+  bool excludes(double value) const {
+    return (lower && value < *lower) || (upper && value > *upper);
+  }
 };
 
-struct Capability {
-  std::optional<double> cp;   ///< Needs both specification limits.
-  std::optional<double> cpk;  ///< Needs at least one specification limit.
+/// A pair of capability indices: Cp and Cpk, or Pp and Ppk.
+struct CapabilityIndices {
+  std::optional<double> potential = {};  ///< Needs both specification limits.
+  std::optional<double> actual = {};     ///< Needs at least one specification limit.
 };
-Capability compute_capability(const ProcessEstimate& process, const SpecLimits& limits);
+/// Returns no indices if sigma is zero.
+CapabilityIndices compute_indices(const ProcessEstimate& process, const SpecLimits& limits);
+
+/// The distribution of the individual values of several runs.
+struct IndividualValues {
+  std::uint64_t count = 0;
+  double mean = 0;
+  /// From the deviations within the runs, or from the moving range if most runs have none.
+  double within_sigma = 0;
+  double overall_sigma = 0;  ///< Sample standard deviation of all values.
+};
+/// Requires: at least two consecutive runs, and no value beyond kMaxMagnitude.
+IndividualValues describe_individuals(std::span<const Subgroup> runs);
 
 }  // namespace cohort::sensors::spc

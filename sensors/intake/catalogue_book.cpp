@@ -65,6 +65,7 @@ void CatalogueBook::look_for_breakage(const Result<void>& done) const {
 // ---- changes
 
 Message CatalogueBook::change(const Message& message) {
+  if (ReferenceTable::handles(message)) return references_.apply(message);
   Message answer;
   Result<Change> read = read_change(message);
   Result<void> done = read ? find_sensor(*read) : std::unexpected(read.error());
@@ -276,6 +277,9 @@ Message CatalogueBook::read(const Message& question) const {
   if (question.text("question") == ImportsQuery{}.question) {
     return wire::to_message(read_imports());
   }
+  if (question.text("question") == ReferencesQuery{}.question) {
+    return wire::to_message(references_.list(question.text("station")));
+  }
   const bool is_register = question.text("question") == RegisterQuery{}.question;
   return is_register ? wire::to_message(read_register()) : wire::to_message(read_limits());
 }
@@ -339,8 +343,9 @@ void CatalogueBook::encode(wire::Encoder& out) const {
   wire::Packer io(out);
   pack(io, limits_, intake_.sensor_register(), importers_);
   // The first release reads no further. There are none before the plant's level is above it.
-  if (!withdrawals_.empty()) io(withdrawals_);
-  if (removes_unused_sensors_) io(removes_unused_sensors_);
+  if (!withdrawals_.empty() || !references_.empty()) io(withdrawals_);
+  if (removes_unused_sensors_ || !references_.empty()) io(removes_unused_sensors_);
+  if (!references_.empty()) io(references_);
 }
 
 /// The other members would copy the withdrawn readings back from a store that still has them.
@@ -367,12 +372,15 @@ Result<void> CatalogueBook::decode(wire::Decoder& in) {
   if (in.left() > 0) io(withdrawals);
   bool removes_unused_sensors = false;
   if (in.left() > 0) io(removes_unused_sensors);
+  ReferenceTable references;
+  if (in.left() > 0) io(references);
   if (auto ok = in.finish(); !ok) return ok;
   if (auto ok = check_missed(withdrawals); !ok) {
     on_broken_(ok.error());
     return ok;
   }
   removes_unused_sensors_ = removes_unused_sensors;
+  references_ = std::move(references);
   limits_ = std::move(limits);
   importers_ = std::move(importers);
   withdrawals_ = std::move(withdrawals);

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "sensors/catalogue/change.h"
+#include "sensors/catalogue/reference_table.h"
 #include "sensors/catalogue/withdrawals.h"
 #include "sensors/intake/intake.h"
 #include "sensors/runs/run.h"
@@ -22,10 +23,10 @@ class CatalogueBook {
   CatalogueBook(Store& store, Intake& intake, std::function<void(const Error&)> on_broken);
 
   /// Makes a ChangeRequest in this copy, its store and its intake, and answers {ok, error,
-  /// limits_over, import, changes (platform/wire/values.h)}.
+  /// limits_over, import, changes (platform/wire/values.h)}. Also saves and removes reference sets.
   /// Ensures: the logged state depends on the changes alone, not on this member's store.
   wire::Message change(const wire::Message& message);
-  /// Answers a LimitsQuery, a RegisterQuery or an ImportsQuery.
+  /// Answers a LimitsQuery, a RegisterQuery, an ImportsQuery or a ReferencesQuery.
   wire::Message read(const wire::Message& question) const;
   /// Imported readings. Errors: kRefused: that process may not; those of the intake.
   Result<void> take_import(ProcessId from, const Batch& batch);
@@ -75,6 +76,7 @@ class CatalogueBook {
   std::vector<ProcessId> importers_;      ///< the newest last
   Withdrawals withdrawals_;
   bool removes_unused_sensors_ = false;
+  ReferenceTable references_;
 };
 
 }  // namespace cohort::sensors

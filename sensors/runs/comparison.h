@@ -4,43 +4,31 @@
 
 #include <span>
 
-#include "sensors/runs/queries.h"
+#include "sensors/runs/features.h"
 
 namespace cohort::sensors {
 
-inline constexpr std::size_t kMinBaselineRuns = 5;
 inline constexpr std::size_t kDefaultBaselineRuns = 50;
 inline constexpr std::size_t kMaxBaselineRuns = 1'000;
-/// Minimum number of readings for which the mean of a trace is scored.
-inline constexpr std::uint64_t kMinScoredReadings = 5;
-/// Probability that a normal run is flagged, if the runs' means are normally distributed.
-inline constexpr double kFalseAlarmRate = 0.001;
+/// Number of candidates that an automatic baseline examines beyond its own size.
+inline constexpr std::size_t kExtraCandidates = 100;
 
-/// Result for one sensor, in order of rank. Only kDeviates flags the run.
-enum class Verdict : std::uint8_t {
-  kDeviates,
-  kChanged,  ///< The baseline is constant, and this run has another value.
-  kNormal,
-  kConstant,
-  kTooFewRuns,
-  kMissingReadings,
-  kTooFewReadings,
-  kExpired,  ///< The readings have expired without complete statistics.
-  kNoReadings,
-};
-std::string_view to_string(Verdict verdict);
-
-/// The comparison of a sensor's mean in one recipe step.
+/// The comparison of one feature in one recipe step. For a sensor, this is the feature that exceeds
+/// its limit most, or the mean if none does.
 struct Score {
   Verdict verdict = Verdict::kNoReadings;
-  std::string step = {};  ///< Empty for the whole run.
-  std::optional<double> mean = {};
+  RunFeature feature = RunFeature::kMean;
+  std::string step = {};             ///< Empty for the whole run.
+  std::optional<double> value = {};  ///< In the sensor's unit, or in seconds for a duration.
+  std::optional<double> baseline_value = {};
+  std::optional<double> mean = {};  ///< The sensor's mean in the step, whatever the feature.
   std::optional<double> baseline_mean = {};
   std::size_t baseline_runs = 0;  ///< Number of baseline runs with complete readings.
   /// Signed distance from the baseline and its limit, in standard deviations. Set only for
-  /// kDeviates and kNormal.
+  /// kDeviates and kNormal, and not if the baseline is constant.
   std::optional<double> distance = {};
   std::optional<double> limit = {};
+  double severity = 0;  ///< See FeatureFit::severity().
 };
 
 /// One time bucket after track-in.
@@ -75,21 +63,35 @@ struct SensorComparison {
 struct Comparison {
   std::vector<Run> runs;  ///< The compared run, followed by the baseline.
   std::int64_t bucket_ns = 0;
-  std::vector<SensorComparison> sensors;  ///< Sorted by rank.
-  WallTime expired_before = {};           ///< The horizon, if any of the traces has expired.
-  std::optional<RunLoss> loss = {};       ///< Set if the baseline may lack runs that were lost.
+  std::vector<SensorComparison> sensors;       ///< Sorted by rank.
+  std::optional<Score> duration = {};          ///< Score of the highest-ranking step's duration.
+  std::optional<ReferenceSet> reference = {};  ///< Set if the baseline is from a reference set.
+  /// Runs that an automatic baseline would have had if they were not different, in time order.
+  std::vector<Run> left_out = {};
+  /// Number of earlier runs that differ from the baseline, if they are enough to suggest a shift.
+  std::size_t differing_earlier_runs = 0;
+  WallTime expired_before = {};      ///< The horizon, if any of the traces has expired.
+  std::optional<RunLoss> loss = {};  ///< Set if the baseline may lack runs that were lost.
 
-  /// Scores a sensor and inserts it by rank. `sensor_count` is the total number to be added.
-  /// Requires: `answer` has one summary for each of `runs`.
-  void add(const RunSummaryAnswer& answer, std::size_t sensor_count);
   bool is_flagged() const;
-  /// Returns a text such as "Flagged (sensors: 2 deviating, 17 normal)".
+  /// Returns a text such as "Flagged (sensors: 1 deviating, 17 normal): minimum of E.rf in step 4".
   std::string result_text() const;
+  /// Returns a text such as "50 runs (3 left out as different)".
+  std::string baseline_text() const;
   /// Returns the median duration of the baseline runs, or zero if there are none.
   std::int64_t baseline_duration_ns() const;
 };
 
-/// Returns the `count` candidates nearest in time to `run`, without `run` itself, in time order.
-std::vector<Run> select_baseline(const Run& run, std::vector<Run> candidates, std::size_t count);
+enum class BaselineKind : std::uint8_t {
+  kAutomatic,  ///< Candidates that differ from the tool's normal state are left out.
+  kChosen,     ///< A user vouches for all candidates.
+};
+
+/// Compares the first run with up to `baseline_runs` of the candidates. Leaves the traces empty.
+Comparison compare_features(const RunFeatures& features, std::size_t baseline_runs,
+                            BaselineKind kind);
+
+/// Returns `run`, followed by the `count` other runs that are nearest to it, in time order.
+std::vector<Run> with_candidates(const Run& run, std::vector<Run> others, std::size_t count);
 
 }  // namespace cohort::sensors

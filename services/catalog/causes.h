@@ -74,6 +74,7 @@ inline constexpr std::string_view kRoleRequired = "role-required";
 inline constexpr std::string_view kRouteCurrent = "route-current";
 inline constexpr std::string_view kRouteUnknown = "route-unknown";
 inline constexpr std::string_view kRuleUnknown = "rule-unknown";
+inline constexpr std::string_view kReferenceUnknown = "reference-unknown";
 inline constexpr std::string_view kSensorUnknown = "sensor-unknown";
 inline constexpr std::string_view kSlotsInvalid = "slots-invalid";
 inline constexpr std::string_view kStationBusy = "station-busy";

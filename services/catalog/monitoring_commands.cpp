@@ -1,4 +1,5 @@
-// Commands for alarms, control charts, sensor limits, annotations and handover notes.
+// Commands for alarms, control charts, sensor limits, reference sets, annotations and handover
+// notes.
 #include "services/catalog/tables.h"
 
 namespace cohort::services::catalog {
@@ -93,8 +94,8 @@ void describe_charts(Table& table) {
                   {"baseline_runs", "--baseline-runs", "Baseline runs",
                    "length of the baseline (default 25)", FieldType::kInteger, Presence::kOptional,
                    Target::kNone, 10, 10'000},
-                  number_field("lsl", "--lsl", "LSL", "lower specification limit, for Cp and Cpk"),
-                  number_field("usl", "--usl", "USL", "upper specification limit, for Cp and Cpk"),
+                  number_field("lsl", "--lsl", "LSL", "lower specification limit, for capability"),
+                  number_field("usl", "--usl", "USL", "upper specification limit, for capability"),
                   flag_field(
                       "hold", "--hold", "Hold lots",
                       "make lots wait for the check, and hold those of a run that violates a rule"),
@@ -161,6 +162,51 @@ void describe_limits(Table& table) {
                    .operation = "removeSensorLimits"});
 }
 
+void describe_references(Table& table) {
+  // Imported runs can have stations and recipes that the plant model lacks, so these are texts.
+  const Field station{"station",      "STATION",        "Station",
+                      "station name", FieldType::kText, Presence::kRequired};
+  table.push_back(
+      {.name = "history save-reference",
+       .service = "sensors",
+       .message = "save-reference",
+       .roles = Role::kEngineer,
+       .feature = feature::kLongHistory,
+       .summary = "Save known good runs as a recipe's baseline for run comparisons",
+       .title = "Save a reference set",
+       .effect = "The recipe's runs at this station will be compared with these runs. An earlier "
+                 "reference set is replaced.",
+       .done = "saved a reference set for {station}; see cohort history references",
+       .fields = {station,
+                  {"recipe", "--recipe", "Recipe",
+                   "recipe (default: that of --first-run, --last-run or the newest run)"},
+                  {"first_run", "--first-run", "First run", "first run (default: the oldest)"},
+                  {"last_run", "--last-run", "Last run", "last run (default: the newest)"},
+                  {"run", "--run", "Run names", "only runs with this name; * matches any text"},
+                  {"label", "--label", "Label", "only runs with this label"},
+                  list_field("exclude", "--exclude", "Excluded runs", "omit a run; repeatable"),
+                  optional_reason_field()},
+       .action = 61,
+       .route = "references",
+       .operation = "saveReference"});
+  table.push_back(
+      {.name = "history remove-reference",
+       .service = "sensors",
+       .message = "remove-reference",
+       .roles = Role::kEngineer,
+       .feature = feature::kLongHistory,
+       .summary = "Remove a recipe's reference set",
+       .title = "Remove a reference set",
+       .effect = "The recipe's runs at this station will be compared with an automatic baseline.",
+       .done = "removed a reference set of {station}",
+       .fields = {station,
+                  {"recipe", "--recipe", "Recipe", "recipe (default: the runs without a recipe)"},
+                  optional_reason_field()},
+       .action = 62,
+       .route = "references/remove",
+       .operation = "removeReference"});
+}
+
 void describe_notes(Table& table) {
   table.push_back(
       {.name = "history annotate",
@@ -199,6 +245,7 @@ void describe_monitoring_commands(Table& table) {
   describe_alarms(table);
   describe_charts(table);
   describe_limits(table);
+  describe_references(table);
   describe_notes(table);
 }
 

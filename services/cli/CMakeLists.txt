@@ -35,7 +35,7 @@ cohort_add_library(cli LAYER services_cli COLD UNIT_SIZE 20
     history/history_queries.cpp history/history_readings.cpp history/history_sensors.cpp history/history_withdraw.cpp
     history/import_retention.cpp history/import_retention.h
     history/import_files.cpp history/import_files.h history/import_runs.cpp history/import_runs.h history/named_archive.cpp
-    history/named_archive.h history/run_selection.cpp history/run_selection.h history/runs_command.cpp history/stay_commands.cpp history/stay_search.cpp history/stay_search.h
+    history/named_archive.h history/references_command.cpp history/run_selection.cpp history/run_selection.h history/runs_command.cpp history/stay_commands.cpp history/stay_search.cpp history/stay_search.h
     history/store_comparison.cpp history/store_comparison.h plant_file/retention_estimate.cpp plant_file/retention_estimate.h
     lots/lot_compare_command.cpp lots/lot_comparison.cpp lots/lot_comparison.h
     lots/eta_command.cpp lots/lot_commands.cpp lots/material_commands.cpp lots/scheduling_calls.cpp

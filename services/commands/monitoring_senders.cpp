@@ -5,6 +5,7 @@
 
 #include "sensors/api.h"
 #include "sensors/charts/reader.h"
+#include "sensors/runs/reference_set.h"
 #include "services/alarms/api.h"
 #include "services/catalog/causes.h"
 #include "services/charts/api.h"
@@ -76,6 +77,10 @@ task::Task<Result<charts::SaveChart>> prepare_chart(client::Process& process, Re
   co_return charts::SaveChart{{text_of(arguments, "chart"), chart->spec, *chart->baseline,
                                arguments.contains("hold"), request.now},
                               arguments.contains("replace")};
+}
+
+bool is_reference_command(const catalog::Command& command) {
+  return command.message == sensors::kSaveReference || command.message == sensors::kRemoveReference;
 }
 
 sensors::Client sensor_client(client::Process& process, const operators::Person& person) {
@@ -172,6 +177,9 @@ task::Task<Result<Preview>> preview_chart_command(client::Process& process, Requ
 }
 
 Reply send_sensor_command(client::Process& process, Request request) {
+  if (is_reference_command(*request.command)) {
+    co_return co_await send_reference_command(process, std::move(request));
+  }
   const auto change = co_await prepare_sensor_change(process, request);
   if (!change) co_return std::unexpected(change.error());
   const sensors::Client history = sensor_client(process, request.person);
@@ -179,6 +187,9 @@ Reply send_sensor_command(client::Process& process, Request request) {
 }
 
 task::Task<Result<Preview>> preview_sensor_command(client::Process& process, Request request) {
+  if (is_reference_command(*request.command)) {
+    co_return co_await preview_reference_command(process, std::move(request));
+  }
   const auto change = co_await prepare_sensor_change(process, request);
   if (!change) co_return std::unexpected(change.error());
   if (change->change == "annotate") co_return Preview{};

@@ -13,11 +13,13 @@ Reply send_station_command(client::Process& process, Request request);
 Reply send_alarm_command(client::Process& process, Request request);
 Reply send_chart_command(client::Process& process, Request request);
 Reply send_sensor_command(client::Process& process, Request request);
+Reply send_reference_command(client::Process& process, Request request);
 
 task::Task<Result<Preview>> preview_book_command(client::Process& process, Request request);
 task::Task<Result<Preview>> preview_station_command(client::Process& process, Request request);
 task::Task<Result<Preview>> preview_alarm_command(client::Process& process, Request request);
 task::Task<Result<Preview>> preview_chart_command(client::Process& process, Request request);
 task::Task<Result<Preview>> preview_sensor_command(client::Process& process, Request request);
+task::Task<Result<Preview>> preview_reference_command(client::Process& process, Request request);
 
 }  // namespace cohort::services::commands

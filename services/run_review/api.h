@@ -82,14 +82,20 @@ task::Task<Result<WallTime>> find_horizon(sensors::Client store,
 // ---- comparison
 
 struct CompareOptions {
-  /// Filter for the baseline. The run's recipe and station are always added to it.
+  /// Filter for the baseline: names, label and period. Without one, the baseline comes from the
+  /// recipe's reference set, or is automatic. It always has the run's recipe and station.
   sensors::RunsQuery baseline = {};
+  bool ignores_reference = false;
   std::size_t baseline_runs = sensors::kDefaultBaselineRuns;
-  std::vector<std::string> sensor_names = {};  ///< As for find_sensors().
+  /// As for find_sensors(). If sensors are named, durations are not compared.
+  std::vector<std::string> sensor_names = {};
   std::size_t trace_points = 0;
   /// Number of sensors, by rank, whose traces are read. Scores need only the stored statistics.
   std::size_t max_traces = sensors::limits::kSensors;
 };
+/// Maximum product of the numbers of candidates, sensors and recipe steps in one comparison.
+inline constexpr std::size_t kMaxComparedStatistics = 8'000'000;
+/// Errors: kLimit above kMaxComparedStatistics.
 task::Task<Result<sensors::Comparison>> compare(sensors::Client store, sensors::Run run,
                                                 CompareOptions options);
 

@@ -1,4 +1,6 @@
 /// Collects the data for a comparison from the sensor store.
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <utility>
 
@@ -24,15 +26,61 @@ task::Task<Result<std::vector<sensors::Run>>> find_lost_runs(
   co_return runs;
 }
 
-/// Adds the baseline to a comparison that has only its own run.
-task::Task<Result<void>> add_baseline(sensors::Client store, sensors::Comparison* comparison,
-                                      CompareOptions options,
-                                      std::vector<sensors::SensorInfo> infos) {
-  const sensors::Run run = comparison->runs.front();
-  sensors::RunsQuery earlier = options.baseline;
+/// The runs from which a baseline is chosen.
+struct Candidates {
+  std::vector<sensors::Run> runs = {};  ///< The compared run, followed by the candidates.
+  sensors::BaselineKind kind = sensors::BaselineKind::kChosen;
+  std::optional<sensors::ReferenceSet> reference = {};
+  std::optional<sensors::RunLoss> loss = {};
+};
+
+bool has_filter(const sensors::RunsQuery& query) {
+  const sensors::RunsQuery all;
+  return !query.name.empty() || !query.label.empty() || query.after != all.after ||
+         query.to != all.to;
+}
+
+/// Returns the reply's loss, unless `needed` of its runs are nearer to `run` than the lost ones.
+std::optional<sensors::RunLoss> relevant_loss(const sensors::RunsAnswer& answer,
+                                              const sensors::Run& run, std::size_t needed) {
+  if (!answer.loss) return std::nullopt;
+  const sensors::RunLoss loss = *answer.loss;
+  const auto between = std::ranges::count_if(answer.runs, [&](const sensors::Run& each) {
+    return (loss.to < each.to && each.to < run.to) || (run.to < each.to && each.to < loss.from);
+  });
+  return std::cmp_less(between, needed) ? answer.loss : std::nullopt;
+}
+
+/// Decides where the baseline comes from. Returns no runs yet.
+task::Task<Result<Candidates>> choose_source(sensors::Client store, sensors::Run run,
+                                             CompareOptions options) {
+  Candidates candidates;
+  if (has_filter(options.baseline)) co_return candidates;
+  if (!options.ignores_reference) {
+    const sensors::ReferencesQuery query{run.station};
+    const auto saved = co_await store.ask(query);
+    if (!saved) co_return std::unexpected(saved.error());
+    const auto found = std::ranges::find(saved->sets, run.recipe, &sensors::ReferenceSet::recipe);
+    if (found != saved->sets.end()) candidates.reference = *found;
+  }
+  if (!candidates.reference) candidates.kind = sensors::BaselineKind::kAutomatic;
+  co_return candidates;
+}
+
+task::Task<Result<Candidates>> find_candidates(sensors::Client store, sensors::Run run,
+                                               CompareOptions options,
+                                               std::vector<sensors::SensorInfo> infos) {
+  Result<Candidates> result = co_await choose_source(store, run, options);
+  if (!result) co_return result;
+  const std::optional<sensors::ReferenceSet> reference = result->reference;
+  const std::vector<std::string> excluded =
+      reference ? reference->excluded_runs : std::vector<std::string>();
+  const bool is_automatic = result->kind == sensors::BaselineKind::kAutomatic;
+  const std::size_t count = options.baseline_runs + (is_automatic ? sensors::kExtraCandidates : 0);
+  sensors::RunsQuery earlier = reference ? reference->query() : options.baseline;
   earlier.station = run.station;
   earlier.recipe = run.recipe;
-  earlier.limit = options.baseline_runs + 1;  // The run itself may be among them.
+  earlier.limit = count + excluded.size() + 1;  // The run itself may be among them.
   sensors::RunsQuery later = earlier;
   earlier.to = std::min(earlier.to, run.to);
   earlier.newest = true;
@@ -42,15 +90,49 @@ task::Task<Result<void>> add_baseline(sensors::Client store, sensors::Comparison
   if (!before) co_return std::unexpected(before.error());
   const auto after = co_await store.ask(later);
   if (!after) co_return std::unexpected(after.error());
-  before->runs.insert(before->runs.end(), after->runs.begin(), after->runs.end());
-  const auto lost = co_await find_lost_runs(store, before->runs, std::move(infos));
+  result->loss = sensors::combine(relevant_loss(*before, run, options.baseline_runs),
+                                  relevant_loss(*after, run, options.baseline_runs));
+  std::vector<sensors::Run> runs = std::move(before->runs);
+  runs.insert(runs.end(), after->runs.begin(), after->runs.end());
+  std::erase_if(runs, [&excluded](const sensors::Run& each) {
+    return std::ranges::count(excluded, each.name) > 0;
+  });
+  const auto lost = co_await find_lost_runs(store, runs, std::move(infos));
   if (!lost) co_return std::unexpected(lost.error());
-  for (const sensors::Run& each : *lost) std::erase(before->runs, each);
-  const auto baseline =
-      sensors::select_baseline(run, std::move(before->runs), options.baseline_runs);
-  comparison->runs.insert(comparison->runs.end(), baseline.begin(), baseline.end());
-  comparison->loss = sensors::combine(before->loss, after->loss);
-  co_return Result<void>();
+  for (const sensors::Run& each : *lost) std::erase(runs, each);
+  result->runs = sensors::with_candidates(run, std::move(runs), count);
+  co_return result;
+}
+
+task::Task<Result<sensors::Comparison>> score_run(sensors::Client store, sensors::Run run,
+                                                  CompareOptions options) {
+  const std::vector<sensors::Run> own(1, run);
+  const auto infos = co_await find_sensors(store, own, options.sensor_names);
+  if (!infos) co_return std::unexpected(infos.error());
+  const auto candidates = co_await find_candidates(store, run, options, *infos);
+  if (!candidates) co_return std::unexpected(candidates.error());
+  const std::size_t steps = std::max<std::size_t>(1, run.recipe_steps.size());
+  if (candidates->runs.size() * infos->size() * steps > kMaxComparedStatistics) {
+    co_return make_error(
+        Errc::kLimit,
+        fmt::format("cannot compare {} sensors in {} recipe steps of {} runs: the limit is {} "
+                    "combinations; use --sensor or a smaller --baseline-runs",
+                    infos->size(), steps, candidates->runs.size(), kMaxComparedStatistics));
+  }
+  sensors::RunFeatures features(candidates->runs, infos->size());
+  sensors::RunSummaryQuery query{"", candidates->runs};
+  for (const sensors::SensorInfo& info : *infos) {
+    query.sensor = info.name;
+    const auto answer = co_await sensors::summarize_runs(store, query);
+    if (!answer) co_return std::unexpected(answer.error());
+    features.add_sensor(*answer);
+  }
+  if (options.sensor_names.empty()) features.add_durations();
+  sensors::Comparison comparison =
+      sensors::compare_features(features, options.baseline_runs, candidates->kind);
+  comparison.reference = candidates->reference;
+  comparison.loss = candidates->loss;
+  co_return comparison;
 }
 
 /// Reads the traces of the highest-ranking sensors. Only this step decodes summarized readings.
@@ -77,19 +159,9 @@ task::Task<Result<void>> read_traces(sensors::Client store, sensors::Comparison*
 
 task::Task<Result<sensors::Comparison>> compare(sensors::Client store, sensors::Run run,
                                                 CompareOptions options) {
-  sensors::Comparison comparison;
-  comparison.runs.push_back(run);
-  const auto infos = co_await find_sensors(store, comparison.runs, options.sensor_names);
-  if (!infos) co_return std::unexpected(infos.error());
-  const Result<void> added = co_await add_baseline(store, &comparison, options, *infos);
-  if (!added) co_return std::unexpected(added.error());
-  sensors::RunSummaryQuery query{"", comparison.runs};
-  for (const sensors::SensorInfo& info : *infos) {
-    query.sensor = info.name;
-    const auto answer = co_await sensors::summarize_runs(store, query);
-    if (!answer) co_return std::unexpected(answer.error());
-    comparison.add(*answer, infos->size());
-  }
+  Result<sensors::Comparison> scored = co_await score_run(store, std::move(run), options);
+  if (!scored) co_return scored;
+  sensors::Comparison comparison = std::move(*scored);
   const auto expired =
       std::ranges::find_if(comparison.sensors, [](const sensors::SensorComparison& each) {
         return each.is_trace_expired || each.expired_baseline_traces > 0;

@@ -101,7 +101,8 @@ class TstConsoleCharts : public QObject {
     QTest::mouseClick(screen.find<ControlChartView>("Control chart"), Qt::LeftButton);
     QCOMPARE(screen.find<DataTable>("Charted runs")->currentId(), QStringLiteral("6"));
     screen.enter("Upper spec", "55.8");
-    QVERIFY(screen.shows("Cpk 1.00"));
+    QVERIFY(screen.shows("Cpk 1.00, Ppk 0.82"));
+    QVERIFY(screen.shows("Out of spec: 0 of 10 values"));
     screen.page()->findChild<QPushButton*>()->click();
     auto* const dialog = screen.window.findChild<CommandDialog*>();
     QTest::keyClicks(dialog->focusWidget(), QStringLiteral("flow"));

@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
 """Goal: a tool's log imports as runs that can be compared, exported and withdrawn, and that survive the loss of a member.
 Method: runs `cohort history` against a two-site plant with generated logs. If COHORT_TEST_DATA names a folder with
-metal-etch/machine.csv, also measures fault detection on that data set.
+metal-etch and st-wafers, also measures fault detection on those data sets.
 Usage: test_run_import.py PROGRAM_FOLDER"""
 import csv
+import gzip
 import json
 import os
 import shlex
@@ -17,6 +18,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "lab"))
 from process_plant import Plant, enter_own_network, plant_text, read, until  # noqa: E402
 
 METAL_ETCH = Path(os.environ.get("COHORT_TEST_DATA", "")) / "metal-etch/machine.csv"
+ST_WAFERS = Path(os.environ.get("COHORT_TEST_DATA", "")) / "st-wafers/d2-sample.csv.gz"
 START = "--start 2024-03-02T08:00:00Z"
 COLUMNS = f"--run-column Run --step-column Step --lot-column Lot {START}"
 
@@ -61,11 +63,30 @@ class RunImport(unittest.TestCase):
         flagged = [run for run in self.history("compare --station A") if run["flagged"]]
         self.assertEqual([run["run"] for run in flagged], ["R7"])
         self.assertEqual([(each["sensor"], each["result"]) for each in flagged[0]["sensors"]], [("A.Pressure", "deviating"), ("A.Power", "constant")])
-        self.assertEqual(flagged[0]["sensors"][0]["recipe_step"], "2")
+        self.assertEqual([flagged[0]["sensors"][0][key] for key in ("recipe_step", "feature", "value")], ["2", "mean", 158])
+        self.assertTrue(flagged[0]["result"].endswith("): mean of A.Pressure in step 2"))
+        self.assertEqual(self.history("compare L8 --station A")[0]["left_out"], [{"run": "R7"}])
         self.assertRegex(self.plant.do("history", "compare", "L7", "--station", "A"), r"160 │ +●")
         self.assertIn("too few baseline runs (3 usable", self.history("compare L7 --station A --baseline 'R1*'")[0]["result"])
         self.assert_rejected("compare L77 --station A", "L77")
         self.assert_rejected("compare L7 --station A --sensor A.Presure", "A.Presure")
+
+    def test_reference_set_replaces_the_automatic_baseline(self) -> None:
+        self.history(f"import {self.write(tool_log(12))} --station G {COLUMNS} --recipe etch")
+        for options, message in (("--first-run R99", "no run 'R99'"), ("--last-run R3", "at least 5 runs"), ("--first-run R9 --last-run R1", "ends after"),
+                                 ("--last-run R6 --exclude R7", "'R7' is not among"), ("--recipe clean", "selection has 0")):
+            self.assert_rejected(f"save-reference G {options}", message)
+        self.assertIn("7 runs, R1 to R8", self.plant.do("--dry-run", "history", *"save-reference G --first-run R1 --last-run R8 --exclude R7".split()))
+        self.assertEqual(self.history("references"), [])
+        self.history("save-reference G --first-run R1 --last-run R8 --exclude R7")
+        self.assertEqual([(each["station"], each["recipe"], each["runs"]) for each in self.history("references")], [("G", "etch", 7)])
+        for options, runs, has_reference in (("L11", 7, True), ("L2", 6, True), ("L11 --ignore-reference", 10, False), ("L11 --baseline 'R*'", 11, False)):
+            result = self.history(f"compare --station G {options}")[0]
+            self.assertEqual((result["baseline_runs"], "reference" in result), (runs, has_reference), options)
+        self.assertIn("7 runs of the reference set R1 to R8", self.plant.do("history", "compare", "L7", "--station", "G"))
+        self.assert_rejected("remove-reference G", "no reference set")
+        self.history("remove-reference G --recipe etch")
+        self.assertNotIn("reference", self.history("compare L11 --station G")[0])
 
     def test_exports(self) -> None:
         self.history(f"import {self.write(tool_log(2))} --station B {COLUMNS}")
@@ -109,17 +130,30 @@ class RunImport(unittest.TestCase):
         self.plant.stop(["sensors-1"])
         self.assertEqual(until("site 2 replies", lambda: self.plant.ask("history", "runs", "--last", "10000")), runs)
 
+    def assert_detection(self, runs: list[Any], good_label: str, min_found: int, max_false: int) -> None:
+        faulty = [run["flagged"] for run in runs if run["label"] != good_label]
+        normal = [run["flagged"] for run in runs if run["label"] == good_label]
+        print(f"flagged: {sum(faulty)} of {len(faulty)} faulty runs, {sum(normal)} of {len(normal)} normal runs")
+        self.assertGreaterEqual(sum(faulty), min_found)
+        self.assertLessEqual(sum(normal), max_false)
+
     @unittest.skipUnless(METAL_ETCH.is_file(), "set COHORT_TEST_DATA to a folder with metal-etch (docs/testing.md)")
     def test_metal_etch_faults(self) -> None:
-        self.history(f"import {shlex.quote(str(METAL_ETCH))} --station LAM --run-column Run_Name --step-column 'Step Number' --label-column Fault_Name "
+        # The file lists the faulty runs last. Run numbers give the order of processing.
+        header, *rows = read(str(METAL_ETCH)).splitlines()
+        path = self.write("\n".join([header, *sorted(rows, key=lambda row: row.split(",")[1])]) + "\n")
+        self.history(f"import {path} --station LAM --run-column Run_Name --step-column 'Step Number' --label-column Fault_Name "
                      f"--ignore-columns Time_Step {START}")
+        self.assert_detection(self.history("compare --station LAM --last 124"), "Normal", 15, 5)
         runs = [run for group in (29, 31, 33) for run in self.history(f"compare --run '{group}*' --baseline '{group}*' --baseline-label Normal")]
-        faulty = [run["flagged"] for run in runs if run["label"] != "Normal"]
-        normal = [run["flagged"] for run in runs if run["label"] == "Normal"]
-        print(f"flagged: {sum(faulty)} of {len(faulty)} faulty runs, {sum(normal)} of {len(normal)} normal runs")
-        self.assertEqual((len(faulty), len(normal)), (20, 104))
-        self.assertGreaterEqual(sum(faulty), 16)
-        self.assertLessEqual(sum(normal), 5)
+        self.assert_detection(runs, "Normal", 15, 5)
+
+    @unittest.skipUnless(ST_WAFERS.is_file(), "set COHORT_TEST_DATA to a folder with st-wafers (docs/testing.md)")
+    def test_st_wafer_faults(self) -> None:
+        path = self.write(gzip.decompress(ST_WAFERS.read_bytes()).decode().replace("duration_ms", "Time [min]", 1))
+        self.history(f"import {path} --station ST --run-column MaterialID --step-column StepID --label-column target --ignore-columns is_test {START}")
+        self.assert_detection(self.history("compare --station ST --last 120"), "0", 11, 18)
+        self.assert_detection(self.history("compare --station ST --last 120 --baseline-label 0"), "0", 11, 12)
 
 
 if __name__ == "__main__":

@@ -93,9 +93,13 @@ void addChart(const spc::Chart& chart, ControlChart& view) {
   }
 }
 
-void addSavedChart(const charts::ChartStatus& status, spc::RunSeries series, ControlChart& view) {
+task::Task<void> addSavedChart(sensors::Client history, charts::ChartStatus status,
+                               spc::RunSeries series, ControlChart* result) {
+  ControlChart& view = *result;
   const charts::SavedChart& saved = status.chart;
-  addChart(spc::build_chart(saved.spec, std::move(series), saved.baseline, saved.saved), view);
+  spc::Chart chart = spc::build_chart(saved.spec, std::move(series), saved.baseline, saved.saved);
+  chart = co_await spc::count_out_of_spec(history, chart);
+  addChart(chart, view);
   view.summary.append(saved.holds_lots ? QObject::tr("Action: alarm and hold (%1 held, %2 failed)")
                                              .arg(status.holds)
                                              .arg(status.failed_holds)
@@ -131,13 +135,16 @@ task::Task<void> addAnnotations(sensors::Client history, ControlChart* view) {
   }
 }
 
-void addNewChart(const ControlChartQuery& query, spc::RunSeries series, ControlChart& view) {
+task::Task<void> addNewChart(sensors::Client history, ControlChartQuery query,
+                             spc::RunSeries series, ControlChart* result) {
+  ControlChart& view = *result;
   view.recipes = toStringList(series.recipes);
   view.steps = toStringList(series.steps);
-  const auto chart =
+  auto chart =
       spc::build_chart(toSpec(query), std::move(series),
                        {query.baselineStart.toStdString(), std::size_t(query.baselineRuns)});
-  if (!chart) return view.notes.append(textFrom(chart.error().text));
+  if (!chart) co_return view.notes.append(textFrom(chart.error().text));
+  *chart = co_await spc::count_out_of_spec(history, *chart);
   addChart(*chart, view);
   if (chart->baseline) view.saveArguments = saveArguments(*chart, query);
 }
@@ -178,9 +185,9 @@ task::Task<ControlChart> readControlChart(sensors::Client history, client::Proce
     // The list of charts omits their excursions.
     const auto detailed = co_await charts::find(*plant, chosen->chart.name);
     if (detailed) chosen->excursions = detailed->excursions;
-    addSavedChart(*chosen, std::move(*series), view);
+    co_await addSavedChart(history, *chosen, std::move(*series), &view);
   } else {
-    addNewChart(query, std::move(*series), view);
+    co_await addNewChart(history, query, std::move(*series), &view);
   }
   co_await addAnnotations(history, &view);
   if (!plant && view.runs.isEmpty()) view.notes.append(QObject::tr("recordings contain no runs"));

@@ -1,9 +1,11 @@
 #include "console/bridge/history/run_answers.h"
 
+#include <QObject>
 #include <algorithm>
 #include <sstream>
 
 #include "console/bridge/convert/plant_reading.h"
+#include "services/catalog/text_list.h"
 #include "services/run_review/api.h"
 #include "services/scheduling/api.h"
 
@@ -30,9 +32,42 @@ RunValues runValuesFrom(const sensors::RunStatistics& values) {
           values.count > 1 ? std::optional(values.deviation) : std::nullopt};
 }
 
+QString deviatingDurationText(const std::optional<sensors::Score>& score) {
+  if (!score || score->verdict != sensors::Verdict::kDeviates) return {};
+  const QString subject = score->step.empty() ? QObject::tr("Duration")
+                                              : QObject::tr("Step %1").arg(textFrom(score->step));
+  return QObject::tr("%1: %2 s, baseline %3 s")
+      .arg(subject, QString::number(score->value.value_or(0), 'f', 1),
+           QString::number(score->baseline_value.value_or(0), 'f', 1));
+}
+
+/// See RunComparison::referenceArguments.
+services::catalog::Arguments referenceArgumentsOf(const sensors::Comparison& comparison) {
+  const sensors::Run& own = comparison.runs.front();
+  services::catalog::Arguments arguments{{"station", own.station}};
+  if (!own.recipe.empty()) arguments["recipe"] = own.recipe;
+  if (comparison.reference) return arguments;
+  if (comparison.runs.size() <= sensors::kMinBaselineRuns) return {};
+  const sensors::Run& first = comparison.runs[1];
+  const sensors::Run& last = comparison.runs.back();
+  arguments["first_run"] = first.name;
+  arguments["last_run"] = last.name;
+  std::vector<sensors::Run> unusual = comparison.left_out;
+  if (comparison.is_flagged()) unusual.push_back(own);
+  std::vector<std::string> excluded;
+  for (const sensors::Run& run : unusual) {
+    if (first.to <= run.to && run.to <= last.to) excluded.push_back(run.name);
+  }
+  if (!excluded.empty()) arguments["exclude"] = services::catalog::join_list(excluded);
+  return arguments;
+}
+
 RunComparison runComparisonFrom(const sensors::Comparison& comparison) {
   RunComparison result;
   result.result = textFrom(comparison.result_text());
+  result.baseline = textFrom(comparison.baseline_text());
+  result.duration = deviatingDurationText(comparison.duration);
+  result.hasReference = comparison.reference.has_value();
   result.baselineDurationNs = comparison.baseline_duration_ns();
   result.expiredBeforeNs = comparison.expired_before.ns;
   result.bucketSeconds = double(comparison.bucket_ns) / 1e9;
@@ -47,6 +82,7 @@ RunComparison runComparisonFrom(const sensors::Comparison& comparison) {
     sensor.unit = textFrom(each.sensor.unit);
     sensor.result = textFrom(each.result_text());
     sensor.deviates = each.score.verdict == sensors::Verdict::kDeviates;
+    sensor.feature = textFrom(std::string(to_string(each.score.feature)));
     sensor.step = textFrom(each.score.step);
     sensor.isTraceExpired = each.is_trace_expired;
     sensor.expiredBaselineTraces = int(each.expired_baseline_traces);
@@ -141,7 +177,9 @@ task::Task<Result<RunComparison>> readRunComparison(Past past, RunComparisonQuer
   const run_review::CompareOptions options{.trace_points = kComparedTracePoints};
   const auto comparison = co_await run_review::compare(past.store, *run, options);
   if (!comparison) co_return std::unexpected(comparison.error());
-  co_return runComparisonFrom(*comparison);
+  RunComparison result = runComparisonFrom(*comparison);
+  if (past.plant != nullptr) result.referenceArguments = referenceArgumentsOf(*comparison);
+  co_return result;
 }
 
 task::Task<Result<RunExport>> readRunExport(Past past, RunExportQuery query) {

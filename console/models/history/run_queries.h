@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "console/models/common/sample.h"
+#include "services/catalog/arguments.h"
 
 namespace cohort::console {
 
@@ -48,7 +49,8 @@ struct ComparedSensor {
   QString unit;
   QString result;
   bool deviates = false;
-  QString step;                    ///< Recipe step with the largest distance.
+  QString feature;                 ///< The scored feature, such as "minimum".
+  QString step;                    ///< Recipe step of that feature.
   std::optional<double> distance;  ///< In standard deviations, like `limit`.
   double limit = 0;
   QList<Point> trace;       ///< One point per time bucket; empty for wafer values.
@@ -60,6 +62,12 @@ struct ComparedSensor {
 struct RunComparison {
   QList<RunInfo> runs;  ///< The compared run, followed by the baseline.
   QString result;
+  QString baseline;  ///< Size and origin of the baseline.
+  QString duration;  ///< Description of a deviating duration; empty if there is none.
+  bool hasReference = false;
+  /// Arguments of `history remove-reference` if the baseline is from a reference set, and otherwise
+  /// those with which `history save-reference` saves it. Empty if neither is possible.
+  services::catalog::Arguments referenceArguments;
   qint64 baselineDurationNs = 0;
   double bucketSeconds = 0;
   QList<std::pair<double, QString>> steps;  ///< Start in seconds and name of each recipe step.

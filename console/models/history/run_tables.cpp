@@ -30,6 +30,7 @@ QList<Cell> runValueCells(const RunValues& values) {
 QList<Column> rankingColumns() {
   return {{tr("Rank"), QStringLiteral("rank"), true, 3},
           {tr("Sensor"), QStringLiteral("sensor"), false, 18},
+          {tr("Feature"), QStringLiteral("feature"), false, 9},
           {tr("Distance"), QStringLiteral("distance"), true, 8},
           {tr("Result"), QStringLiteral("result"), false, 12}};
 }
@@ -40,7 +41,7 @@ QList<TableRow> rankingRows(const RunComparison& comparison) {
     Cell result = cellOf(sensor.result);
     if (sensor.deviates) result.mark = CellMark::kEvent;
     rows.append({QString::number(rows.size()),
-                 {numberCell(rows.size() + 1), cellOf(sensor.name),
+                 {numberCell(rows.size() + 1), cellOf(sensor.name), cellOf(sensor.feature),
                   cellOf(distanceText(sensor), std::abs(sensor.distance.value_or(0))), result}});
   }
   return rows;

@@ -30,7 +30,7 @@ QString screenKeywords(const QString& screen) {
       {QStringLiteral("operate"), "scan barcode operator terminal dispatch queue"},
       {QStringLiteral("incidents"), "alarms failures problems errors faults"},
       {QStringLiteral("lots"), "batches wafers orders wip work late overdue risk due recall trace"},
-      {QStringLiteral("charts"), "control spc drift capability cpk violation disposition"},
+      {QStringLiteral("charts"), "control spc drift capability cpk ppk violation disposition"},
       {QStringLiteral("groups"), "services members views processes"},
       {QStringLiteral("hosts"), "computers servers machines maintenance disk clock load sites"},
       {QStringLiteral("audit"), "who did commands trail log records"},

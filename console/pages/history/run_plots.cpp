@@ -77,11 +77,12 @@ class RunPlotPainter {
     QString text =
         sensor_.unit.isEmpty() ? sensor_.name : tr("%1 (%2)").arg(sensor_.name, sensor_.unit);
     text += QStringLiteral(": ") + sensor_.result;
-    if (sensor_.distance) {
-      text += QStringLiteral(", ") + distanceText(sensor_);
+    if (sensor_.distance || sensor_.deviates) {
+      text += QStringLiteral(", ") + sensor_.feature;
+      if (sensor_.distance) text += u' ' + distanceText(sensor_);
       if (!sensor_.step.isEmpty()) text += tr(" in recipe step %1").arg(sensor_.step);
-      text += tr(", limit %1 σ").arg(sensor_.limit, 0, 'f', 1);
     }
+    if (sensor_.distance) text += tr(", limit %1 σ").arg(sensor_.limit, 0, 'f', 1);
     if (sensor_.isTraceExpired) text += tr(" · trace expired");
     if (sensor_.expiredBaselineTraces > 0)
       text += tr(" · expired baseline traces: %1").arg(sensor_.expiredBaselineTraces);

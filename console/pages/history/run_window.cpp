@@ -10,6 +10,7 @@
 
 #include "console/models/history/run_tables.h"
 #include "console/models/history/trend.h"
+#include "console/models/operations/command_draft.h"
 #include "console/pages/common/data_table.h"
 #include "console/pages/common/label.h"
 #include "console/pages/common/page.h"
@@ -18,8 +19,9 @@
 
 namespace cohort::console {
 
-RunWindow::RunWindow(QuestionDesk::Ask ask, quint64 firstQueryId, QWidget* page)
+RunWindow::RunWindow(QuestionDesk::Ask ask, quint64 firstQueryId, Page* page)
     : QDialog(page),
+      page_(page),
       requests_(std::move(ask), firstQueryId),
       ranking_(rankingColumns()),
       runs_(runColumns()),
@@ -29,13 +31,14 @@ RunWindow::RunWindow(QuestionDesk::Ask ask, quint64 firstQueryId, QWidget* page)
       rankingTable_(new DataTable(&ranking_, tr("Sensors by distance"), this)),
       runsTable_(new DataTable(&runs_, tr("Statistics per run"), this)),
       plots_(new RunPlots(this)),
+      reference_(new QPushButton(this)),
       export_(new QPushButton(tr("Export…"), this)) {
   setWindowTitle(tr("Compare runs"));
   page->installEventFilter(this);
   auto* const closeButton = new QPushButton(tr("Close"), this);
   auto* const header = new QHBoxLayout;
   header->addWidget(result_, 1);
-  for (QPushButton* const button : {export_, closeButton}) {
+  for (QPushButton* const button : {reference_, export_, closeButton}) {
     button->setAutoDefault(false);
     button->setFixedHeight(kButtonHeight);
     header->addWidget(button);
@@ -46,6 +49,7 @@ RunWindow::RunWindow(QuestionDesk::Ask ask, quint64 firstQueryId, QWidget* page)
   box->addWidget(details_);
   box->addWidget(makePanes(), 1);
   connect(closeButton, &QPushButton::clicked, this, &QDialog::reject);
+  connect(reference_, &QPushButton::clicked, this, &RunWindow::changeReference);
   connect(export_, &QPushButton::clicked, this, &RunWindow::chooseExportFile);
   connect(rankingTable_, &DataTable::currentIdChanged, this, &RunWindow::showSensor);
   connect(runsTable_, &DataTable::openRequested, this, [this](const QString& id) {
@@ -68,7 +72,7 @@ Label* RunWindow::makeLabel(const QFont& font) {
 }
 
 QWidget* RunWindow::makePanes() {
-  constexpr int kRankingWidth = 450;
+  constexpr int kRankingWidth = 530;
   auto* const top = new QSplitter(Qt::Horizontal, this);
   rankingTable_->setSelectionMode(QAbstractItemView::SingleSelection);
   top->addWidget(rankingTable_);
@@ -124,12 +128,15 @@ void RunWindow::present(const RunComparison& comparison) {
   comparison_ = comparison;
   result_->setText(comparison.result);
   details_->clear();
+  reference_->setText(comparison.hasReference ? tr("Remove reference…") : tr("Save as reference…"));
+  reference_->setVisible(!comparison.referenceArguments.empty());
   export_->setVisible(!comparison.runs.isEmpty());
   if (!comparison.runs.isEmpty()) {
     const RunInfo& run = comparison.runs.first();
-    QString baseline = tr("Baseline runs: %1").arg(comparison.runs.size() - 1);
+    QString baseline = tr("Baseline: %1").arg(comparison.baseline);
     if (comparison.runs.size() > 1)
       baseline += tr(", median duration %1").arg(ageText(comparison.baselineDurationNs / kNsPerMs));
+    if (!comparison.duration.isEmpty()) baseline += QStringLiteral(" · ") + comparison.duration;
     if (comparison.expiredBeforeNs != 0)
       baseline += QStringLiteral(" · ") + expiryText(comparison.expiredBeforeNs, zone_);
     details_->setText(
@@ -152,6 +159,14 @@ void RunWindow::showSensor() {
   runs_.assign(runRows(comparison_, sensor, zone_));
   runs_.resort();
   runsTable_->fitAnew();
+}
+
+/// Opens the command's form, and closes this window because its baseline is about to change.
+void RunWindow::changeReference() {
+  const catalog::Command* const command = catalog::find_command(
+      comparison_.hasReference ? "history remove-reference" : "history save-reference");
+  hide();
+  emit page_->commandWanted(draftOf(*command, comparison_.referenceArguments));
 }
 
 void RunWindow::chooseExportFile() {

@@ -11,6 +11,7 @@ namespace cohort::console {
 
 class DataTable;
 class Label;
+class Page;
 class RunPlots;
 
 class RunWindow : public QDialog {
@@ -18,7 +19,7 @@ class RunWindow : public QDialog {
 
  public:
   /// `ask` sends a request. The owner passes all replies to take().
-  RunWindow(QuestionDesk::Ask ask, quint64 firstQueryId, QWidget* page);
+  RunWindow(QuestionDesk::Ask ask, quint64 firstQueryId, Page* page);
 
   /// Opens the window over its page, which leaves the alarm strip visible, and loads the run.
   void compare(const RunComparisonQuery& query, Zone zone);
@@ -37,9 +38,11 @@ class RunWindow : public QDialog {
   void request(const QString& key, const QuestionDesk::Body& query);
   void present(const RunComparison& comparison);
   void showSensor();
+  void changeReference();
   void chooseExportFile();
   void saveExport(const QString& path, const HistoryAnswer& answer);
 
+  Page* page_;
   QuestionDesk requests_;
   RunComparison comparison_;
   Zone zone_ = Zone::kUtc;
@@ -51,6 +54,7 @@ class RunWindow : public QDialog {
   DataTable* rankingTable_;
   DataTable* runsTable_;
   RunPlots* plots_;
+  QPushButton* reference_;
   QPushButton* export_;
 };
 

@@ -89,7 +89,7 @@ task::Task<Result<spc::Chart>> compute_chart(Context context, ControlChartOption
   for (const std::string& warning : chart->warnings) context.printer->warning(warning);
   const Result<void> accepted = context.printer->check_strict();
   if (!accepted) co_return std::unexpected(accepted.error());
-  co_return chart;
+  co_return co_await spc::count_out_of_spec(history, std::move(*chart));
 }
 
 task::Task<Exit> plot_chart(Context context, ControlChartOptions options) {
@@ -157,6 +157,7 @@ task::Task<Exit> show_saved_chart(Context context, ControlChartOptions options) 
   auto series = co_await spc::read_series(history, saved.spec.source, options.range);
   if (!series) co_return failed(context, series.error(), false);
   spc::Chart chart = spc::build_chart(saved.spec, std::move(*series), saved.baseline, saved.saved);
+  chart = co_await spc::count_out_of_spec(history, chart);
   chart.notes.push_back("alarms and holds apply to runs after " + moment_text(saved.saved));
   if (!status->problem.empty()) chart.notes.push_back("stalled: " + status->problem);
   print_control_chart(context, chart, options.rows, status->excursions);
@@ -202,8 +203,8 @@ void add_definition_options(const ChartCommand& command) {
       ->delimiter(',')
       ->allow_extra_args(false)
       ->check(CLI::Range(1, spc::kRuleCount));
-  add("--lsl", spec.spec_limits.lower, "VALUE", "lower specification limit, for Cp and Cpk");
-  add("--usl", spec.spec_limits.upper, "VALUE", "upper specification limit, for Cp and Cpk");
+  add("--lsl", spec.spec_limits.lower, "VALUE", "lower specification limit, for capability");
+  add("--usl", spec.spec_limits.upper, "VALUE", "upper specification limit, for capability");
 }
 
 void add_range_options(const ChartCommand& command) {

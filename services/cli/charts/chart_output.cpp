@@ -38,17 +38,30 @@ wire::Message point_message(const ChartPoint& point) {
   return row;
 }
 
+void add_capability(wire::Message& chart, const spc::Capability& capability) {
+  wire::Message details;
+  wire::FieldWriter detail(details);
+  const spc::IndividualValues& values = capability.values;
+  detail("runs", capability.run_count), detail("values", values.count), detail("mean", values.mean);
+  detail("within_sigma", values.within_sigma), detail("overall_sigma", values.overall_sigma);
+  detail("out_of_spec", capability.out_of_spec), detail("exact", capability.uncounted.empty());
+  wire::FieldWriter io(chart);
+  io("cp", capability.within.potential), io("cpk", capability.within.actual);
+  io("pp", capability.overall.potential), io("ppk", capability.overall.actual);
+  chart.set("capability", std::move(details));
+}
+
 wire::Message chart_message(const spc::Chart& chart) {
   wire::Message message = wire::to_message(chart.spec);
   wire::FieldWriter io(message);
   io("unit", chart.unit), io.each("notes", "text", chart.notes);
   io.unless_default("expired_before_ns", chart.expired_before);
   if (chart.baseline) {
-    const auto [cp, cpk] = spc::compute_capability(chart.baseline->process, chart.spec.spec_limits);
-    io("baseline", *chart.baseline), io("cp", cp), io("cpk", cpk);
+    io("baseline", *chart.baseline);
   } else {
     io("no_limits", chart.baseline.error().text);
   }
+  if (chart.capability) add_capability(message, *chart.capability);
   wire::Message::List runs;
   std::ranges::transform(chart.points, std::back_inserter(runs), point_message);
   message.set("runs", std::move(runs));

@@ -99,28 +99,41 @@ std::string expired_traces_text(const Comparison& comparison) {
   return fmt::format("expired for {} (before {})", runs, moment_text(comparison.expired_before));
 }
 
+std::vector<std::string> score_row(const std::string& sensor, const std::string& result,
+                                   const sensors::Score& score, const std::string& unit) {
+  return {text_of(sensor),
+          result,
+          std::string(to_string(score.feature)),
+          format_distance(score),
+          text_of(score.limit ? fmt::format("{:.1f} σ", *score.limit) : ""),
+          text_of(score.step),
+          text_of(score.value),
+          text_of(score.baseline_value),
+          text_of(unit),
+          text_of(score.baseline_runs)};
+}
+
 void print_comparison(const Context& context, const Comparison& comparison, std::size_t plots) {
   const sensors::Run& run = comparison.runs.front();
   context.line(harmless("Run       " + run.describe()));
   context.line(fmt::format("Track-in  {}, duration {}", moment_text(run.from),
                            format_duration(run.to.ns - run.from.ns)));
-  context.line(comparison.runs.size() == 1
+  context.line(comparison.runs.size() == 1 && !comparison.reference
                    ? "Baseline  no other run of this recipe at this station matches"
                    : fmt::format("Baseline  {}, median duration {}",
-                                 count_text(std::ssize(comparison.runs) - 1, "run", "runs"),
+                                 harmless(comparison.baseline_text()),
                                  format_duration(comparison.baseline_duration_ns())));
-  context.line("Result    " + comparison.result_text());
+  context.line("Result    " + harmless(comparison.result_text()));
   if (comparison.loss) context.line("Warning   " + comparison.loss->describe());
   if (comparison.sensors.empty()) return;
   if (comparison.expired_before.ns > 0)
     context.line("Traces    " + expired_traces_text(comparison));
-  Table table("SENSOR|RESULT|>DISTANCE|>LIMIT|RECIPE STEP|>MEAN|>BASELINE|UNIT|>RUNS");
+  Table table("SENSOR|RESULT|FEATURE|>DISTANCE|>LIMIT|RECIPE STEP|>VALUE|>BASELINE|UNIT|>RUNS");
   for (const SensorComparison& each : comparison.sensors) {
-    const sensors::Score& score = each.score;
-    table.row({each.sensor.name, each.result_text(), format_distance(score),
-               text_of(score.limit ? fmt::format("{:.1f} σ", *score.limit) : ""),
-               text_of(score.step), text_of(score.mean), text_of(score.baseline_mean),
-               text_of(each.sensor.unit), text_of(score.baseline_runs)});
+    table.row(score_row(each.sensor.name, each.result_text(), each.score, each.sensor.unit));
+  }
+  if (const auto& duration = comparison.duration) {
+    table.row(score_row("", std::string(to_string(duration->verdict)), *duration, "s"));
   }
   context.line("");
   context.printer->table(table);
@@ -129,17 +142,22 @@ void print_comparison(const Context& context, const Comparison& comparison, std:
   }
 }
 
-wire::Message sensor_json(const SensorComparison& sensor, std::int64_t bucket_ns) {
-  const sensors::Score& score = sensor.score;
+wire::Message score_json(const sensors::Score& score) {
   wire::Message json;
+  wire::FieldWriter io(json);
+  io("result", std::string(to_string(score.verdict))), io("baseline_runs", score.baseline_runs);
+  io("feature", std::string(to_string(score.feature))),
+      io.unless_default("recipe_step", score.step);
+  io("value", score.value), io("baseline_value", score.baseline_value);
+  io("mean", score.mean), io("baseline_mean", score.baseline_mean);
+  io("distance", score.distance), io("limit", score.limit);
+  return json;
+}
+
+wire::Message sensor_json(const SensorComparison& sensor, std::int64_t bucket_ns) {
+  wire::Message json = score_json(sensor.score);
   json.set("sensor", sensor.sensor.name).set("unit", sensor.sensor.unit);
-  json.set("result", std::string(to_string(score.verdict)))
-      .set("baseline_runs", score.baseline_runs);
-  if (!score.step.empty())
-    json.set("recipe_step", score.step).set("unscored_steps", sensor.unscored_steps);
-  if (score.mean) json.set("mean", *score.mean);
-  if (score.baseline_mean) json.set("baseline_mean", *score.baseline_mean);
-  if (score.distance) json.set("distance", *score.distance).set("limit", *score.limit);
+  if (!sensor.score.step.empty()) json.set("unscored_steps", sensor.unscored_steps);
   if (sensor.is_trace_expired) json.set("trace_expired", true);
   if (sensor.expired_baseline_traces > 0)
     json.set("expired_baseline_traces", sensor.expired_baseline_traces);
@@ -163,6 +181,13 @@ std::string comparison_json(const Comparison& comparison) {
   wire::Message json = run_json(comparison.runs.front());
   json.set("flagged", comparison.is_flagged()).set("result", comparison.result_text());
   json.set("baseline_runs", comparison.runs.size() - 1).set("sensors", std::move(sensors));
+  if (comparison.duration) json.set("duration", score_json(*comparison.duration));
+  if (comparison.reference) json.set("reference", wire::to_message(*comparison.reference));
+  wire::Message::List left_out;
+  for (const sensors::Run& run : comparison.left_out) left_out.emplace_back().set("run", run.name);
+  json.set("left_out", std::move(left_out));
+  wire::FieldWriter(json).unless_default("differing_earlier_runs",
+                                         comparison.differing_earlier_runs);
   set_horizon(json, comparison.expired_before);
   if (comparison.loss) json.set("loss", wire::to_message(*comparison.loss));
   return json.to_json();
@@ -259,12 +284,19 @@ void add_compare_command(CLI::App& history, Invocation& invocation) {
                    "size of the baseline; the runs nearest in time are used (default 50)")
       ->type_name("N")
       ->check(CLI::Range(std::size_t{1}, sensors::kMaxBaselineRuns));
+  command->add_flag("--ignore-reference", compare.ignores_reference,
+                    "use the automatic baseline even if the recipe has a reference set");
   command
       ->add_option("--plots", options->plots,
                    "for a single run: number of sensors to plot (default 3)")
       ->type_name("N")
       ->check(CLI::Range(std::size_t{0}, sensors::limits::kSensors));
-  OptionRules(*command, invocation).ignored_with("--plots", "--json");
+  OptionRules rules(*command, invocation);
+  rules.ignored_with("--plots", "--json");
+  for (const char* filter :
+       {"--baseline", "--baseline-label", "--baseline-from", "--baseline-to"}) {
+    rules.ignored_with("--ignore-reference", filter);
+  }
 }
 
 }  // namespace cohort::cli

@@ -167,6 +167,7 @@ void add_history_commands(CLI::App& app, Invocation& invocation) {
   add_stay_commands(*parent, invocation);
   add_runs_command(*parent, invocation);
   add_compare_command(*parent, invocation);
+  add_references_command(*parent, invocation);
   add_export_command(*parent, invocation);
   add_history_import(*parent, invocation);
   add_history_withdrawals(*parent, invocation);

@@ -64,5 +64,6 @@ class RunProgress {
 
 void add_runs_command(CLI::App& history, Invocation& invocation);
 void add_compare_command(CLI::App& history, Invocation& invocation);
+void add_references_command(CLI::App& history, Invocation& invocation);
 
 }  // namespace cohort::cli

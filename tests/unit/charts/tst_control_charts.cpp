@@ -74,13 +74,14 @@ class TstControlCharts : public QObject {
   }
 
   void capability_matchesTheNistExample() {
-    const Capability both = compute_capability({16, 2}, {8, 20});
-    QCOMPARE(*both.cp, 1.0);
-    QCOMPARE(rounded(*both.cpk, 4), 0.6667);
-    const Capability lower = compute_capability({16, 2}, {.lower = 8});
-    QVERIFY(!lower.cp);
-    QCOMPARE(rounded(*lower.cpk, 4), 1.3333);
-    QVERIFY(!compute_capability({16, 2}, {}).cpk);
+    const CapabilityIndices both = compute_indices({16, 2}, {8, 20});
+    QCOMPARE(*both.potential, 1.0);
+    QCOMPARE(rounded(*both.actual, 4), 0.6667);
+    const CapabilityIndices lower = compute_indices({16, 2}, {.lower = 8});
+    QVERIFY(!lower.potential);
+    QCOMPARE(rounded(*lower.actual, 4), 1.3333);
+    QVERIFY(!compute_indices({16, 2}, {}).actual);
+    QVERIFY(!compute_indices({16, 0}, {8, 20}).actual);
   }
 
   void xbarAndS_matchTheTabulatedConstants() {

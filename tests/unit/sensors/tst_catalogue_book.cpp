@@ -40,6 +40,41 @@ ProcessId process(std::uint32_t number) {
 class TstCatalogueBook : public QObject {
   Q_OBJECT
  private slots:
+  void referenceSets_areLimited_andReachAJoiningMember() {
+    Member member;
+    const auto apply = [&member](const char* name, const ReferenceSet& set) {
+      return member.book.change(wire::to_message(set).set("change", name)).flag("ok");
+    };
+    const auto encode = [&member] {
+      wire::Encoder out;
+      member.book.encode(out);
+      return out.take();
+    };
+    const Bytes released_state = encode();
+    ReferenceSet set{.station = "A", .recipe = "etch", .excluded_runs = {"R3"}};
+    QVERIFY(apply(kSaveReference, set) && apply(kRemoveReference, set));
+    QVERIFY(!apply(kRemoveReference, set));
+    QVERIFY(!apply(kSaveReference, {.station = "A", .label = std::string(65, 'x')}));
+    QVERIFY(!apply(kSaveReference,
+                   {.station = "A", .excluded_runs = std::vector<std::string>(101, "R")}));
+    QCOMPARE(encode(), released_state);
+
+    QVERIFY(apply(kSaveReference, set));
+    for (std::size_t i = 1; i < kMaxReferenceSets; ++i) {
+      QVERIFY(apply(kSaveReference, {.station = "B", .recipe = std::to_string(i)}));
+    }
+    QVERIFY(!apply(kSaveReference, {.station = "C"}));
+    set.first_run = "R1";
+    QVERIFY(apply(kSaveReference, set));
+
+    Member joiner;
+    const Bytes state = encode();
+    wire::Decoder in(state);
+    QVERIFY(joiner.book.decode(in).has_value());
+    const wire::Message reply = joiner.book.read(wire::to_message(ReferencesQuery{"A"}));
+    QVERIFY(wire::from_message<ReferencesAnswer>(reply).value().sets == std::vector{set});
+  }
+
   void refusal_keepsReleasedWording_withoutLevel() {
     Member member;
     const std::string name = "a' is already b";  // contains part of the refusal

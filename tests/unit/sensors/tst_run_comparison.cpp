@@ -31,9 +31,11 @@ struct RunFixture {
   }
   /// Scores the run that was added last.
   Score score() const {
-    Comparison comparison{runs, 10, {}};
-    comparison.add(execute(store, RunSummaryQuery{"T.p", runs, 10, 10}).value(), 1);
-    return comparison.sensors.front().score;
+    RunFeatures features(runs, 1);
+    features.add_sensor(execute(store, RunSummaryQuery{"T.p", runs}).value());
+    return compare_features(features, kMaxBaselineRuns, BaselineKind::kChosen)
+        .sensors.front()
+        .score;
   }
 
   MemoryStore store;
@@ -140,7 +142,8 @@ class TstRunComparison : public QObject {
     QCOMPARE(score.verdict, Verdict::kDeviates);
     QCOMPARE(*score.distance, -10.0);
     // Student's t is 8.610 for 4 degrees of freedom and a two-sided probability of 0.001.
-    QVERIFY(std::abs(*score.limit - 8.610 * std::sqrt(1.2)) < 0.001);
+    // The sensor is constant within a run, so two steps of its resolution are allowed as well.
+    QVERIFY(std::abs(*score.limit - std::hypot(8.610 * std::sqrt(1.2), 2)) < 0.001);
   }
 
   void ramp_doesNotHideADeviation() {
@@ -201,7 +204,7 @@ class TstRunComparison : public QObject {
     QVERIFY(invalidate_statistics(fixture.store, range, 4).value().empty());
   }
 
-  void constantSensor_neverFlagsARun() {
+  void flickerOfAConstantSensor_flagsNoRun() {
     RunFixture fixture;
     for (int i = 0; i < 60; ++i) fixture.add(0.1);
     QCOMPARE(fixture.score().verdict, Verdict::kConstant);

@@ -141,6 +141,8 @@ const std::map<std::string, std::string> kMatrix = {
     {"sensors correct", "--e-a"},
     {"sensors set-limits", "--e-a"},
     {"sensors remove-limits", "--e-a"},
+    {"sensors save-reference", "--e-a"},
+    {"sensors remove-reference", "--e-a"},
     {"sensors add-sensor", "--e-a"},
     {"sensors derive-sensor", "--e-a"},
     {"sensors rename-sensor", "--e-a"},

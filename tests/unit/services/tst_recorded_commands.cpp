@@ -457,6 +457,20 @@ void add_sensors(std::vector<Row>& rows) {
   add({about("add-sensor")}, withdrawal, {"readings: stored -> taken back"});
 }
 
+void add_references(std::vector<Row>& rows) {
+  Sensors member;
+  const sensors::ReferenceSet set{.station = "Ma", .first_run = "R1", .run_count = 9};
+  for (const auto& [name, expected] : {std::pair(sensors::kSaveReference, "first_run: - -> R1"),
+                                       std::pair(sensors::kRemoveReference, "runs: 9 -> -")}) {
+    Message change = wire::to_message(set);
+    change.set("change", name);
+    rows.push_back({sensors::protocol::kGroup,
+                    change,
+                    member.book.change(change).list("changes"),
+                    {expected}});
+  }
+}
+
 void add_charts(std::vector<Row>& rows) {
   charts::ChartTable table;
   const auto add = [&](const wire::Message& command, const char* expected) {
@@ -473,6 +487,7 @@ std::vector<Row> all_commands() {
   add_process_rules(rows);
   add_manual_jobs(rows);
   add_sensors(rows);
+  add_references(rows);
   add_charts(rows);
   const std::pair<const char*, const char*> of_alarms[] = {
       {"acknowledge", "state: unacknowledged -> acknowledged"},

@@ -1,0 +1,108 @@
+/// The features by which runs are compared, and their limits (docs/guide/runs.md). All functions
+/// are pure.
+#pragma once
+
+#include <span>
+
+#include "sensors/runs/reference_set.h"
+
+namespace cohort::sensors {
+
+/// Minimum number of readings for which a trace is scored.
+inline constexpr std::uint64_t kMinScoredReadings = 5;
+
+/// Result for one sensor, in order of rank. Only kDeviates flags the run.
+enum class Verdict : std::uint8_t {
+  kDeviates,
+  kChanged,  ///< The baseline is constant, and this run differs from it by less than the limit.
+  kNormal,
+  kConstant,
+  kTooFewRuns,
+  kMissingReadings,
+  kTooFewReadings,
+  kExpired,  ///< The readings have expired without complete statistics.
+  kNoReadings,
+};
+std::string_view to_string(Verdict verdict);
+
+enum class RunFeature : std::uint8_t { kMean, kMin, kMax, kDeviation, kDuration };
+std::string_view to_string(RunFeature feature);
+
+/// One feature of one recipe step, for all runs of a comparison.
+struct FeatureSeries {
+  RunFeature feature = RunFeature::kMean;
+  std::string step = {};            ///< Empty for the whole run.
+  std::vector<double> values = {};  ///< One value per run; NaN if the run's data is incomplete.
+  double min_sigma = 0;
+  /// Difference that sampling or the sensor's resolution can cause, even if no other run shows it.
+  double allowance = 0;
+
+  /// Returns the factor by which this feature's limit is wider than that of a mean.
+  double limit_factor() const;
+};
+
+/// The distribution of a feature in a baseline.
+struct FeatureFit {
+  RunFeature feature = RunFeature::kMean;
+  std::size_t runs = 0;  ///< Number of baseline runs with a value.
+  double mean = 0;
+  double sigma = 0;  ///< Zero if the baseline is constant.
+  double limit = 0;  ///< Largest normal difference from `mean`. Zero if there are too few runs.
+
+  /// Returns the value's difference from the mean in multiples of the limit. Returns zero for NaN,
+  /// if there is no limit, and for a minimum above or a maximum below the mean.
+  double severity(double value) const;
+  /// Returns true if the value differs from the mean by no more than a rounding error.
+  bool equals_mean(double value) const;
+};
+
+/// One sensor in one recipe step.
+struct StepFeatures {
+  std::optional<Verdict> problem = {};     ///< Reason why the compared run cannot be scored.
+  std::optional<double> mean = {};         ///< The compared run's mean, even if there is a problem.
+  std::vector<FeatureSeries> series = {};  ///< The mean comes first.
+};
+
+struct SensorFeatures {
+  SensorInfo sensor = {};
+  std::vector<StepFeatures> steps = {};        ///< The compared run's steps; at least one.
+  std::vector<RunStatistics> statistics = {};  ///< One entry per run, for the whole run.
+  std::vector<bool> is_expired = {};           ///< One entry per run.
+};
+
+/// The features of a run and of the candidates for its baseline.
+class RunFeatures {
+ public:
+  /// Requires: `runs` has the compared run, followed by the candidates in time order.
+  /// `sensor_count` is the number of sensors that will be added.
+  RunFeatures(std::vector<Run> runs, std::size_t sensor_count);
+
+  /// Requires: `answer` has one summary for each run.
+  void add_sensor(const RunSummaryAnswer& answer);
+  /// Adds the durations of the recipe steps. Requires: all sensors have been added.
+  void add_durations();
+
+  const std::vector<Run>& runs() const { return runs_; }
+  const std::vector<SensorFeatures>& sensors() const { return sensors_; }
+  const std::vector<FeatureSeries>& durations() const { return durations_; }
+  /// Returns the series of all sensors, and the durations.
+  std::vector<const FeatureSeries*> all_series() const;
+
+  /// Fits a series to the runs with the given indexes.
+  FeatureFit fit(const FeatureSeries& series, std::span<const std::size_t> baseline) const;
+
+ private:
+  std::vector<Run> runs_;
+  std::vector<double> limits_;  ///< Limit of a mean in sigmas, by the number of baseline runs.
+  std::vector<SensorFeatures> sensors_;
+  std::vector<FeatureSeries> durations_;
+  std::optional<double> interval_seconds_;  ///< Usual sampling interval of the fastest sensor.
+};
+
+/// Returns the nearest-rank quantile of the values other than NaN, or zero if there are none.
+double quantile(std::vector<double> values, double fraction);
+/// Returns the median difference between consecutive candidates. Unlike a standard deviation, it is
+/// hardly affected by outliers and shifts.
+double median_moving_range(const FeatureSeries& series);
+
+}  // namespace cohort::sensors
