@@ -72,7 +72,7 @@ class TstForward : public QObject {
       std::vector<ForwardedReading> readings(1 + random.below(80));
       std::map<std::string, std::vector<double>> expected, stored;
       std::uint64_t bad = 0;
-      for (auto& [sensor, reading] : readings) {
+      for (auto& [sensor, reading, wafer] : readings) {
         sensor = &sensors[random.below(2)];
         reading.value = random.unit() - bad_share;
         if (reading.value < 0) ++bad;
@@ -85,7 +85,8 @@ class TstForward : public QObject {
         if (part.size() > max_batch || std::ranges::any_of(part, is_bad)) {
           return make_error(Errc::kRefused, "rejected");
         }
-        for (const auto& [sensor, reading] : part) stored[sensor->name].push_back(reading.value);
+        for (const auto& [sensor, reading, wafer] : part)
+          stored[sensor->name].push_back(reading.value);
         return Rejections{};
       });
       QCOMPARE(result.value().count, bad);
