@@ -1,6 +1,7 @@
 // Goal: completed jobs become runs, and one click on a lot's step opens its comparison.
 // Method: process two lots in a small live plant, then use the real window and `cohort`.
 #include <QJsonArray>
+#include <QPushButton>
 #include <QTest>
 
 #include "console/pages/history/run_window.h"
@@ -85,6 +86,44 @@ class TstConsoleRuns : public QObject {
     QVERIFY(window->isVisible());
     console_->window.goTo(QStringLiteral("incidents"));
     QVERIFY(!window->isVisible());
+  }
+
+  void button_savesAndRemovesAReferenceSet() {
+    const QTemporaryDir folder;
+    QFile log(folder.filePath(QStringLiteral("log.csv")));
+    QVERIFY(log.open(QIODevice::WriteOnly));
+    log.write("Run,Time,Power\n");
+    for (int row = 0; row < 60; ++row) {
+      const int power = row / 6 == 4 && row % 6 == 3 ? 0 : 300 + row % 5;
+      log.write(QStringLiteral("R%1,%2,%3\n").arg(row / 6).arg(row % 6).arg(power).toUtf8());
+    }
+    log.close();
+    const QByteArray import = "history import " + log.fileName().toUtf8() +
+                              " --station Old --run-column Run --start 2024-03-02T08:00:00Z";
+    QVERIFY(!console_->plant.ask(import.constData()).isEmpty());
+
+    console_->window.goTo(QStringLiteral("lots"), lot_);
+    auto* const window = console_->window.findChild<RunWindow*>();
+    const RunComparison& comparison = window->comparison();
+    for (const bool hasReference : {false, true}) {
+      window->compare({.station = QStringLiteral("Old"),
+                       .atNs = QDateTime::currentMSecsSinceEpoch() * kNsPerMs,
+                       .run = QStringLiteral("R4")},
+                      Zone::kUtc);
+      QVERIFY(until([&comparison] { return !comparison.runs.isEmpty(); }));
+      QCOMPARE(comparison.sensors.value(0).feature, QStringLiteral("minimum"));
+      QCOMPARE(comparison.baseline.contains(QStringLiteral("reference set R0 to R9")),
+               hasReference);
+      for (QPushButton* const button : window->findChildren<QPushButton*>()) {
+        if (button->text().contains(QStringLiteral("reference"))) button->click();
+      }
+      console_->driver.submitByMouse({});
+      // The flagged run is excluded from the set.
+      QVERIFY(until([this, hasReference] {
+        const QJsonObject set = console_->plant.ask("history references").value(0);
+        return set[u"runs"].toInt() == (hasReference ? 0 : 9);
+      }));
+    }
   }
 
  private:
