@@ -53,7 +53,7 @@ cohort_add_library(cli LAYER services_cli COLD UNIT_SIZE 20
     simulate/simulate_command.cpp simulate/simulate_options.h simulate/simulated_fab.cpp simulate/simulated_fab.h
     simulate/simulation_files.cpp simulate/simulation_files.h simulate/start_list.cpp simulate/start_list.h simulate/what_if.cpp
     simulate/what_if.h
-    sites/certificate_report.cpp sites/certificate_report.h
+    certificate_report.cpp certificate_report.h
     sites/clock_command.cpp sites/disk_command.cpp sites/drain_command.cpp sites/log_commands.cpp sites/plant_commands.cpp
     sites/service_commands.cpp sites/site_commands.cpp sites/tool_commands.cpp sites/transaction_commands.cpp
     users/audit_commands.cpp users/audit_rows.cpp users/audit_rows.h users/approve_command.cpp users/approve_command.h users/people_commands.cpp

@@ -4,10 +4,10 @@
 
 #include "platform/base/levels.h"
 #include "services/cli/arguments.h"
+#include "services/cli/certificate_report.h"
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
 #include "services/cli/show.h"
-#include "services/cli/sites/certificate_report.h"
 #include "services/sites/api.h"
 
 namespace cohort::cli {

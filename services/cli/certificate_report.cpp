@@ -1,4 +1,4 @@
-#include "services/cli/sites/certificate_report.h"
+#include "services/cli/certificate_report.h"
 
 #include <unistd.h>
 
