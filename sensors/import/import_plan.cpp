@@ -5,11 +5,15 @@
 #include <algorithm>
 #include <cmath>
 #include <optional>
+#include <set>
 #include <unordered_map>
 
 namespace cohort::sensors {
 
 namespace {
+
+constexpr std::size_t kBlocksPerRange = 128;
+constexpr std::size_t kMaxRowsPerRange = 2'000'000;
 
 std::unexpected<Error> import_error(std::string text) {
   return make_error(Errc::kInvalidArgument, std::move(text));
@@ -78,37 +82,105 @@ class SensorImport::TimeIndex {
 };
 
 void SensorImport::add(const ImportedReading& imported, const std::string& file) {
-  if (files_.empty() || files_.back().name != file) files_.push_back({file, {}});
-  files_.back().rows.push_back({imported.reading, imported.line, imported.unit_ns});
-}
-
-std::pair<WallTime, WallTime> SensorImport::span() const {
-  std::int64_t from = limits::kTimeNs;
-  std::int64_t to = 0;
-  for (const FileRows& file : files_) {
-    for (const Row& row : file.rows) {
-      from = std::min(from, row.reading.time.ns);
-      to = std::max(to, row.reading.time.ns + row.unit_ns);
-    }
+  const WallTime time = imported.reading.time;
+  if (files_.empty() || files_.back().name != file) {
+    if (!files_.empty()) files_.back().rows.flush();
+    files_.push_back({file, RowSpool(spool_), time, time});
   }
-  return {{from}, {std::min(to, limits::kTimeNs)}};
+  files_.back().rows.add({imported.reading, imported.line, imported.unit_ns});
+  files_.back().last = time;
+  min_time_ = std::min(min_time_, time);
+  max_time_.ns = std::clamp(time.ns + imported.unit_ns, max_time_.ns, limits::kTimeNs);
 }
 
-Result<void> SensorImport::reconcile(const std::vector<Reading>& stored, Remarks& remarks) {
+/// Splits the time into ranges of similar size. The blocks' first rows serve as a sample of the
+/// times, whatever the order of the rows. Ranges start at whole seconds, so that readings which are
+/// spaced 1 ns apart stay together.
+void SensorImport::plan_ranges() {
+  constexpr std::int64_t kRangeUnitNs = 1'000'000'000;
+  std::multiset<WallTime> samples;
+  for (const FileRows& file : files_) {
+    for (const RowSpool::Block& block : file.rows.blocks()) samples.insert(block.first);
+  }
+  range_starts_ = {min_time_};
+  std::size_t blocks = 0;
+  for (const WallTime sample : samples) {
+    const WallTime start{sample.ns - sample.ns % kRangeUnitNs};
+    if (++blocks <= kBlocksPerRange || start <= range_starts_.back()) continue;
+    range_starts_.push_back(start);
+    blocks = 1;
+  }
+}
+
+std::optional<std::pair<WallTime, WallTime>> SensorImport::next_range() {
+  if (range_starts_.empty() && !files_.empty()) plan_ranges();
+  if (next_range_ == range_starts_.size()) return std::nullopt;
+  const bool is_last = next_range_ + 1 == range_starts_.size();
+  return std::pair(range_starts_[next_range_],
+                   is_last ? max_time_ : WallTime{range_starts_[next_range_ + 1].ns - 1});
+}
+
+Result<SensorImport::Rows> SensorImport::read_range(const FileRows& file, WallTime from,
+                                                    WallTime to) const {
+  Rows rows;
+  const std::vector<RowSpool::Block>& blocks = file.rows.blocks();
+  for (std::size_t i = 0; i < blocks.size(); ++i) {
+    if (blocks[i].max < from || blocks[i].min > to) continue;
+    auto block = file.rows.read(i);
+    if (!block) return block;
+    for (const Row& row : *block) {
+      if (row.reading.time >= from && row.reading.time <= to) rows.push_back(row);
+    }
+    if (added_.size() + rows.size() <= kMaxRowsPerRange) continue;
+    return make_error(Errc::kLimit,
+                      fmt::format("{} has more than {} readings at almost the same time; check "
+                                  "--time-column and --sensor-columns",
+                                  info_.name, kMaxRowsPerRange));
+  }
+  return rows;
+}
+
+Result<std::vector<Reading>> SensorImport::reconcile(const std::vector<Reading>& stored,
+                                                     Remarks& remarks) {
+  const auto range = next_range();
+  if (!range) return std::vector<Reading>();
+  ++next_range_;
   TimeIndex times(stored);
-  for (const FileRows& file : std::exchange(files_, {})) {
+  for (FileRows& file : files_) {
+    const auto rows = read_range(file, range->first, range->second);
+    if (!rows) return std::unexpected(rows.error());
     remarks.set_file(file.name);
     times.begin_file(added_.size());
-    const auto ok = reconcile_file(file.rows, times, remarks);
+    const auto ok = reconcile_file(file, *rows, times, remarks);
     if (!ok) return import_error((file.name.empty() ? "" : file.name + ": ") + ok.error().text);
   }
   std::ranges::sort(added_, {}, &Reading::time);
   find_ranges(stored);
+  for (const Reading& reading : added_) output_.add({reading});
+  output_.flush();
+  if (!spool_->status()) return std::unexpected(spool_->status().error());
+  added_count_ += added_.size();
+  return std::exchange(added_, {});
+}
+
+Result<void> SensorImport::reconcile_all(Remarks& remarks) {
+  while (next_range()) {
+    if (auto added = reconcile({}, remarks); !added) return std::unexpected(added.error());
+  }
   return {};
 }
 
-Result<void> SensorImport::reconcile_file(const Rows& rows, TimeIndex& times, Remarks& remarks) {
-  const bool is_overlap = overlaps(rows, times);
+Result<std::vector<Reading>> SensorImport::read_block(std::size_t index) const {
+  const auto rows = output_.read(index);
+  if (!rows) return std::unexpected(rows.error());
+  std::vector<Reading> readings(rows->size());
+  std::ranges::transform(*rows, readings.begin(), &Row::reading);
+  return readings;
+}
+
+Result<void> SensorImport::reconcile_file(FileRows& file, const Rows& rows, TimeIndex& times,
+                                          Remarks& remarks) {
+  file.is_overlap = file.is_overlap || overlaps(file, rows, times);
   for (auto first = rows.begin(); first != rows.end();) {
     const auto last = std::find_if(first, rows.end(), [first](const Row& row) {
       return row.reading.time != first->reading.time || row.unit_ns == 1;
@@ -117,7 +189,7 @@ Result<void> SensorImport::reconcile_file(const Rows& rows, TimeIndex& times, Re
       if (auto ok = reconcile_exact(*first, times, remarks); !ok) return ok;
       ++first;
     } else {
-      reconcile_coarse(first, last, is_overlap, times, remarks);
+      reconcile_coarse(first, last, file.is_overlap, times, remarks);
       first = last;
     }
   }
@@ -126,10 +198,10 @@ Result<void> SensorImport::reconcile_file(const Rows& rows, TimeIndex& times, Re
 
 /// Returns true if the rows cover a period that is already present. Sharing only the first or last
 /// timestamp is not an overlap, because a log may be split in the middle of a second.
-bool SensorImport::overlaps(const Rows& rows, const TimeIndex& times) const {
+bool SensorImport::overlaps(const FileRows& file, const Rows& rows, const TimeIndex& times) const {
   const auto is_present = [&](WallTime time) { return times.at(time, added_).reading != nullptr; };
-  const WallTime first = rows.front().reading.time;
-  const WallTime last = rows.back().reading.time;
+  const WallTime first = file.first;
+  const WallTime last = file.last;
   bool has_interior = false;
   for (const Row& row : rows) {
     if (row.reading.time == first || row.reading.time == last) continue;
@@ -158,7 +230,8 @@ Result<void> SensorImport::reconcile_exact(const Row& row, TimeIndex& times, Rem
   if (is_same(*found.reading, row.reading)) return {};
   if (found.line > 0) {
     return import_error(
-        fmt::format("lines {} and {} have different values ({} and {}) for {} at the same time",
+        fmt::format("lines {} and {} have different values ({} and {}) for {} at the same time; "
+                    "if another column tells the sensors apart, specify --sensor-columns",
                     found.line, row.line, found.reading->value, row.reading.value, info_.name));
   }
   report_conflict(row, *found.reading, remarks);
@@ -217,15 +290,25 @@ void SensorImport::find_ranges(const std::vector<Reading>& stored) {
   for (const Reading& reading : added_) {
     const auto behind =
         std::ranges::upper_bound(next, stored.end(), reading.time, {}, &Reading::time);
-    if (stretches_.empty() || behind != next) {
+    if ((!is_stretch_open_ || behind != next) && stretches_.size() <= limits::kStretches) {
       stretches_.push_back({info_.name, reading.time, reading.time});
     }
     stretches_.back().to = reading.time;
+    is_stretch_open_ = true;
     next = behind;
   }
+  if (next != stored.end()) is_stretch_open_ = false;
 }
 
 // ---- all sensors
+
+Result<void> check_reading_count(std::int64_t count) {
+  if (count <= limits::kMaxReadingsPerImport) return {};
+  return make_error(Errc::kLimit,
+                    fmt::format("one import can have at most {} million readings; select fewer "
+                                "sensors with --columns, or import the data in parts",
+                                limits::kMaxReadingsPerImport / 1'000'000));
+}
 
 ImportPlan::ImportPlan(const std::map<std::string, SensorInfo>& known, std::string default_station)
     : stored_sensors_(known.size()), default_station_(std::move(default_station)) {
@@ -233,19 +316,14 @@ ImportPlan::ImportPlan(const std::map<std::string, SensorInfo>& known, std::stri
 }
 
 Result<void> ImportPlan::add(const ImportedReading& imported) {
-  if (readings_ == limits::kMaxReadingsPerImport) {
-    return make_error(
-        Errc::kLimit,
-        fmt::format("the import exceeds the store's capacity of {} readings; split it",
-                    limits::kMaxReadingsPerImport));
-  }
+  if (auto ok = check_reading_count(readings_ + 1); !ok) return ok;
   const auto place = find(imported.sensor, imported.line);
   if (!place) return std::unexpected(place.error());
   sensors_[*place].add(imported, file_);
   ++readings_;
   first_ = std::min(first_, imported.reading.time);
   last_ = std::max(last_, imported.reading.time);
-  return {};
+  return spool_->status();
 }
 
 Result<std::size_t> ImportPlan::find(const SensorInfo& imported, std::int64_t line) {
@@ -329,7 +407,7 @@ Result<void> ImportPlan::add_sensor(SensorInfo info, bool is_new, std::int64_t l
                     limits::kMaxNewSensorsPerImport, info.name));
   }
   if (is_new) ++new_sensors_;
-  sensors_.emplace_back(std::move(info), is_new, line);
+  sensors_.emplace_back(std::move(info), is_new, line, spool_);
   return {};
 }
 

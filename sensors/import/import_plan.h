@@ -1,15 +1,18 @@
 /// Plans an import: maps lines to sensors, finds the readings that are already stored, and records
-/// what is skipped. Does no I/O.
+/// what is skipped. The readings are spooled, so memory use does not depend on their number.
 #pragma once
 
 #include <cstdint>
 #include <map>
+#include <memory>
+#include <optional>
 #include <string>
 #include <tuple>
 #include <utility>
 #include <vector>
 
 #include "sensors/import/reading_table.h"
+#include "sensors/import/row_spool.h"
 #include "sensors/protocol/members.h"
 #include "sensors/store/withdrawal.h"
 
@@ -18,47 +21,58 @@ namespace cohort::sensors {
 /// The readings of one sensor.
 class SensorImport {
  public:
-  SensorImport(SensorInfo info, bool is_new, std::int64_t line)
-      : info_(std::move(info)), is_new_(is_new), line_(line) {}
+  SensorImport(SensorInfo info, bool is_new, std::int64_t line,
+               std::shared_ptr<Spool> spool = std::make_shared<Spool>())
+      : info_(std::move(info)), is_new_(is_new), line_(line), spool_(std::move(spool)) {}
 
   const SensorInfo& info() const { return info_; }
   bool is_new() const { return is_new_; }      ///< true if the sensor is not in the store
   std::int64_t line() const { return line_; }  ///< first line that names the sensor
   void set_unit(std::string unit) { info_.unit = std::move(unit); }
+  /// Requires: next_range() has not been called.
   void add(const ImportedReading& imported, const std::string& file = {});
-  /// Returns the first file that names the sensor. Requires: add() was called, but not reconcile().
+  /// Returns the first file that names the sensor. Requires: add() was called.
   const std::string& file() const { return files_.front().name; }
-  /// Returns the time range of stored readings that reconcile() needs. Requires: add() was called.
-  std::pair<WallTime, WallTime> span() const;
 
-  /// Compares the file's readings with `stored`, the store's readings in span() sorted by time.
+  /// Returns the inclusive time range that the next call to reconcile() covers, or nullopt if all
+  /// readings are reconciled. A range holds about 130,000 of the files' readings.
+  std::optional<std::pair<WallTime, WallTime>> next_range();
+  /// Compares the files' readings in next_range() with `stored`, the store's readings in that range
+  /// sorted by time. Returns the new readings, which read_block() can also return later.
   /// Readings that share a low-resolution timestamp keep their order and are spaced 1 ns apart.
   /// If a value differs from that in the store or in an earlier file, the earlier value is kept.
-  /// Errors: kInvalidArgument if two lines of a file have different values for the same exact time.
-  Result<void> reconcile(const std::vector<Reading>& stored, Remarks& remarks);
+  /// Errors: kInvalidArgument if two lines of a file have different values for the same exact time;
+  /// kLimit if millions of readings share one second; kIo.
+  Result<std::vector<Reading>> reconcile(const std::vector<Reading>& stored, Remarks& remarks);
+  /// Reconciles all ranges with an empty store. Errors: as for reconcile().
+  Result<void> reconcile_all(Remarks& remarks);
 
   // ---- results of reconcile()
-  // Returns the readings to add, sorted by time.
-  const std::vector<Reading>& readings() const { return added_; }
-  /// Returns time ranges that cover the new readings and contain no stored ones.
+  std::size_t added() const { return added_count_; }  ///< number of new readings
+  std::size_t known() const { return known_; }        ///< number of duplicate readings
+  std::size_t block_count() const { return output_.blocks().size(); }
+  /// Returns a block of the new readings. The blocks are sorted by time. Errors: kIo.
+  Result<std::vector<Reading>> read_block(std::size_t index) const;
+  /// Returns time ranges that cover the new readings and contain no stored ones. The list is
+  /// incomplete if it has more than limits::kStretches entries.
   const std::vector<ReadingRange>& stretches() const { return stretches_; }
-  std::size_t known() const { return known_; }  ///< number of duplicate readings
 
  private:
-  struct Row {
-    Reading reading;
-    std::int64_t line = 0;
-    std::int64_t unit_ns = 1;
-  };
+  using Row = SpooledRow;
   using Rows = std::vector<Row>;
   struct FileRows {
     std::string name;
-    Rows rows;  ///< The sensor's rows, in file order.
+    RowSpool rows;   ///< The sensor's rows, in file order.
+    WallTime first;  ///< Time of the first row.
+    WallTime last;   ///< Time of the last row.
+    bool is_overlap = false;
   };
   class TimeIndex;
 
-  Result<void> reconcile_file(const Rows& rows, TimeIndex& times, Remarks& remarks);
-  bool overlaps(const Rows& rows, const TimeIndex& times) const;
+  void plan_ranges();
+  Result<Rows> read_range(const FileRows& file, WallTime from, WallTime to) const;
+  Result<void> reconcile_file(FileRows& file, const Rows& rows, TimeIndex& times, Remarks& remarks);
+  bool overlaps(const FileRows& file, const Rows& rows, const TimeIndex& times) const;
   void report_conflict(const Row& row, const Reading& kept, Remarks& remarks) const;
   Result<void> reconcile_exact(const Row& row, TimeIndex& times, Remarks& remarks);
   void reconcile_coarse(Rows::const_iterator first, Rows::const_iterator last, bool is_overlap,
@@ -68,11 +82,22 @@ class SensorImport {
   SensorInfo info_;
   bool is_new_;
   std::int64_t line_;
+  std::shared_ptr<Spool> spool_;
   std::vector<FileRows> files_;
-  std::vector<Reading> added_;
+  WallTime min_time_{limits::kTimeNs};
+  WallTime max_time_;  ///< Includes the resolution of the timestamps.
+  std::vector<WallTime> range_starts_;
+  std::size_t next_range_ = 0;
+  std::vector<Reading> added_;  ///< New readings of the range that is being reconciled.
+  RowSpool output_{spool_};
   std::vector<ReadingRange> stretches_;
+  bool is_stretch_open_ = false;  ///< True if no stored reading follows the last stretch yet.
+  std::size_t added_count_ = 0;
   std::size_t known_ = 0;
 };
+
+/// Errors: kLimit if `count` readings are too many for one import.
+Result<void> check_reading_count(std::int64_t count);
 
 class ImportPlan {
  public:
@@ -87,7 +112,7 @@ class ImportPlan {
   /// Adds a reading from the file.
   /// Errors: kInvalidArgument if the sensor is unknown and not fully described, or if its unit
   /// differs from the unit in the store or on an earlier line; kLimit if the store has no room
-  /// for the reading or its sensor.
+  /// for the reading or its sensor; kIo.
   Result<void> add(const ImportedReading& imported);
 
   std::vector<SensorImport>& sensors() { return sensors_; }
@@ -109,6 +134,7 @@ class ImportPlan {
   std::string default_station_;
   bool uses_default_station_ = false;
   std::string file_;
+  std::shared_ptr<Spool> spool_ = std::make_shared<Spool>();
   std::vector<SensorImport> sensors_;
   /// Maps the sensor name, station and unit given in the file to an index into `sensors_`.
   std::map<std::tuple<std::string, std::string, std::string>, std::size_t, std::less<>> places_;

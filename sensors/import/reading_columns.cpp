@@ -70,9 +70,13 @@ bool is_row_number(const InputColumn& column, std::size_t index, std::string_vie
 
 class ColumnMapper {
  public:
-  ColumnMapper(const table::Table& table, const std::set<std::size_t>& reserved,
-               const ReadingOptions& options, table::ColumnUsage& usage)
-      : columns_(table.columns()), options_(options), usage_(usage) {
+  ColumnMapper(table::Table& table, const std::set<std::size_t>& reserved,
+               const ReadingOptions& options, const RowTime& time_of, table::ColumnUsage& usage)
+      : table_(table),
+        columns_(table.columns()),
+        options_(options),
+        time_of_(time_of),
+        usage_(usage) {
     for (std::size_t i = 0; i < columns_.size(); ++i) {
       if (!reserved.contains(i)) unmapped_[i] = heading_key(columns_[i].heading);
     }
@@ -85,9 +89,15 @@ class ColumnMapper {
       return each.second == "sensor" &&
              (options_.station.empty() || !column.is_numeric() || column.unit.empty());
     });
-    result_.is_wide = !has_sensor_names || std::ranges::none_of(unmapped_, [](const auto& each) {
-      return each.second == "value";
-    });
+    result_.is_wide =
+        !has_sensor_names || !options_.sensor_columns.empty() ||
+        std::ranges::none_of(unmapped_, [](const auto& each) { return each.second == "value"; });
+    if (result_.is_wide && options_.station.empty()) {
+      return column_error(
+          "there are no columns named sensor and value; if the file has one column per sensor, "
+          "specify --station");
+    }
+    if (auto ok = map_quality_and_unit(remarks); !ok) return std::unexpected(ok.error());
     if (auto ok = map_known(); !ok) return std::unexpected(ok.error());
     if (auto ok = result_.is_wide ? map_wide(remarks) : map_long(); !ok)
       return std::unexpected(ok.error());
@@ -95,16 +105,39 @@ class ColumnMapper {
   }
 
  private:
+  Result<void> map_quality_and_unit(Remarks& remarks) {
+    auto candidates = unmapped_;
+    std::erase_if(candidates,
+                  [this](const auto& each) { return result_.is_wide && is_selected(each.first); });
+    auto qualities = find_quality_columns(table_, candidates, result_.is_wide, options_, remarks);
+    if (!qualities) return std::unexpected(qualities.error());
+    result_.qualities = std::move(*qualities);
+    for (const std::size_t index : result_.qualities.columns) {
+      usage_.use(index, "quality");
+      unmapped_.erase(index);
+      result_.known[static_cast<std::size_t>(Column::kQuality)] = index;
+    }
+    if (options_.unit_column.empty()) return {};
+    const auto unit = find_column(table_, options_.unit_column, "--unit-column");
+    if (!unit) return std::unexpected(unit.error());
+    usage_.use(*unit, "unit");
+    unmapped_.erase(*unit);
+    result_.known[static_cast<std::size_t>(Column::kUnit)] = *unit;
+    return {};
+  }
+
   Result<void> map_known() {
     for (const auto& [index, key] : unmapped_) {
       const auto* const known = std::ranges::find(kKnownColumns, key, &KnownColumn::key);
-      if (known == kKnownColumns.end()) continue;
-      const bool has_wide_meaning =
-          table::is_one_of(key, {"sensor", "value", "station", "quantity", "unit"}) ||
-          (key == "quality" && columns_[index].is_numeric());
-      if (result_.is_wide && has_wide_meaning) continue;
+      if (known == kKnownColumns.end() || key == "quality") continue;
+      if (result_.is_wide &&
+          table::is_one_of(key, {"sensor", "value", "station", "quantity", "unit"}))
+        continue;
       auto& slot = result_.known[static_cast<std::size_t>(known - kKnownColumns.begin())];
-      if (slot) return column_error(fmt::format("duplicate column {}", key));
+      if (slot) {
+        return column_error(fmt::format("duplicate column {}; skip one with --ignore-columns {}",
+                                        key, table::column_letters(index)));
+      }
       slot = index;
       usage_.use(index, std::string(known->meaning));
     }
@@ -129,19 +162,100 @@ class ColumnMapper {
     result_.keys = {*result_.find(Column::kSensor)};
     for (const auto& [index, key] : unmapped_) {
       for (std::size_t known = 0; known < kColumns; ++known) {
-        if (result_.known[known] || !is_near_match(key, kKnownColumns[known].key)) continue;
-        return column_error(fmt::format("column '{}' looks like {}; rename or remove it",
-                                        columns_[index].heading, kKnownColumns[known].key));
+        if (result_.known[known] || key == "quality" ||
+            !is_near_match(key, kKnownColumns[known].key))
+          continue;
+        return column_error(
+            fmt::format("column '{}' looks like {}; rename it, or use --ignore-columns",
+                        columns_[index].heading, kKnownColumns[known].key));
       }
       if (is_row_number(columns_[index], index, key)) {
         usage_.ignore(index, "row numbers");
       } else if (columns_[index].varies && identifies_source(columns_[index], key)) {
-        usage_.warn(index, "if it distinguishes sensors, add it to their names");
+        usage_.warn(index, "if it distinguishes sensors, add it to --sensor-columns");
       } else {
         check_unused(index, key);
       }
     }
     return {};
+  }
+
+  /// Applies --sensor-columns and --value-column. A sensor column may also describe runs.
+  Result<void> map_chosen_columns() {
+    for (const std::string& name : options_.sensor_columns) {
+      if (name == kNoneValue) continue;
+      const auto key = find_column(table_, name, "--sensor-columns");
+      if (!key) return std::unexpected(key.error());
+      result_.keys.push_back(*key);
+      if (unmapped_.erase(*key) > 0) usage_.use(*key, "part of the sensor names");
+    }
+    if (options_.value_column.empty()) return {};
+    const auto index = find_column(table_, options_.value_column, "--value-column");
+    if (!index) return std::unexpected(index.error());
+    result_.values = {value_column(*index)};
+    result_.values.front().name.clear();
+    unmapped_.erase(*index);
+    for (const auto& [other, key] : unmapped_) usage_.ignore(other, "not the --value-column");
+    return {};
+  }
+
+  /// Finds a column of text that names each row's sensor, whatever its heading is.
+  void detect_sensor_column(Remarks& remarks) {
+    constexpr std::size_t kMaxValuesPerTag = 4;
+    std::vector<std::size_t> candidates;
+    for (const auto& [index, key] : unmapped_) {
+      const InputColumn& column = columns_[index];
+      if (column.varies && column.texts.count > column.numbers.count + column.dates.count &&
+          !is_boolean(column) && !is_selected(index) && !identifies_source(column, key) &&
+          !table::is_one_of(key, {"unit", "units", "uom"}))
+        candidates.push_back(index);
+    }
+    if (candidates.empty()) return;
+    const bool is_narrow = result_.values.size() <= kMaxValuesPerTag;
+    std::optional<std::size_t> best;
+    std::int64_t best_distinct = 0;
+    const TablePatterns patterns = scan_patterns(table_, candidates, time_of_);
+    for (const auto& [index, pattern] : patterns.columns) {
+      const bool is_likely = pattern.shares_times() || (pattern.is_cycle() && is_narrow);
+      if (is_likely ||
+          (is_narrow && pattern.has_repeats() && 2 * pattern.changes >= pattern.rows)) {
+        usage_.warn(index,
+                    "it alternates between a few names; if they are sensors, specify "
+                    "--sensor-columns, or else --ignore-columns");
+      }
+      if (!is_likely || pattern.distinct <= best_distinct) continue;
+      best = index;
+      best_distinct = pattern.distinct;
+    }
+    if (!best || !result_.keys.empty()) return;
+    result_.keys = {*best};
+    usage_.use(*best, "part of the sensor names");
+    remarks.warn(
+        fmt::format("column {} is taken as each row's sensor; specify --sensor-columns {} "
+                    "to confirm it, or --sensor-columns none",
+                    column_label(table_, *best), table::column_letters(*best)));
+  }
+
+  /// Warns about a column of integers that may be channel numbers.
+  void check_cycling_numbers(Remarks& remarks) {
+    constexpr std::int64_t kSampleRows = 2'000;
+    std::vector<std::size_t> candidates;
+    for (const ValueColumn& value : result_.values) {
+      const InputColumn& column = columns_[value.index];
+      if (column.varies && column.unit.empty() && !column.decimal_mark && !value.is_boolean &&
+          !column.numbers.first_text.contains('.'))
+        candidates.push_back(value.index);
+    }
+    if (candidates.empty() || result_.values.size() == 1) return;
+    const TablePatterns patterns = scan_patterns(table_, candidates, time_of_, kSampleRows);
+    for (const auto& [index, pattern] : patterns.columns) {
+      if (!pattern.is_cycle() || !pattern.shares_times()) continue;
+      remarks.warn(
+          fmt::format("column {} cycles through {} numbers; if they identify sensors, "
+                      "specify --sensor-columns {}, or else --sensor-columns none",
+                      column_label(table_, index), pattern.distinct, table::column_letters(index)));
+      return;
+    }
   }
 
   Result<void> map_wide(Remarks& remarks) {
@@ -151,40 +265,52 @@ class ColumnMapper {
       if (!exists)
         return column_error(fmt::format("there is no column '{}'; check --columns", name));
     }
-    for (const auto& [index, key] : unmapped_) map_wide_column(index, key);
+    if (auto ok = map_chosen_columns(); !ok) return ok;
+    if (options_.value_column.empty()) {
+      for (const auto& [index, key] : unmapped_) map_wide_column(index, key);
+    }
     if (result_.values.empty())
       return column_error("no column of readings found; select one with --columns");
-    for (const std::size_t key : result_.keys) {
-      if (!columns_[key].is_numeric() || !options_.columns.empty()) continue;
-      remarks.warn(
-          fmt::format("the numbers in column '{}' are treated as IDs; list the columns of readings "
-                      "with --columns",
-                      table::excerpt(columns_[key].heading)));
-    }
+    if (options_.sensor_columns.empty()) check_keys(remarks);
     map_unit_column();
     make_names_unique(remarks);
     for (const ValueColumn& value : result_.values) {
       const std::string unit = describe_unit(value);
-      usage_.use(value.index,
-                 fmt::format("sensor {}{}.{}{}", options_.station, result_.keys.empty() ? "" : ".*",
-                             table::excerpt(value.name),
-                             unit.empty() && !result_.find(Column::kUnit) ? ", no unit" : ""),
-                 unit);
+      usage_.use(
+          value.index,
+          fmt::format("sensor {}{}{}{}{}", options_.station, result_.keys.empty() ? "" : ".*",
+                      value.name.empty() ? "" : ".", table::excerpt(value.name),
+                      unit.empty() && !result_.find(Column::kUnit) ? ", no unit" : ""),
+          unit);
     }
     return {};
   }
 
+  /// Completes and records the columns that form the sensor names.
+  void check_keys(Remarks& remarks) {
+    detect_sensor_column(remarks);
+    if (result_.keys.empty()) return check_cycling_numbers(remarks);
+    std::vector<std::string> names;
+    for (const std::size_t key : result_.keys) {
+      names.push_back(column_reference(table_, key));
+      if (!columns_[key].is_numeric() || !options_.columns.empty()) continue;
+      remarks.warn(
+          fmt::format("the numbers in column '{}' are treated as IDs; specify --sensor-columns "
+                      "to confirm it, or list the readings with --columns",
+                      table::excerpt(columns_[key].heading)));
+    }
+    remarks.detect("sensor-columns", std::move(names));
+  }
+
   void map_wide_column(std::size_t index, const std::string& key) {
     const InputColumn& column = columns_[index];
-    const bool is_selected = std::ranges::any_of(
-        options_.columns, [&](const std::string& name) { return has_name(index, name); });
     // A unit marks a sensor even if the sensor delivered few values or none.
     const bool has_values =
-        column.is_numeric() ||
+        column.is_numeric() || is_boolean(column) ||
         (!column.unit.empty() && (column.numbers.count > 0 || column.is_empty()));
-    if (is_selected) {
+    if (is_selected(index)) {
       result_.values.push_back(value_column(index));
-    } else if (identifies_source(column, key)) {
+    } else if (options_.sensor_columns.empty() && identifies_source(column, key)) {
       map_source_column(index);
     } else if (!options_.columns.empty()) {
       usage_.ignore(index, "not in --columns");
@@ -222,8 +348,8 @@ class ColumnMapper {
     const auto is_unit = [this](const auto& each) {
       return table::is_one_of(each.second, {"unit", "units"}) && !columns_[each.first].is_numeric();
     };
-    if (result_.values.size() > 1 || !result_.values.front().unit.empty() ||
-        std::ranges::count_if(unmapped_, is_unit) != 1)
+    if (result_.find(Column::kUnit) || result_.values.size() > 1 ||
+        !result_.values.front().unit.empty() || std::ranges::count_if(unmapped_, is_unit) != 1)
       return;
     const std::size_t index = std::ranges::find_if(unmapped_, is_unit)->first;
     result_.known[static_cast<std::size_t>(Column::kUnit)] = index;
@@ -250,24 +376,33 @@ class ColumnMapper {
   void check_unused(std::size_t index, std::string_view key) {
     if (columns_[index].is_empty()) return;
     if (table::is_one_of(key, {"unit", "units", "uom"}))
-      usage_.warn(index, "put each unit in its heading, as in 'Power [W]'");
+      usage_.warn(index,
+                  "specify --unit-column, or put each unit in its heading, as in 'Power [W]'");
     if (table::is_one_of(key, {"timezone", "time_zone", "tz", "utc_offset"}))
       usage_.warn(index, "the time zone comes from the timestamps or --zone");
-    if (columns_[index].varies && table::is_one_of(key, {"status", "flag", "valid"})) {
-      usage_.warn(index,
-                  "to mark bad readings, use a column 'quality' with good, uncertain or bad");
+    if (columns_[index].varies && options_.quality_columns.empty() &&
+        table::is_one_of(key, {"status", "flag"})) {
+      usage_.warn(index, "if it marks bad readings, specify --quality-column and --good-quality");
     }
   }
 
+  /// Returns true if `name` is the column's heading or, unless it is any heading, its letter.
   bool has_name(std::size_t index, const std::string& name) const {
     const InputColumn& column = columns_[index];
-    return name == column.name || name == column.heading;
+    return name == column.name || name == column.heading ||
+           (name == table::column_letters(index) && find_column(table_, name, "") == index);
+  }
+
+  bool is_selected(std::size_t index) const {
+    return std::ranges::any_of(options_.columns,
+                               [&](const std::string& name) { return has_name(index, name); });
   }
 
   ValueColumn value_column(std::size_t index) const {
     const InputColumn& column = columns_[index];
-    return {index, compose_accents(column.name), column.unit,
-            2 * column.cell_units.count > column.numbers.count};
+    return {index,
+            column.name.empty() ? table::column_letters(index) : compose_accents(column.name),
+            column.unit, 2 * column.cell_units.count > column.numbers.count, is_boolean(column)};
   }
 
   std::string describe_unit(const ValueColumn& value) const {
@@ -275,8 +410,10 @@ class ColumnMapper {
     return fmt::format("each cell's unit, such as {}", columns_[value.index].cell_units.first_text);
   }
 
+  table::Table& table_;
   const std::vector<InputColumn>& columns_;
   const ReadingOptions& options_;
+  const RowTime& time_of_;
   table::ColumnUsage& usage_;
   std::map<std::size_t, std::string> unmapped_;  ///< Heading keys by column index.
   ReadingColumns result_;
@@ -284,11 +421,11 @@ class ColumnMapper {
 
 }  // namespace
 
-Result<ReadingColumns> map_reading_columns(const table::Table& table,
+Result<ReadingColumns> map_reading_columns(table::Table& table,
                                            const std::set<std::size_t>& reserved,
-                                           const ReadingOptions& options, table::ColumnUsage& usage,
-                                           Remarks& remarks) {
-  return ColumnMapper(table, reserved, options, usage).map(remarks);
+                                           const ReadingOptions& options, const RowTime& time_of,
+                                           table::ColumnUsage& usage, Remarks& remarks) {
+  return ColumnMapper(table, reserved, options, time_of, usage).map(remarks);
 }
 
 }  // namespace cohort::sensors

@@ -8,6 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "sensors/import/column_content.h"
+#include "sensors/import/quality_columns.h"
 #include "sensors/import/time_columns.h"
 
 namespace cohort::sensors {
@@ -31,9 +33,12 @@ std::string compose_accents(std::string text);
 
 struct ValueColumn {
   std::size_t index = 0;
-  std::string name;  ///< Last part of the sensor's name, in a table with one column per sensor.
+  /// Last part of the sensor's name, in a table with one column per sensor. Empty for
+  /// --value-column.
+  std::string name;
   std::string unit;
   bool has_cell_units = false;  ///< True if most of the values are followed by a unit.
+  bool is_boolean = false;
 };
 
 struct ReadingColumns {
@@ -43,6 +48,7 @@ struct ReadingColumns {
   std::vector<ValueColumn> values;  ///< Never empty.
   /// Columns that say which sensor, probe or tool a row belongs to.
   std::vector<std::size_t> keys;
+  QualityColumns qualities;
 
   std::optional<std::size_t> find(Column column) const {
     return known[static_cast<std::size_t>(column)];
@@ -51,10 +57,10 @@ struct ReadingColumns {
 
 /// Maps the columns that are not in `reserved`, and records every decision in `usage`.
 /// Errors: kInvalidArgument if there are no values, if a heading is duplicated or looks misspelled,
-/// or if a selected column does not exist.
-Result<ReadingColumns> map_reading_columns(const table::Table& table,
+/// or if a selected column does not exist. May read the table, and rewinds it.
+Result<ReadingColumns> map_reading_columns(table::Table& table,
                                            const std::set<std::size_t>& reserved,
-                                           const ReadingOptions& options, table::ColumnUsage& usage,
-                                           Remarks& remarks);
+                                           const ReadingOptions& options, const RowTime& time_of,
+                                           table::ColumnUsage& usage, Remarks& remarks);
 
 }  // namespace cohort::sensors

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "sensors/import/header_shape.h"
 #include "sensors/import/reading_header.h"
 #include "sensors/store/limits.h"
 
@@ -49,15 +50,84 @@ ReadingTable::ReadingTable(table::Table source, ReadingOptions options, Remarks&
 Result<std::unique_ptr<ReadingTable>> ReadingTable::open(const table::TableFile& file,
                                                          const ReadingOptions& options,
                                                          Remarks& remarks, RunLog* runs) {
-  auto source = open_reading_table(file, options);
+  auto source = open_reading_table(file, options, remarks);
   if (!source) return std::unexpected(source.error());
-  remarks.set_file(source->name());
   std::unique_ptr<ReadingTable> readings(new ReadingTable(std::move(*source), options, remarks));
-  if (runs != nullptr && !options.runs.run_column.empty()) {
-    readings->runs_.emplace(readings->table_, readings->options_, *runs);
-  }
+  if (runs != nullptr) readings->prepare_runs(*runs, file.name());
   if (auto ok = readings->prepare(); !ok) return std::unexpected(ok.error());
   return readings;
+}
+
+void ReadingTable::prepare_runs(RunLog& runs, const std::string& path) {
+  RunOptions& chosen = options_.runs;
+  if (chosen.is_start_fallback && has_absolute_times(table_, options_)) {
+    chosen.start.reset();
+    const std::string details = chosen.step_column + chosen.recipe_column + chosen.lot_column +
+                                chosen.wafer_column + chosen.label_column + chosen.recipe;
+    if (chosen.run_column.empty() && !details.empty()) chosen.is_per_file = true;
+  }
+  if (chosen.has_runs()) runs_.emplace(table_, options_, runs, path);
+}
+
+Result<void> ReadingTable::choose_times(std::set<std::size_t>& reserved) {
+  if (auto ok = times_.choose(usage_, remarks_); !ok) return ok;
+  const std::optional<std::size_t> first = times_.column();
+  const bool is_chosen =
+      !options_.time_column.empty() && find_column(table_, options_.time_column, "");
+  std::vector<std::size_t> more;
+  if (first && !is_chosen && !runs_ && !options_.station.empty() && !times_.has_date_column()) {
+    more = find_repeated_time_columns(table_, *first);
+    std::erase_if(more, [&reserved](std::size_t column) { return reserved.contains(column); });
+    if (!more.empty()) {
+      remarks_.warn(
+          "each time column is applied to the columns on its right; to confirm, list each with "
+          "--time-column");
+    }
+  }
+  for (const std::string& name : options_.more_time_columns) {
+    const auto column = find_column(table_, name, "--time-column");
+    if (!column) return std::unexpected(column.error());
+    more.push_back(*column);
+  }
+  if (auto ok = times_.check_unique(); !ok && !is_chosen && more.empty()) return ok;
+  std::vector<std::string> names;
+  if (first) names.push_back(column_reference(table_, *first));
+  for (const std::size_t column : more) {
+    more_times_.try_emplace(column, table_, options_)
+        .first->second.use_column(column, usage_, remarks_);
+    names.push_back(column_reference(table_, column));
+    reserved.insert(column);
+  }
+  if (first) remarks_.detect("time-column", std::move(names));
+  for (std::size_t i = 0; i < table_.columns().size(); ++i) {
+    if (times_.contains(i)) reserved.insert(i);
+  }
+  if (!is_chosen) warn_about_other_times(table_, reserved, usage_);
+  return {};
+}
+
+/// Records the date order and decimal mark, which the tool's next log may not reveal.
+void ReadingTable::record_formats() {
+  constexpr std::array kOrderNames{"dmy", "mdy", "ymd"};
+  std::set<table::DecimalMark> marks;
+  for (const table::InputColumn& column : table_.columns()) {
+    if (column.decimal_mark) marks.insert(*column.decimal_mark);
+    if (column.date_order)
+      remarks_.detect("date-order", {kOrderNames[static_cast<std::size_t>(*column.date_order)]});
+  }
+  if (marks.size() != 1) return;
+  remarks_.detect("decimal", {marks.contains(table::DecimalMark::kPoint) ? "point" : "comma"});
+}
+
+bool ReadingTable::has_local_times() const {
+  return times_.has_local_times() || std::ranges::any_of(more_times_, [](const auto& each) {
+           return each.second.has_local_times();
+         });
+}
+
+std::int64_t ReadingTable::min_readings() const {
+  // Series with their own time columns may end early.
+  return table_.layout().data_rows * (more_times_.empty() ? std::ssize(columns_.values) : 1);
 }
 
 /// Finds the columns that hold times or describe runs, and those that the user has excluded.
@@ -69,28 +139,38 @@ Result<std::set<std::size_t>> ReadingTable::reserve_columns() {
     usage_.ignore(*column, "in --ignore-columns");
     reserved.insert(*column);
   }
+  if (runs_ && !options_.more_time_columns.empty()) {
+    return make_error(Errc::kInvalidArgument,
+                      "runs need a single --time-column; to import several without runs, use "
+                      "--time-origin in place of --start");
+  }
   if (runs_) {
-    if (auto ok = runs_->prepare(usage_, reserved); !ok) return std::unexpected(ok.error());
+    if (auto ok = runs_->prepare(usage_, reserved, remarks_); !ok)
+      return std::unexpected(ok.error());
     if (runs_->is_relative()) return reserved;
   }
-  if (auto ok = times_.choose(usage_, remarks_); !ok) return std::unexpected(ok.error());
-  for (std::size_t i = 0; i < table_.columns().size(); ++i) {
-    if (times_.contains(i)) reserved.insert(i);
-  }
+  if (auto ok = choose_times(reserved); !ok) return std::unexpected(ok.error());
   return reserved;
 }
 
 Result<void> ReadingTable::prepare() {
   const table::TableLayout& layout = table_.layout();
-  row_.line = layout.header.line;
+  row_.line = std::max<std::int64_t>(layout.header.line, 1);
   const auto reserved = reserve_columns();
   if (!reserved) return error({}, reserved.error().text);
-  auto columns = map_reading_columns(table_, *reserved, options_, usage_, remarks_);
+  const RowTime time_of = [this](const table::Row& row) {
+    return is_relative() ? runs_->sort_key(row) : times_.sort_key(row);
+  };
+  auto columns = map_reading_columns(table_, *reserved, options_, time_of, usage_, remarks_);
   if (!columns) return error({}, columns.error().text);
   columns_ = std::move(*columns);
   next_value_ = columns_.values.size();
   width_ = layout.header.cells.size();
-  while (layout.header.text(width_ - 1).empty()) --width_;
+  while (width_ > 0 && layout.header.text(width_ - 1).empty()) --width_;
+  width_ = std::max(width_, columns_.values.back().index + 1);  // It may lack a heading.
+  if (std::ranges::count(options_.missing, kNoneValue) == 0)
+    placeholders_.resize(columns_.values.size());
+  record_formats();
   for (const std::string& marker : options_.missing) {
     const bool has_comma =
         table::classify_number(marker).shape == table::NumberShape::kDecimalComma;
@@ -108,6 +188,7 @@ Result<void> ReadingTable::prepare() {
     if (!read) continue;
     update_series();
     times_.scan(row_, series_);
+    for (auto& [column, times] : more_times_) times.scan(row_, series_);
   }
   table_.rewind();
   return {};
@@ -116,13 +197,58 @@ Result<void> ReadingTable::prepare() {
 // ---- rows
 
 Result<std::optional<ImportedReading>> ReadingTable::next() {
-  if (next_value_ == columns_.values.size()) {
-    const auto more = next_row();
-    if (!more) return std::unexpected(more.error());
-    if (!*more) return std::nullopt;
-    next_value_ = 0;
+  while (true) {
+    if (next_value_ == columns_.values.size()) {
+      const auto more = next_row();
+      if (!more) return std::unexpected(more.error());
+      if (!*more) {
+        warn_about_placeholders();
+        return std::nullopt;
+      }
+      next_value_ = 0;
+    }
+    const ValueColumn& column = columns_.values[next_value_++];
+    if (more_times_.empty()) return parse_reading(column);
+    TimeColumns& times = times_of(column);
+    // The series may differ in length.
+    if (row_.text(column.index).empty() && row_.text(times.column().value_or(0)).empty()) continue;
+    const auto time = times.parse(row_, series_, remarks_);
+    if (!time) return std::unexpected(time.error());
+    time_ = *time;
+    return parse_reading(column);
   }
-  return parse_reading(columns_.values[next_value_++]);
+}
+
+/// Returns the nearest time column on the left, or else the first.
+TimeColumns& ReadingTable::times_of(const ValueColumn& column) {
+  auto nearest = more_times_.lower_bound(column.index);
+  if (nearest == more_times_.begin()) return times_;
+  --nearest;
+  const std::size_t first = times_.column().value_or(0);
+  return first > nearest->first && first < column.index ? times_ : nearest->second;
+}
+
+void ReadingTable::warn_about_placeholders() {
+  struct Use {
+    std::size_t first_column = 0;
+    std::int64_t count = 0;
+  };
+  std::map<double, Use> uses;
+  for (std::size_t i = 0; i < placeholders_.size(); ++i) {
+    if (const auto found = placeholders_[i].find()) {
+      uses.try_emplace(found->value, Use{columns_.values[i].index}).first->second.count +=
+          found->count;
+    }
+  }
+  placeholders_.clear();
+  for (const auto& [value, use] : uses) {
+    remarks_.warn(
+        fmt::format("{0} is far from the other values in column {1}, and occurs {2} in the "
+                    "file; if it marks a missing value, specify --missing={0}, or else "
+                    "--missing none",
+                    value, column_label(table_, use.first_column),
+                    use.count == 1 ? "once" : fmt::format("{} times", use.count)));
+  }
 }
 
 Result<bool> ReadingTable::next_row() {
@@ -135,8 +261,9 @@ Result<bool> ReadingTable::next_row() {
   if (!*read) return false;
   if (auto ok = check_width(); !ok) return std::unexpected(ok.error());
   update_series();
-  const auto time = runs_ && runs_->is_relative() ? runs_->parse_time(row_, series_, remarks_)
-                                                  : times_.parse(row_, series_, remarks_);
+  if (!more_times_.empty()) return true;
+  const auto time = is_relative() ? runs_->parse_time(row_, series_, remarks_)
+                                  : times_.parse(row_, series_, remarks_);
   if (!time) return std::unexpected(time.error());
   time_ = *time;
   if (!runs_) return true;
@@ -148,17 +275,18 @@ Result<bool> ReadingTable::next_row() {
 Result<void> ReadingTable::check_width() const {
   const char separator = table_.layout().separator;
   if (separator == 0) return {};
-  if (row_.cells.size() < width_) {
+  if (row_.cells.size() < width_ && more_times_.empty()) {
     return error({}, fmt::format("incomplete line: it has {} fields, but there are {} columns",
                                  row_.cells.size(), width_));
   }
   for (std::size_t i = width_; i < row_.cells.size(); ++i) {
     if (row_.text(i).empty()) continue;
-    return error({},
-                 fmt::format("the line has {} fields, but there are {} columns{}", i + 1, width_,
-                             separator == ','
-                                 ? "; use decimal points, or separate the fields with semicolons"
-                                 : ""));
+    std::string advice =
+        separator == ',' ? "; use decimal points, or separate the fields with semicolons" : "";
+    if (has_extra_cell(table_))
+      advice += "; if the first column has no heading, specify --row-names";
+    return error({}, fmt::format("the line has {} fields, but there are {} columns{}", i + 1,
+                                 width_, advice));
   }
   return {};
 }
@@ -199,9 +327,10 @@ Result<SensorInfo> ReadingTable::parse_sensor(const ValueColumn& column) const {
   SensorInfo sensor{series_, text(Column::kStation), text(Column::kQuantity), text(Column::kUnit)};
   if (sensor.unit.empty()) sensor.unit = column.unit;
   if (columns_.is_wide) {
-    sensor.name = options_.station + (series_.empty() ? "" : ".") + series_ + "." + column.name;
+    sensor.name = options_.station + (series_.empty() ? "" : ".") + series_;
+    if (!column.name.empty()) sensor.name.append(".").append(column.name);
     sensor.station = options_.station;
-    sensor.quantity = column.name;
+    sensor.quantity = column.name.empty() ? series_ : column.name;
   }
   for (const std::string* field : {&sensor.name, &sensor.station, &sensor.quantity, &sensor.unit}) {
     if (!has_control_characters(*field)) continue;
@@ -240,25 +369,31 @@ Result<std::int64_t> ReadingTable::parse_integer(Column column) const {
 }
 
 Result<Quality> ReadingTable::parse_quality(const ValueColumn& column, bool has_value) {
-  const std::string quality = table::lowercase(cell(Column::kQuality));
-  if (!table::is_one_of(quality, {"", "good", "uncertain", "bad"})) {
-    return error(columns_.find(Column::kQuality),
-                 fmt::format("quality is '{}'; allowed: good, uncertain, bad",
-                             table::excerpt(cell(Column::kQuality))));
+  const auto index = columns_.qualities.find(column.index);
+  const auto quality = index ? columns_.qualities.parse(row_.text(*index)) : Quality::kGood;
+  if (!quality) {
+    return error(index, fmt::format("quality is '{}'; expected good, uncertain or bad, or specify "
+                                    "--good-quality",
+                                    table::excerpt(row_.text(index.value_or(0)))));
+  }
+  if (has_value && quality == Quality::kBad && !columns_.qualities.good_codes.empty()) {
+    remarks_.add("has a quality that is not in --good-quality and is imported as a bad reading",
+                 "readings have a quality that is not in --good-quality and are imported as bad "
+                 "readings",
+                 row_.line, row_.text(index.value_or(0)));
   }
   if (!has_value) {
     constexpr std::string_view kOne = "has no value and is imported as a bad reading";
     constexpr std::string_view kMany = "readings have no value and are imported as bad readings";
     const std::string_view text = row_.text(column.index);
     // Gaps are normal in a logger's table, but not in a row that exists only for this value.
-    if (text.empty() && !columns_.is_wide && quality != "bad") {
+    if (text.empty() && !columns_.is_wide && quality != Quality::kBad) {
       remarks_.warn(kOne, kMany, row_.line);
     } else {
       remarks_.add(kOne, kMany, row_.line, text);
     }
   }
-  if (!has_value || quality == "bad") return Quality::kBad;
-  return quality == "uncertain" ? Quality::kUncertain : Quality::kGood;
+  return has_value ? *quality : Quality::kBad;
 }
 
 Result<ImportedReading> ReadingTable::parse_reading(const ValueColumn& column) {
@@ -268,7 +403,9 @@ Result<ImportedReading> ReadingTable::parse_reading(const ValueColumn& column) {
   if (!time_error) return std::unexpected(time_error.error());
   const auto plant_ms = parse_integer(Column::kPlantMs);
   if (!plant_ms) return std::unexpected(plant_ms.error());
-  const auto value = parse_value(column.index, sensor->unit, column.has_cell_units);
+  const auto state = column.is_boolean ? parse_boolean(row_.text(column.index)) : std::nullopt;
+  const auto value = state ? Result<std::optional<double>>(*state ? 1.0 : 0.0)
+                           : parse_value(column.index, sensor->unit, column.has_cell_units);
   if (!value) return std::unexpected(value.error());
   double value_error = 0;
   if (const auto index = columns_.find(Column::kValueError)) {
@@ -282,6 +419,8 @@ Result<ImportedReading> ReadingTable::parse_reading(const ValueColumn& column) {
   const auto checked = check_reading(
       {time_.time, *time_error, *plant_ms, value->value_or(0), value_error, *quality});
   if (!checked) return error({}, checked.error().text);
+  if (checked->usable() && !placeholders_.empty())
+    placeholders_[next_value_ - 1].add(checked->value);
   // The resolution may become the reading's time error, which has a limit.
   return ImportedReading{std::move(*sensor), *checked, row_.line,
                          std::min(time_.unit_ns, limits::kTimeErrorNs)};

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -31,7 +32,7 @@ std::string normalize_unit(std::string unit);
 class ReadingTable {
  public:
   /// Finds the header and maps the columns. `remarks` receives notes on adjusted data, and must
-  /// outlive the table. So must `runs`, which receives the runs if the options name a run column.
+  /// outlive the table. So must `runs`, which receives the runs if the options describe any.
   /// Errors: those of open_reading_table(), TimeColumns::choose() and map_reading_columns().
   static Result<std::unique_ptr<ReadingTable>> open(const table::TableFile& file,
                                                     const ReadingOptions& options, Remarks& remarks,
@@ -48,11 +49,21 @@ class ReadingTable {
   const table::Table& source() const { return table_; }
   table::ReadReport report() const { return usage_.report(table_); }
   bool is_wide() const { return columns_.is_wide; }
-  bool has_local_times() const { return times_.has_local_times(); }
+  bool has_local_times() const;
+  bool has_quality() const { return !columns_.qualities.columns.empty(); }
+  /// Returns true if the times count from the start of each run.
+  bool is_relative() const { return runs_ && runs_->is_relative(); }
+  /// Returns a lower bound of the number of readings, if all rows are valid.
+  std::int64_t min_readings() const;
 
  private:
   ReadingTable(table::Table source, ReadingOptions options, Remarks& remarks);
 
+  void prepare_runs(RunLog& runs, const std::string& path);
+  Result<void> choose_times(std::set<std::size_t>& reserved);
+  void record_formats();
+  void warn_about_placeholders();
+  TimeColumns& times_of(const ValueColumn& column);
   Result<void> prepare();
   Result<std::set<std::size_t>> reserve_columns();
   Result<bool> next_row();
@@ -73,14 +84,16 @@ class ReadingTable {
   Remarks& remarks_;
   table::ColumnUsage usage_;
   TimeColumns times_{table_, options_};
+  std::map<std::size_t, TimeColumns> more_times_;  ///< Further time columns, by index.
   std::optional<RunColumns> runs_;
   ReadingColumns columns_;
   std::vector<double> missing_numbers_;
-  std::size_t width_ = 0;  ///< Number of columns up to the last heading.
+  std::vector<PlaceholderFinder> placeholders_;  ///< One per value column; empty at the end.
+  std::size_t width_ = 0;                        ///< Number of columns up to the last heading.
 
   table::Row row_;
   std::string series_;      ///< Key cells of `row_`, joined with dots.
-  table::ParsedTime time_;  ///< Time of `row_`.
+  table::ParsedTime time_;  ///< Time of the current reading.
   std::size_t next_value_ = 0;
 };
 

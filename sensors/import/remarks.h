@@ -7,6 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include "sensors/import/reading_options.h"
+
 namespace cohort::sensors {
 
 class Remarks {
@@ -23,6 +25,11 @@ class Remarks {
             std::string_view example = {});
   /// Adds a warning that does not refer to a line.
   void warn(std::string_view text) { warn(text, text, 0); }
+  /// Records what was detected for a layout option. The first file's value is kept.
+  void detect(std::string option, std::vector<std::string> values) {
+    detected_.emplace(std::move(option), std::move(values));
+  }
+  const Layout& detected() const { return detected_; }
 
   // These functions return one message per file and kind of remark, sorted by file and line.
   std::vector<std::string> notes() const { return format(notes_); }
@@ -45,6 +52,7 @@ class Remarks {
   std::string file_;
   ByFile notes_;
   ByFile warnings_;
+  Layout detected_;
 };
 
 }  // namespace cohort::sensors

@@ -3,18 +3,23 @@
 #include <fmt/format.h>
 
 #include <array>
-#include <cmath>
+#include <filesystem>
+#include <utility>
 
-#include "sensors/import/reading_header.h"
+#include "platform/base/text.h"
+#include "sensors/import/column_content.h"
+#include "sensors/import/time_columns.h"
+#include "sensors/import/time_formats.h"
+#include "sensors/runs/queries.h"
 #include "sensors/store/limits.h"
 
 namespace cohort::sensors {
 
 namespace {
 
-constexpr double kMaxElapsedNs = 30 * 86'400e9;
-/// Room after a timestamp for rows that share it, which are stored 1 ns apart.
-constexpr std::int64_t kTieRoomNs = 1'000;
+/// Distance between the rows of a table without times.
+constexpr std::int64_t kRowIntervalNs = 1'000'000'000;
+constexpr std::int64_t kMaxElapsedNs = kRowIntervalNs * 86'400 * 30;
 
 struct RunField {
   const char* option;
@@ -30,23 +35,6 @@ constexpr std::array<RunField, 6> kRunFields{
      {"--wafer-column", "wafer", &RunOptions::wafer_column, &RunLog::Row::wafer},
      {"--label-column", "label", &RunOptions::label_column, &RunLog::Row::label}}};
 
-/// Returns the length of a time unit in nanoseconds, or zero if it is unknown.
-double unit_length_ns(std::string_view text) {
-  const std::string unit = table::lowercase(text);
-  if (table::is_one_of(unit, {"", "s", "sec", "secs", "seconds"})) return 1e9;
-  if (table::is_one_of(unit, {"ms", "msec", "milliseconds"})) return 1e6;
-  if (table::is_one_of(unit, {"min", "minutes"})) return 60e9;
-  return table::is_one_of(unit, {"h", "hr", "hours"}) ? 3'600e9 : 0;
-}
-
-/// Returns the column's unit, which may also be the last word of a heading such as "elapsed_ms".
-std::string elapsed_unit(const table::InputColumn& column) {
-  if (!column.unit.empty()) return column.unit;
-  const std::string key = heading_key(column.heading);
-  const std::string suffix = key.substr(key.rfind('_') + 1);
-  return unit_length_ns(suffix) > 0 || table::is_one_of(suffix, {"us", "ns"}) ? suffix : "s";
-}
-
 /// Shortens a step number such as "4.0" to "4".
 std::string normalize_step(std::string step) {
   const std::size_t mark = step.find_first_not_of("0123456789");
@@ -59,126 +47,206 @@ std::string normalize_step(std::string step) {
 
 }  // namespace
 
-Result<std::size_t> find_column(const table::Table& table, const std::string& heading,
-                                std::string_view option) {
-  std::vector<std::size_t> found;
-  for (std::size_t i = 0; i < table.columns().size(); ++i) {
-    const table::InputColumn& column = table.columns()[i];
-    if (column.heading == heading || column.name == heading) found.push_back(i);
-  }
-  if (found.size() == 1) return found.front();
-  return make_error(Errc::kInvalidArgument,
-                    fmt::format("there is {} column '{}'; check {}",
-                                found.empty() ? "no" : "more than one", heading, option));
+RunColumns::RunColumns(table::Table& table, const ReadingOptions& options, RunLog& log,
+                       const std::string& path)
+    : table_(table),
+      options_(options),
+      log_(log),
+      file_run_(cut_text(std::filesystem::path(path).stem().string(), cohort::limits::kNameBytes)) {
 }
 
-Result<void> RunColumns::prepare(table::ColumnUsage& usage, std::set<std::size_t>& reserved) {
+Result<void> RunColumns::prepare(table::ColumnUsage& usage, std::set<std::size_t>& reserved,
+                                 Remarks& remarks) {
+  const auto kinds = classify_time_columns(table_, options_);
+  if (!kinds) return std::unexpected(kinds.error());
   std::map<std::size_t, std::string> meanings;
+  const auto use = [&](std::size_t column, const RunField& field) {
+    fields_.emplace_back(column, field.cell);
+    std::string& meaning = meanings[column];
+    meaning.append(meaning.empty() ? "" : " and ").append(field.meaning);
+    usage.use(column, meaning);
+    reserved.insert(column);
+  };
   for (const RunField& field : kRunFields) {
     const std::string& heading = options_.runs.*field.heading;
     if (heading.empty()) continue;
     const auto column = find_column(table_, heading, field.option);
     if (!column) return std::unexpected(column.error());
-    fields_.emplace_back(*column, field.cell);
-    std::string& meaning = meanings[*column];
-    meaning.append(meaning.empty() ? "" : " and ").append(field.meaning);
-    usage.use(*column, meaning);
-    reserved.insert(*column);
+    use(*column, field);
   }
-  run_ = fields_.front().first;
-  if (auto ok = choose_time(usage, reserved); !ok || !is_relative()) return ok;
-  return place_runs();
-}
-
-Result<void> RunColumns::choose_time(table::ColumnUsage& usage, std::set<std::size_t>& reserved) {
-  const auto& columns = table_.columns();
-  const auto kind = [this](const table::InputColumn& column) {
-    return classify_time_heading(column.heading, options_);
-  };
-  const auto column = std::ranges::min_element(columns, {}, kind);
-  const bool is_timestamp = column->dates.count > 0 ||
-                            table::parse_unix_time(column->numbers.first_text) ||
-                            table::parse_compact_date_time(column->numbers.first_text);
-  const bool is_elapsed = kind(*column) <= TimeHeading::kTimestamp && !is_timestamp;
-  if (!is_relative()) {
-    const bool has_dates =
-        std::ranges::any_of(columns, [](const auto& each) { return each.dates.count > 0; });
-    if (!is_elapsed || has_dates) return {};
+  if (!options_.runs.run_column.empty()) run_ = fields_.front().first;
+  if (auto ok = is_relative() ? choose_time(*kinds, usage, remarks) : check_timestamps(*kinds); !ok)
+    return ok;
+  if (time_) reserved.insert(*time_);
+  if (time_ && !run_ && !options_.runs.is_per_file && options_.sensor_columns.empty()) {
+    detect_run_column(*kinds, remarks);
+    if (run_) use(*run_, kRunFields.front());
+  }
+  if (!run_ && log_.contains(file_run_)) {
     return make_error(
         Errc::kInvalidArgument,
-        fmt::format("column '{}' has no dates; if it counts from the start of each run, specify "
-                    "when the first run started, for example --start 2026-03-02T08:00:00Z",
-                    table::excerpt(column->heading)));
+        fmt::format("the run '{}' is also in an earlier file; rename one of the files, "
+                    "or specify --run-column",
+                    file_run_));
   }
-  if (!is_elapsed) {
-    return make_error(Errc::kInvalidArgument,
-                      "--start requires a column with the time since the start of the run; specify "
-                      "--time-column, or omit --start if the file has timestamps");
+  if (!run_) {
+    const std::string note = fmt::format("the file is one run, named '{}'", file_run_);
+    remarks.add(note, note, 0);
   }
-  time_ = static_cast<std::size_t>(column - columns.begin());
-  usage.use(time_, "time since the start of the run",
-            column->is_numeric() ? elapsed_unit(*column) : "");
-  reserved.insert(time_);
+  return is_relative() ? place_runs(remarks) : Result<void>();
+}
+
+Result<void> RunColumns::check_timestamps(const std::vector<TimeHeading>& kinds) const {
+  const auto named = std::ranges::min_element(kinds);
+  if (named == kinds.end() || *named > TimeHeading::kTimestamp || !options_.time_unit.empty() ||
+      has_absolute_times(table_, options_))
+    return {};
+  return make_error(
+      Errc::kInvalidArgument,
+      fmt::format("column {} has no dates; if it counts from the start of each run, specify when "
+                  "the first run started, for example --start 2026-03-02T08:00:00Z; if not, "
+                  "specify --time-origin or --time-format",
+                  column_label(table_, static_cast<std::size_t>(named - kinds.begin()))));
+}
+
+Result<void> RunColumns::choose_time(const std::vector<TimeHeading>& kinds,
+                                     table::ColumnUsage& usage, Remarks& remarks) {
+  if (options_.time_column == kNoneValue) return {};
+  time_ = find_elapsed_column(table_, kinds, options_, remarks);
+  if (time_ ? holds_timestamps(table_.columns()[*time_]) && options_.time_unit.empty()
+            : has_absolute_times(table_, options_)) {
+    return make_error(
+        Errc::kInvalidArgument,
+        "the file has timestamps, so omit --start; or select the time since the start "
+        "of the run with --time-column and --time-unit");
+  }
+  remarks.detect("time-column",
+                 {time_ ? column_reference(table_, *time_) : std::string(kNoneValue)});
+  if (!time_) {
+    remarks.warn(
+        "no time column found, so the rows are stored 1 s apart; specify --time-column, or "
+        "--time-column none to confirm it");
+    return {};
+  }
+  const table::InputColumn& column = table_.columns()[*time_];
+  usage.use(*time_, "time since the start of the run",
+            column.is_numeric() ? elapsed_unit(column, options_) : "");
   return {};
 }
 
-Result<void> RunColumns::place_runs() {
+/// Looks for a column that gets a new value whenever the time starts again.
+void RunColumns::detect_run_column(const std::vector<TimeHeading>& kinds, Remarks& remarks) {
+  const RowTime time_of = [this](const table::Row& row) {
+    const auto elapsed_ns = parse_elapsed_time(table_, row, *time_, options_);
+    return elapsed_ns ? std::optional(*elapsed_ns) : std::nullopt;
+  };
+  const std::int64_t restarts = scan_patterns(table_, {}, time_of).restarts;
+  if (restarts == 0) return;
+  std::vector<std::size_t> candidates;
+  for (const bool is_numeric : {false, true}) {
+    for (std::size_t i = 0; i < kinds.size(); ++i) {
+      const table::InputColumn& column = table_.columns()[i];
+      if (i != time_ && kinds[i] != TimeHeading::kIgnored && column.varies && column.unit.empty() &&
+          column.is_numeric() == is_numeric)
+        candidates.push_back(i);
+    }
+  }
+  const TablePatterns patterns = scan_patterns(table_, candidates, time_of);
+  const auto names_runs = [&](std::size_t column) {
+    const auto found = patterns.columns.find(column);
+    if (found == patterns.columns.end()) return false;
+    const ColumnPattern& pattern = found->second;
+    return pattern.distinct == pattern.changes + 1 &&
+           10 * pattern.changes_back_in_time >= 9 * std::max(restarts, pattern.changes);
+  };
+  const auto found = std::ranges::find_if(candidates, names_runs);
+  if (found == candidates.end()) return;
+  run_ = *found;
+  remarks.detect("run-column", {column_reference(table_, *found)});
+  remarks.warn(
+      fmt::format("the time starts again with each value of column {0}, which is taken as "
+                  "the run; specify --run-column {1}, or --sensor-columns {1} if it names "
+                  "sensors",
+                  column_label(table_, *found), table::column_letters(*found)));
+}
+
+Result<void> RunColumns::place_runs(Remarks& remarks) {
+  struct Extent {
+    std::int64_t min_ns = std::numeric_limits<std::int64_t>::max();
+    std::int64_t max_ns = 0;
+    std::int64_t rows = 0;
+  };
   std::vector<std::string> names;  // In order of first appearance.
-  std::map<std::string, std::int64_t> durations;
+  std::map<std::string, Extent> extents;
   table::Row row;
   // Errors are reported when the rows are read again.
   for (auto read = table_.next(row); read.value_or(true); read = table_.next(row)) {
-    if (!read || row.text(run_).empty()) continue;
-    const auto [entry, is_new] = durations.emplace(row.text(run_), 0);
+    if (!read || run_name(row).empty()) continue;
+    const auto [entry, is_new] = extents.try_emplace(std::string(run_name(row)));
     if (is_new) names.push_back(entry->first);
-    entry->second = std::max(entry->second, parse_elapsed(row).value_or(0));
+    if (names.size() > kMaxRunsPerQuery) return too_many_runs();
+    Extent& extent = entry->second;
+    const auto ns = time_ ? parse_elapsed_time(table_, row, *time_, options_)
+                          : Result<std::int64_t>(extent.rows++ * kRowIntervalNs);
+    if (!ns || *ns < 0) continue;
+    extent.min_ns = std::min(extent.min_ns, *ns);
+    extent.max_ns = std::max(extent.max_ns, *ns);
   }
   table_.rewind();
   for (const std::string& name : names) {
-    const auto start = log_.place(name, durations.at(name), *options_.runs.start);
+    const Extent& extent = extents.at(name);
+    // A clock that was not reset for the run, such as the tool's uptime, counts from the first row.
+    const std::int64_t origin_ns = extent.max_ns > kMaxElapsedNs ? extent.min_ns : 0;
+    if (origin_ns > 0) {
+      constexpr std::string_view kNote = "the times are large, so each run starts at its first row";
+      remarks.add(kNote, kNote, 0);
+    }
+    const auto start =
+        log_.place(name, std::min(extent.max_ns - origin_ns, kMaxElapsedNs), *options_.runs.start);
     if (!start) return std::unexpected(start.error());
-    starts_[name] = *start;
+    placements_[name] = {*start, origin_ns};
   }
   return {};
 }
 
-Result<std::int64_t> RunColumns::parse_elapsed(const table::Row& row) const {
-  // "01:30" is not accepted, because it may mean minutes or hours.
-  if (std::ranges::count(row.text(time_), ':') == 2) {
-    const auto clock = table_.date_time(row, time_);
-    if (clock && clock->time_ns && !clock->days) return *clock->time_ns;
-  } else if (const auto number = table_.quantity(row, time_)) {
-    const double unit_ns = number->unit.empty()
-                               ? unit_length_ns(elapsed_unit(table_.columns()[time_]))
-                               : unit_length_ns(number->unit);
-    const double elapsed_ns = number->value * unit_ns;
-    if (unit_ns > 0 && elapsed_ns >= 0 && elapsed_ns <= kMaxElapsedNs)
-      return std::llround(elapsed_ns);
-  } else {
-    return make_error(Errc::kInvalidArgument,
-                      table_.location(row.line, time_) + ": " + number.error().text);
-  }
+Result<std::int64_t> RunColumns::parse_elapsed(const table::Row& row,
+                                               const Placement& placement) const {
+  auto ns = time_ ? parse_elapsed_time(table_, row, *time_, options_)
+                  : Result<std::int64_t>(placement.rows * kRowIntervalNs);
+  if (!ns) return ns;
+  if (*ns >= placement.origin_ns && *ns - placement.origin_ns <= kMaxElapsedNs)
+    return *ns - placement.origin_ns;
   return make_error(Errc::kInvalidArgument,
-                    fmt::format("{}: '{}' is not a valid time since the start of the run; expected "
-                                "0 to 30 days in ms, s, min or h, or hh:mm:ss",
-                                table_.location(row.line, time_), table::excerpt(row.text(time_))));
+                    table_.location(row.line, time_.value_or(0)) +
+                        ": the time since the start of the run must be 0 to 30 days; check "
+                        "--time-unit, or use --time-origin in place of --start");
+}
+
+std::optional<std::int64_t> RunColumns::sort_key(const table::Row& row) const {
+  if (!time_) return row.line;
+  const auto placed = placements_.find(run_name(row));
+  if (placed == placements_.end()) return std::nullopt;
+  const auto elapsed_ns = parse_elapsed(row, placed->second);
+  return elapsed_ns ? std::optional(placed->second.start.ns + *elapsed_ns) : std::nullopt;
 }
 
 Result<table::ParsedTime> RunColumns::parse_time(const table::Row& row, const std::string& series,
                                                  Remarks& remarks) {
-  const auto start = starts_.find(row.text(run_));
-  if (start == starts_.end()) {
+  const auto placed = placements_.find(run_name(row));
+  if (placed == placements_.end()) {
     return make_error(Errc::kInvalidArgument,
-                      table_.location(row.line, run_) + ": the run's name is missing");
+                      table_.location(row.line, run_.value_or(0)) + ": the run's name is missing");
   }
-  const auto elapsed_ns = parse_elapsed(row);
+  const auto elapsed_ns = parse_elapsed(row, placed->second);
   if (!elapsed_ns) return std::unexpected(elapsed_ns.error());
-  if (std::exchange(previous_ns_[{start->first, series}], *elapsed_ns) > *elapsed_ns) {
-    remarks.warn("goes back in time within its run and is stored in time order",
-                 "lines go back in time within their run and are stored in time order", row.line,
-                 row.text(time_));
+  ++placed->second.rows;
+  if (time_ && std::exchange(previous_ns_[{placed->first, series}], *elapsed_ns) > *elapsed_ns) {
+    remarks.warn("goes back in time within its run and is stored in time order; check --run-column",
+                 "lines go back in time within their run and are stored in time order (check "
+                 "--run-column)",
+                 row.line, row.text(*time_));
   }
-  return table::ParsedTime{{start->second.ns + *elapsed_ns}, kTieRoomNs};
+  return table::ParsedTime{{placed->second.start.ns + *elapsed_ns}, kTieRoomNs};
 }
 
 Result<void> RunColumns::add(const table::Row& row, const table::ParsedTime& time,
@@ -187,6 +255,7 @@ Result<void> RunColumns::add(const table::Row& row, const table::ParsedTime& tim
   if (time.time.ns < 0 || time.time.ns > limits::kTimeNs) return {};
   RunLog::Row cells;
   for (const auto& [column, cell] : fields_) cells.*cell = row.text(column);
+  if (!run_) cells.run = file_run_;
   if (cells.run.empty()) {
     remarks.warn("has no run name", "lines have no run name", row.line);
     return {};
@@ -196,7 +265,7 @@ Result<void> RunColumns::add(const table::Row& row, const table::ParsedTime& tim
   if (options_.runs.recipe_column.empty()) cells.recipe = options_.runs.recipe;
   Result<void> added =
       log_.add(cells, time.time, {time.time.ns + std::min(time.unit_ns, kTieRoomNs) - 1});
-  if (!added) added.error().text.insert(0, table_.location(row.line, run_) + ": ");
+  if (!added) added.error().text.insert(0, table_.location(row.line, run_.value_or(0)) + ": ");
   return added;
 }
 

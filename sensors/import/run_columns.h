@@ -2,28 +2,27 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <set>
 
-#include "sensors/import/reading_options.h"
+#include "sensors/import/reading_header.h"
 #include "sensors/import/run_log.h"
 #include "sensors/table/column_usage.h"
 
 namespace cohort::sensors {
 
-/// Finds a column by its heading, with or without the unit.
-/// Errors: kInvalidArgument, naming `option`, unless exactly one column matches.
-Result<std::size_t> find_column(const table::Table& table, const std::string& heading,
-                                std::string_view option);
-
 class RunColumns {
  public:
-  /// Requires: all arguments outlive this object.
-  RunColumns(table::Table& table, const ReadingOptions& options, RunLog& log)
-      : table_(table), options_(options), log_(log) {}
+  /// `path` names the run if there is no run column. Requires: the references outlive this object.
+  RunColumns(table::Table& table, const ReadingOptions& options, RunLog& log,
+             const std::string& path);
 
   /// Finds the columns, and records them in `usage` and `reserved`. If times are relative, reads
-  /// the table once to place its runs. Errors: kInvalidArgument.
-  Result<void> prepare(table::ColumnUsage& usage, std::set<std::size_t>& reserved);
+  /// the table to place its runs. Errors: kInvalidArgument.
+  Result<void> prepare(table::ColumnUsage& usage, std::set<std::size_t>& reserved,
+                       Remarks& remarks);
+  /// Returns a number that orders the rows, or nullopt for an invalid row. Requires: is_relative().
+  std::optional<std::int64_t> sort_key(const table::Row& row) const;
   bool is_relative() const { return options_.runs.start.has_value(); }
 
   // The errors of these functions include the location.
@@ -34,17 +33,30 @@ class RunColumns {
   Result<void> add(const table::Row& row, const table::ParsedTime& time, Remarks& remarks);
 
  private:
-  Result<void> choose_time(table::ColumnUsage& usage, std::set<std::size_t>& reserved);
-  Result<void> place_runs();
-  Result<std::int64_t> parse_elapsed(const table::Row& row) const;
+  struct Placement {
+    WallTime start;
+    std::int64_t origin_ns = 0;  ///< Value of the time column at `start`.
+    std::int64_t rows = 0;       ///< Number of rows parsed, if there is no time column.
+  };
+
+  Result<void> check_timestamps(const std::vector<TimeHeading>& kinds) const;
+  Result<void> choose_time(const std::vector<TimeHeading>& kinds, table::ColumnUsage& usage,
+                           Remarks& remarks);
+  void detect_run_column(const std::vector<TimeHeading>& kinds, Remarks& remarks);
+  Result<void> place_runs(Remarks& remarks);
+  std::string_view run_name(const table::Row& row) const {
+    return run_ ? row.text(*run_) : std::string_view(file_run_);
+  }
+  Result<std::int64_t> parse_elapsed(const table::Row& row, const Placement& placement) const;
 
   table::Table& table_;
   const ReadingOptions& options_;
   RunLog& log_;
-  std::size_t run_ = 0;
-  std::size_t time_ = 0;
+  std::string file_run_;
+  std::optional<std::size_t> run_;
+  std::optional<std::size_t> time_;  ///< Column of elapsed times.
   std::vector<std::pair<std::size_t, std::string RunLog::Row::*>> fields_;
-  std::map<std::string, WallTime, std::less<>> starts_;
+  std::map<std::string, Placement, std::less<>> placements_;
   /// Time of the previous row, by run and series.
   std::map<std::pair<std::string, std::string>, std::int64_t> previous_ns_;
 };

@@ -3,7 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
+#include "platform/base/text.h"
 #include "sensors/runs/queries.h"
 #include "sensors/table/cell.h"
 
@@ -47,7 +49,34 @@ std::vector<RecipeStep> find_steps(const std::map<WallTime, std::string>& sample
   return steps;
 }
 
+/// Finds the step changes, and merges the steps that alternate into one, such as "etch+passivate".
+std::vector<RecipeStep> merge_cycles(const std::map<WallTime, std::string>& samples) {
+  std::map<std::string_view, WallTime> last_times;
+  for (const auto& [time, name] : samples) last_times[name] = time;
+  std::vector<RecipeStep> steps;
+  std::set<std::string_view> members;
+  WallTime from;
+  WallTime to;
+  for (const auto& [time, name] : samples) {
+    if (members.empty()) from = time;
+    members.insert(name);
+    to = std::max(to, last_times.at(name));
+    if (time < to) continue;
+    const std::string merged = fmt::format("{}", fmt::join(members, "+"));
+    steps.push_back({cut_text(merged, cohort::limits::kNameBytes), from});
+    members.clear();
+  }
+  return steps;
+}
+
 }  // namespace
+
+std::unexpected<Error> too_many_runs() {
+  return make_error(
+      Errc::kLimit,
+      fmt::format("an import can have at most {} runs; check --run-column, or split the import",
+                  kMaxRunsPerQuery));
+}
 
 Result<WallTime> RunLog::place(const std::string& run, std::int64_t duration_ns,
                                WallTime earliest) {
@@ -65,12 +94,7 @@ Result<WallTime> RunLog::place(const std::string& run, std::int64_t duration_ns,
 
 Result<void> RunLog::add(const Row& row, WallTime from, WallTime to) {
   if (!entries_.contains(row.run)) {
-    if (entries_.size() == kMaxRunsPerQuery) {
-      return make_error(
-          Errc::kLimit,
-          fmt::format("an import can have at most {} runs; check --run-column, or split the import",
-                      kMaxRunsPerQuery));
-    }
+    if (entries_.size() == kMaxRunsPerQuery) return too_many_runs();
     const auto start = starts_.find(row.run);
     entries_[row.run].run = {row.run, row.station, "",
                              start == starts_.end() ? from : start->second, to};
@@ -82,16 +106,52 @@ Result<void> RunLog::add(const Row& row, WallTime from, WallTime to) {
   add_wafer(run, row);
   run.from = std::min(run.from, from);
   run.to = std::max(run.to, to);
-  if (!row.step.empty()) entry.steps.emplace(from, row.step);
-  return {};
+  if (!row.step.empty() && entry.steps.emplace(from, row.step).second) ++samples_;
+  return compact();
+}
+
+/// Bounds memory use. Once there are many samples, keeps only the first and last of each visit.
+Result<void> RunLog::compact() {
+  constexpr std::size_t kSamplesPerCompaction = 200'000;
+  constexpr std::size_t kMaxSamples = 2'000'000;
+  if (samples_ < compacted_samples_ + kSamplesPerCompaction) return {};
+  for (auto& [name, entry] : entries_) {
+    auto& steps = entry.steps;
+    for (auto at = steps.begin(); at != steps.end();) {
+      const bool is_interior = at != steps.begin() && std::next(at) != steps.end() &&
+                               std::prev(at)->second == at->second &&
+                               std::next(at)->second == at->second;
+      if (is_interior) --samples_;
+      at = is_interior ? steps.erase(at) : std::next(at);
+    }
+  }
+  compacted_samples_ = samples_;
+  if (samples_ <= kMaxSamples) return {};
+  return make_error(Errc::kLimit,
+                    "the recipe step changes more than a million times; check --step-column, or "
+                    "split the import");
 }
 
 Result<std::vector<Run>> RunLog::finish(Remarks& remarks) const {
+  const bool is_cyclic = std::ranges::any_of(entries_, [](const auto& each) {
+    return find_steps(each.second.steps).size() > kMaxRecipeSteps;
+  });
+  if (is_cyclic) {
+    const std::string note = fmt::format(
+        "a run has more than {} recipe steps, so the steps of each cycle are merged; for separate "
+        "statistics per step, also give the step column to --sensor-columns",
+        kMaxRecipeSteps);
+    remarks.add(note, note, 0);
+  }
   std::vector<Run> runs;
   for (const auto& [name, entry] : entries_) {
-    runs.push_back(entry.run);
-    runs.back().recipe_steps = find_steps(entry.steps);
-    if (auto valid = check_run(runs.back()); !valid) return std::unexpected(valid.error());
+    Run& run = runs.emplace_back(entry.run);
+    run.recipe_steps = is_cyclic ? merge_cycles(entry.steps) : find_steps(entry.steps);
+    auto valid = check_run(run);
+    if (valid) continue;
+    if (run.recipe_steps.size() > kMaxRecipeSteps) valid.error().text += "; check --step-column";
+    if (run.lots.size() > kMaxLotsPerRun) valid.error().text += "; check --run-column";
+    return std::unexpected(valid.error());
   }
   std::ranges::sort(runs, {}, [](const Run& each) { return std::tie(each.from, each.name); });
   const auto overlap = std::ranges::adjacent_find(

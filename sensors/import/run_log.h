@@ -11,6 +11,9 @@
 
 namespace cohort::sensors {
 
+/// Returns the kLimit error for more than kMaxRunsPerQuery runs.
+std::unexpected<Error> too_many_runs();
+
 class RunLog {
  public:
   /// The cells that describe a row's run. All but `run` and `station` may be empty.
@@ -28,20 +31,27 @@ class RunLog {
   /// that was placed before it. Errors: kInvalidArgument if the run was already placed.
   Result<WallTime> place(const std::string& run, std::int64_t duration_ns, WallTime earliest);
   /// Adds a row whose readings are stored between `from` and `to`.
-  /// Errors: kInvalidArgument if the row contradicts an earlier one; kLimit for too many runs.
+  /// Errors: kInvalidArgument if the row contradicts an earlier one; kLimit for too many runs or
+  /// step changes.
   Result<void> add(const Row& row, WallTime from, WallTime to);
-  /// Returns the runs, sorted by track-in. Errors: those of check_run().
+  bool contains(const std::string& run) const { return entries_.contains(run); }
+  /// Returns the runs, sorted by track-in. If a run has more than kMaxRecipeSteps steps, the steps
+  /// of each cycle are merged in all runs. Errors: those of check_run().
   Result<std::vector<Run>> finish(Remarks& remarks) const;
 
  private:
   struct Entry {
     Run run;
-    std::map<WallTime, std::string> steps;  ///< Recipe step of each timestamp.
+    std::map<WallTime, std::string> steps;  ///< Recipe step of each timestamp; see compact().
   };
+
+  Result<void> compact();
 
   std::map<std::string, Entry> entries_;
   std::map<std::string, WallTime> starts_;
   WallTime next_start_;
+  std::size_t samples_ = 0;  ///< Total size of the entries' `steps`.
+  std::size_t compacted_samples_ = 0;
 };
 
 /// Removes the runs that are already in `stored`, the runs of the same station.

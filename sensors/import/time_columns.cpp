@@ -5,13 +5,12 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "sensors/import/reading_header.h"
+#include "sensors/import/column_content.h"
+#include "sensors/import/time_formats.h"
 
 namespace cohort::sensors {
 
 namespace {
-
-constexpr std::int64_t kSecondNs = 1'000'000'000;
 
 bool has_compact_dates(const table::InputColumn& column) {
   return table::parse_compact_date_time(column.numbers.first_text).has_value();
@@ -29,21 +28,127 @@ bool has_numeric_timestamps(const table::InputColumn& column) {
   return has_compact_dates(column) || table::parse_unix_time(column.numbers.first_text);
 }
 
+/// Returns true for Unix times from 2001 to 2033 in a column without a unit other than time.
+bool may_be_unix_times(const table::InputColumn& column) {
+  const std::string& text = column.numbers.first_text;
+  return column.is_numeric() && text.starts_with('1') && table::parse_unix_time(text) &&
+         (column.unit.empty() || time_unit_ns(column.unit) > 0);
+}
+
+/// Returns true if two headings share their first or last word, as "T time" and "P time" do.
+bool are_related(const table::InputColumn& one, const table::InputColumn& other) {
+  const auto words = [](const table::InputColumn& column) {
+    std::string key = heading_key(column.heading);
+    std::erase_if(key, table::is_digit);
+    while (key.ends_with('.') || key.ends_with('_')) key.pop_back();
+    return std::pair(key.substr(0, key.find_first_of("_.")),
+                     key.substr(key.find_last_of("_.") + 1));
+  };
+  const auto [first, last] = words(one);
+  return first == words(other).first || last == words(other).second;
+}
+
 }  // namespace
 
-// ---- choosing the columns
+bool holds_timestamps(const table::InputColumn& column) {
+  return column.dates.count > 0 || has_numeric_timestamps(column);
+}
 
-void TimeColumns::choose_date_and_time() {
+bool has_absolute_times(const table::Table& table, const ReadingOptions& options) {
+  if (options.time_origin || !options.time_format.empty() || !options.date_column.empty())
+    return true;
+  const auto kinds = classify_time_columns(table, options);
+  if (!kinds || options.time_column == kNoneValue || !options.time_unit.empty()) return false;
+  const bool is_chosen = !options.time_column.empty();
+  for (std::size_t i = 0; i < kinds->size(); ++i) {
+    const table::InputColumn& column = table.columns()[i];
+    const TimeHeading kind = (*kinds)[i];
+    if (is_chosen && kind == TimeHeading::kTime && column.is_numeric())
+      return holds_timestamps(column);
+  }
+  for (std::size_t i = 0; i < kinds->size(); ++i) {
+    const table::InputColumn& column = table.columns()[i];
+    const TimeHeading kind = (*kinds)[i];
+    if (kind == TimeHeading::kIgnored) continue;
+    if (kind == TimeHeading::kNone ? column.dates.count > 0 || may_be_unix_times(column)
+                                   : holds_timestamps(column))
+      return true;
+  }
+  return false;
+}
+
+std::optional<std::size_t> find_elapsed_column(table::Table& table,
+                                               const std::vector<TimeHeading>& kinds,
+                                               const ReadingOptions& options, Remarks& remarks) {
+  constexpr std::int64_t kSampleRows = 1'000;
+  constexpr int kMaxCandidates = 8;
+  const auto named = std::ranges::min_element(kinds);
+  if (named != kinds.end() && *named <= TimeHeading::kTimestamp)
+    return static_cast<std::size_t>(named - kinds.begin());
+  int candidates = 0;
+  for (std::size_t i = 0; i < kinds.size() && candidates < kMaxCandidates; ++i) {
+    const table::InputColumn& column = table.columns()[i];
+    const std::string key = heading_key(column.heading);
+    const bool mentions_time = key.contains("time") || key.contains("elapsed") || key == "t" ||
+                               (key.size() > 1 && time_unit_ns(key) > 0) ||
+                               time_unit_ns(column.unit) > 0 || has_only_times(column);
+    if (kinds[i] == TimeHeading::kIgnored || !column.varies || !mentions_time) continue;
+    ++candidates;
+    std::int64_t rows = 0;
+    const RowTime time_of = [&](const table::Row& row) -> std::optional<std::int64_t> {
+      const auto elapsed_ns = parse_elapsed_time(table, row, i, options);
+      if (!elapsed_ns) return std::nullopt;
+      ++rows;
+      return *elapsed_ns;
+    };
+    const std::int64_t restarts = scan_patterns(table, {}, time_of, kSampleRows).restarts;
+    if (rows < 2 || 5 * restarts > rows) continue;
+    remarks.warn(
+        fmt::format("column {} is taken as the time; specify --time-column to confirm it, "
+                    "or --time-column none",
+                    column_label(table, i)));
+    return i;
+  }
+  return std::nullopt;
+}
+
+std::vector<std::size_t> find_repeated_time_columns(const table::Table& table, std::size_t first) {
+  const std::vector<table::InputColumn>& columns = table.columns();
+  std::vector<std::size_t> found;
+  for (std::size_t i = first + 1; i < columns.size(); ++i) {
+    if (!has_timestamps(columns[i]) &&
+        (columns[i].heading != columns[first].heading || columns[i].is_empty()))
+      continue;
+    const std::size_t width = (found.empty() ? i : found.front()) - first;
+    if (width < 2 || i != first + width * (found.size() + 1) || i + 1 == columns.size() ||
+        !are_related(columns[first], columns[i]))
+      return {};
+    found.push_back(i);
+  }
+  return found;
+}
+
+void warn_about_other_times(const table::Table& table, const std::set<std::size_t>& reserved,
+                            table::ColumnUsage& usage) {
+  const std::vector<table::InputColumn>& columns = table.columns();
+  for (std::size_t i = 0; i + 1 < columns.size(); ++i) {
+    if (reserved.contains(i) || reserved.contains(i + 1) || !columns[i].varies ||
+        !has_timestamps(columns[i]) || !columns[i + 1].is_numeric())
+      continue;
+    usage.warn(i,
+               "if it has the times of the next column, list each time column with --time-column; "
+               "if not, use --ignore-columns");
+  }
+}
+
+void TimeColumns::choose_date_and_time(const std::vector<TimeHeading>& kinds, Remarks& remarks) {
   using enum TimeHeading;
-  const auto find = [this](std::initializer_list<TimeHeading> kinds,
-                           bool (*test)(const table::InputColumn&) =
-                               nullptr) -> std::optional<std::size_t> {
-    for (const TimeHeading kind : kinds) {
-      for (std::size_t i = 0; i < table_.columns().size(); ++i) {
-        const table::InputColumn& column = table_.columns()[i];
-        if ((test == nullptr || test(column)) &&
-            classify_time_heading(column.heading, options_) == kind)
-          return i;
+  const auto find = [&](std::initializer_list<TimeHeading> wanted,
+                        bool (*test)(const table::InputColumn&) =
+                            nullptr) -> std::optional<std::size_t> {
+    for (const TimeHeading kind : wanted) {
+      for (std::size_t i = 0; i < kinds.size(); ++i) {
+        if (kinds[i] == kind && (test == nullptr || test(table_.columns()[i]))) return i;
       }
     }
     return std::nullopt;
@@ -55,6 +160,12 @@ void TimeColumns::choose_date_and_time() {
     return has_timestamps(column) || has_numeric_timestamps(column);
   });
   if (!time_) time_ = find({kTime, kTimestamp}, has_only_times);
+  if (!time_ && options_.time_column.empty() && options_.time_format.empty() &&
+      find({kTime, kTimestamp}, [](const auto& column) { return column.is_numeric(); })) {
+    // The column called "time" holds elapsed times.
+    time_ = find({kDate, kNone},
+                 [](const auto& column) { return has_timestamps(column) && column.varies; });
+  }
   if (!time_) time_ = find({kTime, kTimestamp});
   // Other columns are considered only if none is called "time", because they may hold unrelated
   // times, such as that of a daily maximum.
@@ -64,7 +175,14 @@ void TimeColumns::choose_date_and_time() {
   if (!time_) time_ = find({kDate});
   const auto has_dates = [](const table::InputColumn& column) { return column.dates.count > 0; };
   if (!time_) time_ = find({kNone}, has_dates);
-  if (!time_) return;
+  if (!time_) {
+    time_ = find({kNone}, may_be_unix_times);
+    if (!time_) return;
+    remarks.warn(
+        fmt::format("column {} is taken as Unix time; to confirm, specify --time-column {}",
+                    column_label(table_, *time_), table::column_letters(*time_)));
+  }
+  if (!options_.time_format.empty()) return;
   if (has_only_times(table_.columns()[*time_])) {
     date_ = find({kDate});
     if (!date_) date_ = find({kTime, kTimestamp, kNone}, has_dates);
@@ -76,11 +194,62 @@ void TimeColumns::choose_date_and_time() {
   }
 }
 
+Result<void> TimeColumns::choose_milliseconds(table::ColumnUsage& usage, Remarks& remarks) {
+  const std::string& chosen = options_.millisecond_column;
+  if (chosen == kNoneValue) return {};
+  const std::size_t next = std::max({time_, date_, meridiem_}).value_or(0) + 1;
+  if (!chosen.empty()) {
+    const auto column = find_column(table_, chosen, "--millisecond-column");
+    if (!column) return std::unexpected(column.error());
+    milliseconds_ = *column;
+  } else if (next < table_.columns().size() && !is_counted()) {
+    const table::InputColumn& column = table_.columns()[next];
+    const table::InputColumn& time = table_.columns()[*time_];
+    const std::string_view first = time.times.first_text;
+    const bool has_fraction = first.substr(first.rfind(':') + 1, 3).find_first_of(".,") == 2;
+    if (time.times.count == 0 || has_fraction || !column.is_numeric() || column.decimal_mark ||
+        column.numbers.first_text.size() > 3 ||
+        !table::is_one_of(heading_key(column.heading),
+                          {"ms", "msec", "millisecond", "milliseconds", "millitm"}))
+      return {};
+    milliseconds_ = next;
+    remarks.detect("millisecond-column", {column_reference(table_, next)});
+    remarks.warn(
+        fmt::format("column {} is added to the time; specify --millisecond-column {} to "
+                    "confirm it, or --millisecond-column none",
+                    column_label(table_, next), table::column_letters(next)));
+  }
+  if (milliseconds_) usage.use(*milliseconds_, "milliseconds of the time");
+  return {};
+}
+
 Result<void> TimeColumns::choose(table::ColumnUsage& usage, Remarks& remarks) {
-  choose_date_and_time();
-  if (!time_ && !nanoseconds_)
-    return make_error(Errc::kInvalidArgument, "no time column found; specify --time-column");
+  const auto kinds = classify_time_columns(table_, options_);
+  if (!kinds) return std::unexpected(kinds.error());
+  if (is_counted()) {
+    time_ = find_elapsed_column(table_, *kinds, options_, remarks);
+  } else {
+    choose_date_and_time(*kinds, remarks);
+  }
+  if (!time_ && !nanoseconds_) {
+    return make_error(Errc::kInvalidArgument,
+                      "no timestamps found; specify --time-column, or --start if the table has "
+                      "elapsed times or none");
+  }
   if (nanoseconds_) usage.use(*nanoseconds_, "time", "ns");
+  if (!time_) return {};
+  if (!options_.date_column.empty()) {
+    const auto column = find_column(table_, options_.date_column, "--date-column");
+    if (!column) return std::unexpected(column.error());
+    date_ = *column;
+  }
+  use_column(*time_, usage, remarks);
+  if (date_) usage.use(*date_, "date");
+  if (meridiem_) usage.use(*meridiem_, "AM or PM");
+  return choose_milliseconds(usage, remarks);
+}
+
+Result<void> TimeColumns::check_unique() const {
   for (const auto chosen : {time_, nanoseconds_}) {
     if (!chosen) continue;
     const std::string& heading = table_.columns()[*chosen].heading;
@@ -88,18 +257,30 @@ Result<void> TimeColumns::choose(table::ColumnUsage& usage, Remarks& remarks) {
         std::ranges::count(table_.columns(), heading, &table::InputColumn::heading) == 1)
       continue;
     return make_error(Errc::kInvalidArgument,
-                      fmt::format("duplicate column '{}'; a table must have one time per row",
-                                  table::excerpt(heading)));
+                      fmt::format("duplicate column '{}'; select one with --time-column {}",
+                                  table::excerpt(heading), table::column_letters(*chosen)));
   }
-  if (!time_) return {};
-  const table::InputColumn& column = table_.columns()[*time_];
+  return {};
+}
+
+void TimeColumns::use_column(std::size_t index, table::ColumnUsage& usage, Remarks& remarks) {
+  time_ = index;
+  const table::InputColumn& column = table_.columns()[index];
   is_compact_ = has_compact_dates(column);
   auto heading_offset = heading_offset_minutes(column);
   if (!heading_offset && date_) heading_offset = heading_offset_minutes(table_.columns()[*date_]);
-  offset_minutes_ = options_.zone || options_.zone_minutes ? options_.zone_minutes : heading_offset;
+  is_zone_in_heading_ = heading_offset && options_.is_zone_fallback;
+  const bool uses_option = (options_.zone || options_.zone_minutes) && !is_zone_in_heading_;
+  offset_minutes_ = uses_option ? options_.zone_minutes : heading_offset;
   if (heading_offset && offset_minutes_ != heading_offset) {
     remarks.warn(fmt::format("--zone overrides the time zone in the heading '{}'",
                              table::excerpt(column.heading)));
+  }
+  if (is_counted()) {
+    if (has_only_times(column)) find_midnights(remarks);
+    usage.use(index, options_.time_origin ? "time since --time-origin" : "Unix time",
+              column.is_numeric() ? elapsed_unit(column, options_) : "");
+    return;
   }
   std::string zone = options_.zone ? "local time" : "";
   if (offset_minutes_) {
@@ -108,147 +289,10 @@ Result<void> TimeColumns::choose(table::ColumnUsage& usage, Remarks& remarks) {
   }
   const auto first = table::parse_date_time(
       column.times.first_text, column.date_order.value_or(table::DateOrder::kDayFirst));
-  const bool is_unix = !is_compact_ && has_numeric_timestamps(column);
+  const bool is_unix =
+      !is_compact_ && options_.time_format.empty() && has_numeric_timestamps(column);
   if (is_unix || (first && first->offset_minutes)) zone.clear();
-  usage.use(*time_, is_unix ? "Unix time" : date_ ? "time of day" : "time", zone);
-  if (date_) usage.use(*date_, "date");
-  if (meridiem_) usage.use(*meridiem_, "AM or PM");
-  return {};
-}
-
-// ---- parsing
-
-std::unexpected<Error> TimeColumns::error(const table::Row& row, std::size_t column,
-                                          std::string_view text) const {
-  return make_error(Errc::kInvalidArgument,
-                    fmt::format("{}: {}", table_.location(row.line, column), text));
-}
-
-std::unexpected<Error> TimeColumns::time_error(const table::Row& row,
-                                               std::string_view problem) const {
-  return error(row, *time_, fmt::format("'{}' {}", table::excerpt(row.text(*time_)), problem));
-}
-
-Result<table::DateTime> TimeColumns::parse_cell(const table::Row& row, std::size_t column) const {
-  if (const auto compact = table::parse_compact_date_time(row.text(column))) return *compact;
-  const auto parsed = table_.date_time(row, column);
-  if (parsed) return *parsed;
-  const auto number = table_.quantity(row, column);
-  if (!number || !number->unit.empty()) return error(row, column, parsed.error().text);
-  return error(row, column,
-               fmt::format("'{}' is a number, not a timestamp; format the column as dates in the "
-                           "spreadsheet, or select another with --time-column",
-                           table::excerpt(row.text(column))));
-}
-
-Result<table::DateTime> TimeColumns::parse_local(const table::Row& row) const {
-  table::Row joined;
-  if (meridiem_ && *time_ < row.cells.size()) {
-    joined = row;
-    joined.cells[*time_].text.append(" ").append(row.text(*meridiem_));
-  }
-  auto parsed = parse_cell(joined.cells.empty() ? row : joined, *time_);
-  if (parsed && date_) {
-    auto date = parse_cell(row, *date_);
-    if (!date) return date;
-    parsed->days = date->days;
-  }
-  if (parsed && !parsed->days) return time_error(row, "has no date; add a date column");
-  return parsed;
-}
-
-void TimeColumns::scan(const table::Row& row, const std::string& series) {
-  if (!time_) return;
-  const auto local = parse_local(row);
-  if (!local || local->offset_minutes) return;
-  const auto utc = options_.zone->to_utc(local->local_ns() / kSecondNs);
-  repeated_hours_.add(series, row.line, local->local_ns(),
-                      utc.first == utc.last ? std::nullopt : options_.zone->next_change(utc.first));
-}
-
-Result<WallTime> TimeColumns::apply_zone(const table::Row& row, const std::string& series,
-                                         std::int64_t local_ns) const {
-  if (!options_.zone) {
-    return time_error(row,
-                      "has no time zone; specify --zone, for example Z, +01:00 or Europe/Berlin");
-  }
-  const auto utc = options_.zone->to_utc(local_ns / kSecondNs);
-  if (utc.is_skipped) {
-    return time_error(row,
-                      "does not exist in this time zone, because the clocks went forward; if the "
-                      "logger ignores daylight saving time, specify an offset with --zone");
-  }
-  std::optional<Occurrence> occurrence = Occurrence::kFirst;
-  if (utc.first != utc.last)
-    occurrence =
-        repeated_hours_.find(series, row.line, options_.zone->next_change(utc.first).value_or(0));
-  if (!occurrence) occurrence = options_.repeated_hour;
-  if (!occurrence) {
-    return time_error(row,
-                      "is ambiguous, because the clocks went back; specify --repeated-hour first "
-                      "or second, or an offset with --zone");
-  }
-  return WallTime{(occurrence == Occurrence::kFirst ? utc.first : utc.last) * kSecondNs +
-                  local_ns % kSecondNs};
-}
-
-Result<table::ParsedTime> TimeColumns::parse_text(const table::Row& row, const std::string& series,
-                                                  Remarks& remarks) {
-  const std::string_view text = row.text(*time_);
-  if (const auto time = table::parse_unix_time(text); time && !is_compact_) return *time;
-  const auto local = parse_local(row);
-  if (!local) return std::unexpected(local.error());
-  if (!local->time_ns) {
-    remarks.warn("has no time of day, so midnight is assumed",
-                 "lines have no time of day, so midnight is assumed", row.line, text);
-  }
-  has_local_times_ = has_local_times_ || !local->offset_minutes;
-  if (const auto offset = local->offset_minutes ? local->offset_minutes : offset_minutes_) {
-    return table::ParsedTime{{local->local_ns() - *offset * 60 * kSecondNs}, local->unit_ns};
-  }
-  const auto time = apply_zone(row, series, local->local_ns());
-  if (!time) return std::unexpected(time.error());
-  return table::ParsedTime{*time, local->unit_ns};
-}
-
-Result<table::ParsedTime> TimeColumns::parse(const table::Row& row, const std::string& series,
-                                             Remarks& remarks) {
-  const bool has_text = time_ && !row.text(*time_).empty();
-  if (!nanoseconds_ || row.text(*nanoseconds_).empty()) {
-    if (has_text) return parse_text(row, series, remarks);
-    return error(row, time_ ? *time_ : *nanoseconds_,
-                 "the time is missing; use a timestamp such as 2026-11-23T10:46:13.25+00:00");
-  }
-  const std::string_view number = row.text(*nanoseconds_);
-  const auto ns = table_.integer(row, *nanoseconds_);
-  if (!has_text) {
-    if (ns && ns->unit == 1) return table::ParsedTime{{ns->value}};
-    return error(row, *nanoseconds_,
-                 ns ? fmt::format("a spreadsheet has rounded time_ns to '{}'; add a time column",
-                                  table::excerpt(number))
-                    : ns.error().text);
-  }
-  auto written = parse_text(row, series, remarks);
-  if (!ns) {
-    if (!written) return written;
-    remarks.add("has an invalid time_ns, so the time column is used",
-                "lines have an invalid time_ns, so the time column is used", row.line, number);
-    return table::ParsedTime{written->time};
-  }
-  // Detect timestamps that a spreadsheet has truncated to 15 significant digits. Millisecond
-  // timestamps have only 13 significant digits and are unaffected.
-  constexpr std::int64_t kTruncatedUnit = 10'000;
-  const bool is_exact =
-      ns->unit == 1 && (ns->value % kTruncatedUnit != 0 || ns->value % 1'000'000 == 0);
-  if (!written) return is_exact ? table::ParsedTime{{ns->value}} : written;
-  // If the two columns agree within their resolution, use the more precise one.
-  if (ns->value >= 0 && written->time.ns >= 0) {
-    const std::int64_t apart = std::abs(ns->value - written->time.ns);
-    if (ns->unit == 1 && apart < written->unit_ns) return table::ParsedTime{{ns->value}};
-    if (apart < std::max(ns->unit, kTruncatedUnit)) return table::ParsedTime{written->time};
-  }
-  return time_error(row, fmt::format("disagrees with time_ns ({}); remove one of the two columns",
-                                     table::excerpt(number)));
+  usage.use(index, is_unix ? "Unix time" : date_ ? "time of day" : "time", zone);
 }
 
 }  // namespace cohort::sensors

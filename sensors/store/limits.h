@@ -13,7 +13,7 @@ inline constexpr std::size_t kBatchEvents = 1'024;       ///< of a multicast
 inline constexpr std::size_t kStations = 8'192;          ///< whose readings are collected
 inline constexpr std::size_t kParts = 16;                ///< that one sensor is derived from
 inline constexpr std::size_t kScales = 64;               ///< that one sensor has had
-inline constexpr std::int64_t kMaxReadingsPerImport = 10'000'000;
+inline constexpr std::int64_t kMaxReadingsPerImport = 100'000'000;
 /// Maximum number of sensors, and of stations, in releases 0.1 and 0.2.
 inline constexpr std::size_t kMaxLegacySensors = 1'024;
 /// Maximum number of sensors that people have added, renamed, rescaled or retired.

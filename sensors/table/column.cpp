@@ -4,9 +4,6 @@
 
 namespace cohort::table {
 
-namespace {
-
-/// Recognizes common units. Only needed where a text could also be part of a name.
 bool is_common_unit(std::string_view text) {
   for (const std::string_view symbol :
        {"%", "\u00b0", "\u00ba", "\u2103", "\u00b5", "\u03bc", "\u03a9"}) {
@@ -22,6 +19,8 @@ bool is_common_unit(std::string_view text) {
   return is_base(numerator) ||
          (numerator.find_first_of("numchkMG") == 0 && is_base(numerator.substr(1)));
 }
+
+namespace {
 
 Heading parse_heading(std::string_view text) {
   const std::size_t open = text.ends_with(']')   ? text.rfind('[')

@@ -5,11 +5,15 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "sensors/table/dates.h"
 #include "sensors/table/numbers.h"
 
 namespace cohort::table {
+
+/// Recognizes common units. Only needed where a text could also be part of a name.
+bool is_common_unit(std::string_view text);
 
 struct Heading {
   std::string name;
@@ -44,6 +48,8 @@ struct InputColumn {
   CellCount texts;       ///< All other cells, except missing values.
   CellCount cell_units;  ///< Units that follow numbers, as in "45 min".
   bool varies = false;   ///< True if the non-empty cells are not all the same.
+  /// The distinct non-empty cells, if they are few and short, as codes are. Otherwise empty.
+  std::vector<std::string> codes;
 
   /// Decimal mark; unset if no cell has one or the file does not determine it.
   std::optional<DecimalMark> decimal_mark;
@@ -53,6 +59,8 @@ struct InputColumn {
 
   /// Date order; unset if no cell needs one or the file does not determine it.
   std::optional<DateOrder> date_order;
+  /// True if the dates, such as 26/03/13, might as well start with the year.
+  bool is_date_order_assumed = false;
 
   bool is_numeric() const {
     return numbers.count > 0 && numbers.count >= texts.count + dates.count;

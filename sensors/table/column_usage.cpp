@@ -33,6 +33,12 @@ void warn_about_assumptions(const Table& table, std::size_t index, ReadReport& r
         table.location(cell.first_line, index), cell.first_text,
         parse_quantity(cell.first_text, *column.decimal_mark).value_or(Quantity()).value));
   }
+  if (column.is_date_order_assumed) {
+    report.warnings.push_back(fmt::format(
+        "{}: '{}' is read with the year last, but may start with the year; specify --date-order "
+        "dmy, mdy or ymd",
+        table.location(column.dates.first_line, index), excerpt(column.dates.first_text)));
+  }
   const Heading heading = split_heading(column.heading);
   if (!heading.unit.empty() && heading.name == column.name && heading.unit != column.unit) {
     report.warnings.push_back(
@@ -42,16 +48,21 @@ void warn_about_assumptions(const Table& table, std::size_t index, ReadReport& r
   }
 }
 
+std::string line_range(const LineRange& lines) {
+  if (lines.first == lines.last) return fmt::format("line {}", lines.first);
+  return fmt::format("lines {} to {}", lines.first, lines.last);
+}
+
 std::string line_range(const std::vector<Row>& rows) {
-  if (rows.size() == 1) return fmt::format("line {}", rows.front().line);
-  return fmt::format("lines {} to {}", rows.front().line, rows.back().line);
+  return line_range(LineRange{rows.front().line, rows.back().line});
 }
 
 void describe_layout(const Table& table, ReadReport& report) {
   const TableLayout& layout = table.layout();
-  report.lines.push_back(fmt::format("{}: {}, header on line {}, {} data row{}", table.name(),
-                                     layout.format, layout.header.line, layout.data_rows,
-                                     layout.data_rows == 1 ? "" : "s"));
+  report.lines.push_back(fmt::format(
+      "{}: {}, {}, {} data row{}", table.name(), layout.format,
+      layout.header_rows.empty() ? "no header" : "header on " + line_range(layout.header_rows),
+      layout.data_rows, layout.data_rows == 1 ? "" : "s"));
   const auto omit = [&report](const std::string& text) {
     report.lines.push_back("  " + text);
     report.omissions.push_back(text);
@@ -60,6 +71,8 @@ void describe_layout(const Table& table, ReadReport& report) {
     omit(line_range(layout.title_rows) + ": not used (above the header)");
   if (!layout.unit_rows.empty())
     omit(line_range(layout.unit_rows) + ": units or column descriptions");
+  if (layout.skipped_lines.first > 0)
+    omit(line_range(layout.skipped_lines) + ": not used (above the data)");
   if (layout.repeated_headers > 0)
     omit(fmt::format("repeated header lines skipped: {}", layout.repeated_headers));
 }

@@ -55,6 +55,7 @@ std::string CsvSource::format() const {
   if (separator_ == ',') name = "comma";
   if (separator_ == ';') name = "semicolon";
   if (separator_ == '\t') name = "tab";
+  if (separator_ == ' ') name = "space";
   return fmt::format("{}, {}-separated", lines_.encoding_name(), name);
 }
 
@@ -63,7 +64,10 @@ Result<bool> CsvSource::next(Row& row) {
   row.line = lines_.line_number();
   if (!has_line || !*has_line) return has_line;
   if (row.line == 1 && declares_separator(line_)) line_.clear();
-  rest_ = line_;
+  if (separator_ == ' ') std::ranges::replace(line_, '\t', ' ');
+  rest_ = separator_ == ' ' ? trimmed(line_) : std::string_view(line_);
+  // Loggers that reopen their file for each row repeat the byte order mark.
+  if (rest_.starts_with("\ufeff")) rest_.remove_prefix(3);
   row_bytes_ = line_.size();
   for (std::size_t column = 0; column < kMaxColumns; ++column) {
     const auto field = read_field();
@@ -84,7 +88,7 @@ Result<bool> CsvSource::next(Row& row) {
 
 /// Reads up to the next separator or the end of the row.
 Result<std::string_view> CsvSource::read_field() {
-  while (separator_ != ' ' && rest_.starts_with(' ')) rest_.remove_prefix(1);
+  while (rest_.starts_with(' ')) rest_.remove_prefix(1);
   const bool is_quoted = rest_.starts_with('"');
   if (is_quoted) {
     if (auto ok = read_quoted(); !ok) return std::unexpected(ok.error());

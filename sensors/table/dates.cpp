@@ -201,7 +201,14 @@ std::optional<DateTime> parse_date_time(std::string_view text, DateOrder order) 
   if (!scan_time(in, parsed)) return std::nullopt;
   if (in.rest().empty()) return parsed;
   parsed.offset_minutes = parse_utc_offset(in.rest());
-  return parsed.offset_minutes ? std::optional(parsed) : std::nullopt;
+  if (parsed.offset_minutes) return parsed;
+  // Some tools write the date after the time.
+  const std::int64_t unit_ns = parsed.unit_ns;
+  if (parsed.days) return std::nullopt;
+  in.take_separator(",");
+  if (!scan_date(in, order, parsed) || !in.rest().empty()) return std::nullopt;
+  parsed.unit_ns = unit_ns;
+  return parsed;
 }
 
 std::optional<DateTime> parse_compact_date_time(std::string_view text) {

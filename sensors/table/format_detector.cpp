@@ -25,6 +25,7 @@ void FormatDetector::add(const Row& row) {
     InputColumn& column = evidence.column;
     if (evidence.first_text.empty()) evidence.first_text = text;
     column.varies = column.varies || text != evidence.first_text;
+    if (evidence.has_codes) evidence.add_code(text);
     if (text == column.texts.first_text) {  // Text columns tend to repeat.
       ++column.texts.count;
       continue;
@@ -38,6 +39,18 @@ void FormatDetector::add(const Row& row) {
     } else if (!is_missing_value(text)) {
       column.texts.add(row.line, text);
     }
+  }
+}
+
+void FormatDetector::Evidence::add_code(const std::string& text) {
+  constexpr std::size_t kMaxCodes = 16;
+  constexpr std::size_t kMaxCodeBytes = 64;
+  if (std::ranges::find(column.codes, text) != column.codes.end()) return;
+  has_codes = column.codes.size() < kMaxCodes && text.size() <= kMaxCodeBytes;
+  if (has_codes) {
+    column.codes.push_back(text);
+  } else {
+    column.codes.clear();
   }
 }
 
@@ -108,20 +121,25 @@ void FormatDetector::Evidence::choose_decimal_mark(std::optional<DecimalMark> ta
   result.is_decimal_mark_assumed = true;
 }
 
-std::optional<DateOrder> FormatDetector::Evidence::choose_date_order(
-    std::optional<DateOrder> table_order) const {
-  if (ordered_dates.count == 0 || (needs_day_first && needs_month_first)) return std::nullopt;
-  const std::string_view start = std::string_view(ordered_dates.first_text).substr(0, 3);
+void FormatDetector::Evidence::choose_date_order(std::optional<DateOrder> table_order,
+                                                 InputColumn& result) const {
+  if (ordered_dates.count == 0 || (needs_day_first && needs_month_first)) return;
+  const std::string_view text = ordered_dates.first_text;
+  const bool starts_with_time = text.substr(0, 3).contains(':');
+  const std::string_view start = text.substr(starts_with_time ? text.rfind(' ') + 1 : 0, 3);
   auto order = only_order(needs_day_first, needs_month_first);
   if (!order) order = start.contains('.') ? DateOrder::kDayFirst : table_order;
-  if (!order) return std::nullopt;
+  if (!order) return;
   // 26-03-13 may start with the year, and so may 26/03/13 if it is followed by 26/03/14.
   const DateRange& chosen = orders[static_cast<std::size_t>(*order)];
   const DateRange& year_first = orders[static_cast<std::size_t>(DateOrder::kYearFirst)];
-  const bool may_be_year_first = year_first.count == ordered_dates.count &&
-                                 (start.contains('-') || year_first.max_day - year_first.min_day <
-                                                             chosen.max_day - chosen.min_day);
-  return may_be_year_first ? std::nullopt : order;
+  if (year_first.count == ordered_dates.count) {
+    const std::int64_t days = chosen.max_day - chosen.min_day;
+    const std::int64_t year_first_days = year_first.max_day - year_first.min_day;
+    if (start.contains('-') || year_first_days < days) return;
+    result.is_date_order_assumed = year_first_days == days && year_first.min_day != chosen.min_day;
+  }
+  result.date_order = order;
 }
 
 bool FormatDetector::has_marks(std::size_t column) const {
@@ -146,7 +164,7 @@ std::vector<InputColumn> FormatDetector::finish(char separator) const {
   for (const Evidence& evidence : columns_) {
     InputColumn& column = result.emplace_back(evidence.column);
     evidence.choose_decimal_mark(table_mark, separator, column);
-    column.date_order = evidence.choose_date_order(table_order);
+    evidence.choose_date_order(table_order, column);
   }
   return result;
 }

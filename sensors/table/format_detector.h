@@ -41,13 +41,15 @@ class FormatDetector {
     std::array<DateRange, 3> orders;  ///< Indexed by DateOrder.
     bool needs_day_first = false;
     bool needs_month_first = false;
+    bool has_codes = true;  ///< False once `column.codes` has overflowed.
 
     bool has(NumberShape shape) const { return shapes[static_cast<std::size_t>(shape)]; }
+    void add_code(const std::string& text);
     void add_number(std::int64_t line, const InputCell& cell, const NumberSyntax& syntax);
     bool add_date(std::int64_t line, std::string_view text);
     void choose_decimal_mark(std::optional<DecimalMark> table_mark, char separator,
                              InputColumn& result) const;
-    std::optional<DateOrder> choose_date_order(std::optional<DateOrder> table_order) const;
+    void choose_date_order(std::optional<DateOrder> table_order, InputColumn& result) const;
   };
 
   std::vector<Evidence> columns_;

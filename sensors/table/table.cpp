@@ -21,6 +21,24 @@ bool is_fatal(const Result<bool>& read) {
   return !read && read.error().code != Errc::kMalformed;
 }
 
+/// Joins the rows of a header. A cell in an upper row also applies to the empty cells on its right,
+/// which is how spreadsheets save merged cells.
+Row join_header_rows(const std::vector<Row>& rows) {
+  Row joined = rows.back();
+  joined.line = rows.front().line;
+  for (std::size_t level = rows.size() - 1; level-- > 0;) {
+    const Row& upper = rows[level];
+    joined.cells.resize(std::max(joined.cells.size(), upper.cells.size()));
+    std::string group;
+    for (std::size_t i = 0; i < joined.cells.size(); ++i) {
+      std::string& text = joined.cells[i].text;
+      if (!upper.text(i).empty() || text.empty()) group = excerpt(upper.text(i));
+      if (!group.empty()) text.insert(0, text.empty() ? group : group + " ");
+    }
+  }
+  return joined;
+}
+
 }  // namespace
 
 Table::Table(std::string name, std::unique_ptr<RowSource> source)
@@ -75,6 +93,7 @@ Result<Table> Table::open_sheet(const TableFile& file, const TableOptions& optio
 }
 
 Result<void> Table::find_header(const TableOptions& options) {
+  if (options.header_lines) return read_header(*options.header_lines);
   Error error{Errc::kRefused, name_ + ": no header found"};
   Row row;
   for (int count = 0; count <= kMaxTitleRows + 1; ++count) {
@@ -86,6 +105,7 @@ Result<void> Table::find_header(const TableOptions& options) {
     if (!read || !*read) below.cells.clear();
     if (!row.cells.empty() &&
         (options.is_header ? options.is_header(row, below) : row.filled_cells() > 1)) {
+      layout_.header_rows = {row};
       layout_.header = std::move(row);
       return {};
     }
@@ -96,27 +116,55 @@ Result<void> Table::find_header(const TableOptions& options) {
   return std::unexpected(error);
 }
 
-Result<void> Table::scan(const TableOptions& options) {
-  FormatDetector detector;
-  rewind();
-  for (Row row;;) {
-    const auto read = next(row);
-    if (is_fatal(read)) return std::unexpected(locate(read.error(), row.line));
-    if (read && !*read) break;
-    const bool may_be_units =
-        read && layout_.data_rows == 0 && std::ssize(layout_.unit_rows) < kMaxTitleRows;
-    if (may_be_units && options.is_unit_row && options.is_unit_row(row)) {
-      layout_.unit_rows.push_back(row);
-      continue;
-    }
-    if (read) detector.add(row);
-    if (++layout_.data_rows % kRowsPerProgressCall == 0 && options.on_progress)
-      options.on_progress(row.line);
+Result<void> Table::read_header(const LineRange& lines) {
+  if (lines.first == 0) return {};
+  for (Row row; row.line < lines.last;) {
+    const auto read = next_non_blank(row);
+    const bool is_header = row.line >= lines.first && row.line <= lines.last;
+    if (is_fatal(read) || (!read && is_header))
+      return std::unexpected(locate(read.error(), row.line));
+    if (!read) continue;
+    if (!*read || row.line > lines.last) break;
+    // The last title is kept because the report shows its line.
+    if (!is_header && std::ssize(layout_.title_rows) == kMaxTitleRows)
+      layout_.title_rows.pop_back();
+    (is_header ? layout_.header_rows : layout_.title_rows).push_back(row);
   }
-  layout_.format = source_->format();
-  layout_.repeated_headers = repeated_headers_;
-  columns_ = detector.finish(layout_.separator);
-  columns_.resize(std::max(columns_.size(), layout_.header.cells.size()));
+  if (layout_.header_rows.empty()) {
+    return make_error(
+        Errc::kInvalidArgument,
+        fmt::format("{}: there is no header on line {}; check --header-lines", name_, lines.first));
+  }
+  layout_.header = join_header_rows(layout_.header_rows);
+  return {};
+}
+
+/// Records a row between the header and the data. Returns false if the row is data.
+bool Table::take_leading_row(const Row& row, bool is_readable, const TableOptions& options) {
+  if (options.first_data_line > 0 && row.line >= options.first_data_line) return false;
+  LineRange& skipped = layout_.skipped_lines;
+  if (is_readable && layout_.header.line > 0 && skipped.first == 0 &&
+      std::ssize(layout_.unit_rows) < kMaxTitleRows && options.is_unit_row &&
+      options.is_unit_row(row)) {
+    layout_.unit_rows.push_back(row);
+  } else if (options.first_data_line > 0) {
+    skipped = {skipped.first == 0 ? row.line : skipped.first, row.line};
+  } else {
+    return false;
+  }
+  last_line_above_data_ = row.line;
+  return true;
+}
+
+void Table::name_columns(const TableOptions& options) {
+  std::vector<InputCell>& headings = layout_.header.cells;
+  if (layout_.header.line == 0) {
+    headings.resize(columns_.size());
+    for (std::size_t i = 0; i < headings.size(); ++i) headings[i].text = column_letters(i);
+  } else if (options.has_row_names) {
+    headings.insert(headings.begin(), InputCell());
+  }
+  columns_.resize(std::max(columns_.size(), headings.size()));
   // A row of dashes may separate the header from the units.
   const auto units = std::ranges::find_if(layout_.unit_rows, [](const Row& row) {
     return !std::ranges::all_of(row.cells, is_missing_value, &InputCell::text);
@@ -128,12 +176,37 @@ Result<void> Table::scan(const TableOptions& options) {
         split_heading(column.heading, units == layout_.unit_rows.end() ? "" : units->text(i));
     column.name = std::move(heading.name);
     column.unit = std::move(heading.unit);
+  }
+}
+
+Result<void> Table::scan(const TableOptions& options) {
+  FormatDetector detector;
+  if (!layout_.header_rows.empty()) last_line_above_data_ = layout_.header_rows.back().line;
+  rewind();
+  for (Row row;;) {
+    const auto read = next(row);
+    if (is_fatal(read)) return std::unexpected(locate(read.error(), row.line));
+    if (read && !*read) break;
+    if (layout_.data_rows == 0 && take_leading_row(row, read.has_value(), options)) continue;
+    if (read) detector.add(row);
+    if (++layout_.data_rows % kRowsPerProgressCall == 0 && options.on_progress)
+      options.on_progress(row.line);
+  }
+  layout_.format = source_->format();
+  layout_.repeated_headers = repeated_headers_;
+  columns_ = detector.finish(layout_.separator);
+  name_columns(options);
+  for (std::size_t i = 0; i < columns_.size(); ++i) {
+    InputColumn& column = columns_[i];
     // An option applies only to the columns that it can affect, so callers can tell if it had none.
     if (options.decimal_mark && detector.has_marks(i)) {
       column.decimal_mark = options.decimal_mark;
       column.is_decimal_mark_assumed = false;
     }
-    if (options.date_order && detector.has_ordered_dates(i)) column.date_order = options.date_order;
+    if (options.date_order && detector.has_ordered_dates(i)) {
+      column.date_order = options.date_order;
+      column.is_date_order_assumed = false;
+    }
   }
   rewind();
   return {};
@@ -155,13 +228,11 @@ Result<bool> Table::next_non_blank(Row& row) {
 }
 
 Result<bool> Table::next(Row& row) {
-  const Row& last_above_data =
-      layout_.unit_rows.empty() ? layout_.header : layout_.unit_rows.back();
   while (!has_failed_) {
     auto read = next_non_blank(row);
     has_failed_ = is_fatal(read);
     if (has_failed_ || (read && !*read)) return read;
-    if (row.line <= last_above_data.line) continue;
+    if (row.line <= last_line_above_data_) continue;
     if (!read || !repeats_header(row)) return read;
     ++repeated_headers_;
   }
@@ -173,7 +244,8 @@ bool Table::repeats_header(const Row& row) const {
   const auto is_same = [&row](const Row& other) {
     return std::ranges::equal(row.cells, other.cells, {}, &InputCell::text, &InputCell::text);
   };
-  return is_same(layout_.header) || std::ranges::any_of(layout_.unit_rows, is_same) ||
+  return std::ranges::any_of(layout_.header_rows, is_same) ||
+         std::ranges::any_of(layout_.unit_rows, is_same) ||
          std::ranges::any_of(layout_.title_rows, is_same);
 }
 

@@ -20,10 +20,16 @@ namespace cohort::table {
 
 class RowSource;
 
+/// An inclusive range of 1-based lines. {0, 0} is empty.
+struct LineRange {
+  std::int64_t first = 0;
+  std::int64_t last = 0;
+};
+
 struct TableOptions {
   /// Workbook sheet to read, ignoring case. If empty, the first sheet with a header is read.
   std::string sheet = {};
-  /// Field separator of a text file, or 0 to detect it.
+  /// Field separator of a text file, or 0 to detect it. A space stands for any run of blanks.
   char separator = 0;
   /// Formats chosen by the user (--decimal, --date-order) or fixed by a file format. If unset, they
   /// are determined for each column.
@@ -37,6 +43,11 @@ struct TableOptions {
   std::function<bool(const Row& row)> is_unit_row = {};
   /// Callback that receives the current line number at intervals during the scan.
   std::function<void(std::int64_t line)> on_progress = {};
+  /// Position of the header, in place of `is_header`. Several lines are joined column by column. If
+  /// the range is empty, the table has no header and its columns are named A, B and so on.
+  std::optional<LineRange> header_lines = {};
+  std::int64_t first_data_line = 0;  ///< Zero if the data follows the header and the unit rows.
+  bool has_row_names = false;        ///< True if the header has no cell for the first column.
 };
 
 /// Where the parts of a table were found.
@@ -46,8 +57,10 @@ struct TableLayout {
   char separator = 0;  ///< Field separator; 0 for a workbook.
   std::vector<std::string> other_sheets;  ///< Sheets left unread because none was specified.
   std::vector<Row> title_rows;
-  Row header;
+  Row header;                    ///< The headings. Its line is 0 if the table has no header.
+  std::vector<Row> header_rows;  ///< The header as written.
   std::vector<Row> unit_rows;
+  LineRange skipped_lines;  ///< Other lines above TableOptions::first_data_line.
   std::int64_t data_rows = 0;
   std::int64_t repeated_headers = 0;  ///< Number of skipped copies of the rows above the data.
 };
@@ -91,6 +104,9 @@ class Table {
   static Result<Table> open_text(const TableFile& file, const TableOptions& options);
   static Result<Table> open_sheet(const TableFile& file, const TableOptions& options);
   Result<void> find_header(const TableOptions& options);
+  Result<void> read_header(const LineRange& lines);
+  bool take_leading_row(const Row& row, bool is_readable, const TableOptions& options);
+  void name_columns(const TableOptions& options);
   Result<void> scan(const TableOptions& options);
   Result<bool> next_non_blank(Row& row);
   bool repeats_header(const Row& row) const;
@@ -102,6 +118,7 @@ class Table {
   TableLayout layout_;
   std::vector<InputColumn> columns_;
   std::int64_t repeated_headers_ = 0;  ///< Count since the last rewind().
+  std::int64_t last_line_above_data_ = 0;
   bool has_failed_ = false;
 };
 

@@ -10,7 +10,7 @@
 namespace cohort::table {
 
 struct CellFormat {
-  enum class Kind : std::uint8_t { kNumber, kPercent, kDate, kDateTime, kDuration };
+  enum class Kind : std::uint8_t { kNumber, kPercent, kDate, kDateTime, kTime, kDuration };
   Kind kind = Kind::kNumber;
   std::string unit = {};  ///< Literal text displayed after a number, as in `0.0 "min"`.
 };

@@ -45,6 +45,7 @@ struct StoredCell {
   std::string type = {};
   std::string value = {};
   std::string formula = {};
+  bool has_inline_string = false;
 };
 
 struct StoredRow {
@@ -70,7 +71,11 @@ class SheetParser final : public XmlHandler {
       is_invalid = column <= cell_.column || column > kMaxColumns;
       cell_ = {column, parse_xml_number<std::size_t>(element["s"]).value_or(0),
                std::string(element["t"])};
-    } else if (element.name == "v" || (element.name == "t" && !in_pronunciation_)) {
+    } else if (element.name == "is") {
+      cell_.value.clear();  // Some programs write <v> as well as the inline string.
+      cell_.has_inline_string = true;
+    } else if ((element.name == "v" && !cell_.has_inline_string) ||
+               (element.name == "t" && !in_pronunciation_)) {
       target_ = &StoredCell::value;
     } else if (element.name == "f") {
       cell_.formula = "=";

@@ -6,6 +6,7 @@
 
 #include "fuzz/target.h"
 #include "sensors/import/import_plan.h"
+#include "sensors/import/layout.h"
 #include "sensors/table/line_reader.h"
 #include "services/cli/wip/wip_sheet.h"
 #include "services/plant_sheets/converter.h"
@@ -56,7 +57,7 @@ void plan_import(ByteView bytes, const sensors::ReadingOptions& options) {
   sensors::ReadingTable& readings = **opened;
   sensors::ImportPlan plan({{"Ma.t", {"Ma.t", "Ma", "temperature", "\u00b0C"}}});
   for (std::size_t calls = 0;; ++calls) {
-    require(calls <= bytes.size() + 1, "more readings than bytes");
+    require(calls <= 2 * bytes.size() + 1, "more readings than bytes");
     const auto read = readings.next();
     if (read && !read->has_value()) break;
     if (!read) {
@@ -68,15 +69,19 @@ void plan_import(ByteView bytes, const sensors::ReadingOptions& options) {
   }
   std::size_t settled = 0;
   for (sensors::SensorImport& sensor : plan.sensors()) {
-    if (!sensor.reconcile({}, remarks)) return;
-    settled += sensor.readings().size() + sensor.known();
-    require(sensor.readings().empty() || sensor.stretches().size() == 1, "stretches without need");
-    const auto same = std::ranges::adjacent_find(sensor.readings(), {}, &sensors::Reading::time);
-    require(same == sensor.readings().end(), "two readings of one moment");
+    const auto added = sensor.reconcile({}, remarks);
+    if (!added || sensor.next_range()) return;
+    settled += added->size() + sensor.known();
+    require(added->empty() || sensor.stretches().size() == 1, "stretches without need");
+    const auto same = std::ranges::adjacent_find(*added, {}, &sensors::Reading::time);
+    require(same == added->end(), "two readings of one moment");
   }
   require(settled == static_cast<std::size_t>(plan.readings()), "a reading is lost");
   static_cast<void>(runs.finish(remarks));
   static_cast<void>(remarks.warnings());
+  const std::string saved = sensors::format_layout_file(remarks.detected());
+  require(sensors::parse_layout_file(saved, "l") == remarks.detected(),
+          "the detected layout cannot be saved");
 }
 
 void read_readings(ByteView bytes) {
@@ -101,6 +106,39 @@ Target reading_file() {
                     "V\n2,25 Oct 2026,02:00,a,1.5,2\n"),
            to_bytes("Run,Step,Time [ms],P\na,1.0,0,5\na,2,1.5 s,6\nb,1,00:00:02,7\n"),
            to_bytes("sensor\ttime_ns\tvalue\tunit\tstation\tquantity\nb\t5\t0,9\tV\tLab\tx\n")}};
+}
+
+/// Reads a layout file, and then the log that follows it after a form feed.
+void read_described_log(ByteView bytes) {
+  std::istringstream in(to_text(bytes));
+  std::string text;
+  std::getline(in, text, '\f');
+  auto layout = sensors::parse_layout_file(text, "l");
+  if (!layout)
+    return require(layout.error().text.starts_with("l:"), "an error lacks the file name");
+  require(sensors::parse_layout_file(sensors::format_layout_file(*layout), "l") == *layout,
+          "a layout changes when it is saved");
+  (*layout)["zone"] = {"Z"};  // A zone's name is a path.
+  auto options = sensors::parse_layout(*layout);
+  if (!options || !std::getline(in, text, '\f')) return;
+  options->station = "S";
+  plan_import(to_bytes(text), *options);
+  options->runs.start = WallTime{1};
+  plan_import(to_bytes(text), *options);
+}
+
+Target log_layout() {
+  return {
+      "log_layout",
+      read_described_log,
+      {to_bytes("header_lines='1-2'\nfirst_data_line=4\ntime_origin='excel'\n"
+                "\fTime,P,\n,Set,Is\nx\n46094.5,1,2\n"),
+       to_bytes("time_format='%d%b%Y %H.%M.%S:%f'\ntime_column=['A','C']\nmissing=[-1.5]\n"
+                "\ft,a,t,b\n13MAR2026 08.00.00:25,5,13MAR2026 08.00.01:00,ON\n"),
+       to_bytes("sensor_columns='B'\nvalue_column='C'\nquality_column='D'\ngood_quality='opc'\n"
+                "separator='space'\nrun_per_file=true\f1773388800 a 1 192\n1773388801 b 2 0\n"),
+       to_bytes("row_names=true\nstep_column='s'\fJob,Time,ms,s,T\n1,a,0,1,x,5\n2,a,25:00:00,2,y,"
+                "6\n3,b,0,3,x,-999\n")}};
 }
 
 Target csv_table() {
@@ -199,6 +237,7 @@ void add_table_targets(std::vector<Target>& all) {
   all.push_back(csv_table());
   all.push_back(workbook_xml());
   all.push_back(reading_file());
+  all.push_back(log_layout());
   all.push_back(wip_sheet());
   all.push_back(line_sheets());
 }

@@ -1,7 +1,7 @@
 """Command lines that reach each file argument, and the expected response to each kind of bad path.
 
 Placeholders: {path} is the bad path, {plant} the file of a running plant, {edited} a copy of that file with Case.edit applied,
-{tests} the tests folder of the source tree, {tool_port} the port of a mock tool, and {port} an unused port."""
+{tests} the tests folder of the source tree, {log} a valid sensor log, {tool_port} the port of a mock tool, and {port} an unused port."""
 import dataclasses
 
 #: The path is a valid output: the program must write to it.
@@ -72,6 +72,8 @@ ARGUMENT_CASES = {
     "cohort history import FILE": [Case("cohort --config {plant} history import {path}", only(INPUT, "folder", "missing")),
                                    Case("cohort --config {plant} history import {path}",
                                         only(INPUT, "unreadable", "empty") | {"binary": "UTF-8"}, 1)],
+    "cohort history import --layout": [Case("cohort --config {plant} history import {log} --layout {path}")],
+    "cohort history import --save-layout": [Case("cohort --config {plant} history import {log} --station Log --dry-run --save-layout {path}", OUTPUT, 1)],
     "cohort simulate --report": [Case(SIMULATE + " --report {path}", OUTPUT, 1)],
     "cohort simulate --starts": [Case("cohort --config {plant} simulate --live --starts {path}")],
     "cohort simulate --tables": [Case(SIMULATE + " --tables {path}", OUTPUT_FOLDER, 1)],

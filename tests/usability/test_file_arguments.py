@@ -55,7 +55,8 @@ def run_case(plant, tool, case, kind):
     folder = Path(tempfile.mkdtemp(dir=plant.folder))
     path = create_bad_path(folder, case.file_name, kind)
     values = {"path": path, "plant": plant.path("plant.toml"), "edited": "edited.toml", "tests": TESTS, "port": unused_port(),
-              "tool_port": tool.getsockname()[1]}
+              "tool_port": tool.getsockname()[1], "log": folder / "readings.csv"}
+    values["log"].write_text("Time,T\n2026-03-13T08:00Z,1\n")
     plant_text = read(values["plant"]).replace('"data"', '"../data"')
     (folder / "edited.toml").write_text(plant_text.replace(case.edit[0], case.edit[1].format(**values)))
     program, *arguments = (word.format(**values) for word in case.line.split())

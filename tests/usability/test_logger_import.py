@@ -73,6 +73,17 @@ class LoggerImport(unittest.TestCase):
                 self.assertEqual(self.plant.run("--strict", "history", "import", file, *options.split())[0], 2)
         self.assertEqual(self.exported("Strict"), set())
 
+    def test_saved_layout_reads_the_next_log_without_warnings(self) -> None:
+        log = "Var;Stamp;X\n" + "".join(f"{tag};DAY/03/2024 08:0{minute};{minute},5\n" for minute, tag in enumerate("abab"))
+        layout = self.plant.path("layout.toml")
+        first = ("history", "import", self.write("first.csv", log.replace("DAY", "13")), "--station", "Scada", "--zone", "Z", "--dry-run")
+        self.assertEqual(self.plant.run("--strict", *first)[0], 2)
+        self.assertEqual(self.plant.run(*first, "--save-layout", first[2])[0], 2)
+        self.plant.do(*first, "--save-layout", layout)
+        self.plant.do("--strict", "history", "import", "--layout", layout, "--time-column", "B", self.write("next.csv", log.replace("DAY", "04")))
+        self.assertEqual(self.exported("Scada"), {f"03-04T08:0{minute} X={minute}.5" for minute in range(4)})
+        self.assertIn("Scada.b.X", self.plant.do("history", "list"))
+
     def test_one_bad_file_rejects_the_whole_import(self) -> None:
         good = self.write("good.csv", "time,a\n2024-03-13T08:00Z,1\n")
         cases = {"no room": "time," + ",".join(map(str, range(1100))) + "\n2024-03-13T08:00Z" + ",1" * 1100,

@@ -3,6 +3,7 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <chrono>
 #include <filesystem>
 #include <map>
 
@@ -22,6 +23,7 @@ namespace cohort::cli {
 
 namespace {
 
+using sensors::ImportedFiles;
 using sensors::ImportPlan;
 using sensors::SensorImport;
 
@@ -30,21 +32,16 @@ constexpr int kBatchesAhead = 20;
 constexpr Duration kShowAgain = seconds(2);
 
 struct ImportOptions {
-  ImportSource source;
+  ImportArguments input;
   std::string who;
 };
 
-Result<void> check_import_options(const ImportOptions& options) {
-  const auto parsed = options.source.parse_options();
-  return parsed ? Result<void>() : std::unexpected(parsed.error());
-}
-
-/// What the store has of the sensor in the time of the file's readings.
+/// Returns the store's readings of the sensor in a time range.
 task::Task<Result<std::vector<sensors::Reading>>> stored_readings(Context context,
-                                                                  const SensorImport* sensor) {
+                                                                  const SensorImport* sensor,
+                                                                  WallTime from, WallTime to) {
   std::vector<sensors::Reading> stored;
   if (sensor->is_new()) co_return stored;
-  const auto [from, to] = sensor->span();
   sensors::ReadingsQuery question{sensor->info().name, from, to};
   for (bool more = true; more;) {
     const auto page = co_await store_of(context).ask(question);
@@ -65,18 +62,12 @@ class Sender {
       : context_(std::move(context)), plan_(plan), count_(count) {}
 
   task::Task<Result<void>> send() {
-    MonotonicTime shown = context_.host->scheduler().now();
     for (const SensorImport& sensor : plan_.sensors()) {
-      std::span<const sensors::Reading> left = sensor.readings();
-      while (!left.empty()) {
-        left = left.subspan(add(sensor.info(), left));
-        if (waiting_ < sensors::limits::kBatchReadings) continue;
-        const Result<void> sent = co_await send_batch();
+      for (std::size_t i = 0; i < sensor.block_count(); ++i) {
+        const auto block = sensor.read_block(i);
+        if (!block) co_return make_error(Errc::kRefused, block.error().text);
+        const Result<void> sent = co_await send_block(&sensor.info(), *block);
         if (!sent) co_return sent;
-        const MonotonicTime now = context_.host->scheduler().now();
-        if (context_.json || now - shown < kShowAgain) continue;
-        shown = now;
-        context_.line(fmt::format("{} of {} readings", sent_, count_));
       }
     }
     const Result<void> sent = co_await send_batch();
@@ -85,6 +76,21 @@ class Sender {
   }
 
  private:
+  task::Task<Result<void>> send_block(const sensors::SensorInfo* sensor,
+                                      std::span<const sensors::Reading> left) {
+    while (!left.empty()) {
+      left = left.subspan(add(*sensor, left));
+      if (waiting_ < sensors::limits::kBatchReadings) continue;
+      const Result<void> sent = co_await send_batch();
+      if (!sent) co_return sent;
+      const MonotonicTime now = context_.host->scheduler().now();
+      if (context_.json || now - shown_ < kShowAgain) continue;
+      shown_ = now;
+      context_.line(fmt::format("{} of {} readings", sent_, count_));
+    }
+    co_return Result<void>();
+  }
+
   /// Returns how many of them the batch has room for.
   std::size_t add(const sensors::SensorInfo& sensor, std::span<const sensors::Reading> readings) {
     const std::size_t room = sensors::limits::kBatchReadings - waiting_;
@@ -112,6 +118,7 @@ class Sender {
   std::size_t waiting_ = 0;
   std::size_t sent_ = 0;
   int batches_ = 0;
+  MonotonicTime shown_ = context_.host->scheduler().now();
 };
 
 struct Outcome {
@@ -157,7 +164,7 @@ std::string forecast_text(const ImportedFiles& file, const Outcome& outcome) {
   std::string fresh;
   std::size_t sensors = 0;
   for (const SensorImport& each : file.plan.sensors()) {
-    if (!each.readings().empty()) ++sensors;
+    if (each.added() > 0) ++sensors;
     if (each.is_new()) fresh += (fresh.empty() ? "; new sensors: " : ", ") + each.info().name;
   }
   if (!file.runs.empty()) fresh += fmt::format("; new runs: {}", outcome.runs.size());
@@ -173,7 +180,7 @@ sensors::ChangeRequest permission(const Context& context, const ImportOptions& o
   change.importer = context.process().id();
   change.from = plan.first();
   change.to = plan.last();
-  const std::vector<std::string>& files = options.source.files;
+  const std::vector<std::string>& files = options.input.source.files;
   change.text = fmt::format(
       "{} of {} from {}",
       count_text(static_cast<std::int64_t>(outcome.added), "reading", "readings"),
@@ -205,41 +212,56 @@ task::Task<Result<std::int64_t>> announce(Context context, sensors::ChangeReques
   co_return allowed->integer("import");
 }
 
-void remark_on_future(const SensorImport& sensor, sensors::Remarks& remarks) {
-  const std::span<const sensors::Reading> readings = sensor.readings();
-  const bool is_ahead =
-      !readings.empty() && is_dated_ahead(readings.back().time, client::Loop::wall_now());
-  if (!is_ahead) return;
-  const std::string text = fmt::format("{} has a reading with a future timestamp: {}",
-                                       sensor.info().name, moment_text(readings.back().time));
+void remark_on_future(const SensorImport& sensor, WallTime newest, sensors::Remarks& remarks) {
+  if (!is_dated_ahead(newest, client::Loop::wall_now())) return;
   remarks.set_file({});
-  remarks.warn(text);
+  remarks.warn(fmt::format("{} has a reading with a future timestamp: {}", sensor.info().name,
+                           moment_text(newest)));
+}
+
+/// Compares a sensor's readings with the store, one time range after another.
+task::Task<Result<void>> reconcile_sensor(Context context, ImportedFiles* files,
+                                          SensorImport* sensor, ImportSize* size) {
+  WallTime newest;
+  while (const auto range = sensor->next_range()) {
+    const auto stored = co_await stored_readings(context, sensor, range->first, range->second);
+    if (!stored) co_return std::unexpected(stored.error());
+    const std::size_t known = sensor->known();
+    const auto added = sensor->reconcile(*stored, files->remarks);
+    if (!added) co_return make_error(Errc::kRefused, added.error().text);
+    if (files->is_relative && stored->size() > sensor->known() - known) {
+      co_return make_error(Errc::kRefused,
+                           fmt::format("{} already has other readings between {} and {}; choose "
+                                       "another --start or --station",
+                                       sensor->info().name, moment_text(stored->front().time),
+                                       moment_text(stored->back().time)));
+    }
+    size->add(*added);
+    if (!added->empty()) newest = added->back().time;
+  }
+  remark_on_future(*sensor, newest, files->remarks);
+  co_return Result<void>();
 }
 
 /// Determines which of the files' runs and readings are new, and checks that they would be kept.
-task::Task<Result<Outcome>> reconcile_import(Context context, ImportedFiles* files,
-                                             bool is_relative) {
-  auto runs = co_await find_new_runs(context, files->runs, is_relative);
+task::Task<Result<Outcome>> reconcile_import(Context context, ImportedFiles* files) {
+  auto runs = co_await find_new_runs(context, files->runs, files->is_relative);
   if (!runs) co_return std::unexpected(runs.error());
   Outcome outcome;
   outcome.runs = std::move(*runs);
   ImportSizes sizes;
+  auto shown = std::chrono::steady_clock::now();
   for (SensorImport& sensor : files->plan.sensors()) {
-    const auto stored = co_await stored_readings(context, &sensor);
-    if (!stored) co_return std::unexpected(stored.error());
-    const Result<void> settled = sensor.reconcile(*stored, files->remarks);
-    if (!settled) co_return make_error(Errc::kRefused, settled.error().text);
-    if (is_relative && stored->size() > sensor.known()) {
-      co_return make_error(Errc::kRefused,
-                           fmt::format("{} already has other readings between {} and {}; choose "
-                                       "another --start or --station",
-                                       sensor.info().name, moment_text(stored->front().time),
-                                       moment_text(stored->back().time)));
-    }
-    remark_on_future(sensor, files->remarks);
-    outcome.added += sensor.readings().size();
+    ImportSize* const size = &sizes[sensors::class_of(sensor.info())];
+    const Result<void> reconciled = co_await reconcile_sensor(context, files, &sensor, size);
+    if (!reconciled) co_return std::unexpected(reconciled.error());
+    outcome.added += sensor.added();
     outcome.known += sensor.known();
-    sizes[sensors::class_of(sensor.info())].add(sensor.readings());
+    const auto now = std::chrono::steady_clock::now();
+    if (now - shown < kShowAgain) continue;
+    shown = now;
+    context.printer->problem(fmt::format("checking for duplicates: {} of {} readings",
+                                         outcome.added + outcome.known, files->plan.readings()));
   }
   for (const sensors::Run& run : outcome.runs) sizes.results.add(run);
   const auto warnings =
@@ -266,7 +288,7 @@ task::Task<Exit> import_history(Context context, ImportOptions options) {
   if (!listed) co_return failed(context, listed.error(), false);
   std::map<std::string, sensors::SensorInfo> known;
   for (const sensors::ListedSensor& each : *listed) known[each.info.name] = each.info;
-  auto file = read_import_files(options.source, known, *context.printer);
+  auto file = read_import_files(options.input, known, *context.printer);
   if (!file) co_return failed(context, file.error(), false);
   std::vector<sensors::SensorInfo> infos;
   for (const SensorImport& sensor : file->plan.sensors()) infos.push_back(sensor.info());
@@ -275,7 +297,7 @@ task::Task<Exit> import_history(Context context, ImportOptions options) {
   for (const SensorImport& sensor : file->plan.sensors()) known[sensor.info().name] = sensor.info();
   const auto fits = co_await check_legacy_limit(context, known.size());
   if (!fits) co_return failed(context, fits.error(), false);
-  const auto reconciled = co_await reconcile_import(context, &*file, !options.source.start.empty());
+  const auto reconciled = co_await reconcile_import(context, &*file);
   if (!reconciled) co_return failed(context, reconciled.error(), false);
   Outcome outcome = *reconciled;
   if (!context.json) {
@@ -305,66 +327,6 @@ task::Task<Exit> import_history(Context context, ImportOptions options) {
   co_return Exit::kOk;
 }
 
-void add_source_options(CLI::App& command, ImportSource& source) {
-  command
-      .add_option("FILE", source.files,
-                  "input files, with the columns sensor, time and value, or with a time column "
-                  "and one column per sensor")
-      ->required()
-      ->check(CLI::ExistingFile);
-  auto* const station = command
-                            .add_option("--station", source.reading.station,
-                                        "station of new sensors; in a file with one column per "
-                                        "sensor, they are named STATION.COLUMN")
-                            ->type_name("STATION");
-  command
-      .add_option("--columns", source.reading.columns,
-                  "with --station: only these columns, separated by commas")
-      ->type_name("COLUMN")
-      ->delimiter(',')
-      ->needs(station);
-  command
-      .add_option("--ignore-columns", source.reading.ignored_columns,
-                  "columns to skip, separated by commas")
-      ->type_name("COLUMN")
-      ->delimiter(',')
-      ->allow_extra_args(false);
-  command
-      .add_option("--sheet", source.reading.format.sheet,
-                  "workbook sheet (default: the first with a matching header)")
-      ->type_name("NAME");
-  command
-      .add_option("--time-column", source.reading.time_column,
-                  "heading of the time column (default: detected)")
-      ->type_name("COLUMN");
-  command
-      .add_option("--zone", source.zone,
-                  "time zone for timestamps without one: Z, an offset such as +01:00, or a name "
-                  "such as Europe/Berlin")
-      ->type_name("ZONE");
-  command
-      .add_option("--repeated-hour", source.repeated_hour,
-                  "first or second: which occurrence is meant when the clocks go back, if the row "
-                  "order does not show it")
-      ->type_name("WORD");
-  command
-      .add_option("--date-order", source.date_order,
-                  "order of day, month and year: dmy, mdy or ymd (default: detected)")
-      ->type_name("WORD");
-  command
-      .add_option("--decimal", source.decimal_mark,
-                  "decimal mark: point or comma (default: detected)")
-      ->type_name("WORD");
-  command
-      .add_option("--missing", source.reading.missing,
-                  "placeholder for a missing value, such as -9999; may be repeated")
-      ->type_name("VALUE")
-      ->expected(1)
-      ->take_all();
-  command.add_flag("--skip-invalid,--skip-wrong", source.skips_invalid,
-                   "report and skip invalid lines");
-}
-
 }  // namespace
 
 void add_history_import(CLI::App& history, Invocation& invocation) {
@@ -373,18 +335,25 @@ void add_history_import(CLI::App& history, Invocation& invocation) {
   CLI::App* const command = add_history_command(
       history, invocation, "import",
       "Import readings from CSV files or Excel workbooks; existing readings are kept",
-      {.check = [options] { return check_import_options(*options); },
+      {.check = [options] { return check_import_arguments(options->input); },
        .run = [options](Context context) { return import_history(context, *options); },
        .changes = true,
        .follows = true,
        .foresees = true});
-  add_source_options(*command, options->source);
-  add_run_import_options(*command, options->source);
+  command
+      ->add_option("FILE", options->input.source.files,
+                   "input files, with the columns sensor, time and value, or with a time column "
+                   "and one column per sensor")
+      ->required()
+      ->check(CLI::ExistingFile);
+  add_layout_options(*command, options->input);
   OptionRules(*command, invocation)
       .ignored_if(
           "--repeated-hour",
           [options] {
-            return options->source.zone.empty() || table::parse_utc_offset(options->source.zone);
+            const auto layout = options->input.source.load_layout();
+            const std::string zone = layout ? sensors::layout_value(*layout, "zone") : "";
+            return zone.empty() || table::parse_utc_offset(zone);
           },
           "without a named --zone");
   add_who(*command, options->who);

@@ -1,44 +1,41 @@
-/// The part of `history import` that reads and validates files, before anything is sent.
+/// The options with which commands describe and read log files.
 #pragma once
 
-#include <cstdint>
 #include <map>
+#include <set>
 #include <string>
-#include <vector>
 
-#include "sensors/import/import_plan.h"
+#include "sensors/import/import_files.h"
 #include "services/cli/printer.h"
+
+namespace CLI {
+class App;
+}
 
 namespace cohort::cli {
 
 /// The files and options as given on the command line.
-struct ImportSource {
-  std::vector<std::string> files;
-  std::string zone;
-  std::string decimal_mark;
-  std::string date_order;
-  std::string repeated_hour;
+struct ImportArguments {
+  sensors::ImportSource source;  ///< Its start time is set from `start`.
   std::string start;
-  bool skips_invalid = false;
-  sensors::ReadingOptions reading;  ///< The options that need no parsing.
-
-  /// Returns `reading`, completed with the other options. Errors: kInvalidArgument.
-  Result<sensors::ReadingOptions> parse_options() const;
+  std::string save_layout;
 };
 
-struct ImportedFiles {
-  sensors::ImportPlan plan;
-  sensors::Remarks remarks = {};
-  table::ReadReport report = {};
-  std::int64_t errors = 0;  ///< Number of invalid rows and cells that were skipped.
-  std::vector<sensors::Run> runs = {};
-};
+/// Adds the options that say how to read a file, except for those in `skipped`, which are named
+/// without dashes. Requires: `arguments` outlives `command`.
+void add_layout_options(CLI::App& command, ImportArguments& arguments,
+                        const std::set<std::string>& skipped = {});
 
-/// Reads all files, and prints each one's column report and invalid lines on standard error.
-/// `known` contains the store's sensors by name.
-/// Errors: kRefused if a file cannot be read, has invalid lines or does not fit the store.
-Result<ImportedFiles> read_import_files(const ImportSource& source,
-                                        const std::map<std::string, sensors::SensorInfo>& known,
-                                        Printer& printer);
+/// Validates the options and returns the source that they describe. Errors: kInvalidArgument.
+Result<sensors::ImportSource> parse_import_arguments(const ImportArguments& arguments);
+/// Errors: as for parse_import_arguments().
+Result<void> check_import_arguments(const ImportArguments& arguments);
+
+/// Reads all files, and prints each one's column report and invalid lines on standard error. Then
+/// saves the layout if requested. `known` contains the store's sensors by name.
+/// Errors: those of sensors::read_import_files(); kRefused if the layout cannot be saved.
+Result<sensors::ImportedFiles> read_import_files(
+    const ImportArguments& arguments, const std::map<std::string, sensors::SensorInfo>& known,
+    Printer& printer);
 
 }  // namespace cohort::cli

@@ -1,32 +1,8 @@
 #include "services/cli/history/import_runs.h"
 
-#include <CLI/CLI.hpp>
-
 #include "sensors/run_client.h"
 
 namespace cohort::cli {
-
-void add_run_import_options(CLI::App& command, ImportSource& source) {
-  sensors::RunOptions& runs = source.reading.runs;
-  CLI::Option* const run = command
-                               .add_option("--run-column", runs.run_column,
-                                           "import runs; this column has each run's name")
-                               ->type_name("COLUMN")
-                               ->needs("--station");
-  const auto add = [&](const char* name, std::string& value, const char* type, const char* help) {
-    return command.add_option(name, value, help)->type_name(type)->needs(run);
-  };
-  add("--start", source.start, "TIME",
-      "if time counts from the start of each run: when the first run started, such as "
-      "2026-03-02T08:00:00Z; the other runs follow it");
-  add("--step-column", runs.step_column, "COLUMN", "column with the recipe step");
-  add("--recipe-column", runs.recipe_column, "COLUMN", "column with the recipe");
-  add("--recipe", runs.recipe, "NAME", "recipe of all runs")->excludes("--recipe-column");
-  add("--lot-column", runs.lot_column, "COLUMN", "column with the lot");
-  add("--wafer-column", runs.wafer_column, "COLUMN", "column with the wafer");
-  add("--label-column", runs.label_column, "COLUMN",
-      "column with a label for selecting runs, such as good or bad");
-}
 
 task::Task<Result<std::vector<sensors::Run>>> find_new_runs(Context context,
                                                             std::vector<sensors::Run> runs,

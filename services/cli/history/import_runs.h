@@ -6,9 +6,6 @@
 
 namespace cohort::cli {
 
-/// Adds --run-column and the options that depend on it. Requires: `command` has --station.
-void add_run_import_options(CLI::App& command, ImportSource& source);
-
 /// Returns the runs that are not stored yet. Errors: those of sensors::remove_stored_runs().
 task::Task<Result<std::vector<sensors::Run>>> find_new_runs(Context context,
                                                             std::vector<sensors::Run> runs,

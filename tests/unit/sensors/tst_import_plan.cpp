@@ -29,13 +29,22 @@ ImportedReading of_sensor(const char* name, const char* unit, const char* statio
   return made;
 }
 
+std::vector<Reading> new_readings(const SensorImport& sensor) {
+  std::vector<Reading> readings;
+  for (std::size_t i = 0; i < sensor.block_count(); ++i) {
+    const std::vector<Reading> block = sensor.read_block(i).value();
+    readings.insert(readings.end(), block.begin(), block.end());
+  }
+  return readings;
+}
+
 /// Imports a file into the store and returns the number of duplicates.
 std::size_t import_into(std::vector<Reading>& store, const std::vector<ImportedReading>& file) {
   SensorImport sensor(kPressure, false, 2);
   for (const ImportedReading& each : file) sensor.add(each);
   Remarks remarks;
-  sensor.reconcile(store, remarks).value();
-  store.insert(store.end(), sensor.readings().begin(), sensor.readings().end());
+  const std::vector<Reading> added = sensor.reconcile(store, remarks).value();
+  store.insert(store.end(), added.begin(), added.end());
   std::ranges::sort(store, {}, &Reading::time);
   return sensor.known();
 }
@@ -111,7 +120,7 @@ class TstImportPlan : public QObject {
         sensor.add(imported(++seconds * kSecond, value, kSecond), "b");
       Remarks remarks;
       QVERIFY(sensor.reconcile({}, remarks));
-      QCOMPARE(values(sensor.readings()), original);
+      QCOMPARE(values(new_readings(sensor)), original);
       QCOMPARE(remarks.warnings().size(), std::size_t{1});
       QVERIFY(remarks.warnings().front().starts_with("b: "));
     }
@@ -162,7 +171,8 @@ class TstImportPlan : public QObject {
     Remarks remarks;
     QCOMPARE(
         sensor.reconcile({}, remarks).error().text,
-        std::string("lines 3 and 9 have different values (1 and 2) for Lab.p at the same time"));
+        std::string("lines 3 and 9 have different values (1 and 2) for Lab.p at the same time; if "
+                    "another column tells the sensors apart, specify --sensor-columns"));
     SensorImport other(kPressure, false, 2);
     other.add(imported(5, 2, 1, 3));
     const std::vector<Reading> stored{{{5}, 0, 0, 1}};
@@ -170,7 +180,7 @@ class TstImportPlan : public QObject {
     QCOMPARE(remarks.warnings(),
              std::vector<std::string>{
                  "line 3 differs from the stored value, which is kept: Lab.p = 1 ('2')"});
-    QVERIFY(other.readings().empty());
+    QVERIFY(other.added() == 0);
   }
 
   void ranges_excludeExistingReadings() {
@@ -182,6 +192,63 @@ class TstImportPlan : public QObject {
     const std::vector<ReadingRange> expected{
         {"Lab.p", {10}, {30}}, {"Lab.p", {50}, {50}}, {"Lab.p", {90}, {90}}};
     QCOMPARE(sensor.stretches(), expected);
+  }
+
+  void largeImport_isReconciledInBoundedRanges_inAnyRowOrder() {
+    constexpr std::int64_t kRows = 300'000;
+    // The steps visit every second once: forwards, backwards and scattered.
+    for (const std::int64_t step : {std::int64_t{1}, kRows - 1, std::int64_t{104'729}}) {
+      SensorImport sensor(kPressure, false, 2, std::make_shared<Spool>(100'000));
+      for (std::int64_t row = 0; row < kRows; ++row) {
+        const std::int64_t second = row * step % kRows;
+        sensor.add(imported(second * kSecond, static_cast<double>(second), kSecond, row + 2));
+      }
+      const Reading held{{200'000 * kSecond}, 0, 0, 200'000};
+      Remarks remarks;
+      while (const auto range = sensor.next_range()) {
+        std::vector<Reading> stored;
+        if (range->first <= held.time && held.time <= range->second) stored.push_back(held);
+        QVERIFY(sensor.reconcile(stored, remarks).value().size() < 160'000);
+      }
+      const std::vector<Reading> added = new_readings(sensor);
+      QCOMPARE(std::ssize(added), kRows - 1);
+      QCOMPARE(sensor.known(), std::size_t{1});
+      for (std::int64_t i = 0; i < kRows - 1; ++i) {
+        const std::int64_t second = i < 200'000 ? i : i + 1;
+        QVERIFY(added[static_cast<std::size_t>(i)] ==
+                (Reading{{second * kSecond}, 0, 0, static_cast<double>(second)}));
+      }
+      const std::vector<ReadingRange> expected{{"Lab.p", {0}, {199'999 * kSecond}},
+                                               {"Lab.p", {200'001 * kSecond}, {299'999 * kSecond}}};
+      QCOMPARE(sensor.stretches(), expected);
+    }
+  }
+
+  void spool_returnsEveryField_orReportsAMissingFolder() {
+    Rng random(1);
+    const auto draw = [&random] { return static_cast<std::int64_t>(random.below(3)); };
+    std::vector<SpooledRow> rows(RowSpool::kRowsPerBlock);
+    for (SpooledRow& row : rows) {
+      row = {{{draw()},
+              draw(),
+              -draw(),
+              random.unit(),
+              0.5 * static_cast<double>(draw()),
+              random.chance(0.5) ? Quality::kGood : Quality::kUncertain},
+             draw(),
+             draw()};
+    }
+    const auto round_trip = [&rows] {
+      RowSpool spool(std::make_shared<Spool>(0));
+      for (const SpooledRow& row : rows) spool.add(row);
+      return spool.read(0);
+    };
+    QVERIFY(round_trip().value() == rows);
+    const QByteArray folder = qgetenv("TMPDIR");
+    qputenv("TMPDIR", "/nonexistent");
+    const auto failed = round_trip();
+    qputenv("TMPDIR", folder.isEmpty() ? QByteArray("/tmp") : folder);
+    QVERIFY(!failed && failed.error().text.contains("TMPDIR"));
   }
 };
 

@@ -135,7 +135,8 @@ class TstReadingTable : public QObject {
         "Europe/Berlin");
     row("t,,,1,good",
         "B: the time is missing; use a timestamp such as 2026-11-23T10:46:13.25+00:00");
-    row("t,,1,1,ok", "E: quality is 'ok'; allowed: good, uncertain, bad");
+    row("t,,1,1,ok",
+        "E: quality is 'ok'; expected good, uncertain or bad, or specify --good-quality");
     row(",,1,1,good", "A: the sensor's name is missing");
     row("a\x1b[31mb,,1,1,good",
         " 'a?[31mb' contains a line break or other control character, which is not allowed in "
@@ -210,10 +211,11 @@ class TstReadingTable : public QObject {
     QCOMPARE(summary("Time (UTC+01:00),T\n2026-03-13 14:00,5\n", {}), "03-13T13:00 S.T=5");
     QCOMPARE(summary("Time (UTC+01:00),T\n2026-03-13 14:00,5\n"), "03-13T14:00 S.T=5!");
     QCOMPARE(summary("Date,T\n2026-03-13,5\n"), "03-13T00:00 S.T=5!");
-    QCOMPARE(summary("Time,T\n13:00,5\n"), "t:2:A: '13:00' has no date; add a date column");
+    QCOMPARE(summary("Time,T\n13:00,5\n"),
+             "t:2:A: '13:00' has no date; specify --date-column, or the day with --time-origin");
     QVERIFY(summary("Time,T\n46094.5,5\n").contains("is a number, not a timestamp"));
     const std::string unknown = "Ora,T\n,K\n2026-03-13 13:00Z,5\n";
-    QVERIFY(summary(unknown).endsWith("specify --time-column"));
+    QCOMPARE(summary(unknown), "03-13T13:00 S.T=5K");
     QCOMPARE(summary(unknown, {.time_column = "Ora"}), "03-13T13:00 S.T=5K");
   }
 

@@ -270,6 +270,20 @@ class TstTableReader : public QObject {
     QVERIFY(open_table(book.bytes(), {.sheet = "Log"}).error().text.ends_with("Cover, Data"));
   }
 
+  void workbookFormats_keepUnitsAndLongTimes() {
+    const SampleWorkbook book{
+        kSheetHeader +
+            "<row><c s='1'><v>4.5</v></c><c s='2'><v>800</v></c><c s='3'><v>1.25</v></c>"
+            "<c s='3'><v>46094.5</v></c><c t='inlineStr'><v>5.0</v><is><t>5</t></is></c></row>",
+        "",
+        "<numFmts><numFmt numFmtId='164' formatCode='0.0\\ \\µ\\m'/><numFmt numFmtId='165' "
+        "formatCode='[&gt;=1000]0 \"hot\";0'/><numFmt numFmtId='166' formatCode='h:mm:ss'/>"
+        "</numFmts><cellXfs><xf/><xf numFmtId='164'/><xf numFmtId='165'/><xf numFmtId='166'/>"
+        "</cellXfs>"};
+    QVERIFY(
+        rows_of(book.bytes()).at(0).endsWith(":4.5 \u00b5m|800|30:00:00|2026-03-13 12:00:00|5"));
+  }
+
   void corruptWorkbook_isRejected() {
     for (const char* rows : {"<row>", "<row><c t='s'><v>7</v></c></row>", "<row r='1'/>",
                              "<row><c r='ZZZZ2'/></row>"}) {
