@@ -89,8 +89,8 @@ std::optional<std::size_t> find_elapsed_column(table::Table& table,
   for (std::size_t i = 0; i < kinds.size() && candidates < kMaxCandidates; ++i) {
     const table::InputColumn& column = table.columns()[i];
     const std::string key = heading_key(column.heading);
-    const bool mentions_time = key.contains("time") || key.contains("elapsed") || key == "t" ||
-                               (key.size() > 1 && time_unit_ns(key) > 0) ||
+    const bool mentions_time = key.contains("time") || key.contains("elapsed") ||
+                               column.name == "t" || (key.size() > 1 && time_unit_ns(key) > 0) ||
                                time_unit_ns(column.unit) > 0 || has_only_times(column);
     if (kinds[i] == TimeHeading::kIgnored || !column.varies || !mentions_time) continue;
     ++candidates;

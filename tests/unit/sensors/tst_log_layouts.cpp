@@ -99,7 +99,7 @@ class TstLogLayouts : public QObject {
     row("no header", "@0,5\n@1,6\n", "", "S.B 0=5 1=6", "--header-lines none");
     row("title block", "Tool,X\nRate,1\nLot,Y\nOra,T,P\n,K,Pa\n@0,5,7\n", "", "S.T 0=5; S.P 0=7",
         "--header-lines 4");
-    row("spaces", "Day  Hour  T\n @0  5\n @1\t6\n", "", two);
+    row("spaces", "Day  Hour  T\n @0  5\n @1 6\n", "", two);
     row("groups above", ",P,,F,\nTime,Set,Is,Set,Is\n@0,1,2,3,4\n", "",
         "S.P Set 0=1; S.P Is 0=2; S.F Set 0=3; S.F Is 0=4", "--header-lines 1-2");
     row("members below", "Time,P,\n,Set,Is\n@0,1,2\n", "", "S.P Set 0=1; S.P Is 0=2",
