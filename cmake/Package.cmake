@@ -12,7 +12,7 @@ install(FILES deploy/systemd/cohortd@.service deploy/systemd/cohort-remote-execu
               deploy/systemd/cohort-station@.service
         DESTINATION lib/systemd/system COMPONENT programs)
 install(FILES deploy/systemd/cohort.sysusers DESTINATION lib/sysusers.d RENAME cohort.conf COMPONENT programs)
-install(FILES deploy/config/minifab.toml deploy/config/bay.toml deploy/config/fab300.toml deploy/config/one-tool.toml deploy/config/manual-line.toml deploy/config/standard-steps.toml deploy/config/prometheus-alerts.yml DESTINATION ${CMAKE_INSTALL_DATADIR}/cohort COMPONENT programs)
+install(FILES deploy/config/minifab.toml deploy/config/bay.toml deploy/config/fab300.toml deploy/config/one-tool.toml deploy/config/manual-line.toml deploy/config/standard-steps.toml deploy/config/etch-log.csv deploy/config/prometheus-alerts.yml DESTINATION ${CMAKE_INSTALL_DATADIR}/cohort COMPONENT programs)
 install(DIRECTORY deploy/config/simulated deploy/config/diode-line DESTINATION ${CMAKE_INSTALL_DATADIR}/cohort COMPONENT programs)
 install(DIRECTORY deploy/config/profiles DESTINATION ${CMAKE_INSTALL_DATADIR}/cohort COMPONENT programs)
 install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/cohort RENAME copyright COMPONENT programs)

@@ -8,10 +8,11 @@ cohort_add_library(console_app
 cohort_add_executable(cohort-console
   LAYER console_app
   SOURCES
+    log_mode.cpp
     main.cpp
     options.cpp
     ../demo/demo.qrc
-  DEPS console_app config
+  DEPS console_app config log_files
   EXTERNAL CLI11::CLI11)
 set_target_properties(cohort-console PROPERTIES AUTORCC ON)
 target_compile_definitions(cohort-console PRIVATE COHORT_VERSION="${PROJECT_VERSION}")

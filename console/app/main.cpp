@@ -8,6 +8,7 @@
 #include <limits>
 #include <memory>
 
+#include "console/app/log_mode.h"
 #include "console/app/options.h"
 #include "console/app/recorder.h"
 #include "console/app/tour.h"
@@ -168,6 +169,10 @@ int main(int argc, char** argv) {
   if (options.resetLayout) preferences.resetLayout();
   if (options.dark) preferences.setDark(*options.dark);
   applyTheme(application, preferences.dark());
+  if (!options.logs.source.files.empty()) {
+    const QString error = runLogs(options, preferences);
+    return error.isEmpty() ? 0 : fail(error);
+  }
   if (!options.demo.isEmpty()) return runRecording(application, options, preferences);
   return runPlant(application, options, preferences);
 }

@@ -4,15 +4,28 @@
 #include <cstdio>
 #include <cstdlib>
 #include <string>
+#include <utility>
 
 #include "console/models/shell/console_link.h"
 #include "platform/config/output_file.h"
 #include "platform/config/program_flags.h"
+#include "services/cli/history/log_files.h"
 
 namespace cohort::console {
 
+namespace {
+
+/// Checks the options of a console that shows files. Throws CLI::ValidationError.
+void checkLogOptions(const CLI::App& app) {
+  for (const char* const option : {"--config", "--demo", "--site", "--record"}) {
+    if (app.count(option) > 0) throw CLI::ValidationError(option, "cannot be used with log files");
+  }
+}
+
+}  // namespace
+
 std::optional<int> parseOptions(int argc, char** argv, Options& options) {
-  CLI::App app("Operator console for a Cohort plant", "cohort-console");
+  CLI::App app("Operator console for a Cohort plant, and viewer for log files", "cohort-console");
   config::add_program_flags(app, "cohort-console");
   std::string config;
   std::string demo;
@@ -30,13 +43,27 @@ std::optional<int> parseOptions(int argc, char** argv, Options& options) {
   app.add_flag("--reset-layout", options.resetLayout,
                "reset the saved window, column and filter layout");
   app.add_option("LINK", link, "cohort:// link to open (copy one with Ctrl+Shift+C)");
+  std::vector<std::string>& files = options.logs.source.files;
+  app.add_option("FILE", files, "logs (CSV files or workbooks) to show without a plant");
+  const CLI::App* const logOptions = cli::add_log_options(app, options.logs);
   try {
     app.parse(argc, argv);
+    // The parser gives the first argument to LINK, whatever it is.
+    if (!link.empty() && !link.starts_with("cohort:")) {
+      files.insert(files.begin(), std::exchange(link, {}));
+    }
+    if (!files.empty()) checkLogOptions(app);
+    if (!files.empty() && !link.empty()) {
+      throw CLI::ValidationError("LINK", "cannot be used with log files");
+    }
+    if (files.empty() && logOptions->count_all() > 0) {
+      throw CLI::ValidationError("FILE", "required by the options for reading logs");
+    }
     const char* const usual = std::getenv("COHORT_CONFIG");  // as for the command cohort
     if (config.empty() && demo.empty() && usual != nullptr) config = usual;
-    if (config.empty() == demo.empty()) {
+    if (files.empty() && config.empty() == demo.empty()) {
       throw CLI::ValidationError("cohort-console",
-                                 "specify either --config FILE or --demo SCENARIO");
+                                 "specify either --config FILE, --demo SCENARIO or a log FILE");
     }
     if (const auto distinct = config::check_not_an_input(record, {config}); !distinct) {
       throw CLI::ValidationError("--record", distinct.error().text);

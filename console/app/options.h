@@ -4,6 +4,8 @@
 #include <QString>
 #include <optional>
 
+#include "services/cli/history/import_files.h"
+
 namespace cohort::console {
 
 struct Options {
@@ -15,6 +17,7 @@ struct Options {
   QString record;            ///< a file for the events seen
   std::optional<bool> dark;  ///< --theme
   bool resetLayout = false;
+  cli::ImportArguments logs;  ///< Files to show instead of a plant, and how to read them.
 };
 
 /// Errors: prints the reason and how to ask for help, and returns the exit code; also for --help.

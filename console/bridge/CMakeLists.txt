@@ -5,7 +5,7 @@ cohort_add_library(console_bridge
     convert/fab_conversion.cpp convert/family_conversion.cpp convert/family_conversion.h convert/lot_conversion.cpp convert/plant_reading.cpp
     history/audit_query.cpp history/chart_query.cpp history/history_answers.cpp history/lot_query.cpp history/past_alarms.cpp
     history/object_lists.cpp history/past_news.cpp history/plant_record.cpp history/record_conversion.cpp history/run_answers.cpp history/shift_report.cpp
-    history/station_states.cpp history/tool_answers.cpp history/what_if_runs.cpp
+    history/station_states.cpp history/tool_answers.cpp history/what_if_runs.cpp history/log_answers.cpp
     live/clock_query.cpp live/conflation.cpp live/forecaster.cpp live/host_absences.cpp live/host_reader.cpp live/live_session.cpp
     live/live_session_scheduling.cpp live/live_source.cpp live/model_follower.cpp live/model_follower.h live/lot_cache.cpp live/sensor_reader.cpp
     polling/polling.h

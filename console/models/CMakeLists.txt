@@ -84,6 +84,7 @@ cohort_add_library(console_models
     common/time_text.cpp
     common/time_window.cpp
     history/trend.cpp
+    history/open_logs.cpp
     common/value_text.cpp
     feed/requested_stops.cpp
     stations/what_if.cpp

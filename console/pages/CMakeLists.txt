@@ -36,6 +36,7 @@ cohort_add_library(console_pages
     history/lane_painter.cpp
     hosts/lane_view.cpp
     shell/layout_saver.cpp
+    shell/log_window.cpp
     common/label.cpp
     common/list_with_detail.cpp
     commands/log_in_dialog.cpp

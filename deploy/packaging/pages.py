@@ -43,6 +43,7 @@ PAGES = {
     "docs/guide/gateways.md": "gateways.md",
     "docs/guide/monitoring.md": "monitoring.md",
     "docs/guide/history.md": "history.md",
+    "docs/guide/log-files.md": "log-files.md",
     "docs/guide/retention.md": "retention.md",
     "docs/guide/one-machine.md": "one-machine.md",
     "docs/guide/operators.md": "operators.md",

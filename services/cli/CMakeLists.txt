@@ -17,6 +17,12 @@ cohort_add_library(traveler LAYER services_cli COLD
   DEPS base calendar catalog cli_words dispatch services_protocols stations
   EXTERNAL fmt::fmt ${COHORT_ZINT})
 
+# Reads logs with the options of `history import`, for the command line and the console.
+cohort_add_library(log_files LAYER services_cli COLD
+  SOURCES history/import_files.cpp history/import_files.h history/log_files.cpp history/log_files.h
+  DEPS base calendar cli_words config readings_import sensors sensors_sqlite
+  EXTERNAL fmt::fmt CLI11::CLI11)
+
 # Everything but main, so that tests can parse command lines.
 cohort_add_library(cli LAYER services_cli COLD UNIT_SIZE 20
   SOURCES
@@ -34,7 +40,7 @@ cohort_add_library(cli LAYER services_cli COLD UNIT_SIZE 20
     history/history_course.cpp history/history_export.cpp history/history_import.cpp history/history_members.cpp
     history/history_queries.cpp history/history_readings.cpp history/history_sensors.cpp history/history_withdraw.cpp
     history/import_retention.cpp history/import_retention.h
-    history/import_files.cpp history/import_files.h history/import_runs.cpp history/import_runs.h history/named_archive.cpp
+    history/file_option.cpp history/file_option.h history/import_runs.cpp history/import_runs.h history/named_archive.cpp
     history/named_archive.h history/references_command.cpp history/run_selection.cpp history/run_selection.h history/runs_command.cpp history/stay_commands.cpp history/stay_search.cpp history/stay_search.h
     history/store_comparison.cpp history/store_comparison.h plant_file/retention_estimate.cpp plant_file/retention_estimate.h
     lots/lot_compare_command.cpp lots/lot_comparison.cpp lots/lot_comparison.h
@@ -59,7 +65,7 @@ cohort_add_library(cli LAYER services_cli COLD UNIT_SIZE 20
     users/audit_commands.cpp users/audit_rows.cpp users/audit_rows.h users/approve_command.cpp users/approve_command.h users/people_commands.cpp
   DEPS base config wire task client client_adapters tools aggregate table_files readings_import run_review sensors sensors_client cli_words
        services_protocols operators_service gate dispatch secs stations stations_config integration integration_adapters sensors_config gateways_config postgres_archive record retention_client playback shift
-       simulation simulation_report simulation_study fab_tables plant_fab planning simulation_config fab_sheets plant_sheets charts_client commands wip_sheet traveler
+       simulation simulation_report simulation_study fab_tables plant_fab planning simulation_config fab_sheets plant_sheets charts_client commands wip_sheet traveler log_files
   EXTERNAL fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json)
 
 cohort_add_executable(cohort LAYER services_cli SOURCES main.cpp DEPS cli)

@@ -16,7 +16,7 @@ namespace cohort::cli {
 
 /// Copied into each command; what it points to outlives the command.
 struct Context {
-  client::Host* host = nullptr;
+  client::Host* host = nullptr;  ///< Null if the command runs on files.
   Printer* printer = nullptr;
   bool json = false;
   bool dry_run = false;  ///< only say what the command would do
@@ -26,6 +26,8 @@ struct Context {
   bool yes = false;              ///< True if the user has confirmed the command with --yes.
   bool adds_utc_fields = false;  ///< True if line() receives scheduling's replies as JSON.
 
+  /// Returns false if the command runs on files. It must not call process() or plant() then.
+  bool has_plant() const { return host != nullptr; }
   client::Process& process() const { return host->process(); }
   const config::PlantFile& plant() const { return host->plant(); }
   /// The user who has logged in here, with what was seen.

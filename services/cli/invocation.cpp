@@ -168,6 +168,14 @@ void apply_option_rules(Invocation& invocation) {
   }
 }
 
+/// Returns advice on running the command without a plant, or nothing if it needs one.
+std::string no_plant_hint(const CLI::App& app, const Invocation& invocation) {
+  if (invocation.dry_run_without_plant)
+    return ". To check the files without a plant, add --dry-run";
+  const bool reads_logs = chosen(app).get_option_no_throw("--run-column") != nullptr;
+  return reads_logs ? ". To read a log without a plant, use --file FILE" : "";
+}
+
 CalendarUse calendar_use_of(const CLI::App& app) {
   for (const char* name : {"lots", "materials", "recipes", "report", "stations", "transport"}) {
     if (app.got_subcommand(name)) return CalendarUse::kRequired;
@@ -205,8 +213,13 @@ std::variant<Invocation, Answered> parse_command_line(std::vector<std::string> a
   }
   if (invocation.config.empty() && !invocation.offline) {
     auto local = find_local_plant(".");
-    if (!local) return Answered{Exit::kUsage, local.error().text + "\n"};
-    invocation.config = std::move(*local);
+    if (local) {
+      invocation.config = std::move(*local);
+    } else if (invocation.dry_run && invocation.dry_run_without_plant) {
+      invocation.offline = invocation.dry_run_without_plant;
+    } else {
+      return Answered{Exit::kUsage, local.error().text + no_plant_hint(*app, invocation) + "\n"};
+    }
   }
   if (invocation.dry_run && !invocation.foresees) {
     return Answered{Exit::kUsage, "this command does not support --dry-run\n"};

@@ -59,6 +59,8 @@ struct Invocation {
   std::function<task::Task<Exit>(Context)> preview;
   /// For a command that asks no site: done at once, instead of all the above.
   std::function<Exit(const Invocation&, Printer&)> offline;
+  /// Becomes `offline` in a dry run if there is no plant file. May be empty.
+  std::function<Exit(const Invocation&, Printer&)> dry_run_without_plant;
 };
 
 /// A command line that is not to be run: the text to show and the exit code.

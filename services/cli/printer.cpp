@@ -105,7 +105,7 @@ void Printer::table(const Table& table) {
 
 void Printer::problem(std::string_view text) {
   std::fflush(out_);
-  write(problems_, "cohort: ");
+  write(problems_, std::string(program_) + ": ");
   for (bool more = true; more;) {  // keeps the line breaks
     const std::size_t end = text.find('\n');
     more = end != std::string_view::npos;

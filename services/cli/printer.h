@@ -45,13 +45,14 @@ std::string harmless(std::string_view text);
 
 class Printer {
  public:
-  Printer(std::FILE* out, std::FILE* problems) : out_(out), problems_(problems) {}
+  Printer(std::FILE* out, std::FILE* problems, const char* program = "cohort")
+      : out_(out), problems_(problems), program_(program) {}
 
   void line(std::string_view text);
   /// Prints a text that may span lines, each made harmless(). All but the first get `indent`.
   void paragraph(std::string_view text, std::string_view indent = "  ");
   void table(const Table& table);
-  /// "cohort: " and the text.
+  /// Prints the program's name and the text on standard error.
   void problem(std::string_view text);
   /// Writes a line for programs to standard error, without a prefix.
   void problem_json(std::string_view json);
@@ -66,6 +67,7 @@ class Printer {
  private:
   std::FILE* out_;
   std::FILE* problems_;
+  const char* program_;
   bool strict_ = false;
   bool has_warned_ = false;
 };

@@ -190,7 +190,6 @@ task::Task<ControlChart> readControlChart(sensors::Client history, client::Proce
     co_await addNewChart(history, query, std::move(*series), &view);
   }
   co_await addAnnotations(history, &view);
-  if (!plant && view.runs.isEmpty()) view.notes.append(QObject::tr("recordings contain no runs"));
   co_return view;
 }
 

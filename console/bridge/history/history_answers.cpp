@@ -121,7 +121,14 @@ task::Task<Result<PastNews>> about(Past past, PastNewsQuestion question) {
 }
 
 task::Task<Result<ControlChart>> about(Past past, ControlChartQuery query) {
-  co_return co_await readControlChart(past.store, past.plant, std::move(query));
+  ControlChart chart = co_await readControlChart(past.store, past.plant, query);
+  if (past.isLog) chart.saveArguments.clear();  // Only a plant stores charts.
+  if (past.plant == nullptr && !query.sensor.isEmpty() && chart.runs.isEmpty()) {
+    chart.notes.append(past.isLog
+                           ? QObject::tr("to divide a log into runs, open it with --run-column")
+                           : QObject::tr("recordings contain no runs"));
+  }
+  co_return chart;
 }
 
 task::Task<Result<LotDetails>> about(Past past, LotDetailsQuery question) {

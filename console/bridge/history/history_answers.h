@@ -18,6 +18,7 @@ struct Past {
   PlantRecord* record = nullptr;            ///< Cache of the plant's record; null during playback.
   const config::PlantFile* file = nullptr;  ///< Null during playback.
   services::operators::Person person = {};  ///< The user; set only for a recall.
+  bool isLog = false;  ///< True if `store` holds log files, and there is no plant.
 };
 
 /// Handles a history request. If the request fails, the reply contains the error message.

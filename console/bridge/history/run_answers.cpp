@@ -11,13 +11,6 @@
 
 namespace cohort::console {
 
-namespace {
-
-namespace run_review = services::run_review;
-
-constexpr std::size_t kComparedTracePoints = 400;
-constexpr std::streamoff kMaxRunExportBytes = 256'000'000;
-
 RunInfo runInfoFrom(const sensors::Run& run) {
   return {textFrom(run.name),
           textFrom(run.station),
@@ -25,6 +18,13 @@ RunInfo runInfoFrom(const sensors::Run& run) {
           textFrom(run.describe()),
           {run.from.ns, run.to.ns}};
 }
+
+namespace {
+
+namespace run_review = services::run_review;
+
+constexpr std::size_t kComparedTracePoints = 400;
+constexpr std::streamoff kMaxRunExportBytes = 256'000'000;
 
 RunValues runValuesFrom(const sensors::RunStatistics& values) {
   if (values.count == 0) return {};
@@ -100,6 +100,7 @@ RunComparison runComparisonFrom(const sensors::Comparison& comparison) {
 
 task::Task<Result<sensors::RunsAnswer>> findRuns(
     Past past, sensors::RunsQuery query, std::optional<run_review::NameReuse>* reuse = nullptr) {
+  if (past.isLog) co_return co_await past.store.ask(query);
   if (past.plant == nullptr)
     co_return make_error(Errc::kRefused, "recordings contain no runs; connect to a plant");
   const Result<void> supported = co_await sensors::check_runs_supported(*past.plant);

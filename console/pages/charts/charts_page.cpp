@@ -214,7 +214,9 @@ void ChartsPage::refresh() {
   query_.untilMs = snapshot().past ? snapshot().past->atMs : 0;
   refreshReview();
   if (!state().linked) return;
+  if (snapshot().logs && !hasChosen_) adaptToLogs();
   requests_.want(kChartKey, query_);
+  if (snapshot().logs) return;  // Files do not change.
   // A confirmed command may have annotated a run.
   const QList<CommandRecord>& commands = state().commands;
   const bool isAnnotated = !commands.isEmpty() &&
@@ -223,6 +225,14 @@ void ChartsPage::refresh() {
   if (std::abs(snapshot().nowMs - askedMs_) < kChartRefreshMs && !isAnnotated) return;
   askedMs_ = snapshot().nowMs;
   requests_.renew(kChartKey);
+}
+
+void ChartsPage::adaptToLogs() {
+  saved_->hide();
+  headerSlot()->addWidget(traces_);
+  table_->hideColumn(table_->model()->columnCount() - 1);  // Decisions and comments.
+  query_.sensor = state().sensors.value(0).name;
+  queryChanged();
 }
 
 void ChartsPage::take(const HistoryAnswer& answer) {
@@ -288,7 +298,7 @@ void ChartsPage::showChart() {
   view_->setVisible(!chart_.runs.isEmpty());
   rows_.assign(chartRows(chart_.runs, snapshot().zone));
   rows_.resort();
-  pane_->setVisible(!chart_.runs.isEmpty());
+  pane_->setVisible(!chart_.runs.isEmpty() && !snapshot().logs);
   selectRun();
   const bool hasSubject = !query_.savedChart.isEmpty() || !query_.sensor.isEmpty();
   table_->setEmptyText(hasSubject ? tr("No runs to show.")

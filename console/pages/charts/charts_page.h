@@ -39,6 +39,8 @@ class ChartsPage : public Page {
   void addField(const QString& label, QWidget* field);
   /// Requests the chart after the user has changed the query.
   void queryChanged();
+  /// Hides what needs a plant, and charts the first sensor.
+  void adaptToLogs();
   void updateChoices();
   void showChart();
   void selectLatestViolation();

@@ -84,6 +84,7 @@ void ChartsPage::selectRun() {
 }
 
 void ChartsPage::refreshReview() {
+  if (snapshot().logs) return setApplicable(traces_, review_.has_value());
   if (review_) {
     requestReviewLots(*review_);
     review_->details = reviewLots_.lots;

@@ -28,6 +28,7 @@ class DetailPane;
 class ElidedLabel;
 class Label;
 class ListWithDetail;
+struct OpenLogs;
 
 /// Everything that a screen draws from.
 struct Snapshot {
@@ -39,6 +40,7 @@ struct Snapshot {
   std::optional<PastMoment> past;  ///< set while a past moment is shown
   AreaFilter area = {};            ///< Already applied to `incidents` on screens that use it.
   int incidentsElsewhere = 0;      ///< Number of open root causes that `area` hides.
+  std::shared_ptr<const OpenLogs> logs = nullptr;  ///< Set if files are shown instead of a plant.
 };
 
 /// An item of a screen's "More" menu.

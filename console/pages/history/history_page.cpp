@@ -13,6 +13,7 @@
 #include "console/models/common/moment_input.h"
 #include "console/models/common/translate.h"
 #include "console/models/common/value_text.h"
+#include "console/models/history/open_logs.h"
 #include "console/models/history/readings_table.h"
 #include "console/pages/common/data_table.h"
 #include "console/pages/common/label.h"
@@ -79,6 +80,11 @@ bool canRest(const Review& review, const PlantState& state, qint64 nowNs) {
          });
 }
 
+/// Returns the time at which the trends end unless the user has moved them.
+qint64 latestNs(const Snapshot& snapshot) {
+  return snapshot.logs ? snapshot.logs->span.toNs : snapshot.nowMs * kNsPerMs;
+}
+
 QString spanText(const TimeSpan& span, qint64 nowNs, Zone zone) {
   const bool today = dayText(span.fromNs, zone) == dayText(nowNs, zone);
   const QString from = timeText(span.fromNs / kNsPerMs, zone, span.length() < kMinuteNs);
@@ -93,7 +99,7 @@ QString spanText(const TimeSpan& span, qint64 nowNs, Zone zone) {
 HistoryPage::HistoryPage(QWidget* parent)
     : Page(tr("History"), true, parent),
       sensors_({{tr("Sensor"), QStringLiteral("sensor"), false, 20},
-                {tr("Now"), QStringLiteral("now"), true, 9},
+                {tr("Latest"), QStringLiteral("now"), true, 9},
                 {tr("Unit"), QStringLiteral("unit"), false, 5},
                 {tr("Pin"), QStringLiteral("kept"), false, 4}}),
       statistics_(statisticsColumns()),
@@ -191,7 +197,7 @@ QHBoxLayout* HistoryPage::makeControls() {
   addButton(tr("Back"), [this] { review_.back(); });
   addButton(tr("Readings"), [this] { toggleTwin(); });
   addButton(tr("Export…"), [this] { exportAs(); });
-  addMoreButton(headerSlot(), [this] { return sensorCommands(); });
+  more_ = addMoreButton(headerSlot(), [this] { return sensorCommands(); });
   return row;
 }
 
@@ -278,7 +284,7 @@ void HistoryPage::toggleKept(const QString& sensor) {
 }
 
 void HistoryPage::goToTyped() {
-  const auto moment = momentFrom(moment_->text(), snapshot().nowMs * kNsPerMs, snapshot().zone);
+  const auto moment = momentFrom(moment_->text(), latestNs(snapshot()), snapshot().zone);
   if (!moment) {
     say(tr("\"%1\" is not a valid time. Type 13:42, 2026-11-23 13:42, 23.11. 13:42, or how long "
            "ago: 2 h.")
@@ -300,9 +306,10 @@ void HistoryPage::refresh() {
   trends_->setLook(stale(), snapshot().zone);
   review_.setHeardFrom(newsHeardFrom(state()));
   // What was never heard cannot be shown as the present.
-  const qint64 nowNs = (stale() ? state().heardMs : snapshot().nowMs) * kNsPerMs;
+  const qint64 nowNs = stale() ? state().heardMs * kNsPerMs : latestNs(snapshot());
   const bool isPresent = snapshot().shell == ShellState::kLive && !state().recorded;
-  review_.setStill(snapshot().past.has_value());
+  review_.setStill(snapshot().past || snapshot().logs);
+  setApplicable(more_, !snapshot().logs);
   if (!isPresent || !canRest(review_, state(), nowNs)) review_.setNow(nowNs);
   showSensors();
 }
@@ -338,14 +345,16 @@ void HistoryPage::showLanes() {
   lanesNews_ = now.news;
   lanesFailures_ = now.failures;
   lanesKept_ = {review_.noted(), review_.pastNews()};
-  trends_->setLanes(eventLanes(now, stations, lanesKept_));
+  trends_->setLanes(snapshot().logs ? runLanes(*snapshot().logs, stations)
+                                    : eventLanes(now, stations, lanesKept_));
 }
 
 void HistoryPage::showReview() {
   showLanes();
   const TimeWindow& time = review_.time();
   const qint64 nowNs = snapshot().nowMs * kNsPerMs;
-  const QString live = !time.live()       ? tr("paused (End to resume)")
+  const QString live = snapshot().logs    ? QString()
+                       : !time.live()     ? tr("paused (End to resume)")
                        : state().recorded ? tr("playback")
                        : snapshot().past  ? tr("up to the selected time")
                        : stale()          ? tr("last known")

@@ -89,6 +89,7 @@ class HistoryPage : public Page {
   QButtonGroup* ranges_ = nullptr;
   Label* shown_ = nullptr;
   QLineEdit* moment_ = nullptr;
+  QPushButton* more_ = nullptr;
   Label* said_ = nullptr;
   QString message_;
   qint64 messageMs_ = 0;

@@ -7,6 +7,8 @@
 #include "services/cli/charts/chart_output.h"
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
+#include "services/cli/history/file_option.h"
+#include "services/cli/history/history_client.h"
 #include "services/cli/option_rules.h"
 #include "services/cli/show.h"
 #include "services/plant_sheets/names.h"
@@ -72,9 +74,11 @@ Result<std::string> find_measured_sensor(const std::vector<sensors::ListedSensor
 }
 
 task::Task<Result<spc::Chart>> compute_chart(Context context, ControlChartOptions options) {
-  const Result<void> supported = co_await sensors::check_runs_supported(context.process());
-  if (!supported) co_return std::unexpected(supported.error());
-  const sensors::Client history(&context.process());
+  if (context.has_plant()) {
+    const Result<void> supported = co_await sensors::check_runs_supported(context.process());
+    if (!supported) co_return std::unexpected(supported.error());
+  }
+  const sensors::Client history = store_of(context);
   if (std::string& name = options.spec.source.sensor; !name.contains('.')) {
     const auto all = co_await history.sensors();
     if (!all) co_return std::unexpected(all.error());
@@ -242,6 +246,11 @@ void add_chart_commands(CLI::App& app, Invocation& invocation) {
         ->check(CLI::Range(std::size_t{0}, sensors::kMaxRunsPerQuery));
     OptionRules(*command.app, invocation).ignored_with("--rows", "--json");
   }
+  add_file_option(*plot.app, invocation,
+                  [&source = plot.options.spec.source](const LogFiles& logs) {
+                    if (auto ok = check_has_runs(logs); !ok) return ok;
+                    return complete_sensor_name(logs, source.sensor);
+                  });
   save->add_flag("--hold", save.options.holds_lots,
                  "make lots wait for the check, and hold those of a run that violates a rule");
   save->add_flag("--replace", save.options.replace, "overwrite a chart with the same name");

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "services/cli/history/file_option.h"
 #include "services/cli/history/run_selection.h"
 #include "services/cli/option_rules.h"
 #include "services/cli/words.h"
@@ -26,10 +27,11 @@ struct CompareCommandOptions {
   services::run_review::CompareOptions compare;
   std::size_t last = 50;
   std::size_t plots = 3;
+  bool reads_logs = false;
 };
 
 Result<void> prepare_comparison(CompareCommandOptions& options) {
-  if (options.selection.is_empty()) {
+  if (options.selection.is_empty() && !options.reads_logs) {
     return make_error(Errc::kInvalidArgument,
                       "specify a LOT, or select runs with --run, --station, --recipe or --label");
   }
@@ -37,6 +39,14 @@ Result<void> prepare_comparison(CompareCommandOptions& options) {
     return make_error(Errc::kInvalidArgument, "invalid baseline period: " + ok.error().text);
   }
   return check_times(options.times);
+}
+
+Result<void> compare_in_logs(const LogFiles& logs, CompareCommandOptions& options) {
+  options.reads_logs = true;
+  for (std::string& sensor : options.compare.sensor_names) {
+    if (auto ok = complete_sensor_name(logs, sensor); !ok) return ok;
+  }
+  return check_has_runs(logs);
 }
 
 std::string format_duration(std::int64_t ns) {
@@ -297,6 +307,8 @@ void add_compare_command(CLI::App& history, Invocation& invocation) {
        {"--baseline", "--baseline-label", "--baseline-from", "--baseline-to"}) {
     rules.ignored_with("--ignore-reference", filter);
   }
+  add_file_option(*command, invocation,
+                  [options](const LogFiles& logs) { return compare_in_logs(logs, *options); });
 }
 
 }  // namespace cohort::cli

@@ -22,6 +22,7 @@ using wire::Message;
 sensors::Client store_of(const Context& context) {
   sensors::ClientOptions options;
   options.store = context.archive;
+  if (!context.has_plant()) return sensors::Client(nullptr, std::move(options));
   options.send_change = [context](std::uint8_t entry, Message change) {
     return services::operators::command_service(context.process(), sensors::protocol::kGroup, entry,
                                                 std::move(change), context.person(),

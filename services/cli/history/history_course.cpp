@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "services/cli/commands.h"
+#include "services/cli/history/file_option.h"
 #include "services/cli/history/history_client.h"
 #include "services/cli/option_rules.h"
 #include "services/cli/words.h"
@@ -96,6 +97,18 @@ task::Task<Exit> show_plot(Context context, HistoryOptionsPointer options) {
   co_return Exit::kOk;
 }
 
+/// Makes the time range default to that of the logs, instead of the last hour.
+Result<void> plot_from_logs(const LogFiles& logs, HistoryOptions& options) {
+  constexpr std::int64_t kMillisecondNs = 1'000'000;
+  TimeOptions& times = options.times;
+  if (times.is_open()) {
+    times.span = std::to_string((logs.last.ns - logs.first.ns) / kMillisecondNs + 1) + "ms";
+  } else if (!times.from.empty() && times.to.empty()) {
+    times.to = moment_text({logs.last.ns + kMillisecondNs});
+  }
+  return complete_sensor_name(logs, options.sensors.front());
+}
+
 // ---- events
 
 Result<EventsQuery> events_question(const HistoryOptions& options) {
@@ -167,6 +180,8 @@ void add_plot(CLI::App& parent, Invocation& invocation) {
       ->type_name("N")
       ->check(CLI::Range(std::size_t{2}, std::size_t{100}));
   OptionRules(*command, invocation).ignored_with("--height", "--json");
+  add_file_option(*command, invocation,
+                  [options](const LogFiles& logs) { return plot_from_logs(logs, *options); });
 }
 
 void add_events(CLI::App& parent, Invocation& invocation) {

@@ -12,6 +12,7 @@
 #include "platform/tools/plant_level.h"
 #include "sensors/unit_support.h"
 #include "services/cli/commands.h"
+#include "services/cli/history/file_option.h"
 #include "services/cli/history/history_client.h"
 #include "services/cli/history/import_files.h"
 #include "services/cli/history/import_retention.h"
@@ -347,6 +348,11 @@ void add_history_import(CLI::App& history, Invocation& invocation) {
       ->required()
       ->check(CLI::ExistingFile);
   add_layout_options(*command, options->input);
+  command->preparse_callback([&invocation, options](std::size_t) {
+    invocation.dry_run_without_plant = [options](const Invocation& parsed, Printer& printer) {
+      return preview_without_plant(options->input, parsed, printer);
+    };
+  });
   OptionRules(*command, invocation)
       .ignored_if(
           "--repeated-hour",

@@ -68,7 +68,8 @@ Result<void> apply_times(const TimeOptions& times, sensors::RunsQuery& query) {
 
 task::Task<services::run_review::Lineage> read_lineage(Context context, std::string lot) {
   services::run_review::Lineage lineage;
-  if (!lot.empty()) lineage = co_await services::run_review::find_lineage(context.process(), lot);
+  if (!lot.empty() && context.has_plant())
+    lineage = co_await services::run_review::find_lineage(context.process(), lot);
   if (!lineage.is_complete) {
     context.printer->problem(
         "the scheduling service is not responding: steps before a split or merge may be missing");
@@ -79,9 +80,11 @@ task::Task<services::run_review::Lineage> read_lineage(Context context, std::str
 task::Task<Result<sensors::RunsAnswer>> select_runs(Context context, RunSelection selection,
                                                     TimeOptions times, std::size_t limit,
                                                     bool includes_void) {
-  context.archive = nullptr;  // An archive has readings, but no runs.
-  const Result<void> supported = co_await sensors::check_runs_supported(context.process());
-  if (!supported) co_return std::unexpected(supported.error());
+  if (context.has_plant()) {
+    context.archive = nullptr;  // An archive has readings, but no runs.
+    const Result<void> supported = co_await sensors::check_runs_supported(context.process());
+    if (!supported) co_return std::unexpected(supported.error());
+  }
   sensors::RunsQuery query{.station = selection.station,
                            .lot = selection.lot,
                            .name = selection.run,
@@ -114,7 +117,8 @@ task::Task<Result<sensors::RunsAnswer>> select_runs(Context context, RunSelectio
       answer->loss               ? answer->loss->describe()
       : answer->is_total_partial ? "the search stopped early, so narrow it with --from and --to"
       : answer->expired_before.ns > 0 ? expiry_notice("runs", answer->expired_before)
-                                      : "'cohort history runs' lists the runs";
+      : context.has_plant()           ? "'cohort history runs' lists the runs"
+                                      : "omit the selection to list the log's runs";
   co_return make_error(Errc::kRefused, fmt::format("no completed run matches {}; {}",
                                                    describe_selection(selection, times), hint));
 }
@@ -144,10 +148,10 @@ void report_name_reuse(const Context& context, const std::string& lot,
 }
 
 RunProgress::RunProgress(Context context, std::size_t total)
-    : context_(std::move(context)), total_(total), last_report_(context_.host->scheduler().now()) {}
+    : context_(std::move(context)), total_(total), last_report_(std::chrono::steady_clock::now()) {}
 
 void RunProgress::update(std::size_t done) {
-  const MonotonicTime now = context_.host->scheduler().now();
+  const auto now = std::chrono::steady_clock::now();
   if (now - last_report_ < seconds(2)) return;
   last_report_ = now;
   context_.printer->problem(fmt::format("{} of {} runs", done, total_));

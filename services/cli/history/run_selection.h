@@ -1,6 +1,8 @@
 /// The options with which `history runs`, `compare` and `export` select runs.
 #pragma once
 
+#include <chrono>
+
 #include "sensors/runs/run_message.h"
 #include "services/cli/history/history_client.h"
 #include "services/run_review/api.h"
@@ -59,7 +61,7 @@ class RunProgress {
  private:
   Context context_;
   std::size_t total_;
-  MonotonicTime last_report_;
+  std::chrono::steady_clock::time_point last_report_;
 };
 
 void add_runs_command(CLI::App& history, Invocation& invocation);

@@ -1,0 +1,36 @@
+#include "console/models/history/open_logs.h"
+
+#include "console/models/common/translate.h"
+
+namespace cohort::console {
+
+QString logsName(const OpenLogs& logs) {
+  const QString first = logs.files.value(0).section(u'/', -1);
+  return logs.files.size() > 1
+             ? tr("%1 and %2 more").arg(first, QString::number(logs.files.size() - 1))
+             : first;
+}
+
+QString logsSummary(const OpenLogs& logs, Zone zone) {
+  return tr("%1   Sensors: %2   Readings: %3   Runs: %4   %5 to %6")
+      .arg(logsName(logs), QString::number(logs.sensors.size()), QString::number(logs.readings),
+           logs.runs.isEmpty() ? tr("none (see --run-column)") : QString::number(logs.runs.size()),
+           dateTimeText(logs.span.fromNs / kNsPerMs, zone),
+           dateTimeText(logs.span.toNs / kNsPerMs, zone));
+}
+
+QList<EventLane> runLanes(const OpenLogs& logs, const QStringList& stations) {
+  QList<EventLane> lanes;
+  for (const QString& station : stations) {
+    EventLane lane{stations.size() == 1 ? tr("Runs") : tr("Runs at %1").arg(station), {}};
+    for (const RunInfo& run : logs.runs) {
+      if (run.station != station) continue;
+      lane.marks.append(
+          {run.span, false, CellMark::kNone, CellFrame::kPlain, run.name, run.description});
+    }
+    if (!lane.marks.isEmpty()) lanes.append(lane);
+  }
+  return lanes;
+}
+
+}  // namespace cohort::console
