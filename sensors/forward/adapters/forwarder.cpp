@@ -48,6 +48,7 @@ struct Forwarder::State : std::enable_shared_from_this<Forwarder::State> {
   Result<std::vector<ForwardedReading>> described(const TakenPage& page);
   Result<const WaferValue*> find_wafer(const TakenReading& taken, MonotonicTime deadline);
   void note_incidents(const TakenPage& page);
+  void update_state(const Result<bool>& moved);
   void tell(bool at_once);
   void pause(Duration duration);
   bool is_stopping();
@@ -62,6 +63,7 @@ struct Forwarder::State : std::enable_shared_from_this<Forwarder::State> {
   std::map<SensorId, WaferLabel> labels;  ///< Each sensor's most recent label in the page.
   /// Time up to which withdrawals have been considered.
   WallTime checked_withdrawal = options.from ? options.from->time : net::Runtime::wall_now();
+  std::optional<TakenPlace> failed_at;  ///< Furthest place reached during the current failure.
   std::string incident;
   MonotonicTime incident_end{};
   SinkReport report;
@@ -220,14 +222,29 @@ Result<bool> Forwarder::State::forward() {
   return true;
 }
 
+/// After a failure, the readings in doubt are resent first. Their delivery is not yet a recovery,
+/// because the reading that caused the failure may follow.
+void Forwarder::State::update_state(const Result<bool>& moved) {
+  const TakenPlace place = progress ? progress->next() : TakenPlace{};
+  const bool is_resending = failed_at && failed_at->store == place.store && place <= *failed_at;
+  if (!moved) {
+    if (!is_resending) failed_at = place;
+    report.state = SinkReport::State::kFailing;
+    report.fault = printable_line(moved.error().text);
+  } else if (!*moved || !is_resending) {
+    failed_at.reset();
+    report.state = SinkReport::State::kWorking;
+    report.fault.clear();
+  }
+}
+
 void Forwarder::State::run() {
   while (!is_stopping()) {
     update_stations();
     const auto moved = forward();
     if (is_stopping()) break;
     const auto before = report.state;
-    report.state = moved ? SinkReport::State::kWorking : SinkReport::State::kFailing;
-    report.fault = moved ? "" : printable_line(moved.error().text);
+    update_state(moved);
     if (!moved || !*moved) report.has_all = moved.has_value();
     if (progress) {
       progress->settle(net::Runtime::now());

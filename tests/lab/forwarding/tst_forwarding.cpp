@@ -46,13 +46,17 @@ class Plant {
     }
   }
 
-  void forward(const SinkSettings& settings) {
+  void forward(const SinkSettings& settings) { forward(make_sink(settings, "")); }
+  void forward(std::unique_ptr<Sink> sink) {
     forwarder_.reset();
     const ForwarderOptions options{folder_.filePath("sensors.db").toStdString(), report_.mark};
-    forwarder_ =
-        std::make_unique<Forwarder>(runtime_, options, make_sink(settings, ""),
-                                    [this](const SinkReport& report) { report_ = report; });
+    forwarder_ = std::make_unique<Forwarder>(runtime_, options, std::move(sink),
+                                             [this](const SinkReport& report) {
+                                               if (report.state != report_.state) ++state_changes_;
+                                               report_ = report;
+                                             });
   }
+  int state_changes() const { return state_changes_; }
 
   /// New readings of all sensors, a few of them late or without a value.
   void write(int rounds) {
@@ -97,6 +101,8 @@ class Plant {
     store_->flush().value();
   }
 
+  bool flush() { return store_->flush().has_value(); }
+
   /// False: half a minute was not enough.
   bool until(const std::function<bool(const SinkReport&)>& so) {
     return lab::until([&] {
@@ -126,6 +132,7 @@ class Plant {
   std::int64_t last_ = 0;
   Rng random_{17};
   SinkReport report_;
+  int state_changes_ = 0;
   std::unique_ptr<Forwarder> forwarder_;
 };
 
@@ -406,6 +413,30 @@ class TstForwarding : public QObject {
     VERIFY_OUTCOME(send_to(*sink, {sample(kOven, 3)}), "failed: .*not online");
     VERIFY_OUTCOME(send_to(*sink, {sample(kOven, 3)}), "0 rejected");
     QVERIFY(lab::until([&] { return host.count("NBIRTH/cohort") == 2; }));
+  }
+
+  void sinkThatAlwaysFailsAtTheSameReading_staysFailing() {
+    struct StuckSink : Sink {
+      std::shared_ptr<std::atomic<int>> failures = std::make_shared<std::atomic<int>>(0);
+      Result<Rejections> deliver(std::span<const ForwardedReading> readings) override {
+        if (std::ranges::none_of(readings,
+                                 [](auto each) { return each.reading.plant_ms > 15'000; }))
+          return Rejections{};
+        ++*failures;
+        return make_error(Errc::kIo, "denied");
+      }
+      void interrupt() override {}
+      Duration in_doubt() const override { return seconds(600); }
+    };
+    Plant plant;
+    plant.write(1'000);
+    auto sink = std::make_unique<StuckSink>();
+    const auto failures = sink->failures;
+    QVERIFY(plant.flush());
+    plant.forward(std::move(sink));
+    QVERIFY(
+        plant.until([&](const SinkReport& now) { return *failures >= 4 && !now.fault.empty(); }));
+    QCOMPARE(plant.state_changes(), 2);
   }
 
   void sparkplug_fallsBackToMqtt311_andWaitsForALateState() {
