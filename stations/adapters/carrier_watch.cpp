@@ -184,21 +184,50 @@ void CarrierWatch::poll() {
   if (!link_.is_up() || expected_.empty() || !link_.profile()->carriers.auto_proceed) return;
   // A poll could answer a request that its event answers too, and so accept an unchecked slot map.
   if (find_event(*link_.profile(), Meaning::kCarrierWaiting) != nullptr) return;
-  for (const auto& [id, expected] : expected_) {
-    link_.ask(carrier_query(id),
-              [this, id, decisions = expected.decisions](const ToolLink::Reply& reply) {
-                const auto current = expected_.find(id);
-                if (current != expected_.end() && current->second.decisions != decisions) return;
-                const auto snapshot = parse_carrier_reply(id, reply);
-                if (!snapshot) return;
-                // A second acceptance of the ID could be taken for that of the slot map.
-                const bool is_stale = current != expected_.end() &&
-                                      snapshot->slot_status != gem::Verification::kWaitingForHost &&
-                                      link_.io().now() < current->second.id_stale_until;
-                if (!is_stale) on_snapshot(*snapshot);
+  for (const std::string& id : order_) queue_query({id});
+  if (link_.profile()->carriers.ports > 0) timer_.set_in(kCarrierPollInterval);
+  send_next_query();
+}
+
+void CarrierWatch::queue_query(StateQuery query) {
+  if (std::ranges::count(queries_, query) == 0) queries_.push_back(std::move(query));
+}
+
+/// Sends one query at a time. A tool answers in order, so the queries for a whole batch would delay
+/// every other reply beyond T3, and each retry would add to the backlog.
+void CarrierWatch::send_next_query() {
+  if (!link_.is_up()) queries_.clear();
+  while (!is_querying_ && !queries_.empty()) {
+    const StateQuery query = std::move(queries_.front());
+    queries_.pop_front();
+    const auto expected = expected_.find(query.carrier);
+    if (expected == expected_.end()) continue;
+    is_querying_ = true;
+    link_.ask(carrier_query(query.carrier),
+              [this, query, decisions = expected->second.decisions](const ToolLink::Reply& reply) {
+                is_querying_ = false;
+                on_query_reply(query, decisions, reply);
+                send_next_query();
               });
   }
-  if (link_.profile()->carriers.ports > 0) timer_.set_in(kCarrierPollInterval);
+}
+
+void CarrierWatch::on_query_reply(const StateQuery& query, std::uint32_t decisions,
+                                  const ToolLink::Reply& reply) {
+  const auto found = expected_.find(query.carrier);
+  if (found == expected_.end()) return;
+  Expected& expected = found->second;
+  if (query.is_for_missed_wait) {
+    if (expected.missed_wait_queries == 0) return;
+    if (expected.decisions != decisions) return suspect_missed_wait(expected);
+    return on_missed_wait_reply(expected, reply);
+  }
+  const auto snapshot = parse_carrier_reply(query.carrier, reply);
+  if (!snapshot || expected.decisions != decisions) return;
+  // A second acceptance of the ID could be taken for that of the slot map.
+  const bool is_stale = snapshot->slot_status != gem::Verification::kWaitingForHost &&
+                        link_.io().now() < expected.id_stale_until;
+  if (!is_stale) on_snapshot(*snapshot);
 }
 
 void CarrierWatch::on_synchronized() {
@@ -217,17 +246,10 @@ void CarrierWatch::suspect_missed_wait(Expected& expected) {
 
 void CarrierWatch::query_missed_waits() {
   if (!link_.is_up() || !handlers_.is_synchronized()) return;  // on_synchronized() will follow.
-  for (auto& [id, expected] : expected_) {
-    if (expected.missed_wait_queries == 0) continue;
-    link_.ask(carrier_query(id),
-              [this, carrier = id, decisions = expected.decisions](const ToolLink::Reply& reply) {
-                const auto current = expected_.find(carrier);
-                if (current == expected_.end() || current->second.missed_wait_queries == 0) return;
-                if (current->second.decisions != decisions)
-                  return suspect_missed_wait(current->second);
-                on_missed_wait_reply(current->second, reply);
-              });
+  for (const auto& [id, expected] : expected_) {
+    if (expected.missed_wait_queries > 0) queue_query({id, true});
   }
+  send_next_query();
 }
 
 /// If a wait were answered both here and for its event, the second answer could accept an unchecked

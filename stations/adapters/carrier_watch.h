@@ -32,6 +32,7 @@ class CarrierWatch {
   void close() {
     timer_.cancel();
     missed_wait_timer_.cancel();
+    queries_.clear();
   }
 
   /// Starts tracking the carriers of a job that has been, or will be, sent to the tool.
@@ -94,6 +95,11 @@ class CarrierWatch {
     bool has_verified_mismatch() const { return mismatch.slot_status == gem::Verification::kOk; }
   };
   struct MaterialQuery;
+  struct StateQuery {
+    std::string carrier;
+    bool is_for_missed_wait = false;
+    bool operator==(const StateQuery&) const = default;
+  };
 
   void send_announcement(const LotCarrier& carrier, bool is_incoming,
                          const std::function<void(Result<void>)>& done);
@@ -101,6 +107,10 @@ class CarrierWatch {
                   const std::function<void(Result<void>)>& done);
   /// Returns false, and sets the obstacle, if an operator has to decide.
   bool check_slot_map(Expected& expected, const CarrierSnapshot& snapshot);
+  void queue_query(StateQuery query);
+  void send_next_query();
+  void on_query_reply(const StateQuery& query, std::uint32_t decisions,
+                      const ToolLink::Reply& reply);
   void suspect_missed_wait(Expected& expected);
   void query_missed_waits();
   void on_missed_wait_reply(Expected& expected, const ToolLink::Reply& reply);
@@ -116,6 +126,8 @@ class CarrierWatch {
   hsms::Timer missed_wait_timer_;
   std::map<std::string, Expected> expected_;  ///< Keyed by carrier ID.
   std::deque<std::string> order_;
+  std::deque<StateQuery> queries_;  ///< State queries that have not been sent yet.
+  bool is_querying_ = false;
   CarrierPorts ports_;  ///< Load ports of the carriers at the tool.
 };
 

@@ -180,6 +180,7 @@ void ToolLink::open() {
 
 /// Closes the link. Unanswered requests fail with an unknown outcome.
 void ToolLink::drop(const Error& reason) {
+  is_checking_silence_ = false;
   const bool was_up = std::exchange(stage_, Stage::kDown) == Stage::kUp;
   retry_timer_.cancel();
   link_.reset();

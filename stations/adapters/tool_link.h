@@ -164,6 +164,7 @@ class ToolLink {
   bool is_background_ = false;
   bool is_taking_over_ = false;  ///< True until the first attempt as the new owner has ended.
   bool lingers_ = false;
+  bool is_checking_silence_ = false;
   std::optional<Error> down_reason_;
   MonotonicTime idle_since_{};
   std::deque<PendingCall> waiting_;

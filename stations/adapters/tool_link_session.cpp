@@ -103,7 +103,10 @@ void ToolLink::on_reply(std::uint64_t id, MessageType type, const Reply& reply) 
 
 /// A tool that has restarted behind a converter may ignore everything until it receives S1F13.
 void ToolLink::reconnect_if_silent() {
+  // One check serves all timeouts, so that a tool that is merely busy gets no further backlog.
+  if (!has_session() || std::exchange(is_checking_silence_, true)) return;
   check_online([this, count = received_count_](const Reply& reply) {
+    is_checking_silence_ = false;
     if (!is_timed_out(reply) || count != received_count_ || !is_up()) return;
     const auto alive = is_alive_;  // A callback may destroy this object.
     drop({Errc::kClosed, fmt::format("the tool has stopped answering ({})", reply.error().text),

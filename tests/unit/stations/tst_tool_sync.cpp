@@ -249,6 +249,19 @@ class TstToolSync : public QObject {
     QCOMPARE(bench.conditions.back(), kConditionFailed);
   }
 
+  void carriersOfABatch_areQueriedOneAtATime() {
+    ToolBench bench(kWaitingCarrier);
+    bench.add_second_lot();
+    bench.replies["ProcessJob"] = {object_reply("J1", "PRJobState", 0)};
+    bench.start();
+    bench.wait(10);
+    bench.replies["Carrier"] = {""};
+    bench.counts["Carrier"] = 0;
+    bench.send({1, 13, true, secs::Item()});
+    for (int second = 0; second < 10 && bench.counts["Carrier"] == 0; ++second) bench.wait(1);
+    QCOMPARE(bench.counts["Carrier"], 1);
+  }
+
   void carrierWhoseEventWasLost_isAcceptedOnce() {
     ToolBench bench(kWaitingCarrier);
     bench.replies["ProcessJob"] = {object_reply("J1", "PRJobState", 0)};
