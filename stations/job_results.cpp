@@ -43,6 +43,8 @@ std::string describe_outcomes(const LotOutcomes& lot,
     if (outcome == kInDoubt && lot.unidentified_failed + lot.unidentified_skipped > 0) {
       text += fmt::format(" ({} failed and {} skipped, not identified by the tool)",
                           lot.unidentified_failed, lot.unidentified_skipped);
+    } else if (outcome == kInDoubt) {
+      text += " (the tool's reports may have been lost)";
     }
   }
   return text;

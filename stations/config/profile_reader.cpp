@@ -283,6 +283,7 @@ void ProfileReader::read_job_evidence(Reader& job) {
   if (job.has("measured_wafers"))
     read_optional(job, "measured_wafers", rules.measured_wafers.emplace(), 1, 25);
   read_optional(job, "count_wafers", rules.count_wafers);
+  read_optional(job, "hold_unverified", rules.hold_unverified);
   read_optional(job, "clears_results", rules.clears_results);
   read_values(job, "not_found", rules.not_found);
   if (!job.has("quantity_names")) return;

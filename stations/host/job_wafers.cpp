@@ -49,6 +49,7 @@ class OutcomeResolver {
       : job_(job),
         tallies_(job.lots.size() + 1),
         counts_(profile.job.count_wafers && reports_wafers(profile)),
+        holds_unverified_(profile.job.hold_unverified),
         is_uncertain_(may_have_lost_events) {
     int report_count = 0;
     for (const JobValue& each : reports) {
@@ -147,7 +148,8 @@ class OutcomeResolver {
     const int unnamed = wafer_count(lot) - static_cast<int>(own.by_slot.size());
     if (failed > 0) return WaferOutcome::kInDoubt;
     if (missing > 0 && reported_skips(lot) > 0) return WaferOutcome::kInDoubt;
-    if (missing > 0 && is_uncertain_) return WaferOutcome::kUnverified;
+    if (missing > 0 && is_uncertain_)
+      return holds_unverified_ ? WaferOutcome::kInDoubt : WaferOutcome::kUnverified;
     const bool has_other_reports = !own.others.empty() || !unassigned().others.empty();
     if (missing > 0) return has_other_reports ? WaferOutcome::kInDoubt : WaferOutcome::kSkipped;
     const bool is_complete =
@@ -158,6 +160,7 @@ class OutcomeResolver {
   const Job& job_;
   std::vector<WaferTally> tallies_;  ///< One for each lot, and a last one for an unknown lot.
   bool counts_;                      ///< True if too few reports hold a lot.
+  bool holds_unverified_;  ///< True if a report that may have been lost holds a lot too.
   bool is_uncertain_;                ///< True if a missing report proves nothing.
   std::optional<int> sample_;        ///< Wafers to report in each lot; unset for all.
   int shortfall_ = 0;                ///< Number of reports that the whole job lacks.

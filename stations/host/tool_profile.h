@@ -183,6 +183,8 @@ struct JobRules {
   /// Maps the plant's quantity names to the names that the tool reports.
   std::map<std::string, std::string> quantity_names = {};
   bool count_wafers = true;  ///< Whether a wafer that the tool does not report holds its lot.
+  /// Whether a wafer whose report may have been lost is in doubt, instead of unverified.
+  bool hold_unverified = false;
   /// True if the list that `results` reads never has rows of an earlier job.
   bool clears_results = false;
   bool operator==(const JobRules&) const = default;

@@ -96,6 +96,8 @@ void warn_about_job_keys(const ProfileFile& file, const Warn& warn) {
       warn(key, fmt::format("has no effect {}", condition));
   };
   require("job.count_wafers", reports_wafers(profile), "without a wafer-done event");
+  require("job.hold_unverified", reports_wafers(profile) && profile.job.count_wafers,
+          "unless the tool's wafers are counted");
   require("job.measured_wafers", reports_values(profile) || reports_wafers(profile),
           "without values or a wafer-done event");
   require("job.quantity_names", reports_values(profile), "without values");

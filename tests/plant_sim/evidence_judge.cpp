@@ -171,20 +171,26 @@ void EvidenceJudge::check_wafers(const scheduling::LotDetail::Step& step, const 
   const bool is_named = dialect.has(Trait::kWafersBySlot) || !dialect.has(Trait::kUnnamedEvents);
   const bool is_alone =
       !dialect.has(Trait::kOperatorRuns) && !floor_.tool(job.job.station).has_run_other_material;
+  const bool may_lack_reports = !outcome.is_undisturbed || (!is_named && !is_alone);
+  const bool holds_unverified = dialect.has(Trait::kHoldsUnverified);
   for (const auto& [wafer, slot, recorded] : step.wafer_outcomes) {
     context_.count("wafer outcomes checked");
     const auto bad = job.bad_wafers.find(wafer);
     const std::string_view actual =
         bad == job.bad_wafers.end() ? "processed" : to_string(bad->second);
     if (recorded == "unverified") {
-      if (outcome.is_undisturbed && (is_named || is_alone))
+      if (holds_unverified)
+        context_.fail(kChecker, "wafer {} of job {} is unverified, but not held", wafer, step.key);
+      if (!may_lack_reports)
         context_.fail(kChecker, "wafer {} is unverified, but job {} lost no event", wafer,
                       step.key);
       if (actual != "processed")
-        context_.exempt(kChecker, "the report was lost, and the wafer is unverified", wafer);
+        context_.exempt(kChecker, "the report was lost, and job.hold_unverified is off", wafer);
     } else if (job.unwaived_wafers.contains(wafer)) {
       context_.fail(kChecker, "wafer {} was {} in job {}, and went on without a decision", wafer,
                     actual, step.key);
+    } else if (recorded == "in-doubt" && holds_unverified && may_lack_reports) {
+      context_.count("wafers held for a lost report");
     } else if (recorded == "in-doubt" ? job.bad_wafers.empty() : recorded != actual) {
       context_.fail(actual == "processed" ? "needless-hold" : kChecker,
                     "wafer {} was {} in job {}, but is recorded as {}", wafer, actual, step.key,

@@ -51,7 +51,7 @@ constexpr auto kTraitNames = std::to_array<const char*>({"u2-ids",
                                                          "operator-runs",
                                                          "wafer-faults-by-slot",
                                                          "wafer-faults-by-count",
-                                                         "wafer-faults-old-rows"});
+                                                         "wafer-faults-old-rows", "wafer-faults-held"});
 static_assert(kTraitNames.size() == static_cast<std::size_t>(Trait::kCount));
 
 class ProfileWriter {
@@ -101,6 +101,7 @@ class ProfileWriter {
 
   void write_job() {
     line("job.poll_seconds = 1");
+    if (has(kHoldsUnverified)) line("job.hold_unverified = true");
     if (has(kRemoteCommands)) {
       return line("job.state = {}\njob.idle = ['IDLE', 'LOADING', 'READY']", id(GemId::kState));
     }
@@ -234,6 +235,7 @@ void Dialect::add_wafer_traits(Random random, bool is_metrology) {
     // Without names or a start event, no host could tell an operator's wafers from the job's.
     const bool is_ambiguous = has(kUnnamedEvents) && has(kNoStartEvent);
     add(is_ambiguous || random.chance(0.6) ? kWafersBySlot : kWafersByCount);
+    if (random.chance(0.7)) add(kHoldsUnverified);
   }
 }
 

@@ -102,6 +102,10 @@ class TstWaferEvidence : public QObject {
     row("counted, failed", kByCount, "", "1 1! gap",
         "in doubt: slots 1-4 (1 failed and 0 skipped, not identified by the tool)");
     row("counted, failover", kByCount, "", "1 gap 1", "unverified: slots 1-4");
+    row("lost report, held", kBySlot, "job.hold_unverified = true", "1 2 gap 4",
+        "processed: slots 1-2, 4; in doubt: slot 3 (the tool's reports may have been lost)");
+    row("failover, not held", kBySlot, "job.hold_unverified = true", "1 2 gap 3 4",
+        "processed: slots 1-4");
     row("scribes", by_id, "", "1 2 3 4", "processed: slots 1-4");
     row("scribe twice", by_id, "", "1 2 3 3",
         "in doubt: slots 1-4 (0 failed and 1 skipped, not identified by the tool)");
