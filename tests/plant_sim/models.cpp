@@ -266,6 +266,21 @@ void insert_step(PlantModel& model, Random& random) {
   steps.insert(position, random.index(model.recipes.size()));
 }
 
+/// Also removes the step's label, and whatever refers to a step number that no longer exists.
+/// Otherwise the edited plant file would nearly always be invalid.
+void remove_step(PlantModel& model, Random& random) {
+  stations::Route& route = random.pick(model.routes);
+  if (route.steps.empty()) return;
+  const auto index = std::ptrdiff_t(random.index(route.steps.size()));
+  route.steps.erase(route.steps.begin() + index);
+  if (!route.operations.empty()) route.operations.erase(route.operations.begin() + index);
+  const auto is_displaced = [index](const auto& each) { return each.first > index; };
+  std::erase_if(route.step_rules, is_displaced);
+  std::erase_if(route.step_specs, is_displaced);
+  std::erase_if(route.queue_limits,
+                [&route](const auto& limit) { return limit.to_step > route.steps.size(); });
+}
+
 using Edit = void (*)(PlantModel&, Random&);
 const std::map<std::string, Edit> kEdits = {
     {"add-station",
@@ -288,7 +303,7 @@ const std::map<std::string, Edit> kEdits = {
      [](auto& m, auto& r) { r.pick(m.recipes).process_ms = r.between(0, 9) * kPlantMinute; }},
     {"rename-recipe", [](auto& m, auto& r) { r.pick(m.recipes).name = new_name("recipe", r); }},
     {"insert-step", insert_step},
-    {"remove-step", [](auto& m, auto& r) { remove_one(r.pick(m.routes).steps, r); }},
+    {"remove-step", remove_step},
     {"add-queue-limit", [](auto& m, auto& r) { add_queue_limit(m, r.pick(m.routes), r); }},
     {"remove-queue-limit", [](auto& m, auto& r) { remove_one(r.pick(m.routes).queue_limits, r); }},
     {"add-product",
