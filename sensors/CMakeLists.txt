@@ -28,6 +28,7 @@ cohort_add_library(sensors_catalogue LAYER sensors_catalogue
           catalogue/limit_watch.cpp catalogue/limit_watch.h catalogue/sensor_register.cpp catalogue/sensor_register.h
           catalogue/replicated_texts.cpp catalogue/replicated_texts.h catalogue/values.cpp catalogue/values.h
           catalogue/reference_table.cpp catalogue/reference_table.h catalogue/withdrawals.cpp catalogue/withdrawals.h
+          catalogue/retained_sensors.cpp catalogue/retained_sensors.h
   DEPS base wire reconcile sensors
   EXTERNAL fmt::fmt)
 cohort_add_library(sensors_intake LAYER sensors_intake

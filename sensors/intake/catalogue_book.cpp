@@ -139,8 +139,14 @@ void CatalogueBook::remember(Change& change) {
   for (ReadingRange& stretch : change.stretches) {
     stretch.sensor = intake_.sensor_register().stored_as(stretch.sensor);
   }
+  const std::vector<KnownImport> earlier = withdrawals_.imports();
   change.import =
       withdrawals_.remember({0, change.at, event.who, event.text, std::move(change.stretches)});
+  if (!FeatureSet(change.level).has(feature::kLongHistory)) return;
+  for (const KnownImport& import : earlier) {
+    if (import.number >= withdrawals_.imports().front().number) break;
+    for (const ReadingRange& range : import.stretches) retained_.add(range.sensor);
+  }
 }
 
 Result<void> CatalogueBook::withdraw(Change& change) {
@@ -266,7 +272,8 @@ std::vector<std::string> CatalogueBook::find_unused_sensors() const {
   }
   const bool knows_all_withdrawals = !withdrawals_.is_full();
   std::erase_if(unused, [&](const std::string& sensor) {
-    return expired.contains(sensor) || (knows_all_withdrawals && !withdrawn.contains(sensor));
+    return expired.contains(sensor) || retained_.contains(sensor) ||
+           (knows_all_withdrawals && !withdrawn.contains(sensor));
   });
   return unused;
 }
@@ -343,9 +350,10 @@ void CatalogueBook::encode(wire::Encoder& out) const {
   wire::Packer io(out);
   pack(io, limits_, intake_.sensor_register(), importers_);
   // The first release reads no further. There are none before the plant's level is above it.
-  if (!withdrawals_.empty() || !references_.empty()) io(withdrawals_);
-  if (removes_unused_sensors_ || !references_.empty()) io(removes_unused_sensors_);
-  if (!references_.empty()) io(references_);
+  const bool has_level_5_state = !references_.empty() || !retained_.empty();
+  if (!withdrawals_.empty() || has_level_5_state) io(withdrawals_);
+  if (removes_unused_sensors_ || has_level_5_state) io(removes_unused_sensors_);
+  if (has_level_5_state) io(references_, retained_);
 }
 
 /// The other members would copy the withdrawn readings back from a store that still has them.
@@ -373,7 +381,8 @@ Result<void> CatalogueBook::decode(wire::Decoder& in) {
   bool removes_unused_sensors = false;
   if (in.left() > 0) io(removes_unused_sensors);
   ReferenceTable references;
-  if (in.left() > 0) io(references);
+  RetainedSensors retained;
+  if (in.left() > 0) io(references, retained);
   if (auto ok = in.finish(); !ok) return ok;
   if (auto ok = check_missed(withdrawals); !ok) {
     on_broken_(ok.error());
@@ -381,6 +390,7 @@ Result<void> CatalogueBook::decode(wire::Decoder& in) {
   }
   removes_unused_sensors_ = removes_unused_sensors;
   references_ = std::move(references);
+  retained_ = std::move(retained);
   limits_ = std::move(limits);
   importers_ = std::move(importers);
   withdrawals_ = std::move(withdrawals);

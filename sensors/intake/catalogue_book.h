@@ -10,6 +10,7 @@
 
 #include "sensors/catalogue/change.h"
 #include "sensors/catalogue/reference_table.h"
+#include "sensors/catalogue/retained_sensors.h"
 #include "sensors/catalogue/withdrawals.h"
 #include "sensors/intake/intake.h"
 #include "sensors/runs/run.h"
@@ -77,6 +78,7 @@ class CatalogueBook {
   Withdrawals withdrawals_;
   bool removes_unused_sensors_ = false;
   ReferenceTable references_;
+  RetainedSensors retained_;  ///< Sensors of the imports that can no longer be withdrawn.
 };
 
 }  // namespace cohort::sensors

@@ -160,7 +160,7 @@ class OutcomeResolver {
   const Job& job_;
   std::vector<WaferTally> tallies_;  ///< One for each lot, and a last one for an unknown lot.
   bool counts_;                      ///< True if too few reports hold a lot.
-  bool holds_unverified_;  ///< True if a report that may have been lost holds a lot too.
+  bool holds_unverified_;            ///< True if a report that may have been lost holds a lot too.
   bool is_uncertain_;                ///< True if a missing report proves nothing.
   std::optional<int> sample_;        ///< Wafers to report in each lot; unset for all.
   int shortfall_ = 0;                ///< Number of reports that the whole job lacks.

@@ -405,7 +405,8 @@ std::vector<std::string> required_counts(std::uint64_t first_seed, std::uint64_t
   }
   if (is_full && first_seed >= kFirstWaferFaultSeed) {
     names.insert(names.end(), {"failed wafers", "skipped wafers", "wafer outcomes checked",
-                               "waived wafer-results", "trait wafer-faults-old-rows", "trait wafer-faults-held"});
+                               "waived wafer-results", "trait wafer-faults-old-rows",
+                               "trait wafer-faults-held"});
   }
   if (!is_full) return names;
   if (first_seed >= kFirstChartSeed)

@@ -51,7 +51,8 @@ constexpr auto kTraitNames = std::to_array<const char*>({"u2-ids",
                                                          "operator-runs",
                                                          "wafer-faults-by-slot",
                                                          "wafer-faults-by-count",
-                                                         "wafer-faults-old-rows", "wafer-faults-held"});
+                                                         "wafer-faults-old-rows",
+                                                         "wafer-faults-held"});
 static_assert(kTraitNames.size() == static_cast<std::size_t>(Trait::kCount));
 
 class ProfileWriter {

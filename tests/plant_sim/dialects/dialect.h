@@ -53,9 +53,9 @@ enum class Trait : std::uint8_t {
   kNestedValues,
   kResults,
   kOperatorRuns,
-  kWafersBySlot,   ///< An event reports each wafer's carrier, slot and result.
-  kWafersByCount,  ///< An event reports each wafer's result, but does not identify the wafer.
-  kOldRows,        ///< The result list keeps the rows of earlier runs.
+  kWafersBySlot,     ///< An event reports each wafer's carrier, slot and result.
+  kWafersByCount,    ///< An event reports each wafer's result, but does not identify the wafer.
+  kOldRows,          ///< The result list keeps the rows of earlier runs.
   kHoldsUnverified,  ///< The profile sets job.hold_unverified.
   kCount
 };

@@ -573,7 +573,13 @@ class TstHistoryModel : public QObject {
     for (const std::uint16_t site : {kSites[0], kSites[2]}) expect_loss(site);
   }
 
+  void sensorWhoseImportHasExpired_isNotRemovedAsUnused_data() {
+    QTest::addColumn<std::size_t>("later_imports");
+    QTest::newRow("recent import") << std::size_t{0};
+    QTest::newRow("forgotten import") << sensors::limits::kImports;
+  }
   void sensorWhoseImportHasExpired_isNotRemovedAsUnused() {
+    QFETCH(std::size_t, later_imports);
     HistoryPlant plant;
     for (const std::uint16_t site : kSites) plant.options(site).limits.readings.max_days = 3;
     QVERIFY(start_in_sync(plant, 1));
@@ -581,6 +587,10 @@ class TstHistoryModel : public QObject {
     plant.run(seconds(3));
     plant.skip(2 * kDayNs);
     plant.run(seconds(3));
+    for (std::size_t i = 0; i < later_imports; ++i) {
+      const SensorInfo other{"Lab.other" + std::to_string(i), "Lab", "flow", "l/min"};
+      QVERIFY(import_hours(plant, other, kHistoryStart, 1) > 0);
+    }
     // Site 2 never sees the readings, and then decides alone which sensors are unused.
     QVERIFY(start_in_sync(plant, 2));
     const SensorInfo wrong{"Lab.wrong", "Lab", "flow", "l/min"};
