@@ -79,3 +79,5 @@ cohort_add_test(tst_same_figures LABEL console ALONE SOURCES tst_same_figures.cp
   DEPS console_bridge console_models mini_fab shift record scheduling dispatch stations wire base EXTERNAL fmt::fmt)
 cohort_add_test(tst_console_logs LABEL console GUI SOURCES tst_console_logs.cpp
   DEPS console_bridge console_pages console_models sensors_sqlite)
+cohort_add_test(tst_console_batches LABEL console GUI ALONE SOURCES tst_console_batches.cpp
+  DEPS catalog console_pages console_models)

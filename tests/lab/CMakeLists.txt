@@ -182,3 +182,10 @@ add_dependencies(tst_console_operator cohortd cohort cohort-news cohort-scheduli
 # A scripted operator on the example line.
 add_test(NAME pilot_line COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_pilot_line.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 set_tests_properties(pilot_line PROPERTIES LABELS lab TIMEOUT 400)
+
+# Twelve everyday jobs on a remote console.
+cohort_add_test(tst_console_workplace LABEL lab GUI ALONE SOURCES workstations/tst_console_workplace.cpp
+  DEPS config console_bridge console_pages console_models lab_desk lab_plant EXTERNAL fmt::fmt TIMEOUT 400)
+target_compile_definitions(tst_console_workplace PRIVATE COHORT_CERTIFICATES="${PROJECT_SOURCE_DIR}/deploy/certificates")
+add_dependencies(tst_console_workplace cohortd cohort cohort-news cohort-scheduling cohort-alarms cohort-operators cohort-recorder
+  cohort-sensors cohort-charts cohort-workstation-gateway)

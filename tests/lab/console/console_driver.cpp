@@ -161,7 +161,10 @@ QAbstractButton* ConsoleDriver::button(const char* text) const {
 }
 
 DataTable* ConsoleDriver::table(const char* name) const {
-  for (auto* one : page()->findChildren<DataTable*>()) {
+  const QWidget* const modal = QApplication::activeModalWidget();
+  QList<DataTable*> tables = page()->findChildren<DataTable*>();
+  if (modal != nullptr) tables = modal->findChildren<DataTable*>() + tables;
+  for (auto* one : std::as_const(tables)) {
     if (one->accessibleName() == named(name)) return one;
   }
   return nullptr;

@@ -1,6 +1,7 @@
 // Goal: an operator can do the tasks of docs/guide/operate.md with a scanner and taps.
 // Method: the real window at 1366x768, on a manual line of 36 tools that runs as real processes.
 // The tests follow one another. If COHORT_PICTURES names a folder, screenshots are saved there.
+#include <QTabBar>
 #include <QtTest>
 
 #include "console/bridge/live/live_source.h"
@@ -266,9 +267,13 @@ class TstConsoleOperator : public QObject {
     window.goTo(QStringLiteral("lots"), QStringLiteral("2649-01"));
     Page* const lots = window.page(QStringLiteral("lots"));
     lots->showDetail();
+    for (QTabBar* const bar : lots->findChildren<QTabBar*>()) {
+      if (bar->tabText(1) == u"History") bar->setCurrentIndex(1);
+    }
     QVERIFY(until([lots] {
       return std::ranges::any_of(lots->findChildren<DataTable*>(), [](const DataTable* table) {
-        return table->accessibleName() == u"Comments and holds" && table->isVisible();
+        return table->accessibleName() == u"Wafer history" && table->isVisible() &&
+               table->model()->rowCount() > 0;
       });
     }));
     picture("lot");

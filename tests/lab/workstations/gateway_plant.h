@@ -13,8 +13,9 @@ class GatewayPlant : public ServicePlant {
 
   /// `certificate_tool` is the path of deploy/certificates, and `settings` the body of the
   /// [workstations] table.
-  GatewayPlant(const char* certificate_tool, const std::string& settings)
-      : ServicePlant(format_tables(settings), {"news", "scheduling", "alarms", "operators"}),
+  GatewayPlant(const char* certificate_tool, const std::string& settings,
+               const LabFab& fab = waiting_fab())
+      : ServicePlant(format_tables(settings), {"news", "scheduling", "alarms", "operators"}, fab),
         certificate_tool_(certificate_tool) {
     qputenv("COHORT_SESSION", path("session").c_str());
     certificates("plant tls lab 1 2 3");
