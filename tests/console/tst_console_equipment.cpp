@@ -189,6 +189,11 @@ class TstConsoleEquipment : public QObject {
     bench.clickRow(u"Materials"_s, u"B1"_s);
     QCOMPARE(bench.draftFrom(u"Install here…"_s),
              u"materials place-bottle bottle=B1 station=TRK1"_s);
+    catalog::Arguments recalled;
+    connect(&bench.page(), &Page::recallWanted, this,
+            [&recalled](const catalog::Arguments& filter) { recalled = filter; });
+    bench.button(u"Recall…"_s)->click();
+    QVERIFY(recalled == (catalog::Arguments{{"material", "B1"}}));
   }
 
   void tabs_neverShowAnotherToolsOrOutdatedRows() {

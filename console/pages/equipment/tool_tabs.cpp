@@ -66,6 +66,7 @@ ToolTabs::ToolTabs(StationPane* pane, MakeButton makeButton)
           {tr("Add bottle…"), kAddBottle},
           {tr("Install here…"), kPlaceBottle},
           {tr("Discard…"), kDiscardBottle}});
+  addRecallButton();
   makeMessageView();
   connect(bar_, &QTabBar::currentChanged, this, [this](int tab) {
     pane_->setStatusVisible(tab == kStatus);
@@ -102,6 +103,18 @@ DataTable* ToolTabs::addTab(const QString& title, const QString& tableName, RowT
   stack_->addWidget(tab);
   bar_->addTab(title);
   return table;
+}
+
+void ToolTabs::addRecallButton() {
+  const DataTable* const table = tables_.at(kMaterials);
+  recall_ = new QPushButton(tr("Recall…"), table->parentWidget());
+  recall_->setFixedHeight(kButtonHeight);
+  recall_->setAutoDefault(false);
+  recall_->setFocusPolicy(Qt::TabFocus);
+  setTip(recall_, tr("Lists the lots that the selected material was used for, and holds them."));
+  table->parentWidget()->layout()->itemAt(0)->layout()->addWidget(recall_);
+  connect(recall_, &QPushButton::clicked, this,
+          [this, table] { emit recallWanted({{"material", table->currentId().toStdString()}}); });
 }
 
 void ToolTabs::makeMessageView() {
@@ -270,6 +283,7 @@ void ToolTabs::updateButtons() {
     if (isBottleAction(button.action)) button.widget->setVisible(kind == u"track");
     button.widget->setProperty("refused", commandFor(button.action).refusal);
   }
+  recall_->setVisible(!tables_.at(kMaterials)->currentId().isEmpty());
   emit buttonsChanged();
 }
 

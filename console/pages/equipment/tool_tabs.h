@@ -32,6 +32,7 @@ class ToolTabs : public QObject {
  signals:
   void asked(const HistoryQuestion& question);
   void commandWanted(const CommandDraft& draft);
+  void recallWanted(const catalog::Arguments& filter);
   /// Emitted when the "refused" property of a button may have changed.
   void buttonsChanged();
 
@@ -46,6 +47,7 @@ class ToolTabs : public QObject {
   /// Adds a tab with a row of buttons above a table, and returns the table.
   DataTable* addTab(const QString& title, const QString& tableName, RowTable* rows,
                     const QList<std::pair<QString, CommandAction>>& buttons);
+  void addRecallButton();
   void makeMessageView();
   void poll();
   void showData();
@@ -76,6 +78,7 @@ class ToolTabs : public QObject {
   QStackedWidget* stack_;
   QList<DataTable*> tables_;  ///< Indexed by Tab; null for kStatus.
   QList<Button> buttons_;
+  QPushButton* recall_ = nullptr;
   Label* coverage_ = nullptr;
   QPlainTextEdit* messageText_ = nullptr;
 };

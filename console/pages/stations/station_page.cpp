@@ -81,6 +81,13 @@ void StationPage::makeActions() {
     }
     return commands;
   });
+  connect(more_->menu(), &QMenu::aboutToShow, this, [this] {
+    QAction* const recall = more_->menu()->addAction(tr("Recall lots…"), this, [this] {
+      emit recallWanted({{"station", pane_->station().toStdString()}});
+    });
+    recall->setEnabled(snapshot().shell == ShellState::kLive && !state().recorded);
+    setTip(recall, tr("Lists the lots that this tool has processed, and holds them."));
+  });
 }
 
 void StationPage::showStation() {
