@@ -555,7 +555,7 @@ class TstForwarding : public QObject {
     lab::InfluxServer influx;
     QVERIFY(forward_to(SinkKind::kInfluxdb, influx));
     const QByteArray rows = influx.ask("SELECT lot, step, slot, sample, value FROM wafer_values");
-    QVERIFY2(rows.contains(R"("A \"1\"",6,"7","2",12])"), rows.constData());
+    QVERIFY2(rows.contains("\"A \\\"1\\\"\",6,\"7\",\"2\",12]"), rows.constData());
     lab::SparkplugHost host;
     QVERIFY(forward_to(SinkKind::kSparkplug, host));
     QVERIFY(lab::until([&] { return host.last_wafer() == "A \"1\"/6/7#2"; }));

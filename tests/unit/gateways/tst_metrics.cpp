@@ -62,13 +62,13 @@ QByteArray promtool_errors(const QStringList& arguments, const std::string& inpu
 
 /// Returns the samples of a scrape, by series with the labels that Prometheus adds.
 std::map<QString, QString> samples_of(const PlantMetrics& plant, bool is_up) {
-  std::map<QString, QString> samples{{R"(up{job="cohort"})", is_up ? "1" : "0"}};
+  std::map<QString, QString> samples{{"up{job=\"cohort\"}", is_up ? "1" : "0"}};
   const QString text = QString::fromStdString(gateways::metrics_text(plant));
   for (const QString& line : text.split('\n', Qt::SkipEmptyParts)) {
     if (line.startsWith('#')) continue;
     const QString series = line.section(' ', 0, -2);
     const QString open = series.endsWith('}') ? series.chopped(1) + "," : series + "{";
-    samples[open + R"(job="cohort"})"] = line.section(' ', -1);
+    samples[open + "job=\"cohort\"}"] = line.section(' ', -1);
   }
   return samples;
 }
@@ -86,7 +86,7 @@ QJsonObject rule_test(const QString& alert, const PlantMetrics& changed) {
     expected.append(QJsonObject{{"labels", "{alertname=\"" + alert + "\"}"}, {"value", 1}});
   }
   const QJsonObject query{
-      {"expr", R"(group by (alertname) (max_over_time(ALERTS{alertstate="firing"}[7h])))"},
+      {"expr", "group by (alertname) (max_over_time(ALERTS{alertstate='firing'}[7h]))"},
       {"eval_time", "7h"},
       {"exp_samples", expected}};
   return {{"name", alert},
@@ -108,7 +108,8 @@ class TstMetrics : public QObject {
     for (const char* line :
          {R"(alarms_active{priority="1"} 0)", R"(alarms_active{priority="2"} 1)",
           R"(alarms_active{priority="3"} 0)", R"(alarms_unacknowledged{priority="3"} 1)",
-          R"(station_state{station="Ma",family="wet \"bench\" \\ 1",state="scheduled-down"} 1)",
+          "station_state{station=\"Ma\",family=\"wet \\\"bench\\\" \\\\ "
+          "1\",state=\"scheduled-down\"} 1",
           R"(history_stored_seconds{site="1",class="readings"} 259200)",
           R"(forwarding_lag_seconds{sink="db"} 0)", R"(forwarding_lag_seconds{sink="slow"} 90)",
           R"(forwarding_lag_seconds{sink="dead"} 40)", R"(forwarding_up{sink="dead"} 0)",
