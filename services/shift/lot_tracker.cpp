@@ -76,8 +76,9 @@ bool LotTracker::apply_row(const wire::Message& row) {
   lot.area = row.text("area");
   lot.state = state;
   lot.priority = row.text("priority");
-  lot.deadline_ms =
-      row.has("deadline_ms") ? std::optional(row.integer("deadline_ms")) : std::nullopt;
+  // The deadline of a lot in process may be the one that the running step has already met.
+  const bool has_deadline = row.has("deadline_ms") && state != "processing";
+  lot.deadline_ms = has_deadline ? std::optional(row.integer("deadline_ms")) : std::nullopt;
   if (recorder::is_past(state)) {
     close(name, state, row.integer("finished_ms"));
   } else {

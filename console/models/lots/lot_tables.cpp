@@ -76,7 +76,10 @@ Cell slackCell(const PlantState& state, const Lot& lot) {
 
 /// Builds the cell with the time left until the lot's queue-time limit.
 Cell queueTimeCell(const PlantState& state, const Lot& lot, Zone zone) {
-  if (lot.deadlineMs == 0) return cellOf(noValueText(), std::numeric_limits<qint64>::max());
+  // The deadline of a lot in process may be the one that the running step has already met.
+  if (lot.deadlineMs == 0 || lot.stage == LotStage::kProcessing) {
+    return cellOf(noValueText(), std::numeric_limits<qint64>::max());
+  }
   const qint64 leftMs = lot.deadlineMs - plantNowMs(state);
   Cell cell = cellOf(leftMs < 0 ? tr("%1 over").arg(delayText(-leftMs)) : delayText(leftMs),
                      lot.deadlineMs);

@@ -48,7 +48,7 @@ QString timesText(const PlantState& state, const Lot& lot, Zone zone) {
   if (!slack && isLate(state, lot)) parts += tr("at risk (no ETA)");
   if (slack && *slack < 0) parts += slackText(*slack);
   if (slack && *slack >= 0) parts += tr("slack %1").arg(slackText(*slack));
-  if (lot.deadlineMs != 0 && lot.finishedMs == 0) {
+  if (lot.deadlineMs != 0 && lot.finishedMs == 0 && lot.stage != LotStage::kProcessing) {
     parts += tr("queue-time limit %1").arg(planTimeText(state, lot.deadlineMs, zone));
   }
   const QString text = parts.join(QStringLiteral(", "));

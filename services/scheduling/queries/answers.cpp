@@ -341,7 +341,7 @@ LotRow row_of(const Book& book, const Lot& lot) {
   if (lot.route != 0) row.route = dispatch::route_text(book, lot);
   row.route_version = lot.route;
   if (!is_over) row.operation = book.route_of(lot).operation_at(lot.step);
-  row.deadline_ms = dispatch::open_deadline(lot);
+  row.deadline_ms = dispatch::deadline_of(lot);
   const auto order = book.orders.find(lot.order);
   if (order != book.orders.end()) row.station = order->second.station;
   if (is_over) row.finished_ms = lot.finished_ms;

@@ -135,9 +135,9 @@ class TstFigures : public QObject {
     line.start("A");
     QCOMPARE(line.track_in("A", "WET-1", "10"), "ok");
     QCOMPARE(line.track_out("A", 1), "ok");
-    QCOMPARE(row_of(line.book(), line.lot("A")).deadline_ms.value_or(0), 2 * stations::kPlantHour);
+    QVERIFY(why(line.plant, line.lot("A")).contains("queue-time limit expires"));
     QCOMPARE(line.track_in("A", "OVEN", "20"), "ok");
-    QVERIFY(!row_of(line.book(), line.lot("A")).deadline_ms);
+    QVERIFY(!why(line.plant, line.lot("A")).contains("queue-time limit expires"));
   }
 
   void stationRow_withManyDisqualifications_fitsInANewsItem() {

@@ -271,6 +271,16 @@ class TstShift : public QObject {
     QVERIFY(!wire::to_message(plant.report(0, 140)).has("areas"));
   }
 
+  void queueTimeThatWasMet_isNotListed() {
+    ShiftPlant plant(dispatch::manual_line::manual_model());
+    plant.apply(1, dispatch::ReleaseLots{"P", 1, "A"});
+    plant.apply(2, dispatch::TrackIn{.lot = "A", .station = "WET-1", .operations = "10"});
+    plant.apply(10, dispatch::TrackOut{.lot = "A", .step = 1});
+    plant.apply(20, dispatch::TrackIn{.lot = "A", .station = "OVEN", .operations = "20"});
+    QVERIFY(section_of(plant.report(0, 15), "Queue-time").startsWith("A|"));
+    QCOMPARE(section_of(plant.report(0, 200), "Queue-time"), "");
+  }
+
   void areaFilter_limitsTheLists_butNotTheTotals() {
     stations::PlantModel model = dispatch::manual_line::manual_model();
     model.layout.areas = {"In", "Fab", "Photo", "Out"};
