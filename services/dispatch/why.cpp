@@ -109,7 +109,9 @@ std::string why_one_station(const Book& book, const Queues& queues, const BookSt
   }
   if (station.order != 0) {
     const Order& order = book.orders.at(station.order);
-    return fmt::format("{} is busy with job {} ({})", name, order.id, fmt::join(order.lots, ", "));
+    const bool is_down = station.log.state == EquipmentState::kUnscheduledDown;
+    return fmt::format("{} is {} with job {} ({})", name, is_down ? "down" : "busy", order.id,
+                       fmt::join(order.lots, ", "));
   }
   if (station.log.state != EquipmentState::kStandby &&
       !is_engineering_run(book, station, lot, lot.step)) {

@@ -23,9 +23,10 @@ stations::PlantModel model_with_tools(int count) {
 }
 
 /// Returns a text such as "2: T1 is busy".
-std::string queue_text(const RuleLine& line, const char* lot) {
+QString queue_text(const RuleLine& line, const char* lot) {
   const auto queue = describe_queue_status(line.plant, line.lot(lot));
-  return queue ? fmt::format("{}: {}", queue->position, queue->status) : "not queued";
+  if (!queue) return "not queued";
+  return QString::fromStdString(fmt::format("{}: {}", queue->position, queue->status));
 }
 
 FamilyRow first_family(const PlantBook& plant) {
@@ -91,13 +92,15 @@ class TstFigures : public QObject {
     QCOMPARE(queue_text(line, "L"), "1: 8 qualified tools, all busy");
     QVERIFY(why(line.plant, line.lot("L"))
                 .ends_with(": 8 qualified tools, all busy; queue position 1"));
+    line.apply(OrderStarted{line.book().station("T1")->order});
     line.apply(StationCondition{"T1", Condition::kFailed, 0});
     line.apply(QualifyTool{"T8", "r1", false, "drift"});
     QCOMPARE(queue_text(line, "L"), "1: 7 qualified tools, 6 busy, 1 down");
     for (const char* tool : {"T4", "T5", "T6", "T7"})
       line.apply(QualifyTool{tool, "r1", false, "x"});
     QCOMPARE(queue_text(line, "L"), "1: T1 is down, T2 and T3 are busy");
-    QVERIFY(why(line.plant, line.lot("L")).contains(": 3 of 8 tools can run r1; T1 is"));
+    QVERIFY(
+        why(line.plant, line.lot("L")).contains(": 3 of 8 tools can run r1; T1 is down with job"));
     QVERIFY(queue_lengths(line.plant) == (std::vector<std::size_t>{0, 1, 1, 1, 0, 0, 0, 0, 0}));
     for (const char* tool : {"T1", "T2", "T3"}) line.apply(QualifyTool{tool, "r1", false, "x"});
     QCOMPARE(queue_text(line, "L"), "0: no qualified tool");
