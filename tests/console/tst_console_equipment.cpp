@@ -162,6 +162,13 @@ class TstConsoleEquipment : public QObject {
     tools.sort(kPmColumn);
     QCOMPARE(bench.ids(u"Tools"_s), (QStringList{u"ETC2"_s, u"TRK1"_s, u"ETC1"_s}));
     QCOMPARE(tools.cellAt(1, kPmColumn).text, u"filters in 3.0 h"_s);
+    Figures figures = bench.window.snapshot().state->figures;
+    figures.stations[0].state = u"productive"_s;
+    bench.window.apply({heardAt(70, figures)});
+    QVERIFY(bench.button(u"Return to production…"_s) == nullptr);
+    figures.stations[0].remark = u"scheduled-down after this job"_s;
+    bench.window.apply({heardAt(71, figures)});
+    QVERIFY(bench.button(u"Return to production…"_s) != nullptr);
     bench.clickRow(u"Tools"_s, u"ETC2"_s);
     QVERIFY(bench.button(u"Return to production…"_s) == nullptr);
     QCOMPARE(bench.draftFrom(u"Sign off PM…"_s), u"stations complete-pm plan=clean station=ETC2"_s);
@@ -306,7 +313,7 @@ class TstConsoleEquipment : public QObject {
 
   void latestNews_omitsRoutineMoves_andOutlastsThem() {
     PlantState state;
-    state.news = {posting(1, u"lot.step-started"_s), posting(2, u"lot.held"_s),
+    state.news = {posting(1, u"lot.released"_s), posting(2, u"lot.held"_s),
                   posting(3, u"lot.changed"_s, {{u"stations"_s, u"TRK1 standby"_s}}),
                   posting(4, u"lot.changed"_s, {{u"stations"_s, u"ETC1 scheduled-down: PM"_s}}),
                   posting(5, u"lot.move-finished"_s)};

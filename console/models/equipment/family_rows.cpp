@@ -83,7 +83,7 @@ QList<Column> familyColumns() {
           {tr("Moves"), QStringLiteral("moves"), true, 7},
           {tr("Utilization"), QStringLiteral("used"), true, 8},
           {tr("Longest wait"), QStringLiteral("wait"), true, 8},
-          {tr("PM due"), QStringLiteral("pm"), false, 14}};
+          {tr("PM due"), QStringLiteral("pm"), false, 20}};
 }
 
 QList<TableRow> familyRows(const PlantState& state, const AreaFilter& area) {

@@ -7,11 +7,22 @@
 
 namespace cohort::console {
 
+namespace {
+
 bool isRoutineMove(const NewsRow& row) {
   if (row.subject == u"lot.changed") return stoppedStationsOf(row).isEmpty();
   return row.subject == u"lot.step-started" || row.subject == u"lot.step-finished" ||
-         row.subject == u"lot.move-finished" || isTrackingCommand(row);
+         row.subject == u"lot.move-finished" || row.subject == u"lot.released" ||
+         row.subject == u"lot.finished" || isTrackingCommand(row);
 }
+
+bool isNotable(const NewsRow& row) {
+  // Each alarm's source has a posting of its own, which `alarm.changed` would only repeat.
+  return row.gapTo == 0 && row.subject != u"alarm.changed" && !isRoutineMove(row) &&
+         isDisplayable(row);
+}
+
+}  // namespace
 
 bool LatestNews::update(const PlantState& state) {
   const QList<NewsRow>& news = state.news;
@@ -26,7 +37,7 @@ bool LatestNews::update(const PlantState& state) {
   }
   const qsizetype known = rows_.size();
   for (; next != news.cend(); ++next) {
-    if (next->gapTo == 0 && !isRoutineMove(*next) && isDisplayable(*next)) rows_.append(*next);
+    if (isNotable(*next)) rows_.append(*next);
   }
   const bool hasChanged = restarts || rows_.size() > known;
   keepLast(rows_, kMaxRows);

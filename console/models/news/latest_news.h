@@ -1,12 +1,9 @@
-/// The postings for the Overview: everything except routine moves.
+/// The postings for the Overview: everything except starts, moves, transfers and outs.
 #pragma once
 
 #include "console/models/state/plant_state.h"
 
 namespace cohort::console {
-
-/// Returns true for track-ins, track-outs, transfers and the status changes that follow from them.
-bool isRoutineMove(const NewsRow& row);
 
 /// Keeps the notable postings even after routine ones have pushed them out of PlantState::news.
 class LatestNews {

@@ -246,7 +246,7 @@ QList<Column> stationColumns() {
           {tr("Utilization"), QStringLiteral("used"), true, 7},
           {tr("Availability"), QStringLiteral("available"), true, 9},
           {tr("Next PM"), QStringLiteral("pm"), false, 20},
-          {tr("Reason"), QStringLiteral("why"), false, 24}};
+          {tr("Reason"), QStringLiteral("why"), false, 28}};
 }
 
 QList<TableRow> stationRows(const PlantState& state, const StationFilter& filter) {

@@ -35,6 +35,10 @@ bool beginsWithReason(const CommandDraft& draft) {
   if (draft.arguments.contains("slots") &&
       (draft.action == kScrapWafers || draft.action == kSplitLot))
     return true;
+  if (draft.action == kSignOffPm) return draft.arguments.contains("plan");
+  if (draft.action == kQualify || draft.action == kDisqualify) {
+    return draft.arguments.contains("recipe");
+  }
   return !draft.target.isEmpty() && (draft.action == kShelveAlarm || draft.action == kTakeHostOut ||
                                      draft.action == kHoldLot || draft.action == kSetStationDown);
 }

@@ -49,6 +49,7 @@ class SearchPopup : public QFrame {
     list_->setAccessibleName(box->accessibleName());
     list_->setModel(&model_);
     list_->setUniformItemSizes(true);
+    list_->setSpacing(2);
     list_->setEditTriggers(QAbstractItemView::NoEditTriggers);
     list_->setFocusPolicy(Qt::NoFocus);
     connect(search_, &QLineEdit::textChanged, this, &SearchPopup::showMatches);

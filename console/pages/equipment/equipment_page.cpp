@@ -21,7 +21,7 @@ namespace cohort::console {
 namespace {
 
 constexpr quint64 kFirstEquipmentQueryId = 72'000'000'000;
-constexpr double kToolPaneShare = 0.35;
+constexpr double kToolPaneShare = 0.37;
 constexpr double kMaxFamiliesShare = 0.45;
 /// Widths of the lists below which they hide their secondary columns, and then further ones.
 constexpr int kWideListsWidth = 1'100;
@@ -142,6 +142,7 @@ void EquipmentPage::setFamily(const QString& family) {
   tools_.resort();
   toolTable_->fitAnew();
   if (!toolTable_->selectId(tool) && !family.isEmpty()) toolTable_->selectId(tools_.idAt(0));
+  toolTable_->scrollTo(toolTable_->currentIndex());
 }
 
 void EquipmentPage::setTool(const QString& tool) {
@@ -172,8 +173,8 @@ void EquipmentPage::fitLists() {
   const int maxRows = std::max(int(height() * kMaxFamiliesShare) / kRowHeight - 1, 2);
   familyTable_->setVisibleRows(std::clamp(families_.rowCount(), 2, maxRows));
   const int room = lists_->width();
-  setColumnsHidden(*toolTable_, QStringLiteral("area step jobs available"), true);
-  setColumnsHidden(*toolTable_, QStringLiteral("left"), room < kWideListsWidth);
+  setColumnsHidden(*toolTable_, QStringLiteral("area step"), true);
+  setColumnsHidden(*toolTable_, QStringLiteral("left jobs available"), room < kWideListsWidth);
   setColumnsHidden(*toolTable_, QStringLiteral("family waiting used"), room < kNarrowListsWidth);
   setColumnsHidden(*familyTable_, QStringLiteral("area queued held pm"), room < kNarrowListsWidth);
   toolTable_->fitAnew();

@@ -174,6 +174,9 @@ void ToolTabs::poll() {
   const int tab = bar_->currentIndex();
   if (tab == kStatus || tool_.isEmpty() || !isLivePlant()) return;
   if (snapshot_.shell != ShellState::kLive || (tab == kMessages && isManualTool())) return;
+  if (tab == kMessages && log_ && tables_.at(tab)->viewport()->underMouse()) {
+    return coverage_->setText(tr("Paused while the pointer is over the list."));
+  }
   if (std::abs(snapshot_.nowMs - polledMs_) < kToolPollMs) return;
   polledMs_ = snapshot_.nowMs;
   if (!requests_.waiting()) requests_.forget(kToolKey);

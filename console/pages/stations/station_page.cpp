@@ -14,6 +14,17 @@
 
 namespace cohort::console {
 
+namespace {
+
+bool canResume(const PlantState& state, const StationState& station) {
+  if (station.state != u"productive") return station.state != u"standby";
+  // Returning a productive station cancels a pending change of state, which its remark announces.
+  // Releases without family figures do not report such a change.
+  return !station.remark.isEmpty() || state.figures.families.isEmpty();
+}
+
+}  // namespace
+
 StationPage::StationPage(const QString& title, quint64 firstQueryId, QWidget* parent)
     : Page(title, true, parent), pane_(new StationPane(firstQueryId, this)) {
   connect(pane_, &StationPane::asked, this, &StationPage::asked);
@@ -102,8 +113,7 @@ void StationPage::showActions() {
   setApplicable(logDown_, exists);
   setApplicable(takeOut_, exists && isVehicle(station->kind) && !isOut);
   setApplicable(bringBack_, exists && isVehicle(station->kind) && isOut);
-  // A productive station may have a pending PM, which returning it to production cancels.
-  setApplicable(resume_, exists && station->state != u"standby");
+  setApplicable(resume_, exists && canResume(state(), *station));
   const bool signsOff = exists && station->awaitsSignOff;
   resumeDraft_ = signsOff ? draftOf(CommandAction::kSignOffPm, station->name,
                                     {{"plan", station->pmDue.toStdString()}})
