@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """Goal: a log can be examined without a plant, as the README says, and with the same results as in a plant.
 Method: runs the real programs in an empty folder, and compares their answers with those of a one-site plant.
 Usage: test_log_files.py PROGRAM_FOLDER"""
@@ -52,7 +52,7 @@ class LogFiles(unittest.TestCase):
         output = self.shell(compare + " --strict").stdout
         self.assertIn("2 of 30 runs flagged", output)
         self.assertRegex(output, r"W27 .*Log\.Pressure")
-        self.assertRegex(output, r"W29 .*Log\.RF_power")
+        self.assertRegex(output, r"W29 .*Log\.RF power")
         self.assertRegex(self.shell(chart + " --strict").stdout, r"W27 .*rule")
         self.shell(console + " --tour pictures")
         self.assertEqual(sorted(path.name for path in (self.folder / "pictures").iterdir()), ["charts.png", "history.png"])
@@ -79,8 +79,8 @@ class LogFiles(unittest.TestCase):
             rows = (f"2026-03-0{2 + day} {i // 3600:02}:{i // 60 % 60:02}:{i % 60:02},{i % 7}\n" for i in range(60_000))
             (self.folder / f"day{day}.csv").write_text("Time,Gas flow [sccm]\n" + "".join(rows))
         self.environment["COHORT_CONFIG"] = "no-such-plant.toml"
-        [plot] = self.answers("history plot 'gas flow' --file day*.csv --station Lab --zone Z")
-        self.assertEqual((plot["sensor"], sum(point["count"] for point in plot["points"])), ("Lab.Gas_flow", 120_000))
+        [plot] = self.answers("history plot gas-flow --file day*.csv --station Lab --zone Z")
+        self.assertEqual((plot["sensor"], sum(point["count"] for point in plot["points"])), ("Lab.Gas flow", 120_000))
 
     def test_times_without_a_zone_are_not_guessed_in_silence(self) -> None:
         (self.folder / "a.csv").write_text("Time,Flow\n2026-03-02 08:00:00,1\n2026-03-02 08:00:01,2\n")

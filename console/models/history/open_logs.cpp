@@ -12,7 +12,7 @@ QString logsName(const OpenLogs& logs) {
 }
 
 QString logsSummary(const OpenLogs& logs, Zone zone) {
-  return tr("%1   Sensors: %2   Readings: %3   Runs: %4   %5 to %6")
+  return tr("%1 · Sensors: %2 · Readings: %3 · Runs: %4 · %5 to %6")
       .arg(logsName(logs), QString::number(logs.sensors.size()), QString::number(logs.readings),
            logs.runs.isEmpty() ? tr("none (see --run-column)") : QString::number(logs.runs.size()),
            dateTimeText(logs.span.fromNs / kNsPerMs, zone),

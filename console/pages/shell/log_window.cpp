@@ -62,6 +62,9 @@ LogWindow::LogWindow(OpenLogs logs, Answer answer, Zone zone)
   connect(timer, &QTimer::timeout, this, &LogWindow::refresh);
   timer->start(kLogRefreshMs);
   goTo(QStringLiteral("history"));
+  if (const QList<SensorInfo>& sensors = snapshot_.logs->sensors; sensors.size() < kPanelsShown) {
+    for (const SensorInfo& sensor : sensors) history_->toggleKept(sensor.name);
+  }
   showWholeLog();
 }
 

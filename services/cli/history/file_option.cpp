@@ -83,8 +83,9 @@ void add_file_option(CLI::App& command, Invocation& invocation, OnLogsLoaded on_
   };
   CLI::Option* const files =
       command
-          .add_option("--file", arguments->source.files,
-                      "read these logs (CSV files or workbooks) instead of a plant's history")
+          .add_option(
+              "--file", arguments->source.files,
+              "read these CSV files or workbooks instead of a plant; put it after SENSOR or LOT")
           ->type_name("FILE")
           ->each(use_logs);
   add_log_options(command, *arguments)->needs(files);

@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
+#include <chrono>
 #include <set>
 
 #include "sensors/adapters/temporary_store.h"
@@ -25,7 +27,9 @@ Result<void> store_log_sensor(sensors::SensorImport& sensor, sensors::Remarks& r
   return {};
 }
 
-Result<LogFiles> store_logs(sensors::ImportedFiles& files) {
+Result<LogFiles> store_logs(sensors::ImportedFiles& files, Printer& printer) {
+  constexpr std::chrono::seconds kProgressInterval{2};
+  auto last_progress = std::chrono::steady_clock::now();
   auto store = sensors::TemporaryStore::create();
   if (!store) return std::unexpected(store.error());
   LogFiles logs;
@@ -34,6 +38,9 @@ Result<LogFiles> store_logs(sensors::ImportedFiles& files) {
       return std::unexpected(ok.error());
     }
     logs.readings += static_cast<std::int64_t>(sensor.added());
+    if (std::chrono::steady_clock::now() - last_progress < kProgressInterval) continue;
+    last_progress = std::chrono::steady_clock::now();
+    printer.problem(fmt::format("loaded {} of {} readings", logs.readings, files.plan.readings()));
   }
   for (const sensors::Run& run : files.runs) {
     if (auto ok = (*store)->add(run); !ok) return std::unexpected(ok.error());
@@ -72,7 +79,7 @@ Result<LogFiles> load_log_files(ImportArguments arguments, MissingTimes missing,
   if (auto ok = check_import_arguments(arguments); !ok) return std::unexpected(ok.error());
   auto files = read_import_files(arguments, {}, printer);
   if (!files) return std::unexpected(files.error());
-  Result<LogFiles> logs = store_logs(*files);
+  Result<LogFiles> logs = store_logs(*files, printer);
   // A local I/O error must not be mistaken for an unreachable plant.
   if (!logs) return make_error(Errc::kRefused, logs.error().text);
   const std::vector<std::string> notes = files->remarks.notes();
