@@ -92,7 +92,9 @@ class TstFigures : public QObject {
     QCOMPARE(queue_text(line, "L"), "1: 8 qualified tools, all busy");
     QVERIFY(why(line.plant, line.lot("L"))
                 .ends_with(": 8 qualified tools, all busy; queue position 1"));
-    line.apply(OrderStarted{line.book().station("T1")->order});
+    for (std::size_t tool = 1; tool <= 8; ++tool) {
+      QVERIFY(line.apply(OrderStarted{line.book().stations[tool].order}));
+    }
     line.apply(StationCondition{"T1", Condition::kFailed, 0});
     line.apply(QualifyTool{"T8", "r1", false, "drift"});
     QCOMPARE(queue_text(line, "L"), "1: 7 qualified tools, 6 busy, 1 down");
