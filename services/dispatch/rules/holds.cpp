@@ -74,6 +74,7 @@ void count_as_done(Book& book, Lot& lot, const OpenQuestion& question,
   lot.history.push_back(
       {lot.step, question.order, tool, details.earliest_ms, book.now_ms, false, lot.pass});
   complete_job_record(book, lot);
+  count_move(book, tool);
   record_charted_run(book, lot, /*has_run=*/false);
   if (book.rules().has(feature::kDerivedRules) &&
       stations::is_measuring_step(book.model, book.route_of(lot), lot.step)) {

@@ -293,6 +293,7 @@ Result<void> carry_out(Change& change, const OrderDone& done) {
     if (!is_over(lot.state)) hold_if_in_doubt(change, lot);
     apply_pending_holds(change, lot);
   }
+  if (is_step) count_moves(book, station_of(change, order.id), order.lots.size());
   finish_order(change, order, done);
   for (const std::string& id : order.lots) retire(book, id);
   return {};

@@ -56,7 +56,7 @@ void begin_job_record(const Book& book, Queues& queues, Lot& lot, const Order& o
     lot.job.materials.push_back({MaterialKind::kBottle, supplies.bottle});
 }
 
-void complete_job_record(Book& book, Lot& lot) {
+void complete_job_record(const Book& book, Lot& lot) {
   if (!keeps_records(book)) return;
   StepRecord& record = lot.history.back();
   // A job from before an upgrade, or one that a restore has lost, was not recorded.
@@ -64,9 +64,15 @@ void complete_job_record(Book& book, Lot& lot) {
   if (!book.origin.user.empty()) record.details.user = book.origin.user;
   record.details.started_utc_ms = utc_ms(book, record.started_ms);
   record.details.completed_utc_ms = utc_ms(book, record.completed_ms);
-  for (const std::size_t index : book.stations.named(record.station)) {
-    ++book.stations.edit(index).moves;
-  }
+}
+
+void count_moves(const Book& book, BookStation& station, std::size_t lots) {
+  if (keeps_records(book)) station.moves += lots;
+}
+
+void count_move(Book& book, const std::string& station) {
+  if (!keeps_records(book)) return;
+  for (const std::size_t index : book.stations.named(station)) ++book.stations.edit(index).moves;
 }
 
 void uncount_move(Book& book, const std::string& station) {

@@ -13,10 +13,14 @@ StepDetails describe_step(const Book& book, const Lot& lot);
 
 /// Stores in Lot::job what a newly dispatched order will do to the lot.
 void begin_job_record(const Book& book, Queues& queues, Lot& lot, const Order& order);
-/// Moves Lot::job to the lot's last history record, adds the record's UTC times, and counts the
-/// move for its station. Requires: that record is for the lot's current step.
-void complete_job_record(Book& book, Lot& lot);
-/// Takes back the move that complete_job_record() has counted for a station.
+/// Moves Lot::job to the lot's last history record, and adds the record's UTC times.
+/// Requires: that record is for the lot's current step.
+void complete_job_record(const Book& book, Lot& lot);
+/// Adds completed steps to BookStation::moves.
+void count_moves(const Book& book, BookStation& station, std::size_t lots);
+/// Counts one move for a station that is known only by name, and may have been removed.
+void count_move(Book& book, const std::string& station);
+/// Takes back a move whose track-out was undone.
 void uncount_move(Book& book, const std::string& station);
 /// Turns Lot::job into a note, for a job that may have touched the wafers but did not complete.
 void record_unfinished_job(const Book& book, Lot& lot, const std::string& station,

@@ -204,6 +204,7 @@ void record_track_out(Change& change, Lot& lot, const Order& job, const OrderDon
   point.first_hold = lot.last_hold + 1;
   const std::size_t index = lot.history.size();
   complete_step(book, lot, job, done);
+  count_move(book, job.station);
   // Queue times count from the earliest possible end of the step, and waits from the latest.
   for (WaferGroup& group : lot.groups)
     group.past.idle_since_ms = point.open_step.latest_end_ms.value_or(book.now_ms);
