@@ -111,7 +111,7 @@ class TstConsoleRuns : public QObject {
                        .run = QStringLiteral("R4")},
                       Zone::kUtc);
       QVERIFY(until([&comparison] { return !comparison.runs.isEmpty(); }));
-      QCOMPARE(comparison.sensors.value(0).feature, QStringLiteral("minimum"));
+      QCOMPARE(comparison.sensors.value(0).feature, QStringLiteral("deviation"));
       QCOMPARE(comparison.baseline.contains(QStringLiteral("reference set R0 to R9")),
                hasReference);
       for (QPushButton* const button : window->findChildren<QPushButton*>()) {

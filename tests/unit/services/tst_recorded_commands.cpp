@@ -459,7 +459,12 @@ void add_sensors(std::vector<Row>& rows) {
 
 void add_references(std::vector<Row>& rows) {
   Sensors member;
-  const sensors::ReferenceSet set{.station = "Ma", .first_run = "R1", .run_count = 9};
+  const sensors::ReferenceSet set{.station = "Ma",
+                                  .first_run = "R1",
+                                  .from = {kNow - 1},
+                                  .to = {kNow},
+                                  .excluded_runs = {"R4"},
+                                  .run_count = 9};
   for (const auto& [name, expected] : {std::pair(sensors::kSaveReference, "first_run: - -> R1"),
                                        std::pair(sensors::kRemoveReference, "runs: 9 -> -")}) {
     Message change = wire::to_message(set);
