@@ -88,6 +88,8 @@ bool is_row_error(const pqxx::sql_error& error, bool has_nulls) {
 /// Returns true if the database forbids an update, by a privilege, a trigger, a constraint or its
 /// storage format. Retrying would block all later readings.
 bool is_update_forbidden(const pqxx::sql_error& error) {
+  // libpqxx 6 omits the SQLSTATE from this exception.
+  if (dynamic_cast<const pqxx::insufficient_privilege*>(&error) != nullptr) return true;
   const std::string error_class = error.sqlstate().substr(0, 2);
   return error_class == "42" || error_class == "P0" || error_class == "0A" || error_class == "22" ||
          error_class == "23";

@@ -525,6 +525,10 @@ class TstForwarding : public QObject {
     server.sql("GRANT SELECT ON readings TO writer");
     VERIFY_OUTCOME(send_to(*make_sink(settings, ""), {sample(kOven, 1), sample(kOven, 2)}),
                    "1 rejected: sensor Oven.t: cannot UPDATE.*permission denied");
+    server.sql(
+        "CREATE FUNCTION forbid() RETURNS trigger AS 'BEGIN RAISE $$append only$$; END' LANGUAGE "
+        "plpgsql; CREATE TRIGGER forbid BEFORE UPDATE ON readings EXECUTE FUNCTION forbid()");
+    VERIFY_OUTCOME(send_to(*owner, {sample(kOven, 1)}), "1 rejected: .*append only");
     const auto warning_after = [&](const char* statement) {
       server.sql(statement);
       const auto sink = make_sink(settings, "");
