@@ -17,7 +17,7 @@ bool isRoutineMove(const NewsRow& row) {
 }
 
 bool isNotable(const NewsRow& row) {
-  // Each alarm's source has a posting of its own, which `alarm.changed` would only repeat.
+  // Alarms have their own list above the news, and `alarm.changed` mostly repeats another posting.
   return row.gapTo == 0 && row.subject != u"alarm.changed" && !isRoutineMove(row) &&
          isDisplayable(row);
 }

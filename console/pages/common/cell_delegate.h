@@ -22,6 +22,7 @@ class CellDelegate : public QStyledItemDelegate {
   static QModelIndex overflowOf(const QTableView& table, const QModelIndex& index);
 
   void setStale(bool stale) { stale_ = stale; }
+  bool isStale() const { return stale_; }
   /// The mark stands alone in the middle of the cell, on the fill of equipment that is well.
   void setMarksOnly(bool only) { marksOnly_ = only; }
 

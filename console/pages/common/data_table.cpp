@@ -153,11 +153,13 @@ void DataTable::setEmptyText(const QString& text) {
 }
 
 void DataTable::setStale(bool stale) {
+  if (stale == delegate_->isStale()) return;
   delegate_->setStale(stale);
   viewport()->update();
 }
 
 void DataTable::beat() {
+  viewport()->update();  // Some models compute their cells from the current time.
   if (!isVisible() || viewport()->underMouse()) return;
   if (model_->orderIsHeld()) model_->resort();
   fitColumns();
