@@ -8,7 +8,6 @@
 #include "console/bridge/history/log_answers.h"
 #include "console/models/common/translate.h"
 #include "console/pages/shell/log_window.h"
-#include "services/cli/history/log_files.h"
 
 namespace cohort::console {
 

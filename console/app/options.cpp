@@ -9,7 +9,6 @@
 #include "console/models/shell/console_link.h"
 #include "platform/config/output_file.h"
 #include "platform/config/program_flags.h"
-#include "services/cli/history/log_files.h"
 
 namespace cohort::console {
 

@@ -4,7 +4,7 @@
 #include <QString>
 #include <optional>
 
-#include "services/cli/history/import_files.h"
+#include "services/cli/history/api.h"
 
 namespace cohort::console {
 

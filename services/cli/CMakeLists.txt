@@ -19,7 +19,7 @@ cohort_add_library(traveler LAYER services_cli COLD
 
 # Reads logs with the options of `history import`, for the command line and the console.
 cohort_add_library(log_files LAYER services_cli COLD
-  SOURCES history/import_files.cpp history/import_files.h history/log_files.cpp history/log_files.h
+  SOURCES history/import_files.cpp history/import_files.h history/log_files.cpp history/api.h
   DEPS base calendar cli_words config readings_import sensors sensors_sqlite
   EXTERNAL fmt::fmt CLI11::CLI11)
 

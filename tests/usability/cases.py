@@ -102,7 +102,7 @@ ARGUMENT_CASES = {
 for command, files in (("cohort history plot", "P --file"), ("cohort history compare", "--file"), ("cohort charts plot", "P --file"), ("cohort-console", "")):
     ARGUMENT_CASES[f"{command} {'--file' if files else 'FILE'}"] = [Case(f"{command} {files} {{path}}", INPUT | {"binary": "UTF-8"}, 1 if files else 2)]
     ARGUMENT_CASES[f"{command} --layout"] = [Case(f"{command} {files} {{log}} --layout {{path}}")]
-    ARGUMENT_CASES[f"{command} --save-layout"] = [Case(f"{command} {files} {{log}} --save-layout {{path}}", UNOPENABLE, 1 if files else 2)]
+    ARGUMENT_CASES[f"{command} --save-layout"] = [Case(f"{command} {files} {{log}} --save-layout {{path}}", OUTPUT, 1 if files else 2)]
 
 
 def default_case(argument):

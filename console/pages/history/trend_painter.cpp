@@ -257,7 +257,8 @@ void paintTitle(QPainter& painter, const TrendPicture& picture) {
   const Review::Panel& panel = picture.panel;
   const QRectF row(picture.area.left(), picture.area.top() - kTrendTitleHeight,
                    picture.area.width(), kTrendTitleHeight);
-  QString text = tr("%1 (%2)").arg(panel.sensor.name, panel.sensor.unit);
+  QString text = panel.sensor.name;
+  if (!panel.sensor.unit.isEmpty()) text += tr(" (%1)").arg(panel.sensor.unit);
   if (panel.sensor.low < panel.sensor.high) {
     text += tr("   normal %1 to %2").arg(panel.sensor.low).arg(panel.sensor.high);
   }

@@ -4,7 +4,7 @@
 #include <functional>
 #include <string>
 
-#include "services/cli/history/log_files.h"
+#include "services/cli/history/api.h"
 #include "services/cli/invocation.h"
 
 namespace cohort::cli {

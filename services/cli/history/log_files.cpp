@@ -1,5 +1,3 @@
-#include "services/cli/history/log_files.h"
-
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
@@ -8,6 +6,7 @@
 #include <set>
 
 #include "sensors/adapters/temporary_store.h"
+#include "services/cli/history/api.h"
 
 namespace cohort::cli {
 
