@@ -52,7 +52,9 @@ task::Task<wire::Message::List> query_certificates(Context context) {
   namespace remote_execution = services::remote_execution;
   const config::PlantFile& plant = context.plant();
   wire::Message::List rows;
-  if (context.process().serving() && plant.service(remote_execution::kGroup) != nullptr) {
+  // A daemon without a quorum has not assigned an ID, and closes the session on such a request.
+  const bool is_serving = context.process().id().valid() && context.process().serving();
+  if (is_serving && plant.service(remote_execution::kGroup) != nullptr) {
     auto query =
         task::within(context.host->scheduler(), remote_execution::list_all(context.process()),
                      kCertificateQueryTimeout);

@@ -83,7 +83,7 @@ QStringList alarmNames() {
                         .split(QLatin1Char('\n'), Qt::SkipEmptyParts);
   static const QRegularExpression kName(
       QStringLiteral("`((?:site|service|station|lot|plant|sensor|device|forwarding|notification|"
-                     "alarms|chart)\\.[^`]+)`"));
+                     "mqtt|sensors|alarms|chart)\\.[^`]+)`"));
   for (const QString& line : contents("docs/protocol/alarms.md").split(QLatin1Char('\n'))) {
     const QString cell =
         line.startsWith(QLatin1Char('|')) ? line.section(QLatin1Char('|'), 2, 2) : line;
