@@ -282,7 +282,7 @@ class TstConsoleBatches : public QObject {
     Bench bench;
     bench.window.apply(plantWith({lot("A-1", 9)}));
     bench.window.goTo("lots", "A-1");
-    named<QTabBar>(bench.window, "Route, history or events")->setCurrentIndex(1);
+    named<QTabBar>(bench.window, "Route or history")->setCurrentIndex(1);
     LotDetails details = measuredLot("A-1", 20);
     details.done.last().isAbridged = true;
     emit bench.source.answered({bench.source.questions.last().number, {}, details});

@@ -7,6 +7,7 @@
 #include "console/bridge/convert/plant_reading.h"
 #include "sensors/charts/reader.h"
 #include "services/charts/api.h"
+#include "services/scheduling/api.h"
 
 namespace cohort::console {
 namespace {
@@ -112,27 +113,37 @@ task::Task<void> addSavedChart(sensors::Client history, charts::ChartStatus stat
   }
 }
 
-/// Attaches each of the sensor's annotations to the runs that end within its time range.
+/// Attaches an annotation to the runs that end within its time range.
+void attachAnnotation(const sensors::Event& event, QList<ChartRun>& runs) {
+  // Scheduling labels the readings of every measurement with their slots.
+  if (event.who == services::scheduling::kGroup) return;
+  const QString note =
+      textFrom(event.who.empty() ? event.text : event.text + " (" + event.who + ")");
+  auto run = std::ranges::lower_bound(runs, event.from.ns, {}, &ChartRun::endNs);
+  for (; run != runs.end() && run->endNs <= event.to.ns; ++run) {
+    if (!run->notes.contains(note)) run->notes.append(note);  // Pages overlap.
+  }
+}
+
 task::Task<void> addAnnotations(sensors::Client history, ControlChart* view) {
+  constexpr std::size_t kMaxPages = 10;
   if (view->runs.isEmpty()) co_return;
   sensors::EventsQuery query{{view->runs.first().endNs}, {view->runs.last().endNs}};
   query.filter.kinds = {sensors::EventKind::kAnnotation};
   query.filter.sensor = view->sensor.toStdString();
-  const auto answer = co_await history.ask(query);
-  if (!answer) {
-    view->notes.append(
-        QObject::tr("cannot read the annotations: %1").arg(textFrom(answer.error().text)));
-    co_return;
+  for (std::size_t page = 0; page < kMaxPages; ++page) {
+    const auto answer = co_await history.ask(query);
+    if (!answer) {
+      view->notes.append(QObject::tr("cannot read the decisions and comments: %1")
+                             .arg(textFrom(answer.error().text)));
+      co_return;
+    }
+    for (const sensors::Event& event : answer->events) attachAnnotation(event, view->runs);
+    if (answer->events.size() < query.limit) co_return;
+    query.from = std::max(query.from, answer->events.back().from);
   }
-  if (answer->events.size() == query.limit) {
-    view->notes.append(QObject::tr("only the first %1 annotations are shown").arg(query.limit));
-  }
-  for (const sensors::Event& event : answer->events) {
-    const QString note =
-        textFrom(event.who.empty() ? event.text : event.text + " (" + event.who + ")");
-    auto run = std::ranges::lower_bound(view->runs, event.from.ns, {}, &ChartRun::endNs);
-    for (; run != view->runs.end() && run->endNs <= event.to.ns; ++run) run->notes.append(note);
-  }
+  view->notes.append(
+      QObject::tr("the newest decisions and comments are missing; chart fewer runs"));
 }
 
 task::Task<void> addNewChart(sensors::Client history, ControlChartQuery query,

@@ -36,10 +36,11 @@ class Causes {
 
   const PlantState& state_;
   const QList<Incident>& incidents_;
-  QHash<QString, qsizetype> places_;    ///< Incident index by id.
-  QHash<QString, qsizetype> stations_;  ///< Earliest incident at each station.
-  QHash<QString, qsizetype> signOffs_;  ///< The PM that awaits sign-off at each station.
-  QHash<QString, QString> at_;          ///< Station of each lot or sensor in alarm.
+  QHash<QString, qsizetype> places_;           ///< Incident index by id.
+  QHash<QString, qsizetype> stations_;         ///< Earliest incident at each station.
+  QHash<QString, qsizetype> signOffs_;         ///< The PM that awaits sign-off at each station.
+  QHash<QString, qsizetype> chartViolations_;  ///< By affected lot.
+  QHash<QString, QString> at_;                 ///< Station of each lot or sensor in alarm.
 };
 
 /// Finds the station of each lot and sensor in alarm. Uses a single pass, because there may be
@@ -69,6 +70,10 @@ void Causes::note(qsizetype at) {
   const Incident& one = incidents_.at(at);
   places_.insert(one.id, at);
   if (one.subject.kind == AlarmKind::kPmSignOff) signOffs_.insert(one.subject.name, at);
+  if (one.subject.kind == AlarmKind::kChartViolation && isOpen(one)) {
+    for (const std::string& lot : one.facts.lots)
+      chartViolations_.insert(QString::fromStdString(lot), at);
+  }
   const bool isLot =
       one.subject.kind == AlarmKind::kLotHeld || one.subject.kind == AlarmKind::kLotQueueTime;
   const QString station = isLot ? QString() : stationOf(one);
@@ -118,6 +123,11 @@ qsizetype Causes::ofMembers(const Incident& incident) const {
 
 qsizetype Causes::of(const Incident& incident) const {
   const AlarmSubject& subject = incident.subject;
+  const bool isHeldByChart = std::ranges::any_of(incident.facts.holds, [](const auto& hold) {
+    return hold.kind == name_of(services::catalog::HoldKind::kChart);
+  });
+  if (isHeldByChart && chartViolations_.contains(subject.name))
+    return chartViolations_.value(subject.name);
   switch (subject.kind) {
     case AlarmKind::kHostLost:
       return -1;

@@ -126,7 +126,7 @@ std::optional<BatchItem> BatchDialog::previewed(BatchItem item) const {
   } else if (first.seen.isEmpty()) {
     first.seen = firstSeen_.value(item.name);
   }
-  QStringList effects = {preview.consequence, item.remark};
+  QStringList effects = {item.remark, preview.consequence};
   effects.removeAll(QString());
   item.remark = effects.join(QStringLiteral("; "));
   return item;

@@ -46,11 +46,12 @@ class SlotButton : public QToolButton {
     QRect area = rect().adjusted(3, 0, -3, 0);
     painter.setFont(isEnabled() ? strongFont() : textFont());
     painter.drawText(area, Qt::AlignLeft | Qt::AlignVCenter, text());
-    area.setLeft(area.left() + painter.fontMetrics().horizontalAdvance(text()) + 4);
+    area.setLeft(area.left() + QFontMetrics(strongFont()).horizontalAdvance(QStringLiteral("00")) +
+                 4);
     QFont idFont = textFont();
     idFont.setStrikeOut(isScrapped_);
     painter.setFont(idFont);
-    painter.drawText(area, Qt::AlignRight | Qt::AlignVCenter,
+    painter.drawText(area, Qt::AlignLeft | Qt::AlignVCenter,
                      fitLotLabel(wafer_, painter.fontMetrics(), area.width()));
   }
 
@@ -65,7 +66,7 @@ SlotMap::SlotMap(QWidget* parent) : QWidget(parent) {
   setAccessibleName(tr("Slot map"));
   auto* const grid = new QGridLayout(this);
   grid->setContentsMargins(0, 0, 0, 0);
-  grid->setSpacing(2);
+  grid->setSpacing(3);
   for (int slot = 1; slot <= kSlotCount; ++slot) {
     auto* const button = new SlotButton(slot, this);
     grid->addWidget(button, (slot - 1) / kSlotMapColumns, (slot - 1) % kSlotMapColumns);

@@ -87,10 +87,10 @@ LotPane::LotPane(QWidget* parent)
 }
 
 void LotPane::makeViews() {
-  views_->setAccessibleName(tr("Route, history or events"));
+  views_->setAccessibleName(tr("Route or history"));
   views_->setExpanding(false);
   views_->setDrawBase(false);
-  for (const QString& name : {tr("Route"), tr("History"), tr("Events")}) views_->addTab(name);
+  for (const QString& name : {tr("Route"), tr("History")}) views_->addTab(name);
   allSteps_->setCheckable(true);
   allSteps_->setAutoDefault(false);
   allSteps_->setFixedHeight(kButtonHeight);
@@ -101,13 +101,13 @@ void LotPane::makeViews() {
   auto* const routeBox = new QVBoxLayout(routeView_);
   routeBox->setContentsMargins(0, 0, 0, 0);
   routeBox->addWidget(route_);
-  routeBox->addStretch(1);
+  routeBox->setSpacing(kGap);
+  routeBox->addWidget(newsTable_, 1);
   newsTable_->setEmptyText(tr("No events recorded for this lot."));
   newsTable_->setMinimumHeight(kVisibleNewsRows * kRowHeight);
   newsTable_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
   content()->addWidget(routeView_, 1);
   content()->addWidget(history_, 1);
-  content()->addWidget(newsTable_, 1);
   connect(allSteps_, &QPushButton::toggled, route_, &RouteLine::showAll);
   connect(route_, &RouteLine::stepClicked, this, &LotPane::stepClicked);
   connect(views_, &QTabBar::currentChanged, this, [this] {
@@ -121,7 +121,6 @@ void LotPane::showView() {
   const int view = views_->currentIndex();
   routeView_->setVisible(view == kRoute);
   history_->setVisible(view == kHistory);
-  newsTable_->setVisible(view == kEvents);
   allSteps_->setVisible(view == kRoute && (allSteps_->isChecked() || route_->isFolded()));
 }
 
@@ -163,7 +162,7 @@ void LotPane::present(const Snapshot& snapshot, const Lot* lot, const LotDetails
   showView();
   if (views_->currentIndex() == kHistory)
     history_->present(snapshot, *lot, shown, slotMap_->pickedWafers());
-  if (views_->currentIndex() == kEvents) showNews(snapshot, *lot, shown);
+  if (views_->currentIndex() == kRoute) showNews(snapshot, *lot, shown);
 }
 
 void LotPane::presentSelection(const PlantState& state, const QStringList& lots) {

@@ -39,7 +39,7 @@ class LotPane : public DetailPane {
   void viewChanged();
 
  private:
-  enum View { kRoute, kHistory, kEvents };
+  enum View { kRoute, kHistory };
 
   Label* addText();
   void makeViews();

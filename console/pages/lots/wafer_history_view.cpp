@@ -35,7 +35,7 @@ WaferHistoryView::WaferHistoryView(QWidget* parent)
 void WaferHistoryView::present(const Snapshot& snapshot, const Lot& lot, const LotDetails& details,
                                const QStringList& wafers) {
   const bool isLive = !snapshot.past && !snapshot.state->recorded;
-  entryTable_->setEmptyText(!isLive ? tr("The history needs the live plant. See Events.")
+  entryTable_->setEmptyText(!isLive ? tr("The history needs the live plant. See the Route tab.")
                             : details.lot.isEmpty() ? tr("Loading…")
                                                     : tr("No steps or notes yet."));
   if (details == details_ && wafers == wafers_ && snapshot.zone == zone_) return;

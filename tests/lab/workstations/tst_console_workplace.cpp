@@ -195,7 +195,9 @@ class TstConsoleWorkplace : public QObject {
   void job2_seeAToolsNextLots_andExpedite() {
     driver().click("Equipment");
     driver().clickRow("Tools", "ETCH-1");
-    driver().click("Operate");
+    for (QPushButton* const button : driver().page()->findChildren<QPushButton*>()) {
+      if (button->text() == "Operate") driver().click(button, button->rect().center());
+    }
     QVERIFY(until([this] { return nextLot().startsWith("A-001"); }));
     search("expedite a-300");
     driver().submitByMouse({});
@@ -226,6 +228,7 @@ class TstConsoleWorkplace : public QObject {
         [this] { return column("Suspect tools", "tool") == QStringList{"GAUGE-1", "ETCH-2"}; }));
     QCOMPARE(column("Affected lots", "lot"), QStringList({"M-1", "V-1"}));
     QCOMPARE(driver().table("Affected lots")->selectedIds(), QStringList("V-1"));
+    QCOMPARE(column("Charted runs", "notes").join(QString()), QString());
     picture("violation");
     driver().click("Traces");
     auto* const traces = driver().page()->findChild<RunWindow*>();
@@ -234,9 +237,10 @@ class TstConsoleWorkplace : public QObject {
   }
 
   void job5_chartViolationToDisposition() {
+    QCOMPARE(incidentOf("lot.V-1.held").cause, incidentOf("chart.depth.violation").id);
     driver().click("Incidents");
-    driver().clickRow("Incidents", incidentOf("chart.depth.violation"));
-    driver().click("Show chart depth");
+    driver().clickRow("Incidents", incidentOf("chart.depth.violation").id);
+    driver().click("Go to source");
     driver().click("Use as is…");
     enter("gauge was not zeroed");
     picture("use-as-is");
@@ -369,7 +373,7 @@ class TstConsoleWorkplace : public QObject {
     driver().type("lot:b- -b-1 -b-2");
     driver().clickRow("WIP", "B-3");
     driver().press(Qt::Key_A, Qt::ControlModifier);
-    QVERIFY(sees("7 lots selected"));
+    QVERIFY(sees("all selected lots (175 wafers)"));
     picture("selection");
     driver().click("Release hold…");
     QVERIFY(
@@ -387,6 +391,9 @@ class TstConsoleWorkplace : public QObject {
     driver().click("Lots");
     driver().click("Recall…");
     enter("ETCH-2");
+    QWidget* const matches = QApplication::activePopupWidget();
+    QVERIFY(matches != nullptr);
+    driver().click(matches, {10, 10});
     QVERIFY(until([this] {
       return column("Preview and results", "name") == QStringList{"M-1", "Q-1", "Q-2", "V-1"};
     }));
@@ -411,7 +418,7 @@ class TstConsoleWorkplace : public QObject {
     driver().click("Incidents");
     QVERIFY(until([this] { return tableSays("Incidents", "s3"); }));
     driver().click("Groups");
-    QVERIFY(until([this] { return tableSays("Groups", "degraded"); }));
+    QVERIFY(until([this] { return tableSays("Groups", "below minimum"); }));
     driver().click("News");
     QVERIFY(until([this] { return tableSays("Postings", "s3"); }));
     checkActs();
@@ -494,10 +501,10 @@ class TstConsoleWorkplace : public QObject {
     qInfo("%s", qPrintable(visibleText()));
     return false;
   }
-  QString incidentOf(const QString& alarm) const {
+  Incident incidentOf(const QString& alarm) const {
     const QList<Incident>& incidents = desk_->window.snapshot().incidents;
     const auto found = std::ranges::find(incidents, alarm, &Incident::alarm);
-    return found == incidents.end() ? alarm : found->id;
+    return found == incidents.end() ? Incident() : *found;
   }
   /// Returns the first entry of the dispatch list on the Operate screen.
   QString nextLot() const {
