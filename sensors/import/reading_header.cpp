@@ -193,10 +193,19 @@ class TableOpener {
     }
     HeaderFinder usual(options_, "");
     auto opened = open_with(usual, &HeaderFinder::matches_by_name);
+    if (opened && is_below_title(*opened) && guess_from_shape()) return open_at_known_lines();
     if (!is_final(opened)) opened = open_with(usual, &HeaderFinder::matches_by_content);
     if (is_final(opened)) return opened;
     if (!options_.station.empty() && guess_from_shape()) return open_at_known_lines();
     return make_error(Errc::kRefused, file_.name() + ": " + usual.problem());
+  }
+
+  /// Returns true if the supposed header only mentions time, and a much wider header follows.
+  bool is_below_title(const table::Table& table) const {
+    const table::Row& header = table.layout().header;
+    if (options_.station.empty() || table.columns().size() < 2 * header.cells.size()) return false;
+    const auto shape = find_table_shape(file_, format_);
+    return shape && shape->header_line > header.line;
   }
 
   bool guess_from_shape() {

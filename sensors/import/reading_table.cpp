@@ -103,6 +103,14 @@ Result<void> ReadingTable::choose_times(std::set<std::size_t>& reserved) {
     if (times_.contains(i)) reserved.insert(i);
   }
   if (!is_chosen) warn_about_other_times(table_, reserved, usage_);
+  if (!is_chosen || !first) return {};
+  for (const std::size_t column : find_repeated_time_columns(table_, *first)) {
+    if (reserved.contains(column)) continue;
+    remarks_.warn(fmt::format(
+        "column {0} looks like another time column; add --time-column {0} or --ignore-columns {0}",
+        table::column_letters(column)));
+    break;
+  }
   return {};
 }
 
@@ -137,6 +145,7 @@ Result<std::set<std::size_t>> ReadingTable::reserve_columns() {
     const auto column = find_column(table_, heading, "--ignore-columns");
     if (!column) return std::unexpected(column.error());
     usage_.ignore(*column, "in --ignore-columns");
+    ignored_.insert(*column);
     reserved.insert(*column);
   }
   if (runs_ && !options_.more_time_columns.empty()) {
@@ -165,9 +174,7 @@ Result<void> ReadingTable::prepare() {
   if (!columns) return error({}, columns.error().text);
   columns_ = std::move(*columns);
   next_value_ = columns_.values.size();
-  width_ = layout.header.cells.size();
-  while (width_ > 0 && layout.header.text(width_ - 1).empty()) --width_;
-  width_ = std::max(width_, columns_.values.back().index + 1);  // It may lack a heading.
+  measure_width();
   if (std::ranges::count(options_.missing, kNoneValue) == 0)
     placeholders_.resize(columns_.values.size());
   record_formats();
@@ -210,8 +217,9 @@ Result<std::optional<ImportedReading>> ReadingTable::next() {
     const ValueColumn& column = columns_.values[next_value_++];
     if (more_times_.empty()) return parse_reading(column);
     TimeColumns& times = times_of(column);
-    // The series may differ in length.
-    if (row_.text(column.index).empty() && row_.text(times.column().value_or(0)).empty()) continue;
+    // Series that end early are padded with empty cells or NaN.
+    if (is_missing(row_.text(column.index)) && is_missing(row_.text(times.column().value_or(0))))
+      continue;
     const auto time = times.parse(row_, series_, remarks_);
     if (!time) return std::unexpected(time.error());
     time_ = *time;
@@ -271,20 +279,37 @@ Result<bool> ReadingTable::next_row() {
   return true;
 }
 
+void ReadingTable::measure_width() {
+  const table::TableLayout& layout = table_.layout();
+  width_ = layout.header.cells.size();
+  while (width_ > 0 && layout.header.text(width_ - 1).empty()) --width_;
+  const std::size_t values_end = columns_.values.back().index + 1;  // It may lack a heading.
+  width_ = std::max(width_, values_end);
+  for (min_width_ = width_; min_width_ > values_end; --min_width_) {
+    const table::InputColumn& column = table_.columns()[min_width_ - 1];
+    if (column.numbers.count + column.dates.count + column.times.count > 0 ||
+        2 * column.texts.count > layout.data_rows ||
+        columns_.find(Column::kQuality) == min_width_ - 1)
+      break;
+  }
+}
+
 /// Detects lines that were truncated, or split at a decimal comma. Neither happens in a workbook.
 Result<void> ReadingTable::check_width() const {
   const char separator = table_.layout().separator;
   if (separator == 0) return {};
-  if (row_.cells.size() < width_ && more_times_.empty()) {
+  if (row_.cells.size() < min_width_ && more_times_.empty()) {
     return error({}, fmt::format("incomplete line: it has {} fields, but there are {} columns",
                                  row_.cells.size(), width_));
   }
   for (std::size_t i = width_; i < row_.cells.size(); ++i) {
-    if (row_.text(i).empty()) continue;
+    if (row_.text(i).empty() || ignored_.contains(i)) continue;
     std::string advice =
         separator == ',' ? "; use decimal points, or separate the fields with semicolons" : "";
     if (has_extra_cell(table_))
       advice += "; if the first column has no heading, specify --row-names";
+    if (separator != ',' || table_.columns().size() > width_ + 1)
+      advice += "; check --header-lines, or give the letters of extra columns to --ignore-columns";
     return error({}, fmt::format("the line has {} fields, but there are {} columns{}", i + 1,
                                  width_, advice));
   }

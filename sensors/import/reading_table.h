@@ -67,6 +67,7 @@ class ReadingTable {
   Result<void> prepare();
   Result<std::set<std::size_t>> reserve_columns();
   Result<bool> next_row();
+  void measure_width();
   Result<void> check_width() const;
   void update_series();
   Result<ImportedReading> parse_reading(const ValueColumn& column);
@@ -90,6 +91,8 @@ class ReadingTable {
   std::vector<double> missing_numbers_;
   std::vector<PlaceholderFinder> placeholders_;  ///< One per value column; empty at the end.
   std::size_t width_ = 0;                        ///< Number of columns up to the last heading.
+  std::size_t min_width_ = 0;      ///< The same, without trailing columns for occasional comments.
+  std::set<std::size_t> ignored_;  ///< The columns in --ignore-columns.
 
   table::Row row_;
   std::string series_;      ///< Key cells of `row_`, joined with dots.

@@ -120,6 +120,12 @@ Result<void> RunColumns::choose_time(const std::vector<TimeHeading>& kinds,
         "the file has timestamps, so omit --start; or select the time since the start "
         "of the run with --time-column and --time-unit");
   }
+  if (time_ && options_.time_column.empty() &&
+      !find_repeated_time_columns(table_, *time_).empty()) {
+    return make_error(Errc::kInvalidArgument,
+                      "the sensors have their own time columns; specify --time-origin in place of "
+                      "--start, or one --time-column for all");
+  }
   remarks.detect("time-column",
                  {time_ ? column_reference(table_, *time_) : std::string(kNoneValue)});
   if (!time_) {

@@ -114,17 +114,24 @@ std::optional<std::size_t> find_elapsed_column(table::Table& table,
 
 std::vector<std::size_t> find_repeated_time_columns(const table::Table& table, std::size_t first) {
   const std::vector<table::InputColumn>& columns = table.columns();
+  const table::InputColumn& time = columns[first];
+  const auto is_time = [&time](const table::InputColumn& column) {
+    if (!time.is_numeric()) return has_timestamps(column);
+    return column.is_numeric() && column.unit == time.unit &&
+           (column.heading == time.heading || heading_key(column.heading).ends_with("time"));
+  };
   std::vector<std::size_t> found;
   for (std::size_t i = first + 1; i < columns.size(); ++i) {
-    if (!has_timestamps(columns[i]) &&
-        (columns[i].heading != columns[first].heading || columns[i].is_empty()))
-      continue;
-    const std::size_t width = (found.empty() ? i : found.front()) - first;
-    if (width < 2 || i != first + width * (found.size() + 1) || i + 1 == columns.size() ||
-        !are_related(columns[first], columns[i]))
+    if (!is_time(columns[i])) continue;
+    if (i < (found.empty() ? first : found.back()) + 2 || i + 1 == columns.size() ||
+        !are_related(time, columns[i]))
       return {};
     found.push_back(i);
   }
+  // A single further column with another heading may well be a duration, or an unrelated time.
+  if (found.size() == 1 && columns[found.front()].heading != time.heading &&
+      (time.is_numeric() || columns.size() - found.front() > found.front() - first + 1))
+    return {};
   return found;
 }
 
@@ -232,9 +239,10 @@ Result<void> TimeColumns::choose(table::ColumnUsage& usage, Remarks& remarks) {
     choose_date_and_time(*kinds, remarks);
   }
   if (!time_ && !nanoseconds_) {
-    return make_error(Errc::kInvalidArgument,
-                      "no timestamps found; specify --time-column, or --start if the table has "
-                      "elapsed times or none");
+    return make_error(
+        Errc::kInvalidArgument,
+        "no timestamps found below this line; specify --header-lines if it is not the header, "
+        "--time-column, or --start if the table has elapsed times or none");
   }
   if (nanoseconds_) usage.use(*nanoseconds_, "time", "ns");
   if (!time_) return {};

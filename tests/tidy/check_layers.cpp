@@ -39,7 +39,7 @@ constexpr Library kLibraries[] = {
      {"platform/net/", "platform/daemon/", "/adapters/", "/app/", "services/cli/",
       "console/bridge/", "deploy/driver/", "sensors/reconcile/", "sensors/store/", "sensors/table/",
       "sensors/runs/", "tests/"}},
-    {"absl/", {"sensors/zone/"}},
+    {"absl/", {"sensors/zone/", "sensors/import/"}},
     {"expat.h", {"sensors/table/"}},
     {"zip.h", {"sensors/table/", "tests/"}},
     {"openssl/", {"platform/net/", "/adapters/", "/app/", "services/gate/", "tests/"}},

@@ -114,6 +114,11 @@ class TstLogLayouts : public QObject {
     row("a time for each", "T time,T,P time,P\n@0,5,@7,1\n@1,6\n", "", "S.T 0=5 1=6; S.P 7=1",
         "--time-column");
     row("equal headings", "Time,T,Time,P\n@0,5,@7,1\n", "", "S.T 0=5; S.P 7=1", "--time-column");
+    row("unequal series", "Time,T,U,Time,P\n0,5,3,7,1\n1,6,4,NaN,NaN\n",
+        "time_origin='2026-03-13 08:00'", "S.T 0=5 1=6; S.U 0=3 1=4; S.P 7=1", "--time-column");
+    row("title about time", "TYPE,TIME\nx\nStamp,a,b,T\n@0,,,5\n@1,,,6\n", "", two,
+        "--header-lines 3");
+    row("optional comment", "Time,T,Comment\n@0,5\n@1,6\n", "", two);
     row("other times", "Time,T,Peak,P\n@0,5,@4,1\n@1,6,@5,2\n", "", "S.T 0=5 1=6; S.P 0=1 1=2",
         "--time-column");
     row("OPC", "Time,T,Quality\n@0,5,192\n@1,6,216\n@2,0,0\n", "", two, "--quality-column C");
@@ -170,6 +175,13 @@ class TstLogLayouts : public QObject {
     }
   }
 
+  void furtherTimeColumns_areNeverReadAsSensorsSilently() {
+    const QString log = "Time,T,Time,P\n0,5,7,1\n";
+    QVERIFY(plan_log(source_of(log, "#start")).errors.contains("--time-origin"));
+    QVERIFY(plan_log(source_of(log, "time_origin='2026-03-13'\ntime_column='A'"))
+                .warnings.contains("--time-column C"));
+  }
+
   void refusals_nameAnOptionThatSolvesThem() {
     const std::vector<std::array<const char*, 3>> cases{
         {"Time,T\n0,5\n", "--start", "#start"},
@@ -180,6 +192,7 @@ class TstLogLayouts : public QObject {
         {"Time [ticks],T\n7,5\n", "--time-unit", "#start\ntime_unit='ms'"},
         {"Time~T\n1773388800~5\n", "--separator", "separator='~'"},
         {"Time,T\n7,1773388800,5\n", "--row-names", "row_names=true"},
+        {"Time;T\n1773388800;5;x\n", "--ignore-columns", "ignore_columns='C'"},
         {"Time,Time,T\n1773388800,1773388801,5\n", "--time-column A", "time_column='A'"},
         {"Time,T,quality\n1773388800,5,OK\n", "--good-quality", "good_quality='OK'"}};
     for (const auto& [log, advice, option] : cases) {
