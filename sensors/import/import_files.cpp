@@ -99,7 +99,8 @@ class ImportReader {
                                             invalid_lines_ == 1 ? "line is" : "lines are", files);
     if (invalid_lines_ > 0 && !source_.skips_invalid) {
       return make_error(Errc::kRefused, invalid +
-                                            ": nothing was imported; fix the errors above, or use "
+                                            ": nothing was imported; fix the errors above, skip a "
+                                            "column with --ignore-columns, or use "
                                             "--skip-invalid to import the valid lines");
     }
     if (result_.plan.readings() == 0)

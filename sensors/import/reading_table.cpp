@@ -292,6 +292,21 @@ void ReadingTable::measure_width() {
         columns_.find(Column::kQuality) == min_width_ - 1)
       break;
   }
+  // Some instruments omit the empty cells at the end of a line.
+  constexpr std::size_t kSampleRows = 1'000;
+  std::vector<std::size_t> widths;
+  table::Row row;
+  while (widths.size() < kSampleRows && table_.next(row).value_or(false))
+    widths.push_back(row.cells.size());
+  table_.rewind();
+  std::ranges::sort(widths);
+  if (layout.separator == 0 || !more_times_.empty() || widths.size() < 3 ||
+      widths[widths.size() / 2] >= min_width_)
+    return;
+  min_width_ = widths[widths.size() / 2];
+  constexpr std::string_view kNote =
+      "most lines are shorter than the header, so their last cells count as empty";
+  remarks_.add(kNote, kNote, 0);
 }
 
 /// Detects lines that were truncated, or split at a decimal comma. Neither happens in a workbook.

@@ -104,9 +104,9 @@ std::optional<std::size_t> find_elapsed_column(table::Table& table,
     const std::int64_t restarts = scan_patterns(table, {}, time_of, kSampleRows).restarts;
     if (rows < 2 || 5 * restarts > rows) continue;
     remarks.warn(
-        fmt::format("column {} is taken as the time; specify --time-column to confirm it, "
-                    "or --time-column none",
-                    column_label(table, i)));
+        fmt::format("column {} is taken as the time; specify --time-column {} to confirm it{}",
+                    column_label(table, i), table::column_letters(i),
+                    options.runs.start ? ", or --time-column none" : ""));
     return i;
   }
   return std::nullopt;

@@ -119,6 +119,7 @@ class TstLogLayouts : public QObject {
     row("title about time", "TYPE,TIME\nx\nStamp,a,b,T\n@0,,,5\n@1,,,6\n", "", two,
         "--header-lines 3");
     row("optional comment", "Time,T,Comment\n@0,5\n@1,6\n", "", two);
+    row("short lines", "Time,T,P\n@0,5\n@1,6\n@2,7,1\n", "", "S.T 0=5 1=6 2=7; S.P 2=1");
     row("other times", "Time,T,Peak,P\n@0,5,@4,1\n@1,6,@5,2\n", "", "S.T 0=5 1=6; S.P 0=1 1=2",
         "--time-column");
     row("OPC", "Time,T,Quality\n@0,5,192\n@1,6,216\n@2,0,0\n", "", two, "--quality-column C");
