@@ -10,25 +10,35 @@ namespace {
 
 struct TableDefinition {
   const char* name;
-  const char* columns;
+  const char* create;
   const char* key;
   bool is_required;
 };
 
-/// The keys use nanoseconds, because PostgreSQL's microsecond timestamps could merge two readings.
+constexpr const char* kCreateSensors = R"(
+  CREATE TABLE IF NOT EXISTS sensors(
+    name text PRIMARY KEY, station text NOT NULL, quantity text NOT NULL, unit text NOT NULL))";
+/// The key uses nanoseconds, because PostgreSQL's microsecond timestamps could merge two readings.
+constexpr const char* kCreateReadings = R"(
+  CREATE TABLE IF NOT EXISTS readings(
+    sensor text NOT NULL,
+    time_ns bigint NOT NULL,
+    time timestamptz GENERATED ALWAYS AS (to_timestamp(time_ns / 1e9)) STORED,
+    time_error_ns bigint NOT NULL,
+    plant_ms bigint NOT NULL,
+    value double precision,
+    value_error double precision,
+    quality smallint NOT NULL,
+    PRIMARY KEY(sensor, time_ns)))";
+constexpr const char* kCreateWaferValues = R"(
+  CREATE TABLE IF NOT EXISTS wafer_values(
+    sensor text NOT NULL, time_ns bigint NOT NULL, lot text, step integer NOT NULL, slot integer,
+    sample integer NOT NULL, PRIMARY KEY(sensor, time_ns)))";
+
 constexpr std::array<TableDefinition, 3> kTables{{
-    {"sensors", "name text, station text NOT NULL, quantity text NOT NULL, unit text NOT NULL",
-     "name", true},
-    {"readings",
-     "sensor text NOT NULL, time_ns bigint NOT NULL, "
-     "time timestamptz GENERATED ALWAYS AS (to_timestamp(time_ns / 1e9)) STORED, "
-     "time_error_ns bigint NOT NULL, plant_ms bigint NOT NULL, value double precision, "
-     "value_error double precision, quality smallint NOT NULL",
-     "sensor, time_ns", true},
-    {"wafer_values",
-     "sensor text NOT NULL, time_ns bigint NOT NULL, lot text, step integer NOT NULL, "
-     "slot integer, sample integer NOT NULL",
-     "sensor, time_ns", false},
+    {"sensors", kCreateSensors, "name", true},
+    {"readings", kCreateReadings, "sensor, time_ns", true},
+    {"wafer_values", kCreateWaferValues, "sensor, time_ns", false},
 }};
 
 /// Finds the table $1 if no unique index has the columns $2. The index may also include `time`, on
@@ -77,9 +87,7 @@ void create_missing_tables(pqxx::connection& connection) {
     const std::string name = table.name;
     if (!execute_statement(connection, "SELECT to_regclass($1)", name)[0][0].is_null()) continue;
     try {
-      execute_statement(connection,
-                        fmt::format("CREATE TABLE IF NOT EXISTS {}({}, PRIMARY KEY({}))", name,
-                                    table.columns, table.key));
+      execute_statement(connection, table.create);
     } catch (const pqxx::insufficient_privilege&) {
       if (!table.is_required) continue;
       throw std::runtime_error(
