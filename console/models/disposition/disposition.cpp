@@ -369,7 +369,9 @@ CommandBatch stopToolBatch(const PlantState& state, const RunReview& review, con
   batch.draft = draftOf(CommandAction::kSetStationDown, tool);
   batch.decision = decisionOf(review, tr("Stop tool"));
   batch.plan = [tool](const catalog::Arguments& arguments) {
-    return QList<BatchItem>{{tool, {draftOf(CommandAction::kSetStationDown, tool, arguments)}}};
+    BatchItem item{tool, {draftOf(CommandAction::kSetStationDown, tool, arguments)}};
+    item.remark = tr("gets no further lots");
+    return QList<BatchItem>{item};
   };
   return batch;
 }

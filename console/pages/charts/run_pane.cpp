@@ -39,7 +39,7 @@ RunPane::RunPane(QWidget* parent)
   }
   notes_->setFont(strongFont());
   lotTable_->setEmptyText(tr("No lots of this plant."));
-  lotTable_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+  lotTable_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding);
   lotTable_->setMinimumHeight(4 * kRowHeight);
   toolTable_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
   toolTable_->setSelectionMode(QAbstractItemView::SingleSelection);

@@ -126,6 +126,10 @@ std::optional<BatchItem> BatchDialog::previewed(BatchItem item) const {
   } else if (first.seen.isEmpty()) {
     first.seen = firstSeen_.value(item.name);
   }
+  // The service previews only the first of several releases, and no later effect of downtime.
+  const bool isPreviewPartial =
+      first.action == CommandAction::kResumeLot || first.action == CommandAction::kSetStationDown;
+  if (isPreviewPartial && !item.remark.isEmpty()) return item;
   QStringList effects = {item.remark, preview.consequence};
   effects.removeAll(QString());
   item.remark = effects.join(QStringLiteral("; "));

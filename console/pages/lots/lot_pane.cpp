@@ -97,7 +97,8 @@ void LotPane::makeViews() {
   auto* const header = new QHBoxLayout;
   header->addWidget(views_, 1);
   header->addWidget(allSteps_);
-  content()->addLayout(header);
+  content()->insertLayout(0, header);
+  waferActions_ = header;
   auto* const routeBox = new QVBoxLayout(routeView_);
   routeBox->setContentsMargins(0, 0, 0, 0);
   routeBox->addWidget(route_);
@@ -120,6 +121,10 @@ void LotPane::makeViews() {
 void LotPane::showView() {
   const int view = views_->currentIndex();
   routeView_->setVisible(view == kRoute);
+  // The history needs the height of the status lines.
+  for (Label* const label : {why_, times_, wafers_, lastNote_}) {
+    label->setVisible(view == kRoute && !label->text().isEmpty());
+  }
   history_->setVisible(view == kHistory);
   allSteps_->setVisible(view == kRoute && (allSteps_->isChecked() || route_->isFolded()));
 }
@@ -154,7 +159,6 @@ void LotPane::present(const Snapshot& snapshot, const Lot* lot, const LotDetails
   const bool hasNote =
       !shown.notes.isEmpty() && (shown.notes.last().kind != u"hold" || holds.isEmpty());
   lastNote_->setText(hasNote ? noteText(shown.notes.last()) : QString());
-  lastNote_->setVisible(hasNote);
   slotMap_->setWafers(shown.wafers, shown.scraps);
   // While the details load, the map keeps its place.
   slotMap_->setVisible(!snapshot.past && !state.recorded);

@@ -29,6 +29,8 @@ class LotPane : public DetailPane {
   /// Shows a summary instead of one lot's details.
   void presentSelection(const PlantState& state, const QStringList& lots);
 
+  /// Returns the row for buttons that act on the picked wafers.
+  QLayout* waferActions() const { return waferActions_; }
   SlotMap* slotMap() const { return slotMap_; }
   WaferHistoryView* history() const { return history_; }
 
@@ -59,6 +61,7 @@ class LotPane : public DetailPane {
   WaferHistoryView* history_;
   RowTable news_;
   DataTable* newsTable_;
+  QLayout* waferActions_ = nullptr;
 };
 
 }  // namespace cohort::console

@@ -170,7 +170,7 @@ void LotsPage::makeCommands() {
   experiment_->setFixedHeight(kButtonHeight);
   experiment_->setAutoDefault(false);
   experiment_->setFocusPolicy(Qt::TabFocus);
-  pane_->acts()->addWidget(experiment_);
+  pane_->waferActions()->addWidget(experiment_);
   connect(experiment_, &QPushButton::clicked, this, [this] {
     emit batchWanted(experimentBatch(state(), lot_, pane_->slotMap()->pickedSlots()));
   });

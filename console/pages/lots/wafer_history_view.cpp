@@ -78,6 +78,11 @@ void WaferHistoryView::showEntry() {
   values_.resort();
   valueTable_->setVisible(values_.rowCount() > 0);
   valueTable_->fitAnew();
+  // A layout with wrapped text would give the tables less than their minimum height.
+  int height = entryTable_->minimumHeight();
+  if (!text.isEmpty()) height += kGap + entry_->heightForWidth(width());
+  if (values_.rowCount() > 0) height += kGap + valueTable_->minimumHeight();
+  setMinimumHeight(height);
 }
 
 }  // namespace cohort::console
