@@ -117,10 +117,12 @@ void add_out_of_spec(Capability& capability, const RunSample& run, const SpecLim
   if (extremes > 0 && run.count > 2) capability.uncounted.push_back(run);
 }
 
-/// Computes the capability of the given runs' individual values. On a chart of another statistic
-/// than the mean, the specification is for that statistic, so each run has a single value.
-std::optional<Capability> compute_capability(ChartSpec spec, const std::vector<ChartPoint*>& points,
+/// Computes the indices from the given runs' individual values, and counts the values out of
+/// specification in all of the chart's runs. On a chart of another statistic than the mean, the
+/// specification is for that statistic, so each run has a single value.
+std::optional<Capability> compute_capability(const Chart& chart, const std::vector<ChartPoint*>& points,
                                              std::uint64_t median_readings) {
+  ChartSpec spec = chart.spec;
   const SpecLimits limits = spec.spec_limits;
   if (!limits.lower && !limits.upper) return std::nullopt;
   const bool uses_readings = spec.statistic == Statistic::kMean;
@@ -129,15 +131,14 @@ std::optional<Capability> compute_capability(ChartSpec spec, const std::vector<C
   std::vector<Subgroup> runs;
   for (const ChartPoint* const point : points) {
     const Result<Subgroup> run = to_subgroup(spec, point->sample, median_readings);
-    if (!run) continue;
-    runs.push_back(*run);
-    if (uses_readings) {
-      add_out_of_spec(capability, point->sample, limits);
-    } else if (limits.excludes(run->mean)) {
-      ++capability.out_of_spec;
-    }
+    if (run) runs.push_back(*run);
   }
   if (runs.size() < kMinBaselineRuns) return std::nullopt;
+  for (const ChartPoint& point : chart.points) {
+    // The readings of a skipped run count too, since they may be the bad ones.
+    if (uses_readings && point.sample.count > 0) add_out_of_spec(capability, point.sample, limits);
+    if (!uses_readings && point.value && limits.excludes(*point.value)) ++capability.out_of_spec;
+  }
   capability.run_count = runs.size();
   const IndividualValues values = capability.values = describe_individuals(runs);
   capability.within = compute_indices({values.mean, values.within_sigma}, limits);
@@ -161,16 +162,21 @@ void add_capability_rows(const Chart& chart,
     return;
   }
   const Capability& capability = *chart.capability;
-  rows.emplace_back("Capability", fmt::format("{}, {}{}", format_indices('C', capability.within),
-                                              format_indices('P', capability.overall),
-                                              limits.lower && limits.upper ? "" : " (one-sided)"));
-  const double share =
-      static_cast<double>(capability.out_of_spec) / static_cast<double>(capability.values.count);
-  rows.emplace_back("Out of spec", fmt::format("{}{} of {} values ({:.3g} %) in {} {} runs",
-                                               capability.uncounted.empty() ? "" : "at least ",
-                                               capability.out_of_spec, capability.values.count,
-                                               100 * share, capability.run_count,
-                                               capability.is_of_baseline ? "baseline" : "plotted"));
+  rows.emplace_back(
+      "Capability",
+      fmt::format("{}, {}{} in {} {} runs", format_indices('C', capability.within),
+                  format_indices('P', capability.overall),
+                  limits.lower && limits.upper ? "" : " (one-sided)", capability.run_count,
+                  capability.is_of_baseline ? "baseline" : "plotted"));
+  std::uint64_t values = 0;
+  for (const ChartPoint& point : chart.points) {
+    values += chart.spec.statistic == Statistic::kMean ? point.sample.count : point.value ? 1U : 0U;
+  }
+  const double share = static_cast<double>(capability.out_of_spec) / static_cast<double>(values);
+  rows.emplace_back("Out of spec",
+                    fmt::format("{}{} of {} values ({:.3g} %) in all {} runs",
+                                capability.uncounted.empty() ? "" : "at least ",
+                                capability.out_of_spec, values, 100 * share, chart.points.size()));
 }
 
 std::string format_limits(const ControlLimits& limits, double sigma) {
@@ -258,7 +264,7 @@ Result<Chart> build_chart(const ChartSpec& spec, RunSeries series, const Baselin
   }
   evaluate_points(chart, baseline.median_readings, std::nullopt);
   if (chart.baseline) add_baseline_warnings(chart);
-  chart.capability = compute_capability(spec, *chosen, baseline.median_readings);
+  chart.capability = compute_capability(chart, *chosen, baseline.median_readings);
   return chart;
 }
 
@@ -283,7 +289,7 @@ Chart build_chart(const ChartSpec& spec, RunSeries series, const Baseline& basel
   std::vector<ChartPoint*> plotted;
   plotted.reserve(chart.points.size());
   for (ChartPoint& point : chart.points) plotted.push_back(&point);
-  chart.capability = compute_capability(spec, plotted, baseline.median_readings);
+  chart.capability = compute_capability(chart, plotted, baseline.median_readings);
   if (chart.capability) chart.capability->is_of_baseline = false;
   return chart;
 }

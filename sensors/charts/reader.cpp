@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cctype>
 #include <cmath>
 #include <set>
 #include <utility>
@@ -69,6 +70,15 @@ std::vector<std::string> step_names(const std::vector<Run>& runs) {
   return names;
 }
 
+/// Returns the only step that differs from `name` just in case, or else `name` itself.
+std::string match_step(const std::vector<std::string>& steps, const std::string& name) {
+  const auto lower = [](unsigned char c) { return std::tolower(c); };
+  const auto matches = [&](const std::string& step) {
+    return std::ranges::equal(step, name, {}, lower, lower);
+  };
+  return std::ranges::count_if(steps, matches) == 1 ? *std::ranges::find_if(steps, matches) : name;
+}
+
 /// Explains why runs or values are missing from the chart.
 void add_notes(RunSeries& series, const RunsAnswer& listed, bool is_default_recipe) {
   const ChartSource& source = series.source;
@@ -107,6 +117,7 @@ task::Task<Result<RunSeries>> read_samples(Client history, ChartSource source,
   const auto reply = co_await summarize_runs(history, query);
   if (!reply) co_return std::unexpected(reply.error());
   RunSeries series{.source = source, .unit = reply->sensor.unit, .steps = step_names(query.runs)};
+  series.source.step = source.step = match_step(series.steps, source.step);
   series.runs.reserve(query.runs.size());
   for (std::size_t i = 0; i < query.runs.size(); ++i) {
     series.runs.push_back(to_sample(query.runs[i], reply->summaries[i], source.step));

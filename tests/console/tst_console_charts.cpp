@@ -102,7 +102,7 @@ class TstConsoleCharts : public QObject {
     QCOMPARE(screen.find<DataTable>("Charted runs")->currentId(), QStringLiteral("6"));
     screen.enter("Upper spec", "55.8");
     QVERIFY(screen.shows("Cpk 1.00, Ppk 0.82"));
-    QVERIFY(screen.shows("Out of spec: 0 of 10 values"));
+    QVERIFY(screen.shows("Out of spec: 1 of 11 values"));
     screen.page()->findChild<QPushButton*>()->click();
     auto* const dialog = screen.window.findChild<CommandDialog*>();
     QTest::keyClicks(dialog->focusWidget(), QStringLiteral("flow"));

@@ -97,8 +97,13 @@ task::Task<Result<spc::Chart>> compute_chart(Context context, ControlChartOption
 }
 
 task::Task<Exit> plot_chart(Context context, ControlChartOptions options) {
-  const auto chart = co_await compute_chart(context, options);
+  auto chart = co_await compute_chart(context, options);
   if (!chart) co_return failed(context, chart.error(), false);
+  if (!context.has_plant() && chart->points.size() == 1) {
+    chart->notes.emplace_back(
+        "a chart has one point per run; use --run-column to name the column that identifies each "
+        "run, such as the lot");
+  }
   print_control_chart(context, *chart, options.rows);
   co_return Exit::kOk;
 }

@@ -44,11 +44,24 @@ void add_capability(wire::Message& chart, const spc::Capability& capability) {
   const spc::IndividualValues& values = capability.values;
   detail("runs", capability.run_count), detail("values", values.count), detail("mean", values.mean);
   detail("within_sigma", values.within_sigma), detail("overall_sigma", values.overall_sigma);
-  detail("out_of_spec", capability.out_of_spec), detail("exact", capability.uncounted.empty());
   wire::FieldWriter io(chart);
   io("cp", capability.within.potential), io("cpk", capability.within.actual);
   io("pp", capability.overall.potential), io("ppk", capability.overall.actual);
   chart.set("capability", std::move(details));
+}
+
+/// Describes the values out of specification, which are counted in all of the chart's runs.
+wire::Message out_of_spec_message(const spc::Chart& chart, const spc::Capability& capability) {
+  const bool uses_readings = chart.spec.statistic == spc::Statistic::kMean;
+  std::uint64_t values = 0;
+  for (const ChartPoint& point : chart.points) {
+    values += uses_readings ? point.sample.count : point.value ? 1U : 0U;
+  }
+  wire::Message message;
+  wire::FieldWriter io(message);
+  io("count", capability.out_of_spec), io("values", values);
+  io("exact", capability.uncounted.empty());
+  return message;
 }
 
 wire::Message chart_message(const spc::Chart& chart) {
@@ -61,7 +74,10 @@ wire::Message chart_message(const spc::Chart& chart) {
   } else {
     io("no_limits", chart.baseline.error().text);
   }
-  if (chart.capability) add_capability(message, *chart.capability);
+  if (chart.capability) {
+    add_capability(message, *chart.capability);
+    message.set("out_of_spec", out_of_spec_message(chart, *chart.capability));
+  }
   wire::Message::List runs;
   std::ranges::transform(chart.points, std::back_inserter(runs), point_message);
   message.set("runs", std::move(runs));

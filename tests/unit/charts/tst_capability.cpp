@@ -74,14 +74,14 @@ class TstCapability : public QObject {
     const MeasuredLots lots({-6, -6, 0, 6, 6});
     for (const ChartType type : {ChartType::kIndividuals, ChartType::kXbarS}) {
       const Chart chart = lots.plot({.type = type, .spec_limits = {394, 412}});
-      QCOMPARE(summary_row(chart, "Capability"), "Cp 0.47, Cpk 0.31, Pp 0.55, Ppk 0.37");
-      QCOMPARE(summary_row(chart, "Out of spec"), "10 of 50 values (20 %) in 10 baseline runs");
+      QCOMPARE(summary_row(chart, "Capability"), "Cp 0.47, Cpk 0.31, Pp 0.55, Ppk 0.37 in 10 baseline runs");
+      QCOMPARE(summary_row(chart, "Out of spec"), "12 of 60 values (20 %) in all 12 runs");
     }
   }
 
   void countWithoutReadings_isALowerBound() {
     const Chart chart = MeasuredLots({-6, -6, 0, 6, 6}).plot({.spec_limits = {394, 412}}, false);
-    QVERIFY(summary_row(chart, "Out of spec").starts_with("at least 5 of 50"));
+    QVERIFY(summary_row(chart, "Out of spec").starts_with("at least 6 of 60"));
   }
 
   void singleValues_useTheMovingRange_evenWithoutControlLimits() {
@@ -89,14 +89,14 @@ class TstCapability : public QObject {
         MeasuredLots({0.0}).plot({.type = ChartType::kXbarS, .spec_limits = {.upper = 400.5}});
     QVERIFY(!chart.baseline);
     // The sigmas are 1 / 1.128 and sqrt(2.5 / 9). A value on the limit is in specification.
-    QCOMPARE(summary_row(chart, "Capability"), "Cpk 0.19, Ppk 0.32 (one-sided)");
-    QVERIFY(summary_row(chart, "Out of spec").starts_with("0 of 10 values"));
+    QCOMPARE(summary_row(chart, "Capability"), "Cpk 0.19, Ppk 0.32 (one-sided) in 10 baseline runs");
+    QVERIFY(summary_row(chart, "Out of spec").starts_with("0 of 12 values"));
   }
 
   void limitsOfAnotherStatistic_applyToThatStatistic() {
     const Chart chart =
         MeasuredLots({-6, 0, 6}).plot({.statistic = Statistic::kMax, .spec_limits = {400, 406}});
-    QVERIFY(summary_row(chart, "Out of spec").starts_with("5 of 10 values"));
+    QVERIFY(summary_row(chart, "Out of spec").starts_with("6 of 12 values"));
   }
 
   void savedChart_describesItsPlottedRuns() {
@@ -106,7 +106,7 @@ class TstCapability : public QObject {
     const auto show = [&] {
       return build_chart(plotted.spec, series, plotted.baseline.value(), {});
     };
-    QCOMPARE(summary_row(show(), "Out of spec"), "6 of 24 values (25 %) in 12 plotted runs");
+    QCOMPARE(summary_row(show(), "Out of spec"), "6 of 24 values (25 %) in all 12 runs");
     series.runs.resize(9);
     QCOMPARE(summary_row(show(), "Capability"), "needs 10 usable runs");
   }
