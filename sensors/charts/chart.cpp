@@ -120,7 +120,8 @@ void add_out_of_spec(Capability& capability, const RunSample& run, const SpecLim
 /// Computes the indices from the given runs' individual values, and counts the values out of
 /// specification in all of the chart's runs. On a chart of another statistic than the mean, the
 /// specification is for that statistic, so each run has a single value.
-std::optional<Capability> compute_capability(const Chart& chart, const std::vector<ChartPoint*>& points,
+std::optional<Capability> compute_capability(const Chart& chart,
+                                             const std::vector<ChartPoint*>& points,
                                              std::uint64_t median_readings) {
   ChartSpec spec = chart.spec;
   const SpecLimits limits = spec.spec_limits;

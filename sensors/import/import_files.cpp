@@ -89,19 +89,25 @@ class ImportReader {
 
   Result<void> read_all() {
     if (auto ok = check_import_size(source_.files, options_); !ok) return ok;
+    Result<void> read;
     for (const std::string& path : source_.files) {
-      if (auto ok = read_file(path); !ok) return ok;
+      read = read_file(path);
+      if (!read) break;
     }
-    if (result_.errors > kMaxErrorsShown)
-      print(fmt::format("and {} more", result_.errors - kMaxErrorsShown));
+    print_equal_files();
+    print_errors();
+    if (!read) return read;
     const std::string files = source_.files.size() == 1 ? source_.files.front() : "the input";
     const std::string invalid = fmt::format("{} {} invalid in {}", invalid_lines_,
                                             invalid_lines_ == 1 ? "line is" : "lines are", files);
     if (invalid_lines_ > 0 && !source_.skips_invalid) {
-      return make_error(Errc::kRefused, invalid +
-                                            ": nothing was imported; fix the errors above, skip a "
-                                            "column with --ignore-columns, or use "
-                                            "--skip-invalid to import the valid lines");
+      const char* const alternative = result_.plan.readings() > 0
+                                          ? ", skip a column with --ignore-columns, or use "
+                                            "--skip-invalid to import the valid lines"
+                                          : "";
+      return make_error(
+          Errc::kRefused,
+          fmt::format("{}: nothing was imported; fix the errors above{}", invalid, alternative));
     }
     if (result_.plan.readings() == 0)
       return make_error(Errc::kRefused, files + " contains no readings");
@@ -123,6 +129,35 @@ class ImportReader {
     if (output_.message) output_.message(text);
   }
 
+  /// Prints a file's column report, unless it equals that of the previous file.
+  void print_columns(const std::string& path, const std::vector<std::string>& lines) {
+    // The first line has the file's name and size.
+    std::vector<std::string> columns(std::next(lines.begin()), lines.end());
+    if (columns == reported_columns_) {
+      ++equal_files_;
+      return;
+    }
+    print_equal_files();
+    print(fmt::format("{}", fmt::join(lines, "\n")));
+    reported_columns_ = std::move(columns);
+    reported_file_ = path;
+  }
+
+  void print_equal_files() {
+    const std::int64_t count = std::exchange(equal_files_, 0);
+    if (count == 0) return;
+    print(fmt::format("{} more {} the same columns as {}", count,
+                      count == 1 ? "file has" : "files have", reported_file_));
+  }
+
+  void print_errors() {
+    // If a long log has no valid line, one cause, such as a missing option, affects all lines.
+    if (result_.plan.readings() == 0 && result_.errors > kMaxErrorsShown) errors_.resize(1);
+    for (const std::string& text : errors_) print(text);
+    if (result_.errors > std::ssize(errors_))
+      print(fmt::format("and {} more", result_.errors - std::ssize(errors_)));
+  }
+
   Result<void> read_file(const std::string& path) {
     auto in = config::open_input_file(path);
     if (!in) return std::unexpected(in.error());
@@ -134,7 +169,7 @@ class ImportReader {
     const auto readings = ReadingTable::open(*file, options_, result_.remarks, &run_log_);
     if (!readings) return std::unexpected(readings.error());
     const table::ReadReport report = (*readings)->report();
-    print(fmt::format("{}", fmt::join(report.lines, "\n")));
+    print_columns(path, report.lines);
     if (output_.warning) std::ranges::for_each(report.warnings, output_.warning);
     result_.report.append(report);
     const std::int64_t before = result_.plan.readings();
@@ -161,7 +196,7 @@ class ImportReader {
       if (read) added.error().text.insert(0, fmt::format("{}:{}: ", name, readings.line()));
       if (added.error().code != Errc::kInvalidArgument) return added;
       if (std::exchange(last_invalid_line, readings.line()) != readings.line()) ++invalid_lines_;
-      if (++result_.errors <= kMaxErrorsShown) print(added.error().text);
+      if (++result_.errors <= kMaxErrorsShown) errors_.push_back(added.error().text);
     }
   }
 
@@ -217,6 +252,10 @@ class ImportReader {
   RunLog run_log_;
   /// Options that no file has needed so far, each with the explanation for its warning.
   std::map<std::string_view, std::string_view> unused_options_;
+  std::string reported_file_;  ///< The last file whose column report was printed.
+  std::vector<std::string> reported_columns_;
+  std::int64_t equal_files_ = 0;     ///< Number of files read since then.
+  std::vector<std::string> errors_;  ///< The first kMaxErrorsShown errors.
   std::int64_t invalid_lines_ = 0;
   bool has_local_times_ = false;
   Clock::time_point last_progress_ = Clock::now();

@@ -70,10 +70,14 @@ Result<void> RunColumns::prepare(table::ColumnUsage& usage, std::set<std::size_t
   for (const RunField& field : kRunFields) {
     const std::string& heading = options_.runs.*field.heading;
     if (heading.empty()) continue;
-    const auto column = find_column(table_, heading, field.option);
+    const auto column = field.cell == &RunLog::Row::run
+                            ? find_run_column()
+                            : find_column(table_, heading, field.option);
     if (!column) return std::unexpected(column.error());
     use(*column, field);
+    if (field.cell == &RunLog::Row::lot) lot_ = *column;
   }
+  if (run_prefix_) use(*run_prefix_, kRunFields.front());
   if (!options_.runs.run_column.empty()) run_ = fields_.front().first;
   if (auto ok = is_relative() ? choose_time(*kinds, usage, remarks) : check_timestamps(*kinds); !ok)
     return ok;
@@ -89,11 +93,60 @@ Result<void> RunColumns::prepare(table::ColumnUsage& usage, std::set<std::size_t
                     "or specify --run-column",
                     file_run_));
   }
-  if (!run_) {
-    const std::string note = fmt::format("the file is one run, named '{}'", file_run_);
+  if (!run_ && !options_.runs.is_per_file) {
+    const std::string note = fmt::format(
+        "the file is one run, named '{}'; specify --run-column to divide it, or --run-per-file",
+        file_run_);
     remarks.add(note, note, 0);
   }
+  if (auto ok = scan_lots(); !ok) return ok;
   return is_relative() ? place_runs(remarks) : Result<void>();
+}
+
+/// Finds the column of --run-column, or the second of two that are separated by a comma.
+Result<std::size_t> RunColumns::find_run_column() {
+  const std::string& heading = options_.runs.run_column;
+  auto column = find_column(table_, heading, "--run-column");
+  const std::size_t comma = heading.find(',');
+  if (column || comma == std::string::npos) return column;
+  column = find_column(table_, heading.substr(0, comma), "--run-column");
+  if (!column) return column;
+  run_prefix_ = *column;
+  return find_column(table_, heading.substr(comma + 1), "--run-column");
+}
+
+/// Finds the lot of each run name, because a log may state it in only some of the run's rows.
+Result<void> RunColumns::scan_lots() {
+  if (!run_ || !lot_ || run_prefix_) return {};
+  table::Row row;
+  // Errors are reported when the rows are read again.
+  for (auto read = table_.next(row); read.value_or(true); read = table_.next(row)) {
+    if (!read || row.text(*run_).empty() || row.text(*lot_).empty()) continue;
+    std::string& lot = lots_.try_emplace(run_name(row), row.text(*lot_)).first->second;
+    if (lots_.size() > kMaxRunsPerQuery) return too_many_runs();
+    if (lot == row.text(*lot_)) continue;
+    lot.clear();
+    has_repeated_names_ = true;
+  }
+  table_.rewind();
+  return {};
+}
+
+std::string RunColumns::run_name(const table::Row& row) const {
+  if (!run_) return file_run_;
+  const std::string_view name = row.text(*run_);
+  if (!run_prefix_ || name.empty()) return std::string(name);
+  const std::string_view prefix = row.text(*run_prefix_);
+  return prefix.empty() ? std::string() : fmt::format("{}/{}", prefix, name);
+}
+
+std::string RunColumns::run_key(const table::Row& row) const {
+  std::string name = run_name(row);
+  const auto found = lots_.find(name);
+  if (!lot_ || found == lots_.end()) return name;
+  const std::string_view lot =
+      has_repeated_names_ ? row.text(*lot_) : std::string_view(found->second);
+  return lot.empty() ? name : fmt::format("{}/{}", lot, name);
 }
 
 Result<void> RunColumns::check_timestamps(const std::vector<TimeHeading>& kinds) const {
@@ -188,7 +241,7 @@ Result<void> RunColumns::place_runs(Remarks& remarks) {
   // Errors are reported when the rows are read again.
   for (auto read = table_.next(row); read.value_or(true); read = table_.next(row)) {
     if (!read || run_name(row).empty()) continue;
-    const auto [entry, is_new] = extents.try_emplace(std::string(run_name(row)));
+    const auto [entry, is_new] = extents.try_emplace(run_key(row));
     if (is_new) names.push_back(entry->first);
     if (names.size() > kMaxRunsPerQuery) return too_many_runs();
     Extent& extent = entry->second;
@@ -230,7 +283,7 @@ Result<std::int64_t> RunColumns::parse_elapsed(const table::Row& row,
 
 std::optional<std::int64_t> RunColumns::sort_key(const table::Row& row) const {
   if (!time_) return row.line;
-  const auto placed = placements_.find(run_name(row));
+  const auto placed = placements_.find(run_key(row));
   if (placed == placements_.end()) return std::nullopt;
   const auto elapsed_ns = parse_elapsed(row, placed->second);
   return elapsed_ns ? std::optional(placed->second.start.ns + *elapsed_ns) : std::nullopt;
@@ -238,7 +291,7 @@ std::optional<std::int64_t> RunColumns::sort_key(const table::Row& row) const {
 
 Result<table::ParsedTime> RunColumns::parse_time(const table::Row& row, const std::string& series,
                                                  Remarks& remarks) {
-  const auto placed = placements_.find(run_name(row));
+  const auto placed = placements_.find(run_key(row));
   if (placed == placements_.end()) {
     return make_error(Errc::kInvalidArgument,
                       table_.location(row.line, run_.value_or(0)) + ": the run's name is missing");
@@ -261,10 +314,16 @@ Result<void> RunColumns::add(const table::Row& row, const table::ParsedTime& tim
   if (time.time.ns < 0 || time.time.ns > limits::kTimeNs) return {};
   RunLog::Row cells;
   for (const auto& [column, cell] : fields_) cells.*cell = row.text(column);
-  if (!run_) cells.run = file_run_;
+  cells.run = run_name(row);
+  cells.key = run_key(row);
   if (cells.run.empty()) {
     remarks.warn("has no run name", "lines have no run name", row.line);
     return {};
+  }
+  if (has_repeated_names_ && cells.lot.empty()) {
+    remarks.warn("has no lot, although run names repeat across lots; fill in the lot",
+                 "lines have no lot, so their runs may mix several lots (fill in the lot)",
+                 row.line);
   }
   cells.station = options_.station;
   cells.step = normalize_step(std::move(cells.step));

@@ -44,9 +44,12 @@ class RunColumns {
                            Remarks& remarks);
   void detect_run_column(const std::vector<TimeHeading>& kinds, Remarks& remarks);
   Result<void> place_runs(Remarks& remarks);
-  std::string_view run_name(const table::Row& row) const {
-    return run_ ? row.text(*run_) : std::string_view(file_run_);
-  }
+  Result<std::size_t> find_run_column();
+  Result<void> scan_lots();
+  /// Returns an empty string if the row belongs to no run.
+  std::string run_name(const table::Row& row) const;
+  /// Returns the row's RunLog::Row::key.
+  std::string run_key(const table::Row& row) const;
   Result<std::int64_t> parse_elapsed(const table::Row& row, const Placement& placement) const;
 
   table::Table& table_;
@@ -54,6 +57,11 @@ class RunColumns {
   RunLog& log_;
   std::string file_run_;
   std::optional<std::size_t> run_;
+  std::optional<std::size_t> run_prefix_;  ///< First column of "--run-column Lot,Slot".
+  std::optional<std::size_t> lot_;
+  /// The lot of each run name that has one; empty if the name occurs in several lots.
+  std::map<std::string, std::string> lots_;
+  bool has_repeated_names_ = false;
   std::optional<std::size_t> time_;  ///< Column of elapsed times.
   std::vector<std::pair<std::size_t, std::string RunLog::Row::*>> fields_;
   std::map<std::string, Placement, std::less<>> placements_;

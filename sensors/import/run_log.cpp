@@ -93,13 +93,14 @@ Result<WallTime> RunLog::place(const std::string& run, std::int64_t duration_ns,
 }
 
 Result<void> RunLog::add(const Row& row, WallTime from, WallTime to) {
-  if (!entries_.contains(row.run)) {
+  const std::string& key = row.key.empty() ? row.run : row.key;
+  if (!entries_.contains(key)) {
     if (entries_.size() == kMaxRunsPerQuery) return too_many_runs();
-    const auto start = starts_.find(row.run);
-    entries_[row.run].run = {row.run, row.station, "",
-                             start == starts_.end() ? from : start->second, to};
+    const auto start = starts_.find(key);
+    entries_[key].run = {row.run, row.station, "", start == starts_.end() ? from : start->second,
+                         to};
   }
-  Entry& entry = entries_.at(row.run);
+  Entry& entry = entries_.at(key);
   Run& run = entry.run;
   if (auto ok = merge_field(run, "recipe", run.recipe, row.recipe); !ok) return ok;
   if (auto ok = merge_field(run, "label", run.label, row.label); !ok) return ok;
@@ -132,10 +133,46 @@ Result<void> RunLog::compact() {
                     "split the import");
 }
 
+/// Merges the lots of each batch, which share a run's name and time, and makes the names unique.
+Result<std::vector<RunLog::Entry>> RunLog::name_runs(Remarks& remarks) const {
+  std::multimap<std::pair<std::string_view, WallTime>, const std::string*> sorted_keys;
+  for (const auto& [key, entry] : entries_)
+    sorted_keys.emplace(std::pair(std::string_view(entry.run.name), entry.run.from), &key);
+  std::vector<Entry> merged;
+  std::vector<const std::string*> keys;
+  bool has_repeats = false;
+  for (const auto& [order, key] : sorted_keys) {
+    const Entry& entry = entries_.at(*key);
+    const bool is_repeat = !merged.empty() && merged.back().run.name == entry.run.name;
+    if (!is_repeat || merged.back().run.to < entry.run.from) {
+      has_repeats = has_repeats || is_repeat;
+      merged.push_back(entry);
+      keys.push_back(key);
+      continue;
+    }
+    Run& batch = merged.back().run;
+    if (auto ok = merge_field(batch, "recipe", batch.recipe, entry.run.recipe); !ok)
+      return std::unexpected(ok.error());
+    if (auto ok = merge_field(batch, "label", batch.label, entry.run.label); !ok)
+      return std::unexpected(ok.error());
+    batch.to = std::max(batch.to, entry.run.to);
+    batch.lots.insert(batch.lots.end(), entry.run.lots.begin(), entry.run.lots.end());
+    merged.back().steps.insert(entry.steps.begin(), entry.steps.end());
+  }
+  if (!has_repeats) return merged;
+  for (std::size_t i = 0; i < merged.size(); ++i) merged[i].run.name = *keys[i];
+  const std::string note =
+      fmt::format("run names repeat across lots, so each run is named LOT/RUN, such as '{}'",
+                  table::excerpt(*keys.front()));
+  remarks.add(note, note, 0);
+  return merged;
+}
+
 Result<std::vector<Run>> RunLog::finish(Remarks& remarks) const {
-  const bool is_cyclic = std::ranges::any_of(entries_, [](const auto& each) {
-    return find_steps(each.second.steps).size() > kMaxRecipeSteps;
-  });
+  const auto entries = name_runs(remarks);
+  if (!entries) return std::unexpected(entries.error());
+  const bool is_cyclic = std::ranges::any_of(
+      *entries, [](const Entry& each) { return find_steps(each.steps).size() > kMaxRecipeSteps; });
   if (is_cyclic) {
     const std::string note = fmt::format(
         "a run has more than {} recipe steps, so the steps of each cycle are merged; for separate "
@@ -144,7 +181,7 @@ Result<std::vector<Run>> RunLog::finish(Remarks& remarks) const {
     remarks.add(note, note, 0);
   }
   std::vector<Run> runs;
-  for (const auto& [name, entry] : entries_) {
+  for (const Entry& entry : *entries) {
     Run& run = runs.emplace_back(entry.run);
     run.recipe_steps = is_cyclic ? merge_cycles(entry.steps) : find_steps(entry.steps);
     auto valid = check_run(run);
@@ -158,8 +195,9 @@ Result<std::vector<Run>> RunLog::finish(Remarks& remarks) const {
       runs, [](const Run& first, const Run& second) { return second.from <= first.to; });
   if (overlap != runs.end()) {
     remarks.warn(
-        fmt::format("runs '{}' and '{}' overlap in time, so they share readings; import each "
-                    "chamber as a separate station",
+        fmt::format("runs '{}' and '{}' overlap in time, so they share readings; if the names "
+                    "repeat in each lot, specify --lot-column; otherwise import each chamber as a "
+                    "separate station",
                     overlap->name, std::next(overlap)->name));
   }
   return runs;
@@ -175,7 +213,9 @@ Result<void> remove_stored_runs(std::vector<Run>& runs, const std::vector<Run>& 
       if (run == *found->second) continue;
       return make_error(Errc::kRefused,
                         fmt::format("run '{}' already exists at {} with different times or "
-                                    "details; rename it, or withdraw the earlier import",
+                                    "details; rename it, or withdraw the earlier import; if the "
+                                    "names repeat in each lot, give both columns, as in "
+                                    "--run-column Lot,Slot",
                                     run.name, run.station));
     }
     if (!is_relative) continue;

@@ -25,10 +25,11 @@ class RunLog {
     std::string lot;
     std::string wafer;
     std::string label;
+    std::string key = {};  ///< Identifies the run: "LOT/RUN", or `run` if the lot is unknown.
   };
 
-  /// Assigns a start time to a run whose times are relative: `earliest`, or shortly after the run
-  /// that was placed before it. Errors: kInvalidArgument if the run was already placed.
+  /// Assigns a start time to the key of a run with relative times: `earliest`, or shortly after the
+  /// run that was placed before it. Errors: kInvalidArgument if the run was already placed.
   Result<WallTime> place(const std::string& run, std::int64_t duration_ns, WallTime earliest);
   /// Adds a row whose readings are stored between `from` and `to`.
   /// Errors: kInvalidArgument if the row contradicts an earlier one; kLimit for too many runs or
@@ -36,7 +37,8 @@ class RunLog {
   Result<void> add(const Row& row, WallTime from, WallTime to);
   bool contains(const std::string& run) const { return entries_.contains(run); }
   /// Returns the runs, sorted by track-in. If a run has more than kMaxRecipeSteps steps, the steps
-  /// of each cycle are merged in all runs. Errors: those of check_run().
+  /// of each cycle are merged in all runs. If a name repeats across lots, other than in a batch,
+  /// runs are named by their keys. Errors: those of check_run().
   Result<std::vector<Run>> finish(Remarks& remarks) const;
 
  private:
@@ -46,8 +48,9 @@ class RunLog {
   };
 
   Result<void> compact();
+  Result<std::vector<Entry>> name_runs(Remarks& remarks) const;
 
-  std::map<std::string, Entry> entries_;
+  std::map<std::string, Entry> entries_;  ///< By Row::key.
   std::map<std::string, WallTime> starts_;
   WallTime next_start_;
   std::size_t samples_ = 0;  ///< Total size of the entries' `steps`.

@@ -193,6 +193,9 @@ std::variant<Invocation, Answered> parse_command_line(std::vector<std::string> a
   const std::unique_ptr<CLI::App> app = make_app(invocation);
   name_the_list(*app, arguments);
   std::ranges::reverse(arguments);  // CLI11 takes them last first
+  const auto usage_error = [&app](const std::string& text) {
+    return Answered{Exit::kUsage, text + "; see: " + path_of(chosen(*app)) + " --help\n"};
+  };
   try {
     app->parse(arguments);
   } catch (const CLI::CallForVersion& version) {
@@ -205,11 +208,15 @@ std::variant<Invocation, Answered> parse_command_line(std::vector<std::string> a
   } catch (const CLI::ExtrasError&) {  // its text has them last first
     std::string extras;
     for (const std::string& each : app->remaining(true)) extras += " " + each;
-    return Answered{Exit::kUsage, "unexpected arguments:" + extras +
-                                      "; see: " + path_of(chosen(*app)) + " --help\n"};
+    return usage_error("unexpected arguments:" + extras);
+  } catch (const CLI::ArgumentMismatch& error) {
+    // The value of an unknown option is taken for an argument, which causes a misleading error.
+    for (const std::string& each : app->remaining(true)) {
+      if (each.starts_with("--") && each != "--") return usage_error("unknown option " + each);
+    }
+    return usage_error(error.what());
   } catch (const CLI::ParseError& error) {
-    return Answered{Exit::kUsage,
-                    std::string(error.what()) + "; see: " + path_of(chosen(*app)) + " --help\n"};
+    return usage_error(error.what());
   }
   if (invocation.config.empty() && !invocation.offline) {
     auto local = find_local_plant(".");

@@ -5,6 +5,7 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <chrono>
 #include <span>
 
 #include "platform/base/assert.h"
@@ -48,9 +49,22 @@ task::Task<void> run_and_store_exit(task::Task<Exit> command, std::optional<Exit
   *exit = co_await command;
 }
 
+/// Returns a calendar in the zone that the options give the logs, or else in UTC.
+services::catalog::Calendar log_calendar(const sensors::ImportSource& source) {
+  using services::catalog::Calendar;
+  // Invalid options are reported when the logs are loaded.
+  const std::string zone(
+      sensors::layout_value(source.load_layout().value_or(sensors::Layout()), "zone"));
+  const std::optional<int> minutes =
+      zone.empty() ? std::optional(0) : table::parse_utc_offset(zone);
+  return minutes ? Calendar::with_offset(std::chrono::minutes(*minutes))
+                 : Calendar::in_zone(zone).value_or(Calendar());
+}
+
 Exit run_on_logs(const ImportArguments& arguments, const OnLogsLoaded& on_loaded,
                  Invocation invocation, Printer& printer) {
   Context context = context_without_plant(invocation, printer);
+  calendar() = log_calendar(arguments.source);
   const Result<LogFiles> logs = load_log_files(arguments, MissingTimes::kAssume, printer);
   if (!logs) return report_log_error(context, logs.error());
   Result<void> ready = on_loaded(*logs);

@@ -346,7 +346,7 @@ void add_history_import(CLI::App& history, Invocation& invocation) {
                    "input files, with the columns sensor, time and value, or with a time column "
                    "and one column per sensor")
       ->required()
-      ->check(CLI::ExistingFile);
+      ->check(CLI::ExistingPath);
   add_layout_options(*command, options->input);
   command->preparse_callback([&invocation, options](std::size_t) {
     invocation.dry_run_without_plant = [options](const Invocation& parsed, Printer& printer) {

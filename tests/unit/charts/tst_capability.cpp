@@ -74,7 +74,8 @@ class TstCapability : public QObject {
     const MeasuredLots lots({-6, -6, 0, 6, 6});
     for (const ChartType type : {ChartType::kIndividuals, ChartType::kXbarS}) {
       const Chart chart = lots.plot({.type = type, .spec_limits = {394, 412}});
-      QCOMPARE(summary_row(chart, "Capability"), "Cp 0.47, Cpk 0.31, Pp 0.55, Ppk 0.37 in 10 baseline runs");
+      QCOMPARE(summary_row(chart, "Capability"),
+               "Cp 0.47, Cpk 0.31, Pp 0.55, Ppk 0.37 in 10 baseline runs");
       QCOMPARE(summary_row(chart, "Out of spec"), "12 of 60 values (20 %) in all 12 runs");
     }
   }
@@ -89,7 +90,8 @@ class TstCapability : public QObject {
         MeasuredLots({0.0}).plot({.type = ChartType::kXbarS, .spec_limits = {.upper = 400.5}});
     QVERIFY(!chart.baseline);
     // The sigmas are 1 / 1.128 and sqrt(2.5 / 9). A value on the limit is in specification.
-    QCOMPARE(summary_row(chart, "Capability"), "Cpk 0.19, Ppk 0.32 (one-sided) in 10 baseline runs");
+    QCOMPARE(summary_row(chart, "Capability"),
+             "Cpk 0.19, Ppk 0.32 (one-sided) in 10 baseline runs");
     QVERIFY(summary_row(chart, "Out of spec").starts_with("0 of 12 values"));
   }
 
