@@ -88,11 +88,75 @@ class LogFiles(unittest.TestCase):
         self.shell("cohort history plot Flow --file a.csv --strict", 2)
         self.assertIn("--zone", self.shell("cohort history import a.csv --dry-run", 1).stderr)
 
+    def runs(self, options: str) -> list[str]:
+        [chart] = self.answers(f"charts plot P {options}")
+        return [run["run"] for run in chart["runs"]]
+
+    def test_slots_that_repeat_in_each_lot_are_separate_runs(self) -> None:
+        def write(name: str, rows: list[tuple[str, str]], time: str = "2026-03-02T08:00:{:02}Z", first: int = 0) -> None:
+            lines = (f"{time.format(first + i)},{lot},{slot},{i}\n" for i, (lot, slot) in enumerate(rows))
+            (self.folder / name).write_text("Time,Lot,Slot,P\n" + "".join(lines))
+
+        columns = "--run-column Slot --lot-column Lot"
+        a, b = ([(lot, slot) for slot in "1122"] for lot in "AB")
+        write("both.csv", a + b)
+        write("elapsed.csv", a + b, "{}")
+        write("a.csv", a)
+        write("b.csv", b, first=10)
+        for files in ("both.csv", "elapsed.csv", "a.csv b.csv"):
+            self.assertEqual(self.runs(f"--file {files} {columns}"), ["A/1", "A/2", "B/1", "B/2"], files)
+        self.assertEqual(self.runs(f"--file a.csv {columns}"), ["1", "2"])
+        self.assertEqual(self.runs("--file a.csv --run-column Lot,Slot"), ["A/1", "A/2"])
+        self.assertRegex(self.shell("cohort charts plot P --file both.csv --run-column Slot").stderr, "warning: .*--lot-column")
+        write("batch.csv", [(lot, "R") for lot in "ABAB"])
+        write("sparse.csv", [("", "R"), ("A", "R"), ("", "R")])
+        for name in ("batch.csv", "sparse.csv"):
+            self.assertEqual(self.runs(f"--file {name} {columns} --strict"), ["R"], name)
+        write("gaps.csv", a + b + [("", "2")])
+        self.assertRegex(self.shell(f"cohort charts plot P --file gaps.csv {columns}").stderr, "warning: .*line 10 has no lot")
+
+    def test_out_of_spec_covers_the_runs_after_the_baseline(self) -> None:
+        rows = (f"L{lot},{100 + lot % 3 + wafer + (20 if lot >= 27 else 0)}\n" for lot in range(30) for wafer in range(5))
+        (self.folder / "a.csv").write_text("Lot,P\n" + "".join(rows))
+        command = "charts plot P --file a.csv --lsl 90 --usl 110"
+        self.assertRegex(self.shell(f"cohort {command}").stdout, "Note .*--run-column")
+        self.assertIn("15 of 150 values (10 %) in all 30 runs", self.shell(f"cohort {command} --run-column Lot").stdout)
+        [chart] = self.answers(f"{command} --run-column Lot")
+        self.assertEqual((chart["out_of_spec"], chart["capability"]["values"]), ({"count": 15, "values": 150, "exact": True}, 125))
+
+    def test_files_are_read_in_numeric_order_and_reported_once(self) -> None:
+        (self.folder / "runs").mkdir()
+        (self.folder / "runs/layout.toml").touch()
+        for run in (1, 2, 10):
+            (self.folder / f"runs/run{run}.csv").write_text("Time [s],P\n0,1\n1,2\n")
+        for files in ("runs", "runs/*.csv", "runs/run10.csv runs/run1.csv runs/run2.csv"):
+            self.assertEqual(self.runs(f"--file {files} --run-per-file"), ["run1", "run2", "run10"], files)
+        self.assertEqual(self.runs("--file runs/run2.csv runs/run1.csv --run-per-file"), ["run2", "run1"])
+        (self.folder / "runs/run11.csv").write_text("Time [s],Q\n0,1\n1,2\n")
+        report = self.shell("cohort history import runs --run-per-file --start 2026-03-02 --dry-run").stderr
+        self.assertEqual((report.count("B 'P'"), report.count("B 'Q'")), (1, 1))
+        self.assertIn("2 more files have the same columns as runs/run1.csv", report)
+        self.assertIn("layout.toml", report)
+
+    def test_from_and_to_are_in_the_logs_zone(self) -> None:
+        (self.folder / "a.csv").write_text("Time,P\n" + "".join(f"2026-03-02 08:{i:02}:30,{i}\n" for i in range(30)))
+        (self.folder / "a.toml").write_text('zone = "Europe/Berlin"\n')
+        for options in ("", "--zone +05:00", "--layout a.toml"):
+            [plot] = self.answers(f"history plot P --file a.csv --from 2026-03-02T08:10:00 --to 2026-03-02T08:15:00 {options}")
+            self.assertEqual(sum(point["count"] for point in plot["points"]), 5, options)
+        errors = self.shell("cohort history import a.csv --dry-run", 1).stderr
+        self.assertEqual((errors.count("has no time zone"), errors.count("--skip-invalid")), (1, 0))
+
+    def test_recipe_step_ignores_case(self) -> None:
+        command = f"charts plot Pressure --file {SAMPLE} {RUNS} --recipe-step"
+        self.assertEqual(self.answers(f"{command} Etch"), self.answers(f"{command} etch"))
+
     def test_refusals_say_what_to_do(self) -> None:
         (self.folder / "a.csv").write_text("Time,Flow\n2026-03-02T08:00:00Z,1\n2026-03-02T08:00:01Z,2\n")
         for command, status, advice in (("cohort history plot Flwo --file a.csv", 1, "Log.Flow"),
                                         ("cohort history compare --file a.csv", 1, "--run-column"),
                                         ("cohort charts plot Flow --file a.csv", 1, "--run-column"),
+                                        ("cohort history plot Flow --file a.csv --output p.png", 2, "unknown option --output"),
                                         ("cohort history compare a.csv", 2, "--file"),
                                         ("cohort history plot Flow --zone Z", 2, "requires --file"),
                                         ("cohort history --archive db plot Flow --file a.csv", 2, "--archive"),
