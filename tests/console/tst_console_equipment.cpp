@@ -136,7 +136,11 @@ class TstConsoleEquipment : public QObject {
   void initTestCase() { applyTheme(*qApp, false); }
 
   void families_showOnlyTheFiguresOfScheduling() {
-    const EquipmentBench bench;
+    EquipmentBench bench;
+    Figures reversed = bench.window.snapshot().state->figures;
+    std::ranges::reverse(reversed.stations);
+    bench.window.apply({heardAt(70, reversed)});
+    bench.table(u"Families"_s).rows()->resort();
     QCOMPARE(bench.row(u"Families"_s, 0), u"track|Coat|– of 1|–|–|–|–|–|–|"_s);
     QCOMPARE(bench.row(u"Families"_s, 1), u"etcher|Etch|1 of 2|9|6|2|41|62.5 %|1.5 h|ETC2"_s);
   }

@@ -14,7 +14,7 @@ namespace {
 /// What the rows of a family's stations show, for the family's row.
 struct FamilyMembers {
   QString name;
-  QString area;
+  QString area = {};
   int tools = 0;
   QStringList pmDue = {};
   const PlantAlarm* alarm = nullptr;  ///< The most urgent active alarm.
@@ -25,20 +25,28 @@ QList<FamilyMembers> groupByFamily(const PlantState& state, const AreaFilter& ar
   const QHash<QString, QString> familyOf = stationFamilies(state);
   QList<FamilyMembers> families;
   QHash<QString, qsizetype> indices;
+  // Follow the plant file's order, because the record lists the stations by name.
+  for (const FabStation& station : state.plant.fab.stations) {
+    if (indices.contains(station.family)) continue;
+    indices.insert(station.family, families.size());
+    families.append({station.family});
+  }
   for (const StationState& station : state.figures.stations) {
     if (!area.hasStation(station.name)) continue;
     const QString name = familyOf.value(station.name);
     if (!indices.contains(name)) {
       indices.insert(name, families.size());
-      families.append({name, isVehicle(station.kind) ? QStringLiteral("–") : station.area});
+      families.append({name});
     }
     FamilyMembers& family = families[indices.value(name)];
+    family.area = isVehicle(station.kind) ? QStringLiteral("–") : station.area;
     ++family.tools;
     if (!station.pmDue.isEmpty()) family.pmDue += station.name;
     const PlantAlarm* const alarm = alarms.value(station.name);
     if (alarm == nullptr || alarm->state == PlantAlarmState::kReturned) continue;
     if (family.alarm == nullptr || alarm->priority < family.alarm->priority) family.alarm = alarm;
   }
+  families.removeIf([](const FamilyMembers& family) { return family.tools == 0; });
   return families;
 }
 
