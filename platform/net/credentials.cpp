@@ -30,7 +30,8 @@ auto pem_error(const CertificateFiles& files, const std::filesystem::path& path,
   ERR_clear_error();
   const char* advice = "";
   if (!files.plant.empty()) {
-    advice = files.site ? "; create the plant's certificates with deploy/certificates"
+    advice = files.site ? "; copy this site's complete files from the folder in which "
+                          "deploy/certificates creates them"
                         : "; request a new bundle with this workstation's certificate";
   }
   return make_error(Errc::kIo, fmt::format("{}: {}{}", path.native(), reason, advice));
