@@ -10,6 +10,7 @@
 #include "services/cli/show.h"
 #include "services/cli/users/approve_command.h"
 #include "services/gate/api.h"
+#include "services/gate/limits.h"
 #include "services/gate/password.h"
 #include "services/gate/session_file.h"
 
@@ -172,6 +173,16 @@ task::Task<Exit> log_out(Context context) {
   co_return exit;
 }
 
+/// Warns once the plant has 90 % of the maximum number of users.
+task::Task<void> warn_about_user_limit(Context context) {
+  const operators::UsersQuery question;
+  const auto all = co_await operators::ask(context.process(), question);
+  if (!all || all->users.size() < operators::limits::kUsers * 9 / 10) co_return;
+  context.printer->problem(fmt::format(
+      "warning: the plant has {} of at most {} users; remove former users with: cohort users remove USER",
+      all->users.size(), operators::limits::kUsers));
+}
+
 task::Task<Exit> change_password(Context context, PasswordOptions options) {
   AccountCommand& command = options.command;
   const bool is_new = command.command == "add-user";
@@ -183,6 +194,7 @@ task::Task<Exit> change_password(Context context, PasswordOptions options) {
   if (!seal) co_return failed(context, seal.error(), false);
   command.key = seal->key();
   const auto answer = co_await operators::give(context.process(), command, context.person());
+  if (answer && is_new) co_await warn_about_user_limit(context);
   co_return changed(
       context, answer,
       is_new ? "added: " + command.user : "password changed; other sessions were logged out");
