@@ -116,11 +116,12 @@ void write_sites(const std::vector<remote_execution::Programs>& sites, std::stri
     if (site.disk_total_bytes) size.add(site_label(site), *site.disk_total_bytes);
   }
   MetricWriter expiry(out, "cohort_certificate_expiry_timestamp_seconds",
-                      "Earliest expiry of the certificate files; 0 if they cannot be loaded");
+                      "Earliest expiry of the certificate files; 0 if they are unusable");
   for (const Programs& site : sites) {
     for (const remote_execution::CertificateRow& row : site.certificates) {
-      expiry.add(site_label(site) + "," + metric_label("use", row.use),
-                 row.expires.value_or(WallTime{}).ns / 1'000'000'000);
+      // After a rejected replacement, the row has the date of the files that are still in memory.
+      const WallTime expires = row.problem.empty() ? row.expires.value_or(WallTime{}) : WallTime{};
+      expiry.add(site_label(site) + "," + metric_label("use", row.use), expires.ns / 1'000'000'000);
     }
   }
 }
@@ -162,7 +163,7 @@ void write_forwarding(const PlantMetrics& plant, std::string& out) {
       metric.add(metric_label("sink", sink.text("sink")), value_of(sink));
     }
   };
-  write({out, "cohort_forwarding_up", "1 if the sink's last delivery succeeded, else 0"},
+  write({out, "cohort_forwarding_up", "1 if the sink's last delivery or check succeeded, else 0"},
         [](const wire::Message& sink) { return int{sink.text("state") == "working"}; });
   write({out, "cohort_forwarding_lag_seconds",
          "Age of the last delivered reading while there is a backlog, else 0"},

@@ -104,6 +104,8 @@ class TstMetrics : public QObject {
     PlantMetrics plant = healthy_plant();
     plant.sinks.emplace_back().set("sink", "slow").set("newest_ns", plant.now.ns - 90 * kSecond_ns);
     plant.sinks.emplace_back().set("sink", "dead").set("since_ns", plant.now.ns - 40 * kSecond_ns);
+    plant.sites[0].certificates.push_back(
+        {.use = "mes", .expires = WallTime{31 * kDay_ns}, .problem = "mes.pem: damaged"});
     const std::string text = gateways::metrics_text(plant);
     for (const char* line :
          {R"(alarms_active{priority="1"} 0)", R"(alarms_active{priority="2"} 1)",
@@ -113,6 +115,7 @@ class TstMetrics : public QObject {
           R"(history_stored_seconds{site="1",class="readings"} 259200)",
           R"(forwarding_lag_seconds{sink="db"} 0)", R"(forwarding_lag_seconds{sink="slow"} 90)",
           R"(forwarding_lag_seconds{sink="dead"} 40)", R"(forwarding_up{sink="dead"} 0)",
+          R"(certificate_expiry_timestamp_seconds{site="1",use="mes"} 0)",
           R"(certificate_expiry_timestamp_seconds{site="1",use="site"} 2678400)"}) {
       QVERIFY2(text.contains("\ncohort_" + std::string(line) + "\n"), line);
     }
