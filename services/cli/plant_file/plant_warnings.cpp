@@ -8,6 +8,7 @@
 #include <set>
 
 #include "platform/config/files.h"
+#include "services/gateways/config/url_problem.h"
 #include "services/scheduling/api.h"
 #include "services/station_service/api.h"
 #include "stations/integration/profile_advice.h"
@@ -102,6 +103,21 @@ void warn_about_serial_links(const stations::FabFile& fab, wire::Message::List& 
   }
 }
 
+/// Warns about unusable webhook URLs. They are not errors, because release 0.3 accepted them.
+void warn_about_webhooks(const services::gateways::Gateways& gateways,
+                         wire::Message::List& warnings) {
+  if (!gateways.notification) return;
+  for (const auto& rule : *gateways.notification) {
+    if (rule.webhook.empty()) continue;
+    const std::string_view problem = services::gateways::find_url_problem(rule.webhook);
+    if (problem.empty()) continue;
+    const std::string message = fmt::format(
+        "notification rule '{}' cannot deliver: its webhook URL {}; correct the URL", rule.name,
+        problem);
+    warnings.emplace_back().set("rule", rule.name).set("message", message);
+  }
+}
+
 std::set<std::filesystem::path> list_gateway_files(const services::gateways::Gateways& gateways) {
   std::set<std::filesystem::path> files;
   if (const auto& mes = gateways.mes) {
@@ -142,6 +158,7 @@ wire::Message::List find_plant_warnings(const stations::FabFile& fab,
   warn_about_random_rework(fab, warnings);
   warn_about_profiles(fab, warnings);
   warn_about_serial_links(fab, warnings);
+  warn_about_webhooks(gateways, warnings);
   // Report an unusable file as a warning rather than an error, because the file is required only on
   // the hosts that use it.
   const auto warn_on_error = [&warnings](const std::filesystem::path& file, const auto& result) {

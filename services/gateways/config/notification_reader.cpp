@@ -6,7 +6,7 @@
 #include "platform/config/plant_checks.h"
 #include "services/gateways/config/readers.h"
 #include "services/gateways/notification/notice_table.h"
-#include "services/gateways/notification/webhook_url.h"
+#include "services/gateways/config/url_problem.h"
 
 namespace cohort::services::gateways {
 namespace {
@@ -99,8 +99,10 @@ std::string read_proxy(TableReader& reader, const NotificationRule& rule) {
       url.starts_with("http://") || url.starts_with("https://") || url.starts_with("socks5h://");
   if (rule.webhook.empty()) {
     reader.fault("proxy", "requires 'webhook' to be set", "proxy together with webhook");
-  } else if (!has_scheme || webhook_server(url).empty()) {
+  } else if (!has_scheme) {
     reader.fault("proxy", "is not a valid proxy URL", kProxy);
+  } else if (const std::string_view problem = find_url_problem(url); !problem.empty()) {
+    reader.fault("proxy", std::string(problem), kProxy);
   }
   return *proxy;
 }

@@ -293,6 +293,30 @@ class TstAlarmNotification : public QObject {
     QVERIFY(post("soon").retry_after == seconds(0));
   }
 
+  void webhook_explainsAPlainPort_andARefusedTunnel() {
+    QTcpServer server;
+    QVERIFY(server.listen(QHostAddress::LocalHost));
+    const std::string address = "127.0.0.1:" + std::to_string(server.serverPort());
+    NotificationRule by = rule();
+    by.webhook = "https://" + address + "/hook";
+    const auto post = [&] {
+      const std::atomic<bool> stopping = false;
+      auto sent = std::async(std::launch::async, [&] { return post_webhook(by, {}, stopping); });
+      QTcpSocket* const socket =
+          server.waitForNewConnection(10'000) ? server.nextPendingConnection() : nullptr;
+      if (socket != nullptr && socket->waitForReadyRead()) {
+        socket->write("HTTP/1.1 407 No\r\nContent-Length: 0\r\n\r\n");
+        socket->waitForBytesWritten();
+      }
+      return sent.get().error().text;
+    };
+    const std::string plain = post();
+    QVERIFY2(plain.contains("use http://"), plain.c_str());
+    by.proxy = "http://" + address;
+    const std::string refused = post();
+    QVERIFY2(refused.contains("password in the proxy's URL"), refused.c_str());
+  }
+
   void command_runsInAUtf8Locale_andItsErrorIsQuoted() {
     const auto restore = qScopeGuard([before = qgetenv("LC_ALL")] { qputenv("LC_ALL", before); });
     qputenv("LC_ALL", "C");
