@@ -32,12 +32,54 @@ Result<MosquittoOptions> options_of(const MqttSettings& settings) {
   return options;
 }
 
+/// A broker connection that rereads its password file after each failure.
+class PasswordReloadingBroker final : public Broker {
+ public:
+  PasswordReloadingBroker(net::Runtime& runtime, MosquittoOptions options,
+                          std::filesystem::path password_file)
+      : runtime_(runtime),
+        options_(std::move(options)),
+        password_file_(std::move(password_file)),
+        broker_(std::make_unique<MosquittoBroker>(runtime_, options_)) {}
+
+  void open(Handlers handlers) override {
+    handlers_ = handlers;
+    handlers.on_down = [this](const std::string& why) { handle_failure(why); };
+    broker_->open(std::move(handlers));
+  }
+  void close() override { broker_->close(); }
+  Result<void> publish(const std::string& topic, const std::string& payload, bool retain) override {
+    return broker_->publish(topic, payload, retain);
+  }
+  void subscribe(const std::string& pattern) override { broker_->subscribe(pattern); }
+  void unsubscribe(const std::string& pattern) override { broker_->unsubscribe(pattern); }
+
+ private:
+  /// Keeps the previous password if the file is unusable.
+  void handle_failure(const std::string& why) {
+    const Result<std::string> password = read_secret(password_file_);
+    if (password && *password != options_.password) {
+      options_.password = *password;
+      broker_ = std::make_unique<MosquittoBroker>(runtime_, options_);
+      open(handlers_);
+    }
+    handlers_.on_down(password ? why : why + "; " + password.error().text);
+  }
+
+  net::Runtime& runtime_;
+  MosquittoOptions options_;
+  const std::filesystem::path password_file_;
+  Handlers handlers_;
+  std::unique_ptr<MosquittoBroker> broker_;
+};
+
 Result<Member<MqttGateway>> make(client::Host& host, services::MemberOptions member) {
   const auto settings = read_gateway_table(host.plant().path, &Gateways::mqtt, "mqtt");
   if (!settings) return std::unexpected(settings.error());
   auto options = options_of(*settings);
   if (!options) return std::unexpected(options.error());
-  const auto broker = std::make_shared<MosquittoBroker>(host.loop().runtime(), std::move(*options));
+  const auto broker = std::make_shared<PasswordReloadingBroker>(
+      host.loop().runtime(), std::move(*options), settings->password_file);
   return Member(
       std::make_unique<MqttGateway>(host.process(), std::move(member), settings->prefix, *broker),
       broker);

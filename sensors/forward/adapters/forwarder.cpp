@@ -199,7 +199,10 @@ Result<bool> Forwarder::State::forward() {
   const auto page = log->read(progress->next(), kPageReadings);
   if (!page) return std::unexpected(page.error());
   if (page->readings.empty()) {
-    if (auto ok = sink->idle(); !ok) return std::unexpected(ok.error());
+    delivering = net::Runtime::now();  // The sink may contact its destination, which may hang.
+    const Result<void> checked = sink->idle();
+    delivering = kNever;
+    if (!checked) return std::unexpected(checked.error());
     return false;
   }
   const auto readings = described(*page);

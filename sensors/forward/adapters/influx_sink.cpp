@@ -10,6 +10,7 @@
 #include <string>
 
 #include "platform/net/certificate_loader.h"
+#include "platform/net/runtime.h"
 #include "sensors/forward/adapters/sinks.h"
 #include "sensors/forward/sink.h"
 
@@ -114,6 +115,8 @@ class InfluxSink final : public Sink {
     if (code != CURLE_OK) return failed(curl_easy_strerror(code));
     long status = 0;
     curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &status);
+    // Some versions accept the login, and then reject an empty write with an error in JSON.
+    if (status == 400 && readings.empty() && answer.starts_with('{')) return Rejections{};
     if (status >= 200 && status < 300) return Rejections{};
     const std::string message = error_message(answer);
     if (const std::uint64_t dropped = dropped_points(message); dropped > 0) {
@@ -124,9 +127,19 @@ class InfluxSink final : public Sink {
     return is_batch_error(status, message) ? make_error(Errc::kRefused, reason) : failed(reason);
   }
 
+  /// Verifies the address, login and database with an empty write, which needs no other privilege.
+  Result<void> idle() override {
+    if (net::Runtime::now() < next_check_) return {};
+    if (const auto sent = deliver({}); !sent) return std::unexpected(sent.error());
+    next_check_ = net::Runtime::now() + kCheckInterval;
+    return {};
+  }
+
   void interrupt() override { interrupted_ = true; }
 
  private:
+  static constexpr Duration kCheckInterval = seconds(10);
+
   std::unexpected<Error> failed(const std::string& why) const {
     return make_error(Errc::kIo, fmt::format("InfluxDB at {}: {}", where_, why));
   }
@@ -135,6 +148,7 @@ class InfluxSink final : public Sink {
   const net::CertificateFiles certificates_;
   std::string where_;
   std::string url_;
+  MonotonicTime next_check_{};
   // Without these curl says that it sends a form, and waits for a "100 Continue".
   std::unique_ptr<curl_slist, Cleanup> headers_{
       curl_slist_append(curl_slist_append(nullptr, "Content-Type: text/plain"), "Expect:")};

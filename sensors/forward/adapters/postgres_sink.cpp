@@ -116,10 +116,10 @@ class PostgresSink final : public Sink {
     }
   }
 
-  /// Checks the tables again while they have a defect, so that the warning ends without readings.
+  /// Logs in and checks the tables, so that the state and the warning are true without readings.
   Result<void> idle() override {
     try {
-      if (!warning().empty()) connect();
+      connect();
       return {};
     } catch (const std::exception& failure) {
       return fail(failure);

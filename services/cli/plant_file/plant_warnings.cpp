@@ -111,9 +111,9 @@ void warn_about_webhooks(const services::gateways::Gateways& gateways,
     if (rule.webhook.empty()) continue;
     const std::string_view problem = services::gateways::find_url_problem(rule.webhook);
     if (problem.empty()) continue;
-    const std::string message = fmt::format(
-        "notification rule '{}' cannot deliver: its webhook URL {}; correct the URL", rule.name,
-        problem);
+    const std::string message =
+        fmt::format("notification rule '{}' cannot deliver: its webhook URL {}; correct the URL",
+                    rule.name, problem);
     warnings.emplace_back().set("rule", rule.name).set("message", message);
   }
 }

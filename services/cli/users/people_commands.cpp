@@ -178,9 +178,10 @@ task::Task<void> warn_about_user_limit(Context context) {
   const operators::UsersQuery question;
   const auto all = co_await operators::ask(context.process(), question);
   if (!all || all->users.size() < operators::limits::kUsers * 9 / 10) co_return;
-  context.printer->problem(fmt::format(
-      "warning: the plant has {} of at most {} users; remove former users with: cohort users remove USER",
-      all->users.size(), operators::limits::kUsers));
+  context.printer->problem(
+      fmt::format("warning: the plant has {} of at most {} users; remove former users with: cohort "
+                  "users remove USER",
+                  all->users.size(), operators::limits::kUsers));
 }
 
 task::Task<Exit> change_password(Context context, PasswordOptions options) {

@@ -51,8 +51,8 @@ struct MosquittoBroker::Session : std::enable_shared_from_this<MosquittoBroker::
 
   std::string describe_refused_ids(bool uses_fallback) const {
     return fmt::format(
-        " Tried the client ID {}{} at {} port {}; check the broker's accounts and allowed IDs, or "
-        "set gateways.mqtt.client_id",
+        " Tried the client ID {}{} at {} port {}; check gateways.mqtt.user and its "
+        "password_file, and the broker's accounts and allowed IDs, or set gateways.mqtt.client_id",
         options.client_id, uses_fallback ? ", then " + options.fallback_client_id + "," : "",
         options.host, options.port);
   }

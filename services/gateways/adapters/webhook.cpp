@@ -58,7 +58,8 @@ const char* advice_for_failure(CURL* curl, CURLcode code) {
   long tunnel_status = 0;
   curl_easy_getinfo(curl, CURLINFO_HTTP_CONNECTCODE, &tunnel_status);
   if (tunnel_status == 407) return " (check the user and password in the proxy's URL)";
-  if (tunnel_status >= 300) return " (check that the proxy allows and can reach this host and port)";
+  if (tunnel_status >= 300)
+    return " (check that the proxy allows and can reach this host and port)";
   if (code != CURLE_SSL_CONNECT_ERROR) return "";
   return " (the TLS handshake failed; if the port serves plain HTTP, use http:// in the URL)";
 }
@@ -123,7 +124,8 @@ SendResult post_webhook(const NotificationRule& rule, const Letter& letter,
   const CURLcode code = curl_easy_perform(curl);
   if (code != CURLE_OK) {
     const char* const why = details[0] == 0 ? curl_easy_strerror(code) : details.data();
-    return make_error(Errc::kIo, fmt::format("{}: {}{}", describe_receiver(rule), why, advice_for_failure(curl, code)));
+    return make_error(Errc::kIo, fmt::format("{}: {}{}", describe_receiver(rule), why,
+                                             advice_for_failure(curl, code)));
   }
   long status = 0;
   curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &status);

@@ -5,8 +5,8 @@
 
 #include "platform/config/plant_checks.h"
 #include "services/gateways/config/readers.h"
-#include "services/gateways/notification/notice_table.h"
 #include "services/gateways/config/url_problem.h"
+#include "services/gateways/notification/notice_table.h"
 
 namespace cohort::services::gateways {
 namespace {

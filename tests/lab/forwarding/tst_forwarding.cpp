@@ -260,6 +260,25 @@ class TstForwarding : public QObject {
     kill_and_compare<lab::SparkplugHost>(SinkKind::kSparkplug);
   }
 
+  void sinkWithoutReadings_worksOnlyAfterALogin() {
+    const auto check = [](SinkKind kind, lab::Server& server) {
+      SinkSettings settings = settings_of(kind, server.port());
+      Plant plant;
+      QVERIFY(plant.flush());
+      settings.database = "absent";
+      plant.forward(settings);
+      QVERIFY(plant.until([](const SinkReport& now) { return now.fault.contains("absent"); }));
+      QCOMPARE(plant.state_changes(), 1);
+      plant.forward(settings_of(kind, server.port()));
+      QVERIFY(plant.until(
+          [](const SinkReport& now) { return now.state == SinkReport::State::kWorking; }));
+    };
+    lab::PostgresServer postgres;
+    check(SinkKind::kPostgresql, postgres);
+    lab::InfluxServer influx;
+    check(SinkKind::kInfluxdb, influx);
+  }
+
   void postgresql_needsOnlyInsertPrivileges_andWorksBehindAPooler() {
     lab::PostgresServer server;
     server.sql("CREATE ROLE writer LOGIN; REVOKE TEMPORARY ON DATABASE plant FROM PUBLIC");
