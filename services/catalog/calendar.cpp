@@ -66,10 +66,13 @@ struct WrittenPlantTime {
 /// Reads the output of format_plant_time() at the start of `text`.
 std::optional<WrittenPlantTime> scan_plant_time(std::string_view text) {
   constexpr std::size_t kMaxDayDigits = 5;
-  std::size_t at = 0;
+  // Only the day is negative before the plant's start: "-1 d 23:00" is one hour before it.
+  const std::size_t sign_size = text.starts_with('-') ? 1 : 0;
+  std::size_t at = sign_size;
   const auto digit_follows = [&] { return at < text.size() && table::is_digit(text[at]); };
   std::int64_t total = 0;
-  while (digit_follows() && at < kMaxDayDigits) total = total * 10 + (text[at++] - '0');
+  while (digit_follows() && at < sign_size + kMaxDayDigits) total = total * 10 + (text[at++] - '0');
+  if (sign_size > 0) total = -total;
   const auto take_field = [&](std::string_view prefix, int limit) {
     const std::string_view field = text.substr(at, prefix.size() + 2);
     if (field.size() != prefix.size() + 2 || !field.starts_with(prefix)) return false;
@@ -80,7 +83,7 @@ std::optional<WrittenPlantTime> scan_plant_time(std::string_view text) {
     at += field.size();
     return true;
   };
-  if (at == 0 || !take_field(" d ", 24) || !take_field(":", 60)) return std::nullopt;
+  if (at == sign_size || !take_field(" d ", 24) || !take_field(":", 60)) return std::nullopt;
   const bool with_seconds = take_field(":", 60);
   if (digit_follows()) return std::nullopt;
   return WrittenPlantTime{total * (with_seconds ? 1'000 : 60'000), at, with_seconds};

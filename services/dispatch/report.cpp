@@ -8,6 +8,7 @@
 #include "services/dispatch/book/stockers.h"
 #include "services/dispatch/dispatch_list.h"
 #include "services/dispatch/rules/rules.h"
+#include "services/dispatch/rules/tool_usage.h"
 
 namespace cohort::services::dispatch {
 namespace {
@@ -57,20 +58,10 @@ void set_window(const Book& book, const Queues& queues, PlantReport& report) {
 }
 
 /// Returns the time that the station has spent on its current job. BookStation::busy_ms gains this
-/// time when the job completes.
+/// time when the job ends.
 PlantTime running_time(const Book& book, const BookStation& station) {
   const auto found = book.orders.find(station.order);
-  if (found == book.orders.end() || !found->second.started) return 0;
-  const Order& order = found->second;
-  PlantTime from_ms = std::max(order.created_ms, order.start.earliest_ms);
-  PlantTime to_ms = book.now_ms;
-  if (order.kind == OrderKind::kStep && !order.lots.empty()) {
-    const auto open = book.manual.open_steps.find(order.lots.front());
-    const bool is_open = open != book.manual.open_steps.end();
-    from_ms = is_open ? open->second.started_ms : book.active.at(order.lots.front()).since_ms;
-    if (is_open) to_ms = open->second.ended_ms.value_or(to_ms);
-  }
-  return std::max<PlantTime>(0, to_ms - from_ms);
+  return found == book.orders.end() ? 0 : elapsed_job_time(book, found->second);
 }
 
 }  // namespace

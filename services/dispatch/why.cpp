@@ -165,6 +165,16 @@ std::string position_text(std::size_t position) {
   return position == 0 ? "" : fmt::format("; queue position {}", position);
 }
 
+std::string list_tool_names(const std::vector<const BookStation*>& tools) {
+  constexpr std::size_t kMaxNames = 20;
+  std::string text;
+  for (std::size_t index = 0; index < std::min(tools.size(), kMaxNames); ++index) {
+    text += (index == 0 ? "" : ", ") + tools[index]->name;
+  }
+  if (tools.size() > kMaxNames) text += fmt::format(" and {} more", tools.size() - kMaxNames);
+  return text;
+}
+
 /// Explains the wait in a family that is too large to describe every tool.
 std::string why_in_large_family(const Book& book, const Queues& queues, const WaitingLot& lot) {
   const std::vector<const BookStation*> tools = eligible_tools(book, lot);
@@ -181,7 +191,7 @@ std::string why_in_large_family(const Book& book, const Queues& queues, const Wa
   // Busy and stopped tools need no explanation, but an idle one does.
   const auto idle = std::ranges::find_if(
       tools, [](const BookStation* tool) { return tool->order == 0 && tool->is_in_service(); });
-  const std::string status = queue_status(book, queues, lot);
+  const std::string status = fmt::format("{} ({})", queue_status(book, queues, lot), list_tool_names(tools));
   return idle == tools.end() ? status
                              : status + "; " + why_one_station(book, queues, **idle, *lot.lot);
 }
@@ -202,7 +212,7 @@ std::string why_awaiting_track_in(const Book& book, const Queues& queues, const 
     }
   }
   const std::string step = step_name(book.route_of(lot), lot.step);
-  const std::string since = format_book_time(book, lot.since_ms);
+  const std::string since = format_book_time(book, wait_start_ms(book, lot));
   if (ready.empty()) {
     if (obstacles.empty()) obstacles.emplace_back("no tool can run this step");
     const WaitingLot* const queued = find_queued(book, queues, lot);
@@ -226,9 +236,10 @@ std::string why_awaiting_track_in(const Book& book, const Queues& queues, const 
 std::string why_waiting(const Book& book, const Queues& queues, const Lot& lot) {
   if (lot.flow.wait_until_ms != 0) return why_in_timed_wait(book, lot);
   if (needs_track_in(book, lot)) return why_awaiting_track_in(book, queues, lot);
+  const std::string since = format_book_time(book, wait_start_ms(book, lot));
   if (const std::string obstacle = step_obstacle(book, queues, lot); !obstacle.empty()) {
     return fmt::format("has been waiting at {} for step S{} since {}: {}{}", lot.area, lot.step,
-                       format_book_time(book, lot.since_ms), obstacle, queue_time_text(book, lot));
+                       since, obstacle, queue_time_text(book, lot));
   }
   const std::size_t family = book.recipe_of(lot).family;
   std::vector<std::string> reasons;
@@ -248,7 +259,7 @@ std::string why_waiting(const Book& book, const Queues& queues, const Lot& lot) 
   }
   if (reasons.empty()) reasons.push_back("no tool can run this step");
   return fmt::format("has been waiting at {} for step S{} since {}: {}{}{}", lot.area, lot.step,
-                     format_book_time(book, lot.since_ms), fmt::join(reasons, "; "),
+                     since, fmt::join(reasons, "; "),
                      position_text(queued == nullptr ? 0 : queue_position(book, queues, *queued)),
                      queue_time_text(book, lot));
 }

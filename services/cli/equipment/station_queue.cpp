@@ -23,9 +23,10 @@ std::string track_in_cell(const scheduling::StationQueue& station,
   if (!station.needs_track_in) return std::string(kNothing);
   // The table of running lots already says what the station is busy with.
   if (lot.cause == services::catalog::cause::kStationBusy) return "after the current job";
-  if (!lot.can_track_in) return "no: " + lot.refusal;
+  const std::vector<std::string> user_texts{station.state_reason, lot.hold};
+  if (!lot.can_track_in) return "no: " + calendar().with_dates(lot.refusal, user_texts);
   const std::string text = lot.needs_traveler_check ? "yes, with --traveler-checked" : "yes";
-  return lot.warning.empty() ? text : text + "; warning: " + lot.warning;
+  return lot.warning.empty() ? text : text + "; warning: " + calendar().with_dates(lot.warning);
 }
 
 void print_station_queue(const Context& context, const scheduling::StationQueue& station,

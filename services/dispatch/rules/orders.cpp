@@ -338,6 +338,7 @@ Result<void> carry_out(Change& change, const OrderFailed& failed) {
   // resolve the outcome.
   const bool never_started = failed.never_started && !order.started;
   if (!never_started) record_unreported_start(change, order);
+  record_aborted_job(change, order);
   for (const std::string& id : order.lots) {
     Lot& lot = book.active.at(id);
     if (never_started) {
@@ -386,6 +387,7 @@ void recall_order(Change& change, const Order& order) {
 
 void abandon_order(Change& change, const Order& order, std::string_view cause) {
   record_unreported_start(change, order);
+  record_aborted_job(change, order);
   for (const std::string& id : order.lots) {
     hold_for_resolve(
         change, change.book.active.at(id), order,

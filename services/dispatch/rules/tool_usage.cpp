@@ -38,6 +38,29 @@ const Order* overlapping_job(const Book& book, const BookStation& tool, std::uin
   return other.started ? &other : nullptr;
 }
 
+PlantTime elapsed_job_time(const Book& book, const Order& order) {
+  if (!order.started) return 0;
+  PlantTime from_ms = std::max(order.created_ms, order.start.earliest_ms);
+  PlantTime to_ms = book.now_ms;
+  if (order.kind == OrderKind::kStep && !order.lots.empty()) {
+    const auto open = book.manual.open_steps.find(order.lots.front());
+    const bool is_open = open != book.manual.open_steps.end();
+    from_ms = is_open ? open->second.started_ms : book.active.at(order.lots.front()).since_ms;
+    if (is_open) to_ms = open->second.ended_ms.value_or(to_ms);
+  }
+  return std::max<PlantTime>(0, to_ms - from_ms);
+}
+
+void record_aborted_job(Change& change, const Order& order) {
+  Book& book = change.book;
+  if (!book.rules().has(feature::kCompleteHistory)) return;
+  BookStation& tool = book.stations.edit(change.queues.candidates().station_with(order.id));
+  // The overlap is counted when the other job ends.
+  const Order* const other = overlapping_job(book, tool, order.id);
+  const PlantTime overlap_ms = other == nullptr ? 0 : elapsed_job_time(book, *other);
+  tool.busy_ms += std::max<PlantTime>(0, elapsed_job_time(book, order) - overlap_ms);
+}
+
 void release_station(const Book& book, BookStation& station, std::uint64_t order) {
   if (overlapping_job(book, station, order) == nullptr) station.cascade_from_ms = 0;
   if (station.order == order) station.order = station.next_order;

@@ -21,6 +21,7 @@
 #include "services/dispatch/rules/records.h"
 #include "services/dispatch/rules/recovery.h"
 #include "services/dispatch/rules/routes.h"
+#include "services/dispatch/rules/tool_usage.h"
 #include "services/dispatch/rules/track_in_checks.h"
 #include "services/dispatch/rules/typed_values.h"
 
@@ -421,6 +422,7 @@ Result<void> carry_out(Change& change, const AbortStep& abort) {
     tool.pm.wafers -= std::min<std::int64_t>(tool.pm.wafers, std::ssize(lot.wafers));
     requeue_lot(change, lot, job);
   } else {
+    if (job.lots.size() == 1) record_aborted_job(change, job);
     hold_for_resolve(
         change, lot, job,
         fmt::format("{} was aborted at {}: {}; check the wafers, then track out or resolve the lot",

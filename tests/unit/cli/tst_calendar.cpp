@@ -103,6 +103,7 @@ class TstCalendar : public QObject {
     QCOMPARE(real_time("").with_dates(message),
              "since 2026-03-27 13:00 UTC (due 2026-03-28 12:00:30 UTC): wait");
     QCOMPARE(Calendar().with_dates(message), message);
+    QCOMPARE(real_time("").with_dates("since -1 d 22:30:10"), "since 2026-03-27 10:30:10 UTC");
     for (const char* other : {"A-1 d 05:00", "1 d 24:00", "1 d 05:001", "1 d 05:", "2 d 4 h"}) {
       QCOMPARE(real_time("").with_dates(other), other);
     }

@@ -91,7 +91,7 @@ class TstFigures : public QObject {
     line.start("L");
     QCOMPARE(queue_text(line, "L"), "1: 8 qualified tools, all busy");
     QVERIFY(why(line.plant, line.lot("L"))
-                .ends_with(": 8 qualified tools, all busy; queue position 1"));
+                .ends_with(": 8 qualified tools, all busy (T1, T2, T3, T4, T5, T6, T7, T8); queue position 1"));
     for (std::size_t tool = 1; tool <= 8; ++tool) {
       QVERIFY(line.apply(OrderStarted{line.book().stations[tool].order}));
     }
@@ -119,6 +119,30 @@ class TstFigures : public QObject {
     QCOMPARE(first_family(line.plant).utilization, 0.375);
     line.apply(OrderDone{line.lot("L").order, stations::kPlantHour, line.now});
     QCOMPARE(report_of(line.plant).stations.at(1).utilisation, 0.75);
+  }
+
+  void utilization_keepsTheTimeOfAFailedJob() {
+    for (const bool is_logged_down : {false, true}) {
+      RuleLine line(model_with_tools(1));
+      line.start("L");
+      line.apply(OrderStarted{line.lot("L").order});
+      line.advance_to(stations::kPlantHour);
+      QVERIFY(is_logged_down ? line.apply(SetStation{"T1", EquipmentState::kUnscheduledDown, "leak"})
+                             : line.apply(OrderFailed{line.lot("L").order, false, "leak"}));
+      QVERIFY(line.lot("L").state == LotState::kHeld);
+      line.advance_to(2 * stations::kPlantHour);
+      QCOMPARE(report_of(line.plant).stations.at(1).utilisation, 0.5);
+    }
+  }
+
+  void wait_afterAHold_isTheSameInWhyAndFamilies() {
+    ManualLine line;
+    line.start("A");
+    QCOMPARE(line.apply(HoldLot{"A", "scratch"}), "ok");
+    line.advance_to(stations::kPlantHour);
+    QCOMPARE(line.apply(ReleaseHold{"A"}), "ok");
+    QCOMPARE(first_family(line.plant).longest_wait_ms.value_or(0), stations::kPlantHour);
+    QVERIFY(why(line.plant, line.lot("A")).contains("since 0 d 00:00"));
   }
 
   void moves_countLots_withoutUndoneSteps() {
