@@ -74,6 +74,7 @@ bool LotTracker::apply_row(const wire::Message& row) {
   lot.outcome_unknown = row.flag("outcome_unknown");
   lot.is_confirmed = true;
   lot.area = row.text("area");
+  if (is_new || (!row.flag("out") && !recorder::is_past(state))) lot.step_area = lot.area;
   lot.state = state;
   lot.priority = row.text("priority");
   // The deadline of a lot in process may be the one that the running step has already met.
@@ -124,6 +125,7 @@ void LotTracker::close(const std::string& name, const std::string& state, std::i
   const bool is_out = state == "finished";
   if (lot.hold) holds_[*lot.hold].status = is_out ? "released" : state;
   ++(is_out ? totals_.outs : totals_.removed);
+  if (is_out) ++area_outs_[lot.step_area];
   if (is_out && at_ms > lot.due_ms) ++totals_.late_outs;
 }
 
@@ -183,6 +185,7 @@ std::vector<AreaFigures> LotTracker::area_figures() const {
   for (const auto& [area, moves] : area_moves_) {
     if (moves > 0) by_name[area].moves = moves;
   }
+  for (const auto& [area, outs] : area_outs_) by_name[area].outs = outs;
   for (const auto& [name, lot] : lots_) {
     AreaFigures& figures = by_name[lot.area];
     ++figures.wip;

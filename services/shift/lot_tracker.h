@@ -20,6 +20,7 @@ class LotTracker {
   void reset_totals() {
     totals_ = {};
     area_moves_.clear();
+    area_outs_.clear();
   }
 
   /// Returns the number of lots in the plant, if it is known.
@@ -37,6 +38,7 @@ class LotTracker {
     bool is_confirmed = true;  ///< False from the start of a snapshot until the lot's next row.
     std::optional<std::size_t> hold = {};  ///< Index into holds_.
     std::string area = {};
+    std::string step_area = {};  ///< The lot's last area while it had a step left.
     std::string state = {};
     std::string priority = {};
     std::optional<std::int64_t> deadline_ms = {};
@@ -59,6 +61,7 @@ class LotTracker {
   Totals totals_;
   std::map<std::string, std::string> station_areas_;
   std::map<std::string, std::int64_t> area_moves_;  ///< Moves minus undone track-outs.
+  std::map<std::string, std::int64_t> area_outs_;
   bool is_known_ = false;
   bool is_in_snapshot_ = false;
 };

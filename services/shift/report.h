@@ -78,10 +78,11 @@ struct Hold {
   }
 };
 
-/// `moves` and `down_ms` cover the interval. The other fields describe its end.
+/// `moves`, `outs` and `down_ms` cover the interval. The other fields describe its end.
 struct AreaFigures {
   std::string area = {};
   std::int64_t moves = 0;
+  std::int64_t outs = 0;  ///< Lots that completed their route with a step in this area.
   std::int64_t wip = 0;
   std::int64_t held = 0;
   std::int64_t tools = 0;     ///< Stations other than vehicles and stockers.
@@ -90,6 +91,7 @@ struct AreaFigures {
   static void fields(auto& io, auto& x) {
     io("area", x.area), io("moves", x.moves), io("wip", x.wip), io("held", x.held);
     io("tools", x.tools), io("tools_up", x.tools_up), io("down_ms", x.down_ms);
+    io("outs", x.outs);
   }
 };
 

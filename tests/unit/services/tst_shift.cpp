@@ -266,7 +266,7 @@ class TstShift : public QObject {
     QCOMPARE(section_of(plant.report(0, 100), "Queue-time"), "A|Fab|S2|waiting|30 min\n");
     QCOMPARE(section_of(plant.report(0, 100), "Hot lots"), "B, A");
     plant.apply(131, dispatch::Tick{});
-    QCOMPARE(section_of(plant.report(0, 140), "Areas"), "Fab|1|2|1|3 of 4|2 h 00 min\n");
+    QCOMPARE(section_of(plant.report(0, 140), "Areas"), "Fab|1|0|2|1|3 of 4|2 h 00 min\n");
     plant.add(recorder::kHole);
     QVERIFY(!wire::to_message(plant.report(0, 140)).has("areas"));
   }
@@ -297,9 +297,29 @@ class TstShift : public QObject {
     QCOMPARE(section_of(photo, "Holds"), "B|on hold|scratch\n");
     QCOMPARE(section_of(photo, "Stations"), "LITHO|down for 7 min|PM|1|7 min|clean\n");
     QCOMPARE(section_of(photo, "Tool restrictions"), "");
-    QCOMPARE(section_of(photo, "Areas"), "Fab|0|1|1|2 of 3|7 min\nPhoto|0|1|1|0 of 1|7 min\n");
+    QCOMPARE(section_of(photo, "Areas"), "Fab|0|0|1|1|2 of 3|7 min\nPhoto|0|0|1|1|0 of 1|7 min\n");
     QCOMPARE(figures_of(photo), figures_of(plant.report(0, 10)));
     QVERIFY(sheet_of(plant.report(0, 10, "Foto")).warnings.at(0).starts_with("Area Foto has no"));
+  }
+
+  void out_countsInTheAreaOfTheLastStep() {
+    stations::PlantModel model = dispatch::manual_line::manual_model();
+    model.layout.areas = {"In", "Fab", "Photo", "Out"};
+    model.families[2].area = 2;
+    model.routes = {{"route", {0, 2}, {}}};
+    model.routes[0].operations = {"10", "20"};
+    ShiftPlant plant(model);
+    plant.apply(1, dispatch::ReleaseLots{"P", 1, "A"});
+    plant.apply(2, dispatch::TrackIn{.lot = "A", .station = "WET-1", .operations = "10"});
+    plant.apply(10, dispatch::TrackOut{.lot = "A", .step = 1});
+    plant.apply(11, dispatch::TrackIn{.lot = "A", .station = "LITHO", .operations = "20"});
+    plant.apply(20, dispatch::TrackOut{.lot = "A", .step = 2});
+    const auto areas = plant.report(0, 30).areas.value_or(std::vector<shift::AreaFigures>());
+    QCOMPARE(std::ssize(areas), 2);
+    QCOMPARE(areas[0].outs, 0);
+    QCOMPARE(areas[1].area, "Photo");
+    QCOMPARE(areas[1].outs, 1);
+    QVERIFY(section_of(plant.report(25, 30), "Areas").contains("Photo|0|0|"));
   }
 
   void gap_makesFiguresUnknown() {
