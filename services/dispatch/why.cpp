@@ -191,7 +191,8 @@ std::string why_in_large_family(const Book& book, const Queues& queues, const Wa
   // Busy and stopped tools need no explanation, but an idle one does.
   const auto idle = std::ranges::find_if(
       tools, [](const BookStation* tool) { return tool->order == 0 && tool->is_in_service(); });
-  const std::string status = fmt::format("{} ({})", queue_status(book, queues, lot), list_tool_names(tools));
+  const std::string status =
+      fmt::format("{} ({})", queue_status(book, queues, lot), list_tool_names(tools));
   return idle == tools.end() ? status
                              : status + "; " + why_one_station(book, queues, **idle, *lot.lot);
 }

@@ -156,12 +156,14 @@ Sheet::Section queue_time_section(const std::vector<QueueTime>& lots) {
 }
 
 Sheet::Section area_section(const Report& report, const std::vector<AreaFigures>& areas) {
-  Sheet::Section section{"Areas", {"Area", "Moves", "Outs", "WIP", "On hold", "Tools up", "Downtime"}};
+  Sheet::Section section{"Areas",
+                         {"Area", "Moves", "Outs", "WIP", "On hold", "Tools up", "Downtime"}};
   for (const AreaFigures& row : areas) {
     const bool has_tools = row.tools > 0 || row.down_ms > 0;
     section.rows.push_back(
         {{row.area, format_sum(report, row.moves, std::to_string(row.moves)),
-          format_sum(report, row.outs, std::to_string(row.outs)), std::to_string(row.wip), std::to_string(row.held),
+          format_sum(report, row.outs, std::to_string(row.outs)), std::to_string(row.wip),
+          std::to_string(row.held),
           has_tools ? fmt::format("{} of {}", row.tools_up, row.tools) : "",
           has_tools ? format_sum(report, row.down_ms, format_duration(row.down_ms)) : ""}});
   }

@@ -305,11 +305,11 @@ class TstConsoleConsistency : public QObject {
         {{{90 * kHourMs, 97 * kHourMs}, QStringLiteral("scheduled-down"), {}}}};
     emit bench.source.answered({bench.source.questions.last().number, {}, states});
     QCOMPARE(lane->accessibleName(),
-             u"Jobs completed: 0 since 12:00, availability 50.0 % (state unknown for 2.0 h)");
+             u"Jobs completed: 0 since 12:00, downtime 1.0 h (state unknown for 2.0 h)");
     figures.plantMs += kHourMs;
     figures.stations[1].stateSinceMs = figures.plantMs;
     bench.window.apply({heardAt(80, figures)});
-    QVERIFY(lane->accessibleName().endsWith(u"66.7 % (state unknown for 2.0 h)"));
+    QVERIFY(lane->accessibleName().endsWith(u"downtime 1.0 h (state unknown for 2.0 h)"));
   }
 
   void schedule_marksUnknownTime() {

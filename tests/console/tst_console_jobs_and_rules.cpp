@@ -56,7 +56,7 @@ class TstConsoleJobsAndRules : public QObject {
           .section(u',', 0, 0);
     };
     QCOMPARE(text("ETC1"), u"Jobs completed: unknown");
-    QCOMPARE(text("VEH1"), u"Availability unknown");
+    QCOMPARE(text("VEH1"), u"Downtime unknown");
     state.news = {postingAt(300, "lot.step-started", "station=ETC1;order=1"),
                   postingAt(180, "lot.step-started", "station=ETC1;order=2"),
                   postingAt(120, "lot.step-finished", "station=ETC1;order=1"),

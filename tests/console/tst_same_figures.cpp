@@ -9,6 +9,7 @@
 #include "console/bridge/convert/plant_reading.h"
 #include "console/models/common/value_text.h"
 #include "console/models/lots/lot_status.h"
+#include "console/models/lots/lot_tables.h"
 #include "console/models/stations/station_text.h"
 #include "services/scheduling/news/news.h"
 #include "services/scheduling/queries/answers.h"
@@ -266,6 +267,11 @@ void compareShift(ObservedPlant& plant, const console::PlantState& state, Compar
     allMoves += area.moves;
     allWip += area.wip;
   }
+  const console::Figures& figures = state.figures;
+  check.same("starts", "the plant", std::int64_t(plant.ask<scheduling::Report>().started),
+             figures.released);
+  check.same("all WIP", "the overview", allWip,
+             figures.released - figures.finished - figures.cancelled);
   check.same("all moves", "the plant", report.totals.moves, allMoves);
   check.same("all WIP", "the plant", std::int64_t(state.lots.size()), allWip);
   for (const shift::QueueTime& row : report.queue_times.value_or(std::vector<shift::QueueTime>())) {
@@ -303,6 +309,28 @@ class TstSameFigures : public QObject {
   Q_OBJECT
 
  private slots:
+  void split_isNotAStart() {
+    scheduling::Report report;
+    report.released = 7;
+    report.split = 1;
+    report.planned = 4;
+    const console::Figures figures = console::figuresFrom(report, {});
+    QCOMPARE(figures.released, 6);
+    QCOMPARE(figures.planned, 10);
+    QCOMPARE(figures.released - figures.finished - figures.cancelled, 7);
+  }
+
+  void heldLot_hasNoEta_evenInAnOlderForecast() {
+    console::PlantState state;
+    console::LotEta& eta = state.outlook.lots.emplace_back();
+    console::Lot lot;
+    eta.lot = lot.name = QStringLiteral("A");
+    eta.meanMs = stations::kPlantHour;
+    QVERIFY(!console::etaText(state, lot, console::Zone::kUtc).isEmpty());
+    lot.stage = console::LotStage::kHeld;
+    QCOMPARE(console::etaText(state, lot, console::Zone::kUtc), QString());
+  }
+
   void generatedPlants_showTheSameNumbersEverywhere() {
     Comparison check;
     for (std::uint64_t seed = 1; seed <= 12; ++seed) {
@@ -321,7 +349,7 @@ class TstSameFigures : public QObject {
                                                              .arg(check.differences.join("; "))));
       }
     }
-    QCOMPARE(check.nonZero.size(), 20);
+    QCOMPARE(check.nonZero.size(), 21);
     for (const QString& figure : check.nonZero.keys()) {
       QVERIFY2(check.nonZero[figure] >= 5, qPrintable(figure));
     }

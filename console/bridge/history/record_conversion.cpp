@@ -63,8 +63,11 @@ QList<PlantEvent> recordedEvents(qint64 atMs, const std::vector<playback::Event>
 
 scheduling::Report recordedReport(const client::Message& moment) {
   playback::LotTotals totals;
-  for (const client::Message& lot : moment.list("lots")) totals.add(lot);
   scheduling::Report report;
+  for (const client::Message& lot : moment.list("lots")) {
+    totals.add(lot);
+    if (lot.has("parent")) ++report.split;
+  }
   report.now_ms = moment.integer("plant_ms");
   report.released = totals.started;
   report.held = totals.held;

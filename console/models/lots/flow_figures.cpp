@@ -129,8 +129,13 @@ FlowFigure toolsFigure(const Figures& figures) {
           down > 0};
 }
 
-QString outsContext(const Figures& figures) {
-  if (figures.totalsUnknown && figures.finished + figures.cancelled >= kMaxRecordedClosedLots) {
+QString outsContext(const PlantState& state) {
+  const Figures& figures = state.figures;
+  const auto splits =
+      std::ranges::count_if(state.lots, [](const Lot& lot) { return !lot.parent.isEmpty(); });
+  // Figures::cancelled is net of the splits.
+  if (figures.totalsUnknown &&
+      figures.finished + figures.cancelled + splits >= kMaxRecordedClosedLots) {
     return tr("last %1 lots only").arg(kMaxRecordedClosedLots);
   }
   return figures.planned > 0 ? tr("of %1 planned").arg(figures.planned) : tr("since plant start");
@@ -151,7 +156,7 @@ QList<FlowFigure> flowFigures(const PlantState& state) {
       lateFigure(f, late),
       onTimeFigure(state, late),
       cycleFigure(state),
-      {tr("Outs"), QString::number(f.finished), outsContext(f),
+      {tr("Outs"), QString::number(f.finished), outsContext(state),
        trendOf(state, [](const FigurePoint& p) { return double(p.finished); }), false},
       {tr("Failovers"), QString::number(f.takeovers),
        f.shortBatches == 1

@@ -48,8 +48,13 @@ Cell timeCell(const PlantState& state, qint64 plantMs, Zone zone) {
   return cell;
 }
 
+/// Returns null for a held lot, even if the forecast was made before the hold.
+const LotEta* currentEta(const PlantState& state, const Lot& lot) {
+  return lot.stage == LotStage::kHeld ? nullptr : findEta(state.outlook, lot.name);
+}
+
 Cell etaCell(const PlantState& state, const Lot& lot, Zone zone) {
-  const LotEta* const ready = findEta(state.outlook, lot.name);
+  const LotEta* const ready = currentEta(state, lot);
   Cell cell = cellOf(ready == nullptr ? noValueText() : etaText(state, lot, zone),
                      ready == nullptr ? std::numeric_limits<qint64>::max() : ready->meanMs);
   cell.tip = etaTooltip(state, lot, zone);
@@ -142,7 +147,7 @@ QString slackText(qint64 slackMs) {
 }
 
 QString etaText(const PlantState& state, const Lot& lot, Zone zone) {
-  const LotEta* const ready = findEta(state.outlook, lot.name);
+  const LotEta* const ready = currentEta(state, lot);
   if (ready == nullptr) return {};
   return QStringLiteral("~") +
          planTimeText(state, std::max(ready->meanMs, plantNowMs(state)), zone);
@@ -154,6 +159,7 @@ QString etaTooltip(const PlantState& state, const Lot& lot, Zone zone) {
     if (state.figures.totalsUnknown) return tr("Forecasts are not recorded.");
     return outlook.missing.isEmpty() ? tr("No forecast yet.") : outlook.missing;
   }
+  if (lot.stage == LotStage::kHeld) return tr("No ETA: the lot is on hold.");
   const QString from = planTimeText(state, outlook.plantMs, zone);
   const LotEta* const ready = findEta(outlook, lot.name);
   QString tip = ready == nullptr

@@ -64,18 +64,23 @@ StationDay dayOf(const PlantState& state, const QString& station, QList<StatePer
 }
 
 QString daySummary(const PlantState& state, const StationDay& day, Zone zone) {
-  QString availability = day.available ? percentText(*day.available) : tr("unknown");
-  if (day.available && day.unknownMs >= kMinuteMs) {
-    availability += tr(" (state unknown for %1)").arg(minutesText(int(day.unknownMs / kMinuteMs)));
+  // The scheduling service reports the availability. A second percentage would contradict it.
+  qint64 downMs = 0;
+  for (const PlanBar& bar : day.bars) {
+    if (bar.kind == PlanBar::Kind::kDown) downMs += bar.span.toMs - bar.span.fromMs;
   }
-  if (!day.jobs) return tr("Availability %1").arg(availability);
+  QString downtime = day.available ? minutesText(int(downMs / kMinuteMs)) : tr("unknown");
+  if (day.available && day.unknownMs >= kMinuteMs) {
+    downtime += tr(" (state unknown for %1)").arg(minutesText(int(day.unknownMs / kMinuteMs)));
+  }
+  if (!day.jobs) return tr("Downtime %1").arg(downtime);
   QString jobs = QString::number(*day.jobs);
   if (day.knownFromMs >= day.nowMs) {
     jobs = tr("unknown");
   } else if (day.knownFromMs >= day.span.fromMs + kMinuteMs) {
     jobs += tr(" since %1").arg(planTimeText(state, day.knownFromMs, zone));
   }
-  return tr("Jobs completed: %1, availability %2").arg(jobs, availability);
+  return tr("Jobs completed: %1, downtime %2").arg(jobs, downtime);
 }
 
 StationStatesQuery stationStatesQuery(const PlantState& state, const QString& station, qint64 nowMs,

@@ -83,7 +83,7 @@ QString jobText(const PlantState& state, const StationState& station) {
 
 QString recordText(const StationState& station) {
   const QString text =
-      tr("%1 jobs, utilization %2, availability %3")
+      tr("jobs %1, utilization %2, availability %3")
           .arg(station.jobs)
           .arg(percentText(station.utilisation), percentText(1 - station.downShare));
   return station.failures == 0 ? text : tr("%1, failures %2").arg(text).arg(station.failures);

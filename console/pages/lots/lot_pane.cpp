@@ -37,7 +37,8 @@ QString timesText(const PlantState& state, const Lot& lot, Zone zone) {
   QStringList parts;
   if (lot.finishedMs != 0) {
     parts += tr("ended %1").arg(planTimeText(state, lot.finishedMs, zone));
-  } else if (const LotEta* const ready = findEta(state.outlook, lot.name)) {
+  } else if (const LotEta* const ready = findEta(state.outlook, lot.name);
+             ready != nullptr && lot.stage != LotStage::kHeld) {
     const QString first = planTimeText(state, ready->firstMs, zone);
     const QString last = planTimeText(state, ready->lastMs, zone);
     parts += tr("ETA %1").arg(etaText(state, lot, zone));

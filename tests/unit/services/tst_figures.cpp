@@ -91,7 +91,8 @@ class TstFigures : public QObject {
     line.start("L");
     QCOMPARE(queue_text(line, "L"), "1: 8 qualified tools, all busy");
     QVERIFY(why(line.plant, line.lot("L"))
-                .ends_with(": 8 qualified tools, all busy (T1, T2, T3, T4, T5, T6, T7, T8); queue position 1"));
+                .ends_with(": 8 qualified tools, all busy (T1, T2, T3, T4, T5, T6, T7, T8); queue "
+                           "position 1"));
     for (std::size_t tool = 1; tool <= 8; ++tool) {
       QVERIFY(line.apply(OrderStarted{line.book().stations[tool].order}));
     }
@@ -127,8 +128,9 @@ class TstFigures : public QObject {
       line.start("L");
       line.apply(OrderStarted{line.lot("L").order});
       line.advance_to(stations::kPlantHour);
-      QVERIFY(is_logged_down ? line.apply(SetStation{"T1", EquipmentState::kUnscheduledDown, "leak"})
-                             : line.apply(OrderFailed{line.lot("L").order, false, "leak"}));
+      QVERIFY(is_logged_down
+                  ? line.apply(SetStation{"T1", EquipmentState::kUnscheduledDown, "leak"})
+                  : line.apply(OrderFailed{line.lot("L").order, false, "leak"}));
       QVERIFY(line.lot("L").state == LotState::kHeld);
       line.advance_to(2 * stations::kPlantHour);
       QCOMPARE(report_of(line.plant).stations.at(1).utilisation, 0.5);
