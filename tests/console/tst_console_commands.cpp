@@ -347,6 +347,7 @@ class TstConsoleCommands : public QObject {
              std::array{"place-bottle", "bottle B, station T", "Install bottle B: station T"},
              std::array{"place-bottle", "bottle B", "Discard bottle B"},
              std::array{"start", "count 1, product A", "Start lots of A: count 1"},
+             std::array{"start", "count 1, product A, request id 7", "Start lots of A: count 1"},
              std::array{"later-command", "lot L", "Later command: lot L"},
          }) {
       AuditRow row;

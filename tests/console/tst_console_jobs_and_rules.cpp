@@ -86,6 +86,16 @@ class TstConsoleJobsAndRules : public QObject {
     QCOMPARE(productionAround(state, kStartMs, kStartMs).series.first().value, u"2");
   }
 
+  void lastJob_namesItsLots() {
+    PlantState state = busyEtcher();
+    state.news = {postingAt(300, "lot.step-started", "station=ETC1;order=1;lots=A-7;step=2"),
+                  postingAt(240, "lot.step-finished", "station=ETC1;order=1"),
+                  postingAt(180, "lot.step-started", "station=ETC1;order=2;lots=A-8;step=2"),
+                  postingAt(120, "lot.step-finished", "station=ETC1;order=2")};
+    QCOMPARE(stationFacts(state, state.figures.stations[1], Zone::kUtc).last().text,
+             u"A-8: step 2, ended 12:00");
+  }
+
   void mixedBatch_hasAnEndWithoutAForecast() {
     PlantState state = busyEtcher();
     StationState& etcher = state.figures.stations[1];

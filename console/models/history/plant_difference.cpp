@@ -3,6 +3,7 @@
 #include <QMap>
 
 #include "console/models/common/translate.h"
+#include "console/models/lots/lot_status.h"
 
 namespace cohort::console {
 
@@ -70,7 +71,7 @@ QString lotStatus(const Lot& lot) {
     case LotStage::kFinished:
       return tr("completed");
     case LotStage::kCancelled:
-      return tr("cancelled");
+      return finalStatusText(lot);
     case LotStage::kOther:
       return tr("%1, step %2 at %3").arg(lot.word).arg(lot.step).arg(place);
   }

@@ -90,7 +90,8 @@ std::optional<EvidenceSubject> ofLot(const PlantState& state, const QString& nam
     }
   }
   EvidenceSubject subject;
-  subject.title = tr("Lot %1: %2").arg(name, stageName(lot->stage));
+  subject.title =
+      tr("Lot %1: %2").arg(name, isOver(*lot) ? finalStatusText(*lot) : stageName(lot->stage));
   subject.atMs = state.heardMs;
   subject.reportedLot = name;
   subject.isIncident = false;

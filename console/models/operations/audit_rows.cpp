@@ -165,12 +165,12 @@ QString auditActionText(const PlantState& state, const AuditRow& row) {
   if (command.title.empty()) return genericActionText(row);
   act = commandTitle(command, draft.target);
   if (command.fields.empty()) return act;
-  // The title already states the target and the presets.
+  // The title already states the target and the presets. A request ID only detects repeats.
   QStringList rest = row.what.split(QStringLiteral(", "), Qt::SkipEmptyParts);
   rest.removeIf([&command, target = targetFieldOf(command)](const QString& argument) {
     const std::string name = argument.section(QLatin1Char(' '), 0, 0).toStdString();
     const auto hasName = [&name](const auto& preset) { return preset.first == name; };
-    return (target != nullptr && target->name == name) ||
+    return argument.startsWith(u"request id ") || (target != nullptr && target->name == name) ||
            std::ranges::any_of(command.presets, hasName);
   });
   return rest.isEmpty() ? act : tr("%1: %2").arg(act, rest.join(QStringLiteral(", ")));

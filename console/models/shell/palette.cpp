@@ -176,7 +176,8 @@ class Finder {
     const auto name = [](const Lot& one) { return one.name; };
     const auto carrier = [](const Lot& one) { return one.carrier; };
     for (const auto& [rank, lot] : best(state_.lots, words, name, carrier)) {
-      PaletteEntry entry{tr("lot"), lot->name, tr("open"), stageName(lot->stage)};
+      PaletteEntry entry{tr("lot"), lot->name, tr("open"),
+                         isOver(*lot) ? finalStatusText(*lot) : stageName(lot->stage)};
       if (!lot->station.isEmpty()) entry.status += tr(" at %1").arg(lot->station);
       if (!lot->carrier.isEmpty()) entry.status += tr(", carrier %1").arg(lot->carrier);
       entry.rank = rank;

@@ -6,6 +6,7 @@
 #include "console/models/common/value_text.h"
 #include "console/models/state/plan_time.h"
 #include "console/models/state/plant_plan.h"
+#include "console/models/stations/station_plan.h"
 
 namespace cohort::console {
 
@@ -79,6 +80,22 @@ QString jobText(const PlantState& state, const StationState& station) {
       station.secondLots.isEmpty() ? loadText(station) : station.lots.join(QStringLiteral(", "));
   return tr("%1: step %2, %3").arg(lots).arg(station.step).arg(step->recipe) +
          secondJobSuffix(station);
+}
+
+/// Describes the station's last job, if it ended within a day and its news is loaded.
+QString lastJobText(const PlantState& state, const StationState& station, Zone zone) {
+  const qint64 now = plantNowMs(state);
+  QString text;
+  for (const StationTrack& track : stationPlan(state, {now - kDayMs, now + 1}, station.name)) {
+    const auto last =
+        std::find_if(track.bars.crbegin(), track.bars.crend(),
+                     [](const PlanBar& bar) { return bar.kind == PlanBar::Kind::kDone; });
+    if (last == track.bars.crend()) continue;
+    text = tr("%1: step %2, ended %3")
+               .arg(last->lots.join(QStringLiteral(", ")), QString::number(last->step),
+                    planTimeText(state, last->span.toMs, zone));
+  }
+  return text;
 }
 
 QString recordText(const StationState& station) {
@@ -230,7 +247,8 @@ QList<StationFact> stationFacts(const PlantState& state, const StationState& sta
                             ? QStringLiteral("–")
                             : QString::number(station.waiting)},
           {tr("Totals"), state.figures.totalsUnknown ? tr("not recorded") : recordText(station)},
-          {tr("Next PM"), nextPmCell(state, station).text}};
+          {tr("Next PM"), nextPmCell(state, station).text},
+          {tr("Last job"), orDash(lastJobText(state, station, zone))}};
 }
 
 QList<Column> stationColumns() {

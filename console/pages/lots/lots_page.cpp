@@ -234,9 +234,11 @@ void LotsPage::open(const QString& id) {
   refreshTables();
   const bool inPlant = lots_.rowOf(id) >= 0;
   tabs_->setCurrentWidget(inPlant ? table_ : overTable_);
-  (inPlant ? table_ : overTable_)->selectId(id);
+  DataTable* const table = inPlant ? table_ : overTable_;
+  table->selectId(id);
   select(id);
   showDetail();
+  table->scrollTo(table->currentIndex(), QAbstractItemView::PositionAtCenter);
   focusMain();
 }
 

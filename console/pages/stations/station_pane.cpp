@@ -18,7 +18,7 @@ namespace cohort::console {
 
 namespace {
 
-constexpr int kFactsShown = 7;
+constexpr int kFactsShown = 8;
 constexpr int kAlarmsShown = 3;
 constexpr qsizetype kAlarmsListed = 20;
 constexpr qint64 kStepMs = 10'000;
