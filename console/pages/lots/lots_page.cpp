@@ -335,8 +335,11 @@ void LotsPage::refreshTables() {
                     snapshot().area.name() == drawn_.area;
   if (same) return;
   drawn_ = {now.lots, now.outlook.plantMs, minute, snapshot().zone, snapshot().area.name()};
+  const int rowsBefore = lots_.rowCount();
   lots_.setState(snapshot().state, snapshot().zone,
                  [&](const Lot& lot) { return snapshot().area.hasLot(now.plant.fab, lot); });
+  // A new lot may have a longer name or due date than the others.
+  if (lots_.rowCount() > rowsBefore) table_->fitAnew();
   over_.setState(snapshot().state, snapshot().zone);
 }
 
