@@ -100,7 +100,7 @@ def renew_certificates(plant: Plant) -> None:
     # After an expiry, no host can reconnect until its peers are renewed too.
     monitored = running if renewal.is_overdue else [host for host in running if not host.find_problem(host.installed_plant())]
     if renewal.has_site_certificates:
-        run_certificate_tool("renew", renewal.folder, plant.name)
+        run_certificate_tool("renew-authority", renewal.folder, plant.name)
     for batch in [reachable] if renewal.is_overdue else [[host] for host in reachable]:
         for host in batch:
             renewal.install(host)
