@@ -77,4 +77,4 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "The {{ $labels.use }} certificate of site {{ $labels.site }} expires within 30 days, or cannot be loaded."
+          summary: "The {{ $labels.use }} certificate of site {{ $labels.site }} expires within 30 days, or is unusable."

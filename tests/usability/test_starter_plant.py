@@ -85,6 +85,21 @@ class StarterPlantTest(unittest.TestCase):
             self.assertIn(f"warning: service '{service}' is missing, so {stations} will", self.run_command("cohort plant check my-plant.toml").stderr)
             self.assertEqual(self.missing_services(), [service])
 
+    def test_bad_webhook_url_is_a_warning_and_bad_proxy_url_an_error(self) -> None:
+        text = self.file.read_text() + '[[gateways.notification.rules]]\nname = "pager"\n'
+
+        def check(keys: str, status: int = 0) -> str:
+            self.file.write_text(text + keys)
+            output: str = self.run_command("cohort plant check my-plant.toml", status).stderr
+            self.assertNotIn("secret", output)
+            return output
+
+        for url, reason in {"127.0.0.1:90000/secret": "port", "http://127.0.0.1/secret": "scheme", "127.0.0.1/secret ": "space", ":80/secret": "host"}.items():
+            self.assertRegex(check(f'webhook = "http://{url}"'), f"warning: notification rule 'pager' .*{reason}")
+        for url in ("user:secret@[::1]:65535/a:b", "localhost?a=http://b"):
+            self.assertNotIn("URL", check(f'webhook = "http://{url}"'))
+        self.assertIn("1 to 65535", check('webhook = "http://localhost"\nproxy = "http://user:secret@127.0.0.1:312900"', 2))
+
     def test_unlisted_setup_is_reported(self) -> None:
         self.file.write_text(self.file.read_text().replace("minutes = 75", 'minutes = 75, setup = "CF4"'))
         self.assertIn("setup 'CF4' of recipe etch-oxide takes no time", self.run_command("cohort plant check my-plant.toml").stderr)
