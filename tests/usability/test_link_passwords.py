@@ -9,9 +9,9 @@ import unittest
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "lab"))
-from process_plant import Plant, enter_own_network, plant_text, read, until  # noqa: E402
+from process_plant import KEEPERS, Plant, enter_own_network, plant_text, read, until  # noqa: E402
 
-SERVICES = "".join(f'[[services]]\nname = "{name}"\nsites = [1]\n' for name in ("remote-execution", "news", "sensors", "mqtt-gateway", "history-forwarding"))
+SERVICES = "".join(f'[[services]]\nname = "{name}"\nsites = [1]\n' for name in ("remote-execution", *KEEPERS, "mqtt-gateway", "history-forwarding"))
 LOGIN = 'host = "127.0.0.1"\nport = 18830\nuser = "fab"\npassword_file = "password"\n'
 LINKS = f'[gateways.mqtt]\nclient_id = "gateway"\n{LOGIN}[[gateways.forwarding.sinks]]\nname = "scada"\nto = "sparkplug"\n{LOGIN}'
 
