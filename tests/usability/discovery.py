@@ -13,7 +13,7 @@ NON_PATHS = set("""
     MINUTES N NAME NUMBER OFFSET OUTCOME PART PATTERN PORT PRODUCT RATE RECIPE RETICLE ROLES RULE SECONDS SEED SENSOR SETTING SINK SITE SLOT STATE
     CHART DATE DEVICE MORE_LOTS LABEL NOTE PLAN RUN STATION TEXT TIME TIMER TRANSACTION UINT USER VALUE VEHICLE WEEKS WORD ZONE
     --address --commit --lot --lots --mutant --name --only --policy --property --quantity --reason --second --seeds --seen --sensor
-    --by --state --station --unit --label --baseline-label
+    --by --state --station --unit --label --baseline-label --exclude --first-run --last-run --run
     EDIT --comment --copy --instructions --mask --material --measure --op --pass --port --recipe --slots --step --switched --value --wafer-id
 """.split()) | {"cohort-sim replay --profile", "cohort-sim shrink --profile"}
 
