@@ -403,6 +403,24 @@ class TstConsoleWorkplace : public QObject {
     QVERIFY(line_->shows("lots show Q-2", "by erik: recall: station ETCH-2"));
   }
 
+  void holdReworkAndScrap_appearOnTheLotAndTheChart() {
+    const auto decide = [this](const char* lot, const QString& title, const QString& reason) {
+      driver().click("Charts");
+      QVERIFY(until([&] { return column("Affected lots", "lot").contains(lot); }));
+      driver().clickRow("Affected lots", lot);
+      driver().click(title + "…");
+      enterReason(reason);
+      confirmAll({"done", "done"});
+      QVERIFY(line_->shows(QString("lots show %1").arg(lot), qPrintable(reason)));
+      QVERIFY(sees(qPrintable(QString("%1 (%2): %3").arg(title, lot, reason))));
+    };
+    decide("M-1", "Hold", "awaits the customer");
+    decide("V-1", "Rework", "check the depth again");
+    QVERIFY(until([this] { return findLot(state(), "V-1")->step == 2; }));
+    decide("M-1", "Scrap", "etched through");
+    QVERIFY(until([this] { return findLot(state(), "M-1")->wafers == 0; }));
+  }
+
   void recall_ofAnUnknownMaterial_isNoAllClear() {
     driver().click("Lots");
     driver().click("Recall…");
