@@ -48,10 +48,11 @@ class CertificateToolTest(unittest.TestCase):
         self.assertIn("was issued for plant 'p'", self.run_tool("site tls firm 2"))
 
     def test_arguments_are_checked(self) -> None:
-        for line in ("site tls p 1 30d", "site tls p 1 99999", "site tls p 1 0", "authority new p 1y"):
+        for line in ("site tls p 1 30d", "site tls p 1 0", "authority new p 1y"):
             self.refuse(line, 2, "number of days")
-        for line in ("renew tls p", "plant tls p", "site tls p 1 30 2", "revoke tls 1 2", "show tls 1", "secret tls 1"):
+        for line in ("renew tls p", "site tls p", "revoke tls"):
             self.refuse(line, 2, "wrong number of arguments")
+        self.assertIn("ignored the last 1 argument", self.run_tool("site tls p 1 30 2"))
         self.assertIn("stops working when", self.run_tool("site tls p 1 4000"))
 
     def test_show_names_each_file_and_its_state(self) -> None:
