@@ -408,7 +408,7 @@ class TstConsoleWorkplace : public QObject {
       driver().click("Charts");
       QVERIFY(until([&] { return column("Affected lots", "lot").contains(lot); }));
       driver().clickRow("Affected lots", lot);
-      driver().click(title + "…");
+      driver().click(qPrintable(title + "…"));
       enterReason(reason);
       confirmAll({"done", "done"});
       QVERIFY(line_->shows(QString("lots show %1").arg(lot), qPrintable(reason)));
