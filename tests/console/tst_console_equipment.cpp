@@ -15,8 +15,10 @@
 #include "console/lots_fixture.h"
 #include "console/models/common/sorted_index_model.h"
 #include "console/models/incidents/annunciator.h"
+#include "console/models/incidents/incident_text.h"
 #include "console/models/news/latest_news.h"
 #include "console/pages/commands/command_dialog.h"
+#include "console/pages/commands/command_strip.h"
 #include "console/pages/common/data_table.h"
 #include "console/pages/common/label.h"
 #include "console/pages/incidents/alarm_strip.h"
@@ -134,6 +136,62 @@ class TstConsoleEquipment : public QObject {
 
  private slots:
   void initTestCase() { applyTheme(*qApp, false); }
+
+  void queueTab_listsLotsInDispatchOrder_andOpensThem() {
+    EquipmentBench bench;
+    Figures figures = bench.window.snapshot().state->figures;
+    figures.stations[1].waiting = 1;
+    bench.window.apply({heardAt(70, figures)});
+    bench.window.goTo(u"equipment"_s, u"ETC1"_s);
+    bench.page().findChild<QTabBar*>()->setCurrentIndex(5);
+    QCOMPARE(std::get<OperateQuery>(bench.source.questions.last().body).station, u"ETC1"_s);
+    OperateData data;
+    data.station.name = u"ETC1"_s;
+    for (const QString& name : {u"B-7"_s, u"A-1"_s}) data.station.queue.emplace_back().name = name;
+    bench.answer(data);
+    QVERIFY(bench.row(u"Queued lots"_s, 0).startsWith(u"1|B-7|"));
+    QVERIFY(bench.row(u"Queued lots"_s, 1).startsWith(u"–|A-1|"));
+    emit bench.table(u"Queued lots"_s).openRequested(u"A-1"_s);
+    QCOMPARE(bench.window.currentScreen(), u"lots"_s);
+    QCOMPARE(bench.page().selectedId(), u"A-1"_s);
+  }
+
+  void lotList_hidesCarrier_onlyBesideDetailsInANarrowWindow() {
+    EquipmentBench bench;
+    bench.window.goTo(u"lots"_s, u"A-1"_s);
+    for (const int width : {1920, 1366}) {
+      bench.window.resize(width, 768);
+      QCoreApplication::processEvents();
+      bench.page().open(u"A-1"_s);
+      QTRY_COMPARE(bench.table(u"WIP"_s).isColumnHidden(1), width == 1366);
+    }
+  }
+
+  void resultLine_namesAllLotsOfABulkCommand() {
+    EquipmentBench bench;
+    for (int number = 1; number <= 4; ++number) {
+      CommandRecord record;
+      record.id = QString::number(number);
+      record.action = CommandAction::kHoldLot;
+      record.target = u"A-%1"_s.arg(number);
+      record.reason = number == 1 ? u"earlier"_s : u"particles"_s;
+      record.phase = number == 4 ? CommandPhase::kSent : CommandPhase::kReported;
+      record.sentMs = bench.now;
+      bench.window.apply({{bench.now, CommandChange{record}}});
+    }
+    const QString text = bench.window.findChild<CommandStrip*>()->text();
+    QVERIFY2(text.endsWith(u"3 lots: done, confirmed by the plant (A-2, A-3); sent (A-4)"),
+             qPrintable(text));
+  }
+
+  void alarmText_namesTheResolveButton() {
+    PlantAlarm alarm;
+    alarm.text = u"is held: check the wafers, then run: cohort lots resolve A-1; lab"_s;
+    AlarmSubject subject;
+    subject.kind = AlarmKind::kLotHeld;
+    QCOMPARE(alarmDescription(PlantState(), alarm, subject),
+             u"is held: check the wafers, then use Resolve… on the Lots screen; lab"_s);
+  }
 
   void families_showOnlyTheFiguresOfScheduling() {
     EquipmentBench bench;

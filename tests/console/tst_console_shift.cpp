@@ -135,6 +135,26 @@ class TstConsoleShift : public QObject {
     QCOMPARE(note->toPlainText(), QString());
   }
 
+  void signedNote_isShownAtOnce_whileAnOlderReportIsLoading() {
+    ShiftBench bench;
+    const quint64 older = bench.source.questions.last().number;
+    QVERIFY(QTest::qWaitForWindowActive(&bench.window));
+    auto* note = bench.page->findChild<QPlainTextEdit*>();
+    QTest::keyClicks(note, QStringLiteral("check <b>ETC1"));
+    QTest::keyClick(note, Qt::Key_Return, Qt::ControlModifier);
+    QCOMPARE(bench.source.submitted.size(), 1);
+    CommandRecord record;
+    record.id = QStringLiteral("1");
+    record.action = CommandAction::kSignShiftNote;
+    record.target = bench.source.submitted.last().target;
+    record.phase = CommandPhase::kReported;
+    bench.window.apply({{bench.now, CommandChange{record}}});
+    emit bench.source.answered({older, {}, ShiftReport{QStringLiteral("old"), {}}});
+    QVERIFY2(bench.shown().contains(u"check <b>ETC1"), qPrintable(bench.shown()));
+    bench.reply(QStringLiteral("new"));
+    QCOMPARE(bench.shown(), QStringLiteral("new"));
+  }
+
   void audit_showsOneRowPerHostAction_andEachFailure() {
     QList<AuditRow> rows(23);
     for (int i = 0; i < rows.size(); ++i) {

@@ -41,7 +41,7 @@ QString loadText(const StationState& station) {
 QString strandedText(const StationState& station) {
   if (station.stranded.isEmpty()) return {};
   return tr("Stranded, location unknown: %1. The transfer was aborted. Locate these lots, then "
-            "run: cohort lots resolve LOT --at AREA")
+            "enter their area with Resolve… on the Lots screen.")
       .arg(station.stranded.join(QStringLiteral(", ")));
 }
 

@@ -1,11 +1,15 @@
 #include "console/pages/commands/command_strip.h"
 
 #include <QHBoxLayout>
+#include <QMap>
 #include <QPushButton>
+#include <QSet>
 #include <algorithm>
 
+#include "console/models/common/translate.h"
 #include "console/models/feed/state_builder.h"
 #include "console/models/operations/approval_text.h"
+#include "console/models/operations/lot_batches.h"
 #include "console/models/shell/missed_text.h"
 #include "console/models/state/plan_time.h"
 #include "console/pages/common/click_guard.h"
@@ -14,6 +18,50 @@
 #include "console/pages/style/theme.h"
 
 namespace cohort::console {
+
+namespace {
+
+constexpr qint64 kMaxBulkGapMs = 30'000;
+constexpr qsizetype kMaxBulkNames = 5;
+
+/// Returns true if the command has a request ID, as those of a BatchRun do. Others have a UUID.
+bool hasRequestId(const CommandRecord& command) {
+  return command.id.toLongLong() != 0;
+}
+
+/// Summarizes the latest command and those that were sent with it for other lots: "Hold lot, 3
+/// lots: sent (A-1, A-2); refused (A-3)". Returns an empty string if there are no others.
+QString bulkResultText(const QList<CommandRecord>& commands, qint64 nowMs) {
+  const CommandRecord& last = commands.last();
+  if (!appliesToSelection(last.action)) return {};
+  QSet<QString> lots;
+  QMap<QString, QStringList> lotsByResult;
+  qint64 nextSentMs = last.sentMs;
+  for (auto command = commands.crbegin(); command != commands.crend(); ++command) {
+    if (!hasRequestId(*command) || command->user != last.user || command->reason != last.reason ||
+        nextSentMs - command->sentMs > kMaxBulkGapMs) {
+      break;
+    }
+    nextSentMs = command->sentMs;
+    if (command->action != last.action || lots.contains(command->target)) continue;
+    lots.insert(command->target);
+    lotsByResult[commandPhaseWord(*command, nowMs)].prepend(command->target);
+  }
+  if (lots.size() < 2) return {};
+  QStringList parts;
+  for (const auto [result, names] : lotsByResult.asKeyValueRange()) {
+    QString list = names.mid(0, kMaxBulkNames).join(QStringLiteral(", "));
+    if (names.size() > kMaxBulkNames) {
+      list = tr("%1 and %2 more").arg(list, QString::number(names.size() - kMaxBulkNames));
+    }
+    parts += tr("%1 (%2)").arg(result, list);
+  }
+  return tr("%1, %2 lots: %3")
+      .arg(commandLabel(commandOf(last.action)), QString::number(lots.size()),
+           parts.join(QStringLiteral("; ")));
+}
+
+}  // namespace
 
 CommandStrip::CommandStrip(QWidget* parent)
     : QWidget(parent),
@@ -90,6 +138,10 @@ void CommandStrip::present(const Snapshot& snapshot) {
     if (!needsApproval && !command.answer.isEmpty()) {
       text += tr(" (%1)").arg(withPlanTimes(*snapshot.state, command.answer, snapshot.zone));
     }
+    // An unread refusal or an approval request keeps its own line, which says what to do.
+    const QString bulk =
+        waits || needsApproval ? QString() : bulkResultText(commands, snapshot.nowMs);
+    if (!bulk.isEmpty()) text = tr("%1   %2").arg(timeText(command.sentMs, snapshot.zone), bulk);
   }
   const qint64 commandedMs = commands.isEmpty() ? 0 : commands.last().sentMs;
   const bool saysMissed = !waits && snapshot.state->missed.toMs > commandedMs;

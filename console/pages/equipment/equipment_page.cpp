@@ -56,6 +56,8 @@ EquipmentPage::EquipmentPage(QWidget* parent)
   connect(tabs_, &ToolTabs::asked, this, &StationPage::asked);
   connect(tabs_, &ToolTabs::commandWanted, this, &Page::commandWanted);
   connect(tabs_, &ToolTabs::recallWanted, this, &Page::recallWanted);
+  connect(tabs_, &ToolTabs::lotOpened, this,
+          [this](const QString& lot) { emit goTo(QStringLiteral("lots"), lot); });
   connect(tabs_, &ToolTabs::buttonsChanged, this, [this] { updateCommandButtons(); });
 }
 

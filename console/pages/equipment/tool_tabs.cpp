@@ -45,6 +45,7 @@ ToolTabs::ToolTabs(StationPane* pane, MakeButton makeButton)
       recipeRows_(qualificationColumns()),
       materialRows_(materialColumns()),
       messageRows_(messageColumns()),
+      queueRows_(toolQueueColumns()),
       bar_(new QTabBar(pane)),
       stack_(new QStackedWidget(pane)),
       tables_(1, nullptr) {
@@ -68,6 +69,7 @@ ToolTabs::ToolTabs(StationPane* pane, MakeButton makeButton)
           {tr("Discard…"), kDiscardBottle}});
   addRecallButton();
   makeMessageView();
+  makeQueueView();
   connect(bar_, &QTabBar::currentChanged, this, [this](int tab) {
     pane_->setStatusVisible(tab == kStatus);
     stack_->setVisible(tab != kStatus);
@@ -135,6 +137,15 @@ void ToolTabs::makeMessageView() {
   connect(table, &DataTable::currentIdChanged, this, &ToolTabs::showMessageText);
 }
 
+void ToolTabs::makeQueueView() {
+  const DataTable* const table = addTab(tr("Queue"), tr("Queued lots"), &queueRows_, {});
+  QWidget* const tab = table->parentWidget();
+  queueHint_ = new Label(tab);
+  queueHint_->setWordWrap(true);
+  tab->layout()->addWidget(queueHint_);
+  connect(table, &DataTable::openRequested, this, &ToolTabs::lotOpened);
+}
+
 void ToolTabs::focusTabBar() {
   bar_->setFocus(Qt::ShortcutFocusReason);
 }
@@ -158,11 +169,13 @@ void ToolTabs::present(const Snapshot& snapshot) {
     requests_.forget(kToolKey);
     details_.reset();
     log_.reset();
+    queue_.reset();
     messageText_->clear();
     error_.clear();
     polledMs_ = 0;
     bar_->setVisible(!tool_.isEmpty());
-    for (RowTable* const rows : {&pmRows_, &recipeRows_, &materialRows_, &messageRows_}) {
+    for (RowTable* const rows :
+         {&pmRows_, &recipeRows_, &materialRows_, &messageRows_, &queueRows_}) {
       rows->assign({});
     }
     showData();
@@ -181,6 +194,7 @@ void ToolTabs::poll() {
   polledMs_ = snapshot_.nowMs;
   if (!requests_.waiting()) requests_.forget(kToolKey);
   if (tab == kMessages) return requests_.want(kToolKey, ToolMessagesQuery{tool_});
+  if (tab == kQueue) return requests_.want(kToolKey, OperateQuery{tool_, {}});
   requests_.want(kToolKey, ToolDetailsQuery{tool_});
 }
 
@@ -188,11 +202,16 @@ void ToolTabs::take(const HistoryAnswer& answer) {
   const auto [key, question] = requests_.take(answer);
   if (key.isEmpty()) return;
   const bool isLog = std::holds_alternative<ToolMessagesQuery>(question);
-  if (isLog == (bar_->currentIndex() == kMessages)) error_ = answer.fault;
+  const bool isQueue = std::holds_alternative<OperateQuery>(question);
+  const int tab = bar_->currentIndex();
+  if (isLog == (tab == kMessages) && isQueue == (tab == kQueue)) error_ = answer.fault;
   // After an error the rows are removed, because they could be out of date.
   if (isLog) {
     const auto* const log = std::get_if<ToolMessages>(&answer.body);
     log_ = log != nullptr ? std::optional(*log) : std::nullopt;
+  } else if (isQueue) {
+    const auto* const data = std::get_if<OperateData>(&answer.body);
+    queue_ = data != nullptr ? std::optional(data->station) : std::nullopt;
   } else {
     const auto* const details = std::get_if<ToolDetails>(&answer.body);
     details_ = details != nullptr ? std::optional(*details) : std::nullopt;
@@ -205,6 +224,7 @@ QString ToolTabs::emptyText() const {
   if (tab == kMessages && isManualTool()) return tr("A manual tool has no SECS link.");
   if (!isLivePlant()) return tr("Not recorded. This tab needs the live plant.");
   if (!error_.isEmpty()) return tr("Cannot read the data of %1: %2").arg(tool_, error_);
+  if (tab == kQueue) return queue_ ? tr("No lots are queued.") : tr("Waiting for the plant…");
   if (tab == kMessages ? !log_ : !details_) return tr("Waiting for the plant…");
   if (tab == kMessages) return tr("No messages.");
   if (tab == kPm) return tr("This tool has no PM plan.");
@@ -225,6 +245,7 @@ void ToolTabs::showData() {
   if (tab == kPm) pmRows_.assign(pmRows(state, details, zone));
   if (tab == kRecipes) recipeRows_.assign(qualificationRows(state, details, zone));
   if (tab == kMaterials) materialRows_.assign(materialRows(state, tool_, details, zone));
+  if (tab == kQueue) showQueue();
   if (tab == kMessages) {
     const ToolMessages log = log_.value_or(ToolMessages());
     messageRows_.assign(messageRows(state, log, zone));
@@ -236,6 +257,18 @@ void ToolTabs::showData() {
   if (wasEmpty) table->fitAnew();
   table->setEmptyText(emptyText());
   updateButtons();
+}
+
+void ToolTabs::showQueue() {
+  const OperateStation tool = queue_.value_or(OperateStation());
+  queueRows_.assign(toolQueueRows(*snapshot_.state, tool, snapshot_.zone));
+  tables_.at(kQueue)->beat();
+  QStringList hints;
+  if (tool.queueLength > tool.queue.size()) {
+    hints += tr("Showing the first %1 of %2 lots.").arg(tool.queue.size()).arg(tool.queueLength);
+  }
+  if (!tool.queue.isEmpty()) hints += tr("Double-click a lot to open it.");
+  queueHint_->setText(hints.join(u' '));
 }
 
 void ToolTabs::showMessageText() {

@@ -33,11 +33,12 @@ class ToolTabs : public QObject {
   void asked(const HistoryQuestion& question);
   void commandWanted(const CommandDraft& draft);
   void recallWanted(const catalog::Arguments& filter);
+  void lotOpened(const QString& lot);
   /// Emitted when the "refused" property of a button may have changed.
   void buttonsChanged();
 
  private:
-  enum Tab { kStatus, kPm, kRecipes, kMaterials, kMessages };
+  enum Tab { kStatus, kPm, kRecipes, kMaterials, kMessages, kQueue };
 
   struct Button {
     QPushButton* widget;
@@ -49,8 +50,10 @@ class ToolTabs : public QObject {
                     const QList<std::pair<QString, CommandAction>>& buttons);
   void addRecallButton();
   void makeMessageView();
+  void makeQueueView();
   void poll();
   void showData();
+  void showQueue();
   void showMessageText();
   void updateButtons();
   /// Returns the button's command for the selected row, or the reason why it does not apply.
@@ -69,17 +72,20 @@ class ToolTabs : public QObject {
   qint64 polledMs_ = 0;
   std::optional<ToolDetails> details_;
   std::optional<ToolMessages> log_;
+  std::optional<OperateStation> queue_;
   QString error_;  ///< Error of the current tab's last request.
   RowTable pmRows_;
   RowTable recipeRows_;
   RowTable materialRows_;
   RowTable messageRows_;
+  RowTable queueRows_;
   QTabBar* bar_;
   QStackedWidget* stack_;
   QList<DataTable*> tables_;  ///< Indexed by Tab; null for kStatus.
   QList<Button> buttons_;
   QPushButton* recall_ = nullptr;
   Label* coverage_ = nullptr;
+  Label* queueHint_ = nullptr;
   QPlainTextEdit* messageText_ = nullptr;
 };
 

@@ -36,6 +36,19 @@ constexpr qint64 kAskEveryMs = 3'000;
 /// Of a wide window's height, in hundredths.
 constexpr int kTableShare = 55;
 
+/// Makes room for the status column while the details take part of a narrow window. The details
+/// show the selected lot's carrier and ETA.
+void fitWipColumns(DataTable& table, const QWidget& details) {
+  const bool isNarrow =
+      !details.isHidden() && table.window()->width() < ListWithDetail::kWideLayoutMinWidth;
+  const QList<Column>& columns = table.rows()->columns();
+  for (int column = 0; column < columns.size(); ++column) {
+    const QString& key = columns.at(column).key;
+    if (key == u"carrier" || key == u"ready") table.setColumnHidden(column, isNarrow);
+  }
+  table.fitAnew();
+}
+
 QString wayKey() {
   return QStringLiteral("way");
 }
@@ -82,6 +95,8 @@ LotsPage::LotsPage(QWidget* parent)
           [this](qint64 job) { desk_.want(QStringLiteral("job"), LotDetailsQuery{lot_, job}); });
   makeCommands();
   addListWithDetail(left_, pane_);
+  connect(findChild<ListWithDetail*>(), &ListWithDetail::detailOpened, this,
+          [this] { fitWipColumns(*table_, *pane_); });
 }
 
 void LotsPage::placeStations() {
@@ -113,6 +128,7 @@ bool LotsPage::areStationsSeen() const {
 void LotsPage::resizeEvent(QResizeEvent* event) {
   Page::resizeEvent(event);
   placeStations();
+  fitWipColumns(*table_, *pane_);
 }
 
 void LotsPage::makeSummary() {
@@ -183,6 +199,12 @@ void LotsPage::makeCommands() {
     }
     return commands;
   });
+  // Hidden buttons keep their space, so those that often do not apply go behind "More".
+  constexpr qsizetype kCommonButtons = 3;
+  for (const Act& act : acts_.mid(kCommonButtons)) {
+    pane_->acts()->removeWidget(act.button);
+    pane_->acts()->addWidget(act.button);
+  }
 }
 
 QStringList LotsPage::selectedLots() const {

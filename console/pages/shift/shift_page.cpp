@@ -237,6 +237,11 @@ void ShiftPage::followSigning() {
     if (note_->hasFocus()) view_->setFocus();
     to_->clear();  // Extend the report to include the new note.
     selection_.to.clear();
+    // A running request predates the note, and a large plant's next report can take seconds.
+    requests_.forget(title());
+    report_.body.prepend(
+        Html("<h3>{}</h3><p>{}</p>", {tr("Note signed; updating the report…"), submittedNote_})
+            .markup());
   }
   submittedNote_.clear();
   requestedMs_ = 0;
