@@ -1,9 +1,9 @@
 /// A minimal MQTT 3.1.1 broker that sends the host's STATE message late. It needs the event loop.
 #pragma once
 
-#include <QTcpServer>
-#include <QTcpSocket>
 #include <QTimer>
+#include <QtNetwork/QTcpServer>
+#include <QtNetwork/QTcpSocket>
 #include <memory>
 #include <utility>
 
