@@ -110,8 +110,8 @@ class TstMetrics : public QObject {
     for (const char* line :
          {R"(alarms_active{priority="1"} 0)", R"(alarms_active{priority="2"} 1)",
           R"(alarms_active{priority="3"} 0)", R"(alarms_unacknowledged{priority="3"} 1)",
-          "station_state{station=\"Ma\",family=\"wet \\\"bench\\\" \\\\ "
-          "1\",state=\"scheduled-down\"} 1",
+          ("station_state{station=\"Ma\",family=\"wet \\\"bench\\\" \\\\ "
+           "1\",state=\"scheduled-down\"} 1"),
           R"(history_stored_seconds{site="1",class="readings"} 259200)",
           R"(forwarding_lag_seconds{sink="db"} 0)", R"(forwarding_lag_seconds{sink="slow"} 90)",
           R"(forwarding_lag_seconds{sink="dead"} 40)", R"(forwarding_up{sink="dead"} 0)",

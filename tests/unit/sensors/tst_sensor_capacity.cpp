@@ -97,7 +97,9 @@ class TstSensorCapacity : public QObject {
     }
     plant.reads = true;
     plant.run(millis(300));
-    const std::vector<std::string> alarms = plant.alarm_texts();
+    std::vector<std::string> alarms = plant.alarm_texts();
+    const auto is_warning = [](const std::string& text) { return text.contains("near its limit"); };
+    QCOMPARE(std::erase_if(alarms, is_warning), 1U);
     QCOMPARE(alarms.size(), kStations.size());
     QVERIFY(alarms.front().contains(".flow: the limit is 16384 sensors"));
 
