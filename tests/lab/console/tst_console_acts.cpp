@@ -72,7 +72,11 @@ class TstConsoleActs : public QObject {
     driver().press(Qt::Key_Return);
     driver().type(text("5"));
     driver().submitByKeyboard(text("for the trial"));
-    QVERIFY(until([this] { return console_->state().lots.size() == 5; }));
+    const bool hasLots = until([this] { return console_->state().lots.size() == 5; });
+    for (const CommandRecord& each : console_->state().commands) {
+      if (!hasLots) qInfo("%s: %s", qPrintable(each.reason), qPrintable(each.answer));
+    }
+    QVERIFY(hasLots);
     QVERIFY(waitUntilDone("release", text("product A"), text("for the trial")));
     agree();
   }
