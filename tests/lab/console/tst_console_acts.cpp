@@ -62,6 +62,8 @@ class TstConsoleActs : public QObject {
     applyTheme(*qApp, false);
     console_ = std::make_unique<LiveConsole>();
     QVERIFY(until([this] { return console_->isWhole(); }));
+    // Scheduling's members are in the view before they answer requests.
+    QVERIFY(until([this] { return !console_->state().figures.stations.isEmpty(); }));
   }
   void cleanupTestCase() { console_.reset(); }
 
@@ -82,6 +84,7 @@ class TstConsoleActs : public QObject {
   }
 
   void lot_isHeld_expedited_andReleased() {
+    QCOMPARE(console_->state().lots.size(), 5);
     const QString lot = console_->state().lots.last().name;
     const QString target = text("lot ") + lot;
     driver().type(text("gl"));
