@@ -91,7 +91,7 @@ cohort_add_library(console_models
     feed/window_source.cpp
     feed/plant_source.h
     CUT shell/area_filter.cpp equipment/family_rows.cpp equipment/tool_rows.cpp incidents/annunciator.cpp news/latest_news.cpp
-    CUT operate/operate_commands.cpp operate/operate_scans.cpp operate/operate_session.cpp operate/operate_text.cpp operate/step_entries.cpp operate/value_sheet.cpp
+    CUT operate/operate_commands.cpp operate/operate_scans.cpp operate/operate_session.cpp operate/operate_text.cpp operate/step_entries.cpp operate/tool_queue_rows.cpp operate/value_sheet.cpp
     CUT disposition/disposition.cpp lots/wafer_history.cpp operations/command_batch.cpp operations/lot_batches.cpp
   DEPS base calendar catalog table_files
   EXTERNAL Qt6::Core)

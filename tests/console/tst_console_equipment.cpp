@@ -15,7 +15,6 @@
 #include "console/lots_fixture.h"
 #include "console/models/common/sorted_index_model.h"
 #include "console/models/incidents/annunciator.h"
-#include "console/models/incidents/incident_text.h"
 #include "console/models/news/latest_news.h"
 #include "console/pages/commands/command_dialog.h"
 #include "console/pages/commands/command_strip.h"
@@ -182,15 +181,6 @@ class TstConsoleEquipment : public QObject {
     const QString text = bench.window.findChild<CommandStrip*>()->text();
     QVERIFY2(text.endsWith(u"3 lots: done, confirmed by the plant (A-2, A-3); sent (A-4)"),
              qPrintable(text));
-  }
-
-  void alarmText_namesTheResolveButton() {
-    PlantAlarm alarm;
-    alarm.text = u"is held: check the wafers, then run: cohort lots resolve A-1; lab"_s;
-    AlarmSubject subject;
-    subject.kind = AlarmKind::kLotHeld;
-    QCOMPARE(alarmDescription(PlantState(), alarm, subject),
-             u"is held: check the wafers, then use Resolve… on the Lots screen; lab"_s);
   }
 
   void families_showOnlyTheFiguresOfScheduling() {

@@ -4,7 +4,6 @@
 #include "console/models/common/row_table.h"
 #include "console/models/common/time_text.h"
 #include "console/models/equipment/tool_queries.h"
-#include "console/models/history/operate_queries.h"
 #include "console/models/state/plant_state.h"
 
 namespace cohort::console {
@@ -21,11 +20,6 @@ QList<Column> materialColumns();
 /// Lists the reticles or bottles at `station` first, then those at no tool, then the others.
 QList<TableRow> materialRows(const PlantState& state, const QString& station,
                              const ToolDetails& tool, Zone zone);
-
-QList<Column> toolQueueColumns();
-/// Numbers the queued lots that the tool may run, in dispatch order. The family's other lots, such
-/// as held ones, follow without a number.
-QList<TableRow> toolQueueRows(const PlantState& state, const OperateStation& tool, Zone zone);
 
 QList<Column> messageColumns();
 QList<TableRow> messageRows(const PlantState& state, const ToolMessages& log, Zone zone);

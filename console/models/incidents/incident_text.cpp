@@ -1,6 +1,5 @@
 #include "console/models/incidents/incident_text.h"
 
-#include <QRegularExpression>
 #include <algorithm>
 
 #include "console/models/common/translate.h"
@@ -25,13 +24,6 @@ constexpr Tenses kTenses[] = {{"is ", "was "},           {"are ", "were "},
                               {"has ", "had "},          {"does not ", "did not "},
                               {"cannot ", "could not "}, {"keeps ", "kept "},
                               {"differs ", "differed "}, {"reports", "reported"}};
-
-/// Rewrites a service's advice for the command line to name the console's button instead.
-QString withConsoleAdvice(QString text) {
-  static const QRegularExpression kResolve(
-      QStringLiteral("run: cohort lots resolve(?: [^\\s;]+)?"));
-  return text.replace(kResolve, tr("use Resolve… on the Lots screen"));
-}
 
 QString servicesBelow(const QStringList& services) {
   if (services.size() == 1) {
@@ -115,7 +107,7 @@ QString alarmDescription(const PlantState& state, const PlantAlarm& alarm,
     case AlarmKind::kHostDiskLow:
       return tr("reports: %1").arg(withHostNames(state.plant, alarm.text));
     default:
-      return withConsoleAdvice(withHostNames(state.plant, alarm.text));
+      return withHostNames(state.plant, alarm.text);
   }
 }
 

@@ -9,6 +9,7 @@
 #include <cstdlib>
 
 #include "console/models/equipment/tool_rows.h"
+#include "console/models/operate/tool_queue_rows.h"
 #include "console/models/stations/station_text.h"
 #include "console/pages/common/data_table.h"
 #include "console/pages/common/label.h"
