@@ -18,6 +18,9 @@ namespace {
 using Kind = Change::Kind;
 using wire::Message;
 
+/// Marks a RetainedSensors set that covers every import since the first. No sensor has this name.
+constexpr std::string_view kCoversAllImports = "";
+
 /// Adds the sensor, as a derived one if the change describes that. Returns the text of the event.
 Result<std::string> add(const Change& change, SensorRegister& next) {
   std::optional<Derivation> derivation = change.derivation;
@@ -145,6 +148,7 @@ void CatalogueBook::remember(Change& change) {
   if (!FeatureSet(change.level).has(feature::kLongHistory)) return;
   for (const KnownImport& import : earlier) {
     if (import.number >= withdrawals_.imports().front().number) break;
+    if (import.number == 1) retained_.add(kCoversAllImports);
     for (const ReadingRange& range : import.stretches) retained_.add(range.sensor);
   }
 }
@@ -260,6 +264,10 @@ std::vector<std::string> CatalogueBook::find_unused_sensors() const {
   std::vector<std::string> unused = intake_.find_unused_sensors();
   const WallTime horizon = store_.complete_from(DataClass::kReadings);
   if (horizon.ns == 0) return unused;
+  // Any sensor may belong to an import that was forgotten below level 5.
+  const std::vector<KnownImport>& imports = withdrawals_.imports();
+  if (!imports.empty() && imports.front().number > 1 && !retained_.contains(kCoversAllImports))
+    return {};
   std::set<std::string_view> withdrawn;
   for (const Withdrawal& each : withdrawals_.made()) {
     for (const ReadingRange& range : each.stretches) withdrawn.insert(range.sensor);

@@ -250,7 +250,7 @@ client::Message HistoryPlant::change(ChangeRequest request) {
   request.at = now();
   request.who = "anna";
   client::Message message = wire::to_message(request);
-  message.set("level", std::int64_t{kNewestLevel});
+  message.set("level", change_level);
   const GroupId group = to_group().groups.front();
   return finish(tools::update_data(client_->process(), group, protocol::kChange, std::move(message),
                                    tools::UpdateMode::kDurable))

@@ -32,6 +32,8 @@ class HistoryPlant {
  public:
   explicit HistoryPlant(std::uint32_t level = kNewestLevel);
 
+  std::int64_t change_level = kNewestLevel;  ///< The level that change() sends.
+
   // ---- hosts
 
   /// Returns the options for the site's next start.

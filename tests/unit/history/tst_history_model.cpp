@@ -575,11 +575,14 @@ class TstHistoryModel : public QObject {
 
   void sensorWhoseImportHasExpired_isNotRemovedAsUnused_data() {
     QTest::addColumn<std::size_t>("later_imports");
-    QTest::newRow("recent import") << std::size_t{0};
-    QTest::newRow("forgotten import") << sensors::limits::kImports;
+    QTest::addColumn<int>("level");
+    QTest::newRow("recent import") << std::size_t{0} << 5;
+    QTest::newRow("forgotten import") << sensors::limits::kImports << 5;
+    QTest::newRow("forgotten before the upgrade") << sensors::limits::kImports << 4;
   }
   void sensorWhoseImportHasExpired_isNotRemovedAsUnused() {
     QFETCH(std::size_t, later_imports);
+    QFETCH(int, level);
     HistoryPlant plant;
     for (const std::uint16_t site : kSites) plant.options(site).limits.readings.max_days = 3;
     QVERIFY(start_in_sync(plant, 1));
@@ -587,10 +590,12 @@ class TstHistoryModel : public QObject {
     plant.run(seconds(3));
     plant.skip(2 * kDayNs);
     plant.run(seconds(3));
+    plant.change_level = level;
     for (std::size_t i = 0; i < later_imports; ++i) {
       const SensorInfo other{"Lab.other" + std::to_string(i), "Lab", "flow", "l/min"};
       QVERIFY(import_hours(plant, other, kHistoryStart, 1) > 0);
     }
+    plant.change_level = kNewestLevel;
     // Site 2 never sees the readings, and then decides alone which sensors are unused.
     QVERIFY(start_in_sync(plant, 2));
     const SensorInfo wrong{"Lab.wrong", "Lab", "flow", "l/min"};
@@ -604,7 +609,8 @@ class TstHistoryModel : public QObject {
       const auto window = plant.ask(site, WindowQuery{kImported.name, kHistoryStart, 3 * kDayNs});
       QVERIFY2(window, window ? "" : window.error().text.c_str());
       QVERIFY(window->expired_before > days_before_start(2));
-      QVERIFY(!plant.ask(site, WindowQuery{wrong.name, kHistoryStart, kDayNs}));
+      QCOMPARE(plant.ask(site, WindowQuery{wrong.name, kHistoryStart, kDayNs}).has_value(),
+               level == 4);
     }
   }
 
