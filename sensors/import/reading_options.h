@@ -41,7 +41,7 @@ struct RunOptions {
   bool has_runs() const { return !run_column.empty() || is_per_file || start; }
 };
 
-/// The time at which a time column is zero.
+/// Origin of a time column: the time that its value zero stands for.
 struct TimeOrigin {
   std::int64_t local_ns = 0;               ///< Time since 1970, without applying the UTC offset.
   std::optional<int> offset_minutes = {};  ///< Unset for local time.

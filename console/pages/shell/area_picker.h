@@ -18,7 +18,7 @@ class AreaPicker : public QWidget {
   void openList();
 
  signals:
-  /// `area` is empty for all areas.
+  /// An empty `area` stands for all areas.
   void chosen(const QString& area);
 
  private:

@@ -21,7 +21,7 @@ class StationPage : public Page {
   void asked(const HistoryQuestion& question);
 
  protected:
-  /// The derived class puts pane() into its layout. `firstQueryId`: see QuestionDesk.
+  /// The derived class puts pane() into its layout. Query IDs start at `firstQueryId`.
   StationPage(const QString& title, quint64 firstQueryId, QWidget* parent);
 
   StationPane* pane() const { return pane_; }

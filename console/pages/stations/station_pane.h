@@ -18,7 +18,7 @@ class StationPane : public DetailPane {
   Q_OBJECT
 
  public:
-  /// `firstQueryId`: see QuestionDesk.
+  /// Numbers its queries from `firstQueryId`, as QuestionDesk describes.
   StationPane(quint64 firstQueryId, QWidget* parent);
 
   void setStation(const QString& station);
