@@ -40,10 +40,9 @@ struct ForecastOptions {
   /// Lead of the simulated stations' clock over plant time. With the right value and their seed, a
   /// large plant's forecast has the stations' own breakdowns (stations::BreakdownCalendar).
   stations::PlantTime station_clock_offset_ms = 0;
+  /// Number of jobs whose steps a large plant's forecast records.
+  std::uint64_t max_recorded_jobs = 5'000;
 };
-
-/// Number of jobs whose steps a large plant's forecast records.
-inline constexpr std::uint64_t kMaxRecordedJobs = 5'000;
 
 struct ForecastLot {
   std::string lot;
@@ -52,7 +51,7 @@ struct ForecastLot {
   stations::PlantTime due_ms = 0;
   /// Finish time; unset if the lot does not finish during the run.
   std::optional<stations::PlantTime> finished_ms;
-  /// Steps that tools completed during the run; see kMaxRecordedJobs.
+  /// Steps that tools completed during the run; see ForecastOptions::max_recorded_jobs.
   std::vector<dispatch::StepRecord> steps = {};
   std::uint32_t moves = 0;            ///< Number of steps that tools completed during the run.
   stations::PlantTime queued_ms = 0;  ///< Time in tool queues, without transfers and timed waits.

@@ -101,7 +101,7 @@ Result<std::vector<ForecastLot>> run_engine(const PlantCut& cut, const ForecastO
   if (!plan) return std::unexpected(plan.error());
   const Ms length = horizon_of(options);
   ToolCalendars calendars(fab, seed, cut.now_ms + options.station_clock_offset_ms);
-  LotScript script(fab, calendars, cut.now_ms, length);
+  LotScript script(fab, calendars, cut.now_ms, length, options.max_recorded_jobs);
 
   StartingState state{
       .lots = {}, .tools = tool_states(cut, fab, calendars, seed), .waits = waits_by_group(fab)};

@@ -14,11 +14,12 @@ using simulation::StartingState;
 using stations::LotDraws;
 
 LotScript::LotScript(const ForecastFab& fab, ToolCalendars& calendars,
-                     stations::PlantTime origin_ms, Ms length)
+                     stations::PlantTime origin_ms, Ms length, std::uint64_t max_recorded_jobs)
     : fab_(fab),
       calendars_(calendars),
       origin_ms_(origin_ms),
       length_(length),
+      max_recorded_jobs_(max_recorded_jobs),
       derives_rules_(fab.book.rules().has(feature::kDerivedRules)),
       transfers_(fab.book.model),
       upstream_(fab.plant.fab) {}
@@ -228,7 +229,7 @@ Ms LotScript::on_track_in(std::span<const std::uint32_t> lots, std::uint32_t too
 NextStep LotScript::on_track_out(std::uint32_t id, Ms now) {
   Lot& lot = lots_[id];
   if (now <= length_) ++lot.moves;
-  if (now <= length_ && lot.job <= kMaxRecordedJobs) {
+  if (now <= length_ && lot.job <= max_recorded_jobs_) {
     details_of(lot).result.steps.push_back({.step = lot.step,
                                             .order = lot.job,
                                             .station = fab_.tools[lot.tool]->name,

@@ -19,7 +19,7 @@ class LotScript final : public simulation::PlantScript {
   /// Records what happens within `length` of the cut, which was taken at `origin_ms`.
   /// Requires: `fab` and `calendars` outlive the script.
   LotScript(const ForecastFab& fab, ToolCalendars& calendars, stations::PlantTime origin_ms,
-            Ms length);
+            Ms length, std::uint64_t max_recorded_jobs);
 
   /// Adds a lot of the cut. Lots get consecutive IDs. A lot in a job also needs on_track_in().
   simulation::StartingState::Lot add_wip(const dispatch::Lot& source);
@@ -115,6 +115,7 @@ class LotScript final : public simulation::PlantScript {
   ToolCalendars& calendars_;
   stations::PlantTime origin_ms_;
   Ms length_;
+  std::uint64_t max_recorded_jobs_;
   bool derives_rules_;  ///< True with feature::kDerivedRules.
   simulation::TransferTimes transfers_;
   UpstreamLots upstream_;
