@@ -35,6 +35,7 @@ cohort_add_library(console_models
     incidents/closed_incidents.cpp
     incidents/incident_rows.cpp
     incidents/incident_text.cpp
+    incidents/alarm_summary.cpp
     history/history_export.cpp
     operations/host_actions.cpp
     operations/host_rows.cpp

@@ -139,10 +139,16 @@ class TstConsoleEquipment : public QObject {
   void queueTab_listsLotsInDispatchOrder_andOpensThem() {
     EquipmentBench bench;
     Figures figures = bench.window.snapshot().state->figures;
+    figures.stations[0].waiting = 0;
     figures.stations[1].waiting = 1;
     bench.window.apply({heardAt(70, figures)});
-    bench.window.goTo(u"equipment"_s, u"ETC1"_s);
-    bench.page().findChild<QTabBar*>()->setCurrentIndex(5);
+    bench.window.goTo(u"overview"_s, u"TRK1"_s);
+    QVERIFY(bench.button(u"Show lots"_s) == nullptr);
+    bench.window.goTo(u"overview"_s, u"ETC1"_s);
+    QVERIFY(bench.button(u"Show lots"_s) != nullptr);
+    bench.button(u"Show lots"_s)->click();
+    QCOMPARE(bench.window.currentScreen(), u"equipment"_s);
+    QVERIFY(bench.table(u"Queued lots"_s).isVisible());
     QCOMPARE(std::get<OperateQuery>(bench.source.questions.last().body).station, u"ETC1"_s);
     OperateData data;
     data.station.name = u"ETC1"_s;
@@ -173,7 +179,7 @@ class TstConsoleEquipment : public QObject {
       record.id = QString::number(number);
       record.action = CommandAction::kHoldLot;
       record.target = u"A-%1"_s.arg(number);
-      record.reason = number == 1 ? u"earlier"_s : u"particles"_s;
+      record.batchId = number == 1 ? 7 : 8;
       record.phase = number == 4 ? CommandPhase::kSent : CommandPhase::kReported;
       record.sentMs = bench.now;
       bench.window.apply({{bench.now, CommandChange{record}}});
@@ -216,13 +222,15 @@ class TstConsoleEquipment : public QObject {
     QCOMPARE(tools.cellAt(1, kPmColumn).text, u"filters in 3.0 h"_s);
     Figures figures = bench.window.snapshot().state->figures;
     figures.stations[0].state = u"productive"_s;
+    figures.stations[0].remark = u"disqualified for coat-2: streaks"_s;
     bench.window.apply({heardAt(70, figures)});
     QVERIFY(bench.button(u"Return to production…"_s) == nullptr);
-    figures.stations[0].remark = u"scheduled-down after this job"_s;
+    figures.stations[0].nextState = u"scheduled-down"_s;
     bench.window.apply({heardAt(71, figures)});
     QVERIFY(bench.button(u"Return to production…"_s) != nullptr);
     bench.clickRow(u"Tools"_s, u"ETC2"_s);
     QVERIFY(bench.button(u"Return to production…"_s) == nullptr);
+    QVERIFY(bench.button(u"Log down…"_s) == nullptr);
     QCOMPARE(bench.draftFrom(u"Sign off PM…"_s), u"stations complete-pm plan=clean station=ETC2"_s);
   }
 
@@ -317,6 +325,15 @@ class TstConsoleEquipment : public QObject {
     QCOMPARE(bench.areas().currentText(), u"All areas"_s);
     bench.window.goTo(u"overview"_s);
     QCOMPARE(bench.areas().currentText(), u"Etch"_s);
+  }
+
+  void areaFilter_closesALotOfAnotherArea() {
+    EquipmentBench bench;
+    bench.window.goTo(u"lots"_s, u"A-1"_s);
+    bench.chooseArea(u"Etch"_s);
+    QCOMPARE(bench.page().selectedId(), u"A-1"_s);
+    bench.preferences.setArea(u"Coat"_s);
+    QCOMPARE(bench.page().selectedId(), QString());
   }
 
   void areaFilter_keepsInboundLots_andIgnoresUnknownAreas() {

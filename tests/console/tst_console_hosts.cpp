@@ -336,6 +336,15 @@ class TstConsoleHosts : public QObject {
     QTest::keyClick(box->box(), Qt::Key_Return);
     QCOMPARE(bench.source.asked.last().action, CommandAction::kTakeHostOut);
     QVERIFY(bench.window.findChild<CommandDialog*>() != nullptr);
+    bench.window.findChild<CommandDialog*>()->reject();
+    // The empty palette lists that command first, but opens it only if the user selects it.
+    box = bench.window.jumps()->openPalette();
+    QTest::keyClick(box->box(), Qt::Key_Return);
+    QVERIFY(box->isVisible());
+    bench.source.asked.clear();
+    QTest::keyClick(box->box(), Qt::Key_Down);
+    QTest::keyClick(box->box(), Qt::Key_Return);
+    QCOMPARE(bench.source.asked.value(0).action, CommandAction::kTakeHostOut);
   }
 
   void link_restoresRowAndFilter() {

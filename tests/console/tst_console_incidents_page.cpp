@@ -270,6 +270,31 @@ class TstConsoleIncidentsPage : public QObject {
     }
   }
 
+  void banner_namesTheConsolesAction_insteadOfACommandLine() {
+    IncidentsBench bench;
+    const auto bannerFor = [&bench](const PlantAlarm& alarm) {
+      isOnBanner(bench, {alarm}, "standby");
+      return bench.strip->spokenText();
+    };
+    PlantAlarm held = activeAlarm("lot.L1.held");
+    held.text = QStringLiteral("is held: job 7 at ETC1: aborted; run: cohort lots resolve L1");
+    held.facts.station = "ETC1";
+    held.facts.holds = {{1, "outcome-unknown"}};
+    held.facts.recommended = {"lots resolve", {{"lot", "L1"}}};
+    QVERIFY(bannerFor(held).contains(u"is held: job with an unknown outcome (ETC1), "));
+    QVERIFY(bannerFor(held).endsWith(u"Action: Resolve lot L1"));
+    // The kind decides, not the wording.
+    held.facts.holds = {{1, "out-of-spec"}};
+    QVERIFY(bannerFor(held).contains(held.text) && !bannerFor(held).contains(u"Action"));
+    for (const BannerRow& row : kBannerRows) {
+      if (!std::string_view(row.kind).starts_with("blocked-by")) continue;
+      PlantAlarm alarm = activeAlarm(row.alarm);
+      alarm.text = QStringLiteral("blocks lots; run: cohort stations set ETC1 standby");
+      alarm.facts.lots = {"L1"};
+      QVERIFY2(bannerFor(alarm).startsWith(u"ETC1 is blocking lots (L1): "), row.kind);
+    }
+  }
+
   void lotsBlockedByAPm_areAConsequenceOfItsSignOff() {
     IncidentsBench bench;
     QVERIFY(isOnBanner(bench, {activeAlarm("plant.pm.ETC1"), activeAlarm("plant.pm-sign-off.ETC1")},

@@ -47,6 +47,18 @@ class TstConsoleModels : public QObject {
   Q_OBJECT
 
  private slots:
+  void texts_sortByTheValueOfTheirNumbers() {
+    RowTable table(columns());
+    QList<TableRow> rows;
+    for (const char* text : {"Wet, position 10", "Wet, position 2", "FUR10", "FUR9"}) {
+      rows.append({QString::fromLatin1(text), {cellOf(QString::fromLatin1(text)), numberCell(1)}});
+    }
+    table.assign(rows);
+    table.sort(0);
+    QCOMPARE(table.idAt(0), QStringLiteral("FUR9"));
+    QCOMPARE(table.idAt(2), QStringLiteral("Wet, position 2"));
+  }
+
   void rowTable_followsItsRowsUnderTheTester() {
     RowTable table(columns());
     QAbstractItemModelTester tester(&table, QAbstractItemModelTester::FailureReportingMode::QtTest);

@@ -78,6 +78,7 @@ StationState stationFrom(const services::scheduling::StationRow& row) {
   station.stateSinceMs = row.state_since_ms;
   station.reason = textFrom(row.state_reason);
   station.remark = stationRemark(row);
+  station.nextState = textFrom(row.next_state);
   if (row.next_job) station.secondLots = namesFrom(row.next_job->lots);
   station.family = textFrom(row.family);
   station.pmDue = textFrom(row.pm_due);

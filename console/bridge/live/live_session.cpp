@@ -25,6 +25,10 @@ constexpr Duration kSilencePatience = seconds(15);
 /// What ended a session is in the record soon after.
 constexpr Duration kRecordPause = seconds(2);
 constexpr Duration kNewsWait = millis(100);
+/// A command that a starting service has not executed is repeated for this long. The result line
+/// reports an unknown outcome after 30 s, so the time must be well below that.
+constexpr Duration kStartupPatience = seconds(15);
+constexpr Duration kStartupRetryInterval = seconds(1);
 constexpr int kNewsWaits = 50;
 constexpr int kClockPollMs = 10'000;  ///< a clock's error changes slowly
 
@@ -266,9 +270,16 @@ task::Task<void> LiveSession::askWhatWouldBe(CommandDraft draft) {
 }
 
 task::Task<void> LiveSession::carryOut(CommandRecord record, CommandDraft draft) {
-  const Result<client::Message> answer =
-      co_await give(host_.process(), draft, record.reason.toStdString(), record.user.toStdString(),
-                    people_.person().because(record.reason.toStdString()));
+  const std::string reason = record.reason.toStdString();
+  const services::operators::Person person = people_.person().because(reason);
+  const MonotonicTime deadline = host_.scheduler().now() + kStartupPatience;
+  Result<client::Message> answer = client::Message();
+  while (true) {
+    answer = co_await give(host_.process(), draft, reason, record.user.toStdString(), person);
+    const bool isStarting = !answer && answer.error().code == Errc::kNotServing;
+    if (!isStarting || host_.scheduler().now() >= deadline) break;
+    co_await host_.scheduler().sleep_for(kStartupRetryInterval);
+  }
   if (answer) {
     // A member's command is done when a view shows it; a lot's when scheduling has applied it.
     record.phase = record.site != 0 ? CommandPhase::kAccepted : CommandPhase::kReported;

@@ -220,6 +220,7 @@ void LiveSource::submit(const CommandDraft& draft, const QString& user, const QS
   record.user = user;
   record.reason = reason;
   record.viewSeen = draft.viewSeen;
+  record.batchId = draft.batchId;
   record.sentMs = wallClockMs();
   put({record.sentMs, CommandChange{record}});
   if (post([record, draft](LiveSession& session) { session.submit(record, draft); })) return;

@@ -1,5 +1,6 @@
 #include "console/models/common/sorted_index_model.h"
 
+#include <QCollator>
 #include <algorithm>
 #include <numeric>
 
@@ -9,9 +10,18 @@ namespace cohort::console {
 
 namespace {
 
+/// Returns a collator that puts "ETC2" before "ETC10".
+QCollator makeNumericCollator() {
+  // The C locale ignores numeric mode, and the console's texts are English.
+  QCollator collator{QLocale(QLocale::English)};
+  collator.setNumericMode(true);
+  return collator;
+}
+
 bool variantLess(const QVariant& a, const QVariant& b) {
   if (a.typeId() == QMetaType::QString || b.typeId() == QMetaType::QString) {
-    return a.toString().localeAwareCompare(b.toString()) < 0;
+    static const QCollator kCollator = makeNumericCollator();
+    return kCollator.compare(a.toString(), b.toString()) < 0;
   }
   return QVariant::compare(a, b) == QPartialOrdering::Less;
 }

@@ -128,6 +128,7 @@ void visit(A& a, StationState& v) {
   a("pm_due", v.pmDue), a("awaits_sign_off", v.awaitsSignOff), a("next_pm", v.nextPm);
   a("next_pm_ms", v.nextPmMs), a("next_wafer_pm", v.nextWaferPm);
   a("next_pm_wafers", v.nextPmWafers), a("disqualified", v.disqualified);
+  a("next_state", v.nextState);
 }
 template <typename A>
 void visit(A& a, FamilyFigures& v) {

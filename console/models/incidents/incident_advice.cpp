@@ -3,8 +3,10 @@
 #include <algorithm>
 
 #include "console/models/common/translate.h"
+#include "console/models/incidents/alarm_summary.h"
 #include "console/models/state/failure_text.h"
 #include "services/catalog/causes.h"
+#include "services/catalog/hold_kind.h"
 
 namespace cohort::console {
 
@@ -267,11 +269,37 @@ Advice lotAdvice(const PlantState& state, const Incident& incident) {
                 "the lot.")},
             {command(state, CommandAction::kCancelLot, lot), show("lots", lot, lot)}};
   }
+  const auto needsMeasurement = [](const catalog::HoldEntry& hold) {
+    return hold.kind == name_of(catalog::HoldKind::kMissingValues) ||
+           hold.kind == name_of(catalog::HoldKind::kResultOwed);
+  };
+  if (std::ranges::any_of(incident.facts.holds, needsMeasurement)) {
+    return {true,
+            {tr("To measure the wafers, use Rework… in the lot's details."),
+             tr("Releasing the hold waives the missing result.")},
+            {command(state, CommandAction::kResumeLot, lot), show("lots", lot, lot)}};
+  }
   return {true,
           {tr("Fix the cause, then release the hold."),
            tr("Cancel the lot if it is no longer usable.")},
           {command(state, CommandAction::kResumeLot, lot),
            command(state, CommandAction::kCancelLot, lot), show("lots", lot, lot)}};
+}
+
+/// Advises on an alarm about lots that cannot proceed.
+Advice blockedLotsAdvice(const Incident& incident) {
+  const QString station = QString::fromStdString(incident.facts.station);
+  Advice advice{true, {tr("Read the cause under Evidence.")}, {}};
+  if (recommendedDraft(incident.facts.recommended)) {
+    advice.sentences += tr("Once it is safe to continue, use the action below.");
+  }
+  if (!incident.facts.lots.empty()) {
+    const QString lot = QString::fromStdString(incident.facts.lots.front());
+    advice.acts = {show("lots", lot, lot)};
+  } else if (!station.isEmpty()) {
+    advice.acts = {show("equipment", station, station)};
+  }
+  return advice;
 }
 
 Advice otherAdvice(const AlarmSubject& subject) {
@@ -312,6 +340,11 @@ Advice otherAdvice(const AlarmSubject& subject) {
               {}};
     case AlarmKind::kPlantLots:
       return {true, {tr("Reduce lot starts until WIP falls.")}, {show("lots", tr("lots"), {})}};
+    case AlarmKind::kPlantRestored:
+      return {true,
+              {tr("Repeat the commands that were given after the backup."),
+               tr("Inspect the wafers of each held lot, then use Resolve… on the Lots screen.")},
+              {show("lots", tr("lots"), {})}};
     case AlarmKind::kPlantFile:
       return {true,
               {tr("Correct the plant file. The alarm text describes the error."),
@@ -375,6 +408,20 @@ Advice adviceForKind(const PlantState& state, const Incident& incident) {
     case AlarmKind::kLotHeld:
     case AlarmKind::kLotQueueTime:
       return lotAdvice(state, incident);
+    case AlarmKind::kBlockedByStation:
+    case AlarmKind::kBlockedByVehicle:
+    case AlarmKind::kBlockedByStocker:
+    case AlarmKind::kBlockedByPorts:
+    case AlarmKind::kBlockedByDedication:
+    case AlarmKind::kBlockedByQualification:
+    case AlarmKind::kBlockedByRecipe:
+    case AlarmKind::kBlockedByReticle:
+    case AlarmKind::kBlockedByResist:
+    case AlarmKind::kBlockedByChart:
+    case AlarmKind::kJobStalled:
+    case AlarmKind::kJobsUnverified:
+    case AlarmKind::kLongWait:
+      return blockedLotsAdvice(incident);
     default:
       return otherAdvice(incident.subject);
   }
@@ -397,6 +444,14 @@ Advice adviceFor(const PlantState& state, const Incident& incident) {
   advice.sentences = {tr("Closed. No action is required.")};
   advice.acts.removeIf([](const AdvisedAction& act) { return act.draft.has_value(); });
   return advice;
+}
+
+QString bannerActionText(const PlantState& state, const Incident& incident) {
+  if (!isActive(incident) || alarmSummary(incident.facts).isEmpty()) return {};
+  const std::optional<CommandDraft> draft = recommendedDraft(incident.facts.recommended);
+  // Releasing a hold can waive a result, so the banner must not suggest it without the advice.
+  if (!draft || draft->action == CommandAction::kResumeLot) return {};
+  return commandTitle(state, *draft);
 }
 
 AdvisedAction findAdvisedAction(const Advice& advice, std::optional<CommandAction> command) {

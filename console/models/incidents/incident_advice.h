@@ -34,6 +34,10 @@ struct Advice {
 
 Advice adviceFor(const PlantState& state, const Incident& incident);
 
+/// Returns the title of the console's action that replaces the command in the alarm's text, or an
+/// empty string if the banner should name none.
+QString bannerActionText(const PlantState& state, const Incident& incident);
+
 /// Returns the action for `command`, or the link action if `command` is empty.
 AdvisedAction findAdvisedAction(const Advice& advice, std::optional<CommandAction> command);
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "console/models/common/translate.h"
+#include "console/models/incidents/alarm_summary.h"
 #include "console/models/news/news_text.h"
 #include "console/models/state/failure_text.h"
 #include "console/models/state/host_names.h"
@@ -91,6 +92,7 @@ QString alarmSourceText(const PlantState& state, const PlantAlarm& alarm,
 
 QString alarmDescription(const PlantState& state, const PlantAlarm& alarm,
                          const AlarmSubject& subject) {
+  if (QString summary = alarmSummary(factsOf(alarm)); !summary.isEmpty()) return summary;
   switch (subject.kind) {
     case AlarmKind::kHostLost:
       return tr("is down");

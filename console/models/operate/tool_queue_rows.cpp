@@ -12,7 +12,7 @@ QList<Column> toolQueueColumns() {
   return {{tr("Rank"), QStringLiteral("rank"), true, 4},
           {tr("Lot"), QStringLiteral("lot"), false, 10},
           {tr("Wait"), QStringLiteral("wait"), true, 8},
-          {tr("Location and status"), QStringLiteral("where"), false, 30}};
+          {tr("Status"), QStringLiteral("where"), false, 30}};
 }
 
 QList<TableRow> toolQueueRows(const PlantState& state, const OperateStation& tool, Zone zone) {
@@ -25,10 +25,14 @@ QList<TableRow> toolQueueRows(const PlantState& state, const OperateStation& too
     Cell rank = numberCell(rows.size() + 1);
     if (rows.size() >= rankedCount || !entry.hold.isEmpty()) rank.text = QStringLiteral("–");
     const Lot* const lot = findLot(state, entry.name);
+    QString status = lot == nullptr ? entry.hold : statuses.textOf(*lot);
+    // The area is the tool's, and the rank has its own column.
+    const QueuePlace* const place = lot == nullptr ? nullptr : findQueuePlace(state, *lot);
+    if (place != nullptr && place->position > 0) status = place->status;
     rows.append({entry.name,
                  {rank, cellOf(entry.name),
                   cellOf(minutesText(int(entry.waitMs / kMinuteMs)), entry.waitMs),
-                  cellOf(lot == nullptr ? entry.hold : statuses.textOf(*lot))}});
+                  cellOf(status)}});
   }
   return rows;
 }

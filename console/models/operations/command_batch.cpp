@@ -23,6 +23,10 @@ constexpr int kMaxTypedReasonLength = 200;
 constexpr qsizetype kMaxSubjectLength = 90;
 constexpr qsizetype kMaxAnnotatedNamesLength = 120;
 
+qint64 randomCommandId() {
+  return QRandomGenerator::global()->bounded(qint64(1), std::numeric_limits<qint64>::max());
+}
+
 QString decisionPrefix(const ChartDecision& decision) {
   return tr("%1 (%2): ").arg(decision.title, decision.subject.left(kMaxSubjectLength));
 }
@@ -65,7 +69,8 @@ BatchRun::BatchRun(const QList<BatchItem>& items, std::optional<ChartDecision> d
                    QString reason)
     : decision_(std::move(decision)),
       reason_(std::move(reason)),
-      isAnnotationDue_(decision_.has_value()) {
+      isAnnotationDue_(decision_.has_value()),
+      id_(randomCommandId()) {
   rows_.reserve(items.size() + 1);
   for (const BatchItem& item : items) {
     const bool isExcluded = !item.refusal.isEmpty() || item.steps.isEmpty();
@@ -99,8 +104,8 @@ BatchRun::Outgoing BatchRun::beginStep(Row& row, qint64 nowMs) const {
   if (decision_ && command.draft.action == CommandAction::kCommentLot) {
     command.draft.arguments["text"] = command.reason.toStdString();
   }
-  command.draft.requestId =
-      QRandomGenerator::global()->bounded(qint64(1), std::numeric_limits<qint64>::max());
+  command.draft.requestId = randomCommandId();
+  command.draft.batchId = id_;
   row.status = Status::kRunning;
   row.commandId = QString::number(command.draft.requestId);
   row.sentMs = nowMs;

@@ -83,6 +83,7 @@ class BatchRun {
   std::optional<ChartDecision> decision_;
   QString reason_;
   bool isAnnotationDue_;
+  qint64 id_;
 };
 
 }  // namespace cohort::console

@@ -18,6 +18,7 @@ struct CommandDraft {
   /// Identifier with which scheduling executes the command only once, however often it is sent.
   /// It is also the CommandRecord::id. Zero if the command is never sent again.
   qint64 requestId = 0;
+  qint64 batchId = 0;  ///< Identifier shared by the commands of one BatchRun; zero for others.
 
   // Commands for services and hosts have no fields in the catalog, and use these members.
   int site = 0;

@@ -153,6 +153,7 @@ struct StationState {
   QString nextWaferPm = {};  ///< The first upcoming PM plan by wafer count; empty if there is none.
   int nextPmWafers = 0;
   QStringList disqualified = {};  ///< The latest recipes for which users disqualified the tool.
+  QString nextState = {};  ///< The state that a user has set for the end of the current job.
   bool operator==(const StationState&) const = default;
 };
 
@@ -308,6 +309,7 @@ struct CommandRecord {
   bool needsApproval = false;
   /// Arguments for repeating a command that needs approval. Recordings do not store them.
   QList<std::pair<QString, QString>> arguments = {};
+  qint64 batchId = 0;  ///< CommandDraft::batchId. Recordings do not store it.
   bool operator==(const CommandRecord&) const = default;
 };
 

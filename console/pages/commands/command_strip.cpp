@@ -9,7 +9,6 @@
 #include "console/models/common/translate.h"
 #include "console/models/feed/state_builder.h"
 #include "console/models/operations/approval_text.h"
-#include "console/models/operations/lot_batches.h"
 #include "console/models/shell/missed_text.h"
 #include "console/models/state/plan_time.h"
 #include "console/pages/common/click_guard.h"
@@ -21,29 +20,18 @@ namespace cohort::console {
 
 namespace {
 
-constexpr qint64 kMaxBulkGapMs = 30'000;
 constexpr qsizetype kMaxBulkNames = 5;
 
-/// Returns true if the command has a request ID, as those of a BatchRun do. Others have a UUID.
-bool hasRequestId(const CommandRecord& command) {
-  return command.id.toLongLong() != 0;
-}
-
-/// Summarizes the latest command and those that were sent with it for other lots: "Hold lot, 3
+/// Summarizes the latest command and the same command for the other lots of its batch: "Hold lot, 3
 /// lots: sent (A-1, A-2); refused (A-3)". Returns an empty string if there are no others.
 QString bulkResultText(const QList<CommandRecord>& commands, qint64 nowMs) {
   const CommandRecord& last = commands.last();
-  if (!appliesToSelection(last.action)) return {};
+  if (last.batchId == 0) return {};
   QSet<QString> lots;
   QMap<QString, QStringList> lotsByResult;
-  qint64 nextSentMs = last.sentMs;
   for (auto command = commands.crbegin(); command != commands.crend(); ++command) {
-    if (!hasRequestId(*command) || command->user != last.user || command->reason != last.reason ||
-        nextSentMs - command->sentMs > kMaxBulkGapMs) {
-      break;
-    }
-    nextSentMs = command->sentMs;
-    if (command->action != last.action || lots.contains(command->target)) continue;
+    if (command->batchId != last.batchId || command->action != last.action) continue;
+    if (lots.contains(command->target)) continue;
     lots.insert(command->target);
     lotsByResult[commandPhaseWord(*command, nowMs)].prepend(command->target);
   }

@@ -124,6 +124,8 @@ void CellDelegate::paintText(QPainter& painter, const QStyleOptionViewItem& opti
   const bool selected = option.state.testFlag(QStyle::State_Selected);
   painter.setPen(stale_ ? theme().staleInk : selected ? theme().selectionText : theme().text);
   const QFontMetrics metrics(font);
+  // A number that has gained a digit uses the padding until its column is widened.
+  if (numeric) area.setLeft(area.left() - kPadding);
   const Qt::Alignment alignment = numeric ? Qt::AlignRight : Qt::AlignLeft;
   painter.drawText(area, int(alignment | Qt::AlignVCenter),
                    metrics.elidedText(text, Qt::ElideRight, area.width()));

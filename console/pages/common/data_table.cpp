@@ -160,8 +160,8 @@ void DataTable::setStale(bool stale) {
 
 void DataTable::beat() {
   viewport()->update();  // Some models compute their cells from the current time.
-  if (!isVisible() || viewport()->underMouse()) return;
-  if (model_->orderIsHeld()) model_->resort();
+  if (!isVisible()) return;
+  if (model_->orderIsHeld() && !viewport()->underMouse()) model_->resort();
   fitColumns();
 }
 

@@ -24,7 +24,7 @@ class DataTable : public QTableView {
   void setEmptyText(const QString& text);
   const QString& emptyText() const { return emptyText_; }
   void setStale(bool stale);
-  /// Sorts again and fits the columns, unless the pointer is inside; call at a slow beat.
+  /// Fits the columns, and sorts the rows unless the pointer is over them. Call about once a second.
   void beat();
 
   /// The columns take the width of the present texts, as a person has asked for other rows.

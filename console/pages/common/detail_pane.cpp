@@ -29,7 +29,7 @@ DetailPane::DetailPane(QWidget* parent)
   box->addWidget(empty_, 1);
   auto* inner = new QWidget(area_);
   content_ = new QVBoxLayout(inner);
-  content_->setContentsMargins(0, 0, 0, 0);
+  content_->setContentsMargins(0, 0, kGap / 2, 0);  // Keeps text clear of the scroll bar.
   content_->setSpacing(kGap);
   area_->setWidget(inner);
   area_->setWidgetResizable(true);

@@ -35,6 +35,10 @@ void setColumnsHidden(DataTable& table, const QString& keys, bool isHidden) {
   }
 }
 
+QString withoutQueueSuffix(const QString& id) {
+  return id.endsWith(kQueueLinkSuffix) ? id.chopped(kQueueLinkSuffix.size()) : id;
+}
+
 }  // namespace
 
 EquipmentPage::EquipmentPage(QWidget* parent)
@@ -100,17 +104,19 @@ QWidget* EquipmentPage::makeLists() {
 }
 
 void EquipmentPage::open(const QString& id) {
-  const QString family = stationFamilies(state()).value(id, id);
+  const QString name = withoutQueueSuffix(id);
+  const QString family = stationFamilies(state()).value(name, name);
   if (families_.rowOf(family) >= 0) {
     setFilterText({});
     familyTable_->selectId(family);
-    toolTable_->selectId(id);
+    toolTable_->selectId(name);
+    if (name != id) tabs_->openQueueTab();
   }
   focusMain();
 }
 
 bool EquipmentPage::shows(const QString& id) const {
-  return selectedId() == id || family_ == id;
+  return selectedId() == withoutQueueSuffix(id) || family_ == id;
 }
 
 void EquipmentPage::focusMain() {

@@ -14,7 +14,7 @@ class EquipmentPage : public StationPage {
  public:
   explicit EquipmentPage(QWidget* parent = nullptr);
 
-  /// Selects the tool or the family with this name.
+  /// Selects the tool or the family with this name. A tool's name may end in kQueueLinkSuffix.
   void open(const QString& id) override;
   bool shows(const QString& id) const override;
   void focusMain() override;

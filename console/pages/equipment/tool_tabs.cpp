@@ -151,6 +151,10 @@ void ToolTabs::focusTabBar() {
   bar_->setFocus(Qt::ShortcutFocusReason);
 }
 
+void ToolTabs::openQueueTab() {
+  bar_->setCurrentIndex(kQueue);
+}
+
 QString ToolTabs::toolKind() const {
   const StationState* const station = findStation(*snapshot_.state, tool_);
   return station == nullptr ? QString() : station->kind;

@@ -27,6 +27,7 @@ class ToolTabs : public QObject {
   void present(const Snapshot& snapshot);
   void take(const HistoryAnswer& answer);
   void focusTabBar();
+  void openQueueTab();
   bool isLoading() const { return requests_.waiting(); }
 
  signals:

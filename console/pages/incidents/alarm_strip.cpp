@@ -7,6 +7,7 @@
 #include <QPushButton>
 
 #include "console/models/incidents/incident_actions.h"
+#include "console/models/incidents/incident_advice.h"
 #include "console/models/incidents/incident_text.h"
 #include "console/pages/common/click_guard.h"
 #include "console/pages/common/label.h"
@@ -59,6 +60,8 @@ void AlarmStrip::presentCause(const Snapshot& snapshot, const Incident& cause) {
   priority_ = cause.urgency;
   frame_ = frameFor(cause);
   text_ = incidentHeadline(cause, snapshot.zone, snapshot.nowMs);
+  const QString action = bannerActionText(*snapshot.state, cause);
+  if (!action.isEmpty()) text_ = tr("%1 · Action: %2").arg(text_, action);
   wanted_ = acknowledgements(*snapshot.state, snapshot.incidents, {cause.id}, false);
 }
 

@@ -356,6 +356,7 @@ void LotsPage::refreshTables() {
                     minute == drawn_.minute && snapshot().zone == drawn_.zone &&
                     snapshot().area.name() == drawn_.area;
   if (same) return;
+  const bool isOtherArea = snapshot().area.name() != drawn_.area;
   drawn_ = {now.lots, now.outlook.plantMs, minute, snapshot().zone, snapshot().area.name()};
   const int rowsBefore = lots_.rowCount();
   lots_.setState(snapshot().state, snapshot().zone,
@@ -363,6 +364,8 @@ void LotsPage::refreshTables() {
   // A new lot may have a longer name or due date than the others.
   if (lots_.rowCount() > rowsBefore) table_->fitAnew();
   over_.setState(snapshot().state, snapshot().zone);
+  // A lot that merely moves out of the area stays open.
+  if (isOtherArea && !shows(lot_)) select({});
 }
 
 void LotsPage::refreshPlan() {

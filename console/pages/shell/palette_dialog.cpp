@@ -55,7 +55,12 @@ void PaletteDialog::search() {
   rows_.assign(paletteRows(entries_));
   rows_.resort();
   table_->fitAnew();
-  if (!entries_.isEmpty()) table_->selectId(entries_.first().id());
+  if (entries_.isEmpty()) return;
+  // The empty palette lists the last command first, and a stray Return must not open it again.
+  if (box_->text().trimmed().isEmpty() && entries_.first().draft) {
+    return table_->selectionModel()->clear();
+  }
+  table_->selectId(entries_.first().id());
 }
 
 bool PaletteDialog::eventFilter(QObject* watched, QEvent* event) {

@@ -222,8 +222,9 @@ void paintName(QPainter& painter, const QRect& place, const QString& name, const
            tileInk(facts, style, idle ? theme().muted : theme().text));
 }
 
-/// Paints a name such as "TRK12" on two lines, omitting a line that does not fit.
-void paintSmallName(QPainter& painter, const QRect& place, const QString& name, const QColor& ink) {
+/// Paints a name such as "TRK12" on two lines, omitting a line that does not fit. Returns true if
+/// both lines fit.
+bool paintSmallName(QPainter& painter, const QRect& place, const QString& name, const QColor& ink) {
   constexpr int kFontSize = 9;
   QFont font = textFont();
   font.setPixelSize(kFontSize);
@@ -237,18 +238,23 @@ void paintSmallName(QPainter& painter, const QRect& place, const QString& name, 
     return line.isEmpty() || painter.fontMetrics().horizontalAdvance(line) > place.width() - 2;
   });
   painter.drawText(place, Qt::AlignCenter, lines.join(u'\n'));
+  return lines.size() == 2;
 }
 
-/// Paints the smallest form of a tile. An active alarm covers the tile, whereas a cleared alarm
-/// takes only a corner, so that the station's state stays visible.
+/// Paints the smallest form of a tile. An active alarm replaces the first line of the name, so that
+/// the station's number stays readable. A cleared alarm takes only a corner.
 void paintSquare(QPainter& painter, QRect place, const QString& name, const TileData& facts,
                  const TileStyle& style) {
   const bool isIdle = facts.work == StationWork::kIdle;
-  paintSmallName(painter, place, name,
-                 tileInk(facts, style, isIdle ? theme().muted : theme().text));
+  const bool hasTwoLines = paintSmallName(
+      painter, place, name, tileInk(facts, style, isIdle ? theme().muted : theme().text));
   if (facts.mark == CellMark::kNone) return;
-  if (facts.frame == CellFrame::kReturned) place.setBottomLeft(place.center());
-  const double size = std::min(1.0, double(place.width() - 2) / kMarkSize);
+  if (facts.frame == CellFrame::kReturned) {
+    place.setBottomLeft(place.center());
+  } else if (hasTwoLines) {
+    place.setBottom(place.center().y() + 1);
+  }
+  const double size = std::min(1.0, double(std::min(place.width() - 2, place.height())) / kMarkSize);
   painter.save();
   painter.fillRect(place, theme().surface);
   painter.translate(QRectF(place).center());

@@ -18,9 +18,9 @@ namespace {
 
 bool canResume(const PlantState& state, const StationState& station) {
   if (station.state != u"productive") return station.state != u"standby";
-  // Returning a productive station cancels a pending change of state, which its remark announces.
+  // Returning a productive station cancels a pending change of state.
   // Releases without family figures do not report such a change.
-  return !station.remark.isEmpty() || state.figures.families.isEmpty();
+  return !station.nextState.isEmpty() || state.figures.families.isEmpty();
 }
 
 }  // namespace
@@ -110,7 +110,9 @@ void StationPage::showActions() {
   const StationState* const station = findStation(state(), pane_->station());
   const bool exists = station != nullptr;
   const bool isOut = exists && !station->level.isEmpty() && station->level != u"utilized";
-  setApplicable(logDown_, exists);
+  const bool isDown =
+      exists && (station->state == u"scheduled-down" || station->state == u"unscheduled-down");
+  setApplicable(logDown_, exists && !isDown);
   setApplicable(takeOut_, exists && isVehicle(station->kind) && !isOut);
   setApplicable(bringBack_, exists && isVehicle(station->kind) && isOut);
   setApplicable(resume_, exists && canResume(state(), *station));

@@ -1,11 +1,14 @@
 #include "console/pages/stations/station_pane.h"
 
 #include <QGridLayout>
+#include <QPushButton>
 #include <QVBoxLayout>
 #include <algorithm>
 
 #include "console/models/common/time_cell.h"
 #include "console/models/common/translate.h"
+#include "console/models/incidents/alarm_summary.h"
+#include "console/models/state/plant_plan.h"
 #include "console/models/stations/station_text.h"
 #include "console/pages/common/data_table.h"
 #include "console/pages/common/label.h"
@@ -19,6 +22,7 @@ namespace cohort::console {
 namespace {
 
 constexpr int kFactsShown = 8;
+constexpr int kQueueFactRow = 4;
 constexpr int kAlarmsShown = 3;
 constexpr qsizetype kAlarmsListed = 20;
 constexpr qint64 kStepMs = 10'000;
@@ -103,7 +107,7 @@ void StationPane::makeFacts() {
   auto* grid = new QGridLayout;
   grid->setHorizontalSpacing(kGap);
   grid->setVerticalSpacing(kGap / 2);
-  grid->setColumnStretch(1, 1);
+  grid->setColumnStretch(2, 1);
   for (int row = 0; row < kFactsShown; ++row) {
     auto* what = new Label(this);
     auto* text = new Label(this);
@@ -112,9 +116,19 @@ void StationPane::makeFacts() {
     text->setWordWrap(true);
     text->setTextInteractionFlags(Qt::TextSelectableByMouse);
     grid->addWidget(what, row, 0);
-    grid->addWidget(text, row, 1);
+    grid->addWidget(text, row, 1, 1, row == kQueueFactRow ? 1 : 2);
     facts_ += {what, text};
   }
+  facts_.at(2 * kQueueFactRow)->setAlignment(Qt::AlignVCenter);
+  facts_.at(2 * kQueueFactRow + 1)->setWordWrap(false);
+  showQueue_ = new QPushButton(tr("Show lots"), this);
+  showQueue_->setFixedHeight(kRowHeight);
+  showQueue_->setAutoDefault(false);
+  showQueue_->setFocusPolicy(Qt::TabFocus);
+  keepSpaceWhenHidden(showQueue_, true);
+  connect(showQueue_, &QPushButton::clicked, this,
+          [this] { emit goTo(QStringLiteral("equipment"), station_ + kQueueLinkSuffix); });
+  grid->addWidget(showQueue_, kQueueFactRow, 2, Qt::AlignLeft);
   statusLayout_->addLayout(grid);
 }
 
@@ -164,6 +178,9 @@ void StationPane::showFacts() {
     if (facts_.at(2 * row)->text() != fact.what) facts_.at(2 * row)->setText(fact.what);
     if (facts_.at(2 * row + 1)->text() != fact.text) facts_.at(2 * row + 1)->setText(fact.text);
   }
+  const bool hasQueue = station != nullptr && station->waiting > 0 && station->places == 0 &&
+                        !isVehicle(station->kind);
+  showQueue_->setVisible(hasQueue && !snapshot_.past && !snapshot_.state->recorded);
 }
 
 /// Updates the day summary if plant time has advanced.
@@ -184,7 +201,8 @@ void StationPane::showAlarms() {
   QList<TableRow> rows;
   const auto add = [&](const PlantAlarm& alarm, bool over) {
     if (alarm.source != station_ || rows.size() == kAlarmsListed) return;
-    Cell what = cellOf(alarm.text);
+    const QString summary = alarmSummary(factsOf(alarm));
+    Cell what = cellOf(summary.isEmpty() ? alarm.text : summary);
     what.mark = priorityMark(alarm.priority);
     const bool hollow = over || alarm.state == PlantAlarmState::kReturned;
     what.frame = hollow ? CellFrame::kReturned : CellFrame::kPlain;

@@ -8,6 +8,9 @@
 
 namespace cohort::console {
 
+/// Appended to a tool's name in a link to the Equipment screen, to open its Queue tab.
+inline constexpr QLatin1String kQueueLinkSuffix("/queue");
+
 class DataTable;
 class DayLane;
 class Label;
@@ -51,6 +54,7 @@ class StationPane : public DetailPane {
   bool dayIsStale_ = false;
   RowTable alarmRows_;
   QList<Label*> facts_;
+  QPushButton* showQueue_ = nullptr;
   QWidget* status_;
   QVBoxLayout* statusLayout_;
   WhatIfView* whatIf_;

@@ -1,12 +1,14 @@
 // Goal: an operator can do the tasks of docs/guide/operate.md with a scanner and taps.
 // Method: the real window at 1366x768, on a manual line of 36 tools that runs as real processes.
 // The tests follow one another. If COHORT_PICTURES names a folder, screenshots are saved there.
+#include <QPushButton>
 #include <QTabBar>
 #include <QtTest>
 
 #include "console/bridge/live/live_source.h"
 #include "console/models/news/news_text.h"
 #include "console/operator_hands.h"
+#include "console/pages/commands/recall_dialog.h"
 #include "console/pages/common/data_table.h"
 #include "console/pages/operate/touch_widgets.h"
 #include "console/pages/shell/preferences.h"
@@ -293,6 +295,33 @@ class TstConsoleOperator : public QObject {
     window.goTo(QStringLiteral("operate"));
   }
 
+  void recallByMaterial_holdsOnlyTheLotsThatUsedIt() {
+    for (const char* number : {"1", "2"}) {
+      run(QStringLiteral("lots start Diode --wafers 4 --op 30 --lot R-%1").arg(number));
+      run(QStringLiteral("lots track-in R-%1 --station ALIGNER-%1 --op 30 --mask contact "
+                         "--material HPR504=B-%1 --material FHD-5=D-1")
+              .arg(number));
+    }
+    MainWindow& window = terminal_->window;
+    emit window.page(QStringLiteral("lots"))->recallWanted({{"material", "B-2"}});
+    auto* const dialog = window.findChild<RecallDialog*>();
+    QVERIFY(until([dialog] { return dialog->confirmButton()->isEnabled(); }));
+    QCOMPARE(dialog->confirmButton()->text(), QStringLiteral("Hold lot R-2"));
+    dialog->confirmButton()->click();
+    QVERIFY(until([dialog] { return dialog->isFinished(); }));
+    const SortedIndexModel& rows = *dialog->findChild<DataTable*>()->rows();
+    QCOMPARE(rows.rowCount(), 1);
+    QVERIFY2(rows.textsAt(0).at(1).startsWith(u"held"), qPrintable(rows.textsAt(0).join(u'|')));
+    dialog->reject();
+    const auto holdOf = [&window](const char* lot) {
+      const Lot* const found = findLot(*window.snapshot().state, QString::fromLatin1(lot));
+      return found == nullptr ? QString() : QString(found->holdReason);
+    };
+    QVERIFY(until([&] { return holdOf("R-2").contains(u"B-2"); }));
+    QCOMPARE(holdOf("R-1"), QString());
+    hands().arrive();
+  }
+
   void inAPlantWithUsers_theOperatorLogsIn() {
     terminal_->plant.command({"users", "add", "anna", "--roles", "admin"}, kPassword);
     hands().enter("WET-2");
@@ -314,6 +343,20 @@ class TstConsoleOperator : public QObject {
     AWAIT_MESSAGE("Cannot update this screen");
     QVERIFY(!hands().canTap("Track out"));
     picture("outage");
+  }
+
+  void command_waitsForAServiceThatIsStarting() {
+    const auto state = [this] { return terminal_->window.snapshot().state; };
+    terminal_->plant.start("scheduling", 1);
+    QVERIFY(until([&] { return !state()->lotsUnknown.isEmpty(); }));
+    const qsizetype sent = state()->commands.size();
+    terminal_->source.submit(draftOf(CommandAction::kReleaseLots, QStringLiteral("Diode")),
+                             QStringLiteral("anna"), {});
+    QVERIFY(until([&] { return state()->commands.size() > sent; }));
+    for (const int site : {2, 3}) terminal_->plant.start("scheduling", site);
+    QVERIFY(until([&] { return !isPending(state()->commands.last()); }));
+    QVERIFY2(state()->commands.last().phase == CommandPhase::kReported,
+             qPrintable(state()->commands.last().answer));
   }
 
  private:
