@@ -112,7 +112,8 @@ class TstConsoleBatches : public QObject {
     PlantState state;
     const auto first = run.advance(state, 0);
     QCOMPARE(first.size(), 3);
-    QVERIFY(first.at(0).draft.batchId != 0 && first.at(0).draft.batchId == first.at(2).draft.batchId);
+    QVERIFY(first.at(0).draft.batchId != 0 &&
+            first.at(0).draft.batchId == first.at(2).draft.batchId);
     QVERIFY(first.at(0).draft.arguments.at("text").starts_with("Use as is (run 7): ü"));
     report(state, first.at(0), CommandPhase::kReported);
     report(state, first.at(1), CommandPhase::kRejected);

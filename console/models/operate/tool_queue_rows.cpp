@@ -29,10 +29,10 @@ QList<TableRow> toolQueueRows(const PlantState& state, const OperateStation& too
     // The area is the tool's, and the rank has its own column.
     const QueuePlace* const place = lot == nullptr ? nullptr : findQueuePlace(state, *lot);
     if (place != nullptr && place->position > 0) status = place->status;
-    rows.append({entry.name,
-                 {rank, cellOf(entry.name),
-                  cellOf(minutesText(int(entry.waitMs / kMinuteMs)), entry.waitMs),
-                  cellOf(status)}});
+    rows.append(
+        {entry.name,
+         {rank, cellOf(entry.name),
+          cellOf(minutesText(int(entry.waitMs / kMinuteMs)), entry.waitMs), cellOf(status)}});
   }
   return rows;
 }

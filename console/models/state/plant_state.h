@@ -153,7 +153,7 @@ struct StationState {
   QString nextWaferPm = {};  ///< The first upcoming PM plan by wafer count; empty if there is none.
   int nextPmWafers = 0;
   QStringList disqualified = {};  ///< The latest recipes for which users disqualified the tool.
-  QString nextState = {};  ///< The state that a user has set for the end of the current job.
+  QString nextState = {};         ///< The state that a user has set for the end of the current job.
   bool operator==(const StationState&) const = default;
 };
 

@@ -24,7 +24,8 @@ class DataTable : public QTableView {
   void setEmptyText(const QString& text);
   const QString& emptyText() const { return emptyText_; }
   void setStale(bool stale);
-  /// Fits the columns, and sorts the rows unless the pointer is over them. Call about once a second.
+  /// Fits the columns, and sorts the rows unless the pointer is over them. Call about once a
+  /// second.
   void beat();
 
   /// The columns take the width of the present texts, as a person has asked for other rows.

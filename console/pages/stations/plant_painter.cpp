@@ -254,7 +254,8 @@ void paintSquare(QPainter& painter, QRect place, const QString& name, const Tile
   } else if (hasTwoLines) {
     place.setBottom(place.center().y() + 1);
   }
-  const double size = std::min(1.0, double(std::min(place.width() - 2, place.height())) / kMarkSize);
+  const double size =
+      std::min(1.0, double(std::min(place.width() - 2, place.height())) / kMarkSize);
   painter.save();
   painter.fillRect(place, theme().surface);
   painter.translate(QRectF(place).center());
