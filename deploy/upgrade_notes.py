@@ -1,4 +1,4 @@
-"""Selects the upgrade notes that affect a plant. Used by deploy/hosts; docs/guide/deployment.md has the full notes."""
+"""Selects the upgrade notes that affect a plant. Used by deploy/hosts; docs/guide/upgrading.md has the full notes."""
 import re
 from collections.abc import Callable, Iterator
 
@@ -170,4 +170,4 @@ def report_upgrade_notes(plant: Plant) -> None:
             sections[f"If you are upgrading from a release before {major}.{minor}"] = list(find_notes(plant, profiles))
     for title, notes in sections.items():
         if notes:
-            report("\n  - ".join([f"{title} (see docs/guide/deployment.md):", *notes]))
+            report("\n  - ".join([f"{title} (see docs/guide/upgrading.md):", *notes]))
