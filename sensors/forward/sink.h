@@ -81,8 +81,9 @@ class Sink {
   /// Any thread's: a delivery that is under way fails soon; one that begins later does not.
   virtual void interrupt() = 0;
 
-  /// To be called several times a second while there are no readings to deliver. Errors: the system
-  /// is not there any more. Blocks: for a tenth of a second at most.
+  /// Checks the connection, connecting first if necessary. The forwarder calls this several times a
+  /// second while it has no readings to deliver. Errors: the destination is unreachable or unusable.
+  /// Blocks: until the destination responds, if the sink contacts it.
   virtual Result<void> idle() { return {}; }
 
   /// What was delivered so long before a connection was lost may be lost with it: it is to be

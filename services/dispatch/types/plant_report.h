@@ -13,7 +13,7 @@ struct StationReport {
   std::string station;
   std::string family;
   std::uint64_t jobs = 0;
-  PlantTime busy_ms = 0;     ///< Time spent on completed jobs.
+  PlantTime busy_ms = 0;     ///< Time spent on ended jobs, including failed and aborted ones.
   PlantTime running_ms = 0;  ///< Time spent so far on the job that is running.
   double utilisation = 0;    ///< Fraction of the report period spent on both, from 0 to 1.
   struct StateTime {
@@ -41,7 +41,7 @@ struct PlantReport {
   /// End of the period: the current time, or the last lot's completion time if WIP is zero.
   PlantTime to_ms = 0;
   std::uint64_t planned = 0;
-  std::uint64_t released = 0;  ///< Number of lots started or created by a split.
+  std::uint64_t released = 0;  ///< started + split
   std::uint64_t finished = 0;
   std::uint64_t cancelled = 0;  ///< cancelled_only + scrapped + merged
   std::uint64_t started = 0;
