@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <map>
+#include <span>
 #include <string_view>
 #include <utility>
 
@@ -137,15 +138,47 @@ std::string name_tools(const std::vector<ToolsWithStatus>& groups) {
   return fmt::format("{}", fmt::join(parts, ", "));
 }
 
+std::string tool_names_suffix(std::span<const std::string_view> names) {
+  constexpr std::size_t kMaxNames = 20;
+  if (names.size() <= kMaxNames) return fmt::format(" ({})", fmt::join(names, ", "));
+  return fmt::format(" ({} and {} more)", fmt::join(names.first(kMaxNames), ", "),
+                     names.size() - kMaxNames);
+}
+
 /// Formats a text such as "8 qualified tools, 6 busy, 2 down".
-std::string count_tools_by_status(std::vector<ToolsWithStatus> groups, std::size_t total) {
-  std::string text = fmt::format("{} qualified tools", total);
-  if (groups.size() == 1) return fmt::format("{}, all {}", text, groups.front().status);
+std::string count_tools_by_status(std::vector<ToolsWithStatus> groups, std::size_t total,
+                                  bool with_names) {
   std::ranges::sort(groups, {}, [](const ToolsWithStatus& group) {
     return std::pair(-std::ssize(group.names), group.status);
   });
-  for (const auto& [status, names] : groups) text += fmt::format(", {} {}", names.size(), status);
+  std::string text = fmt::format("{} qualified tools", total);
+  for (const auto& [status, names] : groups) {
+    text += groups.size() == 1 ? fmt::format(", all {}", status)
+                               : fmt::format(", {} {}", names.size(), status);
+    if (with_names) text += tool_names_suffix(names);
+  }
   return text;
+}
+
+std::string format_queue_status(const Book& book, const Queues& queues, const WaitingLot& lot, bool with_names) {
+  if (const std::string_view status = status_at_all_tools(book, queues, lot); !status.empty()) {
+    return std::string(status);
+  }
+  const std::vector<const BookStation*> tools = eligible_tools(book, lot);
+  if (tools.empty()) {
+    const std::string* const tied = tied_tool(lot);
+    return tied == nullptr ? "no qualified tool" : *tied + " is required, but may not run the lot";
+  }
+  std::vector<ToolsWithStatus> groups;
+  for (const BookStation* const tool : tools) {
+    const std::string_view status = tool_status(book, queues, *tool, lot);
+    auto group = std::ranges::find(groups, status, &ToolsWithStatus::status);
+    if (group == groups.end()) group = groups.insert(group, {status, {}});
+    group->names.emplace_back(tool->name);
+  }
+  return tools.size() <= kMaxDescribedTools
+             ? name_tools(groups)
+             : count_tools_by_status(std::move(groups), tools.size(), with_names);
 }
 
 }  // namespace
@@ -208,7 +241,7 @@ std::vector<const WaitingLot*> dispatch_list(const Book& book, const Queues& que
 }
 
 std::vector<std::size_t> queue_positions(const Book& book, const Queues& queues,
-                                         std::size_t family) {
+                                         std::size_t family, const DispatchListVisitor& visit) {
   const Queues::Lots& lots = queues.waiting(family);
   // Each element is a pair of "the tool is out of service" and the position at that tool.
   std::vector<std::pair<bool, std::size_t>> best(lots.size(), {true, 0});
@@ -216,7 +249,9 @@ std::vector<std::size_t> queue_positions(const Book& book, const Queues& queues,
   for (const std::size_t index : book.stations.of_family(family)) {
     const BookStation& tool = book.stations[index];
     std::pair<bool, std::size_t> place{!tool.is_in_service(), 0};
-    for (const WaitingLot* const lot : lists.list_of(tool)) {
+    const std::vector<const WaitingLot*> list = lists.list_of(tool);
+    if (visit) visit(tool, list);
+    for (const WaitingLot* const lot : list) {
       ++place.second;
       auto& known = best[static_cast<std::size_t>(lot - lots.data())];
       if (known.second == 0 || place < known) known = place;
@@ -235,24 +270,11 @@ std::size_t queue_position(const Book& book, const Queues& queues, const Waiting
 }
 
 std::string queue_status(const Book& book, const Queues& queues, const WaitingLot& lot) {
-  if (const std::string_view status = status_at_all_tools(book, queues, lot); !status.empty()) {
-    return std::string(status);
-  }
-  const std::vector<const BookStation*> tools = eligible_tools(book, lot);
-  if (tools.empty()) {
-    const std::string* const tied = tied_tool(lot);
-    return tied == nullptr ? "no qualified tool" : *tied + " is required, but may not run the lot";
-  }
-  std::vector<ToolsWithStatus> groups;
-  for (const BookStation* const tool : tools) {
-    const std::string_view status = tool_status(book, queues, *tool, lot);
-    auto group = std::ranges::find(groups, status, &ToolsWithStatus::status);
-    if (group == groups.end()) group = groups.insert(group, {status, {}});
-    group->names.emplace_back(tool->name);
-  }
-  return tools.size() <= kMaxDescribedTools
-             ? name_tools(groups)
-             : count_tools_by_status(std::move(groups), tools.size());
+  return format_queue_status(book, queues, lot, false);
+}
+
+std::string queue_status_with_names(const Book& book, const Queues& queues, const WaitingLot& lot) {
+  return format_queue_status(book, queues, lot, true);
 }
 
 }  // namespace cohort::services::dispatch

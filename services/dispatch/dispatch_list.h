@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -34,17 +35,23 @@ void count_tool_queues(const Book& book, const Queues& queues, std::size_t famil
 std::vector<const WaitingLot*> dispatch_list(const Book& book, const Queues& queues,
                                              const BookStation& tool);
 
+using DispatchListVisitor =
+    std::function<void(const BookStation& tool, const std::vector<const WaitingLot*>& list)>;
+
 /// Returns each lot's best place, from 1, in the dispatch lists of the family's tools, in the order
 /// of Queues::waiting(). Tools that are out of service count only if no other tool may run the lot.
-/// Zero means that no tool may run the lot.
+/// Zero means that no tool may run the lot. Passes each tool's list to `visit`, if it is set.
 /// Costs: proportional to the number of tools times the number of lots.
 std::vector<std::size_t> queue_positions(const Book& book, const Queues& queues,
-                                         std::size_t family);
+                                         std::size_t family, const DispatchListVisitor& visit = {});
 /// Returns one element of queue_positions(). Requires: `lot` is an element of Queues::waiting().
 std::size_t queue_position(const Book& book, const Queues& queues, const WaitingLot& lot);
 
 /// Explains a lot's wait in one line, such as "8 qualified tools, all busy". The text contains no
 /// times and no text that a user has entered.
 std::string queue_status(const Book& book, const Queues& queues, const WaitingLot& lot);
+/// Like queue_status(), but names up to 20 tools after each count: "6 busy (T1, T3, ...), 1 down
+/// (T2)".
+std::string queue_status_with_names(const Book& book, const Queues& queues, const WaitingLot& lot);
 
 }  // namespace cohort::services::dispatch

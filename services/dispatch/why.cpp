@@ -165,16 +165,6 @@ std::string position_text(std::size_t position) {
   return position == 0 ? "" : fmt::format("; queue position {}", position);
 }
 
-std::string list_tool_names(const std::vector<const BookStation*>& tools) {
-  constexpr std::size_t kMaxNames = 20;
-  std::string text;
-  for (std::size_t index = 0; index < std::min(tools.size(), kMaxNames); ++index) {
-    text += (index == 0 ? "" : ", ") + tools[index]->name;
-  }
-  if (tools.size() > kMaxNames) text += fmt::format(" and {} more", tools.size() - kMaxNames);
-  return text;
-}
-
 /// Explains the wait in a family that is too large to describe every tool.
 std::string why_in_large_family(const Book& book, const Queues& queues, const WaitingLot& lot) {
   const std::vector<const BookStation*> tools = eligible_tools(book, lot);
@@ -191,8 +181,7 @@ std::string why_in_large_family(const Book& book, const Queues& queues, const Wa
   // Busy and stopped tools need no explanation, but an idle one does.
   const auto idle = std::ranges::find_if(
       tools, [](const BookStation* tool) { return tool->order == 0 && tool->is_in_service(); });
-  const std::string status =
-      fmt::format("{} ({})", queue_status(book, queues, lot), list_tool_names(tools));
+  const std::string status = queue_status_with_names(book, queues, lot);
   return idle == tools.end() ? status
                              : status + "; " + why_one_station(book, queues, **idle, *lot.lot);
 }
