@@ -159,7 +159,8 @@ void ConsoleRecording::write_figures() {
   for (const auto& [name, lot] : moment_.lots()) totals.add(lot);
   json line = line_of(moment_.at(), "figures");
   line["plant_ms"] = moment_.plant_ms();
-  line["released"] = totals.started;
+  line["released"] = totals.released;
+  if (totals.split > 0) line["split"] = totals.split;
   line["finished"] = totals.finished;
   line["cancelled"] = totals.cancelled;
   if (totals.finished > 0) line["mean_cycle_ms"] = totals.mean_cycle_ms();

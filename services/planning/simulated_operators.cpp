@@ -10,12 +10,19 @@ namespace cohort::services::planning {
 namespace {
 
 /// Operators can meet a queue-time limit in ways that dispatch cannot, such as by batching lots at
-/// different steps. Enforcing the limit would leave such lots on hold, without an ETA.
-void remove_operator_duties(const stations::PlantModel& model, stations::Route& route) {
+/// different steps. Enforcing the limit would leave such lots on hold, without an ETA. The limit is
+/// only counted instead, but it still ranks the lots, as in the operators' dispatch lists.
+void remove_operator_duties(dispatch::Book& book, stations::Route& route) {
   for (auto& [step, spec] : route.step_specs) spec.measures.clear();
-  std::erase_if(route.queue_limits, [&](const stations::QueueLimit& limit) {
-    return simulation::is_hand_loaded(model, model.recipe_at(route, limit.to_step).family);
-  });
+  const auto is_manual = [&](const stations::QueueLimit& limit) {
+    return simulation::is_hand_loaded(book.model, book.model.recipe_at(route, limit.to_step).family);
+  };
+  for (const stations::QueueLimit& limit : route.queue_limits) {
+    if (!is_manual(limit)) continue;
+    route.counted_limits.push_back(limit);
+    book.operator_limits.emplace(limit.from_step, limit.to_step);
+  }
+  std::erase_if(route.queue_limits, is_manual);
 }
 
 /// Gives each variant a recipe of its own, because automatic dispatch forms batches by recipe.
@@ -58,9 +65,9 @@ dispatch::PlantBook with_simulated_operators(const dispatch::PlantBook& source) 
     recipe.measures.reset();
     recipe.more_measures.clear();
   }
-  for (stations::Route& route : book.model.routes) remove_operator_duties(book.model, route);
+  for (stations::Route& route : book.model.routes) remove_operator_duties(book, route);
   for (auto& [number, version] : book.earlier_routes) {
-    remove_operator_duties(book.model, version.route);
+    remove_operator_duties(book, version.route);
     add_variant_recipes(book, version.route);
   }
   for (auto& [name, lot] : book.active) dispatch::update_rules(book, lot);

@@ -152,7 +152,8 @@ Stage stage_of(const std::string& state) {
 
 void LotTotals::add(const wire::Message& lot) {
   const Stage stage = stage_of(lot.text("state"));
-  ++started;
+  ++released;
+  if (lot.has("parent")) ++split;
   if (stage == Stage::kHeld) ++held;
   if (stage == Stage::kCancelled) ++cancelled;
   if (stage != Stage::kFinished) return;

@@ -65,7 +65,8 @@ Stage stage_of(const std::string& state);
 
 /// Production totals. The recorder does not store totals, so they are computed from snapshots.
 struct LotTotals {
-  std::uint64_t started = 0;
+  std::uint64_t released = 0;  ///< Lots that were started, imported or split off.
+  std::uint64_t split = 0;
   std::uint64_t held = 0;
   std::uint64_t finished = 0;
   std::uint64_t cancelled = 0;

@@ -37,6 +37,7 @@
 #include "console/pages/incidents/alarm_strip.h"
 #include "console/pages/shell/preferences.h"
 #include "console/pages/shell/state_banner.h"
+#include "console/pages/common/data_table.h"
 #include "console/pages/stations/day_lane.h"
 #include "console/pages/stations/plant_painter.h"
 #include "console/pages/stations/station_gantt.h"
@@ -305,11 +306,34 @@ class TstConsoleConsistency : public QObject {
         {{{90 * kHourMs, 97 * kHourMs}, QStringLiteral("scheduled-down"), {}}}};
     emit bench.source.answered({bench.source.questions.last().number, {}, states});
     QCOMPARE(lane->accessibleName(),
-             u"Jobs completed: 0 since 12:00, downtime 1.0 h (state unknown for 2.0 h)");
+             u"Downtime 1.0 h (state unknown for 2.0 h)");
     figures.plantMs += kHourMs;
     figures.stations[1].stateSinceMs = figures.plantMs;
     bench.window.apply({heardAt(80, figures)});
-    QVERIFY(lane->accessibleName().endsWith(u"downtime 1.0 h (state unknown for 2.0 h)"));
+    QVERIFY(lane->accessibleName().endsWith(u"Downtime 1.0 h (state unknown for 2.0 h)"));
+  }
+
+  void lotsScreen_followsChangesAtOnce() {
+    Bench bench;
+    Lot shown = lot("A-1", 9);
+    bench.window.apply(plantWith({shown}));
+    bench.window.goTo(QStringLiteral("lots"), shown.name);
+    const auto requests = [&bench] {
+      return std::ranges::count_if(bench.source.questions, [](const HistoryQuestion& one) {
+        return std::holds_alternative<LotDetailsQuery>(one.body);
+      });
+    };
+    const auto before = requests();
+    Figures figures = bench.window.snapshot().state->figures;
+    figures.queuePlaces = {{shown.name, 2, 1, QStringLiteral("ETC1 is down")}};
+    bench.window.apply({heardAt(60, figures)});
+    const auto tables = bench.window.page(QStringLiteral("lots"))->findChildren<DataTable*>();
+    const auto wip = std::ranges::find(tables, QStringLiteral("WIP"), &QWidget::accessibleName);
+    QVERIFY((*wip)->rows()->textsAt(0).contains(u"Etch, position 1: ETC1 is down"));
+    QCOMPARE(requests(), before);
+    shown.wafers = 20;  // After a split, the slot map must not wait for the next poll.
+    bench.window.apply({heardAt(61, LotTable{{shown}, {}})});
+    QCOMPARE(requests(), before + 1);
   }
 
   void schedule_marksUnknownTime() {

@@ -1,5 +1,5 @@
 // Goal: the console describes batches, cascading tools, skipped steps and timed waits correctly,
-// and counts only the jobs that it has loaded. Method: build small states and read the models'
+// and its screens agree with each other. Method: build small states and read the models'
 // texts.
 #include <QTest>
 
@@ -11,6 +11,7 @@
 #include "console/models/lots/route_progress.h"
 #include "console/models/news/news_text.h"
 #include "console/models/stations/job_sequencer.h"
+#include "console/models/stations/plant_map_model.h"
 #include "console/models/stations/station_day.h"
 #include "console/models/stations/station_text.h"
 #include "unit/stations/mini_fab.h"
@@ -49,23 +50,94 @@ class TstConsoleJobsAndRules : public QObject {
   Q_OBJECT
 
  private slots:
-  void jobCount_coversOnlyUnbrokenNews() {
+  void stationDay_isKnownOnlyForUnbrokenNews() {
     PlantState state = *fold(plantWith({}));
-    const auto text = [&state](const char* station) {
-      return daySummary(state, dayOf(state, QLatin1String(station), {}), Zone::kUtc)
-          .section(u',', 0, 0);
+    const auto knownMinutes = [&state] {
+      return (kPlantNowMs - dayOf(state, QStringLiteral("ETC1"), {}).knownFromMs) / kMinuteMs;
     };
-    QCOMPARE(text("ETC1"), u"Jobs completed: unknown");
-    QCOMPARE(text("VEH1"), u"Downtime unknown");
+    QCOMPARE(knownMinutes(), 0);
     state.news = {postingAt(300, "lot.step-started", "station=ETC1;order=1"),
                   postingAt(180, "lot.step-started", "station=ETC1;order=2"),
                   postingAt(120, "lot.step-finished", "station=ETC1;order=1"),
                   postingAt(60, "lot.step-finished", "station=ETC1;order=2")};
-    QCOMPARE(text("ETC1"), u"Jobs completed: 2");
+    QCOMPARE(knownMinutes(), 300);
     state.news.removeFirst();
-    QCOMPARE(text("ETC1"), u"Jobs completed: 1 since 12:00");
+    QCOMPARE(knownMinutes(), 120);
     state.news += postingAt(30, "record.hole");
-    QCOMPARE(text("ETC1"), u"Jobs completed: 0 since 13:30");
+    QCOMPARE(knownMinutes(), 30);
+  }
+
+  /// The plant started at 20:00 yesterday or today, and no station has changed its state since.
+  void today_isTheCalendarDay() {
+    Lot out = lot("A-1", 9);
+    out.stage = LotStage::kFinished;
+    out.finishedMs = kHourMs;
+    PlantState state = *fold(plantWith({out}));
+    state.plantBeganMs = state.figures.originMs = 20'000 * kDayMs + 20 * kHourMs;
+    QCOMPARE(downtimeText(dayOf(state, QStringLiteral("ETC1"), {})), u"Downtime unknown");
+    state.figures.families.resize(1);
+    for (const int hours : {2, 5}) {
+      state.figures.plantMs = hours * kHourMs;
+      QCOMPARE(downtimeText(dayOf(state, QStringLiteral("ETC1"), {})), u"Downtime 0 min");
+      PlantMapModel map;
+      map.setState(std::make_shared<const PlantState>(state));
+      QCOMPARE(map.areas().last().finished, hours == 2 ? 1 : 0);
+    }
+  }
+
+  void tile_showsTheDispatchList_notTheForecast() {
+    PlantState state = *fold(plantWith({lot("A-1", 9), lot("A-2", 9), lot("A-3", 9)}));
+    state.figures.queuePlaces = {{QStringLiteral("A-1"), 2, 2, {}}, {QStringLiteral("A-2"), 2, 1, {}}};
+    state.figures.stations[1].queueHead = {QStringLiteral("A-3"), QStringLiteral("A-2"), QStringLiteral("A-1")};
+    for (const char* station : {"ETC1", "ETC2", "TRK1"}) {
+      state.outlook.jobs.append({QLatin1String(station), {QStringLiteral("A-1")},
+                                 station[0] == 'E' ? 2 : 3, kPlantNowMs, kPlantNowMs + kHourMs});
+    }
+    PlantMapModel map;
+    map.setState(std::make_shared<const PlantState>(state));
+    const auto next = [&map](const char* station) {
+      QString text;
+      for (const ExpectedJob& job : map.tile(map.rowOf(QLatin1String(station))).next) text += job.lots + u'@' + job.at + u' ';
+      return text;
+    };
+    QCOMPARE(next("ETC1"), u"A-2@ A-1@ ");  // A-3 has left the queue.
+    QCOMPARE(next("ETC2"), u"");
+    QCOMPARE(next("TRK1"), u"A-1@14:00 ");
+  }
+
+  void route_showsNoTimeAfterTheEta_andNoPlanForAHeldLot() {
+    PlantState state = *fold(plantWith({lot("A-1", 9)}));
+    const QStringList lots{QStringLiteral("A-1")};
+    state.outlook.jobs = {{QStringLiteral("ETC1"), lots, 2, kPlantNowMs, kPlantNowMs + 2 * kHourMs},
+                          {QStringLiteral("TRK1"), lots, 3, kPlantNowMs + 4 * kHourMs, kPlantNowMs + 5 * kHourMs}};
+    const auto times = [&state] {
+      QString text;
+      for (const StepProgress& step : routeProgress(state, state.lots.first(), {})) text += stepTimesText(state, step, Zone::kUtc) + u'|';
+      return text;
+    };
+    QCOMPARE(times(), u"~14:00 to ~16:00||");
+    Lot held = state.lots.first();
+    held.stage = LotStage::kHeld;
+    state.lots = {held};
+    QCOMPARE(times(), u"||");
+    QVERIFY(nextJobs(state, 4).isEmpty());
+  }
+
+  void jobEnd_countsFromTheTrackIn_onTheToolToo() {
+    PlantState state = busyEtcher();
+    StationState& etcher = state.figures.stations[1];
+    etcher.product = QStringLiteral("A");
+    etcher.sinceMs -= 20 * kMinuteMs;
+    QCOMPARE(LotStatusFormatter(state, Zone::kUtc).textOf(state.lots.first()), u" until 15:00");
+    QCOMPARE(stationFacts(state, etcher, Zone::kUtc).at(3).text, u"at 15:00, in 1.0 h");
+  }
+
+  void newsCounts_addUpToTheLastNumber() {
+    QList<NewsRow> news{postingAt(3, "lot.released"), postingAt(2, "lot.all"), postingAt(1, "station.all")};
+    QCOMPARE(unlistedNewsText(news.first(1)), u"");
+    for (qsizetype at = 0; at < news.size(); ++at) news[at].number = quint64(at + 8);
+    QCOMPARE(displayableNews(news).size(), 1);
+    QCOMPARE(unlistedNewsText(news), u"Not listed: 2 internal, 7 earlier");
   }
 
   void newsRestart_isDetectedWithoutItsFirstPosting() {

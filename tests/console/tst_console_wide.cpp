@@ -122,13 +122,13 @@ class TstConsoleWide : public QObject {
     station.lots = {QStringLiteral("A-1"), QStringLiteral("B-1")};
     station.step = 1;
     station.sinceMs = kMadePlantMs;
-    QCOMPARE(jobEndMs(state, station, PlannedJobIndex(state.outlook)), qint64{0});
+    QCOMPARE(StationJobEnds(state).of(station), qint64{0});
     state.outlook.jobs = {{station.name,
                            {station.lots.last(), station.lots.first()},
                            1,
                            kMadePlantMs + kHourMs,
                            kMadePlantMs + 3 * kHourMs}};
-    QCOMPARE(jobEndMs(state, station, PlannedJobIndex(state.outlook)), kMadePlantMs + 2 * kHourMs);
+    QCOMPARE(StationJobEnds(state).of(station), kMadePlantMs + 2 * kHourMs);
   }
 
   void exitArea_listsTodaysOuts_newestFirst() {

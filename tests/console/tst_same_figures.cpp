@@ -8,8 +8,10 @@
 #include "console/bridge/convert/family_conversion.h"
 #include "console/bridge/convert/plant_reading.h"
 #include "console/models/common/value_text.h"
+#include "console/models/equipment/family_rows.h"
 #include "console/models/lots/lot_status.h"
 #include "console/models/lots/lot_tables.h"
+#include "console/models/stations/plant_map_model.h"
 #include "console/models/stations/station_text.h"
 #include "services/scheduling/news/news.h"
 #include "services/scheduling/queries/answers.h"
@@ -109,9 +111,9 @@ class ObservedPlant {
     follower_.apply(log_.answer(plant_.book, cursor_, {follower_.cursor(), ""}));
     console::PlantState state;
     state.figures = console::figuresFrom(ask<scheduling::Report>(), follower_.stations());
-    const auto families = ask<scheduling::Families>({.with_queues = true});
-    state.figures.families = console::familiesFrom(families);
-    state.figures.queuePlaces = console::queuePlacesFrom(families);
+    console::FamilyCache families;
+    families.update(ask<scheduling::Families>({.with_queues = true}));
+    families.addTo(state.figures);
     for (const auto& [name, row] : follower_.lots()) state.lots.append(console::lotFrom(row));
     return state;
   }
@@ -185,6 +187,8 @@ void compareQueues(ObservedPlant& plant, const console::PlantState& state, Compa
   const QList<console::TableRow> cells = console::stationRows(state);
   const auto report = plant.ask<scheduling::Report>();
   const auto rows = plant.ask<scheduling::Stations>().stations;
+  console::PlantMapModel map;
+  map.setState(std::make_shared<const console::PlantState>(state));
   // By lot: whether the tool is out of service and the position there, and the tools that list it.
   std::map<std::string, std::set<std::pair<bool, std::int64_t>>> places;
   std::map<std::string, std::int64_t> toolCounts;
@@ -198,6 +202,9 @@ void compareQueues(ObservedPlant& plant, const console::PlantState& state, Compa
     check.same("queue cell", tool.name, cellText(shown, "waiting"), std::to_string(list.waiting));
     check.same("utilization cell", tool.name, cellText(shown, "used"),
                console::percentText(report.stations[index].utilisation).toStdString());
+    const auto& next = map.tile(map.rowOf(shown.id)).next;
+    check.same("next lot on the tile", tool.name, next.value(0).lots.toStdString(),
+               list.waiting == 0 ? std::string() : list.queue.at(0).lot);
     for (std::int64_t position = 1; position <= list.waiting; ++position) {
       const std::string& lot = list.queue.at(std::size_t(position - 1)).lot;
       places[lot].emplace(!tool.is_in_service(), position);
@@ -246,6 +253,16 @@ void compareFamilies(ObservedPlant& plant, const console::PlantState& state, Com
   }
 }
 
+/// Compares the Equipment screen with the rows that `cohort stations families` prints.
+void compareFamilyCells(ObservedPlant& plant, const console::PlantState& state, Comparison& check) {
+  const QList<console::TableRow> rows = console::familyRows(state, {});
+  for (const scheduling::FamilyRow& family : plant.ask<scheduling::Families>().families) {
+    const auto& cells = std::ranges::find(rows, QString::fromStdString(family.family), &console::TableRow::id)->cells;
+    check.same("area cell", family.family, cells.at(1).text.toStdString(), family.area.empty() ? "–" : family.area);
+    check.same("queued cell", family.family, cells.at(4).text.toStdString(), std::to_string(family.queued));
+  }
+}
+
 void compareShift(ObservedPlant& plant, const console::PlantState& state, Comparison& check) {
   const shift::Report report = plant.shiftReport();
   std::int64_t allMoves = 0;
@@ -269,9 +286,8 @@ void compareShift(ObservedPlant& plant, const console::PlantState& state, Compar
   }
   const console::Figures& figures = state.figures;
   check.same("starts", "the plant", std::int64_t(plant.ask<scheduling::Report>().started),
-             figures.released);
-  check.same("all WIP", "the overview", allWip,
-             figures.released - figures.finished - figures.cancelled);
+             figures.starts());
+  check.same("all WIP", "the overview", allWip, figures.wip());
   check.same("all moves", "the plant", report.totals.moves, allMoves);
   check.same("all WIP", "the plant", std::int64_t(state.lots.size()), allWip);
   for (const shift::QueueTime& row : report.queue_times.value_or(std::vector<shift::QueueTime>())) {
@@ -315,9 +331,10 @@ class TstSameFigures : public QObject {
     report.split = 1;
     report.planned = 4;
     const console::Figures figures = console::figuresFrom(report, {});
-    QCOMPARE(figures.released, 6);
+    QCOMPARE(figures.starts(), 6);
+    QCOMPARE(figures.cancelled, 0);
     QCOMPARE(figures.planned, 10);
-    QCOMPARE(figures.released - figures.finished - figures.cancelled, 7);
+    QCOMPARE(figures.wip(), 7);
   }
 
   void heldLot_hasNoEta_evenInAnOlderForecast() {
@@ -341,6 +358,7 @@ class TstSameFigures : public QObject {
         const console::PlantState state = plant.consoleState();
         compareQueues(plant, state, check);
         compareFamilies(plant, state, check);
+        compareFamilyCells(plant, state, check);
         compareShift(plant, state, check);
         if (seed % 2 == 1) compareWithDispatcher(plant.plant(), check);
         QVERIFY2(check.differences.isEmpty(), qPrintable(QString("seed %1, command %2: %3")
@@ -349,7 +367,7 @@ class TstSameFigures : public QObject {
                                                              .arg(check.differences.join("; "))));
       }
     }
-    QCOMPARE(check.nonZero.size(), 21);
+    QCOMPARE(check.nonZero.size(), 24);
     for (const QString& figure : check.nonZero.keys()) {
       QVERIFY2(check.nonZero[figure] >= 5, qPrintable(figure));
     }

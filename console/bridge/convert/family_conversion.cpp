@@ -2,7 +2,11 @@
 
 #include <algorithm>
 
+#include "console/bridge/convert/plant_reading.h"
+
 namespace cohort::console {
+
+namespace {
 
 QList<FamilyFigures> familiesFrom(const services::scheduling::Families& answer) {
   QList<FamilyFigures> families;
@@ -36,6 +40,23 @@ QList<QueuePlace> queuePlacesFrom(const services::scheduling::Families& answer) 
   }
   std::ranges::sort(places, {}, &QueuePlace::lot);
   return places;
+}
+
+}  // namespace
+
+void FamilyCache::update(const services::scheduling::Families& answer) {
+  families_ = familiesFrom(answer);
+  places_ = queuePlacesFrom(answer);
+  heads_.clear();
+  for (const services::scheduling::QueueHead& head : answer.heads) {
+    heads_.insert(textFrom(head.station), namesFrom(head.lots));
+  }
+}
+
+void FamilyCache::addTo(Figures& figures) const {
+  figures.families = families_;
+  figures.queuePlaces = places_;
+  for (StationState& station : figures.stations) station.queueHead = heads_.value(station.name);
 }
 
 }  // namespace cohort::console

@@ -6,8 +6,18 @@
 
 namespace cohort::console {
 
-QList<FamilyFigures> familiesFrom(const services::scheduling::Families& answer);
-/// Returns the places sorted by lot name.
-QList<QueuePlace> queuePlacesFrom(const services::scheduling::Families& answer);
+/// The latest reply to the `families` query. A large plant is asked less often than for its report.
+class FamilyCache {
+ public:
+  void update(const services::scheduling::Families& answer);
+  /// Sets the families, the lots' queue places and the stations' queue heads.
+  void addTo(Figures& figures) const;
+  qsizetype queuedLotCount() const { return places_.size(); }
+
+ private:
+  QList<FamilyFigures> families_;
+  QList<QueuePlace> places_;
+  QHash<QString, QStringList> heads_;  ///< Keyed by station.
+};
 
 }  // namespace cohort::console

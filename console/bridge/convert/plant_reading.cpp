@@ -219,14 +219,13 @@ Figures figuresFrom(const services::scheduling::Report& report,
                     const std::vector<services::scheduling::StationRow>& stations) {
   Figures figures;
   figures.plantMs = report.now_ms;
-  // A split is not a start. Splits offset the removed lots instead, so that WIP is still
-  // released - finished - cancelled.
-  figures.released = int(report.released - report.split);
+  figures.released = int(report.released);
+  figures.split = int(report.split);
   figures.finished = int(report.finished);
-  figures.cancelled = int(report.cancelled) - int(report.split);
+  figures.cancelled = int(report.cancelled);
   figures.held = int(report.held);
   // Scheduling reports the lots still to be released; people compare with the whole plan.
-  figures.planned = report.planned > 0 ? int(report.planned) + figures.released : 0;
+  figures.planned = report.planned > 0 ? int(report.planned) + figures.starts() : 0;
   figures.meanCycleMs = report.mean_cycle_ms;
   figures.shortBatches = int(report.short_batches);
   figures.refused = int(report.duplicates_refused);

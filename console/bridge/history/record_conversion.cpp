@@ -64,12 +64,10 @@ QList<PlantEvent> recordedEvents(qint64 atMs, const std::vector<playback::Event>
 scheduling::Report recordedReport(const client::Message& moment) {
   playback::LotTotals totals;
   scheduling::Report report;
-  for (const client::Message& lot : moment.list("lots")) {
-    totals.add(lot);
-    if (lot.has("parent")) ++report.split;
-  }
+  for (const client::Message& lot : moment.list("lots")) totals.add(lot);
   report.now_ms = moment.integer("plant_ms");
-  report.released = totals.started;
+  report.released = totals.released;
+  report.split = totals.split;
   report.held = totals.held;
   report.finished = totals.finished;
   report.cancelled = totals.cancelled;

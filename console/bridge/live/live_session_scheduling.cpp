@@ -32,21 +32,6 @@ task::Task<Result<Answer>> withTimeout(task::Scheduler& scheduler,
   co_return make_error(Errc::kTimedOut, "the scheduling service did not respond");
 }
 
-/// The latest figures of the tool families. A large plant is asked for them less often.
-struct FamilyCache {
-  QList<FamilyFigures> families;
-  QList<QueuePlace> places;
-
-  bool isDue(std::int64_t poll, std::int64_t stations) const {
-    return poll % periodFactor(std::max<std::int64_t>(stations, places.size() / 2)) == 0;
-  }
-  /// Drops the figures after an error, because their age is not shown.
-  void take(const Result<scheduling::Families>& answer) {
-    families = answer ? familiesFrom(*answer) : QList<FamilyFigures>();
-    places = answer ? queuePlacesFrom(*answer) : QList<QueuePlace>();
-  }
-};
-
 }  // namespace
 
 task::Task<void> LiveSession::pollScheduling() {
@@ -66,7 +51,8 @@ task::Task<void> LiveSession::pollScheduling() {
     const auto reportQuery = start(scheduling::ask<scheduling::Report>(process, question));
     const auto transportQuery = start(scheduling::ask<scheduling::Transport>(process));
     std::optional<task::OneShot<Result<scheduling::Families>>> familyQuery;
-    if (families.isDue(poll, std::ssize(report.stations))) {
+    const auto size = std::max<std::int64_t>(std::ssize(report.stations), families.queuedLotCount() / 2);
+    if (poll % periodFactor(size) == 0) {
       familyQuery = start(scheduling::ask<scheduling::Families>(process, {.with_queues = true}));
     }
     std::optional<task::OneShot<Result<scheduling::ModelVersions>>> modelQuery;
@@ -75,7 +61,10 @@ task::Task<void> LiveSession::pollScheduling() {
     const auto changes = co_await rows.update(process);
     auto totals = co_await reportQuery.wait();
     const auto transport = co_await transportQuery.wait();
-    if (familyQuery) families.take(co_await familyQuery->wait());
+    if (familyQuery) {  // An error drops the figures, because their age is not shown.
+      auto answer = co_await familyQuery->wait();
+      families.update(std::move(answer).value_or(scheduling::Families()));
+    }
     if (modelQuery) {  // The model goes first, so that no lot is shown with the file's route.
       const auto versions = co_await modelQuery->wait();
       if (std::optional<FabInfo> fab = model.update(versions, changes.has_value(), now)) {
@@ -89,8 +78,7 @@ task::Task<void> LiveSession::pollScheduling() {
       report = std::move(*totals);
       Figures figures = figuresFrom(report, rows.stations());
       addTransport(*transport, figures);
-      figures.families = families.families;
-      figures.queuePlaces = families.places;
+      families.addTo(figures);
       figures.takeovers = takeovers_;
       if (host_.plant().plant.clock_factor == 1 &&
           (!calendar.has_origin() || poll % kPollsPerOriginQuery == 0)) {

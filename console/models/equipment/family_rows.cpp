@@ -59,7 +59,6 @@ QList<Cell> familyFigureCells(const FamilyMembers& members, const FamilyFigures*
   const Cell up = cellOf(tr("%1 of %2").arg(figures->toolsUp).arg(figures->tools),
                          double(figures->toolsUp) / std::max(figures->tools, 1));
   const Cell utilization = cellOf(percentText(figures->utilization), figures->utilization);
-  if (!figures->hasMoves) return {up, none, none, none, none, utilization, none};
   Cell wip = numberCell(figures->wip);
   wip.tip = tr("%1 in process, %2 queued, %3 on hold")
                 .arg(figures->inProcess)
@@ -74,7 +73,7 @@ QList<Cell> familyFigureCells(const FamilyMembers& members, const FamilyFigures*
           wip,
           numberCell(figures->queued),
           numberCell(figures->held),
-          numberCell(figures->moves),
+          figures->hasMoves ? numberCell(figures->moves) : none,
           utilization,
           wait};
 }

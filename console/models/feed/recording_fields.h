@@ -129,6 +129,7 @@ void visit(A& a, StationState& v) {
   a("next_pm_ms", v.nextPmMs), a("next_wafer_pm", v.nextWaferPm);
   a("next_pm_wafers", v.nextPmWafers), a("disqualified", v.disqualified);
   a("next_state", v.nextState);
+  a("queue_head", v.queueHead);
 }
 template <typename A>
 void visit(A& a, FamilyFigures& v) {
@@ -149,7 +150,7 @@ void visit(A& a, Figures& v) {
   a("mean_cycle_ms", v.meanCycleMs), a("short_batches", v.shortBatches);
   a("refused", v.refused), a("takeovers", v.takeovers), a("stations", v.stations);
   a("totals_unknown", v.totalsUnknown), a("origin_ms", v.originMs);
-  a("families", v.families), a("queue_places", v.queuePlaces);
+  a("families", v.families), a("queue_places", v.queuePlaces), a("split", v.split);
 }
 template <typename A>
 void visit(A& a, Request& v) {

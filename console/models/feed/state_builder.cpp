@@ -234,9 +234,8 @@ void StateBuilder::on(const ClockAccuracy& clock, qint64 atMs) {
 void StateBuilder::on(const Figures& figures, qint64 atMs) {
   state_.figures = figures;
   state_.plantBeganMs = plantBegin(state_, atMs);
-  const int gone = figures.finished + figures.cancelled;
   state_.trend.append(
-      {atMs, figures.released - gone, figures.finished, figures.meanCycleMs, figures.takeovers});
+      {atMs, figures.wip(), figures.finished, figures.meanCycleMs, figures.takeovers});
   keepLast(state_.trend, kTrendKept);
   on(Heard{}, atMs);
 }

@@ -129,13 +129,9 @@ FlowFigure toolsFigure(const Figures& figures) {
           down > 0};
 }
 
-QString outsContext(const PlantState& state) {
-  const Figures& figures = state.figures;
-  const auto splits =
-      std::ranges::count_if(state.lots, [](const Lot& lot) { return !lot.parent.isEmpty(); });
-  // Figures::cancelled is net of the splits.
+QString outsContext(const Figures& figures) {
   if (figures.totalsUnknown &&
-      figures.finished + figures.cancelled + splits >= kMaxRecordedClosedLots) {
+      figures.finished + figures.cancelled >= kMaxRecordedClosedLots) {
     return tr("last %1 lots only").arg(kMaxRecordedClosedLots);
   }
   return figures.planned > 0 ? tr("of %1 planned").arg(figures.planned) : tr("since plant start");
@@ -149,14 +145,14 @@ QList<FlowFigure> flowFigures(const PlantState& state) {
   const QList<double> inside =
       trendOf(state, [](const FigurePoint& point) { return double(point.inProcess); });
   QString usual = typicalRangeText(inside);
-  if (usual.isEmpty()) usual = tr("%1 starts").arg(f.released);
+  if (usual.isEmpty()) usual = tr("%1 starts").arg(f.starts());
   if (f.held > 0) usual = tr("%1 held, %2").arg(f.held).arg(usual);
   QList<FlowFigure> figures = {
-      {tr("WIP"), QString::number(f.released - f.finished - f.cancelled), usual, inside, false},
+      {tr("WIP"), QString::number(f.wip()), usual, inside, false},
       lateFigure(f, late),
       onTimeFigure(state, late),
       cycleFigure(state),
-      {tr("Outs"), QString::number(f.finished), outsContext(state),
+      {tr("Outs"), QString::number(f.finished), outsContext(f),
        trendOf(state, [](const FigurePoint& p) { return double(p.finished); }), false},
       {tr("Failovers"), QString::number(f.takeovers),
        f.shortBatches == 1

@@ -152,6 +152,7 @@ QList<StepProgress> routeProgress(const PlantState& state, const Lot& lot,
                    : route == nullptr ? lot.step
                                       : int(route->steps.size());
   const PlannedJobIndex jobs(state.outlook);
+  const LotEta* const eta = findEta(state.outlook, lot.name);
   for (int step = lot.step; !isOver(lot) && step <= last; ++step) {
     StepProgress next;
     next.step = step;
@@ -161,14 +162,17 @@ QList<StepProgress> routeProgress(const PlantState& state, const Lot& lot,
       next.recipe = workTitle(*planned);
       remarks += ruleRemarks(*planned, step == lot.step);
     }
-    if (const PlannedJob* const job = jobs.find(lot.name, step)) {
-      next.station = job->station;
+    const PlannedJob* const job = lot.stage == LotStage::kHeld ? nullptr : jobs.find(lot.name, step);
+    if (job != nullptr) next.station = job->station;
+    // The jobs come from one simulation run, which may be slower than the mean that the ETA shows.
+    if (job != nullptr && (eta == nullptr || job->endMs <= eta->meanMs)) {
       next.beginMs = job->beginMs;
       next.endMs = job->endMs;
     }
     if (step == lot.step) {
       next.kind = StepKind::kNow;
       const bool works = lot.stage == LotStage::kProcessing;
+      next.hasStarted = works;
       if (works) next.station = lot.station;
       if (works) next.beginMs = lot.sinceMs;
       if (works) next.endMs = jobEndMs(state, lot, jobs);
@@ -196,7 +200,7 @@ QString stepTimesText(const PlantState& state, const StepProgress& step, Zone zo
   if (step.beginMs == 0) {
     return tr("to %1").arg(planTimeText(state, step.endMs, zone));
   }
-  const bool begun = step.beginMs <= plantNowMs(state);
+  const bool begun = step.isPast() || step.hasStarted;
   const QString from = planTimeText(state, step.beginMs, zone);
   if (step.endMs == 0) return tr("since %1").arg(from);
   constexpr qsizetype kTime = 5;  // Length of "17:14".

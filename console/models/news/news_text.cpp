@@ -130,6 +130,14 @@ QList<NewsRow> displayableNews(const QList<NewsRow>& news) {
   return rows;
 }
 
+QString unlistedNewsText(const QList<NewsRow>& news) {
+  QStringList parts;
+  const qsizetype internal = news.size() - std::ranges::count_if(news, isDisplayable);
+  if (internal > 0) parts += tr("%1 internal").arg(internal);
+  if (!news.isEmpty() && news.first().number > 1) parts += tr("%1 earlier").arg(news.first().number - 1);
+  return parts.isEmpty() ? QString() : tr("Not listed: %1").arg(parts.join(QStringLiteral(", ")));
+}
+
 QStringList formattedSubjects() {
   QStringList subjects = sentences().keys();
   subjects.sort();

@@ -94,9 +94,7 @@ QString catalogConsequence(const PlantState& state, const CommandDraft& draft) {
   QString effect = toQString(catalog::fill_in(command.effect, argumentsOf(draft)));
   if (command.target == catalog::Target::kLot) return lotConsequence(state, draft.target, effect);
   if (draft.action == CommandAction::kReleaseLots) {
-    const Figures& figures = state.figures;
-    const int wip = figures.released - figures.finished - figures.cancelled;
-    return tr("Current WIP: %1. %2").arg(wip).arg(effect);
+    return tr("Current WIP: %1. %2").arg(state.figures.wip()).arg(effect);
   }
   if (draft.action == CommandAction::kSetStationDown) {
     if (catalog::text_of(draft.arguments, "state") == "unscheduled-down") {

@@ -29,6 +29,11 @@ qint64 plantAtUtc(const PlantState& state, qint64 utcMs) {
   return std::max<qint64>(qint64(sinceMs), 1);
 }
 
+qint64 dayStartMs(const PlantState& state, Zone zone) {
+  if (state.figures.originMs == 0) return plantNowMs(state) / kDayMs * kDayMs;
+  return dayBegin(utcOfPlant(state, plantNowMs(state)), zone) - state.plantBeganMs;
+}
+
 QString planTimeText(const PlantState& state, qint64 plantMs, Zone zone) {
   if (hasDates(state)) {
     const qint64 at = utcOfPlant(state, plantMs);

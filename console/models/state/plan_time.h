@@ -20,6 +20,9 @@ qint64 utcOfPlant(const PlantState& state, qint64 plantMs);
 /// Converts UTC to plant time, clamped to a minimum of 1. Returns zero if the plant clock is not
 /// known yet.
 qint64 plantAtUtc(const PlantState& state, qint64 utcMs);
+/// Returns the plant time at which the current day began: the calendar day if the plant reports its
+/// origin, and the plant day otherwise. The result is negative on a calendar plant's first day.
+qint64 dayStartMs(const PlantState& state, Zone zone);
 /// Formats a time as "3 d 17:14", like the command line. If the plant runs in real time, returns
 /// the wall-clock time instead: "17:14" for today, otherwise "24 Dec 17:14".
 QString planTimeText(const PlantState& state, qint64 plantMs, Zone zone);

@@ -154,6 +154,7 @@ struct StationState {
   int nextPmWafers = 0;
   QStringList disqualified = {};  ///< The latest recipes for which users disqualified the tool.
   QString nextState = {};         ///< The state that a user has set for the end of the current job.
+  QStringList queueHead = {};  ///< The first lots of the tool's dispatch list, if they are known.
   bool operator==(const StationState&) const = default;
 };
 
@@ -201,11 +202,11 @@ struct QueuePlace {
 /// The plant's key figures, from the scheduling service's report.
 struct Figures {
   qint64 plantMs = 0;  ///< plant time of the report
-  int released = 0;
+  int released = 0;  ///< Lots that were started, imported or split off.
   int finished = 0;
-  int cancelled = 0;
+  int cancelled = 0;  ///< Lots that were cancelled, scrapped or merged.
   int held = 0;
-  int planned = 0;         ///< lots that will be released; 0: open end
+  int planned = 0;         ///< Past and planned starts; zero if no start is planned.
   qint64 meanCycleMs = 0;  ///< plant time; 0: none finished yet
   int shortBatches = 0;
   int refused = 0;  ///< duplicate starts refused by stations
@@ -219,7 +220,11 @@ struct Figures {
   /// These two lists are empty for the plant's record, older recordings and releases 0.1 to 0.3.
   QList<FamilyFigures> families = {};
   QList<QueuePlace> queuePlaces = {};  ///< Sorted by lot name.
+  int split = 0;  ///< The part of `released` that was split off; zero in older recordings.
   bool operator==(const Figures&) const = default;
+
+  int starts() const { return released - split; }
+  int wip() const { return released - finished - cancelled; }
 };
 
 /// One point of the trends that the overview draws.

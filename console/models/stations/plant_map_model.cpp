@@ -30,8 +30,14 @@ class TileReader {
       : state_(state),
         zone_(zone),
         alarms_(stationAlarms(state)),
-        jobs_(state.outlook),
-        next_(nextJobs(state, TileData::kMaxNextJobs)) {}
+        jobEnds_(state),
+        next_(nextJobs(state, TileData::kMaxNextJobs)) {
+    for (const Lot& lot : state.lots) {
+      if (lot.stage == LotStage::kWaiting && lot.station.isEmpty() && findQueuePlace(state, lot) != nullptr) {
+        queuedSteps_.insert(lot.name, lot.step);
+      }
+    }
+  }
 
   TileData tileDataFor(const StationState& station) const {
     TileData facts;
@@ -51,14 +57,10 @@ class TileReader {
       if (!station.lots.isEmpty()) facts.to = destinationOf(station);
       facts.late = station.late;
     } else if (facts.work == StationWork::kWorking) {
-      endMs = jobEndMs(state_, station, jobs_);
+      endMs = jobEnds_.of(station);
       addJob(station.sinceMs, endMs, facts);
     }
-    JobSequencer turns(plantNowMs(state_), endMs);
-    for (const PlannedJob* const job : next_.value(station.name)) {
-      const qint64 begin = turns.next(*job).fromMs;
-      facts.next.append({abbreviateLots(job->lots), planTimeText(state_, begin, zone_)});
-    }
+    facts.next = upcoming(station, endMs);
     const RouteStep* const step = jobStep(state_, station);
     facts.note = station.reason;
     if (facts.work == StationWork::kWorking) {
@@ -73,6 +75,23 @@ class TileReader {
   }
 
  private:
+  /// Lists the first lots of the dispatch list or, if it is empty, the forecast arrivals.
+  QList<ExpectedJob> upcoming(const StationState& station, qint64 busyUntilMs) const {
+    QList<ExpectedJob> jobs;
+    for (const QString& lot : station.queueHead) {
+      // The lists can be a few seconds older than the lots.
+      if (queuedSteps_.contains(lot)) jobs.append({lot, {}});
+    }
+    if (!station.queueHead.isEmpty()) return jobs;
+    JobSequencer turns(plantNowMs(state_), busyUntilMs);
+    for (const PlannedJob* const job : next_.value(station.name)) {
+      const auto isQueuedElsewhere = [&](const QString& lot) { return queuedSteps_.value(lot, -1) == job->step; };
+      if (std::ranges::any_of(job->lots, isQueuedElsewhere)) continue;
+      jobs.append({abbreviateLots(job->lots), planTimeText(state_, turns.next(*job).fromMs, zone_)});
+    }
+    return jobs;
+  }
+
   /// Returns a loaded vehicle's destination. The record has none, so the past uses the lot's route.
   QString destinationOf(const StationState& vehicle) const {
     if (!state_.figures.totalsUnknown) return vehicle.to;
@@ -90,8 +109,9 @@ class TileReader {
   const PlantState& state_;
   const Zone zone_;
   const QHash<QString, const PlantAlarm*> alarms_;
-  const PlannedJobIndex jobs_;
+  const StationJobEnds jobEnds_;
   const QHash<QString, QList<const PlannedJob*>> next_;
+  QHash<QString, int> queuedSteps_;  ///< The step of each lot that is in a dispatch list.
 };
 
 }  // namespace
@@ -153,8 +173,9 @@ void PlantMapModel::setState(const PlantStatePtr& state, Zone zone) {
   const bool alarms = !state->alarms.alarms.isSharedWith(before->alarms.alarms);
   const bool lots =
       !state->lots.isSharedWith(before->lots) || state->outlook.plantMs != before->outlook.plantMs;
-  if (figures || alarms || lots || !isSameZone) takeTiles();
-  if (figures || alarms || lots) takeAreas();
+  if (!figures && !alarms && !lots && isSameZone) return;
+  takeTiles();
+  takeAreas();
 }
 
 void PlantMapModel::takePlan() {
@@ -218,7 +239,7 @@ void PlantMapModel::countLots(QList<AreaData>& areas) const {
     if (!isVehicle(station.kind)) continue;
     for (const QString& lot : station.lots) carried.insert(lot);
   }
-  const qint64 today = plantNowMs(*state_) / kDayMs;
+  const qint64 todayMs = dayStartMs(*state_, zone_);
   struct Names {
     QStringList late;
     QStringList waiting;
@@ -228,7 +249,7 @@ void PlantMapModel::countLots(QList<AreaData>& areas) const {
   QList<Names> names(areas.size());
   QList<const Lot*> left;  // Lots completed today.
   for (const Lot& lot : state_->lots) {
-    if (lot.stage == LotStage::kFinished && lot.finishedMs / kDayMs == today) left.append(&lot);
+    if (lot.stage == LotStage::kFinished && lot.finishedMs >= todayMs) left.append(&lot);
     if (isOver(lot) || lot.stage == LotStage::kProcessing || carried.contains(lot.name)) continue;
     const int area = places.value(lot.area.text(), -1);
     if (area < 0) continue;

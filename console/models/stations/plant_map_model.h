@@ -24,7 +24,7 @@ QString abbreviateLots(const QStringList& lots);
 
 struct ExpectedJob {
   QString lots;  ///< Abbreviated lot list, such as "A-061 +2".
-  QString at;    ///< Expected start, such as "03:16".
+  QString at;    ///< Forecast start, such as "03:16"; empty for a lot in the dispatch list.
   bool operator==(const ExpectedJob&) const = default;
 };
 
@@ -40,7 +40,7 @@ struct TileData {
   int donePercent = -1;  ///< Job progress; -1 if idle or unknown.
   /// Minutes since the station went down or out of service; -1 if unknown or not applicable.
   int stateMinutes = -1;
-  QList<ExpectedJob> next;  ///< Up to kMaxNextJobs upcoming jobs.
+  QList<ExpectedJob> next;  ///< Up to kMaxNextJobs queued lots, or else forecast jobs.
   int queued = 0;           ///< Lots that wait for the tool, if people carry them there.
   bool isHandLoaded = false;
   int places = 0;                   ///< Capacity of a stocker.
@@ -66,7 +66,7 @@ struct AreaData {
   int late = 0;
   int held = 0;
   int heldLate = 0;  ///< Lots that are counted in both `late` and `held`.
-  int finished = 0;  ///< Lots completed in the current plant day; set only for the exit area.
+  int finished = 0;  ///< Lots completed today; set only for the exit area.
   QList<CompletedLot> gone;  ///< Up to kMaxNamedLots lots completed today, newest first.
   int working = 0;           ///< Number of productive stations.
   int down = 0;

@@ -1,4 +1,4 @@
-/// A station's jobs, downtime and availability for the current day.
+/// A station's jobs and downtime for the current day.
 #pragma once
 
 #include <optional>
@@ -26,20 +26,19 @@ struct StationStates {
 };
 
 struct StationDay {
-  PlanSpan span;  ///< The plant day, from midnight to midnight.
+  PlanSpan span;  ///< The day, from midnight to midnight.
   qint64 nowMs = 0;
   QList<PlanBar> bars;      ///< Completed, running and planned jobs, and downtime.
   qint64 knownFromMs = 0;   ///< Time from which `bars` has all jobs.
-  std::optional<int> jobs;  ///< Jobs completed since `knownFromMs`; empty for a vehicle or stocker.
-  std::optional<double> available;  ///< Availability over the time in which the state is known.
+  std::optional<qint64> downMs;  ///< Empty if the state is unknown for the whole day.
   qint64 unknownMs = 0;             ///< Time so far today in which the state is unknown.
   bool operator==(const StationDay&) const = default;
 };
-/// Summarizes the current plant day. `periods` may be empty or cover only part of the day.
+/// Summarizes the current day. `periods` may be empty or cover only part of the day.
 StationDay dayOf(const PlantState& state, const QString& station, QList<StatePeriod> periods,
                  Zone zone = Zone::kUtc);
-/// Returns a text such as "Jobs completed: 4, availability 95.0 %", which states what is unknown.
-QString daySummary(const PlantState& state, const StationDay& day, Zone zone);
+/// Returns a text such as "Downtime 1.0 h (state unknown for 2.0 h)".
+QString downtimeText(const StationDay& day);
 /// Builds the request for the state changes that dayOf() needs. The requested time span advances in
 /// whole minutes.
 StationStatesQuery stationStatesQuery(const PlantState& state, const QString& station, qint64 nowMs,

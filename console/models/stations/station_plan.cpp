@@ -28,13 +28,13 @@ QHash<QString, int> loadedSteps(const PlantState& state) {
   return steps;
 }
 
-/// Returns true if the job has started since the forecast was computed. `first` is the job's first
-/// lot, or null. A station shows its job before track-in, so `loaded` is checked as well.
-bool hasBegun(const PlannedJob& job, const Lot* first, const QHash<QString, int>& loaded) {
+/// Returns true if the job has started, or its lot was held, since the forecast was computed.
+/// `first` is the job's first lot, or null. A station shows its job before track-in, so `loaded` is checked as well.
+bool isObsolete(const PlannedJob& job, const Lot* first, const QHash<QString, int>& loaded) {
   const auto isLoaded = [&](const QString& lot) { return loaded.value(lot, -1) == job.step; };
   if (std::ranges::any_of(job.lots, isLoaded)) return true;
   if (first == nullptr) return false;  // The lot has not been started yet.
-  if (isOver(*first) || first->step > job.step) return true;
+  if (isOver(*first) || first->stage == LotStage::kHeld || first->step > job.step) return true;
   return first->step == job.step && first->stage == LotStage::kProcessing;
 }
 
@@ -170,7 +170,7 @@ void Plan::addPlanned() {
   const QHash<QString, int> loaded = loadedSteps(state_);
   std::map<QString, JobSequencer> stations;
   for (const PlannedJob& job : state_.outlook.jobs) {
-    if (job.endMs <= now || hasBegun(job, lots_.value(job.lots.value(0)), loaded)) continue;
+    if (job.endMs <= now || isObsolete(job, lots_.value(job.lots.value(0)), loaded)) continue;
     JobSequencer& turns =
         stations.try_emplace(job.station, now, busyUntilMs_.value(job.station)).first->second;
     add(job.station, {BarKind::kPlanned, turns.next(job), job.lots, job.step, 0, {}});
@@ -213,7 +213,7 @@ QHash<QString, QList<const PlannedJob*>> nextJobs(const PlantState& state, qsize
   const QHash<QString, int> loaded = loadedSteps(state);
   QHash<QString, QList<const PlannedJob*>> next;
   for (const PlannedJob& job : state.outlook.jobs) {
-    if (job.endMs <= now || hasBegun(job, lots.value(job.lots.value(0)), loaded)) continue;
+    if (job.endMs <= now || isObsolete(job, lots.value(job.lots.value(0)), loaded)) continue;
     QList<const PlannedJob*>& jobs = next[job.station];
     if (jobs.size() < limit) jobs.append(&job);
   }

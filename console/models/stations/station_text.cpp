@@ -4,6 +4,7 @@
 
 #include "console/models/common/translate.h"
 #include "console/models/common/value_text.h"
+#include "console/models/lots/lot_status.h"
 #include "console/models/state/plan_time.h"
 #include "console/models/state/plant_plan.h"
 #include "console/models/stations/station_plan.h"
@@ -14,10 +15,6 @@ namespace {
 
 QString orDash(const QString& text) {
   return text.isEmpty() ? QStringLiteral("–") : text;
-}
-
-qint64 jobEndMs(const PlantState& state, const StationState& station) {
-  return jobEndMs(state, station, PlannedJobIndex(state.outlook));
 }
 
 QString secondJobSuffix(const StationState& station) {
@@ -57,7 +54,7 @@ Cell loadCell(const StationState& station) {
 }
 
 QString doneText(const PlantState& state, const StationState& station, Zone zone) {
-  const qint64 end = jobEndMs(state, station);
+  const qint64 end = StationJobEnds(state).of(station);
   if (end == 0) return {};
   if (end < plantNowMs(state)) return tr("overdue");
   return tr("at %1, in %2")
@@ -178,14 +175,21 @@ const RouteStep* jobStep(const PlantState& state, const StationState& station) {
   return stepOf(state.plant.fab, station.product, station.step);
 }
 
-qint64 jobEndMs(const PlantState& state, const StationState& station, const PlannedJobIndex& jobs) {
+StationJobEnds::StationJobEnds(const PlantState& state) : state_(state), jobs_(state.outlook) {
+  for (const Lot& lot : state.lots) {
+    if (lot.stage == LotStage::kProcessing && lot.sinceMs != 0) lotsInProcess_.insert(lot.name, &lot);
+  }
+}
+
+qint64 StationJobEnds::of(const StationState& station) const {
   if (station.lots.isEmpty() || station.places > 0 || isVehicle(station.kind)) return 0;
-  const PlannedJob* const job = jobs.find(station.lots.first(), station.step);
-  if (job != nullptr && job->beginMs <= state.outlook.plantMs) return job->endMs;
+  if (const Lot* const lot = lotsInProcess_.value(station.lots.first())) return jobEndMs(state_, *lot, jobs_);
+  // Until the track-in, the duration counts from the time at which the job was created.
   if (station.sinceMs == 0) return 0;
-  // The job started after the forecast was computed, so only its planned duration applies.
-  if (job != nullptr) return station.sinceMs + job->endMs - job->beginMs;
-  const RouteStep* const step = jobStep(state, station);
+  if (const PlannedJob* const job = jobs_.find(station.lots.first(), station.step)) {
+    return station.sinceMs + job->endMs - job->beginMs;
+  }
+  const RouteStep* const step = jobStep(state_, station);
   return step == nullptr ? 0 : station.sinceMs + step->workMs;
 }
 
@@ -220,7 +224,7 @@ QString stationSentence(const PlantState& state, const StationState& station) {
           .arg(station.name, station.kind, station.area, stationStateName(station))};
   const QString load = loadText(station);
   if (!load.isEmpty()) parts += load;
-  const qint64 end = jobEndMs(state, station);
+  const qint64 end = StationJobEnds(state).of(station);
   if (end > plantNowMs(state)) parts += tr("%1 left").arg(minutesText(minutesUntil(state, end)));
   if (!station.reason.isEmpty()) parts += station.reason;
   if (!station.remark.isEmpty()) parts += station.remark;
@@ -270,7 +274,7 @@ QList<Column> stationColumns() {
 QList<TableRow> stationRows(const PlantState& state, const StationFilter& filter) {
   const QHash<QString, QString> families = stationFamilies(state);
   const QHash<QString, const PlantAlarm*> alarms = stationAlarms(state);
-  const PlannedJobIndex jobs(state.outlook);
+  const StationJobEnds jobEnds(state);
   const QString none = QStringLiteral("–");
   const auto total = [&](const Cell& cell) {
     return state.figures.totalsUnknown ? cellOf(none) : cell;
@@ -286,7 +290,7 @@ QList<TableRow> stationRows(const PlantState& state, const StationFilter& filter
       if (alarm->state == PlantAlarmState::kReturned) word.frame = CellFrame::kReturned;
       word.tip = alarm->text;
     }
-    const qint64 end = jobEndMs(state, station, jobs);
+    const qint64 end = jobEnds.of(station);
     const int left = minutesUntil(state, end);
     rows.append(
         {station.name,

@@ -18,9 +18,20 @@ QHash<QString, const PlantAlarm*> stationAlarms(const PlantState& state);
 QHash<QString, QString> stationFamilies(const PlantState& state);
 /// Returns the route step of the station's job, or null if it is unknown.
 const RouteStep* jobStep(const PlantState& state, const StationState& station);
-/// Returns the expected end of the station's oldest job in plant time, or zero if there is no job
-/// or its duration is unknown.
-qint64 jobEndMs(const PlantState& state, const StationState& station, const PlannedJobIndex& jobs);
+
+/// The expected ends of the stations' jobs. The state must outlive this object.
+class StationJobEnds {
+ public:
+  explicit StationJobEnds(const PlantState& state);
+  /// Returns the end of the station's oldest job in plant time, or zero if there is no job or its
+  /// duration is unknown. After the track-in, this is the time that the job's first lot shows.
+  qint64 of(const StationState& station) const;
+
+ private:
+  const PlantState& state_;
+  PlannedJobIndex jobs_;
+  QHash<QString, const Lot*> lotsInProcess_;
+};
 
 /// Returns the display name of the SEMI E10 state, such as "productive" or "PM".
 QString stationStateName(const StationState& station);

@@ -338,8 +338,8 @@ void LotsPage::refreshSummary() {
   QStringList parts;
   if (late.inPlant > 0) parts += lateText(late);
   parts += tr("WIP %1").arg(late.inPlant);
-  parts += f.planned > 0 ? tr("starts %1 of %2").arg(f.released).arg(f.planned)
-                         : tr("starts %1").arg(f.released);
+  parts += f.planned > 0 ? tr("starts %1 of %2").arg(f.starts()).arg(f.planned)
+                         : tr("starts %1").arg(f.starts());
   if (late.finished > 0) {
     parts += tr("on time %1").arg(percentText(double(late.finishedOnTime) / late.finished));
   }
@@ -347,17 +347,16 @@ void LotsPage::refreshSummary() {
   summary_->setText(parts.join(QStringLiteral(" · ")));
 }
 
-/// Every second brings a new state; the rows change with the lots, with what is expected of them,
-/// and with the minute.
+/// Updates the tables if the lots, their queue places, the forecast or the minute have changed.
 void LotsPage::refreshTables() {
   const PlantState& now = state();
   const qint64 minute = plantNowMs(now) / kMinuteMs;
   const bool same = now.lots.isSharedWith(drawn_.lots) && now.outlook.plantMs == drawn_.outlookMs &&
                     minute == drawn_.minute && snapshot().zone == drawn_.zone &&
-                    snapshot().area.name() == drawn_.area;
+                    snapshot().area.name() == drawn_.area && now.figures.queuePlaces == drawn_.queuePlaces;
   if (same) return;
   const bool isOtherArea = snapshot().area.name() != drawn_.area;
-  drawn_ = {now.lots, now.outlook.plantMs, minute, snapshot().zone, snapshot().area.name()};
+  drawn_ = {now.lots, now.outlook.plantMs, minute, snapshot().zone, snapshot().area.name(), now.figures.queuePlaces};
   const int rowsBefore = lots_.rowCount();
   lots_.setState(snapshot().state, snapshot().zone,
                  [&](const Lot& lot) { return snapshot().area.hasLot(now.plant.fab, lot); });
@@ -374,7 +373,21 @@ void LotsPage::refreshPlan() {
   plan_.assign(planRows(state(), gantt_->tracks(), snapshot().zone));
 }
 
-/// Of the present the plant is asked again and again; a past moment has its own rows alone.
+/// Requests the details periodically, and at once if the lot has changed or a command has ended.
+void LotsPage::requestDetails(const Lot& lot) {
+  const CommandRecord command = state().commands.isEmpty() ? CommandRecord() : state().commands.last();
+  const bool hasChanged = !(lot == askedLot_) || !(command == askedCommand_);
+  if (!hasChanged && snapshot().nowMs - askedMs_ < kAskEveryMs) return;
+  // A reply that is still outstanding may predate the change.
+  if (hasChanged && lot.name == askedLot_.name) desk_.forget(wayKey());
+  askedLot_ = lot;
+  askedCommand_ = command;
+  askedMs_ = snapshot().nowMs;
+  desk_.want(wayKey(), LotDetailsQuery{lot_});
+  desk_.renew(wayKey());
+}
+
+/// Shows the selected lot. A past state has only the lot's row, and no details.
 void LotsPage::refreshPane() {
   if (const QStringList lots = selectedLots(); !lots.isEmpty()) {
     pane_->presentSelection(state(), lots);
@@ -382,11 +395,7 @@ void LotsPage::refreshPane() {
   }
   const Lot* const lot = selected();
   const bool live = !snapshot().past && lot != nullptr;
-  if (live && snapshot().nowMs - askedMs_ >= kAskEveryMs) {
-    askedMs_ = snapshot().nowMs;
-    desk_.want(wayKey(), LotDetailsQuery{lot_});
-    desk_.renew(wayKey());
-  }
+  if (live) requestDetails(*lot);
   pane_->present(snapshot(), lot, live ? way_ : LotDetails{});
   refreshCommands({});
 }

@@ -55,6 +55,7 @@ class LotsPage : public Page {
     qint64 minute = -1;
     Zone zone = Zone::kUtc;
     QString area = {};
+    QList<QueuePlace> queuePlaces = {};
   };
 
   QWidget* makeStations();
@@ -75,6 +76,7 @@ class LotsPage : public Page {
   void refreshSummary();
   void refreshTables();
   void refreshPlan();
+  void requestDetails(const Lot& lot);
   void refreshPane();
   void refreshCommands(const QStringList& lots);
 
@@ -85,6 +87,8 @@ class LotsPage : public Page {
   QString lot_;  ///< the selected one
   LotDetails way_;
   qint64 askedMs_ = 0;
+  Lot askedLot_;  ///< The lot's row at the last request for its details.
+  CommandRecord askedCommand_;  ///< The console's newest command at that time.
   QuestionDesk desk_;
   QSplitter* left_ = nullptr;  ///< the tabs, and on a wide window the stations
   QTabWidget* tabs_ = nullptr;

@@ -98,6 +98,10 @@ NewsPage::NewsPage(QWidget* parent)
   splitter->setStretchFactor(1, 1);
   splitter->setStretchFactor(2, 0);
   content()->addWidget(splitter, 1);
+  unlisted_ = new Label(this);
+  unlisted_->setForegroundRole(QPalette::PlaceholderText);
+  setTip(unlisted_, tr("Internal postings keep the services' lists up to date, and have numbers too."));
+  content()->addWidget(unlisted_);
   for (QObject* touched :
        {static_cast<QObject*>(newsTable_), static_cast<QObject*>(newsTable_->viewport()),
         static_cast<QObject*>(newsTable_->verticalScrollBar())}) {
@@ -222,6 +226,7 @@ void NewsPage::refresh() {
     QList<NewsRow> postings = displayableNews(state().news);
     postings.removeIf([this](const NewsRow& row) { return !area_.hasPosting(state(), row); });
     news_.assign(postings);
+    unlisted_->setText(unlistedNewsText(state().news));
   }
   heard_ = state().news;
   if (news_.orderIsHeld()) news_.resort();

@@ -53,6 +53,7 @@ class NewsPage : public Page {
   DataTable* newsTable_ = nullptr;
   DataTable* subjectTable_ = nullptr;
   QPushButton* follow_ = nullptr;
+  Label* unlisted_ = nullptr;
   Label* chosen_ = nullptr;
 };
 

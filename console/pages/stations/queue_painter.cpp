@@ -146,7 +146,7 @@ void paintCounts(QPainter& painter, const QRect& place, const PlanArea& area, co
   }
   drawElidedText(painter, line, text, font, style.stale ? theme().staleInk : theme().text);
   if (place.height() < 46 || facts.waiting == 0) return;
-  drawElidedText(painter, line.translated(0, 15), tr("queue %1").arg(facts.waiting), textFont(),
+  drawElidedText(painter, line.translated(0, 15), tr("%1 waiting").arg(facts.waiting), textFont(),
                  style.stale ? theme().staleInk : theme().muted);
 }
 

@@ -191,7 +191,7 @@ void StationPane::showDay() {
   dayIsStale_ = stale;
   const StationDay day = dayOf(*snapshot_.state, station_, periods_, snapshot_.zone);
   day_->setDay(day, stale);
-  const QString text = daySummary(*snapshot_.state, day, snapshot_.zone);
+  const QString text = downtimeText(day);
   dayText_->setText(text);
   day_->setAccessibleName(text);
 }

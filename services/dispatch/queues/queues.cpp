@@ -23,6 +23,15 @@ bool is_counted(LotState state) {
   return state != LotState::kHeld && !is_over(state);
 }
 
+PlantTime ranking_deadline(const Book& book, const Lot& lot) {
+  PlantTime deadline_ms = deadline_of(lot).value_or(WaitingLot::kNoDeadline);
+  for (const QueueTimer& timer : lot.flow.counted_timers) {
+    if (!book.operator_limits.contains({timer.from_step, timer.to_step})) continue;
+    deadline_ms = std::min(deadline_ms, timer.until_ms);
+  }
+  return deadline_ms;
+}
+
 bool has_pending_checks(const Lot& lot) {
   return std::ranges::any_of(
       lot.groups, [](const WaferGroup& group) { return !group.past.pending_checks.empty(); });
@@ -293,7 +302,7 @@ Stream& Queues::stream_of(const Book& book, const Lot& lot, const Entry& entry) 
 void Queues::add_waiting(const Book& book, const Lot& lot, const Stream& stream, Entry& entry) {
   WaitingLot waiting{.lot = &lot,
                      .stream = &stream,
-                     .deadline_ms = deadline_of(lot).value_or(WaitingLot::kNoDeadline),
+                     .deadline_ms = ranking_deadline(book, lot),
                      .due_ms = lot.due_ms,
                      .since_ms = lot.since_ms,
                      .released_ms = lot.released_ms,

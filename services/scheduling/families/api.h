@@ -14,7 +14,7 @@ namespace cohort::services::scheduling {
 struct FamilyRow {
   std::string family;
   std::string kind;
-  std::string area;
+  std::string area;  ///< Empty for vehicles, which serve all areas.
   std::int64_t tools = 0;     ///< Each vehicle of a transfer controller counts as one.
   std::int64_t tools_up = 0;  ///< Tools that are productive or on standby.
   /// Lots whose current or next step is at this family, including held lots and lots in transit.
@@ -53,6 +53,17 @@ struct QueueGroup {
   static void fields(auto& io, auto& x) { io("status", x.status), io("lots", x.lots); }
 };
 
+/// The first lots of a tool's dispatch list.
+struct QueueHead {
+  static constexpr std::size_t kMaxLots = 4;
+
+  std::string station;
+  std::vector<std::string> lots;
+  bool operator==(const QueueHead&) const = default;
+
+  static void fields(auto& io, auto& x) { io("station", x.station), io.each("lots", "name", x.lots); }
+};
+
 struct Families {
   static constexpr const char* kQuestion = "families";
   struct Question {
@@ -64,10 +75,12 @@ struct Families {
   };
   std::vector<FamilyRow> families;  ///< In plant file order.
   std::vector<QueueGroup> queues;   ///< Empty unless the query has `with_queues` set.
+  std::vector<QueueHead> heads;  ///< Like `queues`. Tools without a queue are omitted.
   std::int64_t plant_time_ms = 0;
 
   static void fields(auto& io, auto& x) {
-    io("families", x.families), io("queues", x.queues), io("plant_time_ms", x.plant_time_ms);
+    io("families", x.families), io("queues", x.queues), io.unless_default("heads", x.heads);
+    io("plant_time_ms", x.plant_time_ms);
   }
 };
 

@@ -51,9 +51,16 @@ void add_family_waits(const Book& book, const dispatch::Queues::Lots& lots, Fami
 }
 
 void add_queue_groups(const Book& book, const dispatch::Queues& queues, std::size_t family,
-                      std::vector<QueueGroup>& groups) {
+                      Families& answer) {
   const dispatch::Queues::Lots& lots = queues.waiting(family);
-  const std::vector<std::size_t> positions = dispatch::queue_positions(book, queues, family);
+  const auto add_head = [&answer](const dispatch::BookStation& tool,
+                                  const std::vector<const dispatch::WaitingLot*>& list) {
+    if (list.empty()) return;
+    QueueHead head{tool.name, std::vector<std::string>(std::min(list.size(), QueueHead::kMaxLots))};
+    for (std::size_t index = 0; index < head.lots.size(); ++index) head.lots[index] = list[index]->lot->id;
+    answer.heads.push_back(std::move(head));
+  };
+  const std::vector<std::size_t> positions = dispatch::queue_positions(book, queues, family, add_head);
   std::map<std::string, std::vector<QueueGroup::Lot>> by_status;
   for (std::size_t index = 0; index < lots.size(); ++index) {
     const dispatch::WaitingLot& each = lots[index];
@@ -62,7 +69,7 @@ void add_queue_groups(const Book& book, const dispatch::Queues& queues, std::siz
   }
   for (auto& [status, members] : by_status) {
     std::ranges::sort(members, {}, &QueueGroup::Lot::lot);
-    groups.push_back({status, std::move(members)});
+    answer.queues.push_back({status, std::move(members)});
   }
 }
 
@@ -83,16 +90,18 @@ Families describe_families(const dispatch::PlantBook& plant, const Families::Que
   for (std::size_t number = 0; number < rows.size(); ++number) {
     const stations::Family& family = book.model.families[number];
     FamilyRow& row = rows[number];
-    row.area = book.model.layout.areas[family.area];
-    if (!question.area.empty() && question.area != row.area) continue;
+    const bool is_fleet = stations::moves_carriers(family.kind);
+    if (!is_fleet) row.area = book.model.layout.areas[family.area];
+    const bool is_in_area = is_fleet ? book.model.layout.has(question.area) : question.area == row.area;
+    if (!question.area.empty() && !is_in_area) continue;
     row.family = family.name;
     row.kind = stations::to_string(family.kind);
     add_family_tools(book, number, totals, row);
     add_family_waits(book, queues.waiting(number), row);
-    if (stations::moves_carriers(family.kind)) {
+    if (is_fleet) {
       for (const auto& entry : queues.awaiting_move()) add_family_waits(book, *entry.second, row);
     }
-    if (question.with_queues) add_queue_groups(book, queues, number, answer.queues);
+    if (question.with_queues) add_queue_groups(book, queues, number, answer);
     answer.families.push_back(std::move(row));
   }
   return answer;

@@ -80,6 +80,23 @@ class TstManualForecast : public QObject {
     QVERIFY2(!finish_minutes(line).contains(":0 "), finish_minutes(line).c_str());
   }
 
+  /// Lot A has waited longer, but only lot B has a queue-time limit.
+  void operators_followTheDispatchList() {
+    QFETCH_GLOBAL(bool, is_large);
+    if (is_large) QSKIP("the engine ranks lots at hand-loaded tools without their limits");
+    manual_line::ManualLine line;
+    line.start("A", 2);
+    line.start("B");
+    line.track_in("B", "WET-1", "10");
+    line.advance_to(10 * stations::kPlantMinute);
+    QCOMPARE(line.track_out("B", 1), "ok");
+    QVERIFY(line.lot("A").timers.empty());
+    const auto lots = services::planning::run_forecast({line.plant, line.now}, {}, 1);
+    QVERIFY(lots.has_value());
+    QCOMPARE(lots->back().steps.at(0).started_ms, line.now);
+    QVERIFY(lots->front().steps.at(0).started_ms > line.now);
+  }
+
   void privateSteps_areIncluded() {
     QFETCH_GLOBAL(bool, is_large);
     using services::dispatch::EditRoute;

@@ -85,6 +85,16 @@ class TstFigures : public QObject {
     QVERIFY(why(plant, *plant.book().lot("H")).ends_with(": queue position 1"));
   }
 
+  void vehicles_belongToEveryArea() {
+    const PlantBook plant(model_with_tools(1), Policy::kFifo);
+    for (const std::string& area : plant.book().model.layout.areas) {
+      const FamilyRow last = describe_families(plant, {.area = area}).families.back();
+      QCOMPARE(last.family, plant.book().model.families[1].name);
+      QCOMPARE(last.area, "");
+    }
+    QVERIFY(describe_families(plant, {.area = "Nowhere"}).families.empty());
+  }
+
   void largeFamily_isExplainedInOneLine() {
     RuleLine line(model_with_tools(8));
     QVERIFY(line.apply(ReleaseLots{"P", 8, ""}));
