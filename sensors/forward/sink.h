@@ -82,8 +82,8 @@ class Sink {
   virtual void interrupt() = 0;
 
   /// Checks the connection, connecting first if necessary. The forwarder calls this several times a
-  /// second while it has no readings to deliver. Errors: the destination is unreachable or unusable.
-  /// Blocks: until the destination responds, if the sink contacts it.
+  /// second while it has no readings to deliver. Errors: the destination is unreachable or
+  /// unusable. Blocks: until the destination responds, if the sink contacts it.
   virtual Result<void> idle() { return {}; }
 
   /// What was delivered so long before a connection was lost may be lost with it: it is to be

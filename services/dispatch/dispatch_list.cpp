@@ -160,7 +160,8 @@ std::string count_tools_by_status(std::vector<ToolsWithStatus> groups, std::size
   return text;
 }
 
-std::string format_queue_status(const Book& book, const Queues& queues, const WaitingLot& lot, bool with_names) {
+std::string format_queue_status(const Book& book, const Queues& queues, const WaitingLot& lot,
+                                bool with_names) {
   if (const std::string_view status = status_at_all_tools(book, queues, lot); !status.empty()) {
     return std::string(status);
   }
@@ -240,8 +241,8 @@ std::vector<const WaitingLot*> dispatch_list(const Book& book, const Queues& que
   return FamilyLists(book, queues, tool.family).list_of(tool);
 }
 
-std::vector<std::size_t> queue_positions(const Book& book, const Queues& queues,
-                                         std::size_t family, const DispatchListVisitor& visit) {
+std::vector<std::size_t> queue_positions(const Book& book, const Queues& queues, std::size_t family,
+                                         const DispatchListVisitor& visit) {
   const Queues::Lots& lots = queues.waiting(family);
   // Each element is a pair of "the tool is out of service" and the position at that tool.
   std::vector<std::pair<bool, std::size_t>> best(lots.size(), {true, 0});

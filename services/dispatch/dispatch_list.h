@@ -42,8 +42,8 @@ using DispatchListVisitor =
 /// of Queues::waiting(). Tools that are out of service count only if no other tool may run the lot.
 /// Zero means that no tool may run the lot. Passes each tool's list to `visit`, if it is set.
 /// Costs: proportional to the number of tools times the number of lots.
-std::vector<std::size_t> queue_positions(const Book& book, const Queues& queues,
-                                         std::size_t family, const DispatchListVisitor& visit = {});
+std::vector<std::size_t> queue_positions(const Book& book, const Queues& queues, std::size_t family,
+                                         const DispatchListVisitor& visit = {});
 /// Returns one element of queue_positions(). Requires: `lot` is an element of Queues::waiting().
 std::size_t queue_position(const Book& book, const Queues& queues, const WaitingLot& lot);
 

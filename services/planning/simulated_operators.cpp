@@ -15,7 +15,8 @@ namespace {
 void remove_operator_duties(dispatch::Book& book, stations::Route& route) {
   for (auto& [step, spec] : route.step_specs) spec.measures.clear();
   const auto is_manual = [&](const stations::QueueLimit& limit) {
-    return simulation::is_hand_loaded(book.model, book.model.recipe_at(route, limit.to_step).family);
+    return simulation::is_hand_loaded(book.model,
+                                      book.model.recipe_at(route, limit.to_step).family);
   };
   for (const stations::QueueLimit& limit : route.queue_limits) {
     if (!is_manual(limit)) continue;

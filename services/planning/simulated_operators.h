@@ -10,8 +10,8 @@ namespace cohort::services::planning {
 bool needs_operators(const stations::PlantModel& model);
 
 /// Returns a copy of the book in which every tool gets its jobs from automatic dispatch,
-/// hand-loaded tools start without waiting for a full batch and enforce no queue-time limits, and no
-/// step needs typed values. Jobs that already await a track-out still do. The copy is for
+/// hand-loaded tools start without waiting for a full batch and enforce no queue-time limits, and
+/// no step needs typed values. Jobs that already await a track-out still do. The copy is for
 /// simulation only, and must not be encoded.
 dispatch::PlantBook with_simulated_operators(const dispatch::PlantBook& source);
 

@@ -32,12 +32,12 @@
 #include "console/models/stations/station_plan.h"
 #include "console/models/stations/station_text.h"
 #include "console/pages/commands/command_dialog.h"
+#include "console/pages/common/data_table.h"
 #include "console/pages/common/elided_label.h"
 #include "console/pages/common/lot_label.h"
 #include "console/pages/incidents/alarm_strip.h"
 #include "console/pages/shell/preferences.h"
 #include "console/pages/shell/state_banner.h"
-#include "console/pages/common/data_table.h"
 #include "console/pages/stations/day_lane.h"
 #include "console/pages/stations/plant_painter.h"
 #include "console/pages/stations/station_gantt.h"
@@ -305,8 +305,7 @@ class TstConsoleConsistency : public QObject {
     const StationStates states{
         {{{90 * kHourMs, 97 * kHourMs}, QStringLiteral("scheduled-down"), {}}}};
     emit bench.source.answered({bench.source.questions.last().number, {}, states});
-    QCOMPARE(lane->accessibleName(),
-             u"Downtime 1.0 h (state unknown for 2.0 h)");
+    QCOMPARE(lane->accessibleName(), u"Downtime 1.0 h (state unknown for 2.0 h)");
     figures.plantMs += kHourMs;
     figures.stations[1].stateSinceMs = figures.plantMs;
     bench.window.apply({heardAt(80, figures)});

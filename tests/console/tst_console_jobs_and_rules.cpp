@@ -87,17 +87,23 @@ class TstConsoleJobsAndRules : public QObject {
 
   void tile_showsTheDispatchList_notTheForecast() {
     PlantState state = *fold(plantWith({lot("A-1", 9), lot("A-2", 9), lot("A-3", 9)}));
-    state.figures.queuePlaces = {{QStringLiteral("A-1"), 2, 2, {}}, {QStringLiteral("A-2"), 2, 1, {}}};
-    state.figures.stations[1].queueHead = {QStringLiteral("A-3"), QStringLiteral("A-2"), QStringLiteral("A-1")};
+    state.figures.queuePlaces = {{QStringLiteral("A-1"), 2, 2, {}},
+                                 {QStringLiteral("A-2"), 2, 1, {}}};
+    state.figures.stations[1].queueHead = {QStringLiteral("A-3"), QStringLiteral("A-2"),
+                                           QStringLiteral("A-1")};
     for (const char* station : {"ETC1", "ETC2", "TRK1"}) {
-      state.outlook.jobs.append({QLatin1String(station), {QStringLiteral("A-1")},
-                                 station[0] == 'E' ? 2 : 3, kPlantNowMs, kPlantNowMs + kHourMs});
+      state.outlook.jobs.append({QLatin1String(station),
+                                 {QStringLiteral("A-1")},
+                                 station[0] == 'E' ? 2 : 3,
+                                 kPlantNowMs,
+                                 kPlantNowMs + kHourMs});
     }
     PlantMapModel map;
     map.setState(std::make_shared<const PlantState>(state));
     const auto next = [&map](const char* station) {
       QString text;
-      for (const ExpectedJob& job : map.tile(map.rowOf(QLatin1String(station))).next) text += job.lots + u'@' + job.at + u' ';
+      for (const ExpectedJob& job : map.tile(map.rowOf(QLatin1String(station))).next)
+        text += job.lots + u'@' + job.at + u' ';
       return text;
     };
     QCOMPARE(next("ETC1"), u"A-2@ A-1@ ");  // A-3 has left the queue.
@@ -108,11 +114,13 @@ class TstConsoleJobsAndRules : public QObject {
   void route_showsNoTimeAfterTheEta_andNoPlanForAHeldLot() {
     PlantState state = *fold(plantWith({lot("A-1", 9)}));
     const QStringList lots{QStringLiteral("A-1")};
-    state.outlook.jobs = {{QStringLiteral("ETC1"), lots, 2, kPlantNowMs, kPlantNowMs + 2 * kHourMs},
-                          {QStringLiteral("TRK1"), lots, 3, kPlantNowMs + 4 * kHourMs, kPlantNowMs + 5 * kHourMs}};
+    state.outlook.jobs = {
+        {QStringLiteral("ETC1"), lots, 2, kPlantNowMs, kPlantNowMs + 2 * kHourMs},
+        {QStringLiteral("TRK1"), lots, 3, kPlantNowMs + 4 * kHourMs, kPlantNowMs + 5 * kHourMs}};
     const auto times = [&state] {
       QString text;
-      for (const StepProgress& step : routeProgress(state, state.lots.first(), {})) text += stepTimesText(state, step, Zone::kUtc) + u'|';
+      for (const StepProgress& step : routeProgress(state, state.lots.first(), {}))
+        text += stepTimesText(state, step, Zone::kUtc) + u'|';
       return text;
     };
     QCOMPARE(times(), u"~14:00 to ~16:00||");
@@ -133,7 +141,8 @@ class TstConsoleJobsAndRules : public QObject {
   }
 
   void newsCounts_addUpToTheLastNumber() {
-    QList<NewsRow> news{postingAt(3, "lot.released"), postingAt(2, "lot.all"), postingAt(1, "station.all")};
+    QList<NewsRow> news{postingAt(3, "lot.released"), postingAt(2, "lot.all"),
+                        postingAt(1, "station.all")};
     QCOMPARE(unlistedNewsText(news.first(1)), u"");
     for (qsizetype at = 0; at < news.size(); ++at) news[at].number = quint64(at + 8);
     QCOMPARE(displayableNews(news).size(), 1);

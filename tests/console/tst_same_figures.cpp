@@ -257,9 +257,13 @@ void compareFamilies(ObservedPlant& plant, const console::PlantState& state, Com
 void compareFamilyCells(ObservedPlant& plant, const console::PlantState& state, Comparison& check) {
   const QList<console::TableRow> rows = console::familyRows(state, {});
   for (const scheduling::FamilyRow& family : plant.ask<scheduling::Families>().families) {
-    const auto& cells = std::ranges::find(rows, QString::fromStdString(family.family), &console::TableRow::id)->cells;
-    check.same("area cell", family.family, cells.at(1).text.toStdString(), family.area.empty() ? "–" : family.area);
-    check.same("queued cell", family.family, cells.at(4).text.toStdString(), std::to_string(family.queued));
+    const auto& cells =
+        std::ranges::find(rows, QString::fromStdString(family.family), &console::TableRow::id)
+            ->cells;
+    check.same("area cell", family.family, cells.at(1).text.toStdString(),
+               family.area.empty() ? "–" : family.area);
+    check.same("queued cell", family.family, cells.at(4).text.toStdString(),
+               std::to_string(family.queued));
   }
 }
 

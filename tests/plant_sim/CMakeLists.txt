@@ -9,7 +9,7 @@ cohort_add_library(plant_sim LAYER plant_sim COLD
   SOURCES cluster.cpp cluster.h context.h floor.cpp floor.h host_files.cpp host_files.h programs.cpp tool_link.cpp tool_link.h
     CUT commands.cpp commands.h models.cpp models.h random.h scenario.cpp scenario.h
     CUT command_judge.cpp command_judge.h judge.cpp judge.h promises.cpp promises.h approval_judge.h
-        order_judge.cpp order_judge.h
+        order_judge.cpp order_judge.h figure_judge.cpp figure_judge.h
     CUT process_judge.cpp process_judge.h tracked_wafer.h wafer_judge.cpp wafer_judge.h wafer_state.cpp wafer_state.h
     CUT faults.cpp faults.h people.cpp people.h responder.cpp responder.h run.cpp run.h
     CUT campaign.cpp campaign.h mes_client.cpp mes_client.h tool_access.cpp

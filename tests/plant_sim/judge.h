@@ -12,6 +12,7 @@
 #include "tests/plant_sim/cluster.h"
 #include "tests/plant_sim/command_judge.h"
 #include "tests/plant_sim/evidence_judge.h"
+#include "tests/plant_sim/figure_judge.h"
 #include "tests/plant_sim/history_judge.h"
 #include "tests/plant_sim/order_judge.h"
 #include "tests/plant_sim/reroute_judge.h"
@@ -28,6 +29,7 @@ class Judge {
   CommandJudge& commands() { return commands_; }
   EvidenceJudge& evidence() { return evidence_; }
   HistoryJudge& histories() { return histories_; }
+  FigureJudge& figures() { return figures_; }
   ApprovalJudge& approvals() { return approvals_; }
 
   /// Records a command before it is sent, and returns an ID to pass to on_answer().
@@ -76,6 +78,7 @@ class Judge {
   scheduling::LogPosition checked_position_;
   scheduling::LogPosition observed_position_;
   HistoryJudge histories_{context_, floor_};
+  FigureJudge figures_{context_, floor_};
   OrderJudge orders_{context_};
   ApprovalJudge approvals_{context_};
   AuthorizationJudge authorizations_{context_};

@@ -300,6 +300,7 @@ class Run {
           judge_.wafers().check_violation_count(cluster_.book().counters.queue_limits_exceeded);
           judge_.histories().check_histories(*lots);
           judge_.evidence().check_histories(*lots);
+          judge_.figures().check_moves(cluster_.book(), *lots);
           records_.check_runs(*lots);
           final_lots_ = *lots;
         }));

@@ -51,7 +51,8 @@ task::Task<void> LiveSession::pollScheduling() {
     const auto reportQuery = start(scheduling::ask<scheduling::Report>(process, question));
     const auto transportQuery = start(scheduling::ask<scheduling::Transport>(process));
     std::optional<task::OneShot<Result<scheduling::Families>>> familyQuery;
-    const auto size = std::max<std::int64_t>(std::ssize(report.stations), families.queuedLotCount() / 2);
+    const auto size =
+        std::max<std::int64_t>(std::ssize(report.stations), families.queuedLotCount() / 2);
     if (poll % periodFactor(size) == 0) {
       familyQuery = start(scheduling::ask<scheduling::Families>(process, {.with_queues = true}));
     }

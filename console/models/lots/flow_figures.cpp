@@ -130,8 +130,7 @@ FlowFigure toolsFigure(const Figures& figures) {
 }
 
 QString outsContext(const Figures& figures) {
-  if (figures.totalsUnknown &&
-      figures.finished + figures.cancelled >= kMaxRecordedClosedLots) {
+  if (figures.totalsUnknown && figures.finished + figures.cancelled >= kMaxRecordedClosedLots) {
     return tr("last %1 lots only").arg(kMaxRecordedClosedLots);
   }
   return figures.planned > 0 ? tr("of %1 planned").arg(figures.planned) : tr("since plant start");

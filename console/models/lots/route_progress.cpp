@@ -162,7 +162,8 @@ QList<StepProgress> routeProgress(const PlantState& state, const Lot& lot,
       next.recipe = workTitle(*planned);
       remarks += ruleRemarks(*planned, step == lot.step);
     }
-    const PlannedJob* const job = lot.stage == LotStage::kHeld ? nullptr : jobs.find(lot.name, step);
+    const PlannedJob* const job =
+        lot.stage == LotStage::kHeld ? nullptr : jobs.find(lot.name, step);
     if (job != nullptr) next.station = job->station;
     // The jobs come from one simulation run, which may be slower than the mean that the ETA shows.
     if (job != nullptr && (eta == nullptr || job->endMs <= eta->meanMs)) {

@@ -15,8 +15,8 @@ struct StepProgress {
   QString station;     ///< Station name; empty if not yet known.
   qint64 beginMs = 0;  ///< Start of the step in plant time; zero if unknown.
   qint64 endMs = 0;
-  bool isLate = false;  ///< True if the step ends after the lot's due time.
-  QString remark;       ///< Additional note, such as "measured 9.4 nm".
+  bool isLate = false;      ///< True if the step ends after the lot's due time.
+  QString remark;           ///< Additional note, such as "measured 9.4 nm".
   bool hasStarted = false;  ///< True if this is the current step, and the lot is tracked in.
   bool operator==(const StepProgress&) const = default;
   bool isPast() const { return kind == Kind::kDone || kind == Kind::kSkipped; }

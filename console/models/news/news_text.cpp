@@ -134,7 +134,8 @@ QString unlistedNewsText(const QList<NewsRow>& news) {
   QStringList parts;
   const qsizetype internal = news.size() - std::ranges::count_if(news, isDisplayable);
   if (internal > 0) parts += tr("%1 internal").arg(internal);
-  if (!news.isEmpty() && news.first().number > 1) parts += tr("%1 earlier").arg(news.first().number - 1);
+  if (!news.isEmpty() && news.first().number > 1)
+    parts += tr("%1 earlier").arg(news.first().number - 1);
   return parts.isEmpty() ? QString() : tr("Not listed: %1").arg(parts.join(QStringLiteral(", ")));
 }
 

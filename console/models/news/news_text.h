@@ -17,8 +17,8 @@ bool isTrackingCommand(const NewsRow& row);
 QStringList stoppedStationsOf(const NewsRow& row);
 /// Returns the displayable postings and the gap markers.
 QList<NewsRow> displayableNews(const QList<NewsRow>& news);
-/// Accounts for the posting numbers that displayableNews() lacks, such as "Not listed: 375 internal,
-/// 20 earlier". Returns an empty string if all postings are listed.
+/// Accounts for the posting numbers that displayableNews() lacks, such as "Not listed: 375
+/// internal, 20 earlier". Returns an empty string if all postings are listed.
 QString unlistedNewsText(const QList<NewsRow>& news);
 
 /// Returns the value of a field, or an empty string if the field is missing.

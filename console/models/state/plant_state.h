@@ -202,7 +202,7 @@ struct QueuePlace {
 /// The plant's key figures, from the scheduling service's report.
 struct Figures {
   qint64 plantMs = 0;  ///< plant time of the report
-  int released = 0;  ///< Lots that were started, imported or split off.
+  int released = 0;    ///< Lots that were started, imported or split off.
   int finished = 0;
   int cancelled = 0;  ///< Lots that were cancelled, scrapped or merged.
   int held = 0;

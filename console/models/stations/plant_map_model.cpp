@@ -33,7 +33,8 @@ class TileReader {
         jobEnds_(state),
         next_(nextJobs(state, TileData::kMaxNextJobs)) {
     for (const Lot& lot : state.lots) {
-      if (lot.stage == LotStage::kWaiting && lot.station.isEmpty() && findQueuePlace(state, lot) != nullptr) {
+      if (lot.stage == LotStage::kWaiting && lot.station.isEmpty() &&
+          findQueuePlace(state, lot) != nullptr) {
         queuedSteps_.insert(lot.name, lot.step);
       }
     }
@@ -85,9 +86,12 @@ class TileReader {
     if (!station.queueHead.isEmpty()) return jobs;
     JobSequencer turns(plantNowMs(state_), busyUntilMs);
     for (const PlannedJob* const job : next_.value(station.name)) {
-      const auto isQueuedElsewhere = [&](const QString& lot) { return queuedSteps_.value(lot, -1) == job->step; };
+      const auto isQueuedElsewhere = [&](const QString& lot) {
+        return queuedSteps_.value(lot, -1) == job->step;
+      };
       if (std::ranges::any_of(job->lots, isQueuedElsewhere)) continue;
-      jobs.append({abbreviateLots(job->lots), planTimeText(state_, turns.next(*job).fromMs, zone_)});
+      jobs.append(
+          {abbreviateLots(job->lots), planTimeText(state_, turns.next(*job).fromMs, zone_)});
     }
     return jobs;
   }

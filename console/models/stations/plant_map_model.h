@@ -65,8 +65,8 @@ struct AreaData {
   int waiting = 0;  ///< Queued lots, including late and held ones.
   int late = 0;
   int held = 0;
-  int heldLate = 0;  ///< Lots that are counted in both `late` and `held`.
-  int finished = 0;  ///< Lots completed today; set only for the exit area.
+  int heldLate = 0;          ///< Lots that are counted in both `late` and `held`.
+  int finished = 0;          ///< Lots completed today; set only for the exit area.
   QList<CompletedLot> gone;  ///< Up to kMaxNamedLots lots completed today, newest first.
   int working = 0;           ///< Number of productive stations.
   int down = 0;

@@ -28,10 +28,10 @@ struct StationStates {
 struct StationDay {
   PlanSpan span;  ///< The day, from midnight to midnight.
   qint64 nowMs = 0;
-  QList<PlanBar> bars;      ///< Completed, running and planned jobs, and downtime.
-  qint64 knownFromMs = 0;   ///< Time from which `bars` has all jobs.
+  QList<PlanBar> bars;           ///< Completed, running and planned jobs, and downtime.
+  qint64 knownFromMs = 0;        ///< Time from which `bars` has all jobs.
   std::optional<qint64> downMs;  ///< Empty if the state is unknown for the whole day.
-  qint64 unknownMs = 0;             ///< Time so far today in which the state is unknown.
+  qint64 unknownMs = 0;          ///< Time so far today in which the state is unknown.
   bool operator==(const StationDay&) const = default;
 };
 /// Summarizes the current day. `periods` may be empty or cover only part of the day.

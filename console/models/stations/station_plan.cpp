@@ -29,7 +29,8 @@ QHash<QString, int> loadedSteps(const PlantState& state) {
 }
 
 /// Returns true if the job has started, or its lot was held, since the forecast was computed.
-/// `first` is the job's first lot, or null. A station shows its job before track-in, so `loaded` is checked as well.
+/// `first` is the job's first lot, or null. A station shows its job before track-in, so `loaded` is
+/// checked as well.
 bool isObsolete(const PlannedJob& job, const Lot* first, const QHash<QString, int>& loaded) {
   const auto isLoaded = [&](const QString& lot) { return loaded.value(lot, -1) == job.step; };
   if (std::ranges::any_of(job.lots, isLoaded)) return true;

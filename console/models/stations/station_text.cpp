@@ -177,13 +177,15 @@ const RouteStep* jobStep(const PlantState& state, const StationState& station) {
 
 StationJobEnds::StationJobEnds(const PlantState& state) : state_(state), jobs_(state.outlook) {
   for (const Lot& lot : state.lots) {
-    if (lot.stage == LotStage::kProcessing && lot.sinceMs != 0) lotsInProcess_.insert(lot.name, &lot);
+    if (lot.stage == LotStage::kProcessing && lot.sinceMs != 0)
+      lotsInProcess_.insert(lot.name, &lot);
   }
 }
 
 qint64 StationJobEnds::of(const StationState& station) const {
   if (station.lots.isEmpty() || station.places > 0 || isVehicle(station.kind)) return 0;
-  if (const Lot* const lot = lotsInProcess_.value(station.lots.first())) return jobEndMs(state_, *lot, jobs_);
+  if (const Lot* const lot = lotsInProcess_.value(station.lots.first()))
+    return jobEndMs(state_, *lot, jobs_);
   // Until the track-in, the duration counts from the time at which the job was created.
   if (station.sinceMs == 0) return 0;
   if (const PlannedJob* const job = jobs_.find(station.lots.first(), station.step)) {

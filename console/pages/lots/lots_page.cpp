@@ -353,10 +353,12 @@ void LotsPage::refreshTables() {
   const qint64 minute = plantNowMs(now) / kMinuteMs;
   const bool same = now.lots.isSharedWith(drawn_.lots) && now.outlook.plantMs == drawn_.outlookMs &&
                     minute == drawn_.minute && snapshot().zone == drawn_.zone &&
-                    snapshot().area.name() == drawn_.area && now.figures.queuePlaces == drawn_.queuePlaces;
+                    snapshot().area.name() == drawn_.area &&
+                    now.figures.queuePlaces == drawn_.queuePlaces;
   if (same) return;
   const bool isOtherArea = snapshot().area.name() != drawn_.area;
-  drawn_ = {now.lots, now.outlook.plantMs, minute, snapshot().zone, snapshot().area.name(), now.figures.queuePlaces};
+  drawn_ = {now.lots,        now.outlook.plantMs,    minute,
+            snapshot().zone, snapshot().area.name(), now.figures.queuePlaces};
   const int rowsBefore = lots_.rowCount();
   lots_.setState(snapshot().state, snapshot().zone,
                  [&](const Lot& lot) { return snapshot().area.hasLot(now.plant.fab, lot); });
@@ -375,7 +377,8 @@ void LotsPage::refreshPlan() {
 
 /// Requests the details periodically, and at once if the lot has changed or a command has ended.
 void LotsPage::requestDetails(const Lot& lot) {
-  const CommandRecord command = state().commands.isEmpty() ? CommandRecord() : state().commands.last();
+  const CommandRecord command =
+      state().commands.isEmpty() ? CommandRecord() : state().commands.last();
   const bool hasChanged = !(lot == askedLot_) || !(command == askedCommand_);
   if (!hasChanged && snapshot().nowMs - askedMs_ < kAskEveryMs) return;
   // A reply that is still outstanding may predate the change.

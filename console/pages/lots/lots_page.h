@@ -87,7 +87,7 @@ class LotsPage : public Page {
   QString lot_;  ///< the selected one
   LotDetails way_;
   qint64 askedMs_ = 0;
-  Lot askedLot_;  ///< The lot's row at the last request for its details.
+  Lot askedLot_;                ///< The lot's row at the last request for its details.
   CommandRecord askedCommand_;  ///< The console's newest command at that time.
   QuestionDesk desk_;
   QSplitter* left_ = nullptr;  ///< the tabs, and on a wide window the stations

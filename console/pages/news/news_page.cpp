@@ -100,7 +100,8 @@ NewsPage::NewsPage(QWidget* parent)
   content()->addWidget(splitter, 1);
   unlisted_ = new Label(this);
   unlisted_->setForegroundRole(QPalette::PlaceholderText);
-  setTip(unlisted_, tr("Internal postings keep the services' lists up to date, and have numbers too."));
+  setTip(unlisted_,
+         tr("Internal postings keep the services' lists up to date, and have numbers too."));
   content()->addWidget(unlisted_);
   for (QObject* touched :
        {static_cast<QObject*>(newsTable_), static_cast<QObject*>(newsTable_->viewport()),

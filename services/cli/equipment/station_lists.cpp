@@ -68,9 +68,9 @@ void print_families(const Context& context, const scheduling::Families& answer) 
       "FAMILY|AREA|>TOOLS UP|>WIP|>QUEUE|>IN PROCESS|>ON HOLD|>MOVES|>UTILIZATION|>LONGEST "
       "WAIT|LOT");
   for (const scheduling::FamilyRow& row : answer.families) {
-    table.row({row.family, cell(row.area), cell(row.tools_up) + " of " + cell(row.tools), cell(row.wip),
-               cell(row.queued), cell(row.in_process), cell(row.held), cell(row.moves),
-               share_text(row.utilization),
+    table.row({row.family, cell(row.area), cell(row.tools_up) + " of " + cell(row.tools),
+               cell(row.wip), cell(row.queued), cell(row.in_process), cell(row.held),
+               cell(row.moves), share_text(row.utilization),
                row.longest_wait_ms ? length_text(*row.longest_wait_ms) : std::string(kNothing),
                cell(row.longest_wait_lot)});
   }

@@ -259,7 +259,8 @@ struct Book {
   Origin origin;  ///< Origin of the command that is being applied. Not encoded.
   /// True in a forecast, where every tool gets its jobs from automatic dispatch. Not encoded.
   bool simulates_operators = false;
-  /// First and last steps of the counted limits by which simulated operators rank lots. Not encoded.
+  /// First and last steps of the counted limits by which simulated operators rank lots. Not
+  /// encoded.
   std::set<std::pair<std::uint16_t, std::uint16_t>> operator_limits;
   bool operator==(const Book&) const = default;
 

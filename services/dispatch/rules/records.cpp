@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "platform/base/feature_table.h"
+#include "platform/base/instrument.h"
 #include "platform/base/text.h"
 #include "services/dispatch/rules/lots.h"
 #include "services/dispatch/types/limits.h"
@@ -67,7 +68,7 @@ void complete_job_record(const Book& book, Lot& lot) {
 }
 
 void count_moves(const Book& book, BookStation& station, std::size_t lots) {
-  if (keeps_records(book)) station.moves += lots;
+  if (keeps_records(book)) station.moves += COHORT_MUTANT("batch_is_one_move") ? 1 : lots;
 }
 
 void count_move(Book& book, const std::string& station) {

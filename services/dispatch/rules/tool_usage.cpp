@@ -53,7 +53,7 @@ PlantTime elapsed_job_time(const Book& book, const Order& order) {
 
 void record_aborted_job(Change& change, const Order& order) {
   Book& book = change.book;
-  if (!book.rules().has(feature::kCompleteHistory)) return;
+  if (!book.rules().has(feature::kCompleteHistory) || COHORT_MUTANT("failed_job_not_busy")) return;
   BookStation& tool = book.stations.edit(change.queues.candidates().station_with(order.id));
   // The overlap is counted when the other job ends.
   const Order* const other = overlapping_job(book, tool, order.id);

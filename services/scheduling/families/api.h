@@ -14,7 +14,7 @@ namespace cohort::services::scheduling {
 struct FamilyRow {
   std::string family;
   std::string kind;
-  std::string area;  ///< Empty for vehicles, which serve all areas.
+  std::string area;           ///< Empty for vehicles, which serve all areas.
   std::int64_t tools = 0;     ///< Each vehicle of a transfer controller counts as one.
   std::int64_t tools_up = 0;  ///< Tools that are productive or on standby.
   /// Lots whose current or next step is at this family, including held lots and lots in transit.
@@ -61,7 +61,9 @@ struct QueueHead {
   std::vector<std::string> lots;
   bool operator==(const QueueHead&) const = default;
 
-  static void fields(auto& io, auto& x) { io("station", x.station), io.each("lots", "name", x.lots); }
+  static void fields(auto& io, auto& x) {
+    io("station", x.station), io.each("lots", "name", x.lots);
+  }
 };
 
 struct Families {
@@ -75,7 +77,7 @@ struct Families {
   };
   std::vector<FamilyRow> families;  ///< In plant file order.
   std::vector<QueueGroup> queues;   ///< Empty unless the query has `with_queues` set.
-  std::vector<QueueHead> heads;  ///< Like `queues`. Tools without a queue are omitted.
+  std::vector<QueueHead> heads;     ///< Like `queues`. Tools without a queue are omitted.
   std::int64_t plant_time_ms = 0;
 
   static void fields(auto& io, auto& x) {

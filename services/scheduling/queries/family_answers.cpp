@@ -57,10 +57,12 @@ void add_queue_groups(const Book& book, const dispatch::Queues& queues, std::siz
                                   const std::vector<const dispatch::WaitingLot*>& list) {
     if (list.empty()) return;
     QueueHead head{tool.name, std::vector<std::string>(std::min(list.size(), QueueHead::kMaxLots))};
-    for (std::size_t index = 0; index < head.lots.size(); ++index) head.lots[index] = list[index]->lot->id;
+    for (std::size_t index = 0; index < head.lots.size(); ++index)
+      head.lots[index] = list[index]->lot->id;
     answer.heads.push_back(std::move(head));
   };
-  const std::vector<std::size_t> positions = dispatch::queue_positions(book, queues, family, add_head);
+  const std::vector<std::size_t> positions =
+      dispatch::queue_positions(book, queues, family, add_head);
   std::map<std::string, std::vector<QueueGroup::Lot>> by_status;
   for (std::size_t index = 0; index < lots.size(); ++index) {
     const dispatch::WaitingLot& each = lots[index];
@@ -92,7 +94,8 @@ Families describe_families(const dispatch::PlantBook& plant, const Families::Que
     FamilyRow& row = rows[number];
     const bool is_fleet = stations::moves_carriers(family.kind);
     if (!is_fleet) row.area = book.model.layout.areas[family.area];
-    const bool is_in_area = is_fleet ? book.model.layout.has(question.area) : question.area == row.area;
+    const bool is_in_area =
+        is_fleet ? book.model.layout.has(question.area) : question.area == row.area;
     if (!question.area.empty() && !is_in_area) continue;
     row.family = family.name;
     row.kind = stations::to_string(family.kind);

@@ -109,7 +109,8 @@ class TstFigures : public QObject {
     line.apply(StationCondition{"T1", Condition::kFailed, 0});
     line.apply(QualifyTool{"T8", "r1", false, "drift"});
     QCOMPARE(queue_text(line, "L"), "1: 7 qualified tools, 6 busy, 1 down");
-    QVERIFY(why(line.plant, line.lot("L")).contains("6 busy (T2, T3, T4, T5, T6, T7), 1 down (T1);"));
+    QVERIFY(
+        why(line.plant, line.lot("L")).contains("6 busy (T2, T3, T4, T5, T6, T7), 1 down (T1);"));
     for (const char* tool : {"T4", "T5", "T6", "T7"})
       line.apply(QualifyTool{tool, "r1", false, "x"});
     QCOMPARE(queue_text(line, "L"), "1: T1 is down, T2 and T3 are busy");
