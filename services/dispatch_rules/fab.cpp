@@ -300,6 +300,13 @@ Ms expected_transport_ms(const Fab& fab, std::uint32_t step) {
   return fab.groups[fab.steps[step].group].transport ? fab.transport.mean : 0;
 }
 
+bool leads_to_next_step(const Fab& fab, std::uint32_t step) {
+  const Step& transfer = fab.steps[step];
+  if (transfer.group != fab.vehicles || transfer.last) return false;
+  const Step& next = fab.steps[step + 1];
+  return next.group != fab.vehicles && next.share == transfer.share;
+}
+
 std::uint8_t normal_priority_of(const Fab& fab) {
   std::uint8_t lowest = std::numeric_limits<std::uint8_t>::max();
   for (const LotType& type : fab.lots) lowest = std::min(lowest, type.priority);
@@ -341,13 +348,15 @@ std::vector<FabFault> find_fab_faults(const Fab& fab) {
 Result<void> check(const Fab& fab) {
   std::size_t tools = 0;
   for (const ToolGroup& group : fab.groups) tools += group.tools;
-  if (tools > kMaxTools || fab.groups.size() > kMaxTools || fab.steps.size() > kMaxSteps ||
+  const std::size_t max_steps =
+      fab.vehicles == kNoGroup ? kMaxSteps : 2 * kMaxSteps + fab.routes.size();
+  if (tools > kMaxTools || fab.groups.size() > kMaxTools || fab.steps.size() > max_steps ||
       fab.setups.size() > kMaxSetups) {
     return make_error(
         Errc::kLimit,
         fmt::format(
             "a fab can have at most {} tools, {} steps and {} setups; this one has {}, {} and {}",
-            kMaxTools, kMaxSteps, kMaxSetups, tools, fab.steps.size(), fab.setups.size()));
+            kMaxTools, max_steps, kMaxSetups, tools, fab.steps.size(), fab.setups.size()));
   }
   const std::vector<FabFault> faults = find_fab_faults(fab);
   if (faults.empty()) return {};

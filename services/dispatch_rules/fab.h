@@ -22,8 +22,9 @@ inline constexpr std::uint32_t kWhole = 1'000'000;
 
 inline constexpr std::uint32_t kNoStep = std::numeric_limits<std::uint32_t>::max();
 
-inline constexpr std::size_t kMaxTools = 60'000;   ///< Maximum number of tools per fab.
-inline constexpr std::size_t kMaxSteps = 200'000;  ///< Maximum total number of steps in all routes.
+inline constexpr std::size_t kMaxTools = 60'000;  ///< Maximum number of tools per fab.
+/// Maximum total number of steps in all routes. A fab with vehicles may add a transfer to each.
+inline constexpr std::size_t kMaxSteps = 200'000;
 inline constexpr std::size_t kMaxSetups = 60'000;
 inline constexpr std::size_t kMaxLotTypes = 60'000;
 /// Maximum number of simultaneous tool dedications per lot.
@@ -33,6 +34,9 @@ inline constexpr int kWafersPerLot = 25;
 inline constexpr std::size_t kMaxCrews = 16;
 inline constexpr std::uint16_t kNoGroup = std::numeric_limits<std::uint16_t>::max();
 inline constexpr Ms kMaxStepTime = 40 * kDay;
+/// Longest time that a live plant lets a lot wait for a full batch or for the end of a minimum run.
+inline constexpr Ms kMaxLotWait = 24 * kHour;
+inline constexpr Ms kMaxHotLotWait = 4 * kHour;
 
 /// A time distribution: uniform over mean ± half, or exponential if `half` is kExponential.
 struct Distribution {
@@ -150,6 +154,10 @@ struct QueueTime {
   Ms limit = 0;
   Ms way = 0;  ///< Minimum time between the two steps. Used only if the fab models a live plant.
   QueueTimes over = QueueTimes::kCount;
+  /// If false, dispatching ignores the limit: it neither hurries lots nor keeps them out.
+  bool affects_dispatch = true;
+
+  bool has_zone() const { return until != kNoStep && affects_dispatch; }
 };
 
 struct Step {
@@ -232,10 +240,10 @@ struct Fab {
   std::vector<InitialLot> initial;
   Distribution transport;  ///< Transfer time between groups that have `transport` set.
   std::vector<Crew> crews;
-  /// The vehicle group of a live plant. If set, dispatching matches services/dispatch: tools are
-  /// dispatched in index order after all simultaneous events; among lots of equal priority, those
-  /// with a running queue timer go first, ordered by deadline; and no lot enters a queue-time zone
-  /// if it would exceed the limit.
+  /// The vehicle group of a live plant; its steps are the transfers. If set, dispatching matches
+  /// services/dispatch: tools are dispatched in index order; among lots of equal priority, those
+  /// with a running queue timer go first, ordered by deadline; no lot enters a queue-time zone if
+  /// it would exceed the limit; and waits are limited to kMaxLotWait.
   std::uint16_t vehicles = kNoGroup;
 
   /// Requires: the fab has passed check().
@@ -258,6 +266,10 @@ Ms expected_ms(const Fab& fab, const Step& step, int wafers = kWafersPerLot);
 
 /// Returns the mean transfer time from the previous step.
 Ms expected_transport_ms(const Fab& fab, std::uint32_t step);
+
+/// Returns true if the step is a transfer with the sampling rate of the step that follows it. A lot
+/// then runs either both steps or neither.
+bool leads_to_next_step(const Fab& fab, std::uint32_t step);
 
 /// Returns the lowest priority of any lot type. Lots with a higher priority are hot lots.
 std::uint8_t normal_priority_of(const Fab& fab);

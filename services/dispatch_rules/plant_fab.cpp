@@ -8,8 +8,10 @@
 #include <tuple>
 #include <utility>
 
+#include "services/dispatch_rules/plant_omissions.h"
 #include "services/dispatch_rules/plant_route_rules.h"
 #include "services/dispatch_rules/plant_setups.h"
+#include "services/dispatch_rules/plant_transfers.h"
 #include "services/dispatch_rules/transfer_times.h"
 #include "stations/model/passage.h"
 
@@ -25,12 +27,7 @@ constexpr std::uint16_t kWafers = kWafersPerLot;  ///< Wafers per started lot.
 /// Default target cycle time, as a multiple of the raw process time.
 constexpr Ms kFlowFactor = 3;
 
-/// How a fab represents the plant's transfers.
-enum class Transfers : std::uint8_t {
-  kVehicles,  ///< As steps of the vehicle group.
-  kDelay,     ///< As Fab::transport.
-  kScripted,  ///< Not at all; the vehicle group has no steps.
-};
+enum class Purpose : std::uint8_t { kLiveDispatch, kForecast, kSimulation };
 
 std::vector<ProductRoute> current_routes(const PlantModel& model) {
   std::vector<ProductRoute> routes;
@@ -50,54 +47,66 @@ Maintenance maintenance_of(const stations::PmPlan& plan) {
   return {plan.by_wafers, period, plan.first, {.mean = plan.length_ms, .half = 0}};
 }
 
+void add_downtime(const Family& family, ToolGroup& group) {
+  if (family.breakdowns.between_ms > 0) {
+    group.breakdowns = {.first = family.breakdowns.between_ms,
+                        .between = family.breakdowns.between_ms,
+                        .repair = std::max(kMinute, family.breakdowns.repair_ms),
+                        .repair_half_width = family.breakdowns.repair_ms / 2};
+    if (family.breakdowns.has_exponential_repairs) {
+      group.breakdowns.repair_half_width = Distribution::kExponential;
+    }
+  }
+  for (const stations::Maintenance& plan : family.maintenance) {
+    group.maintenance.push_back({.by_wafers = false,
+                                 .period = plan.every_ms + plan.length_ms,
+                                 .first = plan.every_ms / 2,
+                                 .length = {.mean = plan.length_ms, .half = 0}});
+  }
+  for (const stations::PmPlan& plan : family.pm_plans) {
+    group.maintenance.push_back(maintenance_of(plan));
+  }
+}
+
 class FabBuilder {
  public:
-  FabBuilder(const PlantModel& model, Transfers transfers)
-      : model_(model), transfers_(transfers), setups_(model), transfer_times_(model) {
+  FabBuilder(const PlantModel& model, Purpose purpose)
+      : model_(model),
+        purpose_(purpose),
+        has_transfers_(purpose != Purpose::kSimulation || !model.has_manual_transport),
+        setups_(model),
+        transfer_times_(model) {
     plant_.groups.assign(model.families.size(), kNoGroup);
   }
 
   PlantFab make(std::span<const ProductRoute> routes) {
-    if (transfers_ == Transfers::kDelay) {
-      add_transfer_delay(routes);
-    } else {
-      add_vehicles();
-    }
+    add_vehicles();
     for (std::size_t at = 0; at < model_.families.size(); ++at) add_family(at);
     for (const auto& [product, route] : routes) add_route(*product, *route);
     setups_.add_changeovers(fab_);
-    check_reticles();
-    check_qualifications();
     return std::move(plant_);
   }
 
  private:
-  std::size_t area_of(const stations::Route& route, std::uint16_t number) const {
-    if (number == 0) return 0;
-    if (number == stations::step_out(route)) return model_.layout.areas.size() - 1;
-    return model_.families[model_.recipe_at(route, number).family].area;
-  }
   std::uint16_t stations_of(std::size_t family) const {
     return static_cast<std::uint16_t>(
         std::ranges::count(model_.stations, family, &stations::Station::family));
   }
 
   void add_vehicles();
-  void add_transfer_delay(std::span<const ProductRoute> routes);
   void add_family(std::size_t number);
   void add_route(const Product& product, const stations::Route& route);
   void add_lot_type(const Product& product);
-  void add_move(const Product& product, const stations::Route& route, std::uint16_t number);
+  void add_transfer(const Product& product, const stations::Route& route, std::uint16_t number);
   void add_step(const Product& product, const stations::Route& route, std::uint16_t number);
   void add_wait(const Product& product, const stations::Route& route, std::uint16_t number);
   /// Returns the product that `product` shares batches with at this step.
   const Product& partner_of(const Product& product, std::uint16_t number, std::size_t recipe) const;
   void add_queue_times(const stations::Route& route, const std::vector<std::uint32_t>& steps);
-  void check_reticles();
-  void check_qualifications();
 
   const PlantModel& model_;
-  Transfers transfers_;
+  Purpose purpose_;
+  bool has_transfers_;
   PlantFab plant_;
   Fab& fab_ = plant_.fab;
   PlantSetups setups_;
@@ -122,35 +131,25 @@ void FabBuilder::add_vehicles() {
     const std::uint16_t stations = stations_of(at);
     if (!stations::moves_carriers(family.kind) || stations == 0) continue;
     plant_.groups[at] = vehicles_;
+    plant_.vehicle_family = at;
     group.name = group.tools == 0 ? family.name : "vehicles";
     group.tools = static_cast<std::uint16_t>(group.tools + stations * family.jobs_at_once());
     group.load = family.load_ms;
     group.unload = family.unload_ms;
     carried_ = std::max(carried_, family.lots_most);
   }
+  if (purpose_ == Purpose::kForecast) group.slots_per_lot = kWafers;
   if (model_.has_manual_transport) {  // One vehicle stands for the people, who need no time.
     group.name = "manual transport";
     group.tools = 1;
+    if (!has_transfers_) group.kind = GroupKind::kWait;
+  } else if (purpose_ != Purpose::kLiveDispatch) {
+    // As in OfflinePlant, the vehicles of a transfer controller never go down.
+    const Family& family = model_.families[plant_.vehicle_family];
+    if (family.kind == stations::EquipmentKind::kTransporter) add_downtime(family, group);
   }
   fab_.groups.push_back(std::move(group));
   fab_.vehicles = vehicles_;
-}
-
-void FabBuilder::add_transfer_delay(std::span<const ProductRoute> routes) {
-  if (model_.has_manual_transport) return;
-  Ms sum = 0;
-  std::int64_t count = 0;
-  for (const auto& [product, route] : routes) {
-    for (std::uint16_t number = 1; number < stations::step_out(*route); ++number) {
-      sum += product->weekly_lots *
-             transfer_times_.total_ms(area_of(*route, number - 1U), area_of(*route, number));
-      count += product->weekly_lots;
-    }
-  }
-  fab_.transport.mean = sum / std::max<std::int64_t>(1, count);
-  plant_.left_out.push_back(fmt::format(
-      "vehicles are not simulated for routes with process rules; each transfer takes {:.1f} min",
-      static_cast<double>(fab_.transport.mean) / kMinute));
 }
 
 void FabBuilder::add_family(std::size_t number) {
@@ -161,34 +160,12 @@ void FabBuilder::add_family(std::size_t number) {
   group.name = family.name;
   group.tools = stations;
   group.kind = family.lots_most > 1 ? GroupKind::kBatch : GroupKind::kSingle;
-  group.transport = transfers_ == Transfers::kDelay;
+  group.transport = false;
   group.same_setup_first = family.setup_table.same_setup_first;
-  if (transfers_ == Transfers::kScripted) group.slots_per_lot = kWafers;
+  if (purpose_ == Purpose::kForecast) group.slots_per_lot = kWafers;
   group.load = family.load_ms;
   group.unload = family.unload_ms;
-  if (family.breakdowns.between_ms > 0) {
-    group.breakdowns = {.first = family.breakdowns.between_ms,
-                        .between = family.breakdowns.between_ms,
-                        .repair = std::max(kMinute, family.breakdowns.repair_ms),
-                        .repair_half_width = family.breakdowns.repair_ms / 2};
-    if (family.breakdowns.has_exponential_repairs) {
-      group.breakdowns.repair_half_width = Distribution::kExponential;
-    }
-  }
-  for (const stations::Maintenance& plan : family.maintenance) {
-    group.maintenance.push_back({.by_wafers = false,
-                                 .period = plan.every_ms + plan.length_ms,
-                                 .first = plan.every_ms / 2,
-                                 .length = {.mean = plan.length_ms, .half = 0}});
-  }
-  for (const stations::PmPlan& plan : family.pm_plans) {
-    group.maintenance.push_back(maintenance_of(plan));
-  }
-  const bool changes = family.setup != stations::SetupTimes();
-  if (changes && group.kind == GroupKind::kBatch) {
-    plant_.left_out.push_back(
-        fmt::format("family {}: setup times are not simulated for batch tools", family.name));
-  }
+  add_downtime(family, group);
   plant_.groups[number] = static_cast<std::uint16_t>(fab_.groups.size());
   fab_.groups.push_back(std::move(group));
 }
@@ -197,18 +174,15 @@ void FabBuilder::add_route(const Product& product, const stations::Route& route)
   const auto first = static_cast<std::uint32_t>(fab_.steps.size());
   std::vector<std::uint32_t> steps = {kNoStep};  // Step numbers start at 1.
   for (std::uint16_t number = 1;; ++number) {
-    if (transfers_ == Transfers::kVehicles) add_move(product, route, number);
+    if (has_transfers_) add_transfer(product, route, number);
     steps.push_back(static_cast<std::uint32_t>(fab_.steps.size()));
     if (number == stations::step_out(route)) break;
     add_step(product, route, number);
-    if (transfers_ == Transfers::kDelay) add_wait(product, route, number);
+    if (purpose_ == Purpose::kSimulation) add_wait(product, route, number);
   }
   fab_.steps.back().last = true;
-  if (transfers_ == Transfers::kDelay) {
-    add_route_rules(route, steps, plant_);
-  } else {
-    add_queue_times(route, steps);
-  }
+  add_queue_times(route, steps);
+  if (purpose_ == Purpose::kSimulation) add_route_rules(model_, route, steps, plant_);
   add_lot_type(product);
   const auto number = static_cast<std::uint16_t>(fab_.routes.size());
   fab_.routes.push_back({.name = product.name,
@@ -238,10 +212,10 @@ void FabBuilder::add_lot_type(const Product& product) {
 }
 
 /// Adds the transfer to a step. Lots with the same step and areas can share a vehicle.
-void FabBuilder::add_move(const Product& product, const stations::Route& route,
-                          std::uint16_t number) {
-  const std::size_t from = area_of(route, number - 1U);
-  const std::size_t to = area_of(route, number);
+void FabBuilder::add_transfer(const Product& product, const stations::Route& route,
+                              std::uint16_t number) {
+  const std::size_t from = area_of(model_, route, number - 1U);
+  const std::size_t to = area_of(model_, route, number);
   const auto at = static_cast<std::uint32_t>(fab_.steps.size());
   Step step;
   step.name = fmt::format("transfer to {} for {}", model_.layout.areas[to], product.name);
@@ -257,7 +231,7 @@ void FabBuilder::add_move(const Product& product, const stations::Route& route,
 void FabBuilder::add_wait(const Product& product, const stations::Route& route,
                           std::uint16_t number) {
   const Ms wait_ms = route.rule_at(number).wait_after_ms;
-  if (wait_ms == 0) return;
+  if (wait_ms == 0 || number == route.steps.size()) return;
   if (fab_.groups.back().kind != GroupKind::kWait) {
     ToolGroup& group = fab_.groups.emplace_back();
     group.name = "timed waits";
@@ -267,7 +241,7 @@ void FabBuilder::add_wait(const Product& product, const stations::Route& route,
   Step& step = fab_.steps.emplace_back();
   step.name = fmt::format("wait after step {} of {}", number, product.name);
   step.group = static_cast<std::uint16_t>(fab_.groups.size() - 1);
-  step.process.mean = std::max(wait_ms, fab_.transport.mean);  // The transfer overlaps the wait.
+  step.process.mean = wait_ms;
 }
 
 const Product& FabBuilder::partner_of(const Product& product, std::uint16_t number,
@@ -294,7 +268,7 @@ void FabBuilder::add_step(const Product& product, const stations::Route& route,
   step.group = plant_.groups[recipe.family];
   step.process = {.mean = recipe.process_ms, .half = recipe.spread_ms};
   step.share = static_cast<std::uint32_t>(route.mean_per_lot(number, kWhole));
-  if (transfers_ == Transfers::kScripted) step.ranked_work = model_.work_at(route, number);
+  if (purpose_ == Purpose::kForecast) step.ranked_work = model_.work_at(route, number);
   if (fab_.groups[step.group].kind != GroupKind::kBatch) {
     step.interval = recipe.cascade_ms;
     if (step.interval > 0) fab_.groups[step.group].kind = GroupKind::kCascading;
@@ -331,31 +305,6 @@ void FabBuilder::add_queue_times(const stations::Route& route,
   }
 }
 
-void FabBuilder::check_qualifications() {
-  const auto count = std::ranges::count_if(model_.recipes, [this](const Recipe& recipe) {
-    return !recipe.qualified_tools.empty() &&
-           recipe.qualified_tools.size() < stations_of(recipe.family);
-  });
-  if (count == 0) return;
-  plant_.left_out.push_back(fmt::format(
-      "qualified_tools ({} of {} recipes): the simulation assumes that all tools are qualified",
-      count, model_.recipes.size()));
-}
-
-void FabBuilder::check_reticles() {
-  std::map<std::size_t, std::size_t> reticles;  // Reticle count per recipe.
-  for (const stations::Reticle& reticle : model_.reticles) {
-    for (const std::size_t recipe : reticle.recipes) ++reticles[recipe];
-  }
-  for (const auto& [recipe, count] : reticles) {
-    const std::size_t family = model_.recipes[recipe].family;
-    if (count >= stations_of(family)) continue;
-    plant_.left_out.push_back(fmt::format(
-        "recipe {}: {} reticles for {} stations; the simulation assumes unlimited reticles",
-        model_.recipes[recipe].name, count, stations_of(family)));
-  }
-}
-
 }  // namespace
 
 bool is_hand_loaded(const PlantModel& model, std::size_t family) {
@@ -373,28 +322,19 @@ Result<PlantFab> fab_of(const PlantModel& model) {
   }
   std::vector<ProductRoute> routes = current_routes(model);
   std::erase_if(routes, [](const ProductRoute& each) { return each.product->weekly_lots == 0; });
-  const bool has_route_rules = std::ranges::any_of(routes, [](const ProductRoute& each) {
-    return !each.route->step_rules.empty() || !each.route->counted_limits.empty();
-  });
-  const bool has_vehicles = !has_route_rules && !model.has_manual_transport;
-  PlantFab made =
-      FabBuilder(model, has_vehicles ? Transfers::kVehicles : Transfers::kDelay).make(routes);
-  if (model.has_manual_transport ||
-      std::ranges::any_of(model.stations, &stations::Station::is_manual)) {
-    made.left_out.push_back(
-        fmt::format("operators are not simulated: manual steps start at once, at any time of day{}",
-                    model.has_manual_transport ? ", and carrying a lot takes no time" : ""));
-  }
+  PlantFab made = FabBuilder(model, Purpose::kSimulation).make(routes);
+  if (!model.has_manual_transport) set_transfer_times(model, routes, made.fab);
+  add_omissions(model, made);
   if (auto valid = check(made.fab); !valid) return std::unexpected(valid.error());
   return made;
 }
 
 PlantFab live_fab_of(const PlantModel& model) {
-  return FabBuilder(model, Transfers::kVehicles).make(current_routes(model));
+  return FabBuilder(model, Purpose::kLiveDispatch).make(current_routes(model));
 }
 
 PlantFab forecast_fab_of(const PlantModel& model, std::span<const ProductRoute> routes) {
-  return FabBuilder(model, Transfers::kScripted).make(routes);
+  return FabBuilder(model, Purpose::kForecast).make(routes);
 }
 
 }  // namespace cohort::services::simulation

@@ -1,5 +1,6 @@
 /// Converts a plant model to a Fab that follows the live plant's rules (services/dispatch): batch
-/// tools wait for a full batch unless a queue timer is running, and vehicles transfer the lots.
+/// tools wait for a full batch unless a queue timer is running, and every transfer is a step of the
+/// vehicle group. A route has a transfer before each of its steps, and one after the last.
 #pragma once
 
 #include <span>
@@ -17,6 +18,7 @@ struct PlantFab {
   /// One message per plant feature that the simulation ignores.
   std::vector<std::string> left_out;
   std::vector<std::uint16_t> groups;  ///< Group of each family, or kNoGroup.
+  std::size_t vehicle_family = 0;     ///< The family whose times apply to all vehicles.
 };
 
 /// Priority of a plant's normal lots. Hot and super-hot lots have the next two values.
@@ -26,14 +28,13 @@ inline constexpr std::uint8_t kPlantPriority = 10;
 /// operator is always there, and does not wait for a full batch.
 bool is_hand_loaded(const stations::PlantModel& model, std::size_t family);
 
-/// Builds the fab to simulate. If a route has step rules or counted limits, the fab has no
-/// vehicles, and every transfer takes the plant's mean transfer time. Manual transport takes no
-/// time. Requires: a valid model. Errors: kInvalidArgument (no planned starts), kLimit.
+/// Builds the fab to simulate, with the routes' rules. With manual transport it has no transfers.
+/// Requires: a valid model. Errors: kInvalidArgument (no planned starts), kLimit.
 Result<PlantFab> fab_of(const stations::PlantModel& model);
 
 /// Builds the fab for live dispatching, including products without planned starts. Routes are in
-/// product order, with a transfer before each step and after the last. Of the step rules,
-/// only the sampling rates are converted.
+/// product order. Of the step rules, only the sampling rates are converted. The plant book is
+/// replicated, so any change to this fab needs a new level.
 /// Requires: a valid model.
 PlantFab live_fab_of(const stations::PlantModel& model);
 
@@ -43,9 +44,9 @@ struct ProductRoute {
   const stations::Route* route = nullptr;
 };
 
-/// Builds the fab for a forecast, with one fab step per route step. Transfers and step rules are
-/// left to the forecast's PlantScript. A group's PMs are its family's `maintenance`, then its
-/// `pm_plans`. `left_out` does not apply.
+/// Builds the fab for a forecast. It has the steps of live_fab_of(), and leaves the step rules to
+/// the forecast's PlantScript. A group's PMs are its family's `maintenance`, then its `pm_plans`.
+/// `left_out` does not apply.
 /// Requires: a valid model.
 PlantFab forecast_fab_of(const stations::PlantModel& model, std::span<const ProductRoute> routes);
 

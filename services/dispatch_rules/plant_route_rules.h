@@ -1,4 +1,4 @@
-/// Converts the rework, dedication and counted limits of a plant's route.
+/// Converts the sampling, rework, dedication and counted limits of a plant's route.
 #pragma once
 
 #include <cstdint>
@@ -10,7 +10,8 @@ namespace cohort::services::simulation {
 
 /// Applies the route's rules to its fab steps, and adds what it cannot convert to `left_out`.
 /// `steps` maps each step number, including stations::step_out(), to an index into Fab::steps.
-void add_route_rules(const stations::Route& route, std::span<const std::uint32_t> steps,
-                     PlantFab& plant);
+/// Requires: the steps have their enforced queue-time limits.
+void add_route_rules(const stations::PlantModel& model, const stations::Route& route,
+                     std::span<const std::uint32_t> steps, PlantFab& plant);
 
 }  // namespace cohort::services::simulation

@@ -39,7 +39,7 @@ QueueTimeGate::QueueTimeGate(const Fab& fab)
     tool_time_[at] = cascades ? interval : whole / min_batch_lots(fab, step, wafers[at]);
   }
   for (std::uint32_t at = 0; at < fab.steps.size(); ++at) {
-    if (fab.steps[at].queue_time.until != kNoStep && inside_[at] == kNone) add_zone(at);
+    if (fab.steps[at].queue_time.has_zone() && inside_[at] == kNone) add_zone(at);
   }
   for (QueueTimeZone& zone : zones_) {
     if (zone.batch == kNoStep) continue;
@@ -49,7 +49,7 @@ QueueTimeGate::QueueTimeGate(const Fab& fab)
 
 void QueueTimeGate::add_zone(std::uint32_t entrance) {
   QueueTimeZone zone{.entrance = entrance, .last = entrance};
-  while (fab_->steps[zone.last].queue_time.until != kNoStep) {
+  while (fab_->steps[zone.last].queue_time.has_zone()) {
     zone.last = fab_->steps[zone.last].queue_time.until;
   }
   const auto number = static_cast<std::uint32_t>(zones_.size());

@@ -27,16 +27,19 @@ std::vector<double> expected_visits(const Fab& fab) {
     double reworked = 1;
     for (int pass = 0; pass < kMaxReworkPasses && reworked > kNegligibleFlow; ++pass) {
       double flow = pass == 0 ? 1 : 0;
+      double survivors = 0;  // Lots that ran the previous step and go on.
       reworked = 0;
       for (std::uint32_t at = route.first; at < route.first + route.steps; ++at) {
         const Step& step = fab.steps[at];
-        const double sampled = flow * from_millionths(step.share);
+        const bool is_brought = at > route.first && leads_to_next_step(fab, at - 1);
+        const double sampled = is_brought ? survivors : flow * from_millionths(step.share);
         const double processed = sampled + std::exchange(returning[at], 0);
         const double rework = processed * from_millionths(step.rework);
         visits[at] += processed;
         if (step.rework > 0) returning[step.rework_to] += rework;
         reworked += rework;
-        flow += (processed - rework) * from_millionths(step.yield) - sampled;
+        survivors = (processed - rework) * from_millionths(step.yield);
+        flow += survivors - sampled;
       }
     }
   }

@@ -18,7 +18,8 @@ RouteOccupancy::RouteOccupancy(const Fab& fab)
   }
   for (std::size_t at = 0; at < fab.steps.size(); ++at) {
     const Step& step = fab.steps[at];
-    if (step.group == fab.vehicles) continue;  // Transfer time is counted separately.
+    // Transfers and timed waits are part of QueueTime::way.
+    if (step.group == fab.vehicles || fab.groups[step.group].kind == GroupKind::kWait) continue;
     const std::int64_t lots = std::max(1, step.max_batch_wafers / kWafersPerLot);
     work_[at] = expected_ms(fab, step) / (fab.groups[step.group].tools * lots);
   }
@@ -38,7 +39,7 @@ void RouteOccupancy::move(std::uint32_t lot, Place to) {
 
 bool RouteOccupancy::may_begin(std::uint32_t step) const {
   const QueueTime& limit = fab_->steps[step].queue_time;
-  if (limit.until == kNoStep) return true;
+  if (!limit.has_zone()) return true;
   return may_enter_zone(*this, same_as_[step], same_as_[limit.until], limit.way, limit.limit);
 }
 

@@ -1,16 +1,24 @@
 #include "services/dispatch_rules/transfer_times.h"
 
+#include <utility>
+
 namespace cohort::services::simulation {
 
-TransferTimes::TransferTimes(const stations::PlantModel& model)
-    : layout_(model.layout),
-      deliveries_(layout_.areas.size()),
+std::size_t area_of(const stations::PlantModel& model, const stations::Route& route,
+                    std::uint16_t step) {
+  if (step == 0) return 0;
+  if (step == stations::step_out(route)) return model.layout.areas.size() - 1;
+  return model.families[model.recipe_at(route, step).family].area;
+}
+
+TransferTimes::TransferTimes(const stations::Layout& layout, std::vector<std::int64_t> deliveries)
+    : layout_(layout),
+      deliveries_(std::move(deliveries)),
       distances_(deliveries_.size() * deliveries_.size(), kUnknown),
-      empty_travel_(deliveries_.size(), kUnknown) {
-  for (const stations::Station& station : model.stations) {
-    const stations::Family& family = model.family_of(station);
-    if (stations::moves_carriers(family.kind)) handling_ms_ = family.load_ms + family.unload_ms;
-  }
+      empty_travel_(deliveries_.size(), kUnknown) {}
+
+TransferTimes::TransferTimes(const stations::PlantModel& model)
+    : TransferTimes(model.layout, std::vector<std::int64_t>(model.layout.areas.size())) {
   for (const stations::Product& product : model.products) {
     for (const std::size_t recipe : model.route_of(product).steps) {
       deliveries_[model.families[model.recipes[recipe].family].area] += product.weekly_lots;

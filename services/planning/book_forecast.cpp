@@ -1,4 +1,4 @@
-/// Forecasts a small plant by running its book forward.
+/// Runs a small forecast on the plant book.
 #include <algorithm>
 #include <map>
 #include <utility>

@@ -14,6 +14,8 @@ namespace {
 
 using stations::PlantTime;
 
+constexpr std::uint64_t kHoursPerWeek = stations::kPlantWeek / stations::kPlantHour;
+
 Result<void> validate_starts(const dispatch::Book& book, std::span<const LotStart> starts) {
   std::set<std::string_view> names;
   for (const dispatch::PlannedLot& planned : book.plan) names.insert(planned.lot);
@@ -49,21 +51,23 @@ dispatch::ReleasePlan next_week(const stations::PlantModel& model,
   return week;
 }
 
-bool is_large_plant(const PlantCut& cut) {
-  constexpr std::size_t kLargePlantSteps = 50'000;
+bool is_large_forecast(const PlantCut& cut, const ForecastOptions& options) {
   const dispatch::Book& book = cut.book.book();
-  if (stations::exceeds_legacy_limits(book.model)) return true;
-  // Plants that release 0.2 can run keep all its scenarios, such as a vehicle outage.
-  if (!stations::has_process_rules(book.model) &&
-      book.active.size() + book.plan.size() <= dispatch::limits::kMaxLegacyActiveLots) {
-    return false;
-  }
-  std::size_t steps = 0;
+  const auto steps_of = [&book](const std::string& name) -> std::uint64_t {
+    const stations::Product* const product = book.model.product(name);
+    return product == nullptr ? 0 : book.model.route_of(*product).steps.size();
+  };
+  std::uint64_t steps = 0;
   for (const auto& [id, lot] : book.active) steps += book.route_of(lot).steps.size() + 1 - lot.step;
-  for (const dispatch::PlannedLot& lot : book.plan) {
-    steps += book.model.route_of(*book.model.product(lot.product)).steps.size();
+  for (const dispatch::PlannedLot& lot : book.plan) steps += steps_of(lot.product);
+  for (const LotStart& start : options.starts) steps += steps_of(start.command.product);
+  if (options.continue_starts) {
+    const auto hours = static_cast<std::uint64_t>(horizon_of(options) / stations::kPlantHour);
+    for (const stations::Product& product : book.model.products) {
+      steps += product.weekly_lots * steps_of(product.name) * hours / kHoursPerWeek;
+    }
   }
-  return steps >= kLargePlantSteps;
+  return steps >= kLargeForecastSteps;
 }
 
 Result<std::vector<ForecastLot>> run_forecast(const PlantCut& cut, const ForecastOptions& options,
@@ -71,8 +75,8 @@ Result<std::vector<ForecastLot>> run_forecast(const PlantCut& cut, const Forecas
   if (auto valid = validate_starts(cut.book.book(), options.starts); !valid) {
     return std::unexpected(valid.error());
   }
-  return is_large_plant(cut) ? forecast_with_engine(cut, options, seed)
-                             : forecast_with_book(cut, options, seed);
+  return is_large_forecast(cut, options) ? forecast_with_engine(cut, options, seed)
+                                         : forecast_with_book(cut, options, seed);
 }
 
 std::vector<LotEstimate> compute_etas(std::span<const std::vector<ForecastLot>> futures) {

@@ -38,9 +38,9 @@ struct ForecastOptions {
   std::stop_token stop = {};                ///< Cancels the run.
   std::vector<LotStart> starts = {};        ///< Additional starts after the cut, sorted by time.
   /// Lead of the simulated stations' clock over plant time. With the right value and their seed, a
-  /// large plant's forecast has the stations' own breakdowns (stations::BreakdownCalendar).
+  /// large forecast has the stations' own breakdowns (stations::BreakdownCalendar).
   stations::PlantTime station_clock_offset_ms = 0;
-  /// Number of jobs whose steps a large plant's forecast records.
+  /// Number of jobs whose steps a large forecast records.
   std::uint64_t max_recorded_jobs = 5'000;
 };
 
@@ -58,16 +58,20 @@ struct ForecastLot {
   stations::PlantTime on_tool_ms = 0;
 };
 
-/// Returns true if the plant is too large to forecast by running its book: it has more than 64
-/// stations, or it has at least 50,000 steps left and either process rules or over 2,000 lots.
-bool is_large_plant(const PlantCut& cut);
+/// Number of steps from which a forecast is too slow on the plant book.
+inline constexpr std::uint64_t kLargeForecastSteps = 50'000;
+
+/// Returns true if the WIP and the future starts have at least kLargeForecastSteps steps left.
+/// Downtime and commands do not count, so that all scenarios of a comparison use the same method.
+bool is_large_forecast(const PlantCut& cut, const ForecastOptions& options = {});
 
 /// Returns a short phrase for each feature of the plant that run_forecast() leaves out. The list is
-/// empty unless the plant is large or needs operators.
-std::vector<std::string> forecast_omissions(const PlantCut& cut);
+/// empty unless the forecast is large or the plant needs operators.
+std::vector<std::string> forecast_omissions(const PlantCut& cut,
+                                            const ForecastOptions& options = {});
 
 /// Simulates one run. Returns the current WIP and the lots started during the run, sorted by name.
-/// Large plants run on the simulation engine.
+/// Large forecasts run on the simulation engine.
 /// Has no side effects. Errors: kInvalidArgument (unknown station, invalid start), kLimit, kRefused
 /// (refused command), kClosed (cancelled), and those of OfflinePlant::go_on.
 Result<std::vector<ForecastLot>> run_forecast(const PlantCut& cut, const ForecastOptions& options,

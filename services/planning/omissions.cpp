@@ -1,7 +1,9 @@
 /// Lists the features of a plant that its forecast leaves out.
 #include <algorithm>
+#include <iterator>
 
 #include "platform/base/feature_table.h"
+#include "services/dispatch_rules/plant_omissions.h"
 #include "services/planning/forecast.h"
 #include "services/planning/simulated_operators.h"
 
@@ -25,13 +27,9 @@ bool has_batch_dedication(const dispatch::Book& book) {
   return false;
 }
 
-bool has_batch_setups(const stations::Family& family) {
-  return family.lots_most > 1 && family.setup != stations::SetupTimes();
-}
-
 }  // namespace
 
-std::vector<std::string> forecast_omissions(const PlantCut& cut) {
+std::vector<std::string> forecast_omissions(const PlantCut& cut, const ForecastOptions& options) {
   using std::ranges::any_of;
   const dispatch::Book& book = cut.book.book();
   const stations::PlantModel& model = book.model;
@@ -44,17 +42,10 @@ std::vector<std::string> forecast_omissions(const PlantCut& cut) {
       any_of(model.routes, [](const auto& route) { return !route.queue_limits.empty(); });
   add("queue-time limits at hand-loaded tools", has_zones && needs_operators(model));
   add("the time to carry lots", model.has_manual_transport);
-  if (!is_large_plant(cut)) return omissions;
-  add("waiting for vehicles", !model.has_manual_transport);
-  add("track blocks",
-      any_of(model.layout.paths, [](const auto& path) { return !path.block.empty(); }));
-  add("stocker capacity",
-      any_of(model.families, [](const auto& family) { return family.places > 0; }));
+  if (!is_large_forecast(cut, options)) return omissions;
+  std::ranges::move(simulation::engine_omissions(model), std::back_inserter(omissions));
   add("load ports", !book.families_with_ports.empty());
   add("reticles", !model.reticles.empty());
-  add("resist", !model.resists.empty());
-  add("test wafer rules", any_of(model.products, &stations::Product::is_test_wafers));
-  add("setups of batch tools", any_of(model.families, has_batch_setups));
   add("dedication of batch tools", has_batch_dedication(book));
   add("holds after queue-time violations", has_zones);
   add("waiting for blocked queue-time zones",

@@ -117,8 +117,9 @@ void Engine::release(std::uint32_t type) {
 /// the route.
 std::uint32_t Engine::next_performed(std::uint32_t id, std::uint32_t step) {
   for (;; ++step) {
+    if (steps_[step].share == kWhole || happens(lots_[id].rng, steps_[step].share)) return step;
+    if (steps_[step].leads_to_next) ++step;
     const StepPlan& plan = steps_[step];
-    if (plan.share == kWhole || happens(lots_[id].rng, plan.share)) return step;
     if (plan.keeps != kNoSlot) lots_.dedicated_tool(id, plan.keeps) = kAnyTool;
     if (plan.last) return kNoStep;
   }
@@ -135,8 +136,12 @@ void Engine::go_to(std::uint32_t id, std::uint32_t step, bool transport) {
     ++result_.lot_steps;
     return events_.push(now_ + draw_times(lot.rng, step, lot.wafers).in_tool, kWaited, id);
   }
-  // In a live plant, all lots in a completed job become available for transport at the same time.
-  if (is_live_) return enqueue(id);
+  if (is_live_) {
+    // The timer ends if the lot has skipped the limit's last step, or returns to before its first.
+    if (step > lot.until || step <= lots_.limit_from(id)) lot.until = kNoStep;
+    // All lots in a completed job become available for transport at the same time.
+    return enqueue(id);
+  }
   const Ms way = transport && plan.transport ? draw(lot.rng, fab_->transport) : 0;
   events_.push(now_ + way, kLotArrival, id);
 }
@@ -154,9 +159,11 @@ void Engine::finish_step(std::uint32_t id) {
     const QueueTime& limit = fab_->steps[lot.step].queue_time;
     lot.until = limit.until;
     lot.deadline = now_ + limit.limit;
+    lot.is_in_zone = limit.affects_dispatch;
     lots_.limit_from(id) = lot.step;
     if (done.queue_over != QueueTimes::kCount) events_.push(lot.deadline + 1, kQueueTimeout, id);
   }
+  if (done.leads_to_next) return go_to(id, lot.step + 1, done.transport);
   const std::uint32_t next = done.last ? kNoStep : next_performed(id, lot.step + 1);
   if (next != kNoStep) return go_to(id, next, done.transport);
   const std::uint32_t yield = lot.type < fab_->lots.size() ? fab_->lots[lot.type].yield : kWhole;
@@ -194,7 +201,8 @@ void Engine::on_queue_timeout(std::uint32_t id) {
 /// queue or tool.
 void Engine::scrap_or_rework(std::uint32_t id) {
   if (lots_[id].place == Place::kScrapped) return free_lot(id);
-  go_to(id, lots_.limit_from(id), true);
+  const std::uint32_t step = lots_.limit_from(id);
+  go_to(id, step > 0 && steps_[step - 1].leads_to_next ? step - 1 : step, true);
 }
 
 void Engine::scrap_for_yield(std::uint32_t id) {
@@ -217,8 +225,16 @@ void Engine::enqueue(std::uint32_t id) {
                         .priority = lot.priority,
                         .released = lot.entered,
                         .due = lot.due,
-                        .deadline = lot.until == kNoStep ? 0 : lot.deadline};
+                        .deadline = lot.until != kNoStep && lot.is_in_zone ? lot.deadline : 0};
+  if (is_live_) plan_wait_limit(arrival, now_);
   execute(dispatcher_.on_lot_queued(arrival, now_));
+}
+
+void Engine::plan_wait_limit(const Arrival& arrival, Ms since) {
+  const std::uint16_t group = steps_[arrival.step].group;
+  if (!dispatcher_.may_hold_back(group)) return;
+  const Ms limit = dispatcher_.wait_limit(arrival.lot, arrival.priority, since);
+  events_.push(std::max(now_, limit), kWaitLimit, group);
 }
 
 void Engine::execute(const Start* start) {

@@ -67,7 +67,7 @@ class Engine {
     kDeferredPm,         ///< The deferred PM of tool `id` is retried.
     kShiftEnd,           ///< The working hours of group `id` end.
     kOffShift,           ///< The tools of group `id` pause until the next shift.
-    kWaitLimit,          ///< A lot at group `id` reaches PlantConstraints::wait_limit().
+    kWaitLimit,          ///< A lot at group `id` reaches Dispatcher::wait_limit().
     kScriptedBreakdown,  ///< Tool `id` breaks down as the script says.
     kMaintenance,  ///< PM is due on tool `id`. The event code is kMaintenance plus the PM index.
   };
@@ -128,6 +128,7 @@ class Engine {
   void scrap_for_yield(std::uint32_t id);
 
   void enqueue(std::uint32_t id);
+  void plan_wait_limit(const Arrival& arrival, Ms since);
   void execute(const Start* start);
   void begins(const Start& start);
   struct JobTimes {

@@ -83,9 +83,7 @@ void Engine::enqueue_scripted(std::uint32_t id, Ms since) {
                   .due = lot.due};
   script_->on_arrival(arrival, since);
   dispatcher_.on_lot_queued(arrival, since);
-  if (dispatcher_.may_hold_back(step.group)) {
-    events_.push(std::max(now_, script_->wait_limit(id)), kWaitLimit, step.group);
-  }
+  plan_wait_limit(arrival, since);
 }
 
 bool Engine::plan_scripted_breakdown(std::uint32_t id, Ms from) {

@@ -41,6 +41,7 @@ class FabLots {
     std::uint8_t priority = 0;
     Place place = Place::kNone;
     bool is_unloaded = false;  ///< True once an operator has been reserved for unloading.
+    bool is_in_zone = false;   ///< True if the deadline affects dispatching.
   };
 
   /// Creates an empty pool with `slots` tool dedications per lot.

@@ -53,8 +53,10 @@ void assign_slots(const Fab& fab, const Route& route, StepPlans& plans) {
 StepPlans plan_steps(const Fab& fab, QueueTimes queue_over) {
   StepPlans plans;
   plans.of.reserve(fab.steps.size());
-  for (const Step& step : fab.steps) {
+  for (std::uint32_t at = 0; at < fab.steps.size(); ++at) {
+    const Step& step = fab.steps[at];
     StepPlan& plan = plans.of.emplace_back(plan_of(fab, step));
+    plan.leads_to_next = leads_to_next_step(fab, at);
     plan.queue_over = queue_over == QueueTimes::kCount ? step.queue_time.over : queue_over;
   }
   for (const Route& route : fab.routes) assign_slots(fab, route, plans);

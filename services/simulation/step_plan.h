@@ -28,6 +28,7 @@ struct StepPlan {
   bool last = false;
   bool is_wait = false;
   bool transport = false;
+  bool leads_to_next = false;  ///< See leads_to_next_step().
   bool has_queue_time = false;
   QueueTimes queue_over = QueueTimes::kCount;
   bool needs_operator = false;  ///< True if loading, unloading and setup require an operator.

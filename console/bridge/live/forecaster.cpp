@@ -151,7 +151,7 @@ void Forecaster::runBackTest(const std::stop_token& stop, const PastCuts& past) 
     const auto cut = cutFrom(moment.book, moment.plant_time_ms);
     if (!cut) continue;
     const auto futures =
-        simulateRuns(*cut, planning::is_large_plant(*cut) ? 1 : kBackTestRuns, stop);
+        simulateRuns(*cut, planning::is_large_forecast(*cut) ? 1 : kBackTestRuns, stop);
     if (!futures) continue;
     planning::PastForecast view;
     view.at_ms = cut->now_ms;

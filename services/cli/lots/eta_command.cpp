@@ -77,7 +77,7 @@ void print(const Context& context, const std::vector<LotEstimate>& lots,
   if (!table.empty()) context.printer->table(table);
   context.line(count_text(std::ssize(lots), "lot", "lots") + ", " + as_of_text(cut.now_ms));
   context.line(format_back_test(back_test));
-  print_omissions(cut, *context.printer);
+  print_omissions(cut, {}, *context.printer);
   if (any_blocked) context.line("lots without an ETA are blocked; see cohort lots why LOT");
 }
 

@@ -50,8 +50,9 @@ Result<ForecastRuns> run_forecasts(const planning::PlantCut& cut,
   return futures;
 }
 
-void print_omissions(const planning::PlantCut& cut, Printer& printer) {
-  const std::vector<std::string> omissions = planning::forecast_omissions(cut);
+void print_omissions(const planning::PlantCut& cut, const planning::ForecastOptions& options,
+                     Printer& printer) {
+  const std::vector<std::string> omissions = planning::forecast_omissions(cut, options);
   if (!omissions.empty())
     printer.line(fmt::format("Not simulated: {}", fmt::join(omissions, "; ")));
 }
@@ -70,7 +71,8 @@ task::Task<planning::Backtest> run_back_test(Context context) {
     view.at_ms = std::max(past->plant_time_ms, book->book().now_ms);
     for (const auto& lot : past->finished) view.finished_ms[lot.lot] = lot.finished_ms;
     const planning::PlantCut cut{std::move(*book), view.at_ms};
-    const auto futures = run_forecasts(cut, {}, planning::is_large_plant(cut) ? 1 : kBackTestSeeds);
+    const auto futures =
+        run_forecasts(cut, {}, planning::is_large_forecast(cut) ? 1 : kBackTestSeeds);
     if (!futures) continue;
     view.lots = planning::compute_etas(*futures);
     views.push_back(std::move(view));

@@ -28,7 +28,8 @@ Result<ForecastRuns> run_forecasts(const services::planning::PlantCut& cut,
                                    std::uint32_t seeds);
 
 /// Prints the features of the plant that its forecasts leave out, if there are any.
-void print_omissions(const services::planning::PlantCut& cut, Printer& printer);
+void print_omissions(const services::planning::PlantCut& cut,
+                     const services::planning::ForecastOptions& options, Printer& printer);
 
 /// Measures forecast accuracy by running forecasts from the past snapshots kept by the scheduling
 /// service. Older releases keep no snapshots, in which case the result contains no lots. Blocks

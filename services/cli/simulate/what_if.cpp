@@ -85,6 +85,16 @@ Result<void> parse_scenario(const std::string& text, planning::ForecastOptions& 
                                 text));
 }
 
+/// Returns the options that all scenarios share.
+planning::ForecastOptions base_options(const WhatIf& request) {
+  planning::ForecastOptions base;
+  base.length_ms = request.days * kPlantDay;
+  base.continue_starts = !request.starts;
+  if (request.starts) base.starts = *request.starts;
+  base.station_clock_offset_ms = request.station_clock_offset_ms;
+  return base;
+}
+
 // ---- Results per scenario
 
 struct CaseMetrics {
@@ -201,7 +211,7 @@ std::string json_text(const std::vector<CaseMetrics>& cases, const WhatIf& reque
                       const planning::PlantCut& cut) {
   ordered_json json = {
       {"plant_time_ms", cut.now_ms}, {"days", request.days}, {"seeds", request.seeds}};
-  json["left_out"] = planning::forecast_omissions(cut);
+  json["left_out"] = planning::forecast_omissions(cut, base_options(request));
   if (request.starts) json["future_starts"] = request.starts->size();
   for (const CaseMetrics& metrics : cases) {
     ordered_json& row = json["cases"].emplace_back();
@@ -230,7 +240,7 @@ void print(const std::vector<CaseMetrics>& cases, const WhatIf& request,
                      : "starts continue as planned in the plant file";
   printer.line(fmt::format("{} days from {}, {}; {}", request.days, plant_text(cut.now_ms),
                            count_text(request.seeds, "seed", "seeds"), starts));
-  print_omissions(cut, printer);
+  print_omissions(cut, base_options(request), printer);
   std::string setting = fmt::format("Current dispatch rule: {}", to_string(cut.book.book().policy));
   if (!request.policies.empty() && !request.with.empty()) {
     setting += fmt::format("; applied to all cases: {}", fmt::join(request.with, ", "));
@@ -280,11 +290,7 @@ std::string validate_live_rule(const std::string& rule) {
 }
 
 Result<std::vector<WhatIfCase>> build_cases(const WhatIf& request) {
-  planning::ForecastOptions base;
-  base.length_ms = request.days * kPlantDay;
-  base.continue_starts = !request.starts;
-  if (request.starts) base.starts = *request.starts;
-  base.station_clock_offset_ms = request.station_clock_offset_ms;
+  const planning::ForecastOptions base = base_options(request);
   planning::ForecastOptions changed = base;
   std::string name;
   for (const std::string& text : request.with) {

@@ -1,4 +1,4 @@
-/// Forecasts a large plant on the simulation engine, starting from the state in a cut.
+/// Runs a large forecast on the simulation engine, starting from the state in a cut.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -16,6 +16,14 @@ namespace {
 
 using simulation::StartingState;
 
+/// Returns the vehicle that carries out an order, or nullopt if people carry the lots.
+std::optional<std::uint32_t> find_vehicle(const ForecastFab& fab, const dispatch::Order& order) {
+  for (std::uint32_t at = 0; at < fab.vehicle_count(); ++at) {
+    if (fab.tools[at] != nullptr && fab.tools[at]->order == order.id) return at;
+  }
+  return std::nullopt;
+}
+
 void add_wip_and_jobs(const PlantCut& cut, const ForecastFab& fab, LotScript& script,
                       StartingState& state) {
   const dispatch::Book& book = fab.book;
@@ -27,18 +35,24 @@ void add_wip_and_jobs(const PlantCut& cut, const ForecastFab& fab, LotScript& sc
   for (const dispatch::Lot* const lot : lots) state.lots.push_back(script.add_wip(*lot));
 
   for (const auto& [number, order] : book.orders) {
-    if (order.kind != dispatch::OrderKind::kStep) continue;
+    const bool is_transfer = order.kind == dispatch::OrderKind::kMove;
+    const auto found = is_transfer ? find_vehicle(fab, order) : fab.find_tool(order.station);
+    if (!found || order.lots.empty()) continue;
+    const std::uint32_t tool = *found;
     StartingState::Job job;
     for (const std::string& name : order.lots) {
       const auto lot =
           std::ranges::lower_bound(lots, book.active.at(name).serial, {}, &dispatch::Lot::serial);
       job.lots.push_back(static_cast<std::uint32_t>(lot - lots.begin()));
     }
-    const std::uint32_t tool = *fab.find_tool(order.station);
     const Ms track_in = order.started ? lots[job.lots.front()]->since_ms - cut.now_ms : 0;
     job.step = script.fab_step(job.lots.front());
     job.time_left = script.on_track_in(job.lots, tool, track_in);
-    add_job(cut, fab, order, std::move(job), state.tools[tool]);
+    if (is_transfer) {
+      add_transfer(cut, *fab.tools[tool], order, std::move(job), state.tools[tool]);
+    } else {
+      add_job(cut, fab, order, std::move(job), state.tools[tool]);
+    }
   }
 }
 
@@ -71,11 +85,13 @@ Result<void> add_downs(const ForecastFab& fab, std::span<const StationDown> down
                        StartingState& state) {
   for (const StationDown& down : downs) {
     const auto tool = fab.find_tool(down.station);
-    if (!tool) {
-      return make_error(Errc::kInvalidArgument,
-                        fmt::format("cannot simulate downtime: '{}' is not a tool; a large plant's "
-                                    "forecast has no vehicles or stockers",
-                                    down.station));
+    if (!tool || fab.book.family_of(*fab.tools[*tool]).kind ==
+                     stations::EquipmentKind::kTransferController) {
+      return make_error(
+          Errc::kInvalidArgument,
+          fmt::format("cannot simulate downtime: '{}' is not a tool or vehicle (stockers are "
+                      "simulated only in forecasts of fewer than {} steps)",
+                      down.station, kLargeForecastSteps));
     }
     state.tools[*tool].down_for = std::max(state.tools[*tool].down_for, down.length_ms);
   }

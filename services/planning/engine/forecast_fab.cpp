@@ -30,13 +30,16 @@ void ForecastFab::add_routes() {
 }
 
 void ForecastFab::add_tools() {
-  tools.resize(plant.fab.groups[plant.fab.vehicles].tools);
-  for (std::size_t family = 0; family < plant.groups.size(); ++family) {
-    first_tools.push_back(static_cast<std::uint32_t>(tools.size()));
-    const std::uint16_t group = plant.groups[family];
-    if (group == simulation::kNoGroup || group == plant.fab.vehicles) continue;
-    for (const std::size_t index : book.stations.of_family(family)) {
-      tools.push_back(&book.stations[index]);
+  if (book.model.has_manual_transport) tools.push_back(nullptr);
+  first_tools.resize(plant.groups.size());
+  for (const bool adds_vehicles : {true, false}) {
+    for (std::size_t family = 0; family < plant.groups.size(); ++family) {
+      const std::uint16_t group = plant.groups[family];
+      if (group == simulation::kNoGroup || (group == plant.fab.vehicles) != adds_vehicles) continue;
+      first_tools[family] = static_cast<std::uint32_t>(tools.size());
+      for (const std::size_t index : book.stations.of_family(family)) {
+        tools.push_back(&book.stations[index]);
+      }
     }
   }
   for (const stations::Recipe& recipe : book.model.recipes) {
@@ -53,6 +56,7 @@ void ForecastFab::add_steps(const stations::Route& route) {
   for (const std::size_t number : route.steps) {
     const stations::Recipe& recipe = book.model.recipes[number];
     const stations::Family& family = book.model.families[recipe.family];
+    steps.emplace_back().area = static_cast<std::uint16_t>(family.area);
     Step& step = steps.emplace_back();
     step.in_tool_ms = family.load_ms + recipe.process_ms + family.unload_ms;
     step.spread_ms = recipe.spread_ms;
@@ -61,18 +65,20 @@ void ForecastFab::add_steps(const stations::Route& route) {
     step.is_restricted = !qualified[number].empty();
     step.recipe = static_cast<std::uint32_t>(number);
   }
+  steps.emplace_back().area = static_cast<std::uint16_t>(book.model.layout.areas.size() - 1);
   for (const auto& [number, rule] : route.step_rules) {
-    steps[first + number - 1].rule = rule;
+    steps[first + step_offset(number)].rule = rule;
     if (rule.same_tool_as != 0) {
-      steps[first + rule.same_tool_as - 1].dedicates = true;
-      dedicated_steps[first + rule.same_tool_as - 1].push_back(number);
+      steps[first + step_offset(rule.same_tool_as)].dedicates = true;
+      dedicated_steps[first + step_offset(rule.same_tool_as)].push_back(number);
     }
     if (rule.rework.route_steps > 0) {
-      steps[first + number - 1 + rule.rework.route_steps].returns_to = rule.rework.to_step;
+      const auto last = static_cast<std::uint16_t>(number + rule.rework.route_steps);
+      steps[first + step_offset(last)].returns_to = rule.rework.to_step;
     }
   }
   for (const stations::QueueLimit& limit : route.queue_limits) {
-    steps[first + limit.from_step - 1].starts_limit = true;
+    steps[first + step_offset(limit.from_step)].starts_limit = true;
   }
 }
 
@@ -96,7 +102,7 @@ std::uint16_t ForecastFab::setup_of(std::size_t family, const stations::Tooling&
   if (number == route_numbers.end() || book.model.families[family].setup == stations::SetupTimes())
     return 0;
   const simulation::Route& route = fab.routes[number->second];
-  for (std::uint32_t at = route.first; at < route.first + route.steps; ++at) {
+  for (std::uint32_t at = route.first + step_offset(1); at < route.first + route.steps; at += 2) {
     const stations::Recipe& recipe = book.model.recipes[steps[at].recipe];
     if (recipe.family == family && recipe.name == tooling.recipe) return fab.steps[at].setup;
   }

@@ -14,8 +14,14 @@ namespace cohort::services::planning {
 
 using simulation::Ms;
 
+/// Returns the index of a route step among its fab route's steps. Its transfer is the step before.
+constexpr std::uint32_t step_offset(std::uint16_t number) {
+  return 2U * number - 1;
+}
+
 struct ForecastFab {
-  /// What the script needs to know about a fab step, stored together for speed.
+  /// What the script needs to know about a fab step, stored together for speed. A transfer has
+  /// only its destination `area`.
   struct Step {
     stations::StepRule rule;
     Ms in_tool_ms = 0;  ///< Mean process time, plus load and unload.
@@ -36,8 +42,10 @@ struct ForecastFab {
   std::uint16_t route_of(const std::string& product, std::uint32_t version) const {
     return route_numbers.at({product, version});
   }
-  /// Returns the engine's index of a tool, or nullopt if the station is not a tool.
+  /// Returns the engine's index of a tool or vehicle, or nullopt for any other station.
   std::optional<std::uint32_t> find_tool(const std::string& name) const;
+  /// Returns the number of vehicles. They are the first of the `tools`.
+  std::uint32_t vehicle_count() const { return plant.fab.groups[plant.fab.vehicles].tools; }
   /// Returns the setup that a tool has after a job with this tooling.
   std::uint16_t setup_of(std::size_t family, const stations::Tooling& tooling) const;
 
@@ -48,8 +56,9 @@ struct ForecastFab {
   std::vector<Step> steps;
   /// For each fab step that dedicates, the numbers of the steps that need its tool.
   std::map<std::size_t, std::vector<std::uint16_t>> dedicated_steps;
-  std::vector<const dispatch::BookStation*> tools;  ///< In the engine's order; null for vehicles.
-  std::vector<std::uint32_t> first_tools;           ///< The first tool of each family.
+  /// The stations in the engine's order. With manual transport, the only vehicle is null.
+  std::vector<const dispatch::BookStation*> tools;
+  std::vector<std::uint32_t> first_tools;  ///< The first tool of each family.
   /// For each recipe, whether each tool of its family is qualified. Empty if all are.
   std::vector<std::vector<bool>> qualified;
 

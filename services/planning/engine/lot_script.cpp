@@ -1,6 +1,7 @@
 #include "services/planning/engine/lot_script.h"
 
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 #include "platform/base/feature_table.h"
@@ -13,6 +14,9 @@ using simulation::NextStep;
 using simulation::StartingState;
 using stations::LotDraws;
 
+static_assert(simulation::kMaxLotWait == dispatch::limits::kMaxWait &&
+              simulation::kMaxHotLotWait == dispatch::limits::kMaxHotLotWait);
+
 LotScript::LotScript(const ForecastFab& fab, ToolCalendars& calendars,
                      stations::PlantTime origin_ms, Ms length, std::uint64_t max_recorded_jobs)
     : fab_(fab),
@@ -21,7 +25,8 @@ LotScript::LotScript(const ForecastFab& fab, ToolCalendars& calendars,
       length_(length),
       max_recorded_jobs_(max_recorded_jobs),
       derives_rules_(fab.book.rules().has(feature::kDerivedRules)),
-      transfers_(fab.book.model),
+      has_vehicles_(!fab.book.model.has_manual_transport),
+      vehicles_(fab),
       upstream_(fab.plant.fab) {}
 
 // ---- adding lots
@@ -32,7 +37,7 @@ LotScript::Lot& LotScript::add_lot(ForecastLot result, std::uint32_t route_versi
   lot.key = LotDraws::key_of(result.lot);
   lot.route = fab_.route_of(result.product, route_version);
   lot.first_step = fab_.plant.fab.routes[lot.route].first;
-  lot.last_step = static_cast<std::uint16_t>(fab_.plant.fab.routes[lot.route].steps);
+  lot.last_step = static_cast<std::uint16_t>(fab_.routes[lot.route].route->steps.size());
   lot.priority = priority;
   lot.wait_from = result.released_ms - origin_ms_;
   details_.emplace_back().result = std::move(result);
@@ -74,15 +79,15 @@ StartingState::Lot LotScript::add_wip(const dispatch::Lot& source) {
     set_upstream_of(lot, lot.step + 1);
     return state;
   }
-  Ms arrival = source.since_ms - origin_ms_;
-  if (source.state != LotState::kWaiting) {
-    const auto& areas = fab_.book.model.layout.areas;
-    const auto area =
-        static_cast<std::size_t>(std::ranges::find(areas, source.area) - areas.begin());
-    const Ms departure = source.state == LotState::kMoving ? arrival : 0;
-    arrival = std::max<Ms>(0, departure + transfer_ms(lot, area));
+  lot.area = area_index(fab_.book.model.layout, source.area);
+  lot.ready = source.flow.wait_until_ms - origin_ms_;
+  const bool has_arrived = source.state == LotState::kWaiting;
+  lot.needs_transfer = has_vehicles_ && !has_arrived;
+  if (has_vehicles_ && source.state == LotState::kMoving) {
+    set_upstream_of(lot, lot.step < lot.hold_at ? lot.step : 0);
+    return state;
   }
-  state.next = send(lot, arrival, source.flow.wait_until_ms - origin_ms_);
+  state.next = send(lot, has_vehicles_ || has_arrived ? source.since_ms - origin_ms_ : 0);
   return state;
 }
 
@@ -128,7 +133,9 @@ StartingState::Lot LotScript::add_start(const LotStart& start, bool is_planned) 
   }
   const Ms wait = step != 0 ? 0 : skip_unsampled_steps(lot);
   const Ms now = std::max<Ms>(0, state.released);
-  state.next = send(lot, now + transfer_ms(lot, 0), now + wait);
+  lot.ready = now + wait;
+  lot.needs_transfer = has_vehicles_;
+  state.next = send(lot, now);
   if (!is_planned) set_upstream_of(lot, 0);
   return state;
 }
@@ -197,6 +204,8 @@ std::optional<LotScript::Breakdown> LotScript::next_breakdown(std::uint32_t tool
 
 void LotScript::on_arrival(simulation::Arrival& arrival, Ms now) {
   Lot& lot = lots_[arrival.lot];
+  if (lot.has_timers) arrival.deadline = deadline_of(lot);
+  if (lot.needs_transfer) return;
   enter(lot, Phase::kQueued, now);
   // At a queue-time gate, the wait counts from the previous track-out.
   if (!step_of(lot).starts_limit) lot.wait_from = now;
@@ -206,14 +215,27 @@ void LotScript::on_arrival(simulation::Arrival& arrival, Ms now) {
     if (const auto tool = dedications.find(lot.step); tool != dedications.end())
       arrival.tool = tool->second;
   }
-  if (lot.has_timers) {
-    const auto first =
-        std::ranges::min(details_of(lot).timers, {}, &dispatch::QueueTimer::until_ms);
-    arrival.deadline = std::max<Ms>(1, first.until_ms - origin_ms_);
+}
+
+Ms LotScript::deadline_of(const Lot& lot) {
+  Ms first = std::numeric_limits<Ms>::max();
+  for (const dispatch::QueueTimer& timer : details_of(lot).timers) {
+    Ms deadline = timer.until_ms - origin_ms_;
+    if (lot.needs_transfer && lot.step < timer.to_step) {
+      deadline -= step_of(lot).in_tool_ms + stations::shortest_way(fab_.book.model,
+                                                                   *fab_.routes[lot.route].route,
+                                                                   lot.step, timer.to_step);
+    }
+    first = std::min(first, deadline);
   }
+  return std::max<Ms>(1, first);
 }
 
 Ms LotScript::on_track_in(std::span<const std::uint32_t> lots, std::uint32_t tool, Ms now) {
+  if (const Lot& lot = lots_[lots.front()]; lot.needs_transfer) {
+    for (const std::uint32_t id : lots) lots_[id].tool = tool;
+    return vehicles_.depart(tool, lot.area, destination_of(lot));
+  }
   ++job_count_;
   for (const std::uint32_t id : lots) {
     Lot& lot = lots_[id];
@@ -228,6 +250,10 @@ Ms LotScript::on_track_in(std::span<const std::uint32_t> lots, std::uint32_t too
 
 NextStep LotScript::on_track_out(std::uint32_t id, Ms now) {
   Lot& lot = lots_[id];
+  if (std::exchange(lot.needs_transfer, false)) {
+    vehicles_.arrive(lot.tool);
+    return send(lot, now);
+  }
   if (now <= length_) ++lot.moves;
   if (now <= length_ && lot.job <= max_recorded_jobs_) {
     details_of(lot).result.steps.push_back({.step = lot.step,
@@ -247,7 +273,10 @@ NextStep LotScript::on_track_out(std::uint32_t id, Ms now) {
   const Ms wait = leave_step(lot);
   if (lot.has_timers || done.starts_limit) update_timers(lot, number, now);
   if (derives_rules_ && lot.pass != pass) restore_timers(lot);
-  return send(lot, now + transfer_ms(lot, done.area), now + wait);
+  lot.area = done.area;
+  lot.ready = now + wait;
+  lot.needs_transfer = has_vehicles_;
+  return send(lot, now);
 }
 
 // ---- routing
@@ -255,11 +284,6 @@ NextStep LotScript::on_track_out(std::uint32_t id, Ms now) {
 void LotScript::set_upstream_of(Lot& lot, int step) {
   const auto position = static_cast<std::uint16_t>(step);
   upstream_.move(lot.route, std::exchange(lot.upstream_of, position), position);
-}
-
-Ms LotScript::transfer_ms(const Lot& lot, std::size_t from_area) {
-  const std::size_t exit = fab_.book.model.layout.areas.size() - 1;
-  return transfers_.total_ms(from_area, lot.step > lot.last_step ? exit : step_of(lot).area);
 }
 
 void LotScript::dedicate(const Lot& lot, std::uint16_t tool) {
@@ -355,15 +379,15 @@ Ms LotScript::skip_unsampled_steps(Lot& lot) {
   return wait;
 }
 
-NextStep LotScript::send(Lot& lot, Ms arrival, Ms ready) {
-  const bool is_held = lot.step >= lot.hold_at;
+NextStep LotScript::send(Lot& lot, Ms now) {
   const bool is_done = lot.step > lot.last_step;
-  if (!is_held && !is_done && step_of(lot).is_released) {
+  const bool is_blocked = lot.step >= lot.hold_at || (!is_done && !step_of(lot).is_released);
+  if (!is_blocked && (lot.needs_transfer || !is_done)) {
     set_upstream_of(lot, lot.step);
-    return {lot.fab_step(), std::max(arrival, ready)};
+    if (lot.needs_transfer) return {lot.fab_step() - 1, now};
+    return {lot.fab_step(), std::max(now, lot.ready)};
   }
-  if (is_done && !is_held && arrival <= length_)
-    details_of(lot).result.finished_ms = origin_ms_ + arrival;
+  if (!is_blocked && now <= length_) details_of(lot).result.finished_ms = origin_ms_ + now;
   set_upstream_of(lot, 0);
   lot.phase = Phase::kEnded;
   return {};

@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "services/dispatch_rules/transfer_times.h"
 #include "services/planning/engine/tool_states.h"
 #include "services/planning/engine/upstream_lots.h"
+#include "services/planning/engine/vehicle_positions.h"
 
 namespace cohort::services::planning {
 
@@ -26,7 +26,10 @@ class LotScript final : public simulation::PlantScript {
   /// Adds a future lot. Batches wait for it before its start only if it `is_planned`.
   simulation::StartingState::Lot add_start(const LotStart& start, bool is_planned);
 
-  std::uint32_t fab_step(std::uint32_t lot) const { return lots_[lot].fab_step(); }
+  /// Returns the fab step that the lot is at, which may be a transfer.
+  std::uint32_t fab_step(std::uint32_t lot) const {
+    return lots_[lot].fab_step() - (lots_[lot].needs_transfer ? 1 : 0);
+  }
   /// Returns true if each of the first `count` lots is finished or blocked.
   bool have_ended(std::size_t count) const;
   /// Returns the lots that were started by `end`, sorted by name. Call once, after the run.
@@ -50,6 +53,7 @@ class LotScript final : public simulation::PlantScript {
     std::uint64_t key = 0;  ///< See stations::LotDraws::key_of().
     Ms since = 0;           ///< Start of the current phase.
     Ms wait_from = 0;       ///< Time from which the wait limit counts.
+    Ms ready = 0;           ///< End of the timed wait before the next step.
     Ms queued = 0;
     Ms on_tool = 0;
     std::uint32_t first_step = 0;  ///< The route's first fab step.
@@ -60,14 +64,16 @@ class LotScript final : public simulation::PlantScript {
     std::uint16_t last_step = 0;
     std::uint16_t step = 1;
     std::uint16_t pass = 0;
+    std::uint16_t area = 0;
     std::uint16_t hold_at = kNoHold;  ///< The lot is blocked once it reaches this step.
     std::uint16_t upstream_of = 0;    ///< Its position in `upstream_`.
     dispatch::Priority priority = dispatch::Priority::kNormal;
     Phase phase = Phase::kInTransit;
+    bool needs_transfer = false;  ///< True until a vehicle has brought the lot to `step`.
     bool has_timers = false;
     bool has_manual_dedications = false;
 
-    std::uint32_t fab_step() const { return first_step + step - 1; }
+    std::uint32_t fab_step() const { return first_step + step_offset(step); }
   };
   struct LotDetails {
     std::map<std::uint16_t, std::uint16_t> dedications;  ///< Tool within its group, by step.
@@ -93,7 +99,9 @@ class LotScript final : public simulation::PlantScript {
   const ForecastFab::Step& step_of(const Lot& lot) const { return fab_.steps[lot.fab_step()]; }
   std::uint16_t index_in_group(std::uint32_t tool) const;
   std::uint16_t index_in_group(const std::string& tool) const;
-  Ms transfer_ms(const Lot& lot, std::size_t from_area);
+  std::uint16_t destination_of(const Lot& lot) const { return fab_.steps[lot.fab_step() - 1].area; }
+  /// Returns the time by which the lot must start its step, or arrive there if it needs a transfer.
+  Ms deadline_of(const Lot& lot);
 
   void enter(Lot& lot, Phase phase, Ms now) const;
   void set_upstream_of(Lot& lot, int step);
@@ -108,8 +116,8 @@ class LotScript final : public simulation::PlantScript {
   bool is_sampled(const Lot& lot, std::uint32_t rate_ppm);
   /// Starts the next pass of the loop that ends at the step `inspection`.
   void close_loop(Lot& lot, std::uint16_t inspection);
-  /// Sends the lot to its current step, where it arrives at `arrival` and may start at `ready`.
-  simulation::NextStep send(Lot& lot, Ms arrival, Ms ready);
+  /// Sends the lot to the queue of its transfer or step, unless it is finished or blocked.
+  simulation::NextStep send(Lot& lot, Ms now);
 
   const ForecastFab& fab_;
   ToolCalendars& calendars_;
@@ -117,7 +125,8 @@ class LotScript final : public simulation::PlantScript {
   Ms length_;
   std::uint64_t max_recorded_jobs_;
   bool derives_rules_;  ///< True with feature::kDerivedRules.
-  simulation::TransferTimes transfers_;
+  bool has_vehicles_;
+  VehiclePositions vehicles_;
   UpstreamLots upstream_;
   std::vector<Lot> lots_;
   std::vector<LotDetails> details_;

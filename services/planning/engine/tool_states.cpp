@@ -8,9 +8,9 @@ namespace {
 
 using simulation::StartingState;
 
-void add_pm_schedule(const PlantCut& cut, const dispatch::BookStation& station, std::uint64_t seed,
+void add_pm_schedule(const PlantCut& cut, const dispatch::BookStation& station,
+                     const stations::Family& family, std::uint64_t seed,
                      StartingState::Tool& tool) {
-  const stations::Family& family = cut.book.book().family_of(station);
   // The book does not know when a tool will start maintenance by itself.
   Rng random = Rng(seed).fork(station.name);
   for (const stations::Maintenance& plan : family.maintenance) {
@@ -60,7 +60,9 @@ std::vector<StartingState::Tool> tool_states(const PlantCut& cut, const Forecast
     if (fab.tools[at] == nullptr) continue;
     const dispatch::BookStation& station = *fab.tools[at];
     StartingState::Tool& tool = tools[at];
-    tool.takes_jobs = !station.decided;
+    const bool is_stranded = station.order != 0 && fab.book.orders.at(station.order).lots.empty();
+    tool.takes_jobs =
+        !station.decided && station.level == dispatch::VehicleLevel::kUtilized && !is_stranded;
     tool.setup = fab.setup_of(station.family, station.tooling);
     tool.lots_to_run = station.lots_to_run;
     if (station.condition != dispatch::Condition::kUp) {
@@ -68,9 +70,18 @@ std::vector<StartingState::Tool> tool_states(const PlantCut& cut, const Forecast
       tool.down_for = breakdown && breakdown->down <= 0 ? breakdown->up
                                                         : cut.expected_up_ms(station) - cut.now_ms;
     }
-    add_pm_schedule(cut, station, seed, tool);
+    const std::size_t family = at < fab.vehicle_count() ? fab.plant.vehicle_family : station.family;
+    add_pm_schedule(cut, station, fab.book.model.families[family], seed, tool);
   }
   return tools;
+}
+
+void add_transfer(const PlantCut& cut, const dispatch::BookStation& vehicle,
+                  const dispatch::Order& order, StartingState::Job job, StartingState::Tool& tool) {
+  const bool is_up = vehicle.condition == dispatch::Condition::kUp;
+  const Ms driven = (is_up ? cut.now_ms : vehicle.reported_ms) - order.created_ms;
+  if (order.started) job.time_left -= std::clamp<Ms>(driven, 0, job.time_left);
+  tool.jobs.push_back(std::move(job));
 }
 
 void add_job(const PlantCut& cut, const ForecastFab& fab, const dispatch::Order& order,

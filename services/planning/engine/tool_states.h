@@ -37,4 +37,9 @@ std::vector<simulation::StartingState::Tool> tool_states(const PlantCut& cut,
 void add_job(const PlantCut& cut, const ForecastFab& fab, const dispatch::Order& order,
              simulation::StartingState::Job job, simulation::StartingState::Tool& tool);
 
+/// Adds a transfer to the state of its vehicle. `job.time_left` is the transfer's whole duration.
+void add_transfer(const PlantCut& cut, const dispatch::BookStation& vehicle,
+                  const dispatch::Order& order, simulation::StartingState::Job job,
+                  simulation::StartingState::Tool& tool);
+
 }  // namespace cohort::services::planning

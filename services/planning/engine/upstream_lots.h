@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "services/dispatch_rules/fab.h"
+#include "services/planning/engine/forecast_fab.h"
 
 namespace cohort::services::planning {
 
@@ -13,13 +13,12 @@ class UpstreamLots {
  public:
   explicit UpstreamLots(const simulation::Fab& fab) : sharers_(fab.steps.size()) {
     for (const simulation::Route& route : fab.routes) {
-      for (std::uint32_t at = 0; at < route.steps; ++at) {
+      for (std::uint16_t number = 1; step_offset(number) < route.steps; ++number) {
+        const std::uint32_t at = route.first + step_offset(number);
         // A step without partners has kNoStep, the largest value, in `batch_with`.
-        const std::uint32_t step =
-            std::min(route.first + at, fab.steps[route.first + at].batch_with);
-        sharers_[step].push_back({routes_.size(), at + 1});
+        sharers_[std::min(at, fab.steps[at].batch_with)].push_back({routes_.size(), number});
       }
-      routes_.push_back({std::vector<std::uint32_t>(route.steps + 2), 1});
+      routes_.push_back({std::vector<std::uint32_t>(route.steps / 2 + 2), 1});
     }
   }
 
@@ -33,6 +32,7 @@ class UpstreamLots {
     positions.first = std::min(positions.first, to);
   }
 
+  /// Requires: `fab_step` is not a transfer.
   bool any_before(std::uint32_t fab_step) const {
     return std::ranges::any_of(sharers_[fab_step], [this](const RouteStep& step) {
       const Positions& positions = routes_[step.route];

@@ -110,6 +110,7 @@ void step_fields(auto& io, Step& x) {
   io.minutes("queue_minutes", x.queue_time.limit, 0);
   io.minutes("queue_way_minutes", x.queue_time.way, 0);
   io.word("queue_over", x.queue_time.over, kQueueTimeEnds);
+  io.flag("queue_affects_dispatch", x.queue_time.affects_dispatch, true);
 }
 
 void listed_lot_fields(auto& io, ListedLot& x) {

@@ -212,7 +212,9 @@ class LiveModelBuilder {
       note("rework, dedication and queue-time limits from or to a delay are dropped", step);
       return false;
     };
-    if (step.rework > 0 && connects_tools(step.rework_to)) {
+    // A transfer has the same number as the step that it leads to.
+    if (step.rework > 0 &&
+        connects_tools(step.rework_to + (leads_to_next_step(fab_, step.rework_to) ? 1 : 0))) {
       constexpr std::uint16_t kMax = stations::limits::kMaxReworksPerLoop;
       route.step_rules[number].rework = {numbers_[step.rework_to], 0, step.rework, kMax};
       note(fmt::format("a lot is put on hold after {} reworks in one loop", kMax), step);

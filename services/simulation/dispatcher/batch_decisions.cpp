@@ -47,8 +47,7 @@ const Start* Dispatcher::begin_batch(Group& group, std::uint32_t tool, BatchQueu
   close(group, tools_[tool]);
   chosen_.clear();
   fill_batch(batch, BatchView{*this, group, now}, [&](const Waiting* next) {
-    const Waiting lot = batch.lots.take(next);
-    batch.wafers -= lot.wafers;
+    const Waiting lot = leave_batch(group, batch, next);
     record_track_in(group, lot, now);
     chosen_.push_back(lot.lot);
   });

@@ -1,6 +1,8 @@
 #include "services/simulation/dispatcher/dispatcher.h"
 
 #include <algorithm>
+#include <functional>
+#include <ranges>
 
 #include "platform/base/assert.h"
 #include "services/simulation/dispatcher/tool_views.h"
@@ -19,7 +21,7 @@ bool ranks_by_urgency(const ToolGroup& group, Rule rule) {
 std::vector<std::uint16_t> find_gated_groups(const Fab& fab) {
   std::vector<std::uint16_t> groups;
   for (const Step& step : fab.steps) {
-    if (step.queue_time.until == kNoStep || std::ranges::count(groups, step.group) > 0) continue;
+    if (!step.queue_time.has_zone() || std::ranges::count(groups, step.group) > 0) continue;
     groups.push_back(step.group);
   }
   return groups;
@@ -61,7 +63,7 @@ Dispatcher::Dispatcher(const Fab& fab, const DispatchOptions& options)
     gate_.emplace(fab);
   }
   if (is_live_ && has_queue_time_limits(fab)) occupancy_.emplace(fab);
-  if (constraints_ != nullptr) gated_groups_ = find_gated_groups(fab);
+  if (is_live_) gated_groups_ = find_gated_groups(fab);
   if (is_only_simulated(rules_.order)) indices_.emplace(fab, rules_);
   if (uses_lookahead() || rules_.order == Rule::kShortestNextQueue) {
     lookahead_.emplace(fab, rules_.reserves);
@@ -78,7 +80,7 @@ Dispatcher::Dispatcher(const Fab& fab, const DispatchOptions& options)
       batch_of_step_[at] = batch_of_step_[shared];
       continue;
     }
-    batch_of_step_[at] = static_cast<std::uint16_t>(group.batches.size());
+    batch_of_step_[at] = static_cast<std::uint32_t>(group.batches.size());
     group.batches.push_back(BatchQueue{.step = at, .wafers = 0, .lots = {}});
   }
 }
@@ -142,18 +144,20 @@ void Dispatcher::mark_pending(std::uint16_t number) {
   Group& group = groups_[number];
   if (group.is_pending || group.free.empty()) return;
   group.is_pending = true;
-  pending_.push_back(number);
+  // A live plant dispatches its stations in index order.
+  pending_.insert(
+      is_live_ ? std::ranges::lower_bound(pending_, number, std::greater()) : pending_.end(),
+      number);
 }
 
 const Start* Dispatcher::take_any(Group& group, Ms now) {
-  if (!group.takes_batches && group.queue.empty()) return nullptr;
-  if (constraints_ == nullptr || group.free.size() == 1) {
+  if (group.queue.empty() && group.nonempty_batches.empty()) return nullptr;
+  if (!is_live_ || group.free.size() == 1) {
     for (const std::uint16_t place : group.free) {
       if (const Start* const start = take(group, group.first_tool + place, now)) return start;
     }
     return nullptr;
   }
-  // A running plant asks its tools in index order.
   std::size_t left = group.free.size();
   for (std::uint32_t tool = group.first_tool; left > 0; ++tool) {
     if (tools_[tool].place == kClosed) continue;
@@ -171,24 +175,6 @@ const Start* Dispatcher::next_pending(Ms now) {
     group.is_pending = false;
     pending_.pop_back();
   }
-  return nullptr;
-}
-
-/// Returns the next job to start, checking each tool once in the order in which a live plant
-/// dispatches its stations.
-const Start* Dispatcher::next_in_order(Ms now) {
-  while (next_tool_ < tools_.size()) {
-    const std::uint32_t tool = next_tool_++;
-    const std::uint16_t number = tools_[tool].group;
-    Group& group = groups_[number];
-    bool skips_group = group.free.empty() || (!group.takes_batches && group.queue.empty());
-    if (!skips_group && tools_[tool].place != kClosed) {
-      if (const Start* const start = take(group, tool, now)) return start;
-      skips_group = group.takes_batches;  // The tools of a batch group all decide alike.
-    }
-    if (skips_group) next_tool_ = group.first_tool + fab_->groups[number].tools;
-  }
-  next_tool_ = 0;
   return nullptr;
 }
 
@@ -275,7 +261,11 @@ const Start* Dispatcher::take_from_queue(Group& group, std::uint32_t tool, Ms no
 
 void Dispatcher::join_queue(Group& group, const Waiting& lot) {
   if (group.takes_batches) {
-    BatchQueue& batch = group.batches[batch_of_step_[lot.step]];
+    const std::uint32_t index = batch_of_step_[lot.step];
+    BatchQueue& batch = group.batches[index];
+    if (batch.lots.empty()) {
+      group.nonempty_batches.insert(std::ranges::lower_bound(group.nonempty_batches, index), index);
+    }
     is_live_ ? batch.lots.insert_by_wait(lot) : batch.lots.insert(lot);
     batch.wafers += lot.wafers;
   } else {
@@ -294,7 +284,7 @@ const Start* Dispatcher::on_lot_queued(const Arrival& arrival, Ms now) {
   if (lookahead_) mark_pending(lookahead_->waits(lot));
   if (is_live_) {
     if (occupancy_) occupancy_->waits(lot.lot, lot.step);
-    if (constraints_ != nullptr) mark_pending(fab_->steps[lot.step].group);
+    mark_pending(fab_->steps[lot.step].group);
     join_queue(group, lot);
     return nullptr;
   }
@@ -322,13 +312,16 @@ const Start* Dispatcher::on_tool_free(std::uint32_t tool, bool is_empty, Ms now)
   // to do for a group without setups.
   if (was_free && !group.has_setups) return nullptr;
   open(group, tool);
-  if (constraints_ != nullptr) mark_pending(free.group);
+  if (is_live_) mark_pending(free.group);
   return is_live_ ? nullptr : take(group, tool, now);
 }
 
 const Start* Dispatcher::take(Group& group, std::uint32_t tool, Ms now) {
   if (!group.takes_batches) return take_from_queue(group, tool, now);
-  BatchQueue* const batch = choose_batch(group.batches, BatchView{*this, group, now, tool});
+  auto batches = std::views::transform(
+      group.nonempty_batches,
+      [&group](std::uint32_t at) -> BatchQueue& { return group.batches[at]; });
+  BatchQueue* const batch = choose_batch(batches, BatchView{*this, group, now, tool});
   return batch == nullptr ? nullptr : begin_batch(group, tool, *batch, now);
 }
 
@@ -344,14 +337,22 @@ const Start* Dispatcher::join_batch(Group& group, const Waiting& lot, Ms now) {
 
 // ---- queue access
 
+Waiting Dispatcher::leave_batch(Group& group, BatchQueue& batch, const Waiting* lot) {
+  const Waiting taken = batch.lots.take(lot);
+  batch.wafers -= taken.wafers;
+  if (batch.lots.empty()) std::erase(group.nonempty_batches, batch_of_step_[batch.step]);
+  return taken;
+}
+
 bool Dispatcher::withdraw(std::uint32_t lot, std::uint32_t step) {
   Group& group = groups_[fab_->steps[step].group];
   LotQueue& queue = group.takes_batches ? group.batches[batch_of_step_[step]].lots : group.queue;
   const auto* const found =
       std::ranges::find_if(queue, [lot](const Waiting& waiting) { return waiting.lot == lot; });
   if (found == queue.end()) return false;
-  const Waiting gone = queue.take(found);
-  if (group.takes_batches) group.batches[batch_of_step_[step]].wafers -= gone.wafers;
+  const Waiting gone = group.takes_batches
+                           ? leave_batch(group, group.batches[batch_of_step_[step]], found)
+                           : queue.take(found);
   if (gone.setup != 0) changeovers_.on_lot_dequeued(gone.setup);
   if (gate_) gate_->withdrawn(lot, step);
   if (lookahead_) lookahead_->withdrawn(gone);

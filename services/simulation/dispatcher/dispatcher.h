@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <limits>
 #include <optional>
 #include <span>
 #include <vector>
@@ -77,7 +78,14 @@ class Dispatcher {
 
   /// Returns true if a free tool of the group may leave a lot queued until its wait limit.
   bool may_hold_back(std::uint16_t group) const {
-    return groups_[group].takes_batches || groups_[group].has_setups;
+    return group != fab_->vehicles && (groups_[group].takes_batches || groups_[group].has_setups);
+  }
+  /// Returns the time from which a lot that was queued at `since` no longer waits for a full batch
+  /// or a minimum run. Only a live plant has such a limit.
+  Ms wait_limit(std::uint32_t lot, std::uint8_t priority, Ms since) const {
+    if (!is_live_) return std::numeric_limits<Ms>::max();
+    if (constraints_ != nullptr) return constraints_->wait_limit(lot);
+    return since + (priority > normal_priority_ ? kMaxHotLotWait : kMaxLotWait);
   }
   /// Makes next_start() examine the group again.
   void mark_pending(std::uint16_t group);
@@ -85,13 +93,10 @@ class Dispatcher {
   /// Returns the next job that can start. After every dispatch decision and whenever a tool goes
   /// down or comes back up, call this repeatedly until it returns null. When simulating a live
   /// plant, only this method returns jobs; the other methods return null.
-  const Start* next_start(Ms now) {
-    if (is_live_ && constraints_ == nullptr) return next_in_order(now);
-    return pending_.empty() ? nullptr : next_pending(now);
-  }
+  const Start* next_start(Ms now) { return pending_.empty() ? nullptr : next_pending(now); }
 
-  /// Returns true if tools may wait for upstream lots. If so, call advance_time() and next_start()
-  /// after every change.
+  /// Returns true if tools may wait for upstream lots. If so, and in a live plant, call
+  /// advance_time() and next_start() after every change.
   bool uses_lookahead() const { return rules_.reserves || rules_.batches == BatchRule::kLookAhead; }
   void advance_time(Ms now);
 
@@ -140,6 +145,8 @@ class Dispatcher {
     std::vector<std::uint16_t> free;  ///< Tools that can currently accept a lot.
     LotQueue queue;
     std::vector<BatchQueue> batches;
+    /// Sorted indexes of the `batches` that have lots. Vehicles have thousands of empty ones.
+    std::vector<std::uint32_t> nonempty_batches;
     Rng rng{0};
     Waits waits;
     bool takes_batches = false;
@@ -177,12 +184,12 @@ class Dispatcher {
   void has_changed(std::uint16_t group);
   const Start* next_pending(Ms now);
   const Start* take_any(Group& group, Ms now);
-  const Start* next_in_order(Ms now);
   void join_queue(Group& group, const Waiting& lot);
   const Start* take(Group& group, std::uint32_t tool, Ms now);
   const Start* take_from_queue(Group& group, std::uint32_t tool, Ms now);
 
   const Start* join_batch(Group& group, const Waiting& lot, Ms now);
+  Waiting leave_batch(Group& group, BatchQueue& batch, const Waiting* lot);
   bool holds_back(const Group& group, const BatchQueue& batch, Ms now) const;
   std::int64_t batch_value(const Group& group, const BatchQueue& batch, Ms now) const;
   const Start* begin_batch(Group& group, std::uint32_t tool, BatchQueue& batch, Ms now);
@@ -207,11 +214,10 @@ class Dispatcher {
   std::optional<Indices> indices_;           ///< Set for simulation-only rules.
   std::optional<Lookahead> lookahead_;
   Ms next_check_ = 0;                   ///< Time at which waiting batches are next checked.
-  std::uint32_t next_tool_ = 0;         ///< Cursor of next_in_order().
-  std::vector<std::uint16_t> pending_;  ///< Groups to re-examine.
-  /// In a forecast, the groups at which queue-time limits start. Any event may open their gates.
+  std::vector<std::uint16_t> pending_;  ///< Groups to re-examine, last one first.
+  /// In a live plant, the groups at which queue-time limits start. Any event may open their gates.
   std::vector<std::uint16_t> gated_groups_;
-  std::vector<std::uint16_t> batch_of_step_;
+  std::vector<std::uint32_t> batch_of_step_;
   std::vector<std::uint32_t> chosen_;  ///< Storage for the lot IDs in `start_`.
   Start start_;
 };

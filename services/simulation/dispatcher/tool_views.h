@@ -45,14 +45,14 @@ struct Dispatcher::SingleLotView {
   bool needs_setup(const Waiting& lot) const { return lot.setup != 0 && lot.setup != tool.setup; }
   bool is_in_min_run(const Waiting& lot) const {
     return tool.lots_to_run > 0 && !owner.has_deadline(lot) &&
-           (owner.constraints_ == nullptr || now < owner.constraints_->wait_limit(lot.lot));
+           now < owner.wait_limit(lot.lot, lot.priority, lot.since);
   }
   // Deferring a setup that every lot needs saves nothing, and a busy tool would never drain.
   bool must_drain(const Waiting& lot) const {
     return !tool.is_empty && !owner.fab_->steps[lot.step].setup_always;
   }
   bool may_defer_setup(const Waiting& lot) const {
-    if (owner.constraints_ != nullptr && lot.tool != kAnyTool) return false;
+    if (owner.is_live_ && lot.tool != kAnyTool) return false;
     return owner.rules_.order == Rule::kPlannedClock && tool.setup != 0 &&
            !owner.has_deadline(lot) && lot.priority_rank() == 0xff - owner.normal_priority_ &&
            !owner.fab_->steps[lot.step].setup_always;
@@ -84,12 +84,13 @@ struct Dispatcher::BatchView {
   }
   std::size_t size_of(const Waiting& lot) const { return lot.wafers; }
   bool may_run_partial(const BatchQueue& batch) const {
-    if (constraints == nullptr) return false;
+    if (!owner.is_live_) return false;
     const auto is_urgent = [this](const Waiting& lot) {
-      return now >= constraints->wait_limit(lot.lot) || owner.has_deadline(lot) ||
-             constraints->skips_batch_wait(lot.lot);
+      return now >= owner.wait_limit(lot.lot, lot.priority, lot.since) || owner.has_deadline(lot) ||
+             (constraints != nullptr && constraints->skips_batch_wait(lot.lot));
     };
-    return std::ranges::any_of(batch.lots, is_urgent) || !constraints->expects_partners(batch.step);
+    return std::ranges::any_of(batch.lots, is_urgent) ||
+           (constraints != nullptr && !constraints->expects_partners(batch.step));
   }
   bool holds_back(const BatchQueue& batch) const {
     if (constraints != nullptr && !constraints->is_qualified(tool, batch.step)) return true;

@@ -59,16 +59,27 @@ class TstForecast : public QObject {
   Q_OBJECT
 
  private slots:
-  void plantWithinReleasedLimits_isForecastByTheBook() {
+  void method_dependsOnlyOnTheStepsLeft() {
     namespace dispatch = cohort::services::dispatch;
+    using cohort::services::planning::is_large_forecast;
     auto model = cohort::test::mini_fab();
     for (auto& route : model.routes) route.steps.resize(100, 0);
+    for (int i = 0; i < 70; ++i) model.stations.push_back({"Spare" + std::to_string(i), 0});
     dispatch::PlantBook book(model, dispatch::Policy::kFifo);
     book.apply(dispatch::UseLevel{cohort::kNewestLevel}, 0);
-    for (const bool is_large : {false, false, true}) {
-      QVERIFY(!book.apply(dispatch::ReleaseLots{"Pa", 1000, ""}, 0).refused);
-      QCOMPARE(cohort::services::planning::is_large_plant({book}), is_large);
+    ForecastOptions options;
+    options.continue_starts = true;  // 8,400 steps a week
+    for (const int weeks : {5, 6}) {
+      options.length_ms = weeks * stations::kPlantWeek;
+      QCOMPARE(is_large_forecast({book}, options), weeks == 6);
     }
+    QVERIFY(!book.apply(dispatch::ReleaseLots{"Pa", 499, ""}, 0).refused);
+    QVERIFY(!is_large_forecast({book}));
+    options = {};
+    options.starts = {{1, {"Pa", 1, "listed"}}};
+    QVERIFY(is_large_forecast({book}, options));
+    QVERIFY(!book.apply(dispatch::ReleaseLots{"Pa", 1, ""}, 0).refused);
+    QVERIFY(is_large_forecast({book}));
   }
 
   void forecastFromAnyHour_matchesTheRun() {

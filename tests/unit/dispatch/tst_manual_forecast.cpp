@@ -3,7 +3,7 @@
 #include <QtTest>
 
 #include "services/dispatch_rules/plant_fab.h"
-#include "services/planning/forecast.h"
+#include "services/planning/forecast_methods.h"
 #include "unit/dispatch/manual_line.h"
 
 using namespace cohort;
@@ -14,21 +14,16 @@ namespace manual_line = services::dispatch::manual_line;
 
 /// Returns "LOT:MINUTES " for each lot, with the time at which it finishes.
 std::string finish_minutes(const manual_line::ManualLine& line) {
-  const auto lots = services::planning::run_forecast({line.plant, line.now}, {}, 1);
+  QFETCH_GLOBAL(bool, uses_engine);
+  const auto forecast = uses_engine ? services::planning::forecast_with_engine
+                                    : services::planning::forecast_with_book;
+  const auto lots = forecast({line.plant, line.now}, {}, 1);
   if (!lots) return lots.error().text;
   std::string text;
   for (const services::planning::ForecastLot& lot : *lots) {
     text += fmt::format("{}:{} ", lot.lot, lot.finished_ms.value_or(0) / stations::kPlantMinute);
   }
   return text;
-}
-
-/// Adds enough idle tools to make the forecast use the simulation engine.
-stations::PlantModel manual_model_of_size(bool is_large) {
-  stations::PlantModel model = manual_line::manual_model();
-  for (int i = 0; is_large && i < 70; ++i)
-    model.stations.push_back({fmt::format("SPARE-{}", i), 0, true});
-  return model;
 }
 
 }  // namespace
@@ -38,25 +33,22 @@ class TstManualForecast : public QObject {
 
  private slots:
   void initTestCase_data() {
-    QTest::addColumn<bool>("is_large");
+    QTest::addColumn<bool>("uses_engine");
     QTest::newRow("book") << false;
     QTest::newRow("engine") << true;
   }
 
   void lots_doNotWaitForBatchPartnersOrValues() {
-    QFETCH_GLOBAL(bool, is_large);
-    manual_line::ManualLine line(manual_model_of_size(is_large));
+    manual_line::ManualLine line(manual_line::manual_model());
     line.start("A");
     line.start("B", 3);
-    QCOMPARE(services::planning::is_large_plant({line.plant, 0}), is_large);
     QCOMPARE(finish_minutes(line), "A:50 B:30 ");
     QCOMPARE(services::planning::forecast_omissions({line.plant, 0}).front(),
              "waiting for operators, including nights and weekends");
   }
 
   void openBatchAtTwoSteps_endsAfterItsProcessTime() {
-    QFETCH_GLOBAL(bool, is_large);
-    manual_line::ManualLine line(manual_model_of_size(is_large));
+    manual_line::ManualLine line(manual_line::manual_model());
     line.start("A");
     line.start("B", 3);
     QCOMPARE(line.apply(services::dispatch::TrackIn{
@@ -69,8 +61,7 @@ class TstManualForecast : public QObject {
   }
 
   void queueTimeAtABusyTool_doesNotCostTheEta() {
-    QFETCH_GLOBAL(bool, is_large);
-    manual_line::ManualLine line(manual_model_of_size(is_large));
+    manual_line::ManualLine line(manual_line::manual_model());
     for (const char* name : {"A", "B"}) {
       line.start(name);
       line.track_in(name, "WET-1", "10");
@@ -82,8 +73,8 @@ class TstManualForecast : public QObject {
 
   /// Lot A has waited longer, but only lot B has a queue-time limit.
   void operators_followTheDispatchList() {
-    QFETCH_GLOBAL(bool, is_large);
-    if (is_large) QSKIP("the engine ranks lots at hand-loaded tools without their limits");
+    QFETCH_GLOBAL(bool, uses_engine);
+    if (uses_engine) QSKIP("the engine ranks lots at hand-loaded tools without their limits");
     manual_line::ManualLine line;
     line.start("A", 2);
     line.start("B");
@@ -98,9 +89,8 @@ class TstManualForecast : public QObject {
   }
 
   void privateSteps_areIncluded() {
-    QFETCH_GLOBAL(bool, is_large);
     using services::dispatch::EditRoute;
-    manual_line::ManualLine line(manual_model_of_size(is_large));
+    manual_line::ManualLine line(manual_line::manual_model());
     line.start("A", 5);
     QCOMPARE(line.apply(EditRoute{.lot = "A",
                                   .kind = services::dispatch::RouteEditKind::kRework,
@@ -116,14 +106,13 @@ class TstManualForecast : public QObject {
   }
 
   void plantFile_canBeSimulated() {
-    QFETCH_GLOBAL(bool, is_large);
-    stations::PlantModel model = manual_model_of_size(is_large);
+    stations::PlantModel model = manual_line::manual_model();
     model.products[0].weekly_lots = 7;
     const auto plan = services::planning::run_plan({.model = model});
     QVERIFY2(plan.has_value(), plan ? "" : plan.error().text.c_str());
     const auto made = services::simulation::fab_of(model);
     QVERIFY2(made.has_value(), made ? "" : made.error().text.c_str());
-    QCOMPARE(made->fab.transport.mean, 0);
+    QCOMPARE(made->fab.steps.size(), model.route_of(model.products[0]).steps.size());
     QCOMPARE(made->fab.steps.front().min_batch_wafers, services::simulation::kWafersPerLot);
     QVERIFY(made->left_out.back().starts_with("operators are not simulated"));
   }

@@ -1,7 +1,6 @@
 // Goal: the engine continues a plant with process rules as the plant book would.
 // Method: forecasts the same cuts of a small plant that has every rule by both methods, and
-// compares the lots. The plant has enough vehicles and no travel times, so transfers are a pure
-// delay.
+// compares the lots.
 #include <QtTest>
 #include <numeric>
 
@@ -210,17 +209,41 @@ class TstEngineForecast : public QObject {
     compare_methods(cut, options);
   }
 
-  void largePlant_usesTheEngineAndListsOmissions() {
-    QVERIFY(planning::forecast_omissions(cut_after(0)).empty());
-    model::PlantModel plant = plant_with_every_rule();
-    add_tools(plant, "Spare", model::EquipmentKind::kEtcher, 60);
-    const planning::PlantCut cut = cut_after(0, dispatch::Policy::kFifo, plant);
-    const std::vector<std::string> expected{"waiting for vehicles",
-                                            "holds after queue-time violations",
-                                            "waiting for blocked queue-time zones"};
-    QCOMPARE(planning::forecast_omissions(cut), expected);
-
+  void engineMatchesBook_withScarceVehicles_data() {
+    QTest::addColumn<bool>("has_controller");
+    QTest::newRow("transporters") << false;
+    QTest::newRow("transfer controller") << true;
+  }
+  void engineMatchesBook_withScarceVehicles() {
+    QFETCH(bool, has_controller);
+    model::PlantModel plant = plant_with_open_zone();
+    plant.layout.areas = {"entry", "left", "right", "exit"};
+    // Odd travel times keep the vehicles from arriving in the same millisecond.
+    plant.layout.paths = {
+        {0, 1, 310'007, false, ""}, {1, 2, 730'013, false, ""}, {2, 3, 190'027, false, ""}};
+    for (std::size_t at = 0; at < plant.families.size(); ++at) plant.families[at].area = 1 + at % 2;
     planning::ForecastOptions options;
+    plant.families.back().vehicles = 2;
+    if (!has_controller) {
+      plant.stations.pop_back();
+      plant.families.pop_back();
+      add_tools(plant, "Cart", model::EquipmentKind::kTransporter, 2);
+      options.downs = {{"Cart2", 9 * sim::kHour}};
+    }
+    // A cut does not say which of a controller's vehicles is where.
+    compare_methods(cut_after(has_controller ? 0 : 30 * sim::kHour, dispatch::Policy::kFifo, plant),
+                    options);
+  }
+
+  void largeForecast_usesTheEngineAndListsOmissions() {
+    QVERIFY(planning::forecast_omissions(cut_after(0)).empty());
+    const planning::PlantCut cut = cut_after(0, dispatch::Policy::kFifo, plant_with_every_rule());
+    planning::ForecastOptions options;
+    options.continue_starts = true;
+    const std::vector<std::string> expected{"holds after queue-time violations",
+                                            "waiting for blocked queue-time zones"};
+    QCOMPARE(planning::forecast_omissions(cut, options), expected);
+
     const auto error = [&] {
       const auto lots = planning::run_forecast(cut, options, 1);
       return QString::fromStdString(lots ? "" : lots.error().text);
@@ -231,7 +254,7 @@ class TstEngineForecast : public QObject {
     stop.request_stop();
     QVERIFY(error().contains("cancelled"));
     options.downs = {{"Rail1", sim::kHour}};
-    QVERIFY(error().contains("has no vehicles"));
+    QVERIFY(error().contains("stockers are simulated only"));
     options.starts = {{1, {"C", 1, "lot"}}};
     QVERIFY(error().contains("no product 'C'"));
     options.starts = {{1, {"A", 1, "lot", {}, {.step = 12}}}};
@@ -247,8 +270,8 @@ class TstEngineForecast : public QObject {
     QVERIFY2(made, made ? "" : made.error().text.c_str());
     QStringList left_out;
     for (const std::string& line : made->left_out) left_out << QString::fromStdString(line);
-    for (const char* topic :
-         {"vehicles", "number of reworks", "rework routes", "not enforced", "qualified_tools"}) {
+    for (const char* topic : {"number of reworks", "rework routes", "sampled inspection",
+                              "not held", "qualified_tools"}) {
       QVERIFY2(left_out.filter(topic).size() == 1, topic);
     }
     sim::Engine engine(made->fab, {.days = 365});

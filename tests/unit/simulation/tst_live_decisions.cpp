@@ -67,6 +67,7 @@ class Shadow {
         dispatcher_.on_tool_closed(tool);
       }
     }
+    dispatcher_.advance_time(book.now_ms);
     Starts starts;
     while (const simulation::Start* const start = dispatcher_.next_start(book.now_ms)) {
       std::vector<std::string> lots;

@@ -83,6 +83,16 @@ class TestPlantFab : public QObject {
     QCOMPARE(remarks[0], "group spare: not used by any started lot");
   }
 
+  void partialBatch_startsAtTheWaitLimit() {
+    stations::PlantModel model = test::mini_fab();
+    for (stations::Product& product : model.products) product.weekly_lots = 0;
+    model.products[0].weekly_lots = 1;
+    // The lot waits a day at each of the two furnace steps.
+    const double hours = simulated_cycle_time(model, 28, Rule::kFifo);
+    QCOMPARE_GT(hours, 48);
+    QCOMPARE_LT(hours, 72);
+  }
+
   void plantWithoutReleases_isRefused() {
     stations::PlantModel model = test::mini_fab();
     for (stations::Product& product : model.products) product.weekly_lots = 0;
