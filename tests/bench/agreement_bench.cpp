@@ -17,7 +17,6 @@
 #include <utility>
 #include <vector>
 
-#include "services/dispatch_rules/transfer_times.h"
 #include "services/planning/forecast_methods.h"
 #include "services/simulation/config/fab_reader.h"
 #include "services/simulation/config/live_lots.h"
@@ -223,7 +222,9 @@ std::vector<FamilyFigures> family_figures(const PlantModel& model, const Run& ru
   };
   std::map<std::string, std::map<std::pair<Ms, std::uint64_t>, Job>> jobs_by_tool;
   std::vector<FamilyFigures> families(model.families.size());
-  simulation::TransferTimes transfers(model);
+  // A converted fab has all its tools in one area, so a transfer is only a pickup and a drop-off.
+  const stations::Family& vehicles =
+      *std::ranges::find_if(model.families, stations::moves_carriers, &stations::Family::kind);
   for (const auto& [product, steps] : run.lots) {
     const stations::Route& route = model.route_of(*model.product(product));
     for (std::size_t at = 0; at < steps.size(); ++at) {
@@ -232,9 +233,8 @@ std::vector<FamilyFigures> family_figures(const PlantModel& model, const Run& ru
       jobs_by_tool[step.station][{step.started_ms, step.order}] = {step.completed_ms, &recipe};
       ++families[recipe.family].moves;
       if (at == 0) continue;
-      const std::size_t area = model.families[recipe.family].area;
       families[recipe.family].queued_ms +=
-          queue_time(route, steps[at - 1], step, transfers.total_ms(area, area));
+          queue_time(route, steps[at - 1], step, vehicles.load_ms + vehicles.unload_ms);
     }
   }
   for (const auto& [tool, jobs] : jobs_by_tool) {
