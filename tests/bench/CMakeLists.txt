@@ -66,9 +66,12 @@ add_test(NAME bench_scale COMMAND cohort-bench scale --sites 4 --groups 4)
 add_test(NAME bench_secs COMMAND cohort-secs-bench --items 1000 --trips 1000 --links 4)
 add_test(NAME bench_dispatch COMMAND cohort-dispatch-bench --decisions 200)
 add_test(NAME bench_agreement COMMAND cohort-agreement-bench ${CMAKE_CURRENT_SOURCE_DIR}/small-fab.toml --days 10)
+add_test(NAME bench_agreement_delayed COMMAND cohort-agreement-bench ${CMAKE_CURRENT_SOURCE_DIR}/small-fab.toml --days 3 --delay 1800)
+set_tests_properties(bench_agreement_delayed PROPERTIES PASS_REGULAR_EXPRESSION "out of tolerance")
 add_test(NAME bench_trace COMMAND cohort-trace-bench ${CMAKE_CURRENT_BINARY_DIR} --lots 160)
 add_test(NAME large_plant_audit COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/live/test_live_audit.py)
-set_tests_properties(large_plant_audit bench_core bench_scale bench_secs bench_dispatch bench_agreement bench_trace PROPERTIES LABELS bench TIMEOUT 120)
+set_tests_properties(large_plant_audit bench_core bench_scale bench_secs bench_dispatch bench_agreement bench_agreement_delayed bench_trace
+  PROPERTIES LABELS bench TIMEOUT 120)
 if(NOT COHORT_SANITIZE)
   add_test(NAME large_plant COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/large-plant --programs ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}
     --factor 3600 --kill-every 3 --kill-stations --idle-seconds 0.5)

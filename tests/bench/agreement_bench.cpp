@@ -37,6 +37,7 @@ struct Options {
   std::uint32_t days = 30;
   std::uint32_t seeds = 5;
   std::string policy = "fifo";
+  std::uint32_t level = kNewestLevel;
   std::uint32_t delay_s = 0;
   bool lists_families = false;
 
@@ -97,9 +98,9 @@ void apply_command(planning::OfflinePlant& plant, const dispatch::Command& comma
 
 /// Returns a plant whose vehicles have picked up the initial WIP, as in tests/bench/large-plant.
 planning::OfflinePlant load_plant(const PlantModel& model, dispatch::Policy policy,
-                                  std::span<const simulation::LiveLot> lots) {
+                                  std::uint32_t level, std::span<const simulation::LiveLot> lots) {
   planning::PlantCut empty{{model, policy}};
-  empty.book.apply(dispatch::UseLevel{kNewestLevel}, 0);
+  empty.book.apply(dispatch::UseLevel{level}, 0);
   planning::OfflinePlant plant = or_exit(planning::OfflinePlant::go_on(empty, 1));
   for (const simulation::LiveLot& lot : lots) {
     if (lot.step != 0) apply_command(plant, start_command(lot));
@@ -180,11 +181,8 @@ Run run_forecast(const planning::PlantCut& cut, std::span<const simulation::Live
 
 /// Counts track-ins as moves, and leaves out the lots that are still queued at the end.
 Figures run_model(const simulation::Fab& fab, const Options& options, std::uint64_t seed) {
-  simulation::Engine engine(
-      fab, {.days = options.days,
-            .seed = seed,
-            .rule = options.policy == "fifo" ? simulation::RuleSet()
-                                             : or_exit(simulation::parse_rule(options.policy))});
+  const simulation::RuleSet rule = or_exit(simulation::parse_rule(options.policy));
+  simulation::Engine engine(fab, {.days = options.days, .seed = seed, .rule = rule});
   or_exit(engine.run_until(options.days));
   const simulation::RunResult result = or_exit(engine.result());
   Figures figures{.outs = static_cast<double>(result.outs)};
@@ -323,7 +321,7 @@ bool run_all(const Options& options, dispatch::Policy policy) {
   const simulation::Fab fab = or_exit(read_model(options.model));
   simulation::LiveModel live = or_exit(simulation::to_live_model(fab));
   const auto lots = or_exit(simulation::list_live_lots(fab, live, options.length()));
-  const planning::OfflinePlant plant = load_plant(live.model, policy, lots);
+  const planning::OfflinePlant plant = load_plant(live.model, policy, options.level, lots);
   const planning::PlantCut cut{plant.book(), plant.now_ms()};
   const Run forecast = run_forecast(cut, lots, options.length(), 1);
   std::vector<Figures> forecasts{forecast.figures};
@@ -334,8 +332,8 @@ bool run_all(const Options& options, dispatch::Policy policy) {
     simulations.push_back(run_model(fab, options, seed));
   }
   const PlantModel delayed = with_delay(live.model, Ms{options.delay_s} * 1000);
-  const Run book = run_book(options.delay_s == 0 ? plant : load_plant(delayed, policy, lots), lots,
-                            options.length());
+  const Run book =
+      run_book(load_plant(delayed, policy, options.level, lots), lots, options.length());
   if (options.lists_families) print_families(live.model, book, forecast, options.length());
   const bool fits_forecast = compare("FORECAST, SEED 1", book.figures, forecast.figures, forecasts);
   fmt::print("\n");
@@ -353,6 +351,8 @@ int main(int argc, char** argv) {
   app.add_option("--days", options.days, "plant days to run")->check(CLI::Range(1, 100));
   app.add_option("--seeds", options.seeds, "number of engine runs")->check(CLI::Range(1, 100));
   app.add_option("--policy", options.policy, dispatch::all_words<dispatch::Policy>());
+  app.add_option("--level", options.level, "level of the book; 4 has the rules of release 0.3")
+      ->check(CLI::Range(std::uint32_t{4}, kNewestLevel));
   app.add_option("--delay", options.delay_s, "plant seconds added to the book's jobs and transfers")
       ->check(CLI::Range(0, 3600));
   app.add_flag("--families", options.lists_families, "also print each family's figures");
