@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sensors/adapters/catalogue.h"
+#include "sensors/adapters/tail.h"
 
 namespace cohort::sensors {
 
@@ -23,7 +24,7 @@ inline Event damage_gap(const SensorRange& lost, const SensorInfo& sensor) {
 
 struct SharedSensor {
   SensorState state;          ///< Without SensorState::info.
-  std::vector<Reading> tail;  ///< The readings that are in no chunk yet, sorted by time.
+  Tail tail;
 };
 
 /// Data that a query could not read.

@@ -9,7 +9,7 @@ namespace cohort::sensors {
 
 namespace {
 
-/// Bounds of the number of pending readings, each of which takes 48 bytes of memory.
+/// Bounds of the number of pending readings, each of which takes 24 to 48 bytes of memory.
 constexpr std::size_t kMinPendingLimit = 500'000;
 constexpr std::size_t kMaxPendingLimit = 2'700'000;
 /// Average number of readings per sensor that makes a chunk's header negligible.
@@ -61,11 +61,6 @@ class PeriodChooser {
   std::map<std::int64_t, std::int64_t> by_day_;
 };
 
-bool overlaps(const std::vector<Reading>& readings, WallTime from, WallTime to) {
-  const auto first = std::ranges::lower_bound(readings, from, {}, &Reading::time);
-  return first != readings.end() && first->time <= to;
-}
-
 void keep_latest(std::optional<Reading>& latest, const Reading& reading) {
   if (!latest || latest->time < reading.time) latest = reading;
 }
@@ -87,8 +82,8 @@ std::size_t StoreWriter::max_pending() const {
 Result<void> StoreWriter::write_chunks(NewChunks chunks, const Step& step) {
   begin(StoreWork::kSealing);
   PeriodChooser chooser(volumes_);
-  for (const auto& [sensor, readings] : chunks.series) {
-    if (at(sensor).which == DataClass::kReadings) chooser.count(readings);
+  for (const auto& [sensor, tail] : chunks.series) {
+    if (at(sensor).which == DataClass::kReadings) chooser.count(tail->read_all());
   }
   for (const auto& [sensor, list] : chunks.encoded) {
     if (at(sensor).which != DataClass::kReadings) continue;
@@ -96,9 +91,10 @@ Result<void> StoreWriter::write_chunks(NewChunks chunks, const Step& step) {
   }
   std::map<Period, std::vector<StoredChunk>> by_period;
   std::map<SensorId, std::optional<Reading>> newest;
-  for (auto [sensor, readings] : chunks.series) {
-    if (!readings.empty()) newest[sensor] = readings.back();
-    while (!readings.empty()) {
+  for (const auto& [sensor, tail] : chunks.series) {
+    const std::vector<Reading> all = tail->read_all();
+    newest[sensor] = all.back();
+    for (std::span readings(all); !readings.empty();) {
       const Period period = chooser.choose(at(sensor).which, readings.front().time);
       for (Chunk& chunk : make_chunks(at(sensor).seed, chooser.take(period, readings))) {
         by_period[period].push_back({0, sensor, chunks.resume, std::move(chunk)});
@@ -147,8 +143,8 @@ void StoreWriter::count_chunk(const StoredChunk& stored, const std::optional<Rea
 Result<void> StoreWriter::seal(std::int64_t batches_kept) {
   NewChunks chunks{.series = {}, .encoded = {}, .resume = sealed_batch_};
   for (std::size_t index = 0; index < sensors_.size(); ++index) {
-    const std::vector<Reading>& tail = shared_->sensors[index].tail;
-    if (!tail.empty()) chunks.series[sensor_with_index(index)] = tail;
+    const Tail& tail = shared_->sensors[index].tail;
+    if (!tail.empty()) chunks.series[sensor_with_index(index)] = &tail;
   }
   const auto sealed = write_chunks(std::move(chunks), [&] {
     return catalogue().seal(last_batch_, state_.last_chunk, reading_slices_.sums(), batches_kept);
@@ -180,7 +176,7 @@ Result<void> StoreWriter::add_copies(const Store::SensorChunks& chunks) {
       const bool may_stay_whole =
           is_alone && header.is_within_one_hour() && header.first >= earliest &&
           header.last < recent &&
-          !overlaps(shared_->sensors[index_of(sensor)].tail, header.first, header.last) &&
+          !shared_->sensors[index_of(sensor)].tail.overlaps(header.first, header.last) &&
           codec::is_intact(list[i].bytes);
       const auto stays_whole =
           may_stay_whole ? is_vacant({sensor, header.first, header.last}) : false;
@@ -199,22 +195,24 @@ Result<void> StoreWriter::add_copies(const Store::SensorChunks& chunks) {
 /// Stores `chunks.encoded`, and those readings of `series` that are new, bypassing the journal.
 Result<void> StoreWriter::write_copies(NewChunks chunks, SeriesBySensor series) {
   std::set<std::int64_t> hours;
+  std::map<SensorId, Tail> new_readings;
   for (auto& [sensor, readings] : series) {
     std::ranges::sort(readings, {}, &Reading::time);
     const WallTime earliest = accepts_from(at(sensor).which);
-    std::size_t kept = 0;
+    Tail& kept = new_readings[sensor];
     for (const Reading& reading : readings) {
       const WallTime time = reading.time;
-      if (time < earliest || (kept > 0 && readings[kept - 1].time == time)) continue;
-      if (overlaps(shared_->sensors[index_of(sensor)].tail, time, time)) continue;
+      if (time < earliest || !kept.ends_before(time)) continue;
+      if (shared_->sensors[index_of(sensor)].tail.overlaps(time, time)) continue;
       const auto is_new = is_vacant({sensor, time, time});
       if (!is_new) return std::unexpected(is_new.error());
       if (!*is_new) continue;
-      readings[kept++] = reading;
+      kept.append(reading);
       reading_slices_.add(time, digest_of(at(sensor).seed, reading));
       if (at(sensor).which == DataClass::kReadings) hours.insert(hours.end(), hour_of(time));
     }
-    if (kept > 0) chunks.series[sensor] = std::span(readings).first(kept);
+    if (!kept.empty()) chunks.series[sensor] = &kept;
+    readings = std::vector<Reading>();
   }
   for (const auto& [sensor, list] : chunks.encoded) {
     if (at(sensor).which != DataClass::kReadings) continue;

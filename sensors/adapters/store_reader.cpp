@@ -117,11 +117,8 @@ class StoreReader::Cursor {
     const std::lock_guard lock(shared.mutex);
     volumes_ = shared.volumes;
     if (index_of(range.sensor) >= shared.sensors.size()) return;
-    const std::vector<Reading>& tail = shared.sensors[index_of(range.sensor)].tail;
-    const auto first = std::ranges::lower_bound(tail, range.from, {}, &Reading::time);
-    const auto last = std::ranges::upper_bound(tail, range.to, {}, &Reading::time);
-    if (first >= last) return;
-    tail_.assign(first, last);
+    tail_ = shared.sensors[index_of(range.sensor)].tail.read(range.from, range.to);
+    if (tail_.empty()) return;
     parts_.push_back({{0, tail_.front().time, tail_.back().time}});
   }
 

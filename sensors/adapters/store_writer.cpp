@@ -26,14 +26,6 @@ bool is_newer(const SensorState& state, const Reading& reading, WallTime present
   return was_ahead == is_ahead ? state.newest->time < reading.time : was_ahead;
 }
 
-/// Merges sorted readings into a tail in one pass.
-void merge_late(std::vector<Reading>& tail, const std::vector<Reading>& late) {
-  const auto first = std::ranges::lower_bound(tail, late.front().time, {}, &Reading::time);
-  const std::vector<Reading> later(first, tail.end());
-  tail.erase(first, tail.end());
-  std::ranges::merge(later, late, std::back_inserter(tail), {}, &Reading::time, &Reading::time);
-}
-
 }  // namespace
 
 StoreWriter::StoreWriter(SqliteOptions options, VolumeSet volumes)
@@ -382,15 +374,13 @@ void StoreWriter::add_to_tails(ReadingBatch& batch) {
   SeriesBySensor late;
   const auto add = [&](SharedSensor& shared, const ReadingChange& change) {
     const Reading& reading = change.reading;
-    std::vector<Reading>& tail = shared.tail;
-    if (tail.empty() || tail.back().time < reading.time) {
+    Tail& tail = shared.tail;
+    if (tail.ends_before(reading.time)) {
       if (tail.empty()) ++pending_sensors_;
-      // All tails grow at the same time, so doubling them could waste half of the store's memory.
-      if (tail.size() == tail.capacity()) tail.reserve(16 + tail.size() + (tail.size() / 4));
-      tail.push_back(reading);
+      tail.append(reading);
       return true;
     }
-    if (holds(tail, reading.time)) return false;
+    if (tail.overlaps(reading.time, reading.time)) return false;
     std::vector<Reading>& others = late[change.sensor];
     if (holds(others, reading.time)) return false;
     others.insert(std::ranges::upper_bound(others, reading.time, {}, &Reading::time), reading);
@@ -408,9 +398,7 @@ void StoreWriter::add_to_tails(ReadingBatch& batch) {
     batch[kept++] = change;
   }
   batch.resize(kept);
-  for (const auto& [sensor, readings] : late) {
-    merge_late(shared_->sensors[index_of(sensor)].tail, readings);
-  }
+  for (const auto& [sensor, readings] : late) shared_->sensors[index_of(sensor)].tail.merge(readings);
 }
 
 /// Counts a new pending reading. Requires: the lock is held.
@@ -478,7 +466,7 @@ void StoreWriter::publish(Tails tails) {
     Sensor& sensor = sensors_[index];
     auto& [state, tail] = shared_->sensors[index];
     if (tails == Tails::kClear) {
-      tail = std::vector<Reading>();
+      tail = Tail();
       sensor.pending_bad = 0;
     }
     const SensorRow& row = sensor.row;

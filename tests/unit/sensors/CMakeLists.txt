@@ -66,3 +66,4 @@ cohort_add_test(tst_log_layouts LABEL unit
   SOURCES tst_log_layouts.cpp
   DEPS base aggregate sensors readings_import
   EXTERNAL fmt::fmt)
+cohort_add_test(tst_tail LABEL unit SOURCES tst_tail.cpp DEPS base sensors sensors_sqlite)
