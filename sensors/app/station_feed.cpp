@@ -166,9 +166,12 @@ void StationFeed::State::on_message(const Message& message) {
 void StationFeed::State::on_sample(const Message& message) {
   auto sample = stations::parse_sample(profile, name, message);
   if (!sample) return fail("a trace sample has unexpected variables");
-  for (const std::uint64_t variable : kClockVariables) {
-    if (stations::find_sampled_value(profile, message, variable)->real()) continue;
-    return fail("a trace sample's timestamp is not a number");
+  // The parsed sample is of no use here, because a double cannot hold a time in nanoseconds exactly.
+  std::array<std::int64_t, kClockVariables.size()> clock{};
+  for (std::size_t i = 0; i < clock.size(); ++i) {
+    const Item* const value = stations::find_sampled_value(profile, message, kClockVariables[i]);
+    if (!value->real()) return fail("a trace sample's timestamp is not a number");
+    clock[i] = value->integer().value_or(0);
   }
   silence_timer.set_in(kSilenceTimeout);
   absence_timer.set_in(missed_after);
@@ -176,18 +179,12 @@ void StationFeed::State::on_sample(const Message& message) {
   if (std::exchange(reported_condition, condition) != condition && handlers.on_condition) {
     handlers.on_condition(condition);
   }
-  // A reading's double cannot hold a time in nanoseconds exactly.
-  const auto integer = [&](std::uint64_t variable) {
-    return stations::find_sampled_value(profile, message, variable)->integer().value_or(0);
-  };
-  const stations::PlantTime plant_ms = integer(stations::kPlantTimeMs);
-  const WallTime wall{integer(stations::kWallNs)};
-  const Duration wall_error(integer(stations::kWallErrorNs));
+  const auto [plant_ms, wall_ns, wall_error_ns] = clock;
   sample->readings.resize(sample->readings.size() - kClockVariables.size());
   for (stations::Reading& each : sample->readings) {
     each.at_ms = plant_ms;
-    each.wall = wall;
-    each.wall_error = wall_error;
+    each.wall = WallTime{wall_ns};
+    each.wall_error = Duration(wall_error_ns);
   }
   handlers.on_readings(sample->readings);
 }

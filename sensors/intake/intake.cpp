@@ -93,6 +93,16 @@ void Intake::halt(const std::string& station, const std::string& reason) {
   }
 }
 
+Intake::Entries Intake::find_entries(const std::string& sensor) {
+  if (const auto cached = entries_.find(sensor); cached != entries_.end()) return cached->second;
+  const auto stream = streams_.find(sensor);
+  const auto id = ids_.find(sensor);
+  if (stream == streams_.end() || id == ids_.end()) return {};
+  const auto station = stations_.find(stream->second.info.station);
+  if (station == stations_.end()) return {&stream->second, nullptr, id->second};
+  return entries_[sensor] = {&stream->second, &station->second, id->second};
+}
+
 std::vector<Intake::Stream*> Intake::streams_of(const std::string& station) {
   std::vector<Stream*> streams;
   for (const std::string& sensor : sensors_by_station_[station]) {
@@ -172,6 +182,7 @@ Result<void> Intake::declare(const SensorInfo& info) {
   const auto id = store_.declare(info);
   if (!id) return std::unexpected(id.error());
   ids_[info.name] = *id;
+  entries_.erase(info.name);
   sensors_by_station_[info.station].insert(info.name);
   changed_stations_.insert(info.station);
   last_sent_.clear();
@@ -255,21 +266,19 @@ void Intake::forget(const Withdrawal& withdrawal) {
 // ---- what is collected
 
 Result<void> Intake::store_readings(ProcessId from, const SensorReadings& all, WallTime sent) {
-  const auto stream = streams_.find(all.sensor);
-  const auto id = ids_.find(all.sensor);
-  const bool is_taken = stream != streams_.end() && id != ids_.end() &&
-                        stations_[stream->second.info.station].speaker == from;
-  if (!is_taken) {
+  auto [stream, station, id] = find_entries(all.sensor);
+  if (stream != nullptr && station == nullptr) station = &stations_[stream->info.station];
+  if (stream == nullptr || station->speaker != from) {
     counters_.refused += all.readings.size();
     return {};
   }
-  const std::int64_t since_ns = sent.ns - stream->second.heard.ns;
+  const std::int64_t since_ns = sent.ns - stream->heard.ns;
   const Source source{sent, since_ns == 0, since_ns};
-  detect_silence(stream->second, sent);
+  detect_silence(*stream, sent);
   for (const Reading& reading : all.readings) {
     const auto good = check_reading(reading);
     if (!good) continue;  // its collector has refused it
-    if (auto ok = store_reading(stream->second, id->second, *good, source); is_broken(ok)) {
+    if (auto ok = store_reading(*stream, id, *good, source); is_broken(ok)) {
       return ok;
     }
   }
@@ -354,16 +363,12 @@ Result<void> Intake::tell(const Crossing& crossing, WallTime at) {
   return store_.append_event(event);
 }
 
-void Intake::add_progress(const std::string& sensor, std::map<SensorId, Progress>& progress) const {
-  const auto found = streams_.find(sensor);
-  const auto id = ids_.find(sensor);
-  if (found == streams_.end() || id == ids_.end()) return;
-  const Stream& stream = found->second;
-  const auto station = stations_.find(stream.info.station);
-  if (station != stations_.end()) {
-    progress[id->second] = {station->second.mark, station->second.halted, stream.last};
-  } else if (stream.last) {  // it is derived
-    progress[id->second] = {stream.last->time, {}, stream.last};
+void Intake::add_progress(const std::string& sensor, std::map<SensorId, Progress>& progress) {
+  const auto [stream, station, id] = find_entries(sensor);
+  if (station != nullptr) {
+    progress[id] = {station->mark, station->halted, stream->last};
+  } else if (stream != nullptr && stream->last) {  // a derived sensor
+    progress[id] = {stream->last->time, {}, stream->last};
   }
 }
 

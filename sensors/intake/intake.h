@@ -8,6 +8,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -33,6 +34,7 @@ class Intake {
  public:
   /// Requires: the store outlives the intake.
   explicit Intake(Store& store);
+  Intake(Intake&&) = default;  // A copy's cache would point into the original.
 
   /// Adds the stations that a member knows, and assigns them to members.
   void add_stations(const std::vector<std::string>& stations);
@@ -124,6 +126,12 @@ class Intake {
     std::int64_t period_ns = 0;  ///< between its readings, of late
     std::optional<Reading> last = {};  ///< as they came; not part of the state
   };
+  /// A sensor's entries in streams_, stations_ and ids_.
+  struct Entries {
+    Stream* stream = nullptr;    ///< Null if the sensor is unknown, or the store has rejected it.
+    Station* station = nullptr;  ///< Null if the station is not in stations_.
+    SensorId id = {};
+  };
   /// A batch whose readings are being stored.
   struct Source {
     WallTime sent;
@@ -133,6 +141,7 @@ class Intake {
   void halt(const std::string& station, const std::string& reason);
   void take_link(ProcessId from, const LinkChange& link, WallTime sent);
   Result<void> tell_views(WallTime now);
+  Entries find_entries(const std::string& sensor);
   std::vector<Stream*> streams_of(const std::string& station);
   Result<void> declare(const SensorInfo& info);
   Result<void> store_readings(ProcessId from, const SensorReadings& all, WallTime sent);
@@ -142,7 +151,7 @@ class Intake {
   Result<void> derive_from(const std::string& sensor, const Reading& reading, WallTime sent);
   /// Stores the progress of the sensors that may have changed since the previous call.
   Result<void> store_progress();
-  void add_progress(const std::string& sensor, std::map<SensorId, Progress>& progress) const;
+  void add_progress(const std::string& sensor, std::map<SensorId, Progress>& progress);
   bool is_in_use(const std::string& sensor) const;
 
   // ---- clocks that are set (intake_clock.cpp)
@@ -179,6 +188,9 @@ class Intake {
   /// Send time of each collector's last batch; none of its streams was heard later. A local cache
   /// that is cleared whenever a collector may have gained a stream.
   std::map<ProcessId, WallTime> last_sent_;
+
+  /// Cache of find_entries(), which every reading needs twice. Never iterated.
+  std::unordered_map<std::string, Entries> entries_;
 
   // Local state of store_progress().
   std::map<std::string, std::set<std::string>> sensors_by_station_;  ///< May list removed sensors.

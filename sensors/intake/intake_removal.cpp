@@ -33,7 +33,9 @@ std::vector<std::string> Intake::find_unused_sensors() const {
 
 void Intake::remove_sensors(const std::vector<std::string>& sensors) {
   for (const std::string& sensor : sensors) {
-    if (!is_in_use(sensor)) streams_.erase(sensor);
+    if (is_in_use(sensor)) continue;
+    entries_.erase(sensor);
+    streams_.erase(sensor);
   }
 }
 

@@ -99,6 +99,7 @@ Result<void> Intake::decode_state(ByteView state) {
 }
 
 Result<void> Intake::adopt(Intake read) {
+  entries_.clear();
   shares_ = std::move(read.shares_);
   stations_ = std::move(read.stations_);
   members_ = std::move(read.members_);

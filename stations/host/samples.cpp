@@ -25,6 +25,7 @@ constexpr double kNoValue = std::numeric_limits<double>::quiet_NaN();
 /// Returns the distinct IDs of the monitored variables, in profile order.
 std::vector<ToolId> monitored_variables(const ToolProfile& profile) {
   std::vector<ToolId> ids;
+  ids.reserve(profile.states.size() + (2 * profile.readings.size()));
   const auto add = [&ids](const ToolId& id) {
     if (std::ranges::find(ids, id) == ids.end()) ids.push_back(id);
   };
