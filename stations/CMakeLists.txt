@@ -20,7 +20,7 @@ cohort_add_library(stations LAYER stations
           CUT simulated/memory_log.cpp simulated/memory_log.h model/plant_clock.h model/plant_time.h simulated/sensor_model.cpp
           outage.h simulated/sensor_model.h simulated/fleet.cpp simulated/fleet.h station_words.cpp station_words.h transfer_ids.h simulated/transfer_words.cpp simulated/transfer_words.h simulated/upkeep.cpp simulated/upkeep.h simulated/wafer_handling.cpp simulated/wafer_handling.h
   DEPS base secs gem
-  EXTERNAL fmt::fmt nlohmann_json::nlohmann_json)
+  EXTERNAL fmt::fmt nlohmann_json::nlohmann_json ZLIB::ZLIB)
 # A library of its own, so that the plant simulator can instrument it.
 cohort_add_library(tool_evidence LAYER stations INSTRUMENTED
   SOURCES host/attribution.cpp host/attribution.h host/job_ledger.cpp host/job_ledger.h

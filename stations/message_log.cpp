@@ -1,9 +1,13 @@
 #include "stations/message_log.h"
 
+#include <zlib.h>
+
 #include <algorithm>
 #include <cstring>
+#include <memory>
 #include <utility>
 
+#include "platform/base/assert.h"
 #include "stations/secs/message.h"
 
 namespace cohort::stations {
@@ -24,6 +28,22 @@ struct MessageLog::Header {
   std::size_t stored_bytes() const { return size > kMaxBodyBytes ? 0 : size; }
 };
 
+void MessageLog::Chunk::compress() {
+  Bytes packed(size - 1);
+  uLongf length = packed.size();
+  if (compress2(packed.data(), &length, bytes.data(), size, Z_BEST_SPEED) != Z_OK) return;
+  bytes = Bytes(packed.data(), packed.data() + length);
+}
+
+Bytes MessageLog::Chunk::read() const {
+  if (bytes.size() == size) return bytes;
+  Bytes entries(size);
+  uLongf length = size;
+  const int status = uncompress(entries.data(), &length, bytes.data(), bytes.size());
+  COHORT_ASSERT(status == Z_OK, "a chunk of the message log must be decompressible");
+  return entries;
+}
+
 /// The entries that match a filter: the newest `last` ones, or else the oldest ones, enough to tell
 /// whether a page is full.
 struct MessageLog::Selection {
@@ -31,10 +51,28 @@ struct MessageLog::Selection {
     Header header;
     const std::string* station = nullptr;
     ByteView body;
+    std::shared_ptr<const Bytes> chunk;  ///< Owner of `body`.
   };
 
+  /// Scans from the wanted end of a station's log, and stops as soon as no entry can be selected.
+  void scan_station(const std::string& name, const std::deque<Chunk>& chunks, std::uint64_t first,
+                    const std::vector<const JobSpan*>& jobs) {
+    if (filter.last > 0) {
+      for (auto chunk = chunks.rbegin(); chunk != chunks.rend(); ++chunk) {
+        if (chunk->last_number < std::max(first, cutoff)) return;
+        scan(name, *chunk, jobs);
+      }
+      return;
+    }
+    for (const Chunk& chunk : chunks) {
+      if (chunk.last_number >= first) scan(name, chunk, jobs);
+      if (cutoff != 0 && chunk.last_number >= cutoff) return;
+    }
+  }
+
   void scan(const std::string& name, const Chunk& chunk, const std::vector<const JobSpan*>& jobs) {
-    for (ByteView rest = chunk.bytes; !rest.empty();) {
+    const auto entries = std::make_shared<const Bytes>(chunk.read());
+    for (ByteView rest = *entries; !rest.empty();) {
       Header header;
       std::memcpy(&header, rest.data(), sizeof header);
       const ByteView body = rest.subspan(sizeof header, header.stored_bytes());
@@ -45,7 +83,7 @@ struct MessageLog::Selection {
         return job->first_number <= header.number && header.number <= job->last_number;
       };
       if (!filter.lot.empty() && std::ranges::none_of(jobs, covers)) continue;
-      matches.push_back({header, &name, body});
+      matches.push_back({header, &name, body, entries});
     }
     if (matches.size() > 2 * limit()) trim();
   }
@@ -59,6 +97,7 @@ struct MessageLog::Selection {
       return filter.last > 0 ? a.header.number > b.header.number
                              : a.header.number < b.header.number;
     });
+    cutoff = end->header.number;
     matches.erase(end, matches.end());
   }
 
@@ -66,7 +105,7 @@ struct MessageLog::Selection {
     trim();
     std::ranges::sort(matches, {}, [](const Match& each) { return each.header.number; });
     std::size_t bytes = 0;
-    for (const auto& [header, station, body] : matches) {
+    for (const auto& [header, station, body, chunk] : matches) {
       if (page.entries.size() == kMaxPageEntries || bytes >= kMaxPageBytes) {
         page.has_more = true;
         page.cursor = page.entries.back().number;
@@ -88,6 +127,7 @@ struct MessageLog::Selection {
 
   const LogFilter& filter;
   std::vector<Match> matches = {};
+  std::uint64_t cutoff = 0;  ///< Number of the best entry that trim() last removed; zero if none.
 };
 
 MessageLog::MessageLog(std::function<WallTime()> now) : now_(std::move(now)), started_(now_()) {}
@@ -115,7 +155,8 @@ void MessageLog::append(StationLog& station, Header header, ByteView body) {
   header.number = ++last_number_;
   header.at_ns = now_().ns;
   const std::size_t size = sizeof header + body.size();
-  if (station.chunks.empty() || station.chunks.back().bytes.size() + size > kLogChunkBytes) {
+  if (station.chunks.empty() || station.chunks.back().size + size > kLogChunkBytes) {
+    if (!station.chunks.empty()) station.chunks.back().compress();
     const std::size_t capacity = std::max(size, kLogChunkBytes);
     while (station.bytes + capacity > kMaxStationBytes) drop_oldest(station);
     while (bytes_ + capacity > kMaxBytes) {
@@ -131,13 +172,14 @@ void MessageLog::append(StationLog& station, Header header, ByteView body) {
   chunk.bytes.resize(offset + sizeof header);
   std::memcpy(&chunk.bytes[offset], &header, sizeof header);
   chunk.bytes.insert(chunk.bytes.end(), body.begin(), body.end());
+  chunk.size = chunk.bytes.size();
   chunk.last_number = header.number;
   chunk.last_at = {header.at_ns};
 }
 
 void MessageLog::drop_oldest(StationLog& station) {
   const Chunk& chunk = station.chunks.front();
-  const std::size_t capacity = std::max(chunk.bytes.size(), kLogChunkBytes);
+  const std::size_t capacity = std::max(chunk.size, kLogChunkBytes);
   station.bytes -= capacity;
   bytes_ -= capacity;
   station.dropped_number = chunk.last_number;
@@ -193,9 +235,7 @@ LogPage MessageLog::read(const LogFilter& filter) const {
     if (station.dropped_number >= first && station.dropped_at >= filter.from) {
       page.dropped_until = std::max(page.dropped_until, station.dropped_at);
     }
-    for (const Chunk& chunk : station.chunks) {
-      if (chunk.last_number >= first) selection.scan(name, chunk, jobs);
-    }
+    selection.scan_station(name, station.chunks, first, jobs);
   }
   selection.fill(page);
   return page;

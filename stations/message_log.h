@@ -96,6 +96,7 @@ class MessageLog {
   void end_job(std::uint64_t id);
 
   LogPage read(const LogFilter& filter) const;
+  /// Returns the size that counts towards the limits, which is that before compression.
   std::size_t size_bytes() const { return bytes_; }
 
  private:
@@ -103,7 +104,12 @@ class MessageLog {
   struct Selection;
   /// Consecutive entries of one station, each a Header followed by its body.
   struct Chunk {
+    /// Compresses a full chunk, unless that would not make it smaller.
+    void compress();
+    Bytes read() const;
+
     Bytes bytes;
+    std::size_t size = 0;  ///< Size before compression. If it exceeds that of `bytes`, they are compressed.
     std::uint64_t last_number = 0;
     WallTime last_at = {};
   };

@@ -43,7 +43,7 @@ constexpr Library kLibraries[] = {
     {"expat.h", {"sensors/table/"}},
     {"zip.h", {"sensors/table/", "tests/"}},
     {"openssl/", {"platform/net/", "/adapters/", "/app/", "services/gate/", "tests/"}},
-    {"zlib.h", {"services/recorder/"}},
+    {"zlib.h", {"services/recorder/", "stations/message_log.cpp"}},
     {"zint.h", {"services/cli/traveler/"}},
     {"argon2.h", {"services/gate/"}},
     {"spdlog/",

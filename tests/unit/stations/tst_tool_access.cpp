@@ -3,6 +3,7 @@
 // Method: a log with a manual clock, and the real host with a scripted tool in virtual time.
 #include <QtTest>
 
+#include "platform/base/rng.h"
 #include "stations/message_log.h"
 #include "unit/stations/tool_bench.h"
 
@@ -104,6 +105,21 @@ class TstToolAccess : public QObject {
       has_more = page.has_more;
     }
     QCOMPARE(expected, 5'001U);
+  }
+
+  void log_returnsBodies_whetherOrNotTheyCompress() {
+    MessageLog log = ticking_log();
+    Rng rng(1);
+    std::vector<Bytes> bodies;
+    for (std::size_t i = 0; i < 12; ++i) {
+      Bytes data(i < 8 ? 1'500 : 30'000, static_cast<std::uint8_t>(i));
+      if (i % 2 == 1) {
+        for (std::uint8_t& byte : data) byte = static_cast<std::uint8_t>(rng.unit() * 256);
+      }
+      bodies.push_back(secs::encode(secs::Item::binary(data)));
+      log.recorder("A")(true, {7, 3, true, secs::Item::binary(data)});
+    }
+    QVERIFY(std::ranges::equal(log.read({}).entries, bodies, {}, &LogEntry::body));
   }
 
   void fullLog_dropsFromTheBusiestStations_andSaysSo() {
