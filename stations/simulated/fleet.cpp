@@ -10,14 +10,12 @@
 namespace cohort::stations {
 
 Fleet::Fleet(const StationModel& controller)
-    : vehicles_(controller.family.vehicles, Machine(controller)) {
+    : vehicles_(controller.family.vehicles, Machine(controller)), indexed_jobs_(vehicles_.size()) {
   COHORT_ASSERT(!vehicles_.empty(), "a controller must have at least one vehicle");
 }
 
 StartReply Fleet::start(const Job& job, PlantTime now) {
-  for (Machine& vehicle : vehicles_) {
-    if (vehicle.record(job.key) != nullptr) return vehicle.start(job, now);
-  }
+  if (const auto known = find_vehicle(job.key)) return vehicles_[*known].start(job, now);
   if (is_paused_) {
     return {StartOutcome::kRefusedBusy, "the controller is paused", query(job.key)};
   }
@@ -43,9 +41,34 @@ JobStatus Fleet::query(const std::string& key) const {
 }
 
 const Machine* Fleet::vehicle_of(const std::string& key) const {
-  const auto found = std::ranges::find_if(
-      vehicles_, [&key](const Machine& vehicle) { return vehicle.record(key) != nullptr; });
-  return found == vehicles_.end() ? nullptr : &*found;
+  const auto found = find_vehicle(key);
+  return found ? &vehicles_[*found] : nullptr;
+}
+
+std::optional<std::size_t> Fleet::find_vehicle(const std::string& key) const {
+  update_index();
+  const auto found = vehicle_by_key_.find(key);
+  if (found == vehicle_by_key_.end() || vehicles_[found->second].record(key) == nullptr) {
+    return std::nullopt;
+  }
+  return found->second;
+}
+
+void Fleet::update_index() const {
+  std::size_t remembered = 0;
+  for (std::size_t number = 0; number < vehicles_.size(); ++number) {
+    const std::span<const JobRecord> records = vehicles_[number].records();
+    const std::uint64_t started = vehicles_[number].jobs_started();
+    const std::uint64_t added = started - std::exchange(indexed_jobs_[number], started);
+    for (const JobRecord& record : records.last(std::min<std::size_t>(added, records.size()))) {
+      vehicle_by_key_[record.job.key] = number;
+    }
+    remembered += records.size();
+  }
+  if (vehicle_by_key_.size() <= remembered) return;
+  std::erase_if(vehicle_by_key_, [this](const auto& entry) {
+    return vehicles_[entry.second].record(entry.first) == nullptr;
+  });
 }
 
 bool Fleet::withdraw(const std::string& key, PlantTime now) {

@@ -2,6 +2,7 @@
 /// which is the controller's own affair. Pure, as each of its machines.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -38,7 +39,13 @@ class Fleet {
   const Machine* vehicle_of(const std::string& key) const;
 
  private:
+  std::optional<std::size_t> find_vehicle(const std::string& key) const;
+  /// Indexes the jobs that vehicles have started or restored, and removes those they have forgotten.
+  void update_index() const;
+
   std::vector<Machine> vehicles_;
+  mutable std::map<std::string, std::size_t> vehicle_by_key_;
+  mutable std::vector<std::uint64_t> indexed_jobs_;  ///< Each vehicle's jobs_started() when indexed.
   bool is_paused_ = false;
 };
 

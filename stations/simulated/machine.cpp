@@ -330,13 +330,15 @@ void Machine::remember(JobRecord record) {
   if (station_.moves()) waypoints_ = waypoints_of(station_, tooling_, record.job);
   tooling_ = tooling_after(station_, tooling_, record.job);
   by_key_[record.job.key] = records_.size();
-  for (std::size_t lot = 0; record.job.step != 0 && lot < record.job.lots.size(); ++lot) {
+  for (std::size_t lot = 0; !carries() && record.job.step != 0 && lot < record.job.lots.size(); ++lot) {
     const bool fresh =
         lot_steps_.emplace(record.job.lots[lot], record.job.step, record.job.pass_of(lot)).second;
-    COHORT_ASSERT(fresh || carries(), "a lot's step must not start twice");
+    COHORT_ASSERT(fresh, "a lot's step must not start twice");
   }
   inside_.push_back(records_.size());
   open_.push_back(records_.size());
+  // Doubling would waste up to half of the memory of a process that simulates many stations.
+  if (records_.size() == records_.capacity()) records_.reserve(4 + (records_.size() * 5 / 4));
   records_.push_back(std::move(record));
 }
 

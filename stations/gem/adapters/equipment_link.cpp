@@ -21,7 +21,7 @@ struct EquipmentLink::State : std::enable_shared_from_this<State> {
   /// `request`: the message at hand, if there is one.
   void carry_out(Effects effects, const hsms::Request* request);
   void send_next();
-  void send(const Send& effect);
+  void send(Send effect);
   void save(Keep effect) const;
 
   struct Outgoing {
@@ -116,18 +116,19 @@ void EquipmentLink::State::send_next() {
   } else if (const auto* const refuse = std::get_if<Refuse>(&next.effect)) {
     link->refuse(next.request, refuse->function);
   } else {
-    send(std::get<Send>(next.effect));
+    send(std::get<Send>(std::move(next.effect)));
   }
 }
 
-void EquipmentLink::State::send(const Send& effect) {
-  auto on_reply = [weak = weak_from_this(), effect = effect](const Result<secs::Message>& reply) {
+void EquipmentLink::State::send(Send effect) {
+  const secs::Message message = to_host_ids(effect.message, options.ids_above);
+  auto on_reply = [weak = weak_from_this(), sent = std::move(effect)](const Result<secs::Message>& reply) {
     const auto self = weak.lock();
     if (!self) return;
     if (!reply && self->options.on_remark) self->options.on_remark(reply.error().text);
-    self->carry_out(self->equipment.on_reply(effect, reply, net::Runtime::now()), nullptr);
+    self->carry_out(self->equipment.on_reply(sent, reply, net::Runtime::now()), nullptr);
   };
-  link->ask(to_host_ids(effect.message, options.ids_above), std::move(on_reply));
+  link->ask(message, std::move(on_reply));
 }
 
 void EquipmentLink::State::save(Keep effect) const {

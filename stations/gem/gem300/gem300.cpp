@@ -144,8 +144,10 @@ void Gem300::add_carrier_events() {
   gem::add_events(equipment_, kCarrierEvents, kCarrierEventNames, carrier);
   carriers.on_change = [this, first = carrier.front()](const Carrier& now,
                                                        std::uint8_t transition) {
+    const std::uint64_t event = kCarrierEvents + transition;
+    if (!equipment_.reports().is_enabled(event)) return equipment_.note(event);
     equipment_.note(
-        kCarrierEvents + transition,
+        event,
         values_from(first, {Item::ascii(now.id), u1(now.port), u1(now.id_status),
                             u1(now.slot_status), u1(now.access), to_item(now.slot_map)}));
   };

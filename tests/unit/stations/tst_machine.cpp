@@ -9,6 +9,7 @@
 #include "stations/model/limits.h"
 #include "stations/model/plant_clock.h"
 #include "stations/model/recipe_text.h"
+#include "stations/simulated/fleet.h"
 #include "stations/simulated/memory_log.h"
 #include "stations/simulated/sensor_model.h"
 #include "unit/stations/mini_fab.h"
@@ -399,6 +400,19 @@ class TstMachine : public QObject {
     QCOMPARE(start(most + 9), StartOutcome::kRefusedDuplicate);
     QCOMPARE(start(most / 2 + 1), StartOutcome::kRefusedDuplicate);
     QCOMPARE(machine.query(std::to_string(most)).state, JobState::kCompleted);
+  }
+
+  void fleet_findsRestoredJobs_andRefusesThemAgain() {
+    StationModel controller = test::mini_fab_station("T1");
+    controller.family.vehicles = 2;
+    const Job job = move_job("a", 1, "L1", "Source", "C1");
+    Fleet earlier(controller);
+    QCOMPARE(earlier.start(job, 0).outcome, StartOutcome::kStarted);
+    Fleet fleet(controller);
+    QVERIFY(fleet.vehicle_of("a") == nullptr);
+    QVERIFY(fleet.vehicles()[1].restore(*earlier.vehicle_of("a")->record("a")).has_value());
+    QVERIFY(fleet.vehicle_of("a") == &fleet.vehicles()[1]);
+    QCOMPARE(fleet.start(job, 1).outcome, StartOutcome::kRefusedDuplicate);
   }
 
   void memory_damagedLine_isNamed_data() {
