@@ -12,6 +12,7 @@ namespace {
 
 wire::Message::List values_of(const Moment::Rows& rows) {
   wire::Message::List list;
+  list.reserve(rows.size());
   for (const auto& [name, row] : rows) list.push_back(row);
   return list;
 }
@@ -184,7 +185,7 @@ wire::Message Moment::to_message() const {
 }
 
 Result<Moment> Moment::from_message(const wire::Message& message) {
-  if (message.list("past").size() > limits::kPastLots) {
+  if (message.list_ref("past").size() > limits::kPastLots) {
     return make_error(Errc::kLimit, "the recorded snapshot has too many completed lots");
   }
   if (!message.has("site_view") || !message.has("lots") || !message.has("alarms")) {
@@ -195,16 +196,16 @@ Result<Moment> Moment::from_message(const wire::Message& message) {
   moment.at_ = WallTime{message.integer("at_ns")};
   moment.plant_ms_ = message.integer("plant_ms");
   moment.site_view_ = static_cast<std::uint64_t>(message.integer("site_view"));
-  for (const wire::Message& site : message.list("sites")) moment.sites_.push_back(life_of(site));
-  for (const wire::Message& service : message.list("services")) {
+  for (const wire::Message& site : message.list_ref("sites")) moment.sites_.push_back(life_of(site));
+  for (const wire::Message& service : message.list_ref("services")) {
     moment.services_[service.text("service")] = service_of(service);
   }
-  for (const wire::Message& lot : message.list("lots")) moment.lots_[lot.text("lot")] = lot;
-  for (const wire::Message& lot : message.list("past")) moment.past_.push_back(lot.text("name"));
-  for (const wire::Message& station : message.list("stations")) {
+  for (const wire::Message& lot : message.list_ref("lots")) moment.lots_[lot.text("lot")] = lot;
+  for (const wire::Message& lot : message.list_ref("past")) moment.past_.push_back(lot.text("name"));
+  for (const wire::Message& station : message.list_ref("stations")) {
     moment.stations_[station.text("station")] = station;
   }
-  for (const wire::Message& alarm : message.list("alarms")) {
+  for (const wire::Message& alarm : message.list_ref("alarms")) {
     moment.alarms_[alarm.text("alarm")] = alarm;
   }
   moment.unknown_.services = message.flag("services_unknown");

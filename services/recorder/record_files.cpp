@@ -333,6 +333,7 @@ void RecordFiles::add_packed(const ChapterName& name, std::int64_t bytes) {
   }
   shelf_.remove(name);
   extents_.erase(name);
+  if (name == cached_name_) cached_.reset();  // It was cached for packing.
   *place = {name, bytes, true};
 }
 

@@ -102,7 +102,7 @@ Item RecordState::to_item() const {
 Result<RecordState> RecordState::decode(ByteView bytes) {
   const Result<wire::Message> message = wire::Message::decode(bytes);
   if (!message) return std::unexpected(message.error());
-  Result<Moment> moment = Moment::from_message(message->message("state"));
+  Result<Moment> moment = Moment::from_message(message->message_ref("state"));
   if (!moment) return std::unexpected(moment.error());
   const auto number = [&message](std::string_view name) {
     return static_cast<std::uint64_t>(message->integer(name));

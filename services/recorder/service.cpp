@@ -198,6 +198,7 @@ task::Task<void> RecorderService::catch_up() {
   for (const Added& added : waiting_) write(added);
   waiting_.clear();
   is_behind_ = false;
+  base_ = RecordState();
   member_.log(fmt::format("caught up to entry {}", files_.last()));
   keeper_.poll();
   co_await upkeep_.run(is_new);

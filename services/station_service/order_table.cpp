@@ -47,7 +47,7 @@ void OrderTable::set_running(OrderRow& row, const Order& order) {
   if (row.order.station != order.station) remove_running(row);
   row.is_about(order);
   running_.try_emplace(order.key, &row);
-  by_station_[order.station].running.insert(order.key);
+  by_station_[order.station].running.try_emplace(order.key, &row);
 }
 
 void OrderTable::remove_running(const OrderRow& row) {
@@ -60,12 +60,13 @@ void OrderTable::remove_running(const OrderRow& row) {
 }
 
 void OrderTable::forget_oldest() {
-  const std::string& station = rows_.at(done_keys_.front()).order.station;
+  const auto row = rows_.find(done_keys_.front());
+  const std::string& station = row->second.order.station;
   StationOrders& orders = by_station_.at(station);
   orders.done.pop_front();
   if (orders.running.empty() && orders.done.empty()) by_station_.erase(station);
-  result_bytes_ -= counted_bytes(rows_.at(done_keys_.front()).result);
-  rows_.erase(done_keys_.front());
+  result_bytes_ -= counted_bytes(row->second.result);
+  rows_.erase(row);
   done_keys_.pop_front();
 }
 
@@ -79,7 +80,7 @@ Result<void> OrderTable::build_indexes() {
     if (row == nullptr || !row->done || !listed.insert(row).second) {
       return make_error(Errc::kMalformed, "job table: invalid list of finished jobs");
     }
-    by_station_[row->order.station].done.push_back(key);
+    by_station_[row->order.station].done.push_back(row);
     result_bytes_ += counted_bytes(row->result);
   }
   return {};
@@ -157,7 +158,7 @@ bool OrderTable::done(const Order& order, const wire::Message& result) {
   ++done_count_;
   duplicates_refused_ += static_cast<std::uint64_t>(result.integer("duplicates_refused"));
   done_keys_.push_back(order.key);
-  by_station_[order.station].done.push_back(order.key);
+  by_station_[order.station].done.push_back(&row);
   result_bytes_ += counted_bytes(result);
   while (done_keys_.size() > kDoneKept || result_bytes_ > kMaxResultBytes) forget_oldest();
   return true;
@@ -174,25 +175,25 @@ void OrderTable::taken_over(const Order& order, std::uint64_t view, ProcessId fr
 }
 
 bool OrderTable::has_job(const std::string& station, const std::string& lot) const {
-  return std::ranges::any_of(orders_at(station).running, [&](const std::string& key) {
-    const std::vector<std::string>& lots = rows_.at(key).order.lots;
+  return std::ranges::any_of(orders_at(station).running, [&](const auto& entry) {
+    const std::vector<std::string>& lots = entry.second->order.lots;
     return std::ranges::find(lots, lot) != lots.end();
   });
 }
 
 bool OrderTable::has_earlier_job(const Order& order) const {
-  return std::ranges::any_of(orders_at(order.station).running, [&](const std::string& key) {
-    const OrderRow& row = rows_.at(key);
+  return std::ranges::any_of(orders_at(order.station).running, [&](const auto& entry) {
+    const OrderRow& row = *entry.second;
     return row.order.number < order.number && row.coordinator.valid();
   });
 }
 
 bool OrderTable::may_be_half_prepared(const Order& order) const {
   const StationOrders& orders = orders_at(order.station);
-  const auto is_other_job = [&order](const std::string& key) { return key != order.key; };
-  if (std::ranges::any_of(orders.running, is_other_job)) return true;
+  const auto is_other_job = [&order](const OrderRow* row) { return row->order.key != order.key; };
+  if (orders.running.size() > orders.running.count(order.key)) return true;
   const auto last = std::find_if(orders.done.rbegin(), orders.done.rend(), is_other_job);
-  return last == orders.done.rend() || rows_.at(*last).result.text("outcome") != "completed";
+  return last == orders.done.rend() || (*last)->result.text("outcome") != "completed";
 }
 
 void OrderTable::heard(const std::string& station, const stations::ToolNotes& notes) {
@@ -231,15 +232,15 @@ std::vector<const OrderRow*> OrderTable::running() const {
 
 ProcessId OrderTable::coordinator_at(const std::string& station,
                                      const std::vector<ProcessId>& members) const {
-  const auto last_of = [&](const auto& keys) {
-    const auto last = std::find_if(keys.rbegin(), keys.rend(), [&](const std::string& key) {
-      return std::ranges::find(members, rows_.at(key).coordinator) != members.end();
-    });
-    return last == keys.rend() ? ProcessId() : rows_.at(*last).coordinator;
+  const auto has_member = [&members](const OrderRow* row) {
+    return std::ranges::find(members, row->coordinator) != members.end();
   };
   const StationOrders& orders = orders_at(station);
-  const ProcessId current = last_of(orders.running);
-  return current.valid() ? current : last_of(orders.done);
+  for (auto each = orders.running.rbegin(); each != orders.running.rend(); ++each) {
+    if (has_member(each->second)) return each->second->coordinator;
+  }
+  const auto last = std::find_if(orders.done.rbegin(), orders.done.rend(), has_member);
+  return last == orders.done.rend() ? ProcessId() : (*last)->coordinator;
 }
 
 std::map<std::string, std::vector<std::string>> OrderTable::blocks_needed() const {

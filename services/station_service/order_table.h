@@ -134,10 +134,10 @@ class OrderTable {
   Result<void> decode(ByteView bytes);
 
  private:
-  /// The keys of one station's orders.
+  /// The rows of one station's orders.
   struct StationOrders {
-    std::set<std::string> running;
-    std::deque<std::string> done;  ///< Oldest first.
+    std::map<std::string, const OrderRow*> running;  ///< By key.
+    std::deque<const OrderRow*> done;  ///< Oldest first.
   };
 
   const StationOrders& orders_at(const std::string& station) const;
