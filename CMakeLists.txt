@@ -103,6 +103,12 @@ add_subdirectory(platform/examples)
 add_subdirectory(console)
 add_subdirectory(deploy)
 if(NOT COHORT_SANITIZE)
+  # The busy programs of a large plant would spend a fifth of their time in the C library's malloc. cohortd keeps that
+  # allocator, because it is tuned for large messages (platform/base/heap_trim.h).
+  find_library(COHORT_MIMALLOC mimalloc REQUIRED)
+  foreach(program alarms emulsion news processing recorder scheduling sensors station transport)
+    target_link_libraries(cohort-${program} PRIVATE ${COHORT_MIMALLOC})
+  endforeach()
   include(Development)
   include(Package)
 endif()

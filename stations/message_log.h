@@ -109,7 +109,8 @@ class MessageLog {
     Bytes read() const;
 
     Bytes bytes;
-    std::size_t size = 0;  ///< Size before compression. If it exceeds that of `bytes`, they are compressed.
+    std::size_t size =
+        0;  ///< Size before compression. If it exceeds that of `bytes`, they are compressed.
     std::uint64_t last_number = 0;
     WallTime last_at = {};
   };

@@ -23,7 +23,7 @@ inline Event damage_gap(const SensorRange& lost, const SensorInfo& sensor) {
 }
 
 struct SharedSensor {
-  SensorState state;          ///< Without SensorState::info.
+  SensorState state;  ///< Without SensorState::info.
   Tail tail;
 };
 

@@ -398,7 +398,8 @@ void StoreWriter::add_to_tails(ReadingBatch& batch) {
     batch[kept++] = change;
   }
   batch.resize(kept);
-  for (const auto& [sensor, readings] : late) shared_->sensors[index_of(sensor)].tail.merge(readings);
+  for (const auto& [sensor, readings] : late)
+    shared_->sensors[index_of(sensor)].tail.merge(readings);
 }
 
 /// Counts a new pending reading. Requires: the lock is held.

@@ -74,7 +74,7 @@ class StoreWriter {
   };
   /// Readings to store as chunks. None of them is in a chunk yet.
   struct NewChunks {
-    std::map<SensorId, const Tail*> series;  ///< None is empty.
+    std::map<SensorId, const Tail*> series;          ///< None is empty.
     std::map<SensorId, std::vector<Chunk>> encoded;  ///< Each within one hour.
     std::int64_t resume = 0;                         ///< See StoredChunk::resume.
   };

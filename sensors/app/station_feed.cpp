@@ -166,7 +166,8 @@ void StationFeed::State::on_message(const Message& message) {
 void StationFeed::State::on_sample(const Message& message) {
   auto sample = stations::parse_sample(profile, name, message);
   if (!sample) return fail("a trace sample has unexpected variables");
-  // The parsed sample is of no use here, because a double cannot hold a time in nanoseconds exactly.
+  // The parsed sample is of no use here, because a double cannot hold a time in nanoseconds
+  // exactly.
   std::array<std::int64_t, kClockVariables.size()> clock{};
   for (std::size_t i = 0; i < clock.size(); ++i) {
     const Item* const value = stations::find_sampled_value(profile, message, kClockVariables[i]);

@@ -1,5 +1,5 @@
 # The services' programs, one of each a site.
-cohort_add_library(services_app LAYER services_app COLD
+cohort_add_library(services_app LAYER services_app
   SOURCES member_main.h member_options.cpp member_options.h
     process_activity.cpp process_activity.h
   DEPS base config client client_adapters stations service_member remote_execution
@@ -69,7 +69,7 @@ cohort_add_executable(cohort-scheduling LAYER services_app
   SOURCES scheduling_main.cpp
   DEPS services_app body_folder lot_archive_file scheduling stations_config store_sqlite)
 
-cohort_add_library(station_service_main LAYER services_app COLD
+cohort_add_library(station_service_main LAYER services_app
   SOURCES station_service_main.cpp station_service_main.h
   DEPS services_app station_service hsms_adapters stations_config stations_adapters)
 foreach(service emulsion processing transport)

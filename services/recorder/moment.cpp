@@ -196,12 +196,14 @@ Result<Moment> Moment::from_message(const wire::Message& message) {
   moment.at_ = WallTime{message.integer("at_ns")};
   moment.plant_ms_ = message.integer("plant_ms");
   moment.site_view_ = static_cast<std::uint64_t>(message.integer("site_view"));
-  for (const wire::Message& site : message.list_ref("sites")) moment.sites_.push_back(life_of(site));
+  for (const wire::Message& site : message.list_ref("sites"))
+    moment.sites_.push_back(life_of(site));
   for (const wire::Message& service : message.list_ref("services")) {
     moment.services_[service.text("service")] = service_of(service);
   }
   for (const wire::Message& lot : message.list_ref("lots")) moment.lots_[lot.text("lot")] = lot;
-  for (const wire::Message& lot : message.list_ref("past")) moment.past_.push_back(lot.text("name"));
+  for (const wire::Message& lot : message.list_ref("past"))
+    moment.past_.push_back(lot.text("name"));
   for (const wire::Message& station : message.list_ref("stations")) {
     moment.stations_[station.text("station")] = station;
   }

@@ -137,7 +137,7 @@ class OrderTable {
   /// The rows of one station's orders.
   struct StationOrders {
     std::map<std::string, const OrderRow*> running;  ///< By key.
-    std::deque<const OrderRow*> done;  ///< Oldest first.
+    std::deque<const OrderRow*> done;                ///< Oldest first.
   };
 
   const StationOrders& orders_at(const std::string& station) const;

@@ -1,5 +1,5 @@
 # The host side of SECS/GEM. It reaches clocks and sockets only through hsms::Io.
-cohort_add_library(tool_host LAYER stations_adapters COLD INSTRUMENTED
+cohort_add_library(tool_host LAYER stations_adapters INSTRUMENTED
   SOURCES carrier_watch.cpp carrier_watch.h optional_query.cpp optional_query.h reactions.cpp reactions.h
           tool_listener.cpp tool_listener.h tool_sampler.cpp tool_sampler.h unload_watch.cpp unload_watch.h
           CUT conversation.cpp conversation.h job_starter.cpp job_starter.h job_watch.cpp job_watch.h shared_query.cpp shared_query.h

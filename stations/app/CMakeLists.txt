@@ -1,4 +1,4 @@
-cohort_add_executable(cohort-station LAYER stations_app COLD
+cohort_add_executable(cohort-station LAYER stations_app
   SOURCES station_main.cpp
   DEPS log client_adapters net stations_config stations_adapters
   EXTERNAL Boost::headers CLI11::CLI11 fmt::fmt)

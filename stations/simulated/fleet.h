@@ -40,12 +40,14 @@ class Fleet {
 
  private:
   std::optional<std::size_t> find_vehicle(const std::string& key) const;
-  /// Indexes the jobs that vehicles have started or restored, and removes those they have forgotten.
+  /// Indexes the jobs that vehicles have started or restored, and removes those they have
+  /// forgotten.
   void update_index() const;
 
   std::vector<Machine> vehicles_;
   mutable std::map<std::string, std::size_t> vehicle_by_key_;
-  mutable std::vector<std::uint64_t> indexed_jobs_;  ///< Each vehicle's jobs_started() when indexed.
+  mutable std::vector<std::uint64_t>
+      indexed_jobs_;  ///< Each vehicle's jobs_started() when indexed.
   bool is_paused_ = false;
 };
 

@@ -330,7 +330,8 @@ void Machine::remember(JobRecord record) {
   if (station_.moves()) waypoints_ = waypoints_of(station_, tooling_, record.job);
   tooling_ = tooling_after(station_, tooling_, record.job);
   by_key_[record.job.key] = records_.size();
-  for (std::size_t lot = 0; !carries() && record.job.step != 0 && lot < record.job.lots.size(); ++lot) {
+  for (std::size_t lot = 0; !carries() && record.job.step != 0 && lot < record.job.lots.size();
+       ++lot) {
     const bool fresh =
         lot_steps_.emplace(record.job.lots[lot], record.job.step, record.job.pass_of(lot)).second;
     COHORT_ASSERT(fresh, "a lot's step must not start twice");

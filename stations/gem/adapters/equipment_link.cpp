@@ -122,7 +122,8 @@ void EquipmentLink::State::send_next() {
 
 void EquipmentLink::State::send(Send effect) {
   const secs::Message message = to_host_ids(effect.message, options.ids_above);
-  auto on_reply = [weak = weak_from_this(), sent = std::move(effect)](const Result<secs::Message>& reply) {
+  auto on_reply = [weak = weak_from_this(),
+                   sent = std::move(effect)](const Result<secs::Message>& reply) {
     const auto self = weak.lock();
     if (!self) return;
     if (!reply && self->options.on_remark) self->options.on_remark(reply.error().text);

@@ -147,9 +147,8 @@ void Gem300::add_carrier_events() {
     const std::uint64_t event = kCarrierEvents + transition;
     if (!equipment_.reports().is_enabled(event)) return equipment_.note(event);
     equipment_.note(
-        event,
-        values_from(first, {Item::ascii(now.id), u1(now.port), u1(now.id_status),
-                            u1(now.slot_status), u1(now.access), to_item(now.slot_map)}));
+        event, values_from(first, {Item::ascii(now.id), u1(now.port), u1(now.id_status),
+                                   u1(now.slot_status), u1(now.access), to_item(now.slot_map)}));
   };
 }
 
