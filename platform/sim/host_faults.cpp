@@ -72,9 +72,20 @@ void HostFaults::replace_disk(SiteId victim, std::uint64_t decision) {
   ++world_.counts().disk_faults;
   if (!world_.options().faults.old_disk) return put_disk(victim, "new", decision);
   change_disk(victim, "backup");
-  faults_.after(between(mix64(decision + 1), millis(100), seconds(4)), [this, victim, decision] {
-    if (victims_.may_lose(victim)) put_disk(victim, "old", decision);
-  });
+  const Duration max_wait = between(mix64(decision + 1), {}, seconds(4));
+  faults_.after(millis(100), [=, this] { restore_backup(victim, decision, max_wait); });
+}
+
+/// Restores the backup as soon as the host is in a brief phase, or else after `max_wait`.
+void HostFaults::restore_backup(SiteId victim, std::uint64_t decision, Duration max_wait) {
+  constexpr Duration kPollInterval = millis(1);
+  const bool is_due = max_wait <= Duration{0};
+  if ((is_due || world_.phases().is_in_brief_phase(victim)) && victims_.may_lose(victim)) {
+    put_disk(victim, "old", decision);
+  } else if (!is_due) {
+    faults_.after(kPollInterval,
+                  [=, this] { restore_backup(victim, decision, max_wait - kPollInterval); });
+  }
 }
 
 void HostFaults::change_disk(SiteId victim, const std::string& how) {
@@ -133,6 +144,10 @@ void HostFaults::duplicate_address(std::uint64_t decision) {
 void HostFaults::upgrade(SiteId victim, std::uint64_t /*decision*/) {
   if (world_.site(victim).newest_level() == kNewestLevel) return;
   faults_.apply(Verb::kUpgradeSite, victim);
+}
+
+void HostFaults::force_view_by_mistake(SiteId site, std::uint64_t /*decision*/) {
+  if (world_.phases().is_in_view(site)) faults_.apply(Verb::kForceForm, site);
 }
 
 void HostFaults::lose_majority(std::uint64_t decision) {

@@ -26,6 +26,8 @@ class HostFaults {
   void slow_processor(SiteId victim, std::uint64_t decision);
   /// Upgrades the host to the current release.
   void upgrade(SiteId victim, std::uint64_t decision);
+  /// Asks a site that is in a view to force another one, which it must refuse.
+  void force_view_by_mistake(SiteId site, std::uint64_t decision);
 
   // ---- multiple hosts
   // Crashes all hosts and restarts them from their logs in random order.
@@ -39,6 +41,7 @@ class HostFaults {
 
  private:
   void change_disk(SiteId victim, const std::string& how);
+  void restore_backup(SiteId victim, std::uint64_t decision, Duration max_wait);
   void put_disk(SiteId victim, const std::string& which, std::uint64_t decision);
 
   World& world_;

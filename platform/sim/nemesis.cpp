@@ -41,7 +41,8 @@ enum FaultKind : std::uint64_t {
   kOthersRestart,
   kOtherDisks,
   kHalfHeard,
-  kInterruptedJoin
+  kInterruptedJoin,
+  kMistakenForce
 };
 
 }  // namespace
@@ -97,6 +98,9 @@ void Nemesis::start() {
   repeat(means.total_failure, kTotal, [this](auto d) { hosts_.crash_all(d); });
   repeat(means.upgrade, kUpgrade, to_victim(hosts_, &HostFaults::upgrade));
   repeat(means.forced_view, kForced, [this](auto d) { hosts_.lose_majority(d); });
+  if (means.forced_view > Duration{0}) {
+    repeat(millis(100), kMistakenForce, to_any(hosts_, &HostFaults::force_view_by_mistake));
+  }
   repeat(means.others_restart, kOthersRestart,
          to_any(compounds_, &CompoundFaults::restart_the_others));
   repeat(means.other_disks, kOtherDisks,

@@ -61,7 +61,10 @@ void Phases::on_site_step(SiteId site, const std::vector<std::string>& probes, b
     if (probe == "client.not_serving") where.blocked = true;
     if (probe == "client.serving_again") where.blocked = false;
   }
-  if (installed) where.stage = "idle";
+  if (installed) {
+    where.stage = "idle";
+    where.in_view = true;
+  }
 }
 
 void Phases::on_site_end(SiteId site) {
@@ -72,6 +75,24 @@ void Phases::on_site_end(SiteId site) {
     COHORT_PROBE("crash.mid-view-change");
   }
   sites_.erase(found);
+}
+
+bool Phases::is_in_view(SiteId site) const {
+  const auto found = sites_.find(site);
+  return found != sites_.end() && found->second.in_view;
+}
+
+bool Phases::is_in_brief_phase(SiteId site) const {
+  const auto found = sites_.find(site);
+  if (found == sites_.end()) return false;
+  const std::string& stage = found->second.stage;
+  return stage == "proposing" || stage == "chosen" || is_taking_over(site);
+}
+
+bool Phases::is_taking_over(SiteId site) const {
+  return std::ranges::any_of(takeovers_, [site](const auto& entry) {
+    return entry.first.site() == site && !entry.second.empty();
+  });
 }
 
 void Phases::on_fault(std::string_view kind, SiteId site) const {
@@ -85,10 +106,7 @@ void Phases::on_fault(std::string_view kind, SiteId site) const {
   if (found->second.blocked && found->second.stage != "joining") hit("blocked");
   if (std::any_of(receiving_.begin(), receiving_.end(), here)) hit("receiving");
   if (!receiving_.empty() && std::any_of(encoded_.begin(), encoded_.end(), here)) hit("giving");
-  const bool takeover = std::any_of(takeovers_.begin(), takeovers_.end(), [&](const auto& entry) {
-    return here(entry) && !entry.second.empty();
-  });
-  if (takeover) hit("takeover");
+  if (is_taking_over(site)) hit("takeover");
 }
 
 std::vector<std::string> Phases::names() {

@@ -29,6 +29,11 @@ class Phases {
   /// The site's daemon dies. Counts "crash.mid-view-change" if that applies.
   void on_site_end(SiteId site);
 
+  /// Returns whether the site's daemon is running and has installed a view since it started.
+  bool is_in_view(SiteId site) const;
+  /// Returns whether the site is in a phase so brief that faults at random times rarely hit it.
+  bool is_in_brief_phase(SiteId site) const;
+
   /// Counts the probe "fault.KIND.PHASE" for every phase that the site is in.
   void on_fault(std::string_view kind, SiteId site) const;
   /// The phases in the order of the table of faults by phase.
@@ -38,7 +43,10 @@ class Phases {
   struct Where {
     std::string stage = "joining";  ///< one of names(), except the phases of processes
     bool blocked = false;           ///< the site is not serving
+    bool in_view = false;
   };
+
+  bool is_taking_over(SiteId site) const;
 
   std::map<SiteId, Where> sites_;
   /// Joiner -> number of the view in which it joined.

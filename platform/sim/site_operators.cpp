@@ -17,7 +17,8 @@ void Site::upgrade() {
 /// ignored.
 void Site::force_form() {
   if (!up()) return;
-  world_.on_view_forced();
+  // A site that is in a view must refuse, so the checkers then excuse no lost update.
+  if (!world_.phases().is_in_view(id_)) world_.on_view_forced();
   const core::ClientHandle handle{next_handle_++};
   Bytes records;
   wire::append_record(records, wire::Hello{wire::kClientProtocolVersion, "operator", 0});
