@@ -258,7 +258,8 @@ def all_proofs(options: argparse.Namespace) -> list[Proof]:
         Proof("drills", (*LIVE_PLANT, "tests/drills", "tests/peers"), drills, options.times, "rounds"),
         *(Proof("upgrade", (*LIVE_PLANT, "tests/upgrade"), bind(upgrade, options, "tests/upgrade/run"), variant=release)
           for release in RELEASES if options.release in (None, release)),
-        Proof("no_end_events", (*LIVE_PLANT, "tests/upgrade", "tests/deploy"), bind(upgrade, options, "tests/upgrade/no_end_events"), variant="0.2"),
+        *(Proof("no_end_events", (*LIVE_PLANT, "tests/upgrade", "tests/deploy"), bind(upgrade, options, "tests/upgrade/no_end_events"),
+                variant=release) for release in ["0.2"] if options.release in (None, release)),
         Proof("limits", (*LIVE_PLANT, "tests/soak/limits"), limits),
         Proof("debian13", ALL_CODE, debian13, len(DEBIAN_COMMANDS), "commands"),
     ]
