@@ -60,7 +60,7 @@ std::string describe_message_fault(const ToolProfile& profile, const secs::Messa
     return "the tool found errors in a recipe; correct it before it is used";
   // A tool that expects a reply learns from it that the recipe was rejected.
   if ((is(7, 3) || is(7, 23)) && !message.wants_reply)
-    return "discarded a recipe sent by the tool; use 'cohort recipes approve' to read it";
+    return "discarded a recipe sent by the tool; use 'cohort recipes upload' to read it";
   return {};
 }
 
