@@ -37,6 +37,12 @@ PAGES = {
     "docs/reference/causes.md": "causes.md",
     "docs/guide/command-line.md": "command-line.md",
     "docs/guide/console.md": "console.md",
+    "docs/guide/console-equipment.md": "console-equipment.md",
+    "docs/guide/figures.md": "figures.md",
+    "docs/guide/shift.md": "shift.md",
+    "docs/guide/runs.md": "runs.md",
+    "docs/guide/control-charts.md": "control-charts.md",
+    "docs/guide/planning.md": "planning.md",
     "docs/guide/deployment.md": "deployment.md",
     "docs/guide/upgrading.md": "upgrading.md",
     "docs/guide/workstations.md": "workstations.md",
@@ -61,7 +67,7 @@ NAMES = (
     (r"\bbuild/release/bin/", ""),
     (r"\bdeploy/config/", "/usr/share/cohort/"),
     (r"\bbuild/demo\b", "~/.local/state/cohort/demo"),
-    (r"\bbuild/(my-|equipment|coater)", r"\1"),
+    (r"\bbuild/(my-|equipment|coater|\w+\.(?:csv|html))", r"\1"),
 )
 #: Matches paths that exist only in a checkout.
 CHECKOUT_ONLY = re.compile(r"(?<![\w/.~-])(?:build|cmake|console|deploy|docs|platform|sensors|services|stations|tests)/[\w.*-]+"
