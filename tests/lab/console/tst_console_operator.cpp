@@ -347,13 +347,14 @@ class TstConsoleOperator : public QObject {
 
   void command_waitsForAServiceThatIsStarting() {
     const auto state = [this] { return terminal_->window.snapshot().state; };
-    terminal_->plant.start("scheduling", 1);
+    // Two members form the group, and wait some seconds for the third before they serve.
+    for (const int site : {1, 2}) terminal_->plant.start("scheduling", site);
     QVERIFY(until([&] { return !state()->lotsUnknown.isEmpty(); }));
     const qsizetype sent = state()->commands.size();
     terminal_->source.submit(draftOf(CommandAction::kReleaseLots, QStringLiteral("Diode")),
                              QStringLiteral("anna"), {});
     QVERIFY(until([&] { return state()->commands.size() > sent; }));
-    for (const int site : {2, 3}) terminal_->plant.start("scheduling", site);
+    terminal_->plant.start("scheduling", 3);
     QVERIFY(until([&] { return !isPending(state()->commands.last()); }));
     QVERIFY2(state()->commands.last().phase == CommandPhase::kReported,
              qPrintable(state()->commands.last().answer));
