@@ -79,7 +79,8 @@ measures = [{ name = "pattern", unit = "pass/fail", wafers = "all" }]
 constexpr const char* kPassword = "correct horse";
 
 struct LiveTerminal {
-  LiveTerminal() {
+  explicit LiveTerminal(const std::vector<std::string>& services = {"news", "scheduling", "alarms"})
+      : plant("", services, {kLine, {}}) {
     for (int site = 1; site <= 3; ++site) plant.start("operators", site);
     QObject::connect(&ticker, &QTimer::timeout, &window, &MainWindow::tick);
     ticker.start(kPollMs);
@@ -88,7 +89,7 @@ struct LiveTerminal {
     source.start();
   }
 
-  ServicePlant plant{"", {"news", "scheduling", "alarms"}, {kLine, {}}};
+  ServicePlant plant;
   LiveSource source{cohort::config::read_plant_file(plant.file()).value(), cohort::SiteId{1}};
   Preferences preferences{false};
   MainWindow window{&source, &preferences, false, QDateTime::currentMSecsSinceEpoch};
@@ -347,14 +348,16 @@ class TstConsoleOperator : public QObject {
 
   void command_waitsForAServiceThatIsStarting() {
     const auto state = [this] { return terminal_->window.snapshot().state; };
-    // Two members form the group, and wait some seconds for the third before they serve.
-    for (const int site : {1, 2}) terminal_->plant.start("scheduling", site);
+    terminal_.reset();
+    terminal_ = std::make_unique<LiveTerminal>(std::vector<std::string>{"news"});
+    // In a new plant, the first member is in the view but does not serve without a majority.
+    terminal_->plant.start("scheduling", 1);
     QVERIFY(until([&] { return !state()->lotsUnknown.isEmpty(); }));
     const qsizetype sent = state()->commands.size();
     terminal_->source.submit(draftOf(CommandAction::kReleaseLots, QStringLiteral("Diode")),
                              QStringLiteral("anna"), {});
     QVERIFY(until([&] { return state()->commands.size() > sent; }));
-    terminal_->plant.start("scheduling", 3);
+    for (const int site : {2, 3}) terminal_->plant.start("scheduling", site);
     QVERIFY(until([&] { return !isPending(state()->commands.last()); }));
     QVERIFY2(state()->commands.last().phase == CommandPhase::kReported,
              qPrintable(state()->commands.last().answer));
