@@ -50,8 +50,7 @@ std::size_t queue_position(const Book& book, const Queues& queues, const Waiting
 /// Explains a lot's wait in one line, such as "8 qualified tools, all busy". The text contains no
 /// times and no text that a user has entered.
 std::string queue_status(const Book& book, const Queues& queues, const WaitingLot& lot);
-/// Like queue_status(), but names up to 20 tools after each count: "6 busy (T1, T3, ...), 1 down
-/// (T2)".
+/// Like queue_status(), but names up to 20 tools after each count.
 std::string queue_status_with_names(const Book& book, const Queues& queues, const WaitingLot& lot);
 
 }  // namespace cohort::services::dispatch

@@ -59,6 +59,16 @@ void FigureJudge::observe(const dispatch::Book& book) {
   }
 }
 
+std::pair<stations::JobState, Duration> FigureJudge::current_outcome(const PhysicalJob& job) {
+  if (job.state != stations::JobState::kRunning) return {job.state, job.ended_at};
+  if (job.is_manual) return {job.state, std::min(context_.now(), job.planned_end)};
+  const stations::JobStatus status = floor_.tool(job.job.station).query(job.run_key);
+  const bool has_end =
+      status.state != stations::JobState::kRunning && status.state != stations::JobState::kUnknown;
+  return {status.state,
+          context_.now() - true_duration(has_end ? floor_.clock() - status.completed_ms : 0)};
+}
+
 void FigureJudge::check_busy_time(const dispatch::Book& book, const dispatch::BookStation& tool,
                                   const RunningJob& seen) {
   const auto exempt = [&](const char* reason) {
@@ -77,12 +87,12 @@ void FigureJudge::check_busy_time(const dispatch::Book& book, const dispatch::Bo
   }
   const Tool& machine = floor_.tool(tool.name);
   const bool has_failed = tool.jobs == seen.jobs;
-  const bool is_completed = job->state == stations::JobState::kCompleted;
+  const auto [state, end] = current_outcome(*job);
+  const bool is_completed = state == stations::JobState::kCompleted;
   const bool has_job_times = !machine.is_third_party && !job->is_manual && !seen.is_tracked_in;
   if (has_failed ? is_completed : !is_completed || !has_job_times)
     return exempt("the plant cannot know the times of the job");
   // A failed job counts from the report of its start to the report of its failure.
-  const Duration end = job->state == stations::JobState::kRunning ? context_.now() : job->ended_at;
   const Duration ran = end - std::max(job->sent_at, seen.first_seen_at);
   const Duration min_time =
       has_failed ? std::min(ran, true_duration(seen.last_seen_ms - seen.first_seen_ms)) -

@@ -4,6 +4,7 @@
 
 #include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "services/scheduling/api.h"
@@ -40,6 +41,9 @@ class FigureJudge {
   };
 
   void note_installations(const dispatch::Book& book);
+  /// Returns the job's state and its end, or the current time. The floor is polled only now and
+  /// then.
+  std::pair<stations::JobState, Duration> current_outcome(const PhysicalJob& job);
   void check_busy_time(const dispatch::Book& book, const dispatch::BookStation& tool,
                        const RunningJob& seen);
 
