@@ -240,6 +240,17 @@ class TstConsoleCommands : public QObject {
     QCOMPARE(dialog->windowTitle(), text("Start lots of A: 5"));
   }
 
+  void enter_skipsTheAlternativeOfAFilledField() {
+    CommandBench bench;
+    CommandDialog* const dialog = bench.open("lots split", "A-1");
+    dialog->activateWindow();
+    QVERIFY(QTest::qWaitForWindowActive(dialog));
+    QCOMPARE(dialog->focusWidget()->objectName(), text("wafers"));
+    QTest::keyClicks(dialog->focusWidget(), text("2"));
+    QTest::keyClick(dialog->focusWidget(), Qt::Key_Return);
+    QCOMPARE(dialog->focusWidget()->objectName(), text("reason"));
+  }
+
   void scrap_preselectsNothing_andTakesSlots() {
     CommandBench bench;
     CommandDialog* const dialog = bench.open("lots scrap", "A-1");
@@ -348,6 +359,7 @@ class TstConsoleCommands : public QObject {
              std::array{"place-bottle", "bottle B", "Discard bottle B"},
              std::array{"start", "count 1, product A", "Start lots of A: count 1"},
              std::array{"start", "count 1, product A, request id 7", "Start lots of A: count 1"},
+             std::array{"import", "rows (D-1 Diode 10)", "Import lots"},
              std::array{"later-command", "lot L", "Later command: lot L"},
          }) {
       AuditRow row;

@@ -50,6 +50,8 @@ QString programActionText(const PlantState& state, const AuditRow& row) {
 
 /// Builds a description from the command name: "release-hold" yields "Release hold: lot A-007".
 QString genericActionText(const AuditRow& row) {
+  // An import's arguments are its whole table. The changes name the new lots.
+  if (row.service == u"scheduling" && row.command == u"import") return tr("Import lots");
   QString act = row.command;
   act.replace(QLatin1Char('-'), QLatin1Char(' '));
   if (!act.isEmpty()) act[0] = act.at(0).toUpper();

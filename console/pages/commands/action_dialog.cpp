@@ -44,8 +44,10 @@ void ActionDialog::keyPressEvent(QKeyEvent* event) {
   }
   if (auto* button = qobject_cast<QPushButton*>(focusWidget())) return button->click();
   const qsizetype at = fields_.indexOf(focusWidget());
-  if (at < 0 || at + 1 >= fields_.size()) return fieldsDone();
-  fields_.at(at + 1)->setFocus(Qt::TabFocusReason);
+  qsizetype next = at + 1;
+  while (next < fields_.size() && skipsField(fields_.at(next))) ++next;
+  if (at < 0 || next == fields_.size()) return fieldsDone();
+  fields_.at(next)->setFocus(Qt::TabFocusReason);
 }
 
 }  // namespace cohort::console

@@ -20,6 +20,8 @@ class ActionDialog : public QDialog {
   void setConfirmButton(QPushButton* act) { confirmButton_ = act; }
   /// Handles Enter in the last field. The default focuses the confirm button.
   virtual void fieldsDone();
+  /// Returns true if Enter should pass over a field at the moment.
+  virtual bool skipsField(const QWidget* /*field*/) const { return false; }
   void focusFirstField();
   /// Grows the dialog upwards to fit changed text, keeping the bottom edge fixed. Never shrinks it.
   void fitText();

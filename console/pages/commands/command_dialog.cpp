@@ -158,6 +158,10 @@ void CommandDialog::makeMinutes(QFormLayout* form) {
   });
 }
 
+bool CommandDialog::skipsField(const QWidget* field) const {
+  return fields_->isUnusedAlternative(field);
+}
+
 QString CommandDialog::reason() const {
   return reason_->text().trimmed();
 }

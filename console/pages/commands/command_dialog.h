@@ -44,6 +44,9 @@ class CommandDialog : public ActionDialog {
   /// Emitted when a field has changed, so that the preview is out of date.
   void draftChanged(const CommandDraft& draft);
 
+ protected:
+  bool skipsField(const QWidget* field) const override;
+
  private:
   void lookAgain(const QString& changed);
   void makeFields(QFormLayout* form, Zone zone);

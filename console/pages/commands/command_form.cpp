@@ -153,6 +153,19 @@ QList<QWidget*> CommandForm::mainInputs() const {
   return widgets;
 }
 
+bool CommandForm::isUnusedAlternative(const QWidget* input) const {
+  const auto isChoice = [](const Row& row) {
+    return row.field->presence == catalog::Presence::kOneOf;
+  };
+  const auto isChosen = [&](const Row& row) {
+    return isChoice(row) && !row.editor->text().isEmpty();
+  };
+  const auto isUnused = [&](const Row& row) {
+    return row.editor->input() == input && isChoice(row) && !isChosen(row);
+  };
+  return std::ranges::any_of(rows_, isUnused) && std::ranges::any_of(rows_, isChosen);
+}
+
 QString CommandForm::missing() const {
   for (const Row& row : rows_) {
     if (!row.error.isEmpty()) return tr("%1: %2.").arg(toQString(row.field->label), row.error);

@@ -32,6 +32,8 @@ class CommandForm : public QObject {
 
   /// Returns the inputs that Enter visits: those that need a value or have one.
   QList<QWidget*> mainInputs() const;
+  /// Returns true if `input` is empty, and the user has filled in its alternative instead.
+  bool isUnusedAlternative(const QWidget* input) const;
   /// Describes the first missing or invalid value. Returns an empty string if there is none.
   QString missing() const;
 

@@ -16,6 +16,10 @@ constexpr int kPadding = 6;
 /// Of a text: a longer one is cut in any table.
 constexpr int kCharactersAtMost = 300;
 
+QString singleLineText(const QModelIndex& index) {
+  return index.data(Qt::DisplayRole).toString().left(kCharactersAtMost).replace(u'\n', u' ');
+}
+
 /// Beside a priority's glyph its digit would be said twice.
 bool saysOnlyItsMark(CellMark mark, const QString& text) {
   return mark >= CellMark::kPriority1 && mark <= CellMark::kPriority4 && text.size() == 1;
@@ -65,7 +69,7 @@ QSize CellDelegate::sizeHint(const QStyleOptionViewItem&, const QModelIndex& ind
 
 int CellDelegate::widthOf(const QModelIndex& index) const {
   const auto mark = CellMark(index.data(kMarkRole).toInt());
-  const QString text = index.data(Qt::DisplayRole).toString().left(kCharactersAtMost);
+  const QString text = singleLineText(index);
   QFont font = index.data(kNumericRole).toBool() ? numberFont() : textFont();
   font.setItalic(index.data(kPendingRole).toBool());
   int width = 2 * kPadding + 2;
@@ -115,7 +119,7 @@ void CellDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
 
 void CellDelegate::paintText(QPainter& painter, const QStyleOptionViewItem& option,
                              const QModelIndex& index, QRect area) const {
-  const QString text = index.data(Qt::DisplayRole).toString().left(kCharactersAtMost);
+  const QString text = singleLineText(index);
   if (saysOnlyItsMark(CellMark(index.data(kMarkRole).toInt()), text)) return;
   const bool numeric = index.data(kNumericRole).toBool();
   QFont font = numeric ? numberFont() : textFont();

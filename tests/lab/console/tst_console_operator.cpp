@@ -24,6 +24,10 @@ namespace {
 
 constexpr const char* kLine = R"(
 [[services]]
+name = "scheduling"
+sites = [1, 2, 3]
+minimum = 2
+[[services]]
 name = "operators"
 sites = [1, 2, 3]
 minimum = 2
