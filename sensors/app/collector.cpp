@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "platform/client/adapters/loop.h"
 #include "platform/tools/news.h"
@@ -13,6 +14,11 @@
 namespace cohort::sensors {
 
 namespace {
+
+/// A busy host loses its lease briefly, and every reconnect loses readings. The links must close
+/// well within kMissedAfter, after which the next collector reports the stations as silent.
+constexpr Duration kLeaseCheckInterval = seconds(2);
+constexpr int kMaxChecksWithoutLease = 3;
 
 /// The station's unit as people write it.
 std::string unit_of(const stations::Reading& reading) {
@@ -60,9 +66,18 @@ Collector::Collector(client::Host& host, Sources sources, Outbox& outbox)
     : host_(host),
       sources_(std::move(sources)),
       outbox_(outbox),
-      forgetting_(host.loop().runtime(), [this] { forget_links(); }) {}
+      forgetting_(host.loop().runtime(), [this] { forget_links(); }),
+      lease_timer_(host.loop().runtime(), [this] { check_lease(); }) {}
+
+void Collector::check_lease() {
+  const bool was_suspended = checks_without_lease_ == kMaxChecksWithoutLease;
+  checks_without_lease_ = host_.process().may_act() ? 0 : std::min(checks_without_lease_ + 1, kMaxChecksWithoutLease);
+  if (was_suspended != (checks_without_lease_ == kMaxChecksWithoutLease)) collect(std::set(own_));
+  if (!own_.empty()) lease_timer_.set_in(kLeaseCheckInterval);
+}
 
 void Collector::collect(const std::set<std::string>& names) {
+  if (own_.empty()) lease_timer_.set_in(kLeaseCheckInterval);
   own_ = names;
   const auto is_left = [&names](const auto& feed) { return !names.contains(feed.first); };
   std::erase_if(stations_, is_left);
@@ -71,6 +86,12 @@ void Collector::collect(const std::set<std::string>& names) {
     if (names.contains(name)) continue;
     tell_link(name, false, "collected by another member");
     links_.erase(name);
+  }
+  if (checks_without_lease_ == kMaxChecksWithoutLease) {
+    const std::string reason = "disconnected, because the site has no lease";
+    for (const auto& [name, feed] : std::exchange(stations_, {})) tell_link(name, false, reason);
+    for (const auto& [name, feed] : std::exchange(devices_, {})) tell_link(name, false, reason);
+    return;
   }
   for (const config::Station& station : sources_.stations) {
     if (!names.contains(station.name) || stations_.contains(station.name)) continue;

@@ -42,6 +42,8 @@ class Collector {
  private:
   bool is_heard_by_service(const std::string& station) const;
   void forget_links();
+  /// Closes the links while the site has no lease, so that the next collector can connect.
+  void check_lease();
   std::unique_ptr<StationFeed> feed_of(const config::Station& station);
   std::unique_ptr<ModbusFeed> feed_of(const modbus::Device& device);
   void tell_condition(const std::string& station, std::string_view condition);
@@ -64,6 +66,8 @@ class Collector {
   std::set<std::string> own_;                      ///< sources that this member collects
   std::map<std::string, MonotonicTime> heard_at_;  ///< stations whose links services keep
   net::Alarm forgetting_;
+  net::Alarm lease_timer_;
+  int checks_without_lease_ = 0;  ///< Consecutive checks, up to the number that closes the links.
 };
 
 }  // namespace cohort::sensors

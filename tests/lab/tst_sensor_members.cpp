@@ -3,6 +3,7 @@
 // Method: three sites, two stations and three members as real processes; SIGKILL; the members'
 //   digests by the command that operators have.
 #include <QtTest>
+#include <csignal>
 #include <nlohmann/json.hpp>
 
 #include "lab/free_port.h"
@@ -75,6 +76,27 @@ class TstSensorMembers : public QObject {
       plant.start("sensors", site);
       QVERIFY(are_equal(3, members.front().readings + 10));
     }
+  }
+
+  /// A station accepts one collector at a time, and the frozen site's member keeps running.
+  void frozenDaemon_leavesItsStationsToTheOthers() {
+    ServicePlant plant(tables(), {"news", "sensors"});
+    for (const char* station : kStations) plant.start_station(station);
+    const auto connections = [&plant](int site) {
+      QFile log(QString::fromStdString(plant.site_path(site, "log/sensors.log")));
+      return log.open(QIODevice::ReadOnly) ? log.readAll().count(": connected") : 0;
+    };
+    int frozen = 0;
+    QVERIFY(until([&] {
+      for (const Member& member : equal_members(plant, 3)) {
+        if (member.site != 1 && member.readings >= 20 && !member.stations.empty()) frozen = member.site;
+      }
+      return frozen != 0 && connections(frozen) > 0;
+    }));
+    const auto others = [&] { return connections(1) + connections(frozen == 2 ? 3 : 2); };
+    const auto before = others();
+    QCOMPARE(::kill(static_cast<pid_t>(plant.process("cohortd", frozen).processId()), SIGSTOP), 0);
+    QVERIFY(until([&] { return others() > before; }));
   }
 
   void allMembersKilledAtOnce_goOnWithWhatAnyHas() {
