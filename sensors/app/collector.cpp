@@ -71,7 +71,8 @@ Collector::Collector(client::Host& host, Sources sources, Outbox& outbox)
 
 void Collector::check_lease() {
   const bool was_suspended = checks_without_lease_ == kMaxChecksWithoutLease;
-  checks_without_lease_ = host_.process().may_act() ? 0 : std::min(checks_without_lease_ + 1, kMaxChecksWithoutLease);
+  checks_without_lease_ =
+      host_.process().may_act() ? 0 : std::min(checks_without_lease_ + 1, kMaxChecksWithoutLease);
   if (was_suspended != (checks_without_lease_ == kMaxChecksWithoutLease)) collect(std::set(own_));
   if (!own_.empty()) lease_timer_.set_in(kLeaseCheckInterval);
 }

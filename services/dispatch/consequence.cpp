@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <set>
 
+#include "services/dispatch/book/book_time.h"
 #include "services/dispatch/rules/change_control.h"
 #include "services/dispatch/rules/chart_checks.h"
 #include "services/dispatch/rules/derived_rules.h"
@@ -68,10 +69,18 @@ std::string fate(const Book& book, const Lot& before, const Lot& after) {
     return fmt::format("lot {0}: hold count changes from {2} to {1}", after.id, after.holds.size(),
                        before.holds.size());
   }
+  std::vector<std::string> changes;
   if (before.priority != after.priority) {
-    return fmt::format("lot {0}: priority changes from {2} to {1}", after.id,
-                       to_string(after.priority), to_string(before.priority));
+    changes.push_back(fmt::format("priority changes from {} to {}", to_string(before.priority),
+                                  to_string(after.priority)));
   }
+  if (before.due_ms != after.due_ms) {
+    changes.push_back(fmt::format("due date changes from {} to {}",
+                                  format_book_time(book, before.due_ms),
+                                  format_book_time(book, after.due_ms)));
+  }
+  if (!changes.empty() && before.wafers.size() == after.wafers.size())
+    return fmt::format("lot {}: {}", after.id, fmt::join(changes, ", "));
   if (before.wafers.size() != after.wafers.size()) {
     return fmt::format("lot {0}: wafer count changes from {2} to {1}", after.id,
                        after.wafers.size(), before.wafers.size());

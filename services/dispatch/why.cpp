@@ -203,18 +203,20 @@ std::string why_awaiting_track_in(const Book& book, const Queues& queues, const 
   }
   const std::string step = step_name(book.route_of(lot), lot.step);
   const std::string since = format_book_time(book, wait_start_ms(book, lot));
+  const WaitingLot* const queued = find_queued(book, queues, lot);
+  const std::string suffix =
+      position_text(queued == nullptr ? 0 : queue_position(book, queues, *queued)) +
+      queue_time_text(book, lot);
   if (ready.empty()) {
     if (obstacles.empty()) obstacles.emplace_back("no tool can run this step");
-    const WaitingLot* const queued = find_queued(book, queues, lot);
     if (queued != nullptr && obstacles.size() > kMaxDescribedTools) {
       obstacles = {why_in_large_family(book, queues, *queued)};
     }
     return fmt::format("has been waiting for {} since {}: {}{}", step, since,
-                       fmt::join(obstacles, "; "), queue_time_text(book, lot));
+                       fmt::join(obstacles, "; "), suffix);
   }
-  std::string text =
-      fmt::format("is waiting for track-in at {} ({}, since {}){}", format_tools(std::move(ready)),
-                  step, since, queue_time_text(book, lot));
+  std::string text = fmt::format("is waiting for track-in at {} ({}, since {}){}",
+                                 format_tools(std::move(ready)), step, since, suffix);
   if (const std::string warning = admission_warning(book, queues, lot); !warning.empty()) {
     text += "; warning: " + warning;
   }

@@ -89,7 +89,8 @@ class TstSensorMembers : public QObject {
     int frozen = 0;
     QVERIFY(until([&] {
       for (const Member& member : equal_members(plant, 3)) {
-        if (member.site != 1 && member.readings >= 20 && !member.stations.empty()) frozen = member.site;
+        if (member.site != 1 && member.readings >= 20 && !member.stations.empty())
+          frozen = member.site;
       }
       return frozen != 0 && connections(frozen) > 0;
     }));

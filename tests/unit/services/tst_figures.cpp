@@ -1,6 +1,7 @@
 // Goal: queue positions, explanations and figures agree with what the dispatcher does.
 #include <QTest>
 
+#include "services/dispatch/consequence.h"
 #include "services/dispatch/report.h"
 #include "services/scheduling/queries/answers.h"
 #include "services/scheduling/queries/family_answers.h"
@@ -157,6 +158,23 @@ class TstFigures : public QObject {
     QCOMPARE(line.apply(ReleaseHold{"A"}), "ok");
     QCOMPARE(first_family(line.plant).longest_wait_ms.value_or(0), stations::kPlantHour);
     QVERIFY(why(line.plant, line.lot("A")).contains("since 0 d 00:00"));
+  }
+
+  void why_givesThePosition_atAManualTool() {
+    ManualLine line;
+    line.start("A", 2), line.start("B", 2), line.start("C", 2);
+    QVERIFY(why(line.plant, line.lot("B")).ends_with("; queue position 2"));
+    QCOMPARE(line.track_in("A", "OVEN", "20"), "ok");
+    QVERIFY(why(line.plant, line.lot("B")).ends_with("; queue position 1"));
+  }
+
+  void newDueDate_isNotCountedAmongTheOtherLots() {
+    ManualLine line;
+    line.start("A"), line.start("B");
+    const std::string text =
+        consequence_of(line.plant, ExpediteLot{"A", std::nullopt, stations::kPlantHour}, 0).value();
+    QVERIFY2(text.starts_with("lot A: due date changes from ") && text.ends_with("for 1 other lot"),
+             text.c_str());
   }
 
   void moves_countLots_withoutUndoneSteps() {
