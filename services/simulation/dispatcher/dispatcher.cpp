@@ -62,8 +62,8 @@ Dispatcher::Dispatcher(const Fab& fab, const DispatchOptions& options)
   if (rules_.order == Rule::kPlannedClock && (is_live_ || options.respects_queue_times)) {
     gate_.emplace(fab);
   }
-  if (is_live_ && has_queue_time_limits(fab)) occupancy_.emplace(fab);
   if (is_live_) gated_groups_ = find_gated_groups(fab);
+  if (!gated_groups_.empty()) occupancy_.emplace(fab);
   if (is_only_simulated(rules_.order)) indices_.emplace(fab, rules_);
   if (uses_lookahead() || rules_.order == Rule::kShortestNextQueue) {
     lookahead_.emplace(fab, rules_.reserves);

@@ -26,7 +26,7 @@ constexpr int kPlants = 12;
 constexpr std::uint32_t kDays = 56;
 /// Tolerances, as stated in docs/simulation.md.
 constexpr double kNeutralTolerance = 0.03;
-constexpr double kForecastTolerance = 0.03;
+constexpr double kForecastTolerance = 0.01;
 constexpr double kSimulationTolerance = 0.10;
 
 bool is_overloaded(int seed) {
