@@ -327,6 +327,24 @@ class TstConsoleEquipment : public QObject {
     QCOMPARE(bench.areas().currentText(), u"Etch"_s);
   }
 
+  void severalSelectedLots_offerNoEvidenceOfOne() {
+    EquipmentBench bench;
+    bench.window.apply(plantWith({lot("A-1", 9), lot("A-2", 9)}));
+    bench.window.goTo(u"lots"_s, u"A-1"_s);
+    bench.table(u"WIP"_s).selectAll();
+    QCOMPARE(bench.page().selectedId(), QString());
+  }
+
+  void unscheduledDowntime_namesTheLotsThatItHolds() {
+    PlantState state;
+    StationState& tool = state.figures.stations.emplace_back();
+    tool.name = u"FUR3"_s;
+    tool.lots = {u"A-1"_s, u"A-2"_s};
+    const CommandDraft draft =
+        draftOf(CommandAction::kSetStationDown, tool.name, {{"state", "unscheduled-down"}});
+    QVERIFY(commandConsequence(state, draft).contains(u"outcome: A-1, A-2."));
+  }
+
   void areaFilter_closesALotOfAnotherArea() {
     EquipmentBench bench;
     bench.window.goTo(u"lots"_s, u"A-1"_s);

@@ -237,6 +237,9 @@ class TstConsoleIncidents : public QObject {
           "crane.2", "crane.3", "plant.recipe.a", "plant.recipe.b", "plant.recipe.c"}) {
       alarms += alarm(name, "x", "needs attention");
     }
+    alarms += alarm("station.ETC7.1", "ETC7", "endpoint not detected");
+    alarms += alarm("station.ETC8.1", "ETC8", "endpoint not detected");
+    alarms += alarm("station.CVD1.1", "CVD1", "tube overtemperature");
     alarms += alarm("lot.A.held", "A", "is held: queue time from step 1 to step 2 exceeded");
     alarms += alarm("lot.B.held", "B", "is held: width 51 nm is not within 40 to 50");
     alarms += alarm("lot.C.held", "C", "is held: job 8 at TRK1: not responding");

@@ -16,10 +16,11 @@ namespace {
 
 constexpr int kHostsNamed = 6;
 
-Cell sinceCell(const QString& text, qlonglong sort) {
+Cell sinceCell(const QString& text, qlonglong sinceMs) {
   Cell cell;
   cell.text = text.isEmpty() ? QStringLiteral("–") : text;
-  cell.sort = sort;
+  cell.sort = sinceMs;
+  cell.atMs = sinceMs;
   if (text.isEmpty()) cell.tip = tr("before this console started");
   return cell;
 }

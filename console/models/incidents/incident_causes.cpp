@@ -164,14 +164,19 @@ bool explains(const Incident& cause, const Incident& incident) {
   return incident.sinceMs == 0 || cause.sinceMs <= incident.sinceMs + kSlackMs;
 }
 
-/// Returns the key that similar alarms share. Holds of different kinds are not similar.
+/// Returns the key that similar alarms share. Holds of different kinds are not similar, nor are
+/// tool alarms with different descriptions.
 QString similarityKey(const Incident& incident) {
   const AlarmFacts& facts = incident.facts;
   // Without a kind, nothing shows that two alarms are related.
   const bool hasKind = facts.kind != services::catalog::kUnknownKind;
   const QString kind = hasKind ? QString::fromStdString(facts.kind) : incident.alarm;
   const QString hold = QString::fromStdString(facts.holds.empty() ? "" : facts.holds.front().kind);
-  return QStringLiteral("%1 %2 %3").arg(kind, hold, QString::number(int(isActive(incident))));
+  // Alarm IDs cannot be compared, because each tool model has its own.
+  const QString what =
+      incident.subject.kind == AlarmKind::kStationAlarm ? incident.what : QString();
+  return QStringLiteral("%1 %2 %3 %4")
+      .arg(kind, hold, QString::number(int(isActive(incident))), what);
 }
 
 /// Groups unexplained alarms by kind. The earliest alarm of each kind becomes the parent of the

@@ -88,6 +88,16 @@ bool hasJob(const PlantState& state, const QString& name) {
   return station != nullptr && station->places == 0 && !station->lots.isEmpty();
 }
 
+QString unscheduledDownConsequence(const PlantState& state, const QString& name) {
+  const StationState* const station = findStation(state, name);
+  if (station == nullptr || !hasJob(state, name)) {
+    return tr("The station goes down immediately. It is not running any lots.");
+  }
+  return tr("The station goes down immediately, and its lots are put on hold until you resolve "
+            "their outcome: %1. The forecast does not include these holds.")
+      .arg((station->lots + station->secondLots).join(QStringLiteral(", ")));
+}
+
 /// Returns the catalog's explanation of the command, with what the state adds to it.
 QString catalogConsequence(const PlantState& state, const CommandDraft& draft) {
   const catalog::Command& command = commandOf(draft.action);
@@ -98,9 +108,7 @@ QString catalogConsequence(const PlantState& state, const CommandDraft& draft) {
   }
   if (draft.action == CommandAction::kSetStationDown) {
     if (catalog::text_of(draft.arguments, "state") == "unscheduled-down") {
-      return tr(
-          "The station goes down immediately. The lots of a running job are put on hold until "
-          "you resolve its outcome. The forecast does not include these holds.");
+      return unscheduledDownConsequence(state, draft.target);
     }
     if (hasJob(state, draft.target)) return tr("The current job will finish. %1").arg(effect);
   }

@@ -145,6 +145,7 @@ void ToolTabs::makeQueueView() {
   queueHint_->setWordWrap(true);
   tab->layout()->addWidget(queueHint_);
   connect(table, &DataTable::openRequested, this, &ToolTabs::lotOpened);
+  connect(table, &DataTable::currentIdChanged, this, &ToolTabs::showQueueHint);
 }
 
 void ToolTabs::focusTabBar() {
@@ -268,12 +269,22 @@ void ToolTabs::showQueue() {
   const OperateStation tool = queue_.value_or(OperateStation());
   queueRows_.assign(toolQueueRows(*snapshot_.state, tool, snapshot_.zone));
   tables_.at(kQueue)->beat();
+  showQueueHint();
+}
+
+/// Repeats the selected lot's status, which its column may cut off.
+void ToolTabs::showQueueHint() {
+  const OperateStation tool = queue_.value_or(OperateStation());
   QStringList hints;
+  const QString lot = tables_.at(kQueue)->currentId();
+  if (const int row = queueRows_.rowOf(lot); row >= 0) {
+    hints += tr("%1: %2").arg(lot, queueRows_.textsAt(row).last());
+  }
   if (tool.queueLength > tool.queue.size()) {
     hints += tr("Showing the first %1 of %2 lots.").arg(tool.queue.size()).arg(tool.queueLength);
   }
   if (!tool.queue.isEmpty()) hints += tr("Double-click a lot to open it.");
-  queueHint_->setText(hints.join(u' '));
+  queueHint_->setText(hints.join(u'\n'));
 }
 
 void ToolTabs::showMessageText() {

@@ -55,6 +55,7 @@ class ToolTabs : public QObject {
   void poll();
   void showData();
   void showQueue();
+  void showQueueHint();
   void showMessageText();
   void updateButtons();
   /// Returns the button's command for the selected row, or the reason why it does not apply.

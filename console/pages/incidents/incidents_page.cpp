@@ -71,7 +71,7 @@ void IncidentsPage::resizeEvent(QResizeEvent* event) {
 
 void IncidentsPage::makePageHeader() {
   tabs_ = new FixedWidthTabBar(tr("Incident status"), this);
-  for (const QString& name : {tr("Open"), tr("Unacknowledged"), tr("Shelved"), tr("On hold"),
+  for (const QString& name : {tr("Open"), tr("Unacknowledged"), tr("Shelved"), tr("Manual holds"),
                               tr("Suppressed"), tr("Closed")}) {
     tabs_->addNamed(name);
   }

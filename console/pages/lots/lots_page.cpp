@@ -270,7 +270,7 @@ void LotsPage::focusMain() {
 }
 
 QString LotsPage::selectedId() const {
-  return selected() == nullptr ? QString() : lot_;
+  return selected() == nullptr || !selectedLots().isEmpty() ? QString() : lot_;
 }
 
 bool LotsPage::shows(const QString& id) const {
