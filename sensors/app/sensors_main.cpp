@@ -16,7 +16,7 @@
 #include "sensors/config/modbus_file.h"
 #include "sensors/config/store_file.h"
 #include "sensors/config/store_limits.h"
-#include "services/app/member_options.h"
+#include "services/app/member_main.h"
 #include "stations/config/fab_file.h"
 #include "stations/config/profile_file.h"
 
@@ -61,13 +61,15 @@ class StoreLog {
   std::vector<std::string> pending_;
 };
 
+using Member = services::app::Member<SensorService>;
+
 /// What the service works with; outlives it.
 struct Program {
   std::int64_t max_readings = 0;  ///< Zero if only the plant file limits the store.
   bool drills = false;
   StoreLog log;
   std::unique_ptr<SqliteStore> store;
-  std::unique_ptr<Collector> collector;
+  Collector* collector = nullptr;  ///< Owned by the member, so that it ends before the event loop.
 };
 
 /// What the site's watch over its disk asks for (platform/store/space_watch.h).
@@ -138,7 +140,7 @@ Result<Collector::Sources> sources_of(const client::Host& host) {
   return sources;
 }
 
-client::Made<SensorService> make(client::Host& host, Program& program) {
+client::Made<Member> make(client::Host& host, Program& program) {
   auto store = open_store(host, program);
   if (!store) return std::unexpected(store.error());
   program.store = std::move(*store);
@@ -167,8 +169,9 @@ client::Made<SensorService> make(client::Host& host, Program& program) {
   };
   auto service =
       std::make_unique<SensorService>(host.process(), std::move(options), *program.store);
-  program.collector = std::make_unique<Collector>(host, std::move(*sources), service->outbox());
-  return service;
+  const auto collector = std::make_shared<Collector>(host, std::move(*sources), service->outbox());
+  program.collector = collector.get();
+  return std::make_unique<Member>(std::move(service), collector);
 }
 
 }  // namespace
@@ -189,6 +192,6 @@ int main(int argc, char** argv) {
         ->type_name("N")
         ->check(CLI::Range(std::int64_t{1'000}, sensors::kMaxKeptReadings));
   };
-  return client::run_service<SensorService>(
+  return client::run_service<Member>(
       argc, argv, application, [&program](client::Host& host) { return make(host, program); });
 }
