@@ -74,13 +74,12 @@ std::string fate(const Book& book, const Lot& before, const Lot& after) {
     changes.push_back(fmt::format("priority changes from {} to {}", to_string(before.priority),
                                   to_string(after.priority)));
   }
-  if (before.due_ms != after.due_ms) {
+  if (before.due_ms != after.due_ms && before.wafers.size() == after.wafers.size()) {
     changes.push_back(fmt::format("due date changes from {} to {}",
                                   format_book_time(book, before.due_ms),
                                   format_book_time(book, after.due_ms)));
   }
-  if (!changes.empty() && before.wafers.size() == after.wafers.size())
-    return fmt::format("lot {}: {}", after.id, fmt::join(changes, ", "));
+  if (!changes.empty()) return fmt::format("lot {}: {}", after.id, fmt::join(changes, ", "));
   if (before.wafers.size() != after.wafers.size()) {
     return fmt::format("lot {0}: wafer count changes from {2} to {1}", after.id,
                        after.wafers.size(), before.wafers.size());

@@ -84,17 +84,18 @@ class TstSensorMembers : public QObject {
     for (const char* station : kStations) plant.start_station(station);
     const auto connections = [&plant](int site) {
       QFile log(QString::fromStdString(plant.site_path(site, "log/sensors.log")));
-      return log.open(QIODevice::ReadOnly) ? log.readAll().count(": connected") : 0;
+      return log.open(QIODevice::ReadOnly) ? log.readAll().count("M1: connected") : 0;
     };
     int frozen = 0;
     QVERIFY(until([&] {
       for (const Member& member : equal_members(plant, 3)) {
-        if (member.site != 1 && member.readings >= 20 && !member.stations.empty())
-          frozen = member.site;
+        if (member.readings >= 20 && member.stations.contains("M1")) frozen = member.site;
       }
       return frozen != 0 && connections(frozen) > 0;
     }));
-    const auto others = [&] { return connections(1) + connections(frozen == 2 ? 3 : 2); };
+    const auto others = [&] {
+      return connections(frozen % 3 + 1) + connections((frozen + 1) % 3 + 1);
+    };
     const auto before = others();
     QCOMPARE(::kill(static_cast<pid_t>(plant.process("cohortd", frozen).processId()), SIGSTOP), 0);
     QVERIFY(until([&] { return others() > before; }));
