@@ -340,11 +340,6 @@ Advice otherAdvice(const AlarmSubject& subject) {
               {}};
     case AlarmKind::kPlantLots:
       return {true, {tr("Reduce lot starts until WIP falls.")}, {show("lots", tr("lots"), {})}};
-    case AlarmKind::kPlantRestored:
-      return {true,
-              {tr("Repeat the commands that were given after the backup."),
-               tr("Inspect the wafers of each held lot, then use Resolve… on the Lots screen.")},
-              {show("lots", tr("lots"), {})}};
     case AlarmKind::kPlantFile:
       return {true,
               {tr("Correct the plant file. The alarm text describes the error."),
@@ -422,6 +417,11 @@ Advice adviceForKind(const PlantState& state, const Incident& incident) {
     case AlarmKind::kJobsUnverified:
     case AlarmKind::kLongWait:
       return blockedLotsAdvice(incident);
+    case AlarmKind::kPlantRestored:
+      return {true,
+              {tr("Repeat the commands that were given after the backup."),
+               tr("Inspect the wafers of each held lot, then use Resolve… on the Lots screen.")},
+              {show("lots", tr("lots"), {})}};
     default:
       return otherAdvice(incident.subject);
   }

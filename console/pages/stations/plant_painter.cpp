@@ -252,10 +252,11 @@ void paintSquare(QPainter& painter, QRect place, const QString& name, const Tile
   if (facts.frame == CellFrame::kReturned) {
     place.setBottomLeft(place.center());
   } else if (hasTwoLines) {
-    place.setBottom(place.center().y() + 1);
+    constexpr int kOverhang = 3;
+    place.setBottom(place.center().y() - 1);
+    place.setTop(place.top() - kOverhang);
   }
-  const double size =
-      std::min(1.0, double(std::min(place.width() - 2, place.height())) / kMarkSize);
+  const double size = std::min(1.0, (std::min(place.width(), place.height()) - 2.0) / kMarkSize);
   painter.save();
   painter.fillRect(place, theme().surface);
   painter.translate(QRectF(place).center());
