@@ -51,7 +51,17 @@ dispatch::ReleasePlan next_week(const stations::PlantModel& model,
   return week;
 }
 
+bool needs_stockers(const PlantCut& cut, const ForecastOptions& options) {
+  const dispatch::Book& book = cut.book.book();
+  const auto is_stocker = [&book](const StationDown& down) {
+    const dispatch::BookStation* const station = book.station(down.station);
+    return station != nullptr && book.family_of(*station).kind == stations::EquipmentKind::kStocker;
+  };
+  return options.needs_stockers || std::ranges::any_of(options.downs, is_stocker);
+}
+
 bool is_large_forecast(const PlantCut& cut, const ForecastOptions& options) {
+  if (needs_stockers(cut, options)) return false;
   const dispatch::Book& book = cut.book.book();
   const auto steps_of = [&book](const std::string& name) -> std::uint64_t {
     const stations::Product* const product = book.model.product(name);

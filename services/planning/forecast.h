@@ -42,6 +42,7 @@ struct ForecastOptions {
   stations::PlantTime station_clock_offset_ms = 0;
   /// Number of jobs whose steps a large forecast records.
   std::uint64_t max_recorded_jobs = 5'000;
+  bool needs_stockers = false;  ///< See needs_stockers().
 };
 
 struct ForecastLot {
@@ -61,8 +62,12 @@ struct ForecastLot {
 /// Number of steps from which a forecast is too slow on the plant book.
 inline constexpr std::uint64_t kLargeForecastSteps = 50'000;
 
-/// Returns true if the WIP and the future starts have at least kLargeForecastSteps steps left.
-/// Downtime and commands do not count, so that all scenarios of a comparison use the same method.
+/// Returns true if the scenario takes a stocker down, which only the plant book can simulate. Copy
+/// the result to the baseline's options, so that both sides of a comparison use the same method.
+bool needs_stockers(const PlantCut& cut, const ForecastOptions& options);
+
+/// Returns true if the WIP and the future starts have at least kLargeForecastSteps steps left,
+/// unless the forecast needs stockers. Commands and other downtime do not affect the result.
 bool is_large_forecast(const PlantCut& cut, const ForecastOptions& options = {});
 
 /// Returns a short phrase for each feature of the plant that run_forecast() leaves out. The list is

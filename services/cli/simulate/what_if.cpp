@@ -208,10 +208,10 @@ std::vector<std::string> newly_late(const CaseMetrics& before, const CaseMetrics
 // ---- Output
 
 std::string json_text(const std::vector<CaseMetrics>& cases, const WhatIf& request,
-                      const planning::PlantCut& cut) {
+                      const planning::PlantCut& cut, const planning::ForecastOptions& baseline) {
   ordered_json json = {
       {"plant_time_ms", cut.now_ms}, {"days", request.days}, {"seeds", request.seeds}};
-  json["left_out"] = planning::forecast_omissions(cut, base_options(request));
+  json["left_out"] = planning::forecast_omissions(cut, baseline);
   if (request.starts) json["future_starts"] = request.starts->size();
   for (const CaseMetrics& metrics : cases) {
     ordered_json& row = json["cases"].emplace_back();
@@ -233,14 +233,14 @@ std::string json_text(const std::vector<CaseMetrics>& cases, const WhatIf& reque
 }
 
 void print(const std::vector<CaseMetrics>& cases, const WhatIf& request,
-           const planning::PlantCut& cut, Printer& printer) {
+           const planning::PlantCut& cut, const planning::ForecastOptions& baseline, Printer& printer) {
   const std::string starts =
       request.starts ? count_text(std::ssize(*request.starts), "future start", "future starts") +
                            " in --starts"
                      : "starts continue as planned in the plant file";
   printer.line(fmt::format("{} days from {}, {}; {}", request.days, plant_text(cut.now_ms),
                            count_text(request.seeds, "seed", "seeds"), starts));
-  print_omissions(cut, base_options(request), printer);
+  print_omissions(cut, baseline, printer);
   std::string setting = fmt::format("Current dispatch rule: {}", to_string(cut.book.book().policy));
   if (!request.policies.empty() && !request.with.empty()) {
     setting += fmt::format("; applied to all cases: {}", fmt::join(request.with, ", "));
@@ -316,8 +316,10 @@ task::Task<Exit> simulate_live(Context context, WhatIf request) {
     starts.erase(starts.begin(),
                  std::ranges::upper_bound(starts, cut->now_ms, {}, &planning::LotStart::at_ms));
   }
-  const auto cases = build_cases(request);
+  auto cases = build_cases(request);
   if (!cases) co_return failed(context, cases.error(), false);
+  planning::ForecastOptions& baseline = cases->front().options;
+  baseline.needs_stockers = planning::needs_stockers(*cut, cases->back().options);
   std::vector<CaseMetrics> metrics;
   for (const WhatIfCase& each : *cases) {
     const auto futures = run_forecasts(*cut, each.options, request.seeds);
@@ -327,9 +329,9 @@ task::Task<Exit> simulate_live(Context context, WhatIf request) {
     add_flow_metrics(*futures, cut->now_ms, end, metrics.back());
   }
   if (context.json) {
-    context.line(json_text(metrics, request, *cut));
+    context.line(json_text(metrics, request, *cut, baseline));
   } else {
-    print(metrics, request, *cut, *context.printer);
+    print(metrics, request, *cut, baseline, *context.printer);
     if (cut->book.book().active.empty()) {
       context.printer->line(
           "The plant has no WIP, so downtime before the next lot start has no effect.");

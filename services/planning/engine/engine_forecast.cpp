@@ -89,9 +89,7 @@ Result<void> add_downs(const ForecastFab& fab, std::span<const StationDown> down
                      stations::EquipmentKind::kTransferController) {
       return make_error(
           Errc::kInvalidArgument,
-          fmt::format("cannot simulate downtime: '{}' is not a tool or vehicle (stockers are "
-                      "simulated only in forecasts of fewer than {} steps)",
-                      down.station, kLargeForecastSteps));
+          fmt::format("cannot simulate downtime: '{}' is not a tool or vehicle", down.station));
     }
     state.tools[*tool].down_for = std::max(state.tools[*tool].down_for, down.length_ms);
   }

@@ -59,12 +59,17 @@ class TstForecast : public QObject {
   Q_OBJECT
 
  private slots:
-  void method_dependsOnlyOnTheStepsLeft() {
+  void method_dependsOnTheStepsLeft_notOnTheNumberOfTools() {
     namespace dispatch = cohort::services::dispatch;
     using cohort::services::planning::is_large_forecast;
     auto model = cohort::test::mini_fab();
     for (auto& route : model.routes) route.steps.resize(100, 0);
     for (int i = 0; i < 70; ++i) model.stations.push_back({"Spare" + std::to_string(i), 0});
+    model.stations.push_back({"Store", model.families.size()});
+    stations::Family& stockers = model.families.emplace_back();
+    stockers.name = "stocker";
+    stockers.kind = stations::EquipmentKind::kStocker;
+    stockers.places = 1'000;
     dispatch::PlantBook book(model, dispatch::Policy::kFifo);
     book.apply(dispatch::UseLevel{cohort::kNewestLevel}, 0);
     ForecastOptions options;
@@ -80,6 +85,17 @@ class TstForecast : public QObject {
     QVERIFY(is_large_forecast({book}, options));
     QVERIFY(!book.apply(dispatch::ReleaseLots{"Pa", 1, ""}, 0).refused);
     QVERIFY(is_large_forecast({book}));
+
+    // Only the plant book can take a stocker down.
+    options = {};
+    options.length_ms = kPlantHour;
+    options.downs = {{"Spare0", kPlantHour}};
+    QVERIFY(is_large_forecast({book}, options));
+    options.downs = {{"Store", kPlantHour}};
+    QVERIFY(run_forecast({book}, options, 1));
+    ForecastOptions baseline;
+    baseline.needs_stockers = needs_stockers({book}, options);
+    QVERIFY(!is_large_forecast({book}, baseline));
   }
 
   void forecastFromAnyHour_matchesTheRun() {

@@ -254,7 +254,7 @@ class TstEngineForecast : public QObject {
     stop.request_stop();
     QVERIFY(error().contains("cancelled"));
     options.downs = {{"Rail1", sim::kHour}};
-    QVERIFY(error().contains("stockers are simulated only"));
+    QVERIFY(error().contains("is not a tool or vehicle"));
     options.starts = {{1, {"C", 1, "lot"}}};
     QVERIFY(error().contains("no product 'C'"));
     options.starts = {{1, {"A", 1, "lot", {}, {.step = 12}}}};
