@@ -1,5 +1,6 @@
 /// The list of alarms.
 #include "services/alarms/api.h"
+#include "services/catalog/hold_kind.h"
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
 #include "services/cli/show.h"
@@ -11,15 +12,23 @@ namespace {
 namespace alarms = services::alarms;
 using alarms::AlarmRow;
 
+/// Returns the state as the console shows it; --json keeps the released values.
+std::string state_label(const AlarmRow& row) {
+  namespace catalog = services::catalog;
+  const bool is_manual_hold =
+      row.facts.origin == catalog::kUserOrigin &&
+      catalog::find_alarm_kind(row.facts.kind) == catalog::AlarmKind::kLotHeld;
+  if (is_manual_hold && row.state != "shelved") return row.active ? "manual hold" : "hold released";
+  return row.state == "returned" ? "cleared" : row.state;
+}
+
 task::Task<Exit> list_alarms(Context context) {
   const auto answer = co_await alarms::ask(context.process());
   co_return show(context, answer, [&](const alarms::Alarms& all) {
     if (all.alarms.empty()) return context.line("no alarms");
     if (all.flood) context.line("FLOOD: more than ten alarms in ten minutes");
     std::vector<AlarmRow> rows = all.alarms;
-    for (AlarmRow& row : rows) {
-      if (row.state == "returned") row.state = "cleared";  // --json keeps the released value.
-    }
+    for (AlarmRow& row : rows) row.state = state_label(row);
     print_table(context, rows,
                 {{"PRIORITY", &AlarmRow::priority},
                  {"STATE", &AlarmRow::state},

@@ -233,7 +233,8 @@ std::string json_text(const std::vector<CaseMetrics>& cases, const WhatIf& reque
 }
 
 void print(const std::vector<CaseMetrics>& cases, const WhatIf& request,
-           const planning::PlantCut& cut, const planning::ForecastOptions& baseline, Printer& printer) {
+           const planning::PlantCut& cut, const planning::ForecastOptions& baseline,
+           Printer& printer) {
   const std::string starts =
       request.starts ? count_text(std::ssize(*request.starts), "future start", "future starts") +
                            " in --starts"

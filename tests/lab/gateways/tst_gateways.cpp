@@ -308,6 +308,7 @@ class TstGateways : public QObject {
       return all.size();
     };
     QVERIFY(until([&] { return keys() >= 3; }));  // it is repeated
+    QVERIFY(plant.command({"alarms"}).contains("manual hold"));
     plant.command({"alarms", "acknowledge", "lot.L1.held", "--by", "A. Meier"});
     std::ifstream text(letter);
     const std::string all{std::istreambuf_iterator<char>(text), {}};
