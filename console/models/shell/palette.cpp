@@ -342,9 +342,8 @@ QList<PaletteEntry> findInPlant(const PaletteContext& view, const QString& text)
   // Each tuple holds the match rank, the recency and the entry index.
   QList<std::tuple<int, qsizetype, qsizetype>> order;
   for (qsizetype at = 0; at < found.size(); ++at) {
-    const QString id = found.at(at).id();
-    const auto known = std::find_if(view.recent.cbegin(), view.recent.cend(),
-                                    [&id](const PaletteChoice& one) { return one.id == id; });
+    // Recency applies to the whole object, so that "open" stays ahead of its commands.
+    const auto known = std::ranges::find(view.recent, found.at(at).name, &PaletteChoice::name);
     order.append({found.at(at).rank, known - view.recent.cbegin(), at});
   }
   std::sort(order.begin(), order.end());
