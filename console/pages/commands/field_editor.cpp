@@ -1,7 +1,10 @@
 #include "console/pages/commands/field_editor.h"
 
+#include <QAbstractItemView>
 #include <QCheckBox>
 #include <QCompleter>
+#include <QCoreApplication>
+#include <QKeyEvent>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QRadioButton>
@@ -144,6 +147,28 @@ class FlagEditor : public FieldEditor {
   QAbstractButton* button_ = nullptr;
 };
 
+/// Passes Return from a box's suggestion list on to the dialog, which moves to the next field.
+/// QCompleter alone would only close the list.
+class SuggestionReturnFilter : public QObject {
+ public:
+  explicit SuggestionReturnFilter(QComboBox* box) : QObject(box), box_(box) {}
+
+  bool eventFilter(QObject* list, QEvent* event) override {
+    if (event->type() != QEvent::KeyPress) return false;
+    const auto* const key = static_cast<QKeyEvent*>(event);
+    if (key->key() != Qt::Key_Return && key->key() != Qt::Key_Enter) return false;
+    // The completer first takes the highlighted suggestion, if any, and closes the list.
+    QObject* const completer = box_->completer();
+    completer->eventFilter(list, event);
+    QKeyEvent forwarded(QEvent::KeyPress, key->key(), key->modifiers());
+    QCoreApplication::sendEvent(box_->window(), &forwarded);
+    return true;
+  }
+
+ private:
+  QComboBox* box_;
+};
+
 /// A drop-down list. The name of an object can also be typed, which searches the list and works
 /// even if the list is unavailable.
 class ChoiceEditor : public FieldEditor {
@@ -158,6 +183,7 @@ class ChoiceEditor : public FieldEditor {
       box_->lineEdit()->setAccessibleName(toQString(field.label));
       box_->completer()->setCompletionMode(QCompleter::PopupCompletion);
       box_->completer()->setFilterMode(Qt::MatchContains);
+      box_->completer()->popup()->installEventFilter(new SuggestionReturnFilter(box_));
       QObject::connect(box_, &QComboBox::editTextChanged, box_, changed);
     } else {
       QObject::connect(box_, &QComboBox::currentIndexChanged, box_, changed);
