@@ -191,22 +191,23 @@ Sheet::Section gap_section(const Report& report, const TimeFormatter& format_tim
   return section;
 }
 
-/// Omits the empty sections that many plants never need.
+/// Lists what the next shift inherits before the mostly routine PMs. Omits the empty sections that
+/// many plants never need.
 std::vector<Sheet::Section> make_sections(const Report& report, const TimeFormatter& format_time) {
   std::vector<Sheet::Section> sections{note_section(report, format_time), station_section(report)};
   const auto add_unless_empty = [&sections](const auto& rows, const auto& make) {
     if (rows && !rows->empty()) sections.push_back(make(*rows));
   };
-  add_unless_empty(report.pms, pm_section);
-  add_unless_empty(report.restrictions, restriction_section);
   sections.push_back(hold_section(report));
+  add_unless_empty(report.restrictions, restriction_section);
   add_unless_empty(report.queue_times, queue_time_section);
   add_unless_empty(report.hot_lots,
                    [](const auto& names) { return lot_name_section("Hot lots", names); });
   sections.push_back(lot_name_section("Overdue lots", report.overdue));
+  sections.push_back(host_section(report, format_time));
+  add_unless_empty(report.pms, pm_section);
   add_unless_empty(report.areas,
                    [&report](const auto& areas) { return area_section(report, areas); });
-  sections.push_back(host_section(report, format_time));
   return sections;
 }
 

@@ -241,6 +241,19 @@ class TstShift : public QObject {
                 .startsWith("OVEN|tube|awaiting sign-off\n"));
   }
 
+  void holds_comeBeforeRoutinePms() {
+    stations::PlantModel model = dispatch::manual_line::manual_model();
+    model.families[2].pm_plans = {{"lens", true, 1000, 300, kMinuteMs}};
+    ShiftPlant plant(model);
+    plant.apply(1, dispatch::Tick{});
+    const shift::Sheet sheet = sheet_of(plant.report(0, 60));
+    QStringList titles;
+    for (const auto& section : sheet.sections) titles += section.title.c_str();
+    QCOMPARE(titles.join('|'),
+             "Handover notes|Stations down|Holds|Overdue lots|Host outages|"
+             "Preventive maintenance|Areas");
+  }
+
   void restrictions_includeEarlierAndLiftedOnes() {
     ShiftPlant plant(dispatch::manual_line::manual_model());
     plant.apply(1, dispatch::QualifyTool{"WET-2", "clean", false, "particles"});
