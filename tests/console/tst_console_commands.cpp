@@ -1,7 +1,9 @@
 // Goal: every command that the catalog offers in the console has a working form, a palette entry
 // and a title, and users' text is shown literally. Method: drive the real window with a test plant.
+#include <QAbstractItemView>
 #include <QApplication>
 #include <QComboBox>
+#include <QCompleter>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
@@ -249,6 +251,61 @@ class TstConsoleCommands : public QObject {
     QTest::keyClicks(dialog->focusWidget(), text("2"));
     QTest::keyClick(dialog->focusWidget(), Qt::Key_Return);
     QCOMPARE(dialog->focusWidget()->objectName(), text("reason"));
+  }
+
+  void enter_inTheSuggestions_movesToTheNextField() {
+    for (const bool usesArrow : {false, true}) {
+      CommandBench bench;
+      CommandDialog* const dialog = bench.open("lots merge", "A-1");
+      dialog->activateWindow();
+      QVERIFY(QTest::qWaitForWindowActive(dialog));
+      auto* const into = qobject_cast<QComboBox*>(dialog->focusWidget());
+      QVERIFY(into != nullptr);
+      QTest::keyClick(into, Qt::Key_A, Qt::ControlModifier);
+      QTest::keyClicks(into, text(usesArrow ? "A-" : "A-2"));
+      QAbstractItemView* const suggestions = into->completer()->popup();
+      QVERIFY(suggestions->isVisible());
+      if (usesArrow) QTest::keyClick(suggestions, Qt::Key_Down);
+      QTest::keyClick(suggestions, Qt::Key_Return);
+      QVERIFY(!suggestions->isVisible());
+      QCOMPARE(dialog->focusWidget()->objectName(), text("reason"));
+      QCOMPARE(toQString(dialog->draft().arguments.at("into")), text("A-2"));
+    }
+  }
+
+  void palette_opensALot_evenAfterACommandOnIt() {
+    const PaletteEntry hold = bench_->search(text("hold a-2")).value(0);
+    QVERIFY(hold.draft.has_value());
+    PaletteContext context{
+        bench_->window.snapshot().state, ShellState::kLive, bench_->now, Zone::kUtc, {}, {}};
+    context.recent.append({hold.id(), hold.name});
+    for (const char* query : {"a-2", "a-"}) {
+      QCOMPARE(findInPlant(context, text(query)).value(0).id(), text("lot A-2 open"));
+    }
+    QCOMPARE(findInPlant(context, {}).value(0).id(), hold.id());
+  }
+
+  void lotFilter_dropsAHiddenLot_andLeadsToTheFirstRow() {
+    for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Down}) {
+      CommandBench bench;
+      bench.window.goTo(text("lots"), text("A-1"));
+      Page* const page = bench.window.page(text("lots"));
+      QVERIFY(visibleButton(*page, "Hold…") != nullptr);
+      page->focusFilter();
+      QWidget* const filter = page->focusWidget();
+      QTest::keyClicks(filter, text("a-2x"));
+      QCOMPARE(page->selectedId(), QString());
+      QVERIFY(visibleButton(*page, "Hold…") == nullptr);
+      QTest::keyClick(filter, key);
+      QCOMPARE(page->focusWidget(), filter);  // No row matches.
+      QTest::keyClick(filter, Qt::Key_Backspace);
+      QTest::keyClick(filter, key);
+      QCOMPARE(page->focusWidget()->accessibleName(), text("WIP"));
+      QCOMPARE(page->selectedId(), text("A-2"));
+      bench.window.goTo(text("lots"), text("A-1"));
+      QCOMPARE(page->filterText(), QString());
+      QCOMPARE(page->focusWidget()->accessibleName(), text("WIP"));
+    }
   }
 
   void scrap_preselectsNothing_andTakesSlots() {

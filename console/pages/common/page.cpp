@@ -2,6 +2,7 @@
 
 #include <QApplication>
 #include <QHBoxLayout>
+#include <QKeyEvent>
 #include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
@@ -27,6 +28,28 @@ namespace {
 constexpr int kFilterWidth = 260;
 constexpr int kCountWidth = 110;
 constexpr qint64 kBeatMs = 1'000;
+
+/// A screen's filter box. Return and Down go to the first listed row.
+class FilterEdit : public QLineEdit {
+ public:
+  explicit FilterEdit(Page* page) : QLineEdit(page), page_(page) {}
+
+ protected:
+  void keyPressEvent(QKeyEvent* event) override {
+    const int key = event->key();
+    if (key != Qt::Key_Return && key != Qt::Key_Enter && key != Qt::Key_Down) {
+      return QLineEdit::keyPressEvent(event);
+    }
+    page_->focusMain();
+    auto* const table = qobject_cast<DataTable*>(page_->focusWidget());
+    if (table == nullptr) return;
+    if (table->rows()->rowCount() == 0) return setFocus();
+    table->selectId(table->rows()->idAt(0));
+  }
+
+ private:
+  Page* page_;
+};
 
 }  // namespace
 
@@ -54,7 +77,7 @@ Page::Page(const QString& title, bool filtered, QWidget* parent)
   count_->setMinimumWidth(kCountWidth);
   header_->addWidget(count_);
   if (filtered) {
-    filter_ = new QLineEdit(this);
+    filter_ = new FilterEdit(this);
     filter_->setPlaceholderText(tr("Filter   /"));
     filter_->setAccessibleName(tr("Filter for %1").arg(title));
     setTip(filter_,

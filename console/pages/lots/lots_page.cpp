@@ -254,6 +254,8 @@ void LotsPage::open(const QString& id) {
     return;
   }
   refreshTables();
+  const bool isListed = lots_.rowOf(id) >= 0 || over_.rowOf(id) >= 0;
+  if (!isListed && findLot(state(), id) != nullptr) setFilterText({});
   const bool inPlant = lots_.rowOf(id) >= 0;
   tabs_->setCurrentWidget(inPlant ? table_ : overTable_);
   DataTable* const table = inPlant ? table_ : overTable_;
@@ -294,6 +296,10 @@ void LotsPage::filterChanged(const QString& text) {
   const QString ofFinished = over_.setFilter(text);
   const QWidget* const shown = tabs_->currentWidget();
   setFilterFault(shown == table_ ? ofLots : shown == stations_ ? ofStations : ofFinished);
+  // The buttons must not act on a lot that the filter has hidden.
+  if (shown != stations_ && lots_.rowOf(lot_) < 0 && over_.rowOf(lot_) < 0 && !lot_.isEmpty()) {
+    select({});
+  }
   refresh();
 }
 
