@@ -192,9 +192,10 @@ const WaitingLot* find_queued(const Book& book, const Queues& queues, const Lot&
 }
 
 PlantTime wait_start_ms(const Book& book, const Lot& lot) {
-  const bool is_queued =
-      book.model.has_manual_transport && lot.state == LotState::kWaiting && !lot.groups.empty();
-  return is_queued ? lot.groups.front().past.idle_since_ms : lot.since_ms;
+  const bool is_idle = lot.state == LotState::kWaiting || lot.state == LotState::kHeld;
+  const bool counts_from_track_out =
+      book.model.has_manual_transport && is_idle && !lot.groups.empty();
+  return counts_from_track_out ? lot.groups.front().past.idle_since_ms : lot.since_ms;
 }
 
 std::vector<const BookStation*> eligible_tools(const Book& book, const WaitingLot& lot) {

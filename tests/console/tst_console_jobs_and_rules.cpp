@@ -7,6 +7,7 @@
 #include "console/bridge/live/model_follower.h"
 #include "console/lots_fixture.h"
 #include "console/models/incidents/production_history.h"
+#include "console/models/lots/flow_figures.h"
 #include "console/models/lots/lot_status.h"
 #include "console/models/lots/route_progress.h"
 #include "console/models/news/news_text.h"
@@ -175,6 +176,37 @@ class TstConsoleJobsAndRules : public QObject {
                   postingAt(120, "lot.step-finished", "station=ETC1;order=2")};
     QCOMPARE(stationFacts(state, state.figures.stations[1], Zone::kUtc).last().text,
              u"A-8: step 2, ended 12:00");
+  }
+
+  void interruptedJobs_areDrawn_andCountAsTheLastJob() {
+    PlantState state = *fold(plantWith({}));
+    const auto bars = [&state] {
+      QStringList texts;
+      for (const PlanBar& bar : dayOf(state, QStringLiteral("ETC1"), {}).bars)
+        texts += planBarText(state, bar, Zone::kUtc);
+      return texts.join(u'|');
+    };
+    const QString aborted = QStringLiteral("A-6, step S2: 08:00 to 09:00, interrupted");
+    // The job of A-7 has lost its track-out. The lot's hold belongs to its job at another tool.
+    state.news = {postingAt(360, "lot.step-started", "station=ETC1;order=1;lots=A-6;step=2"),
+                  postingAt(300, "lot.step-aborted", "station=ETC1;order=1;lots=A-6"),
+                  postingAt(290, "lot.step-started", "station=ETC1;order=2;lots=A-7;step=2"),
+                  postingAt(240, "lot.step-started", "station=X;order=3;lots=A-7;step=3"),
+                  postingAt(200, "lot.held", "lot=A-7;hold_kind=outcome-unknown"),
+                  postingAt(180, "lot.step-started", "station=ETC1;order=4;lots=A-8;step=2"),
+                  postingAt(120, "lot.held", "lot=A-8;hold_kind=outcome-unknown")};
+    QCOMPARE(bars(), aborted + QStringLiteral("|A-8, step S2: 11:00 to 12:00, interrupted"));
+    QCOMPARE(stationFacts(state, state.figures.stations[1], Zone::kUtc).last().text,
+             u"A-8: step 2, interrupted 12:00");
+    state.news.insert(6, postingAt(150, "record.hole"));
+    QCOMPARE(bars(), aborted);
+  }
+
+  void plannedLots_areThoseNotYetStarted() {
+    PlantState state = *fold(plantWith({}));
+    state.figures.released = 100;
+    state.figures.planned = 240;
+    QCOMPARE(flowFigures(state).at(4).context, u"100 starts, 140 planned");
   }
 
   void mixedBatch_hasAnEndWithoutAForecast() {

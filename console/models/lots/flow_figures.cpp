@@ -133,7 +133,9 @@ QString outsContext(const Figures& figures) {
   if (figures.totalsUnknown && figures.finished + figures.cancelled >= kMaxRecordedClosedLots) {
     return tr("last %1 lots only").arg(kMaxRecordedClosedLots);
   }
-  return figures.planned > 0 ? tr("of %1 planned").arg(figures.planned) : tr("since plant start");
+  const int notStarted = figures.planned - figures.starts();
+  if (notStarted <= 0) return tr("since plant start");
+  return tr("%1 starts, %2 planned").arg(figures.starts()).arg(notStarted);
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <QHash>
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <tuple>
 
 #include "console/models/common/translate.h"
@@ -11,6 +12,7 @@
 #include "console/models/state/plan_time.h"
 #include "console/models/state/plant_plan.h"
 #include "console/models/stations/job_sequencer.h"
+#include "services/catalog/hold_kind.h"
 
 namespace cohort::console {
 
@@ -38,6 +40,36 @@ bool isObsolete(const PlannedJob& job, const Lot* first, const QHash<QString, in
   if (isOver(*first) || first->stage == LotStage::kHeld || first->step > job.step) return true;
   return first->step == job.step && first->stage == LotStage::kProcessing;
 }
+
+QStringList lotsOfJob(const NewsRow& row) {
+  return fieldOf(row, "lots").split(QStringLiteral(", "), Qt::SkipEmptyParts);
+}
+
+/// Finds the ends of the jobs that failed or were aborted at a connected tool. Such a job has no
+/// track-out in the news: it ends when its lots go on hold with an unknown outcome.
+class JobInterruptions {
+ public:
+  /// Processes the news, newest first. Returns the time of the hold if it is the next event of a
+  /// lot in the job that `row` describes.
+  std::optional<qint64> read(const PlantState& state, const NewsRow& row) {
+    using services::catalog::HoldKind;
+    if (row.subject == u"lot.held" &&
+        fieldOf(row, "hold_kind").toStdString() == name_of(HoldKind::kOutcomeUnknown)) {
+      heldAtMs_.insert(fieldOf(row, "lot"), plantAtUtc(state, row.atMs));
+    }
+    if (isEmpty() || !row.subject.startsWith(u"lot.step-")) return std::nullopt;
+    std::optional<qint64> endMs;
+    for (const QString& lot : lotsOfJob(row)) {
+      if (heldAtMs_.contains(lot)) endMs = heldAtMs_.take(lot);
+    }
+    return endMs;
+  }
+  bool isEmpty() const { return heldAtMs_.isEmpty(); }
+  void clear() { heldAtMs_.clear(); }
+
+ private:
+  QHash<QString, qint64> heldAtMs_;  ///< Keyed by lot.
+};
 
 /// Builds the Gantt chart track for each station, using an index to look up lots.
 class Plan {
@@ -100,44 +132,52 @@ class Plan {
   QList<StationTrack> tracks_;
 };
 
-/// Adds completed jobs by scanning the news backwards and pairing track-outs with track-ins.
+/// Adds ended jobs by scanning the news backwards and pairing track-outs with track-ins.
 void Plan::addPast() {
   struct TrackOut {
     qsizetype track = 0;
     qint64 atMs = 0;
+    bool isInterrupted = false;
   };
+  JobInterruptions interruptions;
   QHash<QString, TrackOut> unpaired;  // Keyed by job number.
   const QList<NewsRow>& news = state_.news;
   qint64 knownFromMs = news.isEmpty() ? plantNowMs(state_) : plantAtUtc(state_, news.first().atMs);
   for (auto row = news.crbegin(); row != news.crend(); ++row) {
     const bool followsRestart = row + 1 != news.crend() && row[1].number > row->number;
-    if (isNewsGap(*row) || followsRestart)
+    const std::optional<qint64> heldAtMs = interruptions.read(state_, *row);
+    if (isNewsGap(*row) || followsRestart) {
       knownFromMs = std::max(knownFromMs, plantAtUtc(state_, row->atMs));
-    const bool ends = row->subject == u"lot.step-finished" || row->subject == u"lot.step-aborted";
+      interruptions.clear();  // An earlier job may have completed during the gap.
+    }
+    const bool isAbort = row->subject == u"lot.step-aborted";
+    const bool ends = isAbort || row->subject == u"lot.step-finished";
     if (!ends && row->subject != u"lot.step-started") continue;
     const QString station = fieldOf(*row, "station");
     if (!places_.contains(station)) continue;
     const qint64 at = fieldOf(*row, "plant_time_ms").toLongLong();
-    if (at < span_.fromMs && unpaired.isEmpty()) break;
+    if (at < span_.fromMs && unpaired.isEmpty() && interruptions.isEmpty() && !heldAtMs) break;
     const QString order = fieldOf(*row, "order");
     // A job ends when its last lot leaves, and a correction has no job.
     const bool endsNoJob =
         !fieldOf(*row, "started_order").isEmpty() || !fieldOf(*row, "correction").isEmpty();
     if (ends && (endsNoJob || unpaired.contains(order))) continue;
-    if (ends && at >= span_.fromMs) unpaired.insert(order, {places_.value(station), at});
-    if (ends || !unpaired.contains(order)) continue;
-    const QStringList lots = fieldOf(*row, "lots").split(QStringLiteral(", "), Qt::SkipEmptyParts);
+    if (ends && at >= span_.fromMs) unpaired.insert(order, {places_.value(station), at, isAbort});
+    if (ends || (!unpaired.contains(order) && !heldAtMs)) continue;
+    const TrackOut end = unpaired.contains(order)
+                             ? unpaired.take(order)
+                             : TrackOut{0, std::max(at, heldAtMs.value_or(at)), true};
     add(station, {BarKind::kDone,
-                  {at, unpaired.take(order).atMs},
-                  lots,
+                  {at, end.atMs},
+                  lotsOfJob(*row),
                   fieldOf(*row, "step").toInt(),
                   0,
-                  {}});
+                  end.isInterrupted ? tr("interrupted") : QString()});
   }
   for (StationTrack& track : tracks_) track.knownFromMs = knownFromMs;
   // A job has no bar if its track-in is missing.
-  for (const auto& [track, atMs] : std::as_const(unpaired)) {
-    tracks_[track].knownFromMs = std::max(tracks_.at(track).knownFromMs, atMs);
+  for (const TrackOut& end : std::as_const(unpaired)) {
+    tracks_[end.track].knownFromMs = std::max(tracks_.at(end.track).knownFromMs, end.atMs);
   }
 }
 
@@ -178,8 +218,9 @@ void Plan::addPlanned() {
   }
 }
 
-QString barKindLabel(BarKind kind) {
-  switch (kind) {
+QString barLabel(const PlanBar& bar) {
+  if (!bar.why.isEmpty()) return bar.why;
+  switch (bar.kind) {
     case BarKind::kDone:
       return tr("done");
     case BarKind::kRunning:
@@ -227,7 +268,7 @@ QString planBarText(const PlantState& state, const PlanBar& bar, Zone zone) {
   QString text = tr("%1, step S%2: %3 to %4, %5")
                      .arg(bar.lots.join(QStringLiteral(", ")))
                      .arg(bar.step)
-                     .arg(from, planTimeText(state, bar.span.toMs, zone), barKindLabel(bar.kind));
+                     .arg(from, planTimeText(state, bar.span.toMs, zone), barLabel(bar));
   if (bar.lateFromMs != 0) text += tr(", overdue");
   return text;
 }
@@ -246,7 +287,7 @@ QList<TableRow> planRows(const PlantState& state, const QList<StationTrack>& tra
   QList<TableRow> rows;
   for (const StationTrack& track : tracks) {
     for (const PlanBar& bar : track.bars) {
-      Cell what = cellOf(bar.kind == BarKind::kDown ? bar.why : barKindLabel(bar.kind));
+      Cell what = cellOf(barLabel(bar));
       if (bar.lateFromMs != 0) {
         what.mark = CellMark::kLate;
         what.text = tr("%1, overdue").arg(what.text);

@@ -88,8 +88,9 @@ QString lastJobText(const PlantState& state, const StationState& station, Zone z
         std::find_if(track.bars.crbegin(), track.bars.crend(),
                      [](const PlanBar& bar) { return bar.kind == PlanBar::Kind::kDone; });
     if (last == track.bars.crend()) continue;
-    text = tr("%1: step %2, ended %3")
+    text = tr("%1: step %2, %3 %4")
                .arg(last->lots.join(QStringLiteral(", ")), QString::number(last->step),
+                    last->why.isEmpty() ? tr("ended") : last->why,
                     planTimeText(state, last->span.toMs, zone));
   }
   return text;

@@ -95,8 +95,10 @@ void print_figures(const Context& context, const scheduling::Report& report) {
 
 void print_use(const Context& context, const scheduling::Report& report) {
   Table table("STATION|FAMILY|>JOBS|>BUSY|>UTILIZATION");
-  for (const dispatch::StationReport& station : report.stations) {
-    table.row({station.station, station.family, cell(station.jobs),
+  const std::vector<std::string> labels = station_labels(report.stations);
+  for (std::size_t index = 0; index < labels.size(); ++index) {
+    const dispatch::StationReport& station = report.stations[index];
+    table.row({labels[index], station.family, cell(station.jobs),
                length_text(station.busy_ms + station.running_ms), share_text(station.utilisation)});
   }
   context.printer->table(table);
@@ -143,7 +145,9 @@ task::Task<Exit> show_report(Context context) {
 void print_times(const Context& context, const scheduling::Report& report) {
   Table table(
       "STATION|>STANDBY|>PRODUCTIVE|>PM|>UNSCHEDULED DOWN|>AVAILABILITY|>FAILURES|>MTBF|>MTTR");
-  for (const dispatch::StationReport& station : report.stations) {
+  const std::vector<std::string> labels = station_labels(report.stations);
+  for (std::size_t index = 0; index < labels.size(); ++index) {
+    const dispatch::StationReport& station = report.stations[index];
     const auto spent = [&station](dispatch::EquipmentState state) {
       const auto time = std::ranges::find(station.times, dispatch::to_string(state),
                                           &dispatch::StationReport::StateTime::state);
@@ -151,7 +155,7 @@ void print_times(const Context& context, const scheduling::Report& report) {
     };
     const bool has_failed = station.failures > 0;
     const auto& [availability, utilisation, between_ms, repair_ms] = station.reliability;
-    table.row({station.station, spent(dispatch::EquipmentState::kStandby),
+    table.row({labels[index], spent(dispatch::EquipmentState::kStandby),
                spent(dispatch::EquipmentState::kProductive),
                spent(dispatch::EquipmentState::kScheduledDown),
                spent(dispatch::EquipmentState::kUnscheduledDown), share_text(availability),

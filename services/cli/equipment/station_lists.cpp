@@ -1,5 +1,7 @@
 #include "services/cli/equipment/station_lists.h"
 
+#include <algorithm>
+
 #include "services/cli/lots/scheduling_calls.h"
 #include "services/cli/lots/spellings.h"
 #include "services/scheduling/families/api.h"
@@ -26,22 +28,6 @@ std::string station_note(const scheduling::StationRow& station) {
   }
   if (!station.setup.empty()) notes.push_back("setup " + station.setup);
   return cell(notes);
-}
-
-void print_station_rows(const Context& context, const std::vector<scheduling::StationRow>& rows) {
-  Table table("STATION|KIND|AREA|STATE|>JOB|STEP|LOTS|>SINCE|>QUEUE|NOTE");
-  for (const scheduling::StationRow& station : rows) {
-    const std::string why = station.state_reason.empty() ? "" : ": " + station.state_reason;
-    table.row({station.station, station.kind, station.area, station.state + why,
-               cell(station.order), step_cell(station.step, station.out), cell(station.lots),
-               plant_cell(station.since_ms), cell(station.waiting), station_note(station)});
-    if (const auto& job = station.next_job) {
-      table.row({station.station, "", "", "", cell(job->order), step_cell(job->step),
-                 cell(job->lots), plant_cell(job->since_ms), "", "second job"});
-    }
-  }
-  if (table.empty()) return context.line("no stations");
-  context.printer->table(table);
 }
 
 void print_station_page(const Context& context, const scheduling::Stations& answer,
@@ -90,7 +76,7 @@ std::string pm_due_cell(const StationDetail::Pm& pm) {
 
 void print_station_detail(const Context& context, const StationDetail& station) {
   print_station_rows(context, {station});
-  context.line(harmless("family: " + station.family));
+  context.line(harmless("kind: " + station.kind));
   if (station.lots_to_run > 0)
     context.line("lots to run before the next setup change: " + cell(station.lots_to_run));
   for (const auto& [port, lot] : station.load_ports) {
@@ -127,6 +113,37 @@ task::Task<Exit> show_station_detail(Context context, StationDetail::Question qu
 }
 
 }  // namespace
+
+std::vector<std::string> number_vehicles(std::vector<std::string> names) {
+  for (auto first = names.begin(); first != names.end();) {
+    const auto last = std::find_if(first, names.end(),
+                                   [&first](const std::string& name) { return name != *first; });
+    if (last - first > 1) {
+      for (auto name = first; name != last; ++name) *name += " #" + cell(name - first + 1);
+    }
+    first = last;
+  }
+  return names;
+}
+
+void print_station_rows(const Context& context, const std::vector<scheduling::StationRow>& rows) {
+  Table table("STATION|FAMILY|AREA|STATE|>SINCE|>JOB|STEP|LOTS|>QUEUE|NOTE");
+  const std::vector<std::string> labels = station_labels(rows);
+  for (std::size_t index = 0; index < rows.size(); ++index) {
+    const scheduling::StationRow& station = rows[index];
+    const std::string why = station.state_reason.empty() ? "" : ": " + station.state_reason;
+    table.row({labels[index], station.family.empty() ? station.kind : station.family, station.area,
+               station.state + why, plant_cell(station.state_since_ms), cell(station.order),
+               step_cell(station.step, station.out), cell(station.lots), cell(station.waiting),
+               station_note(station)});
+    if (const auto& job = station.next_job) {
+      table.row({labels[index], "", "", "", "", cell(job->order), step_cell(job->step),
+                 cell(job->lots), "", "second job"});
+    }
+  }
+  if (table.empty()) return context.line("no stations");
+  context.printer->table(table);
+}
 
 void add_station_lists(CLI::App& stations, Invocation& invocation) {
   const auto list = add_command(stations, invocation, "list", "List the stations (default)",

@@ -105,7 +105,10 @@ void update_equipment_state(const Book& book, BookStation& station, PlantTime at
     station.log.enter(EquipmentState::kScheduledDown, at_ms,
                       format_text<texts::kReportedByStation>(book.level));
   } else if (works && !has_engineering_job(book, station)) {
-    station.log.enter(EquipmentState::kProductive, at_ms);
+    // The second job of a cascading tool continues the productive period.
+    const bool continues = station.log.state == EquipmentState::kProductive &&
+                           book.rules().has(feature::kCompleteHistory);
+    if (!continues) station.log.enter(EquipmentState::kProductive, at_ms);
   } else if (station.pm.started_ms && !station.decided) {
     station.log.enter(EquipmentState::kScheduledDown, at_ms, "PM " + station.pm.due_plan);
   } else {

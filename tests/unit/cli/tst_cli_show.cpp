@@ -8,6 +8,7 @@
 #include <memory>
 
 #include "services/cli/command.h"
+#include "services/cli/equipment/station_lists.h"
 
 using namespace cohort;
 using namespace cohort::cli;
@@ -81,6 +82,24 @@ task::Task<void> run_into(std::optional<Exit>* exit, const Invocation* invocatio
 class TstCliShow : public QObject {
   Q_OBJECT
  private slots:
+  void stationTable_numbersVehicles_andShowsWhenTheStateBegan() {
+    std::vector<services::scheduling::StationRow> rows;
+    for (const char* name : {"WET1", "OHT1", "OHT1", "OHT2", "OHT2"})
+      rows.emplace_back().station = name;
+    const std::vector<std::string> labels{"WET1", "OHT1 #1", "OHT1 #2", "OHT2 #1", "OHT2 #2"};
+    QCOMPARE(station_labels(rows), labels);
+    rows[0].family = "wet-bench";
+    rows[0].area = "Wet";
+    rows[0].state = "productive";
+    rows[0].state_since_ms = 60'000;
+    rows[0].since_ms = 26 * 60'000;
+    Screen screen(false);
+    print_station_rows(screen.context, rows);
+    const QString text = screen.text().simplified();
+    QVERIFY2(text.contains(u"WET1 wet-bench Wet productive 0 d 00:01"), qPrintable(text));
+    QVERIFY2(text.contains(u"OHT2 #2"), qPrintable(text));
+  }
+
   void textOutput_isATable() {
     Screen screen(false);
     QCOMPARE(show_pets(screen.context, Pets{{{"Rex", 4, true}, {"", 10, {}}}}), Exit::kOk);

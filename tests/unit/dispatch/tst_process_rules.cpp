@@ -232,6 +232,35 @@ class TstProcessRules : public QObject {
     QCOMPARE(line.book().station("A")->busy_ms, 80 * kPlantMinute);
   }
 
+  void productivePeriod_spansOverlappingJobs_andEndsWhenTheToolIsEmpty() {
+    auto model = line_model();
+    model.recipes[3].cascade_ms = 20 * kPlantMinute;
+    RuleLine line(model);
+    line.take_down("B");
+    const auto since_minutes = [&line] {
+      return line.book().station("A")->log.since_ms / kPlantMinute;
+    };
+    line.start("L", 4);
+    line.start("M", 4);
+    line.advance_to(kPlantMinute);
+    line.apply(OrderStarted{line.lot("L").order});
+    line.advance_to(26 * kPlantMinute);
+    QVERIFY(line.apply(OrderStarted{line.lot("M").order}));
+    QCOMPARE(since_minutes(), 1);
+    line.advance_to(kPlantHour);
+    line.apply(OrderDone{line.lot("L").order, kPlantMinute, kPlantHour});
+    QCOMPARE(since_minutes(), 1);
+    line.advance_to(80 * kPlantMinute);
+    line.apply(OrderDone{line.lot("M").order, 26 * kPlantMinute, 80 * kPlantMinute});
+    line.start("N", 4);
+    QCOMPARE(line.book().station("A")->log.state, EquipmentState::kStandby);
+    line.advance_to(81 * kPlantMinute);
+    QVERIFY(line.apply(OrderStarted{line.lot("N").order}));
+    QCOMPARE(since_minutes(), 81);
+    const auto times = line.book().station("A")->log.times(90 * kPlantMinute);
+    QCOMPARE(times[std::size_t(EquipmentState::kProductive)], 88 * kPlantMinute);
+  }
+
   void pmByWafers_waitsForSignOff() {
     auto model = line_model();
     model.families[0].pm_plans = {{"clean", true, 50, 50, kPlantHour, true}};

@@ -138,6 +138,15 @@ class TstOperateQuery : public QObject {
     QCOMPARE(queue_of(line, "OVEN").queue.at(0).wait_ms, 29 * kMinute);
   }
 
+  void hold_doesNotRestartTheWait() {
+    ManualLine line;
+    line.start("A");
+    line.advance_to(2 * kMinute);
+    QCOMPARE(line.apply(HoldLot{"A", "particles"}), "ok");
+    line.advance_to(5 * kMinute);
+    QCOMPARE(queue_of(line, "WET-1").queue.at(0).wait_ms, 5 * kMinute);
+  }
+
   void scan_findsStationsBeforeLots_andWafers() {
     ManualLine line;
     line.start("OVEN");
