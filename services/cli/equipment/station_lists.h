@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "services/cli/command.h"
-#include "services/scheduling/rows.h"
+#include "services/scheduling/api.h"
 
 namespace cohort::cli {
 
