@@ -186,12 +186,12 @@ class TstConsoleJobsAndRules : public QObject {
         texts += planBarText(state, bar, Zone::kUtc);
       return texts.join(u'|');
     };
-    const QString aborted = QStringLiteral("A-6, step S2: 08:00 to 09:00, interrupted");
+    const QString aborted = QStringLiteral("A-6, step S2: 10:10 to 10:20, interrupted");
     // The job of A-7 has lost its track-out. The lot's hold belongs to its job at another tool.
-    state.news = {postingAt(360, "lot.step-started", "station=ETC1;order=1;lots=A-6;step=2"),
-                  postingAt(300, "lot.step-aborted", "station=ETC1;order=1;lots=A-6"),
-                  postingAt(290, "lot.step-started", "station=ETC1;order=2;lots=A-7;step=2"),
-                  postingAt(240, "lot.step-started", "station=X;order=3;lots=A-7;step=3"),
+    state.news = {postingAt(230, "lot.step-started", "station=ETC1;order=1;lots=A-6;step=2"),
+                  postingAt(220, "lot.step-aborted", "station=ETC1;order=1;lots=A-6"),
+                  postingAt(215, "lot.step-started", "station=ETC1;order=2;lots=A-7;step=2"),
+                  postingAt(210, "lot.step-started", "station=X;order=3;lots=A-7;step=3"),
                   postingAt(200, "lot.held", "lot=A-7;hold_kind=outcome-unknown"),
                   postingAt(180, "lot.step-started", "station=ETC1;order=4;lots=A-8;step=2"),
                   postingAt(120, "lot.held", "lot=A-8;hold_kind=outcome-unknown")};
