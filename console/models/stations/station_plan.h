@@ -24,7 +24,7 @@ struct PlanBar {
   int step = 0;
   /// Earliest time at which a lot in this job becomes overdue, or zero if none does.
   qint64 lateFromMs = 0;
-  QString why;  ///< Reason for the downtime.
+  QString why;  ///< Reason for the downtime, or "interrupted" for a job that did not complete.
   bool operator==(const PlanBar&) const = default;
 };
 
