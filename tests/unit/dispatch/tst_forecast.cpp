@@ -69,6 +69,7 @@ class TstForecast : public QObject {
     stations::Family& stockers = model.families.emplace_back();
     stockers.name = "stocker";
     stockers.kind = stations::EquipmentKind::kStocker;
+    stockers.area = 1;
     stockers.places = 1'000;
     dispatch::PlantBook book(model, dispatch::Policy::kFifo);
     book.apply(dispatch::UseLevel{cohort::kNewestLevel}, 0);
