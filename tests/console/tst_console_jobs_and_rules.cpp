@@ -206,7 +206,7 @@ class TstConsoleJobsAndRules : public QObject {
     PlantState state = *fold(plantWith({}));
     state.figures.released = 100;
     state.figures.planned = 240;
-    QCOMPARE(flowFigures(state).at(4).context, u"100 starts, 140 planned");
+    QCOMPARE(flowFigures(state).at(4).context, u"140 starts planned");
   }
 
   void mixedBatch_hasAnEndWithoutAForecast() {
