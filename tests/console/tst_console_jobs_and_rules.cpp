@@ -206,7 +206,7 @@ class TstConsoleJobsAndRules : public QObject {
     PlantState state = *fold(plantWith({}));
     state.figures.released = 100;
     state.figures.planned = 240;
-    QCOMPARE(flowFigures(state).at(4).context, u"140 starts planned");
+    QCOMPARE(flowFigures(state).at(4).context, u"140 to start");
   }
 
   void mixedBatch_hasAnEndWithoutAForecast() {

@@ -135,7 +135,7 @@ QString outsContext(const Figures& figures) {
   }
   const int notStarted = figures.planned - figures.starts();
   if (notStarted <= 0) return tr("since plant start");
-  return tr("%1 starts planned").arg(notStarted);
+  return tr("%1 to start").arg(notStarted);
 }
 
 }  // namespace
