@@ -74,12 +74,14 @@ CHECKOUT_ONLY = re.compile(r"(?<![\w/.~-])(?:build|cmake|console|deploy|docs|pla
                            r"|\$PWD/build|\b[\w-]+\.(?:cpp|h)\b|\btst_\w+")
 LINK = r"\[([^\]]*)\]\(([^)\s]*)\)"
 
+
 def with_installed_names(text: str) -> str:
     for source, page in PAGES.items():
         text = text.replace(source, f"{FOLDER}/{page}")
     for pattern, name in NAMES:
         text = re.sub(pattern, name, text)
     return text
+
 
 def without_tests(text: str) -> str:
     """Removes a table's final "tests" column, because tests are not installed."""
@@ -90,6 +92,7 @@ def without_tests(text: str) -> str:
         if drops:
             lines[number] = line[:line.rindex("|", 0, -1) + 1]
     return "\n".join(lines)
+
 
 def installed_page(source: str, text: str) -> str:
     """Converts one page. `source` is its path in the checkout."""
@@ -122,10 +125,12 @@ def installed_page(source: str, text: str) -> str:
     text = re.sub(r"\n{3,}", "\n\n", without_tests(text))
     return with_installed_names(text)
 
+
 def find_broken_references(source: str, text: str) -> list[str]:
     """Returns an error message for each reference to a file that is not installed."""
     return [f"{source}: the packages have no {match}: put the sentence between <!-- checkout --> and <!-- package: ... --> "
             "(deploy/packaging/pages.py)" for match in sorted(set(CHECKOUT_ONLY.findall(text)))]
+
 
 def installed_pages(project: pathlib.Path) -> tuple[dict[str, str], list[str]]:
     """Returns the converted pages by installed name, and any errors."""
