@@ -1,6 +1,6 @@
 /// The list of alarms.
 #include "services/alarms/api.h"
-#include "services/catalog/hold_kind.h"
+#include "services/catalog/manual_hold.h"
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
 #include "services/cli/show.h"
@@ -14,11 +14,9 @@ using alarms::AlarmRow;
 
 /// Returns the state as the console shows it; --json keeps the released values.
 std::string state_label(const AlarmRow& row) {
-  namespace catalog = services::catalog;
-  const bool is_manual_hold =
-      row.facts.origin == catalog::kUserOrigin &&
-      catalog::find_alarm_kind(row.facts.kind) == catalog::AlarmKind::kLotHeld;
-  if (is_manual_hold && row.state != "shelved") return row.active ? "manual hold" : "hold released";
+  if (services::catalog::is_manual_hold(row.facts) && row.state != "shelved") {
+    return row.active ? "manual hold" : "hold released";
+  }
   return row.state == "returned" ? "cleared" : row.state;
 }
 

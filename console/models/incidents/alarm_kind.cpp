@@ -1,5 +1,6 @@
 #include "console/models/incidents/alarm_kind.h"
 
+#include "services/catalog/manual_hold.h"
 #include "services/catalog/released_texts.h"
 
 namespace cohort::console {
@@ -17,9 +18,6 @@ AlarmSubject subjectOf(const QString& alarm, const AlarmFacts& facts) {
   return {kind, QString::fromStdString(name.subject), name.site, name.peer};
 }
 
-bool isManualHold(const AlarmFacts& facts) {
-  return facts.origin == services::catalog::kUserOrigin &&
-         services::catalog::find_alarm_kind(facts.kind) == AlarmKind::kLotHeld;
-}
+bool isManualHold(const AlarmFacts& facts) { return services::catalog::is_manual_hold(facts); }
 
 }  // namespace cohort::console
