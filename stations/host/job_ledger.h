@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <deque>
 #include <functional>
+#include <list>
 #include <optional>
 #include <set>
 #include <string>
@@ -25,6 +26,10 @@ struct Conclusion {
 
 class JobLedger {
  public:
+  /// Number of this host's ended and closed jobs that are kept for repeated queries and late
+  /// events. The plant records a job's result long before the tool can end that many others.
+  static constexpr std::size_t kMaxFinishedJobs = 16;
+
   /// Calls `on_note` with each change that a successor needs.
   explicit JobLedger(std::function<void(const JobNote&)> on_note) : on_note_(std::move(on_note)) {}
 
@@ -46,7 +51,8 @@ class JobLedger {
   /// Tracks a job that may have started, and applies the recent events that name it.
   void take_over(const Job& job, MonotonicTime now);
   void set_tool_job(const std::string& key, const std::string& tool_job);
-  /// Resumes or stops attributing events to a job. A closed job keeps its result.
+  /// Resumes or stops attributing events to a job. A closed job keeps its result until
+  /// kMaxFinishedJobs others have ended and been closed.
   void set_open(const std::string& key, bool is_open);
 
   /// Applies an event, and returns the key of the job that it names, or an empty string.
@@ -107,6 +113,8 @@ class JobLedger {
     std::optional<JobState> unconfirmed_end;
     std::size_t values_before_gap = 0;
     std::optional<std::size_t> values_before_end;
+
+    bool is_finished() const { return !is_open && end != JobState::kRunning && !job.lots.empty(); }
   };
   struct UnclaimedEvent {
     ToolEvent event;
@@ -146,7 +154,7 @@ class JobLedger {
 
   std::function<void(const JobNote&)> on_note_;
   const ToolProfile* profile_ = nullptr;
-  std::deque<Entry> entries_;  ///< Newest first.
+  std::list<Entry> entries_;  ///< Newest first; a finished job counts from when it was closed.
   /// Events that no job has claimed. A successor receives spooled events before it has the job.
   std::deque<UnclaimedEvent> unclaimed_;
   std::uint64_t run_changes_ = 0;

@@ -21,6 +21,7 @@ target_compile_definitions(tst_profile_file PRIVATE COHORT_SOURCE_DIR="${PROJECT
 # Host-side logic for third-party tools, without a link.
 cohort_add_test(tst_tool_jobs LABEL unit SOURCES tst_tool_jobs.cpp DEPS stations_config stations gem secs base)
 cohort_add_test(tst_tool_news LABEL unit SOURCES tst_tool_news.cpp DEPS tool_evidence stations gem secs base)
+cohort_add_test(tst_job_ledger LABEL unit SOURCES tst_job_ledger.cpp DEPS tool_evidence stations gem secs base)
 cohort_add_test(tst_event_count LABEL unit SOURCES tst_event_count.cpp DEPS stations gem secs base)
 foreach(name tst_conversations tst_start_checks tst_tool_evidence tst_step_notation)
   cohort_add_test(${name} LABEL unit ALONE SOURCES ${name}.cpp DEPS tool_host EXTERNAL Boost::headers)
