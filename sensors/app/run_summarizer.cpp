@@ -16,9 +16,14 @@ namespace {
 
 constexpr Duration kSummaryPollInterval = millis(500);
 constexpr Duration kSummaryRetryDelay = seconds(10);
-/// Work after which other tasks get their turn, and the cost of a query, both in readings.
+/// Work after which other tasks get their turn, and the cost of a query and of one sensor's
+/// run, all in readings.
 constexpr std::uint64_t kReadingsPerTurn = 200'000;
 constexpr std::uint64_t kReadingsPerQuery = 3'000;
+constexpr std::uint64_t kReadingsPerRun = 100;
+/// Each run that ends changes the hour in which it began, and a pass covers the whole hour. This
+/// pause keeps a large plant from repeating its passes all the time.
+constexpr Duration kRepeatDelayPerReading = std::chrono::microseconds(2);
 constexpr std::size_t kMaxStatisticsBatchBytes = 512 * 1024;
 
 }  // namespace
@@ -50,7 +55,9 @@ task::Task<void> RunSummarizer::run(GroupId group) {
 std::vector<std::int64_t> RunSummarizer::find_due_hours() {
   const MonotonicTime now = process_.scheduler().now();
   const ChangedHours changed = store_.changed_hours(0, std::numeric_limits<std::int64_t>::max());
-  std::erase_if(hours_, [&changed](const auto& each) { return !changed.contains(each.first); });
+  std::erase_if(hours_, [&](const auto& each) {
+    return !changed.contains(each.first) && now >= each.second.not_before;
+  });
   const Duration quiet = handlers_.is_oldest() ? kQuietTime : kQuietTimeOfOthers;
   const std::int64_t current = hour_of(handlers_.wall_now());
   // Readings that are due to expire cannot wait until their hour is quiet.
@@ -59,9 +66,12 @@ std::vector<std::int64_t> RunSummarizer::find_due_hours() {
   for (const auto& [hour, change] : changed) {
     Hour& known = hours_[hour];
     if (known.change != change) {
-      known = {change, now, now + quiet + (hour == current ? kCurrentHourDelay : Duration())};
+      const Duration delay = quiet + (hour == current ? kCurrentHourDelay : Duration());
+      known = {change, now, now + delay, false, known.not_before};
     }
-    if (now >= known.next_try || (is_urgent && !known.is_tried)) due.push_back(hour);
+    if (now >= std::max(known.next_try, known.not_before) || (is_urgent && !known.is_tried)) {
+      due.push_back(hour);
+    }
   }
   return due;
 }
@@ -83,6 +93,7 @@ task::Task<Result<void>> RunSummarizer::summarize(std::int64_t hour,
   StatisticsBatch batch{{}, hour, 0};
   std::size_t bytes = 0;
   bool has_sent = false;
+  std::uint64_t total_work = 0;
   for (const auto& [station, own_runs] : by_station) {
     const auto own_sensors = sensors.find(station);
     if (own_sensors == sensors.end()) continue;
@@ -101,9 +112,14 @@ task::Task<Result<void>> RunSummarizer::summarize(std::int64_t hour,
         bytes = 0;
         has_sent = true;
       }
-      co_await pause_after(update->readings + kReadingsPerQuery);
+      const std::uint64_t work =
+          update->readings + kReadingsPerQuery + (own_runs.size() * kReadingsPerRun);
+      total_work += work;
+      co_await pause_after(work);
     }
   }
+  const Duration pause = static_cast<std::int64_t>(total_work) * kRepeatDelayPerReading;
+  known.not_before = process_.scheduler().now() + std::min(pause, kMaxRepeatDelay);
   co_await pause_after(kReadingsPerQuery);
   // The hour is marked when the last batch is delivered, after all of its records.
   batch.change = change;

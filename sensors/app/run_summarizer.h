@@ -30,6 +30,8 @@ class RunSummarizer {
   static constexpr Duration kCurrentHourDelay = seconds(60);
   /// Time after which a run is summarized although its readings have not all arrived.
   static constexpr Duration kMaxWaitForReadings = std::chrono::minutes(10);
+  /// Longest pause between two passes over an hour. The pause grows with the work of a pass.
+  static constexpr Duration kMaxRepeatDelay = std::chrono::minutes(5);
 
   /// Requires: process and store outlive it.
   RunSummarizer(client::Process& process, Store& store, Handlers handlers)
@@ -48,6 +50,7 @@ class RunSummarizer {
     MonotonicTime changed_at;
     MonotonicTime next_try;
     bool is_tried = false;
+    MonotonicTime not_before;  ///< End of the pause after the last pass, even if the hour changes.
   };
   using SensorsByStation = std::map<std::string, std::vector<SensorId>>;
 

@@ -4,6 +4,7 @@
 #include <QTest>
 
 #include "sensors/runs/queries.h"
+#include "sensors/runs/stored_statistics.h"
 #include "unit/history/history_plant.h"
 #include "unit/history/legacy_store.h"
 #include "unit/sensors/store_files.h"
@@ -206,6 +207,31 @@ class TstHistoryMembers : public QObject {
     const auto gaps =
         store.gaps(store.sensors().at(kFlow.name), at_hour(4), at_hour(5), 10).value();
     QCOMPARE(gaps.empty(), has_sound_source);
+  }
+
+  void statistics_ofALargeHour_areNotRecomputedForEachLateRun() {
+    HistoryPlant plant;
+    start(plant, {1});
+    QCOMPARE(plant.synchronize(), kInSync);
+    import_hours(plant, 0, 1);
+    for (int number = 0; number < 5'000; ++number) {
+      const std::string quantity = "q" + std::to_string(number);
+      QVERIFY(plant.store(1).declare({"Lab." + quantity, "Lab", quantity, "V"}));
+    }
+    const auto is_stored = [&plant](const sensors::Run& run) {
+      return read_statistics(plant.store(1), kFlow.name, {&run, 1}).value().front().has_value();
+    };
+    sensors::Run run = add_run(plant, 0);
+    plant.run(seconds(5));
+    QVERIFY(is_stored(run));
+
+    run.name = "late";
+    plant.multicast(RunBatch::kEntry, wire::to_message(RunBatch{{run}}));
+    plant.run(seconds(15));
+    QVERIFY(!is_stored(run));
+    QCOMPARE(summary_at(plant, 1, run).overall.count, std::uint64_t{60});
+    plant.run(seconds(20));
+    QVERIFY(is_stored(run));
   }
 
   void statistics_areStoredBeforeTheirReadingsExpire_andFlaggedAfterAWithdrawal() {
