@@ -55,6 +55,11 @@ struct PackedSlices {
   }
 };
 
+Result<void> save_slices(const Database& database, const SliceSums& slices) {
+  Statement replace = database.prepare("INSERT OR REPLACE INTO slices VALUES(1, ?)");
+  return replace.bind(ByteView(wire::pack(PackedSlices{slices}))).run();
+}
+
 /// Unpacks a column. One that has never been written gives the default value.
 template <typename T>
 Result<T> unpack_column(const Result<Bytes>& bytes) {
@@ -128,6 +133,13 @@ Result<SliceSums> Catalogue::slices() const {
   auto packed = unpack_column<PackedSlices>(blob("SELECT sums FROM slices"));
   if (!packed) return std::unexpected(packed.error());
   return std::move(packed->sums);
+}
+
+Result<void> Catalogue::add_slices(SliceRing added) const {
+  const auto saved = slices();
+  if (!saved) return std::unexpected(saved.error());
+  added.restore(*saved);
+  return save_slices(database_, added.sums());
 }
 
 // ---- sensors
@@ -267,8 +279,7 @@ Result<void> Catalogue::seal(std::int64_t batch, std::int64_t last_chunk, const 
       "INSERT OR REPLACE INTO sealing VALUES({}, {}); DELETE FROM journal WHERE id <= {}", batch,
       last_chunk, batch - kept);
   if (auto ok = database_.run(sql); !ok) return ok;
-  Statement replace = database_.prepare("INSERT OR REPLACE INTO slices VALUES(1, ?)");
-  return replace.bind(ByteView(wire::pack(PackedSlices{slices}))).run();
+  return save_slices(database_, slices);
 }
 
 Result<std::int64_t> Catalogue::sealed_batch() const {

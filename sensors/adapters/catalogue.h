@@ -118,8 +118,9 @@ class Catalogue {
   Result<std::int64_t> store_id() const { return database_.integer("SELECT store FROM state"); }
   Result<StoreState> state() const;
   Result<void> save(const StoreState& state) const;
-  /// Returns the slices of the sealed readings.
+  /// Returns the slices of the readings in chunks, whether sealed or copied from another store.
   Result<SliceSums> slices() const;
+  Result<void> add_slices(SliceRing added) const;
   Result<void> clear_slices() const { return database_.run("DELETE FROM slices"); }
 
   /// Returns the sensors, sorted by their IDs, which start at 1.

@@ -196,6 +196,7 @@ Result<void> StoreWriter::add_copies(const Store::SensorChunks& chunks) {
 Result<void> StoreWriter::write_copies(NewChunks chunks, SeriesBySensor series) {
   std::set<std::int64_t> hours;
   std::map<SensorId, Tail> new_readings;
+  SliceRing slices;
   for (auto& [sensor, readings] : series) {
     std::ranges::sort(readings, {}, &Reading::time);
     const WallTime earliest = accepts_from(at(sensor).which);
@@ -208,7 +209,7 @@ Result<void> StoreWriter::write_copies(NewChunks chunks, SeriesBySensor series) 
       if (!is_new) return std::unexpected(is_new.error());
       if (!*is_new) continue;
       kept.append(reading);
-      reading_slices_.add(time, digest_of(at(sensor).seed, reading));
+      slices.add(time, digest_of(at(sensor).seed, reading));
       if (at(sensor).which == DataClass::kReadings) hours.insert(hours.end(), hour_of(time));
     }
     if (!kept.empty()) chunks.series[sensor] = &kept;
@@ -222,9 +223,12 @@ Result<void> StoreWriter::write_copies(NewChunks chunks, SeriesBySensor series) 
   if (auto ok = mark_changed(hours); !ok) return ok;
   const std::int64_t first_chunk = state_.last_chunk + 1;
   const auto written = write_chunks(std::move(chunks), [&] {
+    // Without their slices, a restarted member would fetch the whole hour again.
+    if (auto ok = catalogue().add_slices(slices); !ok) return ok;
     return catalogue().append({++last_batch_, {}, first_chunk, state_.last_chunk});
   });
   if (!written) return written;
+  reading_slices_.restore(slices.sums());
   publish();
   settle_changes();
   begin(StoreWork::kNothing);

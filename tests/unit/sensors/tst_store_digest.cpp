@@ -79,6 +79,37 @@ class TstStoreDigest : public QObject {
     QVERIFY(digest_of(*open("second.db", 0)).hours == hours);
   }
 
+  // Otherwise a member that has caught up once would fetch the whole hour after its next restart.
+  void slices_includeCopiedReadings_afterEveryRestart() {
+    SqliteOptions options{folder_.filePath("copies.db").toStdString(), max_readings(0), 7};
+    options.wall_now = [] { return WallTime{kHourNs}; };
+    MemoryStore model;
+    Rng rng(5);
+    WallTime time;
+    const auto next_readings = [&] {
+      std::vector<Reading> readings(rng.below(5) + 1);
+      for (Reading& reading : readings) {
+        reading.time = time = {time.ns + kSliceNs / 3};
+        fill(model, {{kFlow.name, reading}});
+      }
+      return readings;
+    };
+    for (int restart = 0; restart < 20; ++restart) {
+      const auto store = SqliteStore::open(options).value();
+      QVERIFY(digest_of(*store).recent == digest_of(model).recent);
+      const SensorId flow = store->declare(kFlow).value();
+      for (int write = 0; write < 3; ++write) {
+        if (rng.chance(0.5)) {
+          for (const Reading& reading : next_readings()) store->append(flow, reading).value();
+        } else {
+          const auto chunks = make_chunks(digest_seed(kFlow.name), next_readings());
+          store->append_chunks({{flow, chunks}}).value();
+        }
+      }
+      QVERIFY(digest_of(*store).recent == digest_of(model).recent);
+    }
+  }
+
   void oneReadingOrEventMore_changesItsHourAlone() {
     const std::vector<Given> readings = some_readings();
     const auto store = open("more.db", 100);
