@@ -18,6 +18,8 @@ AlarmSubject subjectOf(const QString& alarm, const AlarmFacts& facts) {
   return {kind, QString::fromStdString(name.subject), name.site, name.peer};
 }
 
-bool isManualHold(const AlarmFacts& facts) { return services::catalog::is_manual_hold(facts); }
+bool isManualHold(const AlarmFacts& facts) {
+  return services::catalog::is_manual_hold(facts);
+}
 
 }  // namespace cohort::console
