@@ -16,9 +16,9 @@ namespace {
 
 constexpr Duration kSummaryPollInterval = millis(500);
 constexpr Duration kSummaryRetryDelay = seconds(10);
-/// Work after which other tasks get their turn, and the cost of a query and of one sensor's
-/// run, all in readings.
+/// Amount of work, measured in readings, after which the summarizer yields to other tasks.
 constexpr std::uint64_t kReadingsPerTurn = 200'000;
+/// Fixed costs of a query and of a run, expressed as equivalent numbers of readings.
 constexpr std::uint64_t kReadingsPerQuery = 3'000;
 constexpr std::uint64_t kReadingsPerRun = 100;
 /// Each run that ends changes the hour in which it began, and a pass covers the whole hour. This

@@ -1,4 +1,4 @@
-/// Identifies the alarms that report only a user's own decision.
+/// Identifies alarms for manual holds.
 #pragma once
 
 #include "services/catalog/facts.h"
@@ -6,8 +6,7 @@
 
 namespace cohort::services::catalog {
 
-/// Returns true if the alarm reports a lot on which users placed all holds. Such an alarm needs no
-/// attention.
+/// Returns true if the alarm is for a lot that has only manual holds, which need no attention.
 inline bool is_manual_hold(const AlarmFacts& facts) {
   return facts.origin == kUserOrigin && find_alarm_kind(facts.kind) == AlarmKind::kLotHeld;
 }

@@ -26,8 +26,8 @@ struct Conclusion {
 
 class JobLedger {
  public:
-  /// Number of this host's ended and closed jobs that are kept for repeated queries and late
-  /// events. The plant records a job's result long before the tool can end that many others.
+  /// Maximum number of finished jobs kept for repeated queries and late events. The plant records
+  /// a job's result long before the tool can finish this many more jobs.
   static constexpr std::size_t kMaxFinishedJobs = 16;
 
   /// Calls `on_note` with each change that a successor needs.
