@@ -174,13 +174,12 @@ void JobLedger::set_open(const std::string& key, bool is_open) {
   Entry& job = entry(key);
   job.is_open = is_open;
   if (!is_open) job.is_watched = false;
-  if (!job.is_finished()) return;
+  if (!job.is_settled()) return;
   const auto has_key = [&key](const Entry& each) { return each.job.key == key; };
   entries_.splice(entries_.begin(), entries_, std::ranges::find_if(entries_, has_key));
-  std::size_t finished = 0;
-  entries_.remove_if([&finished](const Entry& each) {
-    return each.is_finished() && ++finished > kMaxFinishedJobs;
-  });
+  std::size_t settled = 0;
+  entries_.remove_if(
+      [&settled](const Entry& each) { return each.is_settled() && ++settled > kMaxCompletedJobs; });
 }
 
 void JobLedger::set_end(const std::string& key, JobState state, const std::string& reason) {

@@ -26,9 +26,9 @@ struct Conclusion {
 
 class JobLedger {
  public:
-  /// Maximum number of finished jobs kept for repeated queries and late events. The plant records
-  /// a job's result long before the tool can finish this many more jobs.
-  static constexpr std::size_t kMaxFinishedJobs = 16;
+  /// Maximum number of completed jobs kept for repeated queries and late events. Failed jobs do not
+  /// count: without its entry, a failed job could be reported as completed.
+  static constexpr std::size_t kMaxCompletedJobs = 16;
 
   /// Calls `on_note` with each change that a successor needs.
   explicit JobLedger(std::function<void(const JobNote&)> on_note) : on_note_(std::move(on_note)) {}
@@ -51,8 +51,8 @@ class JobLedger {
   /// Tracks a job that may have started, and applies the recent events that name it.
   void take_over(const Job& job, MonotonicTime now);
   void set_tool_job(const std::string& key, const std::string& tool_job);
-  /// Resumes or stops attributing events to a job. A closed job keeps its result until
-  /// kMaxFinishedJobs others have ended and been closed.
+  /// Resumes or stops attributing events to a job. A completed job keeps its result until
+  /// kMaxCompletedJobs others have completed and been closed.
   void set_open(const std::string& key, bool is_open);
 
   /// Applies an event, and returns the key of the job that it names, or an empty string.
@@ -114,7 +114,7 @@ class JobLedger {
     std::size_t values_before_gap = 0;
     std::optional<std::size_t> values_before_end;
 
-    bool is_finished() const { return !is_open && end != JobState::kRunning && !job.lots.empty(); }
+    bool is_settled() const { return !is_open && end == JobState::kCompleted && !job.lots.empty(); }
   };
   struct UnclaimedEvent {
     ToolEvent event;
@@ -154,7 +154,7 @@ class JobLedger {
 
   std::function<void(const JobNote&)> on_note_;
   const ToolProfile* profile_ = nullptr;
-  std::list<Entry> entries_;  ///< Newest first; a finished job counts from when it was closed.
+  std::list<Entry> entries_;  ///< Newest first; a completed job counts from when it was closed.
   /// Events that no job has claimed. A successor receives spooled events before it has the job.
   std::deque<UnclaimedEvent> unclaimed_;
   std::uint64_t run_changes_ = 0;

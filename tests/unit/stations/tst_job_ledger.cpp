@@ -44,18 +44,25 @@ class TstJobLedger : public QObject {
     ledger_.emplace([](const JobNote&) {}).link_up(profile_, {});
   }
 
-  void finishedJobs_areForgottenOldestFirst() {
-    run_jobs("J", JobLedger::kMaxFinishedJobs + 1);
+  void completedJobs_areForgottenOldestFirst() {
+    run_jobs("J", JobLedger::kMaxCompletedJobs + 1);
     QVERIFY(!is_known("J0"));
     QVERIFY(is_known("J1"));
   }
 
-  void longJob_keepsItsFailure_countingFromItsEnd() {
+  void longJob_countsFromItsEnd() {
     start("long");
     run_jobs("during", 100);
-    finish("long", JobState::kAborted);
-    run_jobs("after", JobLedger::kMaxFinishedJobs - 1);
-    QCOMPARE(final_state("long"), JobState::kAborted);
+    finish("long", JobState::kCompleted);
+    run_jobs("after", JobLedger::kMaxCompletedJobs - 1);
+    QVERIFY(is_known("long"));
+  }
+
+  void failedJob_outlastsCompletedJobs() {
+    start("failed");
+    finish("failed", JobState::kAborted);
+    run_jobs("J", 100);
+    QCOMPARE(final_state("failed"), JobState::kAborted);
   }
 
   void undecidedAndInheritedJobs_areKept() {
