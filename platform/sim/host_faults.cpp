@@ -70,22 +70,33 @@ void HostFaults::replace_disk(SiteId victim, std::uint64_t decision) {
   if (disk_replaced_ || !victims_.may_forget(victim)) return;
   disk_replaced_ = true;
   ++world_.counts().disk_faults;
-  if (!world_.options().faults.old_disk) return put_disk(victim, "new", decision);
-  change_disk(victim, "backup");
-  const Duration max_wait = between(mix64(decision + 1), {}, seconds(4));
-  faults_.after(millis(100), [=, this] { restore_backup(victim, decision, max_wait); });
+  const bool is_old = world_.options().faults.old_disk;
+  if (!is_old && mix64(decision + 2) % 4 != 0) return put_disk(victim, decision);
+  if (is_old) {
+    for (const auto& [id, site] : world_.sites()) change_disk(id, "backup");
+  }
+  // This fault is too rare to hit the brief phases by chance.
+  const std::vector<std::string> phases = Phases::names();
+  const std::string& phase = phases[mix64(decision + 3) % phases.size()];
+  const Duration max_wait = between(mix64(decision + 1), seconds(1), seconds(4));
+  faults_.after(millis(100), [=, this] { put_disk_in_phase(phase, max_wait, victim, decision); });
 }
 
-/// Restores the backup as soon as the host is in a brief phase, or else after `max_wait`.
-void HostFaults::restore_backup(SiteId victim, std::uint64_t decision, Duration max_wait) {
+/// Replaces the disk of the first host to be in `phase`, or that of `fallback` after `max_wait`.
+void HostFaults::put_disk_in_phase(const std::string& phase, Duration max_wait, SiteId fallback,
+                                   std::uint64_t decision) {
   constexpr Duration kPollInterval = millis(1);
   const bool is_due = max_wait <= Duration{0};
-  if ((is_due || world_.phases().is_in_brief_phase(victim)) && victims_.may_lose(victim)) {
-    put_disk(victim, "old", decision);
-  } else if (!is_due) {
-    faults_.after(kPollInterval,
-                  [=, this] { restore_backup(victim, decision, max_wait - kPollInterval); });
+  for (const auto& [id, site] : world_.sites()) {
+    const bool is_target =
+        is_due ? id == fallback : std::ranges::count(world_.phases().phases_of(id), phase) > 0;
+    if (is_target && victims_.may_lose(id) && victims_.may_forget(id))
+      return put_disk(id, decision);
   }
+  if (is_due) return;
+  faults_.after(kPollInterval, [=, this] {
+    put_disk_in_phase(phase, max_wait - kPollInterval, fallback, decision);
+  });
 }
 
 void HostFaults::change_disk(SiteId victim, const std::string& how) {
@@ -96,9 +107,9 @@ void HostFaults::change_disk(SiteId victim, const std::string& how) {
   faults_.apply(action);
 }
 
-/// Restarts the host with the given disk.
-void HostFaults::put_disk(SiteId victim, const std::string& which, std::uint64_t decision) {
-  change_disk(victim, which);
+/// Restarts the host with an empty disk or its backup, as the run's options select.
+void HostFaults::put_disk(SiteId victim, std::uint64_t decision) {
+  change_disk(victim, world_.options().faults.old_disk ? "old" : "new");
   world_.queue().after(between(mix64(decision), millis(100), seconds(4)), [this, victim] {
     if (!victims_.is_given_up(victim)) faults_.apply(Verb::kStartSite, victim);
   });

@@ -20,7 +20,8 @@ class HostFaults {
   /// Pauses the host for up to ten times the failure detector's timeout.
   void pause(SiteId victim, std::uint64_t decision);
   void break_disk(SiteId victim, std::uint64_t decision);
-  /// Replaces the host's disk with an empty one or an old backup, at most once per run.
+  /// Replaces a disk with an empty one or an old backup, at most once per run. It may wait for a
+  /// protocol phase, and then hit another host than `victim`.
   void replace_disk(SiteId victim, std::uint64_t decision);
   void disturb_clock(SiteId victim, std::uint64_t decision);
   void slow_processor(SiteId victim, std::uint64_t decision);
@@ -41,8 +42,9 @@ class HostFaults {
 
  private:
   void change_disk(SiteId victim, const std::string& how);
-  void restore_backup(SiteId victim, std::uint64_t decision, Duration max_wait);
-  void put_disk(SiteId victim, const std::string& which, std::uint64_t decision);
+  void put_disk_in_phase(const std::string& phase, Duration max_wait, SiteId fallback,
+                         std::uint64_t decision);
+  void put_disk(SiteId victim, std::uint64_t decision);
 
   World& world_;
   Victims& victims_;

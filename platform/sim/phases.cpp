@@ -82,31 +82,26 @@ bool Phases::is_in_view(SiteId site) const {
   return found != sites_.end() && found->second.in_view;
 }
 
-bool Phases::is_in_brief_phase(SiteId site) const {
+std::vector<std::string_view> Phases::phases_of(SiteId site) const {
   const auto found = sites_.find(site);
-  if (found == sites_.end()) return false;
-  const std::string& stage = found->second.stage;
-  return stage == "proposing" || stage == "chosen" || is_taking_over(site);
-}
-
-bool Phases::is_taking_over(SiteId site) const {
-  return std::ranges::any_of(takeovers_, [site](const auto& entry) {
-    return entry.first.site() == site && !entry.second.empty();
-  });
+  if (found == sites_.end()) return {};
+  const Where& where = found->second;
+  const auto is_here = [site](const auto& entry) { return entry.first.site() == site; };
+  const auto takes_over = [&](const auto& entry) {
+    return is_here(entry) && !entry.second.empty();
+  };
+  std::vector<std::string_view> phases{where.stage};
+  if (where.blocked && where.stage != "joining") phases.emplace_back("blocked");
+  if (std::ranges::any_of(receiving_, is_here)) phases.emplace_back("receiving");
+  if (!receiving_.empty() && std::ranges::any_of(encoded_, is_here)) phases.emplace_back("giving");
+  if (std::ranges::any_of(takeovers_, takes_over)) phases.emplace_back("takeover");
+  return phases;
 }
 
 void Phases::on_fault(std::string_view kind, SiteId site) const {
-  const auto found = sites_.find(site);
-  if (found == sites_.end()) return;
-  const auto hit = [kind](std::string_view phase) {
+  for (const std::string_view phase : phases_of(site)) {
     instrument::hit(instrument::cell("fault", kind, phase));
-  };
-  const auto here = [site](const auto& entry) { return entry.first.site() == site; };
-  hit(found->second.stage);
-  if (found->second.blocked && found->second.stage != "joining") hit("blocked");
-  if (std::any_of(receiving_.begin(), receiving_.end(), here)) hit("receiving");
-  if (!receiving_.empty() && std::any_of(encoded_.begin(), encoded_.end(), here)) hit("giving");
-  if (is_taking_over(site)) hit("takeover");
+  }
 }
 
 std::vector<std::string> Phases::names() {

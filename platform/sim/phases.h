@@ -31,8 +31,8 @@ class Phases {
 
   /// Returns whether the site's daemon is running and has installed a view since it started.
   bool is_in_view(SiteId site) const;
-  /// Returns whether the site is in a phase so brief that faults at random times rarely hit it.
-  bool is_in_brief_phase(SiteId site) const;
+  /// Returns the phases that the site is in, which are among names(); none if it is down.
+  std::vector<std::string_view> phases_of(SiteId site) const;
 
   /// Counts the probe "fault.KIND.PHASE" for every phase that the site is in.
   void on_fault(std::string_view kind, SiteId site) const;
@@ -45,8 +45,6 @@ class Phases {
     bool blocked = false;           ///< the site is not serving
     bool in_view = false;
   };
-
-  bool is_taking_over(SiteId site) const;
 
   std::map<SiteId, Where> sites_;
   /// Joiner -> number of the view in which it joined.
