@@ -61,6 +61,9 @@ Result<void> MqttLink::poll() {
   if (interrupted_) return make_error(Errc::kIo, "interrupted");
   Result<void> polled = client_.poll(millis(50));
   if (!rejection_.empty()) return make_error(Errc::kIo, rejection_);
+  if (!polled && !unconfirmed_.empty()) {
+    polled.error().text += fmt::format(" (not confirmed: {})", unconfirmed_.begin()->second);
+  }
   return polled;
 }
 
