@@ -174,7 +174,7 @@ std::string MqttClient::describe(int code) const {
   // Mosquitto rejects a large message with a reason code that MQTT does not allow in a PUBACK.
   // Recent versions of the library discard that reply.
   if (code == MOSQ_ERR_PROTOCOL && is_mqtt5_ && connack_ == 0) {
-    return "invalid reply, possibly to a message above its size limit";
+    return "invalid reply; a message may have exceeded the size limit";
   }
   return tls_error_.empty() ? mosquitto_strerror(code) : "TLS: " + tls_error_;
 }
