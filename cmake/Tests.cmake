@@ -113,7 +113,6 @@ endmacro()
 
 # Once a folder has named all its tests, they are compiled some at a time: they read the same headers and instantiate the
 # same templates. One that opens a namespace of the product cannot stand in another one, and is compiled by itself.
-set(COHORT_UNITED_TESTS 6)
 function(_cohort_unite_tests program)
   _cohort_choose_test_precompiled(${program})
   get_target_property(sources ${program} COHORT_SOURCES)

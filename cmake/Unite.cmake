@@ -1,13 +1,20 @@
 # Unity builds. Parsing headers takes half of the compile time, so generated sources include several of a library's sources each.
 # Names in unnamed namespaces must therefore be unique within a library.
 option(COHORT_UNITE "Compile several sources of a library as one (off: each by itself, as linters want it)" ON)
-set(COHORT_UNITED_SOURCES 8)
-if(COHORT_IS_PART)
-  set(COHORT_UNITED_SOURCES 24)  # incremental builds do not matter in a subproject
+option(COHORT_INCREMENTAL "Use small units: an edit rebuilds faster, and a full build takes longer" OFF)
+if(COHORT_INCREMENTAL)
+  set(COHORT_UNITED_SOURCES 8)
+  set(COHORT_UNITED_TESTS 6)
+else()
+  set(COHORT_UNITED_SOURCES 48)
+  set(COHORT_UNITED_TESTS 32)
 endif()
 
-# Groups the sources in `ARGN` into "|"-separated units of at most `count`. CUT starts a new unit.
+# Groups the sources in `ARGN` into "|"-separated units of at most `count`. With COHORT_INCREMENTAL, CUT starts a new unit.
 function(cohort_units result count)
+  if(NOT COHORT_INCREMENTAL)
+    list(REMOVE_ITEM ARGN CUT)
+  endif()
   set(units)
   set(unit)
   foreach(source IN LISTS ARGN ITEMS CUT)
@@ -26,12 +33,9 @@ endfunction()
 
 # Sets `result` to the unity sources that replace `ARGN` for `target`. Headers and resources are passed through. Paths are
 # relative, so that clones can share a compiler cache. Put CUT between sources to split a unit that takes too long to rebuild
-# (tests/bench/edits). UNIT_SIZE overrides the number of sources per unit. FOOTER is appended to each unit.
+# (tests/bench/edits). FOOTER is appended to each unit.
 function(cohort_unite result target)
-  cmake_parse_arguments(UNITE "" "UNIT_SIZE;FOOTER" "" ${ARGN})
-  if(NOT UNITE_UNIT_SIZE)
-    set(UNITE_UNIT_SIZE ${COHORT_UNITED_SOURCES})
-  endif()
+  cmake_parse_arguments(UNITE "" "FOOTER" "" ${ARGN})
   set(files ${UNITE_UNPARSED_ARGUMENTS})
   list(REMOVE_ITEM files CUT)
   set(single ${files})
@@ -43,12 +47,8 @@ function(cohort_unite result target)
   endif()
   set(others ${files})
   list(FILTER others EXCLUDE REGEX "\\.cpp$")
-  if(COHORT_IS_PART)
-    cohort_units(units ${UNITE_UNIT_SIZE} ${single})
-  else()
-    list(FILTER UNITE_UNPARSED_ARGUMENTS INCLUDE REGEX "\\.cpp$|^CUT$")
-    cohort_units(units ${UNITE_UNIT_SIZE} ${UNITE_UNPARSED_ARGUMENTS})
-  endif()
+  list(FILTER UNITE_UNPARSED_ARGUMENTS INCLUDE REGEX "\\.cpp$|^CUT$")
+  cohort_units(units ${COHORT_UNITED_SOURCES} ${UNITE_UNPARSED_ARGUMENTS})
 
   set(folder ${CMAKE_CURRENT_BINARY_DIR}/united)
   set(united)

@@ -1,5 +1,5 @@
 cohort_add_library(console_bridge
-  LAYER console_bridge COLD UNIT_SIZE 20
+  LAYER console_bridge COLD
   SOURCES
     commands/host_command.cpp commands/person_desk.cpp commands/service_command.cpp
     convert/fab_conversion.cpp convert/family_conversion.cpp convert/family_conversion.h convert/lot_conversion.cpp convert/plant_reading.cpp

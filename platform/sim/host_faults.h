@@ -20,8 +20,8 @@ class HostFaults {
   /// Pauses the host for up to ten times the failure detector's timeout.
   void pause(SiteId victim, std::uint64_t decision);
   void break_disk(SiteId victim, std::uint64_t decision);
-  /// Replaces a disk with an empty one or an old backup, at most once per run. It may wait for a
-  /// protocol phase, and then hit another host than `victim`.
+  /// Replaces a disk with an empty one or an old backup, at most once per run. The fault may wait
+  /// for a protocol phase, in which case it can hit a host other than `victim`.
   void replace_disk(SiteId victim, std::uint64_t decision);
   void disturb_clock(SiteId victim, std::uint64_t decision);
   void slow_processor(SiteId victim, std::uint64_t decision);

@@ -7,7 +7,7 @@ namespace cohort::sim {
 
 namespace {
 
-constexpr std::size_t kKept = 3;
+constexpr std::size_t kMaxLeaseViolations = 3;
 
 std::string_view field(std::string_view event, std::string_view key) {
   const auto at = event.find(key);
@@ -38,7 +38,7 @@ std::vector<SiteLife> lives(std::string_view text) {
 }  // namespace
 
 void LeaseWatch::violated(std::string property, std::string text) {
-  if (violations_.size() < kKept) {
+  if (violations_.size() < kMaxLeaseViolations) {
     violations_.push_back({std::move(property), std::move(text), {}});
   }
 }

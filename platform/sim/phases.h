@@ -31,7 +31,7 @@ class Phases {
 
   /// Returns whether the site's daemon is running and has installed a view since it started.
   bool is_in_view(SiteId site) const;
-  /// Returns the phases that the site is in, which are among names(); none if it is down.
+  /// Returns the site's current phases, as listed by names(). Returns none if the site is down.
   std::vector<std::string_view> phases_of(SiteId site) const;
 
   /// Counts the probe "fault.KIND.PHASE" for every phase that the site is in.

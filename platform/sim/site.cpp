@@ -18,7 +18,7 @@ namespace cohort::sim {
 namespace {
 
 enum What : std::uint64_t {
-  kClock = 100,
+  kClockStart = 100,
   kTick,
   kStore,
   kKeep,
@@ -113,7 +113,8 @@ void Site::start() {
   settings.flow = world_.options().flow;
   settings.newest_level = newest_level_;
   core_ = std::make_unique<core::ProtocolsProcess>(std::move(settings));
-  clock_.start(decide(world_.options().seed, {kClock, id_.value, lives_}), world_.queue().now());
+  clock_.start(decide(world_.options().seed, {kClockStart, id_.value, lives_}),
+               world_.queue().now());
   tick_at_ = Duration::max();
   // A new object, because clients of the previous life keep their lease.
   lease_ = std::make_shared<Duration>(0);

@@ -11,7 +11,7 @@ namespace cohort::sim {
 
 namespace {
 
-constexpr Duration kLook = millis(1);
+constexpr Duration kPollInterval = millis(1);
 
 Options quiet_options(std::uint32_t sites, std::uint64_t seed) {
   Options options;
@@ -102,7 +102,7 @@ bool TestPlant::run_until(const std::function<bool()>& condition, Duration patie
   const Duration end = now() + patience;
   while (!condition()) {
     if (now() >= end) return false;
-    run(kLook);
+    run(kPollInterval);
   }
   return true;
 }

@@ -340,7 +340,7 @@ task::Task<Result<Message>> outcome(task::Task<Result<Message>> call) {
   co_return outcome_for_caller(co_await call);
 }
 
-task::Task<Result<void>> nothing_of(task::Task<Result<Message>> call) {
+task::Task<Result<void>> await_resolution(task::Task<Result<Message>> call) {
   const auto answer = outcome_of(co_await call);
   if (!answer) co_return std::unexpected(answer.error());
   co_return Result<void>{};
@@ -363,7 +363,7 @@ task::Task<Result<void>> resolve_action(client::Process& process, GroupId group,
   Message change;
   change.set("key", key).set("state", static_cast<std::int64_t>(state));
   change.set("outcome", std::move(outcome)).set("who_and_why", who_and_why);
-  return nothing_of(update_data(process, group, entries.resolve, std::move(change)));
+  return await_resolution(update_data(process, group, entries.resolve, std::move(change)));
 }
 
 }  // namespace cohort::tools

@@ -232,7 +232,7 @@ void BulletinBoards::attach(GroupId group) {
 
 namespace {
 
-task::Task<Result<std::uint64_t>> number_of(task::Task<Result<Message>> update) {
+task::Task<Result<std::uint64_t>> await_post_number(task::Task<Result<Message>> update) {
   auto answer = outcome_of(co_await update);
   if (!answer) co_return std::unexpected(answer.error());
   co_return static_cast<std::uint64_t>(answer->integer("number"));
@@ -241,7 +241,7 @@ task::Task<Result<std::uint64_t>> number_of(task::Task<Result<Message>> update) 
 }  // namespace
 
 task::Task<Result<std::uint64_t>> BulletinBoards::post(std::string board, Message message) {
-  return number_of(parts_->posts.update(post_message(board, message)));
+  return await_post_number(parts_->posts.update(post_message(board, message)));
 }
 
 Result<void> BulletinBoards::post_and_go_on(const std::string& board, const Message& message) {

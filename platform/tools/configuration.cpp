@@ -182,7 +182,7 @@ task::Task<Result<std::uint64_t>> version_of(task::Task<Result<Message>> change)
   co_return static_cast<std::uint64_t>(answer->integer("version"));
 }
 
-task::Task<Result<void>> nothing_of(task::Task<Result<Message>> change) {
+task::Task<Result<void>> await_change(task::Task<Result<Message>> change) {
   const auto answer = co_await change;
   if (!answer) co_return std::unexpected(answer.error());
   co_return Result<void>{};
@@ -202,7 +202,7 @@ task::Task<Result<std::uint64_t>> Configuration::set_if(std::string name, std::u
 task::Task<Result<void>> Configuration::remove(std::string name) {
   Message change;
   change.set("name", name);
-  return nothing_of(Parts::change(parts_, std::move(change)));
+  return await_change(Parts::change(parts_, std::move(change)));
 }
 
 Bytes Configuration::encode_state() const {

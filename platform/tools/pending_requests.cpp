@@ -15,7 +15,7 @@ namespace {
 /// The margin keeps resources from moving with random fluctuations.
 constexpr std::size_t kLoadMargin = 16;
 
-bool lists(const std::vector<ProcessId>& members, ProcessId process) {
+bool is_member(const std::vector<ProcessId>& members, ProcessId process) {
   return std::find(members.begin(), members.end(), process) != members.end();
 }
 
@@ -161,8 +161,8 @@ std::vector<Takeover> PendingRequests::on_view(const std::vector<ProcessId>& mem
   for (auto& [id, pending] : requests_) {
     // A participant that has left is not one again when it returns, because its caller no longer
     // waits for it.
-    std::erase_if(pending.participants, [&](ProcessId each) { return !lists(members, each); });
-    if (lists(members, pending.coordinator)) continue;
+    std::erase_if(pending.participants, [&](ProcessId each) { return !is_member(members, each); });
+    if (is_member(members, pending.coordinator)) continue;
     unindex(pending);
     std::vector<ProcessId>& shared = common[resource_of(pending)];
     const std::size_t count = pending.participants.size();
@@ -170,7 +170,7 @@ std::vector<Takeover> PendingRequests::on_view(const std::vector<ProcessId>& mem
   }
   std::vector<Takeover> takeovers;
   for (auto& [id, pending] : requests_) {
-    if (lists(members, pending.coordinator)) continue;
+    if (is_member(members, pending.coordinator)) continue;
     const std::string resource = resource_of(pending);
     std::vector<ProcessId> candidates = resource.empty() ? pending.participants : common[resource];
     if (candidates.empty()) COHORT_PROBE("cc.all_participants_gone");

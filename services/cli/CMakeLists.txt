@@ -24,7 +24,7 @@ cohort_add_library(log_files LAYER services_cli COLD
   EXTERNAL fmt::fmt CLI11::CLI11)
 
 # Everything but main, so that tests can parse command lines.
-cohort_add_library(cli LAYER services_cli COLD UNIT_SIZE 20
+cohort_add_library(cli LAYER services_cli COLD
   SOURCES
     alarm_commands.cpp command.cpp command.h commands.h console_recording.cpp console_recording.h context.h
     derived/derived_commands.cpp derived/derived_commands.h derived/refinements.cpp guard_note.h

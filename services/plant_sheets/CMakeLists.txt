@@ -1,5 +1,5 @@
 # Converts a pilot line's spreadsheets to a plant file. Opens no files, so tests and fuzzers can pass any bytes.
-cohort_add_library(plant_sheets LAYER plant_sheets COLD UNIT_SIZE 20
+cohort_add_library(plant_sheets LAYER plant_sheets COLD
   SOURCES column_inference.cpp column_inference.h spec_text.cpp spec_text.h stored_options.cpp stored_options.h
           columns.cpp columns.h conversion_log.cpp conversion_log.h converter.cpp converter.h flow.h flow_reader.cpp flow_reader.h
           flow_sheet.cpp flow_sheet.h measurement_reader.cpp measurement_reader.h names.cpp names.h plant_tables.cpp plant_tables.h

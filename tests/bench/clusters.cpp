@@ -17,15 +17,15 @@ namespace {
 
 /// The plants are let run in turn by so much: less than a message between clusters takes.
 constexpr Duration kSlice = std::chrono::microseconds(50);
-constexpr Duration kWindow = millis(300);
+constexpr Duration kTrafficWindow = millis(300);
 constexpr std::uint8_t kEntry = 16;
 constexpr std::uint8_t kPassedOnEntry = 17;
 
-constexpr double kWindowSeconds = 0.3;
-static_assert(kWindow == millis(300));
+constexpr double kTrafficWindowSeconds = 0.3;
+static_assert(kTrafficWindow == millis(300));
 
 std::uint64_t multicasts(const ScaleOptions& options) {
-  const auto count = static_cast<std::uint64_t>(to_millis(kWindow)) * options.rate / 1000;
+  const auto count = static_cast<std::uint64_t>(to_millis(kTrafficWindow)) * options.rate / 1000;
   return std::max<std::uint64_t>(count, 1);
 }
 
@@ -100,14 +100,15 @@ class Installation {
           .add("sites", std::uint64_t{shape_.sites})
           .add("messages", messages)
           .add("bytes", bytes)
-          .add("idle_messages", idle.frames / sites / kWindowSeconds)
-          .add("idle_bytes", idle.bytes / sites / kWindowSeconds)
+          .add("idle_messages", idle.frames / sites / kTrafficWindowSeconds)
+          .add("idle_bytes", idle.bytes / sites / kTrafficWindowSeconds)
           .add("latency_us", latency);
       return;
     }
     fmt::print("| {} | {} | {} | {:.1f} | {:.0f} | {:.0f} | {:.0f} | {:.0f} |\n", sites,
-               shape_.clusters, shape_.sites, messages, bytes, idle.frames / sites / kWindowSeconds,
-               idle.bytes / sites / kWindowSeconds, latency);
+               shape_.clusters, shape_.sites, messages, bytes,
+               idle.frames / sites / kTrafficWindowSeconds,
+               idle.bytes / sites / kTrafficWindowSeconds, latency);
     std::fflush(stdout);
   }
 
@@ -163,7 +164,7 @@ class Installation {
     Cluster& home = *clusters_.front();
     for (std::uint64_t i = 0; i < multicasts(options); ++i) {
       if (sending) home.send(home.first, kEntry, payload);
-      run_for(kWindow / multicasts(options));
+      run_for(kTrafficWindow / multicasts(options));
     }
     Totals after = totals();
     after.frames -= before.frames;

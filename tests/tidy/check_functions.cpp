@@ -2,17 +2,12 @@
 #include <optional>
 
 #include "tidy/checks.h"
+#include "tidy/source_text.h"
 
 namespace cohort::tidy {
 namespace {
 
 enum class Opens : std::uint8_t { kScope, kFunction, kMemberInitializer, kOther };
-
-std::string_view trimmed(std::string_view text) {
-  const std::size_t from = text.find_first_not_of(" \t\n");
-  if (from == std::string_view::npos) return {};
-  return text.substr(from, text.find_last_not_of(" \t\n") - from + 1);
-}
 
 bool has_word(std::string_view text, std::string_view word) {
   for (std::size_t at = text.find(word); at != std::string_view::npos;

@@ -15,12 +15,6 @@ bool says_private(std::string_view header) {
   return next != std::string_view::npos && header.substr(next, 3) == "to ";
 }
 
-std::string_view trimmed(std::string_view text) {
-  const std::size_t from = text.find_first_not_of(" \t\n");
-  if (from == std::string_view::npos) return {};
-  return text.substr(from, text.find_last_not_of(" \t\n") - from + 1);
-}
-
 /// A function can reach the platform if it is given a way to it, or may have to wait for it.
 bool reaches_platform(std::string_view function) {
   return function.find("Process& ") != std::string_view::npos ||

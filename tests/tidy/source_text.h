@@ -33,6 +33,9 @@ std::string script_comments_only(std::string_view text);
 /// The number, from 1, of the line that holds the offset.
 std::size_t line_at(std::string_view text, std::size_t offset);
 
+/// Returns the text without leading and trailing white space.
+std::string_view trimmed(std::string_view text);
+
 /// The lines without their ends.
 std::vector<std::string_view> lines_of(std::string_view text);
 

@@ -7,13 +7,13 @@ namespace cohort::sim {
 
 namespace {
 
-constexpr std::uint8_t kEntry = kFirstPartEntry + 3;
+constexpr std::uint8_t kConfigurationEntry = kFirstPartEntry + 3;
 constexpr std::uint64_t kItems = 6;
 
 class ConfigurationPart final : public ToolPart {
  public:
   ConfigurationPart(client::Process& process, Rng rng)
-      : process_(process), rng_(rng), configuration_(process, kEntry) {}
+      : process_(process), rng_(rng), configuration_(process, kConfigurationEntry) {}
 
   const char* name() const override { return "configuration"; }
   std::optional<tools::Domain> domain() override {

@@ -122,14 +122,15 @@ class Sender {
   MonotonicTime shown_ = context_.host->scheduler().now();
 };
 
-struct Outcome {
+struct ImportOutcome {
   std::size_t added = 0;
   std::size_t known = 0;
   std::vector<sensors::Run> runs;  ///< The new runs.
   std::int64_t import = 0;         ///< its number; 0: it cannot be taken back as a whole
 };
 
-void print_outcome(const Context& context, const ImportedFiles& file, const Outcome& outcome) {
+void print_outcome(const Context& context, const ImportedFiles& file,
+                   const ImportOutcome& outcome) {
   const std::int64_t readings = file.plan.readings();
   if (context.json) {
     wire::Message done;
@@ -161,7 +162,7 @@ void print_outcome(const Context& context, const ImportedFiles& file, const Outc
       fmt::format("to undo: cohort history withdraw --import {} --reason TEXT", outcome.import));
 }
 
-std::string forecast_text(const ImportedFiles& file, const Outcome& outcome) {
+std::string forecast_text(const ImportedFiles& file, const ImportOutcome& outcome) {
   std::string fresh;
   std::size_t sensors = 0;
   for (const SensorImport& each : file.plan.sensors()) {
@@ -176,7 +177,7 @@ std::string forecast_text(const ImportedFiles& file, const Outcome& outcome) {
 }
 
 sensors::ChangeRequest permission(const Context& context, const ImportOptions& options,
-                                  const ImportPlan& plan, const Outcome& outcome) {
+                                  const ImportPlan& plan, const ImportOutcome& outcome) {
   sensors::ChangeRequest change{.change = "import", .who = options.who};
   change.importer = context.process().id();
   change.from = plan.first();
@@ -245,10 +246,10 @@ task::Task<Result<void>> reconcile_sensor(Context context, ImportedFiles* files,
 }
 
 /// Determines which of the files' runs and readings are new, and checks that they would be kept.
-task::Task<Result<Outcome>> reconcile_import(Context context, ImportedFiles* files) {
+task::Task<Result<ImportOutcome>> reconcile_import(Context context, ImportedFiles* files) {
   auto runs = co_await find_new_runs(context, files->runs, files->is_relative);
   if (!runs) co_return std::unexpected(runs.error());
-  Outcome outcome;
+  ImportOutcome outcome;
   outcome.runs = std::move(*runs);
   ImportSizes sizes;
   auto shown = std::chrono::steady_clock::now();
@@ -300,7 +301,7 @@ task::Task<Exit> import_history(Context context, ImportOptions options) {
   if (!fits) co_return failed(context, fits.error(), false);
   const auto reconciled = co_await reconcile_import(context, &*file);
   if (!reconciled) co_return failed(context, reconciled.error(), false);
-  Outcome outcome = *reconciled;
+  ImportOutcome outcome = *reconciled;
   if (!context.json) {
     for (const std::string& remark : file->remarks.notes()) context.line(harmless(remark));
   }

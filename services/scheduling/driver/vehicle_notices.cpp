@@ -13,7 +13,7 @@ namespace cohort::services::scheduling {
 namespace {
 
 constexpr Duration kLookPeriod = millis(50);
-constexpr Duration kRetryPause = millis(500);  ///< while transport does not answer
+constexpr Duration kNoticeRetryPause = millis(500);  ///< while transport does not answer
 
 /// Those that no order waits for.
 std::vector<std::string> vehicles_out(const dispatch::Book& book) {
@@ -104,7 +104,7 @@ task::Task<void> VehicleNotices::run(std::shared_ptr<Shared> shared) {
 task::Task<bool> VehicleNotices::tell(client::Message change) {
   const Result<void> told =
       co_await station_service::change(member_.process(), transport::kGroup, std::move(change));
-  if (!told) co_await member_.process().scheduler().sleep_for(kRetryPause);
+  if (!told) co_await member_.process().scheduler().sleep_for(kNoticeRetryPause);
   co_return told.has_value();
 }
 

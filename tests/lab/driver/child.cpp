@@ -18,7 +18,7 @@ namespace cohort::lab {
 
 namespace {
 
-constexpr int kStep_ms = 10;
+constexpr int kPollInterval_ms = 10;
 
 struct Descriptors {
   int input = -1;
@@ -103,7 +103,7 @@ Result<std::unique_ptr<Child>> Child::start(const Launch& launch) {
 Child::~Child() {
   if (running()) {
     kill(pid_, SIGKILL);
-    while (running()) sleep_ms(kStep_ms);
+    while (running()) sleep_ms(kPollInterval_ms);
   }
   close(input_);
   close(output_);
@@ -150,7 +150,7 @@ bool Child::wait(std::chrono::milliseconds patience) {
   const auto end = std::chrono::steady_clock::now() + patience;
   while (running()) {
     if (std::chrono::steady_clock::now() > end) return false;
-    sleep_ms(kStep_ms);
+    sleep_ms(kPollInterval_ms);
   }
   return true;
 }
@@ -173,7 +173,7 @@ Result<Outcome> run(const std::vector<std::string>& words, int network,
       outcome.exit_code = 124;
       return outcome;
     }
-    sleep_ms(kStep_ms);
+    sleep_ms(kPollInterval_ms);
   }
   const Ending ending = *(*child)->ending();
   outcome.exit_code = ending.signal != 0 ? 128 + ending.signal : ending.exit_code;
