@@ -2,7 +2,7 @@
 # A Qt Test class in a source called NAME.cpp, with QTEST_GUILESS_MAIN (QTEST_MAIN with GUI), run headless by
 # CTest. The tests of a folder are linked into one program (tests/program/test_program.h), and bin/NAME is a
 # link to it. ALONE: a program of its own, because it has definitions of its own; so has one with GUI, for which Qt
-# Test has more in its headers. CUT: the test begins a new unit (cmake/Unite.cmake).
+# Test has more in its headers. CUT: with COHORT_INCREMENTAL, the test begins a new unit (cmake/Unite.cmake).
 function(cohort_add_test name)
   cmake_parse_arguments(ARG "GUI;ALONE;CUT" "LABEL;TIMEOUT" "SOURCES;DEPS;EXTERNAL" ${ARGN})
   list(TRANSFORM ARG_DEPS PREPEND cohort_)
