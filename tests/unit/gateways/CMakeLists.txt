@@ -1,5 +1,8 @@
 cohort_add_test(tst_mes_gateway LABEL unit
-  SOURCES tst_mes_gateway.cpp ../services/service_plant.h
+  SOURCES tst_mes_gateway.cpp mes_gateway_fixture.h ../services/service_plant.h
+  DEPS mini_fab mes_gateway operators_service scheduling station_service store core client tools stations wire task base)
+cohort_add_test(tst_mes_operations LABEL unit
+  SOURCES tst_mes_operations.cpp mes_gateway_fixture.h ../services/service_plant.h
   DEPS mini_fab mes_gateway operators_service scheduling station_service store core client tools stations wire task base)
 cohort_add_test(tst_http_server LABEL unit
   SOURCES tst_http_server.cpp
