@@ -465,7 +465,8 @@ std::optional<Error> SqliteStore::trouble() const {
 StoreNeeds SqliteStore::needs() const {
   const auto shared = parts_->shared();
   const std::lock_guard lock(shared->mutex);
-  return {.repair = !shared->damage.empty(), .statistics = shared->waits_for_statistics};
+  return {.repair = !shared->damage.empty() || !shared->suspects.empty(),
+          .statistics = shared->waits_for_statistics};
 }
 
 SensorIds SqliteStore::sensors_from(const std::string& first, std::size_t limit) const {

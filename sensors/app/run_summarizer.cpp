@@ -98,8 +98,12 @@ task::Task<Result<void>> RunSummarizer::summarize(std::int64_t hour,
     const auto own_sensors = sensors.find(station);
     if (own_sensors == sensors.end()) continue;
     for (const SensorId sensor : own_sensors->second) {
+      // Corrupt data is a gap only until its repair, so it must not reach the stored statistics.
+      // The query itself may find it. The hour stays listed, and is summarized again later.
+      const bool was_damaged = store_.needs().repair;
       auto update = update_statistics(store_, sensor, own_runs, pending, handlers_.last_import());
       if (!update) co_return std::unexpected(update.error());
+      if (was_damaged || store_.needs().repair) co_return Result<void>{};
       if (update->has_pending_runs) change = 0;
       for (Event& record : update->records) {
         bytes += record.text.size();

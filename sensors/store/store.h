@@ -63,7 +63,7 @@ using ChangedHours = std::map<std::int64_t, std::uint64_t>;
 
 /// Work that a store needs from its service.
 struct StoreNeeds {
-  bool repair = false;      ///< Corrupt data must be fetched from another member.
+  bool repair = false;      ///< Corrupt data must be checked, or fetched from another member.
   bool statistics = false;  ///< Readings are due to expire, but their runs are not summarized.
 };
 

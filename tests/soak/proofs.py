@@ -142,7 +142,8 @@ def history_seeds(progress: Result) -> Step:
     first = max(progress.next_seed, FIRST_HISTORY_SEED)
     seeds = f"{first}..{first + 49}"
     began = time.monotonic()
-    text, failures = run("env", f"COHORT_HISTORY_SEEDS={seeds}", "QTEST_FUNCTION_TIMEOUT=3600000", program("tst_history_model"))
+    text, failures = run("env", f"COHORT_HISTORY_SEEDS={seeds}", "QTEST_FUNCTION_TIMEOUT=3600000", program("tst_history_model"),
+                         "members_matchTheModel")
     failed = [f"seed {seed}" for seed in "".join(re.findall(r"failed seeds:([ \d]+)", text)).split()]
     return Step(f"seeds {seeds}", failed or failures, math.ceil(time.monotonic() - began), first + 50)
 

@@ -36,6 +36,32 @@ bool is_close(const RunStatistics& actual, const RunStatistics& expected) {
          std::abs(actual.deviation - expected.deviation) < 1e-6;
 }
 
+bool overlaps(const Run& run, const ReadingRange& range) {
+  return run.from <= range.to && run.to >= range.from && range.sensor.starts_with(run.station);
+}
+
+/// Describes the first complete part of `summary` that differs from the run's `readings`, if any.
+std::string compare_summary(const Run& run, const RunSummary& summary,
+                            const std::vector<Reading>& readings) {
+  const auto compare = [&](const RunStatistics& actual, WallTime from, WallTime to) {
+    const RunStatistics expected =
+        statistics_of({std::ranges::lower_bound(readings, from, {}, &Reading::time),
+                       std::ranges::upper_bound(readings, to, {}, &Reading::time)});
+    if (is_close(actual, expected)) return std::string();
+    return fmt::format("{} from {} to {} is complete with {} of {} readings, mean {} instead of {}",
+                       run.name, format_hours(from), format_hours(to), actual.count, expected.count,
+                       actual.mean, expected.mean);
+  };
+  std::string violation = summary.has_gap ? "" : compare(summary.overall, run.from, run.to);
+  for (std::size_t step = 0; step < run.recipe_steps.size() && violation.empty(); ++step) {
+    if (summary.steps.at(step).has_gap) continue;
+    const bool is_last = step + 1 == run.recipe_steps.size();
+    const WallTime to = is_last ? run.to : WallTime{run.recipe_steps[step + 1].from.ns - 1};
+    violation = compare(summary.steps[step], run.recipe_steps[step].from, to);
+  }
+  return violation;
+}
+
 }  // namespace
 
 std::string format_hours(WallTime time) {
@@ -53,13 +79,26 @@ std::vector<Reading> HistoryModel::between(const std::string& sensor, WallTime f
   return found;
 }
 
-void HistoryModel::add(const std::string& sensor, const Reading& reading) {
+bool HistoryModel::add(const std::string& sensor, const Reading& reading) {
   auto& all = readings[sensor];
-  if (!all.emplace(reading.time, reading).second) return;
+  if (!all.emplace(reading.time, reading).second) return false;
   invalidate_runs({sensor, reading.time, reading.time}, {});
+  return true;
 }
 
-void HistoryModel::withdraw(const ReadingRange& range, WallTime horizon) {
+void HistoryModel::withdraw(const ReadingRange& range, WallTime horizon,
+                            const std::optional<std::set<WallTime>>& imported) {
+  for (const auto& [name, run] : runs) {
+    if (!overlaps(run, range)) continue;
+    if (!imported || run.from >= horizon) {
+      readings_outside_imports.erase(name);
+      continue;
+    }
+    std::vector<Reading>& kept =
+        readings_outside_imports.try_emplace(name, between(range.sensor, run.from, run.to))
+            .first->second;
+    std::erase_if(kept, [&](const Reading& reading) { return imported->contains(reading.time); });
+  }
   auto& all = readings[range.sensor];
   all.erase(all.lower_bound(range.from), all.upper_bound(range.to));
   invalidate_runs(range, horizon);
@@ -67,8 +106,7 @@ void HistoryModel::withdraw(const ReadingRange& range, WallTime horizon) {
 
 void HistoryModel::invalidate_runs(const ReadingRange& range, WallTime changed_from) {
   for (const auto& [name, run] : runs) {
-    if (run.from.ns > range.to.ns || run.to.ns < range.from.ns) continue;
-    if (!range.sensor.starts_with(run.station)) continue;
+    if (!overlaps(run, range)) continue;
     summarized_runs.erase(name);
     if (run.from >= changed_from) changed_runs.insert(name);
   }
@@ -169,21 +207,12 @@ std::string HistoryChecker::check_results(std::uint16_t site) {
 }
 
 std::string HistoryChecker::check_summary(const Run& run, const RunSummary& summary) const {
-  const auto compare = [&](const RunStatistics& actual, WallTime from, WallTime to) {
-    const RunStatistics expected = statistics_of(model_.between(run.station + ".flow", from, to));
-    if (is_close(actual, expected)) return std::string();
-    return fmt::format("{} from {} to {} is complete with {} of {} readings, mean {} instead of {}",
-                       run.name, format_hours(from), format_hours(to), actual.count, expected.count,
-                       actual.mean, expected.mean);
-  };
-  std::string violation = summary.has_gap ? "" : compare(summary.overall, run.from, run.to);
-  for (std::size_t step = 0; step < run.recipe_steps.size() && violation.empty(); ++step) {
-    if (summary.steps.at(step).has_gap) continue;
-    const bool is_last = step + 1 == run.recipe_steps.size();
-    const WallTime to = is_last ? run.to : WallTime{run.recipe_steps[step + 1].from.ns - 1};
-    violation = compare(summary.steps[step], run.recipe_steps[step].from, to);
+  const auto kept = model_.readings_outside_imports.find(run.name);
+  if (kept != model_.readings_outside_imports.end() &&
+      compare_summary(run, summary, kept->second).empty()) {
+    return {};
   }
-  return violation;
+  return compare_summary(run, summary, model_.between(run.station + ".flow", run.from, run.to));
 }
 
 std::string HistoryChecker::check_statistics(std::uint16_t site,

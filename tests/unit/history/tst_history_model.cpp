@@ -195,23 +195,25 @@ class Scenario {
     count(interval_ns == kDayNs ? "sparse imports" : "dense imports", describe(range));
     const std::int64_t number = plant_.begin_import(range);
     if (number == 0) return expect(0, "an import could not start");
+    std::set<WallTime> added;
     for (std::vector<Reading> batch; left > 0;) {
       batch.push_back(draw_reading(sensor.name, {last_ns - (--left * interval_ns)}));
-      model_.add(sensor.name, batch.back());
+      if (model_.add(sensor.name, batch.back())) added.insert(batch.back().time);
       if (left > 0 && batch.size() < sensors::limits::kBatchReadings) continue;
       // A member that rejects some readings as too old must never call their period complete.
       if (!plant_.import(sensor, std::exchange(batch, {}))) count("rejected imports");
     }
-    imports_[number] = range;
+    imports_[number] = {range, std::move(added)};
   }
 
   void withdraw() {
     ChangeRequest request{.change = "withdraw", .text = "wrong"};
     ReadingRange range{pick(kLiveSensors).info.name, draw_past(), {}};
     range.to = random_.chance(0.1) ? kNever : WallTime{range.from.ns + between(0, 3 * kHourNs)};
+    std::optional<std::set<WallTime>> imported;
     if (!imports_.empty() && random_.chance(0.4)) {
       request.import = pick(imports_).first;
-      range = imports_.extract(request.import).mapped();
+      std::tie(range, imported) = imports_.extract(request.import).mapped();
     } else {
       request.sensor = range.sensor;
       request.from = range.from;
@@ -225,7 +227,7 @@ class Scenario {
     }
     const client::Message reply = plant_.change(request);
     if (!reply.flag("ok")) return expect(0, "a withdrawal was refused: " + reply.text("error"));
-    model_.withdraw(range, horizon);
+    model_.withdraw(range, horizon, imported);
     has_withdrawn_ = true;
     plant_.run(millis(600));  // Members poll for the statistics that they must invalidate.
   }
@@ -460,7 +462,8 @@ class Scenario {
   HistoryPlant plant_;
   HistoryModel model_;
   HistoryChecker checker_;
-  std::map<std::int64_t, ReadingRange> imports_;  ///< Imports that can be withdrawn, by number.
+  /// Imports that can be withdrawn, by number: their ranges and the times of their new readings.
+  std::map<std::int64_t, std::pair<ReadingRange, std::set<WallTime>>> imports_;
   std::map<std::uint16_t, PerClass<WallTime>> accepted_from_;  ///< By site, after the last round.
   bool is_large_ = false;       ///< True if some imports are large enough for volumes of days.
   bool has_withdrawn_ = false;  ///< True if this round has freed space.
@@ -539,6 +542,18 @@ class TstHistoryModel : public QObject {
           "complete statistics of expired runs", "kills", "replaced disks", "withdrawals"}) {
       QVERIFY2(coverage.contains(situation), situation);
     }
+  }
+
+  void rareSituations_matchTheModel_data() {
+    QTest::addColumn<int>("seed");
+    QTest::newRow("the summarizer finds a corrupt volume") << 36;
+    QTest::newRow("a withdrawn import covers an older, expired run") << 47;
+  }
+  void rareSituations_matchTheModel() {
+    QFETCH(int, seed);
+    Coverage coverage;
+    const std::string violation = Scenario(static_cast<std::uint64_t>(seed), coverage).run();
+    QVERIFY2(violation.empty(), violation.c_str());
   }
 
   void lostResults_areReportedWithTheRuns_unlessAnotherMemberHasThem() {
