@@ -92,12 +92,14 @@ class RetentionCheck {
       if (fits_beside(shrunk, size_, kept)) return horizon;
     }
     if (exceeds_items(shrunk, size_, kept)) {
-      return refuse(fmt::format("keeps {} {}: the import has {}, and {} are newer",
-                                usage_.limits.max_items, name_, size_.items, kept),
-                    member_.classes ? "--keep of the sensor service" : "plant.max_disk_mb");
+      return refuse(
+          fmt::format("keeps {} {}: the import has {}, and {} are from the same hour or later",
+                      usage_.limits.max_items, name_, size_.items, kept),
+          member_.classes ? "--keep of the sensor service" : "plant.max_disk_mb");
     }
     return refuse(
-        fmt::format("has {} for {}: the import needs about {}, and newer data uses {}",
+        fmt::format("has {} for {}: the import needs about {}, and data from the same hour or "
+                    "later uses {}",
                     megabytes_text(usage_.limits.max_bytes), name_, megabytes_text(size_.bytes),
                     megabytes_text(stored_bytes(usage_, kept))),
         budget_key(false));

@@ -59,6 +59,7 @@ class TstImportRetention : public QObject {
     QVERIFY(member.check(4, 5).starts_with(
         "to make room for this import, readings before about 2024-10-04 04:00"));
     QVERIFY(is_refused_with(member.check(3, 5), "retention.readings.max_mb"));
+    QVERIFY(is_refused_with(member.check(3, 5), "data from the same hour or later uses 7.0 MB"));
     QVERIFY(is_refused_with(member.check(20, 13), "retention.readings.max_mb"));
   }
 
