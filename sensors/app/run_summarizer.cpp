@@ -98,8 +98,8 @@ task::Task<Result<void>> RunSummarizer::summarize(std::int64_t hour,
     const auto own_sensors = sensors.find(station);
     if (own_sensors == sensors.end()) continue;
     for (const SensorId sensor : own_sensors->second) {
-      // Corrupt data is a gap only until its repair, so it must not reach the stored statistics.
-      // The query itself may find it. The hour stays listed, and is summarized again later.
+      // Do not store the temporary gaps that corruption causes; a later pass retries the hour.
+      // Check both before and after the query, because the query can detect new corruption.
       const bool was_damaged = store_.needs().repair;
       auto update = update_statistics(store_, sensor, own_runs, pending, handlers_.last_import());
       if (!update) co_return std::unexpected(update.error());

@@ -25,15 +25,15 @@ struct HistoryModel {
   /// Runs with changes that their stored statistics may not include yet. If such a run starts
   /// before the horizon, it can no longer be summarized again, and keeps its earlier statistics.
   std::set<std::string> changed_runs;
-  /// For expired runs in the period of a withdrawn import, the readings that did not come from it.
-  /// Statistics that were computed from these stay valid.
+  /// Readings of each expired run that overlaps a withdrawn import, excluding the imported ones.
+  /// Statistics computed from these readings remain valid after the withdrawal.
   std::map<std::string, std::vector<Reading>> readings_outside_imports;
 
   std::vector<Reading> between(const std::string& sensor, WallTime from, WallTime to) const;
   /// Adds a reading. Returns false if the sensor already has one at that time.
   bool add(const std::string& sensor, const Reading& reading);
-  /// `horizon` is the earliest one among the members. `imported` has the times of the readings that
-  /// the withdrawn import added, and has no value for a withdrawal by time.
+  /// Removes the readings in `range`. `horizon` is the members' earliest horizon. `imported` holds
+  /// the times that the withdrawn import added, or std::nullopt for a withdrawal by time.
   void withdraw(const ReadingRange& range, WallTime horizon,
                 const std::optional<std::set<WallTime>>& imported);
 
