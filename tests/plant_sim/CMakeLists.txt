@@ -46,6 +46,14 @@ endfunction()
 add_release_scenarios(release-0.2 3)
 add_release_scenarios(release-0.3 4 ALSO_FIXED)
 
+# Each scenario in `valid` shows correct behaviour that a checker could mistake for a fault.
+file(GLOB valid_scenarios CONFIGURE_DEPENDS valid/*.scenario)
+foreach(scenario IN LISTS valid_scenarios)
+  get_filename_component(name ${scenario} NAME_WE)
+  add_test(NAME plant_sim_accepts_${name} COMMAND cohort-plant-sim replay ${scenario})
+  set_tests_properties(plant_sim_accepts_${name} PROPERTIES LABELS sim TIMEOUT 120)
+endforeach()
+
 add_test(NAME plant_sim_seeds COMMAND cohort-plant-sim run --count 150 --keep-going --coverage)
 add_test(NAME plant_sim_dialects COMMAND cohort-plant-sim run --with dialects --count 30 --keep-going --coverage)
 add_test(NAME plant_sim_sessions COMMAND cohort-plant-sim run --with panel-offline converter-restart --count 6 --keep-going)

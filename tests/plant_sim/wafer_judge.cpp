@@ -339,6 +339,9 @@ void WaferJudge::record_lot_command(std::uint64_t id, const dispatch::Command& c
       if (reroute->next_step == 0) continue;
       each.position.requests[id] = {{.step = reroute->next_step}};
       each.has_route_changed |= before.route != 0;
+      const stations::Route& route = book.model.route_of(book.product_of(before));
+      if (reroute->next_step == step_out(route))
+        changes_to_exit_.try_emplace(id, book.route_of(before), route);
     } else if (const auto* edit = std::get_if<dispatch::EditRoute>(&command)) {
       each.has_route_changed = true;
       if (edit->kind == dispatch::RouteEditKind::kRework)
@@ -536,6 +539,16 @@ void WaferJudge::assume_route(TrackedWafer& each, const std::string& product) {
   }
 }
 
+void WaferJudge::follow_change_to_exit(TrackedWafer& each) {
+  for (const auto& [id, routes] : changes_to_exit_) {
+    const auto& [from, to] = routes;
+    if (!each.position.requests.contains(id) || each.route != from) continue;
+    renumber_steps(each, to, observed_model_);
+    each.route = to;
+    return;
+  }
+}
+
 void WaferJudge::observe_resist_limit(const dispatch::Book& book, const dispatch::Lot& lot) {
   const bool is_in_zone =
       !book.is_done(lot) && process_of(book.recipe_of(lot).name) == Process::kExpose;
@@ -667,6 +680,7 @@ void WaferJudge::check_histories(const std::vector<LotDetail>& lots) {
       check_steps(each, lot, step_count, is_shipped);
       if (!is_shipped || !each.is_followed) return;
       if (each.position.routes.empty()) assume_route(each, lot.product);
+      follow_change_to_exit(each);
       go_to(each, step_out(each.route), "the exit in lot " + lot.lot);
       process_.check_shipment(each, observed_model_);
     };

@@ -75,6 +75,9 @@ class WaferJudge {
   /// Finds the route of a wafer that shipped before it was ever seen. Without vehicles, a lot
   /// finishes at once if sampling skips all its steps.
   void assume_route(TrackedWafer& each, const std::string& product);
+  /// Puts a shipped wafer on the route whose exit a route change sent it to. Without vehicles, such
+  /// a lot finishes before it can be seen on that route.
+  void follow_change_to_exit(TrackedWafer& each);
   void renumber_steps(TrackedWafer& each, const stations::Route& route,
                       const stations::PlantModel& model);
   void observe_resist_limit(const dispatch::Book& book, const dispatch::Lot& lot);
@@ -108,6 +111,8 @@ class WaferJudge {
   std::multimap<std::string, stations::Route> product_routes_;  ///< All versions, by product.
   /// Requested start steps, keyed by command ID.
   std::multimap<std::uint64_t, LotStep> start_steps_;
+  /// The old and new route of each route change whose next step is the exit, keyed by command ID.
+  std::map<std::uint64_t, std::pair<stations::Route, stations::Route>> changes_to_exit_;
   std::deque<PhysicalJob> imported_runs_;  ///< Steps that ran before their lots were imported.
   std::map<std::uint64_t, PendingRelease> releases_;  ///< Keyed by command ID.
   /// Job keys and lots of the completed steps that violated a counted limit.
