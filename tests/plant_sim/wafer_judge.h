@@ -75,8 +75,8 @@ class WaferJudge {
   /// Finds the route of a wafer that shipped before it was ever seen. Without vehicles, a lot
   /// finishes at once if sampling skips all its steps.
   void assume_route(TrackedWafer& each, const std::string& product);
-  /// Puts a shipped wafer on the route whose exit a route change sent it to. Without vehicles, such
-  /// a lot finishes before it can be seen on that route.
+  /// Switches a shipped wafer to its new route if a route change sent it straight to the exit.
+  /// Without vehicles, the lot finishes before the judge can observe the new route.
   void follow_change_to_exit(TrackedWafer& each);
   void renumber_steps(TrackedWafer& each, const stations::Route& route,
                       const stations::PlantModel& model);
