@@ -11,6 +11,7 @@ cohort_add_library(plant_sim LAYER plant_sim COLD
     CUT command_judge.cpp command_judge.h judge.cpp judge.h promises.cpp promises.h approval_judge.h
         order_judge.cpp order_judge.h figure_judge.cpp figure_judge.h
     CUT process_judge.cpp process_judge.h tracked_wafer.h wafer_judge.cpp wafer_judge.h wafer_state.cpp wafer_state.h
+        queue_time_judge.cpp queue_time_judge.h
     CUT faults.cpp faults.h people.cpp people.h responder.cpp responder.h run.cpp run.h
     CUT campaign.cpp campaign.h mes_client.cpp mes_client.h tool_access.cpp
     CUT history_judge.cpp history_judge.h litho_flow.cpp litho_flow.h scripts.cpp scripts.h users.cpp users.h

@@ -297,7 +297,8 @@ class Run {
           is_audited_ = true;
           if (!lots) return context_.fail("history", "cannot read the lots: {}", lots.error().text);
           judge_.wafers().check_histories(*lots);
-          judge_.wafers().check_violation_count(cluster_.book().counters.queue_limits_exceeded);
+          judge_.wafers().queue_times().check_violation_count(
+              cluster_.book().counters.queue_limits_exceeded);
           judge_.histories().check_histories(*lots);
           judge_.evidence().check_histories(*lots);
           judge_.figures().check_moves(cluster_.book(), *lots);

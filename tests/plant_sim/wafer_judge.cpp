@@ -279,40 +279,11 @@ void WaferJudge::complete_step(TrackedWafer& each, const PhysicalJob& job, std::
   const auto place = std::ranges::find(carrier.wafers, each.name) - carrier.wafers.begin();
   each.state.apply(job, static_cast<std::size_t>(place));
   process_.on_completion(each);
-  check_queue_times(each, job, carrier);
+  queue_times_.on_completion(each, job, carrier.lot);
   each.runs[step] = {&job, carrier.route.rework_origin(step) != 0};
   each.position.last = {carrier.lot, job.job.pass_of(index), step};
   each.position.open_step = 0;
   each.dedications.on_step(each.route, step);
-}
-
-void WaferJudge::check_queue_times(TrackedWafer& each, const PhysicalJob& job,
-                                   const Carrier& carrier) {
-  const auto is_exceeded = [&](const stations::QueueLimit& limit) {
-    const PhysicalJob* const from = each.last_run(limit.from_step);
-    return limit.to_step == job.job.step && from != nullptr &&
-           job.sent_at > from->ended_at + true_duration(limit.limit_ms) + kClockTolerance;
-  };
-  for (const stations::QueueLimit& limit : each.route.queue_limits) {
-    if (!is_exceeded(limit)) continue;
-    const Duration since = each.last_run(limit.from_step)->sent_at;
-    if (each.is_lifted(WaiverKind::kLiftedLimit, limit.from_step, limit.to_step, since)) {
-      context_.count("waived queue-time");
-      continue;
-    }
-    each.defects.push_back(
-        {"queue-time",
-         fmt::format("exceeded the limit from step {} to step {}", limit.from_step, limit.to_step),
-         since,
-         {WaiverKind::kQueueTime},
-         true});
-  }
-  if (!each.is_followed || std::ranges::none_of(each.route.counted_limits, is_exceeded)) return;
-  if (each.route_edited_at >= job.sent_at)
-    return context_.exempt("queue-time", "the limit was edited during the step", each.name);
-  if (job.sent_at <= context_.upgraded_at)
-    return context_.exempt("queue-time", "the step ran before the upgrade", each.name);
-  counted_violations_.emplace(job.job.key, carrier.lot);
 }
 
 void WaferJudge::record_lot_command(std::uint64_t id, const dispatch::Command& command,
@@ -565,8 +536,7 @@ void WaferJudge::observe_resist_limit(const dispatch::Book& book, const dispatch
 
 void WaferJudge::on_data_loss(Duration since) {
   ports_.clear();
-  for (const auto& [job, lot] : std::exchange(counted_violations_, {}))
-    context_.exempt("queue-time", "a counted violation preceded a data loss", job + lot);
+  queue_times_.on_data_loss();
   for (auto& [name, each] : wafers_) {
     if (each.changed_at >= since) stop_following(each, "a command for it may have been lost");
     each.is_recovering = true;
@@ -662,13 +632,6 @@ void WaferJudge::check_steps(TrackedWafer& each, const LotDetail& lot, std::int6
     process_.check_record(each, n, history[n], is_shipped);
   }
   context_.count("wafers checked");
-}
-
-void WaferJudge::check_violation_count(std::uint64_t reported) {
-  if (!counted_violations_.empty()) context_.count("counted limits checked");
-  if (reported >= counted_violations_.size()) return;
-  context_.fail("queue-time", "{} steps violated a counted limit, but the plant reports {}",
-                counted_violations_.size(), reported);
 }
 
 void WaferJudge::check_histories(const std::vector<LotDetail>& lots) {

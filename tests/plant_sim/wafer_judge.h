@@ -1,6 +1,7 @@
 /// Tracks each wafer through the jobs that the tools actually ran, using the simulator's reference
-/// clock. Implements the checkers `route`, `history`, `queue-time`, `location`, `dedication`,
-/// `rework` and `timed-wait` (docs/plant-simulator.md), and passes each wafer to ProcessJudge.
+/// clock. Implements the checkers `route`, `history`, `location`, `dedication`, `rework` and
+/// `timed-wait` (docs/plant-simulator.md), and passes each wafer to ProcessJudge and
+/// QueueTimeJudge.
 #pragma once
 
 #include <deque>
@@ -12,6 +13,7 @@
 #include "services/dispatch/types/command.h"
 #include "services/scheduling/api.h"
 #include "tests/plant_sim/process_judge.h"
+#include "tests/plant_sim/queue_time_judge.h"
 
 namespace cohort::plant_sim {
 
@@ -52,8 +54,7 @@ class WaferJudge {
 
   /// Compares the final lot histories reported by the plant with the tools' job records.
   void check_histories(const std::vector<services::scheduling::LotDetail>& lots);
-  /// Checks that the plant has reported at least the violations of counted queue-time limits.
-  void check_violation_count(std::uint64_t reported);
+  QueueTimeJudge& queue_times() { return queue_times_; }
 
   /// Returns the wafer with this name, or null if it has never been seen.
   const TrackedWafer* find(const std::string& name) const {
@@ -92,7 +93,6 @@ class WaferJudge {
   void check_dedication(const TrackedWafer& each, const PhysicalJob& job);
   void check_rework_limit(const TrackedWafer& each, std::uint16_t step);
   void complete_step(TrackedWafer& each, const PhysicalJob& job, std::size_t index);
-  void check_queue_times(TrackedWafer& each, const PhysicalJob& job, const Carrier& carrier);
   void check_port(const PhysicalJob& move, const dispatch::Book& book);
   /// Checks that a history has no gaps, and gives a reason for each skipped step.
   void check_skips(const TrackedWafer& each, History history);
@@ -104,6 +104,7 @@ class WaferJudge {
   Context& context_;
   Floor& floor_;
   ProcessJudge process_{context_};
+  QueueTimeJudge queue_times_{context_};
   std::map<std::string, TrackedWafer> wafers_;
   std::map<std::string, std::string> ports_;  ///< Current load port of each lot that is on a port.
   stations::PlantModel observed_model_;
@@ -115,8 +116,6 @@ class WaferJudge {
   std::map<std::uint64_t, std::pair<stations::Route, stations::Route>> changes_to_exit_;
   std::deque<PhysicalJob> imported_runs_;  ///< Steps that ran before their lots were imported.
   std::map<std::uint64_t, PendingRelease> releases_;  ///< Keyed by command ID.
-  /// Job keys and lots of the completed steps that violated a counted limit.
-  std::set<std::pair<std::string, std::string>> counted_violations_;
 };
 
 }  // namespace cohort::plant_sim
