@@ -1,10 +1,11 @@
-// Tests for the plant simulator's generators, scenario files and shrinker.
+// Tests for the plant simulator's generators, scenario files, tool network and shrinker.
 #include <QTest>
 
 #include "services/scheduling/api.h"
 #include "stations/config/profile_file.h"
 #include "tests/plant_sim/campaign.h"
 #include "tests/plant_sim/dialects/dialect.h"
+#include "tests/plant_sim/dialects/network.h"
 #include "tests/plant_sim/models.h"
 
 using namespace cohort;
@@ -127,6 +128,32 @@ class PlantScenarioTest : public QObject {
     QVERIFY(result.passed());
     QCOMPARE(run_scenario(scenario, {.timing = 1}).digest, result.digest);
     QVERIFY(run_scenario(scenario, {}).digest != result.digest);
+  }
+
+  void toolNetwork_keepsTheOrderOfSimultaneousPackets() {
+    const Scenario scenario;
+    const RunOptions options;
+    Context context{scenario, options, sim::World({})};
+    sim::EventQueue& queue = context.world.queue();
+    ToolNetwork network(context);
+    const auto io = network.attach(
+        {"tool",
+         [&](Duration at, std::function<void()> action) { queue.at(at, std::move(action)); },
+         [] { return true; }, [] { return true; }});
+    std::string received;
+    std::unique_ptr<hsms::Stream> server;
+    const auto listener = io->listen("", 5000, "", [&](std::unique_ptr<hsms::Stream> stream) {
+      hsms::Stream::Handlers handlers;
+      handlers.on_bytes = [&](ByteView bytes) { received += std::to_string(bytes.size()); };
+      handlers.on_closed = [&](const std::string&) { received += " closed"; };
+      server = std::move(stream);
+      server->start(std::move(handlers));
+    });
+    const auto attempt = io->connect("tool", 5000, seconds(1), [](auto client) {
+      for (std::size_t size = 1; size <= 9; ++size) client.value()->send(Bytes(size));
+    });
+    while (queue.now() < seconds(1) && queue.step()) continue;
+    QCOMPARE(received, "123456789 closed");
   }
 
   void shrink_keepsOnlyWhatTheFailureNeeds() {

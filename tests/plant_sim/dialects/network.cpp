@@ -1,5 +1,7 @@
 #include "tests/plant_sim/dialects/network.h"
 
+#include <deque>
+
 namespace cohort::plant_sim {
 
 namespace {
@@ -20,6 +22,9 @@ void run_on(const NodePtr& node, Duration at, const std::weak_ptr<T>& target, Ac
 /// One end of a connection.
 struct Endpoint {
   hsms::Stream::Handlers handlers;
+  /// Packets on their way here. TCP keeps their order, but the simulator shuffles simultaneous
+  /// events, so an arrival event takes the oldest packet instead of carrying its own.
+  std::deque<Bytes> in_flight;
   /// Packets that arrived before Stream::start(). An empty packet closes the connection.
   std::vector<Bytes> backlog;
   bool is_closed = false;
@@ -28,6 +33,11 @@ struct Endpoint {
   void receive(const Bytes& bytes) {
     backlog.push_back(bytes);
     flush();
+  }
+  void receive_next() {
+    const Bytes bytes = std::move(in_flight.front());
+    in_flight.pop_front();
+    receive(bytes);
   }
   void flush() {
     if (!handlers.on_bytes) return;
@@ -68,7 +78,8 @@ class VirtualStream final : public hsms::Stream {
     } else if (!peer || peer->has_lost_packet || end_->has_lost_packet) {
       run_on<Endpoint>(node_, arrival + kPacketDelay, end_, [](Endpoint& end) { end.receive({}); });
     } else {
-      run_on(peer_node_, arrival, peer_, [bytes](Endpoint& end) { end.receive(bytes); });
+      peer->in_flight.push_back(bytes);
+      run_on(peer_node_, arrival, peer_, [](Endpoint& end) { end.receive_next(); });
     }
   }
 
