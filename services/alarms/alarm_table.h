@@ -67,7 +67,8 @@ struct Alarm {
 AlarmState state_of(const Alarm& alarm, WallTime now);
 
 /// By which a cause changes the table: those of the first release, while a host of the plant may
-/// have it, because all members have to do the same.
+/// have it, because all members have to do the same. With kFacts (level 5), the service also logs
+/// each change before it applies it.
 enum class Rules : std::uint8_t { kFirstRelease = 1, kPresent = 2, kKeptShelves = 3, kFacts = 4 };
 
 class AlarmTable {

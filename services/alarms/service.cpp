@@ -21,6 +21,8 @@ constexpr std::size_t kRowsBytes = 6 * 1024;  ///< of one posting, which has roo
 
 /// From what the services' members say that holds: no member of the first release reads it.
 constexpr const char* kFromStates = "states";
+/// {change, announced}: logs a CausesChange without applying it. Sent from level 5.
+constexpr const char* kAnnounce = "announce";
 /// News of one update came within that time: their alarms get the time of the last.
 constexpr std::int64_t kTogetherNs = 1'000'000'000;
 
@@ -56,6 +58,11 @@ client::Message::List changed_rows(const client::Message::List& before,
   return rows;
 }
 
+/// Removes the change that came from `source`, which is kFromNews or kFromStates.
+void discard_change(std::vector<CausesChange>& changes, std::string_view source) {
+  std::erase_if(changes, [source](const CausesChange& each) { return each.change == source; });
+}
+
 /// Compares `seen` with the alarm in every UTC offset, because the clients of releases 0.1
 /// and 0.2 give the alarm's time in their host's zone.
 bool matches_in_any_zone(AlarmRow alarm, const std::string& seen) {
@@ -86,12 +93,12 @@ AlarmService::AlarmService(client::Process& process, MemberOptions options, Mini
                 .read = [this](const client::Message&) { return wire::to_message(all()); }}),
       logged_(process, logged()),
       member_(process, std::move(options), logged_),
-      states_(member_, {.table = &table_,
-                        .minimums = std::move(minimums),
-                        .hand_in =
-                            [this](std::vector<Cause> causes) {
-                              return hand_in_states(std::move(causes));
-                            }}),
+      states_(member_,
+              {.table = &table_,
+               .minimums = std::move(minimums),
+               .hand_in =
+                   [this](std::vector<Cause> causes) { return hand_in_states(std::move(causes)); },
+               .has_unfinished_update = [this] { return is_announced(kFromStates); }}),
       news_(member_, {.pattern = "*",
                       .back_issues = kBackIssues,
                       .wants = [this](const tools::NewsItem& item) { return concerns(item); },
@@ -107,7 +114,10 @@ AlarmService::AlarmService(client::Process& process, MemberOptions options, Mini
   logged_.on_step = [this](const tools::RestartStep& step) {
     using Kind = tools::RestartStep::Kind;
     const bool begins = step.kind != Kind::kRejoins && step.kind != Kind::kWaits;
-    if (begins) gate_.guard(closed_ ? ByteView(seal_.key()) : ByteView());
+    if (!begins) return;
+    gate_.guard(closed_ ? ByteView(seal_.key()) : ByteView());
+    // Users may have seen these changes before the failure.
+    for (const CausesChange& change : std::exchange(announced_, {})) apply_causes(change);
   };
 }
 
@@ -118,6 +128,7 @@ tools::LoggedGroup::Options AlarmService::logged() {
     wire::Encoder out;
     out.bytes(table_.encode());
     out.bytes(gate_.encode());
+    for (const CausesChange& change : announced_) out.bytes(wire::to_message(change).encode());
     return out.take();
   };
   domain.decode = [this](ByteView bytes) { return decode(bytes); };
@@ -131,12 +142,21 @@ Result<void> AlarmService::decode(ByteView bytes) {
   wire::Decoder in(bytes);
   const ByteView table = in.bytes(in.left());
   const ByteView gate = in.bytes(in.left());
+  std::vector<CausesChange> announced;
+  while (in.left() > 0 && !in.failed()) {
+    const auto message = wire::Message::decode(in.bytes(in.left()));
+    if (!message) return std::unexpected(message.error());
+    auto change = wire::from_message<CausesChange>(*message);
+    if (!change) return std::unexpected(change.error());
+    announced.push_back(std::move(*change));
+  }
   if (auto whole = in.finish(); !whole) return whole;
   operators::Gate next;
   if (auto decoded = next.decode(gate); !decoded) return decoded;
-  const Result<void> taken = table_.decode(table);
-  if (taken) gate_ = std::move(next);
-  return taken;
+  if (auto decoded = table_.decode(table); !decoded) return decoded;
+  gate_ = std::move(next);
+  announced_ = std::move(announced);
+  return {};
 }
 
 task::Task<Result<void>> AlarmService::start() {
@@ -211,8 +231,20 @@ task::Task<bool> AlarmService::hand_in(CausesChange change) {
   for (Cause& cause : change.causes) {
     if (states_.rules() < Rules::kFacts || !cause.raises) cause.facts = {};
   }
+  // Members apply an update before it is on disk. Logging the change first ensures that a power
+  // failure cannot erase an alarm that users have seen (guarantee G6).
+  if (states_.rules() >= Rules::kFacts && !change.causes.empty()) {
+    client::Message announcement;
+    announcement.set("change", kAnnounce).set("announced", wire::to_message(change));
+    const bool is_stored = co_await send_update(std::move(announcement));
+    if (!is_stored) co_return false;
+  }
+  co_return co_await send_update(wire::to_message(change));
+}
+
+task::Task<bool> AlarmService::send_update(client::Message update) {
   // A log is read again long after the sender has gone: the seal says that it was one of us.
-  const client::Message ours = operators::passed_on(wire::to_message(change), ProcessId{}, 0);
+  const client::Message ours = operators::passed_on(update, ProcessId{}, 0);
   const Result<client::Message> applied = co_await changes_.update(seal_.close(ours));
   if (applied && !applied->flag("ok"))
     member_.log("alarm update refused: " + applied->text("error"));
@@ -237,7 +269,7 @@ client::Message AlarmService::apply(const client::Message& message) {
     for (const std::string& alarm : dropped) rows.push_back(gone(alarm));
     if (!rows.empty()) post_rows(news::kAlarmChanged, rows);
   }
-  if (what != kFromNews && what != kFromStates && what != "tell") {
+  if (what != kFromNews && what != kFromStates && what != kAnnounce && what != "tell") {
     member_.post(news::kCommandDone, news::command_done(kGroup, message, answer));
   }
   return answer;
@@ -308,6 +340,7 @@ void AlarmService::post_rows(const char* subject, const client::Message::List& r
 Result<void> AlarmService::change(const client::Message& message) {
   const std::string kind = message.text("change");
   if (kind == kFromNews || kind == kFromStates) return take_causes(message);
+  if (kind == kAnnounce) return announce(message.message("announced"));
   const Result<AlarmChange> asked = wire::from_message<AlarmChange>(message);
   if (!asked) return std::unexpected(asked.error());
   if (auto same = is_as_seen(*asked); !same) return same;
@@ -323,17 +356,38 @@ Result<void> AlarmService::change(const client::Message& message) {
 Result<void> AlarmService::take_causes(const client::Message& message) {
   const Result<CausesChange> change = wire::from_message<CausesChange>(message);
   if (!change) return std::unexpected(change.error());
-  const bool are_news = change->change == kFromNews;
-  if (are_news && !table_.take_news(change->group, change->number)) return {};
+  discard_change(announced_, change->change);
+  apply_causes(*change);
+  return {};
+}
+
+void AlarmService::apply_causes(const CausesChange& change) {
+  const bool are_news = change.change == kFromNews;
+  if (are_news && !table_.take_news(change.group, change.number)) return;
   const auto rules = static_cast<Rules>(std::clamp(
-      change->rules, static_cast<int>(Rules::kFirstRelease), static_cast<int>(Rules::kFacts)));
+      change.rules, static_cast<int>(Rules::kFirstRelease), static_cast<int>(Rules::kFacts)));
   if (rules >= Rules::kKeptShelves) table_.keep_shelves();
-  if (rules >= Rules::kPresent) table_.look_at_shelved(change->at);
-  for (const Cause& cause : change->causes) {
-    const Result<void> applied = table_.apply(cause, change->at, rules);
+  if (rules >= Rules::kPresent) table_.look_at_shelved(change.at);
+  for (const Cause& cause : change.causes) {
+    const Result<void> applied = table_.apply(cause, change.at, rules);
     if (!applied) member_.log(fmt::format("alarm dropped: {}", applied.error().text));
   }
+}
+
+Result<void> AlarmService::announce(const client::Message& message) {
+  Result<CausesChange> change = wire::from_message<CausesChange>(message);
+  if (!change) return std::unexpected(change.error());
+  if (change->change != kFromNews && change->change != kFromStates) {
+    return make_error(Errc::kInvalidArgument,
+                      fmt::format("cannot announce the change '{}'", change->change));
+  }
+  discard_change(announced_, change->change);
+  announced_.push_back(std::move(*change));
   return {};
+}
+
+bool AlarmService::is_announced(std::string_view source) const {
+  return std::ranges::find(announced_, source, &CausesChange::change) != announced_.end();
 }
 
 Alarms AlarmService::all() const {

@@ -50,6 +50,10 @@ class AlarmService {
   /// Errors: kRefused if the alarm has changed since the sender saw it, with the difference.
   Result<void> is_as_seen(const AlarmChange& change) const;
   Result<void> take_causes(const client::Message& message);
+  void apply_causes(const CausesChange& change);
+  /// Errors: kInvalidArgument, and those of wire::from_message().
+  Result<void> announce(const client::Message& message);
+  bool is_announced(std::string_view source) const;
   Alarms all() const;
   /// Rows of the alarms that the change names, as they are now.
   client::Message::List named_by(const client::Message& change) const;
@@ -64,11 +68,16 @@ class AlarmService {
   task::Task<bool> hand_in_news(std::vector<tools::NewsItem> items);
   task::Task<bool> hand_in_states(std::vector<Cause> causes);
   task::Task<bool> hand_in(CausesChange change);
+  /// Returns true once the update is durable.
+  task::Task<bool> send_update(client::Message update);
 
   Minimums minimums_;
   bool closed_;
   operators::Seal seal_;
   AlarmTable table_;
+  /// Changes that are in the log but not yet in the table, oldest first. Replicated; holds at most
+  /// one change from news and one from polling.
+  std::vector<CausesChange> announced_;
   operators::Gate gate_;
   tools::ReplicatedData changes_;
   tools::LoggedGroup logged_;

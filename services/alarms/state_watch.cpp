@@ -228,9 +228,11 @@ task::Task<void> StateWatch::Impl::ask(std::shared_ptr<Impl> impl, std::string s
 
 task::Task<void> StateWatch::Impl::compare(std::shared_ptr<Impl> impl) {
   const AlarmTable& table = *impl->options.table;
-  if (impl->features.has(feature::kKeptShelves) && !table.keeps_shelves() &&
-      !table.alarms().empty()) {
-    // Send an empty update to apply the new rules to alarms that were raised before the upgrade.
+  const bool has_old_rules = impl->features.has(feature::kKeptShelves) && !table.keeps_shelves() &&
+                             !table.alarms().empty();
+  if (has_old_rules || impl->options.has_unfinished_update()) {
+    // An empty update applies the new rules to alarms that were raised before the upgrade. It also
+    // discards a failed member's unfinished update, which a restart would apply much too late.
     std::vector<Cause> none;
     const bool taken = co_await impl->options.hand_in(std::move(none));
     if (impl->is_stopped || !taken) co_return;

@@ -22,6 +22,8 @@ class StateWatch {
     /// Callback that sends alarm changes to all members in one update. If it returns false, the
     /// update is retried at the next poll.
     std::function<task::Task<bool>(std::vector<Cause>)> hand_in;
+    /// Returns true if an earlier update was announced but never applied. Any update discards it.
+    std::function<bool()> has_unfinished_update;
   };
   static constexpr Duration kPeriod = seconds(5);
   /// Grace periods that let a site or service restart without raising an alarm.

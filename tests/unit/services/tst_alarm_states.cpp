@@ -89,14 +89,18 @@ struct FakeScheduling {
   std::set<std::string> held;
 };
 
+/// Reports a new hold on lot L, which the alarm service confirms by polling.
+void hold_lot(FakeScheduling& holder) {
+  holder.held.insert("L");
+  holder.member.post(news::kLotHeld, holder.standing().front().body);
+}
+
 /// Fixture that runs the alarm and news services on three sites.
 class Fixture {
  public:
   explicit Fixture(alarms::Minimums minimums = {}) : minimums_(std::move(minimums)) {
     for (std::uint16_t site = 1; site <= 3; ++site) members.push_back(open_alarms(site));
-    news = open<news::NewsService>("news", 1, [](client::Process& process, MemberOptions options) {
-      return std::make_shared<news::NewsService>(process, std::move(options));
-    });
+    news = open_news();
     QVERIFY(plant.run_until([this] { return news->up() && all_up(); }, seconds(60)));
   }
   std::shared_ptr<test::Member<FakeScheduling>> open_holder(std::uint16_t site) {
@@ -120,6 +124,31 @@ class Fixture {
     return count(end) == wanted;
   }
 
+  /// Returns true if a running member lists the alarm.
+  bool lists(const std::string& alarm) const {
+    return std::ranges::any_of(members, [&alarm](const auto& member) {
+      return member->app->alive() && member->service->table().alarms().contains(alarm);
+    });
+  }
+  void kill_oldest() {
+    test::App& asker = *news->app;
+    const auto view = test::begin(asker, asker.process().look_up("alarms"));
+    QVERIFY(plant.run_until([&view] { return view->has_value(); }));
+    for (const auto& member : members) {
+      if (member->app->id() == view->value()->members.front()) plant.kill(*member->app);
+    }
+  }
+  /// Does not restart the holder, so that nothing can report an alarm again.
+  bool restart_after_power_failure() {
+    plant.cut_power();
+    members.clear();
+    for (std::uint16_t site = 1; site <= 3; ++site) plant.start(site);
+    plant.run(seconds(2));
+    news = open_news();
+    for (std::uint16_t site = 1; site <= 3; ++site) members.push_back(open_alarms(site));
+    return plant.run_until([this] { return all_up(); }, seconds(60));
+  }
+
   test::Plant plant{std::uint16_t{3}};
   std::vector<std::shared_ptr<test::Member<AlarmService>>> members;
   std::shared_ptr<test::Member<news::NewsService>> news;
@@ -133,6 +162,11 @@ class Fixture {
         make(member->app->process(), test::options_of(member, plant, name, site)));
     member->app->spawn(test::start_member(member));
     return member;
+  }
+  std::shared_ptr<test::Member<news::NewsService>> open_news() {
+    return open<news::NewsService>("news", 1, [](client::Process& process, MemberOptions options) {
+      return std::make_shared<news::NewsService>(process, std::move(options));
+    });
   }
   std::shared_ptr<test::Member<AlarmService>> open_alarms(std::uint16_t site) {
     return open<AlarmService>(
@@ -387,6 +421,66 @@ class TstAlarmStates : public QObject {
     fixture.plant.kill(*holder->app);  // The alarms stay active after the reporting process dies.
     fixture.plant.run(seconds(20));
     QCOMPARE(fixture.count(".held"), std::size_t{500});
+  }
+
+  void listedAlarm_survivesAPowerFailure_data() {
+    QTest::addColumn<bool>("is_polled");
+    QTest::addColumn<int>("listed_ms");
+    for (const int listed_ms : {0, 5, 45, 55, 120}) {
+      QTest::addRow("polled, listed for %d ms", listed_ms) << true << listed_ms;
+      QTest::addRow("posted, listed for %d ms", listed_ms) << false << listed_ms;
+    }
+  }
+  void listedAlarm_survivesAPowerFailure() {
+    QFETCH(bool, is_polled);
+    QFETCH(int, listed_ms);
+    Fixture fixture;
+    const auto holder = fixture.open_holder(2);
+    fixture.plant.run(alarms::StateWatch::kPeriod);
+    fixture.plant.log_write_time = millis(50);
+    const std::string alarm = is_polled ? "lot.L.held" : "station.TRK1.7";
+    if (is_polled) {
+      hold_lot(*holder->service);
+    } else {
+      client::Message body;
+      body.set("station", "TRK1").set("alarm", 7).set("text", "hot").set("set", true);
+      holder->service->member.post("station.alarm", std::move(body));
+    }
+    QVERIFY(fixture.plant.run_until([&] { return fixture.lists(alarm); }));
+    fixture.plant.run(millis(listed_ms));
+
+    for (int failure = 0; failure < 2; ++failure) {
+      QVERIFY(fixture.restart_after_power_failure());
+      for (const auto& member : fixture.members) {
+        const auto& listed = member->service->table().alarms();
+        QVERIFY(listed.contains(alarm));
+        QCOMPARE(listed.at(alarm).times, 1U);
+      }
+    }
+  }
+
+  void changeThatAFailedMemberLeftUnfinished_isNotAppliedByALaterRestart() {
+    Fixture fixture;
+    const auto holder = fixture.open_holder(2);
+    hold_lot(*holder->service);
+    QVERIFY(fixture.wait_for_count(1, ".held"));
+    fixture.plant.run(seconds(1));
+
+    // The oldest member logs the end of the alarm, and dies while it waits for the disks.
+    fixture.plant.log_write_time = millis(50);
+    const auto logged = [&fixture] { return fixture.plant.group_log(2, "alarms").records.size(); };
+    const std::size_t before = logged();
+    holder->service->held.clear();
+    QVERIFY(fixture.plant.run_until([&] { return logged() > before; }));
+    fixture.plant.run(millis(20));
+    holder->service->held.insert("L");
+    fixture.kill_oldest();
+    fixture.plant.run(2 * alarms::StateWatch::kPeriod);
+
+    QVERIFY(fixture.restart_after_power_failure());
+    const alarms::Alarm& alarm = fixture.members[0]->service->table().alarms().at("lot.L.held");
+    QVERIFY(alarm.active);
+    QCOMPARE(alarm.times, 1U);
   }
 
   void lostSite_hasAnAlarm_untilItIsBack() {

@@ -133,6 +133,17 @@ class Plant {
     }
   }
 
+  /// Kills all sites at once. Writes to group logs that are still in progress are lost.
+  void cut_power() {
+    for (const SiteId id : ids_) kill_site(id.value);
+    for (auto& [id, site] : sites_) {
+      for (const auto& [group, writes] : site.log_writes) {
+        site.group_logs[group].records = group_log(id.value, group, false);
+      }
+      site.log_writes.clear();
+    }
+  }
+
   /// What the site had on its disk is lost, but for the count of its lives. Requires: it is down.
   void replace_disk(std::uint16_t number) {
     Site& site = sites_[SiteId{number}];
@@ -210,6 +221,8 @@ class Plant {
   }
   /// Called at each write to a group's log, before anybody hears of it.
   std::function<void()> on_log_write;
+  /// Duration of a write to a group's log. Lower it only while no write is in progress.
+  Duration log_write_time = millis(1);
 
  private:
   friend class App;
@@ -306,8 +319,9 @@ class Plant {
       flights_.push_back({later, id, site.incarnation, core::StoreDone{write->token}});
     } else if (auto* logged = std::get_if<core::LogWrite>(&effect)) {
       site.group_logs[logged->log].records.push_back(std::move(logged->record));
-      site.log_writes[logged->log].push_back(later);
-      flights_.push_back({later, id, site.incarnation, core::LogDone{logged->token}});
+      const MonotonicTime written = now_ + log_write_time;
+      site.log_writes[logged->log].push_back(written);
+      flights_.push_back({written, id, site.incarnation, core::LogDone{logged->token}});
       if (on_log_write) on_log_write();
     } else if (const auto* read = std::get_if<core::LogRead>(&effect)) {
       wire::LogPart part = site.group_logs[read->log].part(read->from, read->bytes);
