@@ -84,14 +84,14 @@ task::Task<Result<void>> Disturbances::wait_until_whole(std::string doing) {
 
 task::Task<Result<void>> Disturbances::wait_until_open() {
   const MonotonicTime begin = tools_.host.scheduler().now();
-  bool open = co_await observer_.scheduling_is_open();
-  while (!open) {
-    tools_.show("starting: scheduling is recovering from its logs");
+  std::optional<std::string> starting = co_await observer_.starting_service();
+  while (starting) {
+    tools_.show(fmt::format("starting: {} is recovering from its logs", *starting));
     if (tools_.since(begin) > kOpenLimit) {
-      co_return make_error(Errc::kTimedOut, "scheduling did not become ready; see its logs");
+      co_return make_error(Errc::kTimedOut, *starting + " did not become ready; see its logs");
     }
     if (Result<void> alive = co_await pause(tools_, kStep); !alive) co_return alive;
-    open = co_await observer_.scheduling_is_open();
+    starting = co_await observer_.starting_service();
   }
   co_return Result<void>();
 }

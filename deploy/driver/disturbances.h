@@ -56,7 +56,7 @@ class Disturbances {
 
   /// Errors: kTimedOut, naming the services that have too few members.
   task::Task<Result<void>> wait_until_whole(std::string doing);
-  /// Until scheduling takes commands. Errors: kTimedOut.
+  /// Waits until the plant accepts commands. Errors: kTimedOut.
   task::Task<Result<void>> wait_until_open();
 
  private:

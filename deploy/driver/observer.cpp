@@ -5,7 +5,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "services/alarms/api.h"
 #include "services/emulsion/api.h"
+#include "services/gate/api.h"
 #include "services/news/api.h"
 #include "services/planning/forecast.h"
 #include "services/processing/api.h"
@@ -84,9 +86,17 @@ task::Task<Result<SiteId>> Observer::oldest_member(std::string service) {
   co_return view->members.front().site();
 }
 
-task::Task<bool> Observer::scheduling_is_open() {
+task::Task<std::optional<std::string>> Observer::starting_service() {
   const auto answer = co_await scheduling::ask<scheduling::State>(process_);
-  co_return answer && answer->open;
+  const Result<client::Message> table = co_await process_.inspect("groups");
+  if (!answer || !answer->open || !table) co_return scheduling::kGroup;
+  // A member of these services is in the view before its log is on disk.
+  for (const client::Message& group : table->list("groups")) {
+    const std::string name = group.text("name");
+    if (name != services::operators::kGroup && name != services::alarms::kGroup) continue;
+    if (group.list("loggers").size() < group.list("members").size()) co_return name;
+  }
+  co_return std::nullopt;
 }
 
 task::Task<Result<void>> Observer::give(services::dispatch::Command command) {

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -46,8 +47,8 @@ class Observer {
   /// The site of the member that decides for the group.
   task::Task<Result<SiteId>> oldest_member(std::string service);
 
-  /// True once scheduling's members have compared their logs and take commands.
-  task::Task<bool> scheduling_is_open();
+  /// Returns the name of a service that has its members but does not accept commands yet.
+  task::Task<std::optional<std::string>> starting_service();
   task::Task<Result<void>> release_week(std::int64_t lots);
   /// Notes the cycle times that the plant's own rules foresee for all lots, planned ones included.
   /// Blocks: some ten milliseconds.
