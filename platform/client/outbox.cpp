@@ -112,6 +112,10 @@ void Outbox::tell(const wire::ClientRequest& request) {
   if (!closed_) link_.send(wire::encode(request));
 }
 
+void Outbox::tell_in_order(const wire::ClientRequest& request) {
+  if (!closed_) push(wire::encode(request));
+}
+
 void Outbox::answered(std::uint64_t token, wire::ClientEvent event) {
   auto found = asked_.extract(token);
   if (found.empty()) return;

@@ -33,8 +33,11 @@ class Outbox {
   void send_quiet(wire::Multicast multicast, bool reserve);
   /// So many of the oldest quiet multicasts have their numbers.
   void numbered(std::uint64_t number);
-  /// Sends a request that has no answer, at once.
+  /// Sends a request that has no answer, at once. Requires: the protocol allows this request
+  /// between the parts of a multicast (docs/formats/client-protocol.md).
   void tell(const wire::ClientRequest& request);
+  /// Sends a request that has no answer, after all earlier requests have left.
+  void tell_in_order(const wire::ClientRequest& request);
   /// The daemon can take more parts of the large multicast.
   void taken(const wire::PartsTaken& taken);
 

@@ -257,7 +257,7 @@ task::Task<Result<void>> Process::keep_log(GroupId group, std::function<Bytes()>
     part.state.assign(first, first + static_cast<std::ptrdiff_t>(limits::kPartBytes));
     at += limits::kPartBytes;
     if (at % kCheckpointUnderWay != 0) {
-      parts->outbox.tell(part);
+      parts->outbox.tell_in_order(part);
       continue;
     }
     part.token = parts->outbox.next_token();

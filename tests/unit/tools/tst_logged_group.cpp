@@ -389,6 +389,26 @@ class TstLoggedGroup : public QObject {
     QCOMPARE(again->logged.version(), std::uint64_t{60});
   }
 
+  // Both leave the process in parts, and the daemon accepts no request within a multicast.
+  void largeCheckpoint_overlapsALargeMulticast_bothArriveWhole() {
+    const std::vector<std::string> lines{std::string(2 * limits::kUntakenPartsBytes, 'a'),
+                                         std::string(3 * limits::kUntakenPartsBytes, 'b')};
+    for (int delay_ms = 0; delay_ms < 8; ++delay_ms) {
+      House house(1);
+      const auto member = house.join(1, 200);
+      member->app.spawn(add(member, lines[0]));  // Starts a checkpoint when it is applied.
+      QVERIFY(house.plant.run_until([&] { return !member->lines.empty(); }));
+      house.plant.run(millis(delay_ms));
+      member->app.spawn(add(member, lines[1]));
+      house.plant.run(seconds(1));
+      QVERIFY2(!member->app.process().closed(), qPrintable(QString::number(delay_ms)));
+      QCOMPARE(member->told, 2);
+      house.kill_all({1});
+      house.plant.start(1);
+      QVERIFY(house.join(1)->lines == lines);
+    }
+  }
+
   void version_isFoundAsFarAsTheLogGoesBack() {
     House house(1);
     const auto member = house.join(1);
