@@ -14,6 +14,7 @@
 #include "services/scheduling/api.h"
 #include "services/scheduling/news/news.h"
 #include "unit/dispatch/random_plant.h"
+#include "unit/tools/tool_house.h"
 
 using namespace cohort;
 using namespace cohort::services;
