@@ -18,7 +18,8 @@ namespace {
 constexpr Duration kWholeLimit = seconds(60);  ///< until all services have all members
 constexpr Duration kDrillLimit = seconds(60);  ///< until the armed coordinator reaches its phase
 constexpr Duration kSiteDown = seconds(4);     ///< how long the killed site stays down
-constexpr Duration kOpenLimit = seconds(60);   ///< until scheduling serves
+/// Covers the recovery of a large plant book and its first checkpoint on a busy disk.
+constexpr Duration kOpenLimit = seconds(180);
 constexpr Duration kStep = millis(100);
 
 /// What kill_next() goes through; an empty name is a whole site.

@@ -3,8 +3,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
+#include "platform/base/feature_table.h"
+#include "platform/tools/plant_level.h"
 #include "services/alarms/api.h"
 #include "services/emulsion/api.h"
 #include "services/gate/api.h"
@@ -91,10 +94,13 @@ task::Task<std::optional<std::string>> Observer::starting_service() {
   const Result<client::Message> table = co_await process_.inspect("groups");
   if (!answer || !answer->open || !table) co_return scheduling::kGroup;
   // A member of these services is in the view before its log is on disk.
+  std::set<std::string> logged{services::operators::kGroup, services::alarms::kGroup};
+  const FeatureSet features = co_await tools::plant_features(process_);
+  if (features.has(feature::kGroupLog)) logged.insert(scheduling::kGroup);
   for (const client::Message& group : table->list("groups")) {
     const std::string name = group.text("name");
-    if (name != services::operators::kGroup && name != services::alarms::kGroup) continue;
-    if (group.list("loggers").size() < group.list("members").size()) co_return name;
+    const bool all_log = group.list("loggers").size() == group.list("members").size();
+    if (logged.contains(name) && !all_log) co_return name;
   }
   co_return std::nullopt;
 }
