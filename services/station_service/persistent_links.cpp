@@ -307,6 +307,9 @@ void PersistentLinks::Parts::check_timeouts() {
       link.unexpected_at.reset();
       post_unexpected(name, "no recent unexpected messages", false);
     }
+    // An unidentified station may turn out to connect per order, and post() would then drop the
+    // report of its return. The sensor service monitors such stations.
+    if (link.station->profile() == nullptr) continue;
     const bool is_silent =
         link.is_owned == true && link.is_up == false && now() - link.down_since >= kSilenceTimeout;
     if (!is_silent || std::exchange(link.is_reported_silent, true)) continue;

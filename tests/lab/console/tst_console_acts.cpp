@@ -235,7 +235,8 @@ class TstConsoleActs : public QObject {
     console_->window.goTo(text("overview"), name);
     driver().page()->findChild<StationPane*>()->requestWhatIf(4 * kHourMs);
     driver().click("Log down…");
-    auto* const dialog = console_->window.findChildren<CommandDialog*>().last();
+    CommandDialog* const dialog = driver().dialog();
+    QVERIFY(dialog != nullptr);
     QVERIFY(until([this] {
       // The dialog and the faceplate each show a forecast.
       return std::ranges::count(console_->window.findChildren<QLabel*>(), text("With outage"),

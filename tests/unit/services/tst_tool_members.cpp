@@ -4,10 +4,13 @@
 // test acts as the link to the tool.
 #include <QtTest>
 
+#include "sensors/api.h"
 #include "service_plant.h"
 #include "services/alarms/service.h"
 #include "services/news/service/service.h"
 #include "stations/model/limits.h"
+#include "stations/station_words.h"
+#include "unit/tools/tool_house.h"
 
 using namespace cohort;
 namespace station_service = services::station_service;
@@ -31,6 +34,14 @@ struct AlarmingLink : test::MachineLink {
   using MachineLink::MachineLink;
   void listen(stations::StationHandlers given) override { handlers = std::move(given); }
   stations::StationHandlers handlers;
+};
+
+struct UnidentifiedLink : AlarmingLink {
+  using AlarmingLink::AlarmingLink;
+  const stations::ToolProfile* profile() const override {
+    return is_identified ? AlarmingLink::profile() : nullptr;
+  }
+  bool is_identified = false;
 };
 
 struct ToolMember {
@@ -147,6 +158,43 @@ class TstToolMembers : public QObject {
     for (const auto& [name, priority] : active()) QCOMPARE(std::ranges::count(name, '.'), 2);
     for (const std::string& id : ids) link->handlers.on_alarm(id, "fault", false);
     QVERIFY(scene.plant.run_until([&] { return active().empty(); }));
+  }
+
+  void unreachableStation_isReportedSilent_onlyByAMemberThatWillReportItsReturn_data() {
+    QTest::addColumn<bool>("is_third_party");
+    QTest::addColumn<QStringList>("expected");
+    QTest::newRow("third-party tool with a profile") << true << QStringList{"silent", "up"};
+    QTest::newRow("Cohort station, not identified yet") << false << QStringList();
+  }
+  void unreachableStation_isReportedSilent_onlyByAMemberThatWillReportItsReturn() {
+    QFETCH(bool, is_third_party);
+    QFETCH(QStringList, expected);
+    ToolPlant scene;
+    scene.add_alarms();
+    scene.machines.profile.link.persistent = is_third_party;
+    test::App& app = *scene.news->app;
+    const auto link = app.keep(std::make_shared<UnidentifiedLink>(app, scene.machines, "Me"));
+    link->is_identified = is_third_party;
+    station_service::StationService::Options options;
+    options.stations["Me"] = link.get();
+    const auto member =
+        test::add_station_member(scene.plant, scene.machines, 1, kService, {}, false, {}, options);
+    QStringList conditions;
+    tools::NewsSubscription subscription(
+        scene.alarms->app->process(), sensors::protocol::kStationCondition, 0,
+        [&conditions](const tools::NewsItem& item) {
+          conditions << QString::fromStdString(item.body.text("condition"));
+        });
+    const auto enrolled = test::begin(*scene.alarms->app, subscription.enrol());
+    QVERIFY(scene.plant.run_until([&] { return member->up() && enrolled->has_value(); }));
+
+    link->handlers.on_link(false, "the peer is already serving another connection");
+    scene.plant.run(seconds(20));
+    link->is_identified = true;
+    link->handlers.on_link(true, "");
+    link->handlers.on_condition(stations::kConditionUp);
+    scene.plant.run(seconds(2));
+    QCOMPARE(conditions, expected);
   }
 
   void notes_atTheirLimits_reachMembersAndJoiners() {
