@@ -78,7 +78,8 @@ struct StationClient::State : std::enable_shared_from_this<State> {
         listener(*io, link, options, heard,
                  {[this] { on_synchronized(); },
                   [this](const Error& error) { on_synchronization_failed(error); },
-                  [this](std::uint64_t digest) { edit_notes().reports_digest = digest; }}),
+                  [this](std::uint64_t digest) { edit_notes().reports_digest = digest; },
+                  [this] { ledger.on_loss_sign(); }}),
         reactions(link, carriers, ledger,
                   {[this](std::vector<PendingEvent> all) {
                      edit_notes().pending_events = std::move(all);

@@ -54,7 +54,10 @@ ToolListener::ToolListener(hsms::Io& io, ToolLink& link, const ClientOptions& op
                   condition_ = condition;
                   report_condition();
                 },
-                [this] { on_possible_loss(); }}),
+                [this] {
+                  callbacks_.on_loss_sign();
+                  on_possible_loss();
+                }}),
       retry_timer_(io, [this] { synchronize(); }),
       spool_timer_(io, [this] { request_spool(); }) {}
 
@@ -89,9 +92,11 @@ void ToolListener::link_down() {
 }
 
 /// A tool that goes on-line sends S1F1, and rejects requests until it has the reply. Other tools
-/// send S1F1 as a heartbeat. A request that precedes the reply tells the two apart.
+/// send S1F1 as a heartbeat. A request that precedes the reply tells the two apart, unless the tool
+/// handles the reply first.
 void ToolListener::on_question(const secs::Message& message) {
   if (message.stream != 1 || message.function != 1 || !subscription_) return;
+  callbacks_.on_loss_sign();
   link_.check_online([this](const ToolLink::Reply&) { on_possible_loss(); });
 }
 

@@ -27,6 +27,8 @@ class ToolListener {
     std::function<void(const Error& error)> on_failed;
     /// Called with reports_digest() when the tool is known to have the profile's reports.
     std::function<void(std::uint64_t digest)> on_reports_defined;
+    /// Called for each sign that messages may have been lost although the session continues.
+    std::function<void()> on_loss_sign;
   };
   /// Requires: `link`, `options` and `station_handlers` outlive this object.
   ToolListener(hsms::Io& io, ToolLink& link, const ClientOptions& options,

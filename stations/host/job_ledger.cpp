@@ -118,6 +118,10 @@ void JobLedger::on_gap() {
   }
 }
 
+void JobLedger::on_loss_sign() {
+  for (Entry& each : entries_) each.has_loss_sign |= each.is_open;
+}
+
 void JobLedger::set_baseline(const Job& job, const std::vector<Conclusion>& conclusions) {
   Entry& prepared = entry(job.key);
   auto& digests = prepared.details.old_entries.emplace();
@@ -145,7 +149,7 @@ void JobLedger::on_started(const Job& job, MonotonicTime now) {
   Entry& started = entry(job.key);
   started.job = job;
   started.is_open = started.is_watched = started.expects_start = true;
-  started.may_have_lost_events = false;
+  started.may_have_lost_events = started.has_loss_sign = false;
   started.was_queued = !is_remote();
   started.details.has_started = true;
   if (is_remote()) save(started);
@@ -608,11 +612,14 @@ JobStatus JobLedger::final_status(JobStatus status) {
   if (status.state == JobState::kCompleted) {
     summarize_values(*profile_, job.job, select_evidence(evidence, false),
                      job.may_have_lost_events || job.lacks_values, status);
-    status.results.outcomes = judge_wafers(*profile_, job.job, evidence, job.may_have_lost_events);
+    const EventLoss loss = job.may_have_lost_events ? EventLoss::kExpected
+                           : job.has_loss_sign      ? EventLoss::kSuspected
+                                                    : EventLoss::kNone;
+    status.results.outcomes = judge_wafers(*profile_, job.job, evidence, loss);
     return status;
   }
   // Whoever resolves the job needs to know what the tool has said about its wafers.
-  for (const LotOutcomes& lot : judge_wafers(*profile_, job.job, evidence, true)) {
+  for (const LotOutcomes& lot : judge_wafers(*profile_, job.job, evidence, EventLoss::kExpected)) {
     using enum WaferOutcome;
     const std::string text = describe_outcomes(lot, {kFailed, kInDoubt, kProcessed});
     if (text.empty()) continue;

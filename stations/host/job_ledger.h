@@ -39,6 +39,8 @@ class JobLedger {
   void link_up(const ToolProfile& profile, const ToolNotes& saved_notes);
   /// Records that events may have been lost.
   void on_gap();
+  /// Records a weak sign of lost events, such as an S1F1 that may also be a heartbeat.
+  void on_loss_sign();
 
   /// Records what `recover` concludes before the job starts. Such evidence belongs to earlier runs.
   void set_baseline(const Job& job, const std::vector<Conclusion>& conclusions);
@@ -99,8 +101,9 @@ class JobLedger {
     /// True if the tool was known to have this job, and no event has been lost since.
     bool is_watched = false;
     bool may_have_lost_events = true;
-    bool lacks_values = false;  ///< True if an event of the job had a missing or invalid value.
-    bool was_queued = false;    ///< True until the process job is known to have begun.
+    bool has_loss_sign = false;  ///< True if on_loss_sign() was called during the job.
+    bool lacks_values = false;   ///< True if an event of the job had a missing or invalid value.
+    bool was_queued = false;     ///< True until the process job is known to have begun.
     /// True if the job's lots were reported as complete while the job was last known to be queued.
     bool ended_while_queued = false;
     /// Unnamed measurements and ends, kept until the next status shows whether the job has begun.

@@ -45,12 +45,13 @@ struct WaferTally {
 class OutcomeResolver {
  public:
   OutcomeResolver(const ToolProfile& profile, const Job& job, std::span<const JobValue> reports,
-                  bool may_have_lost_events)
+                  EventLoss loss)
       : job_(job),
         tallies_(job.lots.size() + 1),
         counts_(profile.job.count_wafers && reports_wafers(profile)),
         holds_unverified_(profile.job.hold_unverified),
-        is_uncertain_(may_have_lost_events) {
+        is_uncertain_(loss == EventLoss::kExpected),
+        suspects_loss_(loss == EventLoss::kSuspected) {
     int report_count = 0;
     for (const JobValue& each : reports) {
       if (each.outcome) add(each, *each.outcome, ++report_count);
@@ -89,8 +90,8 @@ class OutcomeResolver {
     }
     if (doubts_all || unnamed == WaferOutcome::kInDoubt) {
       result.unidentified_failed = static_cast<std::uint16_t>(failed);
-      result.unidentified_skipped =
-          static_cast<std::uint16_t>(is_uncertain_ ? reported_skips(lot) : missing);
+      result.unidentified_skipped = static_cast<std::uint16_t>(
+          is_uncertain_ || suspects_loss_ ? reported_skips(lot) : missing);
     }
     return result;
   }
@@ -150,6 +151,7 @@ class OutcomeResolver {
     if (missing > 0 && reported_skips(lot) > 0) return WaferOutcome::kInDoubt;
     if (missing > 0 && is_uncertain_)
       return holds_unverified_ ? WaferOutcome::kInDoubt : WaferOutcome::kUnverified;
+    if (missing > 0 && suspects_loss_) return WaferOutcome::kInDoubt;
     const bool has_other_reports = !own.others.empty() || !unassigned().others.empty();
     if (missing > 0) return has_other_reports ? WaferOutcome::kInDoubt : WaferOutcome::kSkipped;
     const bool is_complete =
@@ -162,6 +164,7 @@ class OutcomeResolver {
   bool counts_;                      ///< True if too few reports hold a lot.
   bool holds_unverified_;            ///< True if a report that may have been lost holds a lot too.
   bool is_uncertain_;                ///< True if a missing report proves nothing.
+  bool suspects_loss_;               ///< True for EventLoss::kSuspected.
   std::optional<int> sample_;        ///< Wafers to report in each lot; unset for all.
   int shortfall_ = 0;                ///< Number of reports that the whole job lacks.
 };
@@ -178,11 +181,10 @@ bool reports_wafers(const ToolProfile& profile) {
 }
 
 std::vector<LotOutcomes> judge_wafers(const ToolProfile& profile, const Job& job,
-                                      std::span<const JobValue> reports,
-                                      bool may_have_lost_events) {
+                                      std::span<const JobValue> reports, EventLoss loss) {
   if (job.wafer_check == WaferCheck::kNone) return {};
-  const OutcomeResolver resolver(profile, job, reports,
-                                 may_have_lost_events || COHORT_MUTANT("skipped_wafers_pass"));
+  const OutcomeResolver resolver(
+      profile, job, reports, COHORT_MUTANT("skipped_wafers_pass") ? EventLoss::kExpected : loss);
   std::vector<LotOutcomes> lots;
   for (std::size_t lot = 0; lot < job.lots.size(); ++lot) {
     LotOutcomes outcomes = resolver.judge(lot);

@@ -2,6 +2,7 @@
 /// (docs/protocol/tool-evidence.md#wafers). No I/O.
 #pragma once
 
+#include <cstdint>
 #include <span>
 #include <vector>
 
@@ -13,10 +14,19 @@ namespace cohort::stations {
 /// Returns true if the profile has an event or a step that reports each processed wafer.
 bool reports_wafers(const ToolProfile& profile);
 
+/// What the host knows about events of a job that it has not received.
+enum class EventLoss : std::uint8_t {
+  kNone,
+  /// The session was not interrupted, but the tool may have been off-line unnoticed. An unreported
+  /// wafer holds its lot as with kNone, but is not recorded as skipped.
+  kSuspected,
+  /// The session was interrupted, so a missing report proves nothing.
+  kExpected,
+};
+
 /// Returns the outcomes of the lots that have any. Values without an outcome are ignored.
-/// `may_have_lost_events` is true unless the host received everything that the tool sent.
 std::vector<LotOutcomes> judge_wafers(const ToolProfile& profile, const Job& job,
-                                      std::span<const JobValue> reports, bool may_have_lost_events);
+                                      std::span<const JobValue> reports, EventLoss loss);
 
 /// Adds the outcomes that `results` read from the tool to those that events have reported.
 void add_wafer_results(std::vector<JobValue>& reports, std::span<const JobValue> results);

@@ -28,11 +28,17 @@ struct WaferBench : test::ToolBench {
     job.wafer_check = WaferCheck::kAll;
   }
 
-  /// Plays words such as "3" (slot 3 is done), "3!" (it failed), "3-" (it was skipped) and "gap".
+  /// Plays words such as "3" (slot 3 is done), "3!" (it failed), "3-" (it was skipped), "gap" and
+  /// "S1F1" (a heartbeat, or the end of an off-line period that the host did not notice).
   void play(const QString& script) {
     for (const QString& word : script.split(u' ', Qt::SkipEmptyParts)) {
       if (word == u"gap") {
         fail_over();
+        continue;
+      }
+      if (word == u"S1F1") {
+        send({1, 1, true});
+        wait(1);
         continue;
       }
       const char* const result = word.endsWith(u'!') ? "3" : word.endsWith(u'-') ? "7" : "0";
@@ -95,6 +101,12 @@ class TstWaferEvidence : public QObject {
     row("cycle stop", kBySlot, "", "1 2 2 1", "processed: slots 1-2; skipped: slots 3-4");
     row("lost reports", kBySlot, "", "1! 2- gap 4",
         "processed: slot 4; failed: slot 1; skipped: slot 2; unverified: slot 3");
+    row("heartbeat", kBySlot, "", "1 2 S1F1 3 4", "processed: slots 1-4");
+    row("off-line unnoticed", kBySlot, "", "1- S1F1 4",
+        "processed: slot 4; skipped: slot 1; "
+        "in doubt: slots 2-3 (the tool's reports may have been lost)");
+    row("off-line unnoticed, counted", kByCount, "", "1 S1F1 1",
+        "in doubt: slots 1-4 (the tool's reports may have been lost)");
     row("nothing", kByCount, "", "", "skipped: slots 1-4");
     row("counted", kByCount, "", "1 1 1 1", "processed: slots 1-4");
     row("counted, too few", kByCount, "", "1 1 1",
