@@ -259,6 +259,8 @@ bool PersistentLinks::Parts::check_lease() {
 }
 
 bool PersistentLinks::Parts::update_link(const std::string& name, Link& link) {
+  // A job's own connection must be released too, or the member that takes over cannot connect.
+  link.station->set_suspended(allowed_at && !may_keep_links);
   if (link.lingers && !(may_keep_links && owns(name))) {
     link.lingers = false;
     link.station->set_linger(false);
@@ -391,6 +393,7 @@ void PersistentLinks::set_station(const std::string& name, stations::Equipment* 
   if (const auto old = parts_->links.extract(name)) {
     old.mapped().station->set_linger(false);
     old.mapped().station->keep_link(false);
+    old.mapped().station->set_suspended(false);
   }
   if (station == nullptr) return;
   parts_->links[name].station = station;

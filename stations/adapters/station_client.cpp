@@ -546,6 +546,10 @@ void StationClient::set_linger(bool lingers) {
   state_->link.set_linger(lingers);
 }
 
+void StationClient::set_suspended(bool is_suspended) {
+  state_->link.set_suspended(is_suspended);
+}
+
 void StationClient::listen(StationHandlers handlers) {
   state_->heard = std::move(handlers);
 }

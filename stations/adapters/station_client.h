@@ -74,6 +74,7 @@ class StationClient final : public Equipment, public NoteSource {
   bool abort_job(const std::string& key, std::function<void(Result<void>)> done) override;
   void keep_link(bool is_kept) override;
   void set_linger(bool lingers) override;
+  void set_suspended(bool is_suspended) override;
   void listen(StationHandlers handlers) override;
   const ToolProfile* profile() const override;
   void look_at_materials(const Job& job, std::function<void(Result<Materials>)> done) override;

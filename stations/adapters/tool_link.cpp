@@ -36,11 +36,6 @@ constexpr Duration kLingerTimeout = seconds(60);
 /// others, whose links would all break in one slow moment.
 constexpr Duration kLingerTestInterval = seconds(10);
 
-Error owned_elsewhere() {
-  return {Errc::kClosed, "another member of the service owns the station's link",
-          tool_cause::kLinkInUse};
-}
-
 hsms::Timers timers_of(const LinkRules& rules, bool lingers) {
   hsms::Timers timers;
   timers.reply = rules.reply;
@@ -91,12 +86,19 @@ void ToolLink::close() {
 
 // ---- link lifetime
 
-bool ToolLink::is_owned_elsewhere() const {
-  return is_owner_ == false && profile_ && profile_->link.persistent;
+bool ToolLink::may_connect() const {
+  const bool is_owned_elsewhere = is_owner_ == false && profile_ && profile_->link.persistent;
+  return !is_suspended_ && !is_owned_elsewhere;
+}
+
+Error ToolLink::refusal() const {
+  if (is_suspended_) return {Errc::kClosed, "this site has no quorum", tool_cause::kLinkLost};
+  return {Errc::kClosed, "another member of the service owns the station's link",
+          tool_cause::kLinkInUse};
 }
 
 bool ToolLink::has_work() const {
-  if (is_owned_elsewhere()) return false;
+  if (!may_connect()) return false;
   const bool keep_open = is_owner_ == true && (!profile_ || profile_->link.persistent);
   return keep_open || !waiting_.empty() || !in_flight_.empty() || !conversations_.is_idle() ||
          handlers_.has_work();
@@ -121,7 +123,12 @@ void ToolLink::set_linger(bool lingers) {
 void ToolLink::keep(bool is_owner) {
   if (std::exchange(is_owner_, is_owner) == false) is_taking_over_ = is_owner;
   if (is_owner) return connect_if_needed();
-  if (is_owned_elsewhere()) drop(owned_elsewhere());
+  if (!may_connect()) drop(refusal());
+}
+
+void ToolLink::set_suspended(bool is_suspended) {
+  if (std::exchange(is_suspended_, is_suspended) == is_suspended) return;
+  is_suspended ? drop(refusal()) : connect_if_needed();
 }
 
 void ToolLink::set_address(const std::string& address, std::uint16_t port) {
@@ -290,7 +297,7 @@ void ToolLink::on_model() {
 }
 
 void ToolLink::go_online() {
-  if (is_owned_elsewhere()) return drop(owned_elsewhere());
+  if (!may_connect()) return drop(refusal());
   link_->set_timers(timers_of(profile_->link, lingers_));
   if (!profile_->requests_online) return run_connect_steps();
   link_->ask({1, 17, true}, [this, alive = is_alive_](const Reply& reply) {
@@ -379,8 +386,8 @@ void ToolLink::mark_down(const Error& reason) {
 void ToolLink::when_up(std::function<void(Result<void>)> then) {
   const bool is_full = waiting_.size() + in_flight_.size() >= limits::kOutstandingCallsPerClient;
   if (is_up() && !is_full) return then({});
-  if (is_full || is_owned_elsewhere()) {
-    Result<void> now = std::unexpected(owned_elsewhere());
+  if (is_full || !may_connect()) {
+    Result<void> now = std::unexpected(refusal());
     if (is_full) {
       now = make_error(Errc::kLimit, "too many pending requests to this station");
     }

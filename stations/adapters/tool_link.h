@@ -81,6 +81,8 @@ class ToolLink {
   void keep(bool is_owner);
   /// Implements Equipment::set_linger().
   void set_linger(bool lingers);
+  /// Implements Equipment::set_suspended().
+  void set_suspended(bool is_suspended);
   /// Closes the link and sets the address for future connections.
   void set_address(const std::string& address, std::uint16_t port);
   /// Opens the link if there is pending work.
@@ -113,7 +115,9 @@ class ToolLink {
   };
 
   bool has_work() const;
-  bool is_owned_elsewhere() const;
+  bool may_connect() const;
+  /// Returns the reason why may_connect() is false.
+  Error refusal() const;
   bool may_idle() const;
   MonotonicTime idle_deadline() const;
   void open();
@@ -164,6 +168,7 @@ class ToolLink {
   bool is_background_ = false;
   bool is_taking_over_ = false;  ///< True until the first attempt as the new owner has ended.
   bool lingers_ = false;
+  bool is_suspended_ = false;
   bool is_checking_silence_ = false;
   std::optional<Error> down_reason_;
   MonotonicTime idle_since_{};

@@ -138,6 +138,23 @@ class TstStationLink : public QObject {
     QVERIFY(query(lab, *second, "1-1"));
   }
 
+  void suspendedLink_freesTheStation_andThenResumesItsWait() {
+    Lab lab;
+    QVERIFY(lab.open());
+    auto first = lab.client("Me");
+    auto second = lab.client("Me");
+    QCOMPARE(start(lab, *first, job("1-1", "L1"))->outcome, StartOutcome::kStarted);
+    std::optional<JobStatus> completed;
+    first->await_completion("1-1", [&](JobStatus status) { completed = std::move(status); });
+    first->set_suspended(true);
+    QVERIFY(!query(lab, *first, "1-1"));
+    QVERIFY(query(lab, *second, "1-1"));
+    QVERIFY(!completed);
+    first->set_suspended(false);
+    QVERIFY(lab.run_until([&] { return completed.has_value(); }));
+    QCOMPARE(completed->state, JobState::kCompleted);
+  }
+
   void jobThatTheStationCannotDo_isRefused_withTheReason() {
     Lab lab;
     QVERIFY(lab.open(1'000));

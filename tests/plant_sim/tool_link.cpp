@@ -143,13 +143,14 @@ class ToolLink final : public stations::Equipment, public std::enable_shared_fro
     reported_up_.reset();
     schedule_poll();
   }
+  void set_suspended(bool is_suspended) override { is_suspended_ = is_suspended; }
 
  private:
   /// A callback that monitors a tool. It returns true when monitoring is complete.
   using Watcher = std::function<bool(Tool&)>;
 
   bool is_up() {
-    return floor_.tool(name_).is_reachable &&
+    return floor_.tool(name_).is_reachable && !is_suspended_ &&
            (!profile_.link.persistent || is_kept_.value_or(true));
   }
 
@@ -221,6 +222,7 @@ class ToolLink final : public stations::Equipment, public std::enable_shared_fro
   std::map<std::uint64_t, std::shared_ptr<Watcher>> watchers_;
   std::uint64_t last_id_ = 0;
   std::optional<bool> is_kept_;
+  bool is_suspended_ = false;
   std::optional<bool> reported_up_;
   bool reported_failed_ = false;
   bool poll_scheduled_ = false;

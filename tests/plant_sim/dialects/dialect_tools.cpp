@@ -62,6 +62,7 @@ class LoadingClient final : public DialectClient {
     owns_link_ = is_kept;
     client_.keep_link(is_kept);
   }
+  void set_suspended(bool is_suspended) override { client_.set_suspended(is_suspended); }
   bool owns_link() const override { return owns_link_; }
   void listen(stations::StationHandlers handlers) override { client_.listen(handlers); }
   const stations::ToolProfile* profile() const override { return client_.profile(); }

@@ -44,6 +44,12 @@ struct UnidentifiedLink : AlarmingLink {
   bool is_identified = false;
 };
 
+struct SuspendableLink : test::MachineLink {
+  using MachineLink::MachineLink;
+  void set_suspended(bool value) override { is_suspended = value; }
+  bool is_suspended = false;
+};
+
 struct ToolMember {
   std::shared_ptr<test::StationMember> member;
   std::shared_ptr<NotingLink> link;
@@ -195,6 +201,27 @@ class TstToolMembers : public QObject {
     link->handlers.on_condition(stations::kConditionUp);
     scene.plant.run(seconds(2));
     QCOMPARE(conditions, expected);
+  }
+
+  void perJobConnection_withoutALeaseForFiveSeconds_isSuspended() {
+    ToolPlant scene;
+    scene.machines.profile.link.persistent = false;
+    test::App& app = scene.plant.open(2, "link");
+    const auto link = app.keep(std::make_shared<SuspendableLink>(app, scene.machines, "Me"));
+    station_service::StationService::Options options;
+    options.stations["Me"] = link.get();
+    const auto member =
+        test::add_station_member(scene.plant, scene.machines, 1, kService, {}, false, {}, options);
+    QVERIFY(scene.plant.run_until([&] { return member->up(); }));
+    scene.plant.run(seconds(2));
+    member->app->set_leased(false);
+    scene.plant.run(seconds(3));
+    QVERIFY(!link->is_suspended);
+    scene.plant.run(seconds(4));
+    QVERIFY(link->is_suspended);
+    member->app->set_leased(true);
+    scene.plant.run(seconds(2));
+    QVERIFY(!link->is_suspended);
   }
 
   void notes_atTheirLimits_reachMembersAndJoiners() {
