@@ -54,6 +54,26 @@ std::string find_tool_without_records(const Book& book, const Lot& lot) {
   return found == recovery.switched_tools.end() ? "" : *found;
 }
 
+/// Returns true if a tool other than `tool` may have run the lot's next step during the lost
+/// period.
+bool has_other_candidate(const Book& book, const Lot& lot, const std::string& tool) {
+  const Recovery& recovery = book.recovery;
+  for (auto lost = recovery.lost_steps.lower_bound({lot.id, lot.pass, lot.step});
+       lost != recovery.lost_steps.end() && lost->lot == lot.id && is_next_step(*lost, lot);
+       ++lost) {
+    if (lost->station != tool) return true;
+  }
+  return std::ranges::any_of(book.stations.of_family(book.recipe_of(lot).family),
+                             [&](std::size_t index) {
+                               const std::string& name = book.stations[index].name;
+                               const auto known = recovery.tools.find(name);
+                               const bool has_records = known != recovery.tools.end() &&
+                                                        known->second.check == ToolCheck::kDone &&
+                                                        known->second.memory_since_ns != 0;
+                               return name != tool && !has_records;
+                             });
+}
+
 void hold_idle_lots_in_doubt(Change& change) {
   Book& book = change.book;
   for (const std::string& id : std::set(book.recovery.unverified)) {
@@ -308,7 +328,11 @@ bool is_in_doubt(const Book& book, const Lot& lot) {
 
 std::string recorded_tool(const Book& book, const Lot& lot) {
   const LostStep* const lost = next_lost_step(book, lot);
-  return lost != nullptr && is_next_step(*lost, lot) ? lost->station : kUnknownStation;
+  if (lost == nullptr || !is_next_step(*lost, lot)) return kUnknownStation;
+  // A job for another lot may not have included these wafers.
+  const bool is_guess = book.rules().has(feature::kCompleteHistory) && !lost->ran_as.empty() &&
+                        has_other_candidate(book, lot, lost->station);
+  return is_guess && !COHORT_MUTANT("guessed_tool_recorded") ? kUnknownStation : lost->station;
 }
 
 bool is_unrecorded_step_in_doubt(const Book& book, const Lot& lot) {
